@@ -1,17 +1,19 @@
 /** Versions as rows, with a column for each writer. The largest count of a column is boxed. */
 import { joinVersions, type VersionVector } from '@stormglass/contract';
 import { isTimestamp, versionEntriesOf, writeCountText } from '@stormglass/core';
-import { entryWords } from './clock-entries.ts';
+import type { ReactNode } from 'react';
+import { entryWords, withoutEras } from './clock-entries.ts';
 import styles from './ClockRows.module.css';
 
 const COLUMNS_MAX = 4;
 
 interface ClockRowsProps {
-  readonly rows: readonly (readonly [name: string, version: VersionVector])[];
+  readonly rows: readonly (readonly [name: ReactNode, version: VersionVector])[];
   readonly note: string;
 }
 
-export function ClockRows({ rows, note }: ClockRowsProps) {
+export function ClockRows({ rows: given, note }: ClockRowsProps) {
+  const rows = given.map(([name, version]) => [name, withoutEras(version)] as const);
   const entries = versionEntriesOf(rows.map(([, version]) => version).reduce(joinVersions, {}));
   const differing = entries.filter(({ writer, count }) =>
     rows.some(([, version]) => version[writer] !== count),

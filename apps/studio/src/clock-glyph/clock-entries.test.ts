@@ -1,7 +1,13 @@
 import { compareVersions } from '@stormglass/contract';
 import { versionText } from '@stormglass/core';
 import { expect, test } from 'vitest';
-import { clockDifferencesOf, clockWords, tagLegend } from './clock-entries.ts';
+import {
+  clockDifferencesOf,
+  clockWords,
+  legendOf,
+  primesLegend,
+  withoutEras,
+} from './clock-entries.ts';
 
 const at = (hours: number, minutes: number, seconds: number, ms: number, logical = 0) =>
   new Date(2026, 10, 23, hours, minutes, seconds, ms).getTime() * 4_096 + logical;
@@ -17,12 +23,22 @@ test('on request a version names incarnation, slot, time of day and logical time
   expect(clockWords({})).toBe('absent, no version');
 });
 
-test('a tag is explained by the time of its write, and a vector needs no legend', () => {
+test('a legend explains tags, primes and slots, and a plain vector needs none', () => {
   const lww = at(9, 5, 7, 12, 3);
-  expect(tagLegend({ lww, 'w1.1': 1_000_003 })).toBe(
+  expect(legendOf([{ lww, 'w1.1': 1_000_003 }, { lww }])).toBe(
     `${versionText({ lww })} is a short name for the write made at 09:05:07.012.`,
   );
-  expect(tagLegend({ 'w1.1': 1_000_003 })).toBeUndefined();
+  expect(legendOf([{ 'w1.1': 2_000_003 }])).toMatch(/^Each ′ is a restart/u);
+  expect(legendOf([{ 'w2.1-2': 1_000_003 }])).toMatch(/^w2b counts the writes of w2 /u);
+  expect(legendOf([{ 'w1.1': 1_000_003, 'w2.1': 1_000_001 }])).toBe('');
+});
+
+test('after a restart a worker is still one writer, and primes are explained where they decide', () => {
+  const before = { 'w1.1': 1_000_006 };
+  const after = { 'w1.1~k3f9xa': 2_000_002, ...before };
+  expect(withoutEras(after)).toEqual({ 'w1.1': 2_000_002 });
+  expect(primesLegend([before, after])).toContain('more primes');
+  expect(primesLegend([after, { 'w2.1~k3f9xa': 2_000_001 }])).toBeUndefined();
 });
 
 test('what a restart of the cluster has compacted says so', () => {

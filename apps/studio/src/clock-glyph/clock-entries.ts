@@ -12,8 +12,10 @@ import {
   type Ordering,
   type VersionEntry,
   versionEntriesOf,
+  versionPartsOf,
   versionText,
   wallMsOf,
+  withoutEra,
   writeCountText,
   type WriterId,
   writerPartsOf,
@@ -45,12 +47,43 @@ export function entryWords({ writer, count }: Pick<VersionEntry, 'writer' | 'cou
   ].join(', ');
 }
 
-/** Says what the tag of a last-writer-wins version stands for; `undefined` for a version without one. */
-export function tagLegend(version: VersionVector): string | undefined {
-  const timestamp = countIn(version, LWW_WRITER);
-  if (timestamp === 0) return undefined;
-  const tag = writeCountText(LWW_WRITER, timestamp);
-  return `${tag} is a short name for the write made at ${wallTimeText(timestamp)}.`;
+const PRIMES = 'Each ′ is a restart: more primes make a larger count.';
+
+/** Explains primes where they decide an order: `2′` is later than `6`. */
+export function primesLegend(versions: readonly VersionVector[]): string | undefined {
+  const incarnations = versions
+    .flatMap((version) => versionPartsOf(version).entries)
+    .flatMap(({ writer, count }) => countPartsOf(writer, count)?.incarnation ?? []);
+  return new Set(incarnations).size > 1 ? PRIMES : undefined;
+}
+
+/** Sentences on all that the versions have beyond a plain vector: tags, primes and writer slots. */
+export function legendOf(versions: readonly VersionVector[]): string {
+  const timestamps = new Set(versions.map((version) => countIn(version, LWW_WRITER)));
+  const entries = versions.flatMap((version) => versionPartsOf(version).entries);
+  const primed = entries.find(
+    ({ writer, count }) => (countPartsOf(writer, count)?.incarnation ?? 0) > 1,
+  );
+  const slot = entries.find(({ writer }) => (writerPartsOf(writer)?.slot ?? 1) > 1);
+  return [
+    ...[...timestamps]
+      .filter((timestamp) => timestamp > 0)
+      .map(
+        (at) =>
+          `${writeCountText(LWW_WRITER, at)} is a short name for the write made at ${wallTimeText(at)}.`,
+      ),
+    primed && PRIMES,
+    slot &&
+      `${slot.name} counts the writes of ${writerPartsOf(slot.writer)?.worker} that are concurrent with others of its own.`,
+  ]
+    .filter((sentence) => sentence !== undefined)
+    .join(' ');
+}
+
+/** The latest count of each writer slot, over all starts of the server, as the notation shows it. */
+export function withoutEras(version: VersionVector): VersionVector {
+  const ascending = Object.entries(version).toSorted(([, a], [, b]) => a - b);
+  return Object.fromEntries(ascending.map(([writer, count]) => [withoutEra(writer), count]));
 }
 
 const WRITERS_SAID_MAX = 12;

@@ -89,7 +89,7 @@ function KeyPage({ name }: { readonly name: Key }) {
           <div className={page['line']}>
             <h3 className={page['heading']}>
               {paging.hasMore && 'The newest '}
-              {countText(rows.length, 'version')}
+              {newest === undefined ? 'Versions' : countText(rows.length, 'version')}
             </h3>
             <NewerButton {...newer} noun="version" />
             <span className={page['grow']} />

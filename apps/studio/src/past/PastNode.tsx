@@ -44,7 +44,7 @@ export function PastNode({
           {node}
         </h2>
         <span className={editorStyles['inspectorKind']} title={`${name} v${version}, read-only`}>
-          <code>{name}</code> v{version}, read-only
+          <code>{name}</code> <span>v{version}, read-only</span>
         </span>
         <IconButton label="Close" onPress={clearSelection}>
           <X size={16} aria-hidden />

@@ -11,16 +11,11 @@ import { interact, useInteraction } from '../interaction-store.ts';
 import { portMiddle } from '../node-geometry.ts';
 import { NodeName } from './NodeName.tsx';
 import { PortRow } from './PortRow.tsx';
+import { withBreaks } from '../../ui/with-breaks.tsx';
 import styles from './FunctionNode.module.css';
 
 /** Ten characters and an ellipsis. Less of a name tells nothing. */
 const NAME_LENGTH_MIN = 11;
-
-/** Lets a name wrap between its words. */
-const withBreaks = (name: string) =>
-  name
-    .split(/(?<=[a-z_])(?=[A-Z])/u)
-    .flatMap((word, at) => (at === 0 ? word : [<wbr key={at} />, word]));
 
 function NodeMarks({ usesCloud, problem }: Pick<FlowNode['data'], 'usesCloud' | 'problem'>) {
   return (

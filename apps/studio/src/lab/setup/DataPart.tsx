@@ -61,7 +61,7 @@ export function WritesPart({ experiment: { writes }, onChange }: PartProps) {
       </p>
       <EntryRows
         noun="write"
-        placeholder="deletes the key"
+        placeholder="deleted"
         rows={rows}
         onChange={(changed) => edit({ rows: changed })}
       />

@@ -47,7 +47,8 @@ function CallName({ name, x, y, width, height }: CallNameProps) {
     );
   const wordStarts = [...shown.matchAll(/(?<=[a-z])[A-Z]|(?<=[-_.])./gu)].map(({ index }) => index);
   const split =
-    wordStarts.findLast((at) => at <= perLine && shown.length - at <= perLine) ?? perLine;
+    wordStarts.findLast((at) => at <= perLine && shown.length - at <= perLine) ??
+    Math.ceil(shown.length / 2);
   return (
     <text x={x} y={y - 1} data-tight>
       {shown.slice(0, split)}

@@ -2,9 +2,10 @@
 import { use } from 'react';
 import { Link } from 'wouter';
 import { BackendContext } from '../../backend/backend.ts';
-import { tagLegend } from '../../clock-glyph/clock-entries.ts';
+import { legendOf } from '../../clock-glyph/clock-entries.ts';
 import { ClockRows } from '../../clock-glyph/ClockRows.tsx';
 import { Version } from '../../clock-glyph/Version.tsx';
+import { withBreaks } from '../../ui/with-breaks.tsx';
 import { linesOf, type ShownValue } from './shown-values.ts';
 import { WriterLink } from './WriterLink.tsx';
 import styles from './Panel.module.css';
@@ -23,7 +24,7 @@ export function ValueCards({ values }: { readonly values: readonly ShownValue[] 
     return (
       <div key={at} className={styles['value']} data-testid="value">
         <p>
-          <b>{writer}</b> <Version version={version} />
+          <b>{withBreaks(writer)}</b> <Version version={version} />
         </p>
         {write?.isOwn === false && 'node' in write.record && <small>in another run</small>}
         <ul>
@@ -51,7 +52,7 @@ export function ValueCards({ values }: { readonly values: readonly ShownValue[] 
 }
 
 export function Values({ values }: { readonly values: readonly ShownValue[] }) {
-  const legend = values.length === 1 ? tagLegend(values[0]?.version ?? {}) : undefined;
+  const legend = legendOf(values.map(({ version }) => version));
   return (
     <>
       <div className={styles['values']}>
@@ -62,13 +63,13 @@ export function Values({ values }: { readonly values: readonly ShownValue[] }) {
           </span>
         )}
       </div>
-      {legend !== undefined && <p className={styles['legend']}>{legend}</p>}
       {values.length === 2 && (
         <ClockRows
-          rows={values.map(({ writer, version }) => [writer, version])}
+          rows={values.map(({ writer, version }) => [withBreaks(writer), version])}
           note="Concurrent: each has a write that the other lacks."
         />
       )}
+      {legend !== '' && <p className={styles['legend']}>{legend}</p>}
     </>
   );
 }

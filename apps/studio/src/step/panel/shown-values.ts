@@ -7,6 +7,7 @@ import {
   type VersionVector,
   writesBehind,
 } from '@stormglass/contract';
+import { writerName } from '@stormglass/core';
 import { keyAddress } from '../../address/addresses.ts';
 import { writtenPreview } from '../../run/marks/read-outcome.ts';
 import { namesText } from '../../text/event-sentence.ts';
@@ -44,11 +45,11 @@ export function shownValuesOf(timeline: Timeline, access: Moment): readonly Show
     'values' in record
       ? record.values?.toSorted((a, b) => a.writer.localeCompare(b.writer))
       : undefined;
-  return (siblings ?? [{ version, preview: previewOf(access) }]).map((value, at) => {
+  return (siblings ?? [{ version, preview: previewOf(access) }]).map((value) => {
     const own = writes.filter(
       (write) => siblings === undefined || coversVersion(value.version, write.version ?? {}),
     );
-    const unknown = siblings === undefined ? 'an earlier write' : `writer ${at + 1}`;
+    const unknown = 'writer' in value ? writerName(value.writer) : 'an earlier write';
     const writer = namesText([...new Set(own.map(writerOf))]) || unknown;
     const historyHref =
       own.length === 0 && record.kind === 'cache.read'
