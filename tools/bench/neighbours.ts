@@ -18,7 +18,7 @@ const MB = 1_000_000;
 const LIMITS = { timeoutMs: 120_000, memoryMb: 512 };
 
 const functions = {
-  square: '(x) => x * x',
+  square: '(x, ms = 0) => { for (const end = Date.now() + ms; Date.now() < end; ); return x * x }',
   replace: 'async (key, cloud) => { await cloud.put(key, ((await cloud.get(key)) ?? 0) + 1) }',
   compute: '(ms) => { for (const end = Date.now() + ms; Date.now() < end; ); }',
   poll: 'async (cloud) => { for (;;) await cloud.get("absent") }',
@@ -69,6 +69,10 @@ const loads: readonly Load[] = [
   {
     name: 'six functions compute for 3 s',
     run: ({ invoke }) => atOnce(6, () => repeat(2, () => invoke('compute', { ms: 3_000 }))),
+  },
+  {
+    name: 'the small function computes too',
+    run: ({ invoke }) => atOnce(6, () => repeat(2, () => invoke('square', { x: 5, ms: 3_000 }))),
   },
   {
     name: 'four endless loops',

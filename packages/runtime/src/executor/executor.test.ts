@@ -224,14 +224,6 @@ test('[POOL8] a call that accesses very many keys is reported to the scheduler o
   expect(reports).toEqual([0, 1, 0]);
 });
 
-test('[SPACE5] a time-sliced attempt of a limited space restarts instead of flushing', () => {
-  const stage = new ExecutorStage('w1');
-  stage.start({ space: 'a', sliceMs: 75 });
-  stage.calls[0]?.request({ type: 'flush' }, () => undefined);
-  expect(stage.take('scheduler.flush')).toEqual([]);
-  expect(stage.take('scheduler.restart')).toMatchObject([{ isCutOff: true }]);
-});
-
 test.each([
   ['a', { leftMs: 100 }],
   [undefined, undefined],

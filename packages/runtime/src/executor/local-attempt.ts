@@ -31,6 +31,7 @@ import {
   unreadableToken,
   type WorkerId,
 } from '@stormglass/core';
+import { runLimitsOf } from '../limits.ts';
 import type { CpuBudget } from '../ports/function-host.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
 import type { FlushedWrites } from './flushed-writes.ts';
@@ -113,18 +114,16 @@ const FOREIGN_TOKEN: Failure = {
 const isTokenOf = (space: SpaceId, { causalContext, seen }: SessionToken): boolean =>
   [...causalContext.keys(), ...seen.keys()].every((key) => spaceOf(key) === space);
 
-/** CPU time for all calls of a limited space's attempt on one shared worker. */
-const ATTEMPT_CPU_MS = 100;
-
 /** The executors of a worker share its thread, so each gets a part of the time, by its number of nodes. */
 function cpuBudgetOf(
   { space, sliceMs, schedule }: MessageOf<'executor.start'>,
   worker: WorkerId,
   nodesHere: number,
 ): CpuBudget | undefined {
-  if (space === undefined || sliceMs === undefined) return undefined;
+  const { cpuMs } = runLimitsOf(space);
+  if (cpuMs === Infinity || sliceMs === undefined) return undefined;
   const onWorker = [...schedule.values()].filter((place) => place.worker === worker);
-  return { leftMs: (ATTEMPT_CPU_MS * nodesHere) / onWorker.length };
+  return { leftMs: (cpuMs * nodesHere) / onWorker.length };
 }
 
 export class LocalAttempt {

@@ -9,6 +9,7 @@ import {
   MAIL_TRIES_MAX,
   OUTBOX_LENGTH_MAX,
   RECEIPT_TIMEOUT_MS,
+  REQUEST_RETRY_MS,
 } from '../limits.ts';
 import type { CallListener, CloudReply } from '../ports/function-host.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
@@ -35,8 +36,19 @@ class MailStage extends ExecutorStage {
     this.start({ trace: true });
   }
 
+  /** Sends a message that the scheduler allows at once. */
   send(message: string, to = THERE): void {
+    this.ask(message, to);
+    this.allow();
+  }
+
+  ask(message: string, to = THERE): void {
     this.#request({ type: 'send', to, message });
+  }
+
+  allow(): void {
+    for (const { request } of this.take('scheduler.effect'))
+      this.executor.receive({ type: 'executor.effect-allowed', request });
   }
 
   recv(timeoutMs = 0): void {
@@ -269,4 +281,44 @@ test('[EXEC13] a message that never finds room is given up in time, and a small 
   expect(stage.replies).toMatchObject([{ status: 'refused', failure: { type: 'unavailable' } }]);
   stage.send('"a"');
   expect(stage.take('executor.deliver').map(({ sequence }) => sequence)).toEqual([2]);
+});
+
+test('[POOL10] messages and the call’s result wait until the scheduler has allowed the first one', () => {
+  const stage = new MailStage();
+  for (const message of ['1', '2']) stage.ask(message);
+  stage.finish();
+  expect(stage.sent.splice(0)).toMatchObject([
+    { message: { type: 'scheduler.effect', node: 'f' } },
+  ]);
+  // The request was lost.
+  stage.advance(REQUEST_RETRY_MS);
+  stage.allow();
+  expect(stage.sent.map(({ message }) => message)).toMatchObject([
+    { type: 'executor.deliver', message: '1' },
+    { type: 'executor.deliver', message: '2' },
+    { type: 'executor.trigger' },
+  ]);
+});
+
+test('[POOL10] a call asks once, and sends nothing if its attempt is moved instead', () => {
+  const allowed = new MailStage();
+  allowed.send('1');
+  allowed.ask('2');
+  expect(allowed.take('executor.deliver')).toHaveLength(2);
+  const moved = new MailStage();
+  moved.ask('1');
+  moved.executor.receive({ type: 'executor.cancel', invocation: 'i1', attempt: 1 });
+  moved.allow();
+  moved.advance(REQUEST_RETRY_MS);
+  expect(moved.sent).toEqual([]);
+});
+
+test('[POOL10] a held message is dropped if its call is lost with its isolate', () => {
+  const stage = new MailStage();
+  stage.ask('1');
+  const failure = { type: 'unavailable', detail: 'Another call broke the isolate.' } as const;
+  stage.calls[0]!.finished({ status: 'failed', failure });
+  stage.allow();
+  expect(stage.take('executor.deliver')).toEqual([]);
+  expect(stage.take('scheduler.restart')).toHaveLength(1);
 });

@@ -24,6 +24,7 @@ import type { Cancel } from '../ports/timers.ts';
 import type { Address } from '../ports/transport.ts';
 import { executorAddress, storageAddress } from '../protocol/address.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
+import type { EffectGate } from './effect-gate.ts';
 import type { Call } from './local-attempt.ts';
 import type { Mailbox } from './mailbox.ts';
 
@@ -63,6 +64,7 @@ interface MessengerOptions {
   readonly ports: Ports;
   readonly from: Address;
   readonly incarnation: number;
+  readonly effects: EffectGate;
   /** The storage nodes, any of which can relay a message. */
   readonly storages: readonly StorageId[];
 }
@@ -122,7 +124,6 @@ export class Messenger {
     const channel = channelOf(outbox, mail.to);
     channel.sent += 1;
     channel.waiting.add(channel.sent);
-    const request = this.#requests.nextNumber();
     const outgoing: Outgoing = {
       call,
       outbox,
@@ -132,15 +133,22 @@ export class Messenger {
       sequence: channel.sent,
       reply,
     };
-    this.#emit('message.sent', call, { from: call.id, ...mail });
+    this.#options.effects.whenAllowed(call, () => this.#post(outgoing));
+  }
+
+  #post(outgoing: Outgoing): void {
+    const { call, message } = outgoing;
+    const to = outgoing.to.call;
+    const request = this.#requests.nextNumber();
+    this.#emit('message.sent', call, { from: call.id, to, message });
     this.#requests.start(
       request,
       (tries) => this.#transmit(request, outgoing, tries),
-      (delivered) => this.#settle(outgoing, delivered ? { status: 'done' } : gone(mail.to)),
+      (delivered) => this.#settle(outgoing, delivered ? { status: 'done' } : gone(to)),
       {
         retryMs: MAIL_RETRY_MS,
         triesMax: MAIL_TRIES_MAX,
-        onTimeout: () => this.#settle(outgoing, unanswered(mail.to)),
+        onTimeout: () => this.#settle(outgoing, unanswered(to)),
       },
     );
   }

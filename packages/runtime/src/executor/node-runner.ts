@@ -30,12 +30,13 @@ import {
   versionOf,
   type WorkerId,
 } from '@stormglass/core';
-import { CALLS_PER_EXECUTOR_MAX, KEYS_PER_TURN_MAX } from '../limits.ts';
+import { CALLS_PER_EXECUTOR_MAX, KEYS_PER_TURN_MAX, runLimitsOf } from '../limits.ts';
 import type { FunctionHost, Outcome } from '../ports/function-host.ts';
 import type { Ports } from '../ports/ports.ts';
 import { executorAddress, SCHEDULER } from '../protocol/address.ts';
 import { lostReason, reasonOf, type RestartReason } from '../protocol/values/restart-reason.ts';
 import type { CloudApi } from './cloud-api.ts';
+import type { EffectGate } from './effect-gate.ts';
 import type { ArgumentSource, Call, LocalAttempt } from './local-attempt.ts';
 import { Mailbox } from './mailbox.ts';
 import type { Messenger } from './messenger.ts';
@@ -55,6 +56,7 @@ interface NodeRunnerOptions {
   readonly ports: Ports;
   readonly host: FunctionHost;
   readonly cloud: CloudApi;
+  readonly effects: EffectGate;
   readonly messenger: Messenger;
   readonly strategies: ProtocolStrategies;
   /** Called when all of the attempt's nodes on this executor have finished. */
@@ -203,7 +205,7 @@ export class NodeRunner {
     values: readonly (EncodedValue | undefined)[],
   ): void {
     if (local.isCancelled) return;
-    const { executor, worker, ports, host, messenger } = this.#options;
+    const { executor, worker, ports, host, effects, messenger } = this.#options;
     const { invocation, attempt } = local;
     const place = { space: local.space, invocation, attempt, node, worker, executor };
     const call: Call = {
@@ -243,21 +245,15 @@ export class NodeRunner {
         cpuBudget: local.cpuBudget,
       },
       {
-        request: (request, reply) => {
-          if (request.type === 'flush' && local.cpuBudget !== undefined) this.#moveToFlush(call);
-          else this.#cloud.onRequest(call, request, reply);
-        },
+        request: (request, reply) => this.#cloud.onRequest(call, request, reply),
         log: (level, text) => call.traceBudget?.log(level, text),
-        finished: (outcome) => this.#onFinished(call, outcome),
+        finished: (outcome) => {
+          // A message that the function has not awaited is still sent, unless the next attempt will send it.
+          if (outcome.status === 'cut-off' || isLost(outcome)) this.#onFinished(call, outcome);
+          else effects.afterHeld(call, () => this.#onFinished(call, outcome));
+        },
       },
     );
-  }
-
-  /** A cut-off after a flush would repeat its writes, so the attempt first gives up its time slice. */
-  #moveToFlush({ local, node, session, definition }: Call): void {
-    const cause = `${definition.name} flushes: it gets a worker of its own.`;
-    this.restart(local, node, session, lostReason(cause), true);
-    this.cancelAll(local);
   }
 
   #onFinished(call: Call, outcome: Outcome): void {
@@ -279,9 +275,7 @@ export class NodeRunner {
       this.#emitFinished(call, outcome);
       this.#close(call);
       const { failure } = outcome;
-      // The function threw nothing: another call broke the shared isolate, so the attempt may run again.
-      const isLost = failure.type === 'unavailable' && failure.error === undefined;
-      if (isLost) this.restart(local, node, call.session, lostReason(failure.detail));
+      if (isLost(outcome)) this.restart(local, node, call.session, lostReason(failure.detail));
       else this.#fail(local, node, call.session, failure);
       this.#stopOthers(local);
       return;
@@ -294,7 +288,7 @@ export class NodeRunner {
 
   /** Without this, each parallel loop of a limited space would get its turn before the cancel is read. */
   #stopOthers(local: LocalAttempt): void {
-    if (local.space !== undefined) this.cancelAll(local);
+    if (runLimitsOf(local.space).isLimited) this.cancelAll(local);
   }
 
   #onReturned(call: Call, value: EncodedValue | undefined): void {
@@ -389,6 +383,7 @@ export class NodeRunner {
     if (!call.local.calls.delete(call.node)) return;
     this.#running -= 1;
     this.#utilisation.end();
+    this.#options.effects.forget(call);
     this.#options.messenger.close(call);
     this.#cloud.forget(call);
     call.local.nodesLeft -= 1;
@@ -438,6 +433,12 @@ export class NodeRunner {
     });
   }
 }
+
+/** The function threw nothing: another call broke the shared isolate, so the attempt may run again. */
+const isLost = (outcome: Outcome): boolean =>
+  outcome.status === 'failed' &&
+  outcome.failure.type === 'unavailable' &&
+  outcome.failure.error === undefined;
 
 type FinishedEvent = Extract<RuntimeEvent, { kind: 'function.finished' }>;
 

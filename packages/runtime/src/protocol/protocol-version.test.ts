@@ -16,7 +16,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   14: 'efc7f2a9',
   15: '584ce1a2',
   16: '493dac9a',
-  17: '35872246',
+  17: '01c7c8b7',
 };
 
 test('the schemas between processes are those of this protocol version', () => {

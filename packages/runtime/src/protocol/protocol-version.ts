@@ -12,6 +12,7 @@
  * 16: `welcome` may name an era; a definition may have a nonce, and a set its former tag.
  * 17: the frames `start` and `reset`; set deltas and interned dependencies are fields of their frame.
  *     The gateway gets registry, usage, status and writer families by messages, and discards answers by one.
+ *     An executor asks with `scheduler.effect` before a call sends its first message.
  */
 export const PROTOCOL_VERSION = 17;
 

@@ -149,6 +149,12 @@ const executorFlushed = z.object({
   failure: failure.optional(),
 });
 
+/** The scheduler's answer to `scheduler.effect`: it will not move the attempt any more. */
+const executorEffectAllowed = z.object({
+  type: z.literal('executor.effect-allowed'),
+  request: z.number(),
+});
+
 /** Requests the progress of an attempt. Answered with `scheduler.progress`. */
 const executorProbe = z.object({
   type: z.literal('executor.probe'),
@@ -176,6 +182,7 @@ export const toExecutor = [
   executorDeliver,
   executorReceipt,
   executorFlushed,
+  executorEffectAllowed,
   executorProbe,
   executorEvict,
 ] as const;

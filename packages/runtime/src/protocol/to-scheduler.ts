@@ -73,6 +73,17 @@ const schedulerFlush = z.object({
   session,
 });
 
+/**
+ * A call is about to have its first effect other than a flush. Answered with `executor.effect-allowed`,
+ * unless the attempt has ended or is moved instead. May arrive more than once.
+ */
+const schedulerEffect = z.object({
+  type: z.literal('scheduler.effect'),
+  request: z.number(),
+  from: z.string(),
+  ...ofAttempt,
+});
+
 /** An executor has handled the `executor.start` of an attempt in a limited space. */
 const schedulerStarted = z.object({
   type: z.literal('scheduler.started'),
@@ -224,6 +235,7 @@ export const toScheduler = [
   schedulerFailed,
   schedulerRestart,
   schedulerFlush,
+  schedulerEffect,
   schedulerStarted,
   schedulerProgress,
   schedulerReport,

@@ -104,7 +104,25 @@ export function startScheduler(workers: number, workersMax = 6) {
     });
     return started();
   }
+  /** The node asks to send a message. Returns the attempts that were started. */
+  function askToSend(invocation: string, attempt = 1, node = 'a') {
+    const envelope = { type: 'scheduler.effect', request: 1, from: 'executor' } as const;
+    scheduler.receive({ ...envelope, invocation, attempt, node });
+    return started();
+  }
   const cancel = (invocation: string) =>
     scheduler.receive({ type: 'scheduler.cancel', invocation });
-  return { scheduler, stage, added, ended, cancel, join, started, invoke, invokeAgain, cutOff };
+  return {
+    scheduler,
+    stage,
+    added,
+    ended,
+    cancel,
+    join,
+    started,
+    invoke,
+    invokeAgain,
+    cutOff,
+    askToSend,
+  };
 }

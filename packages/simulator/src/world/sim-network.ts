@@ -396,6 +396,8 @@ const repeatable: ReadonlySet<RoleMessage['type']> = new Set([
   'scheduler.session',
   'executor.deliver',
   'executor.receipt',
+  'scheduler.effect',
+  'executor.effect-allowed',
   'storage.relay',
   'cache.update',
   'cache.updates',

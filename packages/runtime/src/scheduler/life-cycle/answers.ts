@@ -7,7 +7,6 @@ import {
   localFailure,
   type Session,
   sessionTokenSteps,
-  SPACE_LIMITS,
 } from '@stormglass/core';
 import { KEYS_PER_TURN_MAX } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
@@ -108,13 +107,13 @@ const statusOf = (failure: Failure | undefined): 'succeeded' | 'failed' | 'cance
 
 /** Says what the invocation was waiting for at its deadline. */
 export function timeoutDetail(invocation: Invocation): string {
-  const { timeoutMs } = invocation;
+  const { timeoutMs, plan } = invocation;
   const { state, results } = invocation.attempt;
   if (state.status === 'waiting') return `No worker was free for it within ${timeoutMs} ms.`;
   const awaited =
     state.status === 'merging' ? 'Merging what its sinks had seen' : results.awaited().join(', ');
   const late = `${awaited} did not finish within`;
   return deadlineUsOf(invocation) < requestedDeadlineUs(invocation)
-    ? `${late} ${SPACE_LIMITS.timeoutMs} ms, the limit in this space. Look for a loop that does not end.`
+    ? `${late} ${plan.limits.runningMs} ms, the limit in this space. Look for a loop that does not end.`
     : `${late} ${timeoutMs} ms. Raise "timeoutMs", or look for a function that waits.`;
 }

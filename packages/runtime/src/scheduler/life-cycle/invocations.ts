@@ -35,8 +35,8 @@ import type { InvocationAnswer } from '../../protocol/values/request-identity.ts
 import { lostReason, reasonOf, type RestartReason } from '../../protocol/values/restart-reason.ts';
 import { Pieces } from '../../turns/pieces.ts';
 import { Commits } from '../commit/commits.ts';
-import type { ComputeHistory } from '../placement/compute-history.ts';
-import type { Placements } from '../placement/placements.ts';
+import type { FunctionHistory } from '../placement/function-history.ts';
+import type { Placer } from '../placement/placer.ts';
 import type { Registries } from '../registry/registry.ts';
 import {
   type Attempt,
@@ -61,7 +61,6 @@ import { Answers, timeoutDetail } from './answers.ts';
 import { AttemptWatch } from './attempt-watch.ts';
 import { Dispatcher } from './dispatcher.ts';
 import { RetiredVersions } from './retired-versions.ts';
-import { SpaceDefinitions } from './space-definitions.ts';
 import { SpaceTurns } from './space-turns.ts';
 
 type Writable<Fields> = { -readonly [Name in keyof Fields]: Fields[Name] };
@@ -85,8 +84,8 @@ const transientFailures: ReadonlySet<ProblemType> = new Set([
 export interface InvocationsOptions {
   readonly ports: Ports;
   readonly fleet: Fleet;
-  readonly placements: Placements;
-  readonly computeHistory: ComputeHistory;
+  readonly placer: Placer;
+  readonly history: FunctionHistory;
   readonly registries: Registries;
   readonly ring: Ownership;
   readonly requests: Requests<StorageReply>;
@@ -113,15 +112,15 @@ export interface Move {
 export class Invocations {
   readonly #ports: Ports;
   readonly #fleet: Fleet;
-  readonly #placements: Placements;
-  readonly #computeHistory: ComputeHistory;
+  readonly #placer: Placer;
+  readonly #history: FunctionHistory;
   readonly #onWaiting: () => void;
   readonly #merging: Merging;
   readonly #dispatcher: Dispatcher;
   readonly #watch: AttemptWatch;
   readonly #commits: Commits;
   readonly #answers: Answers;
-  readonly #spaceDefinitions: SpaceDefinitions;
+  readonly #registries: Registries;
   readonly #retired: RetiredVersions;
   readonly #turns = new SpaceTurns();
   readonly #inFlight = new InFlightMap<InvocationId, Owned>();
@@ -136,13 +135,13 @@ export class Invocations {
     const pieces = new Pieces(ports.timers);
     this.#ports = ports;
     this.#fleet = fleet;
-    this.#placements = options.placements;
-    this.#computeHistory = options.computeHistory;
+    this.#placer = options.placer;
+    this.#history = options.history;
     this.#onWaiting = options.onWaiting;
     this.#merging = { mergeSessions: options.strategies.mergeSessions, pieces };
     this.#dispatcher = new Dispatcher(options);
     this.#answers = new Answers({ ports, pieces, clusterStart });
-    this.#spaceDefinitions = new SpaceDefinitions(options);
+    this.#registries = options.registries;
     this.#retired = new RetiredVersions(options);
     this.#commits = new Commits({
       ports,
@@ -172,9 +171,7 @@ export class Invocations {
   }
 
   close(): void {
-    for (const { attempt } of this.#inFlight.values()) {
-      if ('placement' in attempt.state) attempt.state.placement.cancelClaimTimer?.();
-    }
+    this.#placer.close();
     this.#watch.close();
     this.#merging.pieces.close();
   }
@@ -224,7 +221,7 @@ export class Invocations {
     return this.#inFlight.get(invocation)?.attempt.number === attempt;
   }
 
-  isQueueFull(space: SpaceId): boolean {
+  isQueueFull(space: SpaceId | undefined): boolean {
     return this.#turns.isFull(space);
   }
 
@@ -240,28 +237,21 @@ export class Invocations {
     const invocation = openInvocation(request, terms, this.#ports.clock.nowUs());
     this.#inFlight.set(invocation.id, invocation);
     this.#watch.begin(invocation);
-    const { space } = request;
-    if (space === undefined || this.#turns.enter(space, invocation)) this.#beginTurn(invocation);
+    if (this.#turns.enter(invocation)) this.#begin(invocation);
   }
 
   /** Places waiting invocations. Call when a worker has joined or become free. */
   beginWaiting(): void {
-    const rankOf = (one: Invocation): number => this.#placements.rankOf(one);
-    for (const invocation of [...this.#waiting].toSorted((a, b) => rankOf(a) - rankOf(b))) {
+    for (const invocation of this.#placer.inOrder(this.#waiting)) {
       if (this.#fleet.freeWorkers().length === 0) return;
       if (this.#waiting.has(invocation)) this.#begin(invocation);
     }
   }
 
-  #beginTurn(invocation: Invocation): void {
-    this.#spaceDefinitions.onTurn(invocation.plan);
-    this.#begin(invocation);
-  }
-
   /** Places the attempt and starts it; without a worker it goes on waiting. */
   #begin(invocation: Owned): void {
     const isWaiting = this.#waiting.has(invocation);
-    const placement = this.#placements.place(invocation, isWaiting);
+    const placement = this.#placer.place(invocation, isWaiting);
     if (placement === undefined) {
       if (isWaiting) return;
       this.#waiting.add(invocation);
@@ -275,8 +265,8 @@ export class Invocations {
     invocation.isSliced = sliceMs !== undefined;
     invocation.workers =
       attempt.number === 1 ? workersOf(schedule) : cachesOf(schedule, invocation.workers);
-    // The placement has brought the deadline forward.
-    if (plan.space !== undefined) this.#watch.begin(invocation);
+    // The running time counts from here, which brings the deadline forward.
+    if (Number.isFinite(plan.limits.runningMs)) this.#watch.begin(invocation);
     this.#dispatcher.announce(invocation, placement);
     if (conflictKeys.size > 0) this.#dispatcher.pin(invocation, placement);
     else this.#dispatcher.start(invocation, placement);
@@ -300,7 +290,7 @@ export class Invocations {
   onStarted(message: MessageOf<'scheduler.started'>): void {
     const invocation = this.#inFlight.get(message.invocation);
     if (invocation?.attempt.number === message.attempt)
-      this.#placements.spaces?.onStarted(invocation, message.executor);
+      this.#placer.shares.onStarted(invocation, message.executor);
     // Also for an attempt that has been replaced meanwhile, which has made room too.
     this.beginWaiting();
   }
@@ -321,6 +311,11 @@ export class Invocations {
   /** A call of the invocation has blocked a worker's thread. */
   noteComputed(invocation: Owned): void {
     invocation.hasComputed = true;
+  }
+
+  /** From now on, a move would repeat something that the attempt has done. */
+  noteEffect(invocation: Owned): void {
+    invocation.attempt.hasEffects = true;
   }
 
   // From running to committing.
@@ -391,6 +386,16 @@ export class Invocations {
     this.#restart(invocation, reason, request?.participants ?? []);
   }
 
+  /** Stops all these attempts before it begins a new one, so that no new call meets an old one. */
+  moveTogether(invocations: Iterable<Owned>, reason: RestartReason): void {
+    const replaced: Owned[] = [];
+    for (const invocation of invocations) {
+      invocation.moves += 1;
+      if (this.#replaceAttempt(invocation, reason, [])) replaced.push(invocation);
+    }
+    for (const invocation of replaced) this.#begin(invocation);
+  }
+
   onWorkerLost({ worker, failedCall }: MessageOf<'scheduler.worker'>): void {
     for (const invocation of this.inFlight()) {
       const { id, attempt } = invocation;
@@ -424,6 +429,15 @@ export class Invocations {
   }
 
   #restart(invocation: Owned, reason: RestartReason, participants: readonly CacheId[]): void {
+    if (this.#replaceAttempt(invocation, reason, participants)) this.#begin(invocation);
+  }
+
+  /** @returns whether there is a new attempt; at the attempt limit the invocation fails instead */
+  #replaceAttempt(
+    invocation: Owned,
+    reason: RestartReason,
+    participants: readonly CacheId[],
+  ): boolean {
     const { cause, conflicts, minimumVersions } = reason;
     this.#stop(invocation, participants);
     invocation.conflictKeys = new Set([...invocation.conflictKeys, ...conflicts]);
@@ -434,10 +448,10 @@ export class Invocations {
         type: 'unavailable',
         detail: `${attempt.number} attempts did not complete; the last one stopped because: ${cause}`,
       });
-      return;
+      return false;
     }
     invocation.attempt = attemptAfter(attempt, plan, cause);
-    this.#begin(invocation);
+    return true;
   }
 
   /** Ends the attempt everywhere, without a commit. */
@@ -454,7 +468,7 @@ export class Invocations {
     const { state } = invocation.attempt;
     invocation.attempt.state = ENDED;
     this.#waiting.delete(invocation);
-    if ('placement' in state) this.#placements.release(invocation, state.placement);
+    if ('placement' in state) this.#placer.release(invocation, state.placement);
   }
 
   // The end.
@@ -466,14 +480,14 @@ export class Invocations {
     answer?: InvocationAnswer,
   ): void {
     const { number: attempt, state } = invocation.attempt;
-    this.#placements.spaces?.onOutcome(invocation, undefined);
+    this.#placer.shares.onOutcome(invocation, undefined);
     const notice = { caches: session.participants, committed, final: true, attempt };
     this.#commits.notifyCaches(invocation, notice, () => {
       const computedUs =
         invocation.hasComputed && 'placement' in state
           ? this.#ports.clock.nowUs() - state.placement.placedUs
           : 0;
-      this.#computeHistory.noteDone(invocation, computedUs);
+      this.#history.noteDone(invocation, computedUs);
       if (this.#fleet.isTaken) this.#fleet.noteDone(invocation.id);
       if (answer !== undefined) this.#close(invocation, answer);
       else this.#answers.ofSuccess(invocation, session, (made) => this.#close(invocation, made));
@@ -498,15 +512,15 @@ export class Invocations {
   cancelSpace(space: SpaceId, then: () => void): void {
     for (const { id } of this.#turns.invocationsOf(space).toReversed()) this.cancel(id);
     this.#turns.whenEmpty(space, () => {
-      this.#placements.spaces?.forget(space);
-      this.#spaceDefinitions.forget(space);
+      this.#placer.shares.forget(space);
+      this.#registries.dropIfEmpty(space);
       then();
     });
   }
 
-  /** Call when a function version of `main` has been replaced or deleted. */
+  /** Call when a function version has been replaced or deleted. */
   onRetired(definition: FunctionDefinition): void {
-    this.#retired.onRetired(definition, this.#inFlight.values());
+    this.#retired.onRetired(definition, this.inFlight());
   }
 
   #fail(invocation: Invocation, failure: Failure): void {
@@ -514,7 +528,7 @@ export class Invocations {
       this.#repeat(invocation, failure.detail);
       return;
     }
-    this.#placements.spaces?.onOutcome(invocation, failure);
+    this.#placer.shares.onOutcome(invocation, failure);
     this.#stop(invocation, []);
     this.#answerFailure(invocation, failure);
   }
@@ -534,10 +548,10 @@ export class Invocations {
     this.#ended.add(id);
     this.#completed += 1;
     this.#endAttempt(invocation);
-    const next = plan.space === undefined ? undefined : this.#turns.leave(plan.space, invocation);
+    const next = this.#turns.leave(invocation);
     this.#answers.send(invocation, answer);
     if (this.#waiting.size > 0) this.beginWaiting();
-    if (next?.attempt.state.status === 'waiting') this.#beginTurn(next);
+    if (next?.attempt.state.status === 'waiting') this.#begin(next);
   }
 }
 

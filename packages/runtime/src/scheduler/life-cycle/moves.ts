@@ -1,25 +1,39 @@
 /**
- * Decides when an attempt is moved: restarted elsewhere because it, or a call beside it, keeps a worker's
- * thread from the others. A move does not count against the limit of attempts.
+ * Decides when an attempt is moved, which restarts it without counting against the limit of attempts
+ * (docs/adr/0022-one-isolation-policy.md). An attempt moves if
+ *
+ * - it has exceeded its time slice, or its function has just done so in another attempt;
+ * - it is about to have an effect, and a cut-off could still end it;
+ * - a long or a bulk call beside it holds it up.
+ *
+ * An attempt that has had an effect is never moved.
  */
-import type { NodeId, SpaceId, WorkerId } from '@stormglass/core';
-import { HELD_UP_MS, LONG_CALL_MS, OVERTIME_MS, SLICE_MS } from '../../limits.ts';
+import { functionVersionId, type InvocationId, type NodeId, type WorkerId } from '@stormglass/core';
+import {
+  BULK_NEIGHBOUR_MS,
+  HELD_UP_MS,
+  LONG_CALL_MS,
+  OVERTIME_MS,
+  SLICE_MS,
+} from '../../limits.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import { lostReason, type RestartReason } from '../../protocol/values/restart-reason.ts';
-import type { ComputeHistory } from '../placement/compute-history.ts';
-import type { Placements } from '../placement/placements.ts';
+import { hasBulkWork } from '../placement/bulk-calls.ts';
+import type { FunctionHistory } from '../placement/function-history.ts';
+import type { Placer } from '../placement/placer.ts';
+import { definitionAt } from '../registry/plan.ts';
 import { placementUnderWay } from '../state/attempt.ts';
 import type { Invocation } from '../state/invocation.ts';
-import { workersOf } from '../state/placement.ts';
+import { type Placement, workersOf } from '../state/placement.ts';
 import type { ComputingCall, Fleet, WorkerState } from '../workers/fleet.ts';
 import type { Invocations, Move } from './invocations.ts';
 
 export interface MovesOptions {
   readonly clock: Clock;
   readonly fleet: Fleet;
-  readonly placements: Placements;
-  readonly computeHistory: ComputeHistory;
+  readonly placer: Placer;
+  readonly history: FunctionHistory;
   readonly invocations: Invocations;
   /** The set of blocked workers may have changed. */
   readonly onChange: () => void;
@@ -28,6 +42,15 @@ export interface MovesOptions {
 }
 
 type Computing = NonNullable<MessageOf<'scheduler.busy'>['computing']>;
+
+interface Movable {
+  readonly invocation: Invocation;
+  readonly placement: Placement;
+  readonly workers: readonly WorkerId[];
+}
+
+/** Stands in a cause for a function of another space. */
+const UNNAMED = 'A function';
 
 export class Moves {
   readonly #options: MovesOptions;
@@ -48,6 +71,30 @@ export class Moves {
     this.#cutOff(invocation, message.reason, message);
   }
 
+  /**
+   * A call is about to flush or to send a message.
+   * @returns whether it may; if not, its attempt has ended
+   */
+  allowEffect(call: {
+    readonly invocation: InvocationId;
+    readonly attempt: number;
+    readonly node: NodeId;
+  }): boolean {
+    const invocation = this.#invocations.current(call);
+    const definition = invocation && definitionAt(invocation.plan, call.node);
+    if (invocation === undefined || definition === undefined) return false;
+    const { plan } = invocation;
+    // A cut-off ends all calls in an isolate. Unless the space runs one invocation at a time, a call of any
+    // other function of the DAG could restart this attempt that way.
+    const exposed = plan.limits.isSerial ? [functionVersionId(definition)] : plan.versionIds;
+    // Later attempts of these functions get no time slice, so this happens once.
+    const first = exposed.filter((id) => this.#options.history.noteEffect(id));
+    if (first.length > 0) this.#endSlices(first, definition.name);
+    if (this.#invocations.current(call) === undefined) return false;
+    this.#invocations.noteEffect(invocation);
+    return true;
+  }
+
   /** A worker's watchdog says which call, if any, blocks the thread that all its functions share. */
   onBusy({ worker, computing }: MessageOf<'scheduler.busy'>): void {
     const state = this.#fleet.worker(worker);
@@ -61,19 +108,54 @@ export class Moves {
     }
   }
 
+  /** Small attempts that were placed on the worker just before the report go to one without bulk work. */
   onBulk(message: MessageOf<'scheduler.bulk'>): void {
-    const invocation = this.#invocations.current(message);
-    if (invocation === undefined) return;
-    const { bulk, placer } = this.#options.placements;
+    const culprit = this.#invocations.current(message);
+    if (culprit === undefined) return;
+    const { placer, clock } = this.#options;
     const { worker } = message;
-    bulk.onReported(invocation, worker);
-    for (const other of this.#invocations.inFlight()) {
-      if (!bulk.isHeldUp(other, worker) || !placer.isSliceable(other.plan)) continue;
-      const name =
-        other.plan.space === invocation.plan.space ? invocation.plan.label : 'A function';
-      const reason = lostReason(`${name} moves much data on ${worker}.`);
-      this.#invocations.move(other, { reason });
+    const nowUs = clock.nowUs();
+    placer.bulk.onReported(culprit, worker);
+    for (const { invocation, placement, workers } of this.#movable()) {
+      if (!workers.includes(worker) || nowUs - placement.placedUs >= BULK_NEIGHBOUR_MS * 1_000)
+        continue;
+      if (placer.bulk.has(invocation) || placement.isUntried || placement.isAlone) continue;
+      if (this.#fleet.freeWorkers().every((other) => hasBulkWork(other, nowUs))) return;
+      const name = isSameSpace(invocation, culprit) ? culprit.plan.label : UNNAMED;
+      this.#invocations.move(invocation, {
+        reason: lostReason(`${name} moves much data on ${worker}.`),
+      });
     }
+  }
+
+  /** The attempts that are under way and have had no effect. Each is checked only when its turn comes. */
+  *#movable(): Generator<Movable> {
+    for (const invocation of this.#invocations.inFlight()) {
+      const placement = placementUnderWay(invocation.attempt);
+      if (placement === undefined || invocation.attempt.hasEffects) continue;
+      yield { invocation, placement, workers: workersOf(placement.schedule) };
+    }
+  }
+
+  /**
+   * Moves the time-sliced attempts of these function versions. Their other attempts on the same workers move
+   * too, because a cut-off may have ended them already.
+   */
+  #endSlices(versionIds: readonly string[], name: string): void {
+    const usesIt = ({ invocation }: Movable): boolean =>
+      invocation.plan.versionIds.some((id) => versionIds.includes(id));
+    const sliced = this.#movable().filter(
+      (one) => usesIt(one) && one.placement.sliceMs !== undefined,
+    );
+    const unsafe = new Set(sliced.flatMap(({ workers }) => workers));
+    const reason = lostReason(`${name} flushes or sends: it begins again without a time slice.`);
+    const moving = this.#movable().filter(
+      (one) => usesIt(one) && one.workers.some((worker) => unsafe.has(worker)),
+    );
+    this.#invocations.moveTogether(
+      moving.map(({ invocation }) => invocation),
+      reason,
+    );
   }
 
   #onComputing(worker: WorkerState, computing: Computing): void {
@@ -114,12 +196,10 @@ export class Moves {
 
   /** Records that the call of a node has blocked its thread for `forMs`. */
   #noteComputing(invocation: Invocation, node: NodeId, forMs: number): void {
-    this.#invocations.noteComputed(invocation);
-    const { dag, definitions } = invocation.plan;
-    const name = dag.nodes.find((one) => one.id === node)?.function;
-    const definition = name === undefined ? undefined : definitions.get(name);
+    const definition = definitionAt(invocation.plan, node);
     if (definition !== undefined)
-      this.#options.computeHistory.noteLong(invocation, definition, forMs);
+      this.#options.history.noteLong(invocation, functionVersionId(definition), forMs);
+    this.#invocations.noteComputed(invocation);
   }
 
   /**
@@ -129,7 +209,7 @@ export class Moves {
    */
   #cutOffIfLast(worker: WorkerState, call: ComputingCall): boolean {
     const invocation = this.#slicedOf(call);
-    const { mayGrow } = this.#options.placements.placer;
+    const { mayGrow } = this.#options.placer;
     if (invocation === undefined || this.#fleet.untaken > 0 || mayGrow) return false;
     // The call that began last has the least to lose.
     const isLater = ({ computing }: WorkerState): boolean =>
@@ -143,43 +223,35 @@ export class Moves {
     return true;
   }
 
-  /** The call's invocation, if it is in `main` and that attempt runs with a time slice. */
+  /** The call's invocation, if that attempt runs with a time slice. */
   #slicedOf(call: ComputingCall): Invocation | undefined {
     const invocation = this.#invocations.current(call);
-    return invocation?.isSliced === true && invocation.plan.space === undefined
-      ? invocation
-      : undefined;
+    return invocation?.isSliced === true ? invocation : undefined;
   }
 
-  #cutOff(invocation: Invocation, reason: RestartReason, request?: Move['request']): void {
-    this.#invocations.move(invocation, { reason, isCutOff: true, request });
-    this.#moveLong(invocation.plan.space, reason);
-  }
-
-  /** Restarts the other time-sliced attempts that are now expected to be cut off too. */
-  #moveLong(space: SpaceId | undefined, reason: RestartReason): void {
-    const unnamed = lostReason('A function computes for long: it gets a worker of its own.');
-    for (const invocation of this.#invocations.inFlight()) {
-      const { plan, attempt } = invocation;
-      if (placementUnderWay(attempt)?.sliceMs === undefined) continue;
-      if (!this.#options.computeHistory.isLong(invocation)) continue;
-      // In `main`, a call that computes in short turns may keep the worker that it has taken.
-      if (plan.space === undefined && this.#isComputing(invocation)) continue;
-      this.#invocations.move(invocation, { reason: plan.space === space ? reason : unnamed });
+  /** Moves the attempt, and the other time-sliced ones that are now expected to be cut off too. */
+  #cutOff(culprit: Invocation, reason: RestartReason, request?: Move['request']): void {
+    this.#invocations.move(culprit, { reason, isCutOff: true, request });
+    const unnamed = lostReason(`${UNNAMED} computes for long: it gets a worker of its own.`);
+    for (const { invocation, placement } of this.#movable()) {
+      if (placement.sliceMs === undefined || !this.#options.history.isLong(invocation)) continue;
+      // A call that computes in short turns may keep the worker that it has taken.
+      if (this.#isComputing(invocation)) continue;
+      this.#invocations.move(invocation, {
+        reason: isSameSpace(invocation, culprit) ? reason : unnamed,
+      });
     }
   }
 
-  /** Restarts elsewhere the attempts that a blocking call on this worker holds up. */
+  /** Moves the attempts that a blocking call on this worker holds up. */
   #moveFrom({ id }: WorkerState, call: ComputingCall): void {
     const nowUs = this.#options.clock.nowUs();
-    for (const invocation of this.#invocations.inFlight()) {
-      const placement = placementUnderWay(invocation.attempt);
-      if (placement === undefined || !workersOf(placement.schedule).includes(id)) continue;
-      // A restart would repeat the writes of a flush.
-      if (invocation.attempt.commits.hasFlushed || this.#isComputing(invocation)) continue;
+    const culprit = this.#invocations.get(call.invocation);
+    for (const { invocation, placement, workers } of this.#movable()) {
+      if (!workers.includes(id) || this.#isComputing(invocation)) continue;
       const hadBegun = call.sinceUs - placement.placedUs > LONG_CALL_MS * 1_000;
       if (hadBegun && nowUs - call.sinceUs <= HELD_UP_MS * 1_000) continue;
-      const name = invocation.plan.space === undefined ? call.function : 'A function';
+      const name = isSameSpace(invocation, culprit) ? call.function : UNNAMED;
       const reason = lostReason(`${name} computes on ${id}, and nothing else runs there.`);
       this.#invocations.move(invocation, { reason });
     }
@@ -193,3 +265,6 @@ export class Moves {
       );
   }
 }
+
+const isSameSpace = ({ plan }: Invocation, other: Invocation | undefined): boolean =>
+  other !== undefined && other.plan.space === plan.space;

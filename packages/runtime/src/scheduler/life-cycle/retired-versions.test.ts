@@ -1,11 +1,12 @@
+import { qualify } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import { startScheduler } from '../../testkit/scheduler-stage.ts';
 
-function start(workers: number) {
+function start(workers: number, space?: string) {
   const pool = startScheduler(workers);
   const { scheduler, stage } = pool;
-  const envelope = { request: 1, from: 'client' };
+  const envelope = { request: 1, from: 'client', space };
   const register = (change: MessageOf<'scheduler.register'>['change']): void => {
     scheduler.receive({ type: 'scheduler.register', ...envelope, change });
     for (const { request } of stage.take('storage.merge'))
@@ -72,4 +73,15 @@ test('[SCHED14] an invocation that waits for a worker keeps its deleted function
   expect(evicted()).toEqual([]);
   cancel('waiting');
   expect(evicted()).toEqual(['f@1']);
+});
+
+test('[SPACE3] executors evict a space’s replaced version once its run has ended', () => {
+  const { put, call, cancel, evicted } = start(2, 'a');
+  put('f');
+  call('f', 'first');
+  put('f');
+  call('f', 'second');
+  expect(evicted()).toEqual([]);
+  cancel('first');
+  expect(evicted()).toEqual([qualify('a', 'f@1'), qualify('a', 'f@1')]);
 });

@@ -1,48 +1,67 @@
 /**
- * Evicts the replaced and deleted function versions of `main` once no invocation uses them. An invocation
- * keeps its plan over all attempts, and a new one never gets a retired version, so the users only get fewer.
+ * Evicts replaced and deleted function versions from the executors once no invocation uses them. An
+ * invocation keeps its plan over all attempts, and a new one never gets a retired version, so the users only
+ * get fewer.
  */
-import { type FunctionDefinition, functionVersionId } from '@stormglass/core';
-import { type EvictionOptions, evictVersions } from './evict-versions.ts';
-import type { Invocation } from '../state/invocation.ts';
+import { type FunctionDefinition, functionVersionId, qualify } from '@stormglass/core';
+import type { Ports } from '../../ports/ports.ts';
+import { executorAddress } from '../../protocol/address.ts';
+import type { FunctionHistory } from '../placement/function-history.ts';
 import type { Plan } from '../registry/plan.ts';
+import type { Registries } from '../registry/registry.ts';
+import type { Invocation } from '../state/invocation.ts';
+import type { Fleet } from '../workers/fleet.ts';
+
+export interface RetiredVersionsOptions {
+  readonly ports: Ports;
+  readonly fleet: Fleet;
+  readonly registries: Registries;
+  readonly history: FunctionHistory;
+}
 
 export class RetiredVersions {
-  readonly #options: EvictionOptions;
-  /** Retired version → the number of invocations that still use it. Plans of `main` share these objects. */
-  readonly #users = new Map<FunctionDefinition, number>();
+  readonly #options: RetiredVersionsOptions;
+  /** By version id, with the number of invocations that still use the version. */
+  readonly #used = new Map<string, { readonly definition: FunctionDefinition; users: number }>();
 
-  constructor(options: EvictionOptions) {
+  constructor(options: RetiredVersionsOptions) {
     this.#options = options;
   }
 
   /** Call when the registry no longer has the version. `inFlight` includes waiting invocations. */
-  onRetired(definition: FunctionDefinition, inFlight: Iterable<Invocation>): void {
-    let users = 0;
-    for (const { plan } of inFlight) {
-      if (plan.definitions.get(definition.name) === definition) users += 1;
-    }
-    this.#setUsers(definition, users);
+  onRetired(definition: FunctionDefinition, inFlight: readonly Invocation[]): void {
+    const id = functionVersionId(definition);
+    const users = inFlight.filter(({ plan }) => plan.versionIds.includes(id)).length;
+    if (users > 0) this.#used.set(id, { definition, users });
+    else this.#evict(definition);
   }
 
   /** Call once when an invocation has ended. */
-  onEnded({ definitions }: Plan): void {
-    if (this.#users.size === 0) return;
-    for (const definition of definitions.values()) {
-      const users = this.#users.get(definition);
-      if (users !== undefined) this.#setUsers(definition, users - 1);
+  onEnded({ versionIds }: Plan): void {
+    if (this.#used.size === 0) return;
+    for (const id of versionIds) {
+      const retired = this.#used.get(id);
+      if (retired === undefined) continue;
+      retired.users -= 1;
+      if (retired.users === 0) this.#evict(retired.definition);
     }
   }
 
-  #setUsers(definition: FunctionDefinition, users: number): void {
-    if (users > 0) {
-      this.#users.set(definition, users);
-      return;
+  /** Tells every executor, because after a lost message the fleet does not know which ones hold a version. */
+  #evict(definition: FunctionDefinition): void {
+    const { ports, fleet, registries, history } = this.#options;
+    const { space, name } = definition;
+    const id = functionVersionId(definition);
+    this.#used.delete(id);
+    history.forget(id);
+    fleet.evict(id);
+    for (const executor of fleet.workers().flatMap(({ executors }) => executors)) {
+      ports.transport.send(executorAddress(executor.id), {
+        type: 'executor.evict',
+        versionIds: [id],
+      });
     }
-    this.#users.delete(definition);
-    evictVersions([functionVersionId(definition)], this.#options);
-    const { fleet, registries } = this.#options;
     // A replaced function stays warm, since its new version may have run already.
-    if (registries.of().function(definition.name) === undefined) fleet.forgetWarm(definition.name);
+    if (registries.of(space).function(name) === undefined) fleet.forgetWarm(qualify(space, name));
   }
 }

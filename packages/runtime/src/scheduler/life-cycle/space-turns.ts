@@ -1,7 +1,7 @@
 /**
  * Lets each limited space run one invocation at a time, in order of arrival.
  */
-import { SPACE_LIMITS, type SpaceId } from '@stormglass/core';
+import { MAIN_SPACE, SPACE_LIMITS, type SpaceId } from '@stormglass/core';
 import { INVOCATIONS_MAX } from '../../limits.ts';
 import type { Invocation } from '../state/invocation.ts';
 
@@ -22,13 +22,15 @@ export class SpaceTurns {
     return this.#queues.get(space)?.invocations ?? [];
   }
 
-  isFull(space: SpaceId): boolean {
+  isFull(space: SpaceId = MAIN_SPACE): boolean {
     const { length } = this.invocationsOf(space);
     return length > SPACE_LIMITS.waitingRuns || (length > 0 && this.#size >= QUEUED_MAX);
   }
 
   /** @returns whether the invocation has the turn at once */
-  enter(space: SpaceId, invocation: Invocation): boolean {
+  enter(invocation: Invocation): boolean {
+    const { space = MAIN_SPACE, limits } = invocation.plan;
+    if (!limits.isSerial) return true;
     const queue = this.#queues.get(space) ?? { invocations: [], onEmpty: [] };
     this.#queues.set(space, queue);
     this.#size += 1;
@@ -36,7 +38,8 @@ export class SpaceTurns {
   }
 
   /** @returns the invocation to which the turn passes, if it does */
-  leave(space: SpaceId, invocation: Invocation): Invocation | undefined {
+  leave(invocation: Invocation): Invocation | undefined {
+    const { space = MAIN_SPACE } = invocation.plan;
     const queue = this.#queues.get(space);
     const index = queue?.invocations.indexOf(invocation) ?? -1;
     if (queue === undefined || index === -1) return undefined;

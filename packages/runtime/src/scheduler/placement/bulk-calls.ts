@@ -4,15 +4,9 @@
  * small calls away from these workers and sends the next bulk call there.
  */
 import type { Schedule, WorkerId } from '@stormglass/core';
-import {
-  BULK_AFTERMATH_MS,
-  BULK_BYTES_MIN,
-  BULK_KEYS_MIN,
-  BULK_NEIGHBOUR_MS,
-} from '../../limits.ts';
+import { BULK_AFTERMATH_MS, BULK_BYTES_MIN, BULK_KEYS_MIN } from '../../limits.ts';
 import type { Clock } from '../../ports/clock.ts';
-import { hasBulkWork, type Fleet, type WorkerState } from '../workers/fleet.ts';
-import { placementUnderWay } from '../state/attempt.ts';
+import type { Fleet, WorkerState } from '../workers/fleet.ts';
 import type { Invocation } from '../state/invocation.ts';
 import { workersOf } from '../state/placement.ts';
 import type { Plan } from '../registry/plan.ts';
@@ -22,6 +16,10 @@ interface BulkAttempt {
   /** A worker has reported the bulk call; until then it is only expected. */
   isConfirmed: boolean;
 }
+
+/** Whether a bulk call runs on the worker, or has ended there a moment ago. */
+export const hasBulkWork = ({ bulkAttempts, bulkUntilUs }: WorkerState, nowUs: number): boolean =>
+  bulkAttempts > 0 || nowUs < bulkUntilUs;
 
 export class BulkCalls {
   readonly #fleet: Fleet;
@@ -49,20 +47,22 @@ export class BulkCalls {
     this.#plans.add(invocation.plan);
   }
 
-  /** Whether the invocation is small, was placed on the worker just before the bulk report, and can move. */
-  isHeldUp(invocation: Invocation, worker: WorkerId): boolean {
+  /** Whether the invocation's attempt has made a bulk call, or is expected to. */
+  has(invocation: Invocation): boolean {
+    return this.#attempts.has(invocation);
+  }
+
+  /**
+   * Small calls avoid workers with bulk work. A bulk call prefers the worker of the previous bulk call, which
+   * has its keys cached, unless that call still runs. `undefined` where no worker has bulk work.
+   */
+  preferredWorkers(isBulk: boolean): ReadonlySet<WorkerId> | undefined {
+    const free = this.#fleet.freeWorkers();
     const nowUs = this.#clock.nowUs();
-    const placement = placementUnderWay(invocation.attempt);
-    return (
-      placement !== undefined &&
-      !this.#attempts.has(invocation) &&
-      !placement.isUntried &&
-      !placement.isLong &&
-      !invocation.attempt.commits.hasFlushed &&
-      nowUs - placement.placedUs < BULK_NEIGHBOUR_MS * 1_000 &&
-      workersOf(placement.schedule).includes(worker) &&
-      this.#fleet.freeWorkers().some((other) => !hasBulkWork(other, nowUs))
-    );
+    if (!free.some((worker) => hasBulkWork(worker, nowUs))) return undefined;
+    const available = free.filter(({ bulkAttempts }) => bulkAttempts === 0);
+    const fitting = available.filter((worker) => hasBulkWork(worker, nowUs) === isBulk);
+    return new Set((fitting.length > 0 ? fitting : available).map(({ id }) => id));
   }
 
   onEnded(invocation: Invocation): void {

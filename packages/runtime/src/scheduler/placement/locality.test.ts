@@ -1,7 +1,7 @@
 import type { Key, NodeId } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { Fleet } from '../workers/fleet.ts';
-import { placeByLocality, type PlacementRequest } from './placer.ts';
+import { placeByLocality, type PlacementRequest } from './locality.ts';
 
 const fleetOf = (...workers: string[]): Fleet => {
   const fleet = new Fleet();

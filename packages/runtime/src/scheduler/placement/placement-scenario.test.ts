@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { UTILISATION_PERIOD_MS } from '../../limits.ts';
 import { Fleet } from '../workers/fleet.ts';
-import { placeByLocality, type PlacementRequest } from './placer.ts';
+import { placeByLocality, type PlacementRequest } from './locality.ts';
 
 // X2: which executor the policy chooses. Every executor runs every function, so "pinned on E1, E2 and E3"
 // is a fleet of these three on separate workers. Ties go to the lowest load instead of a random draw, which

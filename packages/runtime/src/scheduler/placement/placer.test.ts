@@ -2,11 +2,13 @@ import { type FunctionDefinition, must } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { RoleStage } from '../../testkit/role-stage.ts';
 import { Fleet } from '../workers/fleet.ts';
+import { openInvocation } from '../state/invocation.ts';
+import { FunctionHistory } from './function-history.ts';
 import { Placer } from './placer.ts';
 import { makePlan, type Plan } from '../registry/plan.ts';
 import { Registry } from '../registry/registry.ts';
 
-const NO_WAITERS = new Map<string, readonly string[]>();
+const reservation = { invocation: 'long', sinceUs: 0, lapses: true };
 const slow: FunctionDefinition = {
   name: 'slow',
   version: 1,
@@ -27,15 +29,31 @@ function planOfSlow(): Plan {
 }
 
 function stageOfTwo() {
-  const { clock } = new RoleStage().ports;
+  const { ports } = new RoleStage();
   const fleet = new Fleet();
   for (const worker of ['w1', 'w2']) fleet.join(worker, [`${worker}/e1`]);
-  const placer = new Placer(fleet, clock, 10);
-  const plan = planOfSlow();
-  const workerFor = (isLong: boolean): string | undefined =>
-    placer
-      .place(plan, NO_WAITERS, { isLong, isBulk: false, isUntried: false })
-      ?.schedule.get('slow')?.worker;
+  const placer = new Placer({
+    ports,
+    fleet,
+    history: new FunctionHistory(ports.clock),
+    place: undefined,
+    workersMax: 10,
+    inFlight: () => [],
+    onIdle: () => {},
+    onRoom: () => {},
+  });
+  const request = {
+    ...({ type: 'scheduler.invoke', request: 1, from: 'client', invocation: 'i1' } as const),
+    ...{ target: { function: 'slow' }, arguments: new Map(), trace: false },
+  };
+  const opened = openInvocation(request, { plan: planOfSlow(), level: 'lww', timeoutMs: 1_000 }, 0);
+  /** Where a call would be placed; it leaves the fleet as it was. */
+  function workerFor(isLong: boolean): string | undefined {
+    const invocation = { ...opened, wasCutOff: isLong };
+    const placement = placer.place(invocation, false);
+    if (placement !== undefined) placer.release(invocation, placement);
+    return placement?.schedule.get('slow')?.worker;
+  }
   return { fleet, workerFor };
 }
 
@@ -44,7 +62,7 @@ test('[POOL4] a long call waits if the other worker is blocked, but not if it is
   fleet.suspect('w1', true);
   expect(workerFor(true)).toBe('w2');
   fleet.suspect('w1', false);
-  fleet.hold('w1', { id: 'long', isLong: true, placedUs: 0 });
+  fleet.reserve('w1', reservation);
   expect(workerFor(true)).toBeUndefined();
   expect(workerFor(false)).toBe('w2');
 });
@@ -58,7 +76,7 @@ test('[POOL4] on a quiet cluster a function stays where it was when it turns out
 
 test('[POOL4] short calls keep their worker when another one joins for a long call', () => {
   const { fleet, workerFor } = stageOfTwo();
-  for (const worker of ['w1', 'w2']) fleet.hold(worker, { id: 'long', isLong: true, placedUs: 0 });
+  for (const worker of ['w1', 'w2']) fleet.reserve(worker, reservation);
   fleet.join('w3', ['w3/e1'], true);
   expect(workerFor(false)).toBe('w3');
   fleet.warm(must(fleet.executor('w3/e1'), 'it has joined'), 'short');

@@ -1,290 +1,322 @@
 /**
- * Chooses an executor for every node of a plan. The schedule for an idle fleet is cached until the fleet
- * changes.
+ * Decides where an attempt runs, by one policy for all spaces (docs/adr/0022-one-isolation-policy.md):
  *
- * One worker always stays responsive: if no other worker is sure to be free, functions get time slices, and
- * functions expected to compute for long wait for a dedicated worker.
+ * - An attempt shares workers, and its functions get a time slice.
+ * - One that was cut off, or whose function is known to compute for long, reserves workers of its own. It
+ *   waits rather than take the last free one.
+ * - One whose function is known to have effects gets no time slice, since a cut-off would repeat them.
+ *
+ * Spaces differ only in their `RunLimits`. Where those let an attempt share workers without a time slice, it
+ * gets none while it could delay nobody.
  */
-import {
-  type DagEdge,
-  type DagNode,
-  type InvocationId,
-  type Key,
-  must,
-  type NodeId,
-  qualify,
-  type Schedule,
-  type SpaceId,
-  type WorkerId,
-} from '@stormglass/core';
-import { SLICE_MS, UTILISATION_MAX, UTILISATION_PERIOD_MS } from '../../limits.ts';
-import type { Clock } from '../../ports/clock.ts';
-import { type ExecutorState, type Fleet, hasBulkWork, type WorkerState } from '../workers/fleet.ts';
-import { workersOf } from '../state/placement.ts';
+import type { ExecutorId, InvocationId, Key, NodeId, Schedule, WorkerId } from '@stormglass/core';
+import { MAIN_RUN_LIMITS, type RunLimits, SLICE_MS } from '../../limits.ts';
+import type { Ports } from '../../ports/ports.ts';
+import type { Cancel } from '../../ports/timers.ts';
+import type { MessageOf } from '../../protocol/role-message.ts';
 import type { Plan } from '../registry/plan.ts';
+import { isUnderWay, scheduleOf } from '../state/attempt.ts';
+import type { Invocation } from '../state/invocation.ts';
+import { type Placement, workersOf } from '../state/placement.ts';
+import type { Fleet, WorkerState } from '../workers/fleet.ts';
+import { BulkCalls, hasBulkWork } from './bulk-calls.ts';
+import type { FunctionHistory } from './function-history.ts';
+import { placeByLocality, type PlacementRequest } from './locality.ts';
+import { SpaceShares } from './space-shares.ts';
 
-interface CachedSchedule {
-  readonly revision: number;
-  readonly schedule: Schedule;
-}
-
-export interface Placed {
-  readonly schedule: Schedule;
-  readonly sliceMs: number | undefined;
-}
+type Placed = Pick<Placement, 'schedule' | 'sliceMs'>;
 
 /** Places one attempt instead of the policy. Returns `undefined` to wait until a worker joins. */
 export type PlaceAttempt = (invocation: InvocationId, attempt: number) => Placed | undefined;
 
-/** The behaviour that earlier calls predict for an invocation. */
-export interface Expectation {
-  readonly isLong: boolean;
+export interface PlacerOptions {
+  readonly ports: Ports;
+  readonly fleet: Fleet;
+  readonly history: FunctionHistory;
+  readonly place: PlaceAttempt | undefined;
+  /** The limit of the worker pool; 0 without a pool. */
+  readonly workersMax: number;
+  readonly inFlight: () => readonly Invocation[];
+  /** An executor of the worker has no placed nodes left. */
+  readonly onIdle: (worker: WorkerId) => void;
+  /** A worker may have become free for waiting invocations. */
+  readonly onRoom: () => void;
+}
+
+/** An attempt's expected behaviour, and the limits of its space. */
+interface Needs {
+  readonly limits: RunLimits;
+  /** It gets workers of its own. */
+  readonly isAlone: boolean;
+  readonly hasEffects: boolean;
   readonly isBulk: boolean;
-  /** One of its functions has never succeeded. */
   readonly isUntried: boolean;
 }
 
-/** A function that flushes or sends may have a visible effect before it is cut off. */
-const hasEffects = /\b(?:flush|send)\b/u;
+/** Slices shrink with the load, so that those of all placed work add up to about this. */
+const ROUND_MS = 200;
 
 export class Placer {
+  readonly shares: SpaceShares;
+  readonly bulk: BulkCalls;
+  readonly #options: PlacerOptions;
   readonly #fleet: Fleet;
-  readonly #clock: Clock;
-  readonly #workersMax: number;
-  readonly #withEffects: () => ReadonlySet<WorkerId>;
-  readonly #idle = new WeakMap<Plan, CachedSchedule>();
-  readonly #sliceable = new WeakMap<Plan, boolean>();
+  /** The schedule on an idle fleet, valid until the fleet changes. */
+  readonly #idle = new WeakMap<Plan, { readonly revision: number; readonly schedule: Schedule }>();
+  /** Invocation → cancels the timer at which its reservation lapses. */
+  readonly #lapses = new Map<InvocationId, Cancel>();
 
-  /**
-   * @param workersMax the limit of the worker pool; 0 without a pool
-   * @param withEffects the workers whose attempts cannot move away from a long call
-   */
-  constructor(
-    fleet: Fleet,
-    clock: Clock,
-    workersMax: number,
-    withEffects: () => ReadonlySet<WorkerId> = () => new Set(),
-  ) {
-    this.#withEffects = withEffects;
-    this.#fleet = fleet;
-    this.#clock = clock;
-    this.#workersMax = workersMax;
+  constructor(options: PlacerOptions) {
+    this.#options = options;
+    this.#fleet = options.fleet;
+    this.shares = new SpaceShares(options.workersMax);
+    this.bulk = new BulkCalls(options.fleet, options.ports.clock);
   }
 
-  /** `undefined` if the invocation has to wait for a worker. */
-  place(
-    plan: Plan,
-    refs: ReadonlyMap<NodeId, readonly Key[]>,
-    { isLong, isBulk, isUntried }: Expectation,
-  ): Placed | undefined {
-    const fleet = this.#fleet;
-    const free = fleet.freeWorkers();
-    const nowUs = this.#clock.nowUs();
-    const preferred = preferredOf(free, isBulk, nowUs);
-    const isIdle = fleet.load === 0 && refs.size === 0 && !isLong && preferred === undefined;
-    const known = isIdle ? this.#idle.get(plan) : undefined;
-    if (known?.revision === fleet.revision) {
-      return { schedule: known.schedule, sliceMs: this.#sliceFor(plan, known.schedule) };
-    }
-    const needsAnother = isLong || (isUntried && !this.isSliceable(plan));
-    if (needsAnother && fleet.untaken === 1 && this.#isShared) return undefined;
-    const { nodes, edges } = plan.dag;
-    const schedule = placeByLocality(
-      {
-        nodes,
-        edges,
-        order: plan.order,
-        keysOf: (node) => refs.get(node) ?? [],
-        nowUs,
-        preferred,
-        spared:
-          isLong && free.length > 1 ? sparedOf(free, this.#withEffects(), fleet, nowUs) : undefined,
-      },
-      fleet,
-    );
-    if (schedule === undefined) return undefined;
-    if (isIdle) this.#idle.set(plan, { revision: fleet.revision, schedule });
-    return { schedule, sliceMs: isLong ? undefined : this.#sliceFor(plan, schedule) };
+  close(): void {
+    for (const cancel of this.#lapses.values()) cancel();
   }
 
   /** Whether the pool may add a worker. */
   get mayGrow(): boolean {
-    return this.#fleet.size < this.#workersMax;
+    return this.#fleet.size < this.#options.workersMax;
   }
 
-  /** Whether there is a pool, and it has or can add a second worker. */
-  get #isShared(): boolean {
-    return Math.max(this.#fleet.size, this.#workersMax) > 1 && this.#workersMax > 0;
+  /**
+   * Chooses the attempt's executors and takes them until {@link release}. `undefined` if it has to wait.
+   * @param isWaiting whether the attempt has been refused before
+   */
+  place(invocation: Invocation, isWaiting: boolean): Placement | undefined {
+    const needs = this.#needsOf(invocation, isWaiting);
+    const placed = this.#choose(invocation, needs);
+    if (placed === undefined) return undefined;
+    const { schedule, sliceMs } = placed;
+    const { isAlone, isUntried } = needs;
+    const placedUs = this.#options.ports.clock.nowUs();
+    const placement = { schedule, sliceMs, placedUs, isAlone, isUntried };
+    this.#occupy(invocation, placement, needs);
+    return placement;
   }
 
-  #sliceFor(plan: Plan, schedule: Schedule): number | undefined {
-    // On an idle fleet the call delays nobody, and a spare process stands by for new arrivals.
-    if (!this.#isShared || this.#fleet.load === 0) return undefined;
-    const isOtherSure = this.#fleet
+  release(invocation: Invocation, { schedule, sliceMs }: Placement): void {
+    const { id } = invocation;
+    this.#lapses.get(id)?.();
+    this.#lapses.delete(id);
+    this.bulk.onEnded(invocation);
+    this.shares.onEnded(invocation);
+    for (const { executor } of schedule.values()) this.#addLoad(executor, -1);
+    if (sliceMs !== undefined) return;
+    for (const worker of workersOf(schedule)) {
+      this.#fleet.addUnsliced(worker, -1);
+      this.#fleet.endReservation(worker, id);
+    }
+  }
+
+  /** The order in which waiting invocations get workers. */
+  inOrder(waiting: Iterable<Invocation>): readonly Invocation[] {
+    const rankOf = (one: Invocation): number =>
+      this.shares.rankOf(one, this.#options.history.isUntried(one.plan));
+    return [...waiting].toSorted((a, b) => rankOf(a) - rankOf(b));
+  }
+
+  /** The limits that placement follows. Without room for a second worker, there is no pool to ration. */
+  limitsOf({ limits }: Plan): RunLimits {
+    return this.#options.workersMax > 1 ? limits : MAIN_RUN_LIMITS;
+  }
+
+  #needsOf(invocation: Invocation, isWaiting: boolean): Needs {
+    const { history } = this.#options;
+    const { plan, attempt, wasCutOff } = invocation;
+    const limits = this.limitsOf(plan);
+    const hasEffects = history.hasEffects(plan);
+    const isLastWorker = this.#fleet.untaken === 1;
+    // Those that wait must not all begin at once, and nothing would cut off one without a time slice.
+    const isSuspect = history.isLong(invocation, isWaiting || (isLastWorker && hasEffects));
+    // Rather than wait for a worker, a suspect call may show within a time slice that it is short.
+    const mayBeTried =
+      isLastWorker &&
+      !hasEffects &&
+      !limits.isLimited &&
+      this.#fleet.load > 0 &&
+      (attempt.number === 1 || !this.mayGrow);
+    const isLong = wasCutOff || (isSuspect && !(mayBeTried && history.takeTrial(invocation)));
+    return {
+      limits,
+      isAlone: isLong || (hasEffects && !limits.mayShareUnsliced),
+      hasEffects,
+      isBulk: this.bulk.isExpected(invocation),
+      isUntried: history.isUntried(plan),
+    };
+  }
+
+  #choose(invocation: Invocation, needs: Needs): Placed | undefined {
+    const { place } = this.#options;
+    if (place !== undefined) return place(invocation.id, invocation.attempt.number);
+    const schedule = needs.isAlone
+      ? this.#ownWorkers(invocation, needs)
+      : this.#sharedWorkers(invocation, needs);
+    if (schedule === undefined) return undefined;
+    return { schedule, sliceMs: this.#sliceFor(schedule, needs) };
+  }
+
+  #sharedWorkers({ plan, request }: Invocation, needs: Needs): Schedule | undefined {
+    const fleet = this.#fleet;
+    if (needs.limits.isLimited && !this.shares.mayStart) return undefined;
+    // It may never end, and nothing would cut it off.
+    if (needs.hasEffects && needs.isUntried && this.#isLastWorkerKept) return undefined;
+    const refs = refsOf(request);
+    const preferred = this.#preferred(needs);
+    const isIdle = fleet.load === 0 && refs.size === 0 && preferred === undefined;
+    const known = isIdle ? this.#idle.get(plan) : undefined;
+    if (known?.revision === fleet.revision) return known.schedule;
+    const schedule = this.#byLocality(plan, refs, { preferred });
+    if (isIdle && schedule !== undefined)
+      this.#idle.set(plan, { revision: fleet.revision, schedule });
+    return schedule;
+  }
+
+  #ownWorkers(invocation: Invocation, needs: Needs): Schedule | undefined {
+    const { plan, request } = invocation;
+    if (needs.limits.isLimited && !this.shares.askToReserve(invocation)) return undefined;
+    if (this.#isLastWorkerKept) return undefined;
+    if (Number.isFinite(needs.limits.reservationMs)) {
+      const among = { preferred: this.#preferred(needs), spared: this.#sparedWorker() };
+      return this.#byLocality(plan, refsOf(request), among);
+    }
+    // All nodes go to one executor, so parallel loops share one thread and one deadline.
+    const executor = this.#idleWorker()?.executors[0];
+    if (executor === undefined) return undefined;
+    const place = { worker: executor.worker, executor: executor.id };
+    return new Map(plan.order.map((node) => [node, place]));
+  }
+
+  #sliceFor(schedule: Schedule, { limits, isAlone, hasEffects }: Needs): number | undefined {
+    if (isAlone || hasEffects) return undefined;
+    if (limits.mayShareUnsliced && this.#delaysNobody(schedule)) return undefined;
+    const shareMs = Math.round(ROUND_MS / (this.#fleet.load + workersOf(schedule).length));
+    return Math.max(limits.sliceMsMin, Math.min(SLICE_MS, shareMs));
+  }
+
+  /** Whether short calls would have a worker even if this attempt never yielded. */
+  #delaysNobody(schedule: Schedule): boolean {
+    // On an idle fleet, a spare process stands by for new arrivals.
+    if (!this.#mayHaveTwoWorkers || this.#fleet.load === 0) return true;
+    return this.#fleet
       .freeWorkers()
-      .some(({ id, holders }) => holders === 0 && !workersOf(schedule).includes(id));
-    return isOtherSure || !this.isSliceable(plan) ? undefined : SLICE_MS;
+      .some(({ id, unsliced }) => unsliced === 0 && !workersOf(schedule).includes(id));
   }
 
-  /** Whether an attempt can be cut off without having had an effect. */
-  isSliceable(plan: Plan): boolean {
-    const known = this.#sliceable.get(plan);
-    if (known !== undefined) return known;
-    const isSliceable = ![...plan.definitions.values()].some(({ source }) =>
-      hasEffects.test(source),
+  get #mayHaveTwoWorkers(): boolean {
+    const { workersMax } = this.#options;
+    return workersMax > 0 && Math.max(this.#fleet.size, workersMax) > 1;
+  }
+
+  /** Whether only one worker is free, and stays free for short calls. */
+  get #isLastWorkerKept(): boolean {
+    return this.#fleet.untaken === 1 && this.#mayHaveTwoWorkers;
+  }
+
+  /** An untried function may well use the keys of the last bulk call. */
+  #preferred({ isBulk, isUntried }: Needs): ReadonlySet<WorkerId> | undefined {
+    return this.bulk.preferredWorkers(isBulk || isUntried);
+  }
+
+  #byLocality(
+    { space, dag: { nodes, edges }, order }: Plan,
+    refs: Refs,
+    { preferred, spared }: Pick<PlacementRequest, 'preferred' | 'spared'>,
+  ): Schedule | undefined {
+    const keysOf = (node: NodeId): readonly Key[] => refs.get(node) ?? [];
+    const nowUs = this.#options.ports.clock.nowUs();
+    return placeByLocality(
+      { space, nodes, edges, order, keysOf, nowUs, preferred, spared },
+      this.#fleet,
     );
-    this.#sliceable.set(plan, isSliceable);
-    return isSliceable;
+  }
+
+  /**
+   * The worker to spare for short calls: the most loaded of those whose attempts cannot move, or else of
+   * those sure to stay free. Ties go to the last permanent worker, because DAGs land on the first in a quiet
+   * cluster and have their keys there; then to the worker with most warm functions, so that short calls do
+   * not start cold whenever a worker joins.
+   */
+  #sparedWorker(): WorkerId | undefined {
+    const { fleet, history, inFlight, ports } = this.#options;
+    const free = fleet.freeWorkers();
+    if (free.length < 2) return undefined;
+    const withEffects = new Set(
+      inFlight()
+        .filter(({ attempt, plan }) => isUnderWay(attempt) && history.hasEffects(plan))
+        .flatMap(({ attempt }) => workersOf(scheduleOf(attempt))),
+    );
+    const nowUs = ports.clock.nowUs();
+    const tied = free.filter(({ id }) => withEffects.has(id));
+    const sure = free.filter((worker) => worker.unsliced === 0 && !hasBulkWork(worker, nowUs));
+    const all = [tied, sure].find(({ length }) => length > 0) ?? free;
+    return all
+      .toReversed()
+      .toSorted((a, b) => fleet.loadOf(b) - fleet.loadOf(a) || warmthOf(b) - warmthOf(a))[0]?.id;
+  }
+
+  /** The newest idle worker, since the oldest have the warm functions. A full pool gives the least loaded. */
+  #idleWorker(): WorkerState | undefined {
+    const fleet = this.#fleet;
+    const least = fleet
+      .freeWorkers()
+      .toSorted((a, b) => fleet.loadOf(b) - fleet.loadOf(a))
+      .at(-1);
+    return least && (fleet.isIdle(least.id) || !this.mayGrow) ? least : undefined;
+  }
+
+  #occupy(invocation: Invocation, placement: Placement, needs: Needs): void {
+    const { schedule, sliceMs, placedUs } = placement;
+    const { limits, isAlone } = needs;
+    for (const { executor } of schedule.values()) this.#addLoad(executor, 1);
+    if (needs.isBulk) this.bulk.onPlaced(invocation, schedule);
+    if (limits.isLimited) this.shares.onPlaced(invocation, schedule, isAlone);
+    if (sliceMs !== undefined) return;
+    const workers = workersOf(schedule);
+    for (const worker of workers) this.#fleet.addUnsliced(worker, 1);
+    if (!isAlone) return;
+    const { id } = invocation;
+    const reservation = {
+      invocation: id,
+      sinceUs: placedUs,
+      lapses: Number.isFinite(limits.reservationMs),
+    };
+    for (const worker of workers) this.#fleet.reserve(worker, reservation);
+    if (!reservation.lapses) return;
+    const cancel = this.#options.ports.timers.after(limits.reservationMs, () => {
+      for (const worker of workers) this.#fleet.endReservation(worker, id);
+      this.#options.onRoom();
+    });
+    this.#lapses.set(id, cancel);
+  }
+
+  #addLoad(executor: ExecutorId, nodes: number): void {
+    const state = this.#fleet.executor(executor);
+    if (state === undefined) return;
+    this.#fleet.addLoad(state, nodes);
+    if (state.load === 0) this.#options.onIdle(state.worker);
   }
 }
-
-/**
- * Small calls avoid workers with bulk work. A bulk call prefers the worker of the previous bulk call, which
- * has its keys cached, unless that call still runs. `undefined` where no worker has bulk work.
- */
-function preferredOf(
-  free: readonly WorkerState[],
-  isBulk: boolean,
-  nowUs: number,
-): ReadonlySet<WorkerId> | undefined {
-  if (!free.some((worker) => hasBulkWork(worker, nowUs))) return undefined;
-  const available = free.filter(({ bulkAttempts }) => bulkAttempts === 0);
-  const fitting = available.filter((worker) => hasBulkWork(worker, nowUs) === isBulk);
-  return new Set((fitting.length > 0 ? fitting : available).map(({ id }) => id));
-}
-
-/**
- * The worker to spare for short calls: the most loaded of those whose attempts cannot move, or else of
- * those sure to stay free. Ties go to the last permanent worker, because DAGs land on the first in a quiet
- * cluster and have their keys there; then to the worker with most warm functions, so that short calls do
- * not start cold whenever a worker joins.
- */
-const sparedOf = (
-  free: readonly WorkerState[],
-  withEffects: ReadonlySet<WorkerId>,
-  fleet: Fleet,
-  nowUs: number,
-): WorkerId | undefined => {
-  const tied = free.filter(({ id }) => withEffects.has(id));
-  const sure = free.filter((worker) => worker.holders === 0 && !hasBulkWork(worker, nowUs));
-  const all = [tied, sure].find(({ length }) => length > 0) ?? free;
-  return all
-    .toReversed()
-    .toSorted((a, b) => fleet.loadOf(b) - fleet.loadOf(a) || warmthOf(b) - warmthOf(a))[0]?.id;
-};
 
 const warmthOf = ({ isExtra, executors }: WorkerState): number =>
   isExtra ? executors.reduce((sum, { warm }) => sum + warm.size, 0) : Number.MAX_SAFE_INTEGER;
 
-export interface PlacementRequest {
-  readonly space?: SpaceId | undefined;
-  readonly nodes: readonly DagNode[];
-  readonly edges: readonly DagEdge[];
-  /** The nodes in topological order. */
-  readonly order: readonly NodeId[];
-  /** Keys that the arguments of a node name, as `{"$ref": key}`. */
-  readonly keysOf: (node: NodeId) => readonly Key[];
-  /** Microseconds since the cluster started. */
-  readonly nowUs: number;
-  /** Workers that rank first, unless their executors are full. */
-  readonly preferred?: ReadonlySet<WorkerId> | undefined;
-  /** A worker to exclude. */
-  readonly spared?: WorkerId | undefined;
-}
+/** Node → the keys that its arguments name. */
+type Refs = ReadonlyMap<NodeId, readonly Key[]>;
 
-/** With this many nodes an executor is full, and its cached keys no longer attract more. */
-const BUSY_LOAD = 4;
+const NO_REFS: Refs = new Map();
 
-/**
- * The placement policy (docs/protocol.md#scheduling). Returns `undefined` if no executor is available.
- *
- * Executors are ranked by: preferred worker; not busy; most argument keys cached; lowest load; known
- * utilisation; lowest load of the worker, whose executors share a thread; nearness to the upstream result;
- * warm isolate. The first of equals wins, so a repeated DAG lands on the same caches.
- *
- * An executor without load is never busy, because the scheduler's count is newer than any report.
- */
-export const placeByLocality = (request: PlacementRequest, fleet: Fleet): Schedule | undefined => {
-  const { spared } = request;
-  const candidates =
-    spared === undefined
-      ? fleet.candidates()
-      : fleet.candidates().filter(({ worker }) => worker !== spared);
-  if (candidates.length === 0) return undefined;
-  const schedule = new Map<NodeId, { worker: string; executor: string }>();
-  /** Indexed like `candidates`. */
-  const loads = candidates.map(({ load }) => load);
-  const continued = new Set<NodeId>();
-  const edgesInto = Map.groupBy(request.edges, ({ to }) => to);
-  const functions = new Map(request.nodes.map((node) => [node.id, node.function]));
-  let rank: number[] = [];
-  let highest: number[] = [];
-  for (const node of request.order) {
-    const upstream = edgesInto.get(node)?.find(({ from }) => !continued.has(from))?.from;
-    const placed = upstream === undefined ? undefined : schedule.get(upstream);
-    const keys = request.keysOf(node);
-    const name = must(functions.get(node), `${node} is a node of the DAG`);
-    let chosenAt = 0;
-    for (let at = 0; at < candidates.length; at += 1) {
-      const candidate = must(candidates[at], 'a candidate');
-      const isInherited = candidate.id === placed?.executor;
-      const load = loads[at] ?? 0;
-      // The upstream function has returned when this one starts, so its place counts as free.
-      const ahead = isInherited ? Math.max(0, load - 1) : load;
-      const utilisation = ahead === 0 ? 0 : utilisationOf(candidate, request.nowUs);
-      const isFull = ahead >= BUSY_LOAD;
-      rank[0] = !isFull && request.preferred?.has(candidate.worker) === true ? 1 : 0;
-      rank[1] = isFull || (utilisation ?? 0) > UTILISATION_MAX ? 0 : 1;
-      rank[2] = isFull || keys.length === 0 ? 0 : cachedKeys(candidate, keys, fleet);
-      rank[3] = -ahead;
-      rank[4] = utilisation === undefined ? 0 : 1;
-      rank[5] = -workerLoad(candidates, loads, candidate.worker, placed?.executor);
-      rank[6] = isInherited ? 1 : 0;
-      rank[7] = placed?.worker === candidate.worker ? 1 : 0;
-      rank[8] = candidate.warm.has(qualify(request.space, name)) ? 1 : 0;
-      if (at > 0 && !isHigher(rank, highest)) continue;
-      chosenAt = at;
-      [rank, highest] = [highest, rank];
+function refsOf(request: MessageOf<'scheduler.invoke'>): Refs {
+  let refs: Map<NodeId, Key[]> | undefined;
+  for (const [node, parameters] of request.arguments) {
+    for (const argument of parameters.values()) {
+      if (!('ref' in argument)) continue;
+      refs ??= new Map();
+      refs.set(node, [...(refs.get(node) ?? []), argument.ref]);
     }
-    const chosen = must(candidates[chosenAt], 'there is a candidate');
-    schedule.set(node, { worker: chosen.worker, executor: chosen.id });
-    if (chosen.id === placed?.executor && upstream !== undefined) continued.add(upstream);
-    else loads[chosenAt] = (loads[chosenAt] ?? 0) + 1;
   }
-  return schedule;
-};
-
-/** `undefined` without a recent report: the executor then counts as neither busy nor idle. */
-const utilisationOf = ({ report }: ExecutorState, nowUs: number): number | undefined =>
-  report !== undefined && nowUs - report.atUs <= 2 * UTILISATION_PERIOD_MS * 1_000
-    ? report.utilisation
-    : undefined;
-
-const workerLoad = (
-  candidates: readonly ExecutorState[],
-  loads: readonly number[],
-  worker: string,
-  inherited: string | undefined,
-): number => {
-  let load = 0;
-  for (let at = 0; at < candidates.length; at += 1) {
-    const candidate = candidates[at];
-    if (candidate?.worker !== worker) continue;
-    const count = loads[at] ?? 0;
-    load += candidate.id === inherited ? Math.max(0, count - 1) : count;
-  }
-  return load;
-};
-
-const cachedKeys = (candidate: ExecutorState, keys: readonly Key[], fleet: Fleet): number => {
-  const cached = fleet.worker(candidate.worker)?.keys;
-  return cached === undefined ? 0 : keys.filter((key) => cached.has(key)).length;
-};
-
-const isHigher = (a: readonly number[], b: readonly number[]): boolean => {
-  for (let at = 0; at < a.length; at += 1) {
-    const difference = (a[at] ?? 0) - (b[at] ?? 0);
-    if (difference !== 0) return difference > 0;
-  }
-  return false;
-};
+  return refs ?? NO_REFS;
+}

@@ -7,6 +7,7 @@ import {
   type Failure,
   type FunctionDefinition,
   type FunctionName,
+  functionVersionId,
   type NodeId,
   planDag,
   type Result,
@@ -15,20 +16,21 @@ import {
   succeed,
   topologicalOrder,
 } from '@stormglass/core';
+import { type RunLimits, runLimitsOf } from '../../limits.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import type { Registries, Registry } from './registry.ts';
 
 export interface Plan {
   /** `undefined` for `main`. */
   readonly space: SpaceId | undefined;
+  readonly limits: RunLimits;
   readonly dag: Dag;
   /** The target's name in events: the DAG's name, or `function:<name>`. */
   readonly label: string;
   readonly definitions: ReadonlyMap<FunctionName, FunctionDefinition>;
-  readonly versions: ReadonlyMap<FunctionName, number>;
+  /** The definitions' ids, which are unique over all spaces. */
+  readonly versionIds: readonly string[];
   readonly sinks: readonly NodeId[];
-  /** Nodes whose functions take no `cloud` parameter. */
-  readonly withoutCloud: readonly NodeId[];
   /** The nodes in topological order. */
   readonly order: readonly NodeId[];
   /** The fields of `executor.start` that all invocations share. */
@@ -84,7 +86,7 @@ export function makePlan(target: Target, registry: Registry, space?: SpaceId): R
   const definitions = new Map(
     Array.from(planned.value.values(), ({ definition }) => [
       definition.name,
-      space === undefined ? definition : { ...definition, space },
+      { ...definition, space },
     ]),
   );
   const versions = new Map([...definitions].map(([name, { version }]) => [name, version]));
@@ -95,7 +97,18 @@ export function makePlan(target: Target, registry: Registry, space?: SpaceId): R
   const sinks = sinksOf(dag);
   const { nodes, edges } = dag;
   const start = { dag: label, nodes: [...nodes], edges: [...edges], withoutCloud, versions };
-  return succeed({ space, dag, label, definitions, versions, sinks, withoutCloud, order, start });
+  const versionIds = Array.from(definitions.values(), (one) => functionVersionId(one));
+  const limits = runLimitsOf(space);
+  return succeed({ space, limits, dag, label, definitions, versionIds, sinks, order, start });
+}
+
+/** The function that a node calls; `undefined` if the plan has no such node. */
+export function definitionAt(
+  { dag, definitions }: Plan,
+  node: NodeId,
+): FunctionDefinition | undefined {
+  const name = dag.nodes.find(({ id }) => id === node)?.function;
+  return name === undefined ? undefined : definitions.get(name);
 }
 
 function dagOfFunction(name: FunctionName, registry: Registry): Dag | undefined {

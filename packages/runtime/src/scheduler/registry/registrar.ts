@@ -24,6 +24,7 @@ import {
   succeed,
   validateDag,
 } from '@stormglass/core';
+import { runLimitsOf } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
 import { type Address, SCHEDULER } from '../../protocol/address.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
@@ -73,7 +74,7 @@ export class Registrar {
     readonly registries: Registries;
     readonly storage: RegistryStore;
     readonly incarnation: number;
-    /** A function version of `main` has been replaced or deleted. */
+    /** A function version has been replaced or deleted. */
     readonly onRetired: (definition: FunctionDefinition) => void;
   }) {
     this.#ports = options.ports;
@@ -138,10 +139,9 @@ export class Registrar {
       return;
     }
     const registry = this.#registries.of(message.space);
-    const allowed =
-      message.space === undefined
-        ? succeed(message.change)
-        : withinLimits(registry, message.change);
+    const allowed = runLimitsOf(message.space).isLimited
+      ? withinLimits(registry, message.change)
+      : succeed(message.change);
     const change = allowed.ok ? this.#changeOf(registry, allowed.value) : allowed.failure;
     if ('type' in change) {
       this.#reply(message, { version: 0, created: false, failure: change });
@@ -179,8 +179,8 @@ export class Registrar {
         if (failure === undefined) {
           change.apply();
           this.#publish(this.#subscribers, message.space ?? MAIN_SPACE, change.applied);
-          if (message.space === undefined && change.retired !== undefined)
-            this.#onRetired(change.retired);
+          if (change.retired !== undefined)
+            this.#onRetired({ ...change.retired, space: message.space });
           this.#ports.events.emit({
             kind: 'cluster.changed',
             space: message.space,

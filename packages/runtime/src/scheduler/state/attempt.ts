@@ -31,6 +31,8 @@ export interface Attempt {
   readonly state: AttemptState;
   /** The node that reported this attempt's failure or requested its restart. */
   readonly stoppedBy: NodeId | undefined;
+  /** The scheduler has allowed a flush or a message, which a move would repeat. */
+  readonly hasEffects: boolean;
   readonly results: SinkResults;
   readonly commits: CommitLog;
 }
@@ -48,6 +50,7 @@ const newAttempt = (
   restart,
   state: WAITING,
   stoppedBy: undefined,
+  hasEffects: false,
   results: new SinkResults(plan.sinks),
   commits,
 });

@@ -8,7 +8,6 @@ import {
   type InvocationId,
   type Key,
   NO_DEPENDENCIES,
-  SPACE_LIMITS,
   type WorkerId,
 } from '@stormglass/core';
 import type { MessageOf } from '../../protocol/role-message.ts';
@@ -72,10 +71,10 @@ export const openInvocation = (
 export const requestedDeadlineUs = ({ startedUs, timeoutMs }: Invocation): number =>
   startedUs + timeoutMs * 1_000;
 
-/** The running time of a limited space counts from the placement of each attempt. */
+/** The running time that a space allows counts from the placement of each attempt. */
 export function deadlineUsOf(invocation: Invocation): number {
   const { state } = invocation.attempt;
   const requestedUs = requestedDeadlineUs(invocation);
-  if (invocation.plan.space === undefined || !('placement' in state)) return requestedUs;
-  return Math.min(requestedUs, state.placement.placedUs + SPACE_LIMITS.timeoutMs * 1_000);
+  if (!('placement' in state)) return requestedUs;
+  return Math.min(requestedUs, state.placement.placedUs + invocation.plan.limits.runningMs * 1_000);
 }

@@ -2,7 +2,6 @@
  * Where an attempt runs, and on which terms.
  */
 import type { ExecutorId, Schedule, WorkerId } from '@stormglass/core';
-import type { Cancel } from '../../ports/timers.ts';
 
 export interface Placement {
   readonly schedule: Schedule;
@@ -10,14 +9,10 @@ export interface Placement {
   readonly sliceMs: number | undefined;
   /** Microseconds since the cluster started. */
   readonly placedUs: number;
-  /** One of the functions is expected to compute for long. */
-  readonly isLong: boolean;
+  /** The attempt has reserved its workers. */
+  readonly isAlone: boolean;
   /** One of the functions has not yet succeeded in any invocation. */
   readonly isUntried: boolean;
-  /** Workers on which the attempt runs without a time slice. */
-  readonly holds: readonly WorkerId[];
-  /** Cancels the timer that ends a long call's claim on those workers. */
-  readonly cancelClaimTimer: Cancel | undefined;
 }
 
 /** Distinct values in schedule order. There are few, so a list is faster than a Set. */

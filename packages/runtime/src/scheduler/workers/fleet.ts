@@ -37,6 +37,15 @@ export interface ComputingCall {
   readonly overSinceUs: number | undefined;
 }
 
+/** Keeps other attempts off a worker. */
+interface Reservation {
+  readonly invocation: InvocationId;
+  /** Microseconds since the cluster started. */
+  readonly sinceUs: number;
+  /** It ends when the attempt computes here, or has not for a while. Otherwise it ends with the attempt. */
+  readonly lapses: boolean;
+}
+
 export interface WorkerState {
   readonly id: WorkerId;
   /** The pool policy added the worker and may remove it. */
@@ -47,14 +56,9 @@ export interface WorkerState {
   /** When the worker last reported running user code, in microseconds since the cluster started. */
   busyAtUs: number;
   computing: ComputingCall | undefined;
-  /** The invocation that is expected to begin a long computation here. Its claim ends when it does. */
-  claimedBy: InvocationId | undefined;
-  /** One attempt of a limited space has the worker to itself, even while it does not compute. */
-  isReserved: boolean;
-  /** When the latest claim or reservation began, in microseconds since the cluster started. */
-  claimedOrReservedUs: number;
+  reservation: Reservation | undefined;
   /** The number of attempts here that have no time slice. */
-  holders: number;
+  unsliced: number;
   /** Attempts with a bulk call here, and until when the last one keeps the cache busy. */
   bulkAttempts: number;
   bulkUntilUs: number;
@@ -70,12 +74,6 @@ interface Availability {
   readonly untaken: number;
   readonly workers: readonly WorkerState[];
   readonly executors: readonly ExecutorState[];
-}
-
-interface Holder {
-  readonly id: InvocationId;
-  readonly isLong: boolean;
-  readonly placedUs: number;
 }
 
 export class Fleet {
@@ -110,10 +108,8 @@ export class Fleet {
       isSuspect: false,
       busyAtUs: -Infinity,
       computing: undefined,
-      claimedBy: undefined,
-      isReserved: false,
-      claimedOrReservedUs: 0,
-      holders: 0,
+      reservation: undefined,
+      unsliced: 0,
       bulkAttempts: 0,
       bulkUntilUs: 0,
       executors: states,
@@ -164,20 +160,12 @@ export class Fleet {
     if (state !== undefined) state.busyAtUs = atUs;
   }
 
-  /** Records which call blocks the worker's thread, if any. That ends the call's claim. */
+  /** Records which call blocks the worker's thread, if any. From then on, that keeps others away. */
   noteComputing(worker: WorkerState, computing: ComputingCall | undefined): void {
     if ((worker.computing === undefined) !== (computing === undefined)) this.revision += 1;
     worker.computing = computing;
-    if (computing !== undefined) this.endClaim(worker.id, computing.invocation);
-  }
-
-  /** Ends the invocation's claim on the worker, if it has one. */
-  endClaim(worker: WorkerId, invocation: InvocationId): void {
-    const state = this.#workers.get(worker);
-    // The thread is reported free before the result arrives, so the next long call may be here already.
-    if (state?.claimedBy !== invocation) return;
-    state.claimedBy = undefined;
-    this.revision += 1;
+    if (computing !== undefined && worker.reservation?.lapses === true)
+      this.endReservation(worker.id, computing.invocation);
   }
 
   /** The invocation has finished, so none of its calls blocks a worker any more. */
@@ -187,34 +175,25 @@ export class Fleet {
     }
   }
 
-  /** Counts an attempt without a time slice. A long attempt also claims the worker. */
-  hold(worker: WorkerId, { id, isLong, placedUs }: Holder): void {
+  addUnsliced(worker: WorkerId, attempts: number): void {
     const state = this.#workers.get(worker);
-    if (state === undefined) return;
-    state.holders += 1;
-    if (!isLong) return;
-    state.claimedBy = id;
-    state.claimedOrReservedUs = placedUs;
-    this.revision += 1;
-  }
-
-  release(worker: WorkerId, invocation: InvocationId): void {
-    const state = this.#workers.get(worker);
-    if (state === undefined) return;
     // The attempt may have been placed on an earlier incarnation of this worker.
-    state.holders = Math.max(0, state.holders - 1);
-    this.endClaim(worker, invocation);
+    if (state !== undefined) state.unsliced = Math.max(0, state.unsliced + attempts);
   }
 
-  /** Keeps other attempts off the worker until the returned function is called. */
-  reserve(worker: WorkerState, nowUs: number): () => void {
-    worker.isReserved = true;
-    worker.claimedOrReservedUs = nowUs;
+  reserve(worker: WorkerId, reservation: Reservation): void {
+    const state = this.#workers.get(worker);
+    if (state !== undefined) state.reservation = reservation;
     this.revision += 1;
-    return () => {
-      worker.isReserved = false;
-      this.revision += 1;
-    };
+  }
+
+  /** Ends the invocation's reservation of the worker, if it has one. */
+  endReservation(worker: WorkerId, invocation: InvocationId): void {
+    const state = this.#workers.get(worker);
+    // The thread is reported free before the result arrives, so the next long call may be here already.
+    if (state?.reservation?.invocation !== invocation) return;
+    state.reservation = undefined;
+    this.revision += 1;
   }
 
   get size(): number {
@@ -305,9 +284,5 @@ export class Fleet {
   }
 }
 
-const isTaken = ({ computing, claimedBy, isReserved }: WorkerState): boolean =>
-  computing !== undefined || claimedBy !== undefined || isReserved;
-
-/** Whether a bulk call runs on the worker, or has ended there a moment ago. */
-export const hasBulkWork = ({ bulkAttempts, bulkUntilUs }: WorkerState, nowUs: number): boolean =>
-  bulkAttempts > 0 || nowUs < bulkUntilUs;
+const isTaken = ({ computing, reservation }: WorkerState): boolean =>
+  computing !== undefined || reservation !== undefined;

@@ -34,12 +34,9 @@ export interface WorkerPoolOptions {
   readonly isIdleWanted?: () => boolean;
 }
 
-/**
- * A claimed or reserved worker counts as blocked even before a call computes there, because nothing else
- * is placed there.
- */
-const takenSinceUs = ({ computing, claimedBy, isReserved, claimedOrReservedUs }: WorkerState) =>
-  computing?.sinceUs ?? (claimedBy !== undefined || isReserved ? claimedOrReservedUs : undefined);
+/** A reserved worker counts as blocked even before a call computes there, since nothing else goes there. */
+const takenSinceUs = ({ computing, reservation }: WorkerState) =>
+  computing?.sinceUs ?? reservation?.sinceUs;
 
 export class WorkerPool {
   readonly #options: WorkerPoolOptions;

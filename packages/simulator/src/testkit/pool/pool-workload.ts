@@ -8,10 +8,12 @@ import {
   type ClientStep,
   type InvokeStep,
   type Scenario,
+  type ScenarioFunction,
 } from '../../schedule/scenario.ts';
 import { COUNTER, drawPlan, perform } from '../../workload/drawn-plan.ts';
 import { NARROW } from '../../workload/workload-shapes.ts';
 import { drawChance, drawInteger, drawOne, type Range } from '../../world/draws.ts';
+import { callId, flush, put, send, work } from '../../world/script.ts';
 import { seededRandom } from '../../world/seeded-random.ts';
 import { EXACT_CLOCK } from '../../world/sim-clock.ts';
 import type { PoolSettings } from './sim-supervisor.ts';
@@ -40,6 +42,29 @@ const SHORT_DAGS = [
   ...NARROW.dags,
 ];
 
+/** Each has an effect and then waits, so that a long call may come to hold it up. */
+const WITH_EFFECTS: readonly ScenarioFunction[] = [
+  {
+    name: 'flushes',
+    parameters: [],
+    *script() {
+      yield* put('address', yield* callId());
+      yield* flush();
+      yield* work(400);
+    },
+  },
+  {
+    name: 'sends',
+    parameters: [],
+    *script() {
+      yield* send(yield* callId(), 'to myself');
+      yield* work(400);
+    },
+  },
+];
+/** Computes after a function with effects, in the same DAG. */
+const SEQUEL = 'sum-up';
+
 const listOf = <T>(random: Random, length: Range, draw: (index: number) => T): T[] =>
   Array.from({ length: drawInteger(random, length) }, (_, index) => draw(index));
 
@@ -65,10 +90,20 @@ const scenarioOf = ({ workers }: PoolSettings, clients: Scenario['clients']): Sc
   clients,
   functions: [
     perform,
+    ...WITH_EFFECTS,
+    { ...perform, name: SEQUEL, parameters: [COMPUTE_MS, 'plan', 'left'] },
     ...COMPUTING_FUNCTIONS.map((name) => ({ ...perform, name, parameters: [COMPUTE_MS, 'plan'] })),
   ],
   dags: [
     ...SHORT_DAGS,
+    ...WITH_EFFECTS.map(({ name }) => ({
+      name,
+      nodes: [
+        { id: 'n0', function: name },
+        { id: 'n1', function: SEQUEL },
+      ],
+      edges: [{ from: 'n0', to: 'n1', parameter: 'left' }],
+    })),
     ...COMPUTING_FUNCTIONS.map((name) => ({
       name,
       nodes: [{ id: 'n1', function: name }],
@@ -114,7 +149,10 @@ const computingCall = (
   return { do: 'invoke', ...step, arguments: new Map([['n1', args]]) };
 };
 
-/** Short calls beside bursts of long and endless ones, while a person cancels, kills, adds and drains. */
+/**
+ * Short calls and calls with effects beside bursts of long and endless ones, while a person cancels, kills,
+ * adds and drains.
+ */
 export function drawStorm(seed: string): PoolWorkload {
   const random = seededRandom(`${seed}/storm`);
   const settings = drawSettings(random);
@@ -135,7 +173,13 @@ export function drawStorm(seed: string): PoolWorkload {
     return [{ do: 'wait', durationMs: atMs }, computingCall({ invocation, dag, level }, computeMs)];
   });
   const short = ['a', 'b'].map((name) => drawShortCalls(random, { name, level, forMs: STORM_MS }));
-  return { settings, scenario: scenarioOf(settings, [...short, ...long]), interventions };
+  const withEffects = listOf(random, { min: 2, max: 5 }, (index): ClientStep[] => {
+    const step = { invocation: `effect-${index}`, dag: drawOne(random, WITH_EFFECTS).name, level };
+    const durationMs = Math.max(0, drawOne(random, burstsMs) - 200 + drawMs(400));
+    return [{ do: 'wait', durationMs }, computingCall(step, drawOne(random, [0, 0, 150]))];
+  });
+  const scenario = scenarioOf(settings, [...short, ...long, ...withEffects]);
+  return { settings, scenario, interventions };
 }
 
 export interface SteadyLoad extends PoolWorkload {

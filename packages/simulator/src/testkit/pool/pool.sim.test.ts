@@ -10,16 +10,19 @@ const STEADY_LOADS = 8;
 const seedsTo = (last: number): string[] =>
   Array.from({ length: last }, (_, index) => `${index + 1}`);
 
-test('[POOL6] in a storm the pool keeps its bound, answers short calls and returns to its usual size', async () => {
+test('[POOL6] [POOL10] in a storm the pool keeps its bound, answers short calls and shrinks again', async () => {
   const broken: string[] = [];
   let releases = 0;
+  let lateEffects = 0;
   for (const seed of seedsTo(STORMS)) {
     const run = await runPool(seed, drawStorm(seed));
     broken.push(...run.broken.map((sentence) => `seed ${seed}: ${sentence}`));
     releases += run.changes.filter(({ kind }) => kind === 'release').length;
+    lateEffects += run.lateEffects;
   }
   expect(broken).toEqual([]);
   expect(releases).toBeGreaterThan(STORMS / 2);
+  expect(lateEffects).toBeGreaterThan(STORMS / 4);
 });
 
 test('[POOL6] a steady load gets a worker for each long call and a free one, without flapping', async () => {

@@ -8,6 +8,7 @@ import type { SimulationHandle } from '../../run/run-simulation.ts';
 import { CALM_SCENARIO } from '../../schedule/scenario.ts';
 import { drawOne } from '../../world/draws.ts';
 import { seededRandom } from '../../world/seeded-random.ts';
+import { EffectWatch } from './effect-watch.ts';
 import { type Intervention, isShort, type PoolWorkload } from './pool-workload.ts';
 import { type PoolChange, SimSupervisor } from './sim-supervisor.ts';
 
@@ -16,6 +17,8 @@ export interface PoolRun {
   readonly broken: readonly string[];
   readonly changes: readonly PoolChange[];
   readonly answers: ReadonlyMap<InvocationId, Answer>;
+  /** See {@link EffectWatch.late}. */
+  readonly lateEffects: number;
 }
 
 interface Answer {
@@ -38,6 +41,7 @@ export async function runPool(seed: string, workload: PoolWorkload): Promise<Poo
   /** The configured workers, with those that the person added and without those that the person drained. */
   const wanted = new Set<WorkerId>(settings.workers.map(({ id }) => id));
   const broken: string[] = [];
+  const effects = new EffectWatch();
 
   function intervene(intervention: Intervention, { cluster }: SimulationHandle): void {
     const up = supervisor.workers().filter(({ status }) => status === 'up');
@@ -67,6 +71,7 @@ export async function runPool(seed: string, workload: PoolWorkload): Promise<Poo
       steering: supervisor.steering,
       onDelivery: (_to, message) => {
         supervisor.onDelivery(message);
+        effects.onDelivery(message);
         if (message.type !== 'invoked') return;
         const { invocation, durationUs, failure } = message;
         answers.set(invocation, {
@@ -91,6 +96,7 @@ export async function runPool(seed: string, workload: PoolWorkload): Promise<Poo
   );
   // The judges see to one answer and one effect for each call. Long calls may time out.
   broken.push(...violations.flatMap(({ kind, sentence }) => (kind === 'timeout' ? [] : sentence)));
+  broken.push(...effects.broken);
   for (const [invocation, { failure }] of answers) {
     if (isShort(invocation) && failure !== undefined) broken.push(`${invocation} got ${failure}`);
   }
@@ -103,5 +109,5 @@ export async function runPool(seed: string, workload: PoolWorkload): Promise<Poo
       broken.push(`At ${atMs} ms the policy released ${worker.id}, which it had not added`);
     }
   }
-  return { broken, changes: supervisor.changes, answers };
+  return { broken, changes: supervisor.changes, answers, lateEffects: effects.late };
 }

@@ -1,9 +1,17 @@
 // The scheduler with limited spaces, on a clock that the test advances.
-import { must, qualify } from '@stormglass/core';
+import { must } from '@stormglass/core';
 import { expect, test, vi } from 'vitest';
 import { startScheduler } from '../../testkit/scheduler-stage.ts';
 
-const FLUSH = 'cloud.flush()';
+/** `invokeAlone` invokes a new function that has an effect, so that it needs a worker of its own. */
+function startPool(workers: number, workersMax?: number) {
+  const pool = startScheduler(workers, workersMax);
+  function invokeAlone(space: string, invocation = space, timeoutMs?: number) {
+    expect(pool.invoke(space, invocation, '', timeoutMs)).toHaveLength(1);
+    return pool.askToSend(invocation);
+  }
+  return { ...pool, invokeAlone };
+}
 
 test('[SPACE5] parallel loops get a slice, then one worker that nobody else is placed on', () => {
   const { invoke, cutOff } = startScheduler(2);
@@ -13,24 +21,24 @@ test('[SPACE5] parallel loops get a slice, then one worker that nobody else is p
   expect(cutOff('b')).toEqual([]);
 });
 
-test('[SPACE5] a function that may flush waits for an idle worker, and the pool adds one', () => {
-  const { invoke, added, join, started } = startScheduler(2);
+test('[SPACE5] a function with effects waits for an idle worker, and the pool adds one', () => {
+  const { invoke, invokeAlone, added, join, started } = startPool(2);
   invoke('a');
-  expect(invoke('b', 'b', FLUSH)).toEqual([]);
+  expect(invokeAlone('b', 'b')).toEqual([]);
   expect(added).toHaveLength(1);
   join('w3');
   expect(started()).toEqual([{ invocation: 'b', sliceMs: undefined, workers: ['w3'] }]);
 });
 
 test('[SPACE5] spaces leave two workers free, and those that have timed out share two', () => {
-  const { stage, invoke, started } = startScheduler(6);
+  const { stage, invokeAlone, started } = startPool(6);
   const spaces = ['a', 'b', 'c', 'd', 'e'];
-  expect(spaces.flatMap((space) => invoke(space, space, FLUSH))).toHaveLength(4);
+  expect(spaces.flatMap((space) => invokeAlone(space, space))).toHaveLength(4);
   stage.advance(2_000);
   expect(started()).toMatchObject([{ invocation: 'e' }]);
   stage.advance(2_000);
-  expect(spaces.flatMap((space) => invoke(space, `${space}2`, FLUSH))).toHaveLength(2);
-  expect(invoke('new', 'new', FLUSH)).toHaveLength(1);
+  expect(spaces.flatMap((space) => invokeAlone(space, `${space}2`))).toHaveLength(2);
+  expect(invokeAlone('new', 'new')).toHaveLength(1);
 });
 
 test('[SPACE3] the runs of a space take turns, and each has its 2 s', () => {
@@ -68,51 +76,41 @@ test('[SPACE5] a crowd waits in the scheduler until the workers have got to the 
   expect(added).toEqual([]);
 });
 
-test('[SPACE5] a flush in a comment needs no worker', () => {
-  const source = `// ${FLUSH}\n/*\n${FLUSH} */ return 'royal flush';`;
+test('[SPACE5] a function needs no worker for an effect that it only mentions', () => {
+  const source = 'if (false) cloud.flush(); // send';
   expect(startScheduler(2).invoke('a', 'a', source)).toMatchObject([{ sliceMs: 75 }]);
 });
 
 /** A pool with two reservations. The spaces a and b have timed out, and a loops again. */
 function startWithRunaways() {
-  const pool = startScheduler(4, 4);
-  for (const space of ['a', 'b']) pool.invoke(space, space, FLUSH);
+  const pool = startPool(4, 4);
+  for (const space of ['a', 'b']) pool.invokeAlone(space, space);
   pool.stage.advance(2_000);
-  expect(pool.invoke('a', 'a2', FLUSH)).toHaveLength(1);
+  expect(pool.invokeAlone('a', 'a2')).toHaveLength(1);
   return pool;
 }
 
 test('[SPACE5] a space that has timed out leaves the last reservation, also after a cancel', () => {
-  const { invoke, cancel } = startWithRunaways();
+  const { invoke, invokeAlone, cancel } = startWithRunaways();
   expect(invoke('b', 'short')).toHaveLength(1);
   cancel('short');
-  expect(invoke('b', 'b2', FLUSH)).toEqual([]);
-  expect(invoke('c', 'c', FLUSH)).toHaveLength(1);
+  expect(invokeAlone('b', 'b2')).toEqual([]);
+  expect(invokeAlone('c', 'c')).toHaveLength(1);
 });
 
 test('[SPACE5] a time-out while waiting does not count against a space', () => {
-  const { stage, invoke, cancel } = startWithRunaways();
-  invoke('c', 'c', FLUSH);
-  expect(invoke('d', 'd', FLUSH, 100)).toEqual([]);
+  const { stage, invokeAlone, cancel } = startWithRunaways();
+  invokeAlone('c', 'c');
+  expect(invokeAlone('d', 'd', 100)).toEqual([]);
   stage.advance(100);
   cancel('c');
-  expect(invoke('d', 'd2', FLUSH)).toHaveLength(1);
+  expect(invokeAlone('d', 'd2')).toHaveLength(1);
 });
 
 test('[SPACE4] a cleared space no longer counts as having timed out', () => {
-  const { scheduler, invoke } = startWithRunaways();
+  const { scheduler, invokeAlone } = startWithRunaways();
   scheduler.receive({ type: 'scheduler.cancel-space', request: 1, from: 'client', space: 'b' });
-  expect(invoke('b', 'b2', FLUSH)).toHaveLength(1);
-});
-
-test('[SPACE3] executors evict a replaced version once its run has ended', () => {
-  const { stage, invoke, cancel } = startScheduler(2);
-  invoke('a', 'first');
-  invoke('a', 'second');
-  expect(stage.take('executor.evict')).toEqual([]);
-  cancel('first');
-  const evict = { versionIds: [qualify('a', 'f@1')] };
-  expect(stage.take('executor.evict')).toMatchObject([evict, evict]);
+  expect(invokeAlone('b', 'b2')).toHaveLength(1);
 });
 
 test('[SPACE2] the cause of a cut-off stays in its space', () => {
@@ -121,6 +119,7 @@ test('[SPACE2] the cause of a cut-off stays in its space', () => {
   invoke('b');
   const computing = { invocation: 'b', attempt: 1, node: 'a', function: '', forMs: 200 };
   scheduler.receive({ type: 'scheduler.busy', worker: 'w3', computing });
+  scheduler.receive({ type: 'scheduler.busy', worker: 'w3' });
   cutOff('a');
   expect(
     stage.emitted.filter((one) => one.kind === 'invocation.started' && one.attempt === 2),

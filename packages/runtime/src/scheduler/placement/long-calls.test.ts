@@ -1,18 +1,16 @@
 // Who gets the last free worker while long calls run.
 import { startSession } from '@stormglass/core';
 import { expect, test } from 'vitest';
-import { LONG_CALL_START_MS, SLICE_MS } from '../../limits.ts';
+import { RESERVATION_LAPSE_MS, SLICE_MS } from '../../limits.ts';
 import { startScheduler } from '../../testkit/scheduler-stage.ts';
 
-const FLUSHES = 'cloud.flush()';
-
 function poolOfTwo(workersMax = 6) {
-  const { scheduler, stage, started } = startScheduler(2, workersMax);
+  const { scheduler, stage, started, askToSend } = startScheduler(2, workersMax);
   const registry = scheduler.registryOf('main');
-  for (const [name, source] of Object.entries({ work: '', loop: '', flushing: FLUSHES })) {
+  for (const name of ['work', 'loop', 'sending']) {
     const parameters = [{ name: 'ms', required: true }];
     const limits = { timeoutMs: 10_000, memoryMb: 32 };
-    const code = { language: 'javascript', source, javascript: source } as const;
+    const code = { language: 'javascript', source: '', javascript: '' } as const;
     registry.putFunction({ name, version: 1, parameters, ...code, ...limits });
   }
   /** Returns the attempts that have begun since the last look. */
@@ -44,7 +42,7 @@ function poolOfTwo(workersMax = 6) {
     computes(invocation, name, worker);
     return worker;
   }
-  return { scheduler, stage, call, computes, succeed, block, started };
+  return { scheduler, stage, call, computes, succeed, block, started, askToSend };
 }
 
 test('[POOL9] a call with other arguments than a long one is tried, and its like then run at once', () => {
@@ -65,23 +63,27 @@ test('[POOL9] of many calls that may be long, one a second is tried', () => {
   expect(computes('long', 'work', worker)).toMatchObject([{ invocation: 'call 2' }]);
 });
 
-test('[POOL4] a function that flushes gets the last free worker once it has succeeded', () => {
+test('[POOL4] a function with effects gets the last free worker once it has succeeded', () => {
   const untried = poolOfTwo();
   untried.block('long', 'loop');
-  expect(untried.call('first', 'flushing')).toEqual([]);
-  const { call, succeed, block } = poolOfTwo();
-  call('first', 'flushing');
-  succeed('first', 'flushing');
+  expect(untried.call('first', 'sending')).toMatchObject([{ sliceMs: SLICE_MS }]);
+  expect(untried.askToSend('first', 1, 'sending')).toEqual([]);
+  expect(untried.scheduler.statistics().waiting).toBe(1);
+  const { call, succeed, block, askToSend } = poolOfTwo();
+  call('first', 'sending');
+  askToSend('first', 1, 'sending');
+  succeed('first', 'sending');
   block('long', 'loop');
-  expect(call('second', 'flushing')).toMatchObject([{ sliceMs: undefined }]);
+  expect(call('second', 'sending')).toMatchObject([{ sliceMs: undefined }]);
 });
 
-test('[POOL9] a long call stays off the worker of a call that may have flushed', () => {
-  const { stage, call, succeed, block } = poolOfTwo();
+test('[POOL9] a long call stays off the worker of a call that has had an effect', () => {
+  const { stage, call, succeed, block, askToSend } = poolOfTwo();
   block('first', 'loop');
   stage.advance(500);
   succeed('first', 'loop');
-  const [neighbour] = call('neighbour', 'flushing');
+  const [neighbour] = call('neighbour', 'sending');
+  askToSend('neighbour', 1, 'sending');
   const [long] = call('second', 'loop');
   expect(new Set([...neighbour!.workers, ...long!.workers]).size).toBe(2);
 });
@@ -129,7 +131,7 @@ test('[POOL4] a call that is expected to be long and only waits gives its worker
   succeed('first', 'loop');
   call('waits', 'loop');
   expect(call('next', 'loop')).toEqual([]);
-  stage.advance(LONG_CALL_START_MS);
+  stage.advance(RESERVATION_LAPSE_MS);
   expect(started()).toMatchObject([{ invocation: 'next' }]);
 });
 

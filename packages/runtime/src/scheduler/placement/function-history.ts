@@ -1,15 +1,14 @@
 /**
- * Predicts from earlier calls which invocations block a thread for long. A wrong prediction costs a move,
- * never a result.
+ * Remembers what the calls of each function version have done, to predict what the next one needs. A wrong
+ * prediction costs a move, never a result.
  *
  * One long call makes all calls of its function suspect, and a quick one clears them. While long calls are
  * still running, it clears only those with other arguments.
  */
-import { type FunctionDefinition, functionVersionId } from '@stormglass/core';
 import { LONG_CALL_MS, LONG_FUNCTION_BELIEVED_MS } from '../../limits.ts';
 import type { Clock } from '../../ports/clock.ts';
-import type { Invocation } from '../state/invocation.ts';
 import type { Plan } from '../registry/plan.ts';
+import type { Invocation } from '../state/invocation.ts';
 
 /** How long a prediction lasts if the call had computed for less than `LONG_CALL_MS`. */
 const TENTATIVE_MS = 1_000;
@@ -63,27 +62,27 @@ function remember({ wasLong }: Prediction, signature: string, isLong: boolean): 
   if (wasLong.size > SIGNATURES_MAX) wasLong.delete(oldest);
 }
 
-export class ComputeHistory {
+export class FunctionHistory {
   readonly #clock: Clock;
-  /** By `name@version`. */
+  // All by version id.
+  readonly #succeeded = new Set<string>();
+  readonly #withEffects = new Set<string>();
   readonly #predictions = new Map<string, Prediction>();
-  /** Functions that have succeeded at least once. */
-  readonly #tried = new WeakSet<FunctionDefinition>();
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
   /** Records that the function has blocked its thread for `forMs` in this call. */
-  noteLong(call: Call, definition: FunctionDefinition, forMs: number): void {
-    const prediction = this.#predictionOf(definition) ?? {
+  noteLong(call: Call, versionId: string, forMs: number): void {
+    const prediction = this.#predictionOf(versionId) ?? {
       untilUs: 0,
       lastLongUs: 0,
       wasLong: new Map(),
       dependsOnArguments: false,
       trial: undefined,
     };
-    this.#predictions.set(functionVersionId(definition), prediction);
+    this.#predictions.set(versionId, prediction);
     const believedMs = forMs >= LONG_CALL_MS ? LONG_FUNCTION_BELIEVED_MS : TENTATIVE_MS;
     prediction.lastLongUs = this.#clock.nowUs();
     prediction.untilUs = Math.max(prediction.untilUs, prediction.lastLongUs + believedMs * 1_000);
@@ -92,37 +91,47 @@ export class ComputeHistory {
     remember(prediction, signature, true);
   }
 
+  /** @returns whether this is the version's first effect */
+  noteEffect(versionId: string): boolean {
+    if (this.#withEffects.has(versionId)) return false;
+    this.#withEffects.add(versionId);
+    return true;
+  }
+
   /**
    * Records a success. One that has hardly computed ends the predictions that it contradicts.
    * @param computedUs the longest that it may have blocked a thread; waiting does not count
    */
   noteDone(call: Call, computedUs: number): void {
-    const { definitions } = call.plan;
-    for (const definition of definitions.values()) this.#tried.add(definition);
+    const { versionIds } = call.plan;
+    for (const id of versionIds) this.#succeeded.add(id);
     if (this.#predictions.size === 0 || computedUs > (LONG_CALL_MS * 1_000) / 2) return;
-    for (const definition of definitions.values()) {
-      const prediction = this.#predictionOf(definition);
+    for (const id of versionIds) {
+      const prediction = this.#predictionOf(id);
       if (prediction === undefined) continue;
       const signature = signatureOf(call);
       remember(prediction, signature, false);
       prediction.dependsOnArguments = true;
       if (prediction.trial?.signature === signature) prediction.trial = undefined;
       const isRunning = this.#clock.nowUs() - prediction.lastLongUs < RUNNING_MS * 1_000;
-      if (!isRunning || !prediction.wasLong.values().some(Boolean))
-        this.forget(functionVersionId(definition));
+      if (!isRunning || !prediction.wasLong.values().some(Boolean)) this.#predictions.delete(id);
     }
   }
 
   forget(versionId: string): void {
+    this.#succeeded.delete(versionId);
+    this.#withEffects.delete(versionId);
     this.#predictions.delete(versionId);
   }
 
   /** Whether one of the plan's functions has not succeeded since the scheduler started. */
-  isUntried({ definitions }: Plan): boolean {
-    for (const definition of definitions.values()) {
-      if (!this.#tried.has(definition)) return true;
-    }
-    return false;
+  isUntried({ versionIds }: Plan): boolean {
+    return versionIds.some((id) => !this.#succeeded.has(id));
+  }
+
+  /** Whether one of the plan's functions has taken part in an attempt's flush or message. */
+  hasEffects({ versionIds }: Plan): boolean {
+    return this.#withEffects.size > 0 && versionIds.some((id) => this.#withEffects.has(id));
   }
 
   /** @param isCautious whether new arguments stay suspect although other ones have been quick */
@@ -147,15 +156,14 @@ export class ComputeHistory {
     return true;
   }
 
-  #predictionsOf({ definitions }: Plan): readonly Prediction[] {
-    return [...definitions.values()].flatMap((definition) => this.#predictionOf(definition) ?? []);
+  #predictionsOf({ versionIds }: Plan): readonly Prediction[] {
+    return versionIds.flatMap((id) => this.#predictionOf(id) ?? []);
   }
 
-  #predictionOf(definition: FunctionDefinition): Prediction | undefined {
-    const versionId = functionVersionId(definition);
+  #predictionOf(versionId: string): Prediction | undefined {
     const prediction = this.#predictions.get(versionId);
     if (prediction === undefined || prediction.untilUs > this.#clock.nowUs()) return prediction;
-    this.forget(versionId);
+    this.#predictions.delete(versionId);
     return undefined;
   }
 }

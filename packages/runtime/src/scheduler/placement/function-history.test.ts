@@ -1,7 +1,7 @@
 import type { FunctionDefinition } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { RoleStage } from '../../testkit/role-stage.ts';
-import { ComputeHistory } from './compute-history.ts';
+import { FunctionHistory } from './function-history.ts';
 import { makePlan, type Plan, type Target } from '../registry/plan.ts';
 import { Registry } from '../registry/registry.ts';
 
@@ -27,14 +27,14 @@ test('[POOL5] a DAG is untried until a call of each of its functions has succeed
     return plan.value;
   };
   const callOf = (target: Target) => ({ plan: planOf(target), request: { arguments: new Map() } });
-  const computeHistory = new ComputeHistory(new RoleStage().ports.clock);
+  const history = new FunctionHistory(new RoleStage().ports.clock);
   const areUntried = (): boolean[] =>
     [{ function: 'first' }, { function: 'last' }, { dag: 'both' }].map((target) =>
-      computeHistory.isUntried(planOf(target)),
+      history.isUntried(planOf(target)),
     );
   expect(areUntried()).toEqual([true, true, true]);
-  computeHistory.noteDone(callOf({ function: 'first' }), 1_000_000);
+  history.noteDone(callOf({ function: 'first' }), 1_000_000);
   expect(areUntried()).toEqual([false, true, true]);
-  computeHistory.noteDone(callOf({ dag: 'both' }), 1_000);
+  history.noteDone(callOf({ dag: 'both' }), 1_000);
   expect(areUntried()).toEqual([false, false, false]);
 });

@@ -1,0 +1,100 @@
+/**
+ * Bounds how much of the pool the limited spaces take together, and says who is served first. Each space
+ * runs one invocation at a time, but there may be hundreds of spaces.
+ */
+import type { ExecutorId, Failure, Schedule, SpaceId } from '@stormglass/core';
+import type { Attempt } from '../state/attempt.ts';
+import type { Invocation } from '../state/invocation.ts';
+import { executorsOf } from '../state/placement.ts';
+
+/** Workers that limited spaces cannot reserve: one for short calls, one for a long call of `main`. */
+const UNRESERVED_WORKERS = 2;
+/** Workers for all the spaces together whose last invocation ran out of time. */
+const RUNAWAY_WORKERS_MAX = 2;
+
+/**
+ * Attempts that may queue at the workers. Further ones wait in the scheduler, where they use up no running
+ * time and stand in nobody's way.
+ */
+const STARTING_MAX = 4;
+
+export class SpaceShares {
+  readonly #workersMax: number;
+  /** The invocations that have a worker of their own. */
+  readonly #reserving = new Set<Invocation>();
+  /** The attempts that have asked for one. */
+  readonly #asking = new WeakSet<Attempt>();
+  /** Invocation → the executors that have not yet got to its time-sliced attempt. */
+  readonly #starting = new Map<Invocation, Set<ExecutorId>>();
+  readonly #runaways = new Set<SpaceId | undefined>();
+
+  /** @param workersMax the limit of the worker pool */
+  constructor(workersMax: number) {
+    this.#workersMax = workersMax;
+  }
+
+  /** Whether there is room for one more attempt that shares workers. */
+  get mayStart(): boolean {
+    return this.#starting.size < STARTING_MAX;
+  }
+
+  /** Whether there is room for a worker of the attempt's own. */
+  askToReserve(invocation: Invocation): boolean {
+    this.#asking.add(invocation.attempt);
+    return this.#mayReserve(invocation);
+  }
+
+  /** Whether one more worker would let a waiting invocation begin. */
+  wantsWorker(invocation: Invocation): boolean {
+    return this.#asking.has(invocation.attempt) && this.#mayReserve(invocation);
+  }
+
+  onPlaced(invocation: Invocation, schedule: Schedule, isAlone: boolean): void {
+    if (isAlone) this.#reserving.add(invocation);
+    else this.#starting.set(invocation, new Set(executorsOf(schedule)));
+  }
+
+  onStarted(invocation: Invocation, executor: ExecutorId): void {
+    const executors = this.#starting.get(invocation);
+    executors?.delete(executor);
+    if (executors?.size === 0) this.#starting.delete(invocation);
+  }
+
+  onEnded(invocation: Invocation): void {
+    this.#starting.delete(invocation);
+    this.#reserving.delete(invocation);
+  }
+
+  /** An invocation that is cancelled, or that ends while it waits, shows nothing about the space's code. */
+  onOutcome({ plan, attempt }: Invocation, failure: Failure | undefined): void {
+    if (!plan.limits.isLimited) return;
+    if (attempt.state.status === 'waiting' || failure?.type === 'cancelled') return;
+    if (failure?.type === 'timeout') this.#runaways.add(plan.space);
+    else this.#runaways.delete(plan.space);
+  }
+
+  forget(space: SpaceId): void {
+    this.#runaways.delete(space);
+  }
+
+  /** Waiting invocations of a lower rank get a worker first. */
+  rankOf(invocation: Invocation, isUntried: boolean): number {
+    if (!invocation.plan.limits.isLimited) return 0;
+    if (this.#isRunaway(invocation)) return 4;
+    if (!isUntried) return 1;
+    return invocation.wasCutOff ? 3 : 2;
+  }
+
+  #mayReserve(invocation: Invocation): boolean {
+    const isRunaway = this.#isRunaway(invocation);
+    // A runaway never takes the last of several reservations.
+    const reservationsMax = this.#workersMax - UNRESERVED_WORKERS - (isRunaway ? 1 : 0);
+    if (this.#reserving.size >= Math.max(1, reservationsMax)) return false;
+    if (!isRunaway) return true;
+    return [...this.#reserving].filter((one) => this.#isRunaway(one)).length < RUNAWAY_WORKERS_MAX;
+  }
+
+  #isRunaway({ plan }: Invocation): boolean {
+    return this.#runaways.has(plan.space);
+  }
+}
