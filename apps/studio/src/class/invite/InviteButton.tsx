@@ -49,8 +49,8 @@ export function InviteButton() {
       {shown === 'closed' && (
         <Modal title="The class is closed" onClose={close}>
           <p>
-            Its people, answers, solutions and spaces are deleted. To begin a new class, press
-            Invite.
+            Its people, answers, solutions and spaces are deleted. Stop or restart the server to
+            purge their remains from its files. To begin a new class, press Invite.
           </p>
         </Modal>
       )}
