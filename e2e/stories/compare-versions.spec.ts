@@ -49,7 +49,11 @@ test('versions of a DAG are compared and restored', async ({ api, page, studio }
   await page.getByRole('link', { name: 'Restore a deleted DAG' }).click();
   await page.getByRole('link', { name: 'total' }).click();
   await expect(page.getByRole('row', { name: 'v4–5' })).toContainText('1 run');
+  await api.http.send('DELETE', '/api/v1/functions/five');
   await page.getByTestId('restore-3').click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Restore' }).click();
+  await expect(page.getByRole('dialog')).toContainText('five, which is not registered');
+  await api.putFunction('five', 'export default () => 5');
   await page.getByRole('dialog').getByRole('button', { name: 'Restore' }).click();
   await expect(page.getByRole('row', { name: 'current' })).toContainText('v6');
   await expect(page.getByRole('row', { name: 'v1' })).toContainText('1 run');

@@ -58,6 +58,9 @@ function Versions<T extends Definition>({ of, name }: VersionsProps<T>) {
   const { pages, paging } = usePages([of.kind, name, deleted, 'versions'], (cursor) =>
     of.list(backend, name, { cursor, deleted }),
   );
+  // A reload forgets the 404 for a moment. The dialog has to outlast that, or its message is lost.
+  const [isCurrentKnown, setCurrentKnown] = useState(false);
+  if (!isCurrentKnown && (current !== undefined || problem?.status === 404)) setCurrentKnown(true);
   if (current !== undefined && current.name !== name && deleted === undefined)
     return <Redirect replace to={versionsAddress(of.kind, current.name, query)} />;
 
@@ -116,7 +119,7 @@ function Versions<T extends Definition>({ of, name }: VersionsProps<T>) {
           <Comparison of={of} name={name} deleted={deleted} from={from} to={to} />
         </div>
       )}
-      {restoring !== undefined && (current !== undefined || problem?.status === 404) && (
+      {restoring !== undefined && isCurrentKnown && (
         <RestoreVersion
           of={of}
           name={name}
