@@ -6,6 +6,8 @@ import {
   type AttemptId,
   attemptIdOf,
   type CapsuleOrAbsent,
+  cloudMembers,
+  type CloudRequestType,
   type EncodedValue,
   type ExecutorId,
   type Failure,
@@ -30,6 +32,7 @@ import type { WriteOperation } from '../protocol/to-cache.ts';
 import { reasonOf, type RestartReason } from '../protocol/values/restart-reason.ts';
 import { collectionText, isLargeCollection } from '../turns/collection-texts.ts';
 import { Pieces } from '../turns/pieces.ts';
+import type { EffectGate } from './effect-gate.ts';
 import { FlushedWrites } from './flushed-writes.ts';
 import { KeyOrder } from './key-order.ts';
 import type { Call, LocalAttempt } from './local-attempt.ts';
@@ -45,6 +48,7 @@ const PIPELINED_LENGTH_MAX = 64 * 1024;
 
 type Replacement = Extract<CloudRequest, { type: 'put' | 'delete' }>;
 type Get = Extract<CloudRequest, { type: 'get' }>;
+type EffectRequest = Extract<CloudRequest, { type: CloudRequestType<{ hasEffect: true }> }>;
 type Reply = (reply: CloudReply) => void;
 type Values = readonly (EncodedValue | undefined)[];
 type ValuesOf = (found: readonly CapsuleOrAbsent[]) => Values;
@@ -64,6 +68,7 @@ interface CloudApiOptions {
   readonly worker: WorkerId;
   readonly executor: ExecutorId;
   readonly incarnation: number;
+  readonly effects: EffectGate;
   readonly messenger: Messenger;
   readonly address: Address;
   readonly strategies: ProtocolStrategies;
@@ -281,6 +286,11 @@ export class CloudApi {
   }
 
   #serve(call: Call, request: CloudRequest, reply: Reply): void {
+    if (hasEffect(request)) {
+      const effect = this.#prepareEffect(call, request, reply);
+      if (effect !== undefined) this.#options.effects.whenAllowed(call, effect);
+      return;
+    }
     switch (request.type) {
       case 'get':
         this.#read(call, request, reply, (found) =>
@@ -299,21 +309,29 @@ export class CloudApi {
       case 'merge':
         this.#write(call, request.key, { type: 'merge', operand: request.operand }, reply);
         break;
-      case 'flush':
-        if (call.keyOrder === undefined) this.#flush(call, reply);
-        else call.keyOrder.flush(() => this.#flush(call, reply));
-        break;
       case 'sleep':
         this.#sleep(call, request.delayMs, reply);
-        break;
-      case 'send':
-        this.#options.messenger.send(call, request, reply);
         break;
       case 'recv':
         call.mailbox.receive(request.timeoutMs, reply);
         break;
       default:
         request satisfies never;
+    }
+  }
+
+  /** Returns the action that has to wait for the scheduler's permission, unless nothing is left to do. */
+  #prepareEffect(call: Call, request: EffectRequest, reply: Reply): (() => void) | undefined {
+    switch (request.type) {
+      case 'flush':
+        // The scheduler carries it out, so it needs no permission.
+        if (call.keyOrder === undefined) this.#flush(call, reply);
+        else call.keyOrder.flush(() => this.#flush(call, reply));
+        return undefined;
+      case 'send':
+        return this.#options.messenger.accept(call, request, reply);
+      default:
+        return request satisfies never;
     }
   }
 
@@ -526,6 +544,9 @@ function* valuesInSteps(
   }
   return values;
 }
+
+const hasEffect = (request: CloudRequest): request is EffectRequest =>
+  cloudMembers[request.type].request.hasEffect;
 
 const operationOf = (request: Replacement): WriteOperation =>
   request.type === 'put' ? { type: 'put', value: request.value } : { type: 'delete' };

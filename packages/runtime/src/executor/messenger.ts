@@ -24,7 +24,6 @@ import type { Cancel } from '../ports/timers.ts';
 import type { Address } from '../ports/transport.ts';
 import { executorAddress, storageAddress } from '../protocol/address.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
-import type { EffectGate } from './effect-gate.ts';
 import type { Call } from './local-attempt.ts';
 import type { Mailbox } from './mailbox.ts';
 
@@ -64,7 +63,6 @@ interface MessengerOptions {
   readonly ports: Ports;
   readonly from: Address;
   readonly incarnation: number;
-  readonly effects: EffectGate;
   /** The storage nodes, any of which can relay a message. */
   readonly storages: readonly StorageId[];
 }
@@ -104,21 +102,22 @@ export class Messenger {
     this.#requests.close();
   }
 
-  send(
+  /** Puts a message into the call's outbox. Returns the action that sends it; `undefined` if it is refused. */
+  accept(
     call: Call,
     mail: { readonly to: string; readonly message: EncodedValue },
     reply: (reply: CloudReply) => void,
-  ): void {
+  ): (() => void) | undefined {
     const place = parseCallAddress(mail.to);
     if (place === undefined) {
       reply(gone(mail.to));
-      return;
+      return undefined;
     }
     const outbox = this.#outboxOf(call);
     // A function that does not await its sends cannot be slowed down, only refused.
     if (outbox.waitingLength + mail.message.length > OUTBOX_LENGTH_MAX) {
       reply(OUTBOX_FULL);
-      return;
+      return undefined;
     }
     outbox.waitingLength += mail.message.length;
     const channel = channelOf(outbox, mail.to);
@@ -133,7 +132,7 @@ export class Messenger {
       sequence: channel.sent,
       reply,
     };
-    this.#options.effects.whenAllowed(call, () => this.#post(outgoing));
+    return () => this.#post(outgoing);
   }
 
   #post(outgoing: Outgoing): void {
