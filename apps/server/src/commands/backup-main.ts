@@ -22,8 +22,11 @@ function messageOf(error: unknown): string {
       ? `${file} ${error.message}. Nothing was changed.`
       : `The backup ${error.message}, and was not saved. Try again.`;
   }
-  if (error instanceof StoreRefusal)
-    return `The ${verb} failed: the disk of the data folder is full. Its data is unchanged.`;
+  if (error instanceof StoreRefusal) {
+    return error.failure.type === 'damaged-record'
+      ? `The ${verb} failed: ${error.failure.detail}`
+      : `The ${verb} failed: the disk of the data folder is full. Its data is unchanged.`;
+  }
   if (error instanceof CannotStart || (error instanceof Error && 'code' in error))
     return `The ${verb} failed: ${error.message}`;
   throw error;

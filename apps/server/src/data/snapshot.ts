@@ -37,7 +37,6 @@ export class Snapshot {
       snapshot: store.snapshot(),
       isLeftOut: name === OWN_STORE ? undefined : isLeftOver,
       bytes: store.bytes(),
-      records: store.count(''),
     }));
   }
 
@@ -71,8 +70,8 @@ export class Snapshot {
       },
       body: Buffer.alloc(0),
     };
-    for (const { name, snapshot, isLeftOut, bytes, records } of this.#stores) {
-      const bytesPerRecord = bytes / Math.max(1, await records);
+    for (const { name, snapshot, isLeftOut, bytes } of this.#stores) {
+      const bytesPerRecord = bytes / Math.max(1, snapshot.records);
       const next = () => snapshot.nextBatch(isLeftOut);
       for (let batch = next(); batch !== undefined; batch = next()) {
         const progress = progressBy(batch.records * bytesPerRecord);

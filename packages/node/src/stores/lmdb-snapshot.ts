@@ -4,6 +4,7 @@
  *
  * A batch is a sequence of stored keys and records, each preceded by its length in four bytes.
  */
+import { StoreRefusal } from '@stormglass/runtime';
 import type { RootDatabase } from 'lmdb';
 import { keyOfStored } from './lmdb-record.ts';
 
@@ -23,23 +24,40 @@ function lengthOf(bytes: Buffer): Buffer {
   return length;
 }
 
+interface SnapshotSource {
+  readonly database: RootDatabase<Buffer, Buffer>;
+  readonly file: string;
+  /** Counts the records in the current read transaction. */
+  readonly count: () => number;
+  readonly onReleased: () => void;
+}
+
 /** Until it is released, LMDB reuses none of the pages that later writes free, so the file grows. */
 export class LmdbSnapshot {
+  /** The number of records, as the file's header has it. */
+  readonly records: number;
+  readonly #file: string;
   readonly #database: RootDatabase<Buffer, Buffer>;
   readonly #transaction: ReturnType<RootDatabase['useReadTransaction']>;
   readonly #onReleased: () => void;
   #entries: Iterator<{ readonly key: Buffer; readonly value: Buffer }> | undefined;
+  #recordsRead = 0;
   #isReleased = false;
 
-  constructor(database: RootDatabase<Buffer, Buffer>, onReleased: () => void) {
+  constructor({ database, file, count, onReleased }: SnapshotSource) {
     this.#database = database;
+    this.#file = file;
     this.#onReleased = onReleased;
     // The current read transaction may be older than the last commit.
     database.resetReadTxn();
     this.#transaction = database.useReadTransaction();
+    this.records = count();
   }
 
-  /** `undefined` after the last record. Throws once the snapshot is released. */
+  /**
+   * `undefined` after the last record. Throws once the snapshot is released, and a {@link StoreRefusal} at
+   * the end if damage has hidden records: a copy without them would look healthy.
+   */
   nextBatch(isLeftOut?: (key: string) => boolean): RecordBatch | undefined {
     if (this.#isReleased) throw new Error('The store was closed while it was being copied');
     const range = { start: Buffer.of(0), transaction: this.#transaction };
@@ -58,7 +76,11 @@ export class LmdbSnapshot {
       records += 1;
       bytes += value.length;
     }
-    return records === 0 ? undefined : { records, bytes: Buffer.concat(parts) };
+    this.#recordsRead += records;
+    if (records > 0) return { records, bytes: Buffer.concat(parts) };
+    if (this.#recordsRead >= this.records) return undefined;
+    const detail = `${this.#file} is damaged: only ${this.#recordsRead} of its ${this.records} records can be listed.`;
+    throw new StoreRefusal({ type: 'damaged-record', detail });
   }
 
   release(): void {

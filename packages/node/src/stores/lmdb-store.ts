@@ -260,7 +260,12 @@ export function openLmdbStore({ path, check, describeDamage }: LmdbStoreOptions)
     scrub: () => reader.scrub(),
     snapshot: () => {
       assertOpen();
-      const snapshot = new LmdbSnapshot(database, () => snapshots.delete(snapshot));
+      const snapshot = new LmdbSnapshot({
+        database,
+        file: dataFileOf(path),
+        count: () => countOf(database, ''),
+        onReleased: () => snapshots.delete(snapshot),
+      });
       snapshots.add(snapshot);
       return snapshot;
     },
