@@ -35,6 +35,14 @@ function meaningOf(write: Write): string {
 const countOf = (write: Write, writes: readonly Write[]): number =>
   writes.filter((each) => meaningOf(each) === meaningOf(write)).length;
 
+/** The sum that a run counts on a key; `undefined` if it counts nothing there. */
+function countedIn(writes: readonly Write[], { run, key }: Write): number | undefined {
+  const own = writes.filter(
+    (each) => each.verb === 'count' && each.run === run && each.key === key,
+  );
+  return own.length === 0 ? undefined : own.reduce((sum, { value }) => sum + Number(value), 0);
+}
+
 function remarkOnWrite(
   write: Write,
   solved: readonly Write[],
@@ -47,6 +55,8 @@ function remarkOnWrite(
   if (usual.length === 0) return `${person} changes ${key}, which is not ${person}'s job.`;
   // Variants have other start values and people, so they show whether the additions are right.
   if (hasVariants && isAddition(write)) return undefined;
+  const isUsualSum = foreseen.some((each) => countedIn(each, write) === countedIn(solved, write));
+  if (verb === 'count' && isUsualSum) return undefined;
   const timesMax = Math.max(...foreseen.map((writes) => countOf(write, writes)));
   if (timesMax > 0) {
     const isRepeated = isAddition(write) && countOf(write, solved) > timesMax;
