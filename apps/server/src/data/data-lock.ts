@@ -8,7 +8,7 @@ import { readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { CannotStart } from '../config/cannot-start.ts';
-import { identityOf, orUndefined } from './files.ts';
+import { handOver, identityOf, orUndefined } from './files.ts';
 import { clearAddress } from './server-address.ts';
 
 export const LOCK_FILE = 'server.lock';
@@ -77,6 +77,8 @@ export class DataLock {
     if (held === undefined) throw new FolderInUse(folder, pid);
     this.#held = held;
     this.#identity = identityOf(this.path);
+    // The file stays after a backup or restore.
+    orUndefined(() => handOver(this.path, folder));
     orUndefined(() => writeFileSync(this.#pidPath, String(process.pid)));
     // The address of a server that was killed.
     clearAddress(folder);

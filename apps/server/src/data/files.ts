@@ -1,7 +1,15 @@
 /**
  * File operations that tolerate missing files and missing permissions.
  */
-import { chmodSync, closeSync, fsyncSync, openSync, readdirSync, statSync } from 'node:fs';
+import {
+  chmodSync,
+  closeSync,
+  fsyncSync,
+  lchownSync,
+  openSync,
+  readdirSync,
+  statSync,
+} from 'node:fs';
 import { join } from 'node:path';
 
 const OWNER_BITS = 0o700;
@@ -34,6 +42,13 @@ export function flushToDisk(path: string): void {
   } finally {
     closeSync(fd);
   }
+}
+
+/** Gives what root has made to the owner of the data folder, who runs the server. */
+export function handOver(path: string, dataDir: string): void {
+  if (process.getuid?.() !== 0) return;
+  const { uid, gid } = statSync(dataDir);
+  lchownSync(path, uid, gid);
 }
 
 /** Removes the permissions of group and others, if this user may. */

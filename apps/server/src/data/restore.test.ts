@@ -1,7 +1,17 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  chownSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { DataLock } from './data-lock.ts';
 import { finishRestore, restoreFolder } from './restore.ts';
 
 function folderWith(files) {
@@ -60,4 +70,30 @@ test('a restore that fails while unpacking changes nothing', async () => {
   await expect(restoreFolder(folder, frames(), () => undefined)).rejects.toThrow('unreadable');
   expect(readdirSync(folder)).toEqual(['cluster', 'storage']);
   expect(stateOf(folder)).toEqual(['old', 'old']);
+});
+
+test('a restore that cannot move a part of the old data changes nothing', async () => {
+  const folder = folderWith(OLD);
+  async function* frames() {
+    yield { head: { kind: 'manifest', stores: ['cluster', 's1'] } };
+    // Makes the second move fail, as it does for a mount point.
+    mkdirSync(join(folder, 'restore.unpacking/replaced/storage/taken'), { recursive: true });
+  }
+  await expect(restoreFolder(folder, frames(), () => undefined)).rejects.toThrow('rename');
+  expect(readdirSync(folder)).toEqual(['cluster', 'storage']);
+  expect(stateOf(folder)).toEqual(['old', 'old']);
+});
+
+test.runIf(process.getuid() === 0)("all that root restores is the folder's owner's", async () => {
+  const folder = folderWith({});
+  chownSync(folder, 1234, 1234);
+  async function* frames() {
+    yield { head: { kind: 'manifest', stores: ['cluster', 's1'] } };
+  }
+  const lock = new DataLock(folder);
+  await restoreFolder(folder, frames(), () => undefined);
+  lock.release();
+  const names = readdirSync(folder, { recursive: true });
+  expect(names).toContain('server.lock');
+  expect(names.filter((name) => statSync(join(folder, name)).uid !== 1234)).toEqual([]);
 });

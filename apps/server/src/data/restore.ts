@@ -4,21 +4,12 @@
  * The work happens in a folder whose name says how far it has come. Once all is unpacked, the restore cannot
  * be undone by an interruption: whoever takes the lock next finishes it.
  */
-import {
-  appendFileSync,
-  chownSync,
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  renameSync,
-  rmSync,
-  statSync,
-} from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { must } from '@stormglass/core';
 import { dataFileOf, openLmdbStore } from '@stormglass/node';
 import type { Frame } from './backup-file.ts';
-import { flushToDisk } from './files.ts';
+import { flushToDisk, handOver } from './files.ts';
 import { DATA_ENTRIES, folderOfStore } from './folder-layout.ts';
 import { type OpenStore, renewMarks } from './store-marks.ts';
 
@@ -34,8 +25,8 @@ function moveDurably(from: string, to: string): void {
   for (const folder of new Set([dirname(from), dirname(to)])) flushToDisk(folder);
 }
 
-function moveData(from: string, to: string): void {
-  for (const name of DATA_ENTRIES)
+function moveData(from: string, to: string, names = DATA_ENTRIES): void {
+  for (const name of names)
     if (existsSync(join(from, name))) moveDurably(join(from, name), join(to, name));
 }
 
@@ -70,12 +61,25 @@ async function unpack(
   }
 }
 
-/** Makes the files durable. What root unpacks goes to the data folder's owner, who runs the server. */
+/** Makes the files durable, and the server's. */
 function settle(folder: string): void {
-  const { uid, gid } = statSync(dirname(folder));
   for (const name of [...readdirSync(folder, { recursive: true, encoding: 'utf8' }), '']) {
-    if (process.getuid?.() === 0) chownSync(join(folder, name), uid, gid);
+    handOver(join(folder, name), dirname(folder));
     flushToDisk(join(folder, name));
+  }
+}
+
+/** Undone if an entry cannot be moved, such as a mount point: no later start could finish that restore. */
+function setOwnDataAside(dataDir: string): void {
+  const [unpacking, unpacked] = [join(dataDir, UNPACKING), join(dataDir, UNPACKED)];
+  moveDurably(unpacking, unpacked);
+  try {
+    moveData(dataDir, join(unpacked, REPLACED));
+  } catch (error) {
+    const moved = DATA_ENTRIES.filter((name) => !existsSync(join(dataDir, name)));
+    moveData(join(unpacked, REPLACED), dataDir, moved);
+    moveDurably(unpacked, unpacking);
+    throw error;
   }
 }
 
@@ -113,7 +117,7 @@ export async function restoreFolder(
     mkdirSync(join(unpacking, REPLACED), { recursive: true });
     await unpack(frames, unpacking, onProgress);
     settle(unpacking);
-    moveDurably(unpacking, join(dataDir, UNPACKED));
+    setOwnDataAside(dataDir);
   } finally {
     rmSync(unpacking, { recursive: true, force: true });
   }
