@@ -33,7 +33,7 @@ import { FaultCounter } from '../world/fault-counter.ts';
 import type { SimEventLog } from '../world/sim-event-sink.ts';
 import type { FunctionObserver } from '../world/sim-function-host.ts';
 import type { SimLifetime } from '../world/sim-lifetime.ts';
-import { SimNetwork } from '../world/sim-network.ts';
+import { type MessageCodec, SimNetwork } from '../world/sim-network.ts';
 import { SimDisk } from '../world/sim-store.ts';
 import type { Planted } from './planted.ts';
 import { SimControl } from './sim-control.ts';
@@ -49,9 +49,7 @@ export interface SimClusterOptions {
   readonly planted?: Planted | undefined;
   readonly steering?: Steering | undefined;
   /** Checks every message and stored value. Passed in, so that a page can do without the schemas. */
-  readonly schemas?:
-    | { readonly parse: (message: RoleMessage) => RoleMessage; readonly codecs: DiskCodecs }
-    | undefined;
+  readonly schemas?: { readonly messages: MessageCodec; readonly codecs: DiskCodecs } | undefined;
   readonly faults?: FaultCounter;
   readonly trace?: Tracer | undefined;
   readonly ring: Ownership | undefined;
@@ -103,7 +101,7 @@ export class SimCluster {
       queue,
       random: random.fork('network'),
       network: scenario.network,
-      parse: schemas?.parse,
+      codec: schemas?.messages,
       faults,
       trace: options.trace,
       beforeDelivery: (to, lifetime, message) => this.#beforeDelivery(to, lifetime, message),

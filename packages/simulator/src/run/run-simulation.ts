@@ -9,7 +9,6 @@ import {
   LEASE_SWEEP_MS,
   REGISTRATION_PACE,
   diskCodecs,
-  roleMessage,
   type RoleMessage,
   RUN_SWEEP_MS,
   type CloudRequest,
@@ -33,6 +32,7 @@ import { EventQueue } from '../world/event-queue.ts';
 import { FaultCounter, type FaultKind } from '../world/fault-counter.ts';
 import { seededRandom } from '../world/seeded-random.ts';
 import { SimEventLog } from '../world/sim-event-sink.ts';
+import { StrictLinks } from '../world/strict-links.ts';
 import { ClientScripts } from './client-script.ts';
 import { FaultDriver } from './fault-driver.ts';
 
@@ -57,8 +57,8 @@ export interface SimulationHandle {
 
 export interface SimulationOptions {
   /**
-   * Whether every message is parsed with its schema, failing the run on a mismatch; default true.
-   * Parsing does not change the history, but costs more than all roles together.
+   * Whether every message is parsed with its schema and crosses links through their codec, failing the
+   * run on a mismatch; default true. That does not change the history, but costs more than all roles together.
    */
   readonly isStrict?: boolean | undefined;
   /**
@@ -83,6 +83,8 @@ export interface SimulationOptions {
   readonly trace?: Tracer | undefined;
   /** Sees every message, also within a machine, just before its recipient does. */
   readonly onDelivery?: ((to: string, message: RoleMessage) => void) | undefined;
+  /** Sees what the codec sends over links in strict mode. */
+  readonly onWireFrame?: ((wire: object) => void) | undefined;
   /** Receives every event as it is emitted. */
   readonly onEvent?: ((event: RuntimeEvent) => void) | undefined;
 }
@@ -128,6 +130,7 @@ export async function runSimulation(
     trace,
     steering: options.steering,
     onDelivery: options.onDelivery,
+    onWireFrame: options.onWireFrame,
   });
   const driver = new FaultDriver({ queue, cluster, scenario, faults, trace });
   const scripts = new ClientScripts({ queue, cluster, log, scenario, history, record });
@@ -198,6 +201,7 @@ function clusterOf(
     readonly ring: Ownership | undefined;
     readonly trace: Tracer | undefined;
     readonly onDelivery: SimulationOptions['onDelivery'];
+    readonly onWireFrame: SimulationOptions['onWireFrame'];
   },
 ): SimCluster {
   const { queue, record } = deps;
@@ -205,7 +209,7 @@ function clusterOf(
   return new SimCluster({
     ...deps,
     schemas: deps.isStrict
-      ? { parse: (message) => roleMessage.parse(message), codecs: diskCodecs() }
+      ? { messages: new StrictLinks(deps.onWireFrame), codecs: diskCodecs() }
       : undefined,
     random: seededRandom(seed),
     scenario,

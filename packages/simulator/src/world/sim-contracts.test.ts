@@ -1,7 +1,7 @@
 // The simulated disk and network under the contracts that every Store and Transport keeps. The
 // tests of a contract wait for real promises, so virtual time runs by itself here, one burst after
 // each call.
-import { roleMessage, type Store } from '@stormglass/runtime';
+import { type Store } from '@stormglass/runtime';
 import { describeStoreContract, describeTransportContract } from '@stormglass/runtime/testkit';
 import { EventQueue } from './event-queue.ts';
 import { FaultCounter } from './fault-counter.ts';
@@ -9,6 +9,7 @@ import { seededRandom } from './seeded-random.ts';
 import { SimLifetime } from './sim-lifetime.ts';
 import { SimNetwork } from './sim-network.ts';
 import { SimDisk, SimStore } from './sim-store.ts';
+import { StrictLinks } from './strict-links.ts';
 
 function selfRunningQueue(): { readonly queue: EventQueue; readonly run: () => void } {
   const queue = new EventQueue();
@@ -59,7 +60,7 @@ for (const isLocalInline of [true, false]) {
         isLocalInline,
         duplicateShare: 0,
       },
-      parse: (message) => roleMessage.parse(message),
+      codec: new StrictLinks(),
       faults: new FaultCounter(),
       beforeDelivery: () => undefined,
     });

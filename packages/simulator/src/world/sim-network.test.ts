@@ -1,11 +1,12 @@
 // The simulated network, with small roles that record and echo.
-import { roleMessage, type Role, type RoleMessage } from '@stormglass/runtime';
+import type { Role, RoleMessage } from '@stormglass/runtime';
 import { describe, expect, test } from 'vitest';
 import { EventQueue } from './event-queue.ts';
 import { FaultCounter } from './fault-counter.ts';
 import { seededRandom } from './seeded-random.ts';
 import { SimLifetime } from './sim-lifetime.ts';
 import { SimNetwork, type NetworkOptions } from './sim-network.ts';
+import { StrictLinks } from './strict-links.ts';
 
 const orderly: NetworkOptions = {
   delayUs: { min: 10, max: 500 },
@@ -29,7 +30,7 @@ function networkOf(seed: string, options: Partial<NetworkOptions> = {}, isStrict
     queue,
     random: seededRandom(seed),
     network: { ...orderly, ...options },
-    parse: isStrict ? (message) => roleMessage.parse(message) : undefined,
+    codec: isStrict ? new StrictLinks() : undefined,
     faults: new FaultCounter(),
     beforeDelivery: () => undefined,
   });

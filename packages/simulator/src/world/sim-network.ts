@@ -1,5 +1,5 @@
 /**
- * The Transport port between simulated machines. In strict mode each message is parsed with its schema
+ * The Transport port between simulated machines. In strict mode each message passes a {@link MessageCodec}
  * and arrives as a copy; otherwise sender and recipient share the object. A link delivers once and in
  * order, except for the configured shares of faults and for held or cut links.
  */
@@ -47,12 +47,29 @@ interface Attachment {
   readonly lifetime: SimLifetime;
 }
 
-interface Delivery {
+/** What strict mode does to messages. Throwing stops the run. */
+export interface MessageCodec {
+  /** Checks and copies a message that stays within its process. */
+  copy(message: RoleMessage): RoleMessage;
+  /** Returns the message as another process gets it. */
+  carry(passage: Passage): RoleMessage;
+  /** The message is lost on its own, and the link goes on. */
+  drop(passage: Passage): void;
+  /** The message is lost with its connection. */
+  disconnect(passage: Passage): void;
+}
+
+/** A message on its way from one process to another. */
+export interface Passage {
   readonly from: Address;
   readonly to: Address;
   readonly message: RoleMessage;
-  readonly sentUs: number;
   readonly sender: SimLifetime;
+  readonly recipient: { readonly lifetime: SimLifetime };
+}
+
+interface Delivery extends Passage {
+  readonly sentUs: number;
   /** Only this incarnation of the recipient may get it. */
   readonly recipient: Attachment;
 }
@@ -98,7 +115,7 @@ export class SimNetwork {
   readonly #queue: EventQueue;
   readonly #random: Random;
   #options: NetworkOptions;
-  readonly #parse: (message: RoleMessage) => RoleMessage;
+  readonly #codec: MessageCodec | undefined;
   readonly #faultCounter: FaultCounter;
   readonly #trace: MessageTracer | undefined;
   readonly #beforeDelivery: (to: Address, lifetime: SimLifetime, message: RoleMessage) => void;
@@ -123,8 +140,7 @@ export class SimNetwork {
     readonly queue: EventQueue;
     readonly random: Random;
     readonly network: NetworkOptions;
-    /** Checks and copies each message. Throwing stops the run. */
-    readonly parse?: ((message: RoleMessage) => RoleMessage) | undefined;
+    readonly codec?: MessageCodec | undefined;
     readonly faults: FaultCounter;
     readonly trace?: MessageTracer | undefined;
     /** Called just before each delivery. It may crash the recipient. */
@@ -134,7 +150,7 @@ export class SimNetwork {
     this.#random = options.random;
     this.#links = new Links(options.random);
     this.#options = options.network;
-    this.#parse = options.parse ?? ((message) => message);
+    this.#codec = options.codec;
     this.#faultCounter = options.faults;
     this.#trace = options.trace;
     this.#beforeDelivery = options.beforeDelivery;
@@ -247,9 +263,10 @@ export class SimNetwork {
     const recipient = this.#roles.get(to);
     if (recipient === undefined) this.#probes.get(to)?.(sent);
     if (recipient === undefined || !recipient.lifetime.isAlive) return;
-    const message = this.#parse(sent);
+    const isLocal = recipient.lifetime === sender;
+    const message = isLocal ? (this.#codec?.copy(sent) ?? sent) : sent;
     const delivery: Delivery = { from, to, message, sentUs: this.#queue.nowUs, sender, recipient };
-    if (recipient.lifetime !== sender) this.#sendOut(delivery);
+    if (!isLocal) this.#sendOut(delivery);
     else if (!this.#gateSeesLocal || !this.#isKept(delivery)) this.#deliverLocally(delivery);
   }
 
@@ -265,6 +282,7 @@ export class SimNetwork {
     const { message, sender, recipient } = delivery;
     const { machine } = recipient.lifetime;
     if (this.#partitions.loses(sender.machine, machine)) {
+      this.#codec?.disconnect(delivery);
       this.#lose(delivery);
       return;
     }
@@ -272,6 +290,7 @@ export class SimNetwork {
     const link = this.#linkOf(delivery);
     const { lossShare = 0, duplicateShare } = this.#options;
     if (link.happens('loss', lossShare)) {
+      this.#codec?.drop(delivery);
       this.#lose(delivery);
       return;
     }
@@ -280,7 +299,7 @@ export class SimNetwork {
     if (duplicateShare === 0 || !mayRepeat(message) || !link.happens('duplicate', duplicateShare))
       return;
     this.#faultCounter.count('duplicated message');
-    this.#travel({ ...delivery, message: this.#parse(message) }, link);
+    this.#travel(delivery, link);
   }
 
   /** Delivers inline if configured, unless that would overtake a queued local message. */
@@ -303,7 +322,10 @@ export class SimNetwork {
     );
   }
 
-  #travel(delivery: Delivery, link = this.#linkOf(delivery)): void {
+  #travel(sent: Delivery, link = this.#linkOf(sent)): void {
+    // Decoded at once: a connection keeps its frames in order, so delays and reordering come after it.
+    const delivery =
+      this.#codec === undefined ? sent : { ...sent, message: this.#codec.carry(sent) };
     const { sender, recipient, message } = delivery;
     const { pair } = link;
     const { delayUs, reorderShare = 0, refreshMs } = this.#options;
