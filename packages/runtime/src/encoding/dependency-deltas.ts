@@ -42,12 +42,16 @@ export class DependencyDeltaEncoder {
 
   next(depends: Dependencies): DependencyDelta {
     if (depends === this.#last) return NO_CHANGE;
+    const wasPartial = (this.#last?.size ?? 0) < this.#accumulated.size;
     this.#last = depends;
     const change = this.#changeTo(depends);
     if (change === undefined || change.without.length + change.added.size > depends.size) {
       this.#accumulated = new Map(depends);
       return { isWhole: true, without: [], added: depends };
     }
+    // An empty delta would repeat the previous map, which lacks keys. So one entry is sent again.
+    if (wasPartial && change.without.length + change.added.size === 0)
+      return { isWhole: false, without: [], added: new Map(depends.entries().take(1)) };
     for (const [key, clock] of change.added) this.#accumulated.set(key, clock);
     return { isWhole: false, ...change };
   }

@@ -42,6 +42,15 @@ test('[WIRE4] dependency deltas decode to the original maps, in order', () => {
   );
 });
 
+test('[WIRE4] a dependency that one write lacks is back for the next', () => {
+  const all = ['abc', 'ab', 'abc', 'abc'].map(
+    (keys): Dependencies => new Map(keys.split('').map((key) => [key, new Map([['w', 1]])])),
+  );
+  const [encoder, decoder] = [new DependencyDeltaEncoder(), new DependencyDeltaDecoder()];
+  const decoded = all.map((depends) => decoder.next(encoder.next(depends)));
+  expect(decoded.map(entriesOf)).toEqual(all.map(entriesOf));
+});
+
 test('[WIRE4] the join of decoded maps has the higher clock, also where a later one is lower', () => {
   const others = Array.from({ length: 70 }, (_, n) => [`k${n}`, new Map([['w', 1]])] as const);
   const [encoder, decoder] = [new DependencyDeltaEncoder(), new DependencyDeltaDecoder()];
