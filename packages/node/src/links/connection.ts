@@ -64,7 +64,7 @@ export class Connection<Frame> {
       this.#reason = error.message;
     });
     stream.on('close', () => {
-      this.#reader.finish();
+      this.#reader.deliverAll();
       this.close(this.#reason);
     });
   }

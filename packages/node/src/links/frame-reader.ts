@@ -8,6 +8,8 @@ import { FRAME_BYTES_MAX, FrameDecoder } from './framing.ts';
 
 /** A chunk of this size means that more is on its way. */
 const FULL_CHUNK_BYTES = 32 * 1024;
+/** So few short frames are one step. They bypass the queue, whose slice costs a turn of the event loop. */
+const FEW_FRAMES_MAX = 4;
 /** The stream reads ahead, so the bytes since a first part may include frames after the last one. */
 const PARTS_BYTES_MAX = 2 * FRAME_BYTES_MAX;
 
@@ -46,7 +48,9 @@ export class FrameReader<Frame> {
   readonly #framing = new FrameDecoder();
   /** Bytes that were read since the first part of the frame that is arriving. */
   #partsBytes = 0;
-  /** The wire frames of the current job, and how many of them it has handled. Empty without a job. */
+  /** Bytes that were read since a chunk last completed a wire frame. */
+  #undecodedBytes = 0;
+  /** The wire frames that are being delivered, and how many of them are handled. */
   #arrived: unknown[] = [];
   #handled = 0;
   #isStopped = false;
@@ -61,9 +65,14 @@ export class FrameReader<Frame> {
     return !this.#isStopped && this.#stream.isPaused();
   }
 
-  /** Delivers the deferred frames at once. */
-  finish(): void {
-    while (this.#hasMore) this.#deliverNext();
+  /** Delivers all frames that have arrived, in one step. */
+  deliverAll(): void {
+    try {
+      while (this.#hasMore) this.#deliverNext();
+      this.#options.observer?.delivered();
+    } finally {
+      this.#clear();
+    }
   }
 
   /** Delivers nothing more. The stream flows on, so that its end is noticed. */
@@ -77,23 +86,25 @@ export class FrameReader<Frame> {
   }
 
   readonly #read = (chunk: Buffer): void => {
-    const isFull = chunk.length >= FULL_CHUNK_BYTES;
-    if (isFull) this.#options.progressed();
+    if (chunk.length >= FULL_CHUNK_BYTES) this.#options.progressed();
     this.#partsBytes += chunk.length;
-    // A short reply does not queue behind others just because they have used up the slice.
-    const isExempt = turns.isSliceOver() && !isFull;
+    this.#undecodedBytes += chunk.length;
+    const isLarge = this.#undecodedBytes >= FULL_CHUNK_BYTES;
+    // Asked before decoding too, so that the slice has begun by then.
+    const wasSliceOver = isLarge && turns.isSliceOver();
     const frames = this.#framesOf(chunk);
     if (frames.length === 0) return;
+    this.#undecodedBytes = 0;
     // A stream in memory can bring more frames while one is being delivered.
-    const hasJob = this.#arrived.length > 0;
-    this.#arrived = hasJob ? [...this.#arrived, ...frames] : frames;
-    if (hasJob) return;
-    if (isExempt || !turns.isSliceOver()) turns.start(this.#delivery());
-    else {
+    const isDelivering = this.#arrived.length > 0;
+    this.#arrived = isDelivering ? [...this.#arrived, ...frames] : frames;
+    if (isDelivering) return;
+    if (isLarge && (wasSliceOver || turns.isSliceOver())) {
       // Decoding may have taken long, so the other sockets are read before the delivery.
       this.#stream.pause();
       setImmediate(() => turns.add(this.#delivery()));
-    }
+    } else if (isLarge || frames.length > FEW_FRAMES_MAX) turns.start(this.#delivery());
+    else this.deliverAll();
   };
 
   #framesOf(chunk: Buffer): unknown[] {
@@ -114,8 +125,7 @@ export class FrameReader<Frame> {
         yield;
       }
     } finally {
-      this.#arrived = [];
-      this.#handled = 0;
+      this.#clear();
       this.#stream.resume();
     }
   }
@@ -125,6 +135,11 @@ export class FrameReader<Frame> {
     do this.#deliverNext();
     while (this.#hasMore && !turns.isSliceOver());
     this.#options.observer?.delivered();
+  }
+
+  #clear(): void {
+    this.#arrived = [];
+    this.#handled = 0;
   }
 
   #deliverNext(): void {

@@ -32,17 +32,27 @@ export interface ShortStart extends Envelope {
   readonly number: number;
   /** Present only if the decoder does not have the plan yet. */
   readonly plan: Plan | undefined;
-  readonly schedule: Schedule | Placement;
-  readonly session: Start['session'] | readonly [string, number, ConsistencyLevel];
-  readonly others: Omit<Start, keyof Plan | 'schedule' | 'session'>;
+  /** The plan's fields are blanked: leaving them out of a copy takes seven times as long. */
+  readonly message: Omit<Start, keyof Plan | 'schedule' | 'session'> &
+    Record<keyof Plan, undefined> & {
+      readonly schedule: Schedule | Placement;
+      readonly session: Start['session'] | readonly [string, number, ConsistencyLevel];
+    };
+}
+
+function planOf({ space, dag, nodes, edges, withoutCloud, versions, clusterStart }: Start): Plan {
+  return { space, dag, nodes, edges, withoutCloud, versions, clusterStart };
 }
 
 /** Compares by identity, since the scheduler puts the same objects into every start of a plan. */
-function isSamePlan(known: Plan, plan: Plan): boolean {
-  for (const field in plan)
-    if (Reflect.get(known, field) !== Reflect.get(plan, field)) return false;
-  return true;
-}
+const hasPlan = (start: Start, plan: Plan): boolean =>
+  start.space === plan.space &&
+  start.dag === plan.dag &&
+  start.nodes === plan.nodes &&
+  start.edges === plan.edges &&
+  start.withoutCloud === plan.withoutCloud &&
+  start.versions === plan.versions &&
+  start.clusterStart === plan.clusterStart;
 
 export class PlanEncoder {
   readonly #plansMax: number;
@@ -56,38 +66,31 @@ export class PlanEncoder {
   }
 
   encode({ to, causes }: Envelope, start: Start): ShortStart {
-    const {
-      space,
-      dag,
-      nodes,
-      edges,
-      withoutCloud,
-      versions,
-      clusterStart,
-      schedule,
-      session,
-      ...others
-    } = start;
-    const plan = { space, dag, nodes, edges, withoutCloud, versions, clusterStart };
-    const known = this.#numberOf(plan);
-    return {
-      type: 'start',
-      to,
-      causes,
-      number: known ?? this.#intern(plan),
-      plan: known === undefined ? plan : undefined,
-      schedule: onlyPlaceIn(start) ?? schedule,
+    const { session } = start;
+    const known = this.#numberOf(start);
+    const number = known ?? this.#intern(planOf(start));
+    const message = {
+      ...start,
+      space: undefined,
+      dag: undefined,
+      nodes: undefined,
+      edges: undefined,
+      withoutCloud: undefined,
+      versions: undefined,
+      clusterStart: undefined,
+      schedule: onlyPlaceIn(start) ?? start.schedule,
       session: isBlankSession(session)
-        ? [session.invocation, session.attempt, session.level]
+        ? ([session.invocation, session.attempt, session.level] as const)
         : session,
-      others,
     };
+    const plan = known === undefined ? this.#plans[number] : undefined;
+    return { type: 'start', to, causes, number, plan, message };
   }
 
-  #numberOf(plan: Plan): number | undefined {
-    const number = this.#numbers.get(plan.nodes);
+  #numberOf(start: Start): number | undefined {
+    const number = this.#numbers.get(start.nodes);
     const known = number === undefined ? undefined : this.#plans[number];
-    return known !== undefined && isSamePlan(known, plan) ? number : undefined;
+    return known !== undefined && hasPlan(start, known) ? number : undefined;
   }
 
   #intern(plan: Plan): number {
@@ -109,14 +112,22 @@ export class PlanDecoder {
   readonly #plans: DecodedPlan[] = [];
 
   decode(start: ShortStart): LinkFrameOf<'message'> {
-    const { to, causes, number, plan, schedule, session, others } = start;
+    const { to, causes, number, plan } = start;
+    const { schedule, session } = start.message;
     if (plan !== undefined) this.#plans[number] = { plan, schedules: new Map() };
     const known = must(this.#plans[number], 'a plan is sent before its number');
+    const { space, dag, nodes, edges, withoutCloud, versions, clusterStart } = known.plan;
     const message: Start = {
+      ...start.message,
+      space,
+      dag,
+      nodes,
+      edges,
+      withoutCloud,
+      versions,
+      clusterStart,
       schedule: 'executor' in schedule ? scheduleAt(known, schedule) : schedule,
       session: 'level' in session ? session : emptySession(...session),
-      ...known.plan,
-      ...others,
     };
     return { type: 'message', to, message, causes };
   }

@@ -16,7 +16,8 @@ const update = (key: string, capsule: Capsule) =>
     message: { type: 'cache.update', from: 'storage/s1', key, capsule },
   }) as const;
 const ping = { type: 'ping', number: 1 } as const;
-const elementsIn = (frame): string => [...frame.message.capsule.elements].toSorted().join();
+const elementsIn = (frame): string =>
+  Array.from<string>(frame.message.capsule.elements).toSorted().join();
 
 test('every set arrives whole, whatever was sent, lost or forgotten before', () => {
   const step = fc.record({
