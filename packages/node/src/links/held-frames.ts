@@ -1,6 +1,6 @@
 /**
- * The frames that a connection has not encoded yet, because its other end is behind. Until then they share their
- * values with the sender, so a large result for hundreds of recipients takes its memory once.
+ * The frames that a connection has not encoded yet, because its other end is behind. Until then they share
+ * their values with the sender, so a large result for hundreds of recipients takes its memory once.
  */
 interface HeldFrame<Frame> {
   readonly frame: Frame;

@@ -58,7 +58,7 @@ export interface SimulationHandle {
 export interface SimulationOptions {
   /**
    * Whether every message is parsed with its schema and crosses links through their codec, failing the
-   * run on a mismatch; default true. That does not change the history, but costs more than all roles together.
+   * run on a mismatch; default true. That does not change the history, but costs more than all roles.
    */
   readonly isStrict?: boolean | undefined;
   /**
