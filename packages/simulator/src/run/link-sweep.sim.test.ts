@@ -36,7 +36,7 @@ const encodings = {
   'interned dependencies': (wire) => wire.dependencyNumbers !== undefined,
   'a set delta to a worker': (wire) => isDelta(wire) && wire.to !== 'scheduler',
   'a set delta to the server': (wire) => isDelta(wire) && wire.to === 'scheduler',
-  'packed writes': (wire) => wire.message?.session?.writes.growths !== undefined,
+  'packed writes': (wire) => wire.message?.session?.writes?.growths !== undefined,
   'a part with writes': (wire) => wire.type === 'session-part' && wire.writes !== undefined,
   'a part with reads': (wire) => wire.type === 'session-part' && wire.session.reads.size > 0,
   'a short result': (wire) => wire.type === 'result',

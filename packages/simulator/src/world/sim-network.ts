@@ -47,7 +47,7 @@ interface Attachment {
   readonly lifetime: SimLifetime;
 }
 
-/** What strict mode does to messages. Throwing stops the run. */
+/** The checks and copies that strict mode applies to messages. Throwing stops the run. */
 export interface MessageCodec {
   /** Checks and copies a message that stays within its process. */
   copy(message: RoleMessage): RoleMessage;
