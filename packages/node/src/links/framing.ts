@@ -6,6 +6,7 @@
  * type, so use a Map wherever keys come from users. `undefined` fields are preserved.
  */
 import { assert } from '@stormglass/core';
+import { KEY_BYTES_MAX } from '@stormglass/runtime';
 import { type Options, Packr, Unpackr } from 'msgpackr';
 import { packAfter } from '../pack-after.ts';
 
@@ -16,6 +17,7 @@ const HEADER_BYTES = 4;
 const NEW_DICTIONARY = 0x8000_0000;
 
 assert(FRAME_BYTES_MAX < NEW_DICTIONARY, 'The length of a frame fits beside the dictionary bit');
+assert(KEY_BYTES_MAX < FRAME_BYTES_MAX, 'The largest value of a key fits into a frame');
 
 export class FrameTooLarge extends Error {
   override readonly name = 'FrameTooLarge';

@@ -17,7 +17,12 @@ import {
   type NodeId,
   type Session,
 } from '@stormglass/core';
-import { PUTS_COMMITTING_MAX, WRITER_ALONE_MS, WRITERS_WAIT_MS } from '../limits.ts';
+import {
+  COMMITS_WAIT_MS,
+  PUTS_COMMITTING_MAX,
+  WRITER_ALONE_MS,
+  WRITERS_WAIT_MS,
+} from '../limits.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Cancel } from '../ports/timers.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
@@ -56,8 +61,6 @@ interface KeyQueue {
 const BYPASS_MS = 1_000;
 /** How long exclusive access is suspended after a call did not return in time. */
 const SHARED_MS = 100;
-/** How long a full queue waits for a slow commit. Letting everybody through would slow commits further. */
-const COMMITS_WAIT_MS = 2_000;
 
 const keysOf = (access: Access): readonly Key[] =>
   access.type === 'cache.get' ? access.keys : [access.key];

@@ -30,7 +30,12 @@ import {
   versionOf,
   type WorkerId,
 } from '@stormglass/core';
-import { CALLS_PER_EXECUTOR_MAX, KEYS_PER_TURN_MAX, runLimitsOf } from '../limits.ts';
+import {
+  CALLS_PER_EXECUTOR_MAX,
+  KEYS_PER_TURN_MAX,
+  runLimitsOf,
+  STARVED_ATTEMPTS_MAX,
+} from '../limits.ts';
 import type { FunctionHost, Outcome } from '../ports/function-host.ts';
 import type { Ports } from '../ports/ports.ts';
 import { executorAddress, SCHEDULER } from '../protocol/address.ts';
@@ -46,9 +51,6 @@ import { Utilisation } from './utilisation.ts';
 
 /** Writes listed in `function.triggered`. Bounded, because every trigger of a chain repeats them. */
 const WRITES_SHOWN_MAX = 64;
-
-/** After so many attempts a starved call counts as long, well before the invocation runs out of attempts. */
-const STARVED_ATTEMPTS_MAX = 3;
 
 interface NodeRunnerOptions {
   readonly executor: ExecutorId;

@@ -3,12 +3,10 @@
  * held back while their recipient has not read the earlier ones, because every small message to it would
  * queue behind them.
  */
-import { BYTES_PER_TURN_MAX } from '../limits.ts';
+import { BYTES_PER_TURN_MAX, PACED_BYTES_MIN } from '../limits.ts';
 import type { Address, Transport } from '../ports/transport.ts';
 import type { Pieces } from './pieces.ts';
 
-/** Smaller replies never wait. */
-export const PACED_BYTES_MIN = 16 * 1024;
 /** Enough unread bytes to keep the recipient busy until the next turn. */
 const BACKLOG_BYTES_MAX = 2 * BYTES_PER_TURN_MAX;
 

@@ -19,7 +19,12 @@ import {
   type Session,
   writesToCommit,
 } from '@stormglass/core';
-import { ENDED_ATTEMPTS_MAX, REQUEST_RETRY_MS, WRITES_PER_TURN_MAX } from '../../limits.ts';
+import {
+  CONDITIONAL_ATTEMPTS_MAX,
+  ENDED_ATTEMPTS_MAX,
+  REQUEST_RETRY_MS,
+  WRITES_PER_TURN_MAX,
+} from '../../limits.ts';
 import { RecentSet } from '../../messaging/recent-set.ts';
 import type { Requests } from '../../messaging/requests.ts';
 import type { Ownership } from '../../ports/ownership.ts';
@@ -389,9 +394,6 @@ function* writesToCommitSteps(
   }
   return all;
 }
-
-/** After this many attempts a delete is unconditional; otherwise a busy key could never be deleted. */
-const CONDITIONAL_ATTEMPTS_MAX = 5;
 
 /**
  * A session that reads a merged value and deletes it must have seen every merge that it deletes. Blind
