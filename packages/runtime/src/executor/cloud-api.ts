@@ -313,7 +313,8 @@ export class CloudApi {
         this.#sleep(call, request.delayMs, reply);
         break;
       case 'recv':
-        call.mailbox.receive(request.timeoutMs, reply);
+        // Its time-out must not run while an earlier message of this call is held back.
+        this.#options.effects.afterHeld(call, () => call.mailbox.receive(request.timeoutMs, reply));
         break;
       default:
         request satisfies never;

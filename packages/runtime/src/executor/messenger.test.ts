@@ -322,3 +322,14 @@ test('[POOL10] a held message is dropped if its call is lost with its isolate', 
   expect(stage.take('executor.deliver')).toEqual([]);
   expect(stage.take('scheduler.restart')).toHaveLength(1);
 });
+
+test('[POOL10] a recv does not time out while the message that the call sent before it is held', () => {
+  const stage = new MailStage();
+  stage.ask('1', HERE);
+  stage.recv(0);
+  stage.advance(1);
+  stage.allow();
+  for (const delivery of stage.take('executor.deliver')) stage.executor.receive(delivery);
+  stage.advance(1);
+  expect(stage.replies).toEqual([{ status: 'message', from: HERE, message: '1' }]);
+});
