@@ -4,6 +4,7 @@ import type { LinkFrame, LinkFrameOf } from '@stormglass/runtime';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { SILENT_LOG } from '../log.ts';
 import { monotonicNs, systemClock } from '../system-ports.ts';
+import { turns } from '../turns.ts';
 import { BACKLOG_LENGTH_MAX } from './event-outbox.ts';
 import { type Attachment, ServerHub } from './server-hub.ts';
 import { listenAt, makeSocketDirectory } from './socket-directory.ts';
@@ -25,14 +26,15 @@ const frame = (first: number, events: EncodedEntry[]): LinkFrameOf<'events'> => 
 });
 
 /** Offers a frame, runs the deferred logging, and returns whether the hub accepted it. */
-function offer(hub: ServerHub, worker: Attachment, offered: LinkFrameOf<'events'>): boolean {
+async function offer(hub: ServerHub, worker: Attachment, offered: LinkFrameOf<'events'>) {
   let isTaken = true;
-  vi.useFakeTimers({ toFake: ['setTimeout', 'setImmediate'] });
+  vi.useFakeTimers({ toFake: ['setTimeout'] });
   hub.onEvents(worker, offered, () => {
     isTaken = false;
   });
   vi.runAllTimers();
   vi.useRealTimers();
+  await turns.nextTurn();
   return isTaken;
 }
 
@@ -71,7 +73,7 @@ test('events of a worker are logged as they are, a dictionary entry named __prot
       "operation": "put", "bytes": 1}`),
   );
   const entry: EncodedEntry = { at: 5, kind: 'cache.write', invocation: 'i', text };
-  expect(offer(hub, worker, frame(0, [entry]))).toBe(true);
+  expect(await offer(hub, worker, frame(0, [entry]))).toBe(true);
   expect(logged.map(({ at, kind, invocation }) => [at, kind, invocation])).toEqual([
     [5, 'cache.write', 'i'],
   ]);
@@ -81,9 +83,9 @@ test('events of a worker are logged as they are, a dictionary entry named __prot
 
 test('events out of sequence are refused and change nothing', async () => {
   const { hub, worker, logged } = await newHub();
-  expect(offer(hub, worker, frame(1, [joined('too early')]))).toBe(false);
-  expect(offer(hub, worker, frame(0, [joined('first')]))).toBe(true);
-  expect(offer(hub, worker, frame(0, [joined('again')]))).toBe(false);
+  expect(await offer(hub, worker, frame(1, [joined('too early')]))).toBe(false);
+  expect(await offer(hub, worker, frame(0, [joined('first')]))).toBe(true);
+  expect(await offer(hub, worker, frame(0, [joined('again')]))).toBe(false);
   expect(logged.map((entry) => entry.text())).toEqual([joined('first').text]);
 });
 
@@ -94,7 +96,7 @@ test('[EXEC5] the server acknowledges the events that it has logged', async () =
   for (let first = 0; first < 40; first += 1) {
     const next = frame(first, [long]);
     length += next.lines.length;
-    expect(offer(hub, worker, next)).toBe(true);
+    expect(await offer(hub, worker, next)).toBe(true);
   }
   await vi.waitFor(() => expect(frames.length).toBeGreaterThan(4));
   const acked = frames.map((one) => (one.type === 'events-ack' ? one.length : 0));

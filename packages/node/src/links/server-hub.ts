@@ -9,6 +9,7 @@ import {
   CausalMerge,
   type Clock,
   type EventSink,
+  Lane,
   type LinkFrame,
   type LinkFrameOf,
   type RoleMessage,
@@ -16,8 +17,8 @@ import {
   SERVER_SOURCE,
   type Source,
 } from '@stormglass/runtime';
-import { inLaterTurn } from '../turns.ts';
 import type { Log } from '../log.ts';
+import { inLaterTurn, turns } from '../turns.ts';
 import { BACKLOG_LENGTH_MAX, readEventLines } from './event-outbox.ts';
 import { LinkTransport, workerOfAddress } from './link-transport.ts';
 import type { Link } from './link.ts';
@@ -28,15 +29,6 @@ const LOG_DELAY_MS = 5;
 const LOG_WAIT_MS_MAX = 2_000;
 /** A worker's events are acknowledged in steps of this many characters. */
 const ACK_LENGTH_STEP = BACKLOG_LENGTH_MAX / 16;
-/** Time slice for logging when there is no backlog. */
-const LOG_SLICE_MS_MIN = 1;
-/**
- * Time slice for logging under a large backlog. Requests then wait briefly, so that the log can catch
- * up.
- */
-const LOG_SLICE_MS_MAX = 10;
-/** The slice grows by one millisecond per this many characters of backlog. */
-const LENGTH_PER_SLICE_MS = 512 * 1024;
 
 export interface ServerHubOptions {
   readonly clock: Clock;
@@ -66,9 +58,9 @@ export class ServerHub {
   readonly #ownCauses = new SentCauses(this.#knowledge, SERVER_SOURCE);
   readonly #merge: CausalMerge;
   readonly #links = new Map<string, Attachment>();
-  #steps: (() => void)[] = [];
-  /** Characters of events in the queued steps. */
-  #waitingLength = 0;
+  /** Steps of the log that wait for {@link LOG_DELAY_MS} to pass. */
+  readonly #delayed: (() => void)[] = [];
+  readonly #logSteps = new Lane(turns);
   #emitted = 0;
   /** How many of the server's own events are in the log. */
   #logged = 0;
@@ -181,9 +173,7 @@ export class ServerHub {
     const known = new Map(causes).set(source, first + count);
     this.#knowledge.learn(known);
     link.markKnown(known);
-    this.#waitingLength += lines.length;
     this.#later(() => {
-      this.#waitingLength -= lines.length;
       const entries =
         first === this.#merge.offeredBy(source) ? readEventLines(lines, count, worker) : undefined;
       if (entries === undefined) refused();
@@ -201,23 +191,11 @@ export class ServerHub {
 
   /** Defers work on the log, in arrival order, so that no reply waits for it. */
   #later(step: () => void): void {
-    this.#steps.push(step);
-    if (this.#steps.length === 1) setTimeout(this.#runSteps, LOG_DELAY_MS);
+    if (this.#delayed.push(step) > 1) return;
+    setTimeout(() => {
+      for (const due of this.#delayed.splice(0)) this.#logSteps.add(due);
+    }, LOG_DELAY_MS);
   }
-
-  /** Runs queued steps for one time slice, then yields to requests. */
-  readonly #runSteps = (): void => {
-    const wantedMs = LOG_SLICE_MS_MIN + this.#waitingLength / LENGTH_PER_SLICE_MS;
-    const untilMs = performance.now() + Math.min(LOG_SLICE_MS_MAX, wantedMs);
-    let done = 0;
-    for (const step of this.#steps) {
-      step();
-      done += 1;
-      if (performance.now() > untilMs) break;
-    }
-    this.#steps.splice(0, done);
-    if (this.#steps.length > 0) setImmediate(this.#runSteps);
-  };
 
   #sendOut(to: string, message: RoleMessage): boolean {
     const link = this.#linkTo(to);

@@ -5,14 +5,20 @@
 import { mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { assert, type Failure } from '@stormglass/core';
-import { ignoreRefusal, type Store, type StoreEntry, StoreRefusal } from '@stormglass/runtime';
+import {
+  ignoreRefusal,
+  Lane,
+  type Store,
+  type StoreEntry,
+  StoreRefusal,
+} from '@stormglass/runtime';
 import { open, type RootDatabase } from 'lmdb';
+import { turns } from '../turns.ts';
 import { dataFileOf } from './lmdb-file.ts';
 import { LmdbReader, scanOf } from './lmdb-reader.ts';
 import { encodeKey, packRecord, type RecordCheck, storedKeyOf } from './lmdb-record.ts';
 import { LmdbSnapshot, recordsOfBatch } from './lmdb-snapshot.ts';
 import { type FileUse, LmdbSpace } from './lmdb-space.ts';
-import { TimeSlicedQueue } from './time-sliced-queue.ts';
 
 export interface LmdbStoreOptions {
   /** The database's directory. Created if it is missing. */
@@ -223,7 +229,7 @@ export function openLmdbStore({ path, check, describeDamage }: LmdbStoreOptions)
     const endBytes = (statOf(stats, 'lastPageNumber') + 1) * statOf(stats, 'pageSize');
     return { endBytes, usedBytes: bytesOf(stats) };
   });
-  const reads = new TimeSlicedQueue();
+  const reads = new Lane(turns);
   const snapshots = new Set<LmdbSnapshot>();
   let isOpen = true;
   const assertOpen = (): void => assert(isOpen, 'The store is closed');
@@ -237,9 +243,18 @@ export function openLmdbStore({ path, check, describeDamage }: LmdbStoreOptions)
     if (reader.hasDamage) for (const [storedKey] of changes) reader.noteReplaced(storedKey);
   };
   const read = <T>(from: () => T): Promise<T> =>
-    reads.run(() => {
-      assertOpen();
-      return from();
+    new Promise((resolve, reject) => {
+      const action = (): void => {
+        try {
+          assertOpen();
+          resolve(from());
+        } catch (error) {
+          reject(error);
+        }
+      };
+      // Thousands of reads may be asked for at once.
+      if (turns.isSliceOver()) reads.add(action);
+      else reads.run(action);
     });
   return {
     load: (key) =>
