@@ -4,7 +4,7 @@
  */
 import { randomBytes } from 'node:crypto';
 import { fail, type Failure, type Result, succeed } from '@stormglass/core';
-import { storedCodec } from '@stormglass/node';
+import { storedCodec, turns } from '@stormglass/node';
 import {
   ignoreRefusal,
   type RegistryChange,
@@ -15,7 +15,6 @@ import {
 import { type Cluster, dropDamagedRecords } from '../cluster/cluster.ts';
 import { boundsOf } from '../cluster/space-bounds.ts';
 import { describeDamage } from '../data/open-stores.ts';
-import { TimeSlice } from '../http/time-slice.ts';
 import { ChangeCounter } from './equal-versions.ts';
 import type { Definition, DefinitionKind, VersionReference } from './program.ts';
 
@@ -261,11 +260,10 @@ export class Definitions<T extends Definition> {
   /** Reads one version of each id, which is its newest, and skips the others. */
   async #readLastArchived(): Promise<readonly Deleted[]> {
     const range = { prefix: `version/${this.kind}/`, limit: 1 };
-    const slice = new TimeSlice();
     const found: Deleted[] = [];
     let [entry] = await this.#store.scan(range);
     while (entry !== undefined) {
-      if (slice.isOver) await slice.renew();
+      if (turns.isSliceOver()) await turns.nextTurn();
       const last = this.#codec.decode(entry.bytes);
       found.push({ ...referenceTo(last), savedAtMs: last.savedAtMs });
       // The tilde sorts after every digit.

@@ -4,7 +4,7 @@
  */
 import { hash } from 'node:crypto';
 import { type InTurn, oneAtATime } from '@stormglass/core';
-import { TimeSlice } from '../http/time-slice.ts';
+import { turns } from '@stormglass/node';
 import type { Definition } from './program.ts';
 
 /** The versions of a definition below a number, newest first. */
@@ -42,10 +42,9 @@ export interface EqualVersions {
 export async function* foldEqual(
   versions: AsyncIterable<Definition>,
 ): AsyncGenerator<EqualVersions> {
-  const slice = new TimeSlice();
   let group: (EqualVersions & { readonly digest: string }) | undefined;
   for await (const definition of versions) {
-    if (slice.isOver) await slice.renew();
+    if (turns.isSliceOver()) await turns.nextTurn();
     const digest = digestOf(definition);
     if (group?.digest === digest) group.versions.push(definition.version);
     else {
@@ -94,9 +93,8 @@ export class ChangeCounter<T extends Definition> {
 
   async #readDownTo(version: number, newest: T, comparison: Comparison): Promise<void> {
     if (comparison.isComplete || comparison.oldest <= version) return;
-    const slice = new TimeSlice();
     for await (const older of this.#versionsBelow(newest, comparison.oldest)) {
-      if (slice.isOver) await slice.renew();
+      if (turns.isSliceOver()) await turns.nextTurn();
       const digest = digestOf(older);
       if (digest !== comparison.oldestDigest) comparison.replaced.push(older.version);
       comparison.oldest = older.version;

@@ -103,7 +103,7 @@ test('an image equals the fold of all events, however few the log still has', ()
     .map((places) => new Set(places));
   fc.assert(
     fc.property(runs, fc.integer({ min: 1, max: 900 }), asks, (drawn, capacity, asked) => {
-      const image = new ClusterImage((wake) => wake());
+      const image = new ClusterImage({ add: (job) => Array.from(job) });
       const log = new EventLog(capacity, image);
       image.follow(log);
       let expected: ClusterView = emptyClusterView;
@@ -133,7 +133,7 @@ test('an image equals the fold of all events, however few the log still has', ()
 });
 
 test('events of an invocation too old for the view are never parsed', () => {
-  const image = new ClusterImage((wake) => wake());
+  const image = new ClusterImage({ add: (job) => Array.from(job) });
   const log = new EventLog(INVOCATIONS_IN_VIEW_MAX * 5, image);
   let read = 0;
   for (let index = 0; index < INVOCATIONS_IN_VIEW_MAX * 10; index += 1) {

@@ -17,6 +17,8 @@ import {
   reduceClusterView,
 } from '@stormglass/contract';
 import { type InvocationId, must, type StorageId, type WorkerId } from '@stormglass/core';
+import { turns } from '@stormglass/node';
+import type { TurnQueue } from '@stormglass/runtime';
 import { type EventHead, EventLog, type LogFollower, recordOf } from './event-log.ts';
 
 /** The start and end of a run. */
@@ -35,8 +37,6 @@ const DEFERRED_EVENTS_MAX = 20_000;
 const DETAILED_EVENTS_MAX = 5_000;
 /** The most nodes in an image. Older runs show only their outcome. */
 const NODES_MAX = 5_000;
-/** The longest time between two yields to the event loop. */
-const SLICE_MS = 3;
 
 /** The state after all events up to `seq`. */
 export interface Image {
@@ -92,7 +92,7 @@ function withNodesOfNewest(view: ClusterView): ClusterView {
 }
 
 export class ClusterImage implements ImageSource, LogFollower {
-  readonly #soon: (wake: () => void) => void;
+  readonly #queue: Pick<TurnQueue, 'add'>;
   readonly #runs = new Map<InvocationId, TrackedRun>();
   #started = 0;
   #view: ClusterView = emptyClusterView;
@@ -109,9 +109,8 @@ export class ClusterImage implements ImageSource, LogFollower {
   #skippedMerges = new Map<StorageId, number>();
   #waiting: ((image: Image) => void)[] = [];
 
-  /** @param soon runs `wake` in a later turn */
-  constructor(soon: (wake: () => void) => void) {
-    this.#soon = soon;
+  constructor(queue: Pick<TurnQueue, 'add'>) {
+    this.#queue = queue;
   }
 
   /** Sets the log to read. Not a constructor parameter, because the log is constructed with its follower. */
@@ -156,17 +155,7 @@ export class ClusterImage implements ImageSource, LogFollower {
   readonly request = (ready: (image: Image) => void): void => {
     this.#waiting.push(ready);
     if (this.#waiting.length > 1) return;
-    const work = this.#catchUp(must(this.#log, 'an image needs the log that it follows'));
-    const step = (): void => {
-      const untilMs = performance.now() + SLICE_MS;
-      while (work.next().done !== true) {
-        if (performance.now() < untilMs) continue;
-        this.#soon(step);
-        return;
-      }
-      this.#answer();
-    };
-    this.#soon(step);
+    this.#queue.add(this.#catchUp(must(this.#log, 'an image needs the log that it follows')));
   };
 
   #answer(): void {
@@ -189,6 +178,7 @@ export class ClusterImage implements ImageSource, LogFollower {
     }
     this.#countSkipped();
     this.#view = withNodesOfNewest(this.#view);
+    this.#answer();
   }
 
   #take(log: EventLog, seq: number): void {
@@ -276,7 +266,7 @@ export function createLogWithImages(
   readonly log: EventLog;
   readonly images: ImageSource;
 } {
-  const images = new ClusterImage(setImmediate);
+  const images = new ClusterImage(turns);
   const log = new EventLog(capacity, images, lengthMax);
   images.follow(log);
   return { log, images };

@@ -2,8 +2,8 @@
  * Hands blocks to the history's thread. Copying a run with large values takes long, so its text goes in
  * slices, one in each turn. Later blocks and queries wait behind it.
  */
-import { setImmediate as nextTurn } from 'node:timers/promises';
 import { totalLength } from '@stormglass/core';
+import { turns } from '@stormglass/node';
 import type { BirpcReturn } from 'birpc';
 import type { Block } from './block.ts';
 import type { HistoryService } from './history-service.ts';
@@ -58,7 +58,7 @@ export class BlockSender {
     if (totalLength(block.runs.tail) <= SLICE_LENGTH) return block;
     for (const piece of block.runs.tail) {
       for (let start = 0; start < piece.length; start += SLICE_LENGTH) {
-        await nextTurn();
+        await turns.nextTurn();
         await this.#service.sendAhead(piece.slice(start, start + SLICE_LENGTH));
       }
     }

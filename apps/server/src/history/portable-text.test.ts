@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { buffersOf, piecesOf, portableText } from './portable-text.ts';
+import { buffersOf, portableText } from './portable-text.ts';
+import { piecesOf } from './text-pieces.ts';
 
 test('a long text is transferred, and arrives in pieces of whole characters', async () => {
   const text = 'a€🌩'.repeat(400_000);

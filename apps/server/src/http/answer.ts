@@ -4,7 +4,7 @@
 import type { Problem } from '@stormglass/contract';
 import { type Failure, type Result, totalLength } from '@stormglass/core';
 import { Readable } from 'node:stream';
-import { setTimeout as laterTurn } from 'node:timers/promises';
+import { turns } from '@stormglass/node';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { BodyCodec } from './body-codec.ts';
 import { asMsgpack } from './entity-tags.ts';
@@ -132,7 +132,7 @@ function slicesOf(text: string): readonly string[] {
  */
 async function inSlices(text: AnswerText): Promise<{ slices: readonly string[]; bytes: number }> {
   // Yield first: this turn has already received the text, and slicing flattens a concatenated string.
-  await laterTurn();
+  await turns.nextTurn();
   const slices = (await mapInSlices([text].flat(), slicesOf)).flat();
   const sizes = await mapInSlices(slices, (slice) => Buffer.byteLength(slice));
   return { slices, bytes: sizes.reduce((sum, size) => sum + size, 0) };

@@ -1,7 +1,7 @@
 /**
  * Writes JSON piece by piece.
  */
-import { TimeSlice } from './time-slice.ts';
+import { turns } from '@stormglass/node';
 
 const isAsyncIterable = (value: unknown): value is AsyncIterable<object | string> =>
   typeof value === 'object' && value !== null && Symbol.asyncIterator in value;
@@ -30,9 +30,8 @@ export async function* jsonChunks(object: object): AsyncGenerator<string> {
 
 /** A list as a field for {@link jsonChunks}, which writes it item by item over several turns. */
 export async function* streamedList(items: readonly object[]): AsyncGenerator<string> {
-  const slice = new TimeSlice();
   for (const item of items) {
     yield JSON.stringify(item);
-    if (slice.isOver) await slice.renew();
+    if (turns.isSliceOver()) await turns.nextTurn();
   }
 }

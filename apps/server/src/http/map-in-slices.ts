@@ -1,4 +1,4 @@
-import { TimeSlice } from './time-slice.ts';
+import { turns } from '@stormglass/node';
 
 /** Maps a list, yielding to the event loop regularly so that other requests are served. */
 export async function mapInSlices<From, To>(
@@ -6,10 +6,9 @@ export async function mapInSlices<From, To>(
   map: (item: From, index: number) => To,
 ): Promise<readonly To[]> {
   const mapped: To[] = [];
-  const slice = new TimeSlice();
   for (const [index, item] of items.entries()) {
     mapped.push(map(item, index));
-    if (slice.isOver) await slice.renew();
+    if (turns.isSliceOver()) await turns.nextTurn();
   }
   return mapped;
 }

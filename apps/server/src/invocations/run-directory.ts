@@ -9,7 +9,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import type { RunPage } from '../history/find-runs.ts';
 import type { RunHistory } from '../history/history.ts';
 import { keepIfLater, type LatestRuns } from '../history/latest-runs.ts';
-import { piecesOf } from '../history/portable-text.ts';
+import { piecesOf } from '../history/text-pieces.ts';
 import type { TraceText } from '../history/read-trace.ts';
 import { needsEvents, newestFirst, recordMatcher, type RunFilter } from '../history/run-filter.ts';
 import { listed, type RunRecord } from '../history/run-record.ts';

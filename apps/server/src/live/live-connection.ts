@@ -12,6 +12,8 @@ import {
   type Up,
 } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
+import { turns } from '@stormglass/node';
+import { Lane } from '@stormglass/runtime';
 import type { WebSocket } from 'ws';
 import type { ClassConnection, ClassStream } from '../class/class-stream.ts';
 import type { ImageSource } from '../event-log/cluster-image.ts';
@@ -28,6 +30,9 @@ const FRAMES_IN_TURN_MAX = 4;
 const FRAME_INTERVAL_MS = 16;
 const POLICY_VIOLATION = 1008;
 const SERVICE_RESTART = 1012;
+
+/** All viewers that are behind share one job, so that a large class does not crowd out other work. */
+const catchingUp = new Lane(turns);
 
 const isImageFrame = (text: string): boolean => text.startsWith('{"type":"image"');
 
@@ -250,7 +255,7 @@ class LiveConnection {
   #planTurn(): void {
     if (this.#isTurnPlanned) return;
     this.#isTurnPlanned = true;
-    setImmediate(() => {
+    catchingUp.add(() => {
       this.#isTurnPlanned = false;
       this.pump();
     });

@@ -22,7 +22,7 @@ const joined = (id: string): RuntimeEvent => ({
 });
 
 function makeLog(capacity: number, lengthMax?: number) {
-  const image = new ClusterImage((wake) => wake());
+  const image = new ClusterImage({ add: (job) => Array.from(job) });
   const log = new EventLog(capacity, image, lengthMax);
   image.follow(log);
   const subscribe = (filter: Filter, since?: number) => {

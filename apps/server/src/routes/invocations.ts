@@ -9,6 +9,7 @@ import {
   invocationTrace,
 } from '@stormglass/contract';
 import type { Dag } from '@stormglass/core';
+import { turns } from '@stormglass/node';
 import * as z from 'zod';
 import type { Catalog } from '../catalog/catalog.ts';
 import type { Program } from '../catalog/program.ts';
@@ -23,7 +24,6 @@ import {
   queryEndpoint,
 } from '../http/endpoint.ts';
 import { problemFor } from '../http/problem-document.ts';
-import { TimeSlice } from '../http/time-slice.ts';
 import { headOf, missingOfTrace, statusText } from '../invocations/run-text.ts';
 import { runWithContact } from '../spaces/contact.ts';
 import { dagDetailOf } from './dags.ts';
@@ -133,9 +133,8 @@ async function sourcesOf(
 ): Promise<InvocationProgram> {
   const dag = program.kind === 'dag' ? await dags.version(program) : undefined;
   const details: InvocationProgram['functions'] = [];
-  const slice = new TimeSlice();
   for (const reference of program.functions) {
-    if (slice.isOver) await slice.renew();
+    if (turns.isSliceOver()) await turns.nextTurn();
     const definition = await functions.version(reference);
     if (definition === undefined) continue;
     const newest = functions.newest(reference);

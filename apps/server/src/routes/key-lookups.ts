@@ -11,11 +11,11 @@ import {
   type Result,
   succeed,
 } from '@stormglass/core';
+import { turns } from '@stormglass/node';
 import { failureOfRefusal } from '@stormglass/runtime';
 import { keyStateText } from '../history/key-state-text.ts';
 import { jsonText, refuseFailure } from '../http/answer.ts';
 import { bodyEndpoint, type Endpoint } from '../http/endpoint.ts';
-import { TimeSlice } from '../http/time-slice.ts';
 import { valueInSlices } from '../http/value-in-slices.ts';
 import type { ServerContext } from './server-context.ts';
 
@@ -71,9 +71,8 @@ export const keyLookupRoute = (context: ServerContext): Endpoint =>
     handle: async (_input, { keys }) => {
       const states: string[] = [];
       let lengthLeft = ANSWER_MB_MAX * 1024 * 1024;
-      const slice = new TimeSlice();
       for (const lookup of keys) {
-        if (slice.isOver) await slice.renew();
+        if (turns.isSliceOver()) await turns.nextTurn();
         const found = await lookUp(context, lookup, lengthLeft);
         if (!found.ok) return refuseFailure(found.failure);
         if (found.value === undefined) continue;

@@ -13,6 +13,8 @@ async function sendSlowly(
   { send }: Pick<TestApp, 'send'>,
   ...request: Parameters<TestApp['send']>
 ) {
+  // A turn of the queue that an earlier request has set would come before the counter, and go uncounted.
+  await new Promise(setImmediate);
   let nowMs = performance.now();
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 10));
   let turns = 0;

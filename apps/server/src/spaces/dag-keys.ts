@@ -17,12 +17,12 @@ import {
   succeed,
   valueOf,
 } from '@stormglass/core';
+import { turns } from '@stormglass/node';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { TracedKeys } from '../history/read-trace.ts';
 import type { RunRecord } from '../history/run-record.ts';
 import { mapInSlices } from '../http/map-in-slices.ts';
 import { isReference } from '../http/read-body.ts';
-import { TimeSlice } from '../http/time-slice.ts';
 import { bytesOfKey, type CopiedKey, type Original } from './copies.ts';
 import { scanKeys } from './scan-keys.ts';
 import type { SpaceServices } from './space-services.ts';
@@ -93,9 +93,8 @@ async function* entriesOf(
   { gateway }: Cluster,
   { keys, prefixes }: Selection,
 ): AsyncGenerator<readonly [Key, Capsule]> {
-  const slice = new TimeSlice();
   for (const key of keys) {
-    if (slice.isOver) await slice.renew();
+    if (turns.isSliceOver()) await turns.nextTurn();
     const capsule = await gateway.get(key);
     if (capsule !== undefined) yield [key, capsule];
   }

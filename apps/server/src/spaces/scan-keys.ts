@@ -1,8 +1,8 @@
 /**
- * Reads all keys of a space that have a prefix, one page per event-loop turn.
+ * Reads all keys of a space that have a prefix, page by page, between the requests of others.
  */
-import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { Capsule, Key } from '@stormglass/core';
+import { turns } from '@stormglass/node';
 import type { SpaceGateway } from '@stormglass/runtime';
 
 const PAGE_SIZE = 50;
@@ -13,7 +13,7 @@ export async function* scanKeys(
 ): AsyncGenerator<readonly [Key, Capsule]> {
   let after: Key | undefined;
   do {
-    await nextTurn();
+    await turns.nextTurn();
     const { entries, complete } = await gateway.scan({ prefix, after, limit: PAGE_SIZE });
     yield* entries;
     after = complete ? undefined : entries.at(-1)?.[0];

@@ -1,0 +1,21 @@
+/**
+ * The server's end of a portable text. It stands apart so that the history's thread does not load what
+ * it imports.
+ */
+import { StringDecoder } from 'node:string_decoder';
+import { mapInSlices } from '../http/map-in-slices.ts';
+import type { PortableText } from './portable-text.ts';
+
+const SLICE_BYTES = 256 * 1024;
+
+/** Decodes the text over several turns, into pieces of whole characters. */
+export async function piecesOf(text: PortableText): Promise<readonly string[]> {
+  if (typeof text === 'string') return [text];
+  const bytes = Buffer.from(text);
+  const decoder = new StringDecoder();
+  const starts = Array.from(
+    { length: Math.ceil(bytes.length / SLICE_BYTES) },
+    (_, index) => index * SLICE_BYTES,
+  );
+  return mapInSlices(starts, (start) => decoder.write(bytes.subarray(start, start + SLICE_BYTES)));
+}
