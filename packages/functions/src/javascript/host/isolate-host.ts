@@ -4,7 +4,7 @@
  * *slot* is the number by which the bridge identifies a call.
  *
  * A call has an instance of its function to itself until it ends, so no other call sees its module
- * variables. If all instances are busy, one more is opened per event-loop turn; at the limit, calls
+ * variables. If all instances are busy, more are opened between other work; at the limit, calls
  * wait.
  *
  * Limits are enforced in four ways:
@@ -22,12 +22,14 @@ import {
   type FunctionDefinition,
   InFlightMap,
 } from '@stormglass/core';
-import type {
-  CallListener,
-  CloudReply,
-  FunctionCall,
-  FunctionHost,
-  Outcome,
+import {
+  type CallListener,
+  type CloudReply,
+  type FunctionCall,
+  type FunctionHost,
+  Lane,
+  type Outcome,
+  TurnQueue,
 } from '@stormglass/runtime';
 import type { DirectReply, Operation } from '../bridge/host.ts';
 import { directReply, parseRequest, replyTexts } from '../calls/cloud-codec.ts';
@@ -42,7 +44,6 @@ import {
 } from '../calls/outcomes.ts';
 import { alignedTimeoutMs } from './aligned-timeout.ts';
 import { loadBridge } from './bridge-source.ts';
-import { createEntryGate } from './entry-gate.ts';
 import { EntryLimit } from './entry-limit.ts';
 import { type FunctionInstances, InstancePool, type WarmLimit } from './instance-pool.ts';
 import { type Instance, Sandbox, type SandboxCalls } from './sandbox.ts';
@@ -69,8 +70,15 @@ const INSTANCE_WAIT_MS_DEFAULT = 10_000;
 /** A waiting call gives up before its invocation times out, so that its caller learns the cause. */
 const WAITING_SHARE_MAX = 0.9;
 
-/** Entries of all hosts on this thread share its stack, so they share the gate. */
-const gate = createEntryGate();
+const turns = TurnQueue.of(globalThis);
+/**
+ * Serialises the entries of all hosts on this thread. A role may react to a request from user code by
+ * starting another call, which would run on the first call's stack and time limit. The lane also yields:
+ * V8 can then collect the large values that a chain of calls has passed on.
+ */
+const gate = new Lane(turns);
+/** Work that is put off. It waits outside the gate, so that a new call can pass it. */
+const deferred = new Lane(turns);
 
 export interface IsolateHostOptions {
   readonly executor: ExecutorId;
@@ -89,9 +97,8 @@ export interface IsolateHostOptions {
 
 /**
  * A function whose requests are all answered synchronously never leaves its isolate. Once an entry has
- * passed both of these limits, replies are deferred to the next turn so that other work can run.
+ * made this many and the thread's time slice is over, replies are deferred so that other work can run.
  */
-const ENTRY_MS_MAX = 2;
 const ENTRY_REQUESTS_MIN = 100;
 
 /** A call that has used less CPU time when its slice ends was only kept waiting by a busy machine. */
@@ -129,8 +136,7 @@ class ActiveCall {
   cpuMs = 0;
   #timer: NodeJS.Timeout | undefined;
   #logLines = 0;
-  /** Start of the call's current entry, and the number of requests made since. */
-  #enteredMs = 0;
+  /** The number of requests in the call's current entry. */
   #requests = 0;
 
   constructor(
@@ -167,7 +173,7 @@ class ActiveCall {
     isWaiting = true;
     this.tickets.add(ticket);
     if (known !== undefined) {
-      setImmediate(() => {
+      deferred.add(() => {
         if (!this.isOver) later(known);
       });
     }
@@ -196,8 +202,7 @@ class ActiveCall {
     if (cpuBudget !== undefined) cpuBudget.leftMs -= cpuMs;
   }
 
-  noteEntered(nowMs: number): void {
-    this.#enteredMs = nowMs;
+  noteEntered(): void {
     this.#requests = 0;
   }
 
@@ -214,9 +219,7 @@ class ActiveCall {
   }
 
   #isLong(): boolean {
-    return (
-      this.#requests >= ENTRY_REQUESTS_MIN && performance.now() - this.#enteredMs > ENTRY_MS_MAX
-    );
+    return this.#requests >= ENTRY_REQUESTS_MIN && turns.isSliceOver();
   }
 
   end(): void {
@@ -301,7 +304,7 @@ class IsolateHost implements FunctionHost {
     const active = this.#calls.get(this.#slots.get(id) ?? 0);
     if (active === undefined) return;
     this.#forget(active);
-    gate.runBehindOthers(() => {
+    gate.run(() => {
       this.#leave(active, 'interrupted');
       this.#reportDecided();
     });
@@ -368,11 +371,11 @@ class IsolateHost implements FunctionHost {
     this.#growLater(instances);
   }
 
-  /** Opens at most one instance per turn, because opening one blocks the thread for milliseconds. */
+  /** Opens one instance a step, because opening one blocks the thread for milliseconds. */
   #growLater(instances: FunctionInstances<ActiveCall>): void {
     if (instances.isGrowing || instances.waiting.size === 0) return;
     instances.isGrowing = true;
-    setImmediate(() => {
+    deferred.add(() => {
       instances.isGrowing = false;
       if (!this.#isClosed) gate.run(() => this.#grow(instances));
     });
@@ -436,7 +439,7 @@ class IsolateHost implements FunctionHost {
   #enter(active: ActiveCall, action: (timeoutMs: number) => void, { isLoad = false } = {}): void {
     const { definition, id, cpuBudget, sliceMs = Number.POSITIVE_INFINITY } = active.call;
     const enteredMs = performance.now();
-    active.noteEntered(enteredMs);
+    active.noteEntered();
     const leftMs = Math.ceil(Math.min(active.deadlineMs - enteredMs, definition.timeoutMs));
     if (leftMs <= 0) {
       this.#expire(active);
