@@ -5,8 +5,10 @@
  *
  *     npm run bench -- neighbours 10,000 keys     only the loads whose name has these words
  *     npm run bench -- neighbours --level lww     the level of the load; default causal
+ *     npm run bench -- neighbours --against DIR   each load also on the server of another checkout
  */
 import { once } from 'node:events';
+import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { Worker } from 'node:worker_threads';
@@ -23,6 +25,7 @@ const functions = {
   compute: '(ms) => { for (const end = Date.now() + ms; Date.now() < end; ); }',
   poll: 'async (cloud) => { for (;;) await cloud.get("absent") }',
   echo: '(value) => value',
+  text: '(length) => "v".repeat(length)',
   putMany: `async (from, count, length, cloud) => {
     for (let n = from; n < from + count; n += 1) await cloud.put('key-' + n, 'v'.repeat(length));
   }`,
@@ -54,8 +57,8 @@ async function repeat(times: number, step: (index: number) => Promise<unknown>):
   for (let index = 0; index < times; index += 1) await step(index);
 }
 
-const atOnce = (callers: number, call: () => Promise<unknown>): Promise<unknown> =>
-  Promise.all(Array.from({ length: callers }, call));
+const atOnce = (callers: number, call: (caller: number) => Promise<unknown>): Promise<unknown> =>
+  Promise.all(Array.from({ length: callers }, (_, caller) => call(caller)));
 
 function expectTimeout(error: unknown): void {
   if (!(error instanceof RequestError && error.status === 504)) throw error;
@@ -63,6 +66,12 @@ function expectTimeout(error: unknown): void {
 
 const putKeys = ({ invoke }: Caller, batch: number, session?: string): Promise<Invoked> =>
   invoke('putMany', { from: batch * 10_000, count: 10_000, length: 10 }, session);
+
+/** The first node makes a text, and five more pass it on. */
+const chainOfText = {
+  nodes: [0, 1, 2, 3, 4, 5].map((n) => ({ id: `n${n}`, function: n === 0 ? 'text' : 'echo' })),
+  edges: [1, 2, 3, 4, 5].map((n) => ({ from: `n${n - 1}`, to: `n${n}`, parameter: 'value' })),
+};
 
 const loads: readonly Load[] = [
   { name: 'nobody else', run: () => sleep(3_000) },
@@ -125,6 +134,28 @@ const loads: readonly Load[] = [
       }),
   },
   {
+    name: 'four callers put and get 10 MB',
+    run: ({ invoke }) =>
+      atOnce(4, (caller) =>
+        repeat(4, async () => {
+          await invoke('putMany', { from: caller, count: 1, length: 10 * MB });
+          await invoke('getMany', { count: 4, together: 1 });
+        }),
+      ),
+  },
+  {
+    name: 'four callers return 10 MB',
+    run: ({ invoke }) => atOnce(4, () => repeat(6, () => invoke('text', { length: 10 * MB }))),
+  },
+  {
+    name: 'four chains pass on 10 MB',
+    prepare: ({ api }) => api.send('PUT', 'dags/chain', chainOfText),
+    run: ({ api }) => {
+      const body = { arguments: { n0: { length: 10 * MB } }, timeoutMs: LIMITS.timeoutMs };
+      return atOnce(4, () => repeat(2, () => api.send('POST', 'dags/chain/invocations', body)));
+    },
+  },
+  {
     name: 'a set of 250,000 grows and is read',
     prepare: ({ invoke }) =>
       repeat(5, (n) => invoke('addMany', { from: n * 50_000, count: 50_000 })),
@@ -162,8 +193,12 @@ function summary(timesMs: readonly number[]): string {
     .join(' / ');
 }
 
-async function measureLoad({ name, prepare, run }: Load, consistency: string): Promise<void> {
-  const server = await startStormglass();
+async function measureLoad(
+  { name, prepare, run }: Load,
+  consistency: string,
+  checkout?: string,
+): Promise<void> {
+  const server = await startStormglass(checkout);
   const api = new ApiClient(server.url);
   const { timeoutMs } = LIMITS;
   const caller: Caller = {
@@ -202,10 +237,17 @@ export async function measureNeighbours(args: readonly string[]): Promise<void> 
   const { values, positionals } = parseArgs({
     args: [...args],
     allowPositionals: true,
-    options: { level: { type: 'string', default: 'causal' } },
+    options: { level: { type: 'string', default: 'causal' }, against: { type: 'string' } },
   });
   const words = positionals.join(' ').toLowerCase();
   row('p95 / p99 / longest, in ms', 'the load took', 'server alone', 'small call', 'get and put');
-  for (const load of loads.filter(({ name }) => name.toLowerCase().includes(words)))
+  for (const load of loads.filter(({ name }) => name.toLowerCase().includes(words))) {
     await measureLoad(load, values.level);
+    if (values.against !== undefined)
+      await measureLoad(
+        { ...load, name: `  ${values.against}` },
+        values.level,
+        resolve(values.against),
+      );
+  }
 }
