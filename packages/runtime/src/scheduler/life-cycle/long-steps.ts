@@ -4,14 +4,14 @@
  */
 import type { InvocationId } from '@stormglass/core';
 import type { Timers } from '../../ports/timers.ts';
+import { Pieces } from '../../turns/pieces.ts';
 
 export class LongSteps {
-  readonly #timers: Timers;
+  readonly #pieces: Pieces;
   readonly #waiting = new Map<InvocationId, (() => void)[]>();
-  #isClosed = false;
 
   constructor(timers: Timers) {
-    this.#timers = timers;
+    this.#pieces = new Pieces(timers);
   }
 
   /** Runs `step` synchronously, unless it is long or an earlier step is still queued. */
@@ -25,14 +25,14 @@ export class LongSteps {
   }
 
   close(): void {
-    this.#isClosed = true;
+    this.#pieces.close();
   }
 
   #nextTurn(invocation: InvocationId): void {
-    this.#timers.inLaterTurn(() => {
+    this.#pieces.later(() => {
       const steps = this.#waiting.get(invocation);
       const step = steps?.shift();
-      if (this.#isClosed || step === undefined) return;
+      if (step === undefined) return;
       step();
       if (steps?.length === 0) this.#waiting.delete(invocation);
       else this.#nextTurn(invocation);
