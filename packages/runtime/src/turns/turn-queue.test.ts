@@ -46,12 +46,12 @@ test('a thread has one queue', () => {
   expect(TurnQueue.of(globalThis)).toBe(TurnQueue.of(globalThis));
 });
 
-test('[TURN1] queued jobs share one slice an iteration, in a round robin', async () => {
+test('[TURN1] queued jobs share a slice, begin it in turns, and each make a step', async () => {
   const { turns, job, iterate } = stage();
   turns.add(job('a', 7));
   turns.add(job('b', 2, 50));
   turns.add(job('c', 4));
-  expect(await iterate()).toBe('|aaa|b|ccc|aaa|b|ca');
+  expect(await iterate()).toBe('|aaabc|bca|cca|aa');
 });
 
 test('[TURN1] jobs that start in one iteration share a slice, and each makes one step at least', async () => {
@@ -76,7 +76,7 @@ test('[TURN1] a loop with await takes turns with the jobs, and its time counts',
   void loop();
   await new Promise(setImmediate);
   turns.add(job('a', 4));
-  expect(await iterate()).toBe('LLL|LLL|aaa|LLa');
+  expect(await iterate()).toBe('LLL|LLLa|aaaL|L');
 });
 
 test('a job that is finished gives its result or its error', async () => {

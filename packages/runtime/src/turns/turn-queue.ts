@@ -1,9 +1,9 @@
 /**
  * The one way in which long work yields to the event loop. A *job* is an iterator, usually a generator,
- * that yields between its steps. No step is ever cut, and no further one begins once the time slice is over.
+ * that yields between its steps. No step is ever cut. Once the time slice is over, a job makes only one.
  *
  * An iteration of the loop has at most two slices, however many jobs there are. Jobs that start as their
- * input arrives share the first. Queued jobs share the second, in a round robin.
+ * input arrives share the first. Queued jobs share the second, and take turns to begin it.
  *
  * Roles never see this queue, because its slices depend on real time. They use `Timers.inLaterTurn`.
  */
@@ -24,7 +24,7 @@ const SETTLED = Promise.resolve();
 export class TurnQueue {
   static readonly #ofLoop = new WeakMap<EventLoop, TurnQueue>();
   readonly #loop: EventLoop;
-  /** The first job is the one whose turn it is. */
+  /** The first job begins the next slice. */
   readonly #jobs = new Set<Job>();
   /** `undefined` between two slices. */
   #sliceEndMs: number | undefined;
@@ -93,28 +93,30 @@ export class TurnQueue {
   readonly #onTurn = (): void => {
     this.#isTurnSet = false;
     this.#sliceEndMs = this.#loop.performance.now() + SLICE_MS;
-    this.#step();
+    const due = [...this.#jobs];
+    const [first] = due;
+    // The next slice begins with another job.
+    if (first !== undefined && this.#jobs.delete(first)) this.#jobs.add(first);
+    this.#runNext(due.values());
   };
 
-  #step(): void {
-    const [job] = this.#jobs;
-    if (job === undefined) {
-      this.#sliceEndMs = undefined;
-      return;
-    }
-    // Set first, so that the queue goes on if the step throws.
-    this.#afterContinuations(() => this.#goOn(job));
-    if (job.next().done === true) this.#jobs.delete(job);
-  }
-
-  #goOn(last: Job): void {
-    if (!this.isSliceOver()) {
-      this.#step();
+  #runNext(due: Iterator<Job, undefined>): void {
+    const job = due.next().value;
+    if (job !== undefined) {
+      this.#step(job, due);
       return;
     }
     this.#sliceEndMs = undefined;
-    if (this.#jobs.delete(last)) this.#jobs.add(last);
     if (this.#jobs.size > 0) this.#setTurn();
+  }
+
+  #step(job: Job, due: Iterator<Job, undefined>): void {
+    // Set first, so that the queue goes on if the step throws.
+    this.#afterContinuations(() => {
+      if (this.#jobs.has(job) && !this.isSliceOver()) this.#step(job, due);
+      else this.#runNext(due);
+    });
+    if (job.next().done === true) this.#jobs.delete(job);
   }
 
   /**
