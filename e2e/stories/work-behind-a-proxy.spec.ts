@@ -51,7 +51,8 @@ test('behind nginx everything works, or the page says what to set', async ({
     }
   }`;
   const servers = (configOfManual(tlsPort) + habits).replaceAll(upstream, ownServer.url);
-  await using _proxy = await startNginx(nginx!, servers);
+  await using proxy = new AsyncDisposableStack();
+  proxy.use(await startNginx(nginx!, servers));
   const plain = `http://classroom.test:${port}`;
   const secure = `https://classroom.test:${tlsPort}`;
   const signIn = async (address: string) => {

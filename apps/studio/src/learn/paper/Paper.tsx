@@ -81,8 +81,8 @@ export function Paper({ lesson, onLeave }: PaperProps) {
           <section>
             <h2>Remember</h2>
             <ul>
-              {lesson.remember.map((line, index) => (
-                <li key={index}>
+              {lesson.remember.map((line, place) => (
+                <li key={place}>
                   <Phrase prose={line} />
                 </li>
               ))}
