@@ -105,6 +105,17 @@ test('[TURN2] the actions of a lane keep their order, and none runs inside anoth
   expect(await iterate()).toBe('abc|def|g|h');
 });
 
+test('[TURN2] a lane that is advanced does one action for each that arrives', async () => {
+  const { turns, work, iterate } = stage();
+  const lane = new Lane(turns);
+  lane.advance(() => {
+    lane.advance(() => work('b', 5));
+    work('a', 5);
+  });
+  for (const name of 'cde') lane.advance(() => work(name, 5));
+  expect(await iterate()).toBe('abcd|e');
+});
+
 test('[TURN2] an action that throws stops neither its lane nor the queue', async () => {
   const { turns, work, job, iterate, errors } = stage();
   const lane = new Lane(turns);

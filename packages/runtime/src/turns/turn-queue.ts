@@ -146,7 +146,7 @@ export class Lane {
   /** A queue of two stacks: `shift` takes linear time on a long array. */
   readonly #added: (() => void)[] = [];
   #reversed: (() => void)[] = [];
-  #isIdle = true;
+  #isInAction = false;
 
   constructor(queue: TurnQueue) {
     this.#queue = queue;
@@ -154,28 +154,40 @@ export class Lane {
 
   /** Runs the action now if the lane is idle, and otherwise behind the others. */
   readonly run = (action: () => void): void => {
-    if (this.#wakesFor(action)) this.#queue.start(this.#job);
+    if (this.#isEmpty) this.advance(action);
+    else this.add(action);
+  };
+
+  /**
+   * Adds the action, and runs the oldest one now even if the slice is over. That is back-pressure: a thread
+   * that only queued what arrives could take in work faster than it does it.
+   */
+  readonly advance = (action: () => void): void => {
+    this.#added.push(action);
+    if (!this.#isInAction) this.#queue.start(this.#job);
   };
 
   /** Runs the action in a later turn, behind the others. */
   readonly add = (action: () => void): void => {
-    if (this.#wakesFor(action)) this.#queue.add(this.#job);
+    this.#added.push(action);
+    if (!this.#isInAction) this.#queue.add(this.#job);
   };
 
-  #wakesFor(action: () => void): boolean {
-    this.#added.push(action);
-    const wasIdle = this.#isIdle;
-    this.#isIdle = false;
-    return wasIdle;
+  get #isEmpty(): boolean {
+    return this.#reversed.length + this.#added.length === 0;
   }
 
   /** Not a generator, which would end with the first action that throws. */
   readonly #job: Job = {
     next: () => {
       if (this.#reversed.length === 0) this.#reversed = this.#added.splice(0).toReversed();
-      this.#reversed.pop()?.();
-      this.#isIdle = this.#reversed.length + this.#added.length === 0;
-      return { done: this.#isIdle, value: undefined };
+      this.#isInAction = true;
+      try {
+        this.#reversed.pop()?.();
+      } finally {
+        this.#isInAction = false;
+      }
+      return { done: this.#isEmpty, value: undefined };
     },
   };
 }

@@ -297,27 +297,28 @@ class IsolateHost implements FunctionHost {
     const active = new ActiveCall(this.#lastSlot, { call, listener, instances });
     this.#calls.set(active.slot, active);
     this.#slots.set(id, active.slot);
-    gate.run(() => this.#run(active));
+    gate.advance(() => this.#run(active));
   };
 
   readonly cancel = (id: string): void => {
     const active = this.#calls.get(this.#slots.get(id) ?? 0);
     if (active === undefined) return;
     this.#forget(active);
+    // Not `advance`: no other call's code may run on the canceller's behalf.
     gate.run(() => {
       this.#leave(active, 'interrupted');
       this.#reportDecided();
     });
   };
 
-  readonly evict = (versionId: string): void => gate.run(() => this.#pool.evict(versionId));
+  readonly evict = (versionId: string): void => gate.advance(() => this.#pool.evict(versionId));
 
   readonly pinnedFunctions = (): readonly string[] => this.#pool.functionNames();
 
   readonly close = (): void => {
     this.#isClosed = true;
     for (const active of this.#calls.values()) this.#forget(active);
-    gate.run(() => this.#pool.close());
+    gate.advance(() => this.#pool.close());
   };
 
   #run(active: ActiveCall): void {
@@ -351,7 +352,7 @@ class IsolateHost implements FunctionHost {
       return;
     }
     const delayMs = active.deadlineMs - performance.now();
-    active.wakeAfter(delayMs, () => gate.run(() => this.#expireSuspended(active)));
+    active.wakeAfter(delayMs, () => gate.advance(() => this.#expireSuspended(active)));
   }
 
   #wait(active: ActiveCall, nowMs: number): void {
@@ -359,7 +360,7 @@ class IsolateHost implements FunctionHost {
     const waitMs = (active.deadlineMs - nowMs) * WAITING_SHARE_MAX;
     instances.waiting.add(active);
     active.wakeAfter(Math.min(waitMs, this.#instanceWaitMs), () =>
-      gate.run(() => {
+      gate.advance(() => {
         const busy = busyFailure(call.definition, instances.size);
         // A client repeats an `overloaded` call by itself, but not one whose time is up.
         const failure: Failure =
@@ -377,7 +378,7 @@ class IsolateHost implements FunctionHost {
     instances.isGrowing = true;
     deferred.add(() => {
       instances.isGrowing = false;
-      if (!this.#isClosed) gate.run(() => this.#grow(instances));
+      if (!this.#isClosed) gate.advance(() => this.#grow(instances));
     });
   }
 
@@ -593,7 +594,7 @@ class IsolateHost implements FunctionHost {
     if (end === 'interrupted' || instance.sandbox.isRetired) instances.discard(instance);
     instance.isBusy = false;
     this.#pool.onCallEnded(instances);
-    if (instances.waiting.size > 0) gate.run(() => this.#grow(instances));
+    if (instances.waiting.size > 0) gate.advance(() => this.#grow(instances));
     if (this.#starved.size === 0) return;
     for (const starved of this.#starved) this.#growLater(starved);
     this.#starved.clear();
@@ -619,7 +620,7 @@ class IsolateHost implements FunctionHost {
     const ticket = this.#lastTicket;
     try {
       return active.request(operation, values, ticket, (reply) =>
-        gate.run(() => this.#deliver(active, ticket, replyTexts(reply))),
+        gate.advance(() => this.#deliver(active, ticket, replyTexts(reply))),
       );
     } catch (error) {
       this.#bug ??= { error };
