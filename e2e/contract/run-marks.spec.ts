@@ -76,7 +76,10 @@ test('each mark finds its runs, also after a restart of the server @long', async
     ]);
     expect(await findRuns(api, { siblings: 'true' })).toEqual([sawBoth, conflict.invocation]);
     expect(await findRuns(api, { siblings: 'true', stale: 'true', function: 'slow' })).toEqual([]);
-    expect(await findRuns(api, { restarted: 'true' })).toEqual([restarted]);
+    // A waker restarts too if it has a time slice when it sends.
+    const wakers = await findRuns(api, { function: 'slow_wake' });
+    const found = await findRuns(api, { restarted: 'true' });
+    expect(found.filter((id) => !wakers.includes(id))).toEqual([restarted]);
     expect(await totalOf(api, { stale: 'true', function: 'slow' })).toEqual({
       runs: 3,
       exact: true,

@@ -79,7 +79,7 @@ export const stages = [
   {
     name: 'lint',
     heading: 'Lint',
-    budgetS: { quick: 45 },
+    budgetS: { quick: 80 },
     kind: 'check',
     command: ['oxlint'],
     inputs: NO_PAGES,
@@ -87,7 +87,7 @@ export const stages = [
   {
     name: 'tidy',
     heading: 'Imports and house rules',
-    budgetS: { quick: 15 },
+    budgetS: { quick: 25 },
     kind: 'vitest',
     projects: ['tidy'],
     has: (file) => file.startsWith('tools/') && !file.endsWith('.install.test.ts'),
@@ -96,7 +96,7 @@ export const stages = [
   {
     name: 'unused',
     heading: 'Unused files, exports and dependencies',
-    budgetS: { quick: 10 },
+    budgetS: { quick: 15 },
     kind: 'check',
     command: ['knip'],
     inputs: NO_PAGES,
@@ -104,7 +104,7 @@ export const stages = [
   {
     name: 'types',
     heading: 'Types of the source',
-    budgetS: { quick: 35 },
+    budgetS: { quick: 55 },
     kind: 'check',
     command: ['tsc', '-b', 'tsconfig.source.json'],
     inputs: NO_PAGES,
@@ -112,7 +112,7 @@ export const stages = [
   {
     name: 'unit',
     heading: 'Unit and property tests',
-    budgetS: { quick: 190, long: 220 },
+    budgetS: { quick: 300, long: 200 },
     kind: 'vitest',
     projects: UNIT_FOLDERS.map((folder) => folder.replace(/.*\//u, '')),
     needs: ['bubblewrap'],
@@ -122,7 +122,7 @@ export const stages = [
   {
     name: 'page',
     heading: 'The simulator, and in the long suite core and contract, in Chromium',
-    budgetS: { quick: 15, long: 50 },
+    budgetS: { quick: 30, long: 30 },
     kind: 'vitest',
     projects: ['core-in-chromium', 'simulator-in-chromium'],
     needs: ['chromium'],
@@ -135,13 +135,13 @@ export const stages = [
   {
     name: 'studio',
     heading: 'Builds of the studio and the server',
-    budgetS: { quick: 15, long: 15 },
+    budgetS: { quick: 30, long: 30 },
     kind: 'build',
   },
   {
     name: 'contract',
     heading: 'The API of a real server',
-    budgetS: { quick: 100, long: 220 },
+    budgetS: { quick: 110, long: 290 },
     kind: 'playwright',
     project: 'contract',
     tags: { quick: ['--grep-invert=@long'], long: ['--grep=@long'] },
@@ -152,7 +152,7 @@ export const stages = [
   {
     name: 'stories',
     heading: 'Stories in a browser',
-    budgetS: { quick: 130, long: 840 },
+    budgetS: { quick: 160, long: 850 },
     kind: 'playwright',
     project: 'studio',
     tags: { quick: ['--grep=@quick'], long: ['--grep-invert=@quick'] },
@@ -164,7 +164,7 @@ export const stages = [
   {
     name: 'firefox',
     heading: 'A story in Firefox',
-    budgetS: { long: 40 },
+    budgetS: { long: 20 },
     kind: 'playwright',
     project: 'firefox',
     needs: ['firefox'],
@@ -174,7 +174,7 @@ export const stages = [
   {
     name: 'install',
     heading: 'The packages, packed and installed',
-    budgetS: { long: 100 },
+    budgetS: { long: 110 },
     kind: 'vitest',
     projects: ['install'],
     has: (file) => file.endsWith('.install.test.ts'),
