@@ -18,6 +18,7 @@ catalog:
   '@lezer/highlight': 1.2.5
   '@playwright/test': 1.65.1
   '@types/node': ^24.0.0
+  '@types/pg': 8.23.1
   '@types/react': 19.3.0
   '@types/react-dom': 19.3.0
   '@types/ws': 8.18.2
@@ -44,6 +45,7 @@ catalog:
   oxfmt: 0.79.0
   oxlint: 1.94.0
   oxlint-tsgolint: 7.0.2007
+  pg: 8.23.1
   pino: 10.4.0
   preact: 11.3.0
   prom-client: 15.1.3

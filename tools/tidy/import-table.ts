@@ -56,7 +56,7 @@ const checkerCommandsZone: Zone = {
   outside: ['@stormglass/core', 'node:'],
 };
 
-const roles = ['storage', 'cache', 'executor', 'scheduler', 'gateway'] as const;
+const roles = ['storage', 'cache', 'executor', 'scheduler', 'gateway', 'membership'] as const;
 const ports = /^packages\/runtime\/src\/ports\//u;
 const limits = /^packages\/runtime\/src\/limits\.ts$/u;
 const turns = /^packages\/runtime\/src\/turns\//u;
@@ -368,7 +368,7 @@ const nodeZones: readonly Zone[] = [
     own: [nodeBase, links],
     outside: [...nodePackages, 'koffi'],
   },
-  { name: 'node stores', pattern: stores, own: [nodeBase], outside: [...nodePackages, 'lmdb'] },
+  { name: 'node stores', pattern: stores, own: [nodeBase], outside: [...nodePackages, 'lmdb', 'pg'] },
   {
     name: 'node index',
     pattern: /^packages\/node\/src\/(?:index\.ts$|testkit\/)/u,

@@ -2,6 +2,7 @@
  * Adapters for one machine: links between processes, the worker processes, stores on disk.
  */
 export { FrameEncoder } from './links/framing.ts';
+export { type Peers, PeerUnreachable } from './links/peers.ts';
 export { ServerHub } from './links/server-hub.ts';
 export { lineLog } from './log.ts';
 export { anonymousBytes } from './processes/anonymous-memory.ts';

@@ -3,6 +3,13 @@
  */
 export { Cache, type CacheStatistics } from './cache/cache.ts';
 export type { WriteClocks } from './cache/writer.ts';
+export type {
+  Founding,
+  Machine,
+  MachineEnd,
+  MachineOptions,
+  ReadyMachine,
+} from './cluster/machine.ts';
 export { createServerRoles, type ServerRoles } from './cluster/server-roles.ts';
 export { recordCheckOf } from './storage/records/record-codecs.ts';
 export { createWorkerRoles, type WorkerSetup } from './cluster/worker-roles.ts';
@@ -29,6 +36,7 @@ export {
 export { LinkDecoder, LinkEncoder, type LinkSide } from './link/link-codec.ts';
 export type { LinkLimits } from './link/link-limits.ts';
 export { FrameParts } from './link/session-parts.ts';
+export type { ClusterView } from './membership/cluster-view.ts';
 export { diskCodecs, type DiskCodecs } from './memory/disk-codecs.ts';
 export { memoryStore } from './memory/memory-store.ts';
 export { plainDataCodec } from './memory/plain-data-codec.ts';
@@ -45,6 +53,17 @@ export {
 export { CausalMerge } from './messaging/causal-merge.ts';
 export type { Clock } from './ports/clock.ts';
 export type { Codec } from './ports/codec.ts';
+export {
+  type Batch,
+  CONTROLLER,
+  type Engine,
+  type EngineChange,
+  EngineFailure,
+  type EngineRange,
+  type EngineView,
+  type StoreName,
+  type StorePosition,
+} from './ports/engine.ts';
 export type { EventSink } from './ports/event-sink.ts';
 export type {
   CallListener,
@@ -54,6 +73,11 @@ export type {
   CloudRequest,
   Outcome,
 } from './ports/function-host.ts';
+export type {
+  MachineNetwork,
+  MachineNetworkListener,
+  MachinePeer,
+} from './ports/machine-network.ts';
 export type { Ownership } from './ports/ownership.ts';
 export type { Ports } from './ports/ports.ts';
 export type { Random } from './ports/random.ts';

@@ -20,6 +20,7 @@ import type { ImageSource } from '../event-log/cluster-image.ts';
 import type { EventLog } from '../event-log/event-log.ts';
 import type { EventRouter } from '../event-log/event-router.ts';
 import type { Eras } from './eras.ts';
+import type { Machines } from './machines.ts';
 import type { SessionTokenSigner } from './session-token-signer.ts';
 
 export type ValueChanges = EventEmitter<
@@ -44,6 +45,8 @@ export interface Cluster extends Pick<ServerRoles, 'client' | 'ring'> {
   readonly folder?: DataFolder;
   /** Takes the place of `folder` in a space other than `main`. */
   readonly disk?: Pick<DataFolder, 'reserve'> | undefined;
+  /** Absent without an engine. */
+  readonly machines?: Machines | undefined;
   readonly conditions: Conditions;
   /** The events of all processes, in causal order. */
   readonly log: EventLog;

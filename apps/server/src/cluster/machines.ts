@@ -1,0 +1,30 @@
+/**
+ * The other machines, as the server of a cluster on an engine sees them.
+ */
+import type { MachineId } from '@stormglass/core';
+import type { Peers } from '@stormglass/node';
+import type { ClusterView } from '@stormglass/runtime';
+
+export interface EngineStatus {
+  readonly kind: 'postgres';
+  readonly version: string;
+  /** The standbys that a commit may wait for. */
+  readonly standbys: number;
+  /** The median duration of this machine's recent saves. */
+  readonly saveMs: number;
+}
+
+export interface Machines {
+  readonly self: MachineId;
+  readonly incarnation: number;
+  readonly view: () => ClusterView;
+  /** Listens until the returned function is called. */
+  readonly onChange: (listener: (view: ClusterView, before: ClusterView) => void) => () => void;
+  /** `undefined` while nobody holds the controller. */
+  readonly controller: () => MachineId | undefined;
+  readonly hasLease: () => boolean;
+  readonly peers: Peers;
+  readonly engine: () => EngineStatus;
+  /** Makes this machine stop in order, as SIGTERM does. */
+  readonly stop: () => void;
+}

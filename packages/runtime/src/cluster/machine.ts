@@ -1,0 +1,108 @@
+/**
+ * One machine of a cluster, as its host sees it: the server, or the simulator.
+ */
+import type { Failure, MachineId } from '@stormglass/core';
+import type { Gateway } from '../gateway/gateway.ts';
+import type { ClusterView } from '../membership/cluster-view.ts';
+import type { Engine } from '../ports/engine.ts';
+import type { MachineNetwork } from '../ports/machine-network.ts';
+import type { Ports } from '../ports/ports.ts';
+import type { Store } from '../ports/store.ts';
+import type { Address, Role } from '../ports/transport.ts';
+import type { RoleMessage } from '../protocol/role-message.ts';
+import type { HashRing } from '../storage/hash-ring.ts';
+import type { ServerRolesOptions } from './server-roles.ts';
+
+/** What all machines must agree on. The first machine, or the import, fixes it. */
+export interface ClusterSettings {
+  /** `undefined` takes the cluster's, or 32 in a new one. */
+  readonly storageNodes: number | undefined;
+  /** A digest of `STORMGLASS_TOKEN`; empty without one. */
+  readonly tokenDigest: string;
+}
+
+/** What the machine that starts a generation gives to all that join it. */
+export interface Founding {
+  /** Part of every writer id of the generation. */
+  readonly era: string;
+  /** The host's own text; the server has the secret of session tokens in it. */
+  readonly shared: string;
+}
+
+/** Why a machine cannot join or go on. `detail` names the cause and the remedy. */
+export interface MachineEnd {
+  readonly reason: 'refused' | 'ended' | 'cut-off' | 'writes-lost' | 'left';
+  readonly detail: string;
+}
+
+export interface MachineOptions extends Pick<
+  ServerRolesOptions,
+  | 'codecOf'
+  | 'storageMemoryBytesMax'
+  | 'attemptTimeoutMs'
+  | 'onStoreFailure'
+  | 'onDrained'
+  | 'pool'
+  | 'onOvertime'
+> {
+  /** Its transport delivers to this machine's roles and workers, and gives the rest to `Machine.sendOut`. */
+  readonly ports: Ports;
+  /** Connects a role to `ports.transport`, and disconnects it. */
+  readonly roles: { readonly add: (role: Role) => void; readonly remove: (at: Address) => void };
+  readonly engine: Engine;
+  readonly network: MachineNetwork;
+  readonly address: string;
+  readonly release: string;
+  readonly settings: ClusterSettings;
+  /** The silence after which the others end this machine. */
+  readonly leaseMs: number;
+  /** The clock of the lease. Unlike `ports.clock`, it is never adjusted. */
+  readonly monotonicMs: () => number;
+  /** The pre-shared key for links, as hex; used only if the engine has none yet. */
+  readonly newLinkKey: string;
+  /** Receives the engine's time after each beat, and once before any role reads `ports.clock`. */
+  readonly onEngineTime: (nowMs: number, originMs: number) => void;
+  /** Called if this machine starts a generation: no other is ready, and it holds every store. */
+  readonly found: (controllerStore: Store, generation: number) => Promise<Founding>;
+  /** Called after each change of {@link Machine.view}, once the machine has acted on it. */
+  readonly onChange: (view: ClusterView, before: ClusterView | undefined) => void;
+  /** This machine has become the controller. It stays so until it ends. */
+  readonly onController: (store: Store, term: number) => void;
+  /** Sets a condition, or clears it with `undefined`. */
+  readonly onCondition: (
+    condition: 'engine-unreachable' | 'machine-unreachable',
+    detail: string | undefined,
+  ) => void;
+  /** The machine has closed its roles and must not be used again. Called at most once. */
+  readonly onEnd: (end: MachineEnd) => void;
+}
+
+/** What a machine has once it is ready. */
+export interface ReadyMachine {
+  readonly id: MachineId;
+  readonly incarnation: number;
+  readonly founding: Founding;
+  readonly client: Gateway;
+  readonly ring: HashRing;
+  /** Belongs to whichever machine has this id; it holds the incarnations of its workers. */
+  readonly ownStore: Store;
+}
+
+export interface Machine {
+  /** Resolves when the machine is ready and `client` has the registry, or with the reason why not. */
+  readonly start: () => Promise<ReadyMachine | MachineEnd>;
+  /** Passes on a message for a role of another machine. Returns false if it is dropped. */
+  readonly sendOut: (to: Address, message: RoleMessage) => boolean;
+  readonly backlogBytes: (to: Address) => number;
+  /** Available once `start` has resolved. */
+  readonly view: () => ClusterView;
+  readonly hasLease: () => boolean;
+  /** Resolves when the machine has a lease, or with `unavailable` after `timeoutMs`. */
+  readonly whenLeased: (timeoutMs: number) => Promise<Failure | undefined>;
+  /** Resolves when this machine's storage nodes have moved to others. The last machine keeps them. */
+  readonly drain: () => Promise<void>;
+  /** Gives up the membership, and with it the controller, without making the others wait for the lease. */
+  readonly leave: () => Promise<void>;
+  /** Cancels all timers and closes all roles, and tells nobody. */
+  readonly close: () => void;
+}

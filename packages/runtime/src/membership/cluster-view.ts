@@ -1,0 +1,32 @@
+/**
+ * The membership as one machine last saw it.
+ */
+import type { MachineId } from '@stormglass/core';
+import type { StoreName } from '../ports/engine.ts';
+import type { MachinePeer } from '../ports/machine-network.ts';
+
+export interface MachineView extends MachinePeer {
+  readonly state: 'joining' | 'ready' | 'draining';
+  readonly release: string;
+  /** The invocations under way at its scheduler, by its last beat. */
+  readonly running: number;
+  /** The share of its workers' time that went into calls, 0 to 1, by its last beat. */
+  readonly busy: number;
+}
+
+export interface Holder {
+  readonly machine: MachineId;
+  readonly term: number;
+}
+
+export interface ClusterView {
+  readonly epoch: number;
+  /** Counts the starts of the whole cluster, as the number of a single server's start does. */
+  readonly generation: number;
+  /** By the engine's clock, in milliseconds since 1970; `at` of events counts from here on every machine. */
+  readonly originMs: number;
+  /** In the order of their numbers. */
+  readonly machines: readonly MachineView[];
+  /** The storage nodes and the controller. One that nobody holds is absent. */
+  readonly holders: ReadonlyMap<StoreName, Holder>;
+}
