@@ -39,6 +39,15 @@ export const eventsOmitted = z.object({
   messages: z.number(),
 });
 
+/** The changes that only a cluster on an engine has. `id` is the machine, the storage node or `controller`. */
+export const machineChanges = [
+  'machine-joined',
+  'machine-left',
+  'machine-lost',
+  'storage-moved',
+  'controller-moved',
+] as const;
+
 export const clusterChanged = z.object({
   kind: z.literal('cluster.changed'),
   change: z.enum([
@@ -52,9 +61,15 @@ export const clusterChanged = z.object({
     'function-deleted',
     'dag-registered',
     'dag-deleted',
+    ...machineChanges,
   ]),
   id: z.string(),
   detail: z.string().optional(),
+  /** The machine that joined or went, or the new holder. */
+  machine: z.string().optional(),
+  epoch: z.number().optional(),
+  /** The new holder's term. */
+  term: z.number().optional(),
 });
 
 /** More workers, or fewer. `why` is one sentence for people. */

@@ -37,8 +37,12 @@ const cacheStatus = z.object({
   upstream: z.number(),
 });
 
+/** The id of a member of `machines`. */
+const machine = z.string().optional();
+
 export const workerStatus = z.object({
   id: z.string(),
+  machine,
   pid: z.number(),
   incarnation: z.number(),
   state: z.enum(['starting', 'running', 'draining']),
@@ -57,6 +61,7 @@ export type WorkerStatus = z.infer<typeof workerStatus>;
 /** A standby process, ready to replace a lost worker or to become an additional one. */
 export const spareStatus = z.object({
   id: z.string(),
+  machine,
   pid: z.number(),
   state: z.enum(['starting', 'ready']),
   jailed: z.boolean(),
@@ -73,11 +78,38 @@ export type FailedStarts = z.infer<typeof failedStarts>;
 
 const storageStatus = z.object({
   id: z.string(),
+  /** The machine that holds the node; absent while none does. */
+  machine,
+  /** With an engine: rises each time that a machine takes the node. */
+  term: z.number().optional(),
   /** Share of the hash ring that this node owns, 0 to 1. */
   ringShare: z.number(),
   keys: z.number(),
   bytes: z.number(),
   tier: z.enum(['memory', 'disk']),
+});
+
+export const machineStatus = z.object({
+  id: z.string(),
+  /** `host:port`, as the other machines dial it; absent without an engine. */
+  address: z.string().optional(),
+  state: z.enum(['joining', 'ready', 'draining']),
+  isController: z.boolean(),
+  release: z.string(),
+  /** The share of its workers' time that goes into calls, 0 to 1. */
+  busy: z.number(),
+  /** Present if the machine did not answer in time. Its workers and its scheduler are then not listed. */
+  isSilent: z.literal(true).optional(),
+});
+export type MachineStatus = z.infer<typeof machineStatus>;
+
+const engineStatus = z.object({
+  kind: z.string(),
+  version: z.string(),
+  /** The standbys that a commit may wait for. */
+  standbys: z.number(),
+  /** The median duration of the controller's recent saves. */
+  saveMs: z.number(),
 });
 
 /** A partial failure: the rest of the cluster keeps working. */
@@ -88,6 +120,9 @@ export const condition = z.object({
     'data-missing',
     'history-unavailable',
     'worker-start-failed',
+    'engine-unreachable',
+    'engine-not-replicated',
+    'machine-unreachable',
   ]),
   /** The problem and its remedy. */
   detail: z.string(),
@@ -97,6 +132,14 @@ export type Condition = z.infer<typeof condition>;
 export const clusterStatus = z.object({
   /** ISO 8601. */
   startedAt: z.string(),
+  /** In the order of their numbers. A server without an engine is the only one. */
+  machines: z.array(machineStatus).optional(),
+  /** With an engine: rises with each change of the machines, or of what they hold. */
+  epoch: z.number().optional(),
+  /** With an engine: counts the starts of the whole cluster. */
+  generation: z.number().optional(),
+  /** The database that the machines share; absent on a single server. */
+  engine: engineStatus.optional(),
   workers: z.array(workerStatus),
   spares: z.array(spareStatus),
   /** Absent when the newest start of a worker process went well. */
@@ -109,6 +152,7 @@ export const clusterStatus = z.object({
   schedulers: z.array(
     z.object({
       id: z.string(),
+      machine,
       running: z.number(),
       /** The number of `running` invocations that wait for a worker. */
       waiting: z.number().optional(),
@@ -145,6 +189,9 @@ export const workerChanged = z.object({
   state: z.enum(['starting', 'draining', 'killed']),
 });
 export type WorkerChanged = z.infer<typeof workerChanged>;
+
+export const machineChanged = z.object({ id: z.string(), state: z.enum(['draining', 'killed']) });
+export type MachineChanged = z.infer<typeof machineChanged>;
 
 export const droppedRecords = z.object({ dropped: z.array(z.string()) });
 export type DroppedRecords = z.infer<typeof droppedRecords>;

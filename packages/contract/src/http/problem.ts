@@ -71,6 +71,7 @@ export const problemTypes = {
   'value-too-large': { status: 413, title: 'The value is too large' },
   'key-not-found': { status: 404, title: 'There is no such key' },
   'worker-not-found': { status: 404, title: 'There is no such worker' },
+  'machine-not-found': { status: 404, title: 'There is no such machine' },
   'lesson-not-found': { status: 404, title: 'There is no such lesson' },
   'lesson-untrue': { status: 400, title: 'The lesson has a mistake or states something untrue' },
   'space-not-found': { status: 404, title: 'There is no such space' },

@@ -17,8 +17,9 @@ import type { EventKind } from '../events/runtime-event.ts';
  * 11: `subscribe` takes a space; the frames of a class.
  * 12: `subscribe` names the viewer's version, and a `gap` stands for events of newer kinds.
  * 13: a merge names its `lattice`, and what it added; a lead can be in the Lab, and tied to its stream.
+ * 14: `cluster.changed` tells of machines, and of what moves between them.
  */
-export const CONTRACT_VERSION = 13;
+export const CONTRACT_VERSION = 14;
 
 /** The oldest version still served: all its frames and fields still exist, with the same meaning. */
 export const CONTRACT_VERSION_MIN = 4;

@@ -23,6 +23,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   11: '196744a9',
   12: 'd8c96f72',
   13: '3c3f87d5',
+  14: 'bd4a4265',
 };
 
 /** FNV-1a over UTF-16 code units. */

@@ -402,6 +402,11 @@ function changeCluster(view: ClusterView, record: RecordOf<'cluster.changed'>): 
     case 'function-deleted':
     case 'dag-registered':
     case 'dag-deleted':
+    case 'machine-joined':
+    case 'machine-left':
+    case 'machine-lost':
+    case 'storage-moved':
+    case 'controller-moved':
       return view;
   }
 }

@@ -57,6 +57,7 @@ const problemSlugs = [
   'value-too-large',
   'key-not-found',
   'worker-not-found',
+  'machine-not-found',
   'lesson-not-found',
   'lesson-untrue',
   'space-not-found',
