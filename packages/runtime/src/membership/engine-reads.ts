@@ -1,0 +1,127 @@
+/**
+ * Reads of a machine's stores. An answer counts only if it shows the store's term and every acknowledged batch,
+ * since a deposed primary answers with old data. Loads of one turn share a statement.
+ */
+import { must } from '@stormglass/core';
+import { type Engine, EngineFailure, type StorePosition } from '../ports/engine.ts';
+import type { Timers } from '../ports/timers.ts';
+import type { EngineRetries } from './engine-retries.ts';
+import type { HeldStore } from './held-store.ts';
+
+const STATEMENTS_MAX = 2;
+const KEYS_MAX = 256;
+
+export interface EngineReadsOptions {
+  readonly engine: Engine;
+  readonly timers: Timers;
+  readonly retries: EngineRetries;
+  /** Called for each statement of loads, with the number of its keys. */
+  readonly onLoad: (count: number) => void;
+}
+
+interface Load {
+  readonly store: HeldStore;
+  readonly key: string;
+  readonly resolve: (bytes: Uint8Array | undefined) => void;
+}
+
+export class EngineReads {
+  readonly #options: EngineReadsOptions;
+  readonly #waiting: Load[] = [];
+  #statements = 0;
+  #failures = 0;
+  #isScheduled = false;
+  /** Halved by each failure: the values' sizes are unknown, and too many large ones never meet the deadline. */
+  #keysMax = KEYS_MAX;
+
+  constructor(options: EngineReadsOptions) {
+    this.#options = options;
+  }
+
+  load(store: HeldStore, key: string): Promise<Uint8Array | undefined> {
+    return new Promise((resolve) => this.#add({ store, key, resolve }));
+  }
+
+  /** Repeats a statement that reads many keys of one store until its answer counts. */
+  read<Answer extends StorePosition>(
+    store: HeldStore,
+    ask: () => Promise<Answer>,
+  ): Promise<Answer> {
+    return new Promise((resolve, reject) => void this.#read(store, ask, resolve).catch(reject));
+  }
+
+  async #read<Answer extends StorePosition>(
+    store: HeldStore,
+    ask: () => Promise<Answer>,
+    resolve: (answer: Answer) => void,
+  ): Promise<void> {
+    const { retries } = this.#options;
+    for (let failures = 1; !store.isClosed; failures += 1) {
+      const atLeast = store.acknowledged;
+      const answer = await ask().catch(ignoreFailure);
+      if (store.isClosed) return;
+      if (answer !== undefined && store.explains(answer, atLeast)) {
+        store.whenDurable(answer, undefined, () => resolve(answer));
+        return;
+      }
+      if (answer !== undefined) await retries.confirm(store);
+      await retries.pause(failures);
+    }
+  }
+
+  #add(load: Load): void {
+    this.#waiting.push(load);
+    this.#schedule();
+  }
+
+  #schedule(): void {
+    if (this.#isScheduled || this.#waiting.length === 0) return;
+    this.#isScheduled = true;
+    this.#options.timers.atTurnEnd(() => {
+      this.#isScheduled = false;
+      while (this.#statements < STATEMENTS_MAX && this.#waiting.length > 0) {
+        const loads = this.#waiting.splice(0, this.#keysMax).filter(({ store }) => !store.isClosed);
+        if (loads.length > 0) void this.#send(loads);
+      }
+    });
+  }
+
+  async #send(loads: readonly Load[]): Promise<void> {
+    const { engine, retries, onLoad } = this.#options;
+    const atLeast = loads.map(({ store }) => store.acknowledged);
+    this.#statements += 1;
+    onLoad(loads.length);
+    const keys = loads.map(({ store, key }) => ({ store: store.name, key }));
+    const answers = await engine.load(keys).catch(ignoreFailure);
+    if (answers === undefined) {
+      this.#failures += 1;
+      this.#keysMax = Math.ceil(this.#keysMax / 2);
+      await retries.pause(this.#failures);
+      this.#waiting.unshift(...loads);
+    } else {
+      this.#failures = 0;
+      this.#keysMax = Math.min(KEYS_MAX, this.#keysMax * 2);
+      for (const [index, load] of loads.entries()) {
+        const { store, key, resolve } = load;
+        const answer = must(answers[index], 'The engine answers every key');
+        if (store.isClosed) continue;
+        if (store.explains(answer, must(atLeast[index], 'Every load has a position')))
+          store.whenDurable(answer, key, () => resolve(answer.bytes));
+        else void this.#loadAgain(load);
+      }
+    }
+    this.#statements -= 1;
+    this.#schedule();
+  }
+
+  async #loadAgain(load: Load): Promise<void> {
+    await this.#options.retries.confirm(load.store);
+    await this.#options.retries.pause(1);
+    this.#add(load);
+  }
+}
+
+function ignoreFailure(error: unknown): undefined {
+  if (error instanceof EngineFailure) return undefined;
+  throw error;
+}

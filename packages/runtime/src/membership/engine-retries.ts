@@ -1,0 +1,83 @@
+/**
+ * What a machine's saves and reads share: the pauses between tries, and what an unexpected position means.
+ */
+import { type Engine, EngineFailure, type StorePosition } from '../ports/engine.ts';
+import type { Cancel, Timers } from '../ports/timers.ts';
+import type { HeldStore } from './held-store.ts';
+
+const PAUSE_MS_MIN = 100;
+const PAUSE_MS_MAX = 500;
+
+export interface EngineRetriesOptions {
+  readonly engine: Engine;
+  readonly timers: Timers;
+  /** The engine lacks what it had acknowledged. Every store is closed by then, and the machine must end. */
+  readonly onWritesLost: (detail: string) => void;
+}
+
+export class EngineRetries {
+  readonly #options: EngineRetriesOptions;
+  readonly #timers = new Set<Cancel>();
+  readonly #confirming = new Map<HeldStore, Promise<void>>();
+  #isClosed = false;
+
+  constructor(options: EngineRetriesOptions) {
+    this.#options = options;
+  }
+
+  /** A timer that {@link close} cancels. */
+  after(delayMs: number, wake: () => void): void {
+    if (this.#isClosed) return;
+    const cancel = this.#options.timers.after(delayMs, () => {
+      this.#timers.delete(cancel);
+      wake();
+    });
+    this.#timers.add(cancel);
+  }
+
+  /** Waits before the next try, longer with the number of `failures` in a row. */
+  pause(failures: number): Promise<void> {
+    const delayMs = Math.min(PAUSE_MS_MAX, PAUSE_MS_MIN * Math.max(1, failures));
+    return new Promise((resolve) => this.after(delayMs, resolve));
+  }
+
+  /**
+   * Finds out why a batch was refused or a read showed an odd position, which may be a deposed primary's old
+   * data. Closes the store if it is lost; otherwise the statement is worth another try.
+   */
+  confirm(store: HeldStore): Promise<void> {
+    const confirmed =
+      this.#confirming.get(store) ??
+      this.#confirm(store).finally(() => this.#confirming.delete(store));
+    this.#confirming.set(store, confirmed);
+    return confirmed;
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    for (const cancel of this.#timers) cancel();
+    this.#timers.clear();
+  }
+
+  async #confirm(store: HeldStore): Promise<void> {
+    const atLeast = store.acknowledged;
+    let position: StorePosition;
+    try {
+      position = await this.#options.engine.confirm(store.name);
+    } catch (error) {
+      if (error instanceof EngineFailure) return;
+      throw error;
+    }
+    if (store.isClosed || store.explains(position, atLeast)) return;
+    if (position.term > store.term) {
+      store.close();
+      store.onFenced();
+      return;
+    }
+    this.#options.onWritesLost(
+      `The engine has lost writes: it had acknowledged batch ${atLeast} of term ${store.term} of ${store.name}, ` +
+        `and now has batch ${position.batch} of term ${position.term}. It was restored, or failed over to a ` +
+        'standby that was not synchronous. Set synchronous_standby_names, and start all machines again.',
+    );
+  }
+}

@@ -1,0 +1,146 @@
+/**
+ * The Store port over the engine, for all stores that one machine holds. While the engine is away, their
+ * promises wait. Those of a closed or fenced store never settle: its role is gone, as after a crash.
+ */
+import { totalLength } from '@stormglass/core';
+import type { Engine, StoreName } from '../ports/engine.ts';
+import type { Store, StoreEntry, StoreRange } from '../ports/store.ts';
+import type { Timers } from '../ports/timers.ts';
+import { EngineReads } from './engine-reads.ts';
+import { EngineRetries } from './engine-retries.ts';
+import { EngineSaves } from './engine-saves.ts';
+import { HeldStore } from './held-store.ts';
+import { StoreSize } from './store-size.ts';
+
+/** A longer scan takes several statements, so that each meets its deadline. */
+const SCAN_PAGE = { limit: 10_000, bytesMax: 4 * 1024 * 1024 };
+
+export interface EngineMeter {
+  /** A statement of batches has been answered. */
+  readonly onSave: (durationMs: number) => void;
+  /** A statement of `count` loads is sent. */
+  readonly onLoad: (count: number) => void;
+}
+
+export interface EngineStoresOptions {
+  readonly engine: Engine;
+  readonly timers: Timers;
+  /** Monotonic. */
+  readonly nowMs: () => number;
+  /** The engine lacks what it had acknowledged. Every store is closed by then, and the machine must end. */
+  readonly onWritesLost: (detail: string) => void;
+  readonly meter?: EngineMeter | undefined;
+}
+
+export class EngineStores {
+  readonly #options: EngineStoresOptions;
+  readonly #held = new Map<HeldStore, StoreSize>();
+  readonly #retries: EngineRetries;
+  readonly #saves: EngineSaves;
+  readonly #reads: EngineReads;
+
+  constructor(options: EngineStoresOptions) {
+    const { engine, timers, nowMs, meter } = options;
+    const onWritesLost = (detail: string): void => {
+      this.close();
+      options.onWritesLost(detail);
+    };
+    const retries = new EngineRetries({ engine, timers, onWritesLost });
+    this.#options = options;
+    this.#retries = retries;
+    this.#reads = new EngineReads({ engine, timers, retries, onLoad: (n) => meter?.onLoad(n) });
+    this.#saves = new EngineSaves({
+      engine,
+      timers,
+      retries,
+      nowMs,
+      onAnswered: (durationMs) => meter?.onSave(durationMs),
+      onSaved: (store, batch) => this.#held.get(store)?.note(batch),
+    });
+  }
+
+  /**
+   * Opens a store once for a term that the engine has acknowledged.
+   * @param onFenced called when the store turns out to be in a later term; it is closed by then
+   */
+  open(name: StoreName, term: number, { onFenced }: { readonly onFenced: () => void }): Store {
+    const { engine, nowMs } = this.#options;
+    const store: HeldStore = new HeldStore(name, term, () => {
+      this.#held.delete(store);
+      onFenced();
+    });
+    const count = (prefix: string) => this.#reads.read(store, () => engine.count(name, prefix));
+    const size = new StoreSize({
+      measure: async () => (await count('')).bytes,
+      after: (delayMs, wake) => this.#retries.after(delayMs, wake),
+      nowMs,
+    });
+    this.#held.set(store, size);
+    return {
+      load: (key) => this.#reads.load(store, key),
+      save: (entries, removed = []) => this.#save(store, entries, removed, true),
+      remove: (keys) => this.#save(store, [], keys, false),
+      scan: (range) => this.#scan(store, range),
+      count: async (prefix) => (await count(prefix)).keys,
+      bytes: () => size.bytes,
+      reserve: (bytes) => (bytes === 0 ? undefined : this.#saves.shortage),
+      close: async () => {
+        this.#held.delete(store);
+        store.close();
+      },
+    };
+  }
+
+  /** Resolves when the store has nothing left to save, or is closed. */
+  async flushed(name: StoreName): Promise<void> {
+    const stores = [...this.#held.keys()].filter((store) => store.name === name);
+    await Promise.all(stores.map((store) => store.flushed()));
+  }
+
+  /** Closes every store and cancels all timers. */
+  close(): void {
+    for (const store of this.#held.keys()) store.close();
+    this.#held.clear();
+    this.#retries.close();
+  }
+
+  #save(
+    store: HeldStore,
+    saved: readonly StoreEntry[],
+    removed: readonly string[],
+    isUrgent: boolean,
+  ): Promise<void> {
+    return new Promise((resolve, reject) => {
+      if (store.isClosed) return;
+      // `slice` of a Buffer would share its bytes.
+      const entries = saved.map(({ key, bytes }) => ({ key, bytes: new Uint8Array(bytes) }));
+      let bytes = totalLength(removed);
+      for (const entry of entries) bytes += entry.key.length + entry.bytes.length;
+      this.#saves.add(store, { entries, removed: [...removed], bytes, isUrgent, resolve, reject });
+    });
+  }
+
+  async #scan(store: HeldStore, range: StoreRange): Promise<readonly StoreEntry[]> {
+    const { prefix, limit, bytesMax = Infinity, isKnown } = range;
+    const found: StoreEntry[] = [];
+    let bytes = 0;
+    while (found.length < limit && bytes < bytesMax) {
+      const page = {
+        prefix,
+        after: found.at(-1)?.key ?? range.after,
+        limit: Math.min(limit - found.length, SCAN_PAGE.limit),
+        bytesMax: Math.min(bytesMax - bytes, SCAN_PAGE.bytesMax),
+      };
+      const scan = () => this.#options.engine.scan(store.name, page);
+      const { entries } = await this.#reads.read(store, scan);
+      const pageBytes = totalLength(entries.map((entry) => entry.bytes));
+      for (const entry of entries) found.push(entry);
+      bytes += pageBytes;
+      if (entries.length < page.limit && pageBytes < page.bytesMax) break;
+    }
+    if (isKnown === undefined) return found;
+    return found.map((entry) =>
+      isKnown(entry.key) ? { ...entry, bytes: new Uint8Array() } : entry,
+    );
+  }
+}
