@@ -1,6 +1,7 @@
 /**
  * Adapters for one machine: links between processes, the worker processes, stores on disk.
  */
+export { EngineClock } from './engine-clock.ts';
 export { FrameEncoder } from './links/framing.ts';
 export { type Peers, PeerUnreachable } from './links/peers.ts';
 export { ServerHub } from './links/server-hub.ts';

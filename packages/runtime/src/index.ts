@@ -101,7 +101,13 @@ export {
   SCHEDULER,
   storageAddress,
 } from './protocol/address.ts';
-export type { LinkFrame, LinkFrameOf, Peer, WorkerStats } from './protocol/link-frame.ts';
+export type {
+  EngineTime,
+  LinkFrame,
+  LinkFrameOf,
+  Peer,
+  WorkerStats,
+} from './protocol/link-frame.ts';
 export { type MessageOf, type RoleMessage, roleMessage } from './protocol/role-message.ts';
 export { PROTOCOL_VERSION, protocolMismatch } from './protocol/protocol-version.ts';
 export { threadReport, type ThreadReport } from './protocol/thread-report.ts';

@@ -5,6 +5,7 @@
  */
 import { assert } from '../base/assert.ts';
 import type { WriterId } from '../base/ids.ts';
+import { MACHINES_MAX, NUMBERS_PER_MACHINE } from '../base/machine.ts';
 
 /** Hybrid logical clock: wall milliseconds × 4096 plus a logical part. A safe integer until 2039. */
 export type HybridTimestamp = number;
@@ -17,6 +18,8 @@ export const HYBRID_TICKS_PER_MS = 4096;
  * would be common: two writers whose clocks lag behind the same version both add one tick to it.
  */
 const RESIDUES = 64;
+/** The same with an engine, where every worker and every gateway has a number of its own. */
+export const CLUSTER_RESIDUES = MACHINES_MAX * NUMBERS_PER_MACHINE;
 
 /**
  * @param previous the largest timestamp that this writer has issued or seen; 0 if there is none
@@ -27,16 +30,22 @@ export function nextTimestamp(
   previous: HybridTimestamp,
   wallMs: number,
   writer?: WriterId,
+  residues = RESIDUES,
 ): HybridTimestamp {
   const earliest = Math.max(previous + 1, Math.floor(wallMs * HYBRID_TICKS_PER_MS));
-  const next = writer === undefined ? earliest : firstOfResidue(earliest, numberOf(writer));
+  const next =
+    writer === undefined ? earliest : firstOfResidue(earliest, numberOf(writer), residues);
   assert(Number.isSafeInteger(next), () => `timestamp ${next} is not a safe integer`);
   return next;
 }
 
-function firstOfResidue(earliest: HybridTimestamp, residue: number): HybridTimestamp {
-  const ahead = (residue - (earliest % RESIDUES)) % RESIDUES;
-  return earliest + (ahead < 0 ? ahead + RESIDUES : ahead);
+function firstOfResidue(
+  earliest: HybridTimestamp,
+  residue: number,
+  residues: number,
+): HybridTimestamp {
+  const ahead = (residue - (earliest % residues)) % residues;
+  return earliest + (ahead < 0 ? ahead + residues : ahead);
 }
 
 /** `w12.3`, the third incarnation of the worker 12, is 12; a writer without a number is 0. */

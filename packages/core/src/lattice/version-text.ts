@@ -23,7 +23,8 @@ export interface VersionEntry {
 }
 
 /** `w2.1-3`: worker, family of writer ids, writer slot. Lessons name a worker by one letter. */
-const WRITER_ID = /^(?<worker>w\d+|[A-Z]|api)\.(?<family>[1-9]\d*)(?:-(?<slot>[2-9]|[1-9]\d+))?$/u;
+const WRITER_ID =
+  /^(?<worker>w\d+|[A-Z]|api\d*)\.(?<family>[1-9]\d*)(?:-(?<slot>[2-9]|[1-9]\d+))?$/u;
 
 export interface WriterParts {
   readonly worker: string;

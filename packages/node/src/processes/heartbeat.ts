@@ -7,6 +7,7 @@
  */
 import type { WorkerId } from '@stormglass/core';
 import { type LinkFrameOf, UTILISATION_PERIOD_MS } from '@stormglass/runtime';
+import type { EngineClock } from '../engine-clock.ts';
 import { nodeTimers } from '../system-ports.ts';
 import type { Connection, SupervisedWorker } from './supervised-worker.ts';
 
@@ -26,6 +27,8 @@ export interface HeartbeatOptions {
   readonly workers: ReadonlyMap<WorkerId, SupervisedWorker>;
   /** How long a watchdog may be silent. Default {@link HEARTBEAT_TIMEOUT_MS}. */
   readonly heartbeatTimeoutMs: number | undefined;
+  /** Pings pass its corrections on. */
+  readonly engineClock?: EngineClock | undefined;
   /** Called for a worker that has exceeded a time-out at two checks in a row. */
   readonly onSilent: (worker: SupervisedWorker) => void;
 }
@@ -82,6 +85,7 @@ export class Heartbeat {
   #beat(): void {
     const { workers, heartbeatTimeoutMs = HEARTBEAT_TIMEOUT_MS, onSilent } = this.#options;
     const nowMs = performance.now();
+    const engineTime = this.#options.engineClock?.time;
     for (const worker of workers.values()) {
       const { connection, process } = worker;
       if (connection === undefined || process === undefined) continue;
@@ -93,7 +97,7 @@ export class Heartbeat {
       // reports in between.
       if (isSilent && connection.isSuspect) onSilent(worker);
       connection.isSuspect = isSilent;
-      connection.socket.send({ type: 'ping', number: UNAWAITED });
+      connection.socket.send({ type: 'ping', number: UNAWAITED, engineTime });
     }
   }
 }

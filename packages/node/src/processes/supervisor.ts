@@ -6,7 +6,12 @@
  */
 import { randomUUID } from 'node:crypto';
 import type { FailedStarts, RuntimeEvent, SpareStatus, WorkerStatus } from '@stormglass/contract';
-import type { StorageId, WorkerId } from '@stormglass/core';
+import {
+  type MachineId,
+  type StorageId,
+  type WorkerId,
+  WORKERS_PER_MACHINE_MAX,
+} from '@stormglass/core';
 import {
   BUSY_REPORT_TTL_MS,
   type LinkFrame,
@@ -14,6 +19,7 @@ import {
   type ThreadReport,
   workerSource,
 } from '@stormglass/runtime';
+import type { EngineClock } from '../engine-clock.ts';
 import type { ServerHub } from '../links/server-hub.ts';
 import {
   makeSocketDirectory,
@@ -39,6 +45,7 @@ import {
   type SupervisedWorker,
 } from './supervised-worker.ts';
 import { describeExit, failedCallOf, type WorkerExit } from './worker-exit.ts';
+import { WorkerIds } from './worker-ids.ts';
 import { WorkerListener } from './worker-listener.ts';
 
 const EXECUTORS_PER_WORKER_DEFAULT = 2;
@@ -47,8 +54,6 @@ const STOP_TIMEOUT_MS = 1_000;
 const YIELD_MS = 200;
 /** An incarnation that lives this long resets the back-off of restarts. */
 const LONG_LIFE_MS = 5_000;
-/** The ids of the workers that left last are not reused: who drains one and adds one sees a new name. */
-const RESTING_IDS = 2;
 /** Shortest interval between the busy reports for a worker with a large transfer under way. */
 const TRANSFER_REPORT_MS = BUSY_REPORT_TTL_MS / 10;
 
@@ -59,8 +64,12 @@ export interface SupervisorOptions {
   /** Path of the module that a worker process runs. The module calls `readWorkerStart` and `runWorker`. */
   readonly entry: string;
   readonly storageNodes: readonly StorageId[];
-  /** When the cluster started, on the machine's monotonic clock. */
-  readonly startedAtNs: bigint;
+  /** Only with an engine. The workers get this machine's numbers. */
+  readonly machine?: MachineId | undefined;
+  /** Only with an engine. The workers show its time. */
+  readonly engineClock?: EngineClock | undefined;
+  /** Without `engineClock`: when the cluster started, on the machine's monotonic clock. */
+  readonly startedAtNs?: bigint | undefined;
   /** The wall time at `startedAtNs`. By default each worker reads the system time. */
   readonly startedAtWallMs?: number | undefined;
   /** Allocates the number that is part of the worker's writer ids. Defaults to the incarnation. */
@@ -93,12 +102,8 @@ export class Supervisor {
   readonly #lives = new Set<Promise<void>>();
   readonly #heartbeat: Heartbeat;
   readonly #processes: ProcessPool;
+  readonly #ids: WorkerIds;
   #listener: WorkerListener | undefined;
-  #lastNumber = 0;
-  /** The ids that extra workers have had, lowest first. */
-  readonly #extraIds: WorkerId[] = [];
-  /** The ids of the other workers that have left, longest ago first. */
-  readonly #leftIds: WorkerId[] = [];
   #isClosed = false;
 
   private constructor(
@@ -109,7 +114,9 @@ export class Supervisor {
     this.#options = options;
     this.#directory = directory;
     this.#processes = processes;
+    this.#ids = new WorkerIds(options.machine);
     this.#heartbeat = new Heartbeat({
+      engineClock: options.engineClock,
       workers: this.#workers,
       heartbeatTimeoutMs: options.heartbeatTimeoutMs,
       onSilent: ({ id, process: silent }) => {
@@ -146,7 +153,12 @@ export class Supervisor {
   addWorker({ isExtra = false } = {}): Promise<WorkerId> {
     if (this.#isClosed) return Promise.reject(new Error('The server stops'));
     const executors = this.#options.executorsPerWorker ?? EXECUTORS_PER_WORKER_DEFAULT;
-    const worker = newWorker(this.#takeId(isExtra), executors, isExtra);
+    const id = this.#ids.take(isExtra);
+    if (id === undefined) {
+      const limit = `A machine of a cluster has at most ${WORKERS_PER_MACHINE_MAX} workers`;
+      return Promise.reject(new Error(`${limit}. Remove one, or add a machine.`));
+    }
+    const worker = newWorker(id, executors, isExtra);
     this.#workers.set(worker.id, worker);
     this.#launch(worker);
     return worker.joined.promise;
@@ -240,21 +252,6 @@ export class Supervisor {
     await this.#directory.remove();
   }
 
-  /**
-   * Each id leaves an entry in the clocks of the keys that its worker writes, so ids are reused. Extra
-   * workers, which come and go with the load, have ids of their own.
-   */
-  #takeId(isExtra: boolean): WorkerId {
-    let free: WorkerId | undefined;
-    if (isExtra) free = this.#extraIds.find((id) => !this.#workers.has(id));
-    else if (this.#leftIds.length > RESTING_IDS) free = this.#leftIds.shift();
-    if (free !== undefined) return free;
-    this.#lastNumber += 1;
-    const id = `w${this.#lastNumber}`;
-    if (isExtra) this.#extraIds.push(id);
-    return id;
-  }
-
   #launch(worker: SupervisedWorker): void {
     const life = this.#live(worker)
       .catch((error: unknown) => {
@@ -290,7 +287,7 @@ export class Supervisor {
   }
 
   #welcome(worker: SupervisedWorker, ready: ReadyProcess, family: number): void {
-    const { hub, log, storageNodes, startedAtNs } = this.#options;
+    const { hub, log, storageNodes, startedAtNs = 0n } = this.#options;
     const { id, incarnation, executors } = worker;
     const { link: socket, process: started } = ready;
     const peer = { worker: id, incarnation, path: ready.listenPath, token: randomUUID() };
@@ -328,6 +325,8 @@ export class Supervisor {
       era: this.#options.era,
       startedAtNs: String(startedAtNs),
       startedAtWallMs: this.#options.startedAtWallMs,
+      machine: this.#options.machine,
+      engineTime: this.#options.engineClock?.time,
       peers: others.map((other) => other.peer),
     });
     for (const other of others) other.socket.send({ type: 'peer-joined', peer });
@@ -419,7 +418,7 @@ export class Supervisor {
     // A worker that is stopped while it starts is removed twice, and its id may have been reused between.
     if (this.#workers.get(worker.id) === worker) {
       this.#workers.delete(worker.id);
-      if (!worker.isExtra) this.#leftIds.push(worker.id);
+      this.#ids.release(worker.id, worker.isExtra);
     }
     // Avoid an unhandled rejection if no caller is waiting.
     worker.joined.promise.catch(() => undefined);

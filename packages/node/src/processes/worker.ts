@@ -17,6 +17,7 @@ import {
   workerSource,
   type WorkerStats,
 } from '@stormglass/runtime';
+import { EngineClock } from '../engine-clock.ts';
 import { EventOutbox } from '../links/event-outbox.ts';
 import { LinkTransport, workerOfAddress } from '../links/link-transport.ts';
 import { PeerLinks } from '../links/peer-links.ts';
@@ -135,6 +136,7 @@ class WelcomedWorker {
   readonly #worker: WorkerId;
   readonly #knowledge: CausalKnowledge;
   readonly #log: Log;
+  readonly #engineClock: EngineClock | undefined;
   readonly #inbox = new Inbox({
     nowMs: () => performance.now(),
     afterReading: afterNextRead,
@@ -146,7 +148,12 @@ class WelcomedWorker {
     const { log, createRoles } = options;
     const { worker, incarnation } = welcome;
     const knowledge = new CausalKnowledge(workerSource(worker, incarnation));
-    const clock = systemClock(BigInt(welcome.startedAtNs), welcome.startedAtWallMs);
+    if (welcome.engineTime !== undefined) {
+      this.#engineClock = new EngineClock();
+      this.#engineClock.adopt(welcome.engineTime);
+    }
+    const clock =
+      this.#engineClock ?? systemClock(BigInt(welcome.startedAtNs), welcome.startedAtWallMs);
     this.#worker = worker;
     this.#knowledge = knowledge;
     this.#log = log;
@@ -183,6 +190,7 @@ class WelcomedWorker {
         storages: welcome.storageNodes,
         family: welcome.family,
         era: welcome.era,
+        machine: welcome.machine,
         ports: {
           clock,
           timers: nodeTimers,
@@ -207,6 +215,7 @@ class WelcomedWorker {
         this.#inbox.receive(frame);
         return true;
       case 'ping':
+        if (frame.engineTime !== undefined) this.#engineClock?.adopt(frame.engineTime);
         this.#server.send({ type: 'pong', number: frame.number, stats: this.#stats() });
         return true;
       case 'events-ack':

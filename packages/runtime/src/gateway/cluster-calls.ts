@@ -5,6 +5,7 @@ import {
   type Capsule,
   type InvocationId,
   type Key,
+  type MachineId,
   must,
   qualify,
   type SpaceId,
@@ -37,8 +38,10 @@ export interface GatewayOptions {
   readonly ring: Ownership;
   /** Grows with every start of the gateway. */
   readonly incarnation: number;
-  /** The writer id of the gateway's own writes; never used before in this cluster. */
+  /** The writer id of the gateway's own writes. Only earlier incarnations of `machine` may have used it. */
   readonly writer: WriterId;
+  /** Absent without an engine. */
+  readonly machine?: MachineId | undefined;
 }
 
 /** A space's keys on one storage node. The bytes of `main` are those of the node's whole store. */
@@ -88,6 +91,8 @@ export class ClusterCalls {
     this.#requests = new Requests(options.ports, options.incarnation);
     this.keys = new KeyWriter({
       writer: options.writer,
+      machine: options.machine,
+      incarnation: options.incarnation,
       clock: options.ports.clock,
       idempotency: this.idempotency,
       get: (key) => this.get(key),

@@ -5,20 +5,20 @@ import { toVersionVector, type VersionVector, versionVector } from '@stormglass/
 import {
   applyMerge,
   type Capsule,
+  COUNTS_PER_INCARNATION,
   deletion,
   EMPTY_CLOCK,
   type EncodedValue,
   etagOfValue,
   fail,
-  type HybridTimestamp,
   type InvocationId,
   isDeleted,
   type Key,
   localName,
+  type MachineId,
   type MergeOperand,
   must,
   newestTimestamp,
-  nextTimestamp,
   NO_DEPENDENCIES,
   type Precondition,
   registerOf,
@@ -28,8 +28,11 @@ import {
   type VectorClock,
   versionConflict,
   versionOf,
+  withoutEra,
   withTombstonesOf,
   type WriterId,
+  type WriteStamper,
+  writeStamper,
 } from '@stormglass/core';
 import type { IdempotencyLocks } from '../idempotency/idempotency-locks.ts';
 import type { Clock } from '../ports/clock.ts';
@@ -61,8 +64,11 @@ type Unaddressed<Type extends 'storage.merge' | 'storage.commit'> = Omit<
 >;
 
 export interface KeyWriterOptions {
-  /** Never used before in this cluster. */
+  /** Only earlier incarnations of `machine` may have used it. */
   readonly writer: WriterId;
+  /** Absent without an engine. */
+  readonly machine?: MachineId | undefined;
+  readonly incarnation: number;
   readonly clock: Clock;
   readonly idempotency: IdempotencyLocks;
   readonly get: (key: Key) => Promise<Capsule | undefined>;
@@ -77,12 +83,18 @@ export class KeyWriter {
   readonly #options: KeyWriterOptions;
   readonly #unanswered = new UnansweredWrites();
   readonly #locks = new KeyLocks();
-  #lastCounter = 0;
+  readonly #stamper: WriteStamper;
+  /** Unlike the writer id, no other gateway has had it. */
+  readonly #name: string;
+  #lastCounter: number;
   #lastIdempotentWrite = 0;
-  #lastTimestamp: HybridTimestamp = 0;
 
   constructor(options: KeyWriterOptions) {
+    const { writer, machine, incarnation } = options;
     this.#options = options;
+    this.#stamper = writeStamper(writer, machine);
+    this.#name = machine === undefined ? writer : `${writer}.${incarnation}`;
+    this.#lastCounter = machine === undefined ? 0 : incarnation * COUNTS_PER_INCARNATION;
   }
 
   write(write: KeyWrite): Promise<Result<WrittenKey>> {
@@ -104,9 +116,9 @@ export class KeyWriter {
    */
   writeOnce(identity: RequestIdentity, write: KeyWrite): Promise<Result<WrittenKey>> {
     const { key } = write;
-    const { writer, idempotency } = this.#options;
+    const { idempotency } = this.#options;
     this.#lastIdempotentWrite += 1;
-    const invocation = `${writer}.put${this.#lastIdempotentWrite}`;
+    const invocation = `${this.#name}.put${this.#lastIdempotentWrite}`;
     return idempotency.runOnce(identity, invocation, {
       replay: (answer) => writtenOf(answer, key, true),
       run: async () => {
@@ -161,11 +173,11 @@ export class KeyWriter {
     if (value === null && found === undefined) return succeed(undefined);
     // Already deleted. Another reset would only force concurrent writers to start again.
     if (value === null && !isDamaged && isFree && held?.kind !== 'register') return succeed(held);
-    this.#lastCounter += 1;
+    const seen = held === undefined ? 0 : newestTimestamp(held);
     const by = {
       writer: this.#options.writer,
-      counter: this.#lastCounter,
-      timestamp: this.#tick(held),
+      counter: this.#count(held),
+      timestamp: this.#stamper.next(key, seen, this.#options.clock.wallMs()),
       key,
     };
     if (value === null) {
@@ -234,15 +246,17 @@ export class KeyWriter {
     return succeed(reply.versions[0]?.[1] ?? versionOf(capsule));
   }
 
-  #tick(held: Capsule | undefined): HybridTimestamp {
-    const seen = held === undefined ? 0 : newestTimestamp(held);
-    const previous = Math.max(this.#lastTimestamp, seen);
-    this.#lastTimestamp = nextTimestamp(
-      previous,
-      this.#options.clock.wallMs(),
-      this.#options.writer,
-    );
-    return this.#lastTimestamp;
+  /** An earlier incarnation, or the same id in an earlier era, may have counted past this one's first dot. */
+  #count(held: Capsule | undefined): number {
+    const { writer, machine } = this.#options;
+    if (machine !== undefined) {
+      const own = withoutEra(writer);
+      for (const [id, count] of versionOf(held)) {
+        if (count > this.#lastCounter && withoutEra(id) === own) this.#lastCounter = count;
+      }
+    }
+    this.#lastCounter += 1;
+    return this.#lastCounter;
   }
 }
 

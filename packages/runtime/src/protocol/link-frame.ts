@@ -57,6 +57,19 @@ export const workerStats = z.object({
 });
 export type WorkerStats = z.infer<typeof workerStats>;
 
+/** How the clock of a machine in a cluster reads the engine's time off the machine's monotonic clock. */
+const engineTime = z.object({
+  /** When the generation started, by the engine's clock. */
+  originMs: z.number(),
+  /** The engine's clock minus the monotonic one. */
+  offsetMs: z.number(),
+  /** The monotonic time at which `wallMs` and `nowUs` were ahead by the two errors, which then shrink. */
+  atMs: z.number(),
+  wallErrorMs: z.number(),
+  elapsedErrorMs: z.number(),
+});
+export type EngineTime = z.infer<typeof engineTime>;
+
 /** The first frame from a worker process to the server. */
 const linkReady = z.object({
   type: z.literal('ready'),
@@ -95,6 +108,9 @@ const linkWelcome = z.object({
   startedAtNs: z.string().regex(/^\d{1,20}$/u),
   /** The wall time at `startedAtNs`. If absent, the worker reads the system time. */
   startedAtWallMs: z.number().optional(),
+  /** Only with an engine. The worker then follows `engineTime`, and ignores the two fields above. */
+  machine: z.string().optional(),
+  engineTime: engineTime.optional(),
   peers: z.array(peer),
 });
 
@@ -176,7 +192,11 @@ const linkEvents = z.object({
 /** Acknowledges events: the total characters of the worker's lines that the server has processed. */
 const linkEventsAck = z.object({ type: z.literal('events-ack'), length: z.number() });
 
-const linkPing = z.object({ type: z.literal('ping'), number: z.number() });
+const linkPing = z.object({
+  type: z.literal('ping'),
+  number: z.number(),
+  engineTime: engineTime.optional(),
+});
 const linkPong = z.object({
   type: z.literal('pong'),
   number: z.number(),

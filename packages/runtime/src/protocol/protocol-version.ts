@@ -13,8 +13,9 @@
  * 17: the frames `start` and `reset`; set deltas and interned dependencies are fields of their frame.
  *     The gateway gets registry, usage, status and writer families by messages, and discards answers by one.
  *     An executor asks with `scheduler.effect` before a call sends its first message.
+ * 18: machines. `welcome` and `ping` may carry the time of the engine.
  */
-export const PROTOCOL_VERSION = 17;
+export const PROTOCOL_VERSION = 18;
 
 /** The oldest version accepted from a peer. Raise it with any change that such a peer would misread. */
 const PROTOCOL_VERSION_MIN = 17;

@@ -10,6 +10,7 @@ import {
   type Failure,
   type FunctionDefinition,
   type HybridTimestamp,
+  type MachineId,
   MAIN_SPACE,
   newestTimestamp,
   nextTimestamp,
@@ -74,13 +75,14 @@ export class Registrar {
     readonly registries: Registries;
     readonly storage: RegistryStore;
     readonly incarnation: number;
+    readonly machine?: MachineId | undefined;
     /** A function version has been replaced or deleted. */
     readonly onRetired: (definition: FunctionDefinition) => void;
   }) {
     this.#ports = options.ports;
     this.#registries = options.registries;
     this.#storage = options.storage;
-    this.#isFirst = options.incarnation === 1;
+    this.#isFirst = options.incarnation === 1 && options.machine === undefined;
     this.#onRetired = options.onRetired;
   }
 
