@@ -207,3 +207,21 @@ export function drawSteadyLoad(seed: string): SteadyLoad {
   const scenario = scenarioOf(settings, [short, ...long]);
   return { settings, scenario, interventions: [], callers: long.length, pauseMs };
 }
+
+/** Small calls of a function whose long calls hold all but one worker of a pool that cannot grow. */
+export function drawMixedFunction(seed: string): PoolWorkload {
+  const random = seededRandom(`${seed}/mixed`);
+  const settings = drawSettings(random);
+  const callOf = (invocation: string, computeMs: number): InvokeStep =>
+    computingCall({ invocation, dag: 'crunch', level: 'lww' }, computeMs);
+  const long = Array.from({ length: settings.workersMax + 1 }, (_, caller) => {
+    const computeMs = drawInteger(random, { min: 2_000, max: 4_000 });
+    return [1, 2, 3].map((index) => callOf(`long-${caller}-${index}`, computeMs));
+  });
+  // Each has its own client, so a call that waits does not put off the next.
+  const short = Array.from({ length: 30 }, (_, index): ClientStep[] => [
+    { do: 'wait', durationMs: 3_000 + index * 100 },
+    callOf(`short-${index}`, 0),
+  ]);
+  return { settings, scenario: scenarioOf(settings, [...short, ...long]), interventions: [] };
+}

@@ -1,11 +1,12 @@
 // The real scheduler and pool policy under drawn loads, on workers whose threads block.
 import { expect, test } from 'vitest';
-import { drawSteadyLoad, drawStorm } from './pool-workload.ts';
+import { drawMixedFunction, drawSteadyLoad, drawStorm, isShort } from './pool-workload.ts';
 import { runPool } from './run-pool.ts';
 import { brokenSteadyRules } from './steady-rules.ts';
 
 const STORMS = 20;
 const STEADY_LOADS = 8;
+const MIXED_LOADS = 6;
 
 const seedsTo = (last: number): string[] =>
   Array.from({ length: last }, (_, index) => `${index + 1}`);
@@ -34,4 +35,16 @@ test('[POOL6] a steady load gets a worker for each long call and a free one, wit
     broken.push(...sentences.map((sentence) => `seed ${seed}: ${sentence}`));
   }
   expect(broken).toEqual([]);
+});
+
+test('[POOL9] at the bound of the pool, small calls do not queue behind long ones of their function', async () => {
+  const waitsMs: number[] = [];
+  for (const seed of seedsTo(MIXED_LOADS)) {
+    const { answers, broken } = await runPool(seed, drawMixedFunction(seed));
+    expect(broken).toEqual([]);
+    for (const [id, { durationMs }] of answers) if (isShort(id)) waitsMs.push(durationMs);
+  }
+  // Simulated time, so the machine's speed plays no part.
+  const p95Ms = waitsMs.toSorted((a, b) => a - b)[Math.floor(waitsMs.length * 0.95)];
+  expect(p95Ms).toBeLessThan(100);
 });
