@@ -63,7 +63,8 @@ export class Database {
     this.#sqlite = new DatabaseSync(path);
     try {
       this.#setUp(path, walPages);
-      claimWal(path, this.#sqlite);
+      // A database in memory has no log.
+      if (this.#sqlite.location() !== null) claimWal(path, this.#sqlite);
     } catch (error) {
       // An open connection would keep its lock on the file.
       this.close();
