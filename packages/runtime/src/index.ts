@@ -31,6 +31,7 @@ export {
   REGISTRATION_PACE,
   type RegistrationPace,
   RUN_SWEEP_MS,
+  runLimitsOf,
   UTILISATION_PERIOD_MS,
 } from './limits.ts';
 export { LinkDecoder, LinkEncoder, type LinkSide } from './link/link-codec.ts';

@@ -101,12 +101,10 @@ export class CloudApi {
 
   onRequest(call: Call, request: CloudRequest, reply: Reply): void {
     const { space, writeBudget } = call.local;
-    const qualified = qualifyRequest(space, request);
     const refused = writeBudget?.take(request);
     if (refused !== undefined) reply(doneOr(refused));
-    else if (space === undefined && qualified === request) this.#accept(call, request, reply);
     else {
-      this.#accept(call, qualified, (answer) =>
+      this.#accept(call, qualifyRequest(space, request), (answer) =>
         reply(answer.status === 'refused' ? doneOr(localFailure(space, answer.failure)) : answer),
       );
     }

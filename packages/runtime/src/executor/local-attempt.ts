@@ -166,7 +166,7 @@ export class LocalAttempt {
   ) {
     this.start = start;
     this.space = start.space;
-    this.writeBudget = start.space === undefined ? undefined : new WriteBudget();
+    this.writeBudget = runLimitsOf(start.space).isLimited ? new WriteBudget() : undefined;
     this.cpuBudget = cpuBudgetOf(start, worker, definitions.size);
     this.deadlineUs = deadlineUs;
     this.#definitions = definitions;

@@ -4,7 +4,6 @@
  */
 import {
   type Failure,
-  hasSpacePrefix,
   type Key,
   qualify,
   SPACE_LIMITS,
@@ -16,7 +15,7 @@ import type { CloudRequest } from '../ports/function-host.ts';
 /** Returns the same request if no key changes. */
 export function qualifyRequest(space: SpaceId | undefined, request: CloudRequest): CloudRequest {
   if (request.type === 'get') {
-    if (space === undefined && !request.keys.some(hasSpacePrefix)) return request;
+    if (request.keys.every((key) => qualify(space, key) === key)) return request;
     return { ...request, keys: request.keys.map((key) => qualify(space, key)) };
   }
   if (!('key' in request)) return request;

@@ -3,6 +3,7 @@
  * replaced, when the pool is full by number or by memory, or after a burst of concurrent calls.
  */
 import { type FunctionDefinition, functionVersionId } from '@stormglass/core';
+import { runLimitsOf } from '@stormglass/runtime';
 import type { Instance, Sandbox } from './sandbox.ts';
 
 const SHARED_BY_MAX = 16;
@@ -254,7 +255,7 @@ export class InstancePool<Call> {
 
   functionNames(): readonly string[] {
     const warm = [...this.#functions.values()].filter(
-      ({ isEmpty, definition }) => !isEmpty && definition.space === undefined,
+      ({ isEmpty, definition }) => !isEmpty && runLimitsOf(definition.space).mayBeNamed,
     );
     return [...new Set(warm.map(({ definition }) => definition.name))];
   }

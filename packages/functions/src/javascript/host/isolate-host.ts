@@ -29,6 +29,7 @@ import {
   type FunctionHost,
   Lane,
   type Outcome,
+  runLimitsOf,
   TurnQueue,
 } from '@stormglass/runtime';
 import type { DirectReply, Operation } from '../bridge/host.ts';
@@ -61,7 +62,7 @@ import { callWebService } from './web-services.ts';
  */
 const V8_FLAGS = ['--stack-size=480', '--no-turboshaft-loop-unrolling', '--js-base-64'];
 const ISOLATES_MAX_DEFAULT = 64;
-/** The watchdog's reports reach other spaces, so they name only the functions of `main`. */
+/** Stands in the watchdog's reports for a function that other spaces must not hear of. */
 const UNNAMED = 'A function';
 /** Time limit of entries that run no user code. */
 const HOUSEKEEPING_MS = 1_000;
@@ -452,20 +453,20 @@ class IsolateHost implements FunctionHost {
       this.#interrupt(active, { status: 'cut-off' });
       return;
     }
-    const isSliced = !isLoad || definition.space !== undefined;
+    const { cpuMs, mayBeNamed } = runLimitsOf(definition.space);
+    const isMetered = cpuMs !== Number.POSITIVE_INFINITY;
+    const isSliced = !isLoad || isMetered;
     const isCutOff = isSliced && sliceMs < leftMs;
     const cpuBeforeMs = isCutOff ? threadCpuMs() : undefined;
     const limitMs = alignedTimeoutMs(enteredMs, leftMs);
     const timeoutMs = isCutOff ? sliceMs : limitMs;
     // The watchdog enforces the function's limit, not the slice: overrunning a slice is harmless, and
     // disposing of an isolate with many pending requests is slow.
-    this.#watch?.enter(id, limitMs, definition.space === undefined ? definition.name : UNNAMED);
+    this.#watch?.enter(id, limitMs, mayBeNamed ? definition.name : UNNAMED);
     this.#entryLimit.enter(active.instance?.sandbox, enteredMs, limitMs, timeoutMs);
     try {
       action(timeoutMs);
-      if (cpuBeforeMs !== undefined && definition.space !== undefined) {
-        active.charge(threadCpuMs() - cpuBeforeMs);
-      }
+      if (cpuBeforeMs !== undefined && isMetered) active.charge(threadCpuMs() - cpuBeforeMs);
     } catch (error) {
       const isStarved =
         cpuBeforeMs !== undefined && threadCpuMs() - cpuBeforeMs < STARVED_CPU_MS_MAX;
