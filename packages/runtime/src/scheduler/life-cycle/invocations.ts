@@ -459,6 +459,9 @@ export class Invocations {
     const { attempt } = invocation;
     attempt.results.cancelMerge();
     this.#dispatcher.cancel(invocation);
+    const placement = placementUnderWay(attempt);
+    if (placement?.sliceMs !== undefined)
+      this.#fleet.noteSlicedStop(workersOf(placement.schedule), invocation.plan.versionIds);
     this.#commits.notifyStopped(invocation, cachesOf(scheduleOf(attempt), participants));
     this.#endAttempt(invocation);
     this.#commits.onStopped(invocation);

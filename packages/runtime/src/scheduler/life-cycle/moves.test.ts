@@ -2,7 +2,7 @@ import { EMPTY_CLOCK, NO_DEPENDENCIES, registerOf, startSession } from '@stormgl
 import type { MessageOf } from '../../protocol/role-message.ts';
 import { SCHEDULER } from '../../protocol/address.ts';
 import { describe, expect, test } from 'vitest';
-import { OVERTIME_MS, SLICE_MS } from '../../limits.ts';
+import { INVOCATION_TIMEOUT_MS_DEFAULT, OVERTIME_MS, SLICE_MS } from '../../limits.ts';
 import { RoleStage } from '../../testkit/role-stage.ts';
 import { startScheduler } from '../../testkit/scheduler-stage.ts';
 import { Scheduler } from '../scheduler.ts';
@@ -153,6 +153,25 @@ describe.each(['flush', 'send'] as const)('before a %s', (kind) => {
     expect(scene.started().map(({ sliceMs }) => sliceMs)).toEqual([undefined, undefined]);
   });
 
+  test('[POOL10] an attempt moves if the cancel of a time-sliced call beside it may still be on its way', () => {
+    const scene = startScheduler(2);
+    scene.invoke('main', 'unsliced');
+    expect(scene.invokeAgain('main', 'sliced')).toMatchObject([{ sliceMs: SLICE_MS }]);
+    scene.cancel('sliced');
+    // If the worker cut off the cancelled call now, it would take the other one with it.
+    expect(effect(scene, 'unsliced', 1)).toBe(false);
+    expect(effect(scene, 'unsliced', 2)).toBe(true);
+  });
+
+  test('[POOL10] an attempt that began behind that cancel stays', () => {
+    const scene = startScheduler(2);
+    scene.invoke('main', 'first');
+    expect(scene.invokeAgain('main', 'sliced')).toMatchObject([{ sliceMs: SLICE_MS }]);
+    for (const id of ['sliced', 'first']) scene.cancel(id);
+    expect(scene.invokeAgain('main', 'later')).toMatchObject([{ sliceMs: undefined }]);
+    expect(effect(scene, 'later', 1)).toBe(true);
+  });
+
   test.each([
     ['main', undefined],
     ['a', SLICE_MS],
@@ -176,6 +195,10 @@ describe.each(['flush', 'send'] as const)('before a %s', (kind) => {
       scene.started();
       define('other');
       expect(scene.invokeAgain(space, 'alone')).toMatchObject([{ sliceMs }]);
+      // No attempt with an effect outlives its deadline.
+      scene.stage.advance(INVOCATION_TIMEOUT_MS_DEFAULT);
+      if (space === 'main') scene.invokeAgain(space, 'neighbour');
+      expect(scene.invokeAgain(space, 'later')[0]?.sliceMs).toBeGreaterThan(0);
     },
   );
 

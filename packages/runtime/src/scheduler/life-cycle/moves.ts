@@ -24,7 +24,7 @@ import type { FunctionHistory } from '../placement/function-history.ts';
 import type { Placer } from '../placement/placer.ts';
 import { definitionAt } from '../registry/plan.ts';
 import { placementUnderWay } from '../state/attempt.ts';
-import type { Invocation } from '../state/invocation.ts';
+import { deadlineUsOf, type Invocation } from '../state/invocation.ts';
 import { type Placement, workersOf } from '../state/placement.ts';
 import type { ComputingCall, Fleet, WorkerState } from '../workers/fleet.ts';
 import type { Invocations, Move } from './invocations.ts';
@@ -83,13 +83,20 @@ export class Moves {
     const invocation = this.#invocations.current(call);
     const definition = invocation && definitionAt(invocation.plan, call.node);
     if (invocation === undefined || definition === undefined) return false;
+    const { history } = this.#options;
     const { plan } = invocation;
+    const own = functionVersionId(definition);
     // A cut-off ends all calls in an isolate. Unless the space runs one invocation at a time, a call of any
-    // other function of the DAG could restart this attempt that way.
-    const exposed = plan.limits.isSerial ? [functionVersionId(definition)] : plan.versionIds;
-    // Later attempts of these functions get no time slice, so this happens once.
-    const first = exposed.filter((id) => this.#options.history.noteEffect(id));
-    if (first.length > 0) this.#endSlices(first, definition.name);
+    // other function of the DAG could restart this attempt that way, for as long as that may last.
+    const exposed = plan.limits.isSerial ? [own] : plan.versionIds;
+    const newly = exposed.filter((id) =>
+      history.withholdSlice(id, id === own ? Infinity : deadlineUsOf(invocation)),
+    );
+    const reason = () =>
+      lostReason(`${definition.name} flushes or sends: it begins again without a time slice.`);
+    if (newly.length > 0) this.#endSlices(newly, reason());
+    if (this.#invocations.current(call) !== undefined && this.#mayBeCutOffBeside(invocation))
+      this.#invocations.move(invocation, { reason: reason() });
     if (this.#invocations.current(call) === undefined) return false;
     this.#invocations.noteEffect(invocation);
     return true;
@@ -141,14 +148,13 @@ export class Moves {
    * Moves the time-sliced attempts of these function versions. Their other attempts on the same workers move
    * too, because a cut-off may have ended them already.
    */
-  #endSlices(versionIds: readonly string[], name: string): void {
+  #endSlices(versionIds: readonly string[], reason: RestartReason): void {
     const usesIt = ({ invocation }: Movable): boolean =>
       invocation.plan.versionIds.some((id) => versionIds.includes(id));
     const sliced = this.#movable().filter(
       (one) => usesIt(one) && one.placement.sliceMs !== undefined,
     );
     const unsafe = new Set(sliced.flatMap(({ workers }) => workers));
-    const reason = lostReason(`${name} flushes or sends: it begins again without a time slice.`);
     const moving = this.#movable().filter(
       (one) => usesIt(one) && one.workers.some((worker) => unsafe.has(worker)),
     );
@@ -156,6 +162,19 @@ export class Moves {
       moving.map(({ invocation }) => invocation),
       reason,
     );
+  }
+
+  /**
+   * Whether a time-sliced call that may share an isolate with this attempt has been cancelled since the
+   * attempt began. Nothing tells whether the worker has read that cancel yet. A new attempt starts behind it.
+   */
+  #mayBeCutOffBeside({ attempt, plan }: Invocation): boolean {
+    const placement = placementUnderWay(attempt);
+    if (placement === undefined || attempt.hasEffects) return false;
+    return workersOf(placement.schedule).some((worker) => {
+      const stops = this.#fleet.worker(worker)?.slicedStops;
+      return plan.versionIds.some((id) => (stops?.get(id) ?? 0) > placement.slicedStops);
+    });
   }
 
   #onComputing(worker: WorkerState, computing: Computing): void {

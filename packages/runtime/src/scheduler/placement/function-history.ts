@@ -66,7 +66,8 @@ export class FunctionHistory {
   readonly #clock: Clock;
   // All by version id.
   readonly #succeeded = new Set<string>();
-  readonly #withEffects = new Set<string>();
+  /** Until when, in microseconds since the cluster started, a cut-off could repeat an effect. */
+  readonly #unslicedUntilUs = new Map<string, number>();
   readonly #predictions = new Map<string, Prediction>();
 
   constructor(clock: Clock) {
@@ -91,11 +92,14 @@ export class FunctionHistory {
     remember(prediction, signature, true);
   }
 
-  /** @returns whether this is the version's first effect */
-  noteEffect(versionId: string): boolean {
-    if (this.#withEffects.has(versionId)) return false;
-    this.#withEffects.add(versionId);
-    return true;
+  /**
+   * Records that the version takes part in an attempt with effects, and gets no time slice until `untilUs`.
+   * @returns whether it could get one until now
+   */
+  withholdSlice(versionId: string, untilUs: number): boolean {
+    const beforeUs = this.#unslicedUntilUs.get(versionId) ?? -Infinity;
+    this.#unslicedUntilUs.set(versionId, Math.max(beforeUs, untilUs));
+    return beforeUs <= this.#clock.nowUs();
   }
 
   /**
@@ -120,7 +124,7 @@ export class FunctionHistory {
 
   forget(versionId: string): void {
     this.#succeeded.delete(versionId);
-    this.#withEffects.delete(versionId);
+    this.#unslicedUntilUs.delete(versionId);
     this.#predictions.delete(versionId);
   }
 
@@ -129,9 +133,11 @@ export class FunctionHistory {
     return versionIds.some((id) => !this.#succeeded.has(id));
   }
 
-  /** Whether one of the plan's functions has taken part in an attempt's flush or message. */
+  /** Whether one of the plan's functions flushes or sends, or may now run in an attempt that has done so. */
   hasEffects({ versionIds }: Plan): boolean {
-    return this.#withEffects.size > 0 && versionIds.some((id) => this.#withEffects.has(id));
+    if (this.#unslicedUntilUs.size === 0) return false;
+    const nowUs = this.#clock.nowUs();
+    return versionIds.some((id) => (this.#unslicedUntilUs.get(id) ?? -Infinity) > nowUs);
   }
 
   /** @param isCautious whether new arguments stay suspect although other ones have been quick */

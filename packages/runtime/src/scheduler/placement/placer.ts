@@ -93,7 +93,8 @@ export class Placer {
     const { schedule, sliceMs } = placed;
     const { isAlone, isUntried } = needs;
     const placedUs = this.#options.ports.clock.nowUs();
-    const placement = { schedule, sliceMs, placedUs, isAlone, isUntried };
+    const { slicedStops } = this.#fleet;
+    const placement = { schedule, sliceMs, placedUs, isAlone, isUntried, slicedStops };
     this.#occupy(invocation, placement, needs);
     return placement;
   }

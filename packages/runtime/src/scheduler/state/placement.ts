@@ -13,6 +13,8 @@ export interface Placement {
   readonly isAlone: boolean;
   /** One of the functions has not yet succeeded in any invocation. */
   readonly isUntried: boolean;
+  /** `Fleet.slicedStops` at the placement. The cancels of those attempts reach the workers before this one. */
+  readonly slicedStops: number;
 }
 
 /** Distinct values in schedule order. There are few, so a list is faster than a Set. */

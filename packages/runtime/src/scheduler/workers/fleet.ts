@@ -59,6 +59,8 @@ export interface WorkerState {
   reservation: Reservation | undefined;
   /** The number of attempts here that have no time slice. */
   unsliced: number;
+  /** Function version → the value of `Fleet.slicedStops` when a time-sliced attempt of it was last stopped here. */
+  readonly slicedStops: Map<string, number>;
   /** Attempts with a bulk call here, and until when the last one keeps the cache busy. */
   bulkAttempts: number;
   bulkUntilUs: number;
@@ -81,6 +83,8 @@ export class Fleet {
   revision = 0;
   /** Nodes placed on all executors whose invocations are not over. */
   load = 0;
+  /** Counts the time-sliced attempts that were stopped before their end. */
+  slicedStops = 0;
   readonly #workers = new Map<WorkerId, WorkerState>();
   readonly #executors = new Map<ExecutorId, ExecutorState>();
   #availability: Availability = {
@@ -110,6 +114,7 @@ export class Fleet {
       computing: undefined,
       reservation: undefined,
       unsliced: 0,
+      slicedStops: new Map(),
       bulkAttempts: 0,
       bulkUntilUs: 0,
       executors: states,
@@ -142,6 +147,7 @@ export class Fleet {
   /** Records that no executor has this version of the function any more. */
   evict(versionId: string): void {
     for (const { definitions } of this.#executors.values()) definitions.delete(versionId);
+    for (const { slicedStops } of this.#workers.values()) slicedStops.delete(versionId);
   }
 
   /** Records that no executor has a warm isolate for the function any more. */
@@ -179,6 +185,14 @@ export class Fleet {
     const state = this.#workers.get(worker);
     // The attempt may have been placed on an earlier incarnation of this worker.
     if (state !== undefined) state.unsliced = Math.max(0, state.unsliced + attempts);
+  }
+
+  /** A time-sliced attempt has been cancelled. Until its workers hear that, they may still cut it off. */
+  noteSlicedStop(workers: readonly WorkerId[], versionIds: readonly string[]): void {
+    this.slicedStops += 1;
+    for (const worker of workers) {
+      for (const id of versionIds) this.#workers.get(worker)?.slicedStops.set(id, this.slicedStops);
+    }
   }
 
   reserve(worker: WorkerId, reservation: Reservation): void {
