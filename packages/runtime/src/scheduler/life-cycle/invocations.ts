@@ -171,7 +171,6 @@ export class Invocations {
   }
 
   close(): void {
-    this.#placer.close();
     this.#watch.close();
     this.#merging.pieces.close();
   }

@@ -81,10 +81,11 @@ test('[POOL4] a slow call that only waits ends the belief that its function comp
   const computing = { invocation: 'computes', attempt: 1, node: 'a', function: 'f', forMs: 500 };
   scheduler.receive({ type: 'scheduler.busy', worker: 'w1', computing });
   succeedSlowly('computes');
-  const startedOf = (...ids: string[]) => ids.flatMap((id) => invokeAgain('main', id)).length;
-  expect(startedOf('sleeps', 'second')).toBe(1);
+  const slicesOf = (...ids: string[]) =>
+    ids.flatMap((id) => invokeAgain('main', id)).map(({ sliceMs }) => sliceMs);
+  expect(slicesOf('sleeps', 'second')).toEqual([undefined, undefined]);
   succeedSlowly('sleeps');
-  expect(startedOf('a', 'b', 'c')).toBe(4);
+  expect(slicesOf('a', 'b', 'c')).toContain(SLICE_MS);
 });
 
 test('an attempt that had to wait for a worker still says why it was restarted', () => {

@@ -1,7 +1,7 @@
 // Who gets the last free worker while long calls run.
 import { startSession } from '@stormglass/core';
 import { expect, test } from 'vitest';
-import { RESERVATION_LAPSE_MS, SLICE_MS } from '../../limits.ts';
+import { SLICE_MS } from '../../limits.ts';
 import { startScheduler } from '../../testkit/scheduler-stage.ts';
 
 function poolOfTwo(workersMax = 6) {
@@ -88,30 +88,19 @@ test('[POOL9] a long call stays off the worker of a call that has had an effect'
   expect(new Set([...neighbour!.workers, ...long!.workers]).size).toBe(2);
 });
 
-test('[POOL4] a worker that is slow to begin a long call gets no short one meanwhile', () => {
-  const { scheduler, stage, call, succeed, block } = poolOfTwo();
+test('[POOL3] a short call leaves a worker as soon as a long one begins to compute there', () => {
+  const { stage, call, computes, succeed, block } = poolOfTwo();
   block('first', 'loop');
   stage.advance(500);
   succeed('first', 'loop');
   const [worker = ''] = call('second', 'loop')[0]!.workers;
-  stage.advance(250);
-  scheduler.receive({ type: 'scheduler.busy', worker });
-  const used = ['a', 'b', 'c'].flatMap((id) => call(id, 'work')[0]!.workers);
-  expect(used).not.toContain(worker);
-});
-
-test('[POOL4] the end of a long call does not free a worker that the next one has taken', () => {
-  const { scheduler, stage, call, succeed, block } = poolOfTwo();
-  block('first', 'loop');
-  stage.advance(500);
-  succeed('first', 'loop');
-  const worker = block('second', 'loop');
-  call('third', 'loop');
-  stage.advance(500);
-  scheduler.receive({ type: 'scheduler.busy', worker });
-  expect(succeed('second', 'loop')).toMatchObject([{ invocation: 'third', workers: [worker] }]);
-  const used = ['a', 'b', 'c'].flatMap((id) => call(id, 'work')[0]!.workers);
-  expect(used).not.toContain(worker);
+  const beside = ['a', 'b', 'c']
+    .flatMap((id) => call(id, 'work'))
+    .filter(({ workers }) => workers.includes(worker));
+  expect(beside).not.toEqual([]);
+  const moved = computes('second', 'loop', worker);
+  expect(moved.map(({ invocation }) => invocation)).toEqual(beside.map((one) => one.invocation));
+  expect(moved.flatMap(({ workers }) => workers)).not.toContain(worker);
 });
 
 test('[POOL9] a quick call does not let the long calls that wait all begin at once', () => {
@@ -124,15 +113,13 @@ test('[POOL9] a quick call does not let the long calls that wait all begin at on
   expect(succeed('short again', 'work')).toEqual([]);
 });
 
-test('[POOL4] a call that is expected to be long and only waits gives its worker back', () => {
-  const { stage, call, succeed, block, started } = poolOfTwo();
+test('[POOL4] a call that is expected to be long and only waits holds no worker', () => {
+  const { stage, call, succeed, block } = poolOfTwo();
   block('first', 'loop');
   stage.advance(500);
   succeed('first', 'loop');
   call('waits', 'loop');
-  expect(call('next', 'loop')).toEqual([]);
-  stage.advance(RESERVATION_LAPSE_MS);
-  expect(started()).toMatchObject([{ invocation: 'next' }]);
+  expect(call('next', 'loop')).toMatchObject([{ invocation: 'next' }]);
 });
 
 test('[POOL4] a loop that yields gives way also to a later call that has no time slice', () => {

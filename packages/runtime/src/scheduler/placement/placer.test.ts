@@ -8,7 +8,7 @@ import { Placer } from './placer.ts';
 import { makePlan, type Plan } from '../registry/plan.ts';
 import { Registry } from '../registry/registry.ts';
 
-const reservation = { invocation: 'long', sinceUs: 0, lapses: true };
+const reservation = { invocation: 'long', sinceUs: 0 };
 const slow: FunctionDefinition = {
   name: 'slow',
   version: 1,
@@ -40,7 +40,6 @@ function stageOfTwo() {
     workersMax: 10,
     inFlight: () => [],
     onIdle: () => {},
-    onRoom: () => {},
   });
   const request = {
     ...({ type: 'scheduler.invoke', request: 1, from: 'client', invocation: 'i1' } as const),

@@ -2,8 +2,8 @@
  * Decides where an attempt runs, by one policy for all spaces (docs/adr/0022-one-isolation-policy.md):
  *
  * - An attempt shares workers, and its functions get a time slice.
- * - One that was cut off, or whose function is known to compute for long, reserves workers of its own. It
- *   waits rather than take the last free one.
+ * - One that was cut off, or whose function is known to compute for long, gets workers of its own. It waits
+ *   rather than take the last free one.
  * - One whose function is known to have effects gets no time slice, since a cut-off would repeat them.
  *
  * Spaces differ only in their `RunLimits`. Where those let an attempt share workers without a time slice, it
@@ -12,7 +12,6 @@
 import type { ExecutorId, InvocationId, Key, NodeId, Schedule, WorkerId } from '@stormglass/core';
 import { MAIN_RUN_LIMITS, type RunLimits, SLICE_MS } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
-import type { Cancel } from '../../ports/timers.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import type { Plan } from '../registry/plan.ts';
 import { isUnderWay, scheduleOf } from '../state/attempt.ts';
@@ -39,8 +38,6 @@ export interface PlacerOptions {
   readonly inFlight: () => readonly Invocation[];
   /** An executor of the worker has no placed nodes left. */
   readonly onIdle: (worker: WorkerId) => void;
-  /** A worker may have become free for waiting invocations. */
-  readonly onRoom: () => void;
 }
 
 /** An attempt's expected behaviour, and the limits of its space. */
@@ -63,18 +60,12 @@ export class Placer {
   readonly #fleet: Fleet;
   /** The schedule on an idle fleet, valid until the fleet changes. */
   readonly #idle = new WeakMap<Plan, { readonly revision: number; readonly schedule: Schedule }>();
-  /** Invocation → cancels the timer at which its reservation lapses. */
-  readonly #lapses = new Map<InvocationId, Cancel>();
 
   constructor(options: PlacerOptions) {
     this.#options = options;
     this.#fleet = options.fleet;
     this.shares = new SpaceShares(options.workersMax);
     this.bulk = new BulkCalls(options.fleet, options.ports.clock);
-  }
-
-  close(): void {
-    for (const cancel of this.#lapses.values()) cancel();
   }
 
   /** Whether the pool may add a worker. */
@@ -101,8 +92,6 @@ export class Placer {
 
   release(invocation: Invocation, { schedule, sliceMs }: Placement): void {
     const { id } = invocation;
-    this.#lapses.get(id)?.();
-    this.#lapses.delete(id);
     this.bulk.onEnded(invocation);
     this.shares.onEnded(invocation);
     for (const { executor } of schedule.values()) this.#addLoad(executor, -1);
@@ -180,7 +169,7 @@ export class Placer {
     const { plan, request } = invocation;
     if (needs.limits.isLimited && !this.shares.askToReserve(invocation)) return undefined;
     if (this.#isLastWorkerKept) return undefined;
-    if (Number.isFinite(needs.limits.reservationMs)) {
+    if (needs.limits.mayShareUnsliced) {
       const among = { preferred: this.#preferred(needs), spared: this.#sparedWorker() };
       return this.#byLocality(plan, refsOf(request), among);
     }
@@ -278,20 +267,9 @@ export class Placer {
     if (sliceMs !== undefined) return;
     const workers = workersOf(schedule);
     for (const worker of workers) this.#fleet.addUnsliced(worker, 1);
-    if (!isAlone) return;
-    const { id } = invocation;
-    const reservation = {
-      invocation: id,
-      sinceUs: placedUs,
-      lapses: Number.isFinite(limits.reservationMs),
-    };
+    if (!isAlone || limits.mayShareUnsliced) return;
+    const reservation = { invocation: invocation.id, sinceUs: placedUs };
     for (const worker of workers) this.#fleet.reserve(worker, reservation);
-    if (!reservation.lapses) return;
-    const cancel = this.#options.ports.timers.after(limits.reservationMs, () => {
-      for (const worker of workers) this.#fleet.endReservation(worker, id);
-      this.#options.onRoom();
-    });
-    this.#lapses.set(id, cancel);
   }
 
   #addLoad(executor: ExecutorId, nodes: number): void {

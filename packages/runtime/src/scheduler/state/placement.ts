@@ -9,7 +9,7 @@ export interface Placement {
   readonly sliceMs: number | undefined;
   /** Microseconds since the cluster started. */
   readonly placedUs: number;
-  /** The attempt has reserved its workers. */
+  /** The attempt is meant to have its workers to itself. */
   readonly isAlone: boolean;
   /** One of the functions has not yet succeeded in any invocation. */
   readonly isUntried: boolean;

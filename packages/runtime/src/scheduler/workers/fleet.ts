@@ -42,8 +42,6 @@ interface Reservation {
   readonly invocation: InvocationId;
   /** Microseconds since the cluster started. */
   readonly sinceUs: number;
-  /** It ends when the attempt computes here, or has not for a while. Otherwise it ends with the attempt. */
-  readonly lapses: boolean;
 }
 
 export interface WorkerState {
@@ -170,8 +168,6 @@ export class Fleet {
   noteComputing(worker: WorkerState, computing: ComputingCall | undefined): void {
     if ((worker.computing === undefined) !== (computing === undefined)) this.revision += 1;
     worker.computing = computing;
-    if (computing !== undefined && worker.reservation?.lapses === true)
-      this.endReservation(worker.id, computing.invocation);
   }
 
   /** The invocation has finished, so none of its calls blocks a worker any more. */
