@@ -3,6 +3,7 @@
  */
 export { EngineClock } from './engine-clock.ts';
 export { FrameEncoder } from './links/framing.ts';
+export { MachineLinks } from './links/machine-links.ts';
 export { type Peers, PeerUnreachable } from './links/peers.ts';
 export { ServerHub } from './links/server-hub.ts';
 export { lineLog } from './log.ts';

@@ -109,6 +109,16 @@ export type {
   Peer,
   WorkerStats,
 } from './protocol/link-frame.ts';
+export {
+  helloAnswer,
+  MACHINE_LINK_VERSION,
+  type MachineFrame,
+  type MachineHello,
+  machineHello,
+  machineMismatch,
+  type PeerFrame,
+  peerFrame,
+} from './protocol/machine-frame.ts';
 export { type MessageOf, type RoleMessage, roleMessage } from './protocol/role-message.ts';
 export { PROTOCOL_VERSION, protocolMismatch } from './protocol/protocol-version.ts';
 export { threadReport, type ThreadReport } from './protocol/thread-report.ts';

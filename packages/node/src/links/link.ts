@@ -12,6 +12,7 @@ import {
   LinkEncoder,
   type LinkFrame,
   type LinkSide,
+  type MachineFrame,
   type RoleMessage,
   SentCauses,
 } from '@stormglass/runtime';
@@ -51,7 +52,7 @@ function payloadBytes(message: RoleMessage): number {
   }
 }
 
-const heldBytesOf = (frame: LinkFrame): number =>
+export const heldBytesOf = (frame: LinkFrame | MachineFrame): number =>
   FRAME_BYTES + (frame.type === 'message' ? payloadBytes(frame.message) : 0);
 
 export class Link extends Connection<LinkFrame> {

@@ -5,6 +5,7 @@
 import { logEntry, type LogEntry } from '@stormglass/contract';
 import type { WorkerId } from '@stormglass/core';
 import {
+  type Address,
   CausalKnowledge,
   CausalMerge,
   type Clock,
@@ -39,6 +40,13 @@ export interface ServerHubOptions {
   readonly onEvent: (entry: LogEntry) => void;
 }
 
+/** The way to the roles and workers of other machines. */
+export interface Relay {
+  /** Returns false if the message is dropped. It must not hand the message back to this hub. */
+  readonly sendOut: (to: Address, message: RoleMessage) => boolean;
+  readonly backlogBytes: (to: Address) => number;
+}
+
 /** The hub's state for one attached worker. */
 export interface Attachment {
   readonly worker: WorkerId;
@@ -61,6 +69,7 @@ export class ServerHub {
   /** Steps of the log that wait for {@link LOG_DELAY_MS} to pass. */
   readonly #delayed: (() => void)[] = [];
   readonly #logSteps = new Lane(turns);
+  #relay: Relay | undefined;
   #emitted = 0;
   /** How many of the server's own events are in the log. */
   #logged = 0;
@@ -78,7 +87,7 @@ export class ServerHub {
     this.#merge.open(SERVER_SOURCE);
     this.transport = new LinkTransport({
       sendOut: (to, message) => this.#sendOut(to, message),
-      backlogBytes: (to) => this.#linkTo(to)?.backlogBytes ?? 0,
+      backlogBytes: (to) => this.#linkTo(to)?.backlogBytes ?? this.#relay?.backlogBytes(to) ?? 0,
     });
     this.events = {
       emit: (event, at) => {
@@ -91,6 +100,11 @@ export class ServerHub {
       isListening: () => true,
       omitsPreviews,
     };
+  }
+
+  /** Passes on the messages, also those of workers, that are for no role or worker of this machine. */
+  relayWith(relay: Relay): void {
+    this.#relay = relay;
   }
 
   /**
@@ -163,7 +177,8 @@ export class ServerHub {
       this.#knowledge.learn(causes);
       link.markKnown(causes);
     }
-    this.transport.receive(frame.to, frame.message);
+    if (this.#relay === undefined) this.transport.receive(frame.to, frame.message);
+    else this.transport.send(frame.to, frame.message);
   }
 
   /** Queues a batch for the log. Calls `refused` if the batch is malformed or out of sequence. */
@@ -200,7 +215,7 @@ export class ServerHub {
   #sendOut(to: string, message: RoleMessage): boolean {
     const link = this.#linkTo(to);
     link?.sendMessage(to, message);
-    return link !== undefined;
+    return link !== undefined || (this.#relay?.sendOut(to, message) ?? false);
   }
 
   #linkTo(address: string): Link | undefined {

@@ -3,7 +3,7 @@
  * their messages. The process exits when its link to the server closes.
  */
 import { createConnection, type Server, type Socket } from 'node:net';
-import type { WorkerId } from '@stormglass/core';
+import { type MachineId, machineOfWorker, type WorkerId } from '@stormglass/core';
 import {
   CausalKnowledge,
   type FunctionHost,
@@ -134,6 +134,7 @@ class WelcomedWorker {
   readonly #guard: CallGuard;
   readonly #roles: HostedRoles;
   readonly #worker: WorkerId;
+  readonly #machine: MachineId | undefined;
   readonly #knowledge: CausalKnowledge;
   readonly #log: Log;
   readonly #engineClock: EngineClock | undefined;
@@ -155,6 +156,7 @@ class WelcomedWorker {
     const clock =
       this.#engineClock ?? systemClock(BigInt(welcome.startedAtNs), welcome.startedAtWallMs);
     this.#worker = worker;
+    this.#machine = welcome.machine;
     this.#knowledge = knowledge;
     this.#log = log;
     this.#server = server;
@@ -265,6 +267,9 @@ class WelcomedWorker {
   #linkTo(to: string): Link | undefined {
     const worker = workerOfAddress(to);
     if (worker === undefined) return this.#server;
+    // A worker has no network, so the server relays to the workers of other machines.
+    if (this.#machine !== undefined && machineOfWorker(worker) !== this.#machine)
+      return this.#server;
     return worker === this.#worker ? undefined : this.#peers.linkTo(worker);
   }
 

@@ -1,0 +1,47 @@
+/**
+ * One connection that carries frames between two machines, from its handshake until it breaks.
+ */
+import type { Socket } from 'node:net';
+import type { MachineFrame } from '@stormglass/runtime';
+import { Connection, type ConnectionListener } from './connection.ts';
+import { heldBytesOf } from './link.ts';
+import { MachineDecoder, MachineEncoder } from './machine-codec.ts';
+
+/** A link breaks when nothing has arrived during this many of its own pings. */
+const SILENT_PINGS_MAX = 8;
+/** The time that the last frames get to leave. */
+const END_MS_MAX = 1_000;
+
+export class MachineLink extends Connection<MachineFrame> {
+  readonly #socket: Socket;
+
+  /**
+   * The silence is counted in pings and not read from a clock: a process that was busy for long sends
+   * one ping, and reads what has arrived before it sends the next.
+   */
+  constructor(socket: Socket, listener: ConnectionListener<MachineFrame>, silenceMs: number) {
+    super(socket, listener, {
+      encoder: new MachineEncoder(),
+      decoder: new MachineDecoder(),
+      heldBytesOf,
+    });
+    this.#socket = socket;
+    let bytesRead = socket.bytesRead;
+    let silentPings = 0;
+    let number = 0;
+    const timer = setInterval(() => {
+      silentPings = socket.bytesRead > bytesRead || this.hasUnread ? 0 : silentPings + 1;
+      bytesRead = socket.bytesRead;
+      if (silentPings >= SILENT_PINGS_MAX) this.close(`Nothing came for ${silenceMs} ms`);
+      else this.send({ type: 'ping', number: (number += 1) });
+    }, silenceMs / SILENT_PINGS_MAX).unref();
+    socket.once('close', () => clearInterval(timer));
+  }
+
+  /** Sends the buffered frames and closes, also if the other end does not read them. */
+  override end(reason: string): void {
+    super.end(reason);
+    const timer = setTimeout(() => this.close(reason), END_MS_MAX);
+    this.#socket.once('close', () => clearTimeout(timer));
+  }
+}

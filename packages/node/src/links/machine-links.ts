@@ -1,0 +1,340 @@
+/**
+ * One machine's links to all other members. Of two machines the one with the lower number dials. The
+ * other accepts only after it has dialled back, so a link proves both addresses.
+ */
+import type { Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
+import { assert, type MachineId, must, numberOfMachine } from '@stormglass/core';
+import {
+  type Address,
+  MACHINE_LINK_VERSION,
+  type MachineFrame,
+  type MachineHello,
+  machineMismatch,
+  type MachineNetwork,
+  type MachineNetworkListener,
+  type MachinePeer,
+  PROTOCOL_VERSION,
+  type RoleMessage,
+} from '@stormglass/runtime';
+import type { Log } from '../log.ts';
+import { MachineLink } from './machine-link.ts';
+import { type Caller, type ListenOptions, MachineSockets, reasonOf } from './machine-sockets.ts';
+import { type FrameRoute, PeerCalls } from './peer-calls.ts';
+import { type PeerHandler, type Peers, PeerUnreachable } from './peers.ts';
+
+const SILENCE_MS = 4_000;
+/** The pause before a link is dialled again doubles from the first of these to the second. */
+const REDIAL_MS_MIN = 50;
+const REDIAL_MS_MAX = 500;
+
+export interface MachineLinksOptions extends ListenOptions {
+  /** A link on which nothing arrives for this long is broken. No shorter than the lease. */
+  readonly silenceMs?: number;
+}
+
+/** One incarnation of another machine. */
+interface Member {
+  readonly peer: MachinePeer;
+  readonly tunnels: Set<Socket>;
+  link: MachineLink | undefined;
+  redial: NodeJS.Timeout | undefined;
+  /** Why the link is down, as last logged. */
+  problem: string | undefined;
+}
+
+type Named = MachineHello['from'];
+const isSame = (a: Named, b: Named): boolean => a.id === b.id && a.incarnation === b.incarnation;
+const nameOf = ({ id, incarnation }: Named): string => `${id} (incarnation ${incarnation})`;
+
+export class MachineLinks implements MachineNetwork, Peers {
+  readonly port: number;
+  readonly #sockets: MachineSockets;
+  readonly #log: Log;
+  readonly #silenceMs: number;
+  readonly #calls: PeerCalls;
+  readonly #members = new Map<MachineId, Member>();
+  /** Callers that have the key and are not known as members yet. */
+  readonly #strangers = new Set<Caller>();
+  readonly #linkListeners = new Set<(machine: MachineId, isUp: boolean) => void>();
+  readonly #toSelf: FrameRoute = {
+    send: (frame) => queueMicrotask(() => this.#calls.receive(frame, this.#self.id, this.#toSelf)),
+  };
+  #acceptTunnel: ((tunnel: Duplex, from: MachineId) => void) | undefined;
+  #opened: { readonly self: MachinePeer; readonly listener: MachineNetworkListener } | undefined;
+  #isClosed = false;
+
+  private constructor(sockets: MachineSockets, { log, silenceMs }: MachineLinksOptions) {
+    this.port = sockets.port;
+    this.#sockets = sockets;
+    this.#log = log;
+    this.#silenceMs = silenceMs ?? SILENCE_MS;
+    this.#calls = new PeerCalls(log);
+  }
+
+  /** Rejects with an error that names the remedy if the port cannot be bound. */
+  static async listen(options: MachineLinksOptions): Promise<MachineLinks> {
+    return new MachineLinks(await MachineSockets.listen(options), options);
+  }
+
+  readonly open = (self: MachinePeer, key: string, listener: MachineNetworkListener): void => {
+    assert(this.#opened === undefined, 'The links are opened once');
+    this.#opened = { self, listener };
+    if (!this.#isClosed) this.#sockets.open(key, (caller) => this.#onCaller(caller));
+  };
+
+  readonly setPeers = (peers: readonly MachinePeer[]): void => {
+    if (this.#isClosed) return;
+    const ended = [...this.#members.values()].filter(
+      (member) => !peers.some((peer) => isSame(peer, member.peer)),
+    );
+    for (const member of ended) this.#forget(member);
+    for (const peer of peers)
+      if (peer.id !== this.#self.id && !this.#members.has(peer.id)) this.#add(peer);
+    for (const caller of this.#strangers) {
+      const member = this.#memberOf(caller.hello.from);
+      if (member === undefined) continue;
+      this.#strangers.delete(caller);
+      this.#admit(caller, member);
+    }
+    // Last, because a listener may call this method again.
+    for (const { link } of ended) link?.close('The machine is no member any more');
+  };
+
+  readonly send = (machine: MachineId, to: Address, message: RoleMessage): boolean => {
+    const link = this.#members.get(machine)?.link;
+    link?.send({ type: 'message', to, message });
+    return link !== undefined;
+  };
+
+  readonly backlogBytes = (machine: MachineId): number =>
+    this.#members.get(machine)?.link?.backlogBytes ?? 0;
+
+  readonly call = (machine: MachineId, topic: string, body: unknown): Promise<unknown> => {
+    const route = this.#routeTo(machine);
+    if (route !== undefined) return this.#calls.call(route, topic, body);
+    return Promise.reject(new PeerUnreachable(`There is no link to ${machine}`));
+  };
+
+  readonly notify = (machine: MachineId, topic: string, body: unknown): boolean => {
+    const route = this.#routeTo(machine);
+    route?.send({ type: 'request', topic, body });
+    return route !== undefined;
+  };
+
+  readonly serve = (topic: string, handler: PeerHandler): (() => void) =>
+    this.#calls.serve(topic, handler);
+
+  readonly onLink = (listener: (machine: MachineId, isUp: boolean) => void): (() => void) => {
+    this.#linkListeners.add(listener);
+    return () => void this.#linkListeners.delete(listener);
+  };
+
+  readonly openTunnel = async (machine: MachineId): Promise<Duplex> => {
+    const member = this.#members.get(machine);
+    if (member?.link === undefined) throw new PeerUnreachable(`There is no link to ${machine}`);
+    const socket = await this.#dial(member, 'tunnel').catch((cause: unknown) => {
+      throw new PeerUnreachable(`No tunnel to ${machine}: ${reasonOf(cause)}`, { cause });
+    });
+    this.#keepTunnel(member, socket);
+    return socket;
+  };
+
+  readonly onTunnel = (accept: (tunnel: Duplex, from: MachineId) => void): void => {
+    this.#acceptTunnel = accept;
+  };
+
+  /** Sends what is buffered, and closes everything. Calls under way fail; no listener is called again. */
+  close(): void {
+    if (this.#isClosed) return;
+    this.#isClosed = true;
+    this.#sockets.close();
+    for (const member of this.#members.values()) {
+      this.#forget(member);
+      member.link?.end('This machine stops');
+    }
+  }
+
+  get #self(): MachinePeer {
+    return must(this.#opened, 'the links are open').self;
+  }
+
+  get #listener(): MachineNetworkListener {
+    return must(this.#opened, 'the links are open').listener;
+  }
+
+  #routeTo(machine: MachineId): FrameRoute | undefined {
+    return machine === this.#opened?.self.id ? this.#toSelf : this.#members.get(machine)?.link;
+  }
+
+  #memberOf(named: Named): Member | undefined {
+    const member = this.#members.get(named.id);
+    return member !== undefined && isSame(member.peer, named) ? member : undefined;
+  }
+
+  #isCurrent(member: Member): boolean {
+    return this.#members.get(member.peer.id) === member;
+  }
+
+  #isDialler({ peer }: Member): boolean {
+    return numberOfMachine(this.#self.id) < numberOfMachine(peer.id);
+  }
+
+  #add(peer: MachinePeer): void {
+    const member: Member = {
+      peer,
+      tunnels: new Set(),
+      link: undefined,
+      redial: undefined,
+      problem: undefined,
+    };
+    this.#members.set(peer.id, member);
+    // The probe tells the dialler of this machine sooner than its next beat would.
+    void (this.#isDialler(member) ? this.#connect(member, REDIAL_MS_MIN) : this.#probe(member));
+  }
+
+  #forget(member: Member): void {
+    this.#members.delete(member.peer.id);
+    clearTimeout(member.redial);
+    for (const tunnel of member.tunnels) tunnel.destroy();
+  }
+
+  async #dial(member: Member, purpose: MachineHello['purpose']): Promise<Socket> {
+    const { id, incarnation, address } = member.peer;
+    const socket = await this.#sockets.dial(address, {
+      version: MACHINE_LINK_VERSION,
+      protocol: PROTOCOL_VERSION,
+      purpose,
+      from: { id: this.#self.id, incarnation: this.#self.incarnation },
+      to: { id, incarnation },
+    });
+    if (this.#isCurrent(member)) return socket;
+    socket.destroy();
+    throw new Error(`${id} is no member any more`);
+  }
+
+  async #connect(member: Member, pauseMs: number): Promise<void> {
+    let socket: Socket;
+    try {
+      socket = await this.#dial(member, 'link');
+    } catch (cause) {
+      this.#noteProblem(member, reasonOf(cause));
+      this.#connectLater(member, pauseMs);
+      return;
+    }
+    this.#follow(member, socket);
+  }
+
+  #connectLater(member: Member, pauseMs: number): void {
+    if (!this.#isCurrent(member) || !this.#isDialler(member)) return;
+    const nextPauseMs = Math.min(2 * pauseMs, REDIAL_MS_MAX);
+    member.redial = setTimeout(() => void this.#connect(member, nextPauseMs), pauseMs);
+  }
+
+  /** Resolves with the reason why the member cannot be dialled, or with `undefined`. */
+  async #probe(member: Member): Promise<string | undefined> {
+    try {
+      (await this.#dial(member, 'probe')).destroy();
+      return undefined;
+    } catch (cause) {
+      this.#noteProblem(member, reasonOf(cause));
+      return reasonOf(cause);
+    }
+  }
+
+  #noteProblem(member: Member, reason: string): void {
+    if (!this.#isCurrent(member) || member.problem === reason) return;
+    member.problem = reason;
+    const { id, address } = member.peer;
+    this.#log.warn({ machine: id, address, reason }, 'no link to another machine');
+  }
+
+  #onCaller(caller: Caller): void {
+    const { hello } = caller;
+    const refusal = isSame(hello.to, this.#self)
+      ? machineMismatch(hello)
+      : `This address leads to ${nameOf(this.#self)}, not to ${nameOf(hello.to)}`;
+    if (refusal !== undefined) {
+      caller.refuse(refusal);
+      return;
+    }
+    const member = this.#memberOf(hello.from);
+    if (hello.purpose === 'probe') {
+      caller.accept();
+      caller.socket.resume().end();
+    } else if (member === undefined) {
+      this.#strangers.add(caller);
+      caller.socket.once('close', () => this.#strangers.delete(caller));
+    } else this.#admit(caller, member);
+    if (member === undefined) this.#listener.onStranger();
+  }
+
+  #admit(caller: Caller, member: Member): void {
+    if (caller.hello.purpose === 'link') void this.#admitLink(caller, member);
+    else if (this.#acceptTunnel === undefined) caller.refuse('This machine takes no tunnels yet');
+    else {
+      caller.accept();
+      this.#keepTunnel(member, caller.socket);
+      this.#acceptTunnel(caller.socket, member.peer.id);
+    }
+  }
+
+  async #admitLink(caller: Caller, member: Member): Promise<void> {
+    // The dialler has given up the link that it had.
+    member.link?.close('The machine has dialled again');
+    const problem = await this.#probe(member);
+    if (problem !== undefined) {
+      caller.refuse(`${this.#self.id} cannot dial ${member.peer.address}: ${problem}`);
+      return;
+    }
+    if (caller.socket.destroyed) return;
+    caller.accept();
+    this.#follow(member, caller.socket);
+  }
+
+  #keepTunnel({ tunnels }: Member, socket: Socket): void {
+    tunnels.add(socket);
+    socket.once('close', () => tunnels.delete(socket));
+  }
+
+  #follow(member: Member, socket: Socket): void {
+    member.link?.close('The machine has dialled again');
+    if (!this.#isCurrent(member)) {
+      socket.destroy();
+      return;
+    }
+    const { id } = member.peer;
+    const received = (frame: MachineFrame): void => {
+      if (frame.type === 'message') this.#listener.onMessage(id, frame.to, frame.message);
+      else if (frame.type !== 'ping') this.#calls.receive(frame, id, link);
+    };
+    const refused = (frame: MachineFrame, cause: unknown): void => {
+      const reason = reasonOf(cause);
+      const what = frame.type === 'message' ? frame.message.type : frame.type;
+      this.#log.error({ machine: id, frame: what, reason }, 'not sent');
+      if (frame.type !== 'message' && frame.type !== 'ping')
+        this.#calls.onRefused(frame, reason, link);
+    };
+    const closed = (reason: string): void => {
+      member.link = undefined;
+      this.#calls.onBroken(link, `The link to ${id} broke: ${reason}`);
+      this.#noteProblem(member, reason);
+      this.#connectLater(member, REDIAL_MS_MIN);
+      this.#announce(id, false);
+    };
+    const link: MachineLink = new MachineLink(
+      socket,
+      { received, refused, closed },
+      this.#silenceMs,
+    );
+    member.link = link;
+    member.problem = undefined;
+    this.#announce(id, true);
+  }
+
+  #announce(machine: MachineId, isUp: boolean): void {
+    if (this.#isClosed) return;
+    this.#listener.onLink(machine, isUp);
+    for (const listener of this.#linkListeners) listener(machine, isUp);
+  }
+}

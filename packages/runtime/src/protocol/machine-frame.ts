@@ -1,0 +1,50 @@
+/**
+ * What the servers of two machines exchange, and its version. Each connection begins with a hello and its
+ * answer. A link then carries frames; a tunnel carries its user's bytes.
+ *
+ * 1: the first version.
+ */
+import * as z from 'zod';
+import type { LinkFrameOf } from './link-frame.ts';
+import { protocolMismatch } from './protocol-version.ts';
+
+export const MACHINE_LINK_VERSION = 1;
+/** The oldest version accepted from a peer. Raise it with any change that such a peer would misread. */
+const MACHINE_LINK_VERSION_MIN = 1;
+
+const machine = z.object({ id: z.string(), incarnation: z.number() });
+
+export const machineHello = z.object({
+  version: z.number(),
+  /** The version of the roles' messages. */
+  protocol: z.number(),
+  /** A probe ends with its answer: it proves that the dialled address leads to `to`. */
+  purpose: z.enum(['link', 'probe', 'tunnel']),
+  from: machine,
+  to: machine,
+});
+export type MachineHello = z.infer<typeof machineHello>;
+
+export const helloAnswer = z.object({ refusal: z.string().optional() });
+
+/** The reason to refuse a peer that announces these versions, or `undefined` if the peer is accepted. */
+export function machineMismatch({ version, protocol }: MachineHello): string | undefined {
+  if (version < MACHINE_LINK_VERSION_MIN || version > MACHINE_LINK_VERSION)
+    return `Expected links of version ${MACHINE_LINK_VERSION}, not ${version}`;
+  return protocolMismatch(protocol);
+}
+
+/** The frames of `Peers`. A request without a number is a notice, and gets no reply. */
+export const peerFrame = z.discriminatedUnion('type', [
+  z.object({
+    type: z.literal('request'),
+    number: z.number().optional(),
+    topic: z.string(),
+    body: z.unknown(),
+  }),
+  z.object({ type: z.literal('reply'), number: z.number(), body: z.unknown() }),
+  z.object({ type: z.literal('no-reply'), number: z.number(), reason: z.string() }),
+]);
+export type PeerFrame = z.infer<typeof peerFrame>;
+
+export type MachineFrame = LinkFrameOf<'message' | 'ping'> | PeerFrame;
