@@ -31,7 +31,7 @@ export function encodeKey(key: string): Buffer {
   return Buffer.from(bytes);
 }
 
-function decodeKey(bytes: Buffer): string {
+export function decodeKey(bytes: Buffer): string {
   if (!bytes.includes(SURROGATE_LEAD)) return bytes.toString('utf8');
   let key = '';
   for (let index = 0; index < bytes.length;) {

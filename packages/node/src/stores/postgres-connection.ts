@@ -1,0 +1,157 @@
+/**
+ * One connection to one PostgreSQL server, with deadlines. A statement is never cancelled: one that waits for
+ * the standby would then report success without being replicated.
+ */
+import { Socket } from 'node:net';
+import type { ConnectionOptions } from 'node:tls';
+import type { Client, QueryResultRow } from 'pg';
+import { SESSION_SETTINGS, type Statement } from './postgres-sql.ts';
+import type { PostgresHost, PostgresTarget } from './postgres-url.ts';
+
+/** How long a server may be silent about a small statement. */
+export const DEADLINE_MS = 2000;
+const CONNECT_DEADLINE_MS = 4000;
+
+/** Holds only text and code of its cause, whose other properties may quote what was sent. */
+export class PostgresError extends Error {
+  override readonly name = 'PostgresError';
+  /** An SQLSTATE, a code of Node, or one of `deadline`, `no-password`, `not-replicated` and `tls`. */
+  readonly code: string;
+
+  constructor(code: string, message: string) {
+    super(message);
+    this.code = code;
+  }
+}
+
+export function postgresErrorOf(cause: unknown): PostgresError {
+  if (cause instanceof PostgresError) return cause;
+  if (!(cause instanceof Error)) return new PostgresError('', String(cause));
+  const code = 'code' in cause ? String(cause.code) : '';
+  const isTls = !('severity' in cause) && /SSL|TLS|CERT|SIGNATURE/iu.test(code + cause.message);
+  return new PostgresError(isTls ? 'tls' : code, cause.message.trim() || code);
+}
+
+/** The server rejects this way of connecting (28000: by pg_hba.conf), so another may work. */
+const invitesOtherTransport = ({ code }: PostgresError): boolean =>
+  code === 'tls' || code === '28000';
+
+export class PostgresConnection {
+  readonly #socket = new Socket();
+  readonly #client: Client;
+  #hasSkippedStandby = false;
+
+  private constructor(create: (socket: Socket) => Client) {
+    this.#client = create(this.#socket);
+    this.#client.on('error', () => this.destroy());
+    this.#client.on('notice', ({ file }) => {
+      // The source file identifies the warning in every language.
+      if (file === 'syncrep.c') this.#hasSkippedStandby = true;
+    });
+  }
+
+  /** Rejects with a {@link PostgresError}. */
+  static async open(target: PostgresTarget, host: PostgresHost): Promise<PostgresConnection> {
+    const [first = false, second] = target.transports();
+    try {
+      return await PostgresConnection.#openBy(first, target, host);
+    } catch (cause) {
+      const error = postgresErrorOf(cause);
+      if (second === undefined || !invitesOtherTransport(error)) throw error;
+      return PostgresConnection.#openBy(second, target, host).catch((other: unknown) => {
+        throw postgresErrorOf(other).code === 'tls' ? error : other;
+      });
+    }
+  }
+
+  static async #openBy(
+    ssl: ConnectionOptions | false,
+    target: PostgresTarget,
+    { host, port }: PostgresHost,
+  ): Promise<PostgresConnection> {
+    const { default: pg } = await import('pg');
+    const password = (): string => {
+      const given = target.password();
+      if (given === undefined) throw new PostgresError('no-password', 'it asks for a password');
+      return given;
+    };
+    const { user, database, options, applicationName } = target;
+    const settings = { host, port, user, database, password, options, keepAlive: true };
+    const connection = new PostgresConnection(
+      (socket) =>
+        new pg.Client({
+          ...settings,
+          ssl,
+          application_name: applicationName,
+          stream: () => socket,
+        }),
+    );
+    try {
+      await connection.#within(CONNECT_DEADLINE_MS, connection.#client.connect());
+      await connection.query(SESSION_SETTINGS);
+      return connection;
+    } catch (error) {
+      connection.destroy();
+      throw error;
+    }
+  }
+
+  get isOpen(): boolean {
+    return !this.#socket.destroyed;
+  }
+
+  get localAddress(): string {
+    return this.#socket.localAddress ?? '';
+  }
+
+  /** One at a time. Rejects with a {@link PostgresError}. */
+  async query<Row extends QueryResultRow>(
+    statement: Statement | string,
+    values: unknown[] = [],
+    deadlineMs = DEADLINE_MS,
+  ): Promise<Row[]> {
+    this.#hasSkippedStandby = false;
+    const config = typeof statement === 'string' ? { text: statement } : { ...statement, values };
+    const { rows } = await this.#within(deadlineMs, this.#client.query<Row>(config));
+    if (this.#hasSkippedStandby)
+      throw new PostgresError('not-replicated', 'the wait for the standby was cancelled');
+    return rows;
+  }
+
+  /** Says goodbye, so that the server logs no broken connection, and does not wait for its answer. */
+  close(): void {
+    void this.#client.end().catch(() => undefined);
+    this.#socket.unref();
+    setTimeout(() => this.destroy(), DEADLINE_MS).unref();
+  }
+
+  destroy(): void {
+    this.#socket.destroy();
+  }
+
+  /** The deadline begins again while an answer is arriving, since its size is not known beforehand. */
+  #within<T>(deadlineMs: number, work: Promise<T>): Promise<T> {
+    return new Promise((resolve, reject) => {
+      let bytesRead = this.#socket.bytesRead;
+      let isSettled = false;
+      const judge = (): void => {
+        if (isSettled) return;
+        if (this.#socket.bytesRead > bytesRead) {
+          bytesRead = this.#socket.bytesRead;
+          timer.refresh();
+          return;
+        }
+        reject(new PostgresError('deadline', `no answer within ${Math.round(deadlineMs)} ms`));
+        this.destroy();
+      };
+      // If this process was busy or paused, the answer may be waiting: let the sockets be read first.
+      const timer = setTimeout(() => setImmediate(judge), deadlineMs);
+      void work
+        .then(resolve, (cause: unknown) => reject(postgresErrorOf(cause)))
+        .finally(() => {
+          isSettled = true;
+          clearTimeout(timer);
+        });
+    });
+  }
+}
