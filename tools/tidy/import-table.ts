@@ -368,7 +368,12 @@ const nodeZones: readonly Zone[] = [
     own: [nodeBase, links],
     outside: [...nodePackages, 'koffi'],
   },
-  { name: 'node stores', pattern: stores, own: [nodeBase], outside: [...nodePackages, 'lmdb', 'pg'] },
+  {
+    name: 'node stores',
+    pattern: stores,
+    own: [nodeBase],
+    outside: [...nodePackages, 'lmdb', 'pg'],
+  },
   {
     name: 'node index',
     pattern: /^packages\/node\/src\/(?:index\.ts$|testkit\/)/u,
@@ -526,6 +531,7 @@ const serverFolderZones: readonly Zone[] = [
   'plugins',
   'event-log',
   'cluster',
+  'forwarding',
   'catalog',
   'examples',
   'history',

@@ -12,21 +12,11 @@ import { ClassHooks } from './class/class-hooks.ts';
 import { Classroom } from './class/classroom.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import type { HistorySettings } from './history/history-service.ts';
-import { BodyCodec } from './http/body-codec.ts';
 import { addEndpoint, type Endpoint } from './http/endpoint.ts';
 import { LessonStore } from './lessons/lesson-store.ts';
 import { Solutions } from './lessons/solutions.ts';
 import { addLiveStream } from './live/socket.ts';
 import { Metrics } from './metrics/metrics.ts';
-import { addBodies } from './plugins/bodies.ts';
-import { addCompression } from './plugins/compression.ts';
-import {
-  addProblems,
-  BODY_BYTES_MAX,
-  onClientError,
-  onFrameworkError,
-  refuseOtherMethods,
-} from './plugins/problems.ts';
 import { addSecurity, type SecurityConfig } from './plugins/security.ts';
 import { backupRoute } from './routes/backups.ts';
 import { classRoutes } from './routes/class.ts';
@@ -54,14 +44,9 @@ import type { ServerContext } from './routes/server-context.ts';
 import { signInRoutes } from './routes/sign-in.ts';
 import { exportSpaces } from './routes/spaces-export.ts';
 import { spaceRoutes } from './routes/spaces.ts';
-import { addStudio } from './routes/studio.ts';
 import { SpaceDirectory } from './spaces/space-directory.ts';
-import fastify, {
-  LogController,
-  type FastifyBaseLogger,
-  type FastifyHttpOptions,
-  type FastifyInstance,
-} from 'fastify';
+import type { FastifyInstance } from 'fastify';
+import { makeApp } from './make-app.ts';
 
 export interface AppDependencies {
   readonly cluster: Cluster;
@@ -77,9 +62,11 @@ export interface AppDependencies {
   readonly server?: Server | undefined;
   /** If absent, no history is recorded. */
   readonly history?: HistorySettings | undefined;
+  /** Milliseconds since 1970; by default the system's time. */
+  readonly nowMs?: () => number;
+  /** Given if the caller lets it count the events; see {@link countEvents}. */
+  readonly metrics?: Metrics;
 }
-
-const nowMs = (): number => Date.now();
 
 const after = (delayMs: number, wake: () => void): (() => void) => {
   const timer = setTimeout(wake, delayMs);
@@ -95,9 +82,18 @@ function logClusterChange(logger: Logger, event: RuntimeEvent): void {
   logger[level]({ change, id, detail }, 'cluster changed');
 }
 
+/** Counts the events of `cluster` and logs its changes, until the returned function is called. */
+export const countEvents = ({ router }: Cluster, metrics: Metrics, logger: Logger): (() => void) =>
+  router.onAppend((entry) => {
+    metrics.countEvent(entry);
+    if (entry.kind === 'cluster.changed' && entry.space === undefined)
+      logClusterChange(logger, entry.event());
+  });
+
 /** Creates the services behind the routes, and subscribes the metrics to the events. */
-function makeContext({ cluster, analyzeFunction, logger, security, history }: AppDependencies) {
-  const metrics = new Metrics();
+function makeContext(dependencies: AppDependencies) {
+  const { cluster, analyzeFunction, logger, security, history } = dependencies;
+  const { metrics = new Metrics(), nowMs = Date.now } = dependencies;
   const onBug = (err: unknown): void => {
     logger.error({ err }, 'bug');
   };
@@ -117,11 +113,8 @@ function makeContext({ cluster, analyzeFunction, logger, security, history }: Ap
   classHooks.add({ onClosed, onPersonLeft, exportFields: () => exportSpaces(context) });
   const solutions = new Solutions(durable, signIns);
   classHooks.add(solutions);
-  const stopListening = cluster.router.onAppend((entry) => {
-    metrics.countEvent(entry);
-    if (entry.kind === 'cluster.changed' && entry.space === undefined)
-      logClusterChange(logger, entry.event());
-  });
+  const stopListening =
+    dependencies.metrics === undefined ? countEvents(cluster, metrics, logger) : undefined;
   const context: ServerContext = {
     ...spaces.main.services,
     spaces,
@@ -137,7 +130,7 @@ function makeContext({ cluster, analyzeFunction, logger, security, history }: Ap
 }
 
 function liveDependenciesOf(
-  { spaces, cluster }: ServerContext,
+  { spaces, cluster, nowMs }: ServerContext,
   { stream }: Classroom,
 ): Parameters<typeof addLiveStream>[1] {
   const start = randomUUID();
@@ -188,7 +181,7 @@ const CLASS_ROUTES = [
 
 async function openClassroom(
   app: FastifyInstance,
-  { cluster, signIns, classHooks, lessons }: ServerContext,
+  { cluster, signIns, classHooks, lessons, nowMs }: ServerContext,
   { ownerSecret }: SecurityConfig,
 ): Promise<Classroom> {
   const classroom = new Classroom({
@@ -210,48 +203,13 @@ async function openClassroom(
   return classroom;
 }
 
-/** Stands in for Fastify's schema compilers, which are slow to load. Endpoints validate with zod. */
-function noCompiler(): never {
-  throw new Error('Routes have no JSON schemas');
-}
-
-function makeFastify({ logger, server }: AppDependencies): FastifyInstance {
-  const loggerInstance: FastifyBaseLogger = logger;
-  const options: FastifyHttpOptions<Server> = {
-    loggerInstance,
-    logController: new LogController({ disableRequestLogging: true }),
-    bodyLimit: BODY_BYTES_MAX,
-    // A key of 1,024 characters, each of up to four bytes, percent-encoded.
-    routerOptions: { maxParamLength: 12_288, ignoreTrailingSlash: true },
-    requestIdHeader: false,
-    forceCloseConnections: true,
-    frameworkErrors: onFrameworkError,
-    clientErrorHandler: onClientError,
-    schemaController: {
-      compilersFactory: { buildValidator: noCompiler, buildSerializer: noCompiler },
-    },
-  };
-  if (server === undefined) return fastify(options);
-  return fastify({ ...options, serverFactory: () => server });
-}
-
 export async function buildApp(dependencies: AppDependencies): Promise<FastifyInstance> {
-  const app = makeFastify(dependencies);
+  const { app, codec, addLastRoutes } = makeApp(dependencies);
   const { context, close } = makeContext(dependencies);
   app.addHook('onClose', async () => {
     await Promise.all([context.spaces.close(), context.lessons.close(), context.solutions.close()]);
-    close();
+    close?.();
   });
-  const methodsByPath = new Map<string, Set<string>>();
-  app.addHook('onRoute', ({ url, method }) => {
-    const methods = methodsByPath.get(url) ?? new Set();
-    for (const name of Array.isArray(method) ? method : [method]) methods.add(name);
-    methodsByPath.set(url, methods);
-  });
-  addProblems(app);
-  addCompression(app);
-  const codec = new BodyCodec();
-  addBodies(app, codec);
   const { signIns } = context;
   await Promise.all([signIns.load(), context.lessons.load(), context.solutions.load()]);
   const classroom = await openClassroom(app, context, dependencies.security);
@@ -278,9 +236,7 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
     signIns,
     onSpacesChange: context.spaces.onChange,
   });
-  const apiPaths = new Map(methodsByPath);
-  await addStudio(app, dependencies.studioFolder);
-  refuseOtherMethods(app, apiPaths);
+  await addLastRoutes();
   // Not in Fastify's `onReady` hook, which times out after ten seconds.
   await context.spaces.load();
   return app;

@@ -9,7 +9,7 @@ export { ServerHub } from './links/server-hub.ts';
 export { lineLog } from './log.ts';
 export { anonymousBytes } from './processes/anonymous-memory.ts';
 export { startMemoryTrimmer } from './processes/memory-trimmer.ts';
-export { Supervisor } from './processes/supervisor.ts';
+export { Supervisor, type SupervisorOptions } from './processes/supervisor.ts';
 export { type TaskOutcome, ThreadPool } from './processes/thread-pool.ts';
 export { tuneV8 } from './processes/v8-tuning.ts';
 export { readWorkerStart, WATCHDOG_FD } from './processes/worker-start.ts';

@@ -10,7 +10,11 @@ export type {
   MachineOptions,
   ReadyMachine,
 } from './cluster/machine.ts';
-export { createServerRoles, type ServerRoles } from './cluster/server-roles.ts';
+export {
+  createServerRoles,
+  type ServerRoles,
+  type ServerRolesOptions,
+} from './cluster/server-roles.ts';
 export { recordCheckOf } from './storage/records/record-codecs.ts';
 export { createWorkerRoles, type WorkerSetup } from './cluster/worker-roles.ts';
 export { Executor } from './executor/executor.ts';

@@ -8,7 +8,7 @@ import { storedCodec } from '@stormglass/node';
 import type { Store } from '@stormglass/runtime';
 import * as z from 'zod';
 
-const PREFIX = 'era/';
+export const ERA_PREFIX = 'era/';
 const RADIX = 36;
 export const ERA_NAME_LENGTH = 6;
 
@@ -37,7 +37,7 @@ export class Eras {
   /** @param start the number of this start of the server */
   static async load(store: Store, start: number): Promise<Eras> {
     const eras = new Eras(store, start);
-    const entries = await store.scan({ prefix: PREFIX, limit: Number.MAX_SAFE_INTEGER });
+    const entries = await store.scan({ prefix: ERA_PREFIX, limit: Number.MAX_SAFE_INTEGER });
     const stored = entries.map(({ bytes }) => codec.decode(bytes));
     for (const one of stored.toSorted((a, b) => a.sinceMs - b.sinceMs)) eras.#add(one);
     return eras;
@@ -49,7 +49,7 @@ export class Eras {
       .toString(RADIX)
       .padStart(ERA_NAME_LENGTH, '0');
     const begun = { name, start: this.#start, sinceMs: nowMs };
-    await this.#store.save([{ key: PREFIX + name, bytes: codec.encode(begun) }]);
+    await this.#store.save([{ key: ERA_PREFIX + name, bytes: codec.encode(begun) }]);
     this.#add(begun);
     return name;
   }

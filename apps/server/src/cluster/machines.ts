@@ -25,6 +25,12 @@ export interface Machines {
   readonly hasLease: () => boolean;
   readonly peers: Peers;
   readonly engine: () => EngineStatus;
+  readonly isStopping: () => boolean;
   /** Makes this machine stop in order, as SIGTERM does. */
   readonly stop: () => void;
+}
+
+/** The machine was ended while it joined. Its process has to end, and a new one may well succeed. */
+export class MachineEnded extends Error {
+  override readonly name = 'MachineEnded';
 }

@@ -15,7 +15,9 @@ import { type Failure, LOST_TOKEN, startOfToken, unreadableToken } from '@stormg
 import { ignoreRefusal, type Store } from '@stormglass/runtime';
 import { ERA_NAME_LENGTH, type Eras } from './eras.ts';
 
-const SECRET_KEY = 'session-secret';
+export const SECRET_REPLACED =
+  'The secret of session tokens was damaged and is replaced. Clients have to begin new sessions.';
+export const SECRET_KEY = 'session-secret';
 const SECRET_BYTES = 32;
 const SIGNATURE_BYTES = 16;
 const SIGNATURE_LENGTH = Math.ceil((SIGNATURE_BYTES * 4) / 3);

@@ -3,6 +3,7 @@
  */
 import { isIP } from 'node:net';
 import { fileURLToPath } from 'node:url';
+import { NUMBERS_PER_MACHINE } from '@stormglass/core';
 import * as z from 'zod';
 import {
   bare,
@@ -30,26 +31,33 @@ const listOf = (read: (entry: string) => string | undefined, expected: string) =
 const WORKERS_LIMIT = 64;
 /** How many workers the pool may add for long computations, unless `WORKERS_MAX` is set. */
 const EXTRA_WORKERS = 8;
+/** With an engine: one of a machine's numbers is its gateway's. */
+const MACHINE_WORKERS_LIMIT = NUMBERS_PER_MACHINE - 1;
 const EXECUTORS_MAX = 64;
 const HISTORY_MB_MAX = 1024 * 1024;
+const STORAGE_NODES_DEFAULT = 2;
 const STORAGE_NODES_MAX = 64;
 const STORAGE_MEMORY_MB_MIN = 16;
 const STORAGE_MEMORY_MB_MAX = 1024 * 1024;
 const ATTEMPT_TIMEOUT_MS_MIN = 100;
 const ATTEMPT_TIMEOUT_MS_MAX = 600_000;
+const LEASE_MS_MIN = 1_000;
+const LEASE_MS_MAX = 600_000;
+
+const hostName = z
+  .string()
+  .transform((text) => text.toLowerCase().replace(/^\[(.*)\]$/u, '$1'))
+  .refine(
+    (text) => isIP(text) !== 0 || /^[\w.-]+$/u.test(text),
+    'expected an address or a name, without scheme and port',
+  );
+const portNumber = z.coerce.number().int().min(0).max(65_535);
 
 const environment = z.object({
   /** Address to listen on. Any but loopback needs `STORMGLASS_TOKEN`. Default 127.0.0.1; for a class 0.0.0.0. */
-  HOST: z
-    .string()
-    .transform((text) => text.toLowerCase().replace(/^\[(.*)\]$/u, '$1'))
-    .refine(
-      (text) => isIP(text) !== 0 || /^[\w.-]+$/u.test(text),
-      'expected an address or a name, without scheme and port',
-    )
-    .optional(),
+  HOST: hostName.optional(),
   /** Default 4600; 0 takes any free port. */
-  PORT: z.coerce.number().int().min(0).max(65_535).default(4_600),
+  PORT: portNumber.default(4_600),
   /** Where everything durable lives. Default `.data` in the project folder. */
   DATA_DIR: z
     .string()
@@ -66,8 +74,8 @@ const environment = z.object({
   EXECUTORS: z.coerce.number().int().min(1).max(EXECUTORS_MAX).default(2),
   /** Megabytes of disk for past runs; the oldest are forgotten. 0 records none. Default 1,024. */
   HISTORY_MB: z.coerce.number().int().min(0).max(HISTORY_MB_MAX).default(1_024),
-  /** Storage nodes. Default 2. */
-  STORAGE_NODES: z.coerce.number().int().min(1).max(STORAGE_NODES_MAX).default(2),
+  /** Storage nodes. Default 2; with an engine, as many as the cluster has, or 32 in a new one. */
+  STORAGE_NODES: z.coerce.number().int().min(1).max(STORAGE_NODES_MAX).optional(),
   /**
    * Megabytes of values that all storage nodes together keep in memory. Other values are read from disk on
    * demand. Default 512.
@@ -110,11 +118,41 @@ const environment = z.object({
     originOf,
     'whole origins such as http://localhost:5173, without wildcards',
   ),
+  /**
+   * The PostgreSQL that makes machines one cluster: `postgres://user:password@host:port,host:port/database`.
+   * Default none: one machine, with its data in `DATA_DIR`.
+   */
+  ENGINE: z.string().optional(),
+  /** Address on which to listen for other machines. Default: the one that reaches the engine. */
+  CLUSTER_HOST: hostName.optional(),
+  /** Port on which to listen for other machines. Default 4700; 0 takes any free port. */
+  CLUSTER_PORT: portNumber.default(4_700),
+  /** `host:port` as other machines dial this one. Default `CLUSTER_HOST` and `CLUSTER_PORT`. */
+  CLUSTER_ADDRESS: z
+    .string()
+    .refine(
+      (text) => /^(?:[\w.-]+|\[[\da-f:.]+\]):\d+$/iu.test(text) && URL.canParse(`tcp://${text}`),
+      'expected host:port, such as 10.0.0.7:4700',
+    )
+    .optional(),
+  /** Milliseconds of silence after which the other machines end this one. Default 4,000. */
+  LEASE_MS: z.coerce.number().int().min(LEASE_MS_MIN).max(LEASE_MS_MAX).default(4_000),
   /** Set by `npm run class`: makes a token if there is none, and prints the owner's link. */
   STORMGLASS_CLASS: z.enum(['yes', 'no']).default('no'),
   /** Set by the `stormglass` command, so that error messages suggest its flags. */
   STORMGLASS_STARTED_BY: z.enum(['npm', 'command']).default('npm'),
 });
+
+export interface EngineConfig {
+  /** Has the password, so it goes into no log or message. */
+  readonly url: string;
+  /** `undefined` leaves the number to the cluster. */
+  readonly storageNodes: number | undefined;
+  readonly host: string | undefined;
+  readonly port: number;
+  readonly address: string | undefined;
+  readonly leaseMs: number;
+}
 
 export interface Config {
   readonly host: string;
@@ -137,6 +175,8 @@ export interface Config {
   readonly allowedOrigins: readonly string[];
   readonly isClass: boolean;
   readonly startedBy: 'npm' | 'command';
+  /** `undefined` for a single machine. */
+  readonly engine: EngineConfig | undefined;
 }
 
 export type ConfigResult =
@@ -158,6 +198,29 @@ function tidied(variables: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   return Object.fromEntries(entries);
 }
 
+function engineOf(values: z.infer<typeof environment>): EngineConfig | undefined {
+  if (values.ENGINE === undefined) return undefined;
+  return {
+    url: values.ENGINE,
+    storageNodes: values.STORAGE_NODES,
+    host: values.CLUSTER_HOST,
+    port: values.CLUSTER_PORT,
+    address: values.CLUSTER_ADDRESS,
+    leaseMs: values.LEASE_MS,
+  };
+}
+
+function workersFault(workers: number, workersMax: number, limit: number): string | undefined {
+  const [name, most] = workers > limit ? ['WORKERS', workers] : ['WORKERS_MAX', workersMax];
+  if (most > limit)
+    return `${name}=${most} is more than the ${limit} workers that a machine of a cluster can have. Lower it, and add machines.`;
+  if (workersMax >= workers) return undefined;
+  return (
+    `WORKERS_MAX=${workersMax} is less than the usual number of workers, WORKERS=${workers}. ` +
+    'Raise the one or lower the other.'
+  );
+}
+
 export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
   const parsed = environment.safeParse(tidied(variables));
   if (!parsed.success) {
@@ -177,16 +240,12 @@ export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
       `Set STORMGLASS_TOKEN to a secret of at least ${TOKEN_LENGTH_MIN} characters first.`;
     return { ok: false, message };
   }
-  const {
-    WORKERS: workers,
-    WORKERS_MAX: workersMax = Math.min(WORKERS_LIMIT, workers + EXTRA_WORKERS),
-  } = values;
-  if (workersMax < workers) {
-    const message =
-      `WORKERS_MAX=${workersMax} is less than the usual number of workers, WORKERS=${workers}. ` +
-      'Raise the one or lower the other.';
-    return { ok: false, message };
-  }
+  const engine = engineOf(values);
+  const limit = engine === undefined ? WORKERS_LIMIT : MACHINE_WORKERS_LIMIT;
+  const { WORKERS: workers, WORKERS_MAX: workersMax = Math.min(limit, workers + EXTRA_WORKERS) } =
+    values;
+  const refusal = workersFault(workers, workersMax, limit);
+  if (refusal !== undefined) return { ok: false, message: refusal };
   const names = [...LOOPBACK, host, ...values.ALLOWED_HOSTS];
   const config: Config = {
     host,
@@ -198,7 +257,7 @@ export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
     workersMax,
     executors: values.EXECUTORS,
     historyMb: values.HISTORY_MB,
-    storageNodes: values.STORAGE_NODES,
+    storageNodes: values.STORAGE_NODES ?? STORAGE_NODES_DEFAULT,
     storageMemoryMb: values.STORAGE_MEMORY_MB,
     attemptTimeoutMs: values.ATTEMPT_TIMEOUT_MS,
     logLevel: values.LOG_LEVEL,
@@ -208,6 +267,7 @@ export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
     allowedOrigins: values.ALLOWED_ORIGINS,
     isClass,
     startedBy: values.STORMGLASS_STARTED_BY,
+    engine,
   };
   return { ok: true, config: Object.freeze(config) };
 }

@@ -3,6 +3,7 @@
  */
 import type { Problem } from '@stormglass/contract';
 import { type Failure, type Result, totalLength } from '@stormglass/core';
+import type { ServerResponse } from 'node:http';
 import { Readable } from 'node:stream';
 import { turns } from '@stormglass/node';
 import type { FastifyReply, FastifyRequest } from 'fastify';
@@ -104,6 +105,17 @@ export function sendProblem(reply: FastifyReply, problem: Problem): void {
     .header('content-type', PROBLEM_TYPE)
     .header('x-content-type-options', 'nosniff')
     .send(JSON.stringify({ ...problem, help }));
+}
+
+/** For a request that reaches no app. */
+export function writeProblem(response: ServerResponse, problem: Problem): void {
+  const help = problem.help && prefixOf(response.req.headers) + problem.help;
+  response.writeHead(problem.status, {
+    'content-type': PROBLEM_TYPE,
+    'x-content-type-options': 'nosniff',
+    ...(problem.status === 503 && { 'retry-after': RETRY_AFTER_SECONDS }),
+  });
+  response.end(JSON.stringify({ ...problem, help }));
 }
 
 /** Answers with more characters are encoded in slices. */

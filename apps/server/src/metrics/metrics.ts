@@ -42,6 +42,7 @@ export class Metrics {
   readonly #reads = new Counts('outcome', ['hit', 'miss', 'upstream']);
   #attempts = 0;
   #crashes = 0;
+  #forwarded = 0;
 
   /** Only `main` has metrics by name: in other spaces the same name means something else. */
   countInvocation(record: InvocationRecord, isInMain: boolean): void {
@@ -69,6 +70,10 @@ export class Metrics {
     if (entry.kind !== 'cluster.changed') return;
     const event = entry.event();
     if (event.kind === 'cluster.changed' && event.change === 'worker-crashed') this.#crashes += 1;
+  }
+
+  countForwarded(): void {
+    this.#forwarded += 1;
   }
 
   async read(status: ClusterStatus, acceptedWaiting: number): Promise<string> {
@@ -102,6 +107,11 @@ export class Metrics {
         'stormglass_worker_crashes_total',
         'Workers that ended unasked, or were killed.',
         this.#crashes,
+      ),
+      counter(
+        'stormglass_forwarded_requests_total',
+        'Requests that this machine passed on to the controller.',
+        this.#forwarded,
       ),
       clusterMetrics(status, acceptedWaiting),
     ].join('');

@@ -5,17 +5,24 @@ import { readiness } from '@stormglass/contract';
 import * as z from 'zod';
 import type { SignIns } from '../access/sign-ins.ts';
 import { healthOfCluster, statusOfCluster } from '../cluster/cluster.ts';
+import type { Machines } from '../cluster/machines.ts';
 import { json, refuse } from '../http/answer.ts';
 import { endpoint, type Endpoint } from '../http/endpoint.ts';
 import { problemFor } from '../http/problem-document.ts';
 import { METRICS_TYPE } from '../metrics/metrics.ts';
-import type { ServerContext } from './server-context.ts';
+import type { MachineContext } from './server-context.ts';
 
 const tag = 'Health';
 const alive = z.object({ status: z.literal('ok') });
 
+/** Why a load balancer should pass this machine over, whatever its workers do. */
+function whyAbsent({ isStopping, hasLease }: Machines): string | undefined {
+  if (isStopping()) return 'This machine is stopping. Ask another.';
+  return hasLease() ? undefined : 'This machine cannot reach the engine. Try again in a moment.';
+}
+
 export function healthRoutes(
-  { invocations, cluster, metrics }: ServerContext,
+  { invocations, cluster, metrics }: MachineContext,
   signIns: SignIns,
 ): readonly Endpoint[] {
   return [
@@ -53,6 +60,8 @@ export function healthRoutes(
               }))
             : found;
         const degradation = conditions && { conditions, damagedRecords };
+        const absence = cluster.machines && whyAbsent(cluster.machines);
+        if (absence !== undefined) return refuse(problemFor('unavailable', absence, degradation));
         const missing = conditions?.find(({ type }) => type === 'data-missing');
         if (missing === undefined && workers.some(({ state }) => state === 'running')) {
           return json(200, {

@@ -30,7 +30,7 @@ import { problemOf } from '../http/problem-document.ts';
 import { bindDagArguments, bindFunctionArguments } from '../invocations/bind-arguments.ts';
 import { outputOf } from '../invocations/invocation-record.ts';
 import type { BoundRequest, Submission } from '../invocations/invocation-service.ts';
-import type { ServerContext } from './server-context.ts';
+import type { MachineContext } from './server-context.ts';
 
 interface Options {
   readonly consistency?: ConsistencyLevel | undefined;
@@ -73,7 +73,7 @@ function httpAnswerOf(submitted: Result<Submission>): HttpAnswer {
 }
 
 function invoke(
-  { invocations }: ServerContext,
+  { invocations }: MachineContext,
   input: EndpointInput,
   path: string,
   bound: Result<BoundRequest>,
@@ -140,7 +140,7 @@ const headers = [
 ];
 
 function bindDag(
-  { catalog }: ServerContext,
+  { catalog }: MachineContext,
   name: string,
   rawBody: unknown,
   options: Options,
@@ -155,7 +155,7 @@ function bindDag(
 }
 
 function bindFunction(
-  { catalog }: ServerContext,
+  { catalog }: MachineContext,
   name: string,
   rawBody: unknown,
   options: Options,
@@ -173,7 +173,7 @@ function bindFunction(
     : bound;
 }
 
-export function invokeRoutes(context: ServerContext): readonly Endpoint[] {
+export function invokeRoutes(context: MachineContext): readonly Endpoint[] {
   return [
     bodyEndpoint({
       method: 'POST',

@@ -23,7 +23,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import type { KeyVersions } from '../history/key-versions.ts';
 import type { pageQuery } from '../http/page-query.ts';
 import { targetField } from '../invocations/run-text.ts';
-import type { ServerContext } from './server-context.ts';
+import type { MachineContext } from './server-context.ts';
 import type * as z from 'zod';
 
 /** The newest version comes with its whole value up to this size. */
@@ -67,7 +67,7 @@ async function locateKey({ gateway, supervisor }: Cluster, key: Key) {
 
 /** @param stored the key's state in storage when the request arrived */
 export async function historyOfKey(
-  { catalog, cluster, history, nowMs }: ServerContext,
+  { catalog, cluster, history, nowMs }: MachineContext,
   key: Key,
   stored: Capsule | undefined,
   { cursor, limit }: z.output<typeof pageQuery>,

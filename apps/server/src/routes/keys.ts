@@ -65,7 +65,7 @@ import { problemFor } from '../http/problem-document.ts';
 import { valueInSlices } from '../http/value-in-slices.ts';
 import { historyOfKey } from './key-history.ts';
 import { withKeyInQuery } from './key-in-query.ts';
-import type { ServerContext } from './server-context.ts';
+import type { MachineContext } from './server-context.ts';
 
 const tag = 'Keys';
 const path = '/api/v1/keys/{key...}';
@@ -107,7 +107,7 @@ const getKey = ({ gateway }: Cluster, key: Key): Promise<Result<Capsule | undefi
 /** The tag follows the value. A browser's cache would show an outdated `version` and `dependencies`. */
 const NOT_CACHED = { 'cache-control': 'no-store' };
 
-async function readKey({ cluster }: ServerContext, key: Key): Promise<HttpAnswer> {
+async function readKey({ cluster }: MachineContext, key: Key): Promise<HttpAnswer> {
   const found = await getKey(cluster, key);
   if (!found.ok) return refuseFailure(found.failure);
   const capsule = found.value;
@@ -122,7 +122,7 @@ async function readKey({ cluster }: ServerContext, key: Key): Promise<HttpAnswer
 
 /** With an `Idempotency-Key` the write happens once, and retries get the same answer. */
 async function writeKey(
-  context: ServerContext,
+  context: MachineContext,
   input: EndpointInput,
   { method, key, value }: KeyWrite & { readonly method: 'PUT' | 'DELETE' },
 ): Promise<HttpAnswer> {
@@ -161,7 +161,7 @@ const summaryOf = ([key, capsule]: readonly [Key, Capsule]) => ({
 });
 type KeySummary = ReturnType<typeof summaryOf>;
 
-function listRoute({ cluster, nowMs }: ServerContext): Endpoint {
+function listRoute({ cluster, nowMs }: MachineContext): Endpoint {
   return queryEndpoint({
     method: 'GET',
     path: '/api/v1/keys',
@@ -199,7 +199,7 @@ function listRoute({ cluster, nowMs }: ServerContext): Endpoint {
 const HISTORY_SUFFIX = '/history';
 
 /** Keys may contain slashes, so one route serves both `{key}` and `{key}/history`. */
-function readRoutes(context: ServerContext): readonly Endpoint[] {
+function readRoutes(context: MachineContext): readonly Endpoint[] {
   const { cluster } = context;
   const value = endpoint({
     method: 'GET',
@@ -249,7 +249,7 @@ function readRoutes(context: ServerContext): readonly Endpoint[] {
   return [{ ...value, run }, versions, withKeyInQuery(value), withKeyInQuery(versions)];
 }
 
-function putRoute(context: ServerContext): Endpoint {
+function putRoute(context: MachineContext): Endpoint {
   return bodyEndpoint({
     method: 'PUT',
     path,
@@ -284,7 +284,7 @@ function putRoute(context: ServerContext): Endpoint {
   });
 }
 
-export function keyRoutes(context: ServerContext): readonly Endpoint[] {
+export function keyRoutes(context: MachineContext): readonly Endpoint[] {
   const writes = [
     putRoute(context),
     endpoint({

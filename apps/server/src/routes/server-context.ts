@@ -9,15 +9,19 @@ import type { Metrics } from '../metrics/metrics.ts';
 import type { SpaceDirectory } from '../spaces/space-directory.ts';
 import type { SpaceServices } from '../spaces/space-services.ts';
 
-export interface ServerContext extends SpaceServices {
+/** Enough for the routes that every machine of a cluster answers itself. */
+export interface MachineContext extends SpaceServices {
+  readonly metrics: Metrics;
+  /** Milliseconds since 1970. */
+  readonly nowMs: () => number;
+}
+
+export interface ServerContext extends MachineContext {
   readonly spaces: SpaceDirectory;
   readonly signIns: SignIns;
   readonly classHooks: ClassHooks;
   readonly lessons: LessonStore;
   readonly solutions: Solutions;
-  readonly metrics: Metrics;
-  /** Milliseconds since 1970. */
-  readonly nowMs: () => number;
   /** Calls `wake` after the delay. Returns a function that cancels the timer. */
   readonly after: (delayMs: number, wake: () => void) => () => void;
 }

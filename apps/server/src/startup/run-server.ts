@@ -8,21 +8,25 @@ import { StoreRefusal } from '@stormglass/runtime';
 import { makeFunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import { pino, type Logger } from 'pino';
 import { isWildcard, networkAddresses } from '../access/network-addresses.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import { MachineEnded } from '../cluster/machines.ts';
 import { CannotStart } from '../config/cannot-start.ts';
 import { readConfig, type Config } from '../config/config.ts';
 import { StoreFailed } from '../data/store-failed.ts';
-import { startEmbeddedCluster } from '../cluster/embedded-cluster.ts';
 import { prepareClass } from './class-start.ts';
-import { serve, type RunningServer } from './serve.ts';
+import { serveEmbedded } from './serve-embedded.ts';
+import { serve, type RunningServer, type ServeOptions } from './serve.ts';
 
 /** How long closing may take before the process ends anyway; workers notice that and end, too. */
 const CLOSE_MS_MAX = 8_000;
 /** A shorter limit after a bug. Acknowledged writes are on disk already. */
 const CLOSE_AFTER_BUG_MS_MAX = 2_000;
 
-/** `tools/launch` restarts the server after `EXIT_BUG`, but not after `EXIT_CANNOT_START`. */
+/** `tools/launch` restarts the server after `EXIT_BUG` and `EXIT_ENDED`, but not after `EXIT_CANNOT_START`. */
 const EXIT_CANNOT_START = 1;
 const EXIT_BUG = 70;
+/** The machine is no member of its cluster any more. */
+const EXIT_ENDED = 75;
 
 const STANDARD_ERROR = 2;
 /** Log output buffered while it cannot be written. Further lines are dropped. */
@@ -48,9 +52,9 @@ const say = (text: string): void => {
   process.stdout.write(`${text}\n`);
 };
 
-function fail(message: string): never {
+function fail(message: string, exitCode = EXIT_CANNOT_START): never {
   process.stderr.write(`${message}\n`);
-  process.exit(EXIT_CANNOT_START);
+  process.exit(exitCode);
 }
 
 const count = (number: number, noun: string): string =>
@@ -67,29 +71,41 @@ function usualBanner(url: string, { host }: Config): readonly string[] {
   ];
 }
 
-function announce(banner: readonly string[], config: Config): void {
-  const cluster = [
-    count(config.workers, 'worker'),
-    count(config.storageNodes, 'storage node'),
-    `data in ${config.dataDir}`,
+function describeCluster({ machines, ring }: Cluster, config: Config): readonly string[] {
+  const parts = [count(config.workers, 'worker'), count(ring.nodes.length, 'storage node')];
+  if (machines === undefined)
+    return [`${parts.join(', ')}, data in ${config.dataDir}. Ctrl-C stops everything.`];
+  return [
+    `This is machine ${machines.self}, with ${parts[0]}. The cluster has ` +
+      `${count(machines.view().machines.length, 'machine')} and ${parts[1]}.`,
+    `Its data is in PostgreSQL ${machines.engine().version}. Ctrl-C hands over and stops this machine.`,
   ];
+}
+
+function announce(lines: readonly string[]): void {
   say('');
-  for (const line of banner) say(`  ${line}`.trimEnd());
-  say(`  ${cluster.join(', ')}. Ctrl-C stops everything.`);
+  for (const line of lines) say(`  ${line}`.trimEnd());
   say('');
 }
 
+type End = (reason: string, exitCode: number) => void;
+
+async function close(server: RunningServer | undefined, exitCode: number): Promise<void> {
+  // `finish` has a limit of its own.
+  if (exitCode === 0) await server?.finish();
+  const closeMs = exitCode === 0 ? CLOSE_MS_MAX : CLOSE_AFTER_BUG_MS_MAX;
+  setTimeout(() => process.exit(exitCode), closeMs);
+  await server?.close();
+}
+
 /** Installed before anything starts, so that an early Ctrl-C leaves nothing behind either. */
-function installShutdownHandlers(logger: Logger, running: () => RunningServer | undefined): void {
+function installShutdownHandlers(logger: Logger, running: () => RunningServer | undefined): End {
   let isEnding = false;
-  const end = (reason: string, exitCode: number): void => {
+  const end: End = (reason, exitCode) => {
     if (isEnding) return;
     isEnding = true;
     logger.info({ reason }, 'ending');
-    const closeMs = exitCode === 0 ? CLOSE_MS_MAX : CLOSE_AFTER_BUG_MS_MAX;
-    setTimeout(() => process.exit(exitCode), closeMs).unref();
-    const closed = running()?.close() ?? Promise.resolve();
-    closed.then(
+    close(running(), exitCode).then(
       () => process.exit(exitCode),
       (error: unknown) => {
         logger.error({ err: error }, 'could not close');
@@ -112,6 +128,27 @@ function installShutdownHandlers(logger: Logger, running: () => RunningServer | 
     if (!isEnding) logger.fatal({ err: error }, isDisk ? error.message : 'a bug ends the server');
     end(isDisk ? 'a store failed' : 'a bug', EXIT_BUG);
   });
+  return end;
+}
+
+function start(options: ServeOptions, end: End): Promise<RunningServer> {
+  const { config, logger } = options;
+  const { engine: settings } = config;
+  if (settings === undefined) return serve(options, (server) => serveEmbedded(server, options));
+  return serve(options, async (server) => {
+    const { serveMachine } = await import('./serve-machine.ts');
+    return serveMachine(server, {
+      ...options,
+      settings,
+      onStop: () => end('asked to stop', 0),
+      onEnd: ({ reason, detail }) => {
+        if (reason === 'left') return;
+        // At once: others have taken over, and nothing that this process still knows may be answered.
+        logger.fatal({ reason }, detail);
+        process.exit(EXIT_ENDED);
+      },
+    });
+  });
 }
 
 /** Resolves when the server answers. Ends the process when it cannot start. */
@@ -122,18 +159,19 @@ export async function runServer(variables: NodeJS.ProcessEnv): Promise<void> {
   process.umask(OWNER_ONLY_UMASK);
   const logger = makeLogger(config);
   let server: RunningServer | undefined;
-  installShutdownHandlers(logger, () => server);
+  const end = installShutdownHandlers(logger, () => server);
   try {
     const forClass = config.isClass ? prepareClass(config) : undefined;
-    server = await serve({
-      config: forClass?.config ?? config,
-      logger,
-      analyzeFunction: makeFunctionAnalyzer(),
-      startCluster: () => startEmbeddedCluster(config, logger),
-    });
-    announce(forClass?.bannerOf(server.url) ?? usualBanner(server.url, config), config);
+    const analyzeFunction = makeFunctionAnalyzer();
+    server = await start({ config: forClass?.config ?? config, logger, analyzeFunction }, end);
+    const { url, cluster } = server;
+    // Only the controller knows the secret of its own link.
+    const hasOwnerLink = cluster.machines?.controller() === cluster.machines?.self;
+    const banner = (hasOwnerLink ? forClass?.bannerOf(url) : undefined) ?? usualBanner(url, config);
+    announce([...banner, ...describeCluster(cluster, config)]);
   } catch (error) {
     if (error instanceof CannotStart) fail(error.message);
+    if (error instanceof MachineEnded) fail(error.message, EXIT_ENDED);
     if (error instanceof StoreRefusal && error.failure.type === 'storage-full') {
       fail(
         `The disk of ${config.dataDir} is too full to start. Free some MB on it and start again.`,

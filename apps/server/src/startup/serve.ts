@@ -9,9 +9,9 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import type { Logger } from 'pino';
-import { isWildcard } from '../access/network-addresses.ts';
 import { CannotStart } from '../config/cannot-start.ts';
 import type { Cluster } from '../cluster/cluster.ts';
+import type { AppDependencies } from '../compose.ts';
 import type { Config } from '../config/config.ts';
 import { HISTORY_FOLDER } from '../data/folder-layout.ts';
 import { createServer } from '../http/node-http.ts';
@@ -33,11 +33,25 @@ export interface ServeOptions {
   readonly config: Config & SecurityConfig;
   readonly logger: Logger;
   readonly analyzeFunction: FunctionAnalyzer;
-  readonly startCluster: () => Promise<Cluster>;
+}
+
+/** What answers on the server's port. */
+export interface Service {
+  readonly cluster: Cluster;
+  readonly route: RequestListener;
+  /** For upgrades, if the app does not always listen for them itself. */
+  readonly upgrade?: UpgradeListener;
+  /** Hands over to other machines what they can take, and lets the rest end. */
+  readonly finish?: () => Promise<void>;
+  /** Closes the apps, but not the cluster. */
+  readonly close: () => Promise<void>;
 }
 
 export interface RunningServer {
   readonly url: string;
+  readonly cluster: Cluster;
+  /** Call this before `close`, unless the server has failed. */
+  readonly finish: () => Promise<void>;
   /** Ends connections, the cluster and its processes. */
   readonly close: () => Promise<void>;
 }
@@ -86,8 +100,8 @@ function listen(config: Config): Promise<Server> {
 }
 
 interface WaitingRequests {
-  /** Sends the waiting requests, and all later ones, to `route`. */
-  readonly passOn: (route: RequestListener) => void;
+  /** Sends the waiting requests, and all later ones, to the service. */
+  readonly passOn: (service: Service) => void;
   /** Closes the waiting upgrades after a failed start. */
   readonly drop: () => void;
 }
@@ -110,8 +124,9 @@ function holdRequests(server: Server, logger: Logger): WaitingRequests {
   };
   server.on('request', hold).on('upgrade', holdUpgrade);
   return {
-    passOn: (route) => {
+    passOn: ({ route, upgrade: onUpgrade }) => {
       server.off('request', hold).off('upgrade', holdUpgrade).on('request', route);
+      if (onUpgrade !== undefined) server.on('upgrade', onUpgrade);
       for (const request of requests) route(...request);
       for (const upgrade of upgrades) server.emit('upgrade', ...upgrade);
     },
@@ -124,7 +139,7 @@ function holdRequests(server: Server, logger: Logger): WaitingRequests {
 type UpgradeListener = (request: IncomingMessage, socket: Duplex, head: Buffer) => void;
 type RequestListener = (request: IncomingMessage, response: ServerResponse) => void;
 
-function urlOf(server: Server, host: string): string {
+export function urlOf(server: Server, host: string): string {
   const address = server.address();
   const isBound = (bound: string | AddressInfo | null): bound is AddressInfo =>
     typeof bound === 'object' && bound !== null;
@@ -141,48 +156,47 @@ function closeServer(server: Server): Promise<void> {
   });
 }
 
+/** @param folder has the history's files */
+export function appSettingsOf(
+  { config, logger, analyzeFunction }: ServeOptions,
+  folder: string,
+): Omit<AppDependencies, 'cluster'> {
+  const history = {
+    path: join(folder, HISTORY_FOLDER, 'history.sqlite'),
+    bytesMax: config.historyMb * 1024 * 1024,
+  };
+  return {
+    analyzeFunction,
+    security: config,
+    history: config.historyMb === 0 ? undefined : history,
+    studioFolder: STUDIO_FOLDER,
+    logger,
+  };
+}
+
 /** Throws {@link CannotListen} if the address cannot be bound; nothing else has started then. */
-export async function serve(options: ServeOptions): Promise<RunningServer> {
-  const { config, logger, analyzeFunction } = options;
+export async function serve(
+  { config, logger }: ServeOptions,
+  start: (server: Server) => Promise<Service>,
+): Promise<RunningServer> {
   const server = await listen(config);
   const held = holdRequests(server, logger);
-  let cluster: Cluster | undefined;
   try {
-    cluster = await options.startCluster();
-    cluster.folder?.announce(urlOf(server, isWildcard(config.host) ? '127.0.0.1' : config.host));
-    // Imported late, so that loading overlaps with the start of the worker processes.
-    const { buildApp } = await import('../compose.ts');
-    const app = await buildApp({
-      cluster,
-      analyzeFunction,
-      security: config,
-      history:
-        config.historyMb === 0
-          ? undefined
-          : {
-              path: join(config.dataDir, HISTORY_FOLDER, 'history.sqlite'),
-              bytesMax: config.historyMb * 1024 * 1024,
-            },
-      studioFolder: STUDIO_FOLDER,
-      logger,
-      server,
-    });
-    await app.ready();
-    held.passOn((request, response) => {
-      app.routing(request, response);
-    });
-    const running = cluster;
+    const service = await start(server);
+    held.passOn(service);
     return {
       url: urlOf(server, config.host),
+      cluster: service.cluster,
+      finish: async () => service.finish?.(),
       close: async () => {
         // WebSockets first: the server counts them as connections that it cannot close itself.
-        await app.close();
-        await Promise.all([closeServer(server), running.close()]);
+        await service.close();
+        await Promise.all([closeServer(server), service.cluster.close()]);
       },
     };
   } catch (error) {
     held.drop();
-    await Promise.all([closeServer(server), cluster?.close()]);
+    await closeServer(server);
     throw error;
   }
 }

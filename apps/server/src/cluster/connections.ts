@@ -1,0 +1,81 @@
+/**
+ * A machine's connections: to the engine, and the port on which it links with the other machines.
+ */
+import { isIPv6 } from 'node:net';
+import {
+  EngineRefused,
+  MachineLinks,
+  openPostgresEngine,
+  type PostgresEngine,
+} from '@stormglass/node';
+import type { Logger } from 'pino';
+import { isWildcard } from '../access/network-addresses.ts';
+import { CannotStart } from '../config/cannot-start.ts';
+import type { EngineConfig } from '../config/config.ts';
+import type { Conditions } from '../data/conditions.ts';
+import type { EngineStatus } from './machines.ts';
+
+const WATCH_MS = 1_000;
+const NOT_REPLICATED =
+  'PostgreSQL has no synchronous standby, so a failover may lose acknowledged writes. ' +
+  'Set synchronous_standby_names on the primary, unless your provider replicates below PostgreSQL.';
+
+export interface MachineConnections {
+  readonly engine: PostgresEngine;
+  readonly links: MachineLinks;
+  /** `host:port`, as the other machines dial this one. */
+  readonly address: string;
+  readonly engineStatus: () => EngineStatus;
+  readonly close: () => Promise<void>;
+}
+
+function listenFailure(error: unknown, host: string, port: number): CannotStart {
+  const code = error instanceof Error && 'code' in error ? error.code : undefined;
+  if (code === 'EADDRINUSE')
+    return new CannotStart(
+      `Port ${port}, on which machines link, is in use. Take another: CLUSTER_PORT=${port + 1}, or 0 for any free one.`,
+    );
+  if (code === 'EADDRNOTAVAIL' || code === 'ENOTFOUND')
+    return new CannotStart(
+      `This machine has no address ${host}. Set CLUSTER_HOST to one that it has, or leave it out.`,
+    );
+  const cause = error instanceof Error ? error.message : String(error);
+  return new CannotStart(`Cannot listen on CLUSTER_HOST ${host}, CLUSTER_PORT ${port}: ${cause}`);
+}
+
+/** Throws {@link CannotStart} with the remedy. */
+export async function connectMachine(
+  settings: EngineConfig,
+  conditions: Conditions,
+  logger: Logger,
+): Promise<MachineConnections> {
+  const log = logger.child({ part: 'cluster' });
+  const engine = await openPostgresEngine(settings.url, { log }).catch((error: unknown) => {
+    throw error instanceof EngineRefused ? new CannotStart(error.message) : error;
+  });
+  const { host = engine.localAddress(), port } = settings;
+  const links = await MachineLinks.listen({ host, port, log }).catch((error: unknown) => {
+    throw listenFailure(error, host, port);
+  });
+  const dialled = isWildcard(host) ? engine.localAddress() : host;
+  const watch = (): void =>
+    conditions.set(
+      'engine-not-replicated',
+      engine.status().isReplicated ? undefined : NOT_REPLICATED,
+    );
+  watch();
+  const watching = setInterval(watch, WATCH_MS).unref();
+  return {
+    engine,
+    links,
+    address: settings.address ?? `${isIPv6(dialled) ? `[${dialled}]` : dialled}:${links.port}`,
+    engineStatus: () => {
+      const { version, standbys } = engine.status();
+      return { kind: 'postgres', version, standbys, saveMs: 0 };
+    },
+    close: async () => {
+      clearInterval(watching);
+      await Promise.all([links.close(), engine.close()]);
+    },
+  };
+}

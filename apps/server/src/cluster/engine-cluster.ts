@@ -1,0 +1,219 @@
+/**
+ * Starts this server as one machine of the cluster in `ENGINE`: it joins, gets its share of the storage
+ * nodes, and starts its workers.
+ */
+import { hash, randomBytes } from 'node:crypto';
+import { EventEmitter } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { MAIN_SPACE } from '@stormglass/core';
+import { EngineClock, startMemoryTrimmer } from '@stormglass/node';
+import {
+  type ClusterView,
+  CONTROLLER,
+  createMachine,
+  type Machine,
+  type MachineEnd,
+  type ReadyMachine,
+  type Store,
+} from '@stormglass/runtime';
+import type { Logger } from 'pino';
+import * as z from 'zod';
+import { CannotStart } from '../config/cannot-start.ts';
+import type { Config, EngineConfig } from '../config/config.ts';
+import { Conditions } from '../data/conditions.ts';
+import { makeScratchFolder, refuseEmbeddedData } from '../data/scratch-folder.ts';
+import { createLogWithImages } from '../event-log/cluster-image.ts';
+import { EventRouter } from '../event-log/event-router.ts';
+import type { Cluster, ValueChanges } from './cluster.ts';
+import { connectMachine, type MachineConnections } from './connections.ts';
+import { foundGeneration, readFounding } from './founding.ts';
+import { Incarnations } from './incarnations.ts';
+import { MachineEnded, type Machines } from './machines.ts';
+import { addWorkers, RoleHost } from './role-host.ts';
+
+const LINK_KEY_BYTES = 32;
+const PACKAGE_FILE = new URL('../../../../package.json', import.meta.url);
+
+export interface EngineCluster {
+  /** With this machine's own store and its own events. */
+  readonly cluster: Cluster & { readonly machines: Machines };
+  /** Resolves, if ever, with the cluster as the controller's services see it. */
+  readonly whenController: Promise<Cluster>;
+  /** An empty folder that only this machine uses. */
+  readonly scratchFolder: string;
+  /** By the engine's clock, in milliseconds since 1970. */
+  readonly nowMs: () => number;
+  /** Begins to stop in order. Resolves when the storage nodes have moved to other machines. */
+  readonly drain: () => Promise<void>;
+}
+
+export interface EngineClusterOptions {
+  readonly config: Config;
+  readonly settings: EngineConfig;
+  readonly logger: Logger;
+  /** Somebody has asked this machine to stop in order. */
+  readonly onStop: () => void;
+  /** This machine is no member any more, and its process has to end. */
+  readonly onEnd: (end: MachineEnd) => void;
+}
+
+type MembershipChanges = EventEmitter<{ change: [view: ClusterView, before: ClusterView] }>;
+
+interface Parts {
+  readonly connections: MachineConnections;
+  readonly clock: EngineClock;
+  readonly conditions: Conditions;
+  readonly host: RoleHost;
+  readonly changes: MembershipChanges;
+  readonly onController: (store: Store) => void;
+}
+
+const releaseOf = (): string =>
+  z.object({ version: z.string() }).parse(JSON.parse(readFileSync(PACKAGE_FILE, 'utf8'))).version;
+
+function makeMachine(options: EngineClusterOptions, parts: Parts): Machine {
+  const { config, settings, logger } = options;
+  const { connections, clock, conditions, host, changes } = parts;
+  const machine = createMachine({
+    ...host.roleOptions,
+    roles: host.hub.transport,
+    engine: connections.engine,
+    network: connections.links,
+    address: connections.address,
+    release: releaseOf(),
+    settings: {
+      storageNodes: settings.storageNodes,
+      tokenDigest: config.token === undefined ? '' : hash('sha256', `cluster ${config.token}`),
+    },
+    leaseMs: settings.leaseMs,
+    monotonicMs: () => performance.now(),
+    newLinkKey: randomBytes(LINK_KEY_BYTES).toString('hex'),
+    onEngineTime: clock.follow,
+    found: (store, generation) => foundGeneration(store, generation, clock.wallMs(), logger),
+    onChange: (view, before) => {
+      if (before !== undefined) changes.emit('change', view, before);
+    },
+    onController: parts.onController,
+    onCondition: (condition, detail) => conditions.set(condition, detail),
+    onEnd: options.onEnd,
+  });
+  host.hub.relayWith(machine);
+  return machine;
+}
+
+async function join(machine: Machine): Promise<ReadyMachine> {
+  const started = await machine.start();
+  if (!('reason' in started)) return started;
+  throw started.reason === 'refused'
+    ? new CannotStart(started.detail)
+    : new MachineEnded(started.detail);
+}
+
+async function startOn(
+  connections: MachineConnections,
+  conditions: Conditions,
+  options: EngineClusterOptions,
+): Promise<EngineCluster> {
+  const { config, logger } = options;
+  const clock = new EngineClock();
+  const { log, images } = createLogWithImages();
+  const router = new EventRouter(log);
+  const valueChanges: ValueChanges | undefined = config.hasPreviews
+    ? new EventEmitter()
+    : undefined;
+  const host = new RoleHost(config, logger, {
+    clock,
+    conditions,
+    onEvent: router.append,
+    valueChanges,
+  });
+  const changes: MembershipChanges = new EventEmitter();
+  // Each space of the controller listens.
+  changes.setMaxListeners(0);
+  const controller = Promise.withResolvers<Store>();
+  const onController = controller.resolve;
+  const machine = makeMachine(options, {
+    connections,
+    clock,
+    conditions,
+    host,
+    changes,
+    onController,
+  });
+  const { id, incarnation, founding, client, ring, ownStore } = await join(machine);
+  const { generation, originMs } = machine.view();
+  const incarnations = new Incarnations(ownStore);
+  const supervisor = await host.openSupervisor({
+    machine: id,
+    engineClock: clock,
+    storageNodes: ring.nodes,
+    era: founding.era,
+    nextIncarnation: (worker) => incarnations.next(worker),
+    takeFamily: (worker) => client.takeFamily(worker),
+  });
+  const joined = addWorkers(supervisor, config.workers);
+  const stopTrimming = startMemoryTrimmer(logger);
+  let isStopping = false;
+  const machines: Machines = {
+    self: id,
+    incarnation,
+    view: machine.view,
+    onChange: (listener) => {
+      changes.on('change', listener);
+      return () => changes.off('change', listener);
+    },
+    controller: () => machine.view().holders.get(CONTROLLER)?.machine,
+    hasLease: machine.hasLease,
+    peers: connections.links,
+    engine: connections.engineStatus,
+    isStopping: () => isStopping,
+    stop: options.onStop,
+  };
+  const cluster: EngineCluster['cluster'] = {
+    ...(await readFounding(founding, generation)),
+    client,
+    ring,
+    space: MAIN_SPACE,
+    gateway: client,
+    startedAtMs: originMs,
+    supervisor,
+    ownStore,
+    machines,
+    conditions,
+    log,
+    router,
+    images,
+    valueChanges,
+    whenLogged: () => host.hub.whenLogged(),
+    whenWorkersJoined: () => joined,
+    close: async () => {
+      stopTrimming();
+      await supervisor.close();
+      await machine.leave();
+      machine.close();
+      await connections.close();
+    },
+  };
+  return {
+    cluster,
+    whenController: controller.promise.then((store) => ({ ...cluster, ownStore: store })),
+    scratchFolder: makeScratchFolder(config.dataDir, `${Math.floor(originMs)}-${id}`),
+    nowMs: () => Math.floor(clock.wallMs()),
+    drain: () => {
+      isStopping = true;
+      return machine.drain();
+    },
+  };
+}
+
+/**
+ * Resolves when the machine is ready; its workers are still starting then. Throws {@link CannotStart} with
+ * the remedy, or {@link MachineEnded}.
+ */
+export async function startEngineCluster(options: EngineClusterOptions): Promise<EngineCluster> {
+  const { config, settings, logger } = options;
+  refuseEmbeddedData(config.dataDir);
+  const conditions = new Conditions(logger);
+  const connections = await connectMachine(settings, conditions, logger);
+  return startOn(connections, conditions, options);
+}

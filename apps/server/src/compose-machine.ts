@@ -1,0 +1,45 @@
+/**
+ * The app that every machine of a cluster has: synchronous invocations and the keys of `main`, health,
+ * metrics and the studio's files. The controller's app, of `compose.ts`, answers the rest.
+ */
+import { memoryStore } from '@stormglass/runtime';
+import type { FastifyInstance } from 'fastify';
+import { SignIns } from './access/sign-ins.ts';
+import type { AppDependencies } from './compose.ts';
+import type { IsForMachine } from './forwarding/destination.ts';
+import { addEndpoint } from './http/endpoint.ts';
+import { makeApp } from './make-app.ts';
+import type { Metrics } from './metrics/metrics.ts';
+import { addSecurity } from './plugins/security.ts';
+import { healthRoutes } from './routes/health.ts';
+import { invokeRoutes } from './routes/invoke.ts';
+import { keyRoutes } from './routes/keys.ts';
+import { isForMachine } from './routes/machine-requests.ts';
+import { manageMachineServices } from './spaces/machine-services.ts';
+
+export async function buildMachineApp(
+  dependencies: AppDependencies & { readonly metrics: Metrics; readonly nowMs: () => number },
+): Promise<{ readonly app: FastifyInstance; readonly isForMachine: IsForMachine }> {
+  const { security, logger, metrics, nowMs } = dependencies;
+  const { app, codec, addLastRoutes } = makeApp(dependencies);
+  const onBug = (err: unknown): void => logger.error({ err }, 'bug');
+  const { services, start, close } = manageMachineServices({
+    ...dependencies,
+    history: undefined,
+    onBug,
+  });
+  app.addHook('onClose', close);
+  // It knows the token and nobody's cookie, since requests with one go to the controller.
+  const signIns = new SignIns({ store: memoryStore(), warn: onBug, token: security.token, nowMs });
+  addSecurity(app, security, signIns);
+  const context = { ...services, metrics, nowMs };
+  const endpoints = [
+    ...invokeRoutes(context),
+    ...keyRoutes(context),
+    ...healthRoutes(context, signIns),
+  ];
+  for (const endpoint of endpoints) addEndpoint(app, endpoint, codec);
+  await addLastRoutes();
+  await start();
+  return { app, isForMachine: (request) => isForMachine(services, request) };
+}

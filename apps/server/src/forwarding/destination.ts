@@ -1,0 +1,42 @@
+/**
+ * Decides who answers a request in a cluster: the machine that it reached, or the controller.
+ */
+import type { IncomingMessage } from 'node:http';
+import { readCookie } from '../access/sign-in-cookie.ts';
+
+export interface Destination {
+  /** `controller-if-here` is for what each machine reports of itself, and the controller knows more of. */
+  readonly by: 'machine' | 'controller' | 'controller-if-here';
+  /** Without a lease, what a machine knows may be outdated. Only files and reports on its state do without. */
+  readonly needsLease: boolean;
+}
+
+const FILE: Destination = { by: 'machine', needsLease: false };
+const OWN_REPORT: Destination = { by: 'controller-if-here', needsLease: false };
+const CLUSTER_REPORT: Destination = { by: 'controller', needsLease: false };
+const MACHINE: Destination = { by: 'machine', needsLease: true };
+const CONTROLLER: Destination = { by: 'controller', needsLease: true };
+
+/** The router decodes a path, so `/%61pi` is the API too; so is an address with scheme and host. */
+const NO_FILE = /^(?:\/(?:api\/|docs|openapi\.json|[^/]*%)|[^/])/u;
+
+type Asked = Pick<IncomingMessage, 'method' | 'url' | 'headers'>;
+
+/** Whether the machine's own app can serve a request of the owner to the API. */
+export type IsForMachine = (request: Asked) => boolean;
+
+/** @param hasToken without a token everybody is the owner, and a cookie means nothing */
+export function destinationOf(
+  request: Asked,
+  hasToken: boolean,
+  isForMachine: IsForMachine,
+): Destination {
+  const { method, url = '/', headers } = request;
+  // Only the controller knows who is signed in.
+  const isSignedIn = hasToken && headers.cookie !== undefined && readCookie(headers) !== undefined;
+  if (isForMachine(request)) return isSignedIn ? CONTROLLER : MACHINE;
+  const [path = ''] = url.split('?', 1);
+  if (/^\/(?:healthz|readyz|metrics)\/?$/u.test(path)) return OWN_REPORT;
+  if (method === 'GET' && path === '/api/v1/cluster') return CLUSTER_REPORT;
+  return NO_FILE.test(path) ? CONTROLLER : FILE;
+}

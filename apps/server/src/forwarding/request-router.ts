@@ -1,0 +1,233 @@
+/**
+ * Receives every request of a machine in a cluster, and gives it to the machine's own app, to the
+ * controller's app if that runs here, or through a tunnel to the machine where it does.
+ */
+import type { IncomingMessage, RequestListener, Server, ServerResponse } from 'node:http';
+import type { Duplex } from 'node:stream';
+import { setTimeout as delay } from 'node:timers/promises';
+import { type MachineId, must } from '@stormglass/core';
+import { CONTROLLER } from '@stormglass/runtime';
+import * as z from 'zod';
+import type { Machines } from '../cluster/machines.ts';
+import { writeProblem } from '../http/answer.ts';
+import { problemFor } from '../http/problem-document.ts';
+import { type Destination, destinationOf, type IsForMachine } from './destination.ts';
+import { Forwarder, MACHINE_HEADER } from './forwarder.ts';
+
+const LEASE_WAIT_MS = 15_000;
+const CONTROLLER_WAIT_MS = 10_000;
+/** Waiting requests look this often: a lease ends by the clock, and a tunnel is simply tried again. */
+const LOOK_MS = 25;
+/** A read may be a long poll, so a machine that stops waits only this long for reads. */
+const READS_WAIT_MS = 1_000;
+
+/** Asks a machine to send no more to the controller of this term. It answers when its requests are over. */
+const CLOSING = 'controller.closing';
+const closing = z.object({ term: z.number(), waitMs: z.number() });
+
+const NO_LEASE =
+  'This machine cannot reach the engine. Nothing of this request has taken effect; try again in a moment.';
+const NO_CONTROLLER =
+  'The controller is moving to another machine. Nothing of this request has taken effect; try again in a moment.';
+const CONTROLLER_GONE =
+  'The controller went away while it had this request, which may have taken effect. Try again in a moment.';
+
+const isRead = ({ method }: IncomingMessage): boolean => method === 'GET' || method === 'HEAD';
+
+/** Resolves to whether the condition came true before `deadlineMs` on the `performance.now` clock. */
+export async function until(isTrue: () => boolean, deadlineMs: number): Promise<boolean> {
+  while (!isTrue()) {
+    if (performance.now() >= deadlineMs) return false;
+    await delay(LOOK_MS);
+  }
+  return true;
+}
+
+/** Counts the requests that are not answered yet. */
+class Unanswered {
+  reads = 0;
+  changes = 0;
+
+  /** Returns a function that ends the count before the answer does. */
+  add(request: IncomingMessage, response: ServerResponse): () => void {
+    const kind = isRead(request) ? 'reads' : 'changes';
+    const remove = (): void => {
+      response.off('close', remove);
+      this[kind] -= 1;
+    };
+    this[kind] += 1;
+    response.on('close', remove);
+    return remove;
+  }
+
+  async whenOver(deadlineMs: number): Promise<void> {
+    const readsDeadlineMs = Math.min(deadlineMs, performance.now() + READS_WAIT_MS);
+    await until(() => this.reads === 0, readsDeadlineMs);
+    await until(() => this.changes === 0, deadlineMs);
+  }
+}
+
+export interface RequestRouterOptions {
+  readonly server: Server;
+  readonly machines: Machines;
+  readonly hasToken: boolean;
+  readonly onForwarded: () => void;
+}
+
+export interface MachineApp {
+  readonly route: RequestListener;
+  readonly isForMachine: IsForMachine;
+}
+
+export class RequestRouter {
+  /** The requests of clients, and those that the controller's app has from anywhere. */
+  readonly ofClients = new Unanswered();
+  readonly atController = new Unanswered();
+  readonly #forwarded = new Unanswered();
+  readonly #options: RequestRouterOptions;
+  readonly #forwarder: Forwarder;
+  readonly #tunnels = new WeakSet<Duplex>();
+  #controllerApp: RequestListener | undefined;
+  #machineApp: MachineApp | undefined;
+  #closedTerm = 0;
+
+  constructor(options: RequestRouterOptions) {
+    const { server, machines } = options;
+    this.#options = options;
+    this.#forwarder = new Forwarder(machines.peers);
+    machines.peers.onTunnel((tunnel) => {
+      this.#tunnels.add(tunnel);
+      server.emit('connection', tunnel);
+    });
+    machines.peers.serve(CLOSING, async (body) => {
+      const { term, waitMs } = closing.parse(body);
+      this.#closedTerm = Math.max(term, this.#closedTerm);
+      await this.#forwarded.whenOver(performance.now() + waitMs);
+      return null;
+    });
+  }
+
+  /** Call this before the first request is routed. */
+  useMachineApp(app: MachineApp): void {
+    this.#machineApp = app;
+  }
+
+  useControllerApp(app: RequestListener): void {
+    this.#controllerApp = app;
+  }
+
+  readonly route = (request: IncomingMessage, response: ServerResponse): void => {
+    const { machines, hasToken } = this.#options;
+    if (!this.#tunnels.has(request.socket)) {
+      response.setHeader(MACHINE_HEADER, machines.self);
+      // The client then connects anew, and its load balancer picks another machine.
+      if (machines.isStopping()) response.setHeader('connection', 'close');
+      this.ofClients.add(request, response);
+    }
+    const destination = destinationOf(request, hasToken, this.#ownApp.isForMachine);
+    if (!destination.needsLease || machines.hasLease()) this.#pass(destination, request, response);
+    else void this.#passWithLease(destination, request, response);
+  };
+
+  /** Where the controller runs, its live stream has a listener of its own. */
+  readonly upgrade = (request: IncomingMessage, socket: Duplex, head: Buffer): void => {
+    if (this.#options.server.listenerCount('upgrade') > 1) return;
+    // Without a listener, a client that gives up would end the process.
+    socket.on('error', () => socket.destroy());
+    void this.#passUpgrade(request, socket, head);
+  };
+
+  /** Makes the other machines keep their requests for the next controller, and finishes those under way. */
+  async closeController(deadlineMs: number): Promise<void> {
+    const { machines } = this.#options;
+    if (this.#controllerApp === undefined) return;
+    const { holders, machines: members } = machines.view();
+    const body = { term: holders.get(CONTROLLER)?.term, waitMs: deadlineMs - performance.now() };
+    const others = members.filter(({ id, state }) => id !== machines.self && state !== 'joining');
+    await Promise.allSettled(others.map(({ id }) => machines.peers.call(id, CLOSING, body)));
+    await this.atController.whenOver(deadlineMs);
+  }
+
+  close(): void {
+    this.#forwarder.close();
+  }
+
+  get #ownApp(): MachineApp {
+    return must(this.#machineApp, 'requests wait until the app is ready');
+  }
+
+  #pass({ by }: Destination, request: IncomingMessage, response: ServerResponse): void {
+    if (by !== 'machine' && this.#controllerApp !== undefined) {
+      this.atController.add(request, response);
+      this.#controllerApp(request, response);
+    } else if (by === 'controller') void this.#passToController(request, response);
+    else this.#ownApp.route(request, response);
+  }
+
+  async #passWithLease(
+    destination: Destination,
+    request: IncomingMessage,
+    response: ServerResponse,
+  ): Promise<void> {
+    const isLeased = await until(
+      this.#options.machines.hasLease,
+      performance.now() + LEASE_WAIT_MS,
+    );
+    if (response.closed) return;
+    if (isLeased) this.#pass(destination, request, response);
+    else writeProblem(response, problemFor('unavailable', NO_LEASE));
+  }
+
+  /** The other machine that takes requests for the controller. What came through a tunnel goes no further. */
+  #controllerFor({ socket }: IncomingMessage): MachineId | undefined {
+    const { machines } = this.#options;
+    const holder = machines.view().holders.get(CONTROLLER);
+    if (holder === undefined || holder.term <= this.#closedTerm) return undefined;
+    return holder.machine === machines.self || this.#tunnels.has(socket)
+      ? undefined
+      : holder.machine;
+  }
+
+  async #passToController(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const deadlineMs = performance.now() + CONTROLLER_WAIT_MS;
+    while (!response.closed) {
+      if (this.#controllerApp !== undefined) {
+        this.#pass({ by: 'controller', needsLease: true }, request, response);
+        return;
+      }
+      const to = this.#controllerFor(request);
+      const outcome = to === undefined ? 'not-sent' : await this.#forward(to, request, response);
+      if (outcome === 'over') return;
+      const isInDoubt = outcome === 'unanswered' && !isRead(request);
+      if (isInDoubt || performance.now() >= deadlineMs) {
+        const detail = isInDoubt ? CONTROLLER_GONE : NO_CONTROLLER;
+        writeProblem(response, problemFor('unavailable', detail));
+        return;
+      }
+      await delay(LOOK_MS);
+    }
+  }
+
+  async #forward(to: MachineId, request: IncomingMessage, response: ServerResponse) {
+    const uncount = this.#forwarded.add(request, response);
+    const outcome = await this.#forwarder.forward(to, request, response);
+    if (outcome === 'over') this.#options.onForwarded();
+    else uncount();
+    return outcome;
+  }
+
+  async #passUpgrade(request: IncomingMessage, socket: Duplex, head: Buffer): Promise<void> {
+    const deadlineMs = performance.now() + CONTROLLER_WAIT_MS;
+    while (!socket.destroyed && performance.now() < deadlineMs) {
+      if (this.#options.server.listenerCount('upgrade') > 1) {
+        this.#options.server.emit('upgrade', request, socket, head);
+        return;
+      }
+      const to = this.#controllerFor(request);
+      if (to !== undefined && (await this.#forwarder.forwardUpgrade(to, request, socket, head)))
+        return;
+      await delay(LOOK_MS);
+    }
+    socket.destroy();
+  }
+}

@@ -1,0 +1,79 @@
+/**
+ * The service of one machine in a cluster: its own app, the controller's if it becomes that, and the order
+ * in which it stops without an error.
+ */
+import type { Server } from 'node:http';
+import { Server as TcpServer } from 'node:net';
+import { setTimeout as delay } from 'node:timers/promises';
+import type { FastifyInstance } from 'fastify';
+import { type EngineClusterOptions, startEngineCluster } from '../cluster/engine-cluster.ts';
+import { buildMachineApp } from '../compose-machine.ts';
+import { buildApp, countEvents } from '../compose.ts';
+import { RequestRouter, until } from '../forwarding/request-router.ts';
+import { Metrics } from '../metrics/metrics.ts';
+import { appSettingsOf, type ServeOptions, type Service } from './serve.ts';
+
+/** How long a machine that stops waits for its runs and requests. */
+const FINISH_MS_MAX = 25_000;
+/** A machine that stops takes new connections for at least this long, for its load balancer to notice. */
+const NOTICE_MS = 1_000;
+
+export async function serveMachine(
+  server: Server,
+  options: ServeOptions & EngineClusterOptions,
+): Promise<Service> {
+  const { cluster, whenController, scratchFolder, nowMs, drain } =
+    await startEngineCluster(options);
+  const { machines, client } = cluster;
+  const { config, logger } = options;
+  const metrics = new Metrics();
+  const router = new RequestRouter({
+    server,
+    machines,
+    hasToken: config.token !== undefined,
+    onForwarded: () => metrics.countForwarded(),
+  });
+  countEvents(cluster, metrics, logger);
+  const settings = { ...appSettingsOf(options, scratchFolder), server, nowMs, metrics };
+  let controllerApp: Promise<FastifyInstance> | undefined;
+  const whenControlling = whenController.then(async (joint) => {
+    controllerApp = buildApp({ ...settings, cluster: joint });
+    const built = await controllerApp;
+    await built.ready();
+    router.useControllerApp((request, response) => built.routing(request, response));
+    logger.info({ machine: machines.self }, 'this machine is the controller');
+  });
+  const { app, isForMachine } = await buildMachineApp({ ...settings, cluster });
+  await app.ready();
+  router.useMachineApp({
+    route: (request, response) => app.routing(request, response),
+    isForMachine,
+  });
+  // A later failure is unhandled, and ends the process: another machine then becomes the controller.
+  if (machines.controller() === machines.self) await whenControlling;
+
+  const finish = async (): Promise<void> => {
+    const deadlineMs = performance.now() + FINISH_MS_MAX;
+    const timeUp = delay(FINISH_MS_MAX);
+    await Promise.race([Promise.all([drain(), delay(NOTICE_MS)]), timeUp]);
+    // The HTTP server's own `close` would reset connections on which a client is about to send.
+    TcpServer.prototype.close.call(server);
+    await router.ofClients.whenOver(deadlineMs);
+    // Runs that the controller's requests wait for keep coming until it closes.
+    await until(() => client.unansweredInvocations <= router.atController.changes, deadlineMs);
+    await Promise.race([router.closeController(deadlineMs), timeUp]);
+    await router.ofClients.whenOver(deadlineMs);
+  };
+  return {
+    cluster,
+    route: router.route,
+    upgrade: router.upgrade,
+    finish,
+    close: async () => {
+      // The machine's app hands its last records to the controller's.
+      await app.close();
+      await (await controllerApp)?.close();
+      router.close();
+    },
+  };
+}
