@@ -29,20 +29,6 @@ export interface MachineConnections {
   readonly close: () => Promise<void>;
 }
 
-function listenFailure(error: unknown, host: string, port: number): CannotStart {
-  const code = error instanceof Error && 'code' in error ? error.code : undefined;
-  if (code === 'EADDRINUSE')
-    return new CannotStart(
-      `Port ${port}, on which machines link, is in use. Take another: CLUSTER_PORT=${port + 1}, or 0 for any free one.`,
-    );
-  if (code === 'EADDRNOTAVAIL' || code === 'ENOTFOUND')
-    return new CannotStart(
-      `This machine has no address ${host}. Set CLUSTER_HOST to one that it has, or leave it out.`,
-    );
-  const cause = error instanceof Error ? error.message : String(error);
-  return new CannotStart(`Cannot listen on CLUSTER_HOST ${host}, CLUSTER_PORT ${port}: ${cause}`);
-}
-
 /** Throws {@link CannotStart} with the remedy. */
 export async function connectMachine(
   settings: EngineConfig,
@@ -54,9 +40,11 @@ export async function connectMachine(
     throw error instanceof EngineRefused ? new CannotStart(error.message) : error;
   });
   const { host = engine.localAddress(), port } = settings;
-  const links = await MachineLinks.listen({ host, port, log }).catch((error: unknown) => {
-    throw listenFailure(error, host, port);
-  });
+  const links = await MachineLinks.listen({ host, port, log, silenceMs: settings.leaseMs }).catch(
+    (error: unknown) => {
+      throw new CannotStart(error instanceof Error ? error.message : String(error));
+    },
+  );
   const dialled = isWildcard(host) ? engine.localAddress() : host;
   const watch = (): void =>
     conditions.set(

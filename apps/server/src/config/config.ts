@@ -3,7 +3,7 @@
  */
 import { isIP } from 'node:net';
 import { fileURLToPath } from 'node:url';
-import { NUMBERS_PER_MACHINE } from '@stormglass/core';
+import { WORKERS_PER_MACHINE_MAX } from '@stormglass/core';
 import * as z from 'zod';
 import {
   bare,
@@ -31,8 +31,6 @@ const listOf = (read: (entry: string) => string | undefined, expected: string) =
 const WORKERS_LIMIT = 64;
 /** How many workers the pool may add for long computations, unless `WORKERS_MAX` is set. */
 const EXTRA_WORKERS = 8;
-/** With an engine: one of a machine's numbers is its gateway's. */
-const MACHINE_WORKERS_LIMIT = NUMBERS_PER_MACHINE - 1;
 const EXECUTORS_MAX = 64;
 const HISTORY_MB_MAX = 1024 * 1024;
 const STORAGE_NODES_DEFAULT = 2;
@@ -241,7 +239,7 @@ export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
     return { ok: false, message };
   }
   const engine = engineOf(values);
-  const limit = engine === undefined ? WORKERS_LIMIT : MACHINE_WORKERS_LIMIT;
+  const limit = engine === undefined ? WORKERS_LIMIT : WORKERS_PER_MACHINE_MAX;
   const { WORKERS: workers, WORKERS_MAX: workersMax = Math.min(limit, workers + EXTRA_WORKERS) } =
     values;
   const refusal = workersFault(workers, workersMax, limit);

@@ -9,6 +9,7 @@ import { makeFunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import { pino, type Logger } from 'pino';
 import { isWildcard, networkAddresses } from '../access/network-addresses.ts';
 import type { Cluster } from '../cluster/cluster.ts';
+import { startEmbeddedCluster } from '../cluster/embedded-cluster.ts';
 import { MachineEnded } from '../cluster/machines.ts';
 import { CannotStart } from '../config/cannot-start.ts';
 import { readConfig, type Config } from '../config/config.ts';
@@ -134,7 +135,8 @@ function installShutdownHandlers(logger: Logger, running: () => RunningServer | 
 function start(options: ServeOptions, end: End): Promise<RunningServer> {
   const { config, logger } = options;
   const { engine: settings } = config;
-  if (settings === undefined) return serve(options, (server) => serveEmbedded(server, options));
+  if (settings === undefined)
+    return serveEmbedded({ ...options, startCluster: () => startEmbeddedCluster(config, logger) });
   return serve(options, async (server) => {
     const { serveMachine } = await import('./serve-machine.ts');
     return serveMachine(server, {

@@ -3,12 +3,23 @@
  */
 import type { Server } from 'node:http';
 import { isWildcard } from '../access/network-addresses.ts';
-import { startEmbeddedCluster } from '../cluster/embedded-cluster.ts';
-import { appSettingsOf, type ServeOptions, type Service, urlOf } from './serve.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import {
+  appSettingsOf,
+  type RunningServer,
+  serve,
+  type ServeOptions,
+  type Service,
+  urlOf,
+} from './serve.ts';
 
-export async function serveEmbedded(server: Server, options: ServeOptions): Promise<Service> {
-  const { config, logger } = options;
-  const cluster = await startEmbeddedCluster(config, logger);
+export interface EmbeddedOptions extends ServeOptions {
+  readonly startCluster: () => Promise<Cluster>;
+}
+
+async function startService(server: Server, options: EmbeddedOptions): Promise<Service> {
+  const { config } = options;
+  const cluster = await options.startCluster();
   try {
     cluster.folder?.announce(urlOf(server, isWildcard(config.host) ? '127.0.0.1' : config.host));
     // Imported late, so that loading overlaps with the start of the worker processes.
@@ -25,3 +36,6 @@ export async function serveEmbedded(server: Server, options: ServeOptions): Prom
     throw error;
   }
 }
+
+export const serveEmbedded = (options: EmbeddedOptions): Promise<RunningServer> =>
+  serve(options, (server) => startService(server, options));

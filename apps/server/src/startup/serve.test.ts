@@ -7,7 +7,8 @@ import { expect, test, vi } from 'vitest';
 import { makeFunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import { type Config, readConfig } from '../config/config.ts';
 import { startTestCluster, type TestCluster } from '../testkit/test-cluster.ts';
-import { CannotListen, serve, type ServeOptions } from './serve.ts';
+import { type EmbeddedOptions, serveEmbedded } from './serve-embedded.ts';
+import { CannotListen } from './serve.ts';
 
 function configOf(environment: Record<string, string>): Config {
   const result = readConfig(environment);
@@ -15,7 +16,7 @@ function configOf(environment: Record<string, string>): Config {
   return result.config;
 }
 
-const options = (change: Partial<ServeOptions> = {}): ServeOptions => ({
+const options = (change: Partial<EmbeddedOptions> = {}): EmbeddedOptions => ({
   config: configOf({ PORT: '0' }),
   logger: pino({ level: 'silent' }),
   analyzeFunction: makeFunctionAnalyzer(),
@@ -24,10 +25,10 @@ const options = (change: Partial<ServeOptions> = {}): ServeOptions => ({
 });
 
 test('a port in use is one line with the remedy, and no cluster is started', async () => {
-  const first = await serve(options());
+  const first = await serveEmbedded(options());
   const { port } = new URL(first.url);
   let starts = 0;
-  const second = serve(
+  const second = serveEmbedded(
     options({
       config: configOf({ PORT: port }),
       startCluster: () => {
@@ -47,7 +48,7 @@ test('a port in use is one line with the remedy, and no cluster is started', asy
 /** A server whose cluster does not run yet, on a port that was free a moment ago. */
 async function startSlowly() {
   const cluster = Promise.withResolvers<TestCluster>();
-  const probe = await serve(options());
+  const probe = await serveEmbedded(options());
   const { url } = probe;
   await probe.close();
   const waiting: string[] = [];
@@ -60,7 +61,7 @@ async function startSlowly() {
     },
   );
   const config = configOf({ PORT: new URL(url).port });
-  const starting = serve(options({ config, logger, startCluster: () => cluster.promise }));
+  const starting = serveEmbedded(options({ config, logger, startCluster: () => cluster.promise }));
   await expect.poll(() => canConnect(url)).toBe(true);
   const whenWaiting = (requests: number) => expect.poll(() => waiting).toHaveLength(requests);
   return {
@@ -112,7 +113,7 @@ test('a page that waits for a cluster that does not start is let go', async () =
 test('closing ends open connections and the cluster', async () => {
   const cluster = await startTestCluster();
   const close = vi.spyOn(cluster, 'close');
-  const server = await serve(options({ startCluster: () => Promise.resolve(cluster) }));
+  const server = await serveEmbedded(options({ startCluster: () => Promise.resolve(cluster) }));
   const socket = connect(Number(new URL(server.url).port), '127.0.0.1');
   const ended = new Promise((resolve) => socket.on('close', resolve));
   await new Promise((resolve) => socket.on('connect', resolve));
@@ -122,7 +123,9 @@ test('closing ends open connections and the cluster', async () => {
 });
 
 test('a cluster that does not start frees the port', async () => {
-  const failing = serve(options({ startCluster: () => Promise.reject(new Error('no disk')) }));
+  const failing = serveEmbedded(
+    options({ startCluster: () => Promise.reject(new Error('no disk')) }),
+  );
   await expect(failing).rejects.toThrow('no disk');
 });
 
