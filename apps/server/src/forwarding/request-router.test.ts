@@ -1,0 +1,162 @@
+/**
+ * Routers on real ports, with real tunnels between them. The apps only say who they are.
+ */
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import { text } from 'node:stream/consumers';
+import { MachineLinks } from '@stormglass/node';
+import { pino } from 'pino';
+import { expect, onTestFinished, test } from 'vitest';
+import { WebSocketServer } from 'ws';
+import { RequestRouter } from './request-router.ts';
+
+const HOST = '127.0.0.1';
+const log = pino({ level: 'silent' });
+
+async function startMachine(id, cluster) {
+  const links = await MachineLinks.listen({ host: HOST, port: 0, log });
+  const peer = { id, incarnation: 1, address: `${HOST}:${links.port}`, state: 'ready' };
+  const linked = new Set();
+  links.open(peer, 'ab'.repeat(32), {
+    onMessage: () => undefined,
+    onLink: (other) => linked.add(other),
+    onStranger: () => undefined,
+  });
+  const server = createServer();
+  const state = { hasLease: true, received: 0, held: [] };
+  const router = new RequestRouter({
+    server,
+    hasToken: true,
+    onForwarded: () => undefined,
+    machines: {
+      self: id,
+      peers: links,
+      view: () => ({ machines: cluster.peers, holders: new Map([['controller', cluster.holder]]) }),
+      hasLease: () => state.hasLease,
+      isStopping: () => false,
+    },
+  });
+  const app = (name) => async (request, response) => {
+    const body = await text(request).catch(() => '');
+    const answer = () => response.end(`${name} of ${id}${body && `: ${body}`}`);
+    if (request.headers['x-hold'] === id) state.held.push(answer);
+    else answer();
+  };
+  router.useMachineApp({ route: app('app'), isForMachine: ({ url }) => url === '/api/v1/keys/k' });
+  server.on('request', router.route).on('upgrade', router.upgrade);
+  server.on('request', () => (state.received += 1));
+  await once(server.listen(0, HOST), 'listening');
+  const kill = async () => {
+    server.close().closeAllConnections();
+    router.close();
+    await links.close();
+  };
+  onTestFinished(kill);
+  const url = `http://${HOST}:${server.address().port}`;
+  const control = () => {
+    cluster.holder = { machine: id, term: cluster.holder.term + 1 };
+    router.useControllerApp(app('controller'));
+  };
+  const ask = async (path, init) => (await fetch(url + path, init)).text();
+  return { peer, links, linked, server, router, state, url, kill, control, ask };
+}
+
+async function startCluster() {
+  const cluster = { peers: [], holder: { machine: '', term: 0 } };
+  const machines = await Promise.all(['m1', 'm2', 'm3'].map((id) => startMachine(id, cluster)));
+  cluster.peers = machines.map(({ peer }) => peer);
+  for (const { links } of machines) links.setPeers(cluster.peers);
+  await expect.poll(() => machines.map(({ linked }) => linked.size)).toEqual([2, 2, 2]);
+  machines[0].control();
+  return machines;
+}
+
+test('a machine answers what it can, and passes the rest to the controller', async () => {
+  const [, m2] = await startCluster();
+  const signedIn = { cookie: `stormglass-${new URL(m2.url).port}=abc` };
+  const answers = await Promise.all([
+    m2.ask('/api/v1/keys/k'),
+    m2.ask('/api/v1/keys/k', { headers: { cookie: 'balancer=7' } }),
+    m2.ask('/assets/main.js', { headers: signedIn }),
+    m2.ask('/readyz', { headers: signedIn }),
+    m2.ask('/api/v1/keys/k', { headers: signedIn }),
+    m2.ask('/%61pi/v1/dags'),
+    m2.ask('/openapi.json'),
+    m2.ask('/api/v1/dags/d', { method: 'PUT', body: 'é'.repeat(200_000) }),
+  ]);
+  expect(answers).toEqual([
+    ...Array.from({ length: 4 }, () => 'app of m2'),
+    ...Array.from({ length: 3 }, () => 'controller of m1'),
+    `controller of m1: ${'é'.repeat(200_000)}`,
+  ]);
+  expect((await fetch(`${m2.url}/api/v1/dags`)).headers.get('stormglass-machine')).toBe('m2');
+});
+
+test('a WebSocket reaches the controller through another machine', async () => {
+  const [m1, m2] = await startCluster();
+  new WebSocketServer({ server: m1.server }).on('connection', (socket) =>
+    socket.on('message', (data) => socket.send(`m1 got ${String(data)}`)),
+  );
+  const socket = new WebSocket(`${m2.url}/api/v1/events`);
+  await once(socket, 'open');
+  socket.send('ping');
+  expect((await once(socket, 'message'))[0].data).toBe('m1 got ping');
+  await m1.kill();
+  await once(socket, 'close');
+});
+
+test('when the controller dies, a read and a new change go to the next, and a change under way is in doubt', async () => {
+  const [m1, m2, m3] = await startCluster();
+  const headers = { 'x-hold': 'm1' };
+  const read = m2.ask('/api/v1/dags', { headers });
+  const change = fetch(`${m2.url}/api/v1/dags/d`, { method: 'PUT', body: 'old', headers });
+  await expect.poll(() => m1.state.held.length).toBe(2);
+  await m1.kill();
+  const refused = await change;
+  expect([refused.status, refused.headers.get('retry-after')]).toEqual([503, '1']);
+  expect((await refused.json()).detail).toContain('may have taken effect');
+  const later = m2.ask('/api/v1/dags/d', { method: 'PUT', body: 'new' });
+  await expect.poll(() => m2.state.received).toBe(3);
+  m3.control();
+  expect([await read, await later]).toEqual(['controller of m3', 'controller of m3: new']);
+});
+
+test('a controller that closes finishes what it has, and gets nothing new', async () => {
+  const [m1, m2, m3] = await startCluster();
+  const put = (body, headers) => m2.ask('/api/v1/dags/d', { method: 'PUT', body, headers });
+  const first = put('first', { 'x-hold': 'm1' });
+  await expect.poll(() => m1.state.held.length).toBe(1);
+  let isClosed = false;
+  const closed = m1.router
+    .closeController(performance.now() + 20_000)
+    .then(() => (isClosed = true));
+  // Calls keep their order, so m2 has heard of the closing when this one is answered.
+  m2.links.serve('after', () => null);
+  await m1.links.call('m2', 'after', null);
+  const second = put('second');
+  await expect.poll(() => m2.state.received).toBe(2);
+  expect(isClosed).toBe(false);
+  m1.state.held[0]();
+  await closed;
+  m3.control();
+  expect([await first, await second]).toEqual([
+    'controller of m1: first',
+    'controller of m3: second',
+  ]);
+});
+
+test('without a lease only files and reports are answered, and the rest waits', async () => {
+  const [m1] = await startCluster();
+  m1.state.hasLease = false;
+  const answered = [];
+  const asked = ['/api/v1/keys/k', '/api/v1/dags'].map((path) =>
+    m1.ask(path).then((answer) => answered.push(answer)),
+  );
+  await expect.poll(() => m1.state.received).toBe(2);
+  for (const path of ['/healthz', '/api/v1/cluster', '/'])
+    expect(await m1.ask(path)).toContain('m1');
+  expect(answered).toEqual([]);
+  m1.state.hasLease = true;
+  await Promise.all(asked);
+  expect(answered.toSorted()).toEqual(['app of m1', 'controller of m1']);
+});
