@@ -32,7 +32,9 @@ export {
   drainWorker,
   dropDamagedRecords,
   getCluster,
+  killMachine,
   killWorker,
+  stopMachine,
   listCachedKeys,
 } from './routes/cluster.ts';
 export {

@@ -114,6 +114,7 @@ export {
   VALUE_PREVIEW_LENGTH_MAX,
   valuePreviewOf,
 } from './events/value-preview.ts';
+export { isMachineChange } from './events/other-events.ts';
 export {
   clusterStatus,
   type ClusterStatus,
@@ -228,6 +229,7 @@ export {
   CONTRACT_VERSION,
   CONTRACT_VERSION_MIN,
   CONTRACT_VERSION_UNNAMED,
+  versionOfChange,
   versionOfKind,
   isSupportedContract,
 } from './live/contract-version.ts';

@@ -85,30 +85,6 @@ export async function healthOfCluster(
   };
 }
 
-/** @param space the space whose keys and bytes the storage nodes report */
-export async function statusOfCluster(
-  cluster: Cluster,
-  space = cluster.space,
-): Promise<ClusterStatus> {
-  const { client, ring } = cluster;
-  const health = await healthOfCluster(cluster);
-  const [shares, { running, waiting, completed }] = await Promise.all([
-    client.usageByNode(space),
-    client.schedulerStatus(),
-  ]);
-  return {
-    ...health,
-    storage: shares.map(({ id, keys, bytes }) => ({
-      id,
-      ringShare: ring.shareOf(id),
-      keys,
-      bytes,
-      tier: 'disk',
-    })),
-    schedulers: [{ id: 'scheduler', running, waiting, completed }],
-  };
-}
-
 /** Removes damaged records for good. Rejects with a {@link StoreRefusal} if the disk refuses. */
 export async function dropDamagedRecords(
   { client, folder }: Cluster,

@@ -28,6 +28,8 @@ export interface Machines {
   readonly isStopping: () => boolean;
   /** Makes this machine stop in order, as SIGTERM does. */
   readonly stop: () => void;
+  /** Ends this process with SIGKILL, once the answer to the request has had time to leave. */
+  readonly kill: () => void;
 }
 
 /** The machine was ended while it joined. Its process has to end, and a new one may well succeed. */

@@ -1,15 +1,15 @@
 /**
  * Puts each event into the log of its space. Each log has its own sequence numbers, so a viewer sees no
- * holes and a busy space evicts only its own events. Changes of the machines go to every log.
+ * holes and a busy space evicts only its own events. Changes of workers and machines go to every log.
  */
-import { logEntry, type LogEntry } from '@stormglass/contract';
-import type { SpaceId } from '@stormglass/core';
+import { isMachineChange, logEntry, type LogEntry } from '@stormglass/contract';
+import { machineOfWorker, type SpaceId } from '@stormglass/core';
 import type { EventLog } from './event-log.ts';
 
 export class EventRouter {
   readonly #main: EventLog;
   readonly #logs = new Map<SpaceId, EventLog>();
-  /** The last change of each machine. A new log begins with them. */
+  /** The last change of each worker and storage node. A new log begins with them. */
   readonly #machines = new Map<string, LogEntry>();
   readonly #listeners = new Set<(entry: LogEntry) => void>();
 
@@ -44,7 +44,11 @@ export class EventRouter {
   #share(entry: LogEntry): void {
     const event = entry.event();
     let shared = entry;
-    if (event.kind === 'cluster.changed') {
+    if (event.kind === 'cluster.changed' && isMachineChange(event.change)) {
+      const hasGone = event.change === 'machine-left' || event.change === 'machine-lost';
+      for (const id of hasGone ? this.#machines.keys() : [])
+        if (id.startsWith('w') && machineOfWorker(id) === event.id) this.#machines.delete(id);
+    } else if (event.kind === 'cluster.changed') {
       const { kind, change, id } = event;
       if (!/^(?:worker|storage)-/u.test(change)) return;
       // The detail is left out, because the reason for a crash may name a function and its run.

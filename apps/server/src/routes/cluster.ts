@@ -1,10 +1,29 @@
 /**
- * `/api/v1/cluster`: status, workers and damaged records.
+ * `/api/v1/cluster`: status, machines, workers and damaged records.
  */
-import { cachedKeyList, clusterStatus, droppedRecords, workerChanged } from '@stormglass/contract';
-import type { Failure, WorkerId } from '@stormglass/core';
+import {
+  cachedKeyList,
+  clusterStatus,
+  droppedRecords,
+  machineChanged,
+  workerChanged,
+} from '@stormglass/contract';
+import type { Failure, MachineId, WorkerId } from '@stormglass/core';
 import { describeStoreKey } from '@stormglass/runtime';
-import { json, refuseFailure } from '../http/answer.ts';
+import * as z from 'zod';
+import type { Cluster } from '../cluster/cluster.ts';
+import {
+  ADD_WORKER,
+  askAllMachines,
+  askMachine,
+  END_MACHINE,
+  END_WORKER,
+  homeOf,
+  LIST_WORKERS,
+  machineIdsOf,
+  selfOf,
+} from '../cluster/machine-calls.ts';
+import { type HttpAnswer, json, refuseFailure } from '../http/answer.ts';
 import { endpoint, type Endpoint, queryEndpoint } from '../http/endpoint.ts';
 import { cursorOf, keyOf, keyPageQuery } from '../http/key-page-query.ts';
 import { clusterStatusIn } from '../spaces/cluster-status.ts';
@@ -17,6 +36,84 @@ const noWorker = (worker: WorkerId): Failure => ({
   type: 'worker-not-found',
   detail: `There is no running worker ${worker}. GET /api/v1/cluster lists them.`,
 });
+
+const noMachine = (machine: MachineId): Failure => ({
+  type: 'machine-not-found',
+  detail: `There is no machine ${machine}. GET /api/v1/cluster lists them.`,
+});
+
+const NO_ENGINE: Failure = {
+  type: 'no-engine',
+  detail:
+    'This server is the only machine, and nothing could take over. Stop it with SIGTERM or Ctrl+C.',
+};
+
+/** Of the machines that answer and stay, the one with the fewest workers. */
+async function machineForWorker(cluster: Cluster): Promise<MachineId> {
+  const ready = cluster.machines?.view().machines.filter(({ state }) => state === 'ready') ?? [];
+  const [fewest] = [...(await askAllMachines(cluster, LIST_WORKERS, null))]
+    .filter(([machine]) => ready.some(({ id }) => id === machine))
+    .toSorted(([, a], [, b]) => a.length - b.length);
+  return fewest?.[0] ?? selfOf(cluster);
+}
+
+async function endWorker(
+  cluster: Cluster,
+  id: WorkerId,
+  how: 'drain' | 'kill',
+): Promise<HttpAnswer> {
+  const machine = homeOf(cluster, id);
+  if (machine === undefined) return refuseFailure(noWorker(id));
+  const isEnded = await askMachine(cluster, machine, END_WORKER, { id, how });
+  if (!isEnded.ok) return refuseFailure(isEnded.failure);
+  return isEnded.value
+    ? json(202, { id, state: how === 'drain' ? 'draining' : 'killed' })
+    : refuseFailure(noWorker(id));
+}
+
+const addWorker = (cluster: Cluster): Endpoint =>
+  queryEndpoint({
+    method: 'POST',
+    path: '/api/v1/cluster/workers',
+    tag,
+    summary: 'Add a worker',
+    description: 'It starts on `machine`; by default on the one with the fewest workers.',
+    query: z.object({ machine: z.string().max(8).optional() }),
+    answers: { 201: { description: 'It starts.', schema: workerChanged } },
+    problems: ['machine-not-found', 'unavailable'],
+    handle: async (_input, query) => {
+      const machine = query.machine ?? (await machineForWorker(cluster));
+      if (!machineIdsOf(cluster).includes(machine)) return refuseFailure(noMachine(machine));
+      const added = await askMachine(cluster, machine, ADD_WORKER, null);
+      if (!added.ok) return refuseFailure(added.failure);
+      if ('id' in added.value) return json(201, { id: added.value.id, state: 'starting' });
+      const detail = `The worker could not be started: ${added.value.error}`;
+      return refuseFailure({ type: 'unavailable', detail });
+    },
+  });
+
+const endMachine = (cluster: Cluster): Endpoint =>
+  queryEndpoint({
+    method: 'DELETE',
+    path: '/api/v1/cluster/machines/{id}',
+    tag,
+    summary: 'Stop a machine of the cluster, or kill it',
+    description:
+      'The machine hands over its storage nodes, finishes its runs and exits, as on SIGTERM. With ' +
+      '`signal=kill` its process ends at once, and the others take over when its lease has run out.',
+    query: z.object({ signal: z.enum(['term', 'kill']).default('term') }),
+    answers: { 202: { description: 'It stops.', schema: machineChanged } },
+    problems: ['machine-not-found', 'no-engine', 'unavailable'],
+    handle: async ({ param }, { signal }) => {
+      const id = param('id');
+      if (!machineIdsOf(cluster).includes(id)) return refuseFailure(noMachine(id));
+      if (cluster.machines === undefined) return refuseFailure(NO_ENGINE);
+      const ended = await askMachine(cluster, id, END_MACHINE, signal);
+      return ended.ok
+        ? json(202, { id, state: signal === 'kill' ? 'killed' : 'draining' })
+        : refuseFailure(ended.failure);
+    },
+  });
 
 const dropDamaged = ({ catalog }: ServerContext): Endpoint =>
   endpoint({
@@ -36,7 +133,7 @@ export const clusterStatusRoute = (context: ServerContext): Endpoint =>
     method: 'GET',
     path: '/api/v1/cluster',
     tag,
-    summary: 'Workers, storage nodes and schedulers',
+    summary: 'Machines, workers, storage nodes and schedulers',
     answers: { 200: { description: 'The cluster now.', schema: clusterStatus } },
     problems: ['unavailable'],
     handle: async () => json(200, await clusterStatusIn(context, context.spaces)),
@@ -58,8 +155,11 @@ export const cachedKeysRoute = ({ cluster }: ServerContext): Endpoint =>
     problems: ['worker-not-found', 'unavailable'],
     handle: async ({ param }, { cursor, ...query }) => {
       const id = param('id');
-      if (!cluster.supervisor.workers().some((worker) => worker.id === id))
-        return refuseFailure(noWorker(id));
+      const machine = homeOf(cluster, id);
+      if (machine === undefined) return refuseFailure(noWorker(id));
+      const workers = await askMachine(cluster, machine, LIST_WORKERS, null);
+      if (!workers.ok) return refuseFailure(workers.failure);
+      if (!workers.value.includes(id)) return refuseFailure(noWorker(id));
       const after = cursor === undefined ? undefined : keyOf(cursor);
       const listed = await cluster.gateway.listCache(id, { ...query, after });
       if (listed === undefined)
@@ -74,38 +174,17 @@ export const cachedKeysRoute = ({ cluster }: ServerContext): Endpoint =>
   });
 
 export function clusterRoutes(context: ServerContext): readonly Endpoint[] {
-  const { supervisor } = context.cluster;
+  const { cluster } = context;
   return [
-    endpoint({
-      method: 'POST',
-      path: '/api/v1/cluster/workers',
-      tag,
-      summary: 'Add a worker',
-      answers: { 201: { description: 'It starts.', schema: workerChanged } },
-      problems: ['unavailable'],
-      handle: () =>
-        supervisor.addWorker().then(
-          (id) => json(201, { id, state: 'starting' }),
-          (error: unknown) =>
-            refuseFailure({
-              type: 'unavailable',
-              detail: `The worker could not be started: ${String(error)}`,
-            }),
-        ),
-    }),
+    addWorker(cluster),
     endpoint({
       method: 'DELETE',
       path: workerPath,
       tag,
       summary: 'Drain a worker and stop it',
       answers: { 202: { description: 'It takes no new work.', schema: workerChanged } },
-      problems: ['worker-not-found'],
-      handle: ({ param }) => {
-        const id = param('id');
-        return supervisor.drainWorker(id)
-          ? json(202, { id, state: 'draining' })
-          : refuseFailure(noWorker(id));
-      },
+      problems: ['worker-not-found', 'unavailable'],
+      handle: ({ param }) => endWorker(cluster, param('id'), 'drain'),
     }),
     endpoint({
       method: 'POST',
@@ -115,14 +194,10 @@ export function clusterRoutes(context: ServerContext): readonly Endpoint[] {
       tag,
       summary: 'Kill the process of a worker (SIGKILL)',
       answers: { 202: { description: 'Killed.', schema: workerChanged } },
-      problems: ['worker-not-found'],
-      handle: ({ param }) => {
-        const id = param('id');
-        return supervisor.killWorker(id)
-          ? json(202, { id, state: 'killed' })
-          : refuseFailure(noWorker(id));
-      },
+      problems: ['worker-not-found', 'unavailable'],
+      handle: ({ param }) => endWorker(cluster, param('id'), 'kill'),
     }),
+    endMachine(cluster),
     dropDamaged(context),
   ];
 }

@@ -4,7 +4,8 @@
 import { readiness } from '@stormglass/contract';
 import * as z from 'zod';
 import type { SignIns } from '../access/sign-ins.ts';
-import { healthOfCluster, statusOfCluster } from '../cluster/cluster.ts';
+import { healthOfCluster } from '../cluster/cluster.ts';
+import { statusOfMachine } from '../cluster/machine-calls.ts';
 import type { Machines } from '../cluster/machines.ts';
 import { json, refuse } from '../http/answer.ts';
 import { endpoint, type Endpoint } from '../http/endpoint.ts';
@@ -84,7 +85,10 @@ export function healthRoutes(
       answers: { 200: { description: 'In its text format.' } },
       problems: [],
       handle: async () => {
-        const text = await metrics.read(await statusOfCluster(cluster), invocations.queued);
+        const text = await metrics.read(
+          await statusOfMachine(cluster, cluster.space),
+          invocations.queued,
+        );
         return { kind: 'text', status: 200, text, type: METRICS_TYPE };
       },
     }),

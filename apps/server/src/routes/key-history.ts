@@ -20,6 +20,7 @@ import {
   versionOf,
 } from '@stormglass/core';
 import type { Cluster } from '../cluster/cluster.ts';
+import { askAllMachines, LIST_WORKERS } from '../cluster/machine-calls.ts';
 import type { KeyVersions } from '../history/key-versions.ts';
 import type { pageQuery } from '../http/page-query.ts';
 import { targetField } from '../invocations/run-text.ts';
@@ -52,9 +53,11 @@ const unrecordedVersion = (capsule: Capsule, nowMs: number): KeyVersion => ({
 });
 
 /** The key's owner, the version in each cache, and the workers that did not answer in time. */
-async function locateKey({ gateway, supervisor }: Cluster, key: Key) {
+async function locateKey(cluster: Cluster, key: Key) {
+  const { gateway } = cluster;
+  const workers = [...(await askAllMachines(cluster, LIST_WORKERS, null)).values()].flat();
   const answers = await Promise.all(
-    supervisor.workers().map(async ({ id }) => ({ id, answer: await gateway.peek(id, key) })),
+    workers.map(async (id) => ({ id, answer: await gateway.peek(id, key) })),
   );
   return {
     owner: gateway.ownerOf(key),

@@ -25,6 +25,7 @@ const named = [
   ['post', '/api/v1/cluster/workers'],
   ['delete', '/api/v1/cluster/workers/{id}'],
   ['post', '/api/v1/cluster/workers/{id}/kill'],
+  ['delete', '/api/v1/cluster/machines/{id}'],
   ['get', '/metrics'],
 ] as const;
 

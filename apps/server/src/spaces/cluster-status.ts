@@ -3,7 +3,7 @@
  */
 import type { ClusterStatus } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
-import { statusOfCluster } from '../cluster/cluster.ts';
+import { statusOfCluster } from '../cluster/joint-status.ts';
 import type { SpaceDirectory } from './space-directory.ts';
 import type { SpaceServices } from './space-services.ts';
 
@@ -11,7 +11,7 @@ export async function clusterStatusIn(
   { cluster, invocations }: SpaceServices,
   spaces: SpaceDirectory,
 ): Promise<ClusterStatus> {
-  const status = await statusOfCluster(spaces.main.cluster, cluster.space);
+  const status = await statusOfCluster(spaces.main.cluster, cluster);
   const isMain = cluster === spaces.main.cluster;
   // A call can outlast its invocation. Such a call is shown in `main`, which only the owner reads.
   const isShown = (id: InvocationId): boolean =>
@@ -33,9 +33,11 @@ export async function clusterStatusIn(
       detail: `${type}: ask the owner of this server.`,
     }),
   );
-  const { startedAt, spares, storage, schedulers } = status;
+  const { startedAt, machines, epoch, generation, spares, storage, schedulers } = status;
   return {
     startedAt,
+    machines: machines?.map(({ address: _address, ...machine }) => machine),
+    ...(epoch !== undefined && { epoch, generation }),
     workers,
     spares,
     storage,

@@ -1,4 +1,4 @@
-/** `/api/v1/cluster`: the state of the cluster, and its workers. */
+/** `/api/v1/cluster`: the state of the cluster, its machines and its workers. */
 import {
   cachedKeyList,
   type CachedKeyPage,
@@ -6,6 +6,8 @@ import {
   clusterStatus,
   type DroppedRecords,
   droppedRecords,
+  type MachineChanged,
+  machineChanged,
   type WorkerChanged,
   workerChanged,
 } from '@stormglass/contract';
@@ -38,12 +40,15 @@ export const listCachedKeys = (
     schema: cachedKeyList,
   });
 
-/** Resolves while the new worker is still starting. */
+/** Resolves while the new worker is still starting. By default it goes to the machine with the fewest. */
 export const addWorker = (
   client: Client,
-  options?: RequestOptions,
+  { machine, ...options }: RequestOptions & { readonly machine?: string | undefined } = {},
 ): Promise<ApiResult<WorkerChanged>> =>
-  client.request('POST', '/api/v1/cluster/workers', { ...options, schema: workerChanged });
+  client.request('POST', `/api/v1/cluster/workers${queryText({ machine })}`, {
+    ...options,
+    schema: workerChanged,
+  });
 
 /** The worker takes no new work, and stops when its calls have ended. */
 export const drainWorker = (
@@ -60,6 +65,27 @@ export const killWorker = (
   options?: RequestOptions,
 ): Promise<ApiResult<undefined>> =>
   client.request('POST', `${path(worker)}/kill`, { ...options, schema: ignoredBody });
+
+const machinePath = (machine: string) => `/api/v1/cluster/machines/${segmentOf(machine)}`;
+
+/** The machine hands over its storage nodes, finishes its runs and exits, as on SIGTERM. */
+export const stopMachine = (
+  client: Client,
+  machine: string,
+  options?: RequestOptions,
+): Promise<ApiResult<MachineChanged>> =>
+  client.request('DELETE', machinePath(machine), { ...options, schema: machineChanged });
+
+/** The machine's process ends at once. The others take over when its lease has run out. */
+export const killMachine = (
+  client: Client,
+  machine: string,
+  options?: RequestOptions,
+): Promise<ApiResult<MachineChanged>> =>
+  client.request('DELETE', `${machinePath(machine)}?signal=kill`, {
+    ...options,
+    schema: machineChanged,
+  });
 
 /** Deletes the records that storage cannot read. Their contents are lost. */
 export const dropDamagedRecords = (

@@ -40,13 +40,16 @@ export const eventsOmitted = z.object({
 });
 
 /** The changes that only a cluster on an engine has. `id` is the machine, the storage node or `controller`. */
-export const machineChanges = [
+const machineChanges = [
   'machine-joined',
   'machine-left',
   'machine-lost',
   'storage-moved',
   'controller-moved',
 ] as const;
+
+export const isMachineChange = (change: string): boolean =>
+  machineChanges.some((one) => one === change);
 
 export const clusterChanged = z.object({
   kind: z.literal('cluster.changed'),

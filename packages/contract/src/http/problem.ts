@@ -72,6 +72,7 @@ export const problemTypes = {
   'key-not-found': { status: 404, title: 'There is no such key' },
   'worker-not-found': { status: 404, title: 'There is no such worker' },
   'machine-not-found': { status: 404, title: 'There is no such machine' },
+  'no-engine': { status: 409, title: 'This server is not a machine of a cluster' },
   'lesson-not-found': { status: 404, title: 'There is no such lesson' },
   'lesson-untrue': { status: 400, title: 'The lesson has a mistake or states something untrue' },
   'space-not-found': { status: 404, title: 'There is no such space' },

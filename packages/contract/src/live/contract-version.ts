@@ -1,3 +1,4 @@
+import { isMachineChange } from '../events/other-events.ts';
 import type { EventKind } from '../events/runtime-event.ts';
 
 /**
@@ -49,6 +50,10 @@ export const versionOfKind: Readonly<Record<EventKind, number>> = {
   'cluster.changed': 4,
   'plan.made': 5,
 };
+
+/** The version that added a `change` of `cluster.changed`. */
+export const versionOfChange = (change: string): number =>
+  isMachineChange(change) ? 14 : versionOfKind['cluster.changed'];
 
 /** Whether the server that sent this `hello` serves the version that this code was built with. */
 export const isSupportedContract = ({

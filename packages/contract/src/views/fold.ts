@@ -3,7 +3,7 @@
  * wins, and late records of an earlier one change nothing. `RunCursor` drives it for the editor and Step;
  * `foldClusterView` drives it for the server's image and the live view, and adds workers and storage.
  */
-import { type NodeId, setOwn } from '@stormglass/core';
+import { machineOfWorker, type NodeId, setOwn } from '@stormglass/core';
 import type { EventKind, EventRecord } from '../events/runtime-event.ts';
 import { coversVersion } from '../values/version-vector.ts';
 import {
@@ -378,6 +378,18 @@ export function countMerges(view: ClusterView, id: string, count: number): Clust
   return { ...view, storages: { ...view.storages, [id]: { id, merges } } };
 }
 
+/** A machine that has gone reports neither the end of its workers nor that of its runs. */
+function withoutMachine(view: ClusterView, machine: string): ClusterView {
+  const isThere = (worker: string | undefined): boolean =>
+    worker !== undefined && machineOfWorker(worker) === machine;
+  const invocations = view.invocations.filter(
+    ({ status, nodes }) =>
+      status !== 'running' || !Object.values(nodes).some(({ worker }) => isThere(worker)),
+  );
+  const workers = Object.entries(view.workers).filter(([id]) => !isThere(id));
+  return { ...view, invocations, workers: Object.fromEntries(workers) };
+}
+
 function changeCluster(view: ClusterView, record: RecordOf<'cluster.changed'>): ClusterView {
   const { change, id } = record;
   switch (change) {
@@ -398,13 +410,14 @@ function changeCluster(view: ClusterView, record: RecordOf<'cluster.changed'>): 
       const rest = Object.entries(view.storages).filter(([other]) => other !== id);
       return { ...view, storages: Object.fromEntries(rest) };
     }
+    case 'machine-left':
+    case 'machine-lost':
+      return withoutMachine(view, id);
     case 'function-registered':
     case 'function-deleted':
     case 'dag-registered':
     case 'dag-deleted':
     case 'machine-joined':
-    case 'machine-left':
-    case 'machine-lost':
     case 'storage-moved':
     case 'controller-moved':
       return view;

@@ -58,6 +58,7 @@ const problemSlugs = [
   'key-not-found',
   'worker-not-found',
   'machine-not-found',
+  'no-engine',
   'lesson-not-found',
   'lesson-untrue',
   'space-not-found',

@@ -236,6 +236,26 @@ export class ClusterCalls {
       replies.map(({ id, usage }) => ({ id, ...must(usage.get(space), 'it was asked for') }));
   }
 
+  async usageOfNodes(
+    space: SpaceId,
+    nodes: readonly StorageId[],
+    timeoutMs: number,
+  ): Promise<NodeUsage[]> {
+    const ask = (id: StorageId): Promise<NodeUsage[]> =>
+      new Promise((resolve) => {
+        const onReply = (reply: GatewayReply): void => {
+          const usage = reply.type === 'storage.usage-result' ? reply.usage.get(space) : undefined;
+          resolve(usage === undefined ? [] : [{ id, ...usage }]);
+        };
+        const message = { type: 'storage.usage' as const, ...this.envelope(), spaces: [space] };
+        this.#requests.send(storageAddress(id), message, onReply, {
+          timeoutMs,
+          onTimeout: () => resolve([]),
+        });
+      });
+    return (await Promise.all(nodes.map(ask))).flat();
+  }
+
   #ownerOf(key: Key): string {
     return storageAddress(this.ring.ownerOf('user', key));
   }

@@ -2,7 +2,14 @@
  * The gateway role: turns an application's calls into messages, and the replies into promises. A write that
  * it reports as successful is durable. Pending requests are lost with the process.
  */
-import { assert, isSpaceId, MAIN_SPACE, type SpaceId, type WorkerId } from '@stormglass/core';
+import {
+  assert,
+  isSpaceId,
+  MAIN_SPACE,
+  type SpaceId,
+  type StorageId,
+  type WorkerId,
+} from '@stormglass/core';
 import type { Role } from '../ports/transport.ts';
 import { CLIENT, SCHEDULER } from '../protocol/address.ts';
 import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
@@ -61,6 +68,15 @@ export class Gateway extends SpaceGateway implements Role {
 
   async usageByNode(space: SpaceId): Promise<readonly NodeUsage[]> {
     return (await this.#calls.usage([space]))(space);
+  }
+
+  /** Leaves out the nodes that do not answer in time. */
+  usageOfNodes(
+    space: SpaceId,
+    nodes: readonly StorageId[],
+    timeoutMs: number,
+  ): Promise<readonly NodeUsage[]> {
+    return this.#calls.usageOfNodes(space, nodes, timeoutMs);
   }
 
   async usageOf(space: SpaceId): Promise<SpaceUsage> {

@@ -1,0 +1,86 @@
+/**
+ * The status of the whole cluster, joined from those of its machines.
+ */
+import type { ClusterStatus, Condition, MachineStatus } from '@stormglass/contract';
+import type { MachineId, StorageId } from '@stormglass/core';
+import { CONTROLLER } from '@stormglass/runtime';
+import type { Cluster } from './cluster.ts';
+import {
+  askAllMachines,
+  GET_STATUS,
+  type OwnStatus,
+  selfOf,
+  statusOfMachine,
+} from './machine-calls.ts';
+import { releaseOf } from './release.ts';
+
+type NodeStatus = ClusterStatus['storage'][number];
+
+/** By space, what each storage node has said last. It stands in while the node moves. */
+const lastUsage = new WeakMap<Cluster, Map<StorageId, NodeStatus>>();
+
+/** One condition of each type. It names its machines, unless all have it. */
+function conditionsOf(parts: ReadonlyMap<MachineId, OwnStatus>): Condition[] {
+  const all = [...parts].flatMap(([machine, { conditions = [] }]) =>
+    conditions.map((condition) => ({ machine, ...condition })),
+  );
+  return Array.from(
+    Map.groupBy(all, ({ type }) => type),
+    ([type, found]) => {
+      const where = found.map(({ machine }) => machine).join(', ');
+      const detail = found[0]?.detail ?? '';
+      return { type, detail: found.length === parts.size ? detail : `${where}: ${detail}` };
+    },
+  );
+}
+
+function onlyMachine(id: MachineId, { workers }: OwnStatus): MachineStatus {
+  const executors = workers.flatMap((worker) => worker.executors);
+  const used = executors.reduce((sum, { utilisation }) => sum + utilisation, 0);
+  const busy = used / Math.max(1, executors.length);
+  return { id, state: 'ready', isController: true, release: releaseOf(), busy };
+}
+
+/** @param inSpace the space whose keys and bytes the storage nodes report */
+export async function statusOfCluster(main: Cluster, inSpace: Cluster): Promise<ClusterStatus> {
+  const { machines, ring } = main;
+  if (machines === undefined) {
+    const own = await statusOfMachine(main, inSpace.space);
+    return { ...own, machines: [onlyMachine(selfOf(main), own)] };
+  }
+  const answers = await askAllMachines(main, GET_STATUS, inSpace.space);
+  // The membership may have changed while the machines were asked.
+  const view = machines.view();
+  const parts = new Map([...answers].filter(([id]) => view.machines.some((one) => one.id === id)));
+  const all = [...parts.values()];
+  const usage = lastUsage.get(inSpace) ?? new Map<StorageId, NodeStatus>();
+  lastUsage.set(inSpace, usage);
+  for (const node of all.flatMap(({ storage }) => storage)) usage.set(node.id, node);
+  const conditions = conditionsOf(parts);
+  const { failedStarts } = all.find((part) => part.failedStarts !== undefined) ?? {};
+  return {
+    startedAt: new Date(main.startedAtMs).toISOString(),
+    machines: view.machines.map(({ id, address, state, release, busy }) => ({
+      id,
+      address,
+      state,
+      isController: view.holders.get(CONTROLLER)?.machine === id,
+      release,
+      busy,
+      ...(!parts.has(id) && state !== 'joining' && { isSilent: true }),
+    })),
+    epoch: view.epoch,
+    generation: view.generation,
+    engine: machines.engine(),
+    workers: all.flatMap(({ workers }) => workers),
+    spares: all.flatMap(({ spares }) => spares),
+    ...(failedStarts !== undefined && { failedStarts }),
+    ...(conditions.length > 0 && { conditions }),
+    storage: ring.nodes.map((id) => {
+      const { keys = 0, bytes = 0 } = usage.get(id) ?? {};
+      const holder = view.holders.get(id);
+      return { id, ...holder, ringShare: ring.shareOf(id), keys, bytes, tier: 'disk' };
+    }),
+    schedulers: all.flatMap(({ schedulers }) => schedulers),
+  };
+}

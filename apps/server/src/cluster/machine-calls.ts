@@ -1,0 +1,193 @@
+/**
+ * What the controller asks of one machine: its status, and changes of its workers and of its process. A
+ * server without an engine is the machine `m1`, and asks itself in the same way.
+ */
+import { clusterStatus } from '@stormglass/contract';
+import {
+  type Failure,
+  fail,
+  type MachineId,
+  machineIdOf,
+  machineOfWorker,
+  succeed,
+  type Result,
+  type SpaceId,
+  type StorageId,
+  type WorkerId,
+} from '@stormglass/core';
+import { nodeTimers, PeerUnreachable } from '@stormglass/node';
+import * as z from 'zod';
+import { type Cluster, healthOfCluster } from './cluster.ts';
+
+/** People watch the status when a machine hangs, so it does not wait for that one. */
+const STATUS_WAIT_MS = 750;
+/** A storage node that is moving, or whose machine has no lease, does not answer. */
+const USAGE_WAIT_MS = 250;
+const CHANGE_WAIT_MS = 3_000;
+/** Longer than a worker process may take to start. */
+const START_WAIT_MS = 60_000;
+
+interface MachineCall<Request, Answer> {
+  readonly topic: string;
+  readonly request: z.ZodType<Request>;
+  readonly answer: z.ZodType<Answer>;
+  readonly waitMs: number;
+  readonly handle: (cluster: Cluster, request: Request) => Answer | Promise<Answer>;
+}
+
+const machineCall = <Request, Answer>(
+  call: MachineCall<Request, Answer>,
+): MachineCall<Request, Answer> => call;
+
+export const selfOf = ({ machines }: Cluster): MachineId => machines?.self ?? machineIdOf(1);
+
+export const machineIdsOf = (cluster: Cluster): readonly MachineId[] =>
+  cluster.machines?.view().machines.map(({ id }) => id) ?? [selfOf(cluster)];
+
+/** The machine that would have a worker of this name; `undefined` if that is no member. */
+export function homeOf(cluster: Cluster, worker: WorkerId): MachineId | undefined {
+  if (cluster.machines === undefined) return selfOf(cluster);
+  return machineIdsOf(cluster).find((id) => id === machineOfWorker(worker));
+}
+
+export function heldNodesOf({ machines, ring }: Cluster): readonly StorageId[] {
+  if (machines === undefined) return ring.nodes;
+  const { holders } = machines.view();
+  return ring.nodes.filter((id) => holders.get(id)?.machine === machines.self);
+}
+
+const ownStatus = clusterStatus.omit({ machines: true, engine: true });
+/** One machine's part of the cluster's status. `storage` has the nodes that it holds, if they answer. */
+export type OwnStatus = z.infer<typeof ownStatus>;
+
+/** Asks no other machine. @param space the space whose keys and bytes the storage nodes report */
+export async function statusOfMachine(cluster: Cluster, space: SpaceId): Promise<OwnStatus> {
+  const { client, ring, machines } = cluster;
+  const machine = selfOf(cluster);
+  const health = await healthOfCluster(cluster);
+  const [shares, { running, waiting, completed }] = await Promise.all([
+    machines === undefined
+      ? client.usageByNode(space)
+      : client.usageOfNodes(space, heldNodesOf(cluster), USAGE_WAIT_MS),
+    client.schedulerStatus(),
+  ]);
+  const scheduler = machines === undefined ? 'scheduler' : `scheduler/${machine}`;
+  return {
+    ...health,
+    workers: health.workers.map((worker) => ({ ...worker, machine })),
+    spares: health.spares.map((spare) => ({ ...spare, machine })),
+    storage: shares.map(({ id, keys, bytes }) => ({
+      id,
+      machine,
+      ringShare: ring.shareOf(id),
+      keys,
+      bytes,
+      tier: 'disk',
+    })),
+    schedulers: [{ id: scheduler, machine, running, waiting, completed }],
+  };
+}
+
+export const GET_STATUS = machineCall({
+  topic: 'machine.status',
+  request: z.string(),
+  answer: ownStatus,
+  waitMs: STATUS_WAIT_MS,
+  handle: statusOfMachine,
+});
+
+export const LIST_WORKERS = machineCall({
+  topic: 'machine.workers',
+  request: z.null(),
+  answer: z.array(z.string()),
+  waitMs: STATUS_WAIT_MS,
+  handle: ({ supervisor }) => supervisor.workers().map(({ id }) => id),
+});
+
+export const ADD_WORKER = machineCall({
+  topic: 'machine.add-worker',
+  request: z.null(),
+  answer: z.union([z.object({ id: z.string() }), z.object({ error: z.string() })]),
+  waitMs: START_WAIT_MS,
+  handle: ({ supervisor }) =>
+    supervisor.addWorker().then(
+      (id) => ({ id }),
+      (error: unknown) => ({ error: String(error) }),
+    ),
+});
+
+/** Answers whether the machine has such a worker. */
+export const END_WORKER = machineCall({
+  topic: 'machine.end-worker',
+  request: z.object({ id: z.string(), how: z.enum(['drain', 'kill']) }),
+  answer: z.boolean(),
+  waitMs: CHANGE_WAIT_MS,
+  handle: ({ supervisor }, { id, how }) =>
+    how === 'drain' ? supervisor.drainWorker(id) : supervisor.killWorker(id),
+});
+
+export const END_MACHINE = machineCall({
+  topic: 'machine.end',
+  request: z.enum(['term', 'kill']),
+  answer: z.null(),
+  waitMs: CHANGE_WAIT_MS,
+  handle: ({ machines }, signal) => {
+    if (signal === 'kill') machines?.kill();
+    else machines?.stop();
+    return null;
+  },
+});
+
+/** Answers the controller's calls from now on. */
+export function serveMachineCalls(cluster: Cluster): void {
+  const serve = <Request, Answer>({ topic, request, handle }: MachineCall<Request, Answer>) =>
+    cluster.machines?.peers.serve(topic, (body) => handle(cluster, request.parse(body)));
+  serve(GET_STATUS);
+  serve(LIST_WORKERS);
+  serve(ADD_WORKER);
+  serve(END_WORKER);
+  serve(END_MACHINE);
+}
+
+const silence = (machine: MachineId): Failure => ({
+  type: 'unavailable',
+  detail: `The machine ${machine} does not answer. If it has died, the others will end it within seconds.`,
+});
+
+/** Fails as `unavailable` if the machine does not answer in time. It may have acted all the same. */
+export async function askMachine<Request, Answer>(
+  cluster: Cluster,
+  machine: MachineId,
+  call: MachineCall<Request, Answer>,
+  request: Request,
+): Promise<Result<Answer>> {
+  const { machines } = cluster;
+  if (machines === undefined || machine === machines.self)
+    return succeed(await call.handle(cluster, request));
+  const timeout = Promise.withResolvers<never>();
+  const cancel = nodeTimers.after(call.waitMs, () => timeout.reject(new PeerUnreachable()));
+  try {
+    const asked = machines.peers.call(machine, call.topic, request);
+    return succeed(call.answer.parse(await Promise.race([asked, timeout.promise])));
+  } catch (error) {
+    if (error instanceof PeerUnreachable) return fail(silence(machine));
+    throw error;
+  } finally {
+    cancel();
+  }
+}
+
+/** The answers of the machines that give one in time, in the order of their numbers. */
+export async function askAllMachines<Request, Answer>(
+  cluster: Cluster,
+  call: MachineCall<Request, Answer>,
+  request: Request,
+): Promise<ReadonlyMap<MachineId, Answer>> {
+  const answers = await Promise.all(
+    machineIdsOf(cluster).map(async (id) => {
+      const answer = await askMachine(cluster, id, call, request);
+      return answer.ok ? [[id, answer.value] as const] : [];
+    }),
+  );
+  return new Map(answers.flat());
+}
