@@ -117,6 +117,8 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
   await sdk.listCachedKeys(client, 'w1');
   await sdk.drainWorker(client, 'w1');
   await sdk.killWorker(client, 'w2');
+  for (const route of [sdk.stopMachine, sdk.killMachine])
+    expect(await route(client, 'm1')).toMatchObject({ problem: { type: 'no-engine' } });
 }
 
 test('with a token the client reaches every published operation and the stream', async () => {
@@ -132,7 +134,8 @@ test('with a token the client reaches every published operation and the stream',
       async request(method, path, request) {
         called.push(`${method} ${path.split('?')[0]}`);
         const result = await client.request(method, path, request);
-        expect(result, `${method} ${path}`).not.toHaveProperty('problem');
+        if (!path.includes('/machines/'))
+          expect(result, `${method} ${path}`).not.toHaveProperty('problem');
         return result;
       },
     };

@@ -15,8 +15,9 @@ test('odd requests get answers that fit their schemas, and stall nobody @long', 
     onFinding: (one) => findings.push(one),
   });
   expect(findings).toEqual([]);
-  // Nobody can join a server without a token.
+  // Nobody can join a server without a token, and a single server refuses to stop.
   expect([...report.unreached]).toEqual([
+    'DELETE /api/v1/cluster/machines/{id}',
     'GET /api/v1/events',
     'PUT /api/v1/me/link',
     'PATCH /api/v1/people/{id}',

@@ -167,6 +167,7 @@ export class ValidRequests {
         return { id: (await run).body.invocation };
       }
       case 'cluster':
+        if (path.includes('/machines')) return { id: 'm1' };
         return {
           id: (await api.http.send<{ id: string }>('POST', '/api/v1/cluster/workers')).body.id,
         };

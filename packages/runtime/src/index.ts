@@ -41,7 +41,7 @@ export {
 export { LinkDecoder, LinkEncoder, type LinkSide } from './link/link-codec.ts';
 export type { LinkLimits } from './link/link-limits.ts';
 export { FrameParts } from './link/session-parts.ts';
-export type { ClusterView } from './membership/cluster-view.ts';
+export type { ClusterView, MachineView } from './membership/cluster-view.ts';
 export { type EngineMeter, EngineStores } from './membership/engine-stores.ts';
 export { diskCodecs, type DiskCodecs } from './memory/disk-codecs.ts';
 export { type MemoryEngine, memoryEngine } from './memory/memory-engine.ts';

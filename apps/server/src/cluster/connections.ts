@@ -25,7 +25,7 @@ export interface MachineConnections {
   readonly links: MachineLinks;
   /** `host:port`, as the other machines dial this one. */
   readonly address: string;
-  readonly engineStatus: () => EngineStatus;
+  readonly engineStatus: () => Omit<EngineStatus, 'saveMs'>;
   readonly close: () => Promise<void>;
 }
 
@@ -59,7 +59,7 @@ export async function connectMachine(
     address: settings.address ?? `${isIPv6(dialled) ? `[${dialled}]` : dialled}:${links.port}`,
     engineStatus: () => {
       const { version, standbys } = engine.status();
-      return { kind: 'postgres', version, standbys, saveMs: 0 };
+      return { kind: 'postgres', version, standbys };
     },
     close: async () => {
       clearInterval(watching);

@@ -4,20 +4,19 @@
  */
 import { hash, randomBytes } from 'node:crypto';
 import { EventEmitter } from 'node:events';
-import { readFileSync } from 'node:fs';
 import { MAIN_SPACE } from '@stormglass/core';
 import { EngineClock, startMemoryTrimmer } from '@stormglass/node';
 import {
   type ClusterView,
   CONTROLLER,
   createMachine,
+  type EngineMeter,
   type Machine,
   type MachineEnd,
   type ReadyMachine,
   type Store,
 } from '@stormglass/runtime';
 import type { Logger } from 'pino';
-import * as z from 'zod';
 import { CannotStart } from '../config/cannot-start.ts';
 import type { Config, EngineConfig } from '../config/config.ts';
 import { Conditions } from '../data/conditions.ts';
@@ -28,11 +27,15 @@ import type { Cluster, ValueChanges } from './cluster.ts';
 import { connectMachine, type MachineConnections } from './connections.ts';
 import { foundGeneration, readFounding } from './founding.ts';
 import { Incarnations } from './incarnations.ts';
+import { serveMachineCalls } from './machine-calls.ts';
+import { emitMachineChanges } from './machine-events.ts';
 import { MachineEnded, type Machines } from './machines.ts';
+import { releaseOf } from './release.ts';
 import { addWorkers, RoleHost } from './role-host.ts';
 
 const LINK_KEY_BYTES = 32;
-const PACKAGE_FILE = new URL('../../../../package.json', import.meta.url);
+/** Time for the answer to a request to kill this machine, which may have to pass two machines. */
+const KILL_DELAY_MS = 100;
 
 export interface EngineCluster {
   /** With this machine's own store and its own events. */
@@ -51,6 +54,7 @@ export interface EngineClusterOptions {
   readonly config: Config;
   readonly settings: EngineConfig;
   readonly logger: Logger;
+  readonly meter: EngineMeter & { readonly saveMs: () => number };
   /** Somebody has asked this machine to stop in order. */
   readonly onStop: () => void;
   /** This machine is no member any more, and its process has to end. */
@@ -68,9 +72,6 @@ interface Parts {
   readonly onController: (store: Store) => void;
 }
 
-const releaseOf = (): string =>
-  z.object({ version: z.string() }).parse(JSON.parse(readFileSync(PACKAGE_FILE, 'utf8'))).version;
-
 function makeMachine(options: EngineClusterOptions, parts: Parts): Machine {
   const { config, settings, logger } = options;
   const { connections, clock, conditions, host, changes } = parts;
@@ -78,6 +79,7 @@ function makeMachine(options: EngineClusterOptions, parts: Parts): Machine {
     ...host.roleOptions,
     roles: host.hub.transport,
     engine: connections.engine,
+    meter: options.meter,
     network: connections.links,
     address: connections.address,
     release: releaseOf(),
@@ -165,9 +167,10 @@ async function startOn(
     controller: () => machine.view().holders.get(CONTROLLER)?.machine,
     hasLease: machine.hasLease,
     peers: connections.links,
-    engine: connections.engineStatus,
+    engine: () => ({ ...connections.engineStatus(), saveMs: options.meter.saveMs() }),
     isStopping: () => isStopping,
     stop: options.onStop,
+    kill: () => setTimeout(() => process.kill(process.pid, 'SIGKILL'), KILL_DELAY_MS),
   };
   const cluster: EngineCluster['cluster'] = {
     ...(await readFounding(founding, generation)),
@@ -194,6 +197,8 @@ async function startOn(
       await connections.close();
     },
   };
+  serveMachineCalls(cluster);
+  emitMachineChanges(machines, (change) => host.hub.events.emit(change));
   return {
     cluster,
     whenController: controller.promise.then((store) => ({ ...cluster, ownStore: store })),

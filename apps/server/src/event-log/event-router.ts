@@ -3,7 +3,7 @@
  * holes and a busy space evicts only its own events. Changes of workers and machines go to every log.
  */
 import { isMachineChange, logEntry, type LogEntry } from '@stormglass/contract';
-import { machineOfWorker, type SpaceId } from '@stormglass/core';
+import type { SpaceId } from '@stormglass/core';
 import type { EventLog } from './event-log.ts';
 
 export class EventRouter {
@@ -44,11 +44,7 @@ export class EventRouter {
   #share(entry: LogEntry): void {
     const event = entry.event();
     let shared = entry;
-    if (event.kind === 'cluster.changed' && isMachineChange(event.change)) {
-      const hasGone = event.change === 'machine-left' || event.change === 'machine-lost';
-      for (const id of hasGone ? this.#machines.keys() : [])
-        if (id.startsWith('w') && machineOfWorker(id) === event.id) this.#machines.delete(id);
-    } else if (event.kind === 'cluster.changed') {
+    if (event.kind === 'cluster.changed' && !isMachineChange(event.change)) {
       const { kind, change, id } = event;
       if (!/^(?:worker|storage)-/u.test(change)) return;
       // The detail is left out, because the reason for a crash may name a function and its run.

@@ -92,6 +92,19 @@ test('kinds newer than the viewer are gaps without an image, unless it asks for 
   expect(seqs(subscribe({ protocol: 5 }, 0)())).toEqual([1, 2, 3, 4, 5]);
 });
 
+test('so is a change of the machines, for a viewer from before there were any', () => {
+  const { log, subscribe } = makeLog(100);
+  const lost: RuntimeEvent = { kind: 'cluster.changed', change: 'machine-lost', id: 'm2' };
+  for (const event of [lost, joined('w1')]) log.append(logEntry(1, event));
+  const next = subscribe({ protocol: 13 }, 0);
+  expect([next(), next()]).toMatchObject([
+    { type: 'gap', from: 1, to: 1, newer: true },
+    { type: 'events', events: [{ seq: 2 }] },
+  ]);
+  expect(seqs(subscribe({ kinds: ['cluster.changed'] }, 0)())).toEqual([1, 2]);
+  expect(seqs(subscribe({ protocol: 14 }, 0)())).toEqual([1, 2]);
+});
+
 test('a long replay comes in frames of bounded size', () => {
   const { log, subscribe } = makeLog(5_000);
   for (let count = 0; count < RECORDS_IN_FRAME_MAX * 2 + 1; count += 1)

@@ -8,6 +8,7 @@ import type { DefinitionKind } from '../catalog/program.ts';
 import { statusOf, type InvocationRecord } from '../invocations/invocation-record.ts';
 import { clusterMetrics } from './cluster-metrics.ts';
 import { counter, Counts, Durations, histogram } from './exposition.ts';
+import { MachineMetrics } from './machine-metrics.ts';
 import { processMetrics } from './process-metrics.ts';
 
 export const METRICS_TYPE = 'text/plain; version=0.0.4; charset=utf-8';
@@ -31,6 +32,7 @@ const byName = (): LRUCache<string, Invocations> =>
   new LRUCache({ max: NAMES_MAX, memoMethod: () => new Invocations() });
 
 export class Metrics {
+  readonly machine = new MachineMetrics();
   readonly #all = new Invocations();
   readonly #of = { dag: byName(), function: byName() };
   readonly #failures = new Counts('type', [
@@ -114,6 +116,7 @@ export class Metrics {
         this.#forwarded,
       ),
       clusterMetrics(status, acceptedWaiting),
+      this.machine.read(),
     ].join('');
   }
 

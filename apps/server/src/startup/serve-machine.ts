@@ -20,13 +20,16 @@ const NOTICE_MS = 1_000;
 
 export async function serveMachine(
   server: Server,
-  options: ServeOptions & EngineClusterOptions,
+  options: ServeOptions & Omit<EngineClusterOptions, 'meter'>,
 ): Promise<Service> {
-  const { cluster, whenController, scratchFolder, nowMs, drain } =
-    await startEngineCluster(options);
+  const metrics = new Metrics();
+  const { cluster, whenController, scratchFolder, nowMs, drain } = await startEngineCluster({
+    ...options,
+    meter: metrics.machine,
+  });
   const { machines, client } = cluster;
   const { config, logger } = options;
-  const metrics = new Metrics();
+  metrics.machine.watch(machines);
   const router = new RequestRouter({
     server,
     machines,

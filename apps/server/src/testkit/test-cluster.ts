@@ -44,6 +44,8 @@ export interface TestCluster extends Cluster {
 interface TestClusterOptions {
   /** Default 1. With none, invocations wait at the scheduler until a worker is added. */
   readonly workers?: number;
+  /** The number of the first worker. Default 1. */
+  readonly firstWorker?: number;
   readonly eventCapacity?: number;
   /** Storage node, scheduler and gateway get each message a turn later, copied and parsed. */
   readonly isDistant?: boolean;
@@ -73,10 +75,10 @@ function inProcessSupervisor(
   { transport }: ServerHub,
   ports: Ports,
   client: Cluster['client'],
-  incarnation: number,
+  { incarnation, firstWorker }: { readonly incarnation: number; readonly firstWorker: number },
 ): Cluster['supervisor'] {
   const workers = new Map<WorkerId, ReturnType<typeof createWorkerRoles>>();
-  let lastNumber = 0;
+  let lastNumber = firstWorker - 1;
   const report = (worker: WorkerId, status: 'joined' | 'draining' | 'lost'): void =>
     transport.send(SCHEDULER, {
       type: 'scheduler.worker',
@@ -138,6 +140,7 @@ function inProcessSupervisor(
 /** The cluster is closed when the current test ends. */
 export async function startTestCluster({
   workers = 1,
+  firstWorker = 1,
   eventCapacity,
   isDistant = false,
   restarts,
@@ -165,7 +168,7 @@ export async function startTestCluster({
     },
     onDrained: (worker) => queueMicrotask(() => void supervisor.killWorker(worker)),
   });
-  const supervisor = inProcessSupervisor(hub, ports, roles.client, incarnation);
+  const supervisor = inProcessSupervisor(hub, ports, roles.client, { incarnation, firstWorker });
   const all = isDistant ? roles.all.map(distant) : roles.all;
   for (const role of all) transport.add(role);
   await roles.start();

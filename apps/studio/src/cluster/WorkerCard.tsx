@@ -21,9 +21,11 @@ import styles from './ClusterStrip.module.css';
 interface WorkerCardProps {
   readonly worker: WorkerRow;
   readonly canKill: boolean;
+  /** Leaves out the figures of its cache. */
+  readonly isCompact?: boolean;
 }
 
-export function WorkerCard({ worker, canKill }: WorkerCardProps) {
+export function WorkerCard({ worker, canKill, isCompact }: WorkerCardProps) {
   const { id, state, executors, keys, bytes, hitRate, reads } = worker;
   const mayKill = useHasRole('present');
   const [isAsking, setIsAsking] = useState(false);
@@ -39,6 +41,7 @@ export function WorkerCard({ worker, canKill }: WorkerCardProps) {
       data-testid={`worker-${id}`}
       data-state={state}
       data-stuck={worker.isStuck || undefined}
+      data-compact={isCompact}
       onClick={open}
     >
       <Link

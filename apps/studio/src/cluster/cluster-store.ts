@@ -1,6 +1,6 @@
 /**
  * Polls the cluster's status while the page is visible and connected: every few seconds, and at most once a
- * second when the stream reports activity or a call computes.
+ * second when the stream reports activity, a call computes or a machine comes or goes.
  */
 import { getCluster, isCurrent } from '@stormglass/client';
 import type { ClusterStatus, Problem } from '@stormglass/contract';
@@ -37,13 +37,17 @@ async function load(backend: Backend): Promise<ClusterStatus | undefined> {
   return response.ok ? response.value : undefined;
 }
 
+/** Whether something is shown that changes without an event, such as the time of a call that blocks its thread. */
+const isUnsettled = ({ workers, machines = [] }: ClusterStatus): boolean =>
+  workers.some(({ thread }) => thread !== 'free') ||
+  machines.some(({ state, isSilent }) => state !== 'ready' || isSilent === true);
+
 /** Follows the cluster until the returned function is called. */
 export function watchCluster(backend: Backend): () => void {
   let isWatching = true;
   const reload = async (): Promise<void> => {
     const status = await load(backend);
-    // A call that blocks its thread causes no events, and its time is shown.
-    if (isWatching && status?.workers.some(({ thread }) => thread !== 'free') === true) loadSoon();
+    if (isWatching && status !== undefined && isUnsettled(status)) loadSoon();
   };
   const loadSoon = throttle(RELOAD_INTERVAL_MS, () => void reload());
   loadSoon();

@@ -38,7 +38,9 @@ export function workerRowsOf(
 ): readonly WorkerRow[] {
   const reported = new Map((status?.workers ?? []).map((worker) => [worker.id, worker]));
   const streamed = new Map(Object.entries(view.workers));
-  const ids = new Set([...reported.keys(), ...streamed.keys()]);
+  // The stream remembers the workers of a lost machine as crashed, and nothing replaces those.
+  const isOnEngine = status?.epoch !== undefined;
+  const ids = new Set([...reported.keys(), ...(isOnEngine ? [] : streamed.keys())]);
   return [...ids]
     .filter((id) => streamed.get(id)?.status !== 'left' || reported.has(id))
     .toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }))

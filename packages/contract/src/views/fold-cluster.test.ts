@@ -345,3 +345,19 @@ test('a crashed worker runs nothing; when it joins again it starts anew', () => 
     hits: 0,
   });
 });
+
+test('the runs of a lost machine leave the picture, since nothing will report their end', () => {
+  const started = (id: string, on: string): RuntimeEvent => ({
+    ...{ kind: 'invocation.started', invocation: id, attempt: 1, dag: 'd', dagVersion: 1 },
+    ...{ consistency: 'lww', schedule: { a: { worker: on, executor: `${on}/e1` } } },
+  });
+  const lost: RuntimeEvent = { kind: 'cluster.changed', change: 'machine-lost', id: 'm2' };
+  const records = [started('on m1', 'w15'), started('on m2', 'w17'), lost].map(
+    (event, seq): EventRecord => ({ ...event, seq, at: seq }),
+  );
+  for (const view of [
+    follow(emptyClusterView, records),
+    foldClusterView(emptyClusterView, records),
+  ])
+    expect(view.invocations.map((run) => run.invocation)).toEqual(['on m1']);
+});

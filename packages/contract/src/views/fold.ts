@@ -378,16 +378,15 @@ export function countMerges(view: ClusterView, id: string, count: number): Clust
   return { ...view, storages: { ...view.storages, [id]: { id, merges } } };
 }
 
-/** A machine that has gone reports neither the end of its workers nor that of its runs. */
-function withoutMachine(view: ClusterView, machine: string): ClusterView {
+/** A machine that has gone does not report the end of its runs. */
+function withoutRunsOf(view: ClusterView, machine: string): ClusterView {
   const isThere = (worker: string | undefined): boolean =>
     worker !== undefined && machineOfWorker(worker) === machine;
   const invocations = view.invocations.filter(
     ({ status, nodes }) =>
       status !== 'running' || !Object.values(nodes).some(({ worker }) => isThere(worker)),
   );
-  const workers = Object.entries(view.workers).filter(([id]) => !isThere(id));
-  return { ...view, invocations, workers: Object.fromEntries(workers) };
+  return invocations.length === view.invocations.length ? view : { ...view, invocations };
 }
 
 function changeCluster(view: ClusterView, record: RecordOf<'cluster.changed'>): ClusterView {
@@ -412,7 +411,7 @@ function changeCluster(view: ClusterView, record: RecordOf<'cluster.changed'>): 
     }
     case 'machine-left':
     case 'machine-lost':
-      return withoutMachine(view, id);
+      return withoutRunsOf(view, id);
     case 'function-registered':
     case 'function-deleted':
     case 'dag-registered':

@@ -4,6 +4,7 @@
 import type { Failure, MachineId } from '@stormglass/core';
 import type { Gateway } from '../gateway/gateway.ts';
 import type { ClusterView } from '../membership/cluster-view.ts';
+import type { EngineMeter } from '../membership/engine-stores.ts';
 import type { Engine } from '../ports/engine.ts';
 import type { MachineNetwork } from '../ports/machine-network.ts';
 import type { Ports } from '../ports/ports.ts';
@@ -50,6 +51,7 @@ export interface MachineOptions extends Pick<
   /** Connects a role to `ports.transport`, and disconnects it. */
   readonly roles: { readonly add: (role: Role) => void; readonly remove: (at: Address) => void };
   readonly engine: Engine;
+  readonly meter?: EngineMeter | undefined;
   readonly network: MachineNetwork;
   readonly address: string;
   readonly release: string;

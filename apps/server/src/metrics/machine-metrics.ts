@@ -1,0 +1,78 @@
+/**
+ * The metrics that only a machine of a cluster has.
+ */
+import { CONTROLLER, type ClusterView, type EngineMeter } from '@stormglass/runtime';
+import type { Machines } from '../cluster/machines.ts';
+import { counter, Durations, gauge, histogram } from './exposition.ts';
+
+/** The median of a save is taken over this many. */
+const RECENT_SAVES = 101;
+
+const termsHeld = ({ holders }: ClusterView, { self }: Machines): readonly string[] =>
+  [...holders]
+    .filter(([store, { machine }]) => machine === self && store !== CONTROLLER)
+    .map(([store, { term }]) => `${store}.${term}`);
+
+export class MachineMetrics implements EngineMeter {
+  readonly #saves = new Durations();
+  readonly #recentMs: number[] = [];
+  #saved = 0;
+  #loads = 0;
+  #takeovers = 0;
+  #machines: Machines | undefined;
+
+  readonly onSave = (durationMs: number): void => {
+    this.#saves.add(durationMs / 1_000);
+    this.#recentMs[this.#saved % RECENT_SAVES] = durationMs;
+    this.#saved += 1;
+  };
+
+  readonly onLoad = (count: number): void => {
+    this.#loads += count;
+  };
+
+  /** The median duration of the recent saves; 0 before the first. */
+  readonly saveMs = (): number => {
+    const medianMs = this.#recentMs.toSorted((a, b) => a - b)[this.#recentMs.length >> 1] ?? 0;
+    return Math.round(medianMs * 100) / 100;
+  };
+
+  /** Call once the machine is ready. The nodes that it holds by then count as taken over. */
+  watch(machines: Machines): void {
+    this.#machines = machines;
+    this.#takeovers = termsHeld(machines.view(), machines).length;
+    machines.onChange((view, before) => {
+      const held = termsHeld(before, machines);
+      this.#takeovers += termsHeld(view, machines).filter((term) => !held.includes(term)).length;
+    });
+  }
+
+  read(): string {
+    const machines = this.#machines;
+    if (machines === undefined) return '';
+    const view = machines.view();
+    return [
+      gauge(
+        'stormglass_machines',
+        'Members of the cluster, as this machine knows them.',
+        view.machines.length,
+      ),
+      gauge(
+        'stormglass_storage_nodes_held',
+        'Storage nodes that this machine holds.',
+        termsHeld(view, machines).length,
+      ),
+      counter(
+        'stormglass_storage_takeovers_total',
+        'Storage nodes that this machine has begun to hold.',
+        this.#takeovers,
+      ),
+      histogram(
+        'stormglass_engine_save_duration_seconds',
+        'Statements that save batches in the engine.',
+        this.#saves.samples(),
+      ),
+      counter('stormglass_engine_loads_total', 'Records asked of the engine.', this.#loads),
+    ].join('');
+  }
+}
