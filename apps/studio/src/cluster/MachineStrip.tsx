@@ -123,7 +123,7 @@ function MachineCard({ machine, isLive, onEnd }: MachineCardProps) {
   const facts = [address, `${Math.round(busy * 100)} % busy`].filter(Boolean).join(', ');
   const button = (how: Ending['how'], text: string, isPossible: boolean) => (
     <Button
-      variant="quiet"
+      variant="plain"
       size="small"
       aria-label={`${text} machine ${id}`}
       data-testid={`${how}-${id}`}

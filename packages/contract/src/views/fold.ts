@@ -262,6 +262,18 @@ const imagedKinds: ReadonlySet<EventKind> = new Set<EventKind>([
 
 /** Returns `view` itself when nothing changes. A run is copied once, however many records it has. */
 export function foldClusterView(view: ClusterView, records: readonly EventRecord[]): ClusterView {
+  const end = records.find(isEndOfMachine);
+  if (end === undefined) return foldRecords(view, records);
+  const at = records.indexOf(end);
+  const before = foldRecords(view, records.slice(0, at));
+  return foldClusterView(withoutRunsOf(before, end.id), records.slice(at + 1));
+}
+
+const isEndOfMachine = (record: EventRecord): record is RecordOf<'cluster.changed'> =>
+  record.kind === 'cluster.changed' &&
+  (record.change === 'machine-left' || record.change === 'machine-lost');
+
+function foldRecords(view: ClusterView, records: readonly EventRecord[]): ClusterView {
   const folds = new Map<string, RunFold>();
   const changed = new Set<RunFold>();
   const foldOf = (record: EventRecord): RunFold | undefined => {
@@ -409,14 +421,13 @@ function changeCluster(view: ClusterView, record: RecordOf<'cluster.changed'>): 
       const rest = Object.entries(view.storages).filter(([other]) => other !== id);
       return { ...view, storages: Object.fromEntries(rest) };
     }
-    case 'machine-left':
-    case 'machine-lost':
-      return withoutRunsOf(view, id);
     case 'function-registered':
     case 'function-deleted':
     case 'dag-registered':
     case 'dag-deleted':
     case 'machine-joined':
+    case 'machine-left':
+    case 'machine-lost':
     case 'storage-moved':
     case 'controller-moved':
       return view;
