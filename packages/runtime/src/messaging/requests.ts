@@ -5,16 +5,18 @@
  * A request ends exactly once: by its first reply, by its time-out, or by `cancel` or `close`. A request
  * without `retryMs` and `timeoutMs` sets no timer.
  */
-import { InFlightMap } from '@stormglass/core';
+import { InFlightMap, type StorageId } from '@stormglass/core';
 import { firstRequest } from '../limits.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Cancel } from '../ports/timers.ts';
-import type { Address } from '../protocol/address.ts';
+import { type Address, storageAddress } from '../protocol/address.ts';
 import type { RoleMessage } from '../protocol/role-message.ts';
 
 interface RequestOptions {
   /** Sends the request again at this interval, under the same number. It must be idempotent. */
   readonly retryMs?: number;
+  /** With `retryMs`: the recipient of every try, for {@link Requests.resend}. `send` knows it anyway. */
+  readonly to?: Address;
   /** With `retryMs`: times out one interval after this many tries. Unlimited by default. */
   readonly triesMax?: number;
   /** Times out this long after the first try. */
@@ -25,6 +27,9 @@ interface RequestOptions {
 
 interface PendingRequest<Reply> {
   readonly onReply: (reply: Reply) => void;
+  readonly to: Address | undefined;
+  /** Sends the next try; absent if the request is not repeated. */
+  retry: (() => void) | undefined;
   cancelRetry: Cancel | undefined;
   cancelTimeout: Cancel | undefined;
 }
@@ -57,7 +62,9 @@ export class Requests<Reply> {
     if (options === undefined) {
       this.#add(message.request, onReply);
       transport.send(to, message);
-    } else this.start(message.request, () => transport.send(to, message), onReply, options);
+    } else {
+      this.start(message.request, () => transport.send(to, message), onReply, { ...options, to });
+    }
   }
 
   /**
@@ -68,10 +75,10 @@ export class Requests<Reply> {
     request: number,
     transmit: (tries: number) => void,
     onReply: (reply: Reply) => void,
-    { retryMs, triesMax = Infinity, timeoutMs, onTimeout }: RequestOptions = {},
+    { to, retryMs, triesMax = Infinity, timeoutMs, onTimeout }: RequestOptions = {},
   ): void {
     const { timers } = this.#ports;
-    const pending = this.#add(request, onReply);
+    const pending = this.#add(request, onReply, to);
     const timeOut = (): void => {
       this.cancel(request);
       onTimeout?.();
@@ -85,8 +92,20 @@ export class Requests<Reply> {
       }
       transmit(tries);
     };
+    if (retryMs !== undefined && triesMax === Infinity) pending.retry = tryOnce;
     if (timeoutMs !== undefined) pending.cancelTimeout = timers.after(timeoutMs, timeOut);
     tryOnce();
+  }
+
+  /** Sends the next try of each request to one of these storage nodes now. */
+  resend(nodes: readonly StorageId[]): void {
+    const addresses = new Set<Address | undefined>(nodes.map(storageAddress));
+    for (const request of this.pendingNumbers()) {
+      const pending = this.#pending.get(request);
+      if (pending?.retry === undefined || !addresses.has(pending.to)) continue;
+      pending.cancelRetry?.();
+      pending.retry();
+    }
   }
 
   /** Ends the request and runs its `onReply`. Returns false for a late, repeated or unknown reply. */
@@ -115,8 +134,14 @@ export class Requests<Reply> {
     for (const request of this.#pending.keys()) this.#remove(request);
   }
 
-  #add(request: number, onReply: (reply: Reply) => void): PendingRequest<Reply> {
-    const pending = { onReply, cancelRetry: undefined, cancelTimeout: undefined };
+  #add(request: number, onReply: (reply: Reply) => void, to?: Address): PendingRequest<Reply> {
+    const pending = {
+      onReply,
+      to,
+      retry: undefined,
+      cancelRetry: undefined,
+      cancelTimeout: undefined,
+    };
     this.#pending.set(request, pending);
     return pending;
   }

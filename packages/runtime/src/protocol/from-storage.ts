@@ -6,7 +6,7 @@ import { capsuleOrAbsent, dependencies, vectorClock } from './values/capsule.ts'
 import { failure } from './values/failure.ts';
 import { invocationAnswer, idempotentResult } from './values/request-identity.ts';
 import { keyedCapsule } from './values/packed-writes.ts';
-import { keyspace } from './to-storage.ts';
+import { keyspace, term } from './to-storage.ts';
 
 const getResult = z.object({
   type: z.literal('storage.get-result'),
@@ -49,6 +49,7 @@ const writeResult = z.object({
   failure: failure.optional(),
   /** Another invocation's answer for the same idempotency key. The commit was not applied. */
   earlier: invocationAnswer.optional(),
+  term,
 });
 
 const recallResult = z.object({

@@ -14,6 +14,7 @@
  *     The gateway gets registry, usage, status and writer families by messages, and discards answers by one.
  *     An executor asks with `scheduler.effect` before a call sends its first message.
  * 18: machines. `welcome` and `ping` may carry the time of the engine.
+ *     A storage node takes over with `storage.reopen` and `cache.roll-call`; its messages name its term.
  */
 export const PROTOCOL_VERSION = 18;
 

@@ -161,7 +161,19 @@ const cacheRenew = z.object({
   attempts: z.array(z.object({ invocation: z.string(), attempt: z.number() })),
 });
 
+/**
+ * A storage node has begun a term and knows none of this cache's keys. The cache reports them under the given
+ * registration, and then answers with `storage.present`.
+ */
+const cacheRollCall = z.object({
+  type: z.literal('cache.roll-call'),
+  from: z.string(),
+  term: z.number(),
+  registration: z.number(),
+});
+
 export const toCache = [
+  cacheRollCall,
   cacheRenew,
   cacheGet,
   cachePin,

@@ -227,7 +227,15 @@ const schedulerAttempts = z.object({
   attempts: z.array(z.object({ invocation: z.string(), attempt: z.number() })),
 });
 
+/** Requests the caches of the scheduler's live workers. Answered with `storage.caches`. */
+const schedulerListCaches = z.object({
+  type: z.literal('scheduler.list-caches'),
+  request: z.number(),
+  from: z.string(),
+});
+
 export const toScheduler = [
+  schedulerListCaches,
   schedulerAttempts,
   schedulerSink,
   schedulerSession,

@@ -69,6 +69,9 @@ export type WriteCondition = z.infer<typeof writeCondition>;
 
 const conditions = z.map(z.string(), writeCondition).optional();
 
+/** The term of the sending storage node. The recipient ignores terms before the newest that it knows. */
+export const term = z.number().optional();
+
 /**
  * Joins capsules into keys that the recipient owns. Answered with `storage.write-result` once they are
  * durable. Idempotent.
@@ -83,6 +86,7 @@ const storageMerge = z.object({
   invocation: z.string().optional(),
   /** The id under which the writes were prepared, if they were. */
   commit: z.string().optional(),
+  term,
   trace: z.boolean(),
 });
 
@@ -110,6 +114,11 @@ const storagePrepare = z.object({
   from: z.string(),
   commit: z.string(),
   offers: z.array(kindOffer),
+  term,
+  /** The newest term of the recipient that the sender knows. A later one ignores the message. */
+  ownerTerm: z.number().optional(),
+  /** An earlier term of the recipient has made this promise, so it cannot be refused. */
+  isRestored: z.boolean().optional(),
 });
 
 /** Ends the promises of an aborted commit. Answered with `storage.write-result`. */
@@ -118,6 +127,41 @@ const storageRelease = z.object({
   request: z.number(),
   from: z.string(),
   commit: z.string(),
+  term,
+});
+
+/**
+ * The sender has begun a term (docs/protocol.md#take-over). Answered with `storage.reopened` once the sender
+ * has again made the promises that the recipient's commits count on.
+ */
+const storageReopen = z.object({
+  type: z.literal('storage.reopen'),
+  request: z.number(),
+  from: z.string(),
+  term: z.number(),
+  /** The ids of the recipient's parts of the commits that the sender will finish. */
+  recorded: z.array(z.string()),
+});
+
+const storageReopened = z.object({
+  type: z.literal('storage.reopened'),
+  request: z.number(),
+  from: z.string(),
+  term: z.number(),
+});
+
+/** Answers `scheduler.list-caches` with the caches' addresses. */
+const storageCaches = z.object({
+  type: z.literal('storage.caches'),
+  request: z.number(),
+  caches: z.array(z.string()),
+});
+
+/** Answers `cache.roll-call`: every key that the cache may serve is reported under this registration. */
+const storagePresent = z.object({
+  type: z.literal('storage.present'),
+  from: z.string(),
+  registration: z.number(),
 });
 
 /** Looks up an idempotency key. Answered with `storage.recall-result`. */
@@ -224,6 +268,10 @@ export const toStorage = [
   storageMerge,
   storagePrepare,
   storageRelease,
+  storageReopen,
+  storageReopened,
+  storageCaches,
+  storagePresent,
   storageCommit,
   storageRecall,
   storageScan,

@@ -15,12 +15,13 @@ import { RecentSet } from '../messaging/recent-set.ts';
 import { Requests } from '../messaging/requests.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Address } from '../ports/transport.ts';
-import { storageAddress } from '../protocol/address.ts';
+import { parseAddress, storageAddress } from '../protocol/address.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
 import type { InvocationAnswer } from '../protocol/values/request-identity.ts';
 import type { Pieces } from '../turns/pieces.ts';
 import type { CommitRecords } from './commit-records.ts';
 import { Commit, type CommitPart } from './commit.ts';
+import type { OpenWork } from './open-work.ts';
 import type { CommitRecord } from './records/commit-record.ts';
 import { type Merge, type PrepareRequest, prepareRequestOf } from './storage-requests.ts';
 import { diskBytesOf } from './write-admission.ts';
@@ -30,6 +31,9 @@ export interface CommitCoordinatorOptions {
   readonly id: StorageId;
   readonly incarnation: number;
   readonly ownerOf: (key: Key) => StorageId;
+  /** The newest term known of another node. */
+  readonly termOf: (node: Address) => number;
+  readonly work: OpenWork;
   readonly ports: Ports;
   readonly pieces: Pieces;
   readonly records: CommitRecords;
@@ -83,15 +87,16 @@ export class CommitCoordinator {
       writes,
       identityKey: idempotentResult?.identity.key,
     };
-    const { ownerOf, writesPerPartMax } = this.#options;
+    const { ownerOf, writesPerPartMax, work } = this.#options;
     const known = this.#inFlight.get(commitIdOf(record));
     const commit =
       known ??
-      new Commit({ record, trace, idempotentResult, conditions, ownerOf, writesPerPartMax });
+      new Commit({ record, trace, idempotentResult, conditions, ownerOf, writesPerPartMax, work });
     commit.requesters.set(message.from, message.request);
     if (known !== undefined) return;
     const refused = this.#refused.get(commit.id);
     if (refused !== undefined) {
+      commit.end();
       this.#reply(commit, refused);
       return;
     }
@@ -100,23 +105,40 @@ export class CommitCoordinator {
     else this.#idempotencyQueue.take(idempotentResult.identity.key, () => this.#decideOnce(commit));
   }
 
-  /** Finishes a commit whose record was found after a restart. */
-  resume(record: CommitRecord): void {
-    const { id, ownerOf, prepareHere, writesPerPartMax } = this.#options;
-    const commit = new Commit({ record, trace: false, ownerOf, writesPerPartMax });
-    // Cut at once: the promises must be back before the first request is served.
-    if (commit.isLarge) commit.cutAtOnce();
-    this.#inFlight.set(commit.id, commit);
-    const finish = (): void => {
-      // Restores the promises from before the crash. No request has been served since, so they hold.
-      for (const part of commit.parts) {
-        if (part.owner === id)
-          prepareHere({ ...prepareRequestOf(part), isRecorded: true }, () => undefined);
+  /**
+   * Finishes the commits whose records were found after a restart. Calls `then` when this node's own promises to
+   * them are back, which must be before it takes another write.
+   */
+  resume(records: readonly CommitRecord[], then: () => void): void {
+    const { address, ownerOf, writesPerPartMax, work } = this.#options;
+    const commits = records.map((record) => {
+      const commit = new Commit({ record, trace: false, ownerOf, writesPerPartMax, work });
+      if (commit.isLarge) commit.cutAtOnce();
+      for (const part of commit.parts) commit.promised.add(part);
+      this.#inFlight.set(commit.id, commit);
+      return commit;
+    });
+    this.#restore(this.promisedBy(address), () => {
+      for (const commit of commits) {
+        const { identityKey } = commit.record;
+        if (identityKey === undefined) this.#mergeAll(commit);
+        else this.#idempotencyQueue.take(identityKey, () => this.#mergeAll(commit));
       }
-      this.#mergeAll(commit);
-    };
-    if (record.identityKey === undefined) finish();
-    else this.#idempotencyQueue.take(record.identityKey, finish);
+      then();
+    });
+  }
+
+  /** The parts that a node has promised to commits in progress, and not yet merged. */
+  promisedBy(owner: Address): readonly CommitPart[] {
+    return [...this.#inFlight.values()].flatMap(({ promised }) =>
+      [...promised].filter((part) => storageAddress(part.owner) === owner),
+    );
+  }
+
+  /** Has a node that begins a term make its promises again, and repeats what its last term left unanswered. */
+  restoreAt(owner: Address, done: () => void): void {
+    this.#requests.resend([parseAddress(owner).id]);
+    this.#restore(this.promisedBy(owner), done);
   }
 
   /** Looks up an idempotency record, after any commit in progress for the same idempotency key. */
@@ -204,22 +226,16 @@ export class CommitCoordinator {
   }
 
   #prepareAll(commit: Commit, then: (recordBytes: number) => void): void {
-    const { id, prepareHere, reserveRecord } = this.#options;
+    const { reserveRecord } = this.#options;
     let recordBytes = 0;
     const prepare = (part: CommitPart, onResult: OnResult): void => {
       recordBytes += diskBytesOf(part.writes);
       // Growing the file blocks the thread, so it grows part by part. Only the last request for room decides.
       if (commit.isLarge) reserveRecord(recordBytes);
-      const request = prepareRequestOf(part, commit.conditions);
-      if (part.owner === id) prepareHere(request, onResult);
-      else {
-        const offers = [...request.offers];
-        this.#send(
-          part.owner,
-          { type: 'storage.prepare', ...this.#header(), commit: part.id, offers },
-          onResult,
-        );
-      }
+      this.#prepare(part, prepareRequestOf(part, commit.conditions), (failure) => {
+        if (failure === undefined) commit.promised.add(part);
+        onResult(failure);
+      });
     };
     this.#forEachPart(commit, prepare, (refused) => {
       if (refused === undefined) then(recordBytes);
@@ -227,8 +243,35 @@ export class CommitCoordinator {
     });
   }
 
+  /** Each try names the owner's newest term. */
+  #prepare({ owner }: CommitPart, request: PrepareRequest, onResult: OnResult): void {
+    const { id, prepareHere, ports, termOf } = this.#options;
+    if (owner === id) {
+      prepareHere(request, onResult);
+      return;
+    }
+    const to = storageAddress(owner);
+    const { commit, isRestored } = request;
+    const message = { ...this.#header(), commit, isRestored, offers: [...request.offers] };
+    const transmit = (): void =>
+      ports.transport.send(to, { type: 'storage.prepare', ...message, ownerTerm: termOf(to) });
+    this.#requests.start(message.request, transmit, onResult, { to, retryMs: REQUEST_RETRY_MS });
+  }
+
+  #restore(parts: readonly CommitPart[], done: () => void): void {
+    let left = parts.length;
+    if (left === 0) done();
+    const onRestored = (): void => {
+      left -= 1;
+      if (left === 0) done();
+    };
+    for (const part of parts)
+      this.#prepare(part, { ...prepareRequestOf(part), isRestored: true }, onRestored);
+  }
+
   #abort(commit: Commit, failure: Failure): void {
     const { id, releaseHere } = this.#options;
+    commit.promised.clear();
     for (const part of commit.parts) {
       if (part.owner === id) releaseHere(part.id);
       else this.#send(part.owner, { type: 'storage.release', ...this.#header(), commit: part.id });
@@ -242,8 +285,12 @@ export class CommitCoordinator {
       if (this.#isClosed) return;
       // A recorded commit cannot be refused any more, so a part that meets a full disk is retried.
       const onMerged: OnResult = (failure) => {
-        if (failure?.type !== 'storage-full') onResult(failure);
-        else ports.timers.after(REQUEST_RETRY_MS, () => merge(part, onResult));
+        if (failure?.type === 'storage-full') {
+          ports.timers.after(REQUEST_RETRY_MS, () => merge(part, onResult));
+          return;
+        }
+        commit.promised.delete(part);
+        onResult(failure);
       };
       if (part.owner === id) mergeHere(commit.mergeOf(part), (_, failure) => onMerged(failure));
       else {
@@ -286,14 +333,15 @@ export class CommitCoordinator {
     else for (const part of parts) send(part, onResult);
   }
 
-  #header(): { readonly request: number; readonly from: Address } {
-    return { request: this.#requests.nextNumber(), from: this.#options.address };
+  #header(): { readonly request: number; readonly from: Address; readonly term: number } {
+    const { address: from, incarnation: term } = this.#options;
+    return { request: this.#requests.nextNumber(), from, term };
   }
 
-  /** Retries until the owner replies; all three requests are idempotent. */
+  /** Retries until the owner replies; both requests are idempotent. */
   #send(
     owner: StorageId,
-    message: MessageOf<'storage.prepare' | 'storage.merge' | 'storage.release'>,
+    message: MessageOf<'storage.merge' | 'storage.release'>,
     onResult: OnResult = () => undefined,
   ): void {
     this.#requests.send(storageAddress(owner), message, onResult, { retryMs: REQUEST_RETRY_MS });
@@ -309,9 +357,9 @@ export class CommitCoordinator {
   }
 
   #reply(commit: Commit, failure?: Failure, earlier?: InvocationAnswer): void {
-    const { ports, address } = this.#options;
+    const { ports, address, incarnation: term } = this.#options;
     for (const [from, request] of commit.requesters) {
-      const answer = { request, from: address, versions: [], failure, earlier };
+      const answer = { request, from: address, term, versions: [], failure, earlier };
       ports.transport.send(from, { type: 'storage.write-result', ...answer });
     }
   }
@@ -324,6 +372,7 @@ export class CommitCoordinator {
     this.#reply(commit, failure, earlier);
     const { identityKey } = commit.record;
     if (identityKey !== undefined) this.#idempotencyQueue.leave(identityKey);
+    commit.end();
     if (this.#inFlight.size > 0) return;
     for (const idle of this.#whenIdle.splice(0)) idle();
   }

@@ -6,6 +6,7 @@ import { KEYS_PER_TURN_MAX } from '../limits.ts';
 import type { Address } from '../ports/transport.ts';
 import type { IdempotentResult } from '../protocol/values/request-identity.ts';
 import { needsParts, partsOfWrites, type Writes } from '../turns/write-parts.ts';
+import type { OpenWork } from './open-work.ts';
 import type { CommitRecord } from './records/commit-record.ts';
 import type { MergeRequest } from './storage-requests.ts';
 
@@ -16,6 +17,7 @@ interface CommitOptions {
   readonly conditions?: MergeRequest['conditions'];
   readonly ownerOf: (key: Key) => StorageId;
   readonly writesPerPartMax: number | undefined;
+  readonly work: OpenWork;
 }
 
 /** Writes that one owner promises to take, and later merges, in one step. */
@@ -37,11 +39,16 @@ export class Commit {
   readonly isLarge: boolean;
   /** Address → latest request number, for each role that awaits the result. */
   readonly requesters = new Map<Address, number>();
+  /** The parts that their owners have promised and not yet merged. */
+  readonly promised = new Set<CommitPart>();
   readonly #options: CommitOptions;
+  /** Call when the commit is durable or refused. */
+  readonly end: () => void;
 
   constructor(options: CommitOptions) {
     const { record, ownerOf, writesPerPartMax } = options;
     this.#options = options;
+    this.end = options.work.begin();
     this.record = record;
     this.id = commitIdOf(record);
     this.idempotentResult = options.idempotentResult;

@@ -27,6 +27,7 @@ export interface DeletedKeysOptions {
 
 export class DeletedKeys {
   readonly #options: DeletedKeysOptions;
+  #clusterStart: number | undefined;
   #isClosed = false;
 
   constructor(options: DeletedKeysOptions) {
@@ -39,18 +40,19 @@ export class DeletedKeys {
 
   /** @param moved runs once the tombstones that earlier releases left among the values are gone */
   removeEarlier(clusterStart: number, moved: () => void): void {
-    this.#removeAll(clusterStart, moved).catch(this.#options.failed);
+    this.#clusterStart = clusterStart;
+    this.#removeAll(moved).catch(this.#options.failed);
   }
 
-  async #removeAll(clusterStart: number, moved: () => void): Promise<void> {
+  async #removeAll(moved: () => void): Promise<void> {
     const { store, save } = this.#options;
-    await this.#removeIn(DELETED_PREFIX, clusterStart);
+    await this.#removeIn(DELETED_PREFIX);
     if (this.#isClosed || (await store.load(APART_KEY).catch(ignoreRefusal)) !== undefined) return;
-    await this.#removeIn(USER_PREFIX, clusterStart);
+    await this.#removeIn(USER_PREFIX);
     if (!this.#isClosed) save({ key: APART_KEY, bytes: new Uint8Array() }, moved);
   }
 
-  async #removeIn(prefix: string, clusterStart: number): Promise<void> {
+  async #removeIn(prefix: string): Promise<void> {
     const { store, codec, isWritten } = this.#options;
     let after: string | undefined;
     while (!this.#isClosed) {
@@ -65,7 +67,7 @@ export class DeletedKeys {
       const over = found.filter(({ key, bytes }) => {
         const storeKey = prefix === DELETED_PREFIX ? key.slice(DELETED_PREFIX.length) : key;
         const stored = codec.decode(bytes);
-        return stored.start !== clusterStart && isDeleted(stored) && !isWritten(storeKey);
+        return stored.start !== this.#clusterStart && isDeleted(stored) && !isWritten(storeKey);
       });
       const removed = [
         ...over.map(({ key }) => key),

@@ -31,7 +31,7 @@ export class KindPromises {
   readonly #promises = new Map<Key, KindPromise>();
   readonly #byCommit = new Map<
     string,
-    { readonly keys: readonly Key[]; readonly messageId?: string }
+    { readonly keys: readonly Key[]; readonly messageId: string | undefined }
   >();
   /** Prepare messages of finished commits. A late duplicate must not make a promise that nobody releases. */
   readonly #released = new RecentSet(ENDED_COMMITS_MAX);
@@ -41,7 +41,6 @@ export class KindPromises {
     { commit, messageId, offers }: PrepareRequest,
     heldOf: (key: Key) => Capsule | undefined,
   ): Failure | undefined {
-    if (messageId !== undefined && this.#released.has(messageId)) return undefined;
     const free: KindOffer[] = [];
     for (const offer of offers) {
       const { key, kind: offered } = offer;
@@ -50,22 +49,44 @@ export class KindPromises {
       const kinds = [this.#promises.get(key)?.kind, kindLeft(here, offer)];
       const held = kinds.find((kind) => kind !== undefined && kind !== offered);
       if (held === undefined) free.push(offer);
-      else if (!isApplied(here, offer)) return mismatchFailure(key, { held, offered });
+      else if (!isApplied(here, offer)) {
+        // The release that follows makes this node ignore a retry that is still in transit.
+        this.#promise(commit, [], messageId);
+        return mismatchFailure(key, { held, offered });
+      }
     }
-    for (const { key, kind } of free) {
+    this.#promise(commit, free, messageId);
+    return undefined;
+  }
+
+  /**
+   * Makes the promises of an earlier incarnation again. A write that is merged already needs none: its key may
+   * have been promised to another kind since.
+   */
+  restore({ commit, offers }: PrepareRequest, heldOf: (key: Key) => Capsule | undefined): void {
+    this.#promise(
+      commit,
+      offers.filter((offer) => !isApplied(heldOf(offer.key), offer)),
+    );
+  }
+
+  #promise(commit: string, offers: readonly KindOffer[], messageId?: string): void {
+    for (const { key, kind } of offers) {
       const known = this.#promises.get(key);
       if (known === undefined) this.#promises.set(key, { kind, commits: new Set([commit]) });
       else known.commits.add(commit);
     }
+    const keys = offers.map(({ key }) => key);
+    const before = this.#byCommit.get(commit);
     this.#byCommit.set(commit, {
-      keys: free.map(({ key }) => key),
-      ...(messageId && { messageId }),
+      keys: before === undefined ? keys : [...new Set([...before.keys, ...keys])],
+      messageId: messageId ?? before?.messageId,
     });
-    return undefined;
   }
 
-  has(commit: string): boolean {
-    return this.#byCommit.has(commit);
+  /** Whether the request is a duplicate of one whose commit is merged or aborted. */
+  hasEnded({ messageId }: PrepareRequest): boolean {
+    return messageId !== undefined && this.#released.has(messageId);
   }
 
   /** Fails if the key is promised to another kind. */

@@ -20,8 +20,9 @@ import {
 } from '@stormglass/core';
 import { utf8BytesOf } from '../encoding/capsule-size.ts';
 import type { Codec } from '../ports/codec.ts';
-import type { Store } from '../ports/store.ts';
-import { parseStoreKey, SPACES_PREFIX } from './records/store-key.ts';
+import type { Store, StoreEntry } from '../ports/store.ts';
+import { DELETED_PREFIX, parseStoreKey, SPACES_PREFIX } from './records/store-key.ts';
+import type { StoredCapsule } from './records/stored-capsule.ts';
 import type { MergeRequest } from './storage-requests.ts';
 
 export interface KeyUsage {
@@ -57,17 +58,26 @@ export class SpaceQuotas {
     this.#heldOf = heldOf;
   }
 
-  /** Measures the stored values. No write may be in progress meanwhile. */
-  async load(store: Store, codec: Pick<Codec<Capsule>, 'decode'>): Promise<void> {
+  /**
+   * Measures the stored values. No write to a space may be in progress meanwhile.
+   * @param clusterStart the current one, if it may have left tombstones
+   */
+  async load(
+    store: Store,
+    codec: Pick<Codec<StoredCapsule>, 'decode'>,
+    clusterStart?: number,
+  ): Promise<void> {
     // Recovered commits were counted against tombstones of the start before.
     this.#accounts.clear();
-    let after: string | undefined;
-    do {
-      const found = await store.scan({ prefix: SPACES_PREFIX, after, ...STEP });
-      for (const { key, bytes } of found)
-        this.onDurable(parseStoreKey(key).key, codec.decode(bytes));
-      after = found.at(-1)?.key;
-    } while (after !== undefined);
+    await visitEntries(store, SPACES_PREFIX, ({ key, bytes }) =>
+      this.onDurable(parseStoreKey(key).key, codec.decode(bytes)),
+    );
+    if (clusterStart === undefined) return;
+    await visitEntries(store, DELETED_PREFIX + SPACES_PREFIX, ({ key, bytes }) => {
+      const tombstone = codec.decode(bytes);
+      if (tombstone.start === clusterStart)
+        this.onDurable(parseStoreKey(key.slice(DELETED_PREFIX.length)).key, tombstone);
+    });
   }
 
   usageOf(space: SpaceId): KeyUsage {
@@ -137,6 +147,19 @@ export class SpaceQuotas {
     this.#accounts.set(space, account);
     return account;
   }
+}
+
+async function visitEntries(
+  store: Store,
+  prefix: string,
+  visit: (entry: StoreEntry) => void,
+): Promise<void> {
+  let after: string | undefined;
+  do {
+    const found = await store.scan({ prefix, after, ...STEP });
+    for (const entry of found) visit(entry);
+    after = found.at(-1)?.key;
+  } while (after !== undefined);
 }
 
 const spaceOfWrites = (writes: MergeRequest['writes']): SpaceId => spaceOf(writes[0]?.[0] ?? '');

@@ -38,8 +38,8 @@ export interface PrepareRequest {
   readonly commit: string;
   /** Identifies a remote request, to detect duplicates. */
   readonly messageId?: string | undefined;
-  /** The commit is already decided, so conditions and size limits are not checked. */
-  readonly isRecorded?: boolean | undefined;
+  /** An earlier incarnation has made the promise, so conditions and limits are not checked. */
+  readonly isRestored?: boolean | undefined;
   readonly offers: readonly KindOffer[];
 }
 

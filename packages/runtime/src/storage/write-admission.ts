@@ -137,7 +137,7 @@ export class WriteAdmission {
   }
 
   /** Checks all offers and reserves space for them. On failure nothing is reserved. */
-  promise({ commit, offers }: PrepareRequest): Failure | undefined {
+  promise({ commit, offers, isRestored = false }: PrepareRequest): Failure | undefined {
     if (this.#byCommit.has(commit)) return undefined;
     const writes = new Map<Key, Capsule>();
     let bytes = 0;
@@ -145,15 +145,16 @@ export class WriteAdmission {
       const unmet = capsule && condition && this.#checkCondition(key, capsule, condition);
       if (unmet !== undefined) return unmet;
       const held = this.#options.heldOf(key);
-      if (capsule === undefined || isDeleted(capsule) || isApplied(held, capsule)) continue;
+      if (capsule === undefined || isApplied(held, capsule)) continue;
+      writes.set(key, capsule);
+      if (isDeleted(capsule)) continue;
       const after = joinCopies(held, capsule);
       const refused = lateMergeFailure(key, capsule, after) ?? this.checkKey(key, after);
-      if (refused !== undefined) return refused;
-      writes.set(key, capsule);
+      if (refused !== undefined && !isRestored) return refused;
       bytes += this.#reservedBytesOf(key, after);
     }
     const refused = this.reserve(bytes, true);
-    if (refused !== undefined) return refused;
+    if (refused !== undefined && !isRestored) return refused;
     for (const [key, capsule] of writes) {
       this.#byKey.set(
         key,
@@ -180,12 +181,15 @@ export class WriteAdmission {
 
   #checkCondition(key: Key, incoming: Capsule, condition: WriteCondition): Failure | undefined {
     const held = this.#options.heldOf(key);
-    if (isApplied(held, incoming)) return undefined;
-    return unmetCondition(key, incoming, condition, { held, isPromised: this.#byKey.has(key) });
+    return unmetCondition(key, incoming, condition, { held, promised: this.#promisedOf(key) });
+  }
+
+  #promisedOf(key: Key): readonly Capsule[] {
+    return [...(this.#byKey.get(key)?.values() ?? [])];
   }
 
   #checkGrowth(key: Key, after: Capsule): Failure | undefined {
-    const promised = [...(this.#byKey.get(key)?.values() ?? [])];
+    const promised = this.#promisedOf(key).filter((one) => !isDeleted(one));
     const bytesMax = promised.reduce((sum, one) => sum + bytesMaxOf(one), bytesMaxOf(after));
     if (bytesMax <= this.#keyBytesMax) return undefined;
     const bytes = this.#bytesOf(after);
@@ -227,15 +231,28 @@ const ETAG_IN_FLUX = '\n';
 
 interface AtOwner {
   readonly held: Capsule | undefined;
-  /** Another commit has prepared a write of the key. */
-  readonly isPromised: boolean;
+  /** The writes of the key that other commits have prepared. */
+  readonly promised: readonly Capsule[];
 }
 
-function deletesUnseen(incoming: Capsule, { held, isPromised }: AtOwner): boolean {
+function deletesUnseen(incoming: Capsule, { held, promised }: AtOwner): boolean {
+  if (isApplied(held, incoming)) return false;
   if (held === undefined || held.kind === 'register' || isDeleted(held)) return false;
   const part = partOf(incoming, held.kind);
   if (part === undefined || part.kind === 'register' || part.epoch <= held.epoch) return false;
-  return isPromised || !covers(part.clock, held.clock);
+  return promised.some((one) => !isDeleted(one)) || !covers(part.clock, held.clock);
+}
+
+/**
+ * Whether the key holds this very write, so that the request is a retry. Covering is not enough: a
+ * last-writer-wins write covers every write with an earlier timestamp, whether that has arrived or not.
+ */
+function holdsWrite(held: Capsule | undefined, incoming: Capsule): boolean {
+  const part = partOf(held, incoming.kind);
+  if (part?.kind !== 'register' || incoming.kind !== 'register') return isApplied(held, incoming);
+  return incoming.writes.every(({ writer, timestamp }) =>
+    part.writes.some((one) => one.writer === writer && one.timestamp === timestamp),
+  );
 }
 
 /** Checked at the owner, because only the owner knows the writes that are not durable yet. */
@@ -250,10 +267,11 @@ function unmetCondition(
     const detail = `${subject} was merged into between its delete and the commit.`;
     return deletesUnseen(incoming, atOwner) ? { type: 'key-deleted', key, detail } : undefined;
   }
-  const conflict = versionConflict(
-    condition,
-    atOwner.isPromised ? ETAG_IN_FLUX : etagOfValue(atOwner.held),
-    subject,
-  );
+  const { held, promised } = atOwner;
+  if (holdsWrite(held, incoming)) return undefined;
+  // A key that was created and deleted since the write was made would absorb the write.
+  const isOvertaken = condition.ifNoneMatch === '*' && isApplied(held, incoming);
+  const isInFlux = isOvertaken || promised.length > 0;
+  const conflict = versionConflict(condition, isInFlux ? ETAG_IN_FLUX : etagOfValue(held), subject);
   return conflict && { ...conflict, key };
 }

@@ -116,7 +116,7 @@ export class SimCluster {
       faults,
       network: this.network,
     });
-    for (const id of scenario.storages) this.#startStorage(id);
+    for (const id of scenario.storages) this.#startStorage(id, false);
     this.#control = new SimControl(this.#deps, this.#era, this.#clusterStart);
     this.#control.start();
     this.#beUp();
@@ -268,7 +268,7 @@ export class SimCluster {
     if (disk !== undefined) this.#disks.set(id, disk);
     if (!this.#control.lifetime.isAlive) return;
     const { queue } = this.#options;
-    this.#inThisEra(queue.nowUs + restartAfterMs * 1000, () => this.#restartStorage(id));
+    this.#inThisEra(queue.nowUs + restartAfterMs * 1000, () => this.#restartStorage(id, true));
   }
 
   /**
@@ -303,8 +303,9 @@ export class SimCluster {
 
   #restartServer(isWhole: boolean): void {
     this.#options.onFault?.('restart', CONTROL_MACHINE);
+    const isAlone = !isWhole || this.#storages.values().some(({ lifetime }) => lifetime.isAlive);
     for (const [id, { lifetime }] of this.#storages)
-      if (!lifetime.isAlive) this.#restartStorage(id);
+      if (!lifetime.isAlive) this.#restartStorage(id, isAlone);
     if (isWhole) this.#clusterStart = this.#era;
     this.#control = new SimControl(this.#deps, this.#era, this.#clusterStart);
     if (isWhole) void this.#startWhenRecovered(this.#control);
@@ -370,9 +371,9 @@ export class SimCluster {
     this.#options.onFault?.('crash', id);
   }
 
-  #restartStorage(id: StorageId): void {
+  #restartStorage(id: StorageId, isAlone: boolean): void {
     this.#options.onFault?.('restart', id);
-    this.#startStorage(id);
+    this.#startStorage(id, isAlone);
     // The node may have died while the server waited for its recovery.
     if (this.#control.isWaiting) void this.#startWhenRecovered(this.#control);
   }
@@ -421,11 +422,11 @@ export class SimCluster {
     this.#control.reportWorker(worker, 'joined');
   }
 
-  #startStorage(id: StorageId): void {
+  #startStorage(id: StorageId, isAlone: boolean): void {
     const disk = this.#disks.get(id) ?? this.#emptyDisk();
     this.#disks.set(id, disk);
     const incarnation = (this.#storages.get(id)?.incarnation ?? 0) + 1;
-    this.#storages.set(id, new SimStorage(this.#deps, id, { disk, incarnation }));
+    this.#storages.set(id, new SimStorage(this.#deps, id, { disk, incarnation, isAlone }));
   }
 
   /** An empty disk that records only the current cluster start. */

@@ -10,6 +10,7 @@ import {
   type Key,
 } from '@stormglass/core';
 import {
+  SCHEDULER,
   storageAddress,
   StorageNode,
   type Role,
@@ -28,6 +29,8 @@ export interface StorageStart {
   readonly disk: SimDisk;
   /** Counts the starts of this node. */
   readonly incarnation: number;
+  /** The node starts without the others, so it takes over. */
+  readonly isAlone: boolean;
 }
 
 const intercepted = (role: Role, interceptor: Interceptor): Role => ({
@@ -82,7 +85,8 @@ export class SimStorage {
       this.lifetime,
     );
     this.#node = node;
-    this.recovered = node.recover().then(() => node.whenIdle());
+    node.setSchedulers([SCHEDULER]);
+    this.recovered = (start.isAlone ? node.takeOver() : node.recover()).then(() => node.whenIdle());
   }
 
   /** Call after every node has recovered and before any other role starts. */
