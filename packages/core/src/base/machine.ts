@@ -20,6 +20,16 @@ export const firstNumberOf = (machine: MachineId): number =>
 export const gatewayWriterOf = (machine: MachineId, era: string | undefined): WriterId =>
   writerInEra(`api${firstNumberOf(machine)}.1`, era);
 
+/** More than the commits of one invocation. */
+const ORDINALS_PER_RUN = 10_000_000;
+
+/**
+ * Where a scheduler begins to count an invocation's commits. Each incarnation of a machine has its own range,
+ * so two runs of one accepted invocation never share a commit id.
+ */
+export const ordinalBaseOf = (machine: MachineId | undefined, incarnation: number): number =>
+  machine === undefined ? 0 : (incarnation * 100 + numberOfMachine(machine)) * ORDINALS_PER_RUN;
+
 /** Holds only with an engine: a single machine numbers its workers without a limit. */
 export const machineOfWorker = (worker: WorkerId): MachineId =>
   machineIdOf(Math.floor(Number(worker.slice(1)) / NUMBERS_PER_MACHINE) + 1);

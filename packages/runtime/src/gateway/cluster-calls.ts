@@ -77,7 +77,7 @@ export type CacheQuery = Pick<MessageOf<'cache.list'>, 'contains' | 'after' | 'l
 const UNTIL_ANSWERED = { retryMs: REQUEST_RETRY_MS };
 
 export class ClusterCalls {
-  readonly idempotency = new IdempotencyLocks((key) => this.#lookUpResult(key));
+  readonly idempotency = new IdempotencyLocks((key) => this.recall(key));
   readonly #ports: Ports;
   readonly ring: Ownership;
   readonly #requests: Requests<GatewayReply>;
@@ -260,7 +260,7 @@ export class ClusterCalls {
     return storageAddress(this.ring.ownerOf('user', key));
   }
 
-  async #lookUpResult(key: string): Promise<IdempotentResult | undefined> {
+  async recall(key: string): Promise<IdempotentResult | undefined> {
     const reply = await this.#requestWithRetry('storage.recall-result', this.#ownerOf(key), {
       type: 'storage.recall',
       ...this.envelope(),

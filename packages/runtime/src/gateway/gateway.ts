@@ -55,6 +55,16 @@ export class Gateway extends SpaceGateway implements Role {
     await this.#calls.request('subscribed', SCHEDULER, message);
   }
 
+  /** Resolves when the scheduler has finished the loading and the changes that it had begun. */
+  async whenRegistryIsCurrent(): Promise<void> {
+    const message = {
+      type: 'scheduler.subscribe',
+      ...this.#calls.envelope(),
+      isAgain: true,
+    } as const;
+    await this.#calls.request('subscribed', SCHEDULER, message);
+  }
+
   schedulerStatus(): Promise<MessageOf<'scheduler-status'>> {
     const message = { type: 'scheduler.status', ...this.#calls.envelope() } as const;
     return this.#calls.request('scheduler-status', SCHEDULER, message);

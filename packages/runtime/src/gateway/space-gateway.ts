@@ -28,7 +28,11 @@ import type { MessageOf } from '../protocol/role-message.ts';
 import type { Argument, ArgumentMap } from '../protocol/to-executor.ts';
 import type { Keyspace } from '../protocol/to-storage.ts';
 import type { RegistryChange } from '../protocol/values/registry-change.ts';
-import type { InvocationAnswer, RequestIdentity } from '../protocol/values/request-identity.ts';
+import type {
+  IdempotentResult,
+  InvocationAnswer,
+  RequestIdentity,
+} from '../protocol/values/request-identity.ts';
 import type { CacheQuery, ClusterCalls, KeyRange } from './cluster-calls.ts';
 import type { KeyWrite, WrittenKey } from './key-writer.ts';
 import type { RegistryView } from './registry-copy.ts';
@@ -81,9 +85,20 @@ export class SpaceGateway {
    * Resolves when the invocation ends. With an identity the caller must hold its lock, which this releases.
    */
   invoke(invocation: InvocationRequest): Promise<InvocationAnswer> {
+    const { identity } = invocation;
+    const invoked = this.invokeUnlocked(invocation);
+    if (identity === undefined) return invoked;
+    return invoked.then(({ type: _type, request: _request, ...answer }) => {
+      this.idempotency.release(identity.key, answer);
+      return answer;
+    });
+  }
+
+  /** For a request whose lock is held on the controller. */
+  invokeUnlocked(invocation: InvocationRequest): Promise<MessageOf<'invoked'>> {
     const { identity, store } = invocation;
     const { request, from } = this.#calls.envelope();
-    const invoked = this.#calls.invoke({
+    return this.#calls.invoke({
       type: 'scheduler.invoke',
       request,
       from,
@@ -98,11 +113,11 @@ export class SpaceGateway {
       timeoutMs: invocation.timeoutMs,
       trace: invocation.trace,
     });
-    if (identity === undefined) return invoked;
-    return invoked.then(({ type: _type, request: _request, ...answer }) => {
-      this.idempotency.release(identity.key, answer);
-      return answer;
-    });
+  }
+
+  /** The record of an idempotency key. Rejects with a {@link StoreRefusal} if that is damaged. */
+  recall(key: string): Promise<IdempotentResult | undefined> {
+    return this.#calls.recall(this.#qualify(key));
   }
 
   /**

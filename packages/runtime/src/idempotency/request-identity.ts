@@ -10,7 +10,7 @@ import {
   type Result,
   succeed,
 } from '@stormglass/core';
-import type { RequestIdentity } from '../protocol/values/request-identity.ts';
+import type { InvocationAnswer, RequestIdentity } from '../protocol/values/request-identity.ts';
 
 const LENGTH_MAX = 255;
 /** A structured-field string (RFC 9651), with or without its quotes. */
@@ -54,6 +54,16 @@ export const differingParts = (a: RequestIdentity, b: RequestIdentity): readonly
   [...new Set([...a.digests.keys(), ...b.digests.keys()])]
     .filter((part) => a.digests.get(part) !== b.digests.get(part))
     .toSorted();
+
+/**
+ * Whether a recorded answer is the one that a commit brings again. An accepted invocation may run on two
+ * machines under one id; the workers tell those runs apart, since each machine has its own. Its number passes
+ * to the next machine only when all its commits are finished.
+ */
+export const isSameRun = (a: InvocationAnswer, b: InvocationAnswer): boolean =>
+  a.invocation === b.invocation &&
+  a.durationUs === b.durationUs &&
+  a.workers?.join() === b.workers?.join();
 
 /** The failure for a different request that reuses a key. */
 export const keyReused = (key: string, differs: readonly string[]): Failure => ({

@@ -157,6 +157,30 @@ const schedulerSubscribe = z.object({
   type: z.literal('scheduler.subscribe'),
   request: z.number(),
   from: z.string(),
+  /** The sender has subscribed already, and only waits for the loading and the changes under way. */
+  isAgain: z.boolean().optional(),
+});
+
+/**
+ * The registry of `main`, from the controller's scheduler to another machine's. Answered with
+ * `scheduler.followed` once it is applied. Idempotent by (term, request).
+ */
+const schedulerFollow = z.object({
+  type: z.literal('scheduler.follow'),
+  request: z.number(),
+  from: z.string(),
+  /** The controller's term. */
+  term: z.number(),
+  changes: z.array(registryChange),
+  /** The changes belong to a copy of the whole registry, which takes effect with its `end`. */
+  copy: z.enum(['part', 'end']).optional(),
+  /** With the end of a copy: the last version under each name, also of deleted definitions. */
+  lastVersions: z.map(z.string(), z.number()).optional(),
+});
+
+const schedulerFollowed = z.object({
+  type: z.literal('scheduler.followed'),
+  request: z.number(),
 });
 
 /** Answered with `scheduler-status`. */
@@ -252,6 +276,8 @@ export const toScheduler = [
   workerStatusMessage,
   schedulerRegister,
   schedulerSubscribe,
+  schedulerFollow,
+  schedulerFollowed,
   schedulerStatus,
   schedulerTakeFamily,
   schedulerInvoke,

@@ -88,6 +88,8 @@ const storageMerge = z.object({
   commit: z.string().optional(),
   term,
   trace: z.boolean(),
+  /** In a controller's change of the registry: its term. Ignored once a later term has scanned. */
+  controllerTerm: z.number().optional(),
 });
 
 /** One write of a commit, announced in a prepare. */
@@ -209,6 +211,8 @@ const storageScan = z.object({
   prefix: z.string(),
   after: z.string().optional(),
   limit: z.number(),
+  /** When a new controller loads the registry: its term. */
+  controllerTerm: z.number().optional(),
 });
 
 /** Removes the idempotency records of a space. Answered with `storage.write-result`. */

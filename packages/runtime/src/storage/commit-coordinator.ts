@@ -9,6 +9,7 @@
  */
 import { commitIdOf, type Failure, InFlightMap, type Key, type StorageId } from '@stormglass/core';
 import { IdempotencyQueue } from '../idempotency/idempotency-queue.ts';
+import { differingParts, isSameRun, keyReused } from '../idempotency/request-identity.ts';
 import type { IdempotencyStore } from './idempotency-store.ts';
 import { REQUEST_RETRY_MS } from '../limits.ts';
 import { RecentSet } from '../messaging/recent-set.ts';
@@ -178,10 +179,14 @@ export class CommitCoordinator {
   #decideOnce(commit: Commit): void {
     const { idempotentResult } = commit;
     if (idempotentResult === undefined) return;
-    this.#options.idempotency.find(idempotentResult.identity.key, (found, damage) => {
+    const { identity, answer } = idempotentResult;
+    this.#options.idempotency.find(identity.key, (found, damage) => {
+      // Only its own gateway has compared the request with others, so one of another machine may differ.
+      const differs = found === undefined ? [] : differingParts(found.identity, identity);
       if (damage !== undefined) this.#settle(commit, damage);
       else if (found === undefined) this.#decide(commit);
-      else if (found.answer.invocation === commit.record.invocation) this.#settle(commit);
+      else if (differs.length > 0) this.#settle(commit, keyReused(identity.key, differs));
+      else if (isSameRun(found.answer, answer)) this.#settle(commit);
       else this.#settle(commit, undefined, found.answer);
     });
   }

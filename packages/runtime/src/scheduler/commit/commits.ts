@@ -84,6 +84,8 @@ export interface CommitsOptions {
   readonly requests: Requests<StorageReply>;
   readonly pieces: Pieces;
   readonly writesPerPartMax: number | undefined;
+  /** Is added to the ordinal of each commit; see `ordinalBaseOf`. */
+  readonly ordinalBase: number;
   /** Whether the attempt runs, or is being committed. */
   readonly isAlive: (attempt: AttemptId) => boolean;
   /** Makes the answer for the idempotency record. `then` runs in a later turn if the session is large. */
@@ -99,7 +101,7 @@ export interface CommitsOptions {
     answer?: InvocationAnswer,
   ) => void;
   readonly onFailed: (invocation: Invocation, failure: Failure) => void;
-  /** The request was answered before, by another invocation. */
+  /** The request was answered before: by another invocation, or by this one on another machine. */
   readonly onEarlier: (invocation: Invocation, session: Session, earlier: InvocationAnswer) => void;
   /** The attempt has read a write that will never be committed. */
   readonly onLost: (invocation: Invocation) => void;
@@ -159,8 +161,10 @@ export class Commits {
     answer: InvocationAnswer,
     then: (first: InvocationAnswer) => void,
   ): void {
-    this.#send(this.#nextCommit(invocation, new Map(), answer), ({ earlier }) =>
-      then(earlier ?? answer),
+    this.#send(this.#nextCommit(invocation, new Map(), answer), ({ earlier, failure }) =>
+      then(
+        earlier ?? (failure?.type === 'idempotency-key-reused' ? { ...answer, failure } : answer),
+      ),
     );
   }
 
@@ -348,7 +352,7 @@ export class Commits {
       from: SCHEDULER,
       invocation: invocation.id,
       attempt: invocation.attempt.number,
-      ordinal: invocation.attempt.commits.nextOrdinal(),
+      ordinal: this.#options.ordinalBase + invocation.attempt.commits.nextOrdinal(),
       writes: [...writes],
       idempotentResult: answer && identity && { identity, answer },
       trace,

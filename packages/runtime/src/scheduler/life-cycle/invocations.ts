@@ -91,6 +91,7 @@ export interface InvocationsOptions {
   readonly requests: Requests<StorageReply>;
   readonly strategies: ProtocolStrategies;
   readonly clusterStart: number | undefined;
+  readonly ordinalBase: number;
   /** Milliseconds without a sign of progress after which an attempt is given up. */
   readonly attemptTimeoutMs: number;
   readonly writesPerPartMax: number | undefined;
@@ -149,6 +150,7 @@ export class Invocations {
       requests: options.requests,
       pieces,
       writesPerPartMax: options.writesPerPartMax,
+      ordinalBase: options.ordinalBase,
       isAlive: (attempt) => this.#mayCommit(attempt),
       makeAnswer: (...made) => this.#answers.ofSuccess(...made),
       onCommitted: (...committed) => this.#succeed(...committed),

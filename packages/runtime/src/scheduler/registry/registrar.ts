@@ -1,6 +1,7 @@
 /**
  * Registers, replaces and deletes functions and DAGs. Each change is made durable, then applied to the
- * registry and sent to its subscribers, then answered, in order of arrival.
+ * registry and sent to its subscribers, then answered, in order of arrival. In a cluster only the controller's
+ * registrar takes changes; it answers when the other machines have applied them too.
  */
 import {
   type Dag,
@@ -26,6 +27,7 @@ import {
   validateDag,
 } from '@stormglass/core';
 import { runLimitsOf } from '../../limits.ts';
+import { Requests } from '../../messaging/requests.ts';
 import type { Ports } from '../../ports/ports.ts';
 import { type Address, SCHEDULER } from '../../protocol/address.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
@@ -36,12 +38,25 @@ import {
   encodeDag,
   encodeFunction,
 } from '../../storage/records/definitions.ts';
+import { type Member, RegistryFollowers } from './registry-followers.ts';
 import type { RegistryStore } from './registry-store.ts';
-import type { Registries, Registry } from './registry.ts';
+import { Registries, Registry } from './registry.ts';
 
 type Register = MessageOf<'scheduler.register'>;
 type Subscribe = MessageOf<'scheduler.subscribe'>;
+type Follow = MessageOf<'scheduler.follow'>;
 type Named = Pick<Dag, 'name' | 'id'>;
+
+export interface Members {
+  /** `undefined` while nobody holds the controller. */
+  readonly controller: { readonly machine: MachineId; readonly term: number } | undefined;
+  readonly machines: readonly Member[];
+}
+
+const NOT_THE_CONTROLLER: Failure = {
+  type: 'unavailable',
+  detail: 'Only the controller changes functions and DAGs. Send the change there.',
+};
 
 interface Change {
   readonly keyspace: Keyspace;
@@ -50,11 +65,8 @@ interface Change {
   readonly text: string | null;
   readonly version: number;
   readonly created: boolean;
-  readonly apply: () => void;
-  /** The change for the subscribers. */
+  /** The change with its version. */
   readonly applied: Register['change'];
-  /** The function version that the change replaces or deletes. */
-  readonly retired?: FunctionDefinition | undefined;
   readonly event: 'function-registered' | 'function-deleted' | 'dag-registered' | 'dag-deleted';
 }
 
@@ -68,7 +80,16 @@ export class Registrar {
   /** Changes wait for each other, so a check never runs against a registry that is about to change. */
   readonly #queue: (Register | Subscribe)[] = [];
   readonly #subscribers = new Set<Address>();
-  #isBusy = false;
+  #isBusy: boolean;
+  readonly #machine: MachineId | undefined;
+  readonly #requests: Requests<undefined>;
+  #others: readonly Member[] = [];
+  /** Defined on the controller, once it has loaded. */
+  #followers: RegistryFollowers | undefined;
+  /** The last message of a controller, and the parts of its copy so far. */
+  #followed = { term: 0, request: 0, parts: new Registry() };
+  #isLoaded = false;
+  #onLoaded: (() => void) | undefined;
 
   constructor(options: {
     readonly ports: Ports;
@@ -83,27 +104,118 @@ export class Registrar {
     this.#registries = options.registries;
     this.#storage = options.storage;
     this.#isFirst = options.incarnation === 1 && options.machine === undefined;
+    this.#machine = options.machine;
+    this.#requests = new Requests(options.ports, options.incarnation);
+    this.#isBusy = options.machine !== undefined;
     this.#onRetired = options.onRetired;
   }
 
-  /** Loads the stored definitions into the registry. Changes wait until then. */
+  /**
+   * Loads the stored definitions into the registry. Changes wait until then. In a cluster only the controller
+   * does so, and the others get theirs from it.
+   */
   load(onLoaded: () => void): void {
+    if (this.#machine === undefined) {
+      this.#readStored(() => {
+        onLoaded();
+        this.#resume();
+      });
+    } else if (this.#isLoaded) onLoaded();
+    else this.#onLoaded = onLoaded;
+  }
+
+  onMembers({ controller, machines }: Members): void {
+    this.#others = machines.filter(({ id }) => id !== this.#machine);
+    this.#followers?.set(this.#others);
+    if (controller === undefined || controller.machine !== this.#machine || this.#leads) return;
+    this.#storage.controllerTerm = controller.term;
+    this.#readStored(() => {
+      this.#followers = new RegistryFollowers(
+        this.#requests,
+        this.#registries.of(),
+        controller.term,
+      );
+      this.#followers.set(this.#others);
+      this.#followers.whenCopied(() => this.#resume());
+      this.#markLoaded();
+    });
+  }
+
+  onFollow({ from, request, term, changes, copy, lastVersions }: Follow): void {
+    const last = this.#followed;
+    if (this.#leads || term < last.term) return;
+    if (term > last.term || request > last.request) {
+      // The copy of an earlier controller may have stayed incomplete.
+      const parts = term === last.term ? last.parts : new Registry();
+      this.#followed = { term, request, parts: copy === 'end' ? new Registry() : parts };
+      for (const change of changes) {
+        if (copy === undefined) this.#apply(undefined, change);
+        else parts.apply(change);
+      }
+      if (copy === 'end') {
+        this.#replace(undefined, parts);
+        this.#registries.of().keepVersions(lastVersions ?? new Map());
+        this.#markLoaded();
+        this.#resume();
+      }
+    }
+    this.#ports.transport.send(from, { type: 'scheduler.followed', request });
+  }
+
+  onFollowed({ request }: MessageOf<'scheduler.followed'>): void {
+    this.#requests.onReply(request, undefined);
+  }
+
+  close(): void {
+    this.#requests.close();
+  }
+
+  /** Whether this machine is the controller of a cluster. It stays so until it ends. */
+  get #leads(): boolean {
+    return this.#storage.controllerTerm !== undefined;
+  }
+
+  #readStored(then: () => void): void {
     this.#isBusy = true;
+    const stored = new Registries();
+    const main = stored.of();
     this.#storage.scanAll('functions', (functions) => {
       for (const [name, capsule] of functions) {
         const definition = decodeFunction(capsule);
-        if (definition !== undefined) this.#registries.of(spaceOf(name)).putFunction(definition);
+        if (definition !== undefined) stored.of(spaceOf(name)).putFunction(definition);
       }
       this.#storage.scanAll('dags', (dags) => {
         for (const [name, capsule] of dags) {
           const dag = decodeDag(capsule);
-          if (dag !== undefined) this.#registries.of(spaceOf(name)).putDag(dag);
+          if (dag !== undefined) stored.of(spaceOf(name)).putDag(dag);
         }
-        this.#isBusy = false;
-        onLoaded();
-        this.#next();
+        for (const [space, registry] of stored.all())
+          this.#replace(registry === main ? undefined : space, registry);
+        then();
       });
     });
+  }
+
+  #replace(space: SpaceId | undefined, next: Registry): void {
+    for (const change of this.#registries.of(space).changesTo(next)) this.#apply(space, change);
+  }
+
+  /** @param space `undefined` for `main` */
+  #apply(space: SpaceId | undefined, change: Register['change']): void {
+    const retired = this.#registries.of(space).apply(change);
+    this.#publish(this.#subscribers, space ?? MAIN_SPACE, change);
+    if (retired !== undefined) this.#onRetired({ ...retired, space });
+  }
+
+  #markLoaded(): void {
+    if (this.#isLoaded) return;
+    this.#isLoaded = true;
+    this.#onLoaded?.();
+  }
+
+  #resume(): void {
+    this.#isBusy = false;
+    this.#next();
   }
 
   onRegister(message: Register): void {
@@ -116,12 +228,11 @@ export class Registrar {
     this.#next();
   }
 
-  #addSubscriber({ from, request }: Subscribe): void {
-    this.#subscribers.add(from);
-    for (const [space, registry] of this.#registries.all()) {
-      for (const definition of registry.functions())
-        this.#publish([from], space, { type: 'put-function', definition });
-      for (const dag of registry.dags()) this.#publish([from], space, { type: 'put-dag', dag });
+  #addSubscriber({ from, request, isAgain }: Subscribe): void {
+    if (isAgain !== true) {
+      this.#subscribers.add(from);
+      for (const [space, registry] of this.#registries.all())
+        for (const change of registry.asChanges()) this.#publish([from], space, change);
     }
     this.#ports.transport.send(from, { type: 'subscribed', request });
   }
@@ -137,6 +248,11 @@ export class Registrar {
     if (message === undefined) return;
     if (message.type === 'scheduler.subscribe') {
       this.#addSubscriber(message);
+      this.#next();
+      return;
+    }
+    if (this.#machine !== undefined && !this.#leads) {
+      this.#reply(message, { version: 0, created: false, failure: NOT_THE_CONTROLLER });
       this.#next();
       return;
     }
@@ -177,21 +293,24 @@ export class Registrar {
       qualify(message.space, change.name),
       capsule,
       (failure) => {
-        this.#isBusy = false;
-        if (failure === undefined) {
-          change.apply();
-          this.#publish(this.#subscribers, message.space ?? MAIN_SPACE, change.applied);
-          if (change.retired !== undefined)
-            this.#onRetired({ ...change.retired, space: message.space });
-          this.#ports.events.emit({
-            kind: 'cluster.changed',
-            space: message.space,
-            change: change.event,
-            id: change.name,
-          });
+        const answer = (): void => {
+          this.#isBusy = false;
+          this.#reply(message, { ...change, failure });
+          this.#next();
+        };
+        if (failure !== undefined) {
+          answer();
+          return;
         }
-        this.#reply(message, { ...change, failure });
-        this.#next();
+        this.#apply(message.space, change.applied);
+        this.#ports.events.emit({
+          kind: 'cluster.changed',
+          space: message.space,
+          change: change.event,
+          id: change.name,
+        });
+        if (this.#followers === undefined || message.space !== undefined) answer();
+        else this.#followers.publish(change.applied, answer);
       },
     );
   }
@@ -239,9 +358,7 @@ export class Registrar {
       text: encodeFunction(definition),
       version,
       created: registry.function(input.name) === undefined,
-      apply: () => registry.putFunction(definition),
       applied: { type: 'put-function', definition },
-      retired: registry.function(input.name),
       event: 'function-registered',
     };
   }
@@ -269,9 +386,7 @@ export class Registrar {
       text: null,
       version: definition.version,
       created: false,
-      apply: () => registry.deleteFunction(name),
       applied: { type: 'delete-function', name },
-      retired: definition,
       event: 'function-deleted',
     };
   }
@@ -292,7 +407,6 @@ export class Registrar {
       text: encodeDag(dag),
       version,
       created: registry.dag(input.name) === undefined,
-      apply: () => registry.putDag(dag),
       applied: { type: 'put-dag', dag },
       event: 'dag-registered',
     };
@@ -307,7 +421,6 @@ export class Registrar {
       text: null,
       version: dag.version,
       created: false,
-      apply: () => registry.deleteDag(name),
       applied: { type: 'delete-dag', name },
       event: 'dag-deleted',
     };

@@ -18,6 +18,8 @@ const SCAN_LIMIT = 10_000;
 export class RegistryStore {
   readonly #requests: Requests<StorageReply>;
   readonly #ring: Ownership;
+  /** Set in a cluster, where it fences off the changes of earlier controllers. */
+  controllerTerm: number | undefined;
 
   constructor(requests: Requests<StorageReply>, ring: Ownership) {
     this.#requests = requests;
@@ -52,6 +54,7 @@ export class RegistryStore {
       keyspace,
       writes,
       trace: false,
+      controllerTerm: this.controllerTerm,
     } as const;
     this.#send(this.#ring.ownerOf(keyspace, key), message, (reply) => {
       if (reply.type === 'storage.write-result') then(reply.failure);
@@ -63,7 +66,8 @@ export class RegistryStore {
     const entries: (readonly [Key, Capsule])[] = [];
     let nodesLeft = this.#ring.nodes.length;
     const scan = (node: StorageId, after?: Key): void => {
-      const range = { keyspace, prefix: '', after, limit: SCAN_LIMIT };
+      const { controllerTerm } = this;
+      const range = { keyspace, prefix: '', after, limit: SCAN_LIMIT, controllerTerm };
       this.#send(node, { type: 'storage.scan', ...this.#header(), ...range }, (reply) => {
         if (reply.type !== 'storage.scan-result') return;
         entries.push(...reply.entries);

@@ -9,6 +9,7 @@ import {
   MAIN_SPACE,
   type SpaceId,
 } from '@stormglass/core';
+import type { RegistryChange } from '../../protocol/values/registry-change.ts';
 
 export class Registries {
   readonly #bySpace = new Map<SpaceId, Registry>();
@@ -31,6 +32,10 @@ export class Registries {
     if (registry.functions().length + registry.dags().length === 0) this.#bySpace.delete(space);
   }
 }
+
+/** A renamed DAG keeps its version, so that two may have had the same name and version. */
+const isSameDag = (a: Dag | undefined, b: Dag): boolean =>
+  a?.version === b.version && a.id === b.id;
 
 /** The functions and DAGs of one space, under their local names. */
 export class Registry {
@@ -67,6 +72,63 @@ export class Registry {
 
   nextDagVersion(name: DagName): number {
     return (this.#lastVersions.get(`dag/${name}`) ?? 0) + 1;
+  }
+
+  /** The changes that make this registry of an empty one. */
+  asChanges(): RegistryChange[] {
+    return [
+      ...this.functions().map((definition) => ({ type: 'put-function', definition }) as const),
+      ...this.dags().map((dag) => ({ type: 'put-dag', dag }) as const),
+    ];
+  }
+
+  /** The changes that make `next` of this registry. */
+  changesTo(next: Registry): RegistryChange[] {
+    const isNew = (change: RegistryChange): boolean =>
+      change.type === 'put-function'
+        ? this.function(change.definition.name)?.version !== change.definition.version
+        : change.type === 'put-dag' && !isSameDag(this.dag(change.dag.name), change.dag);
+    return [
+      ...next.asChanges().filter(isNew),
+      ...this.dags().flatMap(({ name }) =>
+        next.dag(name) ? [] : { type: 'delete-dag' as const, name },
+      ),
+      ...this.functions().flatMap(({ name }) =>
+        next.function(name) ? [] : { type: 'delete-function' as const, name },
+      ),
+    ];
+  }
+
+  /** @returns the function version that the change replaces or deletes */
+  apply(change: RegistryChange): FunctionDefinition | undefined {
+    switch (change.type) {
+      case 'put-function': {
+        const before = this.function(change.definition.name);
+        this.putFunction(change.definition);
+        return before;
+      }
+      case 'delete-function': {
+        const before = this.function(change.name);
+        this.deleteFunction(change.name);
+        return before;
+      }
+      case 'put-dag':
+        this.putDag(change.dag);
+        return undefined;
+      case 'delete-dag':
+        this.deleteDag(change.name);
+        return undefined;
+    }
+  }
+
+  lastVersions(): Map<string, number> {
+    return new Map(this.#lastVersions);
+  }
+
+  /** Takes over another registry's {@link lastVersions}, for the day that this machine is the controller. */
+  keepVersions(lastVersions: ReadonlyMap<string, number>): void {
+    for (const [name, version] of lastVersions)
+      this.#lastVersions.set(name, Math.max(version, this.#lastVersions.get(name) ?? 0));
   }
 
   putFunction(definition: FunctionDefinition): void {

@@ -1,0 +1,127 @@
+/**
+ * Sends the registry of `main` from the controller's scheduler to those of the other machines: first all of
+ * it, then each change. Other spaces run on the controller alone.
+ *
+ * A follower has one message under way at a time, which is repeated until it is answered. So it misses
+ * nothing when a link breaks, and applies everything in order.
+ */
+import type { MachineId } from '@stormglass/core';
+import { BYTES_PER_TURN_MAX } from '../../limits.ts';
+import type { Requests } from '../../messaging/requests.ts';
+import { SCHEDULER } from '../../protocol/address.ts';
+import type { MessageOf } from '../../protocol/role-message.ts';
+import type { RegistryChange } from '../../protocol/values/registry-change.ts';
+import type { Registry } from './registry.ts';
+
+export interface Member {
+  readonly id: MachineId;
+  readonly incarnation: number;
+  readonly state: 'joining' | 'ready' | 'draining';
+}
+
+type Update = Pick<MessageOf<'scheduler.follow'>, 'changes' | 'copy' | 'lastVersions'>;
+
+interface Follower {
+  member: Member;
+  /** The first is under way. */
+  readonly updates: Update[];
+  request: number;
+}
+
+/** Short, because the first try often comes before the link to a machine that joins. */
+const RETRY_MS = 200;
+/** What a definition's record weighs beside its code. */
+const DEFINITION_BYTES = 500;
+
+const weightOf = (change: RegistryChange): number =>
+  change.type === 'put-function'
+    ? DEFINITION_BYTES + change.definition.source.length + change.definition.javascript.length
+    : DEFINITION_BYTES * (change.type === 'put-dag' ? change.dag.nodes.length : 1);
+
+function copyOf(registry: Registry): Update[] {
+  const updates: Update[] = [];
+  let changes: RegistryChange[] = [];
+  let bytes = 0;
+  for (const change of registry.asChanges()) {
+    changes.push(change);
+    bytes += weightOf(change);
+    if (bytes < BYTES_PER_TURN_MAX) continue;
+    updates.push({ changes, copy: 'part' });
+    [changes, bytes] = [[], 0];
+  }
+  return [...updates, { changes, copy: 'end', lastVersions: registry.lastVersions() }];
+}
+
+export class RegistryFollowers {
+  readonly #requests: Requests<undefined>;
+  readonly #registry: Registry;
+  readonly #term: number;
+  readonly #followers = new Map<MachineId, Follower>();
+  #waiter: { readonly awaits: (member: Member) => boolean; readonly wake: () => void } | undefined;
+
+  constructor(requests: Requests<undefined>, registry: Registry, term: number) {
+    this.#requests = requests;
+    this.#registry = registry;
+    this.#term = term;
+  }
+
+  /** @param members all machines but this one */
+  set(members: readonly Member[]): void {
+    for (const [id, { member, request }] of this.#followers) {
+      if (members.some((one) => one.id === id && one.incarnation === member.incarnation)) continue;
+      this.#requests.cancel(request);
+      this.#followers.delete(id);
+    }
+    for (const member of members) {
+      const known = this.#followers.get(member.id);
+      if (known === undefined) {
+        const follower = { member, updates: copyOf(this.#registry), request: 0 };
+        this.#followers.set(member.id, follower);
+        this.#send(follower);
+      } else known.member = member;
+    }
+    this.#wake();
+  }
+
+  /** `then` runs when each machine has applied the change, or has ended. Send one change at a time. */
+  publish(change: RegistryChange, then: () => void): void {
+    for (const follower of this.#followers.values()) {
+      if (follower.updates.push({ changes: [change] }) === 1) this.#send(follower);
+    }
+    // This machine may not know yet that one which is joining has begun to serve.
+    this.#waiter = { awaits: () => true, wake: then };
+    this.#wake();
+  }
+
+  /** `then` runs when the machines that serve have their copy. One that joins may be waiting for this one. */
+  whenCopied(then: () => void): void {
+    this.#waiter = { awaits: ({ state }) => state !== 'joining', wake: then };
+    this.#wake();
+  }
+
+  #send(follower: Follower): void {
+    const [update] = follower.updates;
+    if (update === undefined) return;
+    const request = this.#requests.nextNumber();
+    follower.request = request;
+    this.#requests.send(
+      `${SCHEDULER}/${follower.member.id}`,
+      { type: 'scheduler.follow', request, from: SCHEDULER, term: this.#term, ...update },
+      () => {
+        follower.updates.shift();
+        this.#send(follower);
+        this.#wake();
+      },
+      { retryMs: RETRY_MS },
+    );
+  }
+
+  #wake(): void {
+    const waiter = this.#waiter;
+    if (waiter === undefined) return;
+    for (const { member, updates } of this.#followers.values())
+      if (updates.length > 0 && waiter.awaits(member)) return;
+    this.#waiter = undefined;
+    waiter.wake();
+  }
+}
