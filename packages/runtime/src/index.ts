@@ -21,7 +21,12 @@ export { Executor } from './executor/executor.ts';
 export { Gateway, type SpaceUsage } from './gateway/gateway.ts';
 export type { InvocationRequest, SpaceGateway } from './gateway/space-gateway.ts';
 export type { KeyWrite } from './gateway/key-writer.ts';
-export { acceptedIdentity, identifyRequest } from './idempotency/request-identity.ts';
+export {
+  acceptedIdentity,
+  differingParts,
+  identifyRequest,
+  keyReused,
+} from './idempotency/request-identity.ts';
 export {
   ATTEMPT_LEASE_MS,
   BUSY_REPORT_TTL_MS,

@@ -109,6 +109,16 @@ export class Definitions<T extends Definition> {
     return id === undefined ? undefined : this.newest({ id, name });
   }
 
+  /**
+   * For a machine that has no former names: whether a definition has this name now. If so, {@link find} goes on
+   * finding it when it is renamed while the request's body arrives.
+   */
+  follow(name: string): boolean {
+    const named = this.named(name);
+    if (named !== undefined) this.#aliases.set(name, idOf(named));
+    return named !== undefined;
+  }
+
   /** The ids of the deleted definitions that had this name: last, before a rename, or in a reference. */
   async deletedWithName(
     name: string,

@@ -144,10 +144,20 @@ export class RunHistory {
 
   /** @returns the run's first block */
   readonly addStart = (id: InvocationId, ordinal: number): number => {
-    this.#lastOrdinal = Math.max(this.#lastOrdinal, ordinal);
+    this.addOrdinal(ordinal);
     if (this.#file !== undefined) this.#block.addStart(id);
     return this.#block.id;
   };
+
+  /** Call before a run with this ordinal is added, if its start was noted without one. */
+  addOrdinal(ordinal: number): void {
+    this.#lastOrdinal = Math.max(this.#lastOrdinal, ordinal);
+  }
+
+  /** Counts runs whose records another machine has dropped. */
+  addLost(runs: number): void {
+    this.#lost += runs;
+  }
 
   addEvent(seq: number, entry: LogEntry): void {
     if (this.#file === undefined) return;

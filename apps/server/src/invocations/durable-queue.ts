@@ -34,7 +34,7 @@ const WAITING_CHARACTERS_MAX = 256 * 1024 * 1024;
 const RETRY_MS = 100;
 
 const storedArgument = z.union([z.object({ value: z.string() }), z.object({ ref: z.string() })]);
-const storedArguments = z.map(z.string(), z.map(z.string(), storedArgument));
+export const storedArguments = z.map(z.string(), z.map(z.string(), storedArgument));
 
 const target = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('dag'), dag: storedDag }),
@@ -77,11 +77,18 @@ interface QueueEntry {
   readonly resolve: (answer: Promise<InvocationAnswer> | undefined) => void;
 }
 
+/** Where the queue's invocations run. */
+export interface Schedulers {
+  readonly count: () => number;
+  /** Whether one of them would take another invocation. */
+  readonly hasRoom: () => boolean;
+}
+
 export class DurableQueue {
   readonly #store: Store;
-  readonly #client: Cluster['client'];
-  readonly #gateway: Cluster['gateway'];
-  readonly #capacity: number;
+  readonly #cluster: Cluster;
+  readonly #schedulers: Schedulers;
+  /** For each scheduler. */
   readonly #runningMax: number;
   readonly #accepted = new Map<
     InvocationId,
@@ -93,12 +100,18 @@ export class DurableQueue {
   #running = 0;
   #retry: NodeJS.Timeout | undefined;
 
-  /** @param capacity how many invocations the scheduler takes at a time */
-  constructor({ ownStore, client, gateway, space }: Cluster, capacity = INVOCATIONS_MAX) {
+  /**
+   * @param capacity how many invocations a scheduler takes at a time
+   * @param schedulers by default the one of this machine
+   */
+  constructor(cluster: Cluster, capacity = INVOCATIONS_MAX, schedulers?: Schedulers) {
+    const { ownStore, client, space } = cluster;
     this.#store = ownStore;
-    this.#client = client;
-    this.#gateway = gateway;
-    this.#capacity = capacity;
+    this.#cluster = cluster;
+    this.#schedulers = schedulers ?? {
+      count: () => 1,
+      hasRoom: () => client.unansweredInvocations < capacity,
+    };
     this.#runningMax = space === MAIN_SPACE ? capacity / 2 : 1;
   }
 
@@ -161,8 +174,8 @@ export class DurableQueue {
    */
   dispatch(): void {
     for (const [id, entry] of this.#waiting) {
-      if (this.#running >= this.#runningMax) return;
-      if (this.#client.unansweredInvocations >= this.#capacity) {
+      if (this.#running >= this.#runningMax * this.#schedulers.count()) return;
+      if (!this.#schedulers.hasRoom()) {
         this.#retry ??= setTimeout(() => this.dispatch(), RETRY_MS).unref();
         this.#retry.refresh();
         return;
@@ -191,9 +204,10 @@ export class DurableQueue {
   async forget(id: InvocationId): Promise<void> {
     if (!this.#accepted.delete(id)) return;
     const refused = await this.#store.remove([`${PREFIX}${id}`]).catch(failureOfRefusal);
-    if (refused !== undefined) return;
+    // In a cluster, a second run may be under way on another machine.
+    if (refused !== undefined || this.#cluster.machines !== undefined) return;
     // Only now can no restart run the invocation again, which is all that its default identity prevents.
-    this.#gateway.discardAnswer(acceptedIdentity(id).key);
+    this.#cluster.gateway.discardAnswer(acceptedIdentity(id).key);
   }
 
   #dequeue(id: InvocationId, { characters }: QueueEntry): void {

@@ -2,11 +2,16 @@
  * The server's in-memory record of an invocation, and its conversion for the history. Values stay JSON
  * text.
  */
-import type { ConsistencyLevel, InvocationId } from '@stormglass/core';
+import type { ConsistencyLevel, Failure, InvocationId } from '@stormglass/core';
 import type { Argument, ArgumentMap, InvocationAnswer } from '@stormglass/runtime';
 import type { InvocationTarget, Program } from '../catalog/program.ts';
 import type { RunRecord } from '../history/run-record.ts';
 import { problemOf } from '../http/problem-document.ts';
+
+/** Ended invocations that stay in memory without a history. */
+export const INVOCATIONS_RETAINED_MAX = 10_000;
+/** Characters of JSON text over all retained arguments and results. */
+export const RESULT_CHARACTERS_RETAINED_MAX = 64 * 1024 * 1024;
 
 export interface InvocationRecord {
   readonly id: InvocationId;
@@ -26,6 +31,20 @@ export interface InvocationRecord {
   /** `undefined` until the invocation ends. The session token in the answer is signed. */
   readonly answer: InvocationAnswer | undefined;
 }
+
+/** The answer of an invocation that failed before any attempt. */
+export const failedAnswer = (
+  { id, consistency }: Pick<InvocationRecord, 'id' | 'consistency'>,
+  failure: Failure,
+): InvocationAnswer => ({
+  invocation: id,
+  consistency,
+  attempts: 0,
+  durationUs: 0,
+  results: new Map(),
+  sessionToken: '',
+  failure,
+});
 
 export type InvocationStatusName = 'running' | 'succeeded' | 'failed' | 'cancelled';
 

@@ -11,7 +11,9 @@ import {
   type Failure,
   InFlightMap,
   type InvocationId,
+  type MachineId,
   must,
+  numberOfMachine,
   type Result,
   SPACE_LIMITS,
   spaceFull,
@@ -30,12 +32,17 @@ import { type InvocationTarget, parseProgram, type Program } from '../catalog/pr
 import type { Cluster } from '../cluster/cluster.ts';
 import { boundsOf } from '../cluster/space-bounds.ts';
 import type { RunHistory } from '../history/history.ts';
+import type { Assigner } from './assigner.ts';
 import type { AcceptedInvocation, DurableQueue } from './durable-queue.ts';
-import { type InvocationRecord, lengthOfArguments, runOf } from './invocation-record.ts';
-
-const INVOCATIONS_RETAINED_MAX = 10_000;
-/** Characters of JSON text over all retained arguments and results. */
-const RESULT_CHARACTERS_RETAINED_MAX = 64 * 1024 * 1024;
+import { invocationId, startedAtMsOf } from './invocation-id.ts';
+import {
+  failedAnswer,
+  type InvocationRecord,
+  INVOCATIONS_RETAINED_MAX,
+  lengthOfArguments,
+  RESULT_CHARACTERS_RETAINED_MAX,
+  runOf,
+} from './invocation-record.ts';
 
 /** A request whose target exists and whose arguments fit the target. */
 export interface BoundRequest extends Omit<
@@ -57,6 +64,10 @@ type Arrival = Pick<InvocationRecord, 'id' | 'startedAtMs' | 'ordinal' | 'progra
 interface ServiceDependencies {
   readonly cluster: Cluster;
   readonly queue: DurableQueue;
+  /** On the controller of a cluster, for `main`: runs the accepted invocations on any machine. */
+  readonly assigner?: Assigner | undefined;
+  /** Set in the services that each machine of a cluster has; its ids and ordinals then name the machine. */
+  readonly machine?: MachineId | undefined;
   readonly catalog: Catalog;
   readonly history: RunHistory;
   /** Milliseconds since 1970. */
@@ -79,38 +90,12 @@ const BUG: Failure = {
   detail: 'The server made a mistake with this invocation; its log says which. Please report it.',
 };
 
-const failedAnswer = (
-  { id, consistency }: InvocationRecord,
-  failure: Failure,
-): InvocationAnswer => ({
-  invocation: id,
-  consistency,
-  attempts: 0,
-  durationUs: 0,
-  results: new Map(),
-  sessionToken: '',
-  failure,
-});
-
 const nameOf = (target: InvocationTarget): InvocationRequest['target'] =>
   target.kind === 'dag' ? { dag: target.dag.name } : { function: target.name };
 
 const ORDINAL_EPOCH_MS = Date.UTC(2020, 0);
-const RADIX = 36;
-const SUFFIX_LENGTH = 5;
-
-let lastTime = { ms: 0, text: '0' };
-
-/** Sorts by time of start, and does not repeat over restarts. */
-function invocationId(nowMs: number, random: number): InvocationId {
-  const suffix = Math.floor(random * RADIX ** SUFFIX_LENGTH).toString(RADIX);
-  // V8 takes a slow path for the digits of a number this large.
-  if (lastTime.ms !== nowMs) lastTime = { ms: nowMs, text: nowMs.toString(RADIX) };
-  return `i${lastTime.text}${suffix.padStart(SUFFIX_LENGTH, '0')}`;
-}
-
-const startedAtMsOf = (id: InvocationId): number =>
-  Number.parseInt(id.slice(1, -SUFFIX_LENGTH), RADIX);
+/** In a cluster, an ordinal modulo this is its machine's number, or 0 on the controller. So none comes twice. */
+const ORDINAL_STEP = 40;
 
 function weightOf({ failure, sessionToken, results }: InvocationAnswer): number {
   if (failure !== undefined) return failure.detail.length + (failure.error?.stack.length ?? 0);
@@ -178,7 +163,7 @@ export class InvocationService {
   /** Ends the invocation with the failure `cancelled`. Does nothing if it has ended or is unknown. */
   cancel(id: InvocationId): void {
     // The scheduler knows the invocations of all spaces.
-    if (!this.#pending.has(id)) return;
+    if (!this.#pending.has(id) || this.#deps.assigner?.cancel(id) === true) return;
     if (!this.#queue.withdraw(id)) this.#deps.cluster.gateway.cancel(id);
   }
 
@@ -213,6 +198,7 @@ export class InvocationService {
   async resume(): Promise<void> {
     const all = await this.#queue.load();
     if (all.length === 0) return;
+    await this.#deps.assigner?.findRunning();
     const ids = all.map(({ id }) => id);
     const recorded = new Set(await this.#deps.history.reader()?.known(ids).catch(ignoreRefusal));
     await Promise.all(Array.from(recorded, (id) => this.#queue.forget(id)));
@@ -236,8 +222,10 @@ export class InvocationService {
     }
     const request = admitted.value;
     const arrival = this.#arrive(id, request);
-    if (!isAsync)
-      return succeed({ status: 'ended', answer: await this.#start(request, arrival, identity) });
+    if (!isAsync) {
+      const answer = await this.#start(request, arrival, identity);
+      return succeed({ status: answer.invocation === id ? 'ended' : 'replayed', answer });
+    }
     // The identity keeps a restart from running the invocation a second time.
     const durableIdentity = identity ?? acceptedIdentity(id);
     this.#accepting += 1;
@@ -308,11 +296,15 @@ export class InvocationService {
     let answer: InvocationAnswer;
     try {
       const reply = await (queue.has(id)
-        ? queue.enqueue(id, request.arguments, () =>
-            this.#send(id, this.#retarget(id, request), identity),
-          )
-        : this.#send(id, request, identity));
+        ? queue.enqueue(id, request.arguments, () => this.#runAccepted(id, request, identity))
+        : this.#deps.cluster.gateway.invoke(this.#requestOf(id, request, identity)));
       queue.dispatch();
+      if (reply !== undefined && reply.invocation !== id && !queue.has(id)) {
+        // A duplicate on another machine was first. This run had no effect, and no caller has its id.
+        this.#pending.delete(id);
+        this.#drop(id);
+        return this.#forClient(reply.invocation, reply);
+      }
       if (reply === undefined) this.#unlock(identity);
       answer =
         reply === undefined ? failedAnswer(record, CANCELLED_IN_QUEUE) : this.#forClient(id, reply);
@@ -336,14 +328,29 @@ export class InvocationService {
     return answer;
   }
 
-  #send(
-    invocation: InvocationId,
+  #runAccepted(
+    id: InvocationId,
     request: BoundRequest,
     identity: RequestIdentity | undefined,
   ): Promise<InvocationAnswer> {
-    const { gateway, signer } = this.#deps.cluster;
+    const { assigner, cluster } = this.#deps;
+    const requestNow = (): InvocationRequest =>
+      this.#requestOf(id, this.#retarget(id, request), identity);
+    if (assigner === undefined) return cluster.gateway.invoke(requestNow());
+    return assigner.run(id, requestNow).then((answer) => {
+      if (identity !== undefined) cluster.gateway.idempotency.release(identity.key, answer);
+      return answer;
+    });
+  }
+
+  #requestOf(
+    invocation: InvocationId,
+    request: BoundRequest,
+    identity: RequestIdentity | undefined,
+  ): InvocationRequest {
+    const { signer } = this.#deps.cluster;
     const { sessionToken } = request;
-    return gateway.invoke({
+    return {
       invocation,
       identity,
       target: nameOf(request.target),
@@ -353,7 +360,7 @@ export class InvocationService {
       store: request.store,
       timeoutMs: request.timeoutMs,
       trace: request.trace,
-    });
+    };
   }
 
   /** Signs the session token, and copies the results so that they do not retain the frame they came in. */
@@ -445,12 +452,12 @@ export class InvocationService {
   }
 
   #newId(): InvocationId {
-    const id = invocationId(this.#deps.nowMs(), Math.random());
+    const id = invocationId(Math.floor(this.#deps.nowMs()), Math.random(), this.#deps.machine);
     return this.#records.has(id) ? this.#newId() : id;
   }
 
   #arrive(id: InvocationId, { target }: BoundRequest): Arrival {
-    const startedAtMs = this.#deps.nowMs();
+    const startedAtMs = Math.floor(this.#deps.nowMs());
     return {
       id,
       startedAtMs,
@@ -461,11 +468,17 @@ export class InvocationService {
 
   /** Microseconds since 2020, raised where needed to grow strictly, also over restarts. */
   #nextOrdinal(startedAtMs: number): number {
-    this.#lastOrdinal = Math.max(
+    const { cluster, history, machine } = this.#deps;
+    const least = Math.max(
       this.#lastOrdinal + 1,
-      this.#deps.history.lastOrdinal + 1,
+      history.lastOrdinal + 1,
       (startedAtMs - ORDINAL_EPOCH_MS) * 1_000,
     );
+    const own = machine === undefined ? 0 : numberOfMachine(machine);
+    this.#lastOrdinal =
+      cluster.machines === undefined
+        ? least
+        : Math.ceil((least - own) / ORDINAL_STEP) * ORDINAL_STEP + own;
     return this.#lastOrdinal;
   }
 
@@ -511,8 +524,8 @@ export class InvocationService {
 
   #drop(id: InvocationId): void {
     this.#weight -= this.#records.get(id)?.weight ?? 0;
-    if (this.#records.delete(id) && this.#queue.has(id))
-      this.#queue.forget(id).catch(this.#deps.onBug);
+    this.#records.delete(id);
+    if (this.#queue.has(id)) this.#queue.forget(id).catch(this.#deps.onBug);
   }
 
   #evict(): void {

@@ -1,5 +1,6 @@
 /**
- * Finds, lists, pins and traces runs, whether they are still in the invocation service or in the history.
+ * Finds, lists, pins and traces runs, whether they are still in the invocation service, on another machine, or
+ * in the history.
  */
 import type { RunMarks, RunTotal } from '@stormglass/contract';
 import { type InvocationId, oneAtATime } from '@stormglass/core';
@@ -17,11 +18,14 @@ import { mapInSlices } from '../http/map-in-slices.ts';
 import type { EventLog } from '../event-log/event-log.ts';
 import type { InvocationService } from './invocation-service.ts';
 import { runOf, statusOf, type InvocationRecord } from './invocation-record.ts';
+import type { RemoteRuns } from './remote-runs.ts';
 
 const EARLY_PIN_PREFIX = 'pinned/';
 
 export interface RunDirectoryDependencies {
   readonly invocations: InvocationService;
+  /** On the controller of a cluster, for `main`. */
+  readonly remote?: RemoteRuns | undefined;
   readonly history: RunHistory;
   readonly log: EventLog;
   readonly store: Cluster['ownStore'];
@@ -54,21 +58,46 @@ export class RunDirectory {
 
   /** Hands an ended invocation to the history. `isAccepted`: it was answered with 202. */
   onSettled(record: InvocationRecord, isAccepted: boolean): void {
-    const { invocations, history, onBug } = this.#deps;
+    const { invocations, history } = this.#deps;
     const { id } = record;
     if (!history.isRecording) return;
     history.addRun(runOf(record, isAccepted));
     // Accepted invocations stay in memory until their block is on disk. While writes fail, all stay.
     if (!isAccepted && !history.isFailing) invocations.release([id]);
-    if (this.#pinnedEarly.has(id)) this.pin(id, true).catch(ignoreRefusal).catch(onBug);
+    this.onAdded(id);
+  }
+
+  /** The history has been given the run's record. */
+  onAdded(id: InvocationId): void {
+    if (this.#pinnedEarly.has(id)) this.pin(id, true).catch(ignoreRefusal).catch(this.#deps.onBug);
+  }
+
+  /** Resolves when the invocation ends; `undefined` if it is known not to run. */
+  readonly whenSettled = (id: InvocationId): Promise<unknown> | undefined =>
+    this.#deps.invocations.whenSettled(id) ?? this.#deps.remote?.whenSettled(id);
+
+  /** Does nothing if the invocation has ended or is unknown. */
+  cancel(id: InvocationId): void {
+    this.#deps.invocations.cancel(id);
+    this.#deps.remote?.cancel(id);
+  }
+
+  /** Resolves when the history has been given the record of every run answered so far, on any machine. */
+  async whenReported(): Promise<void> {
+    await this.#deps.remote?.recent();
   }
 
   async find(id: InvocationId): Promise<RunRecord | undefined> {
-    const { invocations, history } = this.#deps;
+    const { invocations, remote } = this.#deps;
     const record = invocations.find(id);
-    if (record !== undefined) return this.#withEarlyPin(runOf(record));
-    const run = await history.reader()?.find(id);
-    return run && this.#withEarlyPin({ ...run, output: await piecesOf(run.output) });
+    let run = record === undefined ? await this.#recorded(id) : runOf(record);
+    if (remote !== undefined) run ??= (await remote.find(id)) ?? (await this.#recorded(id));
+    return run && this.#withEarlyPin(run);
+  }
+
+  async #recorded(id: InvocationId): Promise<RunRecord | undefined> {
+    const run = await this.#deps.history.reader()?.find(id);
+    return run && { ...run, output: await piecesOf(run.output) };
   }
 
   async list(filter: RunFilter, limit: number): Promise<RunPage> {
@@ -93,7 +122,8 @@ export class RunDirectory {
 
   /** The newest run of each of the DAGs with these ids. */
   async latestOf(dags: readonly string[]): Promise<LatestRuns> {
-    const { invocations, history } = this.#deps;
+    const { invocations, history, remote } = this.#deps;
+    const elsewhere = (await remote?.recent()) ?? [];
     // Taken first, because a run leaves the memory when it ends.
     const recent = invocations.all();
     const recorded = await history.reader()?.latest(dags);
@@ -103,14 +133,17 @@ export class RunDirectory {
       const durationUs = record.answer?.durationUs ?? 0;
       keepIfLater(latest, record.program.id, { ...record, status: statusOf(record), durationUs });
     }
+    for (const run of elsewhere)
+      if (run.program.kind === 'dag') keepIfLater(latest, run.program.id, run);
     for (const [dag, run] of recorded ?? []) keepIfLater(latest, dag, run);
     return latest;
   }
 
   /** The programs of the kept runs of DAGs, or of functions called alone. */
   async programsOf(kind: DefinitionKind): Promise<readonly Program[]> {
-    const { invocations, history } = this.#deps;
-    const recent = new Set(invocations.all().map(({ program }) => program));
+    const { invocations, history, remote } = this.#deps;
+    const elsewhere = (await remote?.recent()) ?? [];
+    const recent = new Set([...invocations.all(), ...elsewhere].map(({ program }) => program));
     const recorded = (await history.reader()?.programs()) ?? [];
     return [...recent, ...recorded].filter((program) => program.kind === kind);
   }
@@ -122,21 +155,25 @@ export class RunDirectory {
       ?.marks(runs.map(({ id, firstBlock, startedAtMs }) => ({ id, firstBlock, startedAtMs })));
   }
 
-  /** The matching runs of the invocation service. If only events can tell, none, once the log has them. */
+  /** The matching runs that the history may lack. If only events can tell, none, once the log has them. */
   async #inMemory(filter: RunFilter, limit: number): Promise<readonly RunRecord[]> {
+    const elsewhere = (await this.#deps.remote?.recent(filter.argument !== undefined)) ?? [];
     if (needsEvents(filter)) {
       await this.#deps.whenLogged();
       return [];
     }
     const runs: RunRecord[] = [];
     const matches = recordMatcher(filter);
-    await mapInSlices(this.#deps.invocations.all(), (record) => {
-      if (runs.length >= limit) return;
-      const run = this.#withEarlyPin(runOf(record));
+    const offer = (offered: RunRecord): void => {
+      const run = this.#withEarlyPin(offered);
       const { isPinned = false } = run;
       if (matches(run) && isPinned === (filter.pinned ?? isPinned)) runs.push(run);
+    };
+    await mapInSlices(this.#deps.invocations.all(), (record) => {
+      if (runs.length < limit) offer(runOf(record));
     });
-    return runs;
+    await mapInSlices(elsewhere, offer);
+    return runs.toSorted(newestFirst).slice(0, limit);
   }
 
   /** Returns false if the space has too many pins. */
@@ -158,9 +195,12 @@ export class RunDirectory {
   }
 
   async pin(id: InvocationId, pinned: boolean): Promise<void> {
-    const { invocations, history, store } = this.#deps;
+    const { invocations, history, remote, store } = this.#deps;
     const key = `${EARLY_PIN_PREFIX}${id}`;
-    if (invocations.whenSettled(id) === undefined) {
+    // Its record may arrive right behind the answer that it runs.
+    if (pinned && remote !== undefined) this.#pinnedEarly.add(id);
+    const isElsewhere = remote !== undefined && (await remote.find(id))?.status === 'running';
+    if (!isElsewhere && invocations.whenSettled(id) === undefined) {
       await this.#deps.whenLogged();
       await history.reader()?.pin(id, pinned);
     } else if (pinned) {

@@ -78,8 +78,8 @@ async function statusAfter(
   input: EndpointInput,
   delayMs: number,
 ): Promise<HttpAnswer> {
-  const settled = context.invocations.whenSettled(input.param('id'));
-  if (settled !== undefined && delayMs > 0) {
+  const settled = delayMs > 0 ? context.runs.whenSettled(input.param('id')) : undefined;
+  if (settled !== undefined) {
     const { promise, resolve } = Promise.withResolvers<void>();
     const cancels = [context.after(delayMs, resolve), input.onClose(resolve)];
     await Promise.race([promise, settled]);
@@ -149,7 +149,7 @@ async function sourcesOf(
 }
 
 export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
-  const { invocations, catalog, history, runs } = context;
+  const { catalog, history, runs } = context;
   return [
     invocationListRoute(context),
     latestInvocationsRoute(context),
@@ -203,7 +203,7 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
       answers: { 200: { description: 'Its state after that.', schema: invocationStatus } },
       problems: ['invocation-not-found'],
       handle: (input) => {
-        invocations.cancel(input.param('id'));
+        runs.cancel(input.param('id'));
         return statusAfter(context, input, CANCEL_WAIT_MS_MAX);
       },
     }),

@@ -70,7 +70,7 @@ async function locateKey(cluster: Cluster, key: Key) {
 
 /** @param stored the key's state in storage when the request arrived */
 export async function historyOfKey(
-  { catalog, cluster, history, nowMs }: MachineContext,
+  { catalog, cluster, history, runs, nowMs }: MachineContext,
   key: Key,
   stored: Capsule | undefined,
   { cursor, limit }: z.output<typeof pageQuery>,
@@ -79,6 +79,7 @@ export async function historyOfKey(
   const [{ owner, caches, silent }] = await Promise.all([
     locateKey(cluster, key),
     cluster.whenLogged(),
+    runs.whenReported(),
   ]);
   const recorded =
     (await history.reader()?.keyVersions({ key, limit, beforeUs: cursor ?? Infinity })) ??

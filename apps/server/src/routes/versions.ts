@@ -47,7 +47,7 @@ async function withNewest<T extends Definition>(
 }
 
 export function versionRoutes<T extends Definition>(
-  { history }: ServerContext,
+  { history, runs }: ServerContext,
   { definitions, path, tag, schema, detailOf }: Resource<T>,
 ): readonly Endpoint[] {
   const { kind } = definitions;
@@ -64,6 +64,7 @@ export function versionRoutes<T extends Definition>(
       problems: [`${kind}-not-found`],
       handle: ({ param }, { cursor = Infinity, limit, deleted }) =>
         withNewest(definitions, param('name'), deleted, async (newest, isDeleted) => {
+          await runs.whenReported();
           const counts = await history.reader()?.runCounts(kind, idOf(newest));
           const page: VersionList = { versions: [], deleted: isDeleted || undefined };
           for await (const equal of foldEqual(definitions.versionsBelow(newest, cursor))) {

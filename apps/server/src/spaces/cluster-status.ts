@@ -16,7 +16,8 @@ export async function clusterStatusIn(
   // A call can outlast its invocation. Such a call is shown in `main`, which only the owner reads.
   const isShown = (id: InvocationId): boolean =>
     invocations.find(id) !== undefined ||
-    (isMain && spaces.all().every((space) => space.whenSettled(id) === undefined));
+    (isMain &&
+      spaces.all().every((space) => space === spaces.main || space.whenSettled(id) === undefined));
   const workers = status.workers.map((worker) => ({
     ...worker,
     executors: worker.executors.map(({ computing, pinnedFunctions, ...executor }) => ({

@@ -2,6 +2,8 @@
  * The services that each space has of its own, `main` included. They know only their space's view of the
  * cluster, so none of them can reach another space.
  */
+import { type InvocationId, MAIN_SPACE, type MachineId } from '@stormglass/core';
+import { INVOCATIONS_MAX } from '@stormglass/runtime';
 import { Catalog } from '../catalog/catalog.ts';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import type { Cluster } from '../cluster/cluster.ts';
@@ -10,8 +12,10 @@ import { type ExampleCatalog, makeExampleCatalog } from '../examples/example-cat
 import type { HistorySettings } from '../history/history-service.ts';
 import type { HistoryThread } from '../history/history-thread.ts';
 import { RunHistory } from '../history/history.ts';
+import { Assigner } from '../invocations/assigner.ts';
 import { DurableQueue } from '../invocations/durable-queue.ts';
 import { InvocationService } from '../invocations/invocation-service.ts';
+import { RemoteRuns } from '../invocations/remote-runs.ts';
 import { RunDirectory } from '../invocations/run-directory.ts';
 import type { Metrics } from '../metrics/metrics.ts';
 import { Copies } from './copies.ts';
@@ -46,7 +50,20 @@ export interface ManagedServices {
   readonly close: () => Promise<void>;
 }
 
-function makeServices(deps: ServicesDependencies): SpaceServices {
+/** How the services of a cluster's machine differ from the controller's. */
+interface OfMachine {
+  readonly machine: MachineId;
+  readonly onSettled: RunDirectory['onSettled'];
+}
+
+interface MadeServices {
+  readonly services: SpaceServices;
+  /** These two exist on the controller of a cluster, for `main`. Other spaces run on its machine alone. */
+  readonly assigner: Assigner | undefined;
+  readonly remote: RemoteRuns | undefined;
+}
+
+export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine): MadeServices {
   const { cluster, analyzeFunction, metrics, nowMs, onBug } = deps;
   const { startedAtMs: epochMs, whenLogged, log } = cluster;
   const bounds = boundsOf(cluster);
@@ -57,20 +74,32 @@ function makeServices(deps: ServicesDependencies): SpaceServices {
     onRecorded: (ids) => invocations.release(ids),
     onCondition: (detail) => cluster.conditions.set('history-unavailable', detail),
   });
+  const machines =
+    ofMachine === undefined && cluster.space === MAIN_SPACE ? cluster.machines : undefined;
+  const assigner = machines && new Assigner(machines);
+  const queue = new DurableQueue(cluster, INVOCATIONS_MAX, assigner);
+  const onEnded = (id: InvocationId): void => {
+    if (history.isRecording) runs.onAdded(id);
+    else invocations.release([id]);
+  };
+  const remote = machines && new RemoteRuns({ machines, history, queue, onEnded });
   const invocations: InvocationService = new InvocationService({
     cluster,
-    queue: new DurableQueue(cluster),
+    queue,
+    assigner,
+    machine: ofMachine?.machine,
     catalog,
     history,
     nowMs,
     onBug,
     onSettled: (record, isAccepted) => {
       metrics.countInvocation(record, bounds === undefined);
-      runs.onSettled(record, isAccepted);
+      (ofMachine ?? runs).onSettled(record, isAccepted);
     },
   });
-  const runs = new RunDirectory({
+  const runs: RunDirectory = new RunDirectory({
     invocations,
+    remote,
     history,
     log,
     store: cluster.ownStore,
@@ -81,27 +110,45 @@ function makeServices(deps: ServicesDependencies): SpaceServices {
   });
   const examples = makeExampleCatalog({ catalog, gateway: cluster.gateway }, analyzeFunction);
   const copies = new Copies(cluster, catalog);
-  return { cluster, analyzeFunction, invocations, catalog, history, runs, examples, copies };
+  const services = {
+    cluster,
+    analyzeFunction,
+    invocations,
+    catalog,
+    history,
+    runs,
+    examples,
+    copies,
+  };
+  return { services, assigner, remote };
 }
 
 /** Begins to open the history at once. */
 export function manageServices(deps: ServicesDependencies): ManagedServices {
-  const services = makeServices(deps);
+  const { services, assigner, remote } = makeServices(deps);
   const { cluster, catalog, history, invocations, runs, copies } = services;
   const { log } = cluster;
-  const stopListening = log.onAppend((entry) => history.addEvent(log.newest, entry));
+  const stopListening = log.onAppend((entry) => {
+    remote?.onEvent(entry);
+    history.addEvent(log.newest, entry);
+  });
   cluster.valueChanges?.on(`replaced in ${cluster.space}`, history.addReplaced);
   const opened = deps.history && history.open(deps.history);
   return {
     services,
     start: async () => {
+      // A machine that has just become the controller is still loading the registry.
+      if (remote !== undefined) await cluster.client.whenRegistryIsCurrent();
       await Promise.all([cluster.whenWorkersJoined(), catalog.load(), opened]);
       await copies.undoInterrupted();
       await invocations.resume();
+      remote?.start();
       await runs.resumePins();
     },
     close: async () => {
+      assigner?.close();
       await Promise.all([cluster.whenLogged(), opened]);
+      remote?.close();
       stopListening();
       cluster.valueChanges?.off(`replaced in ${cluster.space}`, history.addReplaced);
       await history.close();

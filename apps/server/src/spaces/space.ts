@@ -102,7 +102,7 @@ export class Space {
   }
 
   readonly whenSettled = (invocation: string): Promise<unknown> | undefined =>
-    this.#managed?.services.invocations.whenSettled(invocation);
+    this.#managed?.services.runs.whenSettled(invocation);
 
   /** Changes the record, and resolves when that is durable. */
   update(change: Partial<SpaceRecord>): Promise<void> {

@@ -1,0 +1,28 @@
+/**
+ * Invocation ids. They sort by time of start, and do not repeat over restarts. In a cluster, the id of a
+ * synchronous invocation ends with the machine that runs it, unless the controller's own services do.
+ */
+import type { InvocationId, MachineId } from '@stormglass/core';
+
+const RADIX = 36;
+const SUFFIX_LENGTH = 5;
+
+let lastTime = { ms: 0, text: '0' };
+
+export function invocationId(nowMs: number, random: number, machine?: MachineId): InvocationId {
+  const suffix = Math.floor(random * RADIX ** SUFFIX_LENGTH).toString(RADIX);
+  // V8 takes a slow path for the digits of a number this large.
+  if (lastTime.ms !== nowMs) lastTime = { ms: nowMs, text: nowMs.toString(RADIX) };
+  const id = `i${lastTime.text}${suffix.padStart(SUFFIX_LENGTH, '0')}`;
+  return machine === undefined ? id : `${id}-${machine}`;
+}
+
+export function machineOfInvocation(id: InvocationId): MachineId | undefined {
+  const dash = id.indexOf('-');
+  return dash === -1 ? undefined : id.slice(dash + 1);
+}
+
+export function startedAtMsOf(id: InvocationId): number {
+  const dash = id.indexOf('-');
+  return Number.parseInt(id.slice(1, (dash === -1 ? id.length : dash) - SUFFIX_LENGTH), RADIX);
+}

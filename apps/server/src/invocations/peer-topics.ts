@@ -1,0 +1,85 @@
+/**
+ * What the controller and the other machines say to each other about invocations (docs/protocol.md#the-controller).
+ */
+import { consistencyLevels } from '@stormglass/core';
+import { PeerUnreachable, storedCodec } from '@stormglass/node';
+import { storedAnswer, storedIdentity } from '@stormglass/runtime';
+import * as z from 'zod';
+import { storedArguments } from './durable-queue.ts';
+
+export const TOPICS = {
+  /** To the controller: a {@link runBatch}. */
+  ended: 'runs.ended',
+  /** To a machine: a {@link runningQuery}. Answered with run records, after those of ended runs have arrived. */
+  running: 'runs.running',
+  /** To a machine: an id. Answered when that synchronous invocation has ended. */
+  settled: 'runs.settled',
+  /** To a machine: the id of a synchronous invocation. */
+  cancel: 'runs.cancel',
+  /** To a machine: an {@link assignment}. Answered with its answer, or with `null` if the scheduler is full. */
+  assign: 'accepted.assign',
+  /** To a machine. Answered with the ids of the accepted invocations that it runs. */
+  assigned: 'accepted.assigned',
+  /** To a machine: the id of an accepted invocation. */
+  cancelAssigned: 'accepted.cancel',
+} as const;
+
+export const runBatch = z.object({
+  /** Records in their stored form. */
+  runs: z.string(),
+  /** A controller may have received the batch already. */
+  isRepeated: z.boolean(),
+  /** Runs for which the machine had no room while it waited for a controller. */
+  lost: z.number(),
+});
+
+export const runningQuery = z.object({
+  /** Only this run, with all of its arguments. */
+  id: z.string().nullish(),
+  /** By default they are cut as in a list. */
+  hasWholeArguments: z.boolean().nullish(),
+});
+
+const assignment = z.object({
+  invocation: z.string(),
+  target: z.union([z.object({ dag: z.string() }), z.object({ function: z.string() })]),
+  arguments: storedArguments,
+  identity: storedIdentity,
+  consistency: z.enum(consistencyLevels).optional(),
+  sessionToken: z.string().optional(),
+  store: z.string().optional(),
+  timeoutMs: z.number().optional(),
+  trace: z.boolean(),
+  /** Another machine had it, and may have committed it. */
+  isRepeated: z.boolean(),
+  /** It was cancelled while no machine could be told. */
+  isCancelled: z.boolean(),
+});
+export type Assignment = z.infer<typeof assignment>;
+
+/** These two hold maps, so they travel in the encoding of records. */
+export const assignmentCodec = storedCodec((value) => assignment.parse(value));
+export const answerCodec = storedCodec((value) => storedAnswer.parse(value));
+export const encoded = z.instanceof(Uint8Array);
+
+/** The pause before a call is repeated. */
+export const PEER_RETRY_MS = 100;
+/** How long a question waits for a machine that hangs. */
+const PEER_TIMEOUT_MS = 2_000;
+
+/** Resolves with `undefined` if the machine cannot be reached. */
+export const ignoreUnreachable = (error: unknown): undefined => {
+  if (error instanceof PeerUnreachable) return undefined;
+  throw error;
+};
+
+/** Resolves with `undefined` if the machine cannot be reached, or does not answer in time. */
+export async function unlessSilent<T>(answer: Promise<T>): Promise<T | undefined> {
+  const late = Promise.withResolvers<undefined>();
+  const timer = setTimeout(() => late.resolve(undefined), PEER_TIMEOUT_MS);
+  try {
+    return await Promise.race([answer.catch(ignoreUnreachable), late.promise]);
+  } finally {
+    clearTimeout(timer);
+  }
+}

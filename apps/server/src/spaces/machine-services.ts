@@ -1,0 +1,33 @@
+/**
+ * The services that every machine of a cluster has, for synchronous invocations and keys of `main`. They store
+ * nothing: definitions come from the scheduler's registry, and runs go to the controller's history.
+ */
+import { must } from '@stormglass/core';
+import { AssignedRuns } from '../invocations/assigned-runs.ts';
+import { RunReporter } from '../invocations/run-reporter.ts';
+import { makeServices, type ManagedServices, type ServicesDependencies } from './space-services.ts';
+
+/** The machine answers the controller from now on. `close` hands it the last run records. */
+export function manageMachineServices(deps: ServicesDependencies): ManagedServices {
+  const { cluster, onBug } = deps;
+  const machines = must(cluster.machines, 'only a cluster on an engine has machine services');
+  const { services } = makeServices(deps, {
+    machine: machines.self,
+    onSettled: (record) => {
+      reporter.add(record);
+      services.invocations.release([record.id]);
+    },
+  });
+  const reporter = new RunReporter(machines, services.invocations, onBug);
+  const assigned = new AssignedRuns(machines, cluster.client);
+  return {
+    services,
+    start: async () => {
+      await cluster.whenWorkersJoined();
+    },
+    close: async () => {
+      await reporter.close();
+      assigned.close();
+    },
+  };
+}
