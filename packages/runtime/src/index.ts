@@ -3,13 +3,8 @@
  */
 export { Cache, type CacheStatistics } from './cache/cache.ts';
 export type { WriteClocks } from './cache/writer.ts';
-export type {
-  Founding,
-  Machine,
-  MachineEnd,
-  MachineOptions,
-  ReadyMachine,
-} from './cluster/machine.ts';
+export { createMachine } from './cluster/create-machine.ts';
+export type { Founding, Machine, MachineOptions, ReadyMachine } from './cluster/machine.ts';
 export {
   createServerRoles,
   type ServerRoles,
@@ -48,6 +43,14 @@ export { LinkDecoder, LinkEncoder, type LinkSide } from './link/link-codec.ts';
 export type { LinkLimits } from './link/link-limits.ts';
 export { FrameParts } from './link/session-parts.ts';
 export type { ClusterView, MachineView } from './membership/cluster-view.ts';
+export {
+  type ClusterState,
+  memberlessState,
+  readClusterState,
+  stateText,
+  storageIdsOf,
+} from './membership/cluster-state.ts';
+export type { MachineEnd } from './membership/machine-end.ts';
 export { type EngineMeter, EngineStores } from './membership/engine-stores.ts';
 export { diskCodecs, type DiskCodecs } from './memory/disk-codecs.ts';
 export { type MemoryEngine, memoryEngine } from './memory/memory-engine.ts';

@@ -5,6 +5,8 @@ import type { Failure, MachineId } from '@stormglass/core';
 import type { Gateway } from '../gateway/gateway.ts';
 import type { ClusterView } from '../membership/cluster-view.ts';
 import type { EngineMeter } from '../membership/engine-stores.ts';
+import type { ClusterSettings } from '../membership/join.ts';
+import type { MachineEnd } from '../membership/machine-end.ts';
 import type { Engine } from '../ports/engine.ts';
 import type { MachineNetwork } from '../ports/machine-network.ts';
 import type { Ports } from '../ports/ports.ts';
@@ -14,26 +16,12 @@ import type { RoleMessage } from '../protocol/role-message.ts';
 import type { HashRing } from '../storage/hash-ring.ts';
 import type { ServerRolesOptions } from './server-roles.ts';
 
-/** What all machines must agree on. The first machine, or the import, fixes it. */
-export interface ClusterSettings {
-  /** `undefined` takes the cluster's, or 32 in a new one. */
-  readonly storageNodes: number | undefined;
-  /** A digest of `STORMGLASS_TOKEN`; empty without one. */
-  readonly tokenDigest: string;
-}
-
 /** What the machine that starts a generation gives to all that join it. */
 export interface Founding {
   /** Part of every writer id of the generation. */
   readonly era: string;
   /** The host's own text; the server has the secret of session tokens in it. */
   readonly shared: string;
-}
-
-/** Why a machine cannot join or go on. `detail` names the cause and the remedy. */
-export interface MachineEnd {
-  readonly reason: 'refused' | 'ended' | 'cut-off' | 'writes-lost' | 'left';
-  readonly detail: string;
 }
 
 export interface MachineOptions extends Pick<
@@ -62,11 +50,11 @@ export interface MachineOptions extends Pick<
   readonly monotonicMs: () => number;
   /** The pre-shared key for links, as hex; used only if the engine has none yet. */
   readonly newLinkKey: string;
-  /** Receives the engine's time after each beat, and once before any role reads `ports.clock`. */
+  /** Receives the engine's time once before any role reads `ports.clock`, and then after each beat. */
   readonly onEngineTime: (nowMs: number, originMs: number) => void;
   /** Called if this machine starts a generation: no other is ready, and it holds every store. */
   readonly found: (controllerStore: Store, generation: number) => Promise<Founding>;
-  /** Called after each change of {@link Machine.view}, once the machine has acted on it. */
+  /** Called for each epoch that the machine sees in its generation, once it has acted on it. */
   readonly onChange: (view: ClusterView, before: ClusterView | undefined) => void;
   /** This machine has become the controller. It stays so until it ends. */
   readonly onController: (store: Store, term: number) => void;
@@ -75,7 +63,7 @@ export interface MachineOptions extends Pick<
     condition: 'engine-unreachable' | 'machine-unreachable',
     detail: string | undefined,
   ) => void;
-  /** The machine has closed its roles and must not be used again. Called at most once. */
+  /** The machine has closed its roles and must not be used again. Called at most once, after `start`. */
   readonly onEnd: (end: MachineEnd) => void;
 }
 

@@ -127,6 +127,9 @@ export class ClusterCalls {
       case 'invoked':
         if (this.#requests.onReply(message.request, message)) this.#unanswered -= 1;
         break;
+      case 'storage.moved':
+        this.#requests.resend(message.nodes);
+        break;
       case 'registry-changed':
         this.registry.apply(message.space, message.change);
         break;

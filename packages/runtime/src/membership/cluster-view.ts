@@ -4,6 +4,7 @@
 import type { MachineId } from '@stormglass/core';
 import type { StoreName } from '../ports/engine.ts';
 import type { MachinePeer } from '../ports/machine-network.ts';
+import { type ClusterState, memberIdOf, type Reports } from './cluster-state.ts';
 
 export interface MachineView extends MachinePeer {
   readonly state: 'joining' | 'ready' | 'draining';
@@ -29,4 +30,18 @@ export interface ClusterView {
   readonly machines: readonly MachineView[];
   /** The storage nodes and the controller. One that nobody holds is absent. */
   readonly holders: ReadonlyMap<StoreName, Holder>;
+}
+
+export function viewOf(state: ClusterState, reports: Reports): ClusterView {
+  const machines = state.members.map((member): MachineView => {
+    const { id, incarnation, address, release } = member;
+    const { running = 0, busy = 0 } = reports.get(memberIdOf(member)) ?? {};
+    return { id, incarnation, address, state: member.state, release, running, busy };
+  });
+  const holders = new Map<StoreName, Holder>();
+  for (const [store, { machine, term }] of Object.entries(state.stores)) {
+    if (machine !== undefined) holders.set(store, { machine, term });
+  }
+  const { epoch, generation, originMs } = state;
+  return { epoch, generation, originMs, machines, holders };
 }

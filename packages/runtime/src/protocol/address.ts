@@ -7,6 +7,7 @@ export type Address = string;
 
 export const SCHEDULER: Address = 'scheduler';
 export const CLIENT: Address = 'client';
+export const MEMBERSHIP: Address = 'membership';
 export const cacheAddress = (cache: CacheId): Address => `cache/${cache}`;
 export const executorAddress = (executor: ExecutorId): Address => `executor/${executor}`;
 export const storageAddress = (storage: StorageId): Address => `storage/${storage}`;

@@ -16,6 +16,7 @@
  * 18: machines. `welcome` and `ping` may carry the time of the engine.
  *     A storage node takes over with `storage.reopen` and `cache.roll-call`; its messages name its term.
  *     The controller sends its registry with `scheduler.follow`, and names its term to storage.
+ *     `machine.changed` and `storage.moved`.
  */
 export const PROTOCOL_VERSION = 18;
 

@@ -3,6 +3,7 @@
  * process border they are parsed by this schema.
  */
 import * as z from 'zod';
+import { fromMembership } from './from-membership.ts';
 import { fromStorage } from './from-storage.ts';
 import { toCache } from './to-cache.ts';
 import { toGateway } from './to-gateway.ts';
@@ -17,6 +18,7 @@ export const roleMessage = z.discriminatedUnion('type', [
   ...toExecutor,
   ...toScheduler,
   ...toGateway,
+  ...fromMembership,
 ]);
 export type RoleMessage = z.infer<typeof roleMessage>;
 export type MessageOf<Type extends RoleMessage['type']> = Extract<RoleMessage, { type: Type }>;

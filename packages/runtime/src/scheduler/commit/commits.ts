@@ -377,7 +377,7 @@ export class Commits {
     const onReply = (reply: StorageReply): void => {
       if (reply.type === 'storage.write-result') then(reply);
     };
-    requests.start(commit.request, transmit, onReply, { retryMs: REQUEST_RETRY_MS });
+    requests.start(commit.request, transmit, onReply, { to, retryMs: REQUEST_RETRY_MS });
   }
 
   #unanswered(attempts: readonly AttemptId[]): string[] {

@@ -259,6 +259,17 @@ export class Fleet {
     this.revision += 1;
   }
 
+  /** The mean of the executors' last reports. */
+  utilisation(): number {
+    let sum = 0;
+    for (const { report } of this.#executors.values()) sum += report?.utilisation ?? 0;
+    return sum / Math.max(1, this.#executors.size);
+  }
+
+  workerIds(): WorkerId[] {
+    return [...this.#workers.keys()];
+  }
+
   worker(id: WorkerId): WorkerState | undefined {
     return this.#workers.get(id);
   }

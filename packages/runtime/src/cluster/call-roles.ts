@@ -1,0 +1,95 @@
+/**
+ * The scheduler and the gateway of one machine. While it is suspended, no run starts and none is answered:
+ * it may have been ended, and then its caches are out of date.
+ */
+import { gatewayWriterOf } from '@stormglass/core';
+import { Gateway } from '../gateway/gateway.ts';
+import type { Member } from '../membership/cluster-state.ts';
+import type { Ports } from '../ports/ports.ts';
+import type { Role } from '../ports/transport.ts';
+import type { RoleMessage } from '../protocol/role-message.ts';
+import { Scheduler } from '../scheduler/scheduler.ts';
+import type { HashRing } from '../storage/hash-ring.ts';
+import type { MachineOptions } from './machine.ts';
+
+interface CallRolesOptions {
+  readonly machine: MachineOptions;
+  readonly self: Member;
+  readonly ports: Ports;
+  readonly ring: HashRing;
+  readonly generation: number;
+  readonly era: string;
+  readonly hasLease: () => boolean;
+}
+
+/** A cancellation waits too, or it would overtake its invocation. */
+const NEEDS_LEASE: ReadonlySet<RoleMessage['type']> = new Set([
+  'scheduler.invoke',
+  'scheduler.cancel',
+  'scheduler.cancel-space',
+  'invoked',
+] as const);
+
+export class CallRoles {
+  readonly scheduler: Scheduler;
+  readonly client: Gateway;
+  readonly #options: CallRolesOptions;
+  /** In the order of arrival. */
+  readonly #held = new Set<{ readonly role: Role; readonly message: RoleMessage }>();
+
+  constructor(options: CallRolesOptions) {
+    const { machine, self, ports, ring, generation, era } = options;
+    const { incarnation } = self;
+    this.#options = options;
+    this.scheduler = new Scheduler({
+      ports,
+      ring,
+      incarnation,
+      machine: self.id,
+      clusterStart: generation,
+      attemptTimeoutMs: machine.attemptTimeoutMs,
+      onDrained: machine.onDrained,
+      pool: machine.pool,
+      onOvertime: machine.onOvertime,
+    });
+    const writer = gatewayWriterOf(self.id, era);
+    this.client = new Gateway({ ports, ring, incarnation, machine: self.id, writer });
+    for (const role of [this.scheduler, this.client]) {
+      machine.roles.add({
+        address: role.address,
+        receive: (message) => this.#receive(role, message),
+        close: () => role.close(),
+      });
+    }
+  }
+
+  /** Resolves when the gateway has the registry. */
+  start(): Promise<void> {
+    this.scheduler.start();
+    return this.client.subscribeToRegistry();
+  }
+
+  /** Delivers what has waited for the lease. */
+  resume(): void {
+    for (const held of this.#held) {
+      if (!this.#options.hasLease()) return;
+      held.role.receive(held.message);
+      this.#held.delete(held);
+    }
+  }
+
+  close(): void {
+    this.#held.clear();
+    for (const role of [this.scheduler, this.client]) {
+      this.#options.machine.roles.remove(role.address);
+      role.close();
+    }
+  }
+
+  #receive(role: Role, message: RoleMessage): void {
+    const waits =
+      NEEDS_LEASE.has(message.type) && (this.#held.size > 0 || !this.#options.hasLease());
+    if (waits) this.#held.add({ role, message });
+    else role.receive(message);
+  }
+}

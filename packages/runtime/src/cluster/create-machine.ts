@@ -1,0 +1,242 @@
+/**
+ * The life of one machine of a cluster: it joins, serves while it has a lease, and leaves or is ended
+ * (docs/protocol.md#machines).
+ */
+import { type Failure, must } from '@stormglass/core';
+import {
+  type ClusterState,
+  isServing,
+  type Member,
+  memberOf,
+} from '../membership/cluster-state.ts';
+import { type ClusterView, viewOf } from '../membership/cluster-view.ts';
+import { join } from '../membership/join.ts';
+import { Lease, SUSPENDED } from '../membership/lease.ts';
+import { LEFT, type MachineEnd } from '../membership/machine-end.ts';
+import { Membership } from '../membership/membership.ts';
+import type { EngineFailure } from '../ports/engine.ts';
+import type { Cancel } from '../ports/timers.ts';
+import type { Address } from '../ports/transport.ts';
+import type { RoleMessage } from '../protocol/role-message.ts';
+import { MachineRoles } from './machine-roles.ts';
+import type { Machine, MachineOptions, ReadyMachine } from './machine.ts';
+
+type Condition = Parameters<MachineOptions['onCondition']>[0];
+
+export const createMachine = (options: MachineOptions): Machine => new ClusterMachine(options);
+
+class ClusterMachine implements Machine {
+  readonly #options: MachineOptions;
+  readonly #lease: Lease;
+  readonly #conditions = new Map<Condition, string | undefined>();
+  /** Until `start` has its result. */
+  #starting: PromiseWithResolvers<ReadyMachine | MachineEnd> | undefined;
+  #cancelJoin: Cancel | undefined;
+  #membership: Membership | undefined;
+  #roles: MachineRoles | undefined;
+  #state: ClusterState | undefined;
+  /** The view after the last beat or change; `undefined` until the machine has its generation. */
+  #view: ClusterView | undefined;
+  /** The engine's time by the last beat, and when that was answered. */
+  #engineTime = { nowMs: 0, atMs: 0 };
+  #lastFailure: EngineFailure | undefined;
+  #draining: PromiseWithResolvers<void> | undefined;
+  #leaving: Promise<void> | undefined;
+  /** Resolves when the roles are closed. */
+  readonly #closed = Promise.withResolvers<void>();
+  #isClosed = false;
+  /** The host has been told of the end, or has closed the machine itself. */
+  #isOver = false;
+
+  constructor(options: MachineOptions) {
+    const { ports, monotonicMs, leaseMs } = options;
+    this.#options = options;
+    const onLapse = (): void => this.#reportOutage();
+    this.#lease = new Lease({ timers: ports.timers, monotonicMs, leaseMs, onLapse });
+  }
+
+  readonly start = (): Promise<ReadyMachine | MachineEnd> => {
+    const starting = Promise.withResolvers<ReadyMachine | MachineEnd>();
+    this.#starting = starting;
+    this.#join().catch(starting.reject);
+    return starting.promise;
+  };
+
+  readonly sendOut = (to: Address, message: RoleMessage): boolean =>
+    this.#roles?.sendOut(to, message) ?? false;
+
+  readonly backlogBytes = (to: Address): number => this.#roles?.backlogBytes(to) ?? 0;
+
+  readonly view = (): ClusterView => must(this.#view, 'the machine has started');
+
+  readonly hasLease = (): boolean => this.#lease.isHeld();
+
+  readonly whenLeased = (timeoutMs: number): Promise<Failure | undefined> =>
+    this.#isClosed ? Promise.resolve(SUSPENDED) : this.#lease.whenHeld(timeoutMs);
+
+  readonly drain = async (): Promise<void> => {
+    if (this.#starting !== undefined) return;
+    this.#draining ??= Promise.withResolvers();
+    this.#membership?.hurry();
+    await Promise.race([this.#draining.promise, this.#closed.promise]);
+  };
+
+  readonly leave = (): Promise<void> => this.#leave(LEFT);
+
+  readonly close = (): void => {
+    this.#isOver = true;
+    this.#closeRoles();
+  };
+
+  async #join(): Promise<void> {
+    const { engine, settings, newLinkKey, monotonicMs, address, release, leaseMs, ports } =
+      this.#options;
+    const nonce = ports.random.next().toString(36).slice(2);
+    const outcome = await join({
+      engine,
+      settings,
+      newLinkKey,
+      monotonicMs,
+      applicant: { address, release, leaseMs, nonce },
+      pause: (delayMs) =>
+        new Promise((resolve) => {
+          if (!this.#isClosed) this.#cancelJoin = ports.timers.after(delayMs, resolve);
+        }),
+      isClosed: () => this.#isClosed,
+      onFailure: (failure) => this.#onFailure(failure),
+    });
+    if (this.#isClosed) return;
+    if ('reason' in outcome) this.#end(outcome);
+    else this.#beginAs(outcome);
+  }
+
+  #beginAs(self: Member): void {
+    const { engine, network, ports, monotonicMs } = this.#options;
+    const roles = (): MachineRoles => must(this.#roles, 'the first beat was acknowledged');
+    this.#membership = new Membership({
+      self,
+      engine,
+      network,
+      timers: ports.timers,
+      monotonicMs,
+      report: () => this.#roles?.report() ?? { running: 0, busy: 0, settledEpoch: 0 },
+      intent: () => ({ ...roles().intent(), isDraining: this.#draining !== undefined }),
+      onMessage: (from, to, message) => this.#roles?.receive(from, to, message),
+      onLink: (machine, isUp) => this.#roles?.onLink(machine, isUp),
+      onEngineTime: (nowMs) => {
+        this.#engineTime = { nowMs, atMs: monotonicMs() };
+        if (this.#view !== undefined) this.#options.onEngineTime(nowMs, this.#view.originMs);
+      },
+      onState: (state, before) => this.#onState(self, state, before),
+      onBeat: (sentMs) => this.#onBeat(sentMs),
+      onFailure: (failure) => this.#onFailure(failure),
+      onUnreachable: (detail) => this.#setCondition('machine-unreachable', detail),
+      onEnd: (end) => this.#end(end),
+      onMustLeave: (end) => void this.#leave(end),
+    });
+    this.#membership.start();
+  }
+
+  #onState(self: Member, state: ClusterState, before: ClusterState | undefined): void {
+    const own = must(memberOf(state, self.id), 'only a member follows the state');
+    const earlier = this.#view;
+    this.#state = state;
+    this.#roles ??= this.#createRoles(self, state);
+    // A joining machine may yet end up in a later generation, which has another origin.
+    if (isServing(own) || state.founder === own.id) this.#renewView(state);
+    const view = this.#view;
+    if (view !== undefined && earlier === undefined) {
+      const { nowMs, atMs } = this.#engineTime;
+      this.#options.onEngineTime(nowMs + this.#options.monotonicMs() - atMs, view.originMs);
+    }
+    this.#roles.follow(state, before);
+    const isLast = !state.members.some((member) => member.state === 'ready');
+    if (own.state === 'draining' && (isLast || !this.#roles.holdsNodes)) this.#draining?.resolve();
+    if (view !== undefined && !this.#isClosed) this.#options.onChange(view, earlier);
+  }
+
+  #createRoles(self: Member, state: ClusterState): MachineRoles {
+    return new MachineRoles(
+      {
+        machine: this.#options,
+        self,
+        hasLease: () => this.hasLease(),
+        hurry: () => this.#membership?.hurry(),
+        onReady: (ready) => {
+          this.#starting?.resolve(ready);
+          this.#starting = undefined;
+        },
+        onStartFailed: (cause) => {
+          const starting = this.#starting;
+          this.close();
+          void this.#membership?.leave().then(() => starting?.reject(cause));
+        },
+        onEnd: (end) => this.#end(end),
+      },
+      state,
+    );
+  }
+
+  #renewView(state: ClusterState): void {
+    this.#view = viewOf(state, this.#membership?.reports ?? new Map());
+  }
+
+  #onBeat(sentMs: number): void {
+    if (this.#view !== undefined && this.#state !== undefined) this.#renewView(this.#state);
+    this.#lastFailure = undefined;
+    this.#lease.renew(sentMs);
+    if (!this.#lease.isHeld()) return;
+    this.#setCondition('engine-unreachable', undefined);
+    this.#roles?.resume();
+  }
+
+  #onFailure(failure: EngineFailure): void {
+    this.#lastFailure = failure;
+    if (!this.#lease.isHeld()) this.#reportOutage();
+  }
+
+  #reportOutage(): void {
+    if (this.#conditions.get('engine-unreachable') !== undefined) return;
+    const cause = this.#lastFailure?.message.replace(/\.$/u, '') ?? 'no answer in time';
+    this.#setCondition(
+      'engine-unreachable',
+      `The engine does not acknowledge this machine's writes (${cause}). Requests wait until it does. ` +
+        'Check that the database has a primary and a standby, and that this machine reaches it.',
+    );
+  }
+
+  #setCondition(condition: Condition, detail: string | undefined): void {
+    if (this.#isClosed || this.#conditions.get(condition) === detail) return;
+    this.#conditions.set(condition, detail);
+    this.#options.onCondition(condition, detail);
+  }
+
+  #leave(end: MachineEnd): Promise<void> {
+    const leave = async (): Promise<void> => {
+      await Promise.race([this.#roles?.flush(), this.#closed.promise]);
+      if (this.#isClosed) return;
+      // First, because the others take over at once and do not wait for this machine's lease.
+      this.#closeRoles();
+      await this.#membership?.leave();
+      this.#end(end);
+    };
+    this.#leaving ??= leave();
+    return this.#leaving;
+  }
+
+  #end(end: MachineEnd): void {
+    if (this.#isOver) return;
+    this.close();
+    if (this.#starting === undefined) this.#options.onEnd(end);
+    else this.#starting.resolve(end);
+  }
+
+  #closeRoles(): void {
+    this.#isClosed = true;
+    this.#cancelJoin?.();
+    this.#membership?.close();
+    this.#lease.close();
+    this.#roles?.close();
+    this.#closed.resolve();
+  }
+}

@@ -1,0 +1,159 @@
+/**
+ * The storage nodes that one machine holds. Each is opened for a term, and closed when it is to move on.
+ */
+import type { MachineId, StorageId } from '@stormglass/core';
+import {
+  type ClusterState,
+  isServing,
+  storageIdsOf,
+  tenureOf,
+} from '../membership/cluster-state.ts';
+import type { EngineStores } from '../membership/engine-stores.ts';
+import { assignmentOf } from '../membership/state-changes.ts';
+import { StorageInbox } from '../membership/storage-inbox.ts';
+import type { Ports } from '../ports/ports.ts';
+import type { Store } from '../ports/store.ts';
+import type { Address, Transport } from '../ports/transport.ts';
+import { storageAddress } from '../protocol/address.ts';
+import type { RoleMessage } from '../protocol/role-message.ts';
+import type { HashRing } from '../storage/hash-ring.ts';
+import type { StorageNode } from '../storage/storage-node.ts';
+import type { MachineOptions } from './machine.ts';
+import { createStorageNode } from './server-roles.ts';
+
+interface HeldNodesOptions {
+  readonly machine: MachineOptions;
+  readonly self: MachineId;
+  readonly ports: Ports;
+  readonly ring: HashRing;
+  readonly stores: EngineStores;
+  readonly hasLease: () => boolean;
+  /** Resolves when the store has saved what it has, or after a short while. */
+  readonly flush: (store: StorageId) => Promise<void>;
+  /** A node is closed, and waits for its next holder to be named. */
+  readonly onReleased: () => void;
+}
+
+interface Held {
+  readonly node: StorageNode;
+  readonly store: Store;
+  readonly term: number;
+  /** A closing node receives nothing, and still answers what it is saving. */
+  status: 'open' | 'closing' | 'closed';
+}
+
+export class HeldNodes {
+  readonly inbox: StorageInbox;
+  readonly #options: HeldNodesOptions;
+  readonly #held = new Map<Address, Held>();
+
+  constructor(options: HeldNodesOptions) {
+    this.#options = options;
+    this.inbox = new StorageInbox(options.machine.monotonicMs, (to, message) => {
+      const held = this.#held.get(to);
+      // Nobody repeats `storage.forget`, and it has no answer that could be out of date.
+      const mayReceive = options.hasLease() || message.type === 'storage.forget';
+      if (held?.status !== 'open' || !mayReceive) return false;
+      held.node.receive(message);
+      return true;
+    });
+  }
+
+  /** The number of nodes that the state names this machine for, the closed ones included. */
+  get size(): number {
+    return this.#held.size;
+  }
+
+  released(): Set<StorageId> {
+    const closed = [...this.#held.values()].filter(({ status }) => status === 'closed');
+    return new Set(closed.map(({ node }) => node.id));
+  }
+
+  /** Opens and closes nodes to match the state. Returns the new ones, which have yet to recover. */
+  follow(state: ClusterState): StorageNode[] {
+    const { self } = this.#options;
+    const assignment = assignmentOf(state);
+    const serving = state.members.filter(isServing).map(({ id }) => id);
+    const opened: StorageNode[] = [];
+    for (const id of storageIdsOf(state)) {
+      const { machine, term } = tenureOf(state, id);
+      let held = this.#held.get(storageAddress(id));
+      if (held !== undefined && (machine !== self || term !== held.term)) {
+        this.#close(held);
+        this.#held.delete(held.node.address);
+        held = undefined;
+      }
+      if (machine !== self) continue;
+      if (held === undefined) {
+        held = this.#open(id, term);
+        opened.push(held.node);
+      }
+      if (held.status === 'open') held.node.setMachines(serving);
+      if (held.status === 'open' && assignment.get(id) !== self) void this.#release(held);
+    }
+    return opened;
+  }
+
+  /** Gives a message of this machine's own making to every open node, with or without a lease. */
+  tellAll(message: RoleMessage): void {
+    for (const { node, status } of this.#held.values())
+      if (status === 'open') node.receive(message);
+  }
+
+  /**
+   * Calls back when every node has finished what it has taken so far. Never does so if one of them moves:
+   * only its next holder can tell.
+   */
+  whenSettled(then: () => void): void {
+    const all = [...this.#held.values()];
+    if (all.some(({ status }) => status !== 'open')) return;
+    void Promise.all(all.map(({ node }) => node.whenSettled())).then(then);
+  }
+
+  close(): void {
+    for (const held of this.#held.values()) this.#close(held);
+  }
+
+  #open(id: StorageId, term: number): Held {
+    const { machine, ports, ring, stores, onReleased } = this.#options;
+    const onFenced = (): void => {
+      this.#close(held);
+      onReleased();
+    };
+    const store = stores.open(id, term, { onFenced });
+    const transport: Transport = {
+      send: (to, message) => {
+        if (held.status !== 'closed') ports.transport.send(to, message);
+      },
+      backlogBytes: (to) => ports.transport.backlogBytes?.(to) ?? 0,
+    };
+    const node = createStorageNode(machine, {
+      id,
+      incarnation: term,
+      ports: { ...ports, transport },
+      store,
+      ring,
+    });
+    const held: Held = { node, store, term, status: 'open' };
+    const { address } = node;
+    this.#held.set(address, held);
+    const receive = (message: RoleMessage): void => this.inbox.receive(address, message);
+    machine.roles.add({ address, receive, close: () => this.#close(held) });
+    return held;
+  }
+
+  async #release(held: Held): Promise<void> {
+    held.status = 'closing';
+    await this.#options.flush(held.node.id);
+    this.#close(held);
+    this.#options.onReleased();
+  }
+
+  #close(held: Held): void {
+    if (held.status === 'closed') return;
+    held.status = 'closed';
+    this.#options.machine.roles.remove(held.node.address);
+    held.node.close();
+    void held.store.close();
+  }
+}

@@ -1,0 +1,265 @@
+/**
+ * The roles and stores of a machine that is a member. They follow the cluster's state: the machine founds a
+ * generation or joins one, opens and closes storage nodes, and may become the controller.
+ */
+import { firstNumberOf, type MachineId, NUMBERS_PER_MACHINE } from '@stormglass/core';
+import { HAND_OVER_FLUSH_MS_MAX } from '../limits.ts';
+import {
+  type ClusterState,
+  isServing,
+  type Member,
+  memberOf,
+  missingFrom,
+  type Report,
+  storageIdsOf,
+  tenureOf,
+} from '../membership/cluster-state.ts';
+import { viewOf } from '../membership/cluster-view.ts';
+import { EngineStores } from '../membership/engine-stores.ts';
+import type { MachineEnd } from '../membership/machine-end.ts';
+import type { Intent } from '../membership/membership.ts';
+import { localAddressOf, machineOf, sentFrom } from '../membership/routes.ts';
+import { CONTROLLER, type StoreName } from '../ports/engine.ts';
+import type { Ports } from '../ports/ports.ts';
+import type { Store } from '../ports/store.ts';
+import type { Cancel } from '../ports/timers.ts';
+import type { Address } from '../ports/transport.ts';
+import { cacheAddress, parseAddress } from '../protocol/address.ts';
+import type { RoleMessage } from '../protocol/role-message.ts';
+import { HashRing } from '../storage/hash-ring.ts';
+import type { StorageNode } from '../storage/storage-node.ts';
+import { CallRoles } from './call-roles.ts';
+import { HeldNodes } from './held-nodes.ts';
+import { withLocalEvents } from './local-events.ts';
+import type { Founding, MachineOptions, ReadyMachine } from './machine.ts';
+import { startStorageAnew } from './server-roles.ts';
+
+interface MachineRolesOptions {
+  readonly machine: MachineOptions;
+  readonly self: Member;
+  readonly hasLease: () => boolean;
+  /** The report or the intent has changed, or a store was fenced. */
+  readonly hurry: () => void;
+  readonly onReady: (ready: ReadyMachine) => void;
+  readonly onStartFailed: (cause: unknown) => void;
+  readonly onEnd: (end: MachineEnd) => void;
+}
+
+export class MachineRoles {
+  readonly #options: MachineRolesOptions;
+  readonly #ports: Ports;
+  readonly #ring: HashRing;
+  readonly #stores: EngineStores;
+  readonly #nodes: HeldNodes;
+  readonly #timers = new Set<Cancel>();
+  #state: ClusterState;
+  #calls: CallRoles | undefined;
+  /** Set when this machine has founded its generation. */
+  #founding: Founding | undefined;
+  #controllerStore: Store | undefined;
+  #phase: 'starting' | 'ready' | 'controlling' | 'closed' = 'starting';
+  #settledEpoch = 0;
+
+  constructor(options: MachineRolesOptions, state: ClusterState) {
+    const { machine, self, hasLease, hurry } = options;
+    this.#options = options;
+    this.#state = state;
+    this.#ports = withLocalEvents(machine.ports);
+    this.#ring = new HashRing(storageIdsOf(state));
+    this.#stores = new EngineStores({
+      engine: machine.engine,
+      timers: machine.ports.timers,
+      nowMs: machine.monotonicMs,
+      meter: machine.meter,
+      onWritesLost: (detail) => options.onEnd({ reason: 'writes-lost', detail }),
+    });
+    this.#nodes = new HeldNodes({
+      machine,
+      self: self.id,
+      ports: this.#ports,
+      ring: this.#ring,
+      stores: this.#stores,
+      hasLease,
+      flush: (store) => this.#flush([store]),
+      onReleased: hurry,
+    });
+  }
+
+  get holdsNodes(): boolean {
+    return this.#nodes.size > 0;
+  }
+
+  report(): Omit<Report, 'unlinked'> {
+    const scheduler = this.#calls?.scheduler;
+    return {
+      running: scheduler?.statistics().running ?? 0,
+      busy: scheduler?.utilisation() ?? 0,
+      settledEpoch: this.#settledEpoch,
+    };
+  }
+
+  intent(): Omit<Intent, 'isDraining'> {
+    return { founding: this.#founding, released: this.#nodes.released() };
+  }
+
+  follow(state: ClusterState, before: ClusterState | undefined): void {
+    const { id } = this.#options.self;
+    this.#state = state;
+    for (const ended of missingFrom(state, before)) this.#forget(ended);
+    const opened = this.#nodes.follow(state);
+    if (state.founder !== id) for (const node of opened) this.#takeOver(node);
+    else if (before?.founder !== id) this.#found(opened).catch(this.#options.onStartFailed);
+    const self = memberOf(state, id);
+    if (this.#calls === undefined && self !== undefined && isServing(self)) {
+      if (state.founding !== undefined) this.#serve(state.founding);
+    }
+    const { holders, machines } = viewOf(state, new Map());
+    this.#calls?.scheduler.onMembers({ controller: holders.get(CONTROLLER), machines });
+    this.#offerController();
+    this.#nodes.inbox.flush();
+    this.#resendTo((node) => tenureOf(state, node).term !== before?.stores[node]?.term);
+    if (Object.keys(state.settling).length > 0) this.#reportWhenSettled(state.epoch);
+  }
+
+  /** Delivers what has waited for the lease. */
+  resume(): void {
+    this.#nodes.inbox.flush();
+    this.#calls?.resume();
+  }
+
+  onLink(machine: MachineId, isUp: boolean): void {
+    if (isUp) this.#resendTo((node) => tenureOf(this.#state, node).machine === machine);
+  }
+
+  /** Takes a message from another machine. */
+  receive(from: MachineId, to: Address, message: RoleMessage): void {
+    if (this.#phase === 'closed') return;
+    if (parseAddress(to).role === 'storage') this.#nodes.inbox.receive(to, message, from);
+    else if (machineOf(to, this.#state) === this.#options.self.id)
+      this.#ports.transport.send(localAddressOf(to), message);
+  }
+
+  sendOut(to: Address, message: RoleMessage): boolean {
+    const { self, machine } = this.#options;
+    const target = machineOf(to, this.#state);
+    if (target === undefined || this.#phase === 'closed') return false;
+    if (target !== self.id) return machine.network.send(target, to, sentFrom(self.id, message));
+    const local = localAddressOf(to);
+    if (local !== to) this.#ports.transport.send(local, message);
+    return local !== to;
+  }
+
+  backlogBytes(to: Address): number {
+    const { self, machine } = this.#options;
+    const target = machineOf(to, this.#state);
+    return target === undefined || target === self.id ? 0 : machine.network.backlogBytes(target);
+  }
+
+  /** Resolves when all stores have saved what they have, or after a short while. */
+  flush(): Promise<void> {
+    return this.#flush([...this.#ring.nodes, CONTROLLER, this.#options.self.id]);
+  }
+
+  close(): void {
+    if (this.#phase === 'closed') return;
+    this.#phase = 'closed';
+    for (const cancel of this.#timers) cancel();
+    this.#calls?.close();
+    this.#nodes.close();
+    this.#stores.close();
+  }
+
+  async #found(nodes: readonly StorageNode[]): Promise<void> {
+    const { machine, hurry } = this.#options;
+    const { generation } = this.#state;
+    const [founding] = await Promise.all([
+      machine.found(this.#openController(), generation),
+      startStorageAnew(nodes, generation),
+    ]);
+    this.#founding = founding;
+    hurry();
+  }
+
+  #takeOver(node: StorageNode): void {
+    node.takeOver().catch((cause: unknown) => this.#options.machine.onStoreFailure(node.id, cause));
+  }
+
+  #serve(founding: Founding): void {
+    const { machine, self, hasLease } = this.#options;
+    const { id, incarnation } = self;
+    const { generation } = this.#state;
+    const [ports, ring, { era }] = [this.#ports, this.#ring, founding];
+    const calls = new CallRoles({ machine, self, ports, ring, generation, era, hasLease });
+    this.#calls = calls;
+    const ownStore = this.#open(id, incarnation);
+    const onStarted = (): void => {
+      this.#options.onReady({ id, incarnation, founding, client: calls.client, ring, ownStore });
+      // In a turn of its own, so that the host has the result of `start` first.
+      this.#after(0, () => {
+        this.#phase = 'ready';
+        this.#offerController();
+      });
+    };
+    calls.start().then(onStarted, this.#options.onStartFailed);
+  }
+
+  #offerController(): void {
+    const { machine, term } = tenureOf(this.#state, CONTROLLER);
+    if (this.#phase !== 'ready' || machine !== this.#options.self.id) return;
+    this.#phase = 'controlling';
+    this.#options.machine.onController(this.#openController(), term);
+  }
+
+  #openController(): Store {
+    this.#controllerStore ??= this.#open(CONTROLLER, tenureOf(this.#state, CONTROLLER).term);
+    return this.#controllerStore;
+  }
+
+  /** These stores stay until the machine ends, which the next beat finds out. */
+  #open(name: StoreName, term: number): Store {
+    return this.#stores.open(name, term, { onFenced: this.#options.hurry });
+  }
+
+  #forget(ended: Member): void {
+    this.#nodes.inbox.dropFrom(ended.id);
+    for (let offset = 1; offset < NUMBERS_PER_MACHINE; offset += 1) {
+      const cache = cacheAddress(`w${firstNumberOf(ended.id) + offset}`);
+      this.#nodes.tellAll({ type: 'storage.forget', cache });
+    }
+  }
+
+  #resendTo(isAffected: (node: StoreName) => boolean): void {
+    const nodes = this.#ring.nodes.filter(isAffected);
+    if (nodes.length === 0 || this.#phase === 'closed') return;
+    const message: RoleMessage = { type: 'storage.moved', nodes };
+    this.#nodes.tellAll(message);
+    this.#calls?.scheduler.receive(message);
+    this.#calls?.client.receive(message);
+  }
+
+  #reportWhenSettled(epoch: number): void {
+    this.#nodes.whenSettled(() => {
+      this.#settledEpoch = Math.max(this.#settledEpoch, epoch);
+      this.#options.hurry();
+    });
+  }
+
+  #flush(names: readonly StoreName[]): Promise<void> {
+    return new Promise((resolve) => {
+      this.#after(HAND_OVER_FLUSH_MS_MAX, resolve);
+      // One more turn lets the roles answer what has just become durable.
+      void Promise.all(names.map((name) => this.#stores.flushed(name))).then(() =>
+        this.#after(0, resolve),
+      );
+    });
+  }
+
+  #after(delayMs: number, wake: () => void): void {
+    if (this.#phase === 'closed') return;
+    const cancel = this.#ports.timers.after(delayMs, () => {
+      this.#timers.delete(cancel);
+      wake();
+    });
+    this.#timers.add(cancel);
+  }
+}

@@ -1,0 +1,317 @@
+// Machines that join, fail and leave, on the twin of the engine.
+import { describe, expect, test } from 'vitest';
+import { memberlessState, readClusterState, stateText } from '../membership/cluster-state.ts';
+import { CONTROLLER } from '../ports/engine.ts';
+import { MachineStage, type StagedMachine } from '../testkit/machine-stage.ts';
+
+async function threeMachines() {
+  const stage = new MachineStage();
+  const [a, b, c] = [await stage.start(), await stage.start(), await stage.start()];
+  return { stage, a, b, c };
+}
+
+const membersOf = ({ machine }: StagedMachine): string[] =>
+  machine.view().machines.map(({ id, incarnation }) => `${id}.${incarnation}`);
+
+/** A key of a storage node that this machine holds. */
+function keyAt(holder: StagedMachine): string {
+  const keys = Array.from({ length: 100 }, (_, index) => `k${index}`);
+  return keys.find((key) => holder.nodes.includes(holder.ready.client.ownerOf(key))) ?? '';
+}
+
+const put = (stage: MachineStage, through: StagedMachine, key: string, value: string) =>
+  stage.result(through.ready.client.put(key, value));
+
+const read = async (stage: MachineStage, through: StagedMachine, key: string): Promise<string> =>
+  JSON.stringify(await stage.result(through.ready.client.get(key)));
+
+const invoke = ({ ready }: StagedMachine) =>
+  ready.client.invoke({
+    invocation: 'i1',
+    target: { function: 'absent' },
+    arguments: new Map(),
+    trace: false,
+  });
+
+/** Changes the state as another release or an import would. */
+async function rewrite(stage: MachineStage, fields: object): Promise<void> {
+  const { epoch, state } = await stage.engine.view();
+  const next = JSON.stringify({ ...(JSON.parse(state) as object), ...fields });
+  await stage.engine.change({ epoch, state: next, ended: [], joined: [], moved: [] });
+}
+
+describe('joining', () => {
+  test('[MEM1] machines share the storage nodes and the generation, and reach every key', async () => {
+    const { stage, a, b, c } = await threeMachines();
+    expect(membersOf(a)).toEqual(['m1.1', 'm2.1', 'm3.1']);
+    expect([a, b, c].map(({ nodes }) => nodes.length)).toEqual([2, 2, 2]);
+    expect([a, b, c].map(({ ready }) => ready.founding.era)).toEqual(['era1', 'era1', 'era1']);
+    expect([a, b, c].map(({ controllerTerm }) => controllerTerm)).toEqual([
+      1,
+      undefined,
+      undefined,
+    ]);
+    await put(stage, a, keyAt(b), '7654');
+    expect(await read(stage, c, keyAt(b))).toContain('7654');
+  });
+
+  test('[MEM2] of machines that start together one founds the generation', async () => {
+    const stage = new MachineStage();
+    const all = [stage.launch(), stage.launch(), stage.launch()];
+    await stage.advance(2_000);
+    expect(all.map(({ ready }) => ready.founding.era)).toEqual(['era1', 'era1', 'era1']);
+    expect(all.map(({ nodes }) => nodes.length)).toEqual([2, 2, 2]);
+  });
+
+  test('[MEM2] another machine founds a generation if the founder dies', async () => {
+    const stage = new MachineStage();
+    const founder = stage.launch({ found: () => new Promise(() => undefined) });
+    await stage.advance(1_000);
+    const origins = new Set<number>();
+    const other = stage.launch({ onEngineTime: (_nowMs, originMs) => origins.add(originMs) });
+    await stage.advance(10_000);
+    expect(other.started).toBeUndefined();
+    founder.kill();
+    await stage.until(() => other.started !== undefined);
+    expect(other.machine.view().generation).toBe(2);
+    expect([...origins]).toEqual([other.machine.view().originMs]);
+    expect(other.nodes).toHaveLength(6);
+  });
+
+  test('[MEM2] a machine that finds only dead members ends them, and has a new era and their data', async () => {
+    const { stage, a, b, c } = await threeMachines();
+    await put(stage, a, 'k', '7654');
+    for (const one of [a, b, c]) one.kill();
+    const next = await stage.start();
+    expect(membersOf(next)).toEqual(['m4.1']);
+    expect(next.ready.founding.era).toBe('era2');
+    expect(next.machine.view().generation).toBe(2);
+    expect(await read(stage, next, 'k')).toContain('7654');
+    expect((await stage.start()).ready.id).toBe('m1');
+  });
+
+  test('[MEM1] a join whose answer is lost counts once', async () => {
+    const stage = new MachineStage();
+    const { change } = stage.engine;
+    const joiner = stage.launch();
+    stage.engine = {
+      ...stage.engine,
+      change: (asked) => {
+        if (asked.joined.length > 0) joiner.engineFault = 'unanswered';
+        return change(asked);
+      },
+    };
+    await stage.advance(1_000);
+    joiner.engineFault = undefined;
+    await stage.until(() => joiner.started !== undefined);
+    expect(membersOf(joiner)).toEqual(['m1.1']);
+  });
+
+  test.each([
+    [{ storageNodes: 7, tokenDigest: '' }, {}, 'set it to 6'],
+    [{ storageNodes: undefined, tokenDigest: 'other' }, {}, 'STORMGLASS_TOKEN'],
+    [{ storageNodes: 6, tokenDigest: '' }, { protocol: 999 }, '1.0.0 with protocol 999'],
+    [{ storageNodes: 6, tokenDigest: '' }, { version: 999 }, 'A newer release'],
+    [{ storageNodes: 6, tokenDigest: '' }, { members: 1 }, 'damaged'],
+    [{ storageNodes: 6, tokenDigest: '' }, { isImporting: true }, 'cluster import'],
+  ])('[MEM3] a machine with %j is refused by a cluster with %j', async (settings, state, text) => {
+    const stage = new MachineStage();
+    await stage.start();
+    await rewrite(stage, state);
+    const { started } = await stage.start({ settings });
+    expect(started).toEqual({ reason: 'refused', detail: expect.stringContaining(text) });
+  });
+
+  test('[MEM3] the token can change once every member is dead', async () => {
+    const stage = new MachineStage();
+    (await stage.start()).kill();
+    const settings = { storageNodes: undefined, tokenDigest: 'new' };
+    expect(membersOf(await stage.start({ settings }))).toEqual(['m1.2']);
+    expect((await stage.start()).started).toMatchObject({ reason: 'refused' });
+  });
+
+  test('[MEM3] the 33rd machine is refused, unless members are dead', async () => {
+    const stage = new MachineStage();
+    const waiting = { found: () => new Promise<never>(() => undefined) };
+    const all = Array.from({ length: 32 }, () => stage.launch(waiting));
+    await stage.advance(0);
+    expect((await stage.start()).started).toMatchObject({ detail: expect.stringContaining('32') });
+    for (const one of all) one.kill();
+    expect(membersOf(await stage.start())).toEqual(['m1.2']);
+  });
+
+  test('[MEM3] a machine that a member cannot reach is refused, and the members stay', async () => {
+    const { stage, a, b } = await threeMachines();
+    stage.isCut = (one, other) => one === b && other.link?.self.id === 'm4';
+    expect((await stage.start()).started).toEqual({
+      reason: 'refused',
+      detail: expect.stringMatching(/host4:4700.*m2 at host2:4700.*CLUSTER_ADDRESS.*CLUSTER_PORT/u),
+    });
+    expect(membersOf(a)).toEqual(['m1.1', 'm2.1', 'm3.1']);
+  });
+
+  test('[MEM2] the first machine after an import goes on from its generation and terms', async () => {
+    const stage = new MachineStage();
+    const state = memberlessState({ storageNodes: 2, generation: 8, term: 1, isImporting: false });
+    const moved = Object.keys(state.stores).map((store) => ({ store, term: 1 }));
+    await stage.engine.change({ epoch: 0, state: stateText(state), ended: [], joined: [], moved });
+    const first = await stage.start({ settings: { storageNodes: undefined, tokenDigest: 'any' } });
+    expect(first.nodes).toEqual(['s1', 's2']);
+    expect([first.machine.view().generation, first.controllerTerm]).toEqual([9, 2]);
+  });
+});
+
+describe('failures', () => {
+  test("[MEM4] a dead machine's nodes and controller move after the lease, and waiting requests go on at once", async () => {
+    const { stage, a, b, c } = await threeMachines();
+    const key = keyAt(a);
+    await put(stage, a, key, '7654');
+    a.kill();
+    await stage.advance(250);
+    const reading = read(stage, b, key);
+    const ended = stage.nowMs;
+    expect(await reading).toContain('7654');
+    expect(stage.nowMs - ended).toBeGreaterThan(3_000);
+    expect(stage.nowMs - ended).toBeLessThan(4_500);
+    await stage.advance(0);
+    expect([b, c].map(({ nodes }) => nodes.length)).toEqual([3, 3]);
+    expect([b.controllerTerm, c.controllerTerm]).toEqual([undefined, 2]);
+  });
+
+  test('[MEM5] an outage of the engine ends nobody', async () => {
+    const { stage, a, b, c } = await threeMachines();
+    for (const one of [a, b, c]) one.engineFault = 'unreachable';
+    await stage.advance(25_000);
+    expect(a.machine.hasLease()).toBe(false);
+    expect(a.conditions.get('engine-unreachable')).toContain('No primary');
+    a.engineFault = undefined;
+    await stage.advance(3_000);
+    for (const one of [b, c]) one.engineFault = undefined;
+    await stage.advance(10_000);
+    expect(membersOf(a)).toEqual(['m1.1', 'm2.1', 'm3.1']);
+    expect(a.conditions.get('engine-unreachable')).toBeUndefined();
+  });
+
+  test('[MEM6] without a lease no node answers and no run starts, until the next beat', async () => {
+    const stage = new MachineStage();
+    const only = await stage.start();
+    await put(stage, only, 'k', '7654');
+    only.engineFault = 'unreachable';
+    await stage.advance(3_000);
+    const answered: string[] = [];
+    void only.ready.client.get('k').then(() => answered.push('get'));
+    void invoke(only).then(() => answered.push('invoke'));
+    expect(await stage.result(only.machine.whenLeased(5_100))).toMatchObject({
+      type: 'unavailable',
+    });
+    expect(answered).toEqual([]);
+    expect(only.sent.filter(({ message }) => message.type === 'invoked')).toEqual([]);
+    only.engineFault = undefined;
+    expect(await stage.result(only.machine.whenLeased(5_000))).toBeUndefined();
+    expect(answered.toSorted()).toEqual(['get', 'invoke']);
+  });
+
+  test('[MEM6] a machine that was paused beyond its lease answers nothing old, and ends', async () => {
+    const { stage, a, b } = await threeMachines();
+    const key = keyAt(b);
+    await put(stage, a, key, '1');
+    b.isPaused = true;
+    await put(stage, a, key, '2');
+    let isAnswered = false;
+    b.isPaused = false;
+    void b.ready.client.get(key).then(
+      () => (isAnswered = true),
+      () => undefined,
+    );
+    await stage.advance(1_000);
+    expect(isAnswered).toBe(false);
+    expect(b.end?.reason).toBe('ended');
+    expect([...b.roles.keys()]).toEqual([]);
+  });
+
+  test('[MEM7] of two members without a link the younger leaves', async () => {
+    const { stage, a, b, c } = await threeMachines();
+    stage.isCut = (one, other) => one === a && other === b;
+    await stage.advance(9_000);
+    expect(a.conditions.get('machine-unreachable')).toContain('m2 at host2:4700');
+    expect(membersOf(c)).toHaveLength(3);
+    await stage.advance(3_000);
+    expect([a.end, b.end?.reason, c.end]).toEqual([undefined, 'cut-off', undefined]);
+    expect(a.conditions.get('machine-unreachable')).toBeUndefined();
+  });
+
+  test('[MEM7] the member with more broken links leaves, even the oldest', async () => {
+    const { stage, a, b, c } = await threeMachines();
+    stage.isCut = (one) => one === a;
+    await stage.advance(30_000);
+    expect([a.end?.reason, b.end, c.end]).toEqual(['cut-off', undefined, undefined]);
+  });
+
+  test('[MEM8] machines end when the engine goes back to a backup, and the next has a new era', async () => {
+    const { stage, a, b, c } = await threeMachines();
+    const backup = stage.engine.copy();
+    await stage.advance(2_000);
+    stage.engine = backup;
+    await stage.advance(1_000);
+    expect([a, b, c].map(({ end }) => end?.reason)).toEqual(Array(3).fill('writes-lost'));
+    expect((await stage.start()).ready.founding.era).toBe('era2');
+  });
+});
+
+describe('leaving', () => {
+  test('[MEM9] a machine hands over its nodes when it drains, and the controller when it leaves', async () => {
+    const { stage, a, b, c } = await threeMachines();
+    const [key, sinceMs] = [keyAt(a), stage.nowMs];
+    const written = b.ready.client.put(key, '7654');
+    await stage.result(a.machine.drain());
+    expect(a.nodes).toEqual([]);
+    expect(a.machine.view().holders.get(CONTROLLER)?.machine).toBe('m1');
+    expect(await put(stage, a, 'other', '1')).toMatchObject({ ok: true });
+    await stage.result(a.machine.leave());
+    expect(await stage.result(written)).toMatchObject({ ok: true });
+    await stage.until(() => c.controllerTerm === 2);
+    expect(await read(stage, c, key)).toContain('7654');
+    expect(stage.nowMs - sinceMs).toBeLessThan(200);
+    expect(a.end?.reason).toBe('left');
+  });
+
+  test('[MEM9] the last machines keep their nodes, and leave a cluster without members', async () => {
+    const { stage, a, b, c } = await threeMachines();
+    await stage.result(Promise.all([a, b, c].map(({ machine }) => machine.drain())));
+    await stage.advance(100);
+    expect([a, b, c].flatMap(({ nodes }) => nodes)).toHaveLength(6);
+    await stage.result(Promise.all([a, b, c].map(({ machine }) => machine.leave())));
+    expect(readClusterState(await stage.engine.view())).toMatchObject({ state: { members: [] } });
+  });
+
+  test('[MEM10] machines that are replaced 20 times reuse their numbers', async () => {
+    const { stage, a, b, c } = await threeMachines();
+    const all = [a, b, c];
+    for (let round = 0; round < 20; round += 1) {
+      const [oldest] = all.splice(0, 1);
+      if (round % 2 === 0) oldest?.kill();
+      else await stage.result(oldest!.machine.drain().then(oldest!.machine.leave));
+      await stage.advance(round % 2 === 0 ? 5_500 : 600);
+      all.push(await stage.start());
+    }
+    expect(membersOf(all[0]!)).toEqual(['m1.8', 'm2.8', 'm3.7']);
+    expect(all[0]?.machine.view().generation).toBe(1);
+  });
+
+  test("[MEM10] a number is not free while a node is saving its last owner's write", async () => {
+    const { stage, a, b, c } = await threeMachines();
+    const key = keyAt(a);
+    a.isSavingBlocked = true;
+    void b.ready.client.put(key, '7654').catch(() => undefined);
+    await stage.advance(100);
+    b.kill();
+    await stage.advance(10_000);
+    const early = stage.launch();
+    await stage.advance(0);
+    expect(membersOf(c)).toEqual(['m1.1', 'm3.1', 'm4.1']);
+    a.isSavingBlocked = false;
+    await stage.until(() => early.started !== undefined);
+    await stage.advance(2_000);
+    expect((await stage.start()).ready.id).toBe('m2');
+  });
+});

@@ -1,0 +1,64 @@
+/**
+ * Decides which of two members has to leave when both reach the engine but not each other. Both judge by
+ * the same reports, so they come to the same result.
+ */
+import { LINK_DOWN_MS_MAX, LINK_DOWN_MS_REPORTED } from '../limits.ts';
+import type { MemberId } from '../ports/engine.ts';
+import {
+  type ClusterState,
+  isServing,
+  type Member,
+  memberIdOf,
+  type Reports,
+} from './cluster-state.ts';
+import type { MachineEnd } from './machine-end.ts';
+
+export class BrokenLinks {
+  /** Since when the link to each member has been reported broken, by either side. */
+  #sinceMs = new Map<MemberId, number>();
+  /** The detail of the condition `machine-unreachable`. */
+  condition: string | undefined;
+
+  /** After a gap in its beats a machine cannot tell for how long a link has been broken. */
+  reset(): void {
+    this.#sinceMs.clear();
+  }
+
+  /** Call after each beat. Returns why `self` has to leave, if it does. */
+  judge(
+    self: Member,
+    seen: {
+      readonly state: ClusterState;
+      readonly reports: Reports;
+      readonly nowMs: number;
+      /** A member that does not beat is about to be ended, and nobody leaves for it. */
+      readonly isBeating: (member: Member) => boolean;
+    },
+  ): MachineEnd | undefined {
+    const { state, reports, nowMs, isBeating } = seen;
+    const lacks = (from: Member, to: Member): boolean =>
+      reports.get(memberIdOf(from))?.unlinked.includes(memberIdOf(to)) === true;
+    // A joining member never counts against another, so that it cannot drive out one that serves.
+    const brokenOf = (one: Member): Member[] =>
+      state.members.filter((other) => isServing(other) && (lacks(one, other) || lacks(other, one)));
+    const broken = brokenOf(self);
+    this.#sinceMs = new Map(
+      broken.map(memberIdOf).map((id) => [id, this.#sinceMs.get(id) ?? nowMs]),
+    );
+    const brokenFor = (ms: number): Member[] =>
+      broken.filter((one) => nowMs - (this.#sinceMs.get(memberIdOf(one)) ?? nowMs) >= ms);
+    const reported = brokenFor(LINK_DOWN_MS_REPORTED).filter(isBeating);
+    this.condition = reported.length === 0 ? undefined : describe(self, reported);
+    const yieldsTo = (other: Member): boolean =>
+      !isServing(self) ||
+      (broken.length - brokenOf(other).length || self.joinedEpoch - other.joinedEpoch) > 0;
+    const staying = brokenFor(LINK_DOWN_MS_MAX).filter(isBeating).filter(yieldsTo);
+    if (staying.length === 0) return undefined;
+    return { reason: isServing(self) ? 'cut-off' : 'refused', detail: describe(self, staying) };
+  }
+}
+
+const describe = (self: Member, others: readonly Member[]): string =>
+  `This machine, at ${self.address}, has no link to ` +
+  `${others.map(({ id, address }) => `${id} at ${address}`).join(', ')}. Every machine must reach every ` +
+  'other at its address. Check CLUSTER_ADDRESS and CLUSTER_PORT on both, and the network between them.';

@@ -1,0 +1,193 @@
+/**
+ * What the engine records about a cluster: its settings, its members and who holds which store. The state
+ * is one JSON text, which changes only by compare-and-set on its epoch.
+ */
+import { type MachineId, must, type StorageId } from '@stormglass/core';
+import * as z from 'zod';
+import {
+  CONTROLLER,
+  type EngineChange,
+  type EngineView,
+  type MemberBeat,
+  type MemberId,
+  type StoreName,
+} from '../ports/engine.ts';
+import type { MachinePeer } from '../ports/machine-network.ts';
+import { PROTOCOL_VERSION } from '../protocol/protocol-version.ts';
+
+/** Raise it with any change that an earlier release would misread, or lose when it writes the state. */
+export const STATE_VERSION = 1;
+
+const member = z.object({
+  id: z.string(),
+  incarnation: z.number(),
+  address: z.string(),
+  release: z.string(),
+  /** The silence after which the others may end this member. */
+  leaseMs: z.number(),
+  /** Random. A process tells by it whether a join that was not answered is its own. */
+  nonce: z.string(),
+  state: z.enum(['joining', 'ready', 'draining']),
+  joinedEpoch: z.number(),
+});
+export type Member = Readonly<z.infer<typeof member>>;
+
+const tenure = z.object({
+  /** Absent while nobody holds the store. */
+  machine: z.string().optional(),
+  term: z.number(),
+  /** The epoch in which the term began. */
+  sinceEpoch: z.number(),
+});
+export type Tenure = Readonly<z.infer<typeof tenure>>;
+
+const storedState = z.object({
+  version: z.literal(STATE_VERSION),
+  /** The protocol version that the members speak. */
+  protocol: z.number(),
+  storageNodes: z.number(),
+  tokenDigest: z.string(),
+  /** Empty until the first machine joins. */
+  linkKey: z.string(),
+  /** An import has begun and not finished. */
+  isImporting: z.boolean(),
+  generation: z.number(),
+  originMs: z.number(),
+  /** The member that is founding `generation`. */
+  founder: z.string().optional(),
+  /** Present exactly while a member is ready or draining. */
+  founding: z.object({ era: z.string(), shared: z.string() }).optional(),
+  /** In the order of their numbers. */
+  members: z.array(member).readonly(),
+  /** The latest incarnation of each number that was ever taken. It is also the term of that machine's store. */
+  incarnations: z.record(z.string(), z.number()),
+  /** The numbers that are not free yet, each with the epoch in which its last owner ended. */
+  settling: z.record(z.string(), z.number()),
+  /** The storage nodes and the controller. */
+  stores: z.record(z.string(), tenure),
+});
+
+export type ClusterState = Readonly<z.infer<typeof storedState>> & { readonly epoch: number };
+
+export const memberIdOf = ({ id, incarnation }: Omit<MachinePeer, 'address'>): MemberId =>
+  `${id}.${incarnation}`;
+
+export const storageIdsOf = ({ storageNodes }: { readonly storageNodes: number }): StorageId[] =>
+  Array.from({ length: storageNodes }, (_, index) => `s${index + 1}`);
+
+export const tenureOf = (state: ClusterState, store: StoreName): Tenure =>
+  must(state.stores[store], 'the state lists every storage node and the controller');
+
+/** Whether the member has a scheduler and caches, and may hold stores. */
+export const isServing = ({ state }: Member): boolean => state !== 'joining';
+
+export const memberOf = (state: ClusterState, id: MachineId): Member | undefined =>
+  state.members.find((one) => one.id === id);
+
+/** The members of `before` that `after` lacks. */
+export const missingFrom = (after: ClusterState, before: ClusterState | undefined): Member[] =>
+  (before?.members ?? []).filter(
+    ({ id, incarnation }) => memberOf(after, id)?.incarnation !== incarnation,
+  );
+
+/** The state of a cluster without members: a new one, or one that an import fills. */
+export function memberlessState(of: {
+  readonly storageNodes: number;
+  /** The last generation of the data; the first machine founds the next. */
+  readonly generation: number;
+  /** The term that every storage node and the controller is in. */
+  readonly term: number;
+  readonly isImporting: boolean;
+}): ClusterState {
+  const { storageNodes, generation, term, isImporting } = of;
+  const names = [...storageIdsOf(of), CONTROLLER];
+  return {
+    epoch: 0,
+    version: STATE_VERSION,
+    protocol: PROTOCOL_VERSION,
+    storageNodes,
+    tokenDigest: '',
+    linkKey: '',
+    isImporting,
+    generation,
+    originMs: 0,
+    members: [],
+    incarnations: {},
+    settling: {},
+    stores: Object.fromEntries(names.map((name) => [name, { term, sinceEpoch: 0 }])),
+  };
+}
+
+export const stateText = ({ epoch: _epoch, ...stored }: ClusterState): string =>
+  JSON.stringify(stored);
+
+export type StateReading =
+  | { readonly status: 'empty' }
+  | { readonly status: 'read'; readonly state: ClusterState }
+  /** `detail` names the cause and the remedy. */
+  | { readonly status: 'unreadable'; readonly detail: string };
+
+export function readClusterState(view: Pick<EngineView, 'epoch' | 'state'>): StateReading {
+  if (view.state === '') return { status: 'empty' };
+  const value = jsonOf(view.state);
+  const stored = storedState.safeParse(value);
+  if (stored.success) return { status: 'read', state: { ...stored.data, epoch: view.epoch } };
+  const version = z.object({ version: z.number() }).safeParse(value).data?.version ?? 0;
+  const detail =
+    version > STATE_VERSION
+      ? `A newer release has written the cluster's state (version ${version}; this one reads ` +
+        `${STATE_VERSION}). Run that release here too.`
+      : "The cluster's state in the engine is damaged. Restore the database from a backup, or give " +
+        'ENGINE an empty one.';
+  return { status: 'unreadable', detail };
+}
+
+/** The statement that turns `before` into `after`. `beats` has the last beat of each member that ends. */
+export function changeOf(
+  before: ClusterState,
+  after: ClusterState,
+  beats: readonly MemberBeat[],
+): EngineChange {
+  const ended = new Set(missingFrom(after, before).map(memberIdOf));
+  const joined = missingFrom(before, after);
+  const moved = Object.entries(after.stores)
+    .filter(([store, { term }]) => term !== before.stores[store]?.term)
+    .map(([store, { term }]) => ({ store, term }));
+  return {
+    epoch: before.epoch,
+    state: stateText(after),
+    ended: beats.filter((one) => ended.has(one.member)),
+    joined: joined.map(memberIdOf),
+    moved: [...moved, ...joined.map(({ id, incarnation }) => ({ store: id, term: incarnation }))],
+  };
+}
+
+const report = z.object({
+  running: z.number(),
+  busy: z.number(),
+  /** The nodes that the member held in this epoch have finished all that they had taken by then. */
+  settledEpoch: z.number(),
+  /** The members to which it has no link. */
+  unlinked: z.array(z.string()),
+});
+/** What a member says about itself with each beat. */
+export type Report = z.infer<typeof report>;
+export type Reports = ReadonlyMap<MemberId, Report>;
+
+/** Leaves out the members that have not beaten yet. */
+export function reportsOf(beats: readonly MemberBeat[]): Reports {
+  const reports = new Map<MemberId, Report>();
+  for (const beat of beats) {
+    const { data } = report.safeParse(jsonOf(beat.report));
+    if (data !== undefined) reports.set(beat.member, data);
+  }
+  return reports;
+}
+
+function jsonOf(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}

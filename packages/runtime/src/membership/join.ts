@@ -1,0 +1,144 @@
+/**
+ * Makes a machine a member under the lowest free number, or finds why it cannot be one.
+ */
+import { MACHINES_MAX } from '@stormglass/core';
+import { beatMsOf, STORAGE_NODES_DEFAULT } from '../limits.ts';
+import { CONTROLLER, type Engine, EngineFailure, type EngineView } from '../ports/engine.ts';
+import { PROTOCOL_VERSION, protocolMismatch } from '../protocol/protocol-version.ts';
+import {
+  changeOf,
+  type ClusterState,
+  type Member,
+  memberlessState,
+  readClusterState,
+} from './cluster-state.ts';
+import { type MachineEnd, refused } from './machine-end.ts';
+import { Silence } from './silence.ts';
+import { type Applicant, lowestFreeNumber, withEnded, withJoined } from './state-changes.ts';
+
+/** What all machines must agree on. */
+export interface ClusterSettings {
+  /** The first machine, or the import, fixes it. `undefined` takes the cluster's, or 32 in a new one. */
+  readonly storageNodes: number | undefined;
+  /** A digest of `STORMGLASS_TOKEN`; empty without one. It can change while the cluster has no member. */
+  readonly tokenDigest: string;
+}
+
+export interface JoinOptions {
+  readonly engine: Engine;
+  readonly applicant: Applicant;
+  readonly settings: ClusterSettings;
+  readonly newLinkKey: string;
+  readonly monotonicMs: () => number;
+  /** Never resolves once the machine is closed. */
+  readonly pause: (delayMs: number) => Promise<void>;
+  readonly isClosed: () => boolean;
+  readonly onFailure: (failure: EngineFailure) => void;
+}
+
+/** Tries until the engine answers. The first beat proves the membership. */
+export async function join(options: JoinOptions): Promise<Member | MachineEnd> {
+  const { leaseMs } = options.applicant;
+  const silence = new Silence(leaseMs);
+  for (;;) {
+    try {
+      const outcome = await tryToJoin(options, silence);
+      if (typeof outcome === 'object') return outcome;
+      await options.pause(outcome === 'again' ? 0 : beatMsOf(leaseMs));
+    } catch (error) {
+      if (!(error instanceof EngineFailure)) throw error;
+      options.onFailure(error);
+      await options.pause(beatMsOf(leaseMs));
+    }
+  }
+}
+
+type Outcome = Member | MachineEnd | 'again' | 'later';
+
+async function tryToJoin(options: JoinOptions, silence: Silence): Promise<Outcome> {
+  const { engine, applicant, settings } = options;
+  const view = await engine.view();
+  if (options.isClosed()) return 'later';
+  const reading = readClusterState(view);
+  if (reading.status === 'unreadable') return refused(reading.detail);
+  const state = reading.status === 'read' ? reading.state : newState(settings, view.epoch);
+  const joinedIn = ({ members }: ClusterState): Member | undefined =>
+    members.find(({ nonce }) => nonce === applicant.nonce);
+  const earlier = joinedIn(state);
+  if (earlier !== undefined) return earlier;
+  const unfit = whyDataIsUnfit(state, settings);
+  if (unfit !== undefined) return refused(unfit);
+
+  const disagreement = state.members.length === 0 ? undefined : disagreementOf(state, settings);
+  const id = lowestFreeNumber(state);
+  if (disagreement !== undefined || id === undefined) {
+    await endSilent(options, silence, state, view);
+    const beating = state.members.filter((member) => silence.isBeating(member)).length;
+    if (disagreement !== undefined && beating > 0) return refused(disagreement);
+    return beating < MACHINES_MAX ? 'later' : refused(FULL);
+  }
+  const agreed: ClusterState = {
+    ...state,
+    tokenDigest: settings.tokenDigest,
+    protocol: state.members.length === 0 ? PROTOCOL_VERSION : state.protocol,
+    linkKey: state.linkKey || options.newLinkKey,
+  };
+  const next = withJoined(agreed, id, applicant);
+  const isJoined = await engine.change(changeOf(state, next, view.members));
+  return (isJoined && joinedIn(next)) || 'again';
+}
+
+const newState = (settings: ClusterSettings, epoch: number): ClusterState => {
+  const storageNodes = settings.storageNodes ?? STORAGE_NODES_DEFAULT;
+  return {
+    ...memberlessState({ storageNodes, generation: 0, term: 0, isImporting: false }),
+    epoch,
+  };
+};
+
+/** The members that keep a machine out may all be dead, with nobody left to end them. */
+async function endSilent(
+  { engine, monotonicMs, isClosed }: JoinOptions,
+  silence: Silence,
+  state: ClusterState,
+  view: EngineView,
+): Promise<void> {
+  // In place of a beat: an engine that answers only reads would show every member as silent.
+  await engine.confirm(CONTROLLER);
+  silence.observe(view.members, monotonicMs());
+  const silent = state.members.filter((member) => silence.isSilent(member)).map(({ id }) => id);
+  if (silent.length === 0 || isClosed()) return;
+  await engine.change(changeOf(state, withEnded(state, silent), view.members));
+}
+
+const FULL = `The cluster has ${MACHINES_MAX} machines, which is the most it can have. Stop one first.`;
+
+function whyDataIsUnfit(state: ClusterState, settings: ClusterSettings): string | undefined {
+  if (state.isImporting) {
+    return (
+      'An import into this engine has not finished. Wait for it, or, if it was interrupted, run ' +
+      '"stormglass cluster import" again.'
+    );
+  }
+  if ((settings.storageNodes ?? state.storageNodes) === state.storageNodes) return undefined;
+  return (
+    `STORAGE_NODES is ${settings.storageNodes}, but the cluster has ${state.storageNodes} storage ` +
+    `nodes, and that cannot change. Leave STORAGE_NODES unset, or set it to ${state.storageNodes}.`
+  );
+}
+
+function disagreementOf(state: ClusterState, settings: ClusterSettings): string | undefined {
+  if (protocolMismatch(state.protocol) !== undefined) {
+    const releases = [...new Set(state.members.map(({ release }) => release))].join(', ');
+    return (
+      `The cluster runs the release ${releases} with protocol ${state.protocol}, which this release ` +
+      `(protocol ${PROTOCOL_VERSION}) cannot speak. Run the cluster's release here, or stop all ` +
+      'machines and start them with the new one.'
+    );
+  }
+  if (state.tokenDigest === settings.tokenDigest) return undefined;
+  return (
+    "STORMGLASS_TOKEN is not the same as on the cluster's other machines. Give every machine the same " +
+    'token. To change it, stop all machines first.'
+  );
+}

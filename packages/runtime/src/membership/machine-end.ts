@@ -1,0 +1,27 @@
+/**
+ * Why a machine cannot join or go on.
+ */
+
+export interface MachineEnd {
+  readonly reason: 'refused' | 'ended' | 'cut-off' | 'writes-lost' | 'left';
+  /** Names the cause and the remedy. */
+  readonly detail: string;
+}
+
+export const refused = (detail: string): MachineEnd => ({ reason: 'refused', detail });
+
+export const LEFT: MachineEnd = { reason: 'left', detail: 'This machine has left the cluster.' };
+
+export const endedAfter = (leaseMs: number): MachineEnd => ({
+  reason: 'ended',
+  detail:
+    `The other machines have ended this one, which was silent for ${leaseMs} ms. Start it again. If ` +
+    'this recurs, check its load and its connection to the engine, or raise LEASE_MS.',
+});
+
+export const WRITES_LOST: MachineEnd = {
+  reason: 'writes-lost',
+  detail:
+    'The engine has lost writes that it had acknowledged: it was restored, or failed over without a ' +
+    'synchronous standby. Start every machine again.',
+};

@@ -1,0 +1,285 @@
+/**
+ * The membership role: one machine's beats, and the changes that it makes to the cluster's state
+ * (docs/protocol.md#machines). It has one statement under way at a time, so it sees the states in order.
+ */
+import { type MachineId, must, type StorageId } from '@stormglass/core';
+import { beatMsOf } from '../limits.ts';
+import { type Engine, EngineFailure, type EngineView } from '../ports/engine.ts';
+import type { MachineNetwork, MachineNetworkListener } from '../ports/machine-network.ts';
+import type { Cancel, Timers } from '../ports/timers.ts';
+import { MEMBERSHIP } from '../protocol/address.ts';
+import { BrokenLinks } from './broken-links.ts';
+import {
+  changeOf,
+  type ClusterState,
+  isServing,
+  type Member,
+  memberIdOf,
+  memberOf,
+  missingFrom,
+  readClusterState,
+  type Report,
+  type Reports,
+  reportsOf,
+} from './cluster-state.ts';
+import { endedAfter, type MachineEnd, refused, WRITES_LOST } from './machine-end.ts';
+import { Silence } from './silence.ts';
+import {
+  withAssigned,
+  withEnded,
+  withFounded,
+  withFounder,
+  withFreed,
+  withMemberState,
+} from './state-changes.ts';
+
+/** What the machine has done or wants, as far as it changes the state. */
+export interface Intent {
+  /** Set when this machine, as the founder, has finished the start. */
+  readonly founding: ClusterState['founding'];
+  readonly isDraining: boolean;
+  /** The nodes that it holds and has closed. */
+  readonly released: ReadonlySet<StorageId>;
+}
+
+export interface MembershipOptions {
+  readonly self: Member;
+  readonly engine: Engine;
+  readonly network: MachineNetwork;
+  readonly timers: Timers;
+  readonly monotonicMs: () => number;
+  readonly report: () => Omit<Report, 'unlinked'>;
+  readonly intent: () => Intent;
+  /** A message for another role of this machine has arrived. */
+  readonly onMessage: MachineNetworkListener['onMessage'];
+  readonly onLink: MachineNetworkListener['onLink'];
+  /** Comes with each answer to a beat, before `onState`. */
+  readonly onEngineTime: (nowMs: number) => void;
+  /** The engine has acknowledged another state. The links to ended members are closed by then. */
+  readonly onState: (state: ClusterState, before: ClusterState | undefined) => void;
+  /** A beat sent at this time was acknowledged. Comes after `onState`. */
+  readonly onBeat: (sentMs: number) => void;
+  readonly onFailure: (failure: EngineFailure) => void;
+  /** The detail of the condition `machine-unreachable`, after each beat. */
+  readonly onUnreachable: (detail: string | undefined) => void;
+  /** The machine is no member any more, or cannot act as one. */
+  readonly onEnd: (end: MachineEnd) => void;
+  /** The machine is a member still, and has to {@link Membership.leave}. */
+  readonly onMustLeave: (end: MachineEnd) => void;
+}
+
+export class Membership {
+  readonly #options: MembershipOptions;
+  readonly #silence: Silence;
+  readonly #brokenLinks = new BrokenLinks();
+  readonly #linked = new Set<MachineId>();
+  /** `undefined` until the first beat is acknowledged. */
+  #state: ClusterState | undefined;
+  #reports: Reports = new Map();
+  #lastBeat = -1;
+  /** `undefined` while a round is under way. */
+  #cancelRound: Cancel | undefined;
+  #isHurried = false;
+  #isClosed = false;
+
+  constructor(options: MembershipOptions) {
+    this.#options = options;
+    this.#silence = new Silence(options.self.leaseMs);
+  }
+
+  get reports(): Reports {
+    return this.#reports;
+  }
+
+  start(): void {
+    this.#scheduleRound(0);
+  }
+
+  /** Beats at once, to learn of a change or to make one. */
+  hurry(): void {
+    if (this.#isClosed || this.#isHurried) return;
+    this.#isHurried = true;
+    if (this.#cancelRound !== undefined) this.#scheduleRound(0);
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#cancelRound?.();
+  }
+
+  /**
+   * Ends this member and names the next holders of its stores. Call when its roles are closed. Gives up
+   * after the lease, when the others end it anyway.
+   */
+  async leave(): Promise<void> {
+    this.close();
+    const { timers, monotonicMs, self } = this.#options;
+    const untilMs = monotonicMs() + self.leaseMs;
+    while (monotonicMs() < untilMs) {
+      try {
+        if (await this.#tryToLeave()) return;
+      } catch (error) {
+        if (!(error instanceof EngineFailure)) throw error;
+        await new Promise<void>((resolve) => void timers.after(beatMsOf(self.leaseMs), resolve));
+      }
+    }
+  }
+
+  async #tryToLeave(): Promise<boolean> {
+    const { engine, self } = this.#options;
+    const view = await engine.view();
+    const reading = readClusterState(view);
+    if (reading.status !== 'read' || !this.#isMemberOf(reading.state)) return true;
+    const next = withAssigned(withEnded(reading.state, [self.id]), new Set());
+    const hasLeft = await engine.change(changeOf(reading.state, next, view.members));
+    if (hasLeft) this.#announce(next, view.epoch + 1);
+    return hasLeft;
+  }
+
+  #scheduleRound(delayMs: number): void {
+    this.#cancelRound?.();
+    this.#cancelRound = this.#options.timers.after(delayMs, () => void this.#round());
+  }
+
+  async #round(): Promise<void> {
+    const { monotonicMs, self } = this.#options;
+    const sentMs = monotonicMs();
+    this.#cancelRound = undefined;
+    this.#isHurried = false;
+    let nextMs = sentMs + beatMsOf(self.leaseMs);
+    try {
+      const view = await this.#beat(sentMs);
+      if (view !== undefined && !this.#isClosed) await this.#change(view);
+      const deadlines = this.#others().map((other) => this.#silence.deadlineOf(other));
+      nextMs = this.#isHurried ? 0 : Math.min(nextMs, ...deadlines.filter((atMs) => atMs > sentMs));
+    } catch (error) {
+      if (!(error instanceof EngineFailure)) throw error;
+      if (!this.#isClosed) this.#options.onFailure(error);
+      nextMs = sentMs + beatMsOf(self.leaseMs) / 2;
+    }
+    if (!this.#isClosed) this.#scheduleRound(Math.max(0, Math.ceil(nextMs - monotonicMs())));
+  }
+
+  /** Resolves to `undefined` if the machine does not go on. */
+  async #beat(sentMs: number): Promise<EngineView | undefined> {
+    const { engine, self, monotonicMs } = this.#options;
+    const unlinked = this.#others()
+      .filter(({ id }) => !this.#linked.has(id))
+      .map(memberIdOf);
+    const report: Report = { ...this.#options.report(), unlinked };
+    const view = await engine.beat(memberIdOf(self), JSON.stringify(report));
+    if (this.#isClosed) return undefined;
+    const state = view === undefined ? endedAfter(self.leaseMs) : this.#stateIn(view);
+    if ('reason' in state) this.#options.onEnd(state);
+    if ('reason' in state || view === undefined) return undefined;
+    const nowMs = monotonicMs();
+    if (!this.#silence.observe(view.members, nowMs)) this.#brokenLinks.reset();
+    this.#reports = reportsOf(view.members);
+    this.#options.onEngineTime(view.nowMs);
+    this.#adopt(state);
+    if (this.#isClosed) return undefined;
+    this.#options.onBeat(sentMs);
+    const isBeating = (member: Member): boolean => this.#silence.isBeating(member);
+    const seen = { state, reports: this.#reports, nowMs, isBeating };
+    const end = this.#brokenLinks.judge(this.#selfIn(state), seen);
+    this.#options.onUnreachable(this.#brokenLinks.condition);
+    if (end === undefined) return view;
+    this.#options.onMustLeave(end);
+    return undefined;
+  }
+
+  /** A beat is an acknowledged write, so what it shows to be missing is lost. */
+  #stateIn(view: EngineView): ClusterState | MachineEnd {
+    const own = memberIdOf(this.#options.self);
+    const beat = view.members.find(({ member }) => member === own)?.beat ?? -1;
+    if (beat <= this.#lastBeat || view.epoch < (this.#state?.epoch ?? 0)) return WRITES_LOST;
+    this.#lastBeat = beat;
+    if (view.epoch === this.#state?.epoch) return this.#state;
+    const reading = readClusterState(view);
+    if (reading.status === 'unreadable') return refused(reading.detail);
+    const isMember = reading.status === 'read' && this.#isMemberOf(reading.state);
+    return isMember ? reading.state : WRITES_LOST;
+  }
+
+  #adopt(state: ClusterState): void {
+    const { network, self } = this.#options;
+    const before = this.#state;
+    if (state === before) return;
+    this.#state = state;
+    if (before === undefined) network.open(peerOf(self), state.linkKey, this.#listener());
+    for (const { id } of missingFrom(state, before)) this.#linked.delete(id);
+    network.setPeers(this.#others().map(peerOf));
+    this.#options.onState(state, before);
+  }
+
+  #listener(): MachineNetworkListener {
+    return {
+      onMessage: (from, to, message) => {
+        if (this.#isClosed) return;
+        if (to !== MEMBERSHIP) this.#options.onMessage(from, to, message);
+        else if (message.type === 'machine.changed' && message.epoch > (this.#state?.epoch ?? 0))
+          this.hurry();
+      },
+      onLink: (machine, isUp) => {
+        if (this.#isClosed) return;
+        if (isUp) this.#linked.add(machine);
+        else this.#linked.delete(machine);
+        if (isUp) this.hurry();
+        this.#options.onLink(machine, isUp);
+      },
+      onStranger: () => this.hurry(),
+    };
+  }
+
+  async #change(view: EngineView): Promise<void> {
+    const state = must(this.#state, 'a beat was acknowledged');
+    const next = this.#nextState(state, view.nowMs);
+    if (next === state) return;
+    const isDone = await this.#options.engine.change(changeOf(state, next, view.members));
+    if (this.#isClosed) return;
+    this.#isHurried = true;
+    if (!isDone) return;
+    this.#announce(next, state.epoch + 1);
+    this.#adopt({ ...next, epoch: state.epoch + 1 });
+  }
+
+  #nextState(state: ClusterState, engineMs: number): ClusterState {
+    const { id, state: own } = this.#selfIn(state);
+    const { founding, isDraining, released } = this.#options.intent();
+    const silent = this.#others().filter((other) => this.#silence.isSilent(other));
+    let next = withEnded(
+      withFreed(state, this.#reports),
+      silent.map((other) => other.id),
+    );
+    if (own === 'ready' && isDraining) next = withMemberState(next, id, 'draining');
+    if (own === 'joining') {
+      const isLinked = next.members.filter(isServing).every((other) => this.#linked.has(other.id));
+      if (founding !== undefined) next = withFounded(next, id, founding);
+      else if (next.founding === undefined) next = withFounder(next, id, engineMs);
+      else if (isLinked) next = withMemberState(next, id, 'ready');
+    }
+    return withAssigned(next, released);
+  }
+
+  #announce({ members }: ClusterState, epoch: number): void {
+    const { network, self } = this.#options;
+    for (const { id } of members) {
+      if (id !== self.id) network.send(id, MEMBERSHIP, { type: 'machine.changed', epoch });
+    }
+  }
+
+  #isMemberOf(state: ClusterState): boolean {
+    const { id, nonce } = this.#options.self;
+    return memberOf(state, id)?.nonce === nonce;
+  }
+
+  #selfIn(state: ClusterState): Member {
+    return must(memberOf(state, this.#options.self.id), 'only states with this member are adopted');
+  }
+
+  #others(): Member[] {
+    return this.#state?.members.filter(({ id }) => id !== this.#options.self.id) ?? [];
+  }
+}
+
+const peerOf = ({ id, incarnation, address }: Member) => ({ id, incarnation, address });

@@ -1,0 +1,53 @@
+/**
+ * Measures how long each member's beat has stood still, on this machine's monotonic clock. The time counts
+ * only while this machine's own writes get through, so an outage of the engine ends nobody.
+ */
+import type { MemberBeat, MemberId } from '../ports/engine.ts';
+import { type Member, memberIdOf } from './cluster-state.ts';
+
+interface Sighting {
+  readonly beat: number;
+  /** When the answer came that first showed this beat. The member's lease began before that. */
+  readonly sinceMs: number;
+  readonly hasMoved: boolean;
+}
+
+export class Silence {
+  readonly #gapMsMax: number;
+  #sightings = new Map<MemberId, Sighting>();
+  #nowMs = -Infinity;
+
+  constructor(leaseMs: number) {
+    this.#gapMsMax = leaseMs / 2;
+  }
+
+  /** Takes the beats that came with an acknowledged write. Returns false after a gap, which resets all. */
+  observe(beats: readonly MemberBeat[], nowMs: number): boolean {
+    const isUnbroken = nowMs - this.#nowMs <= this.#gapMsMax;
+    const before = isUnbroken ? this.#sightings : undefined;
+    this.#nowMs = nowMs;
+    this.#sightings = new Map(
+      beats.map(({ member, beat }) => {
+        const last = before?.get(member);
+        const hasMoved = last !== undefined;
+        return [member, last?.beat === beat ? last : { beat, sinceMs: nowMs, hasMoved }];
+      }),
+    );
+    return isUnbroken;
+  }
+
+  /** When the member may be ended, unless it beats before. */
+  deadlineOf(member: Member): number {
+    return (this.#sightings.get(memberIdOf(member))?.sinceMs ?? Infinity) + member.leaseMs;
+  }
+
+  isSilent(member: Member): boolean {
+    return this.deadlineOf(member) <= this.#nowMs;
+  }
+
+  /** Whether the member was seen to beat a moment ago. */
+  isBeating(member: Member): boolean {
+    const sighting = this.#sightings.get(memberIdOf(member));
+    return sighting?.hasMoved === true && this.#nowMs - sighting.sinceMs < member.leaseMs / 2;
+  }
+}

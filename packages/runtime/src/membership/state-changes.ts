@@ -1,0 +1,150 @@
+/**
+ * The changes of a cluster's state, as pure functions. Several may go into one compare-and-set, which
+ * begins the epoch `state.epoch + 1`. Each returns the same object if it changes nothing.
+ */
+import {
+  type MachineId,
+  machineIdOf,
+  MACHINES_MAX,
+  numberOfMachine,
+  type StorageId,
+} from '@stormglass/core';
+import { CONTROLLER, type StoreName } from '../ports/engine.ts';
+import { assign } from './assign.ts';
+import {
+  type ClusterState,
+  isServing,
+  type Member,
+  memberIdOf,
+  memberOf,
+  type Reports,
+  storageIdsOf,
+  tenureOf,
+} from './cluster-state.ts';
+
+export type Applicant = Pick<Member, 'address' | 'release' | 'leaseMs' | 'nonce'>;
+
+export const lowestFreeNumber = (state: ClusterState): MachineId | undefined =>
+  Array.from({ length: MACHINES_MAX }, (_, index) => machineIdOf(index + 1)).find(
+    (id) => memberOf(state, id) === undefined && state.settling[id] === undefined,
+  );
+
+export function withJoined(state: ClusterState, id: MachineId, applicant: Applicant): ClusterState {
+  const incarnation = (state.incarnations[id] ?? 0) + 1;
+  const joined: Member = {
+    ...applicant,
+    id,
+    incarnation,
+    state: 'joining',
+    joinedEpoch: state.epoch + 1,
+  };
+  return {
+    ...state,
+    members: [...state.members, joined].toSorted(
+      (a, b) => numberOfMachine(a.id) - numberOfMachine(b.id),
+    ),
+    incarnations: { ...state.incarnations, [id]: incarnation },
+  };
+}
+
+/**
+ * Removes members, and leaves their stores without a holder. With the last one that serves the generation
+ * ends. That frees every number, because the next generation has writer ids of its own.
+ */
+export function withEnded(state: ClusterState, ids: readonly MachineId[]): ClusterState {
+  if (ids.length === 0) return state;
+  const isGone = (id: MachineId | undefined): boolean => id !== undefined && ids.includes(id);
+  const members = state.members.filter(({ id }) => !isGone(id));
+  const stores = Object.fromEntries(
+    Object.entries(state.stores).map(([name, tenure]) => [
+      name,
+      isGone(tenure.machine) ? { ...tenure, machine: undefined } : tenure,
+    ]),
+  );
+  const founder = isGone(state.founder) ? undefined : state.founder;
+  const rest = { ...state, members, stores, founder };
+  if (!members.some(isServing)) return { ...rest, founding: undefined, settling: {} };
+  const settling = { ...state.settling };
+  for (const member of state.members) {
+    if (isGone(member.id) && isServing(member)) settling[member.id] = state.epoch + 1;
+  }
+  return { ...rest, settling };
+}
+
+/** Frees the numbers whose last owner can have no write under way at any storage node. */
+export function withFreed(state: ClusterState, reports: Reports): ClusterState {
+  const hasSettled = (node: StorageId, endedEpoch: number): boolean => {
+    const { machine, sinceEpoch } = tenureOf(state, node);
+    const holder = machine === undefined ? undefined : memberOf(state, machine);
+    const settledEpoch = (holder && reports.get(memberIdOf(holder))?.settledEpoch) ?? 0;
+    return settledEpoch >= Math.max(endedEpoch, sinceEpoch);
+  };
+  const all = Object.entries(state.settling);
+  const left = all.filter(([, epoch]) => !storageIdsOf(state).every((id) => hasSettled(id, epoch)));
+  return left.length === all.length ? state : { ...state, settling: Object.fromEntries(left) };
+}
+
+/** If no generation runs or is being founded, `founder` begins the next and takes every store. */
+export function withFounder(state: ClusterState, founder: MachineId, nowMs: number): ClusterState {
+  if (state.founding !== undefined || state.founder !== undefined) return state;
+  const begun = { ...state, founder, generation: state.generation + 1, originMs: nowMs };
+  return withMoved(
+    begun,
+    Object.keys(state.stores).map((store) => [store, founder]),
+  );
+}
+
+export function withMemberState(
+  state: ClusterState,
+  id: MachineId,
+  next: 'ready' | 'draining',
+): ClusterState {
+  const members = state.members.map((one) => (one.id === id ? { ...one, state: next } : one));
+  return { ...state, members };
+}
+
+/** The founder becomes ready, and others may join its generation. */
+export const withFounded = (
+  state: ClusterState,
+  founder: MachineId,
+  founding: ClusterState['founding'],
+): ClusterState => ({ ...withMemberState(state, founder, 'ready'), founder: undefined, founding });
+
+/** Each storage node's next holder. Draining machines get nodes only while none is ready. */
+export function assignmentOf(state: ClusterState): ReadonlyMap<StorageId, MachineId> {
+  const holders = new Map(storageIdsOf(state).map((id) => [id, tenureOf(state, id).machine]));
+  const ready = readyOf(state).map(({ id }) => id);
+  if (ready.length > 0) return assign(holders, ready);
+  const draining = state.members.filter(isServing).map(({ id }) => id);
+  const next = assign(holders, draining);
+  for (const [node, holder] of holders) if (holder !== undefined) next.set(node, holder);
+  return next;
+}
+
+/**
+ * Begins a term for each store that nobody holds, and for each node in `released`, which its holder has
+ * closed. The controller goes to the youngest ready machine, which is the last to be replaced.
+ */
+export function withAssigned(state: ClusterState, released: ReadonlySet<StorageId>): ClusterState {
+  const isUnheld = (store: StoreName): boolean => tenureOf(state, store).machine === undefined;
+  if (released.size === 0 && !Object.keys(state.stores).some(isUnheld)) return state;
+  const moves = [...assignmentOf(state)].filter(([node]) => isUnheld(node) || released.has(node));
+  const [youngest] = readyOf(state).toSorted((a, b) => b.joinedEpoch - a.joinedEpoch);
+  if (youngest !== undefined && isUnheld(CONTROLLER)) moves.push([CONTROLLER, youngest.id]);
+  return withMoved(state, moves);
+}
+
+const readyOf = ({ members }: ClusterState): Member[] =>
+  members.filter(({ state }) => state === 'ready');
+
+function withMoved(
+  state: ClusterState,
+  moves: readonly (readonly [StoreName, MachineId])[],
+): ClusterState {
+  if (moves.length === 0) return state;
+  const stores = { ...state.stores };
+  for (const [store, machine] of moves) {
+    stores[store] = { machine, term: tenureOf(state, store).term + 1, sinceEpoch: state.epoch + 1 };
+  }
+  return { ...state, stores };
+}

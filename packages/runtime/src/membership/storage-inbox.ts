@@ -1,0 +1,66 @@
+/**
+ * Holds the messages for storage nodes that cannot receive yet: the machine is suspended, or has not
+ * learnt that the node is its own. A message expires when its sender repeats it anyway, which bounds the
+ * memory and spares the node duplicates.
+ */
+import type { MachineId } from '@stormglass/core';
+import { REQUEST_RETRY_MS } from '../limits.ts';
+import type { Address } from '../ports/transport.ts';
+import type { RoleMessage } from '../protocol/role-message.ts';
+
+const HELD_MAX = 10_000;
+
+interface Held {
+  readonly from: MachineId | undefined;
+  readonly to: Address;
+  readonly message: RoleMessage;
+  readonly atMs: number;
+}
+
+export class StorageInbox {
+  readonly #monotonicMs: () => number;
+  readonly #deliver: (to: Address, message: RoleMessage) => boolean;
+  /** Oldest first. */
+  readonly #held = new Set<Held>();
+  #isFlushing = false;
+
+  /** @param deliver returns false if the node cannot receive */
+  constructor(monotonicMs: () => number, deliver: (to: Address, message: RoleMessage) => boolean) {
+    this.#monotonicMs = monotonicMs;
+    this.#deliver = deliver;
+  }
+
+  /** @param from absent for this machine's own roles and workers */
+  receive(to: Address, message: RoleMessage, from?: MachineId): void {
+    // During a flush a new message must not overtake those that are held.
+    if (!this.#isFlushing && this.#deliver(to, message)) return;
+    const atMs = this.#monotonicMs();
+    this.#expire(atMs);
+    if (this.#held.size < HELD_MAX) this.#held.add({ from, to, message, atMs });
+  }
+
+  /** Call when the lease or a node has come. */
+  flush(): void {
+    this.#expire(this.#monotonicMs());
+    this.#isFlushing = true;
+    try {
+      for (const held of this.#held) {
+        if (this.#deliver(held.to, held.message)) this.#held.delete(held);
+      }
+    } finally {
+      this.#isFlushing = false;
+    }
+  }
+
+  /** No node may take anything from a machine that has ended. */
+  dropFrom(machine: MachineId): void {
+    for (const held of this.#held) if (held.from === machine) this.#held.delete(held);
+  }
+
+  #expire(nowMs: number): void {
+    for (const held of this.#held) {
+      if (nowMs - held.atMs <= REQUEST_RETRY_MS) return;
+      this.#held.delete(held);
+    }
+  }
+}

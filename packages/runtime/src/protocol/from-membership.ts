@@ -1,0 +1,15 @@
+/**
+ * Messages of the membership role. Both only save time: beats and retries make up for a lost one.
+ */
+import * as z from 'zod';
+
+/** To the membership role of every other machine, which then beats at once. */
+const machineChanged = z.object({ type: z.literal('machine.changed'), epoch: z.number() });
+
+/**
+ * To the roles of the same machine: these nodes have a new holder, or the link to their holder is back. The
+ * roles send their pending requests again, and the scheduler passes the message on to its caches.
+ */
+const storageMoved = z.object({ type: z.literal('storage.moved'), nodes: z.array(z.string()) });
+
+export const fromMembership = [machineChanged, storageMoved] as const;
