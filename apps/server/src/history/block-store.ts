@@ -1,6 +1,7 @@
 /**
  * Blocks on disk: appended, indexed by search terms, and dropped oldest first when room is needed.
  */
+import type { SQLInputValue } from 'node:sqlite';
 import { crc32 } from 'node:zlib';
 import type { HistoryStatus } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
@@ -17,7 +18,7 @@ const CACHED_LENGTH_MAX = 8 * 1024 * 1024;
 /** Room is made for more than the next block, so that most appends drop nothing. */
 const FREED_BYTES_MAX = 1024 * 1024;
 
-const segmentOf = (block: number): number => Math.floor(block / BLOCKS_PER_SEGMENT);
+export const segmentOf = (block: number): number => Math.floor(block / BLOCKS_PER_SEGMENT);
 
 /** A run, with the block in which it ended. */
 export interface EndedRun {
@@ -32,8 +33,23 @@ export interface SoughtTerm {
   readonly last: number;
 }
 
+/** A block as the tables have it. */
+interface BlockRows {
+  readonly id: number;
+  /** The columns of `blocks`. */
+  readonly row: readonly SQLInputValue[];
+  /** Run counts by program text. */
+  readonly programs: Iterable<readonly [string, number]>;
+  readonly runs: Uint8Array | null;
+  readonly events: Uint8Array | null;
+  /** The hashes of the search terms. */
+  readonly terms: readonly number[];
+}
+
 export class BlockStore {
   readonly database: Database;
+  /** Older blocks are still being inserted, so none may be dropped yet. */
+  isRebuilding = false;
   readonly #runs: LRUCache<number, readonly RunRecord[]>;
   readonly #events: LRUCache<number, string>;
 
@@ -73,34 +89,40 @@ export class BlockStore {
             bounds.maxStartedMs,
             bounds.maxDurationUs,
           ];
+    const row = [id, block.epochMs, block.driftMs, block.closedMs, lastOrdinal, ...runBounds];
+    const [runs = null, stored = null] = contents;
     database.transaction(block.needsSync, () => {
-      const counts = Array.from(block.programs, ([text, runs]) => [
-        database.number(
-          `INSERT INTO programs (text, runs) VALUES (?, ?)
-           ON CONFLICT (text) DO UPDATE SET runs = runs + excluded.runs RETURNING id`,
-          text,
-          runs,
-        ),
-        runs,
-      ]);
-      database
-        .statement('INSERT INTO blocks VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)')
-        .run(id, block.epochMs, block.driftMs, block.closedMs, lastOrdinal, ...runBounds);
-      database
-        .statement('INSERT INTO contents VALUES (?, ?, ?, ?)')
-        .run(id, JSON.stringify(counts), ...contents);
-      database
-        .statement('INSERT OR IGNORE INTO terms SELECT ?, value, ? FROM json_each(?)')
-        .run(segmentOf(id), id, JSON.stringify(hashes));
+      this.insert({ id, row, programs: block.programs, runs, events: stored, terms: hashes });
       this.makeRoom();
     });
+  }
+
+  /** Call inside a transaction. */
+  insert({ id, row, programs, runs, events, terms }: BlockRows): void {
+    const { database } = this;
+    const counts = Array.from(programs, ([text, count]) => [
+      database.number(
+        `INSERT INTO programs (text, runs) VALUES (?, ?)
+         ON CONFLICT (text) DO UPDATE SET runs = runs + excluded.runs RETURNING id`,
+        text,
+        count,
+      ),
+      count,
+    ]);
+    database.statement('INSERT INTO blocks VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)').run(...row);
+    database
+      .statement('INSERT INTO contents VALUES (?, ?, ?, ?)')
+      .run(id, JSON.stringify(counts), runs, events);
+    database
+      .statement('INSERT OR IGNORE INTO terms SELECT ?, value, ? FROM json_each(?)')
+      .run(segmentOf(id), id, JSON.stringify(terms));
   }
 
   /** Call inside a transaction. Drops old blocks first, then pinned runs; the newest block stays. */
   makeRoom(): void {
     const { database } = this;
     const { bytesMax } = database;
-    if (database.usedBytes() <= bytesMax) return;
+    if (this.isRebuilding || database.usedBytes() <= bytesMax) return;
     const goalBytes = bytesMax - Math.min(FREED_BYTES_MAX, bytesMax / 20);
     let isLeft = true;
     while (isLeft && database.usedBytes() > goalBytes) isLeft = this.#dropOldest();

@@ -116,6 +116,28 @@ export class Database {
     }
   }
 
+  /** Calls back with these columns of each row that a statement changes, until the database closes. */
+  onRow(
+    table: string,
+    changes: readonly ('INSERT' | 'UPDATE' | 'DELETE')[],
+    columns: readonly string[],
+    listener: (...values: SQLOutputValue[]) => void,
+  ): void {
+    this.#sqlite.function(`on_${table}`, { varargs: true }, (...values) => {
+      listener(...values);
+      return null;
+    });
+    // Without recursion, a row that `INSERT OR REPLACE` deletes would go unnoticed.
+    this.#sqlite.exec('PRAGMA recursive_triggers = ON');
+    for (const change of changes) {
+      const values = columns.map((column) => `${change === 'DELETE' ? 'old' : 'new'}.${column}`);
+      this.#sqlite.exec(
+        `CREATE TEMP TRIGGER ${table}_${change} AFTER ${change} ON ${table}
+         BEGIN SELECT on_${table}(${values.join(', ')}); END`,
+      );
+    }
+  }
+
   usedBytes(): number {
     return (this.number('PRAGMA page_count') - this.number('PRAGMA freelist_count')) * PAGE_BYTES;
   }

@@ -2,11 +2,13 @@
  * The operations that the server calls on the history's thread.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { type InvocationId, type Key, oneAtATime } from '@stormglass/core';
+import { type InvocationId, type Key, must, oneAtATime } from '@stormglass/core';
 import type { DefinitionKind } from '../catalog/program.ts';
 import { BlockStore } from './block-store.ts';
 import type { Block } from './block.ts';
 import { Database } from './database.ts';
+import { FileRecords } from './file-records.ts';
+import type { HistoryRecord, RecordName } from './history-records.ts';
 import type { KeyVersionsQuery } from './key-versions.ts';
 import { addPastValues, findPastValue, type PastValue, trimPastValues } from './past-values.ts';
 import { portableText } from './portable-text.ts';
@@ -20,15 +22,22 @@ export interface HistorySettings {
   readonly bytesMax: number;
   /** Characters of decompressed blocks kept in memory. */
   readonly cachedLengthMax?: number;
+  /** The file is new, and is made from a store's records (`history-mirror.ts`). */
+  readonly isMirrored?: boolean;
 }
 
 /** Loaded lazily: readers need the event schemas, which would slow down start-up. */
 const readers = () => import('./readers.ts');
 type Readers = Awaited<ReturnType<typeof readers>>;
 
-export function makeHistoryService({ path, bytesMax, cachedLengthMax }: HistorySettings) {
+export function makeHistoryService(settings: HistorySettings) {
+  const { path, bytesMax, cachedLengthMax, isMirrored = false } = settings;
   const database = new Database(path, bytesMax);
   const store = new BlockStore(database, cachedLengthMax);
+  const mirrored = isMirrored ? new FileRecords(store) : undefined;
+  mirrored?.watch();
+  store.isRebuilding = isMirrored;
+  const records = (): FileRecords => must(mirrored, 'only a mirror asks for records');
   const runsAhead: string[] = [];
   const inTurn = oneAtATime();
   /** Runs one search per event-loop turn, so that appends and short queries can interleave. */
@@ -44,7 +53,17 @@ export function makeHistoryService({ path, bytesMax, cachedLengthMax }: HistoryS
       return then(copy ?? loaded.readTrace(store, run, withKeys), loaded);
     });
   return {
-    newest: () => ({ block: store.newest, ordinal: store.lastOrdinalAt(store.newest) }),
+    newest: () => ({
+      block: store.newest,
+      ordinal: store.lastOrdinalAt(store.newest),
+      epochMs: store.clocksOf(store.newest).epochMs || 0,
+    }),
+    insertRecords: (stored: readonly HistoryRecord[]) => records().insert(stored),
+    endRebuild: () => {
+      store.isRebuilding = false;
+    },
+    takeChanges: () => records().takeChanges(),
+    markChanged: (names: readonly RecordName[]) => records().markChanged(names),
     /** Runs in the background after start-up. Makes room, because the budget may have been lowered. */
     prepare: async () => {
       database.transaction(false, () => {

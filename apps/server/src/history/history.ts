@@ -2,16 +2,17 @@
  * The server's side of the history: collects runs and events in a block, and hands the block to the
  * history's thread a moment later. A query sees everything that was added before it.
  */
-import { mkdir } from 'node:fs/promises';
+import { mkdir, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { MessagePort } from 'node:worker_threads';
 import type { HistoryStatus, LogEntry } from '@stormglass/contract';
 import type { Capsule, InvocationId, Key } from '@stormglass/core';
-import { StoreRefusal } from '@stormglass/runtime';
+import { type Store, StoreRefusal } from '@stormglass/runtime';
 import { createBirpc, type BirpcReturn } from 'birpc';
 import { BlockSender } from './block-sender.ts';
-import { OpenBlock } from './block.ts';
+import { type Block, OpenBlock } from './block.ts';
 import { HistoryHealth } from './history-health.ts';
+import { HistoryMirror } from './history-mirror.ts';
 import type { HistoryService, HistorySettings } from './history-service.ts';
 import { HistoryThread } from './history-thread.ts';
 import { PastValueBatch } from './past-value-batch.ts';
@@ -35,6 +36,8 @@ export interface HistoryDependencies {
   readonly onCondition: (detail: string | undefined) => void;
   /** A thread shared with other histories. By default the history has its own. */
   readonly thread?: HistoryThread | undefined;
+  /** With an engine: the store that keeps the history, and the engine's clock. */
+  readonly engine?: { readonly store: Store; readonly nowMs: () => number } | undefined;
 }
 
 /** Smaller drift is jitter between the wall clock and the monotonic clock, and must not reorder events. */
@@ -47,7 +50,12 @@ interface OpenFile {
   readonly port: MessagePort;
   readonly service: BirpcReturn<HistoryService>;
   readonly blocks: BlockSender;
+  readonly mirror: HistoryMirror | undefined;
+  readonly path: string;
 }
+
+const removeFile = (path: string): Promise<unknown> =>
+  Promise.all([path, `${path}-wal`].map((file) => rm(file, { force: true })));
 
 export class RunHistory {
   readonly #deps: HistoryDependencies;
@@ -58,7 +66,11 @@ export class RunHistory {
   #block = new OpenBlock(1);
   #timer: NodeJS.Timeout | undefined;
   #urgent: NodeJS.Immediate | undefined;
-  #delayMs = QUIET_DELAY_MS;
+  /** Each block costs an engine a statement, so it gets few. */
+  readonly #quietDelayMs: number;
+  #delayMs: number;
+  /** Tells this start's blocks from others; see {@link #clocks}. */
+  #startMs: number | undefined;
   readonly #clockOffsetMs = Date.now() - performance.now();
   #driftMs = 0;
   #lastOrdinal = 0;
@@ -77,10 +89,15 @@ export class RunHistory {
   constructor(deps: HistoryDependencies) {
     this.#deps = deps;
     this.#thread = deps.thread ?? new HistoryThread();
+    this.#quietDelayMs = deps.engine === undefined ? QUIET_DELAY_MS : BUSY_DELAY_MS;
+    this.#delayMs = this.#quietDelayMs;
   }
 
   /** Where the file cannot be opened, the failure is reported and the server runs without a history. */
   async open(settings: HistorySettings): Promise<void> {
+    // Whatever is there is from another cluster or an earlier term, and so are the folders of spaces in it.
+    if (this.#deps.engine !== undefined && this.#health === undefined)
+      await rm(dirname(settings.path), { recursive: true, force: true }).catch(() => undefined);
     const health = (this.#health ??= new HistoryHealth(settings.path, this.#deps.onCondition));
     try {
       await this.#connect(settings, health);
@@ -107,10 +124,14 @@ export class RunHistory {
 
   async #connect(settings: HistorySettings, health: HistoryHealth): Promise<void> {
     await mkdir(dirname(settings.path), { recursive: true });
-    const port = this.#thread.connect(settings, (error) => {
+    const { engine } = this.#deps;
+    if (engine !== undefined) await removeFile(settings.path);
+    const isMirrored = engine !== undefined;
+    const port = this.#thread.connect({ ...settings, isMirrored }, (error) => {
       this.#file = undefined;
       health.onError(error);
       service.$close(new Error(error instanceof Error ? error.message : String(error)));
+      void mirror?.close();
       // In a shared thread, the cause is most likely another history.
       if (this.#deps.thread !== undefined) this.#reopenLater(settings, REOPEN_AFTER_CRASH_MS);
     });
@@ -120,17 +141,25 @@ export class RunHistory {
         post: (message) => port.postMessage(message),
         on: (receive) => port.on('message', receive),
         timeout: -1,
-        onRequest: (request, send) =>
-          blocks
-            .inOrder(request.m, () => send(request))
-            .catch((error: unknown) => {
-              const failure = health.failureOf(error);
-              throw failure === undefined ? error : new StoreRefusal(failure);
-            }),
+        onRequest: (request, send) => {
+          const call = () => blocks.inOrder(request.m, () => send(request));
+          return (mirror?.call(request.m, request.a, call) ?? call()).catch((error: unknown) => {
+            const failure = health.failureOf(error);
+            throw failure === undefined ? error : new StoreRefusal(failure);
+          });
+        },
       },
     );
     const blocks = new BlockSender(service);
-    const newest = await service.newest().catch(async (error: unknown) => {
+    const onFault = (error: unknown): void =>
+      error === undefined ? health.onWritten() : health.onError(error);
+    const mirror = engine && new HistoryMirror({ store: engine.store, service, onFault });
+    const findNewest = async () => {
+      // The first call fails with the reason if the file cannot be opened.
+      const found = await service.newest();
+      return mirror === undefined ? found : mirror.open().then(() => service.newest());
+    };
+    const newest = await findNewest().catch(async (error: unknown) => {
       await this.#thread.disconnect(port);
       throw error;
     });
@@ -138,8 +167,11 @@ export class RunHistory {
     this.#block = new OpenBlock(newest.block + 1);
     this.#lastOrdinal = Math.max(this.#lastOrdinal, newest.ordinal);
     this.#bytesMax = settings.bytesMax;
-    this.#file = { port, service, blocks };
-    service.prepare().catch((error: unknown) => health.onError(error));
+    this.#startMs ??= Math.max(this.#deps.epochMs, newest.epochMs + 1);
+    this.#file = { port, service, blocks, mirror, path: settings.path };
+    service.prepare().catch((error: unknown) => {
+      if (!this.#isClosed) health.onError(error);
+    });
   }
 
   /** @returns the run's first block */
@@ -236,8 +268,11 @@ export class RunHistory {
     const file = this.#file;
     this.#file = undefined;
     if (file === undefined) return;
+    await file.mirror?.close();
     await file.service.close();
     await this.#thread.disconnect(file.port);
+    // A machine that has left must not keep runs that the cluster deletes later.
+    if (file.mirror !== undefined) await removeFile(file.path).catch(() => undefined);
   }
 
   #writeSoon(): void {
@@ -258,22 +293,14 @@ export class RunHistory {
     if (block.length === 0 || this.#file === undefined) return;
     this.#block = new OpenBlock(block.id + 1);
     const { ended, length } = block;
-    this.#delayMs = ended.length > QUIET_RUNS_MAX ? BUSY_DELAY_MS : QUIET_DELAY_MS;
+    this.#delayMs = ended.length > QUIET_RUNS_MAX ? BUSY_DELAY_MS : this.#quietDelayMs;
     if (this.#backlogLength > BACKLOG_LENGTH_MAX) {
       this.#onLost(ended, new Error('The disk does not keep up with the runs'));
       return;
     }
     this.#backlogLength += length;
-    const driftMs = Math.round(Date.now() - performance.now() - this.#clockOffsetMs);
-    if (Math.abs(driftMs - this.#driftMs) > DRIFT_MS_MIN) this.#driftMs = driftMs;
-    const clocks = {
-      driftMs: this.#driftMs,
-      epochMs: this.#deps.epochMs,
-      closedMs: Date.now(),
-      lastOrdinal: this.#lastOrdinal,
-    };
     void this.#file.blocks
-      .append(block.close(clocks))
+      .append(block.close({ ...this.#clocks(), lastOrdinal: this.#lastOrdinal }))
       .then(
         () => this.#onRecorded(ended),
         (error: unknown) => this.#onLost(ended, error),
@@ -283,6 +310,21 @@ export class RunHistory {
         block.release();
       });
   };
+
+  /**
+   * A block's epoch also names the log in which its `seq` count. The controllers of one generation have one
+   * epoch and a log each, so each takes a later epoch than the one before, and the drift makes up for that.
+   */
+  #clocks(): Pick<Block, 'epochMs' | 'driftMs' | 'closedMs'> {
+    const { epochMs, engine } = this.#deps;
+    if (engine !== undefined) {
+      const startMs = this.#startMs ?? epochMs;
+      return { epochMs: startMs, driftMs: epochMs - startMs, closedMs: Math.floor(engine.nowMs()) };
+    }
+    const driftMs = Math.round(Date.now() - performance.now() - this.#clockOffsetMs);
+    if (Math.abs(driftMs - this.#driftMs) > DRIFT_MS_MIN) this.#driftMs = driftMs;
+    return { epochMs, driftMs: this.#driftMs, closedMs: Date.now() };
+  }
 
   #onRecorded(ids: readonly InvocationId[]): void {
     if (this.#isFailing) this.#health?.onWritten();

@@ -22,8 +22,7 @@ const hasTable = (database: Database): boolean =>
 const endOf = (database: Database): number =>
   database.number('SELECT position + bytes FROM past_values ORDER BY position DESC LIMIT 1');
 
-/** Call inside a transaction. */
-export function addPastValues(database: Database, values: readonly PastValue[]): void {
+export function createPastValues(database: Database): void {
   database
     .statement(
       `CREATE TABLE IF NOT EXISTS past_values (
@@ -31,6 +30,11 @@ export function addPastValues(database: Database, values: readonly PastValue[]):
        )`,
     )
     .run();
+}
+
+/** Call inside a transaction. */
+export function addPastValues(database: Database, values: readonly PastValue[]): void {
+  createPastValues(database);
   const insert = database.statement('INSERT OR REPLACE INTO past_values VALUES (?, ?, ?, ?, ?)');
   let position = endOf(database);
   for (const { key, etag, text } of values) {

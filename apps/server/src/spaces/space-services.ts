@@ -71,6 +71,7 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
   const history: RunHistory = new RunHistory({
     epochMs,
     thread: deps.historyThread,
+    engine: cluster.machines && { store: cluster.ownStore, nowMs },
     onRecorded: (ids) => invocations.release(ids),
     onCondition: (detail) => cluster.conditions.set('history-unavailable', detail),
   });
