@@ -9,7 +9,7 @@ import * as z from 'zod';
 /** Within the store of the history's space. */
 export const HISTORY_PREFIX = 'history/';
 
-const bytes = z.instanceof(Uint8Array);
+const bytes = z.custom<Uint8Array>((value) => value instanceof Uint8Array);
 /** The columns of a row, in the order of its table in `database.ts`. */
 const row = z.array(z.union([z.null(), z.number(), z.string(), bytes]));
 
