@@ -124,13 +124,16 @@ export type {
 } from './protocol/link-frame.ts';
 export {
   helloAnswer,
+  logBatch,
+  logSummary,
   MACHINE_LINK_VERSION,
   type MachineFrame,
   type MachineHello,
   machineHello,
   machineMismatch,
+  ownMachineFrame,
   type PeerFrame,
-  peerFrame,
+  type ReplacedValue,
 } from './protocol/machine-frame.ts';
 export { type MessageOf, type RoleMessage, roleMessage } from './protocol/role-message.ts';
 export { PROTOCOL_VERSION, protocolMismatch } from './protocol/protocol-version.ts';

@@ -27,6 +27,14 @@ export type ValueChanges = EventEmitter<
   Record<`replaced in ${SpaceId}`, [key: Key, before: Capsule]>
 >;
 
+/** Announces each replaced value to its space, under the key's name there. */
+export const announceIn =
+  (valueChanges: ValueChanges | undefined) =>
+  (key: Key, before: Capsule): void => {
+    const { space, name } = unqualify(key);
+    valueChanges?.emit(`replaced in ${space}`, name, before);
+  };
+
 export interface Cluster extends Pick<ServerRoles, 'client' | 'ring'> {
   /** Wall time in milliseconds since 1970; `at` of events counts from here. */
   readonly startedAtMs: number;

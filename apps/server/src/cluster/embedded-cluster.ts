@@ -24,7 +24,7 @@ import { Conditions } from '../data/conditions.ts';
 import { DataFolder } from '../data/data-folder.ts';
 import { createLogWithImages } from '../event-log/cluster-image.ts';
 import { EventRouter } from '../event-log/event-router.ts';
-import type { Cluster, ValueChanges } from './cluster.ts';
+import { announceIn, type Cluster, type ValueChanges } from './cluster.ts';
 import { Eras } from './eras.ts';
 import { Incarnations } from './incarnations.ts';
 import { addWorkers, RoleHost } from './role-host.ts';
@@ -60,7 +60,11 @@ async function startParts(
   deps: PartDependencies,
 ): Promise<ClusterParts> {
   const { startedAtNs, startedAtWallMs, stores, incarnations, boot, era } = deps;
-  const host = new RoleHost(config, logger, { ...deps, onEvent: deps.router.append });
+  const host = new RoleHost(config, logger, {
+    ...deps,
+    onEvent: deps.router.append,
+    onReplaced: announceIn(deps.valueChanges),
+  });
   const { hub } = host;
   const supervisor = await host.openSupervisor({
     storageNodes: [...stores.keys()],

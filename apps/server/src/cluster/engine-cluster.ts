@@ -23,7 +23,8 @@ import { Conditions } from '../data/conditions.ts';
 import { makeScratchFolder, refuseEmbeddedData } from '../data/scratch-folder.ts';
 import { createLogWithImages } from '../event-log/cluster-image.ts';
 import { EventRouter } from '../event-log/event-router.ts';
-import type { Cluster, ValueChanges } from './cluster.ts';
+import { JointLog } from '../event-log/joint-log.ts';
+import { announceIn, type Cluster, type ValueChanges } from './cluster.ts';
 import { connectMachine, type MachineConnections } from './connections.ts';
 import { foundGeneration, readFounding } from './founding.ts';
 import { Incarnations } from './incarnations.ts';
@@ -37,11 +38,20 @@ const LINK_KEY_BYTES = 32;
 /** Time for the answer to a request to kill this machine, which may have to pass two machines. */
 const KILL_DELAY_MS = 100;
 
+interface Control {
+  /** The cluster as the controller's services see it: with their store, and the events of all machines. */
+  readonly cluster: Cluster;
+  /** Call this once the services listen to the log. The machines keep their events until then. */
+  readonly openLog: () => Promise<void>;
+  /** Call this before the services close. The machines keep later events for the next controller. */
+  readonly closeLog: () => Promise<void>;
+}
+
 export interface EngineCluster {
-  /** With this machine's own store and its own events. */
+  /** With this machine's own store. Its router has this machine's events, and its log only the controller fills. */
   readonly cluster: Cluster & { readonly machines: Machines };
-  /** Resolves, if ever, with the cluster as the controller's services see it. */
-  readonly whenController: Promise<Cluster>;
+  /** Resolves if this machine becomes the controller. */
+  readonly whenController: Promise<Control>;
   /** An empty folder that only this machine uses. */
   readonly scratchFolder: string;
   /** By the engine's clock, in milliseconds since 1970. */
@@ -68,6 +78,7 @@ interface Parts {
   readonly clock: EngineClock;
   readonly conditions: Conditions;
   readonly host: RoleHost;
+  readonly jointLog: JointLog;
   readonly changes: MembershipChanges;
   readonly onController: (store: Store) => void;
 }
@@ -93,6 +104,7 @@ function makeMachine(options: EngineClusterOptions, parts: Parts): Machine {
     onEngineTime: clock.follow,
     found: (store, generation) => foundGeneration(store, generation, clock.wallMs(), logger),
     onChange: (view, before) => {
+      parts.jointLog.follow(view);
       if (before !== undefined) changes.emit('change', view, before);
     },
     onController: parts.onController,
@@ -111,6 +123,21 @@ async function join(machine: Machine): Promise<ReadyMachine> {
     : new MachineEnded(started.detail);
 }
 
+function controlOf(cluster: Cluster, ownStore: Store, jointLog: JointLog, config: Config): Control {
+  const router = new EventRouter(cluster.log);
+  const valueChanges: ValueChanges | undefined = config.hasPreviews
+    ? new EventEmitter()
+    : undefined;
+  return {
+    cluster: { ...cluster, ownStore, router, valueChanges, whenLogged: jointLog.whenLogged },
+    openLog: () => {
+      jointLog.collect({ onEvent: router.append, onReplaced: announceIn(valueChanges) });
+      return jointLog.whenLogged();
+    },
+    closeLog: () => jointLog.stopCollecting(),
+  };
+}
+
 async function startOn(
   connections: MachineConnections,
   conditions: Conditions,
@@ -119,15 +146,21 @@ async function startOn(
   const { config, logger } = options;
   const clock = new EngineClock();
   const { log, images } = createLogWithImages();
-  const router = new EventRouter(log);
-  const valueChanges: ValueChanges | undefined = config.hasPreviews
-    ? new EventEmitter()
-    : undefined;
+  const router = new EventRouter();
   const host = new RoleHost(config, logger, {
     clock,
     conditions,
-    onEvent: router.append,
-    valueChanges,
+    onEvent: (entry) => {
+      router.append(entry);
+      jointLog.add(entry);
+    },
+    onReplaced: config.hasPreviews ? (key, before) => jointLog.addReplaced(key, before) : undefined,
+  });
+  const jointLog: JointLog = new JointLog({
+    hub: host.hub,
+    links: connections.links,
+    nowUs: () => clock.nowUs(),
+    logger,
   });
   const changes: MembershipChanges = new EventEmitter();
   // Each space of the controller listens.
@@ -139,6 +172,7 @@ async function startOn(
     clock,
     conditions,
     host,
+    jointLog,
     changes,
     onController,
   });
@@ -186,12 +220,12 @@ async function startOn(
     log,
     router,
     images,
-    valueChanges,
     whenLogged: () => host.hub.whenLogged(),
     whenWorkersJoined: () => joined,
     close: async () => {
       stopTrimming();
       await supervisor.close();
+      await jointLog.close();
       await machine.leave();
       machine.close();
       await connections.close();
@@ -201,7 +235,7 @@ async function startOn(
   emitMachineChanges(machines, (change) => host.hub.events.emit(change));
   return {
     cluster,
-    whenController: controller.promise.then((store) => ({ ...cluster, ownStore: store })),
+    whenController: controller.promise.then((store) => controlOf(cluster, store, jointLog, config)),
     scratchFolder: makeScratchFolder(config.dataDir, `${Math.floor(originMs)}-${id}`),
     nowMs: () => Math.floor(clock.wallMs()),
     drain: () => {

@@ -5,7 +5,6 @@
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import type { FailedStarts, LogEntry } from '@stormglass/contract';
-import { unqualify } from '@stormglass/core';
 import {
   nodeTimers,
   ServerHub,
@@ -19,7 +18,6 @@ import type { Logger } from 'pino';
 import type { Config } from '../config/config.ts';
 import type { Conditions } from '../data/conditions.ts';
 import { StoreFailed } from '../data/store-failed.ts';
-import type { ValueChanges } from './cluster.ts';
 
 const WORKER_ENTRY = fileURLToPath(new URL('../worker/worker-main.ts', import.meta.url));
 /** The folders of the installation that a jailed worker may read. */
@@ -39,7 +37,7 @@ interface HostDependencies {
   readonly conditions: Conditions;
   /** Receives the events of this machine, in causal order. */
   readonly onEvent: (entry: LogEntry) => void;
-  readonly valueChanges: ValueChanges | undefined;
+  readonly onReplaced: Ports['events']['onReplaced'];
 }
 
 /** Resolves when the workers have joined. Nobody has to await it at once. */
@@ -59,7 +57,7 @@ export class RoleHost {
   #supervisor: Supervisor | undefined;
 
   constructor(config: Config, logger: Logger, deps: HostDependencies) {
-    const { clock, onEvent, valueChanges } = deps;
+    const { clock, onEvent, onReplaced } = deps;
     this.#config = config;
     this.#conditions = deps.conditions;
     this.#log = logger.child({ part: 'cluster' });
@@ -74,13 +72,7 @@ export class RoleHost {
       timers: nodeTimers,
       random: systemRandom(),
       transport: this.hub.transport,
-      events: {
-        ...this.hub.events,
-        onReplaced: (key, before) => {
-          const { space, name } = unqualify(key);
-          valueChanges?.emit(`replaced in ${space}`, name, before);
-        },
-      },
+      events: { ...this.hub.events, onReplaced },
     };
     this.roleOptions = {
       ports,

@@ -7,20 +7,21 @@ import type { SpaceId } from '@stormglass/core';
 import type { EventLog } from './event-log.ts';
 
 export class EventRouter {
-  readonly #main: EventLog;
+  readonly #main: EventLog | undefined;
   readonly #logs = new Map<SpaceId, EventLog>();
   /** The last change of each worker and storage node. A new log begins with them. */
   readonly #machines = new Map<string, LogEntry>();
   readonly #listeners = new Set<(entry: LogEntry) => void>();
 
-  constructor(main: EventLog) {
+  /** Without a log, the events of `main` go only to the listeners. */
+  constructor(main?: EventLog) {
     this.#main = main;
   }
 
   readonly append = (entry: LogEntry): void => {
     const { space, kind } = entry;
     if (space === undefined) {
-      this.#main.append(entry);
+      this.#main?.append(entry);
       if (kind === 'cluster.changed' || kind === 'plan.made') this.#share(entry);
     } else this.#logs.get(space)?.append(entry);
     for (const listener of this.#listeners) listener(entry);

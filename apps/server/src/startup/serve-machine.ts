@@ -39,10 +39,11 @@ export async function serveMachine(
   countEvents(cluster, metrics, logger);
   const settings = { ...appSettingsOf(options, scratchFolder), server, nowMs, metrics };
   let controllerApp: Promise<FastifyInstance> | undefined;
-  const whenControlling = whenController.then(async (joint) => {
-    controllerApp = buildApp({ ...settings, cluster: joint });
+  const whenControlling = whenController.then(async (control) => {
+    controllerApp = buildApp({ ...settings, cluster: control.cluster });
     const built = await controllerApp;
     await built.ready();
+    await control.openLog();
     router.useControllerApp((request, response) => built.routing(request, response));
     logger.info({ machine: machines.self }, 'this machine is the controller');
   });
@@ -75,7 +76,11 @@ export async function serveMachine(
     close: async () => {
       // The machine's app hands its last records to the controller's.
       await app.close();
-      await (await controllerApp)?.close();
+      if (controllerApp !== undefined) {
+        await whenControlling;
+        await (await whenController).closeLog();
+        await (await controllerApp).close();
+      }
       router.close();
     },
   };

@@ -109,6 +109,10 @@ export interface EncodedEntry {
   readonly invocation?: InvocationId | undefined;
   /** Set for a `cache.read`. */
   readonly outcome?: ReadOutcome | undefined;
+  /** Set for a `storage.merged` of another machine. */
+  readonly mergedAt?: StorageId | undefined;
+  /** Set if the text has lost its field `space` already. */
+  readonly space?: SpaceId | undefined;
   readonly text: string;
 }
 
@@ -120,8 +124,7 @@ class RemoteEvent implements LogEntry {
   readonly kind: EventKind;
   readonly invocation: InvocationId | undefined;
   readonly length: number;
-  /** Storage nodes run in the server, so their events are never remote. */
-  readonly mergedAt = undefined;
+  readonly mergedAt: StorageId | undefined;
   readonly worker: WorkerId;
   readonly space: SpaceId | undefined;
   readonly #outcome: ReadOutcome | undefined;
@@ -130,13 +133,17 @@ class RemoteEvent implements LogEntry {
   #isNormalized = false;
   #event: RuntimeEvent | undefined;
 
-  constructor({ at, kind, invocation, outcome, text }: EncodedEntry, worker: WorkerId) {
+  constructor(
+    { at, kind, invocation, outcome, mergedAt, space, text }: EncodedEntry,
+    worker: WorkerId,
+  ) {
     this.at = at;
     this.kind = kind;
     this.invocation = invocation;
     this.length = text.length;
     const field = SPACE_FIELD.exec(text);
-    this.space = field?.[1];
+    this.space = space ?? field?.[1];
+    this.mergedAt = mergedAt;
     this.#text = field === null ? text : `{${text.slice(field[0].length)}`;
     this.worker = worker;
     this.#outcome = outcome;
@@ -171,7 +178,7 @@ class RemoteEvent implements LogEntry {
 }
 
 /**
- * An event received from a worker, parsed on first use. If the text is invalid or contradicts its
+ * An event received from a worker or another machine, parsed on first use. If the text is invalid or contradicts its
  * metadata, the entry reads as an error log line.
  */
 export const encodedEntry = (encoded: EncodedEntry, worker: WorkerId): LogEntry =>

@@ -60,6 +60,7 @@ export class EventOutbox implements EventSink {
   #sent = 0;
   #sentLength = 0;
   #ackedLength = 0;
+  #isLogBehind = false;
   #isScheduled = false;
 
   constructor(options: EventOutboxOptions) {
@@ -84,7 +85,8 @@ export class EventOutbox implements EventSink {
   /** True unless the server lags: the server logs every event, with or without viewers. */
   readonly isListening = (kind: EventKind): boolean => {
     const backlog = this.#backlog();
-    return backlog < (highVolumeKinds.has(kind) ? BACKLOG_LENGTH_MAX : BACKLOG_LENGTH_HARD_MAX);
+    if (!highVolumeKinds.has(kind)) return backlog < BACKLOG_LENGTH_HARD_MAX;
+    return backlog < BACKLOG_LENGTH_MAX && !this.#isLogBehind;
   };
 
   #backlog(): number {
@@ -92,7 +94,8 @@ export class EventOutbox implements EventSink {
   }
 
   /** @param length characters that the server has processed since this worker started */
-  onAcknowledged(length: number): void {
+  onAcknowledged(length: number, isLogBehind = false): void {
+    this.#isLogBehind = isLogBehind;
     this.#ackedLength = length;
   }
 

@@ -6,12 +6,12 @@ import {
   LinkDecoder,
   LinkEncoder,
   type MachineFrame,
-  peerFrame,
+  ownMachineFrame,
 } from '@stormglass/runtime';
 import type { Decoder } from './frame-reader.ts';
 import type { Encoder } from './frame-writer.ts';
 
-const PEER_TYPES = new Set<unknown>(peerFrame.options.map(({ shape }) => shape.type.value));
+const OWN_TYPES = new Set<unknown>(ownMachineFrame.options.map(({ shape }) => shape.type.value));
 
 export class MachineEncoder implements Encoder<MachineFrame> {
   readonly #roles = new LinkEncoder('server');
@@ -34,8 +34,8 @@ export class MachineDecoder implements Decoder<MachineFrame> {
   }
 
   decode(wire: unknown): MachineFrame | undefined {
-    if (typeof wire === 'object' && wire !== null && 'type' in wire && PEER_TYPES.has(wire.type))
-      return peerFrame.parse(wire);
+    if (typeof wire === 'object' && wire !== null && 'type' in wire && OWN_TYPES.has(wire.type))
+      return ownMachineFrame.parse(wire);
     const frame = this.#roles.decode(wire);
     if (frame === undefined || frame.type === 'message' || frame.type === 'ping') return frame;
     throw new Error(`A machine must not say ${frame.type}`);

@@ -13,6 +13,8 @@ const SILENT_PINGS_MAX = 8;
 const END_MS_MAX = 1_000;
 
 export class MachineLink extends Connection<MachineFrame> {
+  /** The last mark that was sent. */
+  mark = 0;
   readonly #socket: Socket;
 
   /**

@@ -33,6 +33,13 @@ export interface MachineLinksOptions extends ListenOptions {
   readonly silenceMs?: number;
 }
 
+export interface MarkListener {
+  /** All messages with this mark have been sent, and none has left yet. */
+  readonly onSent: (mark: number) => void;
+  /** Called before the messages with this mark are delivered. */
+  readonly onReceived: (from: MachinePeer, mark: number) => void;
+}
+
 /** One incarnation of another machine. */
 interface Member {
   readonly peer: MachinePeer;
@@ -58,10 +65,12 @@ export class MachineLinks implements MachineNetwork, Peers {
   readonly #strangers = new Set<Caller>();
   readonly #linkListeners = new Set<(machine: MachineId, isUp: boolean) => void>();
   readonly #toSelf: FrameRoute = {
-    send: (frame) => queueMicrotask(() => this.#calls.receive(frame, this.#self.id, this.#toSelf)),
+    send: (frame) => queueMicrotask(() => this.#calls.receive(frame, this.self.id, this.#toSelf)),
   };
   #acceptTunnel: ((tunnel: Duplex, from: MachineId) => void) | undefined;
   #opened: { readonly self: MachinePeer; readonly listener: MachineNetworkListener } | undefined;
+  #marks: MarkListener | undefined;
+  #nextMark = 1;
   #isClosed = false;
 
   private constructor(sockets: MachineSockets, { log, silenceMs }: MachineLinksOptions) {
@@ -90,7 +99,7 @@ export class MachineLinks implements MachineNetwork, Peers {
     );
     for (const member of ended) this.#forget(member);
     for (const peer of peers)
-      if (peer.id !== this.#self.id && !this.#members.has(peer.id)) this.#add(peer);
+      if (peer.id !== this.self.id && !this.#members.has(peer.id)) this.#add(peer);
     for (const caller of this.#strangers) {
       const member = this.#memberOf(caller.hello.from);
       if (member === undefined) continue;
@@ -103,9 +112,16 @@ export class MachineLinks implements MachineNetwork, Peers {
 
   readonly send = (machine: MachineId, to: Address, message: RoleMessage): boolean => {
     const link = this.#members.get(machine)?.link;
-    link?.send({ type: 'message', to, message });
-    return link !== undefined;
+    if (link === undefined) return false;
+    if (this.#marks !== undefined && link.mark !== this.#nextMark) this.#sendMark(link);
+    link.send({ type: 'message', to, message });
+    return true;
   };
+
+  /** Makes the messages of each write to a link follow a numbered mark. Calls and notices have none. */
+  carryMarks(listener: MarkListener): void {
+    this.#marks = listener;
+  }
 
   readonly backlogBytes = (machine: MachineId): number =>
     this.#members.get(machine)?.link?.backlogBytes ?? 0;
@@ -155,12 +171,25 @@ export class MachineLinks implements MachineNetwork, Peers {
     }
   }
 
-  get #self(): MachinePeer {
+  /** Available once the links are open. */
+  get self(): MachinePeer {
     return must(this.#opened, 'the links are open').self;
   }
 
   get #listener(): MachineNetworkListener {
     return must(this.#opened, 'the links are open').listener;
+  }
+
+  /** The links that are written in one turn share a mark. It is reported before any of them is written. */
+  #sendMark(link: MachineLink): void {
+    const number = this.#nextMark;
+    link.mark = number;
+    link.send({ type: 'mark', number });
+    link.beforeFlush(() => {
+      if (this.#nextMark !== number) return;
+      this.#nextMark += 1;
+      this.#marks?.onSent(number);
+    });
   }
 
   #routeTo(machine: MachineId): FrameRoute | undefined {
@@ -177,7 +206,7 @@ export class MachineLinks implements MachineNetwork, Peers {
   }
 
   #isDialler({ peer }: Member): boolean {
-    return numberOfMachine(this.#self.id) < numberOfMachine(peer.id);
+    return numberOfMachine(this.self.id) < numberOfMachine(peer.id);
   }
 
   #add(peer: MachinePeer): void {
@@ -205,7 +234,7 @@ export class MachineLinks implements MachineNetwork, Peers {
       version: MACHINE_LINK_VERSION,
       protocol: PROTOCOL_VERSION,
       purpose,
-      from: { id: this.#self.id, incarnation: this.#self.incarnation },
+      from: { id: this.self.id, incarnation: this.self.incarnation },
       to: { id, incarnation },
     });
     if (this.#isCurrent(member)) return socket;
@@ -251,9 +280,9 @@ export class MachineLinks implements MachineNetwork, Peers {
 
   #onCaller(caller: Caller): void {
     const { hello } = caller;
-    const refusal = isSame(hello.to, this.#self)
+    const refusal = isSame(hello.to, this.self)
       ? machineMismatch(hello)
-      : `This address leads to ${nameOf(this.#self)}, not to ${nameOf(hello.to)}`;
+      : `This address leads to ${nameOf(this.self)}, not to ${nameOf(hello.to)}`;
     if (refusal !== undefined) {
       caller.refuse(refusal);
       return;
@@ -284,7 +313,7 @@ export class MachineLinks implements MachineNetwork, Peers {
     member.link?.close('The machine has dialled again');
     const problem = await this.#probe(member);
     if (problem !== undefined) {
-      caller.refuse(`${this.#self.id} cannot dial ${member.peer.address}: ${problem}`);
+      caller.refuse(`${this.self.id} cannot dial ${member.peer.address}: ${problem}`);
       return;
     }
     if (caller.socket.destroyed) return;
@@ -306,13 +335,14 @@ export class MachineLinks implements MachineNetwork, Peers {
     const { id } = member.peer;
     const received = (frame: MachineFrame): void => {
       if (frame.type === 'message') this.#listener.onMessage(id, frame.to, frame.message);
+      else if (frame.type === 'mark') this.#marks?.onReceived(member.peer, frame.number);
       else if (frame.type !== 'ping') this.#calls.receive(frame, id, link);
     };
     const refused = (frame: MachineFrame, cause: unknown): void => {
       const reason = reasonOf(cause);
       const what = frame.type === 'message' ? frame.message.type : frame.type;
       this.#log.error({ machine: id, frame: what, reason }, 'not sent');
-      if (frame.type !== 'message' && frame.type !== 'ping')
+      if (frame.type === 'request' || frame.type === 'reply')
         this.#calls.onRefused(frame, reason, link);
     };
     const closed = (reason: string): void => {

@@ -64,12 +64,13 @@ export class ServerHub {
   readonly events: EventSink;
   readonly #knowledge = new CausalKnowledge(SERVER_SOURCE);
   readonly #ownCauses = new SentCauses(this.#knowledge, SERVER_SOURCE);
-  readonly #merge: CausalMerge;
+  readonly #merge: CausalMerge<LogEntry | (() => void)>;
   readonly #links = new Map<string, Attachment>();
   /** Steps of the log that wait for {@link LOG_DELAY_MS} to pass. */
   readonly #delayed: (() => void)[] = [];
   readonly #logSteps = new Lane(turns);
   #relay: Relay | undefined;
+  #isLogBehind = false;
   #emitted = 0;
   /** How many of the server's own events are in the log. */
   #logged = 0;
@@ -78,8 +79,9 @@ export class ServerHub {
   constructor({ clock, log, onEvent, omitsPreviews }: ServerHubOptions) {
     this.#merge = new CausalMerge({
       admit: (entry) => {
-        onEvent(entry);
-        if (entry.worker === undefined) this.#onOwnLogged();
+        if (typeof entry === 'function') entry();
+        else onEvent(entry);
+        if (typeof entry === 'function' || entry.worker === undefined) this.#onOwnLogged();
       },
       overflowed: (events) => log.warn({ events }, 'events are logged without their causes'),
       later: inLaterTurn,
@@ -90,13 +92,7 @@ export class ServerHub {
       backlogBytes: (to) => this.#linkTo(to)?.backlogBytes ?? this.#relay?.backlogBytes(to) ?? 0,
     });
     this.events = {
-      emit: (event, at) => {
-        const causes = this.#ownCauses.next();
-        this.#knowledge.countEmitted(1);
-        const first = this.#emitted;
-        this.#emitted += 1;
-        this.#merge.offer(SERVER_SOURCE, first, [logEntry(at ?? clock.nowUs(), event)], causes);
-      },
+      emit: (event, at) => this.#offerOwn(logEntry(at ?? clock.nowUs(), event)),
       isListening: () => true,
       omitsPreviews,
     };
@@ -118,6 +114,28 @@ export class ServerHub {
     this.#waiters.push({ count: this.#emitted, wake: resolve });
     await promise;
     clearTimeout(timer);
+  }
+
+  /**
+   * Runs the step between two calls of `onEvent`: after the events that this process knows of, and before
+   * all that it causes from now on.
+   */
+  inEventOrder(step: () => void): void {
+    this.#offerOwn(step);
+  }
+
+  /** While the log that takes this machine's events is behind, the workers thin their traces. */
+  setLogBehind(isBehind: boolean): void {
+    this.#isLogBehind = isBehind;
+    for (const attachment of this.#links.values()) this.#sendAck(attachment);
+  }
+
+  #offerOwn(entry: LogEntry | (() => void)): void {
+    const causes = this.#ownCauses.next();
+    this.#knowledge.countEmitted(1);
+    const first = this.#emitted;
+    this.#emitted += 1;
+    this.#merge.offer(SERVER_SOURCE, first, [entry], causes);
   }
 
   #onOwnLogged(): void {
@@ -153,6 +171,8 @@ export class ServerHub {
     });
     this.#merge.open(source);
     this.#links.set(worker, attachment);
+    // Not now, because a worker takes no other frame before its `welcome`.
+    if (this.#isLogBehind) queueMicrotask(() => this.#sendAck(attachment));
     return attachment;
   }
 
@@ -199,9 +219,16 @@ export class ServerHub {
 
   #acknowledge(from: Attachment, length: number): void {
     from.processedLength += length;
-    if (from.processedLength - from.ackedLength < ACK_LENGTH_STEP) return;
-    from.ackedLength = from.processedLength;
-    from.link.send({ type: 'events-ack', length: from.processedLength });
+    if (from.processedLength - from.ackedLength >= ACK_LENGTH_STEP) this.#sendAck(from);
+  }
+
+  #sendAck(to: Attachment): void {
+    to.ackedLength = to.processedLength;
+    to.link.send({
+      type: 'events-ack',
+      length: to.processedLength,
+      isLogBehind: this.#isLogBehind,
+    });
   }
 
   /** Defers work on the log, in arrival order, so that no reply waits for it. */

@@ -221,7 +221,7 @@ class WelcomedWorker {
         this.#server.send({ type: 'pong', number: frame.number, stats: this.#stats() });
         return true;
       case 'events-ack':
-        this.#outbox.onAcknowledged(frame.length);
+        this.#outbox.onAcknowledged(frame.length, frame.isLogBehind);
         return true;
       case 'peer-joined':
         this.#peers.join(frame.peer);

@@ -13,8 +13,8 @@ const BUFFERED_EVENTS_MAX = 50_000;
 /** Events admitted in one go. One cause can release the thousands of events of a large commit. */
 const EVENTS_PER_TURN_MAX = 300;
 
-export interface CausalMergeOptions {
-  readonly admit: (entry: LogEntry) => void;
+export interface CausalMergeOptions<Entry = LogEntry> {
+  readonly admit: (entry: Entry) => void;
   /** Called when events were admitted out of order because the buffer was full. */
   readonly overflowed?: ((events: number) => void) | undefined;
   /** Runs the step in a later turn. */
@@ -24,32 +24,32 @@ export interface CausalMergeOptions {
 }
 
 /** Events with the same causes. An empty segment only adds causes for the source's later events. */
-interface Segment {
-  readonly events: readonly LogEntry[];
+interface Segment<Entry> {
+  readonly events: readonly Entry[];
   /** The causes that the source has learnt since its previous segment. */
   readonly causes: Causes | undefined;
   /** How many of the events have been admitted. */
   admitted: number;
 }
 
-interface SourceState {
+interface SourceState<Entry> {
   readonly source: Source;
-  readonly queue: Segment[];
+  readonly queue: Segment<Entry>[];
   offered: number;
   admitted: number;
   isLost: boolean;
   drained: (() => void) | undefined;
 }
 
-export class CausalMerge {
-  readonly #options: CausalMergeOptions;
-  readonly #sources = new Map<Source, SourceState>();
+export class CausalMerge<Entry = LogEntry> {
+  readonly #options: CausalMergeOptions<Entry>;
+  readonly #sources = new Map<Source, SourceState<Entry>>();
   #buffered = 0;
   #isAdmitting = false;
   /** Events are ready, and wait for a later turn. */
   #isPaused = false;
 
-  constructor(options: CausalMergeOptions) {
+  constructor(options: CausalMergeOptions<Entry>) {
     this.#options = options;
   }
 
@@ -77,7 +77,7 @@ export class CausalMerge {
   }
 
   /** Adds the next events of an open source. `first` is the number of events that it emitted before. */
-  offer(source: Source, first: number, events: readonly LogEntry[], causes?: Causes): void {
+  offer(source: Source, first: number, events: readonly Entry[], causes?: Causes): void {
     const state = must(this.#sources.get(source), `${source} is not open`);
     assert(first === state.offered, `${source} goes on at ${first} instead of ${state.offered}`);
     state.offered += events.length;
@@ -98,7 +98,7 @@ export class CausalMerge {
     this.#advance(EVENTS_PER_TURN_MAX);
   }
 
-  #enqueue(state: SourceState, segment: Segment): void {
+  #enqueue(state: SourceState<Entry>, segment: Segment<Entry>): void {
     state.queue.push(segment);
     const { length } = segment.events;
     this.#buffered += length;
@@ -149,7 +149,7 @@ export class CausalMerge {
   }
 
   /** A source's own events are in order anyway, so it never waits for itself. */
-  #isReady({ source: self }: SourceState, { causes }: Segment): boolean {
+  #isReady({ source: self }: SourceState<Entry>, { causes }: Segment<Entry>): boolean {
     if (causes === undefined) return true;
     for (const [source, count] of causes) {
       if (source === self) continue;
@@ -160,7 +160,7 @@ export class CausalMerge {
   }
 
   /** @returns how many events of the source's first segment were admitted */
-  #admitHead(state: SourceState, eventsMax: number): number {
+  #admitHead(state: SourceState<Entry>, eventsMax: number): number {
     const segment = must(state.queue[0], 'a head to admit');
     const { events, admitted } = segment;
     const count = Math.min(events.length - admitted, eventsMax);

@@ -190,7 +190,12 @@ const linkEvents = z.object({
 });
 
 /** Acknowledges events: the total characters of the worker's lines that the server has processed. */
-const linkEventsAck = z.object({ type: z.literal('events-ack'), length: z.number() });
+const linkEventsAck = z.object({
+  type: z.literal('events-ack'),
+  length: z.number(),
+  /** The joint log lags behind this machine, so the worker thins its traces. */
+  isLogBehind: z.boolean().optional(),
+});
 
 const linkPing = z.object({
   type: z.literal('ping'),

@@ -7,6 +7,7 @@
 import * as z from 'zod';
 import type { LinkFrameOf } from './link-frame.ts';
 import { protocolMismatch } from './protocol-version.ts';
+import { keyedCapsule } from './values/packed-writes.ts';
 
 export const MACHINE_LINK_VERSION = 1;
 /** The oldest version accepted from a peer. Raise it with any change that such a peer would misread. */
@@ -35,7 +36,7 @@ export function machineMismatch({ version, protocol }: MachineHello): string | u
 }
 
 /** The frames of `Peers`. A request without a number is a notice, and gets no reply. */
-export const peerFrame = z.discriminatedUnion('type', [
+const peerFrame = z.discriminatedUnion('type', [
   z.object({
     type: z.literal('request'),
     number: z.number().optional(),
@@ -47,4 +48,16 @@ export const peerFrame = z.discriminatedUnion('type', [
 ]);
 export type PeerFrame = z.infer<typeof peerFrame>;
 
-export type MachineFrame = LinkFrameOf<'message' | 'ping'> | PeerFrame;
+/** Goes ahead of messages, and names the place of their causes in the sender's feed to the joint log. */
+const markFrame = z.object({ type: z.literal('mark'), number: z.number() });
+
+/** The frames that only links between machines have. */
+export const ownMachineFrame = z.discriminatedUnion('type', [...peerFrame.options, markFrame]);
+
+export type MachineFrame = LinkFrameOf<'message' | 'ping'> | z.infer<typeof ownMachineFrame>;
+
+/** The bodies with which a machine feeds the joint log. `lines` has one event or mark to a line. */
+export const logSummary = z.object({ lines: z.string() });
+export const logBatch = logSummary.extend({ number: z.number(), replaced: z.array(keyedCapsule) });
+/** A key, with the state that a merge has replaced. */
+export type ReplacedValue = z.infer<typeof keyedCapsule>;

@@ -1,0 +1,86 @@
+import { logEntry } from '@stormglass/contract';
+import type { MachineView } from '@stormglass/runtime';
+import { expect, test } from 'vitest';
+import { JointMerge } from './joint-merge.ts';
+import type { LogItem } from './log-items.ts';
+
+const member = (id: string, incarnation = 1): MachineView => ({
+  id,
+  incarnation,
+  address: '',
+  state: 'ready',
+  release: '',
+  running: 0,
+  busy: 0,
+});
+const event = (at: number): LogItem =>
+  logEntry(at, { kind: 'storage.gossip', from: '', to: '', keys: [] });
+const sent = (mark: number): LogItem => ({ type: 'sent', mark });
+const received = (machine: string, mark: number, incarnation = 1): LogItem => ({
+  type: 'received',
+  machine,
+  incarnation,
+  mark,
+});
+
+/** By default nobody is given up while a test runs. */
+function merging(silenceMs = 3_600_000) {
+  const logged: number[] = [];
+  const merge = new JointMerge({ admit: ({ at }) => logged.push(at), nowUs: () => 0, silenceMs });
+  const members = ['m1', 'm2', 'm3'].map((id) => member(id));
+  merge.setMembers(members);
+  for (const { id } of members) merge.open(id, []);
+  const offer = (machine: string, number: number, ...items: LogItem[]) =>
+    merge.offer(machine, number, () => items);
+  return { merge, logged, offer };
+}
+
+test('a feed stops at a mark until its sender has passed it, and holds up no other', async () => {
+  const { logged, offer } = merging();
+  const waiting = offer('m1', 1, event(1), received('m2', 5), event(4));
+  await offer('m2', 1, sent(4));
+  await offer('m3', 1, event(2));
+  expect(logged).toEqual([1, 2]);
+  await Promise.all([waiting, offer('m2', 2, event(3), sent(5))]);
+  expect(logged).toEqual([1, 2, 3, 4]);
+});
+
+test('a batch that comes again after a broken link is logged once', async () => {
+  const { merge, logged, offer } = merging();
+  void offer('m1', 1, event(1));
+  merge.open('m1', [event(9)]);
+  expect(await Promise.all([offer('m1', 1, event(1)), offer('m1', 2, event(2))])).toEqual([
+    true,
+    true,
+  ]);
+  expect(logged).toEqual([1, 2]);
+});
+
+test('a silent machine is given up, but not one that only waits for it', async () => {
+  const { logged, offer } = merging(40);
+  await Promise.all([
+    offer('m1', 1, received('m2', 1), event(2)),
+    offer('m2', 1, received('m3', 1), event(1), sent(1)),
+  ]);
+  expect(logged).toEqual([1, 2]);
+});
+
+test('the marks of an ended machine are not waited for, and do not count for the next with its id', async () => {
+  const { merge, logged, offer } = merging();
+  await offer('m2', 1, sent(50));
+  const waiting = offer('m1', 1, received('m2', 51), event(1), received('m2', 1, 2), event(3));
+  merge.setMembers([member('m1'), member('m2', 2), member('m3')]);
+  await expect.poll(() => logged).toEqual([1]);
+  merge.open('m2', []);
+  await Promise.all([waiting, offer('m2', 1, event(2), sent(1))]);
+  expect(logged).toEqual([1, 2, 3]);
+});
+
+test('a merge that closes leaves no batch in part', async () => {
+  const { merge, logged, offer } = merging();
+  const offers = [offer('m1', 1, event(1), received('m2', 1), event(2)), offer('m1', 2, event(3))];
+  await expect.poll(() => logged).toEqual([1]);
+  merge.close();
+  expect(await Promise.all(offers)).toEqual([true, false]);
+  expect(logged).toEqual([1, 2]);
+});

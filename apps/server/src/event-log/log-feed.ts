@@ -1,0 +1,212 @@
+/**
+ * One machine's events on their way into the joint log. A batch is kept until a controller has logged
+ * it, so the next controller gets what the last one has missed. Nothing ever waits for room here.
+ */
+import type { LogEntry } from '@stormglass/contract';
+import type { InvocationId } from '@stormglass/core';
+import type { ReplacedValue } from '@stormglass/runtime';
+import { isEntry, type LogItem } from './log-items.ts';
+import { MachineWorkers } from './machine-workers.ts';
+
+const MEGABYTE = 1024 * 1024;
+/** Items wait this long for others to share their batch. */
+const BATCH_MS = 20;
+const RETRY_MS = 100;
+/** Lengths are in characters. */
+const BATCH_LENGTH_MAX = 256 * 1024;
+const UNDER_WAY_LENGTH_MAX = 2 * MEGABYTE;
+const MARK_LENGTH = 32;
+/** Above this backlog traces are thinned, until it has halved. */
+const THIN_LENGTH = 8 * MEGABYTE;
+/** New runs are left out at this multiple of that backlog, and nearly all events at the next. */
+const [SKIP_RUNS_FACTOR, FULL_FACTOR] = [4, 6];
+
+export interface LogBatch {
+  /** Counts the batches of this incarnation, from 1. */
+  readonly number: number;
+  readonly items: LogItem[];
+  readonly replaced: ReplacedValue[];
+}
+
+/** One controller. Its promises never reject; `false` means that the feed has to open again. */
+export interface FeedTarget {
+  /** `summary` stands for the batches that were logged before: the live workers, and the last mark. */
+  readonly open: (summary: readonly LogItem[]) => Promise<boolean>;
+  /** Resolves when the batch is in the log. */
+  readonly offer: (batch: LogBatch) => Promise<boolean>;
+}
+
+export interface LogFeedOptions {
+  readonly onBehind: (isBehind: boolean) => void;
+  /** Called with the number of runs that were left out, once the feed has caught up. */
+  readonly onSkipped: (runs: number) => void;
+  readonly thinLength?: number;
+}
+
+interface Kept extends LogBatch {
+  length: number;
+  readonly waiters: (() => void)[];
+}
+
+/** Lasts from an `open` to the first failure. */
+interface Attempt {
+  readonly target: FeedTarget;
+  isOpen: boolean;
+  /** How many of the kept batches are under way, and their length. */
+  sent: number;
+  sentLength: number;
+}
+
+export class LogFeed {
+  readonly #options: LogFeedOptions;
+  readonly #thinLength: number;
+  readonly #kept: Kept[] = [];
+  /** The newest batch, until it is sent or full. */
+  #filling: Kept | undefined;
+  #lastNumber = 0;
+  #length = 0;
+  #isBehind = false;
+  /** Runs whose start was left out and that have not ended. */
+  readonly #skipped = new Set<InvocationId>();
+  #skippedCount = 0;
+  readonly #loggedWorkers = new MachineWorkers();
+  #loggedMark = 0;
+  #attempt: Attempt | undefined;
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(options: LogFeedOptions) {
+    this.#options = options;
+    this.#thinLength = options.thinLength ?? THIN_LENGTH;
+  }
+
+  /** Turns to another controller, or to none. */
+  feed(target: FeedTarget | undefined): void {
+    this.#attempt = target && { target, isOpen: false, sent: 0, sentLength: 0 };
+    if (this.#attempt !== undefined) void this.#open(this.#attempt);
+  }
+
+  readonly add = (item: LogItem): void => {
+    if (isEntry(item)) {
+      if (this.#takes(item)) this.#batchFor(item.length).items.push(item);
+    } else if (!this.#isFull) this.#batchFor(MARK_LENGTH).items.push(item);
+    else if (item.type === 'sent') {
+      // Others wait for this mark, but it also stands for the ones before it.
+      const items = this.#filling?.items ?? [];
+      const last = items.at(-1);
+      if (last !== undefined && !isEntry(last) && last.type === 'sent')
+        items[items.length - 1] = item;
+      else this.#batchFor(MARK_LENGTH).items.push(item);
+    }
+  };
+
+  addReplaced(value: ReplacedValue, bytes: number): void {
+    if (!this.#isBehind) this.#batchFor(bytes).replaced.push(value);
+  }
+
+  /** Resolves when all that was added so far is in the log. It has no time-out. */
+  async whenLogged(): Promise<void> {
+    const newest = this.#kept.at(-1);
+    if (newest === undefined) return;
+    const { promise, resolve } = Promise.withResolvers<void>();
+    newest.waiters.push(resolve);
+    this.#send();
+    await promise;
+  }
+
+  get #isFull(): boolean {
+    return this.#length >= FULL_FACTOR * this.#thinLength;
+  }
+
+  /** A run is left out whole, and one whose start is in the log keeps its end: no image shows it for ever. */
+  #takes(entry: LogEntry): boolean {
+    const { kind, invocation } = entry;
+    if (invocation === undefined) return kind === 'cluster.changed' || !this.#isFull;
+    if (this.#skipped.size > 0 && this.#skipped.has(invocation)) {
+      if (kind === 'invocation.finished') this.#skipped.delete(invocation);
+      return false;
+    }
+    if (this.#length < SKIP_RUNS_FACTOR * this.#thinLength) return true;
+    const event = kind === 'invocation.started' ? entry.event() : undefined;
+    if (event?.kind !== 'invocation.started' || event.cause !== undefined)
+      return kind === 'invocation.finished' || !this.#isFull;
+    this.#skipped.add(invocation);
+    this.#skippedCount += 1;
+    return false;
+  }
+
+  #batchFor(length: number): Kept {
+    if (this.#filling === undefined || this.#filling.length >= BATCH_LENGTH_MAX) {
+      this.#lastNumber += 1;
+      this.#filling = { number: this.#lastNumber, items: [], replaced: [], length: 0, waiters: [] };
+      this.#kept.push(this.#filling);
+      this.#timer ??= setTimeout(this.#onTimer, BATCH_MS).unref();
+    }
+    this.#filling.length += length;
+    this.#length += length;
+    if (!this.#isBehind && this.#length >= this.#thinLength) this.#setBehind(true);
+    return this.#filling;
+  }
+
+  readonly #onTimer = (): void => {
+    this.#timer = undefined;
+    this.#send();
+  };
+
+  #setBehind(isBehind: boolean): void {
+    this.#isBehind = isBehind;
+    this.#options.onBehind(isBehind);
+    if (this.#skippedCount > 0) this.#options.onSkipped(this.#skippedCount);
+    this.#skippedCount = 0;
+  }
+
+  async #open(attempt: Attempt): Promise<void> {
+    const mark: LogItem = { type: 'sent', mark: this.#loggedMark };
+    attempt.isOpen = await attempt.target.open([...this.#loggedWorkers.changes.values(), mark]);
+    if (attempt.isOpen) this.#send();
+    else this.#retry(attempt);
+  }
+
+  #retry(attempt: Attempt): void {
+    attempt.isOpen = false;
+    setTimeout(() => {
+      if (this.#attempt === attempt) this.feed(attempt.target);
+    }, RETRY_MS).unref();
+  }
+
+  #send(): void {
+    const attempt = this.#attempt;
+    while (attempt?.isOpen === true && attempt.sentLength < UNDER_WAY_LENGTH_MAX) {
+      const batch = this.#kept[attempt.sent];
+      if (batch === undefined) return;
+      if (batch === this.#filling) this.#filling = undefined;
+      attempt.sent += 1;
+      attempt.sentLength += batch.length;
+      void this.#offer(attempt, batch);
+    }
+  }
+
+  async #offer(attempt: Attempt, batch: Kept): Promise<void> {
+    const isLogged = await attempt.target.offer(batch);
+    if (this.#attempt !== attempt) return;
+    if (!isLogged || this.#kept[0] !== batch) {
+      this.#retry(attempt);
+      return;
+    }
+    attempt.sent -= 1;
+    attempt.sentLength -= batch.length;
+    this.#release(batch);
+    // A timer that is set will send the rest, in larger batches.
+    if (this.#timer === undefined) this.#send();
+  }
+
+  #release(batch: Kept): void {
+    this.#kept.shift();
+    this.#length -= batch.length;
+    for (const item of batch.items) {
+      if (isEntry(item)) this.#loggedWorkers.follow(item);
+      else if (item.type === 'sent') this.#loggedMark = item.mark;
+    }
+    for (const wake of batch.waiters) wake();
+    if (this.#isBehind && this.#length <= this.#thinLength / 2) this.#setBehind(false);
+  }
+}

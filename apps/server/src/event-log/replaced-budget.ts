@@ -1,0 +1,44 @@
+/**
+ * Picks the replaced values that the history keeps: those too long for a preview, up to a fixed size a
+ * second, so that the cost does not grow with the load.
+ */
+import { VALUE_PREVIEW_LENGTH_MAX } from '@stormglass/contract';
+import { type Capsule, encodedBytes, isDeleted } from '@stormglass/core';
+
+const PERIOD_MS = 1_000;
+const PERIOD_BYTES_MAX = 1024 * 1024;
+const VALUE_BYTES_MAX = 256 * 1024;
+/** Each value counts as at least this size, which limits the number of rows. */
+const ROW_BYTES_MIN = 2 * 1024;
+
+/** Sets and maps are not measured, since that would visit all their members. */
+const mayExceedPreview = (capsule: Capsule): boolean =>
+  capsule.kind === 'register'
+    ? capsule.writes.some(({ value }) => (value?.length ?? 0) > VALUE_PREVIEW_LENGTH_MAX)
+    : (capsule.kind === 'set' || capsule.kind === 'map') && !isDeleted(capsule);
+
+export class ReplacedBudget {
+  readonly #onRenewed: () => void;
+  #bytes = 0;
+
+  /** @param onRenewed called a second after the first value that was charged */
+  constructor(onRenewed: () => void) {
+    this.#onRenewed = onRenewed;
+  }
+
+  /** The size of a value that is to be kept; otherwise `undefined`. */
+  take(capsule: Capsule): number | undefined {
+    if (this.#bytes >= PERIOD_BYTES_MAX || !mayExceedPreview(capsule)) return undefined;
+    const bytes = encodedBytes(capsule);
+    // A large set or map is charged although it is dropped, because measuring it took time.
+    if (bytes > VALUE_BYTES_MAX && capsule.kind === 'register') return undefined;
+    if (this.#bytes === 0) setTimeout(() => this.#renew(), PERIOD_MS).unref();
+    this.#bytes += Math.min(Math.max(bytes, ROW_BYTES_MIN), VALUE_BYTES_MAX);
+    return bytes <= VALUE_BYTES_MAX ? bytes : undefined;
+  }
+
+  #renew(): void {
+    this.#bytes = 0;
+    this.#onRenewed();
+  }
+}
