@@ -5,11 +5,11 @@
 import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+import { freePort } from '../packages/node/src/free-port.ts';
 
 const PROJECT = fileURLToPath(new URL('..', import.meta.url));
 /** `npm test` names the built server, which users run and which starts faster than its sources. */
@@ -19,17 +19,7 @@ const STOP_TIMEOUT_MS = 10_000;
 const POLL_INTERVAL_MS = 25;
 const OUTPUT_KEPT_MAX = 20_000;
 
-export function freePort(): Promise<number> {
-  const { promise, resolve, reject } = Promise.withResolvers<number>();
-  const probe = createServer();
-  probe.once('error', reject);
-  probe.listen(0, '127.0.0.1', () => {
-    const address = probe.address();
-    const port = typeof address === 'object' && address !== null ? address.port : 0;
-    probe.close(() => resolve(port));
-  });
-  return promise;
-}
+export { freePort };
 
 /** Waits until `check` is true, and throws with `what` when it is not in time. */
 export async function waitUntil(
@@ -132,11 +122,16 @@ export class ServerProcess {
     this.#command = [...(openFilesMax === undefined ? [] : limited), process.execPath, MAIN];
   }
 
-  static async start(options: ServerOptions = {}): Promise<ServerProcess> {
+  /** Does not start the server. */
+  static async create(options: ServerOptions = {}): Promise<ServerProcess> {
     const dataDir = await mkdtemp(join(tmpdir(), 'stormglass-e2e-'));
     if (options.dataArchive !== undefined)
       execFileSync('tar', ['-xzf', options.dataArchive, '-C', dataDir]);
-    const server = new ServerProcess(await freePort(), dataDir, options);
+    return new ServerProcess(await freePort(), dataDir, options);
+  }
+
+  static async start(options: ServerOptions = {}): Promise<ServerProcess> {
+    const server = await ServerProcess.create(options);
     await server.start();
     return server;
   }
@@ -149,6 +144,15 @@ export class ServerProcess {
     const pid = this.#child?.pid;
     if (pid === undefined) throw new Error('The server is not running.');
     return pid;
+  }
+
+  get isRunning(): boolean {
+    return this.#child?.exitCode === null && this.#child.signalCode === null;
+  }
+
+  /** Of the last process; `null` while it runs, and after a kill. */
+  get exitCode(): number | null {
+    return this.#child?.exitCode ?? null;
   }
 
   get dataDir(): string {
@@ -211,7 +215,7 @@ export class ServerProcess {
 
   /** Sends SIGTERM. Resolves when the server and its workers have exited. */
   async stop(): Promise<void> {
-    if (this.#child?.exitCode !== null || this.#child.signalCode !== null) return;
+    if (!this.isRunning) return;
     const pids = this.processes();
     this.signal('SIGTERM');
     try {
@@ -246,7 +250,7 @@ export class ServerProcess {
     return waitUntil(
       'the server and its workers have ended',
       STOP_TIMEOUT_MS,
-      () => !pids.some(isAlive),
+      () => !this.isRunning && !pids.some(isAlive),
     );
   }
 }

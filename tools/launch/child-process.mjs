@@ -5,7 +5,8 @@
 import { spawn } from 'node:child_process';
 import { constants } from 'node:os';
 
-const graceMs = 15_000;
+/** A server needs longer than other programs: a machine of a cluster finishes its runs for up to 25 s. */
+const graceMs = { group: 15_000, program: 45_000 };
 /** How often to look whether npm, which started the launcher, is still there. */
 const parentPollMs = 500;
 
@@ -71,7 +72,7 @@ function endAll(signal) {
     if (signalTarget === 'group') signalGroup(child, passedOn);
     else child.kill(passedOn);
   }
-  setTimeout(killAll, graceMs).unref();
+  setTimeout(killAll, Math.max(...[...running.values()].map((target) => graceMs[target]))).unref();
 }
 
 function killAll() {

@@ -4,6 +4,8 @@ import { endingSignal, exitCode } from './child-process.mjs';
 
 /** The server's exit code for a problem that a restart cannot fix. The server has printed the remedy. */
 const CANNOT_START = 1;
+/** The exit code of a machine that is no longer part of its cluster. A new process joins as a new member. */
+const LEFT_CLUSTER = 75;
 const firstDelayMs = 1_000;
 const delayMsMax = 30_000;
 /** After this much uptime the restart back-off is reset. */
@@ -31,7 +33,9 @@ const crashSignals = [
 
 /** @param {number} code */
 const describe = (code) =>
-  `${code > 128 ? `signal ${code - 128}` : `exit code ${code}`}; ${causes.get(code - 128) ?? 'the lines above say why'}`;
+  code === LEFT_CLUSTER
+    ? `exit code ${code}; it has lost its place in the cluster, and the lines above say why`
+    : `${code > 128 ? `signal ${code - 128}` : `exit code ${code}`}; ${causes.get(code - 128) ?? 'the lines above say why'}`;
 
 /**
  * Resolves to the launcher's exit code when the server was asked to stop, or cannot start.
@@ -55,7 +59,7 @@ export async function keepRunning(start, backoff = { firstDelayMs }) {
     });
     const code = await exitCode(server);
     if (code === 0 || code === CANNOT_START || endingSignal() !== undefined) return code;
-    if (!hasEverAnswered) {
+    if (!hasEverAnswered && code !== LEFT_CLUSTER) {
       console.error(`The server did not start: it ended with ${describe(code)}.`);
       return code;
     }

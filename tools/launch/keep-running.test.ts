@@ -70,6 +70,12 @@ test('the pause grows, and Ctrl-C ends it too', async () => {
   expect(await ended).toBe(130);
 });
 
+test('a machine that lost its place in the cluster is started again, even if it never answered', async () => {
+  const { lines } = launch('process.exit(75)');
+  await expect.poll(() => lines.length, { timeout: 10_000 }).toBeGreaterThan(1);
+  expect(lines[1]).toMatch(/lost its place in the cluster.*starts again/u);
+});
+
 test.each([
   ['that can never work', 'process.exit(1)', 1],
   ['that fails for an unknown reason', 'process.exit(70)', 70],

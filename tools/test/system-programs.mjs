@@ -1,7 +1,9 @@
 // Installs the programs that tests need besides npm's packages. As root on Debian they come from apt;
 // elsewhere Playwright downloads a Chromium, and tests that need one of the others report a skip.
-import { existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { canUseApt, installPackages, isRootOnLinux, readPackageList } from '../launch/apt.mjs';
+import { findPostgres } from '../launch/find-postgres.mjs';
 import { attempt } from '../launch/progress.mjs';
 import { projectRoot, toolchainEnvironment } from '../launch/toolchain.mjs';
 import {
@@ -24,14 +26,8 @@ const debianPackages = {
   firefox: { name: 'firefox-esr', find: findFirefox },
   bubblewrap: { name: 'bubblewrap', find: () => findProgram(['bwrap']) },
   nginx: { name: 'nginx', find: findNginx },
+  postgres: { name: 'postgresql', find: () => findPostgres()[0] },
 };
-
-const isRootOnLinux = process.platform === 'linux' && process.getuid?.() === 0;
-
-function isDebian() {
-  const release = '/etc/os-release';
-  return existsSync(release) && /^ID=debian$/mu.test(readFileSync(release, 'utf8'));
-}
 
 async function unpackNginx() {
   mkdirSync(NGINX_FOLDER, { recursive: true });
@@ -41,20 +37,16 @@ async function unpackNginx() {
 
 /** @param {readonly Program[]} programs */
 export async function installSystemPrograms(programs) {
-  if (!isRootOnLinux || !isDebian()) return;
+  if (!canUseApt()) return;
   const names = [...new Set(programs)]
     .map((program) => debianPackages[program])
     .filter(({ find }) => find() === undefined)
     .map(({ name }) => name);
   if (names.length === 0) return;
-  const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };
-  await attempt("Reading Debian's list of packages", 'apt-get', ['update'], env);
+  await readPackageList();
   if (names.includes('nginx')) await unpackNginx();
   // OpenSSL has the library that nginx needs, and makes its certificate.
-  const installed = names.map((name) => (name === 'nginx' ? 'openssl' : name));
-  const install = ['install', '-y', '--no-install-recommends', ...installed];
-  if (await attempt(`Installing ${installed.join(', ')}`, 'apt-get', install, env)) return;
-  console.error(`    That failed. 'apt-get ${install.join(' ')}' says why.`);
+  await installPackages(names.map((name) => (name === 'nginx' ? 'openssl' : name)));
 }
 
 /**

@@ -520,7 +520,7 @@ const serverZone: Zone = {
   ],
 };
 
-/** Each folder may import those before it. `startup/` and `compose.ts` may import all. */
+/** Each folder may import those before it. `startup/`, `cluster-commands/` and `compose.ts` may import all. */
 const serverFolderZones: readonly Zone[] = [
   'worker',
   'config',
@@ -549,6 +549,8 @@ const serverFolderZones: readonly Zone[] = [
   outside: serverZone.outside,
 }));
 
+const findPostgres = /^tools\/launch\/find-postgres\.mjs$/u;
+
 const appZones: readonly Zone[] = [
   ...serverFolderZones,
   serverZone,
@@ -562,7 +564,11 @@ const appZones: readonly Zone[] = [
   {
     name: 'e2e',
     pattern: /^e2e\//u,
-    own: [/^tools\/test\/browsers\.mjs$/u],
+    own: [
+      /^tools\/test\/browsers\.mjs$/u,
+      findPostgres,
+      /^packages\/node\/src\/(?:free-port|stores\/local-postgres)\.ts$/u,
+    ],
     outside: [
       '@stormglass/checker',
       '@stormglass/client',
@@ -643,7 +649,7 @@ function testZone(path: string): Zone | undefined {
   return {
     name: `tests of ${owner[0]}`,
     pattern: new RegExp(`^${owner[0]}`, 'u'),
-    own: [],
+    own: [findPostgres],
     outside: [
       ...testTools,
       ...(isChecker ? [] : testkits),

@@ -2,6 +2,7 @@
  * Adapters for one machine: links between processes, the worker processes, stores on disk.
  */
 export { EngineClock } from './engine-clock.ts';
+export { freePort } from './free-port.ts';
 export { FrameEncoder } from './links/framing.ts';
 export { MachineLinks } from './links/machine-links.ts';
 export { type Peers, PeerUnreachable } from './links/peers.ts';
@@ -17,6 +18,7 @@ export { runWorker } from './processes/worker.ts';
 export { EngineRefused } from './stores/engine-refused.ts';
 export { dataFileOf, faultOfLmdbFile } from './stores/lmdb-file.ts';
 export { type LmdbStore, openLmdbStore } from './stores/lmdb-store.ts';
+export { LocalPostgres } from './stores/local-postgres.ts';
 export { openPostgresEngine, type PostgresEngine } from './stores/postgres-engine.ts';
 export { storedCodec } from './stores/stored-codec.ts';
 export { monotonicNs, nodeTimers, systemClock, systemRandom } from './system-ports.ts';

@@ -6,11 +6,11 @@ import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 
 /** @param {string} dataDir the default */
-export const optionLines = (dataDir) => `\
+export const optionLines = (dataDir, workers = '2') => `\
   --port NUMBER      default 4600; 0 takes any free port                PORT
   --host ADDRESS     default 127.0.0.1; others need STORMGLASS_TOKEN    HOST
   --data-dir FOLDER  on a local disk; default ${dataDir.padEnd(25)} DATA_DIR
-  --workers NUMBER   worker processes; default 2                        WORKERS
+  --workers NUMBER   worker processes; default ${workers.padEnd(24)} WORKERS
   -v, --version
   -h, --help
 
@@ -18,6 +18,7 @@ An option overrides the environment variable beside it; docs/install.md lists mo
 
 export const USAGE = `Usage: stormglass [class] [options]
        stormglass backup|restore FILE [--data-dir FOLDER]
+       stormglass cluster local|import|export …
        stormglass lesson check|grade|pack …
 
 Runs Stormglass and serves its studio until Ctrl-C.
@@ -26,6 +27,25 @@ With \`class\` it listens to the network, and prints a link that makes you the o
 
 ${optionLines('./stormglass-data')}
 The first start installs into ~/.cache/stormglass, or below XDG_CACHE_HOME.`;
+
+/**
+ * @param {string} command
+ * @param {string} dataDir the default
+ */
+export const clusterUsage = (command, dataDir) => `\
+Usage: ${command} local [--machines NUMBER] [options]
+       ${command} import FOLDER
+       ${command} export FOLDER
+
+\`local\` runs several machines as processes behind one port, until Ctrl-C.
+\`import\` copies the data folder of a stopped server into an empty engine.
+\`export\` copies a stopped cluster into a new data folder.
+The engine is ENGINE. Without it, each starts a PostgreSQL of its own in --data-dir.
+
+  --machines NUMBER  default ${MACHINES.usual}
+${optionLines(dataDir, '1 for each machine')}`;
+
+const MACHINES = { usual: 3, max: 32 };
 
 const variables = { port: 'PORT', host: 'HOST', 'data-dir': 'DATA_DIR', workers: 'WORKERS' };
 
@@ -58,7 +78,9 @@ export function folderOf(text = '', fallback) {
  * @param {NodeJS.ProcessEnv} env
  */
 export const optionsTakenByNpm = (env) =>
-  Object.keys(variables).filter((name) => env[`npm_config_${name.replace('-', '_')}`]);
+  [...Object.keys(variables), 'machines'].filter(
+    (name) => env[`npm_config_${name.replace('-', '_')}`],
+  );
 
 /**
  * @param {string[]} args
@@ -112,4 +134,50 @@ export function readBackupCommandLine([verb, ...args], inherited) {
   if (more.length > 0)
     return { kind: 'mistake', message: `The ${kind} takes one file, and '${more[0]}' is a second` };
   return { kind, file: resolve(withHome(file)), env: command.env };
+}
+
+/**
+ * @typedef {object} ClusterCommand
+ * @property {'cluster'} kind
+ * @property {string} verb `local`, `import` or `export`
+ * @property {string} argument the number of machines, or the full path of a folder
+ * @property {NodeJS.ProcessEnv} env
+ */
+
+/** @param {string} message */
+const mistake = (message) => /** @type {const} */ ({ kind: 'mistake', message });
+
+/**
+ * @param {string[]} args what follows `cluster`
+ * @param {NodeJS.ProcessEnv} inherited
+ * @returns {{ kind: 'help' | 'version' } | { kind: 'mistake', message: string } | ClusterCommand}
+ */
+export function readClusterCommandLine(args, inherited) {
+  let parsed;
+  try {
+    const all = { ...options, machines: /** @type {const} */ ({ type: 'string' }) };
+    parsed = parseArgs({ args, options: all, allowPositionals: true });
+  } catch (error) {
+    return mistake(error instanceof Error ? error.message : String(error));
+  }
+  const { machines, ...others } = parsed.values;
+  const rest = Object.entries(others).map(([name, value]) =>
+    typeof value === 'string' ? `--${name}=${value}` : `--${name}`,
+  );
+  const command = readCommandLine(rest, inherited);
+  if (command.kind !== 'serve') return command;
+  const [verb = '', ...folders] = parsed.positionals;
+  if (verb === 'local') {
+    const argument = String(machines ?? MACHINES.usual);
+    if (folders.length > 0)
+      return mistake(`'cluster local' takes options only, not '${folders[0]}'`);
+    if (!/^[1-9]\d*$/u.test(argument) || Number(argument) > MACHINES.max)
+      return mistake(`Option '--machines' takes a number from 1 to ${MACHINES.max}`);
+    return { kind: 'cluster', verb, argument, env: command.env };
+  }
+  if (verb !== 'import' && verb !== 'export') return mistake('Say local, import or export');
+  const [folder = ''] = folders;
+  if (folder === '' || folders.length > 1) return mistake(`The ${verb} needs one folder`);
+  if (machines !== undefined) return mistake("Only 'cluster local' takes '--machines'");
+  return { kind: 'cluster', verb, argument: resolve(withHome(folder)), env: command.env };
 }

@@ -3,12 +3,19 @@
 // user's cache folder, and every start runs the server from there.
 import { runBackupCommand } from '../backup-command.mjs';
 import { endTogether } from '../child-process.mjs';
+import { runClusterCommand } from '../cluster-command.mjs';
 import { launchServer } from '../launch-server.mjs';
 import { runLessonCommand } from '../lesson-command.mjs';
 import { requirePlatform } from '../platform.mjs';
 import { BUILT_SERVER } from '../workspace.mjs';
 import { cacheFolder, ensureCopy } from './cached-copy.mjs';
-import { readBackupCommandLine, readCommandLine, USAGE } from './command-line.mjs';
+import {
+  clusterUsage,
+  readBackupCommandLine,
+  readClusterCommandLine,
+  readCommandLine,
+  USAGE,
+} from './command-line.mjs';
 import { manifest } from './package-files.mjs';
 
 /** @param {readonly string[]} args */
@@ -19,17 +26,26 @@ async function lesson(args) {
   return runLessonCommand(await ensureCopy(process.stderr).catch(endIfUnwritable), args, env);
 }
 
+/** @param {string[]} args */
+function read(args) {
+  if (args[0] === 'cluster') {
+    const usage = clusterUsage('stormglass cluster', './stormglass-data');
+    return { command: readClusterCommandLine(args.slice(1), process.env), usage };
+  }
+  const isOfBackups = args[0] === 'backup' || args[0] === 'restore';
+  const command = (isOfBackups ? readBackupCommandLine : readCommandLine)(args, process.env);
+  return { command, usage: USAGE };
+}
+
 async function main() {
   if (process.argv[2] === 'lesson') return lesson(process.argv.slice(3));
-  const isOfBackups = process.argv[2] === 'backup' || process.argv[2] === 'restore';
-  const read = isOfBackups ? readBackupCommandLine : readCommandLine;
-  const command = read(process.argv.slice(2), process.env);
+  const { command, usage } = read(process.argv.slice(2));
   if (command.kind === 'mistake') {
-    console.error(`${command.message}\n\n${USAGE}`);
+    console.error(`${command.message}\n\n${usage}`);
     return 2;
   }
   if (!('env' in command)) {
-    console.log(command.kind === 'help' ? USAGE : manifest.version);
+    console.log(command.kind === 'help' ? usage : manifest.version);
     return 0;
   }
   requirePlatform();
@@ -38,8 +54,11 @@ async function main() {
   endTogether({ withParent: process.env['npm_config_user_agent'] !== undefined });
   console.log(`Stormglass ${manifest.version}`);
   const copy = await ensureCopy().catch(endIfUnwritable);
+  const env = { ...command.env, STORMGLASS_STARTED_BY: 'command' };
+  if (command.kind === 'cluster')
+    return runClusterCommand(copy, { ...command, env }, () => Promise.resolve(BUILT_SERVER));
   if (command.kind !== 'serve') return runBackupCommand(copy, command);
-  return launchServer(copy, [BUILT_SERVER], { ...command.env, STORMGLASS_STARTED_BY: 'command' });
+  return launchServer(copy, [BUILT_SERVER], env);
 }
 
 /**

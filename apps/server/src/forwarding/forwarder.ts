@@ -44,15 +44,18 @@ function headOf({ method, url, httpVersion, rawHeaders }: IncomingMessage): Buff
 function passBack(answer: IncomingMessage, response: ServerResponse): void {
   // This machine chooses the framing that its client understands.
   const { 'transfer-encoding': _framing, ...headers } = passedOn(answer.headers);
+  // A load balancer is no machine, and names the one that answered.
+  const machine = response.getHeader(MACHINE_HEADER) ?? answer.headers[MACHINE_HEADER];
+  if (machine !== undefined) response.setHeader(MACHINE_HEADER, machine);
   response.writeHead(answer.statusCode ?? 502, headers);
   pipeline(answer, response, () => undefined);
 }
 
 export class Forwarder {
-  readonly #peers: Peers;
+  readonly #peers: Pick<Peers, 'openTunnel'>;
   readonly #agents = new Map<MachineId, HttpAgent>();
 
-  constructor(peers: Peers) {
+  constructor(peers: Pick<Peers, 'openTunnel'>) {
     this.#peers = peers;
   }
 

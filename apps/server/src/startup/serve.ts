@@ -83,7 +83,7 @@ function listenFailure(error: NodeJS.ErrnoException, config: Config): CannotList
   }
 }
 
-function listen(config: Config): Promise<Server> {
+export function listen(config: Config): Promise<Server> {
   const server = createServer({
     keepAliveTimeout: KEEP_ALIVE_MS,
     // Other upgrade offers, such as HTTP/2 or TLS, get an ordinary answer.

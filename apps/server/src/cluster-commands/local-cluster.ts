@@ -1,0 +1,125 @@
+/**
+ * `cluster local`: several machines as processes of this computer, behind one port.
+ */
+import { setMaxListeners } from 'node:events';
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import type { LocalPostgres } from '@stormglass/node';
+import { isWildcard, networkAddresses } from '../access/network-addresses.ts';
+import { CommandFailed } from '../commands/command-failed.ts';
+import type { Config } from '../config/config.ts';
+import { listen, urlOf } from '../startup/serve.ts';
+import { clusterFolderOf, type CommandEngine, withEngine } from './command-engine.ts';
+import { LocalMachine } from './local-machine.ts';
+import { serveRoundRobin } from './round-robin.ts';
+
+const POSTGRES_AFTER_MS = 2_000;
+
+export interface LocalClusterOptions {
+  readonly config: Config;
+  /** The folders of PostgreSQL's programs. */
+  readonly programs: readonly string[];
+  readonly machines: {
+    readonly count: number;
+    /** Of Node. */
+    readonly arguments: readonly string[];
+    readonly env: NodeJS.ProcessEnv;
+  };
+  readonly stopping: AbortSignal;
+}
+
+function environmentOf({ config, machines: { env } }: LocalClusterOptions, place: number) {
+  // The machines share this computer's cores.
+  const few = { WORKERS: '1', WORKERS_MAX: env['WORKERS_MAX']?.trim() || '4' };
+  return {
+    ...env,
+    ...(!env['WORKERS']?.trim() && few),
+    DATA_DIR: join(clusterFolderOf(config), `machine-${place}`),
+    LOG_LEVEL: config.logLevel ?? 'warn',
+    CLUSTER_PORT: '0',
+    CLUSTER_ADDRESS: undefined,
+  };
+}
+
+function announce(
+  url: string,
+  config: Config,
+  machines: readonly LocalMachine[],
+  engine: CommandEngine,
+): void {
+  const others = isWildcard(config.host)
+    ? networkAddresses(config.host, Number(url.split(':').at(-1)))
+    : [];
+  const lines = [
+    '',
+    `Stormglass is ready at ${url}`,
+    ...others.map((other) => `Others sign in with the token at ${other.url}`),
+    '',
+    'Requests go in turn to:',
+    ...machines.map(({ description }) => `  ${description}`),
+    engine.own === undefined
+      ? 'The data is in the PostgreSQL of ENGINE.'
+      : `The data is in ${clusterFolderOf(config)}, in a PostgreSQL without a standby.`,
+    'Stop or kill a machine in the studio, and watch its storage nodes move. A new one takes its place.',
+    'Ctrl-C stops everything.',
+    '',
+  ];
+  console.log(lines.map((line) => `  ${line}`.trimEnd()).join('\n'));
+}
+
+/** Rejects if PostgreSQL does not start again. */
+async function keepPostgres(own: LocalPostgres, stopping: AbortSignal): Promise<void> {
+  for (await own.ended; !stopping.aborted; await own.ended) {
+    console.log(`  PostgreSQL has ended. It starts again in ${POSTGRES_AFTER_MS / 1000} s.`);
+    await delay(POSTGRES_AFTER_MS);
+    if (stopping.aborted) return;
+    await own.start();
+    console.log('  PostgreSQL runs again.');
+  }
+}
+
+/** The first machine founds the cluster alone, so that a refusal is printed once. */
+async function startAll([first, ...others]: readonly LocalMachine[]): Promise<boolean> {
+  if (!(await first?.start())) return false;
+  return (await Promise.all(others.map((machine) => machine.start()))).every(Boolean);
+}
+
+/** Resolves when `stopping` has aborted and everything has ended. */
+export async function runLocalCluster(options: LocalClusterOptions): Promise<void> {
+  const { config, programs } = options;
+  // A conflict of ports shows before anything starts. Its remedy is an option, under npm too.
+  const server = await listen({ ...config, startedBy: 'command' });
+  const failed = new AbortController();
+  const stopping = AbortSignal.any([options.stopping, failed.signal]);
+  setMaxListeners(Infinity, stopping);
+  const host = isWildcard(config.host) ? '127.0.0.1' : config.host;
+  let engine: CommandEngine | undefined;
+  const machines = Array.from(
+    { length: options.machines.count },
+    (_, index) =>
+      new LocalMachine({
+        arguments: options.machines.arguments,
+        env: () => ({ ...environmentOf(options, index + 1), ENGINE: engine?.url }),
+        lifeline: () => engine?.own?.lifeline,
+        host,
+        stopping,
+      }),
+  );
+  serveRoundRobin(server, machines);
+  options.stopping.addEventListener('abort', () => {
+    console.log('  Stopping the machines …');
+    server.close();
+  });
+  await withEngine(config, programs, async (started) => {
+    engine = started;
+    console.log(
+      `  Starting ${machines.length === 1 ? '1 machine' : `${machines.length} machines`}`,
+    );
+    if (await startAll(machines)) announce(urlOf(server, config.host), config, machines, started);
+    else failed.abort(new CommandFailed('The cluster did not start. The lines above say why.'));
+    if (started.own !== undefined)
+      keepPostgres(started.own, stopping).catch((error: unknown) => failed.abort(error));
+    await Promise.all(machines.map((machine) => machine.keepRunning()));
+  });
+  if (!options.stopping.aborted) failed.signal.throwIfAborted();
+}

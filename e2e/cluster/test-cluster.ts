@@ -1,0 +1,117 @@
+/**
+ * Machines as real processes on one database of a {@link TestEngine}. Nothing restarts a machine but the test.
+ */
+import type { ClusterStatus } from '@stormglass/contract';
+import { ApiDriver } from '../api-driver.ts';
+import { RawHttp } from '../raw-http.ts';
+import { ServerProcess, waitUntil } from '../server-process.ts';
+import { RoamingClient } from './roaming-client.ts';
+
+const SETTLE_MS_MAX = 40_000;
+
+type Environment = Readonly<Record<string, string>>;
+
+export interface ClusterOptions {
+  /** Default 3. */
+  readonly machines?: number;
+  /** Further variables, such as LEASE_MS. */
+  readonly env?: Environment;
+}
+
+export class TestCluster {
+  readonly machines: readonly ServerProcess[];
+  /** The variables of every machine, `ENGINE` among them. */
+  readonly env: Environment;
+
+  private constructor(machines: readonly ServerProcess[], env: Environment) {
+    this.machines = machines;
+    this.env = env;
+  }
+
+  /** Does not start the machines. */
+  static async create(
+    engine: string,
+    { machines = 3, env }: ClusterOptions = {},
+  ): Promise<TestCluster> {
+    const all = { ENGINE: engine, CLUSTER_PORT: '0', WORKERS: '1', WORKERS_MAX: '2', ...env };
+    const created = Array.from({ length: machines }, () => ServerProcess.create({ env: all }));
+    return new TestCluster(await Promise.all(created), all);
+  }
+
+  get running(): readonly ServerProcess[] {
+    return this.machines.filter(({ isRunning }) => isRunning);
+  }
+
+  /** What all machines have printed. */
+  get output(): string {
+    return this.machines.map(({ url, output }) => `== ${url}\n${output}`).join('\n');
+  }
+
+  machine(index: number): ServerProcess {
+    const machine = this.machines[index % this.machines.length];
+    if (machine === undefined) throw new Error('The cluster has no machine.');
+    return machine;
+  }
+
+  /** Steps that all go through one machine. */
+  api(index = 0): ApiDriver {
+    return new ApiDriver(this.machine(index).url);
+  }
+
+  /** A new client that changes machine with every request, also to those that are down. */
+  roaming(): RoamingClient {
+    return new RoamingClient(() => this.machines.map(({ url }) => url));
+  }
+
+  async status(): Promise<ClusterStatus> {
+    const { STORMGLASS_TOKEN: token } = this.env;
+    const headers = token === undefined ? {} : { authorization: `Bearer ${token}` };
+    return (await this.roaming().send<ClusterStatus>('GET', '/api/v1/cluster', undefined, headers))
+      .body;
+  }
+
+  /** Such as `m2`. A machine may get another with each start. */
+  async idOf({ url }: ServerProcess): Promise<string> {
+    return (await new RawHttp(url).get('/healthz')).headers.get('stormglass-machine') ?? '';
+  }
+
+  async controller(): Promise<ServerProcess> {
+    const id = (await this.status()).machines?.find(({ isController }) => isController)?.id;
+    for (const machine of this.running) if ((await this.idOf(machine)) === id) return machine;
+    throw new Error(`The controller ${id} is no running machine.`);
+  }
+
+  /** Starts every machine that does not run, all at once, and waits until the cluster has settled. */
+  async startAll(): Promise<void> {
+    await Promise.all(
+      this.machines.filter(({ isRunning }) => !isRunning).map((each) => each.start()),
+    );
+    await this.whenSettled();
+  }
+
+  /** Waits until the members are the running machines, all ready and with even shares of the storage nodes. */
+  async whenSettled(): Promise<void> {
+    let status: ClusterStatus | undefined;
+    await waitUntil('the cluster has settled', SETTLE_MS_MAX, async () => {
+      status = await this.status();
+      const { machines = [], storage = [] } = status;
+      const shares = machines.map(
+        ({ id }) => storage.filter(({ machine }) => machine === id).length,
+      );
+      return (
+        machines.length === this.running.length &&
+        machines.every(({ state, isSilent }) => state === 'ready' && !isSilent) &&
+        storage.every(({ machine }) => machine !== undefined) &&
+        Math.max(...shares) - Math.min(...shares) <= 1
+      );
+    }).catch((error: unknown) => {
+      throw new Error(`${String(error)}\n${JSON.stringify(status?.machines)}\n${this.output}`);
+    });
+  }
+
+  /** Kills the machines. */
+  async dispose(): Promise<void> {
+    await Promise.all(this.running.map((machine) => machine.killEverything()));
+    await Promise.all(this.machines.map((machine) => machine.dispose()));
+  }
+}
