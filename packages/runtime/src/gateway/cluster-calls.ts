@@ -26,6 +26,7 @@ import type { Keyspace } from '../protocol/to-storage.ts';
 import type { IdempotentResult } from '../protocol/values/request-identity.ts';
 import { KeyWriter } from './key-writer.ts';
 import { RegistryCopy } from './registry-copy.ts';
+import type { WriteReply } from './unanswered-writes.ts';
 
 export interface KeyRange {
   readonly prefix: string;
@@ -96,11 +97,9 @@ export class ClusterCalls {
       clock: options.ports.clock,
       idempotency: this.idempotency,
       get: (key) => this.get(key),
+      recall: (key) => this.recall(key),
       store: (owned, message) =>
-        this.#requestWithRetry('storage.write-result', this.#ownerOf(owned), {
-          ...message,
-          ...this.envelope(),
-        }),
+        this.#write(this.#ownerOf(owned), { ...message, ...this.envelope() }),
     });
   }
 
@@ -275,6 +274,22 @@ export class ClusterCalls {
 
   envelope(): { readonly request: number; readonly from: Address } {
     return { request: this.#requests.nextNumber(), from: CLIENT };
+  }
+
+  /** Retries until the reply arrives, which may answer any of the tries. */
+  #write(to: Address, message: MessageOf<'storage.merge' | 'storage.commit'>): Promise<WriteReply> {
+    return new Promise((resolve, reject) => {
+      let isRepeated = false;
+      const transmit = (tries: number): void => {
+        isRepeated = tries > 1;
+        this.#ports.transport.send(to, message);
+      };
+      const onReply = (reply: GatewayReply): void => {
+        if (reply.type === 'storage.write-result') resolve({ ...reply, isRepeated });
+        else reject(new Error(`Expected storage.write-result, got ${reply.type}`));
+      };
+      this.#requests.start(message.request, transmit, onReply, { ...UNTIL_ANSWERED, to });
+    });
   }
 
   /** Retries until the reply arrives. Requests to storage are idempotent. */

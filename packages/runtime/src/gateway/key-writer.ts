@@ -11,6 +11,7 @@ import {
   type EncodedValue,
   etagOfValue,
   fail,
+  type Failure,
   type InvocationId,
   isDeleted,
   type Key,
@@ -38,9 +39,13 @@ import type { IdempotencyLocks } from '../idempotency/idempotency-locks.ts';
 import type { Clock } from '../ports/clock.ts';
 import { failureOfRefusal } from '../ports/store.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
-import type { InvocationAnswer, RequestIdentity } from '../protocol/values/request-identity.ts';
+import type {
+  IdempotentResult,
+  InvocationAnswer,
+  RequestIdentity,
+} from '../protocol/values/request-identity.ts';
 import { KeyLocks } from './key-locks.ts';
-import { UnansweredWrites } from './unanswered-writes.ts';
+import { UnansweredWrites, type WriteReply } from './unanswered-writes.ts';
 
 /** A `null` value deletes the key. */
 export interface KeyWrite {
@@ -72,11 +77,13 @@ export interface KeyWriterOptions {
   readonly clock: Clock;
   readonly idempotency: IdempotencyLocks;
   readonly get: (key: Key) => Promise<Capsule | undefined>;
+  /** Reads the record of an idempotency key. */
+  readonly recall: (key: string) => Promise<IdempotentResult | undefined>;
   /** Sends the message to the owner of the key `owned`, retrying until the owner replies. */
   readonly store: (
     owned: string,
     message: Unaddressed<'storage.merge'> | Unaddressed<'storage.commit'>,
-  ) => Promise<MessageOf<'storage.write-result'>>;
+  ) => Promise<WriteReply>;
 }
 
 export class KeyWriter {
@@ -116,7 +123,7 @@ export class KeyWriter {
    */
   writeOnce(identity: RequestIdentity, write: KeyWrite): Promise<Result<WrittenKey>> {
     const { key } = write;
-    const { idempotency } = this.#options;
+    const { idempotency, machine, recall } = this.#options;
     this.#lastIdempotentWrite += 1;
     const invocation = `${this.#name}.put${this.#lastIdempotentWrite}`;
     return idempotency.runOnce(identity, invocation, {
@@ -126,8 +133,14 @@ export class KeyWriter {
           this.#commit(identity, invocation, write, capsule),
         );
         idempotency.release(identity.key, committed.ok ? committed.value : undefined);
-        if (!committed.ok) return committed;
-        return succeed(writtenOf(committed.value, key, false));
+        if (committed.ok)
+          return succeed(
+            writtenOf(committed.value, key, committed.value.invocation !== invocation),
+          );
+        // The same request may have been committed through another machine since the look-up, and this one
+        // refused because of that very write.
+        const isAnswered = machine !== undefined && (await recall(identity.key)) !== undefined;
+        return isAnswered ? this.writeOnce(identity, write) : committed;
       },
     });
   }
@@ -211,7 +224,7 @@ export class KeyWriter {
       results,
       sessionToken: '',
     };
-    const store = (sent?: Capsule): Promise<MessageOf<'storage.write-result'>> => {
+    const store = (sent?: Capsule): Promise<WriteReply> => {
       const clock = versionOf(sent);
       results.set(localName(key), JSON.stringify(toVersionVector(clock)));
       return this.#options.store(identity.key, {
@@ -242,8 +255,11 @@ export class KeyWriter {
         trace: true,
       }),
     );
-    if (reply.failure !== undefined) return fail(reply.failure);
-    return succeed(reply.versions[0]?.[1] ?? versionOf(capsule));
+    if (reply.failure === undefined) return succeed(reply.versions[0]?.[1] ?? versionOf(capsule));
+    const isUnknown = reply.isRepeated && write.precondition !== undefined;
+    return fail(
+      isUnknown && reply.failure.type === 'version-conflict' ? unknownOutcome(key) : reply.failure,
+    );
   }
 
   /** An earlier incarnation, or the same id in an earlier era, may have counted past this one's first dot. */
@@ -271,6 +287,15 @@ function firstMerge(
   const detail = `${JSON.stringify(key)} holds a ${merged.mismatch.held}. Delete it first.`;
   return fail({ type: 'lattice-mismatch', key, detail });
 }
+
+/** An earlier try may have been applied, and then replaced by the write that failed this one's condition. */
+const unknownOutcome = (key: Key): Failure => ({
+  type: 'unavailable',
+  key,
+  detail:
+    `The key ${JSON.stringify(key)} changed while storage was not answering, so this write may or may not have ` +
+    'taken effect. Read the key; send an Idempotency-Key to learn the outcome of such a write.',
+});
 
 /** The entry of a recorded answer's `results` that holds the etag. No user key is empty. */
 const ETAG_RESULT = '';

@@ -6,11 +6,14 @@
 import { type Capsule, joinCopies, type Key } from '@stormglass/core';
 import type { MessageOf } from '../protocol/role-message.ts';
 
-type WriteResult = MessageOf<'storage.write-result'>;
+export type WriteReply = MessageOf<'storage.write-result'> & {
+  /** The request was sent more than once. */
+  readonly isRepeated: boolean;
+};
 
 interface PendingWrite {
   readonly capsule: Capsule;
-  readonly answer: Promise<WriteResult>;
+  readonly answer: Promise<WriteReply>;
   /** The next write of the same key. */
   next?: PendingWrite;
 }
@@ -28,8 +31,8 @@ export class UnansweredWrites {
   async send(
     key: Key,
     capsule: Capsule,
-    store: (sent: Capsule) => Promise<WriteResult>,
-  ): Promise<WriteResult> {
+    store: (sent: Capsule) => Promise<WriteReply>,
+  ): Promise<WriteReply> {
     const before = this.#byKey.get(key);
     const joinedPending = joinCopies(before?.joinedPending, capsule);
     const write: PendingWrite = { capsule, answer: store(joinedPending) };
@@ -47,7 +50,7 @@ export class UnansweredWrites {
       pending.joinedPending = Array.from(pending.writes, (one) => one.capsule).reduce((a, b) =>
         joinCopies(a, b),
       );
-    const laterReplies: Promise<WriteResult>[] = [];
+    const laterReplies: Promise<WriteReply>[] = [];
     for (let later = write.next; later !== undefined; later = later.next)
       laterReplies.push(later.answer);
     const tookEffect = (await Promise.all(laterReplies)).some(
