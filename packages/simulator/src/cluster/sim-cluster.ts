@@ -74,6 +74,15 @@ const PROCESS_START_US = 100;
 /** The polling interval while waiting for messages in flight to arrive. */
 const QUIET_POLL_US = 2_000;
 
+const rings = new Map<string, HashRing>();
+
+/** Shared between runs, because building a ring costs a good part of one. */
+function sharedRingOf(storages: readonly StorageId[]): HashRing {
+  const ring = rings.get(storages.join()) ?? new HashRing(storages);
+  rings.set(storages.join(), ring);
+  return ring;
+}
+
 export class SimCluster {
   readonly network: SimNetwork;
   readonly #options: SimClusterOptions;
@@ -108,7 +117,7 @@ export class SimCluster {
     });
     this.#deps = new SimEnvironment({
       ...options,
-      ring: options.ring ?? new HashRing(scenario.storages),
+      ring: options.ring ?? sharedRingOf(scenario.storages),
       planted: options.planted,
       observe: options.observe,
       steering: options.steering ?? {},

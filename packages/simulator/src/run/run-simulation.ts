@@ -66,7 +66,7 @@ export interface SimulationOptions {
    * needs. The history is the same.
    */
   readonly keepsEvents?: boolean | undefined;
-  /** The hash ring of the storage nodes. Pass one to share it between runs. */
+  /** Replaces the hash ring of the scenario's storage nodes. */
   readonly ring?: Ownership | undefined;
   /** Runs beside the scenario's clients; the cluster comes to rest when both are done. */
   readonly steer?: ((handle: SimulationHandle) => Promise<void>) | undefined;

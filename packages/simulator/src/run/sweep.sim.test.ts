@@ -2,12 +2,10 @@
 // between with each message checked.
 import { consistencyLevels } from '@stormglass/core';
 import { describe, expect, inject, test } from 'vitest';
-import { HashRing } from '@stormglass/runtime';
-import { DRAWN_STORAGES, drawScenario } from '../workload/workload.ts';
+import { drawScenario } from '../workload/workload.ts';
 import { runSchedule } from './run-schedule.ts';
 
 const SCHEDULES = inject('suite') === 'long' ? 60 : 12;
-const ring = new HashRing(DRAWN_STORAGES);
 
 describe('drawn scenarios', () => {
   test.each(consistencyLevels)(
@@ -17,7 +15,7 @@ describe('drawn scenarios', () => {
       const broken: string[] = [];
       const hashes = new Set<string>();
       for (let seed = 1; seed <= SCHEDULES; seed += 1) {
-        const options = { isTwice: seed % 10 === 0, isStrict: seed % 10 === 5, ring };
+        const options = { isTwice: seed % 10 === 0, isStrict: seed % 10 === 5 };
         const scenario = drawScenario(`${seed}`, level);
         const run = await runSchedule({ seed: `${seed}`, scenario }, options);
         const { violations, simulation } = run;
@@ -34,7 +32,7 @@ describe('drawn scenarios', () => {
     for (const seed of ['1', '2', '3', '74', '1961']) {
       const schedule = { seed, scenario: drawScenario(seed, 'causal') };
       const ways = [{ isStrict: true }, { isStrict: false }, { keepsEvents: false }];
-      const runs = await Promise.all(ways.map((way) => runSchedule(schedule, { ...way, ring })));
+      const runs = await Promise.all(ways.map((way) => runSchedule(schedule, way)));
       const [checked, ...others] = runs.map(({ simulation }) => simulation?.hash);
       expect(others).toEqual([checked, checked]);
       const [strictEvents, events] = runs.map(({ simulation }) => simulation?.events);

@@ -2,7 +2,6 @@
 // the commit and the token, despite message faults and crashes.
 import { type ConsistencyLevel, consistencyLevels } from '@stormglass/core';
 import { describe, expect, inject, test } from 'vitest';
-import { HashRing } from '@stormglass/runtime';
 import { runSchedule } from '../run/run-schedule.ts';
 import type { SimulationHandle } from '../run/run-simulation.ts';
 import type {
@@ -13,7 +12,7 @@ import type {
   ScenarioFunction,
 } from '../schedule/scenario.ts';
 import { NARROW, WIDE } from '../workload/workload-shapes.ts';
-import { DRAWN_STORAGES, drawScenario } from '../workload/workload.ts';
+import { drawScenario } from '../workload/workload.ts';
 import { work } from '../world/script.ts';
 import type { Outcome } from './outcome.ts';
 import { playAtEveryLevel } from './play-schedule.ts';
@@ -240,7 +239,6 @@ const keysIn = (plan: ScenarioArgument | undefined): readonly string[] => [
 ];
 
 const SCHEDULES = inject('suite') === 'long' ? 25 : 5;
-const ring = new HashRing(DRAWN_STORAGES);
 
 describe('drawn scenarios with functions that only read arguments', () => {
   test.each(consistencyLevels)(
@@ -262,7 +260,7 @@ describe('drawn scenarios with functions that only read arguments', () => {
         for (const shape of [NARROW, WIDE]) {
           const tail = seed % 2 === 0 ? 'sinks' : 'all but the first';
           const scenario = withLooks(drawScenario(`${seed}`, level, shape), tail);
-          const { violations } = await runSchedule({ seed: `${seed}`, scenario }, { ring, steer });
+          const { violations } = await runSchedule({ seed: `${seed}`, scenario }, { steer });
           broken.push(...violations.map(({ sentence }) => `seed ${seed}: ${sentence}`));
         }
       }

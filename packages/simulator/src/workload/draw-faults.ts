@@ -46,6 +46,13 @@ const storageCrash: Draw = (random, { storages }, id) => ({
   restartAfterMs: drawOne(random, [0, 20, 500]),
 });
 
+/** Many crashes of single storage nodes, so that some meet a commit between its prepare and its merge. */
+export const drawTakeOvers = (random: Random, targets: FaultTargets): readonly PlannedFault[] =>
+  Array.from({ length: drawInteger(random, { min: 3, max: 8 }) }, (_, index) => {
+    const id = `take-over ${index + 1}`;
+    return storageCrash(random.fork(id), targets, id);
+  });
+
 const schedulerCrash: Draw = (random, _targets, id) => ({
   id,
   kind: 'crash',

@@ -114,21 +114,30 @@ const shapes: readonly (readonly ('get x' | 'get y' | 'put x' | 'put y' | 'work'
   ['put x', 'get x', 'put y'],
 ];
 
+export interface PlanStyle {
+  /** Keys, repeated by weight. */
+  readonly keys: readonly Key[];
+  /** The share of plans that use a key which is deleted and reused for another lattice kind. */
+  readonly reuseShare?: number | undefined;
+}
+
+const REUSE_SHARE = 0.2;
+
 /** All written values are unique, so a value identifies its write. */
 export function drawPlan(
   random: Random,
-  { keys, reusesKeys }: { readonly keys: readonly Key[]; readonly reusesKeys: boolean },
+  { keys, reuseShare = REUSE_SHARE }: PlanStyle,
   label: string,
 ): readonly Action[] {
-  const reused = reusesKeys ? drawReuse(random.fork(`reuse ${label}`), label) : [];
+  const reused = drawReuse(random.fork(`reuse ${label}`), reuseShare, label);
   const plan = drawChance(random, 0.5)
     ? drawShaped(random, keys, label)
     : drawFree(random, keys, label);
   return reused.length === 0 ? plan : [...reused, ...plan];
 }
 
-function drawReuse(random: Random, label: string): readonly Action[] {
-  if (!drawChance(random, 0.2)) return [];
+function drawReuse(random: Random, share: number, label: string): readonly Action[] {
+  if (!drawChance(random, share)) return [];
   return drawOne<readonly Action[]>(random, [
     [{ get: REUSED }],
     [{ remove: REUSED }],

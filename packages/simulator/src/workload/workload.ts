@@ -2,9 +2,8 @@
  * Draws a scenario from a seed: DAGs over two or three workers, clients that invoke them with plans of
  * reads and writes, and a random subset of the faults.
  */
-import type { ConsistencyLevel, Key, StorageId } from '@stormglass/core';
+import type { ConsistencyLevel, StorageId } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
-import type { PlannedFault } from '../schedule/planned-fault.ts';
 import type {
   ClientStep,
   InvokeStep,
@@ -15,13 +14,19 @@ import type {
 } from '../schedule/scenario.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 import { seededRandom } from '../world/seeded-random.ts';
-import { drawCacheBudget, drawFaults, drawNetwork } from './draw-faults.ts';
-import { drawKeys, drawPlan, drawTurn, perform } from './drawn-plan.ts';
+import { drawCacheBudget, drawFaults, drawNetwork, drawTakeOvers } from './draw-faults.ts';
+import { drawKeys, drawPlan, drawTurn, perform, type PlanStyle } from './drawn-plan.ts';
 import { homeOf, settleHomesOn, stayHome, stayHomeDagOn } from './home-keys.ts';
 import { NARROW, type WorkloadShape } from './workload-shapes.ts';
 
-/** The storage nodes of every drawn scenario. */
-export const DRAWN_STORAGES: readonly StorageId[] = ['s1', 's2'];
+/** The storage nodes of most drawn scenarios. */
+const DRAWN_STORAGES: readonly StorageId[] = ['s1', 's2'];
+
+/**
+ * Some scenarios are about take-overs. With a third node, one that reopens has promises to two coordinators,
+ * and the reuse of a key tests those promises.
+ */
+const TAKE_OVERS = { share: 0.125, storages: [...DRAWN_STORAGES, 's3'], reuseShare: 0.6 };
 
 /** The functions of drawn scenarios, needed to load a schedule file. */
 export const workloadFunctions: readonly ScenarioFunction[] = [stayHome, perform];
@@ -36,12 +41,16 @@ export function drawScenario(
   const random = seededRandom(`${seed}/scenario`);
   const world = random.fork('world');
   const keys = drawKeys(random.fork('keys'));
-  const faults = drawFaults(random.fork('faults'), {
-    workers,
-    storages: DRAWN_STORAGES,
-    keys: [...new Set(keys)],
-  });
-  const style = { level, keys, shape, reusesKeys: !faults.some(isStorageCrash) };
+  const takeOvers = drawChance(random.fork('take-overs'), TAKE_OVERS.share)
+    ? TAKE_OVERS
+    : undefined;
+  const storages = takeOvers?.storages ?? DRAWN_STORAGES;
+  const targets = { workers, storages, keys: [...new Set(keys)] };
+  const faults = [
+    ...drawFaults(random.fork('faults'), targets),
+    ...(takeOvers === undefined ? [] : drawTakeOvers(random.fork('crashes'), targets)),
+  ];
+  const style = { level, keys, shape, reuseShare: takeOvers?.reuseShare };
   const clients = Array.from({ length: drawInteger(world, { min: 2, max: 3 }) }, (_, client) =>
     drawClient(random.fork(`client ${client}`), client, style),
   );
@@ -57,7 +66,7 @@ export function drawScenario(
         driftPpm: drawInteger(world, { min: -500, max: 500 }),
       },
     })),
-    storages: DRAWN_STORAGES,
+    storages,
     functions: workloadFunctions,
     dags: [stayHomeDagOn(workers), ...dags, CROWD_DAG],
     clients: [
@@ -81,20 +90,9 @@ export function drawScenario(
   };
 }
 
-/**
- * A storage node that restarts alone forgets the lattice kinds that it promised to multi-node commits,
- * so such scenarios do not reuse keys. In production all nodes restart and recover together.
- */
-const isStorageCrash = (fault: PlannedFault): boolean =>
-  fault.kind === 'crash' && DRAWN_STORAGES.some((storage) => storage === fault.machine);
-
-interface Style {
+interface Style extends PlanStyle {
   readonly level: ConsistencyLevel;
   readonly shape: WorkloadShape;
-  /** Keys, repeated by weight. */
-  readonly keys: readonly Key[];
-  /** Whether programs delete a key and reuse it for another lattice kind. */
-  readonly reusesKeys: boolean;
 }
 
 /** Longer than an invocation's time-out, but short enough to wait out cheaply. */
@@ -127,11 +125,11 @@ function drawClient(random: Random, client: number, style: Style): readonly Clie
 }
 
 function drawInvocation(random: Random, invocation: string, style: Style): InvokeStep {
-  const { level, keys, shape, reusesKeys } = style;
+  const { level, keys, shape } = style;
   const drawn = shape.nodes.map((node) => {
     const args = new Map<string, ScenarioArgument>([
       ['home', { ref: homeOf(drawOne(random, shape.workers)) }],
-      ['plan', { value: drawPlan(random, { keys, reusesKeys }, `${invocation}.${node}`) }],
+      ['plan', { value: drawPlan(random, style, `${invocation}.${node}`) }],
     ]);
     if (shape.givesReferences && drawChance(random, 0.4)) {
       args.set('given', { ref: drawOne(random, keys) });

@@ -3,9 +3,8 @@
  */
 import { parentPort } from 'node:worker_threads';
 import { must } from '@stormglass/core';
-import { HashRing } from '@stormglass/runtime';
 import { runSchedule } from '../../run/run-schedule.ts';
-import { DRAWN_STORAGES, drawScenario } from '../../workload/workload.ts';
+import { drawScenario } from '../../workload/workload.ts';
 import type { SeedRange } from './sweep-threads.ts';
 import { countSchedule, emptyTally, type Tally } from './tally.ts';
 
@@ -13,7 +12,6 @@ import { countSchedule, emptyTally, type Tally } from './tally.ts';
 const STRICT_EVERY = 64;
 
 const port = must(parentPort, 'this is a thread');
-const ring = new HashRing(DRAWN_STORAGES);
 
 async function runRange(range: SeedRange): Promise<Tally> {
   const { level, firstSeed, schedules, isTwice } = range;
@@ -21,7 +19,7 @@ async function runRange(range: SeedRange): Promise<Tally> {
   for (let seed = firstSeed; seed < firstSeed + schedules; seed += 1) {
     const isStrict = range.isStrict || seed % STRICT_EVERY === 0;
     const schedule = { seed: `${seed}`, scenario: drawScenario(`${seed}`, level) };
-    const options = { isTwice, isStrict, ring, keepsEvents: false };
+    const options = { isTwice, isStrict, keepsEvents: false };
     countSchedule(tally, seed, await runSchedule(schedule, options));
   }
   return tally;

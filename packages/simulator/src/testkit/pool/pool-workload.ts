@@ -122,11 +122,7 @@ function drawShortCalls(
     const invocation = `short-${name}-${index}`;
     const { name: dag, nodes } = drawOne(random, SHORT_DAGS);
     const plans = nodes.map(({ id }) => {
-      const value = drawPlan(
-        random,
-        { keys: ['a', 'b'], reusesKeys: false },
-        `${invocation}.${id}`,
-      );
+      const value = drawPlan(random, { keys: ['a', 'b'], reuseShare: 0 }, `${invocation}.${id}`);
       return [id, new Map([['plan', { value }]])] as const;
     });
     const continuesSession = drawChance(random, 0.5);
