@@ -181,6 +181,8 @@ const schedulerFollow = z.object({
 const schedulerFollowed = z.object({
   type: z.literal('scheduler.followed'),
   request: z.number(),
+  /** After a copy: the follower's, since the controller may have joined after a delete. */
+  lastVersions: z.map(z.string(), z.number()).optional(),
 });
 
 /** Answered with `scheduler-status`. */

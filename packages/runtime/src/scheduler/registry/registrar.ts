@@ -159,10 +159,12 @@ export class Registrar {
         this.#resume();
       }
     }
-    this.#ports.transport.send(from, { type: 'scheduler.followed', request });
+    const own = lastVersions && this.#registries.of().lastVersions();
+    this.#ports.transport.send(from, { type: 'scheduler.followed', request, lastVersions: own });
   }
 
-  onFollowed({ request }: MessageOf<'scheduler.followed'>): void {
+  onFollowed({ request, lastVersions }: MessageOf<'scheduler.followed'>): void {
+    if (lastVersions !== undefined) this.#registries.of().keepVersions(lastVersions);
     this.#requests.onReply(request, undefined);
   }
 

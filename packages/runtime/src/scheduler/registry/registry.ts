@@ -125,7 +125,7 @@ export class Registry {
     return new Map(this.#lastVersions);
   }
 
-  /** Takes over another registry's {@link lastVersions}, for the day that this machine is the controller. */
+  /** Joins the {@link lastVersions} of another machine, whose executors may know those versions. */
   keepVersions(lastVersions: ReadonlyMap<string, number>): void {
     for (const [name, version] of lastVersions)
       this.#lastVersions.set(name, Math.max(version, this.#lastVersions.get(name) ?? 0));
