@@ -35,6 +35,7 @@ export {
   RECEIPT_TIMEOUT_MS,
   REGISTRATION_PACE,
   type RegistrationPace,
+  RESULTS_LENGTH_MAX,
   RUN_SWEEP_MS,
   runLimitsOf,
   UTILISATION_PERIOD_MS,

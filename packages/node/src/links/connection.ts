@@ -20,6 +20,8 @@ export interface ConnectionOptions<Frame> {
   readonly decoder: Decoder<Frame>;
   /** An estimate of the memory that a frame keeps alive while it waits for the other end. */
   readonly heldBytesOf: (frame: Frame) => number;
+  /** The limit of a frame that is not sent in parts, if it is not the usual one. */
+  readonly frameBytesMax?: number;
   readonly observer?: ReadObserver<Frame> & WriteObserver<Frame>;
 }
 
@@ -38,13 +40,14 @@ export class Connection<Frame> {
   constructor(
     stream: Duplex,
     listener: ConnectionListener<Frame>,
-    { encoder, decoder, heldBytesOf, observer }: ConnectionOptions<Frame>,
+    { encoder, decoder, heldBytesOf, observer, frameBytesMax }: ConnectionOptions<Frame>,
   ) {
     this.#stream = stream;
     this.#listener = listener;
     this.#receive = listener.received;
     this.#reader = new FrameReader(stream, {
       decoder,
+      frameBytesMax,
       observer,
       received: (frame) => this.#receive(frame),
       progressed: () => this.onTransfer(),
@@ -52,6 +55,7 @@ export class Connection<Frame> {
     });
     this.#writer = new FrameWriter(stream, {
       encoder,
+      frameBytesMax,
       heldBytesOf,
       observer,
       refused: listener.refused,

@@ -31,6 +31,7 @@ export interface ReadObserver<Frame> {
 
 export interface FrameReaderOptions<Frame> {
   readonly decoder: Decoder<Frame>;
+  readonly frameBytesMax?: number | undefined;
   readonly observer: ReadObserver<Frame> | undefined;
   readonly received: (frame: Frame) => void;
   /** A large transfer has made progress. */
@@ -45,7 +46,7 @@ const messageOf = (cause: unknown): string =>
 export class FrameReader<Frame> {
   readonly #stream: Readable;
   readonly #options: FrameReaderOptions<Frame>;
-  readonly #framing = new FrameDecoder();
+  readonly #framing: FrameDecoder;
   /** Bytes that were read since the first part of the frame that is arriving. */
   #partsBytes = 0;
   /** Bytes that were read since a chunk last completed a wire frame. */
@@ -58,6 +59,7 @@ export class FrameReader<Frame> {
   constructor(stream: Readable, options: FrameReaderOptions<Frame>) {
     this.#stream = stream;
     this.#options = options;
+    this.#framing = new FrameDecoder(options.frameBytesMax);
     stream.on('data', this.#read);
   }
 

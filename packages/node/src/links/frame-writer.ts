@@ -35,6 +35,7 @@ export interface WriteObserver<Frame> {
 
 export interface FrameWriterOptions<Frame> {
   readonly encoder: Encoder<Frame>;
+  readonly frameBytesMax?: number | undefined;
   /** An estimate of the memory that a held frame keeps alive. */
   readonly heldBytesOf: (frame: Frame) => number;
   readonly observer: WriteObserver<Frame> | undefined;
@@ -52,7 +53,7 @@ interface Leaving<Frame> {
 export class FrameWriter<Frame> {
   readonly #stream: Writable;
   readonly #options: FrameWriterOptions<Frame>;
-  readonly #framing = new FrameEncoder();
+  readonly #framing: FrameEncoder;
   readonly #held = new HeldFrames<Frame>();
   #leaving: Leaving<Frame> | undefined;
   #outgoing: Buffer[] = [];
@@ -66,6 +67,7 @@ export class FrameWriter<Frame> {
   constructor(stream: Writable, options: FrameWriterOptions<Frame>) {
     this.#stream = stream;
     this.#options = options;
+    this.#framing = new FrameEncoder(options.frameBytesMax);
     stream.on('drain', () => this.#catchUpLater());
   }
 

@@ -2,13 +2,18 @@
  * One connection that carries frames between two machines, from its handshake until it breaks.
  */
 import type { Socket } from 'node:net';
-import type { MachineFrame } from '@stormglass/runtime';
+import { type MachineFrame, RESULTS_LENGTH_MAX } from '@stormglass/runtime';
 import { Connection, type ConnectionListener } from './connection.ts';
 import { heldBytesOf } from './link.ts';
 import { MachineDecoder, MachineEncoder } from './machine-codec.ts';
 
 /** A link breaks when nothing has arrived during this many of its own pings. */
 const SILENT_PINGS_MAX = 8;
+/**
+ * A run's results cross machines whole: in its record, its answer and its idempotency record. A character takes
+ * up to three bytes, and the rest is for arguments or writes.
+ */
+const MACHINE_FRAME_BYTES_MAX = 4 * RESULTS_LENGTH_MAX;
 /** The time that the last frames get to leave. */
 const END_MS_MAX = 1_000;
 
@@ -26,6 +31,7 @@ export class MachineLink extends Connection<MachineFrame> {
       encoder: new MachineEncoder(),
       decoder: new MachineDecoder(),
       heldBytesOf,
+      frameBytesMax: MACHINE_FRAME_BYTES_MAX,
     });
     this.#socket = socket;
     let bytesRead = socket.bytesRead;

@@ -91,12 +91,12 @@ test('messages, notices and calls arrive in their order, and nobody between can 
 test('a call fails without a link, a handler or a result, and when its link breaks', async () => {
   const [a, b] = await pair();
   b.links.serve('throws', () => Promise.reject(new Error('on purpose')));
-  b.links.serve('large', () => Buffer.alloc(65 * 2 ** 20));
+  b.links.serve('unpackable', () => Symbol('no data'));
   b.links.serve('stop', () => b.links.close());
   await expect(a.links.call('m3', 'any', 1)).rejects.toThrow('no link to m3');
   await expect(a.links.call('m2', 'unknown', 1)).rejects.toThrow('Nobody there handles unknown');
   await expect(a.links.call('m2', 'throws', 1)).rejects.toThrow('on purpose');
-  await expect(a.links.call('m2', 'large', 1)).rejects.toThrow('over the limit');
+  await expect(a.links.call('m2', 'unpackable', 1)).rejects.toThrow('Unknown type');
   await expect(a.links.call('m2', 'stop', 1)).rejects.toBeInstanceOf(PeerUnreachable);
   expect(a.links.send('m2', 'client', receipt(1))).toBe(false);
   expect(a.seen.links).toEqual(['m2 up', 'm2 down']);

@@ -6,6 +6,7 @@ import {
   deletion,
   EMPTY_CLOCK,
   NO_DEPENDENCIES,
+  ordinalBaseOf,
   registerOf,
 } from '@stormglass/core';
 import type { IdempotentResult } from '../protocol/values/request-identity.ts';
@@ -161,6 +162,50 @@ test('[STO7] the first commit for an idempotency key wins, and later ones get it
     request: 3,
     earlier: undefined,
   });
+});
+
+test('[CTL5] of two runs of one invocation, only the first is told that it has committed', async () => {
+  const stage = await startNode(memoryStore());
+  const runOn = (machine: string, worker: string, request: number): MessageOf<'storage.commit'> => {
+    const { identity, answer } = resultFor('i1');
+    return {
+      ...commit(request, 'i1', [[here, text(machine)]], {
+        identity,
+        answer: { ...answer, workers: [worker] },
+      }),
+      from: `scheduler/${machine}`,
+      ordinal: ordinalBaseOf(machine, 1) + 1,
+    };
+  };
+  // The second comes while the first is being saved, and again afterwards.
+  stage.node.receive(runOn('m1', 'w1', 1));
+  stage.node.receive(runOn('m2', 'w17', 2));
+  expect(await allTaken(stage, 'storage.write-result', 2)).toMatchObject([
+    { request: 1, failure: undefined, earlier: undefined },
+    { request: 2, failure: undefined, earlier: { workers: ['w1'] } },
+  ]);
+  stage.node.receive(runOn('m2', 'w17', 2));
+  expect(await taken(stage, 'storage.write-result')).toMatchObject({
+    earlier: { workers: ['w1'] },
+  });
+});
+
+test('[CTL5] a commit of another request with the same idempotency key is refused', async () => {
+  const stage = await startNode(memoryStore());
+  const other = {
+    ...resultFor('i2'),
+    identity: { key: 'order 7', digests: new Map([['path', 'q']]) },
+  };
+  stage.node.receive(commit(1, 'i1', [[here, text('first')]], resultFor('i1')));
+  stage.node.receive(commit(2, 'i2', [[here, text('second')]], other));
+  expect(await allTaken(stage, 'storage.write-result', 2)).toMatchObject([
+    { request: 1, failure: undefined },
+    {
+      request: 2,
+      failure: { type: 'idempotency-key-reused', differs: ['path'] },
+      earlier: undefined,
+    },
+  ]);
 });
 
 test('[STO7] an answer can be recalled once its writes are merged, and for a day', async () => {
