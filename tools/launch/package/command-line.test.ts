@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { homedir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { readBackupCommandLine, readCommandLine } from './command-line.mjs';
+import { readBackupCommandLine, readClusterCommandLine, readCommandLine } from './command-line.mjs';
 
 test('an option overrides its variable, and other variables are passed on', () => {
   const args = ['--port=0', '--host', '::1', '--workers', '3', '--data-dir', '/srv/data'];
@@ -73,4 +73,17 @@ test.each([
   const start = join(import.meta.dirname, '../start.mjs');
   const { status, stderr } = spawnSync(process.execPath, [start, ...args], { env });
   expect([status, String(stderr)]).toEqual([2, expect.stringContaining(cause)]);
+});
+
+test.each([
+  [['local'], { verb: 'local', argument: '3' }],
+  [['local', '--machines', '5', '--port', '0'], { argument: '5', env: { PORT: '0' } }],
+  [['--data-dir=d', 'import', 'old'], { verb: 'import', argument: resolve('old') }],
+  [['local', '-h'], { kind: 'help' }],
+  [[], { message: 'Say local, import or export' }],
+  [['local', '4'], { message: expect.stringContaining("not '4'") }],
+  [['local', '--machines', '33'], { message: expect.stringContaining('from 1 to 32') }],
+  [['export'], { message: 'The export needs one folder' }],
+])('cluster %j', (args, command) => {
+  expect(readClusterCommandLine(args, {})).toMatchObject(command);
 });

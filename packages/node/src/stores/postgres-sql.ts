@@ -27,7 +27,10 @@ const tailOf = (key: string): string => `substring(${key} from ${HEAD_BYTES + 1}
 const digestOf = (key: string): string =>
   `CASE WHEN length(${key}) > ${HEAD_BYTES} THEN sha256(${key}) ELSE '' END`;
 
-/** The lock is needed because concurrent CREATE TABLE IF NOT EXISTS fail. */
+/**
+ * The lock is needed because concurrent CREATE TABLE IF NOT EXISTS fail. `sg_remove` takes one key at a time,
+ * because a DELETE that joins a list reads the whole table if it was planned while that was small.
+ */
 export const CREATE_SCHEMA = `
   SELECT pg_advisory_xact_lock(hashtext('stormglass'));
   CREATE TABLE IF NOT EXISTS sg_cluster (
@@ -41,6 +44,8 @@ export const CREATE_SCHEMA = `
       store text COLLATE "C", head bytea, digest bytea, tail bytea NOT NULL, value bytea NOT NULL,
       PRIMARY KEY (store, head, digest)) WITH (fillfactor = 70);
     ALTER TABLE sg_records ALTER value SET STORAGE EXTERNAL;
+    CREATE OR REPLACE FUNCTION sg_remove(text, bytea, bytea) RETURNS bool LANGUAGE plpgsql AS
+      'BEGIN DELETE FROM sg_records WHERE store = $1 AND head = $2 AND digest = $3; RETURN true; END';
     INSERT INTO sg_cluster VALUES (1, ${SCHEMA_VERSION}, 0, '');
   END IF; END $$`;
 
@@ -111,15 +116,14 @@ export const SAVE: Statement = {
       WHERE s.store = b.store AND s.term = b.term AND s.term > 0 AND s.batch IN (b.batch - 1, b.batch)
       RETURNING s.store, b.n
     ), gone AS (
-      DELETE FROM sg_records r USING unnest($7::int[], $8::bytea[]) e (n, key)
-      WHERE (r.store, r.head, r.digest) = ($1[e.n], ${headOf('key')}, ${digestOf('key')})
-        AND e.n = ANY (ARRAY(SELECT n FROM fence))
+      SELECT count(sg_remove($1[e.n], ${headOf('key')}, ${digestOf('key')}))
+      FROM unnest($7::int[], $8::bytea[]) e (n, key) WHERE e.n = ANY (ARRAY(SELECT n FROM fence))
     ), put AS (
       INSERT INTO sg_records SELECT $1[e.n], ${headOf('key')}, ${digestOf('key')}, ${tailOf('key')}, value
       FROM unnest($4::int[], $5::bytea[], $6::bytea[]) e (n, key, value)
       WHERE e.n = ANY (ARRAY(SELECT n FROM fence))
       ON CONFLICT (store, head, digest) DO UPDATE SET value = excluded.value
-    ) SELECT n::int FROM fence`,
+    ) SELECT n::int FROM fence, gone`,
 };
 
 const POSITION = 'coalesce(s.term, 0)::float8 AS term, coalesce(s.batch, 0)::float8 AS batch';
