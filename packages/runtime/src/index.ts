@@ -39,6 +39,8 @@ export {
   RUN_SWEEP_MS,
   runLimitsOf,
   UTILISATION_PERIOD_MS,
+  hasRoomForMail,
+  PUSH_BACKLOG_BYTES_MAX,
 } from './limits.ts';
 export { LinkDecoder, LinkEncoder, type LinkSide } from './link/link-codec.ts';
 export type { LinkLimits } from './link/link-limits.ts';

@@ -1,11 +1,11 @@
 import { createConnection } from 'node:net';
 import type { EncodedEntry, LogEntry } from '@stormglass/contract';
-import type { LinkFrame, LinkFrameOf } from '@stormglass/runtime';
+import { CausalKnowledge, type LinkFrame, type LinkFrameOf } from '@stormglass/runtime';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { SILENT_LOG } from '../log.ts';
 import { monotonicNs, systemClock } from '../system-ports.ts';
 import { turns } from '../turns.ts';
-import { BACKLOG_LENGTH_MAX } from './event-outbox.ts';
+import { BACKLOG_LENGTH_MAX, EventOutbox } from './event-outbox.ts';
 import { type Attachment, ServerHub } from './server-hub.ts';
 import { listenAt, makeSocketDirectory } from './socket-directory.ts';
 import { Link } from './link.ts';
@@ -43,6 +43,7 @@ async function newHub(): Promise<{
   worker: Attachment;
   logged: LogEntry[];
   frames: LinkFrame[];
+  farEnd: Promise<Link>;
 }> {
   const logged: LogEntry[] = [];
   const clock = systemClock(monotonicNs());
@@ -50,8 +51,9 @@ async function newHub(): Promise<{
   const directory = await makeSocketDirectory();
   const frames: LinkFrame[] = [];
   const listener = { closed: () => undefined, refused: () => undefined };
+  const { promise: farEnd, resolve } = Promise.withResolvers<Link>();
   const server = await listenAt(directory.socketPath('server'), (socket) => {
-    new Link(socket, { ...listener, received: (one) => frames.push(one) });
+    resolve(new Link(socket, { ...listener, received: (one) => frames.push(one) }));
   });
   const link = new Link(createConnection(directory.socketPath('server')), {
     ...listener,
@@ -62,7 +64,7 @@ async function newHub(): Promise<{
     server.close();
     await directory.remove();
   });
-  return { hub, worker: hub.attach('w1', 'w1.1', link, () => undefined), logged, frames };
+  return { hub, worker: hub.attach('w1', 'w1.1', link, () => undefined), logged, frames, farEnd };
 }
 
 test('events of a worker are logged as they are, a dictionary entry named __proto__ included', async () => {
@@ -112,4 +114,70 @@ test('the backlog of a worker counts what it has not read, and is nothing for ot
   expect([backlogBytes('cache/w2'), backlogBytes('gateway')]).toEqual([0, 0]);
   await vi.waitFor(() => expect(frames).toHaveLength(1), { timeout: 10_000 });
   await vi.waitFor(() => expect(backlogBytes('cache/w1')).toBe(0));
+});
+
+test('a relay gets what is for no role or worker here, also from a worker', async () => {
+  const { hub, frames, farEnd } = await newHub();
+  const message = { type: 'storage.forget', cache: 'any' } as const;
+  const arrived: string[] = [];
+  hub.relayWith({ sendOut: (to) => arrived.push(`out ${to}`) > 0, backlogBytes: () => 5 });
+  hub.transport.add({
+    address: 'storage/s1',
+    receive: () => arrived.push('s1'),
+    close: () => undefined,
+  });
+  hub.transport.send('cache/w1', message);
+  hub.transport.send('cache/w17', message);
+  for (const to of ['storage/s1', 'storage/s2', 'executor/w17/e1'])
+    (await farEnd).sendMessage(to, message);
+  await expect
+    .poll(() => arrived)
+    .toEqual(['out cache/w17', 's1', 'out storage/s2', 'out executor/w17/e1']);
+  await expect.poll(() => frames).toMatchObject([{ to: 'cache/w1' }]);
+  expect(hub.transport.backlogBytes('storage/s2')).toBe(5);
+});
+
+test('relayed mail is dropped while its worker does not read', async () => {
+  const { hub } = await newHub();
+  hub.relayWith({ sendOut: () => true, backlogBytes: () => 0 });
+  const mail = { request: 1, from: '', sender: '', recipient: '', sequence: 1, settled: 0 };
+  const message = 'x'.repeat(2 ** 20);
+  for (let count = 0; count < 100; count += 1)
+    hub.transport.send('executor/w1/e1', { type: 'executor.deliver', ...mail, message });
+  expect(hub.transport.dropped).toBeGreaterThan(30);
+  expect(hub.transport.backlogBytes('executor/w1/e1')).toBeLessThan(65 * 2 ** 20);
+});
+
+test('a step in event order waits for the events of a worker that this process knows of', async () => {
+  const { hub, logged, farEnd } = await newHub();
+  const before = Promise.withResolvers<number>();
+  const receive = (): void => hub.inEventOrder(() => before.resolve(logged.length));
+  hub.transport.add({ address: 'storage/s1', receive, close: () => undefined });
+  const message = { type: 'storage.forget', cache: 'any' } as const;
+  (await farEnd).send({
+    type: 'message',
+    to: 'storage/s1',
+    message,
+    causes: new Map([['w1.1', 1]]),
+  });
+  (await farEnd).send(frame(0, [joined('the cause')]));
+  expect(await before.promise).toBe(1);
+});
+
+test('[EXEC5] workers thin their traces while the joint log is behind', async () => {
+  const { hub, frames } = await newHub();
+  const outbox = new EventOutbox({
+    knowledge: new CausalKnowledge('w1.1'),
+    clock: { nowUs: () => 0, wallMs: () => 0 },
+    send: () => undefined,
+    atTurnEnd: () => undefined,
+  });
+  for (const isBehind of [true, false]) {
+    hub.setLogBehind(isBehind);
+    await expect.poll(() => frames).toHaveLength(1);
+    const { length, isLogBehind } = frames.pop() as LinkFrameOf<'events-ack'>;
+    outbox.onAcknowledged(length, isLogBehind);
+    expect(outbox.isListening('cache.read')).toBe(!isBehind);
+    expect(outbox.isListening('events.omitted')).toBe(true);
+  }
 });

@@ -10,9 +10,11 @@ import {
   CausalMerge,
   type Clock,
   type EventSink,
+  hasRoomForMail,
   Lane,
   type LinkFrame,
   type LinkFrameOf,
+  PUSH_BACKLOG_BYTES_MAX,
   type RoleMessage,
   SentCauses,
   SERVER_SOURCE,
@@ -57,6 +59,16 @@ export interface Attachment {
   /** Characters of the worker's events that have been processed, and that have been acknowledged. */
   processedLength: number;
   ackedLength: number;
+}
+
+/**
+ * Pushes and mail are held back from a worker that does not read. A sender on another machine cannot see
+ * that, so they are dropped here; renewals and retries make up for them.
+ */
+function hasRoom({ backlogBytes }: Link, message: RoleMessage): boolean {
+  if (message.type === 'executor.deliver') return hasRoomForMail(backlogBytes, message.message);
+  const isPush = message.type === 'cache.update' || message.type === 'cache.updates';
+  return !isPush || backlogBytes < PUSH_BACKLOG_BYTES_MAX;
 }
 
 export class ServerHub {
@@ -241,8 +253,10 @@ export class ServerHub {
 
   #sendOut(to: string, message: RoleMessage): boolean {
     const link = this.#linkTo(to);
-    link?.sendMessage(to, message);
-    return link !== undefined || (this.#relay?.sendOut(to, message) ?? false);
+    if (link === undefined) return this.#relay?.sendOut(to, message) ?? false;
+    if (this.#relay !== undefined && !hasRoom(link, message)) return false;
+    link.sendMessage(to, message);
+    return true;
   }
 
   #linkTo(address: string): Link | undefined {

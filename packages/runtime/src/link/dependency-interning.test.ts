@@ -54,3 +54,22 @@ test('after a failed send, all sets are sent again', () => {
     expect(setIn(decoder.decode(encoder.encode(getResult('c', set))))).toEqual(set);
   }
 });
+
+test('the writes of a commit cross between machines with one copy of their dependencies', () => {
+  const [encoder, decoder] = [new LinkEncoder('server'), new LinkDecoder('worker')];
+  const { found: capsule } = getResult('a', setOf(100)).message;
+  const writes = [
+    ['a', capsule],
+    ['b', capsule],
+  ];
+  const frames = [
+    { type: 'storage.commit', writes },
+    { type: 'storage.prepare', offers: [{ key: 'a', capsule }, { key: 'b' }] },
+    { type: 'storage.merge', writes },
+    { type: 'storage.scan-result', entries: writes },
+  ].map((message) => ({ type: 'message', to: 'storage/s1', message }));
+  const encoded = frames.map((frame) => encoder.encode(frame));
+  const text = JSON.stringify(encoded, (_, value) => (value instanceof Map ? [...value] : value));
+  expect(text.match(/"k99"/gu)).toHaveLength(1);
+  expect(encoded.map((wire) => decoder.decode(wire))).toEqual(frames);
+});

@@ -4,7 +4,7 @@
 import type { Capsule, Key } from '@stormglass/core';
 import type { RoleMessage } from '../protocol/role-message.ts';
 
-/** Maps the capsules in messages from storage or the scheduler to a cache. Other messages are unchanged. */
+/** Maps the capsules in messages to a cache, and to or from a storage node. Other messages are unchanged. */
 export function withEachCapsule(
   message: RoleMessage,
   change: (capsule: Capsule, key: Key) => Capsule,
@@ -19,7 +19,20 @@ export function withEachCapsule(
     case 'cache.update':
       return { ...message, capsule: change(message.capsule, message.key) };
     case 'cache.updates':
+    case 'storage.commit':
+    case 'storage.merge':
       return { ...message, writes: ofKeys(message.writes) };
+    case 'storage.prepare':
+      return {
+        ...message,
+        offers: message.offers.map((offer) =>
+          offer.capsule === undefined
+            ? offer
+            : { ...offer, capsule: change(offer.capsule, offer.key) },
+        ),
+      };
+    case 'storage.scan-result':
+      return { ...message, entries: ofKeys(message.entries) };
     case 'cache.registered':
       return message.newer.length === 0 ? message : { ...message, newer: ofKeys(message.newer) };
     case 'cache.finish':

@@ -1,0 +1,180 @@
+/**
+ * What crosses the links between machines: events, messages between functions, and large commits.
+ */
+import { once } from 'node:events';
+import { connect } from 'node:net';
+import { connect as connectTls } from 'node:tls';
+import { expect, test } from '@playwright/test';
+import * as sdk from '@stormglass/client';
+import { must } from '@stormglass/core';
+import { ApiDriver } from '../api-driver.ts';
+import { shareCluster } from '../cluster-fixture.ts';
+import type { StreamEvent } from '../raw-http.ts';
+import { RawStream } from '../raw-stream.ts';
+import type { ServerProcess } from '../server-process.ts';
+import { expectCausalOrder } from './causal-order.ts';
+
+const shared = shareCluster();
+
+const KEYS = 40;
+const WRITE = `export default async (prefix, count, value, cloud) => {
+  for (let at = 0; at < count; at += 1) await cloud.put(prefix + at, value)
+  return count
+}`;
+const SPREAD: sdk.DagBody = { nodes: [{ id: 'write', function: 'write' }] };
+const LISTEN = `export default async (key, cloud) => {
+  await cloud.put(key, cloud.id)
+  await cloud.flush()
+  for (;;) {
+    const { from, message } = await cloud.recv()
+    await cloud.send(from, message * 2)
+    if (message === 0) return 'over'
+  }
+}`;
+const TALK = `export default async (address, numbers, cloud) => {
+  try {
+    await Promise.all(numbers.map((number) => cloud.send(address, number)))
+  } catch (error) {
+    return error.code
+  }
+  const answers = []
+  while (answers.length < numbers.length) answers.push((await cloud.recv()).message)
+  return answers
+}`;
+
+/** The controller first. */
+async function machinesInOrder(): Promise<[ServerProcess, ServerProcess, ServerProcess]> {
+  const { cluster } = shared();
+  const controller = await cluster.controller();
+  const [second, third] = cluster.running.filter((machine) => machine !== controller);
+  return [controller, must(second, 'three run'), must(third, 'three run')];
+}
+
+/** Runs a DAG that writes keys of every running machine, and returns its id and its checked trace. */
+async function spread(api: ApiDriver, prefix: string) {
+  const { cluster } = shared();
+  const write = { prefix, count: KEYS, value: 1 };
+  const { invocation } = await api.invokeDag('spread', { write }, { consistency: 'causal' });
+  const events = await api.trace(invocation);
+  expectCausalOrder(events, SPREAD);
+  const placeOf = (kind: string): number => events.findIndex((event) => event.kind === kind);
+  const merges = events
+    .slice(placeOf('function.finished'), placeOf('invocation.finished'))
+    .filter(({ kind }) => kind === 'storage.merged');
+  expect(merges, 'every merge is between the ends of the function and of the run').toHaveLength(
+    KEYS,
+  );
+  const { storage } = await cluster.status();
+  const holders = merges.map((merge) => storage.find(({ id }) => id === merge['storage'])?.machine);
+  expect(new Set(holders).size).toBe(cluster.running.length);
+  return { invocation, events };
+}
+
+/** The workers that a new viewer sees running. */
+async function workersInImage({ url }: ServerProcess): Promise<readonly string[]> {
+  using stream = await RawStream.open(url);
+  stream.subscribe({ image: true });
+  await stream.until('an image', ({ frames }) => frames.some(({ type }) => type === 'image'));
+  const { view } = stream.frames.find(({ type }) => type === 'image') as unknown as {
+    view: { workers: Record<string, { id: string; status: string }> };
+  };
+  return Object.values(view.workers)
+    .flatMap(({ id, status }) => (status === 'running' ? id : []))
+    .toSorted();
+}
+
+const outlineOf = (events: readonly StreamEvent[]) => events.map(({ kind, key }) => [kind, key]);
+
+test('C10: somebody without the key is refused, and the cluster goes on @long', async () => {
+  const { cluster } = shared();
+  const before = await cluster.status();
+  expect(before.machines).toHaveLength(3);
+  for (const { address } of before.machines ?? []) {
+    const { hostname: host, port } = new URL(`tcp://${address}`);
+    const guessing = connectTls({
+      host,
+      port: Number(port),
+      pskCallback: () => ({ identity: 'stormglass', psk: Buffer.alloc(32) }),
+    });
+    await expect(once(guessing, 'secureConnect')).rejects.toThrow('alert');
+    await once(connect(Number(port), host).resume().end('hello\n'), 'close');
+  }
+  await cluster.api(1).putKey('after the stranger', 1);
+  expect((await cluster.status()).epoch).toBe(before.epoch);
+});
+
+test('a commit whose writes all depend on each other crosses the links @long', async () => {
+  const { cluster } = shared();
+  await cluster.api().putFunction('write', WRITE, { timeoutMs: 60_000 });
+  const large = { prefix: 'large:', count: 4_000, value: 7 };
+  await cluster.api(1).invokeFunction('write', large, { consistency: 'causal' });
+  expect((await cluster.api(2).key('large:3999')).value).toBe(7);
+});
+
+test('functions on two machines exchange messages, until one machine dies @long', async () => {
+  const [controller, second, third] = await machinesInOrder();
+  const [talker, listener] = [new ApiDriver(second.url), new ApiDriver(third.url)];
+  await talker.putFunction('listen', LISTEN, { timeoutMs: 60_000 });
+  await talker.putFunction('talk', TALK);
+  const listen = async (key: string) => {
+    const ended = listener.invokeFunction('listen', { key }).catch(() => undefined);
+    await expect.poll(() => talker.findKey(key)).toBeDefined();
+    return { ended, address: (await talker.key(key)).value };
+  };
+  const talk = async (address: unknown, numbers: readonly number[]) =>
+    (await talker.invokeFunction('talk', { address, numbers })).result;
+
+  const first = await listen('first');
+  expect(await talk(first.address, [3, 2, 1, 0])).toEqual([6, 4, 2, 0]);
+  expect((await first.ended)?.result).toBe('over');
+  expect(await talk(first.address, [1])).toBe('receiver-gone');
+
+  const next = await listen('next');
+  await third.killEverything();
+  expect(await talk(next.address, [1])).toBe('unavailable');
+  await shared().cluster.whenSettled();
+  const { workers } = await shared().cluster.status();
+  await expect
+    .poll(() => workersInImage(controller))
+    .toEqual(workers.map(({ id }) => id).toSorted());
+});
+
+test('C12: a run over all machines is one trace in causal order, also after the controller died @long', async () => {
+  const { cluster } = shared();
+  const [controller, second, third] = await machinesInOrder();
+  const api = new ApiDriver(second.url);
+  await api.putFunction('write', WRITE);
+  await api.putDag('spread', SPREAD);
+  const { link } = await sdk.unwrap(sdk.createInvitation(api.client, { role: 'follow' }));
+  const signedIn = await api.http.send('POST', '/api/v1/sign-in', { secret: link, name: 'Tern' });
+  const cookie = signedIn.headers.get('set-cookie')?.split(';')[0] ?? '';
+  const at = { lesson: { id: 'a-cache-hit', step: 2 } };
+  await sdk.unwrap(sdk.putLead(api.client, at));
+
+  using stream = await RawStream.open(third.url);
+  stream.subscribe({ since: stream.helloSeq });
+  const before = await spread(api, 'before:');
+  const isOfRun = ({ invocation }: StreamEvent): boolean => invocation === before.invocation;
+  await stream.until(
+    'the run',
+    ({ events }) => events.filter(isOfRun).length >= before.events.length,
+  );
+  expect(stream.events.filter(isOfRun).slice(0, before.events.length)).toEqual(before.events);
+  // A pin is answered when the store has it, and the blocks before it.
+  await sdk.unwrap(sdk.pinInvocation(api.client, before.invocation, true));
+
+  await controller.killEverything();
+  const write = { prefix: 'gap:', count: 0, value: 1 };
+  const inTheGap = await api.invokeDag('spread', { write });
+  await cluster.whenSettled();
+
+  await spread(api, 'after:');
+  expectCausalOrder(await api.trace(inTheGap.invocation), SPREAD);
+  const kept = await new ApiDriver(third.url).trace(before.invocation);
+  expect(outlineOf(kept).slice(0, before.events.length)).toEqual(outlineOf(before.events));
+  const { workers } = await cluster.status();
+  await expect.poll(() => workersInImage(third)).toEqual(workers.map(({ id }) => id).toSorted());
+  const asTern = (path: string) => api.http.send('GET', `/api/v1${path}`, undefined, { cookie });
+  expect((await asTern('/me')).body).toMatchObject({ name: 'Tern' });
+  expect((await asTern('/lead')).body).toMatchObject({ at });
+});
