@@ -145,11 +145,6 @@ test('C12: a run over all machines is one trace in causal order, also after the 
   const api = new ApiDriver(second.url);
   await api.putFunction('write', WRITE);
   await api.putDag('spread', SPREAD);
-  const { link } = await sdk.unwrap(sdk.createInvitation(api.client, { role: 'follow' }));
-  const signedIn = await api.http.send('POST', '/api/v1/sign-in', { secret: link, name: 'Tern' });
-  const cookie = signedIn.headers.get('set-cookie')?.split(';')[0] ?? '';
-  const at = { lesson: { id: 'a-cache-hit', step: 2 } };
-  await sdk.unwrap(sdk.putLead(api.client, at));
 
   using stream = await RawStream.open(third.url);
   stream.subscribe({ since: stream.helloSeq });
@@ -174,7 +169,4 @@ test('C12: a run over all machines is one trace in causal order, also after the 
   expect(outlineOf(kept).slice(0, before.events.length)).toEqual(outlineOf(before.events));
   const { workers } = await cluster.status();
   await expect.poll(() => workersInImage(third)).toEqual(workers.map(({ id }) => id).toSorted());
-  const asTern = (path: string) => api.http.send('GET', `/api/v1${path}`, undefined, { cookie });
-  expect((await asTern('/me')).body).toMatchObject({ name: 'Tern' });
-  expect((await asTern('/lead')).body).toMatchObject({ at });
 });

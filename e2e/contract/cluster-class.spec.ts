@@ -1,0 +1,29 @@
+/**
+ * Sign-ins and the class belong to the controller, and outlive it.
+ */
+import { expect, test } from '@playwright/test';
+import * as sdk from '@stormglass/client';
+import { shareCluster } from '../cluster-fixture.ts';
+
+const token = 'the-token-of-this-class';
+const shared = shareCluster({ machines: 2, env: { STORMGLASS_TOKEN: token, LEASE_MS: '2000' } });
+
+test('C12: a cookie and the class go on after the controller died @long', async () => {
+  const { cluster } = shared();
+  const controller = await cluster.controller();
+  const { url, http } = cluster.api(cluster.machine(0) === controller ? 1 : 0);
+  const owner = sdk.createClient({ url, token });
+  const { link } = await sdk.unwrap(sdk.createInvitation(owner, { role: 'follow' }));
+  const signedIn = await http.send('POST', '/api/v1/sign-in', { secret: link, name: 'Tern' });
+  const cookie = signedIn.headers.get('set-cookie')?.split(';')[0] ?? '';
+  const at = { lesson: { id: 'a-cache-hit', step: 2 } };
+  await sdk.unwrap(sdk.putLead(owner, at));
+
+  await controller.killEverything();
+  await cluster.whenSettled();
+
+  const asTern = (path: string) => http.send('GET', `/api/v1${path}`, undefined, { cookie });
+  expect((await asTern('/me')).body).toMatchObject({ name: 'Tern', role: 'follow' });
+  expect((await asTern('/lead')).body).toMatchObject({ at });
+  expect((await http.get('/api/v1/lead')).status).toBe(401);
+});
