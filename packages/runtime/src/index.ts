@@ -161,7 +161,7 @@ export {
   storeKeyOf,
   USER_PREFIX,
 } from './storage/records/store-key.ts';
-export type { StoredCapsule } from './storage/records/stored-capsule.ts';
+export { parseStoredCapsule, type StoredCapsule } from './storage/records/stored-capsule.ts';
 export { collectionText, isLargeCollection } from './turns/collection-texts.ts';
 export { runsOf } from './turns/pieces.ts';
 export { Lane, TurnQueue } from './turns/turn-queue.ts';

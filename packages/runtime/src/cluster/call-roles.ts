@@ -48,6 +48,7 @@ export class CallRoles {
       machine: self.id,
       clusterStart: generation,
       attemptTimeoutMs: machine.attemptTimeoutMs,
+      writesPerPartMax: machine.tuning?.writesPerPartMax,
       onDrained: machine.onDrained,
       pool: machine.pool,
       onOvertime: machine.onOvertime,

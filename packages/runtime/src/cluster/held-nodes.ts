@@ -128,6 +128,7 @@ export class HeldNodes {
       backlogBytes: (to) => ports.transport.backlogBytes?.(to) ?? 0,
     };
     const node = createStorageNode(machine, {
+      ...machine.tuning,
       id,
       incarnation: term,
       ports: { ...ports, transport },

@@ -14,6 +14,7 @@ import type { Store } from '../ports/store.ts';
 import type { Address, Role } from '../ports/transport.ts';
 import type { RoleMessage } from '../protocol/role-message.ts';
 import type { HashRing } from '../storage/hash-ring.ts';
+import type { StorageNodeOptions } from '../storage/storage-node.ts';
 import type { ServerRolesOptions } from './server-roles.ts';
 
 /** What the machine that starts a generation gives to all that join it. */
@@ -41,6 +42,8 @@ export interface MachineOptions extends Pick<
   readonly engine: Engine;
   readonly meter?: EngineMeter | undefined;
   readonly network: MachineNetwork;
+  /** For the simulator, whose few keys must reach the code for many. */
+  readonly tuning?: Pick<StorageNodeOptions, 'pace' | 'writesPerPartMax'> | undefined;
   readonly address: string;
   readonly release: string;
   readonly settings: ClusterSettings;

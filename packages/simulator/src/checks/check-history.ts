@@ -7,6 +7,7 @@ import { versionText } from '@stormglass/core';
 import type { SimHistory } from '../history/history.ts';
 import type { Scenario } from '../schedule/scenario.ts';
 import { checkCacheReads } from './check-cache-reads.ts';
+import { checkClientReads } from './check-client-reads.ts';
 import { recordedHistory } from './recorded-history.ts';
 import { keyOfName } from './starts-in-history.ts';
 import type { Violation } from './violation.ts';
@@ -23,6 +24,7 @@ export const findViolations = (history: SimHistory, scenario: Scenario): readonl
     showVersion: (version) => versionText(Object.fromEntries(version)),
   }).map(({ class: kind, key, sentence }) => ({ kind, key: key && keyOfName(key), sentence })),
   ...checkCacheReads(history, scenario),
+  ...checkClientReads(history),
 ];
 
 /** Every request must be answered unless the server died meanwhile. */

@@ -31,6 +31,8 @@ function checkCounter(history: SimHistory, scenario: Scenario): readonly string[
   for (const entry of history) {
     if (entry.kind !== 'answer') continue;
     const step = stepOfTry(entry.invocation);
+    // A full engine cannot record the failure, so an earlier try that still runs may yet take effect.
+    if (entry.failure === 'storage-full' && entry.invocation !== step) continue;
     answered.set(step, entry.failure === undefined || answered.get(step) === true);
   }
   let possible = new Set([0]);

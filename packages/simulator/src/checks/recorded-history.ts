@@ -94,7 +94,9 @@ function recordStart(
     found: capsule === 'absent' ? [] : writes.find(key, capsule),
   }));
   const show = (key: Key, capsule: CapsuleOrAbsent, reader?: string): Shown =>
-    shown(capsule, (register) => deletes.standing(key, register, writes.nameOf, reader));
+    shown(capsule, (register) =>
+      deletes.standing(key, register, (write) => writes.nameOf(write, key), reader),
+    );
   for (const entry of entries) {
     switch (entry.kind) {
       case 'get-result': {

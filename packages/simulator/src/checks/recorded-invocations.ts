@@ -6,6 +6,7 @@ import type { InvocationId } from '@stormglass/core';
 import type { AttemptEntry, SimHistory } from '../history/history.ts';
 import { type Scenario, dagEdges } from '../schedule/scenario.ts';
 import { stepOfTry } from '../schedule/tries.ts';
+import { lostAttemptsIn } from './lost-attempts.ts';
 
 /** All invocations of the scenario's clients, answered or not, and those started by `steer`. */
 export function invocationsOf(history: SimHistory, scenario: Scenario): readonly Invocation[] {
@@ -26,6 +27,7 @@ export function invocationsOf(history: SimHistory, scenario: Scenario): readonly
     }
   }
   const tries = triesIn(history);
+  const lost = scenario.machines === undefined ? undefined : lostAttemptsIn(history);
   const excused = new Set(
     history.filter((entry) => entry.kind === 'unanswered').map(({ invocation }) => invocation),
   );
@@ -48,7 +50,7 @@ export function invocationsOf(history: SimHistory, scenario: Scenario): readonly
           continues,
           edges: edgesOf(scenario, step.dag),
           // One try takes effect, and the answer names it.
-          attempts: attemptsOf(starts.get(id) ?? [], hasLost ? 'none' : received[0]),
+          attempts: attemptsOf(starts.get(id) ?? [], hasLost ? 'none' : received[0], lost),
           // A client that timed out or lost the server is owed no answer.
           asked: received.length === 0 && (isAnswered || excused.has(id)) ? 0 : 1,
           answers: received,
@@ -94,13 +96,15 @@ function triesIn(history: SimHistory): ReadonlyMap<InvocationId, ReadonlySet<Inv
 function attemptsOf(
   starts: readonly AttemptEntry[],
   answer: { readonly status: 'ok' | 'failed'; readonly attempt: number } | 'none' | undefined,
+  lost?: ReadonlySet<string>,
 ): readonly Attempt[] {
   const last = starts.at(-1)?.attempt;
-  return starts.map(({ attempt: number }) => {
+  return starts.map(({ invocation, attempt: number }) => {
     if (answer === 'none') return { number, status: 'abandoned' };
     const isCommitted = answer?.status === 'ok' && answer.attempt === number;
     // Without an answer, only the last attempt may have committed.
-    const isOpen = answer === undefined && number === last;
+    const isOpen =
+      answer === undefined && number === last && lost?.has(`${invocation}.${number}`) !== true;
     return { number, status: isCommitted ? 'committed' : isOpen ? 'unknown' : 'abandoned' };
   });
 }

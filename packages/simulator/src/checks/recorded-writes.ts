@@ -40,10 +40,10 @@ export class RecordedWrites {
   }
 
   /** A unique name. A recovered write counts as a new write made at the start. */
-  readonly nameOf = (write: RegisterWrite): string => {
+  readonly nameOf = (write: RegisterWrite, key: Key = ''): string => {
     const known = this.#names.get(write);
     if (known !== undefined) return known;
-    const plain = plainNameOf(write);
+    const plain = plainNameOf(write, key);
     const name = this.#found.has(plain) ? `${plain}, found at start ${this.#start}` : plain;
     this.#names.set(write, name);
     return name;
@@ -62,8 +62,8 @@ export class RecordedWrites {
     const note = (write: RecordedWrite): RecordedWrite => this.#deletes.note(key, written, write);
     if (part.kind === 'register') {
       return part.writes.map((write) => {
-        this.#found.add(plainNameOf(write));
-        this.#dots.add(this.nameOf(write));
+        this.#found.add(plainNameOf(write, key));
+        this.#dots.add(this.nameOf(write, key));
         const alone = { ...write, context: EMPTY_CLOCK, dependencies: NO_DEPENDENCIES };
         return note(this.#registerWrite(key, alone));
       });
@@ -89,9 +89,9 @@ export class RecordedWrites {
     const register = partOf(capsule, 'register');
     if (operation !== 'merge' && register?.kind === 'register') {
       // There is no new write if it lost to an earlier write of the same session.
-      const made = register.writes.find((one) => !this.#dots.has(this.nameOf(one)));
+      const made = register.writes.find((one) => !this.#dots.has(this.nameOf(one, key)));
       if (made !== undefined) {
-        this.#dots.add(this.nameOf(made));
+        this.#dots.add(this.nameOf(made, key));
         const recorded = { ...this.#registerWrite(key, made), text: textOf(write), atUs };
         return this.#deletes.note(key, { attempt, capsule, part: register }, recorded);
       }
@@ -126,7 +126,14 @@ export class RecordedWrites {
     const effect: Effect = value === null ? { kind: 'delete' } : { kind: 'put' };
     const rank = { time: timestamp, writer };
     const text = value ?? undefined;
-    const common = { kind: 'write', key, value: this.nameOf(made), text, effect, rank } as const;
+    const common = {
+      kind: 'write',
+      key,
+      value: this.nameOf(made, key),
+      text,
+      effect,
+      rank,
+    } as const;
     if (counter !== undefined) {
       return { ...common, dot: { writer, count: counter }, context, dependencies };
     }
@@ -155,9 +162,9 @@ export class RecordedWrites {
   }
 }
 
-/** An LWW write is named by its stamp, others by their dot. */
-const plainNameOf = ({ writer, counter, timestamp, value }: RegisterWrite): string =>
-  `${value ?? 'deletion'} of ${counter === undefined ? `${writer} at ${timestamp}` : `${writer} ${counter}`}`;
+/** An LWW write is named by its stamp, others by their dot. On machines a writer's stamps differ only within a key. */
+const plainNameOf = ({ writer, counter, timestamp, value }: RegisterWrite, key: Key): string =>
+  `${value ?? (counter === undefined ? `deletion at ${key}` : 'deletion')} of ${counter === undefined ? `${writer} at ${timestamp}` : `${writer} ${counter}`}`;
 
 /** The JSON text of a put. */
 const textOf = (write: WriteResultEntry['write']): string | undefined =>

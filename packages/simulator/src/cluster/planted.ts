@@ -2,7 +2,15 @@
  * The hooks for planting a defect: replaced protocol decisions, and wrappers around roles and ports.
  */
 import type { ProtocolStrategies } from '@stormglass/core';
-import type { FunctionHost, Ports, RoleMessage, Store } from '@stormglass/runtime';
+import type {
+  Engine,
+  FunctionHost,
+  Machine,
+  MachineOptions,
+  Ports,
+  RoleMessage,
+  Store,
+} from '@stormglass/runtime';
 
 /** Intercepts a role's incoming and outgoing messages. */
 export interface Interceptor {
@@ -19,6 +27,12 @@ export interface Planted {
   readonly interceptStorage?: ((ports: Ports) => Interceptor) | undefined;
   /** Wraps the store of each storage node that starts. */
   readonly store?: ((store: Store) => Store) | undefined;
+  /** With machines: wraps the engine itself, behind the network. */
+  readonly engine?: ((engine: Engine) => Engine) | undefined;
+  /** With machines: creates each one, with wrapped ports or inside a wrapper. */
+  readonly machine?:
+    | ((options: MachineOptions, create: (options: MachineOptions) => Machine) => Machine)
+    | undefined;
 }
 
 /** Creates the hooks. Called once per run, since some have state. */

@@ -8,6 +8,7 @@ import {
   Executor,
   executorAddress,
   type RoleMessage,
+  type WorkerSetup,
 } from '@stormglass/runtime';
 import type { ScenarioWorker } from '../schedule/scenario.ts';
 import type { Script } from '../world/script.ts';
@@ -23,7 +24,14 @@ export class SimWorker {
   readonly #executors: readonly Executor[];
   readonly #deps: SimEnvironment;
 
-  constructor(deps: SimEnvironment, worker: ScenarioWorker, incarnation: number, family: number) {
+  /** @param place only on a machine with an engine */
+  constructor(
+    deps: SimEnvironment,
+    worker: ScenarioWorker,
+    incarnation: number,
+    family: number,
+    place?: Pick<WorkerSetup, 'machine' | 'era'>,
+  ) {
     const { id } = worker;
     const { ring, planted } = deps;
     this.#deps = deps;
@@ -31,6 +39,7 @@ export class SimWorker {
     this.lifetime = new SimLifetime(id);
     this.incarnation = incarnation;
     this.cache = new Cache({
+      ...place,
       worker: id,
       incarnation,
       family,

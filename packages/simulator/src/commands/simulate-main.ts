@@ -5,7 +5,7 @@
  * what happens in one schedule.
  */
 import { type ConsistencyLevel, must } from '@stormglass/core';
-import { drawScenario } from '../workload/workload.ts';
+import { drawSweptScenario } from '../workload/machines-workload.ts';
 import { ProgressLine } from './simulate/progress-line.ts';
 import { printTrace, shrinkAndReport } from './simulate/schedule-reports.ts';
 import { sweepOptionsFrom, type SweepOptions } from './simulate/sweep-options.ts';
@@ -35,13 +35,16 @@ async function sweepLevel(
   );
   line.clear();
   for (const broken of tally.broken.slice(0, SHOWN_SEEDS_MAX)) {
-    process.stdout.write(brokenSeedText(level, broken));
+    process.stdout.write(brokenSeedText(level, broken, options.machines));
   }
   process.stdout.write(levelSummary(level, tally, secondsSince()));
   const [first] = tally.broken;
   if (options.isShrunk && first !== undefined) {
     const seed = `${first.seed}`;
-    await shrinkAndReport(`${level}-${seed}`, { seed, scenario: drawScenario(seed, level) });
+    await shrinkAndReport(`${level}-${seed}`, {
+      seed,
+      scenario: drawSweptScenario(seed, level, options.machines),
+    });
   }
   return tally.broken.length === 0;
 }
@@ -61,7 +64,7 @@ function run(options: SweepOptions): Promise<boolean> {
   const { tracedSeed: seed, levels } = options;
   if (seed === undefined) return sweep(options);
   const level = must(levels[0], 'there is a level');
-  return printTrace({ seed, scenario: drawScenario(seed, level) });
+  return printTrace({ seed, scenario: drawSweptScenario(seed, level, options.machines) });
 }
 
 const options = sweepOptionsFrom(process.argv.slice(2));

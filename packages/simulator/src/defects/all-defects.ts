@@ -2,6 +2,7 @@
  * Every defect that the simulation has to find.
  */
 import type { Defect } from './defect.ts';
+import { machineDefects } from './machine-defects.ts';
 import { putDefects } from './put-defects.ts';
 import { readDefects } from './read-defects.ts';
 import { sessionDefects } from './session-defects.ts';
@@ -16,4 +17,5 @@ export const allDefects: readonly Defect[] = [
   ...startDefects,
   ...valueDefects,
   ...putDefects,
+  ...machineDefects,
 ];

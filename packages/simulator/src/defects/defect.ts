@@ -19,6 +19,8 @@ export interface Defect {
   /** A level whose promise it breaks. */
   readonly level: ConsistencyLevel;
   readonly plant: Plant;
+  /** Whether only schedules with several machines can show it. */
+  readonly hasMachines?: boolean | undefined;
   /** Whether finding it takes more schedules than the test suite runs. */
   readonly isRare?: boolean | undefined;
 }

@@ -3,8 +3,9 @@
  */
 import { isSameClass, type Violation } from '../checks/violation.ts';
 import { violationsOf } from '../run/run-schedule.ts';
-import type { SeededSchedule } from '../schedule/scenario.ts';
+import type { Scenario, SeededSchedule } from '../schedule/scenario.ts';
 import { shrinkSchedule, type ShrunkSchedule } from '../shrink/shrink-schedule.ts';
+import { drawMachinesScenario } from '../workload/machines-workload.ts';
 import { drawScenario } from '../workload/workload.ts';
 import type { Defect } from './defect.ts';
 
@@ -19,6 +20,9 @@ export interface Found {
   /** The schedule's first violation. */
   readonly violation: Violation;
 }
+
+const scenarioFor = ({ level, hasMachines }: Defect, seed: string): Scenario =>
+  hasMachines === true ? drawMachinesScenario(seed, level) : drawScenario(seed, level);
 
 /**
  * The violations that occur with the defect but not without it. Schema checks are off: they change no
@@ -42,7 +46,7 @@ export async function searchForDefect(
 ): Promise<SearchResult> {
   for (let schedules = 1; schedules <= schedulesMax; schedules += 1) {
     const seed = `${schedules}`;
-    const schedule = { seed, scenario: drawScenario(seed, defect.level) };
+    const schedule = { seed, scenario: scenarioFor(defect, seed) };
     const [violation] = await brokenByDefect(defect, schedule);
     if (violation !== undefined) return { schedules, found: { seed, violation } };
     onSchedule(schedules);
@@ -52,6 +56,6 @@ export async function searchForDefect(
 
 export const shrinkFound = (defect: Defect, { seed, violation }: Found): Promise<ShrunkSchedule> =>
   shrinkSchedule(
-    { seed, scenario: drawScenario(seed, defect.level) },
+    { seed, scenario: scenarioFor(defect, seed) },
     { violation, violationsOf: (schedule) => brokenByDefect(defect, schedule) },
   );

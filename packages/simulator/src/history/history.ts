@@ -116,6 +116,8 @@ export interface UnansweredEntry {
 export interface GetEntry {
   readonly kind: 'get' | 'final';
   readonly atUs: number;
+  /** When the client asked; recorded only with several machines. */
+  readonly sinceUs?: number;
   readonly client: number;
   readonly key: Key;
   readonly version: VersionVector;
@@ -178,6 +180,14 @@ export interface SentEntry {
   readonly capsule: Capsule;
 }
 
+/** With machines: the engine has taken this value. */
+export interface StoredEntry {
+  readonly kind: 'stored';
+  readonly atUs: number;
+  readonly key: Key;
+  readonly capsule: Capsule;
+}
+
 /** The state of a key in one place at rest. */
 export interface HeldEntry {
   readonly kind: 'held';
@@ -222,6 +232,7 @@ export type HistoryEntry =
   | WriteResultEntry
   | FlushEntry
   | SentEntry
+  | StoredEntry
   | HeldEntry
   | FaultEntry
   | StartEntry;
@@ -233,6 +244,7 @@ const repeating: ReadonlySet<HistoryEntry['kind']> = new Set([
   'get-result',
   'write-result',
   'sent',
+  'stored',
   'held',
   'start',
 ]);

@@ -3,8 +3,16 @@
  * do not depend on the system's own events.
  */
 import { type Key, ordersAcrossKeys, withDependencies, withoutKey } from '@stormglass/core';
-import { CLIENT, type MessageOf, type RoleMessage } from '@stormglass/runtime';
-import type { Address } from '@stormglass/runtime';
+import {
+  type Address,
+  CLIENT,
+  type CloudReply,
+  type CloudRequest,
+  type FunctionCall,
+  type MessageOf,
+  parseAddress,
+  type RoleMessage,
+} from '@stormglass/runtime';
 import type { HistoryEntry } from './history.ts';
 
 type CacheRequest = MessageOf<'cache.get'> | MessageOf<'cache.write'>;
@@ -34,7 +42,8 @@ export class MessageRecorder {
         this.#onWriteResult(this.#take(to, message.request), message);
         break;
       case 'storage.merge':
-        if (message.from === CLIENT && message.keyspace === 'user') this.#onSent(message.writes);
+        if (parseAddress(message.from).role === CLIENT && message.keyspace === 'user')
+          this.#onSent(message.writes);
         break;
       case 'scheduler.flush':
       case 'executor.flushed': {
@@ -116,5 +125,29 @@ export class MessageRecorder {
     for (const [key, capsule] of writes) {
       this.#record({ kind: 'sent', atUs: this.#nowUs(), key: key satisfies Key, capsule });
     }
+  }
+}
+
+/** Records the arguments and values that user code receives. */
+export const observerOf = (record: (entry: HistoryEntry) => void, nowUs: () => number) => ({
+  called: ({ id: call, definition, arguments: values }: FunctionCall): void =>
+    record({ kind: 'called', atUs: nowUs(), call, function: definition.name, values }),
+  replied: (call: string, request: CloudRequest, reply: CloudReply): void => {
+    if (reply.status !== 'values') return;
+    const { values } = reply;
+    const keys = keysOf(request);
+    record({ kind: 'seen', atUs: nowUs(), call, operation: request.type, keys, values });
+  },
+});
+
+/** Which keys a function asks for. */
+function keysOf(request: CloudRequest): readonly Key[] {
+  switch (request.type) {
+    case 'get':
+      return request.keys;
+    case 'siblings':
+      return [request.key];
+    default:
+      return [];
   }
 }

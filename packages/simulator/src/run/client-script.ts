@@ -2,7 +2,14 @@
  * Runs the scenario's client steps against the gateway and records the results.
  */
 import { toVersionVector } from '@stormglass/contract';
-import { assert, type InvocationId, type Key, valueOf, versionOf } from '@stormglass/core';
+import {
+  assert,
+  type Capsule,
+  type InvocationId,
+  type Key,
+  valueOf,
+  versionOf,
+} from '@stormglass/core';
 import {
   type Argument,
   type ArgumentMap,
@@ -19,9 +26,34 @@ import { tryOf } from '../schedule/tries.ts';
 import type { EventQueue } from '../world/event-queue.ts';
 import type { SimEventLog } from '../world/sim-event-sink.ts';
 
+/** Who asks, and for what. */
+export interface RequestSubject {
+  readonly client: number;
+  readonly invocation?: InvocationId;
+  readonly key?: Key;
+}
+
+export type ClientGateway = Pick<
+  Gateway,
+  'register' | 'get' | 'put' | 'delete' | 'invoke' | 'invokeOnce'
+>;
+
+/** What clients need of a cluster, with or without machines. */
+export interface ClientCluster extends Pick<SimCluster, 'leftovers' | 'probeCache'> {
+  readonly crashWorker: (worker: string, restartAfterMs: number) => void;
+  readonly crashStorage: (storage: string, restartAfterMs: number) => void;
+  /** Resolves when a server is up. `lost` resolves when the client can expect no answer from it any more. */
+  readonly connect: (
+    subject?: RequestSubject,
+  ) => Promise<{ readonly client: ClientGateway; readonly lost: Promise<'lost'> }>;
+  /** The user keys in the engine, if there is one. */
+  readonly inEngine?: () => Promise<ReadonlyMap<Key, Capsule>>;
+  readonly network: Pick<SimCluster['network'], 'hold' | 'cut' | 'heal'>;
+}
+
 export interface ClientScriptsOptions {
   readonly queue: EventQueue;
-  readonly cluster: SimCluster;
+  readonly cluster: ClientCluster;
   readonly log: SimEventLog;
   readonly scenario: Scenario;
   /** The history so far. */
@@ -39,6 +71,7 @@ const isUnanswered = (answer: unknown): answer is typeof UNANSWERED => answer ==
 
 export class ClientScripts {
   readonly #options: ClientScriptsOptions;
+  #startedUs = 0;
 
   constructor(options: ClientScriptsOptions) {
     this.#options = options;
@@ -66,17 +99,20 @@ export class ClientScripts {
 
   /** Resolves when every client has done its last step. */
   async runAll(): Promise<void> {
-    const { scenario } = this.#options;
+    const { scenario, queue } = this.#options;
+    this.#startedUs = queue.nowUs;
     await Promise.all(scenario.clients.map((steps, client) => this.#runClient(client, steps)));
   }
 
   async read(kind: GetEntry['kind'], client: number, key: Key): Promise<void> {
-    const { queue, record } = this.#options;
+    const { queue, record, scenario } = this.#options;
+    const sinceUs = queue.nowUs;
     const capsule = await this.#request({ client, key }, (role) => role.get(key));
     if (isUnanswered(capsule)) return;
     record({
       kind,
       atUs: queue.nowUs,
+      ...(scenario.machines && { sinceUs }),
       client,
       key,
       version: capsule === undefined ? {} : toVersionVector(versionOf(capsule)),
@@ -92,8 +128,11 @@ export class ClientScripts {
     const { cluster, queue, record } = this.#options;
     const leftovers = cluster.leftovers();
     for (const leftover of leftovers) record({ kind: 'leftover', atUs: queue.nowUs, ...leftover });
+    const inEngine = cluster.inEngine && (await cluster.inEngine());
     for (const key of keys) {
       await this.read('final', 0, key);
+      const capsule = inEngine && (inEngine.get(key) ?? 'absent');
+      if (capsule) record({ kind: 'held', atUs: queue.nowUs, place: 'the engine', key, capsule });
       for (const { worker } of leftovers) {
         const served = await cluster.probeCache(worker, key);
         const version = served === 'absent' ? {} : toVersionVector(versionOf(served));
@@ -105,6 +144,10 @@ export class ClientScripts {
 
   wait(durationMs: number): Promise<void> {
     return this.#options.queue.wait(durationMs);
+  }
+
+  #playedMs(): number {
+    return (this.#options.queue.nowUs - this.#startedUs) / 1000;
   }
 
   async #runClient(client: number, steps: readonly ClientStep[]): Promise<void> {
@@ -161,11 +204,11 @@ export class ClientScripts {
 
   /** Sends a request once a server is up. Resolves with `UNANSWERED` if the server dies or stays silent. */
   async #request<Result>(
-    subject: { readonly client: number; readonly invocation?: InvocationId; readonly key?: Key },
-    send: (client: Gateway) => Promise<Result>,
+    subject: RequestSubject,
+    send: (client: ClientGateway) => Promise<Result>,
   ): Promise<Result | typeof UNANSWERED> {
     const { cluster, queue, record } = this.#options;
-    const { client, lost } = await cluster.connect();
+    const { client, lost } = await cluster.connect(subject);
     const silence = Promise.withResolvers<'silence'>();
     const cancel = queue.after(CLIENT_TIMEOUT_MS * 1000, () => {
       queue.notePromise();
@@ -197,7 +240,7 @@ export class ClientScripts {
         await this.read('get', client, step.key);
         break;
       case 'wait':
-        await this.wait(step.durationMs);
+        await this.wait(step.durationMs - (step.isFromStart === true ? this.#playedMs() : 0));
         break;
       case 'await-event':
         await this.#awaitEvent(step);
@@ -223,7 +266,7 @@ export class ClientScripts {
   async #write(
     client: number,
     key: Key,
-    write: (role: Gateway) => ReturnType<Gateway['write']>,
+    write: (role: ClientGateway) => ReturnType<Gateway['write']>,
   ): Promise<void> {
     const { queue, record } = this.#options;
     const written = await this.#request({ client, key }, write);
@@ -252,7 +295,7 @@ export class ClientScripts {
 }
 
 async function invokeAs(
-  role: Gateway,
+  role: ClientGateway,
   request: {
     readonly invocation: InvocationId;
     readonly step: InvokeStep;

@@ -4,6 +4,7 @@
 import { violationsIn } from '../checks/check-workload.ts';
 import type { Violation } from '../checks/violation.ts';
 import type { SeededSchedule } from '../schedule/scenario.ts';
+import { runMachines } from './run-machines.ts';
 import { runSimulation, type Simulation, type SimulationOptions } from './run-simulation.ts';
 
 export interface ScheduleRun {
@@ -22,11 +23,12 @@ export async function runSchedule(
   { seed, scenario }: SeededSchedule,
   options: ScheduleOptions = {},
 ): Promise<ScheduleRun> {
+  const run = scenario.machines === undefined ? runSimulation : runMachines;
   try {
-    const simulation = await runSimulation(seed, scenario, options);
+    const simulation = await run(seed, scenario, options);
     const violations = violationsIn(simulation.history, scenario);
     if (options.isTwice !== true) return { simulation, violations };
-    const again = await runSimulation(seed, scenario, options);
+    const again = await run(seed, scenario, options);
     if (again.hash === simulation.hash) return { simulation, violations };
     const sentence = `Two runs differ: ${simulation.hash} and ${again.hash}`;
     return { simulation, violations: [...violations, { kind: 'two-histories', sentence }] };

@@ -11,7 +11,6 @@ import {
   diskCodecs,
   type RoleMessage,
   RUN_SWEEP_MS,
-  type CloudRequest,
   type Ownership,
 } from '@stormglass/runtime';
 import type { Plant, Planted } from '../cluster/planted.ts';
@@ -24,7 +23,7 @@ import {
   type SimHistory,
   type HistoryEntry,
 } from '../history/history.ts';
-import { MessageRecorder } from '../history/message-recorder.ts';
+import { MessageRecorder, observerOf } from '../history/message-recorder.ts';
 import type { Scenario } from '../schedule/scenario.ts';
 import type { Tracer } from '../trace/trace-step.ts';
 import { drive } from '../world/drive.ts';
@@ -33,7 +32,7 @@ import { FaultCounter, type FaultKind } from '../world/fault-counter.ts';
 import { seededRandom } from '../world/seeded-random.ts';
 import { SimEventLog } from '../world/sim-event-sink.ts';
 import { StrictLinks } from '../world/strict-links.ts';
-import { ClientScripts } from './client-script.ts';
+import { type ClientCluster, ClientScripts } from './client-script.ts';
 import { FaultDriver } from './fault-driver.ts';
 
 export interface Simulation {
@@ -97,13 +96,49 @@ const RUNS_OVER_MS = INVOCATION_TIMEOUT_MS_DEFAULT + 2 * RUN_SWEEP_MS;
 /** The polling interval while waiting for crashed machines to restart. */
 const RESTART_POLL_MS = 10;
 
-export async function runSimulation(
+/** What a run records into, and what its cluster is built from. */
+export interface Recording {
+  readonly queue: EventQueue;
+  readonly log: SimEventLog;
+  readonly record: (entry: HistoryEntry) => void;
+  readonly planted: Planted;
+  readonly faults: FaultCounter;
+}
+
+/** A cluster with its faults. */
+export interface PlayedCluster {
+  readonly cluster: ClientCluster;
+  /** Sets up, lets the clients play, and heals. */
+  readonly play: (scripts: ClientScripts) => Promise<void>;
+  /** Whether a push may have been lost, or its subscribers forgotten. */
+  readonly mayLose: boolean;
+}
+
+/** For a scenario without `machines`. */
+export function runSimulation(
   seed: string,
   scenario: Scenario,
   options: SimulationOptions = {},
 ): Promise<Simulation> {
-  const { isStrict = true, ring, trace } = options;
-  const queue = new EventQueue();
+  return simulate(scenario, options, new EventQueue(), (recording) => {
+    const { queue, faults } = recording;
+    const cluster = clusterOf(seed, scenario, recording, options);
+    const driver = new FaultDriver({ queue, cluster, scenario, faults, trace: options.trace });
+    const play = (scripts: ClientScripts): Promise<void> =>
+      playClients(scripts, cluster, driver, () =>
+        options.steer?.({ queue, cluster, wait: (durationMs) => scripts.wait(durationMs) }),
+      );
+    return { cluster, play, mayLose: mayLose(scenario) };
+  });
+}
+
+export async function simulate(
+  scenario: Scenario,
+  options: Omit<SimulationOptions, 'steer'>,
+  queue: EventQueue,
+  build: (recording: Recording) => PlayedCluster,
+): Promise<Simulation> {
+  const { trace } = options;
   const history: HistoryEntry[] = [];
   const log = new SimEventLog(queue, neededEventKinds(scenario, options));
   log.watch((event) => {
@@ -119,26 +154,12 @@ export async function runSimulation(
   };
   const planted = { strategies: options.strategies, ...options.plant?.() };
   const faults = new FaultCounter();
-  const cluster = clusterOf(seed, scenario, {
-    queue,
-    record,
-    log,
-    planted,
-    faults,
-    isStrict,
-    ring,
-    trace,
-    steering: options.steering,
-    onDelivery: options.onDelivery,
-    onWireFrame: options.onWireFrame,
-  });
-  const driver = new FaultDriver({ queue, cluster, scenario, faults, trace });
+  const played = build({ queue, log, record, planted, faults });
+  const { cluster } = played;
   const scripts = new ClientScripts({ queue, cluster, log, scenario, history, record });
   const play = async (): Promise<void> => {
-    await playClients(scripts, cluster, driver, () =>
-      options.steer?.({ queue, cluster, wait: (durationMs) => scripts.wait(durationMs) }),
-    );
-    if (options.recordsRest ?? true) await recordRest(scripts, { cluster, scenario, history });
+    await played.play(scripts);
+    if (options.recordsRest ?? true) await recordRest(scripts, { played, scenario, history });
   };
   const turns = await drive(queue, play(), options.turnsMax ?? TURNS_MAX_DEFAULT);
   const virtualMs = queue.nowUs / 1000;
@@ -180,7 +201,7 @@ class PlayedSimulation implements Simulation {
 /** The event kinds that the history or a waiting client needs; `undefined` means all. */
 function neededEventKinds(
   { clients }: Scenario,
-  { keepsEvents = true, onEvent, trace }: SimulationOptions,
+  { keepsEvents = true, onEvent, trace }: Omit<SimulationOptions, 'steer'>,
 ): ReadonlySet<RuntimeEvent['kind']> | undefined {
   if (keepsEvents || onEvent !== undefined || trace !== undefined) return undefined;
   const awaited = clients.flat().flatMap((step) => (step.do === 'await-event' ? [step.kind] : []));
@@ -190,49 +211,25 @@ function neededEventKinds(
 function clusterOf(
   seed: string,
   scenario: Scenario,
-  deps: {
-    readonly queue: EventQueue;
-    readonly record: (entry: HistoryEntry) => void;
-    readonly log: SimEventLog;
-    readonly planted: Planted;
-    readonly faults: FaultCounter;
-    readonly isStrict: boolean;
-    readonly steering: Steering | undefined;
-    readonly ring: Ownership | undefined;
-    readonly trace: Tracer | undefined;
-    readonly onDelivery: SimulationOptions['onDelivery'];
-    readonly onWireFrame: SimulationOptions['onWireFrame'];
-  },
+  recording: Recording,
+  { isStrict = true, ring, trace, steering, onDelivery, onWireFrame }: SimulationOptions,
 ): SimCluster {
-  const { queue, record } = deps;
+  const { queue, record } = recording;
   const messages = new MessageRecorder(record, () => queue.nowUs);
   return new SimCluster({
-    ...deps,
-    schemas: deps.isStrict
-      ? { messages: new StrictLinks(deps.onWireFrame), codecs: diskCodecs() }
+    ...recording,
+    ring,
+    trace,
+    steering,
+    schemas: isStrict
+      ? { messages: new StrictLinks(onWireFrame), codecs: diskCodecs() }
       : undefined,
     random: seededRandom(seed),
     scenario,
-    observe: {
-      called: ({ id: call, definition, arguments: values }) =>
-        record({ kind: 'called', atUs: queue.nowUs, call, function: definition.name, values }),
-      replied: (call, request, reply) => {
-        if (reply.status !== 'values') return;
-        const { type } = request;
-        const { values } = reply;
-        record({
-          kind: 'seen',
-          atUs: queue.nowUs,
-          call,
-          operation: type,
-          keys: keysOf(request),
-          values,
-        });
-      },
-    },
+    observe: observerOf(record, () => queue.nowUs),
     onDelivery: (to, message) => {
       messages.onDelivery(to, message);
-      deps.onDelivery?.(to, message);
+      onDelivery?.(to, message);
     },
     onAnswer: ({ invocation, attempts, results, failure }) => {
       const entry = { kind: 'answer', atUs: queue.nowUs, invocation, attempts } as const;
@@ -243,19 +240,6 @@ function clusterOf(
   });
 }
 
-/** Which keys a function asks for. */
-function keysOf(request: CloudRequest): readonly Key[] {
-  switch (request.type) {
-    case 'get':
-      return request.keys;
-    case 'siblings':
-      return [request.key];
-    default:
-      return [];
-  }
-}
-
-/** Sets up, lets the clients play, and heals. */
 async function playClients(
   scripts: ClientScripts,
   cluster: SimCluster,
@@ -273,7 +257,7 @@ async function playClients(
 }
 
 interface RestOptions {
-  readonly cluster: SimCluster;
+  readonly played: PlayedCluster;
   readonly scenario: Scenario;
   readonly history: readonly HistoryEntry[];
 }
@@ -281,15 +265,15 @@ interface RestOptions {
 /** Waits until the cluster is at rest, then records its final state. */
 async function recordRest(
   scripts: ClientScripts,
-  { cluster, scenario, history }: RestOptions,
+  { played, scenario, history }: RestOptions,
 ): Promise<void> {
   // Within one lease every cache registers again and receives the updates that it missed.
   const { leaseMs: registeredMs } = scenario.pace ?? REGISTRATION_PACE;
-  await scripts.wait(mayLose(scenario) ? REST_MS + registeredMs : REST_MS);
+  await scripts.wait(played.mayLose ? REST_MS + registeredMs : REST_MS);
   // If the message that ends an attempt was lost, its lease has to expire.
   const leaseMs = scenario.attemptLeaseMs ?? ATTEMPT_LEASE_MS;
   const overMs = Math.max(RUNS_OVER_MS, 2 * (leaseMs + LEASE_SWEEP_MS));
-  for (let waitedMs = 0; waitedMs < overMs && hasLeftovers(cluster); waitedMs += REST_MS) {
+  for (let waitedMs = 0; waitedMs < overMs && hasLeftovers(played.cluster); waitedMs += REST_MS) {
     await scripts.wait(REST_MS);
   }
   const written = new Set<Key>();
@@ -309,5 +293,5 @@ const mayLose = ({ network, faults, storages }: Scenario): boolean =>
       (fault.kind === 'crash' && storages.includes(fault.machine)),
   );
 
-const hasLeftovers = (cluster: SimCluster): boolean =>
+const hasLeftovers = (cluster: ClientCluster): boolean =>
   cluster.leftovers().some(({ pinned, calls }) => pinned + calls > 0);

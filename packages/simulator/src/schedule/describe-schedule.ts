@@ -4,6 +4,7 @@
 import {
   CALM_SCENARIO,
   type ClientStep,
+  faultsOf,
   type InvokeStep,
   type Scenario,
   type SeededSchedule,
@@ -11,7 +12,7 @@ import {
 
 /** The number of operations and faults. An invocation counts at least 1; waiting counts 0. */
 export const lengthOf = ({ scenario }: SeededSchedule): number =>
-  scenario.faults.length +
+  faultsOf(scenario).length +
   scenario.clients.flat().reduce((sum, step) => sum + lengthOfStep(step), 0);
 
 function lengthOfStep(step: ClientStep): number {
@@ -43,7 +44,7 @@ export function describeSchedule({ seed, scenario }: SeededSchedule): readonly s
     ...scenario.clients.flatMap((steps, client) =>
       steps.flatMap((step, index) => describeStep(index === 0 ? `client ${client}` : '', step)),
     ),
-    ...scenario.faults.map(({ id, ...fault }) => `${id}: ${JSON.stringify(fault)}`),
+    ...faultsOf(scenario).map(({ id, ...fault }) => `${id}: ${JSON.stringify(fault)}`),
     ...describeSettings(scenario),
   ];
 }
@@ -60,7 +61,7 @@ function stepLines(step: ClientStep): readonly string[] {
     case 'invoke': {
       const session = step.continuesSession === true ? ', in the session before' : '';
       return [
-        `calls ${step.dag} as ${step.invocation} at ${step.level}${session}`,
+        `calls ${step.dag} as ${step.invocation} at ${step.level}${session}${step.isAccepted === true ? ', accepted' : ''}`,
         ...placesOf(step),
         ...plansOf(step).map(
           ({ node, actions }) => `${node}: ${actions.map(describeAction).join(', ')}`,
@@ -73,7 +74,7 @@ function stepLines(step: ClientStep): readonly string[] {
     case 'delete':
       return [`${step.do}s ${step.key}`];
     case 'wait':
-      return [`waits ${step.durationMs} ms`];
+      return [`waits ${step.isFromStart === true ? 'until ' : ''}${step.durationMs} ms`];
     case 'await-event':
       return [`waits for ${step.kind}${step.node === undefined ? '' : ` of ${step.node}`}`];
     default: {
@@ -111,6 +112,8 @@ function describeSettings(scenario: Scenario): readonly string[] {
     crashDetectionUs,
     pace,
     writesPerPartMax: scenario.writesPerPartMax,
+    machines: scenario.machines && { ...scenario.machines, faults: undefined, homes: undefined },
+    storages: scenario.machines && scenario.storages,
   };
   const usual = new Map<string, unknown>(
     Object.entries({

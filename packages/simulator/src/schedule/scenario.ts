@@ -20,6 +20,7 @@ import type { Range } from '../world/draws.ts';
 import type { Script } from '../world/script.ts';
 import { EXACT_CLOCK, type ClockError } from '../world/sim-clock.ts';
 import type { NetworkOptions } from '../world/sim-network.ts';
+import type { MachineFault, MachinesPlan } from './machines-plan.ts';
 import type { PlannedFault } from './planned-fault.ts';
 
 export interface ScenarioWorker {
@@ -61,6 +62,8 @@ export interface InvokeStep {
   readonly continuesSession?: boolean | undefined;
   /** If set, the client retries unanswered requests under this key. */
   readonly idempotencyKey?: string | undefined;
+  /** With machines and an idempotency key: every try has the same id, as those of an accepted invocation have. */
+  readonly isAccepted?: boolean | undefined;
 }
 
 /** One client does its steps one after the other, each when the one before is answered. */
@@ -69,7 +72,8 @@ export type ClientStep =
   | { readonly do: 'put'; readonly key: Key; readonly value: unknown }
   | { readonly do: 'delete'; readonly key: Key }
   | { readonly do: 'get'; readonly key: Key }
-  | { readonly do: 'wait'; readonly durationMs: number }
+  /** With `isFromStart`, the time counts from the client's first step. */
+  | { readonly do: 'wait'; readonly durationMs: number; readonly isFromStart?: true }
   /** Waits for the next event of this kind, from `node` if set. */
   | { readonly do: 'await-event'; readonly kind: EventKind; readonly node?: NodeId | undefined }
   /** A machine is a worker, a storage node, or `control` (scheduler and gateway). */
@@ -100,6 +104,11 @@ export interface Scenario {
    * of calls that use thousands of keys.
    */
   readonly writesPerPartMax?: number | undefined;
+  /**
+   * Makes it a cluster on an engine. Each machine then has `workers`, they share `storages`, `diskUs` is the
+   * time of a statement, and `faults` is empty.
+   */
+  readonly machines?: MachinesPlan | undefined;
 }
 
 /** The machine of the scheduler and the gateway. */
@@ -145,6 +154,11 @@ export interface SeededSchedule {
   readonly seed: string;
   readonly scenario: Scenario;
 }
+
+export const faultsOf = ({
+  faults,
+  machines,
+}: Scenario): readonly (PlannedFault | MachineFault)[] => machines?.faults ?? faults;
 
 /** The edges of the named DAG; none if the scenario does not declare it. */
 export const dagEdges = ({ dags }: Scenario, dag: DagName | undefined): readonly DagEdge[] =>

@@ -6,6 +6,7 @@
 import {
   CALM_SCENARIO,
   type ClientStep,
+  faultsOf,
   type InvokeStep,
   type Scenario,
   type ScenarioArgument,
@@ -21,6 +22,8 @@ const itemName = (step: PartName, node: string, parameter: string, index: number
   `${step} ${node} ${parameter} ${index}`;
 const faultName = (id: string): PartName => `fault ${id}`;
 const clockName = (worker: string): PartName => `clock of ${worker}`;
+const PATIENCE: PartName = 'patience';
+const STORAGE_BUDGET: PartName = 'storage budget';
 
 /** Setting → a function that resets it to the calm value. */
 const settings = new Map<PartName, (scenario: Scenario) => Scenario>([
@@ -55,9 +58,10 @@ const withNetwork = (scenario: Scenario, calm: Partial<Scenario['network']>): Sc
 /** The coarse parts: steps, faults and settings. See also {@link innerPartsOf}. */
 export const outerPartsOf = (scenario: Scenario): readonly PartName[] => [
   ...scenario.clients.flatMap((steps, client) => steps.map((_, step) => stepName(client, step))),
-  ...scenario.faults.map(({ id }) => faultName(id)),
+  ...faultsOf(scenario).map(({ id }) => faultName(id)),
   ...scenario.workers.map(({ id }) => clockName(id)),
   ...settings.keys(),
+  ...(scenario.machines === undefined ? [] : [PATIENCE, STORAGE_BUDGET]),
 ];
 
 /** The removable parts inside the remaining steps. */
@@ -84,6 +88,7 @@ const listIn = (argument: ScenarioArgument): readonly unknown[] => {
 
 /** The scenario reduced to the parts that `isKept` accepts. */
 export function scenarioOf(scenario: Scenario, isKept: IsKept): Scenario {
+  const { machines } = scenario;
   const smaller: Scenario = {
     ...scenario,
     clients: scenario.clients.map((steps, client) =>
@@ -93,6 +98,14 @@ export function scenarioOf(scenario: Scenario, isKept: IsKept): Scenario {
       }),
     ),
     faults: scenario.faults.filter(({ id }) => isKept(faultName(id))),
+    ...(machines && {
+      machines: {
+        ...machines,
+        faults: machines.faults.filter(({ id }) => isKept(faultName(id))),
+        patienceMs: isKept(PATIENCE) ? machines.patienceMs : undefined,
+        storageBytesMax: isKept(STORAGE_BUDGET) ? machines.storageBytesMax : undefined,
+      },
+    }),
     workers: scenario.workers.map((worker) =>
       isKept(clockName(worker.id)) ? worker : { ...worker, clock: EXACT_CLOCK },
     ),

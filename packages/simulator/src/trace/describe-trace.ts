@@ -6,6 +6,7 @@ import { type RuntimeEvent, toVersionVector, type VersionVector } from '@stormgl
 import { type CapsuleOrAbsent, versionOf, versionText } from '@stormglass/core';
 import type { RoleMessage } from '@stormglass/runtime';
 import type { HistoryEntry } from '../history/history.ts';
+import { hostsOf } from '../schedule/machines-plan.ts';
 import { CONTROL_MACHINE, type Scenario } from '../schedule/scenario.ts';
 import type { MessageStep } from '../world/sim-network.ts';
 import type { TraceStep } from './trace-step.ts';
@@ -21,7 +22,10 @@ interface Line {
 }
 
 export function describeTrace(scenario: Scenario, steps: readonly TraceStep[]): readonly string[] {
-  const machines = [CONTROL_MACHINE, ...scenario.workers.map(({ id }) => id), ...scenario.storages];
+  const machines =
+    scenario.machines === undefined
+      ? [CONTROL_MACHINE, ...scenario.workers.map(({ id }) => id), ...scenario.storages]
+      : [CONTROL_MACHINE, ...hostsOf(scenario.machines.count)];
   const header =
     'ms'.padStart(TIME_WIDTH - 2).padEnd(TIME_WIDTH) +
     machines.map((machine) => machine.padEnd(COLUMN_WIDTH)).join('');
@@ -31,8 +35,10 @@ export function describeTrace(scenario: Scenario, steps: readonly TraceStep[]): 
     if (line === undefined) continue;
     if (lines.length % HEADER_EVERY === 0) lines.push(header.trimEnd());
     const time = (step.atUs / 1000).toFixed(3).padStart(TIME_WIDTH - 2);
-    const column = Math.max(0, machines.indexOf(line.machine)) * COLUMN_WIDTH;
-    lines.push(`${time}  ${' '.repeat(column)}${line.text}`);
+    // Workers and storage nodes that change their host have no column.
+    const column = machines.indexOf(line.machine);
+    const place = column === -1 ? `${line.machine}: ` : ' '.repeat(column * COLUMN_WIDTH);
+    lines.push(`${time}  ${place}${line.text}`);
   }
   return lines;
 }

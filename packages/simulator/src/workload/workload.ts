@@ -107,7 +107,7 @@ const paces: readonly Pick<Scenario, 'pace'>[] = [
   { pace: { intervalMs: 20, leaseMs: 400 } },
 ];
 
-function drawClient(random: Random, client: number, style: Style): readonly ClientStep[] {
+export function drawClient(random: Random, client: number, style: Style): readonly ClientStep[] {
   const count = drawInteger(random, { min: 3, max: 6 });
   return Array.from({ length: count }, (_, index): ClientStep => {
     if (drawChance(random, 0.15)) {
@@ -156,7 +156,10 @@ const CROWD_DAG: ScenarioDag = {
 };
 
 /** Clients that contend for one key with read-modify-write. */
-function drawCrowd(random: Random, { level, keys }: Style): readonly (readonly ClientStep[])[] {
+export function drawCrowd(
+  random: Random,
+  { level, keys }: Style,
+): readonly (readonly ClientStep[])[] {
   if (!drawChance(random, 0.2)) return [];
   const key = drawOne(random, keys);
   return Array.from({ length: drawInteger(random, { min: 3, max: 5 }) }, (_, client) =>

@@ -25,7 +25,14 @@ export type FaultKind =
   | 'pause'
   | 'eviction'
   /** A value dropped from a storage node's memory. */
-  | 'storage eviction';
+  | 'storage eviction'
+  | `machine ${'crash' | 'pause' | 'drain' | 'join' | 'partition'}`
+  /** A machine that the others have ended, or that has given up. */
+  | 'machine ended'
+  /** A start of the cluster after all its machines were gone. */
+  | 'new generation'
+  /** A statement that such a fault has hit. */
+  | `engine ${'outage' | 'lost answer' | 'late' | 'deposed' | 'full' | 'slow'}`;
 
 export class FaultCounter {
   readonly #counts = new Map<FaultKind, number>();

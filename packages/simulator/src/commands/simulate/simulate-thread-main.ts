@@ -4,12 +4,13 @@
 import { parentPort } from 'node:worker_threads';
 import { must } from '@stormglass/core';
 import { runSchedule } from '../../run/run-schedule.ts';
-import { drawScenario } from '../../workload/workload.ts';
+import { drawSweptScenario } from '../../workload/machines-workload.ts';
 import type { SeedRange } from './sweep-threads.ts';
 import { countSchedule, emptyTally, type Tally } from './tally.ts';
 
-/** One schedule in this many has every message parsed with its schema. */
-const STRICT_EVERY = 64;
+/** One schedule in 64 has every message parsed with its schema, and one in eight of those has machines. */
+const STRICT_PERIOD = 512;
+const STRICT_SEEDS = new Set([0, 64, 128, 192, 255, 320, 384, 448]);
 
 const port = must(parentPort, 'this is a thread');
 
@@ -17,8 +18,11 @@ async function runRange(range: SeedRange): Promise<Tally> {
   const { level, firstSeed, schedules, isTwice } = range;
   const tally = emptyTally();
   for (let seed = firstSeed; seed < firstSeed + schedules; seed += 1) {
-    const isStrict = range.isStrict || seed % STRICT_EVERY === 0;
-    const schedule = { seed: `${seed}`, scenario: drawScenario(`${seed}`, level) };
+    const isStrict = range.isStrict || STRICT_SEEDS.has(seed % STRICT_PERIOD);
+    const schedule = {
+      seed: `${seed}`,
+      scenario: drawSweptScenario(`${seed}`, level, range.machines),
+    };
     const options = { isTwice, isStrict, keepsEvents: false };
     countSchedule(tally, seed, await runSchedule(schedule, options));
   }

@@ -4,13 +4,15 @@
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import type { Grain } from '@stormglass/contract/lab';
-import { type ConsistencyLevel, consistencyLevels } from '@stormglass/core';
+import { type ConsistencyLevel, consistencyLevels, MACHINES_MAX } from '@stormglass/core';
 
 export interface SweepOptions {
   readonly firstSeed: number;
   readonly schedules: number;
   readonly levels: readonly ConsistencyLevel[];
   readonly threads: number;
+  /** The machines of every schedule, or 0 for a single server; by default each seed decides. */
+  readonly machines: number | undefined;
   readonly isTwice: boolean;
   /** Whether every message of every schedule is parsed with its schema. */
   readonly isStrict: boolean;
@@ -32,6 +34,8 @@ const USAGE = `Usage: npm run simulate -- [options]
   --seed 1            the first seed
   --schedules 200     how many, one a seed
   --level L           may be repeated; default all: ${consistencyLevels.join(', ')}
+  --machines N        every schedule has N machines on an engine (1 to ${MACHINES_MAX - 2}), or with 0 a single server;
+                      default: every eighth seed has two to four
   --threads N         default one a core
   --twice             run each seed twice and compare the histories
   --strict            parse each message of each schedule with its schema; otherwise of every 64th
@@ -55,6 +59,7 @@ export function sweepOptionsFrom(commandLine: readonly string[]): SweepOptions |
       schedules: { type: 'string', default: '200' },
       level: { type: 'string', multiple: true },
       threads: { type: 'string', default: `${availableParallelism()}` },
+      machines: { type: 'string' },
       twice: { type: 'boolean', default: false },
       strict: { type: 'boolean', default: false },
       'no-shrink': { type: 'boolean', default: false },
@@ -68,6 +73,8 @@ export function sweepOptionsFrom(commandLine: readonly string[]): SweepOptions |
   const [firstSeed, schedules, threads] = [values.seed, values.schedules, values.threads].map(
     countOf,
   );
+  const machines =
+    values.machines === undefined ? undefined : (countOf(values.machines) ?? Infinity);
   const { level: names = [...consistencyLevels] } = values;
   const levels = names.filter(isLevel);
   const isLevels = levels.length === names.length;
@@ -80,6 +87,8 @@ export function sweepOptionsFrom(commandLine: readonly string[]): SweepOptions |
     schedules === undefined ||
     threads === undefined ||
     threads === 0 ||
+    // Two more may join.
+    (machines ?? 0) > MACHINES_MAX - 2 ||
     !isLevels ||
     !isSearchValid ||
     grain !== values.grain
@@ -92,6 +101,7 @@ export function sweepOptionsFrom(commandLine: readonly string[]): SweepOptions |
     schedules,
     levels,
     threads,
+    machines,
     isTwice: values.twice,
     isStrict: values.strict,
     isShrunk: !values['no-shrink'],

@@ -33,15 +33,20 @@ export function levelSummary(level: ConsistencyLevel, tally: Tally, seconds: num
   ].join('\n');
 }
 
-export function brokenSeedText(level: ConsistencyLevel, { seed, violations }: BrokenSeed): string {
+export function brokenSeedText(
+  level: ConsistencyLevel,
+  { seed, violations }: BrokenSeed,
+  machines: number | undefined,
+): string {
+  const command = `npm run simulate -- --level ${level}${machines === undefined ? '' : ` --machines ${machines}`}`;
   const shown = violations.slice(0, SHOWN_VIOLATIONS_MAX);
   const more = violations.length - SHOWN_VIOLATIONS_MAX;
   return [
     `${level} seed ${seed}:`,
     ...shown.map(({ kind, sentence }) => `  ${kind}: ${sentence}`),
     ...(more > 0 ? [`  and ${more} more`] : []),
-    `  Again: npm run simulate -- --level ${level} --seed ${seed} --schedules 1`,
-    `  What happens: npm run simulate -- --level ${level} --trace ${seed}`,
+    `  Again: ${command} --seed ${seed} --schedules 1`,
+    `  What happens: ${command} --trace ${seed}`,
     '',
   ].join('\n');
 }

@@ -42,7 +42,7 @@ export class SweepThreads {
 
   /** Runs all schedules of one level, calling `onProgress` after each range. */
   async run(level: ConsistencyLevel, onProgress: (tally: Tally) => void): Promise<Tally> {
-    const { firstSeed, schedules, isTwice, isStrict } = this.#options;
+    const { firstSeed, schedules, isTwice, isStrict, machines } = this.#options;
     const sum = emptyTally();
     let next = firstSeed;
     const end = firstSeed + schedules;
@@ -54,6 +54,7 @@ export class SweepThreads {
           schedules: Math.min(RANGE, end - next),
           isTwice,
           isStrict,
+          machines,
         };
         next += range.schedules;
         addTally(sum, await this.#request(worker, range));
@@ -84,4 +85,5 @@ export interface SeedRange {
   readonly schedules: number;
   readonly isTwice: boolean;
   readonly isStrict: boolean;
+  readonly machines: number | undefined;
 }

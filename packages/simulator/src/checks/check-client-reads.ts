@@ -1,0 +1,35 @@
+/**
+ * Checks that a key never goes back for clients, whichever machine they ask. Only with several machines can two
+ * storage nodes believe that they own a key.
+ */
+import { clockOf, covers, versionText } from '@stormglass/core';
+import type { GetEntry, PutEntry, SimHistory } from '../history/history.ts';
+import type { Violation } from './violation.ts';
+
+/** A get covers every version that a client was told before the get began, in the same generation. */
+export function checkClientReads(history: SimHistory): readonly Violation[] {
+  const violations: Violation[] = [];
+  let told: (GetEntry | PutEntry)[] = [];
+  for (const entry of history) {
+    if (entry.kind === 'start') told = [];
+    if (entry.kind !== 'put' && entry.kind !== 'get' && entry.kind !== 'final') continue;
+    const { key, client, version } = entry;
+    const sinceUs = entry.kind === 'put' ? undefined : entry.sinceUs;
+    const missed =
+      sinceUs !== undefined &&
+      told.find(
+        (earlier) =>
+          earlier.key === key &&
+          earlier.atUs < sinceUs &&
+          !covers(clockOf(Object.entries(version)), clockOf(Object.entries(earlier.version))),
+      );
+    if (missed) {
+      const sentence =
+        `Client ${client} got ${key} as ${versionText(version)}, ` +
+        `after client ${missed.client} had been told ${versionText(missed.version)}`;
+      violations.push({ kind: 'stale-get', key, sentence });
+    }
+    told.push(entry);
+  }
+  return violations;
+}

@@ -1,0 +1,237 @@
+/**
+ * One life of a machine on a simulated host: the production `Machine` in its server, and its workers.
+ */
+import { machineOfWorker, must } from '@stormglass/core';
+import {
+  type Address,
+  createMachine,
+  type Machine,
+  type MachineEnd,
+  type MachineOptions,
+  parseAddress,
+  type ReadyMachine,
+  type Role,
+  type RoleMessage,
+} from '@stormglass/runtime';
+import type { Planted } from '../cluster/planted.ts';
+import { SimEnvironment } from '../cluster/sim-environment.ts';
+import type { HistoryEntry } from '../history/history.ts';
+import { MessageRecorder, observerOf } from '../history/message-recorder.ts';
+import type { Host, MachinesPlan } from '../schedule/machines-plan.ts';
+import type { Scenario } from '../schedule/scenario.ts';
+import type { Tracer } from '../trace/trace-step.ts';
+import type { EventQueue } from '../world/event-queue.ts';
+import type { FaultCounter } from '../world/fault-counter.ts';
+import { EXACT_CLOCK, simClock, simTimers, WallClock } from '../world/sim-clock.ts';
+import type { SimEventLog } from '../world/sim-event-sink.ts';
+import { SimLifetime } from '../world/sim-lifetime.ts';
+import type { MessageCodec } from '../world/sim-network.ts';
+import { HubNetwork } from './hub-network.ts';
+import { MachineRecorder } from './machine-recorder.ts';
+import { MachineWorkers, workersOn } from './machine-workers.ts';
+import type { SimEngine } from './sim-engine.ts';
+import type { SimMachineLinks } from './sim-machine-links.ts';
+
+const SERVER: Address = 'server';
+
+/** What all machines of a simulation share. */
+export interface MachineWorld {
+  readonly queue: EventQueue;
+  readonly random: SimEnvironment['random'];
+  readonly log: Pick<SimEventLog, 'sinkOf'>;
+  readonly scenario: Scenario;
+  readonly plan: MachinesPlan;
+  readonly planted: Planted;
+  readonly faults: FaultCounter;
+  readonly engine: SimEngine;
+  readonly links: SimMachineLinks;
+  readonly codecOf: MachineOptions['codecOf'];
+  readonly messageCodec: MessageCodec | undefined;
+  readonly trace: Tracer | undefined;
+  readonly record: (entry: HistoryEntry) => void;
+  /** Sees each message just before a role gets it. It may crash the machine. */
+  readonly onDelivery: (host: Host, to: Address, message: RoleMessage) => void;
+  readonly onEnd: (machine: SimMachine, end: MachineEnd) => void;
+}
+
+export class SimMachine {
+  readonly host: Host;
+  /** Unique in the simulation. */
+  readonly name: string;
+  /** The server's. */
+  readonly lifetime: SimLifetime;
+  readonly machine: Machine;
+  readonly recorder: MachineRecorder;
+  readonly network: HubNetwork;
+  /** Resolves when the server dies. */
+  readonly lost: Promise<'lost'>;
+  /** Set once the workers have started. */
+  serving: ReadyMachine | undefined;
+  workers: MachineWorkers | undefined;
+  isDraining = false;
+  /** The clients' requests under way. */
+  requests = 0;
+  /** Replaces the launcher's usual delay after this machine's end. */
+  relaunchMs: number | undefined;
+  readonly #world: MachineWorld;
+  readonly #roles = new Map<Address, Role>();
+  readonly #messages: MessageRecorder;
+  readonly #lose: (lost: 'lost') => void;
+  #id: string | undefined;
+
+  /** @param life counts the machines of this host */
+  constructor(world: MachineWorld, host: Host, life: number) {
+    const { queue, scenario, faults, trace, planted } = world;
+    this.#world = world;
+    this.host = host;
+    this.name = `${host}.${life}`;
+    this.lifetime = new SimLifetime(host);
+    this.recorder = new MachineRecorder(this.name, world.record);
+    this.#messages = new MessageRecorder(this.recorder.record, () => queue.nowUs);
+    ({ promise: this.lost, resolve: this.#lose } = Promise.withResolvers<'lost'>());
+    const hub = {
+      lifetime: this.lifetime,
+      isOnWorker: (to: Address) => this.#isOnWorker(to),
+      receive: (to: Address, message: RoleMessage) => this.#receive(to, message),
+    };
+    this.network = new HubNetwork(hub, {
+      queue,
+      random: world.random.fork(`network of ${this.name}`),
+      network: scenario.network,
+      codec: world.messageCodec,
+      faults,
+      trace,
+      beforeDelivery: (to, lifetime, message) => {
+        if (lifetime !== this.lifetime) this.#beforeDelivery(to, message);
+      },
+    });
+    const options = this.#optionsOf();
+    this.machine = planted.machine?.(options, createMachine) ?? createMachine(options);
+  }
+
+  /** Resolves when the machine serves, or has ended. */
+  async start(): Promise<void> {
+    const started = await this.machine.start();
+    if ('reason' in started) {
+      this.#world.onEnd(this, started);
+      return;
+    }
+    this.#world.trace?.({
+      kind: 'fault',
+      atUs: this.#world.queue.nowUs,
+      text: `${this.name} is ready as ${started.id}.${started.incarnation}`,
+    });
+    this.workers = new MachineWorkers({
+      environment: this.#environmentOf(started),
+      server: this.lifetime,
+      ready: started,
+      onCrash: (worker) => this.#recordCrash(this.recorder.workerName(worker)),
+    });
+    await this.workers.start();
+    this.serving = started;
+  }
+
+  /** Workers exit with their server. */
+  kill({ isSilent }: { readonly isSilent: boolean }): void {
+    this.lifetime.end();
+    for (const worker of this.workers?.live ?? []) worker.lifetime.end();
+    this.#world.links.close(this.host, { isSilent });
+    this.#recordCrash(this.name);
+    this.#lose('lost');
+  }
+
+  #recordCrash(machine: string): void {
+    this.#world.record({ kind: 'crash', atUs: this.#world.queue.nowUs, machine });
+  }
+
+  #optionsOf(): MachineOptions {
+    const { queue, random, scenario, plan, engine, links, log, codecOf, onEnd } = this.#world;
+    const { host, lifetime } = this;
+    const network = links.portOf(host, lifetime);
+    return {
+      ports: {
+        clock: simClock(queue, new WallClock(queue, EXACT_CLOCK)),
+        timers: simTimers(queue, lifetime),
+        random: random.fork(this.name),
+        transport: this.network.transportOf(SERVER, lifetime),
+        events: this.recorder.sinkOf(log.sinkOf(lifetime)),
+      },
+      roles: {
+        add: (role) => void this.#roles.set(role.address, role),
+        remove: (at) => void this.#roles.delete(at),
+      },
+      engine: engine.portOf(host, lifetime),
+      network: {
+        ...network,
+        open: (self, key, listener) => {
+          this.#id = self.id;
+          const onMessage: typeof listener.onMessage = (from, to, message) => {
+            // These reach their node without the machine's transport.
+            if (parseAddress(to).role === 'storage') this.#beforeDelivery(to, message);
+            if (lifetime.isAlive) listener.onMessage(from, to, message);
+          };
+          network.open(self, key, { ...listener, onMessage });
+        },
+      },
+      address: host,
+      release: 'simulated',
+      settings: { storageNodes: scenario.storages.length, tokenDigest: '' },
+      leaseMs: plan.leaseMs,
+      monotonicMs: () => queue.nowUs / 1000,
+      newLinkKey: '00',
+      codecOf,
+      storageMemoryBytesMax: plan.storageBytesMax,
+      tuning: { pace: scenario.pace, writesPerPartMax: scenario.writesPerPartMax },
+      found: async (_store, generation) => ({ era: `era${generation}`, shared: '' }),
+      onEnd: (end) => onEnd(this, end),
+      onStoreFailure: (_storage, cause) =>
+        void queue.after(0, () => {
+          throw cause;
+        }),
+      onEngineTime: () => undefined,
+      onChange: () => undefined,
+      onController: () => undefined,
+      onCondition: () => undefined,
+      onDrained: () => undefined,
+    };
+  }
+
+  #environmentOf({ id, ring }: ReadyMachine): SimEnvironment {
+    const { queue, random, scenario, log, faults, planted } = this.#world;
+    const { recorder } = this;
+    return new SimEnvironment({
+      queue,
+      random: random.fork(`workers of ${this.name}`),
+      log: { sinkOf: (lifetime) => recorder.sinkOf(log.sinkOf(lifetime)) },
+      scenario: { ...scenario, workers: workersOn(id, scenario) },
+      ring,
+      faults,
+      planted,
+      observe: observerOf(recorder.record, () => queue.nowUs),
+      steering: { hostOf: (_, scripted) => recorder.hostOf(scripted) },
+      network: this.network,
+      codecs: undefined,
+    });
+  }
+
+  #isOnWorker(to: Address): boolean {
+    const { role, id } = parseAddress(to);
+    if (role !== 'cache' && role !== 'executor') return false;
+    return machineOfWorker(must(id.split('/', 1)[0], 'An address has a worker')) === this.#id;
+  }
+
+  #receive(to: Address, message: RoleMessage): void {
+    const role = this.#roles.get(to);
+    if (role === undefined) {
+      this.machine.sendOut(to, message);
+      return;
+    }
+    this.#beforeDelivery(to, message);
+    if (this.lifetime.isAlive) role.receive(message);
+  }
+
+  #beforeDelivery(to: Address, message: RoleMessage): void {
+    this.#world.onDelivery(this.host, to, message);
+    if (this.lifetime.isAlive) this.#messages.onDelivery(to, message);
+  }
+}

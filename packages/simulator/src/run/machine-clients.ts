@@ -1,0 +1,184 @@
+/**
+ * How clients reach a cluster of machines: each request goes to the next machine, as behind a load balancer.
+ */
+import {
+  type Capsule,
+  type CapsuleOrAbsent,
+  firstNumberOf,
+  type InvocationId,
+  type Key,
+  machineOfWorker,
+  must,
+} from '@stormglass/core';
+import { CONTROLLER, type Gateway, type InvocationAnswer } from '@stormglass/runtime';
+import type { SimWorker } from '../cluster/sim-worker.ts';
+import type { HistoryEntry } from '../history/history.ts';
+import type { SimMachine } from '../machines/sim-machine.ts';
+import type { SimMachines } from '../machines/sim-machines.ts';
+import type { InvokeStep, Scenario } from '../schedule/scenario.ts';
+import { stepOfTry, tryOf } from '../schedule/tries.ts';
+import type { EventQueue } from '../world/event-queue.ts';
+import type { ClientCluster, ClientGateway, RequestSubject } from './client-script.ts';
+
+const POLL_MS = 20;
+/** Later tries wait for their answer, so that a request that hangs is noticed. */
+const IMPATIENT_TRIES = [1, 2];
+
+export interface MachineClientsOptions {
+  readonly queue: EventQueue;
+  readonly machines: SimMachines;
+  readonly scenario: Scenario;
+  readonly record: (entry: HistoryEntry) => void;
+}
+
+type Connection = Awaited<ReturnType<ClientCluster['connect']>>;
+
+export class MachineClients implements ClientCluster {
+  readonly #options: MachineClientsOptions;
+  readonly #steps = new Map<InvocationId, InvokeStep>();
+  /** Client → the number of its requests so far. */
+  readonly #requests = new Map<number, number>();
+
+  constructor(options: MachineClientsOptions) {
+    this.#options = options;
+    for (const step of options.scenario.clients.flat())
+      if (step.do === 'invoke') this.#steps.set(step.invocation, step);
+  }
+
+  /** Steps name hosts. */
+  readonly network: ClientCluster['network'] = {
+    hold: (from, to) => this.#options.machines.links.partition(`${from} ${to}`, 'hold', from, [to]),
+    cut: (from, to) => this.#options.machines.links.partition(`${from} ${to}`, 'cut', from, [to]),
+    heal: (from, to) => this.#options.machines.links.heal(`${from} ${to}`),
+  };
+
+  /** Crashes the machine that holds the node. */
+  crashStorage(storage: string, restartAfterMs: number): void {
+    const { machines } = this.#options;
+    const holder = machines.holderOf(storage);
+    if (holder !== undefined) machines.crash(holder.host, restartAfterMs);
+  }
+
+  crashWorker(id: string, restartAfterMs: number): void {
+    const { live } = this.#options.machines;
+    const { workers, serving } = live.find((one) => one.serving?.id === machineOfWorker(id)) ?? {};
+    if (serving !== undefined)
+      workers?.crash(Number(id.slice(1)) - firstNumberOf(serving.id) - 1, restartAfterMs);
+  }
+
+  inEngine(): Promise<ReadonlyMap<Key, Capsule>> {
+    return this.#options.machines.stored();
+  }
+
+  leftovers(): ReturnType<ClientCluster['leftovers']> {
+    return Array.from(this.#workers(), ([worker, running]) => ({ worker, ...running.leftovers() }));
+  }
+
+  probeCache(worker: string, key: Key): Promise<CapsuleOrAbsent> {
+    return must(this.#workers().get(worker), `There is no worker ${worker}`).probeCache(key);
+  }
+
+  /** Without a subject, to the controller. */
+  async connect(subject?: RequestSubject): Promise<Connection> {
+    const { machines, queue } = this.#options;
+    for (;;) {
+      const machine = subject === undefined ? machines.holderOf(CONTROLLER) : this.#next(subject);
+      if (machine !== undefined) return this.connectTo(machine, subject?.invocation);
+      await queue.wait(POLL_MS);
+    }
+  }
+
+  /** For one request. */
+  connectTo(machine: SimMachine, invocation?: InvocationId): Connection {
+    const { queue, scenario } = this.#options;
+    const request = new MachineRequest(machine, queue);
+    const step = invocation === undefined ? undefined : this.#steps.get(stepOfTry(invocation));
+    const patienceMs = scenario.machines?.patienceMs;
+    const isImpatient =
+      step?.idempotencyKey !== undefined &&
+      IMPATIENT_TRIES.some((number) => tryOf(step.invocation, number) === invocation);
+    if (isImpatient && patienceMs !== undefined) queue.after(patienceMs * 1000, request.giveUp);
+    const client: ClientGateway = {
+      register: (change) => request.ask((gateway) => gateway.register(change)),
+      get: (key) => request.ask((gateway) => gateway.get(key)),
+      put: (key, value) => request.ask((gateway) => gateway.put(key, value)),
+      delete: (key) => request.ask((gateway) => gateway.delete(key)),
+      invoke: async (asked) =>
+        this.#noted(await request.ask((gateway) => gateway.invoke(asked)), asked.invocation),
+      invokeOnce: async (asked) => {
+        const own = asked.invocation;
+        const accepted = `accepted-${stepOfTry(own)}`;
+        const isAccepted = step?.isAccepted === true && machine.recorder.takeTry(accepted, own);
+        const result = await request.ask((gateway) =>
+          gateway.invokeOnce(isAccepted ? { ...asked, invocation: accepted } : asked),
+        );
+        if (!result.ok) return result;
+        const answer =
+          result.value.invocation === accepted ? ofTry(result.value, own) : result.value;
+        return { ...result, value: this.#noted(answer, own) };
+      },
+    };
+    return { client, lost: request.lost };
+  }
+
+  /** The clients themselves record the answer of an earlier try. */
+  #noted(answer: InvocationAnswer, own: InvocationId): InvocationAnswer {
+    const { queue, record } = this.#options;
+    const { invocation, attempts, results, failure } = answer;
+    const entry = { kind: 'answer', atUs: queue.nowUs, invocation, attempts } as const;
+    if (invocation === own) record({ ...entry, results: [...results], failure: failure?.type });
+    return answer;
+  }
+
+  #next({ client }: RequestSubject): SimMachine | undefined {
+    const { serving } = this.#options.machines;
+    const count = this.#requests.get(client) ?? 0;
+    this.#requests.set(client, count + 1);
+    return serving[(client + count) % serving.length];
+  }
+
+  #workers(): ReadonlyMap<string, SimWorker> {
+    return new Map(
+      this.#options.machines.live.flatMap(({ workers, recorder }) =>
+        (workers?.live ?? []).map((one) => [recorder.workerName(one.declared.id), one] as const),
+      ),
+    );
+  }
+}
+
+/** The functions of an accepted invocation return the name of their try. A failure counts as that of `own`. */
+function ofTry(answer: InvocationAnswer, own: InvocationId): InvocationAnswer {
+  const [result] = answer.results.values();
+  const name: unknown = answer.failure === undefined ? JSON.parse(result ?? 'null') : own;
+  return { ...answer, invocation: String(name) };
+}
+
+/** A request that the client has given up may still take effect, but its answer reaches nobody. */
+class MachineRequest {
+  readonly lost: Promise<'lost'>;
+  readonly giveUp: () => void;
+  readonly #machine: SimMachine;
+  readonly #queue: EventQueue;
+  #isLost = false;
+
+  constructor(machine: SimMachine, queue: EventQueue) {
+    const { promise, resolve } = Promise.withResolvers<'lost'>();
+    this.#machine = machine;
+    this.#queue = queue;
+    this.lost = promise;
+    this.giveUp = () => {
+      this.#isLost = true;
+      resolve('lost');
+    };
+    void machine.lost.then(this.giveUp);
+  }
+
+  async ask<Answer>(send: (gateway: Gateway) => Promise<Answer>): Promise<Answer> {
+    const machine = this.#machine;
+    await new Promise<void>((resolve) => machine.lifetime.run(this.#queue, resolve));
+    machine.requests += 1;
+    const answer = await send(must(machine.serving, 'The machine serves').client);
+    machine.requests -= 1;
+    return this.#isLost || !machine.lifetime.isAlive ? new Promise(() => undefined) : answer;
+  }
+}

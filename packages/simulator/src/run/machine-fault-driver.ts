@@ -1,0 +1,119 @@
+/**
+ * Injects the faults of a cluster of machines: begins each at its moment, and ends it after its time or when
+ * everything heals.
+ */
+import type { Cancel } from '@stormglass/runtime';
+import type { SimMachines } from '../machines/sim-machines.ts';
+import type { Host, MachineFault } from '../schedule/machines-plan.ts';
+import type { Tracer } from '../trace/trace-step.ts';
+import type { EventQueue } from '../world/event-queue.ts';
+import type { FaultCounter } from '../world/fault-counter.ts';
+
+export interface MachineFaultDriverOptions {
+  readonly queue: EventQueue;
+  readonly machines: SimMachines;
+  readonly faults: FaultCounter;
+  readonly trace: Tracer | undefined;
+}
+
+export class MachineFaultDriver {
+  readonly #options: MachineFaultDriverOptions;
+  readonly #timers: Cancel[] = [];
+  /** The faults that are due → the number of messages that each still waits for. */
+  readonly #due = new Map<MachineFault, number>();
+  /** The functions that end the active faults. */
+  readonly #ends = new Set<() => void>();
+
+  constructor(options: MachineFaultDriverOptions) {
+    this.#options = options;
+    options.machines.watchDeliveries((host) => this.#onDelivery(host));
+  }
+
+  /** Arms faults; their `atMs` counts from now. */
+  plan(faults: readonly MachineFault[]): void {
+    for (const fault of faults) {
+      const { atMs, afterMessages } = fault;
+      this.#later(atMs, () => {
+        if (afterMessages === undefined) this.#begin(fault);
+        else this.#due.set(fault, afterMessages);
+      });
+    }
+  }
+
+  /** Cancels pending faults and ends active ones. */
+  stop(): void {
+    for (const cancel of this.#timers) cancel();
+    for (const end of this.#ends) end();
+    this.#ends.clear();
+    this.#due.clear();
+    this.#trace('everything heals');
+  }
+
+  #onDelivery(host: Host): void {
+    for (const [fault, left] of this.#due) {
+      if (fault.host !== host) continue;
+      this.#due.set(fault, left - 1);
+      if (left > 1) continue;
+      this.#due.delete(fault);
+      // Only a crash can stop a process in the middle of a turn.
+      if (fault.kind === 'crash') this.#begin(fault);
+      else this.#later(0, () => this.#begin(fault));
+    }
+  }
+
+  #begin(fault: MachineFault): void {
+    const { machines, faults } = this.#options;
+    const { id, ...measures } = fault;
+    const { host } = fault;
+    this.#trace(`${id} begins: ${JSON.stringify(measures)}`);
+    switch (fault.kind) {
+      case 'crash':
+        machines.crash(host, fault.restartAfterMs, fault);
+        break;
+      case 'drain':
+        machines.drain(host, fault.restartAfterMs);
+        break;
+      case 'join':
+        faults.count('machine join');
+        machines.launch(fault.joiner);
+        break;
+      case 'pause':
+        machines.pause(host, fault.durationMs, fault);
+        break;
+      case 'worker crash':
+        machines.on(host)?.workers?.crash(fault.worker, fault.restartAfterMs);
+        break;
+      case 'partition':
+        faults.count('machine partition');
+        machines.links.partition(id, fault.manner, host, fault.peers);
+        this.#endAfter(fault, () => machines.links.heal(id));
+        break;
+      case 'engine': {
+        const { engine } = machines;
+        const deposed = fault.manner === 'deposed' ? engine.primary.copy() : undefined;
+        this.#later(deposed === undefined ? 0 : fault.lateMs, () => {
+          engine.begin(id, fault, deposed);
+          this.#endAfter(fault, () => engine.end(id));
+        });
+        break;
+      }
+    }
+  }
+
+  #endAfter(fault: { readonly id: string; readonly durationMs: number }, end: () => void): void {
+    this.#ends.add(end);
+    this.#later(fault.durationMs, () => {
+      this.#ends.delete(end);
+      end();
+      this.#trace(`${fault.id} ends`);
+    });
+  }
+
+  #later(afterMs: number, turn: () => void): void {
+    this.#timers.push(this.#options.queue.after(afterMs * 1000, turn));
+  }
+
+  #trace(text: string): void {
+    this.#options.trace?.({ kind: 'fault', atUs: this.#options.queue.nowUs, text });
+  }
+}

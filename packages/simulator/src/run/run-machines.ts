@@ -1,0 +1,75 @@
+/**
+ * Runs a scenario with `machines` to its end: several production machines on the engine's twin.
+ */
+import { must } from '@stormglass/core';
+import { SimMachines, type SimMachinesOptions } from '../machines/sim-machines.ts';
+import type { Scenario } from '../schedule/scenario.ts';
+import { EventQueue } from '../world/event-queue.ts';
+import { seededRandom } from '../world/seeded-random.ts';
+import { StrictLinks } from '../world/strict-links.ts';
+import type { ClientScripts } from './client-script.ts';
+import { MachineClients } from './machine-clients.ts';
+import { MachineFaultDriver } from './machine-fault-driver.ts';
+import { simulate, type Simulation, type SimulationOptions } from './run-simulation.ts';
+
+/** Gives a scripted scenario access to the running cluster. */
+export interface MachinesHandle {
+  readonly queue: EventQueue;
+  readonly machines: SimMachines;
+  readonly clients: MachineClients;
+  readonly driver: MachineFaultDriver;
+}
+
+export interface MachinesOptions
+  extends
+    Omit<SimulationOptions, 'steer'>,
+    Partial<Pick<SimMachinesOptions, 'onStatement' | 'onLinkMessage'>> {
+  /** Runs beside the scenario's clients; the cluster comes to rest when both are done. */
+  readonly steerMachines?: ((handle: MachinesHandle) => Promise<void>) | undefined;
+}
+
+/** The membership and the stores settle promises in timers too, so any turn may have settled one. */
+class SettlingQueue extends EventQueue {
+  override takePromise(): boolean {
+    return true;
+  }
+}
+
+export function runMachines(
+  seed: string,
+  scenario: Scenario,
+  options: MachinesOptions = {},
+): Promise<Simulation> {
+  const { isStrict = true, trace, onDelivery, onStatement, onLinkMessage } = options;
+  const plan = must(scenario.machines, 'The scenario has machines');
+  return simulate(scenario, options, new SettlingQueue(), (recording) => {
+    const { queue, faults, record } = recording;
+    const machines = new SimMachines({
+      ...recording,
+      random: seededRandom(seed),
+      scenario,
+      plan,
+      messageCodec: isStrict ? new StrictLinks(options.onWireFrame) : undefined,
+      trace,
+      onDelivery,
+      onStatement,
+      onLinkMessage,
+    });
+    const clients = new MachineClients({ queue, machines, scenario, record });
+    const driver = new MachineFaultDriver({ queue, machines, faults, trace });
+    const play = async (scripts: ClientScripts): Promise<void> => {
+      await machines.start();
+      await scripts.register();
+      driver.plan(plan.faults);
+      const handle = { queue, machines, clients, driver };
+      await Promise.all([scripts.runAll(), options.steerMachines?.(handle)]);
+      driver.stop();
+      machines.calm();
+      await machines.whenWhole();
+    };
+    const mayLose =
+      (scenario.network.lossShare ?? 0) > 0 ||
+      plan.faults.some((fault) => fault.kind === 'partition' && fault.manner === 'cut');
+    return { cluster: clients, play, mayLose };
+  });
+}

@@ -1,0 +1,97 @@
+/**
+ * The machines of a scenario that runs on an engine, and their faults, as plain data.
+ *
+ * A host (`h1`, `h2`, …) runs one machine at a time: a server with the scenario's workers. Its launcher starts
+ * a new machine when that one has ended.
+ */
+import type { Key } from '@stormglass/core';
+
+export type Host = string;
+
+export const hostsOf = (count: number): readonly Host[] =>
+  Array.from({ length: count }, (_, index) => `h${index + 1}`);
+
+/** `kill -9`, or with `isSilent` a loss of power: messages under way are lost, and no link closes. */
+interface Crash {
+  readonly kind: 'crash';
+  readonly isSilent: boolean;
+  readonly restartAfterMs: number;
+}
+
+/** SIGTERM. */
+interface Drain {
+  readonly kind: 'drain';
+  readonly restartAfterMs: number;
+}
+
+/** A further host starts its first machine. */
+interface Join {
+  readonly kind: 'join';
+  readonly joiner: Host;
+}
+
+interface Pause {
+  readonly kind: 'pause';
+  /** Otherwise only the server stands still. */
+  readonly hasWorkers: boolean;
+  readonly durationMs: number;
+}
+
+interface Partition {
+  readonly kind: 'partition';
+  /** `hold`: messages to and from the peers wait. `cut`: the links break. */
+  readonly manner: 'hold' | 'cut';
+  readonly peers: readonly Host[];
+  readonly durationMs: number;
+}
+
+/**
+ * - `outage`: the statement fails and has no effect.
+ * - `lost answer`: it takes effect and fails.
+ * - `late`: it fails, and takes effect up to `lateMs` later.
+ * - `deposed`: a former primary, whose data are `lateMs` old, answers reads and refuses batches; writes hang.
+ * - `full`: batches with entries are refused.
+ * - `slow`: it takes up to `lateMs` longer.
+ */
+export type EngineManner = 'outage' | 'lost answer' | 'late' | 'deposed' | 'full' | 'slow';
+
+export interface EngineFault {
+  readonly kind: 'engine';
+  readonly manner: EngineManner;
+  /** Otherwise it hits only the statements of the fault's host. */
+  readonly hitsAll: boolean;
+  /** The share of their statements that it hits. */
+  readonly share: number;
+  readonly lateMs: number;
+  readonly durationMs: number;
+}
+
+interface WorkerCrash {
+  readonly kind: 'worker crash';
+  /** An index into the scenario's workers. */
+  readonly worker: number;
+  readonly restartAfterMs: number;
+}
+
+export type MachineFault = {
+  /** Unique in the scenario. */
+  readonly id: string;
+  readonly host: Host;
+  /** Counted from the end of set-up. */
+  readonly atMs: number;
+  /** The fault then waits until the host's server has got this many messages, so that it meets work under way. */
+  readonly afterMessages?: number | undefined;
+} & (Crash | Drain | Join | Pause | Partition | EngineFault | WorkerCrash);
+
+export interface MachinesPlan {
+  /** The hosts that have a machine from the start. */
+  readonly count: number;
+  readonly leaseMs: number;
+  readonly faults: readonly MachineFault[];
+  /** A client waits this long for an early try of a request with an idempotency key, then tries elsewhere. */
+  readonly patienceMs?: number | undefined;
+  /** The memory of a machine's storage nodes; defaults to the production limit. */
+  readonly storageBytesMax?: number | undefined;
+  /** The key that the n-th worker of every machine reads when it starts, so that arguments can steer placement. */
+  readonly homes?: readonly Key[] | undefined;
+}

@@ -1,0 +1,101 @@
+/**
+ * Draws a scenario for several machines: the programs and settings of a single server's scenario, in bursts that
+ * are spread over the time in which machines fail and are replaced.
+ */
+import type { ConsistencyLevel, Key } from '@stormglass/core';
+import type { Random } from '@stormglass/runtime';
+import type { ClientStep, Scenario } from '../schedule/scenario.ts';
+import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
+import { seededRandom } from '../world/seeded-random.ts';
+import { drawMachineFaults } from './draw-machine-faults.ts';
+import { drawKeys } from './drawn-plan.ts';
+import { homeOf } from './home-keys.ts';
+import { NARROW } from './workload-shapes.ts';
+import { drawClient, drawCrowd, drawScenario } from './workload.ts';
+
+/** One seed in this many runs several machines. */
+const MACHINES_EVERY = 8;
+const LEASE_MS = 4_000;
+
+/**
+ * The scenario of a seed in a sweep.
+ * @param machines their number, or 0 for a single server; by default the seed decides
+ */
+export function drawSweptScenario(
+  seed: string,
+  level: ConsistencyLevel,
+  machines?: number,
+): Scenario {
+  const isSingle = machines === undefined ? Number(seed) % MACHINES_EVERY !== 7 : machines === 0;
+  return isSingle ? drawScenario(seed, level) : drawMachinesScenario(seed, level, machines);
+}
+
+/** Equal arguments give equal scenarios. */
+export function drawMachinesScenario(
+  seed: string,
+  level: ConsistencyLevel,
+  machines?: number,
+): Scenario {
+  const random = seededRandom(`${seed}/machines`);
+  const world = random.fork('world');
+  const count = machines ?? drawOne(random.fork('count'), [2, 3, 3, 3, 4]);
+  const single = drawScenario(seed, level);
+  const keys = drawKeys(random.fork('keys'));
+  const style = { level, keys, shape: NARROW };
+  // The second burst meets the take-overs that the first one's faults lead to, or what follows them.
+  const secondAtMs = drawInteger(world, { min: LEASE_MS * 0.9, max: LEASE_MS * 1.4 });
+  const burstsAtMs = [
+    0,
+    secondAtMs,
+    secondAtMs + drawInteger(world, { min: 300, max: LEASE_MS * 1.5 }),
+  ];
+  const vary = (steps: readonly ClientStep[], label: string): readonly ClientStep[] =>
+    withVariations(random.fork(`variations ${label}`), steps, keys);
+  // The first burst has clients of its own, since a fault may hold them up for as long as the others last.
+  const clients = [[0], [0, 1], [1, 2], [2]].map((bursts, client) =>
+    bursts.flatMap((burst): readonly ClientStep[] => {
+      const label = 10 * burst + client;
+      const steps = drawClient(random.fork(`client ${label}`), label, style);
+      return [waitUntil(burstsAtMs[burst] ?? 0), ...vary(steps, `${label}`)];
+    }),
+  );
+  const crowdAtMs = drawOne(world, burstsAtMs);
+  const crowd = drawCrowd(random.fork('crowd'), style);
+  const { workers } = single;
+  const targets = { count, workers: workers.length, leaseMs: LEASE_MS, burstsAtMs };
+  return {
+    ...single,
+    storages: Array.from({ length: drawInteger(world, { min: 3, max: 6 }) }, (_, n) => `s${n + 1}`),
+    clients: [...clients, ...crowd.map((steps) => [waitUntil(crowdAtMs), ...steps])],
+    faults: [],
+    // Shorter intervals would take most of the turns of so long a run.
+    pace: single.pace && { intervalMs: 250, leaseMs: single.pace.leaseMs + 1_000 },
+    machines: {
+      count,
+      leaseMs: LEASE_MS,
+      faults: drawMachineFaults(random.fork('faults'), targets),
+      patienceMs: drawChance(world, 0.75) ? drawOne(world, [20, 300, 2_000]) : undefined,
+      storageBytesMax: drawChance(world, 0.3) ? 1 : undefined,
+      homes: workers.map(({ id }) => homeOf(id)),
+    },
+  };
+}
+
+const waitUntil = (durationMs: number): ClientStep => ({
+  do: 'wait',
+  durationMs,
+  isFromStart: true,
+});
+
+/** Adds what only several machines can get wrong: reads through another machine, and accepted invocations. */
+function withVariations(
+  random: Random,
+  steps: readonly ClientStep[],
+  keys: readonly Key[],
+): readonly ClientStep[] {
+  return steps.flatMap((step): readonly ClientStep[] => {
+    const canRepeat = step.do === 'invoke' && step.idempotencyKey !== undefined;
+    const varied = canRepeat && drawChance(random, 0.3) ? { ...step, isAccepted: true } : step;
+    return drawChance(random, 0.3) ? [varied, { do: 'get', key: drawOne(random, keys) }] : [varied];
+  });
+}
