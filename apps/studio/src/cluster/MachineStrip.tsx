@@ -4,12 +4,13 @@
 import { killMachine, stopMachine } from '@stormglass/client';
 import type { ClusterStatus } from '@stormglass/contract';
 import { Database } from 'lucide-react';
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { useBackend } from '../backend/backend.ts';
 import { useHasRole } from '../backend/use-rights.ts';
 import { bytesText, countText } from '../text/format-amount.ts';
 import { ActionDialog } from '../ui/ActionDialog.tsx';
 import { Button } from '../ui/Button.tsx';
+import { useCluster } from './cluster-store.ts';
 import {
   engineText,
   type Killed,
@@ -48,8 +49,9 @@ interface MachineStripProps {
 }
 
 export function MachineStrip({ status, workers, isLive }: MachineStripProps) {
-  const [moves, setMoves] = useState(() => movesAfter(NO_MOVES, status, 0));
-  useEffect(() => setMoves((before) => movesAfter(before, status, performance.now())), [status]);
+  const receivedMs = useCluster((state) => state.receivedMs);
+  const [moves, setMoves] = useState(NO_MOVES);
+  if (moves.status !== status) setMoves(movesAfter(moves, status, receivedMs));
   const [ending, setEnding] = useState<Ending>();
   const [killed, setKilled] = useState<Killed>();
   const machines = machineRowsOf(moves, workers, killed);

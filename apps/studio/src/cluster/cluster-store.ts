@@ -10,6 +10,8 @@ import { throttle } from '../backend/throttle.ts';
 
 export interface ClusterState {
   readonly status: ClusterStatus | undefined;
+  /** When `status` arrived, by `performance.now`. */
+  readonly receivedMs: number;
   /** Why the last request failed. `status` is then the last one received. */
   readonly problem: Problem | undefined;
 }
@@ -17,6 +19,7 @@ export interface ClusterState {
 const clusterStoreOf = perBackend(() =>
   createStore<ClusterState>(() => ({
     status: undefined,
+    receivedMs: 0,
     problem: undefined,
   })),
 );
@@ -32,7 +35,12 @@ async function load(backend: Backend): Promise<ClusterStatus | undefined> {
   if (document.visibilityState === 'hidden' || !isCurrent(backend.connection.getState()))
     return undefined;
   const response = await getCluster(backend);
-  if (response.ok) clusterStoreOf(backend).setState({ status: response.value, problem: undefined });
+  if (response.ok)
+    clusterStoreOf(backend).setState({
+      status: response.value,
+      receivedMs: performance.now(),
+      problem: undefined,
+    });
   else clusterStoreOf(backend).setState({ problem: response.problem });
   return response.ok ? response.value : undefined;
 }

@@ -352,8 +352,8 @@ test('the runs of a lost machine leave the picture, since nothing will report th
     ...{ consistency: 'lww', schedule: { a: { worker: on, executor: `${on}/e1` } } },
   });
   const lost: RuntimeEvent = { kind: 'cluster.changed', change: 'machine-lost', id: 'm2' };
-  const records = [started('on m1', 'w15'), started('on m2', 'w17'), lost].map(
-    (event, seq): EventRecord => ({ ...event, seq, at: seq }),
+  const records = [started('on m1', 'w15'), started('on m2', 'w17'), lost].map((event) =>
+    record(event),
   );
   for (const view of [
     follow(emptyClusterView, records),
