@@ -30,6 +30,11 @@ export interface InvocationRecord {
   readonly weight: number;
   /** `undefined` until the invocation ends. The session token in the answer is signed. */
   readonly answer: InvocationAnswer | undefined;
+  /**
+   * A request with its idempotency key was first on another machine, so this run had no effect and has that
+   * one's answer. It is kept only if a 202 has named it.
+   */
+  readonly isDuplicate: boolean;
 }
 
 /** The answer of an invocation that failed before any attempt. */

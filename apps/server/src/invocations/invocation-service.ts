@@ -294,17 +294,14 @@ export class InvocationService {
     const { id } = record;
     const queue = this.#queue;
     let answer: InvocationAnswer;
+    let first: InvocationAnswer | undefined;
     try {
       const reply = await (queue.has(id)
         ? queue.enqueue(id, request.arguments, () => this.#runAccepted(id, request, identity))
         : this.#deps.cluster.gateway.invoke(this.#requestOf(id, request, identity)));
       queue.dispatch();
-      if (reply !== undefined && reply.invocation !== id && !queue.has(id)) {
-        // A duplicate on another machine was first. This run had no effect, and no caller has its id.
-        this.#pending.delete(id);
-        this.#drop(id);
-        return this.#forClient(reply.invocation, reply);
-      }
+      if (reply !== undefined && reply.invocation !== id)
+        first = this.#forClient(reply.invocation, reply);
       if (reply === undefined) this.#unlock(identity);
       answer =
         reply === undefined ? failedAnswer(record, CANCELLED_IN_QUEUE) : this.#forClient(id, reply);
@@ -316,7 +313,7 @@ export class InvocationService {
       queue.dispatch();
       answer = failedAnswer(record, BUG);
     }
-    const ended = this.#end(this.#tracked(id), answer);
+    const ended = this.#end(this.#tracked(id), answer, first !== undefined);
     this.#pending.delete(id);
     try {
       this.#deps.onSettled(ended, queue.has(id));
@@ -325,7 +322,7 @@ export class InvocationService {
       // an unhandled rejection would end the server.
       this.#deps.onBug(error);
     }
-    return answer;
+    return first ?? answer;
   }
 
   #runAccepted(
@@ -499,6 +496,7 @@ export class InvocationService {
       startedAtMs,
       traced: request.trace,
       answer: undefined,
+      isDuplicate: false,
       weight: 0,
     };
     this.#records.set(id, record);
@@ -509,10 +507,11 @@ export class InvocationService {
     return must(this.#records.get(id), 'a running invocation is never evicted');
   }
 
-  #end(started: InvocationRecord, answer: InvocationAnswer): InvocationRecord {
+  #end(started: InvocationRecord, answer: InvocationAnswer, isDuplicate = false): InvocationRecord {
     const record = {
       ...started,
       answer,
+      isDuplicate,
       weight: weightOf(answer) + lengthOfArguments(started.arguments),
     };
     this.#records.set(record.id, record);

@@ -27,6 +27,8 @@ export const TOPICS = {
 export const runBatch = z.object({
   /** Records in their stored form. */
   runs: z.string(),
+  /** The ids of those for which `isDuplicate` holds. */
+  duplicates: z.array(z.string()),
   /** A controller may have received the batch already. */
   isRepeated: z.boolean(),
   /** Runs for which the machine had no room while it waited for a controller. */

@@ -126,9 +126,14 @@ export class RemoteRuns {
     }));
   }
 
-  async #onBatch({ runs: text, isRepeated, lost }: z.infer<typeof runBatch>): Promise<void> {
-    const { history } = this.#deps;
-    const runs = parseRuns(text);
+  async #onBatch({
+    runs: text,
+    duplicates,
+    isRepeated,
+    lost,
+  }: z.infer<typeof runBatch>): Promise<void> {
+    const { history, queue } = this.#deps;
+    const runs = parseRuns(text).filter(({ id }) => !duplicates.includes(id) || queue.has(id));
     const ids = isRepeated ? runs.map(({ id }) => id) : undefined;
     const known = new Set(ids && (await history.reader()?.known(ids).catch(ignoreRefusal)));
     for (const run of runs) if (!known.has(run.id)) this.#add(run);

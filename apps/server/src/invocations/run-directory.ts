@@ -60,6 +60,10 @@ export class RunDirectory {
   onSettled(record: InvocationRecord, isAccepted: boolean): void {
     const { invocations, history } = this.#deps;
     const { id } = record;
+    if (record.isDuplicate && !isAccepted) {
+      invocations.release([id]);
+      return;
+    }
     if (!history.isRecording) return;
     history.addRun(runOf(record, isAccepted));
     // Accepted invocations stay in memory until their block is on disk. While writes fail, all stay.

@@ -91,20 +91,25 @@ export class RunReporter {
   async #sendBacklog(): Promise<void> {
     this.#isFlushDue = false;
     const records = this.#backlog.splice(0);
-    let texts: string[] = [];
+    let batch: InvocationRecord[] = [];
     let length = 0;
     for (const record of records) {
-      texts.push(runText(runOf(record)));
+      batch.push(record);
       length += RECORD_LENGTH + record.weight;
       if (length < BATCH_LENGTH_MAX && record !== records.at(-1)) continue;
-      await this.#send(texts.join(RECORD_SEPARATOR));
+      await this.#send(batch);
       this.#backlogLength -= length;
-      [texts, length] = [[], 0];
+      [batch, length] = [[], 0];
     }
   }
 
-  async #send(runs: string): Promise<void> {
-    const batch = { runs, isRepeated: false, lost: this.#lost };
+  async #send(records: readonly InvocationRecord[]): Promise<void> {
+    const batch = {
+      runs: records.map((record) => runText(runOf(record))).join(RECORD_SEPARATOR),
+      duplicates: records.filter(({ isDuplicate }) => isDuplicate).map(({ id }) => id),
+      isRepeated: false,
+      lost: this.#lost,
+    };
     this.#lost = 0;
     while (!this.#isClosed) {
       const controller = this.#machines.controller();

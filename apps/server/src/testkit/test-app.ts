@@ -33,19 +33,16 @@ const analyzeFunction = makeFunctionAnalyzer();
 
 const NO_STUDIO = '/nonexistent/studio';
 
-export async function makeTestApp(
-  options: Partial<Omit<AppDependencies, 'cluster'>> & { readonly cluster?: TestCluster } = {},
-): Promise<TestApp> {
-  const { cluster = await startTestCluster() } = options;
-  const app = await buildApp({
-    analyzeFunction,
-    security: LOOPBACK_ONLY,
-    studioFolder: NO_STUDIO,
-    logger: pino({ level: 'silent' }),
-    ...options,
-    cluster,
-  });
-  const send: TestApp['send'] = (method, path, body, headers = {}) =>
+export const TEST_SETTINGS = {
+  analyzeFunction,
+  security: LOOPBACK_ONLY,
+  studioFolder: NO_STUDIO,
+  logger: pino({ level: 'silent' }),
+};
+
+export const senderTo =
+  (app: FastifyInstance): TestApp['send'] =>
+  (method, path, body, headers = {}) =>
     app.inject({
       method,
       url: path,
@@ -55,6 +52,13 @@ export async function makeTestApp(
       },
       ...(body === undefined ? {} : { payload: JSON.stringify(body) }),
     });
+
+export async function makeTestApp(
+  options: Partial<Omit<AppDependencies, 'cluster'>> & { readonly cluster?: TestCluster } = {},
+): Promise<TestApp> {
+  const { cluster = await startTestCluster() } = options;
+  const app = await buildApp({ ...TEST_SETTINGS, ...options, cluster });
+  const send = senderTo(app);
   const put = async (path: string, body: unknown): Promise<void> => {
     const answer = await send('PUT', path, body);
     if (answer.statusCode >= 300) throw new Error(answer.body);

@@ -23,6 +23,7 @@ import {
   roleMessage,
   SCHEDULER,
   type Store,
+  type WorkerSetup,
 } from '@stormglass/runtime';
 import { pino } from 'pino';
 import { onTestFinished } from 'vitest';
@@ -71,11 +72,17 @@ function distant(role: Role): Role {
   };
 }
 
-function inProcessSupervisor(
+export function inProcessSupervisor(
   { transport }: ServerHub,
   ports: Ports,
   client: Cluster['client'],
-  { incarnation, firstWorker }: { readonly incarnation: number; readonly firstWorker: number },
+  {
+    incarnation,
+    firstWorker,
+    ...setup
+  }: Pick<WorkerSetup, 'incarnation' | 'storages' | 'machine' | 'era'> & {
+    readonly firstWorker: number;
+  },
 ): Cluster['supervisor'] {
   const workers = new Map<WorkerId, ReturnType<typeof createWorkerRoles>>();
   let lastNumber = firstWorker - 1;
@@ -109,7 +116,7 @@ function inProcessSupervisor(
         incarnation,
         family: await client.takeFamily(worker),
         executors: [`${worker}/e1`],
-        storages: [STORAGE],
+        ...setup,
         ports,
         createHost: (executor) => createIsolateHost({ executor }),
       });
@@ -168,7 +175,11 @@ export async function startTestCluster({
     },
     onDrained: (worker) => queueMicrotask(() => void supervisor.killWorker(worker)),
   });
-  const supervisor = inProcessSupervisor(hub, ports, roles.client, { incarnation, firstWorker });
+  const supervisor = inProcessSupervisor(hub, ports, roles.client, {
+    incarnation,
+    firstWorker,
+    storages: [STORAGE],
+  });
   const all = isDistant ? roles.all.map(distant) : roles.all;
   for (const role of all) transport.add(role);
   await roles.start();

@@ -1,0 +1,169 @@
+/**
+ * A cluster in one process: real membership, links, roles and apps, on the twin of the engine. A machine
+ * starts without workers, so that its invocations wait until the test adds one. Events do not cross machines.
+ */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { firstNumberOf, MAIN_SPACE, must } from '@stormglass/core';
+import {
+  EngineClock,
+  MachineLinks,
+  nodeTimers,
+  ServerHub,
+  storedCodec,
+  systemRandom,
+} from '@stormglass/node';
+import {
+  CONTROLLER,
+  createMachine,
+  type Engine,
+  type MachineOptions,
+  memoryEngine,
+  type Store,
+} from '@stormglass/runtime';
+import type { FastifyInstance } from 'fastify';
+import { onTestFinished, vi } from 'vitest';
+import type { Cluster } from '../cluster/cluster.ts';
+import { foundGeneration, readFounding } from '../cluster/founding.ts';
+import type { Machines } from '../cluster/machines.ts';
+import { buildMachineApp } from '../compose-machine.ts';
+import { buildApp } from '../compose.ts';
+import { Conditions } from '../data/conditions.ts';
+import { createLogWithImages } from '../event-log/cluster-image.ts';
+import { EventRouter } from '../event-log/event-router.ts';
+import { Metrics } from '../metrics/metrics.ts';
+import { senderTo, TEST_SETTINGS, type TestApp } from './test-app.ts';
+import { inProcessSupervisor } from './test-cluster.ts';
+
+const { logger } = TEST_SETTINGS;
+const HOST = '127.0.0.1';
+const nothing = (): undefined => undefined;
+
+export interface TestMachine {
+  readonly cluster: Cluster;
+  /** Goes to the controller if the machine cannot answer. */
+  readonly send: TestApp['send'];
+  /** The machine leaves at once, and its invocations get no answer. */
+  readonly end: () => Promise<void>;
+}
+
+const SETTINGS = {
+  release: '1.0.0',
+  settings: { storageNodes: 3, tokenDigest: '' },
+  leaseMs: 20_000,
+  newLinkKey: 'ab'.repeat(32),
+  monotonicMs: () => performance.now(),
+  codecOf: storedCodec,
+  found: (store, generation) => foundGeneration(store, generation, Date.now(), logger),
+  onChange: nothing,
+  onCondition: nothing,
+  onEnd: nothing,
+  onDrained: nothing,
+  onStoreFailure: (_storage, cause) => {
+    throw cause;
+  },
+} satisfies Partial<MachineOptions>;
+
+async function joinCluster(engine: Engine, onController: (store: Store) => void) {
+  const links = await MachineLinks.listen({ host: HOST, port: 0, log: logger });
+  const clock = new EngineClock();
+  const { log, images } = createLogWithImages();
+  const router = new EventRouter(log);
+  const hub = new ServerHub({ clock, log: logger, onEvent: router.append });
+  const { transport, events } = hub;
+  const ports = { clock, timers: nodeTimers, random: systemRandom(), transport, events };
+  const machine = createMachine({
+    ...SETTINGS,
+    ports,
+    roles: transport,
+    engine,
+    network: links,
+    address: `${HOST}:${links.port}`,
+    onEngineTime: clock.follow,
+    onController,
+  });
+  hub.relayWith(machine);
+  const ready = await machine.start();
+  if ('reason' in ready) throw new Error(ready.detail);
+  const { id, incarnation, founding, client, ring, ownStore } = ready;
+  const machines: Machines = {
+    self: id,
+    incarnation,
+    view: machine.view,
+    onChange: () => nothing,
+    controller: () => machine.view().holders.get(CONTROLLER)?.machine,
+    hasLease: machine.hasLease,
+    peers: links,
+    engine: () => ({ kind: 'postgres', version: '', standbys: 0, saveMs: 0 }),
+    isStopping: () => false,
+    stop: nothing,
+    kill: nothing,
+  };
+  const supervisor = inProcessSupervisor(hub, ports, client, {
+    incarnation,
+    firstWorker: firstNumberOf(id) + 1,
+    storages: ring.nodes,
+    machine: id,
+    era: founding.era,
+  });
+  const cluster: Cluster = {
+    ...(await readFounding(founding, machine.view().generation)),
+    ...{ client, ring, supervisor, ownStore, machines, log, router, images },
+    space: MAIN_SPACE,
+    gateway: client,
+    startedAtMs: machine.view().originMs,
+    conditions: new Conditions(logger),
+    whenLogged: () => hub.whenLogged(),
+    whenWorkersJoined: async () => undefined,
+    close: async () => {
+      await machine.leave();
+      machine.close();
+      for (const worker of supervisor.workers()) supervisor.killWorker(worker.id);
+      await links.close();
+    },
+  };
+  return cluster;
+}
+
+/** The machines end with the current test. The first one is the controller. */
+export async function startTestMachines(count: number, { hasHistory = true } = {}) {
+  const engine = memoryEngine({ nowMs: Date.now });
+  const folder = mkdtempSync(join(tmpdir(), 'stormglass-machines-'));
+  const machines: TestMachine[] = [];
+  let controller: FastifyInstance | undefined;
+  const start = async (): Promise<TestMachine> => {
+    const held = Promise.withResolvers<Store>();
+    const cluster = await joinCluster(engine, held.resolve);
+    const settings = { ...TEST_SETTINGS, metrics: new Metrics(), nowMs: Date.now };
+    const path = join(folder, must(cluster.machines, 'it has joined').self, 'history.sqlite');
+    const history = hasHistory ? { path, bytesMax: 16 * 1024 * 1024 } : undefined;
+    let own: Promise<FastifyInstance> | undefined;
+    void held.promise.then(async (ownStore) => {
+      own = buildApp({ ...settings, history, cluster: { ...cluster, ownStore } });
+      controller = await own;
+    });
+    const { app, isForMachine } = await buildMachineApp({ ...settings, cluster });
+    const send: TestApp['send'] = async (method, url, body, headers = {}) => {
+      const isOwn = isForMachine({ method, url, headers });
+      const to = isOwn
+        ? app
+        : await vi.waitUntil(() => controller, { timeout: 10_000, interval: 5 });
+      return senderTo(to)(method, url, body, headers);
+    };
+    let ended: Promise<void> | undefined;
+    const end = async (): Promise<void> => {
+      if (own !== undefined) controller = undefined;
+      await app.close();
+      await (await own)?.close();
+      await cluster.close();
+    };
+    return { cluster, send, end: () => (ended ??= end()) };
+  };
+  onTestFinished(async () => {
+    for (const machine of machines.toReversed()) await machine.end();
+    rmSync(folder, { recursive: true, force: true });
+  });
+  while (machines.length < count) machines.push(await start());
+  return machines;
+}
