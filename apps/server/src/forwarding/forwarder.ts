@@ -76,7 +76,8 @@ export class Forwarder {
       else request.pipe(sent);
     });
     sent.once('response', (answer) => {
-      passBack(answer, response);
+      if (response.headersSent) answer.destroy();
+      else passBack(answer, response);
       resolve('over');
     });
     sent.on('error', () => {

@@ -6,15 +6,15 @@ import type { IncomingMessage, RequestListener, Server, ServerResponse } from 'n
 import type { Duplex } from 'node:stream';
 import { setTimeout as delay } from 'node:timers/promises';
 import { type MachineId, must } from '@stormglass/core';
-import { CONTROLLER } from '@stormglass/runtime';
+import { CONTROLLER, ENGINE_STORE_TIMEOUT_MS } from '@stormglass/runtime';
 import * as z from 'zod';
 import type { Machines } from '../cluster/machines.ts';
 import { writeProblem } from '../http/answer.ts';
 import { problemFor } from '../http/problem-document.ts';
 import { type Destination, destinationOf, type IsForMachine } from './destination.ts';
 import { Forwarder, MACHINE_HEADER } from './forwarder.ts';
+import { StalledRequests } from './stalled-requests.ts';
 
-const LEASE_WAIT_MS = 15_000;
 const CONTROLLER_WAIT_MS = 10_000;
 /** Waiting requests look this often: a lease ends by the clock, and a tunnel is simply tried again. */
 const LOOK_MS = 25;
@@ -86,6 +86,7 @@ export class RequestRouter {
   readonly #forwarded = new Unanswered();
   readonly #options: RequestRouterOptions;
   readonly #forwarder: Forwarder;
+  readonly #stalled: StalledRequests;
   readonly #tunnels = new WeakSet<Duplex>();
   #controllerApp: RequestListener | undefined;
   #machineApp: MachineApp | undefined;
@@ -95,6 +96,7 @@ export class RequestRouter {
     const { server, machines } = options;
     this.#options = options;
     this.#forwarder = new Forwarder(machines.peers);
+    this.#stalled = new StalledRequests(machines.hasLease, ENGINE_STORE_TIMEOUT_MS);
     machines.peers.onTunnel((tunnel) => {
       this.#tunnels.add(tunnel);
       server.emit('connection', tunnel);
@@ -150,13 +152,15 @@ export class RequestRouter {
 
   close(): void {
     this.#forwarder.close();
+    this.#stalled.close();
   }
 
   get #ownApp(): MachineApp {
     return must(this.#machineApp, 'requests wait until the app is ready');
   }
 
-  #pass({ by }: Destination, request: IncomingMessage, response: ServerResponse): void {
+  #pass({ by, needsLease }: Destination, request: IncomingMessage, response: ServerResponse): void {
+    if (needsLease) this.#stalled.watch(response);
     if (by !== 'machine' && this.#controllerApp !== undefined) {
       this.atController.add(request, response);
       this.#controllerApp(request, response);
@@ -171,7 +175,7 @@ export class RequestRouter {
   ): Promise<void> {
     const isLeased = await until(
       this.#options.machines.hasLease,
-      performance.now() + LEASE_WAIT_MS,
+      performance.now() + ENGINE_STORE_TIMEOUT_MS,
     );
     if (response.closed) return;
     if (isLeased) this.#pass(destination, request, response);

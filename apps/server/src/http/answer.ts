@@ -107,8 +107,9 @@ export function sendProblem(reply: FastifyReply, problem: Problem): void {
     .send(JSON.stringify({ ...problem, help }));
 }
 
-/** For a request that reaches no app. */
+/** For a request that no app answers. Does nothing if an answer has begun. */
 export function writeProblem(response: ServerResponse, problem: Problem): void {
+  if (response.headersSent) return;
   const help = problem.help && prefixOf(response.req.headers) + problem.help;
   response.writeHead(problem.status, {
     'content-type': PROBLEM_TYPE,

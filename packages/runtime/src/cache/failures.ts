@@ -2,17 +2,16 @@
  * The failures and restart reasons of a cache that cannot reach storage.
  */
 import type { CacheId, Failure, Key } from '@stormglass/core';
-import { STORE_TIMEOUT_MS } from '../limits.ts';
 import { lostReason, type RestartReason } from '../protocol/values/restart-reason.ts';
 
 /**
  * The failure of a read or write whose fetch from storage timed out.
  */
-export const storageTimeout = (key: Key): Failure => ({
+export const storageTimeout = (key: Key, timeoutMs: number): Failure => ({
   type: 'unavailable',
   key,
   detail:
-    `Storage did not answer for the key ${JSON.stringify(key)} within ${STORE_TIMEOUT_MS} ms. ` +
+    `Storage did not answer for the key ${JSON.stringify(key)} within ${timeoutMs} ms. ` +
     'Try again.',
 });
 

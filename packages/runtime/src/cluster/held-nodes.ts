@@ -2,6 +2,7 @@
  * The storage nodes that one machine holds. Each is opened for a term, and closed when it is to move on.
  */
 import type { MachineId, StorageId } from '@stormglass/core';
+import { STORAGE_BYTES_MAX } from '../limits.ts';
 import {
   type ClusterState,
   isServing,
@@ -91,6 +92,9 @@ export class HeldNodes {
       if (held.status === 'open') held.node.setMachines(serving);
       if (held.status === 'open' && assignment.get(id) !== self) void this.#release(held);
     }
+    const { storageMemoryBytesMax = STORAGE_BYTES_MAX } = this.#options.machine;
+    for (const { node } of this.#held.values())
+      node.setMemoryBytesMax(storageMemoryBytesMax / this.#held.size);
     return opened;
   }
 

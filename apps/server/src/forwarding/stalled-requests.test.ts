@@ -1,0 +1,32 @@
+import { once } from 'node:events';
+import Fastify from 'fastify';
+import { expect, onTestFinished, test } from 'vitest';
+import { StalledRequests } from './stalled-requests.ts';
+
+test('a request under way gets 503 once the lease is gone, and its late answer harms nothing', async () => {
+  let hasLease = true;
+  let looks = 0;
+  const stalled = new StalledRequests(() => (looks += 1) > 0 && hasLease, 60);
+  const work = Promise.withResolvers<string>();
+  const app = Fastify();
+  app.get('/', () => work.promise);
+  app.server.on('request', (_request, response) => stalled.watch(response));
+  const url = await app.listen({ host: '127.0.0.1', port: 0 });
+  onTestFinished(async () => {
+    stalled.close();
+    await app.close();
+  });
+
+  let status: number | undefined;
+  const answered = fetch(url).then((response) => ((status = response.status), response));
+  await once(app.server, 'request');
+  looks = 0;
+  await expect.poll(() => looks).toBeGreaterThan(90);
+  expect(status).toBeUndefined();
+  hasLease = false;
+  expect(await (await answered).text()).toContain('may still take effect');
+  expect(status).toBe(503);
+  hasLease = true;
+  work.resolve('done');
+  expect(await (await fetch(url)).text()).toBe('done');
+});
