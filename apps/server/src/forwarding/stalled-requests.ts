@@ -30,6 +30,8 @@ export class StalledRequests {
 
   watch(response: ServerResponse): void {
     this.#sinceMs.set(response, performance.now());
+    // A forwarded answer has as many listeners as Node allows without a warning.
+    response.setMaxListeners(response.getMaxListeners() + 1);
     response.on('close', () => this.#sinceMs.delete(response));
   }
 

@@ -131,7 +131,7 @@ class ClusterMachine implements Machine {
       onBeat: (sentMs) => this.#onBeat(sentMs),
       onFailure: (failure) => this.#onFailure(failure),
       onUnreachable: (detail) => this.#setCondition('machine-unreachable', detail),
-      onEnd: (end) => this.#end(end),
+      onEnd: (end) => void this.#onEnded(end),
       onMustLeave: (end) => void this.#leave(end),
     });
     this.#membership.start();
@@ -171,7 +171,7 @@ class ClusterMachine implements Machine {
           this.close();
           void this.#membership?.leave().then(() => starting?.reject(cause));
         },
-        onEnd: (end) => this.#end(end),
+        onEnd: (end) => void this.#onEnded(end),
       },
       state,
     );
@@ -222,6 +222,12 @@ class ClusterMachine implements Machine {
     };
     this.#leaving ??= leave();
     return this.#leaving;
+  }
+
+  async #onEnded(end: MachineEnd): Promise<void> {
+    this.#closeRoles();
+    if (end.reason === 'writes-lost') await this.#membership?.reportLoss();
+    this.#end(end);
   }
 
   #end(end: MachineEnd): void {

@@ -49,13 +49,27 @@ export class BrokenLinks {
       broken.filter((one) => nowMs - (this.#sinceMs.get(memberIdOf(one)) ?? nowMs) >= ms);
     const reported = brokenFor(LINK_DOWN_MS_REPORTED).filter(isBeating);
     this.condition = reported.length === 0 ? undefined : describe(self, reported);
-    const yieldsTo = (other: Member): boolean =>
-      !isServing(self) ||
-      (broken.length - brokenOf(other).length || self.joinedEpoch - other.joinedEpoch) > 0;
-    const staying = brokenFor(LINK_DOWN_MS_MAX).filter(isBeating).filter(yieldsTo);
+    const overdue = brokenFor(LINK_DOWN_MS_MAX).filter(isBeating);
+    if (overdue.length === 0) return undefined;
+    const kept = keptOf(state.members.filter(isServing), brokenOf);
+    const staying = overdue.filter((other) => kept.has(other));
     if (staying.length === 0) return undefined;
     return { reason: isServing(self) ? 'cut-off' : 'refused', detail: describe(self, staying) };
   }
+}
+
+/** Members that all have links to each other. Fewer broken links win, and at a tie the elder does. */
+function keptOf(members: readonly Member[], brokenOf: (one: Member) => Member[]): Set<Member> {
+  const ranked = members
+    .map((member) => ({ member, broken: brokenOf(member) }))
+    .toSorted(
+      (a, b) => a.broken.length - b.broken.length || a.member.joinedEpoch - b.member.joinedEpoch,
+    );
+  const kept = new Set<Member>();
+  for (const { member, broken } of ranked) {
+    if (!broken.some((other) => kept.has(other))) kept.add(member);
+  }
+  return kept;
 }
 
 const describe = (self: Member, others: readonly Member[]): string =>

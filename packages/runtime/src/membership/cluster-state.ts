@@ -169,6 +169,8 @@ const report = z.object({
   settledEpoch: z.number(),
   /** The members to which it has no link. */
   unlinked: z.array(z.string()),
+  /** In its last beat: it has found that the engine lost writes, which ends the whole generation. */
+  hasFoundLoss: z.boolean().optional(),
 });
 /** What a member says about itself with each beat. */
 export type Report = z.infer<typeof report>;

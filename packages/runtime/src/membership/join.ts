@@ -3,7 +3,7 @@
  */
 import { MACHINES_MAX } from '@stormglass/core';
 import { beatMsOf, STORAGE_NODES_DEFAULT } from '../limits.ts';
-import { CONTROLLER, type Engine, EngineFailure, type EngineView } from '../ports/engine.ts';
+import { EngineFailure } from '../ports/engine.ts';
 import { PROTOCOL_VERSION, protocolMismatch } from '../protocol/protocol-version.ts';
 import {
   changeOf,
@@ -13,8 +13,9 @@ import {
   readClusterState,
 } from './cluster-state.ts';
 import { type MachineEnd, refused } from './machine-end.ts';
+import { endSilent, type WatchOptions } from './outside-watch.ts';
 import { Silence } from './silence.ts';
-import { type Applicant, lowestFreeNumber, withEnded, withJoined } from './state-changes.ts';
+import { type Applicant, lowestFreeNumber, withJoined } from './state-changes.ts';
 
 /** What all machines must agree on. */
 export interface ClusterSettings {
@@ -24,14 +25,11 @@ export interface ClusterSettings {
   readonly tokenDigest: string;
 }
 
-export interface JoinOptions {
-  readonly engine: Engine;
+/** Once the machine is closed, `pause` never resolves. */
+export interface JoinOptions extends WatchOptions {
   readonly applicant: Applicant;
   readonly settings: ClusterSettings;
   readonly newLinkKey: string;
-  readonly monotonicMs: () => number;
-  /** Never resolves once the machine is closed. */
-  readonly pause: (delayMs: number) => Promise<void>;
   readonly isClosed: () => boolean;
   readonly onFailure: (failure: EngineFailure) => void;
 }
@@ -72,8 +70,7 @@ async function tryToJoin(options: JoinOptions, silence: Silence): Promise<Outcom
   const disagreement = state.members.length === 0 ? undefined : disagreementOf(state, settings);
   const id = lowestFreeNumber(state);
   if (disagreement !== undefined || id === undefined) {
-    await endSilent(options, silence, state, view);
-    const beating = state.members.filter((member) => silence.isBeating(member)).length;
+    const { length: beating } = await endSilent(options, silence, state, view);
     if (disagreement !== undefined && beating > 0) return refused(disagreement);
     return beating < MACHINES_MAX ? 'later' : refused(FULL);
   }
@@ -95,21 +92,6 @@ const newState = (settings: ClusterSettings, epoch: number): ClusterState => {
     epoch,
   };
 };
-
-/** The members that keep a machine out may all be dead, with nobody left to end them. */
-async function endSilent(
-  { engine, monotonicMs, isClosed }: JoinOptions,
-  silence: Silence,
-  state: ClusterState,
-  view: EngineView,
-): Promise<void> {
-  // In place of a beat: an engine that answers only reads would show every member as silent.
-  await engine.confirm(CONTROLLER);
-  silence.observe(view.members, monotonicMs());
-  const silent = state.members.filter((member) => silence.isSilent(member)).map(({ id }) => id);
-  if (silent.length === 0 || isClosed()) return;
-  await engine.change(changeOf(state, withEnded(state, silent), view.members));
-}
 
 const FULL = `The cluster has ${MACHINES_MAX} machines, which is the most it can have. Stop one first.`;
 

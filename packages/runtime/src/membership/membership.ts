@@ -79,6 +79,8 @@ export class Membership {
   #lastBeat = -1;
   /** `undefined` while a round is under way. */
   #cancelRound: Cancel | undefined;
+  /** The engine went back to before this machine joined, and another has its id and incarnation now. */
+  #isSupplanted = false;
   #isHurried = false;
   #isClosed = false;
 
@@ -111,13 +113,28 @@ export class Membership {
    * Ends this member and names the next holders of its stores. Call when its roles are closed. Gives up
    * after the lease, when the others end it anyway.
    */
-  async leave(): Promise<void> {
+  leave(): Promise<void> {
+    return this.#lastly(() => this.#tryToLeave());
+  }
+
+  /** Makes the other members end too. They may not have noticed, and hold values that the engine lacks. */
+  reportLoss(): Promise<void> {
+    const { engine, self, report } = this.#options;
+    const last: Report = { ...report(), unlinked: [], hasFoundLoss: true };
+    return this.#lastly(async () => {
+      if (!this.#isSupplanted) await engine.beat(memberIdOf(self), JSON.stringify(last));
+      return true;
+    });
+  }
+
+  /** Stops beating, and repeats `step` until it has succeeded or the lease is over. */
+  async #lastly(step: () => Promise<boolean>): Promise<void> {
     this.close();
     const { timers, monotonicMs, self } = this.#options;
     const untilMs = monotonicMs() + self.leaseMs;
     while (monotonicMs() < untilMs) {
       try {
-        if (await this.#tryToLeave()) return;
+        if (await step()) return;
       } catch (error) {
         if (!(error instanceof EngineFailure)) throw error;
         await new Promise<void>((resolve) => void timers.after(beatMsOf(self.leaseMs), resolve));
@@ -174,7 +191,6 @@ export class Membership {
     if ('reason' in state || view === undefined) return undefined;
     const nowMs = monotonicMs();
     if (!this.#silence.observe(view.members, nowMs)) this.#brokenLinks.reset();
-    this.#reports = reportsOf(view.members);
     this.#options.onEngineTime(view.nowMs);
     this.#adopt(state);
     if (this.#isClosed) return undefined;
@@ -190,15 +206,18 @@ export class Membership {
 
   /** A beat is an acknowledged write, so what it shows to be missing is lost. */
   #stateIn(view: EngineView): ClusterState | MachineEnd {
+    const reading = readClusterState(view);
+    if (reading.status === 'unreadable') return refused(reading.detail);
+    this.#isSupplanted = reading.status === 'empty' || !this.#isMemberOf(reading.state);
+    if (reading.status === 'empty' || this.#isSupplanted) return WRITES_LOST;
     const own = memberIdOf(this.#options.self);
     const beat = view.members.find(({ member }) => member === own)?.beat ?? -1;
     if (beat <= this.#lastBeat || view.epoch < (this.#state?.epoch ?? 0)) return WRITES_LOST;
     this.#lastBeat = beat;
-    if (view.epoch === this.#state?.epoch) return this.#state;
-    const reading = readClusterState(view);
-    if (reading.status === 'unreadable') return refused(reading.detail);
-    const isMember = reading.status === 'read' && this.#isMemberOf(reading.state);
-    return isMember ? reading.state : WRITES_LOST;
+    this.#reports = reportsOf(view.members);
+    const isReported = [...this.#reports.values()].some((one) => one.hasFoundLoss === true);
+    if (isReported && isServing(this.#selfIn(reading.state))) return WRITES_LOST;
+    return view.epoch === this.#state?.epoch ? this.#state : reading.state;
   }
 
   #adopt(state: ClusterState): void {
