@@ -158,6 +158,7 @@ export class HeldNodes {
     if (held.status === 'closed') return;
     held.status = 'closed';
     this.#options.machine.roles.remove(held.node.address);
+    this.inbox.dropOwnTo(held.node.address);
     held.node.close();
     void held.store.close();
   }

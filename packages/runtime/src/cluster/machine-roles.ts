@@ -19,6 +19,7 @@ import { EngineStores } from '../membership/engine-stores.ts';
 import type { MachineEnd } from '../membership/machine-end.ts';
 import type { Intent } from '../membership/membership.ts';
 import { localAddressOf, machineOf, sentFrom } from '../membership/routes.ts';
+import { forTerm, isOutdatedRefusal } from '../membership/terms.ts';
 import { CONTROLLER, type StoreName } from '../ports/engine.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Store } from '../ports/store.ts';
@@ -133,7 +134,7 @@ export class MachineRoles {
 
   /** Takes a message from another machine. */
   receive(from: MachineId, to: Address, message: RoleMessage): void {
-    if (this.#phase === 'closed') return;
+    if (this.#phase === 'closed' || isOutdatedRefusal(message, this.#state)) return;
     if (parseAddress(to).role === 'storage') this.#nodes.inbox.receive(to, message, from);
     else if (machineOf(to, this.#state) === this.#options.self.id)
       this.#ports.transport.send(localAddressOf(to), message);
@@ -143,7 +144,8 @@ export class MachineRoles {
     const { self, machine } = this.#options;
     const target = machineOf(to, this.#state);
     if (target === undefined || this.#phase === 'closed') return false;
-    if (target !== self.id) return machine.network.send(target, to, sentFrom(self.id, message));
+    if (target !== self.id)
+      return machine.network.send(target, to, sentFrom(self.id, forTerm(to, message, this.#state)));
     const local = localAddressOf(to);
     if (local !== to) this.#ports.transport.send(local, message);
     return local !== to;

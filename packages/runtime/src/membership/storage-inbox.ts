@@ -57,6 +57,12 @@ export class StorageInbox {
     for (const held of this.#held) if (held.from === machine) this.#held.delete(held);
   }
 
+  /** This machine's messages were meant for the term that has ended, and are repeated to the next. */
+  dropOwnTo(node: Address): void {
+    for (const held of this.#held)
+      if (held.to === node && held.from === undefined) this.#held.delete(held);
+  }
+
   #expire(nowMs: number): void {
     for (const held of this.#held) {
       if (nowMs - held.atMs <= REQUEST_RETRY_MS) return;

@@ -71,6 +71,8 @@ const conditions = z.map(z.string(), writeCondition).optional();
 
 /** The term of the sending storage node. The recipient ignores terms before the newest that it knows. */
 export const term = z.number().optional();
+/** The newest term of the recipient that the sender knows. A later one ignores the message. */
+const ownerTerm = z.number().optional();
 
 /**
  * Joins capsules into keys that the recipient owns. Answered with `storage.write-result` once they are
@@ -117,8 +119,7 @@ const storagePrepare = z.object({
   commit: z.string(),
   offers: z.array(kindOffer),
   term,
-  /** The newest term of the recipient that the sender knows. A later one ignores the message. */
-  ownerTerm: z.number().optional(),
+  ownerTerm,
   /** An earlier term of the recipient has made this promise, so it cannot be refused. */
   isRestored: z.boolean().optional(),
 });
@@ -198,6 +199,7 @@ const storageCommit = z.object({
    * is committed or in progress at the recipient.
    */
   follows: z.array(z.string()).optional(),
+  ownerTerm,
 });
 
 /**
