@@ -80,7 +80,7 @@ function parentsOfProcesses(): ReadonlyMap<number, number | undefined> {
 }
 
 /** Every process below `root`. */
-function descendantsOf(root: number): readonly number[] {
+export function descendantsOf(root: number): readonly number[] {
   const parents = parentsOfProcesses();
   const isBelow = (pid: number): boolean => {
     const parent = parents.get(pid);

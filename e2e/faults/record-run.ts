@@ -5,7 +5,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { InvocationResult, KeyDetail, Problem } from '@stormglass/client';
 import type { ConsistencyLevel } from '@stormglass/core';
 import { ApiDriver } from '../api-driver.ts';
-import { keyPath } from '../raw-http.ts';
+import { keyPath, type RawHttp } from '../raw-http.ts';
 import { waitUntil, type ServerProcess } from '../server-process.ts';
 import { drawChance, drawOne, drawPlan, counterOf, registersOf } from './draw.ts';
 import {
@@ -84,15 +84,15 @@ function performedOf(answer: InvocationResult): readonly Performed[] {
 
 class RecordingClient {
   readonly #name: string;
-  readonly #api: ApiDriver;
+  readonly #http: RawHttp;
   readonly #level: ConsistencyLevel;
   #count = 0;
   #previous: { readonly label: string; readonly session: string } | undefined;
   readonly invocations: RecordedInvocation[] = [];
 
-  constructor(name: string, api: ApiDriver, level: ConsistencyLevel) {
+  constructor(name: string, http: RawHttp, level: ConsistencyLevel) {
     this.#name = name;
-    this.#api = api;
+    this.#http = http;
     this.#level = level;
   }
 
@@ -129,7 +129,7 @@ class RecordingClient {
     );
     const untilMs = performance.now() + RETRY_TIMEOUT_MS;
     for (let requests = 1; ; requests += 1) {
-      const answer = await this.#api.http
+      const answer = await this.#http
         .send<InvocationResult | Problem>(
           'POST',
           `/api/v1/dags/${shape}/invocations`,
@@ -170,15 +170,37 @@ async function injectFault(server: ServerProcess, api: ApiDriver, fault: Fault):
   return true;
 }
 
+async function installShapes(api: ApiDriver): Promise<void> {
+  await api.putFunction(PERFORM, performSource);
+  for (const [name, dag] of Object.entries(shapes)) await api.putDag(name, dag);
+}
+
+/** Records one client for each level, which sends through `http`, for as long as `disturb` takes. */
+export async function recordDuring(
+  api: ApiDriver,
+  http: RawHttp,
+  levels: readonly ConsistencyLevel[],
+  disturb: () => Promise<void>,
+): Promise<RecordedRun> {
+  await installShapes(api);
+  const clients = levels.map((level) => new RecordingClient(level, http, level));
+  const disturbing = { isOver: false };
+  const work = clients.map(async (client) => {
+    while (!disturbing.isOver) await client.call();
+  });
+  await Promise.all([...work, disturb().finally(() => (disturbing.isOver = true))]);
+  const invocations = clients.flatMap((client) => client.invocations);
+  return { invocations, atRest: await lookAtRest(api, levels, http), faults: new Map() };
+}
+
 /** Needs exclusive use of the server. */
 export async function recordRun(server: ServerProcess, options: RunOptions): Promise<RecordedRun> {
   const api = new ApiDriver(server.url);
-  await api.putFunction(PERFORM, performSource);
-  for (const [name, dag] of Object.entries(shapes)) await api.putDag(name, dag);
+  await installShapes(api);
   const clients = options.levels.flatMap((level) =>
     Array.from(
       { length: options.clientsPerLevel },
-      (_, index) => new RecordingClient(`${level}-${index}`, api, level),
+      (_, index) => new RecordingClient(`${level}-${index}`, api.http, level),
     ),
   );
   const faults = new Map<Fault, number>();
@@ -215,6 +237,7 @@ const isTaggedValue = (value: unknown): value is TaggedValue =>
 async function lookAtRest(
   api: ApiDriver,
   levels: readonly ConsistencyLevel[],
+  http = api.http,
 ): Promise<readonly AtRest[]> {
   const registers = new Map<string, readonly TaggedValue[]>();
   const deleted = new Set<string>();
@@ -232,7 +255,7 @@ async function lookAtRest(
   const places = new Map<string, AtRest>();
   // Workers that were added under load leave again, some without ever having held a key.
   await waitUntil('every cache was looked at', 40_000, async () => {
-    const seen = await lookThroughACache(api, levels);
+    const seen = await lookThroughACache(http, levels);
     for (const place of seen) places.set(place.place, place);
     const { workers } = await api.cluster();
     return workers.every(({ id, cache }) => cache.keys === 0 || places.has(id));
@@ -241,7 +264,7 @@ async function lookAtRest(
 }
 
 async function lookThroughACache(
-  api: ApiDriver,
+  http: RawHttp,
   levels: readonly ConsistencyLevel[],
 ): Promise<readonly AtRest[]> {
   const plan = levels.flatMap((level): readonly Action[] => [
@@ -251,13 +274,13 @@ async function lookThroughACache(
   const args = Object.fromEntries(
     (shapes['fan-out']?.nodes ?? []).map(({ id }) => [id, { node: id, plan }]),
   );
-  const { status, body } = await api.http.invokeDag('fan-out', args, {
+  const { status, body } = await http.invokeDag('fan-out', args, {
     consistency: 'lww',
     trace: 'full',
   });
   // The caller retries until it has seen every cache.
   if (status !== 200) return [];
-  const trace = await api.trace(body.invocation);
+  const trace = await http.trace(body.invocation);
   const workerOf = new Map(
     trace.flatMap(({ kind, node, worker }) =>
       kind === 'function.started' && node !== undefined && worker !== undefined

@@ -5,6 +5,7 @@ import { setMaxListeners } from 'node:events';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { LocalPostgres } from '@stormglass/node';
+import * as z from 'zod';
 import { isWildcard, networkAddresses } from '../access/network-addresses.ts';
 import { CommandFailed } from '../commands/command-failed.ts';
 import type { Config } from '../config/config.ts';
@@ -41,6 +42,27 @@ function environmentOf({ config, machines: { env } }: LocalClusterOptions, place
   };
 }
 
+const logLine = z.object({
+  msg: z.string(),
+  condition: z.string().optional(),
+  reason: z.string().optional(),
+  err: z.object({ stack: z.string() }).optional(),
+});
+
+/** A line of a machine's structured log, for a person. Other lines stay as they are. */
+function readableOf(line: string, { engine }: Config): string | undefined {
+  try {
+    const { msg, condition, reason, err } = logLine.parse(JSON.parse(line));
+    // The banner says it once.
+    if (condition === 'engine-not-replicated' && engine === undefined) return undefined;
+    return [reason === undefined ? msg : `${msg} (${reason})`, err?.stack]
+      .filter(Boolean)
+      .join('\n');
+  } catch {
+    return line;
+  }
+}
+
 function announce(
   url: string,
   config: Config,
@@ -56,10 +78,10 @@ function announce(
     ...others.map((other) => `Others sign in with the token at ${other.url}`),
     '',
     'Requests go in turn to:',
-    ...machines.map(({ description }) => `  ${description}`),
+    ...machines.map(({ description }) => `  ${description}`).toSorted(),
     engine.own === undefined
       ? 'The data is in the PostgreSQL of ENGINE.'
-      : `The data is in ${clusterFolderOf(config)}, in a PostgreSQL without a standby.`,
+      : `The data is in ${clusterFolderOf(config)}, in a PostgreSQL without a standby, of which the studio warns.`,
     'Stop or kill a machine in the studio, and watch its storage nodes move. A new one takes its place.',
     'Ctrl-C stops everything.',
     '',
@@ -101,6 +123,7 @@ export async function runLocalCluster(options: LocalClusterOptions): Promise<voi
         arguments: options.machines.arguments,
         env: () => ({ ...environmentOf(options, index + 1), ENGINE: engine?.url }),
         lifeline: () => engine?.own?.lifeline,
+        textOf: (line) => (config.logLevel === undefined ? readableOf(line, config) : line),
         host,
         stopping,
       }),

@@ -26,6 +26,8 @@ export interface LocalMachineOptions {
   readonly host: string;
   /** Keeps the cluster's own PostgreSQL running for as long as the process does. */
   readonly lifeline: () => Writable | undefined;
+  /** What to print for a line of the process's standard error. */
+  readonly textOf: (line: string) => string | undefined;
   readonly stopping: AbortSignal;
 }
 
@@ -63,9 +65,10 @@ export class LocalMachine {
     });
     this.#child = child;
     if (child.stderr !== null)
-      createInterface({ input: child.stderr }).on('line', (line) =>
-        console.error(this.#id === undefined ? line : `${this.#id}: ${line}`),
-      );
+      createInterface({ input: child.stderr }).on('line', (line) => {
+        const text = this.#options.textOf(line);
+        if (text !== undefined) console.error(`  ${this.#id ?? 'A new machine'}: ${text}`);
+      });
     child.once('exit', () => (this.state = 'down'));
     this.#ended = once(child, 'close');
     const hasStarted = await Promise.race([once(child, 'message').then(() => true), this.#ended]);

@@ -1,0 +1,71 @@
+/**
+ * Machines leave in order, join, or are refused, while a cluster is under load.
+ */
+import { once } from 'node:events';
+import { type AddressInfo, createServer } from 'node:net';
+import { expect, test } from '@playwright/test';
+import { reportWait, shareCluster } from '../cluster-fixture.ts';
+import { CountingLoad } from '../cluster/counting-load.ts';
+import { ServerProcess } from '../server-process.ts';
+
+const REPLACEMENTS = 20;
+
+const shared = shareCluster();
+
+test("C11: machines are replaced one by one without an error, and a hot counter's clock stops growing @long", async () => {
+  const { cluster } = shared();
+  const client = cluster.roaming();
+  const load = await CountingLoad.start(client);
+  const writers: number[] = [];
+  for (let count = 0; count < REPLACEMENTS; count += 1) {
+    const machine = cluster.machine(count);
+    await machine.stop();
+    expect(machine.exitCode).toBe(0);
+    await cluster.startAll();
+    await load.progress();
+    writers.push(Object.keys((await cluster.api().key(load.counters[0]!)).version).length);
+  }
+  await load.finish();
+  reportWait('longest wait', client.longestWaitMs);
+  expect(client.errors).toEqual([]);
+  // With new writer ids for each process the second half would add at least one entry for each.
+  expect(writers.at(-1)! - writers[REPLACEMENTS / 2 - 1]!, String(writers)).toBeLessThan(
+    REPLACEMENTS / 2,
+  );
+});
+
+test('a machine with bad settings is refused with the remedy, and the cluster goes on @long', async () => {
+  const { cluster, engine } = shared();
+  const { password } = engine.primary;
+  const wall = createServer((socket) => socket.destroy())
+    .listen(0, '127.0.0.1')
+    .unref();
+  await once(wall, 'listening');
+  const load = await CountingLoad.start(cluster.roaming());
+  const cases = [
+    [
+      { ENGINE: cluster.env['ENGINE']!.replace(password, `${password}x`) },
+      /Correct the user and the password/u,
+    ],
+    [{ STORMGLASS_TOKEN: 'another-token-than-the-cluster-has' }, /STORMGLASS_TOKEN/u],
+    [{ STORAGE_NODES: '5' }, /STORAGE_NODES/u],
+    [{ CLUSTER_ADDRESS: `127.0.0.1:${(wall.address() as AddressInfo).port}` }, /CLUSTER_ADDRESS/u],
+  ] as const;
+  await Promise.all(
+    cases.map(async ([env, remedy]) => {
+      const machine = await ServerProcess.create({
+        env: { ...cluster.env, LOG_LEVEL: 'debug', ...env },
+      });
+      try {
+        await expect(machine.start()).rejects.toThrow('exit code 1');
+        await expect.poll(() => machine.output.trim().split('\n').at(-1)).toMatch(remedy);
+        expect(machine.output).not.toContain(password);
+      } finally {
+        await machine.dispose();
+      }
+    }),
+  );
+  wall.close();
+  await load.finish();
+  expect(cluster.running).toHaveLength(3);
+});

@@ -1,0 +1,163 @@
+/**
+ * Three machines under load, on a primary with two standbys, while machines and the primary fail.
+ */
+import { writeFile } from 'node:fs/promises';
+import { setTimeout as delay } from 'node:timers/promises';
+import { expect, test } from '@playwright/test';
+import { checkHistory, parseHistory } from '@stormglass/checker';
+import type { KeyDetail } from '@stormglass/client';
+import { consistencyLevels } from '@stormglass/core';
+import { reportWait, shareCluster } from '../cluster-fixture.ts';
+import { CountingLoad } from '../cluster/counting-load.ts';
+import type { TestCluster } from '../cluster/test-cluster.ts';
+import { historyOf } from '../faults/history-of.ts';
+import { recordDuring } from '../faults/record-run.ts';
+import { keyPath } from '../raw-http.ts';
+
+/** As long as Patroni takes, and longer than every request waits. */
+const FAILOVER_MS = 25_000;
+
+const shared = shareCluster({ standbys: 2 });
+const namesOf = (prefix: string, length: number) =>
+  Array.from({ length }, (_, at) => `${prefix}/${at}`);
+
+/** A node that has not heard of all caches keeps dependencies for 34 s, so a shorter wait tells the two apart. */
+async function dependenciesAreDropped(cluster: TestCluster): Promise<number> {
+  const client = cluster.roaming();
+  const keys = namesOf('depended-on', 12);
+  const source = `export default async (keys, cloud) => {
+    for (const key of keys) await cloud.put(key, cloud.id)
+    await cloud.put('dependent', cloud.id)
+  }`;
+  await client.putFunction('depend', source);
+  const startedMs = performance.now();
+  const { status } = await client.invokeFunction('depend', { keys }, { consistency: 'causal' });
+  expect(status).toBe(200);
+  const dependencies = async () =>
+    (await client.get<KeyDetail>(keyPath('dependent'))).body.dependencies;
+  await expect.poll(dependencies, { timeout: 20_000, intervals: [100] }).toEqual({});
+  return performance.now() - startedMs;
+}
+
+test('C1, C6: each machine is killed in turn; commits stay whole, and every level keeps its promises @long', async () => {
+  const { cluster } = shared();
+  const client = cluster.roaming();
+  const load = await CountingLoad.start(client);
+  const run = await recordDuring(cluster.api(), client, consistencyLevels, async () => {
+    for (const machine of cluster.machines) {
+      await load.progress();
+      await machine.killEverything();
+      await cluster.whenSettled();
+      await load.progress();
+      await cluster.startAll();
+    }
+    await load.finish();
+  });
+  reportWait('longest wait', client.longestWaitMs);
+  const text = JSON.stringify(historyOf(run));
+  await writeFile(test.info().outputPath('history.json'), text);
+  expect(checkHistory(parseHistory(text)).map(({ sentence }) => sentence)).toEqual([]);
+  for (const level of consistencyLevels) {
+    const outcomes = run.invocations
+      .filter((one) => one.level === level)
+      .map(({ outcome }) => outcome);
+    expect(outcomes.filter(({ status }) => status === 'ok').length, level).toBeGreaterThan(10);
+  }
+  expect(run.invocations.filter(({ outcome }) => outcome.status === 'unknown')).toEqual([]);
+  reportWait('dependencies dropped after', await dependenciesAreDropped(cluster));
+});
+
+test('C2: a machine that was paused past its lease answers nothing old, saves nothing, and exits @long', async () => {
+  const { cluster } = shared();
+  const paused = await cluster.controller();
+  const index = cluster.machines.indexOf(paused);
+  const [there, elsewhere] = [cluster.api(index), cluster.api(index + 1)];
+  const keys = namesOf('paused', 12);
+  await there.putFunction('read', 'export default (key, cloud) => cloud.get(key)');
+  for (const key of keys) {
+    await there.putKey(key, 'old');
+    await there.invokeFunction('read', { key });
+  }
+  const load = await CountingLoad.start(cluster.roaming());
+
+  const pids = paused.processes();
+  for (const pid of pids) process.kill(pid, 'SIGSTOP');
+  const startedMs = performance.now();
+  const sendLate = () =>
+    Promise.allSettled(
+      keys.flatMap((key) => [
+        there.http.get(keyPath(key)),
+        there.http.invokeFunction('read', { key }),
+        there.http.putKey(key, 'late'),
+      ]),
+    );
+  const early = sendLate();
+  await Promise.all(keys.map((key) => elsewhere.putKey(key, 'new')));
+  reportWait('longest wait', performance.now() - startedMs);
+  const late = sendLate();
+  await elsewhere.cluster();
+  for (const pid of pids.toReversed()) process.kill(pid, 'SIGCONT');
+
+  const answers = [...(await early), ...(await late)];
+  expect(answers.filter((one) => one.status === 'fulfilled' && one.value.status !== 503)).toEqual(
+    [],
+  );
+  await expect.poll(() => paused.exitCode).toBe(75);
+  await load.finish();
+  for (const key of keys) expect((await elsewhere.key(key)).value).toBe('new');
+});
+
+test('C5: of two writes with one tag, through two machines, one succeeds @long', async () => {
+  const { cluster } = shared();
+  let longestWaitMs = 0;
+  const race = async (key: string) => {
+    let { etag } = await cluster.api().putKey(key, 'first');
+    for (let round = 0; round < 100; round += 1) {
+      const startedMs = performance.now();
+      const answers = await Promise.all(
+        [round, round + 1].map((index) =>
+          cluster
+            .api(index)
+            .http.send<{ etag: string }>(
+              'PUT',
+              keyPath(key),
+              { value: index },
+              { 'if-match': `"${etag}"` },
+            ),
+        ),
+      );
+      longestWaitMs = Math.max(longestWaitMs, performance.now() - startedMs);
+      expect(answers.map(({ status }) => status).toSorted((a, b) => a - b)).toEqual([200, 412]);
+      ({ etag } = answers.find(({ status }) => status === 200)!.body);
+    }
+    expect((await cluster.api().key(key)).etag).toBe(etag);
+  };
+  await Promise.all(namesOf('raced', 20).map(race));
+  reportWait('longest wait', longestWaitMs);
+});
+
+test('C9: the primary dies and a standby is promoted 25 s later; no machine ends, nothing is lost @long', async () => {
+  const { cluster, engine } = shared();
+  const before = await cluster.status();
+  expect(before.engine?.standbys).toBe(2);
+  expect(before.conditions).toBeUndefined();
+  const client = cluster.roaming();
+  const load = await CountingLoad.start(client);
+
+  await engine.primary.stop('SIGKILL');
+  const outage = delay(FAILOVER_MS);
+  const { http } = cluster.api();
+  await expect.poll(async () => (await http.get('/readyz')).status).toBe(503);
+  expect((await http.get('/healthz')).status).toBe(200);
+  const refused = await http.putKey('during-the-outage', 1);
+  expect([refused.status, refused.headers.has('retry-after')]).toEqual([503, true]);
+  await outage;
+  await engine.promote();
+
+  await load.finish();
+  reportWait('longest wait', client.longestWaitMs);
+  expect(cluster.running).toHaveLength(3);
+  await expect.poll(async () => (await cluster.status()).engine?.standbys).toBe(1);
+  expect((await cluster.status()).epoch).toBe(before.epoch);
+  expect(cluster.output).not.toContain(engine.primary.password);
+});
