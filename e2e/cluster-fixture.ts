@@ -42,5 +42,5 @@ export function shareCluster(
 export function reportWait(what: string, waitMs: number): void {
   const description = `${what}: ${(waitMs / 1000).toFixed(1)} s`;
   test.info().annotations.push({ type: 'wait', description });
-  console.log(`  ${test.info().title.split(/[: ]/u)[0]} ${description}`);
+  console.log(`  ${test.info().title.split(':')[0]} ${description}`);
 }

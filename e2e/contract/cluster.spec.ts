@@ -21,7 +21,7 @@ const test = base.extend<{ command: LocalCommand }>({
 });
 test.skip(...withoutPostgres);
 
-test('three machines serve in turn, and the controller is killed under load without a loss', async ({
+test('cluster local: three machines serve in turn, and the controller is killed under load without a loss', async ({
   command,
 }) => {
   await command.start();
