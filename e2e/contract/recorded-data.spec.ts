@@ -1,34 +1,25 @@
 /**
- * Data folders of every storage format open without loss. Each was recorded after `kill -9`. Never
- * replace a recording: add one for a new format.
+ * Data folders of every storage format open without loss, also after an import and an export. Each was
+ * recorded after `kill -9`. Never replace a recording: add one for a new format.
  */
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ApiDriver } from '../api-driver.ts';
+import type { ApiDriver } from '../api-driver.ts';
 import { expect, test } from '../contract-fixture.ts';
 import { flipBit } from '../data-files.ts';
-import { ServerProcess } from '../server-process.ts';
+import type { ServerProcess } from '../server-process.ts';
 import { findRuns, read } from './history-requests.ts';
+import { stopEngine, testRecorded, withFolder } from './recorded-folders.ts';
 
 const BACKUP_MAIN = join(import.meta.dirname, '../../apps/server/src/commands/backup-main.ts');
 
-async function withFolder(
-  format: number | `${number}-${string}`,
-  use: (api: ApiDriver, server: ServerProcess) => Promise<void>,
-) {
-  const server = await ServerProcess.start({
-    dataArchive: join(import.meta.dirname, `recorded-data/format-${format}.tar.gz`),
-  });
-  try {
-    await use(new ApiDriver(server.url), server);
-  } finally {
-    await server.dispose();
-  }
-}
+test.afterAll(stopEngine);
 
-test('format 1: an accepted invocation moves into the history once, with its original graph', () =>
-  withFolder(1, async (api, server) => {
+testRecorded(
+  'format 1: an accepted invocation moves into the history once, with its original graph',
+  1,
+  async (api, server) => {
     await api.http.send('PATCH', '/api/v1/dags/hello', { name: 'welcome' });
     await server.stop();
     await server.start();
@@ -41,7 +32,8 @@ test('format 1: an accepted invocation moves into the history once, with its ori
       [{ id: 'before' }],
     );
     expect((await api.invokeDag('hello', { now: { who: 'ben' } })).result).toBe('grüß dich, ben');
-  }));
+  },
+);
 
 /** The value of a key, and the sizes that grew with its past in the first release. */
 async function sizesOf(api: ApiDriver, key: string) {
@@ -55,8 +47,10 @@ const CAUSAL = { consistency: 'causal' } as const;
 // `siblings`, `resolved` and `deleted`, which left 300 siblings and 300 clock entries. Then `deleted` was
 // deleted. One session, whose token is in `session-token.txt`, called `replace` (a get of `from`, a put of
 // `to`) from `resolved` to itself and from `siblings` to `dependent`, which depends on both long versions.
-test('format 1: keys with long versions keep their values, and shrink', () =>
-  withFolder('1-long-versions', async (api) => {
+testRecorded(
+  'format 1: keys with long versions keep their values, and shrink',
+  '1-long-versions',
+  async (api) => {
     const { siblings } = await api.key('siblings');
     expect(siblings.map(({ value }) => Number(value)).toSorted((a, b) => a - b)).toEqual(
       Array.from({ length: 300 }, (_, value) => value),
@@ -71,10 +65,13 @@ test('format 1: keys with long versions keep their values, and shrink', () =>
     expect(await sizesOf(api, 'siblings')).toEqual({ value: 'new', siblings: 1, entries: 2 });
     await api.invokeFunction('replace', { from: 'dependent', to: 'deleted', value: 'new' }, CAUSAL);
     expect(await sizesOf(api, 'deleted')).toEqual({ value: 'new', siblings: 1, entries: 1 });
-  }));
+  },
+);
 
-test('format 1: a session token with long versions is accepted, and brings none of them back', () =>
-  withFolder('1-long-versions', async (api, server) => {
+testRecorded(
+  'format 1: a session token with long versions is accepted, and brings none of them back',
+  '1-long-versions',
+  async (api, server) => {
     let session = readFileSync(join(server.dataDir, 'session-token.txt'), 'utf8');
     expect(session.length).toBeGreaterThan(8_000);
     const continueWith = async (name: string, args: Record<string, string>) => {
@@ -85,21 +82,23 @@ test('format 1: a session token with long versions is accepted, and brings none 
     await continueWith('replace', { from: 'siblings', to: 'siblings', value: 'new' });
     expect(await sizesOf(api, 'siblings')).toEqual({ value: 'new', siblings: 1, entries: 2 });
     expect(session.length).toBeLessThan(500);
-  }));
+  },
+);
 
 // A commit of 3,000 keys was half merged, so it has a commit record in parts and dependency records.
-test('format 2: an interrupted commit is completed', () =>
-  withFolder(2, async (api) => {
-    expect((await api.key('text')).value).toEqual({ greeting: 'grüß dich' });
-    expect((await api.key('tags')).value).toEqual(['a', 'b']);
-    expect((await api.http.get('/api/v1/keys/deleted')).status).toBe(404);
-    expect((await api.invokeFunction('count', {})).result).toBe(3);
-    const filled = await api.invokeFunction('filled', {}, { consistency: 'causal' });
-    expect(filled.result).toBe(3_000);
-  }));
+testRecorded('format 2: an interrupted commit is completed', 2, async (api) => {
+  expect((await api.key('text')).value).toEqual({ greeting: 'grüß dich' });
+  expect((await api.key('tags')).value).toEqual(['a', 'b']);
+  expect((await api.http.get('/api/v1/keys/deleted')).status).toBe(404);
+  expect((await api.invokeFunction('count', {})).result).toBe(3);
+  const filled = await api.invokeFunction('filled', {}, { consistency: 'causal' });
+  expect(filled.result).toBe(3_000);
+});
 
-test('format 3: a pinned run has its trace, its original source and its read', () =>
-  withFolder(3, async (api) => {
+testRecorded(
+  'format 3: a pinned run has its trace, its original source and its read',
+  3,
+  async (api) => {
     const [invocation] = await findRuns(api, { dag: 'hello', read: 'greeting' });
     const path = `invocations/${invocation}`;
     expect(await read(api, path)).toMatchObject({
@@ -115,7 +114,8 @@ test('format 3: a pinned run has its trace, its original source and its read', (
     expect((await read(api, 'keys/greeting/history')).versions).toMatchObject([
       { value: 'grüß dich', reads: [{ invocation }] },
     ]);
-  }));
+  },
+);
 
 test('format 2: a record without a checksum that cannot be read fails alone', () =>
   withFolder(2, async (api, server) => {
@@ -126,17 +126,18 @@ test('format 2: a record without a checksum that cannot be read fails alone', ()
     expect((await read(api, 'keys?prefix=t')).keys).toMatchObject([{ key: 'tags' }]);
   }));
 
-test('format 4: records with checksums, also under a long key', () =>
-  withFolder(4, async (api) => {
-    expect((await api.key('€'.repeat(1_000))).value).toBe('long');
-    expect((await api.invokeFunction('greet')).result).toBe('grüß dich');
-    expect((await read(api, 'functions/greet/versions/1')).source).toContain('first');
-    expect((await api.http.get('/readyz')).body).toEqual({ status: 'ok' });
-  }));
+testRecorded('format 4: records with checksums, also under a long key', 4, async (api) => {
+  expect((await api.key('€'.repeat(1_000))).value).toBe('long');
+  expect((await api.invokeFunction('greet')).result).toBe('grüß dich');
+  expect((await read(api, 'functions/greet/versions/1')).source).toContain('first');
+  expect((await api.http.get('/readyz')).body).toEqual({ status: 'ok' });
+});
 
 // The keys of `main` were written in format 4, before a key could be mistaken for a qualified name.
-test('format 5: a space has its own data, and older keys of any spelling stay in main', () =>
-  withFolder(5, async (api) => {
+testRecorded(
+  'format 5: a space has its own data, and older keys of any spelling stay in main',
+  5,
+  async (api) => {
     for (const name of ['main', 'tern', 'a', 'b']) {
       expect((await api.key(`\uFDD0${name}\uFDD0price`)).value).toBe(name);
     }
@@ -153,11 +154,14 @@ test('format 5: a space has its own data, and older keys of any spelling stay in
     ]);
     const { body } = await api.http.send('POST', '/api/v1/spaces/tern/dags/trip/invocations', {});
     expect(body).toMatchObject({ result: 12 });
-  }));
+  },
+);
 
 // The invitation has ended since the recording.
-test('format 5: a class keeps its people, votes, solutions, lesson and place', () =>
-  withFolder('5-class', async (api) => {
+testRecorded(
+  'format 5: a class keeps its people, votes, solutions, lesson and place',
+  '5-class',
+  async (api) => {
     const person = '7af6ecb2e176';
     expect(await read(api, 'class/export')).toMatchObject({
       title: 'Verteilte Systeme',
@@ -170,29 +174,33 @@ test('format 5: a class keeps its people, votes, solutions, lesson and place', (
       expect.objectContaining({ id: 'own-ferry', title: 'Our own ferry' }),
     );
     expect((await read(api, 'lead')).at).toEqual({ lesson: { id: 'own-ferry', step: 3 } });
-  }));
+  },
+);
 
 // Written in the folder's second start. `issued.json` has a session token and two tags from that start, and
 // `backup` is a backup of the running server.
-test('format 6: a token with an era and the tags go on, also from a backup @long', () =>
+async function goOnFromFormat6(api: ApiDriver, { dataDir }: ServerProcess) {
+  const issued = JSON.parse(readFileSync(join(dataDir, 'issued.json'), 'utf8'));
+  expect((await read(api, 'functions/update')).etag).toBe(issued.functionTag);
+  expect((await api.key('set')).etag).toBe(issued.setTag);
+  const { session } = issued;
+  const next = await api.invokeFunction('update', { value: 3 }, { ...CAUSAL, session });
+  expect(next.result).toBe(2);
+  expect(await sizesOf(api, 'k')).toEqual({ value: 3, siblings: 1, entries: 2 });
+  expect(await findRuns(api, {})).toHaveLength(3);
+}
+
+testRecorded('format 6: a token with an era and the tags go on', 6, goOnFromFormat6);
+
+test('format 6: they also go on from a backup @long', () =>
   withFolder(6, async (api, server) => {
     const { dataDir } = server;
-    const issued = JSON.parse(readFileSync(join(dataDir, 'issued.json'), 'utf8'));
-    const goOn = async () => {
-      expect((await read(api, 'functions/update')).etag).toBe(issued.functionTag);
-      expect((await api.key('set')).etag).toBe(issued.setTag);
-      const { session } = issued;
-      const next = await api.invokeFunction('update', { value: 3 }, { ...CAUSAL, session });
-      expect(next.result).toBe(2);
-      expect(await sizesOf(api, 'k')).toEqual({ value: 3, siblings: 1, entries: 2 });
-      expect(await findRuns(api, {})).toHaveLength(3);
-    };
-    await goOn();
+    await goOnFromFormat6(api, server);
     await server.stop();
     execFileSync(process.execPath, [BACKUP_MAIN, 'restore', join(dataDir, 'backup')], {
       env: { DATA_DIR: dataDir },
       stdio: 'pipe',
     });
     await server.start();
-    await goOn();
+    await goOnFromFormat6(api, server);
   }));

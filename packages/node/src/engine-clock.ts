@@ -94,6 +94,18 @@ export class EngineClock implements Clock {
     });
   };
 
+  /**
+   * Keeps `wallMs` above the timestamps of earlier generations, also if the engine's clock is behind those.
+   * It is then ahead by the same amount on every machine, whenever that joins, and slows until they agree.
+   * @param wallMs the least that `wallMs` showed at the origin
+   */
+  goOnFrom(wallMs: number): void {
+    const time = this.#time;
+    const ageMs = time.atMs + time.offsetMs - time.originMs;
+    const aheadMs = remainderOf(wallMs - time.originMs, ageMs);
+    this.#time = { ...time, wallErrorMs: Math.max(time.wallErrorMs, aheadMs) };
+  }
+
   adopt(time: EngineTime): void {
     if (!this.#isSet) this.#lastWallMs = 0;
     if (!this.#countsFrom(time.originMs)) this.#lastUs = 0;

@@ -38,6 +38,7 @@ export {
   type RegistrationPace,
   RESULTS_LENGTH_MAX,
   RUN_SWEEP_MS,
+  STORAGE_NODES_DEFAULT,
   runLimitsOf,
   UTILISATION_PERIOD_MS,
   hasRoomForMail,
@@ -109,6 +110,7 @@ export {
   type StoreEntry,
   type StoreRange,
   StoreRefusal,
+  scanPages,
 } from './ports/store.ts';
 export type { Cancel, Timers } from './ports/timers.ts';
 export type { Address, Role, Transport } from './ports/transport.ts';
@@ -170,3 +172,4 @@ export { Lane, TurnQueue } from './turns/turn-queue.ts';
 export { storedDag, storedFunction } from './storage/records/definitions.ts';
 export { storedAnswer, storedIdentity } from './storage/records/idempotency-record.ts';
 export { STORAGE_VERSION } from './storage/records/storage-version.ts';
+export { lastStartOf, type ReadableStore, respreadRecords } from './storage/respread.ts';

@@ -14,7 +14,7 @@ import {
 import {
   type Clock,
   createServerRoles,
-  readStart,
+  lastStartOf,
   type ServerRoles,
   type Store,
 } from '@stormglass/runtime';
@@ -26,7 +26,7 @@ import { createLogWithImages } from '../event-log/cluster-image.ts';
 import { EventRouter } from '../event-log/event-router.ts';
 import { announceIn, type Cluster, type ValueChanges } from './cluster.ts';
 import { Eras } from './eras.ts';
-import { Incarnations } from './incarnations.ts';
+import { Incarnations, SERVER_NAME } from './incarnations.ts';
 import { addWorkers, RoleHost } from './role-host.ts';
 import { SECRET_REPLACED, SessionTokenSigner } from './session-token-signer.ts';
 
@@ -101,11 +101,7 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
   const clock = systemClock(startedAtNs, startedAtWallMs);
   const { own: ownStore, nodes: stores } = folder.stores(clock);
   const incarnations = new Incarnations(ownStore);
-  const starts = await Promise.all(Array.from(stores.values(), readStart));
-  const boot = await incarnations.next(
-    'api',
-    Math.max(...starts.map((start) => Number(start) || 0)),
-  );
+  const boot = await incarnations.next(SERVER_NAME, await lastStartOf(stores.values()));
   const eras = await Eras.load(ownStore, boot);
   const era = await eras.begin(startedAtMs);
   const signer = await SessionTokenSigner.open(ownStore, eras, () => logger.error(SECRET_REPLACED));

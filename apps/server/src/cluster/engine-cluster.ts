@@ -33,6 +33,7 @@ import { emitMachineChanges } from './machine-events.ts';
 import { MachineEnded, type Machines } from './machines.ts';
 import { releaseOf } from './release.ts';
 import { addWorkers, RoleHost } from './role-host.ts';
+import { WATERMARK_AHEAD_MS, watermarkedEngine } from './watermarked-engine.ts';
 
 const LINK_KEY_BYTES = 32;
 /** Time for the answer to a request to kill this machine, which may have to pass two machines. */
@@ -86,10 +87,11 @@ interface Parts {
 function makeMachine(options: EngineClusterOptions, parts: Parts): Machine {
   const { config, settings, logger } = options;
   const { connections, clock, conditions, host, changes } = parts;
-  const machine = createMachine({
+  const engine = watermarkedEngine(connections.engine, clock);
+  const machine: Machine = createMachine({
     ...host.roleOptions,
     roles: host.hub.transport,
-    engine: connections.engine,
+    engine,
     meter: options.meter,
     network: connections.links,
     address: connections.address,
@@ -102,7 +104,10 @@ function makeMachine(options: EngineClusterOptions, parts: Parts): Machine {
     monotonicMs: () => performance.now(),
     newLinkKey: randomBytes(LINK_KEY_BYTES).toString('hex'),
     onEngineTime: clock.follow,
-    found: (store, generation) => foundGeneration(store, generation, clock.wallMs(), logger),
+    found: (store, generation) =>
+      engine.withWatermark([...machine.view().holders.keys()], (watermarkMs) =>
+        foundGeneration(store, generation, { nowMs: clock.wallMs(), watermarkMs }, logger),
+      ),
     onChange: (view, before) => {
       parts.jointLog.follow(view);
       if (before !== undefined) changes.emit('change', view, before);
@@ -178,6 +183,8 @@ async function startOn(
   });
   const { id, incarnation, founding, client, ring, ownStore } = await join(machine);
   const { generation, originMs } = machine.view();
+  const { eras, signer, watermarkMs } = await readFounding(founding, generation);
+  clock.goOnFrom(watermarkMs - WATERMARK_AHEAD_MS);
   const incarnations = new Incarnations(ownStore);
   const supervisor = await host.openSupervisor({
     machine: id,
@@ -207,7 +214,8 @@ async function startOn(
     kill: () => setTimeout(() => process.kill(process.pid, 'SIGKILL'), KILL_DELAY_MS),
   };
   const cluster: EngineCluster['cluster'] = {
-    ...(await readFounding(founding, generation)),
+    eras,
+    signer,
     client,
     ring,
     space: MAIN_SPACE,

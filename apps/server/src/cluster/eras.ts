@@ -18,6 +18,10 @@ const era = z.object({
   start: z.number(),
   /** Milliseconds since 1970. */
   sinceMs: z.number(),
+  /** The era is a cluster's generation, and its session tokens have a time. */
+  isTimed: z.boolean().optional(),
+  /** In a timed era that is over: the engine had no later write. */
+  untilMs: z.number().optional(),
 });
 type Era = z.infer<typeof era>;
 const codec = storedCodec((stored) => era.parse(stored));
@@ -25,7 +29,7 @@ const codec = storedCodec((stored) => era.parse(stored));
 export class Eras {
   readonly #store: Store;
   readonly #start: number;
-  readonly #names = new Set<string>();
+  readonly #byName = new Map<string, Era>();
   /** Oldest first. The starts of earlier releases have no era. */
   readonly #byStart = new Map<number, Era[]>();
 
@@ -44,14 +48,33 @@ export class Eras {
   }
 
   /** Resolves to the new era's name once it is durable. If the disk refuses, the last era goes on. */
-  async begin(nowMs: number): Promise<string> {
+  async begin(nowMs: number, { isTimed = false } = {}): Promise<string> {
     const name = randomInt(RADIX ** ERA_NAME_LENGTH)
       .toString(RADIX)
       .padStart(ERA_NAME_LENGTH, '0');
-    const begun = { name, start: this.#start, sinceMs: nowMs };
+    const begun = { name, start: this.#start, sinceMs: nowMs, ...(isTimed && { isTimed }) };
     await this.#store.save([{ key: ERA_PREFIX + name, bytes: codec.encode(begun) }]);
     this.#add(begun);
     return name;
+  }
+
+  /** Ends the last timed era at the engine's watermark, unless it is over already. */
+  async endLast(untilMs: number): Promise<void> {
+    for (const one of this.#byName.values()) {
+      if (one.isTimed !== true || one.untilMs !== undefined) continue;
+      const ended = { ...one, untilMs };
+      await this.#store.save([{ key: ERA_PREFIX + one.name, bytes: codec.encode(ended) }]);
+      this.#byName.set(one.name, ended);
+    }
+  }
+
+  isTimed(name: string): boolean {
+    return this.#byName.get(name)?.isTimed === true;
+  }
+
+  /** Whether the data has a timed era up to this time. */
+  reaches(name: string, atMs: number): boolean {
+    return atMs <= (this.#byName.get(name)?.untilMs ?? Infinity);
   }
 
   /** The name of the era that a start was in at a time; `undefined` if the start has none. */
@@ -62,12 +85,12 @@ export class Eras {
 
   /** Whether the folder has lived through this era or, without a name, this start of an earlier release. */
   includes(start: number, name: string | undefined): boolean {
-    if (name !== undefined) return this.#names.has(name);
+    if (name !== undefined) return this.#byName.has(name);
     return start <= this.#start && !this.#byStart.has(start);
   }
 
   #add(one: Era): void {
-    this.#names.add(one.name);
+    this.#byName.set(one.name, one);
     this.#byStart.set(one.start, [...(this.#byStart.get(one.start) ?? []), one]);
   }
 }

@@ -2,7 +2,8 @@
  * Signs the session tokens that leave the server. A token lists the writes that its session has seen, and
  * the next put supersedes them. A forged token could supersede acknowledged writes that nobody has seen.
  *
- * A signed token also names its era, so that one from the time that a restore has undone is refused.
+ * A signed token also names its era, so that one from the time that a restore has undone is refused. A
+ * backup of an engine begins no era, so there the token also has a time up to which the engine had written.
  */
 import {
   createHmac,
@@ -25,6 +26,8 @@ const SIGNATURE_LENGTH = Math.ceil((SIGNATURE_BYTES * 4) / 3);
 const UNREADABLE = '.';
 /** Stands before the name of the era. No token begins with it. */
 const ERA_MARK = '_';
+const TIME_RADIX = 36;
+const TIME_LENGTH = 9;
 
 export class SessionTokenSigner {
   /** Cached, because creating the key costs more than the digest. */
@@ -32,6 +35,8 @@ export class SessionTokenSigner {
   readonly #eras: Eras;
   /** Caches the last signature: most sessions are empty, so most tokens are equal. */
   #last = { text: '', signature: '' };
+  /** The engine has a write from this time or later, in milliseconds since 1970. */
+  #writtenMs = 0;
 
   constructor(secret: Uint8Array, eras: Eras) {
     this.#eras = eras;
@@ -54,11 +59,14 @@ export class SessionTokenSigner {
    * Deterministic, so a replayed answer has the token of the first. The empty token, which means no
    * session, stays empty.
    * @param startedAtMs when the invocation that made the token began
+   * @param isReadOnly the invocation has saved nothing, so its answer is never replayed
    */
-  sign(token: string, startedAtMs = Infinity): string {
+  sign(token: string, startedAtMs = Infinity, isReadOnly = false): string {
     if (token === '') return token;
     const era = this.#eras.nameAt(startOfToken(token), startedAtMs);
-    const text = era === undefined ? token : `${ERA_MARK}${era}${token}`;
+    const time =
+      era !== undefined && this.#eras.isTimed(era) ? this.#timeOf(startedAtMs, isReadOnly) : '';
+    const text = era === undefined ? token : `${ERA_MARK}${era}${time}${token}`;
     if (this.#last.text !== text) this.#last = { text, signature: this.#signatureOf(text) };
     return `${this.#last.signature}${text}`;
   }
@@ -73,7 +81,14 @@ export class SessionTokenSigner {
     if (!isOurs) return UNREADABLE;
     const tokenAt = text.startsWith(ERA_MARK) ? ERA_MARK.length + ERA_NAME_LENGTH : 0;
     const era = tokenAt === 0 ? undefined : text.slice(ERA_MARK.length, tokenAt);
-    const token = text.slice(tokenAt);
+    const isTimed = era !== undefined && this.#eras.isTimed(era);
+    const token = text.slice(isTimed ? tokenAt + TIME_LENGTH : tokenAt);
+    if (isTimed) {
+      const writtenMs = Number.parseInt(text.slice(tokenAt, tokenAt + TIME_LENGTH), TIME_RADIX);
+      if (!this.#eras.reaches(era, writtenMs)) return LOST_TOKEN;
+      // The session's next token must not be earlier, even if it only reads, and on another machine.
+      this.#writtenMs = Math.max(this.#writtenMs, writtenMs);
+    }
     return this.#eras.includes(startOfToken(token), era) ? token : LOST_TOKEN;
   }
 
@@ -81,6 +96,14 @@ export class SessionTokenSigner {
   refusalOf(signed: string): Failure | undefined {
     const token = this.verify(signed);
     return token === UNREADABLE || token === LOST_TOKEN ? unreadableToken(token) : undefined;
+  }
+
+  #timeOf(startedAtMs: number, isReadOnly: boolean): string {
+    const hasWritten = !isReadOnly && Number.isFinite(startedAtMs);
+    if (hasWritten) this.#writtenMs = Math.max(this.#writtenMs, startedAtMs);
+    return (hasWritten ? startedAtMs : this.#writtenMs)
+      .toString(TIME_RADIX)
+      .padStart(TIME_LENGTH, '0');
   }
 
   #signatureOf(text: string): string {

@@ -10,8 +10,11 @@ import { createLogWithImages } from '../event-log/cluster-image.ts';
 import type { Cluster } from './cluster.ts';
 import { SPACE_BOUNDS } from './space-bounds.ts';
 
+export const SPACE_DATA_PREFIX = 'space-data/';
+export const storePrefixOf = (space: SpaceId): string => `${SPACE_DATA_PREFIX}${space}/`;
+
 export const storeOfSpace = (main: Cluster, space: SpaceId): Store =>
-  prefixedStore(main.ownStore, `space-data/${space}/`);
+  prefixedStore(main.ownStore, storePrefixOf(space));
 
 /** The space's log receives events until it is removed from the router. */
 export function clusterOfSpace(main: Cluster, space: SpaceId, logger: Logger): Cluster {

@@ -7,6 +7,7 @@ import { StoreRefusal } from '@stormglass/runtime';
 import { CannotStart } from '../config/cannot-start.ts';
 import { readConfig } from '../config/config.ts';
 import { UnreadableBackup } from '../data/backup-file.ts';
+import { BACK_UP_THE_ENGINE, RESTORE_THE_ENGINE } from '../data/cluster-backups.ts';
 import { backUp } from './backup.ts';
 import { CommandFailed } from './command-failed.ts';
 import { restore } from './restore.ts';
@@ -42,6 +43,10 @@ try {
   // Where the server would listen does not matter here.
   const read = readConfig({ ...process.env, HOST: undefined });
   if (!read.ok) throw new CommandFailed(read.message);
+  if (read.config.engine !== undefined)
+    throw new CommandFailed(
+      `ENGINE is set. ${verb === 'restore' ? RESTORE_THE_ENGINE : BACK_UP_THE_ENGINE}`,
+    );
   await (verb === 'restore' ? restore : backUp)(read.config, file);
 } catch (error) {
   console.error(messageOf(error));

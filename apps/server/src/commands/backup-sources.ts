@@ -5,21 +5,19 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { type IncomingMessage, request } from 'node:http';
 import { join, relative } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { pino } from 'pino';
 import * as z from 'zod';
 import type { Config } from '../config/config.ts';
 import { canHoldFile } from '../data/backup-file.ts';
-import { DataLock, FolderInUse } from '../data/data-lock.ts';
+import { FolderInUse } from '../data/data-lock.ts';
 import { orUndefined } from '../data/files.ts';
-import { folderOfStore, HISTORY_FOLDER } from '../data/folder-layout.ts';
-import { openStores, storedNodeCount } from '../data/open-stores.ts';
+import { HISTORY_FOLDER } from '../data/folder-layout.ts';
 import { Purge } from '../data/purge.ts';
-import { finishRestore } from '../data/restore.ts';
 import { INSTANCE_HEADER, readAddress } from '../data/server-address.ts';
 import { Snapshot } from '../data/snapshot.ts';
-import { OWN_STORE, ownStoreOf } from '../data/store-marks.ts';
+import { ownStoreOf } from '../data/store-marks.ts';
 import { TOKEN_FILE } from '../data/token-file.ts';
 import { CommandFailed } from './command-failed.ts';
+import { openStoppedFolder } from './stopped-folder.ts';
 
 const problem = z.object({ detail: z.string() });
 
@@ -34,19 +32,6 @@ function historyFilesOf(dataDir: string): ReadonlyMap<string, string> {
       .map((file) => [relative(dataDir, file), file] as const)
       .filter(([path]) => canHoldFile(path)),
   );
-}
-
-async function* fromFiles(dataDir: string): AsyncGenerator<Buffer> {
-  const storageNodes = await storedNodeCount(dataDir);
-  const settings = { dataDir, storageNodes, acceptsDataLoss: false, checksData: true };
-  const opened = await openStores(settings, pino({ level: 'warn' }));
-  try {
-    const purge = await Purge.load(ownStoreOf(opened));
-    const snapshot = new Snapshot(dataDir, opened, purge.leftovers());
-    yield* snapshot.encode({ files: historyFilesOf(dataDir), omissions: [] });
-  } finally {
-    await Promise.all(opened.map(({ store }) => store.close()));
-  }
 }
 
 function post(url: string, token: string | undefined): Promise<IncomingMessage> {
@@ -98,23 +83,16 @@ async function* fromServer({ dataDir, token }: Config, holder: string): AsyncGen
 
 export async function* backupBytesOf(config: Config): AsyncGenerator<Buffer> {
   const { dataDir } = config;
-  if (!existsSync(folderOfStore(dataDir, OWN_STORE))) {
-    throw new CommandFailed(
-      `${dataDir} has no data of Stormglass. Name the server's data folder with --data-dir or DATA_DIR.`,
-    );
-  }
-  let lock: DataLock;
-  try {
-    lock = new DataLock(dataDir);
-  } catch (error) {
+  const remedy = "Name the server's data folder with --data-dir or DATA_DIR.";
+  await using folder = await openStoppedFolder(dataDir, remedy).catch((error: unknown) => {
     if (!(error instanceof FolderInUse)) throw error;
-    yield* fromServer(config, error.holder);
+    return { holder: error.holder, [Symbol.asyncDispose]: () => Promise.resolve() };
+  });
+  if ('holder' in folder) {
+    yield* fromServer(config, folder.holder);
     return;
   }
-  try {
-    finishRestore(dataDir);
-    yield* fromFiles(dataDir);
-  } finally {
-    lock.release();
-  }
+  const purge = await Purge.load(ownStoreOf(folder.opened));
+  const snapshot = new Snapshot(dataDir, folder.opened, purge.leftovers());
+  yield* snapshot.encode({ files: historyFilesOf(dataDir), omissions: [] });
 }

@@ -25,3 +25,24 @@ export async function withProgress<T>(
     if (stdout.isTTY) stdout.write('\n');
   }
 }
+
+/** Where a command says what it does. */
+export interface Report {
+  readonly say: (line: string) => void;
+  readonly withProgress: typeof withProgress;
+}
+
+export const consoleReport: Report = { say: console.log, withProgress };
+
+/** Returns a function that takes the bytes just done, and reports their share of all `sizes`. */
+export function shareCounter(
+  sizes: readonly number[],
+  onProgress: (share: number) => void,
+): (bytes: number) => void {
+  const totalBytes = sizes.reduce((sum, bytes) => sum + bytes, 1);
+  let doneBytes = 0;
+  return (bytes) => {
+    doneBytes += bytes;
+    onProgress(Math.min(1, doneBytes / totalBytes));
+  };
+}

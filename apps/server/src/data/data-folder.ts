@@ -2,7 +2,7 @@
  * The open DATA_DIR: locked, private to its owner, checked at start-up and monitored afterwards.
  */
 import { randomUUID } from 'node:crypto';
-import { mkdirSync, readdirSync, rmSync, statSync } from 'node:fs';
+import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Failure, must, type SpaceId, type StorageId } from '@stormglass/core';
 import {
@@ -24,7 +24,7 @@ import { finishRestore } from './restore.ts';
 import { ADDRESS_FILE, writeAddress } from './server-address.ts';
 import { Snapshot } from './snapshot.ts';
 import { OWN_STORE, ownStoreOf, renewMarks, type OpenStore } from './store-marks.ts';
-import { latestTime, readWatermark, savingWatermark } from './time-watermark.ts';
+import { latestTime, savingWatermark, watermarkOfFolder } from './time-watermark.ts';
 
 const ENTRIES = [...DATA_ENTRIES, LOCK_FILE, PID_FILE, ADDRESS_FILE];
 const WATCH_INTERVAL_MS = 500;
@@ -109,11 +109,7 @@ export class DataFolder {
       makeFolderPrivate(dataDir);
       const purge = await Purge.load(ownStoreOf(opened));
       const folder = new DataFolder(dataDir, opened, lock, conditions, { purge, logger });
-      const watermarks = opened.map(
-        async ({ store, file }) =>
-          (await readWatermark(store)) ?? (store.bytes() === 0 ? 0 : statSync(file).mtimeMs),
-      );
-      folder.#watermarkMs = latestTime(await Promise.all(watermarks));
+      folder.#watermarkMs = await watermarkOfFolder(opened);
       await renewMarks(opened);
       return folder;
     } catch (error) {

@@ -1,7 +1,7 @@
 /**
  * Where a data folder has what.
  */
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { OWN_STORE } from './store-marks.ts';
 import { TOKEN_FILE } from './token-file.ts';
 
@@ -12,6 +12,15 @@ export const BACKUP_FOLDER = 'backup.copying';
 
 /** The entries that a backup holds, and a restore replaces. */
 export const DATA_ENTRIES = [OWN_STORE, NODES_FOLDER, HISTORY_FOLDER, TOKEN_FILE];
+
+export const historyFileOf = (dataDir: string): string =>
+  join(dataDir, HISTORY_FOLDER, 'history.sqlite');
+
+/** @param main the history file of `main` */
+export const spaceHistoriesOf = (main: string): string => join(dirname(main), 'spaces');
+
+export const historyFileOfSpace = (main: string, space: string): string =>
+  join(spaceHistoriesOf(main), space, basename(main));
 
 export const folderOfStore = (dataDir: string, name: string): string =>
   name === OWN_STORE ? join(dataDir, name) : join(dataDir, NODES_FOLDER, name);

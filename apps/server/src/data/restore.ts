@@ -13,7 +13,7 @@ import { flushToDisk, handOver } from './files.ts';
 import { DATA_ENTRIES, folderOfStore } from './folder-layout.ts';
 import { type OpenStore, renewMarks } from './store-marks.ts';
 
-const UNPACKING = 'restore.unpacking';
+export const UNPACKING = 'restore.unpacking';
 /** The folder's own data is being moved into {@link REPLACED}, inside this one. */
 const UNPACKED = 'restore.unpacked';
 /** The backup's data is being moved out of this one, into the data folder. */
@@ -30,19 +30,36 @@ function moveData(from: string, to: string, names = DATA_ENTRIES): void {
     if (existsSync(join(from, name))) moveDurably(join(from, name), join(to, name));
 }
 
-async function unpack(
-  frames: AsyncIterable<Frame>,
+/** Lets `fill` create the stores of a new folder, the server's own first. Then marks and closes them. */
+export async function withNewStores(
   folder: string,
-  onProgress: (share: number) => void,
+  fill: (create: (name: string) => OpenStore) => Promise<void>,
 ): Promise<void> {
   const opened: OpenStore[] = [];
   try {
+    await fill((name) => {
+      const path = folderOfStore(folder, name);
+      const created = { name, file: dataFileOf(path), store: openLmdbStore({ path }) };
+      opened.push(created);
+      return created;
+    });
+    // A backup's marks have the sizes of the original files, beside which these would seem truncated.
+    await renewMarks(opened);
+  } finally {
+    await Promise.all(opened.map(({ store }) => store.close()));
+  }
+}
+
+const unpack = (
+  frames: AsyncIterable<Frame>,
+  folder: string,
+  onProgress: (share: number) => void,
+): Promise<void> =>
+  withNewStores(folder, async (create) => {
+    let opened: readonly OpenStore[] = [];
     for await (const { head, body } of frames) {
       if (head.kind === 'manifest') {
-        for (const name of head.stores) {
-          const path = folderOfStore(folder, name);
-          opened.push({ name, file: dataFileOf(path), store: openLmdbStore({ path }) });
-        }
+        opened = head.stores.map((name) => create(name));
         continue;
       }
       if (head.kind === 'records') {
@@ -54,12 +71,7 @@ async function unpack(
       }
       onProgress(head.progress);
     }
-    // The marks have the sizes of the original files, beside which these would seem truncated.
-    await renewMarks(opened);
-  } finally {
-    await Promise.all(opened.map(({ store }) => store.close()));
-  }
-}
+  });
 
 /** Makes the files durable, and the server's. */
 function settle(folder: string): void {
@@ -106,16 +118,23 @@ export function finishRestore(dataDir: string): string | undefined {
 }
 
 /** @returns the folder that now has the replaced data, if there was any */
-export async function restoreFolder(
+export const restoreFolder = (
   dataDir: string,
   frames: AsyncIterable<Frame>,
   onProgress: (share: number) => void,
+): Promise<string | undefined> =>
+  replaceData(dataDir, (folder) => unpack(frames, folder, onProgress));
+
+/** Like {@link restoreFolder}, with the data that `fill` writes into the folder that it is given. */
+export async function replaceData(
+  dataDir: string,
+  fill: (folder: string) => Promise<void>,
 ): Promise<string | undefined> {
   finishRestore(dataDir);
   const unpacking = join(dataDir, UNPACKING);
   try {
     mkdirSync(join(unpacking, REPLACED), { recursive: true });
-    await unpack(frames, unpacking, onProgress);
+    await fill(unpacking);
     settle(unpacking);
     setOwnDataAside(dataDir);
   } finally {

@@ -4,8 +4,10 @@
  *
  * Each store has a watermark that none of its timestamps exceeds. A start continues from the latest.
  */
+import { statSync } from 'node:fs';
 import { HYBRID_TICKS_PER_MS } from '@stormglass/core';
-import { type Clock, ignoreRefusal, type Store } from '@stormglass/runtime';
+import { type Clock, ignoreRefusal, type Store, type StoreEntry } from '@stormglass/runtime';
+import type { OpenStore } from './store-marks.ts';
 
 const WATERMARK_KEY = '!time';
 /**
@@ -17,7 +19,7 @@ const AHEAD_MS = 200;
 const WALL_MS_MAX = Number.MAX_SAFE_INTEGER / HYBRID_TICKS_PER_MS - 30 * 24 * 60 * 60 * 1_000;
 
 /** `undefined` if the record is damaged, and in data formats 1 to 3. */
-export async function readWatermark(store: Store): Promise<number | undefined> {
+export async function readWatermark(store: Pick<Store, 'load'>): Promise<number | undefined> {
   const bytes = await store.load(WATERMARK_KEY).catch(ignoreRefusal);
   return bytes && Number(Buffer.from(bytes).toString());
 }
@@ -26,6 +28,26 @@ export async function readWatermark(store: Store): Promise<number | undefined> {
 export const latestTime = (timesMs: readonly number[]): number =>
   Math.max(0, ...timesMs.filter((timeMs) => timeMs < WALL_MS_MAX));
 
+export const watermarkEntry = (timeMs: number): StoreEntry => ({
+  key: WATERMARK_KEY,
+  bytes: Buffer.from(String(timeMs)),
+});
+
+/** 0 if no store has one. */
+export async function latestWatermark(stores: readonly Pick<Store, 'load'>[]): Promise<number> {
+  const found = await Promise.all(stores.map(readWatermark));
+  return latestTime(found.map((timeMs) => timeMs ?? 0));
+}
+
+/** A store without a watermark counts with the time of its file. */
+export async function watermarkOfFolder(opened: readonly OpenStore[]): Promise<number> {
+  const watermarks = opened.map(
+    async ({ store, file }) =>
+      (await readWatermark(store)) ?? (store.bytes() === 0 ? 0 : statSync(file).mtimeMs),
+  );
+  return latestTime(await Promise.all(watermarks));
+}
+
 /** A `save` that raises the watermark in the same transaction. */
 export function savingWatermark(store: Store, clock: Clock): Store['save'] {
   let watermarkMs = 0;
@@ -33,8 +55,7 @@ export function savingWatermark(store: Store, clock: Clock): Store['save'] {
     const nowMs = clock.wallMs();
     if (nowMs < watermarkMs) return store.save(entries, removed);
     const nextMs = Math.ceil(nowMs + AHEAD_MS);
-    const watermark = { key: WATERMARK_KEY, bytes: Buffer.from(String(nextMs)) };
-    return store.save([...entries, watermark], removed).then(() => {
+    return store.save([...entries, watermarkEntry(nextMs)], removed).then(() => {
       watermarkMs = nextMs;
     });
   };

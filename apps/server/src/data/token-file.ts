@@ -9,16 +9,21 @@ import { tokenFault } from '../config/setting-texts.ts';
 import { sizeOf } from './files.ts';
 
 export const TOKEN_FILE = 'token';
+/** The record of the controller's store that has the file of an imported folder. */
+export const TOKEN_KEY = 'token-file';
 const TOKEN_BYTES = 16;
 
-/** Throws {@link CannotStart} with the remedy. */
-export function readOrMakeToken(dataDir: string): string {
+/**
+ * Throws {@link CannotStart} with the remedy.
+ * @param content of the file, if it has to be made; by default a new token
+ */
+export function readOrMakeToken(dataDir: string, content?: Uint8Array): string {
   const path = join(dataDir, TOKEN_FILE);
   let token: string;
   try {
     mkdirSync(dataDir, { recursive: true });
     if (sizeOf(path) === 0)
-      writeFileSync(path, `${randomBytes(TOKEN_BYTES).toString('hex')}\n`, {
+      writeFileSync(path, content ?? `${randomBytes(TOKEN_BYTES).toString('hex')}\n`, {
         mode: 0o600,
         flush: true,
       });

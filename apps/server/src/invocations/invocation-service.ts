@@ -361,14 +361,21 @@ export class InvocationService {
   }
 
   /** Signs the session token, and copies the results so that they do not retain the frame they came in. */
-  #forClient(invocation: InvocationId, answer: InvocationAnswer): InvocationAnswer {
+  #forClient(
+    invocation: InvocationId,
+    answer: InvocationAnswer & { readonly isReadOnly?: boolean | undefined },
+  ): InvocationAnswer {
     const { consistency, attempts, durationUs, failure, workers } = answer;
     const results: InvocationAnswer['results'] = new Map();
     let sessionToken = '';
     if (failure === undefined) {
       for (const [sink, value] of answer.results)
         results.set(sink, value === undefined ? value : copyOfText(value));
-      sessionToken = this.#deps.cluster.signer.sign(answer.sessionToken, startedAtMsOf(invocation));
+      sessionToken = this.#deps.cluster.signer.sign(
+        answer.sessionToken,
+        startedAtMsOf(invocation),
+        answer.isReadOnly,
+      );
     }
     return {
       invocation,

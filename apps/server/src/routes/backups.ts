@@ -1,13 +1,17 @@
 /**
  * `/api/v1/backups`: a backup of the running server, which `stormglass backup` saves.
  */
+import { BACK_UP_THE_ENGINE } from '../data/cluster-backups.ts';
 import { INSTANCE_HEADER } from '../data/server-address.ts';
 import { refuseFailure } from '../http/answer.ts';
 import { endpoint, type Endpoint } from '../http/endpoint.ts';
 import { takeLiveBackup } from '../spaces/live-backup.ts';
 import type { ServerContext } from './server-context.ts';
 
-export const backupRoute = ({ cluster: { folder, eras }, spaces }: ServerContext): Endpoint =>
+export const backupRoute = ({
+  cluster: { folder, eras, machines },
+  spaces,
+}: ServerContext): Endpoint =>
   endpoint({
     method: 'POST',
     path: '/api/v1/backups',
@@ -20,6 +24,8 @@ export const backupRoute = ({ cluster: { folder, eras }, spaces }: ServerContext
     answers: { 200: { description: 'The backup, as `application/octet-stream`.' } },
     problems: ['unavailable'],
     handle: async () => {
+      if (machines !== undefined)
+        return refuseFailure({ type: 'unavailable', detail: BACK_UP_THE_ENGINE });
       if (folder === undefined)
         return refuseFailure({ type: 'unavailable', detail: 'This server has no data folder.' });
       return {

@@ -3,7 +3,7 @@
  * opens costs only its record.
  */
 import { rm } from 'node:fs/promises';
-import { basename, dirname, join } from 'node:path';
+import { dirname } from 'node:path';
 import { type Failure, oneAtATime, SPACE_LIMITS, succeed } from '@stormglass/core';
 import { type Store, StoreRefusal } from '@stormglass/runtime';
 import type { Logger } from 'pino';
@@ -11,6 +11,7 @@ import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { SPACE_BOUNDS } from '../cluster/space-bounds.ts';
 import { clusterOfSpace, storeOfSpace } from '../cluster/space-cluster.ts';
+import { historyFileOfSpace } from '../data/folder-layout.ts';
 import type { HistorySettings } from '../history/history-service.ts';
 import { DurableQueue } from '../invocations/durable-queue.ts';
 import { CopyIntent } from './copy-intent.ts';
@@ -202,7 +203,7 @@ export class Space {
     if (this.#deps.history === undefined) return undefined;
     const { path, bytesMax } = this.#deps.history;
     return {
-      path: join(dirname(path), 'spaces', this.#record.id, basename(path)),
+      path: historyFileOfSpace(path, this.#record.id),
       bytesMax: Math.min(bytesMax, SPACE_BOUNDS.historyBytes),
       cachedLengthMax: SPACE_BOUNDS.historyCachedLength,
     };

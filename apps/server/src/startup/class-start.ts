@@ -8,7 +8,8 @@ import { wslAdvice } from '../access/wsl.ts';
 import type { Config } from '../config/config.ts';
 import { readOrMakeToken, TOKEN_FILE } from '../data/token-file.ts';
 
-export function prepareClass(config: Config) {
+/** @param importedToken becomes the token file if there is none */
+export function prepareClass(config: Config, importedToken?: Uint8Array) {
   const ownerSecret = linkSecretOf();
   const tokenPlace =
     config.token === undefined ? join(config.dataDir, TOKEN_FILE) : 'STORMGLASS_TOKEN';
@@ -29,7 +30,11 @@ export function prepareClass(config: Config) {
     ];
   };
   return {
-    config: { ...config, token: config.token ?? readOrMakeToken(config.dataDir), ownerSecret },
+    config: {
+      ...config,
+      token: config.token ?? readOrMakeToken(config.dataDir, importedToken),
+      ownerSecret,
+    },
     bannerOf,
   };
 }

@@ -15,6 +15,7 @@ import { CannotStart } from '../config/cannot-start.ts';
 import { readConfig, type Config } from '../config/config.ts';
 import { StoreFailed } from '../data/store-failed.ts';
 import { prepareClass } from './class-start.ts';
+import { importedTokenOf } from './imported-token.ts';
 import { serveEmbedded } from './serve-embedded.ts';
 import { serve, type RunningServer, type ServeOptions } from './serve.ts';
 
@@ -163,7 +164,9 @@ export async function runServer(variables: NodeJS.ProcessEnv): Promise<void> {
   let server: RunningServer | undefined;
   const end = installShutdownHandlers(logger, () => server);
   try {
-    const forClass = config.isClass ? prepareClass(config) : undefined;
+    const forClass = config.isClass
+      ? prepareClass(config, await importedTokenOf(config, logger))
+      : undefined;
     const analyzeFunction = makeFunctionAnalyzer();
     server = await start({ config: forClass?.config ?? config, logger, analyzeFunction }, end);
     const { url, cluster } = server;

@@ -5,7 +5,6 @@
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { isIPv6, type AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import type { Logger } from 'pino';
@@ -13,7 +12,7 @@ import { CannotStart } from '../config/cannot-start.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { AppDependencies } from '../compose.ts';
 import type { Config } from '../config/config.ts';
-import { HISTORY_FOLDER } from '../data/folder-layout.ts';
+import { historyFileOf } from '../data/folder-layout.ts';
 import { createServer } from '../http/node-http.ts';
 import type { SecurityConfig } from '../plugins/security.ts';
 
@@ -162,7 +161,7 @@ export function appSettingsOf(
   folder: string,
 ): Omit<AppDependencies, 'cluster'> {
   const history = {
-    path: join(folder, HISTORY_FOLDER, 'history.sqlite'),
+    path: historyFileOf(folder),
     bytesMax: config.historyMb * 1024 * 1024,
   };
   return {

@@ -84,7 +84,7 @@ export class SpaceGateway {
   /**
    * Resolves when the invocation ends. With an identity the caller must hold its lock, which this releases.
    */
-  invoke(invocation: InvocationRequest): Promise<InvocationAnswer> {
+  invoke(invocation: InvocationRequest): Promise<Omit<MessageOf<'invoked'>, 'type' | 'request'>> {
     const { identity } = invocation;
     const invoked = this.invokeUnlocked(invocation);
     if (identity === undefined) return invoked;

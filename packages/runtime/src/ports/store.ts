@@ -63,3 +63,18 @@ export interface Store {
   readonly reserve?: (bytes: number, isBinding?: boolean) => Failure | undefined;
   readonly close: () => Promise<void>;
 }
+
+const PAGE = { limit: 5_000, bytesMax: 4 * 1024 * 1024 };
+
+/** All entries of a store that nothing changes meanwhile. `bytes` counts a page's keys and values. */
+export async function* scanPages(
+  store: Pick<Store, 'scan'>,
+): AsyncGenerator<{ readonly entries: readonly StoreEntry[]; readonly bytes: number }> {
+  for (let after: string | undefined; ;) {
+    const entries = await store.scan({ prefix: '', after, ...PAGE });
+    if (entries.length === 0) return;
+    const bytes = entries.reduce((sum, entry) => sum + entry.key.length + entry.bytes.length, 0);
+    yield { entries, bytes };
+    after = entries.at(-1)?.key;
+  }
+}

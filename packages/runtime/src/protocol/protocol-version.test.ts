@@ -17,7 +17,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   15: '584ce1a2',
   16: '493dac9a',
   17: '01c7c8b7',
-  18: '877a8fa5',
+  18: 'a3684888',
 };
 
 test('the schemas between processes are those of this protocol version', () => {

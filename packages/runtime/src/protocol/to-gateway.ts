@@ -47,6 +47,8 @@ const invoked = z.object({
   type: z.literal('invoked'),
   request: z.number(),
   ...invocationAnswer.shape,
+  /** Only with an engine: the invocation has sent no commit. */
+  isReadOnly: z.boolean().optional(),
 });
 
 /** Answers `cache.peek`. */

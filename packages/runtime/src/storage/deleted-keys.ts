@@ -10,7 +10,7 @@ import { DELETED_PREFIX, USER_PREFIX } from './records/store-key.ts';
 import type { StoredCapsule } from './records/stored-capsule.ts';
 
 /** Marks a store whose tombstones are all under `DELETED_PREFIX`. Earlier releases mixed them with values. */
-const APART_KEY = '!deleted';
+export const APART_KEY = '!deleted';
 
 /** Limits for one page of the scan. */
 const STEP = { limit: 500, bytesMax: 1024 * 1024 };

@@ -8,7 +8,7 @@ import { ignoreRefusal, type Store, type StoreEntry } from '../ports/store.ts';
 const START_KEY = '!start';
 
 /** `undefined` before the first start, if the record is damaged, or if an earlier release wrote the data. */
-export async function readStart(store: Store): Promise<number | undefined> {
+export async function readStart(store: Pick<Store, 'load'>): Promise<number | undefined> {
   const bytes = await store.load(START_KEY).catch(ignoreRefusal);
   return bytes === undefined ? undefined : Number(String.fromCharCode(...bytes));
 }

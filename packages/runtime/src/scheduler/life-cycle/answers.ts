@@ -19,6 +19,7 @@ export interface AnswersOptions {
   readonly ports: Ports;
   readonly pieces: Pieces;
   readonly clusterStart: number | undefined;
+  readonly hasEngine: boolean;
 }
 
 export class Answers {
@@ -79,6 +80,9 @@ export class Answers {
       request: request.request,
       ...answer,
       durationUs,
+      ...(this.#options.hasEngine && {
+        isReadOnly: request.identity === undefined && !attempt.commits.hasCommitted,
+      }),
     });
   }
 

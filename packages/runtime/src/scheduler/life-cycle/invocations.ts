@@ -141,7 +141,12 @@ export class Invocations {
     this.#onWaiting = options.onWaiting;
     this.#merging = { mergeSessions: options.strategies.mergeSessions, pieces };
     this.#dispatcher = new Dispatcher(options);
-    this.#answers = new Answers({ ports, pieces, clusterStart });
+    this.#answers = new Answers({
+      ports,
+      pieces,
+      clusterStart,
+      hasEngine: options.ordinalBase > 0,
+    });
     this.#registries = options.registries;
     this.#retired = new RetiredVersions(options);
     this.#commits = new Commits({

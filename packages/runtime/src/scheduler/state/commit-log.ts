@@ -40,6 +40,11 @@ export class CommitLog {
     return this.#ordinal;
   }
 
+  /** Whether any attempt of the invocation has sent a commit. */
+  get hasCommitted(): boolean {
+    return this.#ordinal > 0;
+  }
+
   /** Whether a flush has been sent to storage, whatever came of it. */
   get hasFlushed(): boolean {
     return this.#flushes !== undefined;

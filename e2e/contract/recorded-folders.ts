@@ -1,0 +1,69 @@
+/**
+ * Opens a recorded data folder in three ways: as it is, imported into a cluster, and exported from that.
+ */
+import { copyFileSync, existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { ApiDriver } from '../api-driver.ts';
+import { TestEngine, withoutPostgres } from '../cluster/test-engine.ts';
+import { transfer } from '../cluster/transfer.ts';
+import { test } from '../contract-fixture.ts';
+import { ServerProcess } from '../server-process.ts';
+
+type Format = number | `${number}-${string}`;
+type Use = (api: ApiDriver, server: ServerProcess) => Promise<void>;
+
+/** What a recording has beside the server's data. */
+const NOTES = ['session-token.txt', 'issued.json'];
+
+const archiveOf = (format: Format): string =>
+  join(import.meta.dirname, `recorded-data/format-${format}.tar.gz`);
+
+export async function withFolder(format: Format, use: Use): Promise<void> {
+  const server = await ServerProcess.start({ dataArchive: archiveOf(format) });
+  try {
+    await use(new ApiDriver(server.url), server);
+  } finally {
+    await server.dispose();
+  }
+}
+
+let engine: TestEngine | undefined;
+
+async function withCluster(format: Format, use: Use): Promise<void> {
+  engine ??= await TestEngine.start();
+  const [served, exported] = [await engine.newDatabase(), await engine.newDatabase()];
+  const source = await ServerProcess.create({ dataArchive: archiveOf(format) });
+  const machine = await ServerProcess.create({ env: { ENGINE: served, CLUSTER_PORT: '0' } });
+  const single = await ServerProcess.create();
+  try {
+    // The expectations change the data, so the export has an import of its own.
+    await transfer('import', source.dataDir, { ENGINE: served });
+    await transfer('import', source.dataDir, { ENGINE: exported });
+    await transfer('export', single.dataDir, { ENGINE: exported });
+    for (const server of [machine, single]) {
+      for (const name of NOTES.filter((one) => existsSync(join(source.dataDir, one))))
+        copyFileSync(join(source.dataDir, name), join(server.dataDir, name));
+      await server.start();
+      await test.step(server === machine ? 'imported' : 'exported', () =>
+        use(new ApiDriver(server.url), server),
+      );
+      await server.killEverything();
+    }
+  } finally {
+    await Promise.all([source, machine, single].map((server) => server.dispose()));
+  }
+}
+
+/** Call {@link stopEngine} after all tests of the file. */
+export function testRecorded(title: string, format: Format, use: Use): void {
+  test(title, () => withFolder(format, use));
+  test(`C13: ${title}, imported and exported @long`, () => {
+    test.skip(...withoutPostgres);
+    return withCluster(format, use);
+  });
+}
+
+export async function stopEngine(): Promise<void> {
+  await engine?.dispose();
+  engine = undefined;
+}
