@@ -45,7 +45,7 @@ const FAST = {
 export const compress = (text: string | Uint8Array): Uint8Array | null =>
   text.length === 0 ? null : zstdCompressSync(text, FAST);
 
-export const decompress = (stored: SQLOutputValue | undefined): string =>
+export const decompress = (stored: SQLOutputValue | Uint8Array | undefined): string =>
   stored instanceof Uint8Array ? zstdDecompressSync(stored).toString() : '';
 
 export class Database {
