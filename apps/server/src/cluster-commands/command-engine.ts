@@ -12,7 +12,7 @@ import { DataLock } from '../data/data-lock.ts';
 const CONNECTIONS_MAX = '300';
 
 /** Apart from the data of a single machine, which the same DATA_DIR may hold. */
-export const clusterFolderOf = ({ dataDir }: Config): string => join(dataDir, 'cluster');
+export const clusterFolderOf = ({ dataDir }: Config): string => join(dataDir, 'local-cluster');
 
 export interface CommandEngine {
   /** Has the password. */
