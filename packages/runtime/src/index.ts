@@ -55,7 +55,6 @@ export {
   stateText,
   storageIdsOf,
 } from './membership/cluster-state.ts';
-export { liveMembers } from './membership/outside-watch.ts';
 export type { MachineEnd } from './membership/machine-end.ts';
 export { type EngineMeter, EngineStores } from './membership/engine-stores.ts';
 export { diskCodecs, type DiskCodecs } from './memory/disk-codecs.ts';

@@ -1,7 +1,6 @@
 // Machines that join, fail and leave, on the twin of the engine.
 import { describe, expect, test } from 'vitest';
 import { memberlessState, readClusterState, stateText } from '../membership/cluster-state.ts';
-import { liveMembers } from '../membership/outside-watch.ts';
 import { CONTROLLER } from '../ports/engine.ts';
 import { MachineStage, type StagedMachine } from '../testkit/machine-stage.ts';
 
@@ -264,20 +263,6 @@ describe('failures', () => {
     void b.ready.client.put(keyAt(b), '2');
     await stage.advance(1_000);
     expect([a, b, c].map(({ end }) => end?.reason)).toEqual(Array(3).fill('writes-lost'));
-  });
-
-  test('[MEM5] a process that is no member tells live members from dead ones, and ends those', async () => {
-    const stage = new MachineStage();
-    const only = await stage.start();
-    const watch = {
-      engine: stage.engine,
-      monotonicMs: () => stage.nowMs,
-      pause: (delayMs: number) => stage.advance(delayMs),
-    };
-    expect(await liveMembers(watch)).toMatchObject([{ id: 'm1' }]);
-    only.kill();
-    expect(await liveMembers(watch)).toEqual([]);
-    expect((await stage.engine.view()).members).toEqual([]);
   });
 
   test('[MEM8] machines end when the engine goes back to a backup, and the next has a new era', async () => {

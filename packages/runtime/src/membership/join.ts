@@ -25,11 +25,12 @@ export interface ClusterSettings {
   readonly tokenDigest: string;
 }
 
-/** Once the machine is closed, `pause` never resolves. */
 export interface JoinOptions extends WatchOptions {
   readonly applicant: Applicant;
   readonly settings: ClusterSettings;
   readonly newLinkKey: string;
+  /** Never resolves once the machine is closed. */
+  readonly pause: (delayMs: number) => Promise<void>;
   readonly isClosed: () => boolean;
   readonly onFailure: (failure: EngineFailure) => void;
 }

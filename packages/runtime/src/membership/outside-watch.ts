@@ -2,16 +2,14 @@
  * Watches the members from outside, for a process that is none: they may all be dead, with nobody left to
  * end them.
  */
-import { beatMsOf } from '../limits.ts';
 import { CONTROLLER, type Engine, type EngineView } from '../ports/engine.ts';
-import { changeOf, type ClusterState, type Member, readClusterState } from './cluster-state.ts';
-import { Silence } from './silence.ts';
+import { changeOf, type ClusterState, type Member } from './cluster-state.ts';
+import type { Silence } from './silence.ts';
 import { withAssigned, withEnded } from './state-changes.ts';
 
 export interface WatchOptions {
   readonly engine: Engine;
   readonly monotonicMs: () => number;
-  readonly pause: (delayMs: number) => Promise<void>;
 }
 
 /** One look. Ends the silent members, and resolves to those that were seen to beat. */
@@ -30,22 +28,4 @@ export async function endSilent(
     await engine.change(changeOf(state, next, view.members));
   }
   return state.members.filter((member) => silence.isBeating(member));
-}
-
-/**
- * Resolves to members that live or, once it has ended the dead ones, to none. That takes up to a lease.
- * Rejects if the engine fails.
- */
-export async function liveMembers(options: WatchOptions): Promise<Member[]> {
-  let silence: Silence | undefined;
-  for (;;) {
-    const view = await options.engine.view();
-    const reading = readClusterState(view);
-    if (reading.status !== 'read' || reading.state.members.length === 0) return [];
-    const leaseMs = Math.min(...reading.state.members.map((member) => member.leaseMs));
-    silence ??= new Silence(leaseMs);
-    const beating = await endSilent(options, silence, reading.state, view);
-    if (beating.length > 0) return beating;
-    await options.pause(beatMsOf(leaseMs));
-  }
 }
