@@ -175,7 +175,8 @@ export class LogFeed {
 
   #send(): void {
     const attempt = this.#attempt;
-    while (attempt?.isOpen === true && attempt.sentLength < UNDER_WAY_LENGTH_MAX) {
+    if (attempt?.isOpen !== true) return;
+    while (attempt.sentLength < UNDER_WAY_LENGTH_MAX) {
       const batch = this.#kept[attempt.sent];
       if (batch === undefined) return;
       if (batch === this.#filling) this.#filling = undefined;

@@ -2,7 +2,13 @@
  * What a machine feeds into the joint log, and its form between machines: one item to a line, so that the
  * controller parses no event that nobody looks at.
  */
-import { encodedEntry, eventKinds, type LogEntry, type ReadOutcome } from '@stormglass/contract';
+import {
+  encodedEntry,
+  type EventKind,
+  eventKinds,
+  type LogEntry,
+  type ReadOutcome,
+} from '@stormglass/contract';
 import { type MachineId, must } from '@stormglass/core';
 
 /** The machine has sent messages with this mark. The events that caused them come before this item. */
@@ -26,7 +32,7 @@ export const isEntry = (item: LogItem): item is LogEntry => !('type' in item);
 const NONE = '-';
 const SERVER = 'server';
 const ENTRY_FIELDS = /^(\S+) (\S+) ([^ ]*) (\S+) (\S+) (\S+) /u;
-const kinds = new Map(eventKinds.map((kind) => [String(kind), kind]));
+const kinds = new Map<string, EventKind>(eventKinds.map((kind) => [kind, kind]));
 const outcomes: readonly ReadOutcome[] = ['hit', 'miss', 'upstream'];
 
 /** An entry is `at kind invocation outcome place space json`; a mark begins with `>` or `<`. */
