@@ -1,5 +1,5 @@
 /**
- * What crosses the links between machines: events, messages between functions, and large commits.
+ * Events, messages between functions and large commits cross the links between machines.
  */
 import { once } from 'node:events';
 import { connect } from 'node:net';
@@ -109,6 +109,16 @@ test('a commit whose writes all depend on each other crosses the links @long', a
   const large = { prefix: 'large:', count: 4_000, value: 7 };
   await cluster.api(1).invokeFunction('write', large, { consistency: 'causal' });
   expect((await cluster.api(2).key('large:3999')).value).toBe(7);
+});
+
+test('a long value that another machine has replaced is found at once @long', async () => {
+  const api = shared().cluster.api(1);
+  for (let at = 0; at < 6; at += 1) {
+    const { key, etag } = await api.putKey(`long:${at}`, 'a'.repeat(500));
+    await api.putKey(key, 'b');
+    const found = await api.http.send('POST', '/api/v1/key-lookups', { keys: [{ key, etag }] });
+    expect(found.body).toMatchObject({ states: [{ key, etag }] });
+  }
 });
 
 test('functions on two machines exchange messages, until one machine dies @long', async () => {

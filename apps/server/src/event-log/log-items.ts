@@ -1,6 +1,6 @@
 /**
- * What a machine feeds into the joint log, and its form between machines: one item to a line, so that the
- * controller parses no event that nobody looks at.
+ * The items that a machine feeds into the joint log, and their form between machines: one to a line, so
+ * that the controller parses no event that nobody looks at.
  */
 import {
   encodedEntry,

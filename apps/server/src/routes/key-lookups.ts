@@ -69,6 +69,10 @@ export const keyLookupRoute = (context: ServerContext): Endpoint =>
     answers: { 200: { description: 'The versions that were found.', schema: keyStates } },
     problems: ['value-too-large', 'unavailable'],
     handle: async (_input, { keys }) => {
+      const { cluster } = context;
+      // A value that another machine has replaced comes with its events.
+      if (cluster.machines !== undefined && keys.some(({ etag }) => etag !== undefined))
+        await cluster.whenLogged();
       const states: string[] = [];
       let lengthLeft = ANSWER_MB_MAX * 1024 * 1024;
       for (const lookup of keys) {

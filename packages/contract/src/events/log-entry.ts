@@ -178,8 +178,8 @@ class RemoteEvent implements LogEntry {
 }
 
 /**
- * An event received from a worker or another machine, parsed on first use. If the text is invalid or contradicts its
- * metadata, the entry reads as an error log line.
+ * An event received from a worker or another machine, parsed on first use. If the text is invalid or
+ * contradicts its metadata, the entry reads as an error log line.
  */
 export const encodedEntry = (encoded: EncodedEntry, worker: WorkerId): LogEntry =>
   new RemoteEvent(encoded, worker);

@@ -23,7 +23,7 @@ export class MachineLink extends Connection<MachineFrame> {
   readonly #socket: Socket;
 
   /**
-   * The silence is counted in pings and not read from a clock: a process that was busy for long sends
+   * The silence is counted in pings: a process that was busy for long sends
    * one ping, and reads what has arrived before it sends the next.
    */
   constructor(socket: Socket, listener: ConnectionListener<MachineFrame>, silenceMs: number) {

@@ -67,7 +67,7 @@ async function wireTo({ links, peer }: Machine) {
   return wire;
 }
 
-test('messages, notices and calls arrive in their order, and nobody between can read them', async () => {
+test('[PEER2] messages, notices and calls arrive in their order, and nobody between can read them', async () => {
   const [a, b] = await Promise.all([machine('m1'), machine('m2')]);
   const wire = await wireTo(b);
   await linked(a, b, [a.peer, wire.peer]);
@@ -121,7 +121,7 @@ test.each([
   await linked(old, joiner);
 });
 
-test('nothing of an ended incarnation is delivered, and its tunnels are destroyed', async () => {
+test('[PEER2] nothing of an ended incarnation is delivered, and its tunnels are destroyed', async () => {
   const [a, b] = await pair();
   b.links.onTunnel((tunnel) => tunnel.resume());
   const tunnel = await a.links.openTunnel('m2');
@@ -144,18 +144,21 @@ test('a tunnel carries bytes both ways, also those that were sent with its accep
   expect(await text(tunnel)).toBe('to m2: echo');
 });
 
-test.each(['m1', 'm2'])('no link comes up while the address of %s leads elsewhere', async (id) => {
-  const [a, b, other] = await Promise.all([machine('m1'), machine('m2'), machine('m3')]);
-  const peers = [a.peer, b.peer].map((peer) =>
-    peer.id === id ? { ...peer, address: other.peer.address } : peer,
-  );
-  a.links.setPeers(peers);
-  b.links.setPeers(peers);
-  await expect.poll(() => a.seen.problems.join()).toContain('This address leads to m3');
-  expect([...a.seen.links, ...b.seen.links]).toEqual([]);
-});
+test.each(['m1', 'm2'])(
+  '[PEER1] no link comes up while the address of %s leads elsewhere',
+  async (id) => {
+    const [a, b, other] = await Promise.all([machine('m1'), machine('m2'), machine('m3')]);
+    const peers = [a.peer, b.peer].map((peer) =>
+      peer.id === id ? { ...peer, address: other.peer.address } : peer,
+    );
+    a.links.setPeers(peers);
+    b.links.setPeers(peers);
+    await expect.poll(() => a.seen.problems.join()).toContain('This address leads to m3');
+    expect([...a.seen.links, ...b.seen.links]).toEqual([]);
+  },
+);
 
-test('who lacks the key is refused, and the members go on', async () => {
+test('[PEER1] who lacks the key is refused, and the members go on', async () => {
   const [a, b] = await pair();
   const outsider = await machine('m1', { incarnation: 2, key: 'cd'.repeat(32) });
   outsider.links.setPeers([b.peer]);
@@ -171,7 +174,7 @@ test('who lacks the key is refused, and the members go on', async () => {
   expect(outsider.seen.links).toEqual([]);
 });
 
-test('both ends notice a link that has gone silent, and it comes back', async () => {
+test('[PEER3] both ends notice a link that has gone silent, and it comes back', async () => {
   const options = { silenceMs: 400 };
   const [a, b] = await Promise.all([machine('m1', options), machine('m2', options)]);
   const wire = await wireTo(b);
@@ -187,7 +190,7 @@ test('both ends notice a link that has gone silent, and it comes back', async ()
   expect(a.seen.problems[0]).toBe('Nothing came for 400 ms');
 });
 
-test('a process that was busy for longer than the silence keeps its links', async () => {
+test('[PEER3] a process that was busy for longer than the silence keeps its links', async () => {
   const [a, b] = await pair({ silenceMs: 200 });
   b.links.serve('ask', () => 'yes');
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 400);

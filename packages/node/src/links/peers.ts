@@ -1,5 +1,5 @@
 /**
- * What the servers of a cluster's machines say to each other beside the roles' messages.
+ * Calls, notices and tunnels between the servers of a cluster, beside the roles' messages.
  */
 import type { Duplex } from 'node:stream';
 import type { MachineId } from '@stormglass/core';

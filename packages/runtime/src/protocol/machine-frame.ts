@@ -1,6 +1,6 @@
 /**
- * What the servers of two machines exchange, and its version. Each connection begins with a hello and its
- * answer. A link then carries frames; a tunnel carries its user's bytes.
+ * The frames between the servers of two machines, and their version. Each connection begins with a hello
+ * and its answer. A link then carries frames; a tunnel carries its user's bytes.
  *
  * 1: the first version.
  */
