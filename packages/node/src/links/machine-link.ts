@@ -10,8 +10,8 @@ import { MachineDecoder, MachineEncoder } from './machine-codec.ts';
 /** A link breaks when nothing has arrived during this many of its own pings. */
 const SILENT_PINGS_MAX = 8;
 /**
- * A run's results cross machines whole: in its record, its answer and its idempotency record. A character takes
- * up to three bytes, and the rest is for arguments or writes.
+ * A run's results cross machines whole: in its record, its answer and its idempotency record. A character
+ * takes up to three bytes, and the rest is for arguments or writes.
  */
 const MACHINE_FRAME_BYTES_MAX = 4 * RESULTS_LENGTH_MAX;
 /** The time that the last frames get to leave. */
