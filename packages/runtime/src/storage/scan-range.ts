@@ -8,7 +8,6 @@ import {
   isDeleted,
   type Key,
 } from '@stormglass/core';
-import { KEY_BYTES_MAX } from '../limits.ts';
 import { memoryBytesOf } from '../encoding/capsule-size.ts';
 import type { Store, StoreEntry, StoreRange } from '../ports/store.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
@@ -77,10 +76,8 @@ export const scanRange = async (
       const capsule = inMemory.get(entry.key) ?? known(entry.key) ?? decode(entry);
       if (capsule === 'absent' || isDeleted(capsule)) continue;
       if (entries.length === limit) return { entries, complete: false };
-      bytes += memoryBytesOf(capsule);
-      // The result may have to fit into a frame between machines.
-      if (entries.length > 0 && bytes > KEY_BYTES_MAX) return { entries, complete: false };
       entries.push([parseStoreKey(entry.key).key, capsule]);
+      bytes += memoryBytesOf(capsule);
       if (bytes >= RESULT_BYTES_MAX) return { entries, complete: false };
     }
     after = found.at(-1)?.key;
