@@ -7,7 +7,7 @@ import { versionText } from '@stormglass/core';
 import type { SimHistory } from '../history/history.ts';
 import type { Scenario } from '../schedule/scenario.ts';
 import { checkCacheReads } from './check-cache-reads.ts';
-import { checkClientReads } from './check-client-reads.ts';
+import { checkClientReads, checkStoredValues } from './check-key-progress.ts';
 import { recordedHistory } from './recorded-history.ts';
 import { keyOfName } from './starts-in-history.ts';
 import type { Violation } from './violation.ts';
@@ -25,6 +25,7 @@ export const findViolations = (history: SimHistory, scenario: Scenario): readonl
   }).map(({ class: kind, key, sentence }) => ({ kind, key: key && keyOfName(key), sentence })),
   ...checkCacheReads(history, scenario),
   ...checkClientReads(history),
+  ...checkStoredValues(history),
 ];
 
 /** Every request must be answered unless the server died meanwhile. */

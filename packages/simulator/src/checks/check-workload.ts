@@ -31,8 +31,9 @@ function checkCounter(history: SimHistory, scenario: Scenario): readonly string[
   for (const entry of history) {
     if (entry.kind !== 'answer') continue;
     const step = stepOfTry(entry.invocation);
-    // A full engine cannot record the failure, so an earlier try that still runs may yet take effect.
-    if (entry.failure === 'storage-full' && entry.invocation !== step) continue;
+    // These failures are not recorded, so an earlier try on another machine may yet take effect.
+    const isUnrecorded = entry.failure === 'storage-full' || entry.failure === 'unavailable';
+    if (isUnrecorded && entry.invocation !== step && scenario.machines !== undefined) continue;
     answered.set(step, entry.failure === undefined || answered.get(step) === true);
   }
   let possible = new Set([0]);

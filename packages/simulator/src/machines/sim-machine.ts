@@ -5,6 +5,7 @@ import { machineOfWorker, must } from '@stormglass/core';
 import {
   type Address,
   createMachine,
+  failureOfRefusal,
   type Machine,
   type MachineEnd,
   type MachineOptions,
@@ -53,6 +54,12 @@ export interface MachineWorld {
   readonly onDelivery: (host: Host, to: Address, message: RoleMessage) => void;
   readonly onEnd: (machine: SimMachine, end: MachineEnd) => void;
 }
+
+/** A full engine has no room for the start of a generation. */
+const refusalOf = (error: unknown): MachineEnd => ({
+  reason: 'refused',
+  detail: failureOfRefusal(error).detail,
+});
 
 export class SimMachine {
   readonly host: Host;
@@ -111,7 +118,7 @@ export class SimMachine {
 
   /** Resolves when the machine serves, or has ended. */
   async start(): Promise<void> {
-    const started = await this.machine.start();
+    const started = await this.machine.start().catch(refusalOf);
     if ('reason' in started) {
       this.#world.onEnd(this, started);
       return;

@@ -14,6 +14,7 @@ import {
   type Argument,
   type ArgumentMap,
   canonicalText,
+  INVOCATION_TIMEOUT_MS_DEFAULT,
   type InvocationAnswer,
   type Gateway,
   type RegistryChange,
@@ -80,10 +81,12 @@ export class ClientScripts {
   /** Registers the scenario's functions and DAGs. */
   async register(): Promise<void> {
     const { cluster, scenario } = this.#options;
+    // Faults of machines add up to more than a function's usual time-out.
+    const patient = scenario.machines && { timeoutMs: INVOCATION_TIMEOUT_MS_DEFAULT };
     const changes: readonly RegistryChange[] = [
       ...scenario.functions.map((declared) => ({
         type: 'put-function' as const,
-        definition: definitionOf(declared),
+        definition: { ...definitionOf(declared), ...patient },
       })),
       ...scenario.dags.map((declared) => ({
         type: 'put-dag' as const,

@@ -126,3 +126,32 @@ export function drawMachineFaults(
     });
   });
 }
+
+/**
+ * Two machines lose their link, which holds up the commits of a third. That one dies, and its host comes back
+ * just after the others have ended it. Independent draws hardly ever come together like this.
+ */
+export function drawStrandedCommits(
+  random: Random,
+  { count, leaseMs }: MachineTargets,
+): readonly MachineFault[] {
+  const first = drawInteger(random, { min: 0, max: count - 1 });
+  const hostAt = (offset: number): Host => `h${((first + offset) % count) + 1}`;
+  const manner = drawOne(random, ['hold', 'cut'] as const);
+  const link = {
+    kind: 'partition',
+    manner,
+    peers: [hostAt(1)],
+    durationMs: 2.2 * leaseMs,
+  } as const;
+  const death = { kind: 'crash', isSilent: false, restartAfterMs: 1.3 * leaseMs } as const;
+  return [
+    { id: 'stranding partition', host: hostAt(0), atMs: 0, ...link },
+    {
+      id: 'stranding crash',
+      host: hostAt(2),
+      atMs: drawInteger(random, { min: 50, max: 400 }),
+      ...death,
+    },
+  ];
+}

@@ -7,11 +7,11 @@ import type { Random } from '@stormglass/runtime';
 import type { ClientStep, Scenario } from '../schedule/scenario.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 import { seededRandom } from '../world/seeded-random.ts';
-import { drawMachineFaults } from './draw-machine-faults.ts';
-import { drawKeys } from './drawn-plan.ts';
+import { drawMachineFaults, drawStrandedCommits } from './draw-machine-faults.ts';
+import { COUNTER, drawKeys } from './drawn-plan.ts';
 import { homeOf } from './home-keys.ts';
 import { NARROW } from './workload-shapes.ts';
-import { drawClient, drawCrowd, drawScenario } from './workload.ts';
+import { CROWD_DAG, drawClient, drawCrowd, drawScenario } from './workload.ts';
 
 /** One seed in this many runs several machines. */
 const MACHINES_EVERY = 8;
@@ -63,17 +63,20 @@ export function drawMachinesScenario(
   const crowd = drawCrowd(random.fork('crowd'), style);
   const { workers } = single;
   const targets = { count, workers: workers.length, leaseMs: LEASE_MS, burstsAtMs };
+  const isStranding = count > 2 && drawChance(random.fork('stranding'), 0.1);
+  const drawFaults = isStranding ? drawStrandedCommits : drawMachineFaults;
+  const visitors = drawVisitors(random.fork('visitors'), { level, keys }, isStranding ? 9 : 2);
   return {
     ...single,
     storages: Array.from({ length: drawInteger(world, { min: 3, max: 6 }) }, (_, n) => `s${n + 1}`),
-    clients: [...clients, ...crowd.map((steps) => [waitUntil(crowdAtMs), ...steps])],
+    clients: [...clients, ...crowd.map((steps) => [waitUntil(crowdAtMs), ...steps]), ...visitors],
     faults: [],
     // Shorter intervals would take most of the turns of so long a run.
     pace: single.pace && { intervalMs: 250, leaseMs: single.pace.leaseMs + 1_000 },
     machines: {
       count,
       leaseMs: LEASE_MS,
-      faults: drawMachineFaults(random.fork('faults'), targets),
+      faults: drawFaults(random.fork('faults'), targets),
       patienceMs: drawChance(world, 0.75) ? drawOne(world, [20, 300, 2_000]) : undefined,
       storageBytesMax: drawChance(world, 0.3) ? 1 : undefined,
       homes: workers.map(({ id }) => homeOf(id)),
@@ -98,4 +101,35 @@ function withVariations(
     const varied = canRepeat && drawChance(random, 0.3) ? { ...step, isAccepted: true } : step;
     return drawChance(random, 0.3) ? [varied, { do: 'get', key: drawOne(random, keys) }] : [varied];
   });
+}
+
+/**
+ * Clients with one errand each, which no earlier request holds up. `count` of them add to the counter at first, as
+ * many later, and two write a key and read it through the next machines.
+ */
+function drawVisitors(
+  random: Random,
+  { level, keys }: { readonly level: ConsistencyLevel; readonly keys: readonly Key[] },
+  count: number,
+): readonly (readonly ClientStep[])[] {
+  const later = (): ClientStep =>
+    waitUntil(drawInteger(random, { min: 1.2 * LEASE_MS, max: 2.2 * LEASE_MS }));
+  const add = (invocation: string, ...more: readonly unknown[]): ClientStep => ({
+    do: 'invoke',
+    invocation,
+    dag: CROWD_DAG.name,
+    arguments: new Map([['n1', new Map([['plan', { value: [{ add: COUNTER }, ...more] }]])]]),
+    level,
+    idempotencyKey: invocation,
+  });
+  const adders = Array.from({ length: count }, (_, index) => [
+    [add(`early${index}`, { put: drawOne(random, keys), value: `early${index}` })],
+    [later(), add(`late${index}`)],
+  ]);
+  const readers = [0, 1].map((index): readonly ClientStep[] => {
+    const key = drawOne(random, keys);
+    const get = { do: 'get', key } as const;
+    return [later(), { do: 'put', key, value: `visitor ${index}` }, get, get, get];
+  });
+  return [...adders.flat(), ...readers];
 }

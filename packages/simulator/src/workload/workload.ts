@@ -149,7 +149,7 @@ function drawInvocation(random: Random, invocation: string, style: Style): Invok
 }
 
 /** A DAG of one function, whose writes can be read before they are durable. */
-const CROWD_DAG: ScenarioDag = {
+export const CROWD_DAG: ScenarioDag = {
   name: 'alone',
   nodes: [{ id: 'n1', function: 'perform' }],
   edges: [],

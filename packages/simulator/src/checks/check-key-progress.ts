@@ -1,8 +1,16 @@
 /**
- * Checks that a key never goes back for clients, whichever machine they ask. Only with several machines can two
- * storage nodes believe that they own a key.
+ * Checks that a key never goes back, in the engine or for clients, whichever machine they ask. Only with several
+ * machines can two storage nodes believe that they own a key.
  */
-import { clockOf, covers, versionText } from '@stormglass/core';
+import { toVersionVector } from '@stormglass/contract';
+import {
+  clockOf,
+  covers,
+  type Key,
+  type VectorClock,
+  versionOf,
+  versionText,
+} from '@stormglass/core';
 import type { GetEntry, PutEntry, SimHistory } from '../history/history.ts';
 import type { Violation } from './violation.ts';
 
@@ -30,6 +38,27 @@ export function checkClientReads(history: SimHistory): readonly Violation[] {
       violations.push({ kind: 'stale-get', key, sentence });
     }
     told.push(entry);
+  }
+  return violations;
+}
+
+/** Each value that the engine takes covers the key's value before, in the same generation. */
+export function checkStoredValues(history: SimHistory): readonly Violation[] {
+  const violations: Violation[] = [];
+  const stored = new Map<Key, VectorClock>();
+  for (const entry of history) {
+    if (entry.kind === 'start') stored.clear();
+    if (entry.kind !== 'stored') continue;
+    const { key } = entry;
+    const [before, version] = [stored.get(key), versionOf(entry.capsule)];
+    stored.set(key, version);
+    if (before === undefined || covers(version, before)) continue;
+    const [from, to] = [before, version].map((clock) => versionText(toVersionVector(clock)));
+    violations.push({
+      kind: 'overwritten',
+      key,
+      sentence: `In the engine ${key} went from ${from} to ${to}`,
+    });
   }
   return violations;
 }
