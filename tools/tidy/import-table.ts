@@ -84,7 +84,12 @@ const roleZones: readonly Zone[] = roles.map((role) => ({
     ...(role === 'gateway' || role === 'storage' ? [idempotency] : []),
     ...(role === 'storage' || role === 'cache' ? [encoding] : []),
   ],
-  outside: ['@stormglass/core', '@stormglass/contract', ...purePackages],
+  outside: [
+    '@stormglass/core',
+    '@stormglass/contract',
+    ...purePackages,
+    ...(role === 'membership' ? ['zod'] : []),
+  ],
 }));
 
 /** The scheduler's parts, lowest first. Each may import those before it, and what any role may. */

@@ -9,19 +9,22 @@ const wait = (stage: CacheStage, seconds: number): void => {
 test.each([
   [undefined, 5],
   ['m1', 15],
-])('[MEM12] a read on the machine %s keeps asking for %i s, and then fails', (machine, seconds) => {
-  const stage = new CacheStage({ machine });
-  stage.get(stage.session('lww'), 'k');
-  wait(stage, seconds - 1);
-  expect(stage.take('storage.get')).toHaveLength(seconds);
-  expect(stage.take('cache.get-result')).toEqual([]);
-  wait(stage, 1);
-  expect(stage.take('cache.get-result')).toMatchObject([
-    { failure: { type: 'unavailable', detail: expect.stringContaining(`${seconds}000 ms`) } },
-  ]);
-});
+])(
+  '[MEMBER12] a read on the machine %s keeps asking for %i s, and then fails',
+  (machine, seconds) => {
+    const stage = new CacheStage({ machine });
+    stage.get(stage.session('lww'), 'k');
+    wait(stage, seconds - 1);
+    expect(stage.take('storage.get')).toHaveLength(seconds);
+    expect(stage.take('cache.get-result')).toEqual([]);
+    wait(stage, 1);
+    expect(stage.take('cache.get-result')).toMatchObject([
+      { failure: { type: 'unavailable', detail: expect.stringContaining(`${seconds}000 ms`) } },
+    ]);
+  },
+);
 
-test('[MEM4] a fetch is sent again each time its node moves, and for no other node', () => {
+test('[MEMBER4] a fetch is sent again each time its node moves, and for no other node', () => {
   const stage = new CacheStage({ machine: 'm1' });
   stage.get(stage.session('lww'), 'k');
   const [asked] = stage.take('storage.get');

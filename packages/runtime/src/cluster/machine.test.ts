@@ -41,7 +41,7 @@ async function rewrite(stage: MachineStage, fields: object): Promise<void> {
 }
 
 describe('joining', () => {
-  test('[MEM1] machines share the storage nodes and the generation, and reach every key', async () => {
+  test('[MEMBER1] machines share the storage nodes and the generation, and reach every key', async () => {
     const { stage, a, b, c } = await threeMachines();
     expect(membersOf(a)).toEqual(['m1.1', 'm2.1', 'm3.1']);
     expect([a, b, c].map(({ nodes }) => nodes.length)).toEqual([2, 2, 2]);
@@ -55,7 +55,7 @@ describe('joining', () => {
     expect(await read(stage, c, keyAt(b))).toContain('7654');
   });
 
-  test('[MEM2] of machines that start together one founds the generation', async () => {
+  test('[MEMBER2] of machines that start together one founds the generation', async () => {
     const stage = new MachineStage();
     const all = [stage.launch(), stage.launch(), stage.launch()];
     await stage.advance(2_000);
@@ -63,7 +63,7 @@ describe('joining', () => {
     expect(all.map(({ nodes }) => nodes.length)).toEqual([2, 2, 2]);
   });
 
-  test('[MEM2] another machine founds a generation if the founder dies', async () => {
+  test('[MEMBER2] another machine founds a generation if the founder dies', async () => {
     const stage = new MachineStage();
     const founder = stage.launch({ found: () => new Promise(() => undefined) });
     await stage.advance(1_000);
@@ -78,7 +78,7 @@ describe('joining', () => {
     expect(other.nodes).toHaveLength(6);
   });
 
-  test('[MEM2] a machine that finds only dead members ends them, and has a new era and their data', async () => {
+  test('[MEMBER2] a machine that finds only dead members ends them, and has a new era and their data', async () => {
     const { stage, a, b, c } = await threeMachines();
     await put(stage, a, 'k', '7654');
     for (const one of [a, b, c]) one.kill();
@@ -90,7 +90,7 @@ describe('joining', () => {
     expect((await stage.start()).ready.id).toBe('m1');
   });
 
-  test('[MEM1] a join whose answer is lost counts once', async () => {
+  test('[MEMBER1] a join whose answer is lost counts once', async () => {
     const stage = new MachineStage();
     const { change } = stage.engine;
     const joiner = stage.launch();
@@ -114,15 +114,18 @@ describe('joining', () => {
     [{ storageNodes: 6, tokenDigest: '' }, { version: 999 }, 'A newer release'],
     [{ storageNodes: 6, tokenDigest: '' }, { members: 1 }, 'damaged'],
     [{ storageNodes: 6, tokenDigest: '' }, { isImporting: true }, 'cluster import'],
-  ])('[MEM3] a machine with %j is refused by a cluster with %j', async (settings, state, text) => {
-    const stage = new MachineStage();
-    await stage.start();
-    await rewrite(stage, state);
-    const { started } = await stage.start({ settings });
-    expect(started).toEqual({ reason: 'refused', detail: expect.stringContaining(text) });
-  });
+  ])(
+    '[MEMBER3] a machine with %j is refused by a cluster with %j',
+    async (settings, state, text) => {
+      const stage = new MachineStage();
+      await stage.start();
+      await rewrite(stage, state);
+      const { started } = await stage.start({ settings });
+      expect(started).toEqual({ reason: 'refused', detail: expect.stringContaining(text) });
+    },
+  );
 
-  test('[MEM3] the token can change once every member is dead', async () => {
+  test('[MEMBER3] the token can change once every member is dead', async () => {
     const stage = new MachineStage();
     (await stage.start()).kill();
     const settings = { storageNodes: undefined, tokenDigest: 'new' };
@@ -130,7 +133,7 @@ describe('joining', () => {
     expect((await stage.start()).started).toMatchObject({ reason: 'refused' });
   });
 
-  test('[MEM3] the 33rd machine is refused, unless members are dead', async () => {
+  test('[MEMBER3] the 33rd machine is refused, unless members are dead', async () => {
     const stage = new MachineStage();
     const waiting = { found: () => new Promise<never>(() => undefined) };
     const all = Array.from({ length: 32 }, () => stage.launch(waiting));
@@ -140,7 +143,7 @@ describe('joining', () => {
     expect(membersOf(await stage.start())).toEqual(['m1.2']);
   });
 
-  test('[MEM3] a machine that a member cannot reach is refused, and the members stay', async () => {
+  test('[MEMBER3] a machine that a member cannot reach is refused, and the members stay', async () => {
     const { stage, a, b } = await threeMachines();
     stage.isCut = (one, other) => one === b && other.link?.self.id === 'm4';
     expect((await stage.start()).started).toEqual({
@@ -150,7 +153,7 @@ describe('joining', () => {
     expect(membersOf(a)).toEqual(['m1.1', 'm2.1', 'm3.1']);
   });
 
-  test('[MEM2] the first machine after an import goes on from its generation and terms', async () => {
+  test('[MEMBER2] the first machine after an import goes on from its generation and terms', async () => {
     const stage = new MachineStage();
     const state = memberlessState({ storageNodes: 2, generation: 8, term: 1, isImporting: false });
     const moved = Object.keys(state.stores).map((store) => ({ store, term: 1 }));
@@ -162,7 +165,7 @@ describe('joining', () => {
 });
 
 describe('failures', () => {
-  test("[MEM4] a dead machine's nodes and controller move after the lease, and waiting requests go on at once", async () => {
+  test("[MEMBER4] a dead machine's nodes and controller move after the lease, and waiting requests go on at once", async () => {
     const { stage, a, b, c } = await threeMachines();
     const key = keyAt(a);
     await put(stage, a, key, '7654');
@@ -178,7 +181,7 @@ describe('failures', () => {
     expect([b.controllerTerm, c.controllerTerm]).toEqual([undefined, 2]);
   });
 
-  test('[MEM5] an outage of the engine ends nobody', async () => {
+  test('[MEMBER5] an outage of the engine ends nobody', async () => {
     const { stage, a, b, c } = await threeMachines();
     for (const one of [a, b, c]) one.engineFault = 'unreachable';
     await stage.advance(25_000);
@@ -192,7 +195,7 @@ describe('failures', () => {
     expect(a.conditions.get('engine-unreachable')).toBeUndefined();
   });
 
-  test('[MEM6] without a lease no node answers and no run starts, until the next beat', async () => {
+  test('[MEMBER6] without a lease no node answers and no run starts, until the next beat', async () => {
     const stage = new MachineStage();
     const only = await stage.start();
     await put(stage, only, 'k', '7654');
@@ -211,7 +214,7 @@ describe('failures', () => {
     expect(answered.toSorted()).toEqual(['get', 'invoke']);
   });
 
-  test('[MEM6] a machine that was paused beyond its lease answers nothing old, and ends', async () => {
+  test('[MEMBER6] a machine that was paused beyond its lease answers nothing old, and ends', async () => {
     const { stage, a, b } = await threeMachines();
     const key = keyAt(b);
     await put(stage, a, key, '1');
@@ -229,7 +232,7 @@ describe('failures', () => {
     expect([...b.roles.keys()]).toEqual([]);
   });
 
-  test('[MEM7] of two members without a link the younger leaves', async () => {
+  test('[MEMBER7] of two members without a link the younger leaves', async () => {
     const { stage, a, b, c } = await threeMachines();
     stage.isCut = (one, other) => one === a && other === b;
     await stage.advance(9_000);
@@ -240,14 +243,14 @@ describe('failures', () => {
     expect(a.conditions.get('machine-unreachable')).toBeUndefined();
   });
 
-  test('[MEM7] the member with more broken links leaves, even the oldest', async () => {
+  test('[MEMBER7] the member with more broken links leaves, even the oldest', async () => {
     const { stage, a, b, c } = await threeMachines();
     stage.isCut = (one) => one === a;
     await stage.advance(30_000);
     expect([a.end?.reason, b.end, c.end]).toEqual(['cut-off', undefined, undefined]);
   });
 
-  test('[MEM7] of two halves that cannot reach each other one stays whole', async () => {
+  test('[MEMBER7] of two halves that cannot reach each other one stays whole', async () => {
     const { stage, a, b, c } = await threeMachines();
     const d = await stage.start();
     stage.isCut = (one, other) => [a, c].includes(one) && [b, d].includes(other);
@@ -255,7 +258,7 @@ describe('failures', () => {
     expect(membersOf(a)).toEqual(['m1.1', 'm3.1']);
   });
 
-  test('[MEM8] when one machine finds that a write is lost, all end', async () => {
+  test('[MEMBER8] when one machine finds that a write is lost, all end', async () => {
     const { stage, a, b, c } = await threeMachines();
     const backup = stage.engine.copy();
     await put(stage, b, keyAt(b), '1');
@@ -265,7 +268,7 @@ describe('failures', () => {
     expect([a, b, c].map(({ end }) => end?.reason)).toEqual(Array(3).fill('writes-lost'));
   });
 
-  test('[MEM8] machines end when the engine goes back to a backup, and the next has a new era', async () => {
+  test('[MEMBER8] machines end when the engine goes back to a backup, and the next has a new era', async () => {
     const { stage, a, b, c } = await threeMachines();
     const backup = stage.engine.copy();
     await stage.advance(2_000);
@@ -277,7 +280,7 @@ describe('failures', () => {
 });
 
 describe('leaving', () => {
-  test('[MEM9] a machine hands over its nodes when it drains, and the controller when it leaves', async () => {
+  test('[MEMBER9] a machine hands over its nodes when it drains, and the controller when it leaves', async () => {
     const { stage, a, b, c } = await threeMachines();
     const [key, sinceMs] = [keyAt(a), stage.nowMs];
     const written = b.ready.client.put(key, '7654');
@@ -293,7 +296,7 @@ describe('leaving', () => {
     expect(a.end?.reason).toBe('left');
   });
 
-  test('[MEM9] the last machines keep their nodes, and leave a cluster without members', async () => {
+  test('[MEMBER9] the last machines keep their nodes, and leave a cluster without members', async () => {
     const { stage, a, b, c } = await threeMachines();
     await stage.result(Promise.all([a, b, c].map(({ machine }) => machine.drain())));
     await stage.advance(100);
@@ -302,7 +305,7 @@ describe('leaving', () => {
     expect(readClusterState(await stage.engine.view())).toMatchObject({ state: { members: [] } });
   });
 
-  test('[MEM10] machines that are replaced 20 times reuse their numbers', async () => {
+  test('[MEMBER10] machines that are replaced 20 times reuse their numbers', async () => {
     const { stage, a, b, c } = await threeMachines();
     const all = [a, b, c];
     for (let round = 0; round < 20; round += 1) {
@@ -316,7 +319,7 @@ describe('leaving', () => {
     expect(all[0]?.machine.view().generation).toBe(1);
   });
 
-  test("[MEM10] a number is not free while a node is saving its last owner's write", async () => {
+  test("[MEMBER10] a number is not free while a node is saving its last owner's write", async () => {
     const { stage, a, b, c } = await threeMachines();
     const key = keyAt(a);
     a.isSavingBlocked = true;

@@ -11,7 +11,7 @@ const holdersArb = fc
 const countOf = (holders: ReadonlyMap<string, string | undefined>, machine: string): number =>
   [...holders.values()].filter((holder) => holder === machine).length;
 
-test('[MEM11] every node gets a machine, and the shares differ by at most one', () => {
+test('[MEMBER11] every node gets a machine, and the shares differ by at most one', () => {
   fc.assert(
     fc.property(holdersArb, machinesArb, (holders, machines) => {
       const next = assign(holders, machines);
@@ -22,7 +22,7 @@ test('[MEM11] every node gets a machine, and the shares differ by at most one', 
   );
 });
 
-test('[MEM11] no even assignment leaves more nodes where they are', () => {
+test('[MEMBER11] no even assignment leaves more nodes where they are', () => {
   fc.assert(
     fc.property(holdersArb, machinesArb, (holders, machines) => {
       const share = Math.floor(holders.size / machines.length);
@@ -39,7 +39,7 @@ test('[MEM11] no even assignment leaves more nodes where they are', () => {
   );
 });
 
-test('[MEM11] when one holder has handed over, the same other nodes are still to move', () => {
+test('[MEMBER11] when one holder has handed over, the same other nodes are still to move', () => {
   fc.assert(
     fc.property(holdersArb, machinesArb, fc.constantFrom(...ids), (holders, machines, first) => {
       const movingOf = (from: typeof holders): string[] =>
