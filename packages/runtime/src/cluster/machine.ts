@@ -17,7 +17,7 @@ import type { HashRing } from '../storage/hash-ring.ts';
 import type { StorageNodeOptions } from '../storage/storage-node.ts';
 import type { ServerRolesOptions } from './server-roles.ts';
 
-/** What the machine that starts a generation gives to all that join it. */
+/** The values that the founder of a generation gives to all machines that join it. */
 export interface Founding {
   /** Part of every writer id of the generation. */
   readonly era: string;
@@ -70,7 +70,7 @@ export interface MachineOptions extends Pick<
   readonly onEnd: (end: MachineEnd) => void;
 }
 
-/** What a machine has once it is ready. */
+/** The identity and the parts of a machine that is ready. */
 export interface ReadyMachine {
   readonly id: MachineId;
   readonly incarnation: number;

@@ -1,5 +1,5 @@
 /**
- * What the engine records about a cluster: its settings, its members and who holds which store. The state
+ * The state of a cluster in the engine: its settings, its members and who holds which store. The state
  * is one JSON text, which changes only by compare-and-set on its epoch.
  */
 import { type MachineId, must, type StorageId } from '@stormglass/core';
@@ -59,7 +59,7 @@ const storedState = z.object({
   founding: z.object({ era: z.string(), shared: z.string() }).optional(),
   /** In the order of their numbers. */
   members: z.array(member).readonly(),
-  /** The latest incarnation of each number that was ever taken. It is also the term of that machine's store. */
+  /** The latest incarnation of each number that was ever taken. It is also the term of its store. */
   incarnations: z.record(z.string(), z.number()),
   /** The numbers that are not free yet, each with the epoch in which its last owner ended. */
   settling: z.record(z.string(), z.number()),
@@ -172,7 +172,7 @@ const report = z.object({
   /** In its last beat: it has found that the engine lost writes, which ends the whole generation. */
   hasFoundLoss: z.boolean().optional(),
 });
-/** What a member says about itself with each beat. */
+/** A member's report about itself, sent with each beat. */
 export type Report = z.infer<typeof report>;
 export type Reports = ReadonlyMap<MemberId, Report>;
 

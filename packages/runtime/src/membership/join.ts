@@ -17,7 +17,7 @@ import { endSilent, type WatchOptions } from './outside-watch.ts';
 import { Silence } from './silence.ts';
 import { type Applicant, lowestFreeNumber, withJoined } from './state-changes.ts';
 
-/** What all machines must agree on. */
+/** The settings that all machines must agree on. */
 export interface ClusterSettings {
   /** The first machine, or the import, fixes it. `undefined` takes the cluster's, or 32 in a new one. */
   readonly storageNodes: number | undefined;

@@ -33,7 +33,7 @@ import {
   withMemberState,
 } from './state-changes.ts';
 
-/** What the machine has done or wants, as far as it changes the state. */
+/** The machine's progress and wishes, as far as they change the state. */
 export interface Intent {
   /** Set when this machine, as the founder, has finished the start. */
   readonly founding: ClusterState['founding'];

@@ -194,7 +194,7 @@ test('[STO8] a promise that counts on a delete is given when the delete is durab
   ]);
 });
 
-test('[MEM10] a node is settled when the commits that it had are finished, whatever came later', async () => {
+test('[MEMBER10] a node is settled when the commits that it had are finished, whatever came later', async () => {
   const stage = new NodeStage(3);
   let isSettled = false;
   await stage.deliver(stage.commit());

@@ -32,7 +32,7 @@ export class StagedMachine {
   end: MachineEnd | undefined;
   controllerTerm: number | undefined;
   readonly conditions = new Map<string, string | undefined>();
-  /** What its roles have sent, and what has come for its workers. */
+  /** The messages that its roles have sent, and those for its workers. */
   readonly sent: { readonly to: Address; readonly message: RoleMessage }[] = [];
   readonly roles = new Map<Address, Role>();
   link: { readonly self: MachinePeer; readonly listener: MachineNetworkListener } | undefined;
