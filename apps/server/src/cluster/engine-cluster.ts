@@ -28,7 +28,7 @@ import { announceIn, type Cluster, type ValueChanges } from './cluster.ts';
 import { connectMachine, type MachineConnections } from './connections.ts';
 import { foundGeneration, readFounding } from './founding.ts';
 import { Incarnations } from './incarnations.ts';
-import { serveMachineCalls } from './machine-calls.ts';
+import { serveMachineCalls, serveWhileStarting } from './machine-calls.ts';
 import { emitMachineChanges } from './machine-events.ts';
 import { MachineEnded, type Machines } from './machines.ts';
 import { releaseOf } from './release.ts';
@@ -181,6 +181,7 @@ async function startOn(
     changes,
     onController,
   });
+  const endStarting = serveWhileStarting(connections.links);
   const { id, incarnation, founding, client, ring, ownStore } = await join(machine);
   const { generation, originMs } = machine.view();
   const { eras, signer, watermarkMs } = await readFounding(founding, generation);
@@ -239,6 +240,7 @@ async function startOn(
       await connections.close();
     },
   };
+  endStarting();
   serveMachineCalls(cluster);
   emitMachineChanges(machines, (change) => host.hub.events.emit(change));
   return {

@@ -8,6 +8,7 @@ import type { Cluster } from './cluster.ts';
 import {
   askAllMachines,
   GET_STATUS,
+  machineIdsOf,
   type OwnStatus,
   selfOf,
   statusOfMachine,
@@ -48,10 +49,15 @@ export async function statusOfCluster(main: Cluster, inSpace: Cluster): Promise<
     const own = await statusOfMachine(main, inSpace.space);
     return { ...own, machines: [onlyMachine(selfOf(main), own)] };
   }
+  const asked = machineIdsOf(main);
   const answers = await askAllMachines(main, GET_STATUS, inSpace.space);
   // The membership may have changed while the machines were asked.
   const view = machines.view();
-  const parts = new Map([...answers].filter(([id]) => view.machines.some((one) => one.id === id)));
+  const parts = new Map<MachineId, OwnStatus>();
+  for (const { id } of view.machines) {
+    const part = answers.get(id);
+    if (part) parts.set(id, part);
+  }
   const all = [...parts.values()];
   const usage = lastUsage.get(inSpace) ?? new Map<StorageId, NodeStatus>();
   lastUsage.set(inSpace, usage);
@@ -63,11 +69,11 @@ export async function statusOfCluster(main: Cluster, inSpace: Cluster): Promise<
     machines: view.machines.map(({ id, address, state, release, busy }) => ({
       id,
       address,
-      state,
+      state: answers.get(id) === null ? 'joining' : state,
       isController: view.holders.get(CONTROLLER)?.machine === id,
       release,
       busy,
-      ...(!parts.has(id) && state !== 'joining' && { isSilent: true }),
+      ...(asked.includes(id) && !answers.has(id) && state !== 'joining' && { isSilent: true }),
     })),
     epoch: view.epoch,
     generation: view.generation,

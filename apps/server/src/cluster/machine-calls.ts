@@ -15,7 +15,7 @@ import {
   type StorageId,
   type WorkerId,
 } from '@stormglass/core';
-import { nodeTimers, PeerUnreachable } from '@stormglass/node';
+import { nodeTimers, type Peers, PeerUnreachable } from '@stormglass/node';
 import * as z from 'zod';
 import { type Cluster, healthOfCluster } from './cluster.ts';
 
@@ -88,10 +88,11 @@ export async function statusOfMachine(cluster: Cluster, space: SpaceId): Promise
   };
 }
 
-export const GET_STATUS = machineCall({
+/** Answers `null` while the machine starts. */
+export const GET_STATUS = machineCall<SpaceId, OwnStatus | null>({
   topic: 'machine.status',
   request: z.string(),
-  answer: ownStatus,
+  answer: ownStatus.nullable(),
   waitMs: STATUS_WAIT_MS,
   handle: statusOfMachine,
 });
@@ -137,6 +138,13 @@ export const END_MACHINE = machineCall({
     return null;
   },
 });
+
+/**
+ * A machine is a ready member before it has workers to report, and must not be taken for a dead one
+ * meanwhile. Call the returned function before {@link serveMachineCalls}.
+ */
+export const serveWhileStarting = (peers: Pick<Peers, 'serve'>): (() => void) =>
+  peers.serve(GET_STATUS.topic, () => null);
 
 /** Answers the controller's calls from now on. */
 export function serveMachineCalls(cluster: Cluster): void {

@@ -5,7 +5,7 @@ import type { ClusterView, MachineView } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import { makeTestApp } from '../testkit/test-app.ts';
 import { startTestCluster } from '../testkit/test-cluster.ts';
-import { serveMachineCalls } from './machine-calls.ts';
+import { serveMachineCalls, serveWhileStarting } from './machine-calls.ts';
 import { emitMachineChanges } from './machine-events.ts';
 import type { Machines } from './machines.ts';
 
@@ -127,6 +127,13 @@ test.each(['broken', 'hanging'] as const)(
     expect((await two.status()).storage[0]).not.toHaveProperty('machine');
   },
 );
+
+test('a member that has no workers to report yet is joining, not silent', async () => {
+  await using two = await startTwo();
+  serveWhileStarting(two.m2.machines.peers);
+  const [, starting] = (await two.status()).machines!;
+  expect([starting?.state, starting?.isSilent]).toEqual(['joining', undefined]);
+});
 
 test('a request about a worker or a machine reaches that machine', async () => {
   await using two = await startTwo();

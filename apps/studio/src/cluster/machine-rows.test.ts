@@ -76,6 +76,8 @@ test('the nodes of a lost machine wait, move, and stay marked for a while', () =
   expect(marked(moved)).toEqual(['s2 m2 → m1', 's3 m2 → m3']);
   expect(textOf(moved)).toBe('m2 is gone. 2 storage nodes moved to m1 and m3.');
   expect(marked(movesAfter(moved, after, 4_999 + MOVES_SHOWN_MS))).toHaveLength(2);
+  const replaced = movesAfter(moved, statusOf(ALL, 'm1.1 m1.2 m3.2 m2.2'), 6_000);
+  expect(textOf(replaced)).toBe('1 storage node moved to m2.');
   const later = movesAfter(moved, after, 5_000 + MOVES_SHOWN_MS);
   expect([marked(later), textOf(later)]).toEqual([[], '']);
 });

@@ -45,6 +45,9 @@ export const NO_MOVES: Moves = {
 /** How long moves stay marked. Moves that follow within this time belong to the same series. */
 export const MOVES_SHOWN_MS = 8_000;
 
+const phaseOf = ({ id, state, isSilent }: MachineStatus): string =>
+  `${id} ${state === 'draining' || isSilent === true ? 'going' : 'staying'}`;
+
 export function movesAfter(before: Moves, status: ClusterStatus, nowMs: number): Moves {
   const holders = new Map(before.holders);
   const moved = status.storage.flatMap(({ id, machine, term }) => {
@@ -58,7 +61,10 @@ export function movesAfter(before: Moves, status: ClusterStatus, nowMs: number):
       ({ id, state }) => state !== 'joining' && status.machines?.every((one) => one.id !== id),
     )
     .map(({ id }) => id);
-  const series = nowMs - before.atMs < MOVES_SHOWN_MS ? before : NO_MOVES;
+  const known = new Set(before.status?.machines?.map(phaseOf));
+  // A machine that comes, stops or falls silent begins a new series.
+  const hasNewCause = status.machines?.some((machine) => !known.has(phaseOf(machine))) === true;
+  const series = nowMs - before.atMs < MOVES_SHOWN_MS && !hasNewCause ? before : NO_MOVES;
   return {
     status,
     holders,

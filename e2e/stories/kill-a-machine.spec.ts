@@ -1,0 +1,43 @@
+/**
+ * The strip of a cluster: the machine that serves the live stream is killed there, and the page goes on.
+ */
+import { expect, test } from '@playwright/test';
+import { expectAccessible } from '../accessibility.ts';
+import { shareCluster } from '../cluster-fixture.ts';
+import { StudioDriver } from '../studio-driver.ts';
+
+const shared = shareCluster();
+
+test('the controller is killed in the strip, its storage nodes move, and runs go on', async ({
+  page,
+}) => {
+  const { cluster } = shared();
+  const controller = await cluster.controller();
+  const id = await cluster.idOf(controller);
+  const studio = new StudioDriver(page);
+  await page.goto(cluster.machines.find((machine) => machine !== controller)!.url);
+  await studio.openExample('composition');
+  await studio.run();
+  await studio.expectResult(25);
+  await expect(page.getByTestId('cluster-conditions')).toContainText('no synchronous standby');
+  await expect(page.getByTestId(`machine-${id}`)).toContainText('controller');
+  await expectAccessible(page, 'the strip of a cluster');
+
+  await page.getByTestId(`kill-${id}`).click();
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: `Kill ${id}` })
+    .click();
+  await expect(page.getByTestId('machine-news')).toContainText(
+    /is gone\. 1[01] storage nodes moved/u,
+    { timeout: 30_000 },
+  );
+  const machines = page.getByRole('list', { name: 'Machines' });
+  await expect(machines.getByTestId(/^machine-/u)).toHaveCount(2);
+  await expect(machines.getByTestId(/^storage-/u)).toHaveCount(32);
+  await expect(machines).toContainText('controller');
+  await studio.expectConnection('live');
+  await studio.setArgument('increment', 'x', '9');
+  await studio.run();
+  await studio.expectResult(100);
+});
