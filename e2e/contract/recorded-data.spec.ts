@@ -204,3 +204,13 @@ test('format 6: they also go on from a backup @long', () =>
     await server.start();
     await goOnFromFormat6(api, server);
   }));
+
+// Exported from a cluster of two machines after both were killed. `issued.json` has a token, a tag and a pinned
+// run from that cluster.
+testRecorded("format 7: a cluster's token, tag and history go on", 7, async (api, { dataDir }) => {
+  const { session, tag, pinned } = JSON.parse(readFileSync(join(dataDir, 'issued.json'), 'utf8'));
+  expect((await api.key('plain')).etag).toBe(tag);
+  expect(await findRuns(api, { pinned: 'true' })).toEqual([pinned]);
+  expect((await api.invokeFunction('update', { value: 3 }, { ...CAUSAL, session })).result).toBe(2);
+  expect(await sizesOf(api, 'k')).toEqual({ value: 3, siblings: 1, entries: 2 });
+});

@@ -40,6 +40,18 @@ test("when the engine's clock is set back, the machine's slows down until they a
   expect([clock.wallMs(), clock.nowUs()]).toEqual([engineMs(), (engineMs() - ORIGIN_MS) * 1_000]);
 });
 
+test('machines go on from later timestamps than the engine would give, and agree whenever they join', () => {
+  const { time, clock, engineMs } = setUp();
+  const originMs = engineMs();
+  const late = new EngineClock(() => time.monotonicMs);
+  for (const one of [clock, late]) {
+    one.follow(engineMs(), originMs);
+    one.goOnFrom(originMs + 60_000);
+    time.monotonicMs += 10_000;
+  }
+  expect([clock.wallMs(), late.wallMs()]).toEqual([originMs + 79_000, originMs + 79_000]);
+});
+
 test('neither time goes back, and durations are within a twentieth, whatever the engine says', () => {
   const jumps = fc.array(fc.integer({ min: -DAY_MS, max: DAY_MS }), { maxLength: 100 });
   fc.assert(

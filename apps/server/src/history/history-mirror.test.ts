@@ -8,6 +8,7 @@ import { EMPTY_CLOCK, etagOf, NO_DEPENDENCIES, registerOf } from '@stormglass/co
 import { memoryStore, type Store, StoreRefusal } from '@stormglass/runtime';
 import { expect, onTestFinished, test } from 'vitest';
 import { makeProgram } from '../catalog/program.ts';
+import { scanRecords } from './history-records.ts';
 import { HistoryThread } from './history-thread.ts';
 import { RunHistory } from './history.ts';
 
@@ -107,6 +108,21 @@ test('the next controller has the runs, traces, pins and replaced values, and go
   // Both logs began at 1, and `at` still counts from the generation's start.
   expect((await next.reader().trace(three, false)).epochMs).toBe(EPOCH_MS);
   expect([...first.conditions, ...next.conditions]).toEqual([]);
+});
+
+test('the blocks of each controller have a later epoch than those before', async () => {
+  const store = memoryStore();
+  for (let term = 1; term <= 2; term += 1) {
+    const { run, history } = await open(store);
+    run();
+    await history.close();
+  }
+  const blocks = await scanRecords(store, 'block', undefined);
+  const clocks = blocks.map(({ row: [, epochMs, driftMs] }) => [epochMs, driftMs]);
+  expect(clocks).toEqual([
+    [EPOCH_MS + 1, -1],
+    [EPOCH_MS, 0],
+  ]);
 });
 
 test('a run counts as recorded only when the store has it', async () => {

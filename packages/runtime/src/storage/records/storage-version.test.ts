@@ -13,6 +13,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   4: '3ac890d9',
   5: '55d03c33',
   6: '3b96218d',
+  7: '3b96218d',
 };
 
 test('the record schemas are those of this storage version', () => {
