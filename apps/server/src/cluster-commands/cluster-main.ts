@@ -46,9 +46,11 @@ const transfer = (config: Config): Promise<void> =>
     const storageNodes = process.env['STORAGE_NODES']?.trim() ? config.storageNodes : undefined;
     const work =
       verb === 'import' ? importFolder({ ...options, storageNodes }) : exportFolder(options);
-    await Promise.race([work, interruption()])
-      .catch(explained)
-      .finally(() => engine.close());
+    try {
+      await Promise.race([work, interruption()]).catch(explained);
+    } finally {
+      await engine.close();
+    }
   });
 
 async function run(): Promise<void> {
