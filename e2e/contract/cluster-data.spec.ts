@@ -169,7 +169,7 @@ test('deleting a space removes its history from the engine @long', async () => {
   await cluster.startAll();
   const api = new ApiDriver(cluster.machine(0).url, 'class');
   const records = async () => {
-    const sql = "SELECT FROM sg_records WHERE key LIKE 'space-data/%/history/%'";
+    const sql = "SELECT FROM sg_records WHERE head LIKE 'space-data/%/history/%'";
     return (await engine.primary.query(sql, new URL(url).pathname.slice(1))).length;
   };
   await api.putFunction('one', 'export default () => 1');
