@@ -179,7 +179,7 @@ describe('conditions through two machines (C5)', () => {
 });
 
 describe('refusals', () => {
-  test('[MEM11] a refusal counts only from the term that has the request now', async () => {
+  test('[STO30] a refusal counts only from the term that has the request now', async () => {
     const { stage, a, b, c } = await threeMachines();
     const identity = identityAt(b);
     const from = `storage/${a.ready.client.ownerOf(identity.key)}`;

@@ -167,7 +167,7 @@ test("[STO26] a coordinator does not count on a promise that an owner's earlier 
   expect(stage.take('storage.merge')).toHaveLength(1);
 });
 
-test('[MEM11] a commit that was meant for an earlier term is ignored', async () => {
+test('[STO30] a commit that was meant for an earlier term is ignored', async () => {
   const stage = await new NodeStage(3).open();
   await stage.deliver(stage.commit({ ownerTerm: 2 }));
   expect(stage.take('storage.prepare')).toEqual([]);

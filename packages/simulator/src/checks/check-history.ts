@@ -7,6 +7,7 @@ import { versionText } from '@stormglass/core';
 import type { SimHistory } from '../history/history.ts';
 import type { Scenario } from '../schedule/scenario.ts';
 import { checkCacheReads } from './check-cache-reads.ts';
+import { checkConditions } from './check-conditions.ts';
 import { checkClientReads, checkStoredValues } from './check-key-progress.ts';
 import { recordedHistory } from './recorded-history.ts';
 import { keyOfName } from './starts-in-history.ts';
@@ -26,6 +27,7 @@ export const findViolations = (history: SimHistory, scenario: Scenario): readonl
   ...checkCacheReads(history, scenario),
   ...checkClientReads(history),
   ...checkStoredValues(history),
+  ...checkConditions(history),
 ];
 
 /** Every request must be answered unless the server died meanwhile. */

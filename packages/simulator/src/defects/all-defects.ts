@@ -8,6 +8,7 @@ import { readDefects } from './read-defects.ts';
 import { sessionDefects } from './session-defects.ts';
 import { startDefects } from './start-defects.ts';
 import { storeDefects } from './store-defects.ts';
+import { takeOverDefects } from './take-over-defects.ts';
 import { valueDefects } from './value-defects.ts';
 
 export const allDefects: readonly Defect[] = [
@@ -15,6 +16,7 @@ export const allDefects: readonly Defect[] = [
   ...sessionDefects,
   ...storeDefects,
   ...startDefects,
+  ...takeOverDefects,
   ...valueDefects,
   ...putDefects,
   ...machineDefects,

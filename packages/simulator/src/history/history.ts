@@ -98,6 +98,8 @@ export interface PutEntry {
   readonly key: Key;
   /** The version after the write. */
   readonly version: VersionVector;
+  /** The tag that the key had to have; empty if it had to be absent. */
+  readonly ifTag?: string | undefined;
   readonly failure?: string | undefined;
 }
 

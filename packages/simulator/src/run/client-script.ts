@@ -5,6 +5,7 @@ import { toVersionVector } from '@stormglass/contract';
 import {
   assert,
   type Capsule,
+  etagOfValue,
   type InvocationId,
   type Key,
   valueOf,
@@ -36,7 +37,7 @@ export interface RequestSubject {
 
 export type ClientGateway = Pick<
   Gateway,
-  'register' | 'get' | 'put' | 'delete' | 'invoke' | 'invokeOnce'
+  'register' | 'get' | 'put' | 'delete' | 'write' | 'invoke' | 'invokeOnce'
 >;
 
 /** What clients need of a cluster, with or without machines. */
@@ -239,6 +240,9 @@ export class ClientScripts {
       case 'delete':
         await this.#write(client, step.key, (role) => role.delete(step.key));
         break;
+      case 'race':
+        await this.#race(client, step);
+        break;
       case 'get':
         await this.read('get', client, step.key);
         break;
@@ -266,10 +270,26 @@ export class ClientScripts {
     }
   }
 
+  async #race(client: number, { key, values }: Extract<ClientStep, { do: 'race' }>): Promise<void> {
+    const held = await this.#request({ client, key }, (role) => role.get(key));
+    if (isUnanswered(held)) return;
+    const tag = etagOfValue(held);
+    const precondition = tag === undefined ? { ifNoneMatch: '*' as const } : { ifMatch: [tag] };
+    const put = (value: unknown): Promise<void> =>
+      this.#write(
+        client,
+        key,
+        (role) => role.write({ key, value: JSON.stringify(value), precondition }),
+        tag ?? '',
+      );
+    await Promise.all(values.map(put));
+  }
+
   async #write(
     client: number,
     key: Key,
     write: (role: ClientGateway) => ReturnType<Gateway['write']>,
+    ifTag?: string,
   ): Promise<void> {
     const { queue, record } = this.#options;
     const written = await this.#request({ client, key }, write);
@@ -280,6 +300,7 @@ export class ClientScripts {
       client,
       key,
       version: written.ok ? written.value.version : {},
+      ...(ifTag !== undefined && { ifTag }),
       failure: written.ok ? undefined : written.failure.type,
     });
   }

@@ -103,6 +103,7 @@ export class MachineClients implements ClientCluster {
       get: (key) => request.ask((gateway) => gateway.get(key)),
       put: (key, value) => request.ask((gateway) => gateway.put(key, value)),
       delete: (key) => request.ask((gateway) => gateway.delete(key)),
+      write: (write) => request.ask((gateway) => gateway.write(write)),
       invoke: async (asked) =>
         this.#noted(await request.ask((gateway) => gateway.invoke(asked)), asked.invocation),
       invokeOnce: async (asked) => {

@@ -70,6 +70,8 @@ function stepLines(step: ClientStep): readonly string[] {
     }
     case 'put':
       return [`puts ${step.key} = ${JSON.stringify(step.value)}`];
+    case 'race':
+      return [`puts ${step.values.length} values to ${step.key}, all with its tag`];
     case 'get':
     case 'delete':
       return [`${step.do}s ${step.key}`];

@@ -71,6 +71,8 @@ export type ClientStep =
   | InvokeStep
   | { readonly do: 'put'; readonly key: Key; readonly value: unknown }
   | { readonly do: 'delete'; readonly key: Key }
+  /** Reads the key's tag, and puts all values at once on the condition that it still has that tag. */
+  | { readonly do: 'race'; readonly key: Key; readonly values: readonly unknown[] }
   | { readonly do: 'get'; readonly key: Key }
   /** With `isFromStart`, the time counts from the client's first step. */
   | { readonly do: 'wait'; readonly durationMs: number; readonly isFromStart?: true }

@@ -61,6 +61,7 @@ export function drawMachinesScenario(
   );
   const crowdAtMs = drawOne(world, burstsAtMs);
   const crowd = drawCrowd(random.fork('crowd'), style);
+  const racers = drawChance(random.fork('races'), 0.3) ? [racesAt(burstsAtMs)] : [];
   const { workers } = single;
   const targets = { count, workers: workers.length, leaseMs: LEASE_MS, burstsAtMs };
   const isStranding = count > 2 && drawChance(random.fork('stranding'), 0.1);
@@ -69,7 +70,7 @@ export function drawMachinesScenario(
   return {
     ...single,
     storages: Array.from({ length: drawInteger(world, { min: 3, max: 6 }) }, (_, n) => `s${n + 1}`),
-    clients: [...clients, ...crowd.map((steps) => [waitUntil(crowdAtMs), ...steps]), ...visitors],
+    clients: [...clients, ...crowd.map((steps) => [waitUntil(crowdAtMs), ...steps]), ...visitors, ...racers],
     faults: [],
     // Shorter intervals would take most of the turns of so long a run.
     pace: single.pace && { intervalMs: 250, leaseMs: single.pace.leaseMs + 1_000 },
@@ -89,6 +90,16 @@ const waitUntil = (durationMs: number): ClientStep => ({
   durationMs,
   isFromStart: true,
 });
+
+/** Pairs of conditional puts, each put through another machine. */
+const racesAt = (burstsAtMs: readonly number[]): readonly ClientStep[] =>
+  burstsAtMs.flatMap((atMs) => [
+    waitUntil(atMs),
+    ...[1, 2, 3].map((round): ClientStep => {
+      const values = ['left', 'right'].map((side) => `${side} ${round} at ${atMs}`);
+      return { do: 'race', key: 'tagged', values };
+    }),
+  ]);
 
 /** Adds what only several machines can get wrong: reads through another machine, and accepted invocations. */
 function withVariations(
