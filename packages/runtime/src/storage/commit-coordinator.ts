@@ -60,6 +60,9 @@ type OnResult = (failure: Failure | undefined) => void;
 const REFUSALS_MAX = 1_000;
 const COMMITTED_MAX = 1_000;
 
+const requestOf = ({ id }: Commit, from: Address, request: number): string =>
+  `${id} ${from} ${request}`;
+
 export class CommitCoordinator {
   readonly #options: CommitCoordinatorOptions;
   readonly #requests: Requests<Failure | undefined>;
@@ -68,6 +71,8 @@ export class CommitCoordinator {
   readonly #refused = new Map<string, Failure>();
   /** Recent commits. A commit that follows an evicted one is ignored until a retry no longer names it. */
   readonly #committed = new RecentSet(COMMITTED_MAX);
+  /** Requests that were told of their commit. A retry that has crossed the reply is not merged and traced again. */
+  readonly #answered = new RecentSet(COMMITTED_MAX);
   readonly #idempotencyQueue = new IdempotencyQueue();
   #isClosed = false;
   #whenIdle: (() => void)[] = [];
@@ -96,7 +101,10 @@ export class CommitCoordinator {
     commit.requesters.set(message.from, message.request);
     if (known !== undefined) return;
     const refused = this.#refused.get(commit.id);
-    if (refused !== undefined) {
+    if (
+      refused !== undefined ||
+      this.#answered.has(requestOf(commit, message.from, message.request))
+    ) {
       commit.end();
       this.#reply(commit, refused);
       return;
@@ -374,6 +382,11 @@ export class CommitCoordinator {
     this.#options.onSettled(commit.record.writes);
     if (failure === undefined) this.#committed.add(commit.id);
     else this.#noteRefusal(commit.id, failure);
+    // An idempotency record answers the retries of its commit.
+    if (failure === undefined && commit.idempotentResult === undefined) {
+      for (const [from, request] of commit.requesters)
+        this.#answered.add(requestOf(commit, from, request));
+    }
     this.#reply(commit, failure, earlier);
     const { identityKey } = commit.record;
     if (identityKey !== undefined) this.#idempotencyQueue.leave(identityKey);

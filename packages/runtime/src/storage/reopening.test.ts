@@ -175,6 +175,18 @@ test('[STO30] a commit that was meant for an earlier term is ignored', async () 
   expect(stage.take('storage.prepare')).toHaveLength(1);
 });
 
+test('[STO9] a retry that has crossed the reply to its commit is answered, and not merged again', async () => {
+  const stage = await new NodeStage(3).open();
+  const commit = stage.commit({ writes: [['k', text]], trace: true });
+  await stage.deliver(commit);
+  await stage.deliver(commit);
+  expect(stage.take('storage.write-result').map(({ failure }) => failure)).toEqual([
+    undefined,
+    undefined,
+  ]);
+  expect(stage.emitted.filter(({ kind }) => kind === 'storage.merged')).toHaveLength(1);
+});
+
 test('[STO8] a promise that counts on a delete is given when the delete is durable', async () => {
   const store = memoryStore();
   let saving = Promise.resolve();

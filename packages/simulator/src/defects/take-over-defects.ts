@@ -16,7 +16,7 @@ const answering =
         send: (to, message) => {
           const answer = answerTo(message, to);
           if (answer === undefined || !('from' in message)) ports.transport.send(to, message);
-          else ports.transport.send(String(message.from), answer);
+          else ports.transport.send(message.from, answer);
         },
       },
     },

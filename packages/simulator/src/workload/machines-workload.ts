@@ -70,7 +70,12 @@ export function drawMachinesScenario(
   return {
     ...single,
     storages: Array.from({ length: drawInteger(world, { min: 3, max: 6 }) }, (_, n) => `s${n + 1}`),
-    clients: [...clients, ...crowd.map((steps) => [waitUntil(crowdAtMs), ...steps]), ...visitors, ...racers],
+    clients: [
+      ...clients,
+      ...crowd.map((steps) => [waitUntil(crowdAtMs), ...steps]),
+      ...visitors,
+      ...racers,
+    ],
     faults: [],
     // Shorter intervals would take most of the turns of so long a run.
     pace: single.pace && { intervalMs: 250, leaseMs: single.pace.leaseMs + 1_000 },
