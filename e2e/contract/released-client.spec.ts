@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { listExamples, unwrap } from '@stormglass/client';
-import { CONTRACT_VERSION_UNNAMED, versionOfKind } from '@stormglass/contract';
+import { CONTRACT_VERSION_UNNAMED, isMachineChange, versionOfKind } from '@stormglass/contract';
 import { consistencyLevels } from '@stormglass/core';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { ApiDriver } from '../api-driver.ts';
@@ -26,11 +26,12 @@ const FRAMES = 'frames of the live stream';
 const recording = new URL('recorded-data/openapi-contract-11.json.gz', import.meta.url);
 
 /** The schema of everything that a server sends, by name. */
-function answersOf(text: string): Map<string, JsonSchema> {
+function answersOf(text: string, isLeftOut = (_value: unknown) => false): Map<string, JsonSchema> {
   // The client drops fields that it does not know.
-  const { paths, components }: Document = JSON.parse(text, (name, value) =>
-    name === 'additionalProperties' && value === false ? undefined : value,
-  );
+  const { paths, components }: Document = JSON.parse(text, (name, value) => {
+    if (name === 'enum' && Array.isArray(value)) return value.filter((one) => !isLeftOut(one));
+    return name === 'additionalProperties' && value === false ? undefined : value;
+  });
   const answers = new Map([['problems', components.schemas.Problem]]);
   for (const [path, methods] of Object.entries(paths)) {
     for (const [method, operation] of Object.entries(methods)) {
@@ -52,10 +53,18 @@ const newerKinds = new Set<unknown>(
   ),
 );
 
-test('whatever the server may send fits the released schemas, except events of newer kinds', async ({
+/**
+ * The values that only a cluster on an engine sends. Its stream withholds the changes from older viewers. Its
+ * conditions are not withheld, so a released client refuses a status that has one (docs/events.md#versions).
+ */
+const needsEngine = (value: unknown): boolean =>
+  isMachineChange(String(value)) ||
+  ['engine-unreachable', 'engine-not-replicated', 'machine-unreachable'].includes(String(value));
+
+test('whatever a single server may send fits the released schemas, except events of newer kinds', async ({
   server,
 }) => {
-  const current = answersOf(await (await fetch(`${server.url}/openapi.json`)).text());
+  const current = answersOf(await (await fetch(`${server.url}/openapi.json`)).text(), needsEngine);
   const isNewerEvent = (schema: JsonSchema) => newerKinds.has(schema.properties?.['kind']?.const);
   expect(released.size).toBeGreaterThan(50);
   expect(

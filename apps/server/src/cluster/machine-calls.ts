@@ -1,5 +1,5 @@
 /**
- * What the controller asks of one machine: its status, and changes of its workers and of its process. A
+ * The controller's calls to one machine: its status, and changes of its workers and of its process. A
  * server without an engine is the machine `m1`, and asks itself in the same way.
  */
 import { clusterStatus } from '@stormglass/contract';
@@ -50,7 +50,7 @@ export function homeOf(cluster: Cluster, worker: WorkerId): MachineId | undefine
   return machineIdsOf(cluster).find((id) => id === machineOfWorker(worker));
 }
 
-export function heldNodesOf({ machines, ring }: Cluster): readonly StorageId[] {
+function heldNodesOf({ machines, ring }: Cluster): readonly StorageId[] {
   if (machines === undefined) return ring.nodes;
   const { holders } = machines.view();
   return ring.nodes.filter((id) => holders.get(id)?.machine === machines.self);

@@ -48,7 +48,7 @@ const NO_ENGINE: Failure = {
     'This server is the only machine, and nothing could take over. Stop it with SIGTERM or Ctrl+C.',
 };
 
-/** Of the machines that answer and stay, the one with the fewest workers. */
+/** The machine with the fewest workers, among those that answer and stay. */
 async function machineForWorker(cluster: Cluster): Promise<MachineId> {
   const ready = cluster.machines?.view().machines.filter(({ state }) => state === 'ready') ?? [];
   const [fewest] = [...(await askAllMachines(cluster, LIST_WORKERS, null))]

@@ -45,7 +45,7 @@ async function load(backend: Backend): Promise<ClusterStatus | undefined> {
   return response.ok ? response.value : undefined;
 }
 
-/** Whether something is shown that changes without an event, such as the time of a call that blocks its thread. */
+/** Whether something shown changes without an event, such as the time of a blocking call. */
 const isUnsettled = ({ workers, machines = [] }: ClusterStatus): boolean =>
   workers.some(({ thread }) => thread !== 'free') ||
   machines.some(({ state, isSilent }) => state !== 'ready' || isSilent === true);

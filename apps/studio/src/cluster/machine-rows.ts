@@ -22,7 +22,7 @@ export interface MachineRow extends Pick<
   readonly nodes: readonly NodeTile[];
 }
 
-/** What the page has seen of the holders. It comes from the polled status, so it outlasts a controller. */
+/** The moves that the page has seen. They come from the polled status, so they outlast a controller. */
 export interface Moves {
   readonly status: ClusterStatus | undefined;
   /** Storage node → its last holder, also while nobody holds it. */
@@ -117,7 +117,7 @@ function namesText(ids: readonly (string | undefined)[]): string {
     : listFormat.format(names.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true })));
 }
 
-/** What is happening, or has just happened; empty while the cluster is calm. */
+/** The news of the strip; empty while the cluster is calm. */
 export function movesText(moves: Moves, rows: readonly MachineRow[]): string {
   const dead = rows.filter(({ state }) => state === 'silent' || state === 'killed');
   const waiting = dead.flatMap(({ nodes }) => nodes).length;
