@@ -49,7 +49,7 @@ const digestsOf = (folder: string): string[] =>
     .toSorted()
     .map((file) => `${file} ${hash('sha256', readFileSync(join(folder, file)))}`);
 
-/** What has to be the same on each machine that serves the data. */
+/** The answers that have to be the same on each machine that serves the data. */
 async function answersOf(api: ApiDriver, pinned: string) {
   const replayed = await api.http.send('PUT', '/api/v1/keys/once', 1, { 'idempotency-key': 'one' });
   return {

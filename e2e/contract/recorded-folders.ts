@@ -12,7 +12,7 @@ import { ServerProcess } from '../server-process.ts';
 type Format = number | `${number}-${string}`;
 type Use = (api: ApiDriver, server: ServerProcess) => Promise<void>;
 
-/** What a recording has beside the server's data. */
+/** The files that a recording has beside the server's data. */
 const NOTES = ['session-token.txt', 'issued.json'];
 
 const archiveOf = (format: Format): string =>

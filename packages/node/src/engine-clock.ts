@@ -18,7 +18,7 @@ interface Reading {
   readonly offsetMs: number;
 }
 
-/** What is left of an error after `elapsedMs` of correction. */
+/** The rest of an error after `elapsedMs` of correction. */
 const remainderOf = (errorMs: number, elapsedMs: number): number =>
   Math.sign(errorMs) * Math.max(0, Math.abs(errorMs) - SLEW * Math.max(0, elapsedMs));
 
@@ -46,7 +46,7 @@ export class EngineClock implements Clock {
     this.#time = { originMs, atMs, offsetMs: originMs - atMs, wallErrorMs: 0, elapsedErrorMs: 0 };
   }
 
-  /** What another process of this machine passes to {@link adopt}, to show the same time. */
+  /** The setting that another process of this machine passes to {@link adopt}, to show the same time. */
   get time(): EngineTime {
     return this.#time;
   }

@@ -45,7 +45,7 @@ export interface ExportOptions {
 }
 
 const WATCH_MS = 100;
-/** What an empty disk has, and what an interrupted export leaves. */
+/** The entries of an empty disk, and those that an interrupted export leaves. */
 const NO_DATA = new Set(['lost+found', LOCK_FILE, PID_FILE, UNPACKING]);
 
 function refuseUsedFolder(dataDir: string): void {
@@ -161,7 +161,7 @@ async function copyController(
   if (token !== undefined) writeFileSync(join(folder, TOKEN_FILE), token, { mode: 0o600 });
 }
 
-/** What lets the folder's first start go on from the cluster: its numbers, its time and its last era. */
+/** Lets the folder's first start go on from the cluster's numbers, its time and its last era. */
 async function copyCounters({ state, storeOf }: Source, own: Store): Promise<void> {
   for (const machine of Object.keys(state.incarnations))
     await own.save([...(await workerIncarnationsIn(storeOf(machine))).values()]);

@@ -1,5 +1,5 @@
 /**
- * What somebody is told who asks a cluster for the backup or the restore of a single machine.
+ * The answers to somebody who asks a cluster for the backup or the restore of a single machine.
  */
 export const BACK_UP_THE_ENGINE =
   "A cluster's data is in PostgreSQL, so back that up, with pg_dump or a base backup. Or stop all " +

@@ -19,7 +19,7 @@ const AHEAD_MS = 200;
 const WALL_MS_MAX = Number.MAX_SAFE_INTEGER / HYBRID_TICKS_PER_MS - 30 * 24 * 60 * 60 * 1_000;
 
 /** `undefined` if the record is damaged, and in data formats 1 to 3. */
-export async function readWatermark(store: Pick<Store, 'load'>): Promise<number | undefined> {
+async function readWatermark(store: Pick<Store, 'load'>): Promise<number | undefined> {
   const bytes = await store.load(WATERMARK_KEY).catch(ignoreRefusal);
   return bytes && Number(Buffer.from(bytes).toString());
 }
