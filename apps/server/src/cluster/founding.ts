@@ -1,5 +1,5 @@
 /**
- * What the machine that starts a generation tells those that join it: the eras, the secret of session
+ * The records that the founder of a generation gives to those that join it: the eras, the secret of session
  * tokens, and the watermark. They are records of stores that only their holder may read.
  */
 import { type Founding, memoryStore, type Store } from '@stormglass/runtime';

@@ -3,11 +3,11 @@
  * the next start finishes them as it does after a crash.
  */
 import type { StorageId } from '@stormglass/core';
-import * as z from 'zod';
 import { type Store, type StoreEntry, scanPages } from '../ports/store.ts';
 import { APART_KEY } from './deleted-keys.ts';
 import { HashRing } from './hash-ring.ts';
 import { readStart, startEntry } from './last-start.ts';
+import { commitIdentity } from './records/commit-record.ts';
 import type { CodecFactory } from './records/record-codecs.ts';
 import {
   ANSWER_PREFIX,
@@ -28,8 +28,6 @@ export interface RespreadOptions {
   /** Called after each page of records, with their bytes. The next page waits for it. */
   readonly onPage: (bytes: number) => Promise<void>;
 }
-
-const withIdentity = z.object({ identityKey: z.string().optional() });
 
 const isOfCommit = (storeKey: string): boolean =>
   storeKey.startsWith(RECORD_PREFIX) || storeKey.startsWith(RECORD_PART_PREFIX);
@@ -60,7 +58,7 @@ export async function lastStartOf(nodes: Iterable<ReadableStore>): Promise<numbe
 export async function respreadRecords(options: RespreadOptions): Promise<number> {
   const { from, to, add } = options;
   const [before, after] = [new HashRing([...from.keys()]), new HashRing(to)];
-  const commits = options.codecOf((value) => withIdentity.parse(value));
+  const commits = options.codecOf((value) => commitIdentity.parse(value));
   let strays = 0;
   for (const [node, store] of from) {
     for await (const { entries, bytes } of scanPages(store)) {

@@ -35,3 +35,6 @@ export const commitRecord = z.object({
   growths: deltas.optional(),
 });
 export type CommitRecord = z.infer<typeof commitRecord>;
+
+/** Reads a record's idempotency key alone, without unpacking its writes. */
+export const commitIdentity = commitRecord.pick({ identityKey: true });
