@@ -1,0 +1,140 @@
+/**
+ * What exists once in a cluster: the catalog, accepted invocations, the list of runs, and spaces.
+ */
+import { expect, test } from '@playwright/test';
+import type { InvocationResult, InvocationStatus } from '@stormglass/client';
+import { reportWait, shareCluster } from '../cluster-fixture.ts';
+import type { RawHttp } from '../raw-http.ts';
+
+const shared = shareCluster();
+
+const ACCEPTED = 1_000;
+const ASYNC = { prefer: 'respond-async' };
+/** Waits, so that runs are under way whenever a machine dies. */
+const COUNT = `export default async (key, ms, cloud) => {
+  await cloud.sleep(ms)
+  await cloud.merge(key, cloud.lattice.counter(1))
+  return key
+}`;
+
+const count = (http: RawHttp, key: string, ms: number, headers = {}, root = '/api/v1') =>
+  http.send<InvocationResult>(
+    'POST',
+    `${root}/functions/count/invocations`,
+    { arguments: { key, ms } },
+    headers,
+  );
+const valueOf = async (http: RawHttp, key: string, root = '/api/v1') =>
+  (await http.get<{ value: unknown }>(`${root}/keys/${key}`)).body.value;
+const endOf = async (http: RawHttp, id: string, root = '/api/v1') =>
+  (await http.get<InvocationStatus>(`${root}/invocations/${id}?wait=30000`)).body;
+
+/** Runs `work` for each number below `total`, some at a time. */
+async function inLanes<T>(total: number, work: (at: number) => Promise<T>): Promise<T[]> {
+  const results: T[] = [];
+  let next = 0;
+  const lane = async (): Promise<void> => {
+    for (let at = next++; at < total; at = next++) results[at] = await work(at);
+  };
+  await Promise.all(Array.from({ length: 16 }, lane));
+  return results;
+}
+
+test('C7: accepted invocations take effect once and are found, although the controller dies @long', async () => {
+  const { cluster } = shared();
+  const http = cluster.roaming();
+  await http.putFunction('count', COUNT);
+  const controller = await cluster.controller();
+  const ids = await inLanes(ACCEPTED, async (at) => {
+    if (at === ACCEPTED * 0.6) await controller.killEverything();
+    // The first ones end before the kill, the next outlast the controller's move, and the last come after it.
+    const headers = { ...ASYNC, 'idempotency-key': `c7-${at}` };
+    const { status, body } = await count(http, 'c7', (at % 5) ** 2 * 300, headers);
+    expect([200, 202]).toContain(status);
+    return body.invocation;
+  });
+  const ends = await inLanes(ACCEPTED, (at) => endOf(http, ids[at] ?? ''));
+  expect(ends.filter(({ status }) => status !== 'succeeded')).toEqual([]);
+  expect(await valueOf(http, 'c7')).toBe(ACCEPTED);
+  const machines = ends.map(({ workers = [] }) => Math.floor(Number(workers[0]?.slice(1)) / 16));
+  expect(new Set(machines).size).toBe(3);
+  const listed = await http.get<{ total: unknown }>(
+    '/api/v1/invocations?function=count&with=total&limit=1',
+  );
+  expect(listed.body.total).toEqual({ runs: ACCEPTED, exact: true });
+  reportWait('longest request', http.longestWaitMs);
+});
+
+test('C8: no machine runs a function that was replaced, renamed or deleted @long', async () => {
+  const { cluster } = shared();
+  const http = cluster.roaming();
+  const everywhere = (name: string) =>
+    Promise.all(
+      cluster.machines.map(async (_, index) => {
+        const { status, body } = await cluster.api(index).http.invokeFunction(name);
+        return status === 200 ? body.result : status;
+      }),
+    );
+  const expectAll = async (name: string, result: unknown) =>
+    expect(await everywhere(name)).toEqual([result, result, result]);
+  const put = async (name: string, text: string) => {
+    await http.putFunction(name, `export default () => '${text}'`);
+    await expectAll(name, text);
+  };
+  for (let round = 0; round < 5; round += 1) {
+    await put('first', `made ${round}`);
+    await put('first', `replaced ${round}`);
+    await http.send('PATCH', '/api/v1/functions/first', { name: 'second' });
+    await put('second', `renamed ${round}`);
+    await expectAll('first', `renamed ${round}`);
+    await http.send('DELETE', '/api/v1/functions/second');
+    await expectAll('second', 404);
+    await expectAll('first', 404);
+    if (round !== 2) continue;
+    await (await cluster.controller()).killEverything();
+    await cluster.startAll();
+  }
+});
+
+test('an idempotency key gives one effect and one answer through all machines at once @long', async () => {
+  const { cluster } = shared();
+  await cluster.roaming().putFunction('count', COUNT);
+  const all = cluster.machines.map((_, index) => cluster.api(index).http);
+  await inLanes(100, async (at) => {
+    const answers = await Promise.all(
+      all.map((http) => count(http, 'once', at % 3, { 'idempotency-key': `once-${at}` })),
+    );
+    const [first] = answers;
+    expect(answers.map(({ status, body }) => [status, body])).toEqual(
+      all.map(() => [200, first?.body]),
+    );
+    const trace = await cluster.api(at).http.trace(first?.body.invocation ?? '');
+    expect(trace.map(({ kind }) => kind)).toEqual(
+      expect.arrayContaining(['invocation.started', 'storage.merged', 'invocation.finished']),
+    );
+  });
+  expect(await valueOf(cluster.roaming(), 'once')).toBe(100);
+});
+
+test('a space comes back on the next controller with its functions, keys, runs and limits @long', async () => {
+  const { cluster } = shared();
+  const http = cluster.roaming();
+  const root = '/api/v1/spaces/terns';
+  await http.send('PUT', root, { title: 'Terns' });
+  await http.send('PUT', `${root}/functions/count`, { source: COUNT });
+  await inLanes(999, (at) => http.send('PUT', `${root}/keys/k${at}`, { value: at }));
+  const accepted = await inLanes(4, () => count(http, 'runs', 400, ASYNC, root));
+
+  await (await cluster.controller()).killEverything();
+  await cluster.whenSettled();
+
+  const ends = await Promise.all(accepted.map(({ body }) => endOf(http, body.invocation, root)));
+  expect(ends.map(({ status }) => status)).toEqual(accepted.map(() => 'succeeded'));
+  expect(await valueOf(http, 'runs', root)).toBe(4);
+  expect((await http.get(root)).body).toMatchObject({ title: 'Terns' });
+  expect((await http.send('PUT', `${root}/keys/more`, { value: 1 })).body).toMatchObject({
+    type: 'space-full',
+  });
+  expect((await http.send('DELETE', root)).status).toBeLessThan(300);
+  expect((await http.get(root)).status).toBe(404);
+});
