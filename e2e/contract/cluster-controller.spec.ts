@@ -1,5 +1,5 @@
 /**
- * What exists once in a cluster: the catalog, accepted invocations, the list of runs, and spaces.
+ * The services of the controller: the catalog, accepted invocations, the list of runs, and spaces.
  */
 import { expect, test } from '@playwright/test';
 import type { InvocationResult, InvocationStatus } from '@stormglass/client';

@@ -1,5 +1,5 @@
 /**
- * What the controller and the other machines say to each other about invocations (docs/protocol.md#the-controller).
+ * The calls about invocations between the controller and the other machines (docs/protocol.md#the-controller).
  */
 import { consistencyLevels } from '@stormglass/core';
 import { PeerUnreachable, storedCodec } from '@stormglass/node';
@@ -66,7 +66,7 @@ export const encoded = z.instanceof(Uint8Array);
 
 /** The pause before a call is repeated. */
 export const PEER_RETRY_MS = 100;
-/** How long a question waits for a machine that hangs. */
+/** The time that a question waits for a machine that hangs. */
 const PEER_TIMEOUT_MS = 2_000;
 
 /** Resolves with `undefined` if the machine cannot be reached. */

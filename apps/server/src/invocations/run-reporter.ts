@@ -21,7 +21,7 @@ const BATCH_DELAY_MS = 20;
 const BATCH_LENGTH_MAX = 512 * 1024;
 /** Characters waiting for a controller. Further records are dropped, because answers must not wait. */
 const BACKLOG_LENGTH_MAX = 128 * 1024 * 1024;
-/** What a record weighs beside its arguments and its answer. */
+/** The length of a record beside its arguments and its answer. */
 const RECORD_LENGTH = 200;
 
 export class RunReporter {

@@ -120,7 +120,7 @@ async function joinCluster(engine: Engine, onController: (store: Store) => void)
       await machine.leave();
       machine.close();
       for (const worker of supervisor.workers()) supervisor.killWorker(worker.id);
-      await links.close();
+      links.close();
     },
   };
   return cluster;

@@ -30,7 +30,7 @@ interface Follower {
 
 /** Short, because the first try often comes before the link to a machine that joins. */
 const RETRY_MS = 200;
-/** What a definition's record weighs beside its code. */
+/** The size of a definition's record beside its code. */
 const DEFINITION_BYTES = 500;
 
 const weightOf = (change: RegistryChange): number =>
