@@ -130,7 +130,10 @@ testRecorded('format 4: records with checksums, also under a long key', 4, async
   expect((await api.key('€'.repeat(1_000))).value).toBe('long');
   expect((await api.invokeFunction('greet')).result).toBe('grüß dich');
   expect((await read(api, 'functions/greet/versions/1')).source).toContain('first');
-  expect((await api.http.get('/readyz')).body).toEqual({ status: 'ok' });
+  // The engine of the import has no standby.
+  const { conditions = [] } = await api.cluster();
+  expect(conditions.filter(({ type }) => type !== 'engine-not-replicated')).toEqual([]);
+  expect((await api.http.get('/readyz')).status).toBe(200);
 });
 
 // The keys of `main` were written in format 4, before a key could be mistaken for a qualified name.
