@@ -110,7 +110,7 @@ export class Definitions<T extends Definition> {
   }
 
   /**
-   * For a machine that has no former names: whether a definition has this name now. If so, {@link find} goes on
+   * For a machine without former names: whether a definition has this name now. If so, {@link find} goes on
    * finding it when it is renamed while the request's body arrives.
    */
   follow(name: string): boolean {

@@ -1,6 +1,6 @@
 /**
  * Runs the accepted invocations that the controller gives to this machine. A scheduler takes an id once, so
- * an invocation that comes again, after a broken link or from the next controller, gets the first run's answer.
+ * an invocation that comes again, after a broken link or from the next controller, gets the first answer.
  */
 import type { Failure, InvocationId } from '@stormglass/core';
 import {

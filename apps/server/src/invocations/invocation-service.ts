@@ -94,7 +94,7 @@ const nameOf = (target: InvocationTarget): InvocationRequest['target'] =>
   target.kind === 'dag' ? { dag: target.dag.name } : { function: target.name };
 
 const ORDINAL_EPOCH_MS = Date.UTC(2020, 0);
-/** In a cluster, an ordinal modulo this is its machine's number, or 0 on the controller. So none comes twice. */
+/** In a cluster, an ordinal modulo this is its machine's number, or 0 on the controller: none repeats. */
 const ORDINAL_STEP = 40;
 
 function weightOf({ failure, sessionToken, results }: InvocationAnswer): number {

@@ -1,5 +1,5 @@
 /**
- * The calls about invocations between the controller and the other machines (docs/protocol.md#the-controller).
+ * The calls about invocations between controller and machines (docs/protocol.md#the-controller).
  */
 import { consistencyLevels } from '@stormglass/core';
 import { PeerUnreachable, storedCodec } from '@stormglass/node';
@@ -10,7 +10,7 @@ import { storedArguments } from './durable-queue.ts';
 export const TOPICS = {
   /** To the controller: a {@link runBatch}. */
   ended: 'runs.ended',
-  /** To a machine: a {@link runningQuery}. Answered with run records, after those of ended runs have arrived. */
+  /** To a machine: a {@link runningQuery}. Answered with run records, once those of ended runs are sent. */
   running: 'runs.running',
   /** To a machine: an id. Answered when that synchronous invocation has ended. */
   settled: 'runs.settled',

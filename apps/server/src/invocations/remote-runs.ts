@@ -20,7 +20,7 @@ import {
   unlessSilent,
 } from './peer-topics.ts';
 
-/** More than all machines run at a time. The oldest beyond it are of runs whose record or events were lost. */
+/** More than all machines run at a time. The oldest are then of runs whose record or events were lost. */
 const STARTS_MAX = 100_000;
 
 export interface RemoteRunsDependencies {

@@ -1,5 +1,5 @@
 /**
- * Finds, lists, pins and traces runs, whether they are still in the invocation service, on another machine, or
+ * Finds, lists, pins and traces runs, whether they are in the invocation service, on another machine, or
  * in the history.
  */
 import type { RunMarks, RunTotal } from '@stormglass/contract';

@@ -1,7 +1,7 @@
 /**
  * Registers, replaces and deletes functions and DAGs. Each change is made durable, then applied to the
- * registry and sent to its subscribers, then answered, in order of arrival. In a cluster only the controller's
- * registrar takes changes; it answers when the other machines have applied them too.
+ * registry and sent to its subscribers, then answered, in order of arrival. In a cluster only the
+ * controller's registrar takes changes; it answers when the other machines have applied them too.
  */
 import {
   type Dag,
