@@ -16,7 +16,7 @@ export const TOPICS = {
   settled: 'runs.settled',
   /** To a machine: the id of a synchronous invocation. */
   cancel: 'runs.cancel',
-  /** To a machine: an {@link assignment}. Answered with its answer, or with `null` if the scheduler is full. */
+  /** To a machine: an {@link assignment}. Answered with its answer, or `null` if the scheduler is full. */
   assign: 'accepted.assign',
   /** To a machine. Answered with the ids of the accepted invocations that it runs. */
   assigned: 'accepted.assigned',
