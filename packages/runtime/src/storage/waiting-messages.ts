@@ -5,7 +5,7 @@ import { MAIN_SPACE, spaceOf } from '@stormglass/core';
 import type { RoleMessage } from '../protocol/role-message.ts';
 
 /**
- * What a node is doing, in order. It takes everything when it is `open`.
+ * The stages of a starting node, in order. It takes everything when it is `open`.
  * - `loading` its records: it takes nothing.
  * - `reopening`: it serves reads, and takes no write until its promises are back.
  * - `measuring` the spaces: it takes the writes of `main`.

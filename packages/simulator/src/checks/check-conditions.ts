@@ -4,7 +4,7 @@
 import type { PutEntry, SimHistory } from '../history/history.ts';
 import type { Violation } from './violation.ts';
 
-/** Of the puts with one tag, at most one succeeds. */
+/** Checks that at most one of the puts with one tag succeeds. */
 export function checkConditions(history: SimHistory): readonly Violation[] {
   const succeeded = history.filter(
     (entry): entry is PutEntry =>
