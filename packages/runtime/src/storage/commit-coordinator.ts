@@ -71,7 +71,10 @@ export class CommitCoordinator {
   readonly #refused = new Map<string, Failure>();
   /** Recent commits. A commit that follows an evicted one is ignored until a retry no longer names it. */
   readonly #committed = new RecentSet(COMMITTED_MAX);
-  /** Requests that were told of their commit. A retry that has crossed the reply is not merged and traced again. */
+  /**
+   * Requests that were told of their commit. A retry that has crossed the reply is not merged and traced
+   * again.
+   */
   readonly #answered = new RecentSet(COMMITTED_MAX);
   readonly #idempotencyQueue = new IdempotencyQueue();
   #isClosed = false;
@@ -115,8 +118,8 @@ export class CommitCoordinator {
   }
 
   /**
-   * Finishes the commits whose records were found after a restart. Calls `then` when this node's own promises to
-   * them are back, which must be before it takes another write.
+   * Finishes the commits whose records were found after a restart. Calls `then` when this node's own promises
+   * to them are back, which must be before it takes another write.
    */
   resume(records: readonly CommitRecord[], then: () => void): void {
     const { address, ownerOf, writesPerPartMax, work } = this.#options;
@@ -144,7 +147,9 @@ export class CommitCoordinator {
     );
   }
 
-  /** Has a node that begins a term make its promises again, and repeats what its last term left unanswered. */
+  /**
+   * Has a node that begins a term make its promises again, and repeats what its last term left unanswered.
+   */
   restoreAt(owner: Address, done: () => void): void {
     this.#requests.resend([parseAddress(owner).id]);
     this.#restore(this.promisedBy(owner), done);

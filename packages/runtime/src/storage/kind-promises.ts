@@ -60,8 +60,8 @@ export class KindPromises {
   }
 
   /**
-   * Makes the promises of an earlier incarnation again. A write that is merged already needs none: its key may
-   * have been promised to another kind since.
+   * Makes the promises of an earlier incarnation again. A write that is merged already needs none: its key
+   * may have been promised to another kind since.
    */
   restore({ commit, offers }: PrepareRequest, heldOf: (key: Key) => Capsule | undefined): void {
     this.#promise(

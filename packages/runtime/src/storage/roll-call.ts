@@ -1,7 +1,7 @@
 /**
  * Finds the caches that hold keys under leases of a node's earlier terms (docs/protocol.md#take-over). Each
- * scheduler lists its caches, and each cache registers its keys again and says when it has. Until all have, the
- * node reports nothing as stable.
+ * scheduler lists its caches, and each cache registers its keys again and says when it has. Until all have,
+ * the node reports nothing as stable.
  */
 import { ROLL_CALL_RETRY_MS } from '../limits.ts';
 import { Requests } from '../messaging/requests.ts';
@@ -41,7 +41,9 @@ export class RollCall {
     this.#endIfComplete();
   }
 
-  /** Repeats itself until all caches are known. A scheduler is asked again, as a cache may be lost meanwhile. */
+  /**
+   * Repeats itself until all caches are known. A scheduler is asked again, as a cache may be lost meanwhile.
+   */
   call(): void {
     const { address, ports, index } = this.#options;
     this.close();

@@ -178,7 +178,8 @@ const placeOf = ({ invocation, attempt }: FunctionSession, { key }: Operation): 
 /**
  * Marks reads at which the session's own deletes hide nothing: its last write was a merge, or a delete
  * of a merged value, that is no longer visible. If several functions of an attempt wrote the key and a
- * merge followed a register write, the returned value is not judged.
+ * merge followed a register write, or was concurrent with a register's delete, the returned value is not
+ * judged.
  */
 export function withLastWrites(sessions: readonly FunctionSession[]): readonly FunctionSession[] {
   const writes = new Map<string, OwnWrites>();
@@ -187,10 +188,13 @@ export function withLastWrites(sessions: readonly FunctionSession[]): readonly F
     const isMerge = write.effect.kind !== 'put' && write.effect.kind !== 'delete';
     // A merge has a rank only for a map field, and a delete of a merged value has none.
     const isRegister = !isMerge && write.rank !== undefined;
+    // Downstream of a merge, a delete would be that of a merged value. At the fan-in the merge wins.
+    const isBesideMerge = write.effect.kind === 'delete' && (before.merger ?? author) !== author;
     writes.set(place, {
       authors: new Set([...before.authors, author]),
       hasWritten: before.hasWritten || isRegister,
-      hasMerged: isMerge ? before.hasWritten : !isRegister && before.hasMerged,
+      hasMerged: isRegister ? isBesideMerge : isMerge ? before.hasWritten : before.hasMerged,
+      merger: isMerge ? author : isRegister ? before.merger : undefined,
       last: isRegister ? undefined : write.value,
     });
   };
@@ -217,8 +221,10 @@ interface OwnWrites {
   readonly authors: ReadonlySet<string>;
   /** Whether any write went to a register. */
   readonly hasWritten: boolean;
-  /** Whether a merge followed the last register write. */
+  /** Whether a merge followed the last register write, or was concurrent with it. */
   readonly hasMerged: boolean;
+  /** The function that made the last merge, unless the attempt has deleted that. */
+  readonly merger: string | undefined;
   /** The name of the last write, unless it went to a register. */
   readonly last: string | undefined;
 }
@@ -227,6 +233,7 @@ const NOTHING_WRITTEN: OwnWrites = {
   authors: new Set(),
   hasWritten: false,
   hasMerged: false,
+  merger: undefined,
   last: undefined,
 };
 
