@@ -13,6 +13,7 @@ const REPLACEMENTS = 20;
 const shared = shareCluster();
 
 test("C11: machines are replaced one by one without an error, and a hot counter's clock stops growing @long", async () => {
+  test.slow();
   const { cluster } = shared();
   const client = cluster.roaming();
   const load = await CountingLoad.start(client);

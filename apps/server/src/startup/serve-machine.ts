@@ -67,6 +67,8 @@ export async function serveMachine(
     await until(() => client.unansweredInvocations <= router.atController.changes, deadlineMs);
     await Promise.race([router.closeController(deadlineMs), timeUp]);
     await router.ofClients.whenOver(deadlineMs);
+    // A client that kept a connection unused until now would reach an app that is closing.
+    server.closeIdleConnections();
   };
   return {
     cluster,
