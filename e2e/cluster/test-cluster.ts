@@ -94,7 +94,7 @@ export class TestCluster {
     let status: ClusterStatus | undefined;
     await waitUntil('the cluster has settled', SETTLE_MS_MAX, async () => {
       status = await this.status();
-      const { machines = [], storage = [] } = status;
+      const { machines = [], storage } = status;
       const shares = machines.map(
         ({ id }) => storage.filter(({ machine }) => machine === id).length,
       );

@@ -236,23 +236,14 @@ describe.skipIf(programs.length === 0)('on PostgreSQL', () => {
     expect(await engine.save([batchOf(1, ['a'])])).toEqual([true]);
 
     await standby.query('SELECT pg_promote()');
-    const deposed = await Promise.allSettled([
-      engine.save([batchOf(2, ['b'])]),
-      // PostgreSQL reports success to a client whose wait for the standby is cancelled.
-      expect
-        .poll(
-          () =>
-            postgres.query(
-              `SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep'`,
-            ),
-          SOON,
-        )
-        .toHaveLength(1),
-    ]);
-    expect(deposed).toMatchObject([
-      { reason: { outcome: 'unknown', message: expect.stringContaining('cancelled') } },
-      { status: 'fulfilled' },
-    ]);
+    const deposed = engine.save([batchOf(2, ['b'])]).catch((error: unknown) => error);
+    // PostgreSQL reports success to a client whose wait for the standby is cancelled.
+    const cancel = `SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep'`;
+    await expect.poll(() => postgres.query(cancel), SOON).toHaveLength(1);
+    expect(await deposed).toMatchObject({
+      outcome: 'unknown',
+      message: expect.stringContaining('cancelled'),
+    });
 
     // The deposed primary still runs, and has batch 2.
     expect(await engine.confirm('s1')).toEqual({ term: 1, batch: 1 });
