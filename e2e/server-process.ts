@@ -150,7 +150,7 @@ export class ServerProcess {
     return this.#child?.exitCode === null && this.#child.signalCode === null;
   }
 
-  /** Of the last process; `null` while it runs, and after a kill. */
+  /** The exit code of the last process; `null` while it runs, and after a kill. */
   get exitCode(): number | null {
     return this.#child?.exitCode ?? null;
   }

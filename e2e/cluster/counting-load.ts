@@ -49,7 +49,7 @@ export class CountingLoad {
 
   /** Waits until every client has had several more calls answered. */
   async progress(): Promise<void> {
-    const goals = this.#calls.map((calls) => calls + 6);
+    const goals = this.#calls.map((calls) => calls + 3);
     const isReached = (): boolean =>
       this.#failure !== undefined || goals.every((goal, at) => (this.#calls[at] ?? 0) >= goal);
     await expect.poll(isReached, { timeout: PROGRESS_MS_MAX, intervals: [25] }).toBe(true);

@@ -42,7 +42,7 @@ export class TestCluster {
     return this.machines.filter(({ isRunning }) => isRunning);
   }
 
-  /** What all machines have printed. */
+  /** The last output of all machines. */
   get output(): string {
     return this.machines.map(({ url, output }) => `== ${url}\n${output}`).join('\n');
   }

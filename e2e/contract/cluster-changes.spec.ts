@@ -18,16 +18,20 @@ test("C11: machines are replaced one by one without an error, and a hot counter'
   const client = cluster.roaming();
   const load = await CountingLoad.start(client);
   const writers: number[] = [];
+  let longestWaitMs = 0;
   for (let count = 0; count < REPLACEMENTS; count += 1) {
     const machine = cluster.machine(count);
+    // This client also calls a machine that is still starting, which a load balancer would not.
+    client.longestWaitMs = 0;
     await machine.stop();
+    longestWaitMs = Math.max(longestWaitMs, client.longestWaitMs);
     expect(machine.exitCode).toBe(0);
     await cluster.startAll();
     await load.progress();
     writers.push(Object.keys((await cluster.api().key(load.counters[0]!)).version).length);
   }
   await load.finish();
-  reportWait('longest wait', client.longestWaitMs);
+  reportWait('longest wait while a machine stops', longestWaitMs);
   expect(client.errors).toEqual([]);
   // With new writer ids for each process the second half would add at least one entry for each.
   expect(writers.at(-1)! - writers[REPLACEMENTS / 2 - 1]!, String(writers)).toBeLessThan(

@@ -22,7 +22,7 @@ export interface LocalClusterOptions {
   readonly programs: readonly string[];
   readonly machines: {
     readonly count: number;
-    /** Of Node. */
+    /** The arguments with which Node runs a machine. */
     readonly arguments: readonly string[];
     readonly env: NodeJS.ProcessEnv;
   };

@@ -19,14 +19,14 @@ const CHECK_MS_MAX = 2_000;
 const EXIT_CANNOT_START = 1;
 
 export interface LocalMachineOptions {
-  /** Of Node. */
+  /** The arguments with which Node runs a machine. */
   readonly arguments: readonly string[];
   readonly env: () => NodeJS.ProcessEnv;
   /** The address at which the process is reached. */
   readonly host: string;
   /** Keeps the cluster's own PostgreSQL running for as long as the process does. */
   readonly lifeline: () => Writable | undefined;
-  /** What to print for a line of the process's standard error. */
+  /** Returns the text to print for a line of the process's standard error, if any. */
   readonly textOf: (line: string) => string | undefined;
   readonly stopping: AbortSignal;
 }

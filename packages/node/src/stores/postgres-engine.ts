@@ -23,7 +23,7 @@ import {
 import { parsePostgresUrl, type PostgresTarget } from './postgres-url.ts';
 
 export interface PostgresEngine extends Engine {
-  /** Of the primary that was last reached, and at most a few seconds old while it can be reached. */
+  /** The status of the primary that was last reached: at most a few seconds old while it can be reached. */
   readonly status: () => PostgresStatus;
   /** This machine's IP address on its connection to the primary. */
   readonly localAddress: () => string;
