@@ -4,6 +4,7 @@
  * `npm run bench -- help` lists them.
  */
 import { measureClass } from './class.ts';
+import { measureCluster } from './cluster.ts';
 import { compareCompositions } from './composition.ts';
 import { measureGrowth } from './growth.ts';
 import { measureSpaces } from './spaces.ts';
@@ -54,6 +55,7 @@ const benches: ReadonlyMap<string, Bench> = new Map([
   ['retwis', { does: 'a small social network, causal beside lww', run: measureRetwis }],
   ['neighbours', { does: 'small requests beside large and long calls', run: measureNeighbours }],
   ['spaces', { does: '200 spaces, and waiting beside endless loops', run: measureSpaces }],
+  ['cluster', { does: 'one and three machines on PostgreSQL, and a kill', run: measureCluster }],
   ['growth', { does: 'cost, memory and metadata over ten minutes', run: measureGrowth }],
   ['class', { does: '200 followers through an hour, played fast', run: measureClass }],
   [

@@ -612,8 +612,11 @@ const toolZones: readonly Zone[] = [
   {
     name: 'tools',
     pattern: /^tools\/(?!launch\/)/u,
-    // The benches start their baselines with the server's flags.
-    own: [/^tools\//u, /^packages\/node\/src\/processes\/v8-tuning\.ts$/u],
+    // The benches start their baselines with the server's flags, and a PostgreSQL of their own.
+    own: [
+      /^tools\//u,
+      /^packages\/node\/src\/(?:processes\/v8-tuning|stores\/local-postgres)\.ts$/u,
+    ],
     outside: ['node:', 'oxc-parser', 'undici', 'ws', 'fastify', 'ioredis', 'bullmq', 'vite'],
   },
   {
