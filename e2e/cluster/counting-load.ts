@@ -1,6 +1,6 @@
 /**
- * Clients whose every commit raises several counters, on the storage nodes of several machines. A lost, doubled
- * or torn commit shows in the totals, and a read behind its session in the client's own count.
+ * Clients whose every commit raises several counters, on the storage nodes of several machines. A lost,
+ * doubled or torn commit shows in the totals, and a read behind its session in the client's own count.
  */
 import { expect } from '@playwright/test';
 import type { InvocationResult, KeyDetail } from '@stormglass/client';

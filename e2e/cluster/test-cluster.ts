@@ -1,5 +1,6 @@
 /**
- * Machines as real processes on one database of a {@link TestEngine}. Nothing restarts a machine but the test.
+ * Machines as real processes on one database of a {@link TestEngine}. Nothing restarts a machine but the
+ * test.
  */
 import type { ClusterStatus } from '@stormglass/contract';
 import { ApiDriver } from '../api-driver.ts';
@@ -89,7 +90,10 @@ export class TestCluster {
     await this.whenSettled();
   }
 
-  /** Waits until the members are the running machines, all ready and with even shares of the storage nodes. */
+  /**
+   * Waits until the members are the running machines, all ready and with even shares of the storage
+   * nodes.
+   */
   async whenSettled(): Promise<void> {
     let status: ClusterStatus | undefined;
     await waitUntil('the cluster has settled', SETTLE_MS_MAX, async () => {

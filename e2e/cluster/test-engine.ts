@@ -1,6 +1,6 @@
 /**
- * Real PostgreSQL servers in a temporary folder: one alone, or a primary with standbys, one of which each commit
- * waits for.
+ * Real PostgreSQL servers in a temporary folder: one alone, or a primary with standbys, one of which each
+ * commit waits for.
  */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -64,7 +64,10 @@ export class TestEngine {
     return this.primary.url(name, this.servers.map(({ port }) => `127.0.0.1:${port}`).join(','));
   }
 
-  /** Does what a failover manager does: promotes the standby that has received most, and points the others at it. */
+  /**
+   * Does what a failover manager does: promotes the standby that has received most, and points the others
+   * at it.
+   */
   async promote(): Promise<void> {
     const standbys = this.servers.filter((server) => server !== this.primary && server.isRunning);
     const received = await Promise.all(

@@ -1,6 +1,7 @@
 /**
- * A network of its own for a test: each machine in a network namespace, joined by a bridge in a further one, where
- * the engine is reached. The computer's own network is not touched; relays over socket files lead in and out.
+ * A network of its own for a test: each machine in a network namespace, joined by a bridge in a further
+ * one, where the engine is reached. The computer's own network is not touched; relays over socket files
+ * lead in and out.
  */
 import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';

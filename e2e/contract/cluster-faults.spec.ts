@@ -21,7 +21,10 @@ const shared = shareCluster({ standbys: 2 });
 const namesOf = (prefix: string, length: number) =>
   Array.from({ length }, (_, at) => `${prefix}/${at}`);
 
-/** A node that has not heard of all caches keeps dependencies for 34 s, so a shorter wait tells the two apart. */
+/**
+ * A node that has not heard of all caches keeps dependencies for 34 s, so a shorter wait tells the two
+ * apart.
+ */
 async function dependenciesAreDropped(cluster: TestCluster): Promise<number> {
   const client = cluster.roaming();
   const keys = namesOf('depended-on', 12);

@@ -9,7 +9,10 @@ export const POSTGRES_ADVICE =
   `Install PostgreSQL ${VERSION_MIN} or newer (Debian, Ubuntu: sudo apt-get install postgresql; ` +
   'macOS: brew install postgresql@17), or name the folder of its initdb in STORMGLASS_POSTGRES.';
 
-/** Debian, Red Hat, Homebrew and Postgres.app keep the programs off the PATH, in a folder for each version. */
+/**
+ * Debian, Red Hat, Homebrew and Postgres.app keep the programs off the PATH, in a folder for each
+ * version.
+ */
 const VERSIONED = /** @type {const} */ ([
   ['/usr/lib/postgresql', /^\d/u],
   ['/usr', /^pgsql-/u],
@@ -43,7 +46,10 @@ function versionIn(folder) {
   }
 }
 
-/** The folders of all versions that are new enough, the preferred one first. Data needs the version that wrote it. */
+/**
+ * The folders of all versions that are new enough, the preferred one first. Data needs the version that
+ * wrote it.
+ */
 export function findPostgres() {
   const named = process.env['STORMGLASS_POSTGRES'];
   const folders = named ? named.split(delimiter) : usualFolders();

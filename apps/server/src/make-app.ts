@@ -1,5 +1,5 @@
 /**
- * What every app of the server has: problem documents, bodies, compression and the studio's files.
+ * The base of every app of the server: problem documents, bodies, compression and the studio's files.
  */
 import type { Server } from 'node:http';
 import fastify, {

@@ -1,5 +1,6 @@
 /**
- * One place in a local cluster: it runs a machine's process, watches its readiness, and replaces it when it ends.
+ * One place in a local cluster: it runs a machine's process, watches its readiness, and replaces it when
+ * it ends.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { connect, type Socket } from 'node:net';

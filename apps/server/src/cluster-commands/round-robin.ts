@@ -1,5 +1,6 @@
 /**
- * The load balancer of a local cluster: each request and each WebSocket goes to the next machine that is ready.
+ * The load balancer of a local cluster: each request and each WebSocket goes to the next machine that is
+ * ready.
  */
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';

@@ -1,5 +1,5 @@
 /**
- * What the server process gives its roles, with or without an engine: the ports, the hub of the links to
+ * The host of the server's roles, with or without an engine: the ports, the hub of the links to
  * its workers, and their supervisor.
  */
 import { availableParallelism } from 'node:os';

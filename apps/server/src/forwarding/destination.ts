@@ -7,7 +7,10 @@ import { readCookie } from '../access/sign-in-cookie.ts';
 export interface Destination {
   /** `controller-if-here` is for what each machine reports of itself, and the controller knows more of. */
   readonly by: 'machine' | 'controller' | 'controller-if-here';
-  /** Without a lease, what a machine knows may be outdated. Only files and reports on its state do without. */
+  /**
+   * Without a lease, what a machine knows may be outdated. Only files and reports on its state do
+   * without.
+   */
   readonly needsLease: boolean;
 }
 

@@ -34,7 +34,7 @@ export interface ServeOptions {
   readonly analyzeFunction: FunctionAnalyzer;
 }
 
-/** What answers on the server's port. */
+/** The service that answers on the server's port. */
 export interface Service {
   readonly cluster: Cluster;
   readonly route: RequestListener;

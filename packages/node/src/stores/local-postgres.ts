@@ -115,7 +115,10 @@ export class LocalPostgres {
     return this.#ended;
   }
 
-  /** If this process is killed, the server stays until the child processes that inherited this stream have ended. */
+  /**
+   * If this process is killed, the server stays until the child processes that inherited this stream have
+   * ended.
+   */
   get lifeline(): Writable | undefined {
     return this.#server?.stdin ?? undefined;
   }
@@ -150,7 +153,10 @@ export class LocalPostgres {
     }
   }
 
-  /** SIGINT shuts down in order, SIGQUIT at once, and SIGKILL is a crash. Resolves when the server has ended. */
+  /**
+   * SIGINT shuts down in order, SIGQUIT at once, and SIGKILL is a crash. Resolves when the server has
+   * ended.
+   */
   async stop(signal: 'SIGINT' | 'SIGQUIT' | 'SIGKILL' = 'SIGINT'): Promise<void> {
     this.#server?.kill(signal);
     await this.#ended;

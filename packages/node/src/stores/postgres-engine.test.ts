@@ -112,7 +112,8 @@ describe.skipIf(programs.length === 0)('on PostgreSQL', () => {
     const engine = await openInTerm(url);
     await postgres.query(`
       CREATE FUNCTION ${schema}.no_room() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE disk_full; END';
-      CREATE TRIGGER no_room AFTER INSERT ON ${schema}.sg_records FOR EACH ROW EXECUTE FUNCTION ${schema}.no_room()`);
+      CREATE TRIGGER no_room AFTER INSERT ON ${schema}.sg_records
+        FOR EACH ROW EXECUTE FUNCTION ${schema}.no_room()`);
     await expect(engine.save([batchOf(1, ['a'])])).rejects.toMatchObject({ outcome: 'full' });
     expect(await engine.confirm('s1')).toEqual({ term: 1, batch: 0 });
   });

@@ -134,7 +134,8 @@ export const LOAD: Statement = {
     SELECT n::int, ${POSITION}, (
       SELECT value FROM sg_records r
       WHERE (r.store, r.head, r.digest) = (e.store, ${headOf('key')}, ${digestOf('key')})
-    ) FROM unnest($1::text[], $2::bytea[]) WITH ORDINALITY e (store, key, n) LEFT JOIN sg_stores s USING (store)`,
+    ) FROM unnest($1::text[], $2::bytea[]) WITH ORDINALITY e (store, key, n)
+    LEFT JOIN sg_stores s USING (store)`,
 };
 
 /** The records of store $1 from key $2 up to, but without, key $3. */
@@ -157,7 +158,8 @@ export const COUNT: Statement = {
   name: 'count',
   text: `
     SELECT ${POSITION}, keys, bytes ${OF_STORE}, (
-      SELECT count(*)::float8 AS keys, coalesce(sum(length(head) + length(tail) + length(value)), 0)::float8 AS bytes
+      SELECT count(*)::float8 AS keys,
+        coalesce(sum(length(head) + length(tail) + length(value)), 0)::float8 AS bytes
       ${IN_RANGE}
     ) r`,
 };

@@ -44,8 +44,12 @@ const PARAMETERS = [
   'connect_timeout',
 ];
 
-const urlShape =
-  /^postgres(?:ql)?:\/\/(?:(?<user>[^:/?]*)(?::(?<password>[^/?]*))?@)?(?<hosts>[^@/?]*)(?:\/(?<database>[^@?]*))?(?:\?(?<query>[^@]*))?$/u;
+const loginShape = /(?<user>[^:/?]*)(?::(?<password>[^/?]*))?@/u;
+const targetShape = /(?<hosts>[^@/?]*)(?:\/(?<database>[^@?]*))?(?:\?(?<query>[^@]*))?/u;
+const urlShape = new RegExp(
+  `^postgres(?:ql)?://(?:${loginShape.source})?${targetShape.source}$`,
+  'u',
+);
 const hostShape =
   /^(?:\[(?<bracketed>[\d:a-f.]+(?:%25\w+)?)\]|(?<plain>[\w.-]+))(?::(?<port>\d+))?$/iu;
 

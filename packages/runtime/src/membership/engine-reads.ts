@@ -31,7 +31,10 @@ export class EngineReads {
   #statements = 0;
   #failures = 0;
   #isScheduled = false;
-  /** Halved by each failure: the values' sizes are unknown, and too many large ones never meet the deadline. */
+  /**
+   * Halved by each failure: the values' sizes are unknown, and too many large ones never meet the
+   * deadline.
+   */
   #keysMax = KEYS_MAX;
 
   constructor(options: EngineReadsOptions) {

@@ -1,5 +1,6 @@
 /**
- * What a machine's saves and reads share: the pauses between tries, and what an unexpected position means.
+ * The retries of a machine's saves and reads: the pauses between tries, and what an unexpected position
+ * means.
  */
 import { type Engine, EngineFailure, type StorePosition } from '../ports/engine.ts';
 import type { Cancel, Timers } from '../ports/timers.ts';

@@ -1,5 +1,6 @@
 /**
- * Sends the batches of all stores of a machine in shared statements, and repeats each until its outcome is known.
+ * Sends the batches of all stores of a machine in shared statements, and repeats each until its outcome
+ * is known.
  */
 import type { Failure } from '@stormglass/core';
 import { type Batch, type Engine, EngineFailure } from '../ports/engine.ts';

@@ -20,7 +20,7 @@ interface Statement {
   readonly fail: (outcome: EngineOutcome) => Promise<void>;
 }
 
-/** What has become of a promise so far. */
+/** The outcome of a promise so far. */
 function watch(promise: Promise<unknown>): { outcome: unknown } {
   const watched: { outcome: unknown } = { outcome: 'pending' };
   const note = (outcome: unknown): void => {

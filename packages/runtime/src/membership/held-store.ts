@@ -119,7 +119,7 @@ export class HeldStore {
     return new Promise((resolve) => this.#whenFlushed.push(resolve));
   }
 
-  /** What has not been acknowledged stays without an answer: it may or may not be saved. */
+  /** A write that has not been acknowledged stays without an answer: it may or may not be saved. */
   close(): void {
     this.isClosed = true;
     this.#waiting = [];

@@ -1,6 +1,6 @@
 /**
- * Checks that a key never goes back, in the engine or for clients, whichever machine they ask. Only with several
- * machines can two storage nodes believe that they own a key.
+ * Checks that a key never goes back, in the engine or for clients, whichever machine they ask. Only with
+ * several machines can two storage nodes believe that they own a key.
  */
 import { toVersionVector } from '@stormglass/contract';
 import {

@@ -1,6 +1,7 @@
 /**
- * Finds the attempts that left no trace in the engine. The checkers take a version for proof of every unanswered
- * write that it covers, but on machines a writer id outlives such a write and counts past its dot.
+ * Finds the attempts that left no trace in the engine. The checkers take a version for proof of every
+ * unanswered write that it covers, but on machines a writer id outlives such a write and counts past its
+ * dot.
  */
 import { type CapsuleOrAbsent, type Key, versionOf } from '@stormglass/core';
 import type { SimHistory } from '../history/history.ts';

@@ -162,7 +162,10 @@ export class RecordedWrites {
   }
 }
 
-/** An LWW write is named by its stamp, others by their dot. On machines a writer's stamps differ only within a key. */
+/**
+ * An LWW write is named by its stamp, others by their dot. On machines a writer's stamps differ only
+ * within a key.
+ */
 const plainNameOf = ({ writer, counter, timestamp, value }: RegisterWrite, key: Key): string =>
   `${value ?? (counter === undefined ? `deletion at ${key}` : 'deletion')} of ${counter === undefined ? `${writer} at ${timestamp}` : `${writer} ${counter}`}`;
 

@@ -1,5 +1,6 @@
 /**
- * The engine of a simulated cluster: the twin behind a network, with the faults that a client of PostgreSQL meets.
+ * The engine of a simulated cluster: the twin behind a network, with the faults that a client of
+ * PostgreSQL meets.
  */
 import {
   type Batch,

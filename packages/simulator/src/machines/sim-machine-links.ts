@@ -1,6 +1,6 @@
 /**
- * The MachineNetwork port between simulated hosts. Two machines have a connection while each lists the other. It
- * delivers once and in order until it breaks, which each end notices after a delay.
+ * The MachineNetwork port between simulated hosts. Two machines have a connection while each lists the
+ * other. It delivers once and in order until it breaks, which each end notices after a delay.
  */
 import type {
   Address,
@@ -37,7 +37,7 @@ interface Endpoint {
 interface Socket {
   readonly own: Endpoint;
   readonly other: Endpoint;
-  /** What the other end has sent, oldest first; `undefined` is the end of the stream. */
+  /** The parcels that the other end has sent, oldest first; `undefined` is the end of the stream. */
   readonly inbox: (Parcel | undefined)[];
   /** How many of them have come as far as this host. */
   arrived: number;
@@ -253,7 +253,7 @@ export class SimMachineLinks {
     this.#transmit(remote, undefined);
   }
 
-  /** What is under way in either direction is lost. */
+  /** Parcels under way in either direction are lost. */
   #break(socket: Socket): void {
     const { queue, random, faults } = this.#options;
     const { remote } = socket;

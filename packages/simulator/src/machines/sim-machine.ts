@@ -35,7 +35,7 @@ import type { SimMachineLinks } from './sim-machine-links.ts';
 
 const SERVER: Address = 'server';
 
-/** What all machines of a simulation share. */
+/** The surroundings that all machines of a simulation share. */
 export interface MachineWorld {
   readonly queue: EventQueue;
   readonly random: SimEnvironment['random'];

@@ -1,6 +1,6 @@
 /**
- * A cluster of simulated machines on one engine. Each host has a launcher, which starts a new machine when the
- * last one has ended.
+ * A cluster of simulated machines on one engine. Each host has a launcher, which starts a new machine
+ * when the last one has ended.
  */
 import { type Capsule, type Key } from '@stormglass/core';
 import {
@@ -41,7 +41,7 @@ export interface SimMachinesOptions extends Omit<
 /** One table for the records of all machines. */
 function sharedReferences(): MachineOptions['codecOf'] {
   const codec = referenceCodec<never>();
-  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- a reference leads back to the very value that was encoded
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- decoding returns the encoded value
   return <T>() => codec as unknown as ReturnType<typeof referenceCodec<T>>;
 }
 
@@ -100,7 +100,10 @@ export class SimMachines {
     return [...this.#machines.values()].filter(({ lifetime }) => lifetime.isAlive);
   }
 
-  /** Whether every host serves with all its workers, and they agree that they are the cluster and share it evenly. */
+  /**
+   * Whether every host serves with all its workers, and they agree that they are the cluster and share it
+   * evenly.
+   */
   get isWhole(): boolean {
     const { serving } = this;
     const stores = this.#world.scenario.storages;
@@ -258,7 +261,10 @@ export class SimMachines {
       record({ kind: 'stored', atUs: queue.nowUs, key, capsule });
   }
 
-  /** A generation begins when the first node saves its number: all commits of the one before are finished then. */
+  /**
+   * A generation begins when the first node saves its number: all commits of the one before are finished
+   * then.
+   */
   #noticeStart(batches: readonly Batch[]): void {
     const saved = batches.flatMap(({ entries }) => entries).find(({ key }) => key === START_KEY);
     const start = Number(String.fromCharCode(...(saved?.bytes ?? [])));

@@ -40,7 +40,7 @@ export type ClientGateway = Pick<
   'register' | 'get' | 'put' | 'delete' | 'write' | 'invoke' | 'invokeOnce'
 >;
 
-/** What clients need of a cluster, with or without machines. */
+/** The part of a cluster that clients need, with or without machines. */
 export interface ClientCluster extends Pick<SimCluster, 'leftovers' | 'probeCache'> {
   readonly crashWorker: (worker: string, restartAfterMs: number) => void;
   readonly crashStorage: (storage: string, restartAfterMs: number) => void;

@@ -96,7 +96,7 @@ const RUNS_OVER_MS = INVOCATION_TIMEOUT_MS_DEFAULT + 2 * RUN_SWEEP_MS;
 /** The polling interval while waiting for crashed machines to restart. */
 const RESTART_POLL_MS = 10;
 
-/** What a run records into, and what its cluster is built from. */
+/** The records of a run, and the parts that its cluster is built from. */
 export interface Recording {
   readonly queue: EventQueue;
   readonly log: SimEventLog;

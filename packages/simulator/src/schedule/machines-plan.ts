@@ -79,7 +79,10 @@ export type MachineFault = {
   readonly host: Host;
   /** Counted from the end of set-up. */
   readonly atMs: number;
-  /** The fault then waits until the host's server has got this many messages, so that it meets work under way. */
+  /**
+   * The fault then waits until the host's server has got this many messages, so that it meets work under
+   * way.
+   */
   readonly afterMessages?: number | undefined;
 } & (Crash | Drain | Join | Pause | Partition | EngineFault | WorkerCrash);
 
@@ -92,6 +95,9 @@ export interface MachinesPlan {
   readonly patienceMs?: number | undefined;
   /** The memory of a machine's storage nodes; defaults to the production limit. */
   readonly storageBytesMax?: number | undefined;
-  /** The key that the n-th worker of every machine reads when it starts, so that arguments can steer placement. */
+  /**
+   * The key that the n-th worker of every machine reads when it starts, so that arguments can steer
+   * placement.
+   */
   readonly homes?: readonly Key[] | undefined;
 }

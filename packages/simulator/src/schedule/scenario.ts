@@ -62,7 +62,10 @@ export interface InvokeStep {
   readonly continuesSession?: boolean | undefined;
   /** If set, the client retries unanswered requests under this key. */
   readonly idempotencyKey?: string | undefined;
-  /** With machines and an idempotency key: every try has the same id, as those of an accepted invocation have. */
+  /**
+   * With machines and an idempotency key: every try has the same id, as those of an accepted invocation
+   * have.
+   */
   readonly isAccepted?: boolean | undefined;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Draws a scenario for several machines: the programs and settings of a single server's scenario, in bursts that
- * are spread over the time in which machines fail and are replaced.
+ * Draws a scenario for several machines: the programs and settings of a single server's scenario, in
+ * bursts that are spread over the time in which machines fail and are replaced.
  */
 import type { ConsistencyLevel, Key } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';

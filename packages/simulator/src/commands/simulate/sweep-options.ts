@@ -34,8 +34,8 @@ const USAGE = `Usage: npm run simulate -- [options]
   --seed 1            the first seed
   --schedules 200     how many, one a seed
   --level L           may be repeated; default all: ${consistencyLevels.join(', ')}
-  --machines N        every schedule has N machines on an engine (1 to ${MACHINES_MAX - 2}), or with 0 a single server;
-                      default: every eighth seed has two to four
+  --machines N        every schedule has N machines on an engine (1 to ${MACHINES_MAX - 2}),
+                      or with 0 a single server; default: every eighth seed has two to four
   --threads N         default one a core
   --twice             run each seed twice and compare the histories
   --strict            parse each message of each schedule with its schema; otherwise of every 64th
