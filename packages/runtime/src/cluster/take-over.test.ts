@@ -194,7 +194,8 @@ describe('refusals', () => {
     const late = { request, from, term: term - 1, versions: [], failure };
     a.link!.listener.onMessage('m3', 'client/m1', { type: 'storage.write-result', ...late });
     a.loses = () => false;
-    expect(outcomeOf(await stage.result(written))).toBe('ok');
+    // After a refusal the gateway would find the record, and replay it.
+    expect(await stage.result(written)).toMatchObject({ value: { isReplayed: false } });
   });
 });
 
