@@ -42,7 +42,12 @@ interface Round {
 
 const sumOf = (values: readonly number[]): number => values.reduce((sum, one) => sum + one, 0);
 const familyOf = (pid: number): number[] => [pid, ...descendantsOf(pid)];
-const cpuUsOf = (pids: readonly number[]): number => sumOf(pids.map(cpuNs)) / 1_000;
+
+/** Returns a function that gives the CPU time since this call. A process that ends meanwhile counts as none. */
+function watchCpuUs(pids: readonly number[]): () => number {
+  const before = new Map(pids.map((pid) => [pid, cpuNs(pid)]));
+  return () => sumOf([...before].map(([pid, ns]) => Math.max(0, cpuNs(pid) - ns))) / 1_000;
+}
 
 /** The save statements of these machines so far, and the records that they have loaded. */
 async function engineRequestsOf({ servers }: Setup): Promise<number> {
@@ -67,7 +72,7 @@ async function measureRound(
     familyOf(enginePid),
   ];
   const requestsBefore = await engineRequestsOf(setup);
-  const [ownBefore, engineBefore] = [cpuUsOf(own), cpuUsOf(engine)];
+  const [ownUs, engineUs] = [watchCpuUs(own), watchCpuUs(engine)];
   const runs = await Promise.all(
     servers.map(({ url }, at) =>
       drive(url, request, { clients: Math.floor((CLIENTS + at) / servers.length), seconds }),
@@ -76,8 +81,8 @@ async function measureRound(
   const count = sumOf(runs.map((run) => run.calls));
   return {
     callUs: 1e6 / sumOf(runs.map((run) => run.calls / run.seconds)),
-    cpuUs: (cpuUsOf(own) - ownBefore) / count,
-    engineCpuUs: (cpuUsOf(engine) - engineBefore) / count,
+    cpuUs: ownUs() / count,
+    engineCpuUs: engineUs() / count,
     engineRequests: ((await engineRequestsOf(setup)) - requestsBefore) / count,
   };
 }
