@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { must } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { allDefects } from '../defects/all-defects.ts';
+import { withOldBatches } from '../defects/machine-defects.ts';
 import { violationsOf } from '../run/run-schedule.ts';
 import { parseScheduleText } from '../schedule/schedule-text.ts';
 import { workloadFunctions } from '../workload/workload.ts';
@@ -44,7 +45,14 @@ test.each(planted)('$name breaks a rule with the defect', async ({ name, schedul
   const broken: string[] = [];
   for (const seed of seedsFrom(schedule.seed)) {
     const violations = await violationsOf({ ...schedule, seed }, { plant: defect.plant });
-    if (violations.length > 0) broken.push(seed);
+    if (violations.length === 0) continue;
+    broken.push(seed);
+    break;
   }
   expect(broken).not.toEqual([]);
+});
+
+test("an earlier term's batch beside the next one's does no harm with the right engine", async () => {
+  const { schedule } = planted.find(({ name }) => name === 'batch-by-store')!;
+  expect(await violationsOf(schedule, { plant: () => ({ machine: withOldBatches }) })).toEqual([]);
 });

@@ -1,0 +1,291 @@
+// Three machines under load, while one of them or the engine fails. Clients change machine with every call.
+import {
+  type ConsistencyLevel,
+  consistencyLevels,
+  must,
+  valueOf,
+  versionOf,
+} from '@stormglass/core';
+import { describe, expect, inject, test } from 'vitest';
+import { violationsIn } from '../checks/check-workload.ts';
+import { type MachinesHandle, type MachinesOptions, runMachines } from '../run/run-machines.ts';
+import { definitionOf } from '../schedule/definitions.ts';
+import { hostsOf, type MachineFault } from '../schedule/machines-plan.ts';
+import { CALM_SCENARIO, type ClientStep, type Scenario } from '../schedule/scenario.ts';
+import { COUNTER, perform } from '../workload/drawn-plan.ts';
+import { CROWD_DAG } from '../workload/workload.ts';
+
+const HOSTS = hostsOf(3);
+const PAUSE_MS = 1_000;
+const WAIT_MS_MAX = 7_000;
+
+const calling = (invocation: string, level: ConsistencyLevel, plan: readonly unknown[]) =>
+  ({
+    do: 'invoke',
+    invocation,
+    dag: CROWD_DAG.name,
+    arguments: new Map([['n1', new Map([['plan', { value: plan }]])]]),
+    level,
+    continuesSession: true,
+    idempotencyKey: invocation,
+  }) satisfies ClientStep;
+
+/** Two clients, whose calls each add 1 and write two more keys. */
+const loadOf = (calls: number, level: ConsistencyLevel = 'causal', isAccepted = false) =>
+  ['a', 'b'].map((own) =>
+    Array.from({ length: calls }, (_, index): readonly ClientStep[] => {
+      const name = `${own}${index}`;
+      const plan = [
+        { get: 'c' },
+        { add: COUNTER },
+        { put: own, value: name },
+        { put: 'c', value: `${name}c` },
+      ];
+      return [
+        { ...calling(name, level, plan), isAccepted },
+        { do: 'wait', durationMs: PAUSE_MS },
+      ];
+    }).flat(),
+  );
+
+const scenarioOf = (
+  clients: Scenario['clients'],
+  faults: readonly MachineFault[] = [],
+): Scenario => ({
+  ...CALM_SCENARIO,
+  storages: ['s1', 's2', 's3', 's4', 's5', 's6'],
+  functions: [perform],
+  dags: [CROWD_DAG],
+  clients,
+  machines: { count: HOSTS.length, leaseMs: 4_000, faults },
+});
+
+/** Plays the scenario, which must break no rule. */
+async function play(scenario: Scenario, options: MachinesOptions = {}) {
+  const { history, faults } = await runMachines('1', scenario, {
+    isStrict: false,
+    keepsEvents: false,
+    ...options,
+  });
+  expect(violationsIn(history, scenario)).toEqual([]);
+  const answers = history.filter((entry) => entry.kind === 'answer');
+  // A client calls again one pause after its last answer.
+  const waitsMs = ['a', 'b'].flatMap((own) => {
+    const times = answers
+      .filter((one) => one.invocation.startsWith(own))
+      .map(({ atUs }) => atUs / 1000);
+    return times.slice(1).map((atMs, index) => atMs - times[index]! - PAUSE_MS);
+  });
+  const counter = history.findLast((entry) => entry.kind === 'stored' && entry.key === COUNTER);
+  return {
+    history,
+    faults: Object.fromEntries(faults),
+    failures: answers.flatMap(({ failure }) => failure ?? []),
+    waitMsMax: Math.max(...waitsMs),
+    counter: counter?.kind === 'stored' ? counter.capsule : undefined,
+  };
+}
+
+const crashOf = (host: string, atMs: number): MachineFault => ({
+  id: `crash of ${host}`,
+  kind: 'crash',
+  host,
+  atMs,
+  afterMessages: 12,
+  isSilent: false,
+  restartAfterMs: 1_000,
+});
+const crashesInTurn = HOSTS.map((host, index) => crashOf(host, 990 + index * 8_000));
+
+describe('a machine dies', () => {
+  const levels = inject('suite') === 'long' ? consistencyLevels : (['causal-cut'] as const);
+
+  test.each(levels)('C1, C6: each in turn, and sessions at %s go on within 7 s', async (level) => {
+    const played = await play(scenarioOf(loadOf(16, level), crashesInTurn));
+    expect(played.faults).toMatchObject({ 'machine crash': 3 });
+    expect([played.failures, valueOf(played.counter!)]).toEqual([[], '32']);
+    expect(played.waitMsMax).toBeGreaterThan(3_000);
+    expect(played.waitMsMax).toBeLessThan(WAIT_MS_MAX);
+  });
+
+  test('C7: an accepted invocation that runs on several machines takes effect once', async () => {
+    const scenario = scenarioOf(loadOf(8, 'causal', true), crashesInTurn.slice(0, 1));
+    const played = await play({ ...scenario, machines: { ...scenario.machines!, patienceMs: 1 } });
+    expect(played.history.filter(({ kind }) => kind === 'attempt').length).toBeGreaterThan(20);
+    expect([played.failures, valueOf(played.counter!)]).toEqual([[], '16']);
+  });
+
+  test('C2: one that stood still for 10 s answers nothing old, and ends', async () => {
+    const keys = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'];
+    const answered: unknown[] = [];
+    const steerMachines = async ({ machines, queue }: MachinesHandle): Promise<void> => {
+      const [stopped, other] = machines.serving.map(
+        ({ serving }) => must(serving, 'It serves').client,
+      );
+      for (const key of keys) await stopped!.put(key, '"old"');
+      machines.pause('h1', 10_000);
+      for (const key of keys) await other!.put(key, '"new"');
+      for (const key of keys)
+        void stopped!.get(key).then((found) => answered.push(found && valueOf(found)));
+      await queue.wait(10_000);
+    };
+    const played = await play(scenarioOf([]), { steerMachines });
+    expect(answered).not.toContain('"old"');
+    expect(played.faults).toMatchObject({ 'machine ended': 1 });
+  });
+});
+
+describe('the engine and the links', () => {
+  const outage = { kind: 'engine', manner: 'outage', hitsAll: true, share: 1, lateMs: 0 } as const;
+
+  test('C9: a failover of 25 s ends no machine and loses nothing', async () => {
+    const fault = {
+      ...outage,
+      id: 'failover',
+      host: 'h1',
+      atMs: 990,
+      afterMessages: 12,
+      durationMs: 25_000,
+    };
+    const played = await play(scenarioOf(loadOf(5), [fault]));
+    expect(played.waitMsMax).toBeGreaterThan(20_000);
+    expect([played.failures, valueOf(played.counter!)]).toEqual([[], '10']);
+    expect(played.faults).not.toHaveProperty('machine ended');
+  });
+
+  test('C10: of two machines without a link, one leaves within 15 s', async () => {
+    const steerMachines = async ({ machines, queue }: MachinesHandle): Promise<void> => {
+      machines.links.partition('cut', 'cut', 'h1', ['h2']);
+      await queue.wait(15_000);
+      expect(machines.ends.map(({ reason }) => reason)).toEqual(['cut-off']);
+      machines.links.heal('cut');
+    };
+    const played = await play(scenarioOf(loadOf(4)), { steerMachines });
+    expect([played.failures, valueOf(played.counter!)]).toEqual([[], '8']);
+  });
+});
+
+describe('planned changes', () => {
+  test('C11: all are replaced 20 times without an error, and a hot clock stops growing', async () => {
+    const clockSizes: number[] = [];
+    let calls = 0;
+    const steerMachines = async ({ machines, queue }: MachinesHandle): Promise<void> => {
+      const add = async ({ serving }: (typeof machines.serving)[number]): Promise<void> => {
+        calls += 1;
+        const { failure } = await serving!.client.invoke({
+          invocation: `add${calls}`,
+          target: { dag: CROWD_DAG.name },
+          arguments: new Map([['n1', new Map([['plan', { value: '[{"add":"hot"}]' }]])]]),
+          consistency: 'causal',
+          trace: false,
+        });
+        expect(failure).toBeUndefined();
+      };
+      for (const host of Array.from({ length: 20 }, () => HOSTS).flat()) {
+        machines.drain(host, 0);
+        const startUs = queue.nowUs;
+        await Promise.all(machines.serving.map(add));
+        expect(queue.nowUs - startUs).toBeLessThan(1_000_000);
+        await machines.whenWhole();
+        clockSizes.push(versionOf((await machines.stored()).get('hot')).size);
+      }
+      expect(valueOf((await machines.stored()).get('hot')!)).toBe(`${calls}`);
+    };
+    const played = await play(scenarioOf([]), { steerMachines });
+    expect(played.faults).toMatchObject({ 'machine drain': 60 });
+    expect(played.faults).not.toHaveProperty('machine ended');
+    expect(clockSizes.at(-1)).toBe(clockSizes[30]);
+  });
+
+  test('C8: after the answer to a change, every machine has it, also while one dies', async () => {
+    const steerMachines = async ({ machines, clients }: MachinesHandle): Promise<void> => {
+      const definition = { ...definitionOf(perform), name: 'changed' };
+      for (const source of ['first', 'second', undefined, 'again']) {
+        const controller = machines.holderOf('controller');
+        if (source === 'second')
+          machines.crash(machines.serving.find((one) => one !== controller)!.host, 0);
+        if (source === 'again') machines.crash(controller!.host, 0);
+        const { client } = await clients.connect();
+        const { failure } = await client.register(
+          source === undefined
+            ? { type: 'delete-function', name: definition.name }
+            : { type: 'put-function', definition: { ...definition, source } },
+        );
+        expect(failure).toBeUndefined();
+        for (const { serving } of machines.serving) {
+          const found = serving!.client.registry.functions().find(({ name }) => name === 'changed');
+          expect(found?.source).toBe(source);
+        }
+        await machines.whenWhole();
+      }
+    };
+    expect((await play(scenarioOf([]), { steerMachines })).faults).toMatchObject({
+      'machine crash': 2,
+    });
+  });
+});
+
+describe('a commit is interrupted after its keys were promised', () => {
+  /** Writes six absent keys as counters. `victim` names the node whose machine dies before the first merge. */
+  async function interrupt(
+    victim: (coordinator: string, participant: string) => string,
+    moment: string,
+  ) {
+    const keys = ['k1', 'k2', 'k3', 'k4', 'k5', 'k6'];
+    const outcomes: (string | undefined)[] = [];
+    let onMessage: MachinesOptions['onDelivery'];
+    const steerMachines = async ({ machines, queue }: MachinesHandle): Promise<void> => {
+      const { ring } = machines.serving[0]!.serving!;
+      const coordinator = ring.ownerOf('user', 'k1');
+      const first = machines.holderOf(coordinator)!;
+      const key = keys.find((one) => machines.holderOf(ring.ownerOf('user', one)) !== first)!;
+      const dying = machines.holderOf(victim(coordinator, ring.ownerOf('user', key)))!;
+      const crashed = Promise.withResolvers<void>();
+      onMessage = (to, message) => {
+        const isDue = message.type === moment && 'from' in message;
+        if (!isDue || ![to, message.from].includes(`storage/${ring.ownerOf('user', key)}`)) return;
+        machines.crash(dying.host, 0);
+        crashed.resolve();
+      };
+      void first.serving!.client.invoke({
+        invocation: 'counters',
+        target: { dag: CROWD_DAG.name },
+        arguments: new Map([
+          ['n1', new Map([['plan', { value: JSON.stringify(keys.map((add) => ({ add }))) }]])],
+        ]),
+        trace: false,
+      });
+      await crashed.promise;
+      onMessage = undefined;
+      const startUs = queue.nowUs;
+      const { client } = machines.serving.findLast((one) => one !== first)!.serving!;
+      const put = async () =>
+        client.write({ key, value: '"text"', precondition: { ifNoneMatch: '*' } });
+      let written = await (dying === first ? put() : client.put(key, '"text"'));
+      while (dying === first && !written.ok && queue.nowUs - startUs < WAIT_MS_MAX * 1000) {
+        await queue.wait(200);
+        written = await put();
+      }
+      expect(queue.nowUs - startUs).toBeLessThan(WAIT_MS_MAX * 1000);
+      outcomes.push(written.ok ? undefined : written.failure.type);
+      await machines.whenWhole();
+      await queue.wait(1_000);
+      outcomes.push(...Array.from((await machines.stored()).values(), (capsule) => capsule.kind));
+    };
+    const onDelivery: MachinesOptions['onDelivery'] = (to, message) => onMessage?.(to, message);
+    await runMachines('1', scenarioOf([]), { steerMachines, onDelivery, recordsRest: false });
+    return outcomes;
+  }
+
+  test('C3: the next holder of a participant refuses another kind, and the commit is whole', async () => {
+    const outcomes = await interrupt((_, participant) => participant, 'storage.merge');
+    expect(outcomes).toEqual(['lattice-mismatch', ...Array.from({ length: 6 }, () => 'counter')]);
+  });
+
+  test('C4: if the coordinator dies with its scheduler, a key takes any kind within 7 s', async () => {
+    expect(await interrupt((coordinator) => coordinator, 'storage.write-result')).toEqual([
+      undefined,
+      'register',
+    ]);
+  });
+});
