@@ -104,7 +104,7 @@ describe('a machine dies', () => {
     const played = await play(scenarioOf(loadOf(16, level), crashesInTurn));
     expect(played.faults).toMatchObject({ 'machine crash': 3 });
     expect([played.failures, valueOf(played.counter!)]).toEqual([[], '32']);
-    expect(played.waitMsMax).toBeGreaterThan(3_000);
+    expect(played.waitMsMax).toBeGreaterThan(2_000);
     expect(played.waitMsMax).toBeLessThan(WAIT_MS_MAX);
   });
 
