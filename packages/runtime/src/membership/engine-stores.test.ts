@@ -1,5 +1,5 @@
 // The client's rules, against an engine whose statements the test answers one by one.
-import { describe, expect, test } from 'vitest';
+import { assert, describe, expect, test } from 'vitest';
 import { type MemoryEngine, memoryEngine } from '../memory/memory-engine.ts';
 import { type Engine, EngineFailure, type EngineOutcome } from '../ports/engine.ts';
 import { type Store, StoreRefusal } from '../ports/store.ts';
@@ -82,7 +82,7 @@ class Stage {
   async next(kind: string, ...names: string[]): Promise<Statement> {
     await settled();
     const statement = this.statements.shift();
-    expect(statement).toMatchObject({ kind, names });
+    assert.deepEqual([statement?.kind, statement?.names], [kind, names]);
     return statement!;
   }
 
@@ -151,6 +151,7 @@ describe('saves', () => {
     await stage.answer('save', 's1#1');
     await stage.next('save', 's2#1');
     await stage.next('save', 's1#2');
+    expect(stage.statements).toEqual([]);
   });
 
   test('[ENG1] a removal goes with the next statement, or alone after a moment', async () => {

@@ -262,7 +262,8 @@ describe('a commit is interrupted after its keys were promised', () => {
       const put = async () =>
         client.write({ key, value: '"text"', precondition: { ifNoneMatch: '*' } });
       let written = await (dying === first ? put() : client.put(key, '"text"'));
-      while (dying === first && !written.ok && queue.nowUs - startUs < WAIT_MS_MAX * 1000) {
+      const untilUs = dying === first ? startUs + WAIT_MS_MAX * 1000 : 0;
+      while (!written.ok && queue.nowUs < untilUs) {
         await queue.wait(200);
         written = await put();
       }

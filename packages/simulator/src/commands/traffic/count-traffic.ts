@@ -21,7 +21,7 @@ export interface TrafficOptions {
   readonly callsPerCaller: number;
 }
 
-/** What happened in a window of two seconds, all calls included. */
+/** The counts of a window of at least two seconds that includes all calls. */
 export interface Traffic {
   readonly calls: number;
   readonly seconds: number;
@@ -50,7 +50,10 @@ const scenarioOf = (count: number): Scenario => ({
   machines: { count, leaseMs: 4_000, faults: [] },
 });
 
-/** Each caller stays with one machine and has keys of its own. It calls again as soon as it has its answer. */
+/**
+ * Each caller stays with one machine and has keys of its own. It calls again as soon as it has its
+ * answer.
+ */
 async function callAll({ machines }: MachinesHandle, options: TrafficOptions, round: string) {
   const { load, callersPerMachine, callsPerCaller } = options;
   const callers = machines.serving.flatMap(({ serving }, machine) =>
