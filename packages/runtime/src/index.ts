@@ -56,7 +56,7 @@ export {
   storageIdsOf,
 } from './membership/cluster-state.ts';
 export type { MachineEnd } from './membership/machine-end.ts';
-export { type EngineMeter, EngineStores } from './membership/engine-stores.ts';
+export type { EngineMeter } from './membership/engine-stores.ts';
 export { diskCodecs, type DiskCodecs } from './memory/disk-codecs.ts';
 export { type MemoryEngine, memoryEngine } from './memory/memory-engine.ts';
 export { memoryStore } from './memory/memory-store.ts';
@@ -78,9 +78,7 @@ export {
   type Batch,
   CONTROLLER,
   type Engine,
-  type EngineChange,
   EngineFailure,
-  type EngineRange,
   type EngineView,
   type StoreName,
   type StorePosition,
