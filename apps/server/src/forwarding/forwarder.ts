@@ -22,6 +22,8 @@ const NOT_PASSED_ON = new Set([
   'expect',
   'http2-settings',
   'keep-alive',
+  // Trailers are dropped, and Node throws if one is announced for a body without chunks.
+  'trailer',
   'upgrade',
   MACHINE_HEADER,
 ]);
@@ -98,6 +100,11 @@ export class Forwarder {
   ): Promise<boolean> {
     const tunnel = await this.#peers.openTunnel(to).catch(() => undefined);
     if (tunnel === undefined) return false;
+    // `pipeline` would throw.
+    if (socket.destroyed || tunnel.destroyed) {
+      tunnel.destroy();
+      return socket.destroyed;
+    }
     tunnel.write(Buffer.concat([headOf(request), head]));
     pipeline(socket, tunnel, socket, () => {
       socket.destroy();

@@ -3,11 +3,14 @@
  */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
+import { connect } from 'node:net';
+import { PassThrough } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { MachineLinks } from '@stormglass/node';
 import { pino } from 'pino';
 import { expect, onTestFinished, test } from 'vitest';
 import { WebSocketServer } from 'ws';
+import { Forwarder } from './forwarder.ts';
 import { RequestRouter } from './request-router.ts';
 
 const HOST = '127.0.0.1';
@@ -90,6 +93,21 @@ test('a machine answers what it can, and passes the rest to the controller', asy
     `controller of m1: ${'é'.repeat(200_000)}`,
   ]);
   expect((await fetch(`${m2.url}/api/v1/dags`)).headers.get('stormglass-machine')).toBe('m2');
+});
+
+test('a request that announces a trailer and cannot have one is passed on', async () => {
+  const [, m2] = await startCluster();
+  const socket = connect(m2.server.address().port, HOST);
+  socket.write('GET /api/v1/dags HTTP/1.1\r\nhost: a\r\nconnection: close\r\ntrailer: sum\r\n\r\n');
+  expect(await text(socket)).toContain('controller of m1');
+});
+
+test('the tunnel for a WebSocket is closed if its client has gone while it was opened', async () => {
+  const [socket, tunnel] = [new PassThrough(), new PassThrough()];
+  const forwarder = new Forwarder({ openTunnel: () => Promise.resolve(tunnel) });
+  const forwarded = forwarder.forwardUpgrade('m1', { rawHeaders: [] }, socket, Buffer.alloc(0));
+  socket.destroy();
+  expect([await forwarded, tunnel.destroyed]).toEqual([true, true]);
 });
 
 test('a WebSocket reaches the controller through another machine', async () => {
