@@ -16,7 +16,7 @@ import type { MachinePeer } from '../ports/machine-network.ts';
 import { PROTOCOL_VERSION } from '../protocol/protocol-version.ts';
 
 /** Raise it with any change that an earlier release would misread, or lose when it writes the state. */
-export const STATE_VERSION = 1;
+const STATE_VERSION = 1;
 
 const member = z.object({
   id: z.string(),
