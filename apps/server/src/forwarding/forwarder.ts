@@ -78,6 +78,12 @@ export class Forwarder {
       else request.pipe(sent);
     });
     sent.once('response', (answer) => {
+      answer.once('end', () => {
+        if (sent.writableEnded) return;
+        // Node sends no more of a body once it has the answer, and a client may read only when all is sent.
+        request.unpipe(sent).resume();
+        sent.destroy();
+      });
       if (response.headersSent) answer.destroy();
       else passBack(answer, response);
       resolve('over');

@@ -102,6 +102,17 @@ test('a request that announces a trailer and cannot have one is passed on', asyn
   expect(await text(socket)).toContain('controller of m1');
 });
 
+test('a client can finish sending a body that the controller has refused unread', async () => {
+  const [m1, m2] = await startCluster();
+  m1.router.useControllerApp((_request, response) => void response.writeHead(413).end());
+  const socket = connect(m2.server.address().port, HOST);
+  const body = Buffer.alloc(32 * 1024 * 1024);
+  socket.write(`PUT /api/v1/dags/d HTTP/1.1\r\nhost: a\r\ncontent-length: ${body.length}\r\n\r\n`);
+  socket.write(body);
+  socket.write('GET /api/v1/keys/k HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\r\n');
+  expect(await text(socket)).toMatch(/^HTTP\/1.1 413 .*app of m2$/su);
+});
+
 test('the tunnel for a WebSocket is closed if its client has gone while it was opened', async () => {
   const [socket, tunnel] = [new PassThrough(), new PassThrough()];
   const forwarder = new Forwarder({ openTunnel: () => Promise.resolve(tunnel) });
