@@ -39,20 +39,21 @@ async function startMachine(id, cluster) {
       isStopping: () => false,
     },
   });
-  const app = (name) => async (request, response) => {
+  const serve = async (name, request, response) => {
     const body = await text(request).catch(() => '');
     const answer = () => response.end(`${name} of ${id}${body && `: ${body}`}`);
     if (request.headers['x-hold'] === id) state.held.push(answer);
     else answer();
   };
+  const app = (name) => (request, response) => void serve(name, request, response);
   router.useMachineApp({ route: app('app'), isForMachine: ({ url }) => url === '/api/v1/keys/k' });
   server.on('request', router.route).on('upgrade', router.upgrade);
   server.on('request', () => (state.received += 1));
   await once(server.listen(0, HOST), 'listening');
-  const kill = async () => {
+  const kill = () => {
     server.close().closeAllConnections();
     router.close();
-    await links.close();
+    links.close();
   };
   onTestFinished(kill);
   const url = `http://${HOST}:${server.address().port}`;
@@ -124,13 +125,13 @@ test('the tunnel for a WebSocket is closed if its client has gone while it was o
 test('a WebSocket reaches the controller through another machine', async () => {
   const [m1, m2] = await startCluster();
   new WebSocketServer({ server: m1.server }).on('connection', (socket) =>
-    socket.on('message', (data) => socket.send(`m1 got ${String(data)}`)),
+    socket.on('message', (data) => socket.send(`m1 got ${(data as Buffer).toString()}`)),
   );
   const socket = new WebSocket(`${m2.url}/api/v1/events`);
   await once(socket, 'open');
   socket.send('ping');
   expect((await once(socket, 'message'))[0].data).toBe('m1 got ping');
-  await m1.kill();
+  m1.kill();
   await once(socket, 'close');
 });
 
@@ -140,7 +141,7 @@ test('when the controller dies, a read and a new change go to the next, and a ch
   const read = m2.ask('/api/v1/dags', { headers });
   const change = fetch(`${m2.url}/api/v1/dags/d`, { method: 'PUT', body: 'old', headers });
   await expect.poll(() => m1.state.held.length).toBe(2);
-  await m1.kill();
+  m1.kill();
   const refused = await change;
   expect([refused.status, refused.headers.get('retry-after')]).toEqual([503, '1']);
   expect((await refused.json()).detail).toContain('may have taken effect');
@@ -177,7 +178,7 @@ test('a controller that closes finishes what it has, and gets nothing new', asyn
 test('without a lease only files and reports are answered, and the rest waits', async () => {
   const [m1] = await startCluster();
   m1.state.hasLease = false;
-  const answered = [];
+  const answered: string[] = [];
   const asked = ['/api/v1/keys/k', '/api/v1/dags'].map((path) =>
     m1.ask(path).then((answer) => answered.push(answer)),
   );
