@@ -6,6 +6,7 @@ import { type AddressInfo, createServer } from 'node:net';
 import { expect, test } from '@playwright/test';
 import { reportWait, shareCluster } from '../cluster-fixture.ts';
 import { CountingLoad } from '../cluster/counting-load.ts';
+import { RoamingClient } from '../cluster/roaming-client.ts';
 import { ServerProcess } from '../server-process.ts';
 
 const REPLACEMENTS = 20;
@@ -15,23 +16,34 @@ const shared = shareCluster();
 test("C11: machines are replaced one by one without an error, and a hot counter's clock stops growing @long", async () => {
   test.slow();
   const { cluster } = shared();
-  const client = cluster.roaming();
+  // Like a load balancer, the client heeds /readyz: TCP resets a connection that is made just as a port closes.
+  const ready = new Set(cluster.machines.map(({ url }) => url));
+  const client = new RoamingClient(() => [...ready]);
   const load = await CountingLoad.start(client);
   const writers: number[] = [];
-  let longestWaitMs = 0;
   for (let count = 0; count < REPLACEMENTS; count += 1) {
     const machine = cluster.machine(count);
-    // This client also calls a machine that is still starting, which a load balancer would not.
-    client.longestWaitMs = 0;
-    await machine.stop();
-    longestWaitMs = Math.max(longestWaitMs, client.longestWaitMs);
+    const stopped = machine.stop();
+    const isReady = () =>
+      cluster
+        .api(count)
+        .http.get('/readyz')
+        .then(
+          ({ status }) => status === 200,
+          () => false,
+        );
+    await expect.poll(isReady, { intervals: [25] }).toBe(false);
+    ready.delete(machine.url);
+    await stopped;
     expect(machine.exitCode).toBe(0);
     await cluster.startAll();
+    ready.add(machine.url);
     await load.progress();
+    expect(client.errors).toEqual([]);
     writers.push(Object.keys((await cluster.api().key(load.counters[0]!)).version).length);
   }
   await load.finish();
-  reportWait('longest wait while a machine stops', longestWaitMs);
+  reportWait('longest wait', client.longestWaitMs);
   expect(client.errors).toEqual([]);
   // With new writer ids for each process the second half would add at least one entry for each.
   expect(writers.at(-1)! - writers[REPLACEMENTS / 2 - 1]!, String(writers)).toBeLessThan(

@@ -17,6 +17,8 @@ import { appSettingsOf, type ServeOptions, type Service } from './serve.ts';
 const FINISH_MS_MAX = 25_000;
 /** A machine that stops takes new connections for at least this long, for its load balancer to notice. */
 const NOTICE_MS = 1_000;
+/** How long open connections may still begin a request after that. */
+const LINGER_MS = 300;
 
 export async function serveMachine(
   server: Server,
@@ -61,7 +63,10 @@ export async function serveMachine(
     const timeUp = delay(FINISH_MS_MAX);
     await Promise.race([Promise.all([drain(), delay(NOTICE_MS)]), timeUp]);
     // The HTTP server's own `close` would reset connections on which a client is about to send.
-    TcpServer.prototype.close.call(server);
+    const unconnected = new Promise(
+      (resolve) => void TcpServer.prototype.close.call(server, resolve),
+    );
+    await Promise.race([unconnected, delay(LINGER_MS)]);
     await router.ofClients.whenOver(deadlineMs);
     // Runs that the controller's requests wait for keep coming until it closes.
     await until(() => client.unansweredInvocations <= router.atController.changes, deadlineMs);
