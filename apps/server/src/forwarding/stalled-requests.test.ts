@@ -1,6 +1,8 @@
 import { once } from 'node:events';
 import Fastify from 'fastify';
 import { expect, onTestFinished, test } from 'vitest';
+import { privateJson, sendAnswer } from '../http/answer.ts';
+import { BodyCodec } from '../http/body-codec.ts';
 import { StalledRequests } from './stalled-requests.ts';
 
 test('a request under way gets 503 once the lease is gone, and its late answer harms nothing', async () => {
@@ -8,8 +10,14 @@ test('a request under way gets 503 once the lease is gone, and its late answer h
   let looks = 0;
   const stalled = new StalledRequests(() => (looks += 1) > 0 && hasLease, 60);
   const work = Promise.withResolvers<string>();
-  const app = Fastify();
-  app.get('/', () => work.promise);
+  const warnings: string[] = [];
+  const stream = { write: (line: string) => warnings.push(line) };
+  const app = Fastify({ logger: { level: 'warn', stream } });
+  app.get('/', (request, reply) => {
+    void work.promise.then((text) =>
+      sendAnswer(request, reply, privateJson(200, text), new BodyCodec()),
+    );
+  });
   app.server.on('request', (_request, response) => stalled.watch(response));
   const url = await app.listen({ host: '127.0.0.1', port: 0 });
   onTestFinished(async () => {
@@ -28,5 +36,6 @@ test('a request under way gets 503 once the lease is gone, and its late answer h
   expect(status).toBe(503);
   hasLease = true;
   work.resolve('done');
-  expect(await (await fetch(url)).text()).toBe('done');
+  expect(await (await fetch(url)).json()).toBe('done');
+  expect(warnings).toEqual([]);
 });

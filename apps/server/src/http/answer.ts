@@ -174,6 +174,11 @@ export function sendAnswer(
   answer: HttpAnswer,
   codec: BodyCodec,
 ): void | Promise<void> {
+  // A request that outlasted an outage of the engine has had its 503.
+  if (reply.sent) {
+    if (answer.kind === 'bytes') answer.stream.destroy();
+    return undefined;
+  }
   switch (answer.kind) {
     case 'problem':
       sendProblem(reply, answer.problem);
