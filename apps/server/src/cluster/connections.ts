@@ -63,7 +63,8 @@ export async function connectMachine(
     },
     close: async () => {
       clearInterval(watching);
-      await Promise.all([links.close(), engine.close()]);
+      links.close();
+      await engine.close();
     },
   };
 }
