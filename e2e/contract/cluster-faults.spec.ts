@@ -110,6 +110,50 @@ test('C2: a machine that was paused past its lease answers nothing old, saves no
   for (const key of keys) expect((await elsewhere.key(key)).value).toBe('new');
 });
 
+test('C3, C4: a machine dies amid commits that race with puts of another kind; none is torn, and no key stays bound @long', async () => {
+  const { cluster } = shared();
+  const client = cluster.roaming();
+  const source = `export default async (keys, cloud) => {
+    for (const key of keys) await cloud.merge(key, cloud.lattice.counter(1))
+  }`;
+  await client.putFunction('countAll', source);
+  const groups: { keys: string[]; put: number }[] = [];
+  const victim = cluster.machines[1]!;
+  const race = async (lane: number) => {
+    for (let round = 0; cluster.running.includes(victim); round += 1) {
+      const keys = namesOf(`kinds/${lane}/${round}`, 4);
+      // The commit is not repeated, so it may die with its scheduler after the prepare.
+      const [, { status }] = await Promise.all([
+        cluster
+          .api(lane)
+          .http.invokeFunction('countAll', { keys })
+          .catch(() => undefined),
+        client.putKey(keys[3]!, 'text'),
+      ]);
+      groups.push({ keys, put: status });
+    }
+  };
+  const racing = Promise.all(Array.from({ length: 12 }, (_, lane) => race(lane)));
+  await expect.poll(() => groups.length, { timeout: 30_000 }).toBeGreaterThan(60);
+  await victim.killEverything();
+  await racing;
+  await cluster.whenSettled();
+
+  const valuesOf = (keys: string[]) =>
+    Promise.all(keys.map(async (key) => (await client.get<KeyDetail>(keyPath(key))).body.value));
+  const create = async (key: string) =>
+    (await client.send('PUT', keyPath(key), { value: 'text' }, { 'if-none-match': '*' })).status;
+  for (const { keys, put } of groups.slice(-60)) {
+    // A put may also be refused for the sake of a commit that then dies.
+    const whole = put === 200 ? /^,,,text$/u : /^(?:1,1,1,1|,,,)$/u;
+    await expect.poll(async () => (await valuesOf(keys)).join(), keys[0]).toMatch(whole);
+    const [first] = await valuesOf(keys);
+    const status = first === undefined ? 200 : 412;
+    expect(await Promise.all(keys.slice(0, 3).map(create))).toEqual([status, status, status]);
+  }
+  reportWait('longest wait', client.longestWaitMs);
+});
+
 test('C5: of two writes with one tag, through two machines, one succeeds @long', async () => {
   const { cluster } = shared();
   let longestWaitMs = 0;

@@ -3,6 +3,7 @@ import { type Result, valueOf } from '@stormglass/core';
 import { describe, expect, test } from 'vitest';
 import type { KeyWrite } from '../gateway/key-writer.ts';
 import { REQUEST_RETRY_MS } from '../limits.ts';
+import { EngineFailure } from '../ports/engine.ts';
 import type { RoleMessage } from '../protocol/role-message.ts';
 import type { RequestIdentity } from '../protocol/values/request-identity.ts';
 import { MachineStage, type StagedMachine } from '../testkit/machine-stage.ts';
@@ -196,6 +197,23 @@ describe('refusals', () => {
     a.loses = () => false;
     // After a refusal the gateway would find the record, and replay it.
     expect(await stage.result(written)).toMatchObject({ value: { isReplayed: false } });
+  });
+
+  test('[GATE5] a write that took effect is not called refused when its repetition finds the engine full', async () => {
+    const { stage, a, b, c, write, read } = await threeMachines();
+    const key = keyAt(b);
+    a.loses = (_to, { type }) => type === 'storage.write-result';
+    const written = a.ready.client.write({ key, value: '1' });
+    await stage.advance(100);
+    stage.engine = {
+      ...stage.engine,
+      save: () => Promise.reject(new EngineFailure('full', 'No space left on device')),
+    };
+    expect(outcomeOf(await write(c, { key: keyAt(c), value: '1' }))).toBe('storage-full');
+    b.kill();
+    a.loses = () => false;
+    expect(outcomeOf(await stage.result(written))).toBe('unavailable');
+    expect(await read(c, key)).toBe('1');
   });
 });
 

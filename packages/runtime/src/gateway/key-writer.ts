@@ -38,6 +38,7 @@ import {
 import type { IdempotencyLocks } from '../idempotency/idempotency-locks.ts';
 import type { Clock } from '../ports/clock.ts';
 import { failureOfRefusal } from '../ports/store.ts';
+import { failureOfRepeatedWrite } from '../messaging/repeated-write.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
 import type {
   IdempotentResult,
@@ -256,10 +257,11 @@ export class KeyWriter {
       }),
     );
     if (reply.failure === undefined) return succeed(reply.versions[0]?.[1] ?? versionOf(capsule));
-    const isUnknown = reply.isRepeated && write.precondition !== undefined;
-    return fail(
-      isUnknown && reply.failure.type === 'version-conflict' ? unknownOutcome(key) : reply.failure,
-    );
+    const { failure, isRepeated } = reply;
+    if (!isRepeated) return fail(failure);
+    if (write.precondition !== undefined && failure.type === 'version-conflict')
+      return fail(unknownOutcome(key));
+    return fail(this.#options.machine === undefined ? failure : failureOfRepeatedWrite(failure));
   }
 
   /** An earlier incarnation, or the same id in an earlier era, may have counted past this one's first dot. */

@@ -26,6 +26,7 @@ import {
   WRITES_PER_TURN_MAX,
 } from '../../limits.ts';
 import { RecentSet } from '../../messaging/recent-set.ts';
+import { failureOfRepeatedWrite } from '../../messaging/repeated-write.ts';
 import type { Requests } from '../../messaging/requests.ts';
 import type { Ownership } from '../../ports/ownership.ts';
 import type { Ports } from '../../ports/ports.ts';
@@ -369,13 +370,20 @@ export class Commits {
     // An idempotency record is looked up at the owner of its key, so that node has to coordinate.
     const key = commit.idempotentResult?.identity.key ?? commit.writes[0]?.[0];
     const to = storageAddress(ring.ownerOf('user', must(key, 'there is something to commit')));
-    const transmit = (): void =>
+    let mayHaveMoved = false;
+    const transmit = (tries: number): void => {
+      mayHaveMoved = tries > 1 && this.#options.ordinalBase > 0;
       ports.transport.send(
         to,
         follows.length === 0 ? commit : { ...commit, follows: this.#unanswered(follows) },
       );
+    };
     const onReply = (reply: StorageReply): void => {
-      if (reply.type === 'storage.write-result') then(reply);
+      if (reply.type !== 'storage.write-result') return;
+      const { failure } = reply;
+      then(
+        mayHaveMoved && failure ? { ...reply, failure: failureOfRepeatedWrite(failure) } : reply,
+      );
     };
     requests.start(commit.request, transmit, onReply, { to, retryMs: REQUEST_RETRY_MS });
   }

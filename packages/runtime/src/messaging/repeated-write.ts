@@ -1,0 +1,15 @@
+/**
+ * What the refusal of a repeated write proves in a cluster. The first try may have taken effect at a storage
+ * node that has moved since, and the next holder can find the engine full before it finds that out.
+ */
+import type { Failure } from '@stormglass/core';
+
+const UNKNOWN_OUTCOME: Failure = {
+  type: 'unavailable',
+  detail:
+    'Storage did not answer, and the engine is full now, so this write may or may not have taken effect. ' +
+    'Free some room; send an Idempotency-Key to learn the outcome of such a write.',
+};
+
+export const failureOfRepeatedWrite = (failure: Failure): Failure =>
+  failure.type === 'storage-full' ? UNKNOWN_OUTCOME : failure;
