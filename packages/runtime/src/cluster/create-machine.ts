@@ -184,10 +184,11 @@ class ClusterMachine implements Machine {
   #onBeat(sentMs: number): void {
     if (this.#view !== undefined && this.#state !== undefined) this.#renewView(this.#state);
     this.#lastFailure = undefined;
+    const wasSuspended = !this.#lease.isHeld();
     this.#lease.renew(sentMs);
     if (!this.#lease.isHeld()) return;
     this.#setCondition('engine-unreachable', undefined);
-    this.#roles?.resume();
+    this.#roles?.resume(wasSuspended);
   }
 
   #onFailure(failure: EngineFailure): void {

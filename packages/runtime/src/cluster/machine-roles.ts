@@ -123,9 +123,9 @@ export class MachineRoles {
   }
 
   /** Delivers what has waited for the lease. */
-  resume(): void {
+  resume(wasSuspended: boolean): void {
     this.#nodes.inbox.flush();
-    this.#calls?.resume();
+    this.#calls?.resume(wasSuspended);
   }
 
   onLink(machine: MachineId, isUp: boolean): void {

@@ -214,6 +214,29 @@ describe('failures', () => {
     expect(answered.toSorted()).toEqual(['get', 'invoke']);
   });
 
+  test.each([
+    [0, 'timeout'],
+    [5_000, 'unavailable'],
+    [20_000, 'unavailable'],
+  ])('[MEMBER13] a run whose 10 s pass with an outage of %i ms ends with %s', async (ms, type) => {
+    const stage = new MachineStage();
+    const only = await stage.start({ attemptTimeoutMs: 60_000 });
+    const { client } = only.ready;
+    const code = { language: 'javascript', source: '', javascript: '' } as const;
+    const limits = { timeoutMs: 60_000, memoryMb: 32 };
+    const definition = { name: 'f', version: 0, parameters: [], ...code, ...limits };
+    await stage.result(client.register({ type: 'put-function', definition }));
+    const worker = { worker: 'w1', executors: ['w1/e1'], status: 'joined' } as const;
+    only.send('scheduler', { type: 'scheduler.worker', ...worker });
+    const call = { target: { function: 'f' }, arguments: new Map(), trace: false };
+    const answer = client.invoke({ invocation: 'i1', timeoutMs: 10_000, ...call });
+    await stage.advance(100);
+    only.engineFault = 'unreachable';
+    await stage.advance(ms);
+    only.engineFault = undefined;
+    expect((await stage.result(answer)).failure?.type).toBe(type);
+  });
+
   test('[MEMBER6] a machine that was paused beyond its lease answers nothing old, and ends', async () => {
     const { stage, a, b } = await threeMachines();
     const key = keyAt(b);

@@ -81,6 +81,12 @@ const transientFailures: ReadonlySet<ProblemType> = new Set([
   'damaged-record',
 ]);
 
+/** Unlike `timeout` it is not recorded, so a retry with the same idempotency key runs again. */
+const TIMED_OUT_IN_OUTAGE: Failure = {
+  type: 'unavailable',
+  detail: "The run's time ran out while the engine could not be reached. Try again.",
+};
+
 export interface InvocationsOptions {
   readonly ports: Ports;
   readonly fleet: Fleet;
@@ -92,6 +98,8 @@ export interface InvocationsOptions {
   readonly strategies: ProtocolStrategies;
   readonly clusterStart: number | undefined;
   readonly ordinalBase: number;
+  /** Whether the machine has been without its lease at any time since then. Absent without an engine. */
+  readonly wasSuspendedSince?: ((sinceUs: number) => boolean) | undefined;
   /** Milliseconds without a sign of progress after which an attempt is given up. */
   readonly attemptTimeoutMs: number;
   readonly writesPerPartMax: number | undefined;
@@ -121,6 +129,7 @@ export class Invocations {
   readonly #watch: AttemptWatch;
   readonly #commits: Commits;
   readonly #answers: Answers;
+  readonly #wasSuspendedSince: InvocationsOptions['wasSuspendedSince'];
   readonly #registries: Registries;
   readonly #retired: RetiredVersions;
   readonly #turns = new SpaceTurns();
@@ -148,6 +157,7 @@ export class Invocations {
       hasEngine: options.ordinalBase > 0,
     });
     this.#registries = options.registries;
+    this.#wasSuspendedSince = options.wasSuspendedSince;
     this.#retired = new RetiredVersions(options);
     this.#commits = new Commits({
       ports,
@@ -537,9 +547,11 @@ export class Invocations {
       this.#repeat(invocation, failure.detail);
       return;
     }
-    this.#placer.shares.onOutcome(invocation, failure);
+    const isOutage = failure.type === 'timeout' && this.#wasSuspendedSince?.(invocation.startedUs);
+    const cause = isOutage === true ? TIMED_OUT_IN_OUTAGE : failure;
+    this.#placer.shares.onOutcome(invocation, cause);
     this.#stop(invocation, []);
-    this.#answerFailure(invocation, failure);
+    this.#answerFailure(invocation, cause);
   }
 
   /** With an idempotency key, a permanent failure becomes durable before the reply. */
