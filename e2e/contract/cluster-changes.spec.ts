@@ -16,7 +16,7 @@ const shared = shareCluster();
 test("C11: machines are replaced one by one without an error, and a hot counter's clock stops growing @long", async () => {
   test.slow();
   const { cluster } = shared();
-  // Like a load balancer, the client heeds /readyz: TCP resets a connection that is made just as a port closes.
+  // Like a load balancer, the client heeds /readyz: TCP resets a connection made just as a port closes.
   const ready = new Set(cluster.machines.map(({ url }) => url));
   const client = new RoamingClient(() => [...ready]);
   const load = await CountingLoad.start(client);

@@ -1,5 +1,5 @@
 /**
- * What the refusal of a repeated write proves in a cluster. The first try may have taken effect at a storage
+ * The meaning of a repeated write's refusal in a cluster. The first try may have taken effect at a storage
  * node that has moved since, and the next holder can find the engine full before it finds that out.
  */
 import type { Failure } from '@stormglass/core';
