@@ -43,7 +43,10 @@ interface Round {
 const sumOf = (values: readonly number[]): number => values.reduce((sum, one) => sum + one, 0);
 const familyOf = (pid: number): number[] => [pid, ...descendantsOf(pid)];
 
-/** Returns a function that gives the CPU time since this call. A process that ends meanwhile counts as none. */
+/**
+ * Returns a function that gives the CPU time since this call. A process that ends meanwhile counts as
+ * none.
+ */
 function watchCpuUs(pids: readonly number[]): () => number {
   const before = new Map(pids.map((pid) => [pid, cpuNs(pid)]));
   return () => sumOf([...before].map(([pid, ns]) => Math.max(0, cpuNs(pid) - ns))) / 1_000;
