@@ -18,7 +18,8 @@ import { type ServerProcess, startStormglass } from './server-process.ts';
 import { fillStormglass, requests } from './workloads.ts';
 
 const CLIENTS = 32;
-const WARM_UP_ROUNDS = 4;
+/** For each server. V8 optimises after a number of calls, so three machines need three times as many. */
+const WARM_UP = { clients: CLIENTS, calls: 20_000, seconds: 30 };
 /** Enough for every storage node to own some. */
 const PROBED_KEYS = 200;
 
@@ -169,10 +170,12 @@ export async function measureCluster(args: readonly string[]): Promise<void> {
     row('', 'calls/s', 'CPU µs', 'PostgreSQL µs', 'engine/1,000');
     for (const [name, request] of calls) {
       const taken = new Map(setups.map((setup): [Setup, Round[]] => [setup, []]));
-      for (let round = -WARM_UP_ROUNDS; round < rounds; round += 1) {
+      for (const { servers } of setups)
+        await Promise.all(servers.map(({ url }) => drive(url, request, WARM_UP)));
+      for (let round = 0; round < rounds; round += 1) {
         for (const setup of round % 2 === 0 ? setups : setups.toReversed()) {
           const measured = await measureRound(setup, Number(pid), request, seconds);
-          if (round >= 0) taken.get(setup)?.push(measured);
+          taken.get(setup)?.push(measured);
         }
       }
       console.log(name);
