@@ -149,6 +149,7 @@ async function startOn(
   options: EngineClusterOptions,
 ): Promise<EngineCluster> {
   const { config, logger } = options;
+  const scratch = makeScratchFolder(config.dataDir);
   const clock = new EngineClock();
   const { log, images } = createLogWithImages();
   const router = new EventRouter();
@@ -238,6 +239,7 @@ async function startOn(
       await machine.leave();
       machine.close();
       await connections.close();
+      scratch.remove();
     },
   };
   endStarting();
@@ -246,7 +248,7 @@ async function startOn(
   return {
     cluster,
     whenController: controller.promise.then((store) => controlOf(cluster, store, jointLog, config)),
-    scratchFolder: makeScratchFolder(config.dataDir, `${Math.floor(originMs)}-${id}`),
+    scratchFolder: scratch.path,
     nowMs: () => Math.floor(clock.wallMs()),
     drain: () => {
       isStopping = true;

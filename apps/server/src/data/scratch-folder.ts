@@ -1,11 +1,17 @@
 /**
  * DATA_DIR with an engine: scratch space, of which each machine has a folder to itself.
  */
-import { existsSync, mkdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { CannotStart } from '../config/cannot-start.ts';
+import { DataLock } from './data-lock.ts';
+import { orUndefined } from './files.ts';
 import { NODES_FOLDER } from './folder-layout.ts';
 import { OWN_STORE } from './store-marks.ts';
+
+const PREFIX = 'machine-';
+/** A folder that is this new may be about to be locked. */
+const UNLOCKED_MS_MAX = 10_000;
 
 /** Whoever sets ENGINE beside existing data would otherwise find it gone. Throws {@link CannotStart}. */
 export function refuseEmbeddedData(dataDir: string): void {
@@ -17,20 +23,36 @@ export function refuseEmbeddedData(dataDir: string): void {
   );
 }
 
-/**
- * Returns an empty folder. Throws {@link CannotStart}.
- * @param name differs between the machines that may share a DATA_DIR, and comes again with a machine's id
- */
-export function makeScratchFolder(dataDir: string, name: string): string {
-  const folder = join(dataDir, 'scratch', name);
+export interface ScratchFolder {
+  readonly path: string;
+  readonly remove: () => void;
+}
+
+/** Removes the folder of a machine that was killed. A running machine holds the lock of its own. */
+function removeIfAbandoned(folder: string): void {
+  if (Date.now() - statSync(folder).mtimeMs < UNLOCKED_MS_MAX) return;
+  new DataLock(folder).release();
+  rmSync(folder, { recursive: true, force: true });
+}
+
+/** Makes an empty folder. Machines of one computer may share `dataDir`. Throws {@link CannotStart}. */
+export function makeScratchFolder(dataDir: string): ScratchFolder {
+  const parent = join(dataDir, 'scratch');
   try {
-    rmSync(folder, { recursive: true, force: true });
-    mkdirSync(folder, { recursive: true });
+    mkdirSync(parent, { recursive: true });
+    for (const name of readdirSync(parent).filter((one) => one.startsWith(PREFIX)))
+      orUndefined(() => removeIfAbandoned(join(parent, name)));
+    const path = mkdtempSync(join(parent, PREFIX));
+    const lock = new DataLock(path);
+    const remove = (): void => {
+      lock.release();
+      orUndefined(() => rmSync(path, { recursive: true, force: true }));
+    };
+    return { path, remove };
   } catch (error) {
     throw new CannotStart(
-      `${folder} cannot be made (${error instanceof Error ? error.message : String(error)}). ` +
+      `${parent} cannot be used (${error instanceof Error ? error.message : String(error)}). ` +
         'Set DATA_DIR to a folder that this user may write.',
     );
   }
-  return folder;
 }
