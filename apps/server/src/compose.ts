@@ -93,7 +93,7 @@ export const countEvents = ({ router }: Cluster, metrics: Metrics, logger: Logge
 /** Creates the services behind the routes, and subscribes the metrics to the events. */
 function makeContext(dependencies: AppDependencies) {
   const { cluster, analyzeFunction, logger, security, history } = dependencies;
-  const { metrics = new Metrics(), nowMs = Date.now } = dependencies;
+  const { metrics = new Metrics(), nowMs = () => Date.now() } = dependencies;
   const onBug = (err: unknown): void => {
     logger.error({ err }, 'bug');
   };

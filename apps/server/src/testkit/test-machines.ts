@@ -55,7 +55,8 @@ const SETTINGS = {
   newLinkKey: 'ab'.repeat(32),
   monotonicMs: () => performance.now(),
   codecOf: storedCodec,
-  found: (store, generation) => foundGeneration(store, generation, Date.now(), logger),
+  found: (store, generation) =>
+    foundGeneration(store, generation, { nowMs: Date.now(), watermarkMs: 0 }, logger),
   onChange: nothing,
   onCondition: nothing,
   onEnd: nothing,

@@ -178,7 +178,7 @@ test('frames, kinds and values of a later version are skipped, and the stream go
   network.say(hello(6));
   network.socket().receive('{"type":"surprise"}');
   sayEvents({ seq: 1, at: 1, kind: 'flow.rested' }, { ...joined, seq: 2 });
-  sayEvents({ ...joined, seq: 3, change: 'machine-joined' });
+  sayEvents({ ...joined, seq: 3, change: 'moon-landed' });
   sayEvents({ ...joined, seq: 4 }, { seq: 5, at: 1, kind: 'flow.rested' });
   expect(status()).toBe('catching-up');
   network.say({ type: 'gap', from: 6, to: 6, newer: true });

@@ -2,6 +2,8 @@
 import { type ConsistencyLevel, must } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { allDefects } from '../defects/all-defects.ts';
+import { machineDefects } from '../defects/machine-defects.ts';
+import { takeOverDefects } from '../defects/take-over-defects.ts';
 import type { Outcome } from './outcome.ts';
 import { playSchedule, type PlayOptions } from './play-schedule.ts';
 
@@ -415,13 +417,15 @@ const rows: readonly DefectInScenario[] = [
 test('every defect has a schedule, or a reason', () => {
   // Schedules cannot express these defects. A repeated trigger needs a network fault (X4). A commit's
   // writes depend on themselves, which masks closure-without-itself. Schedules have no cluster restart
-  // (early-start, forgotten-start) and no slow disk (forgotten-commit-dependency).
+  // (early-start, forgotten-start), no slow disk (forgotten-commit-dependency), no take-over and no
+  // machines.
   const elsewhere = [
     'repeated-triggers',
     'closure-without-itself',
     'early-start',
     'forgotten-start',
     'forgotten-commit-dependency',
+    ...[...takeOverDefects, ...machineDefects].map(({ name }) => name),
   ];
   const played = rows.map(({ defect }) => defect);
   expect([...played, ...elsewhere].toSorted()).toEqual(
