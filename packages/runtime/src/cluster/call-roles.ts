@@ -36,8 +36,8 @@ export class CallRoles {
   readonly #options: CallRolesOptions;
   /** In the order of arrival. */
   readonly #held = new Set<{ readonly role: Role; readonly message: RoleMessage }>();
-  /** When the last suspension ended. */
-  #resumedAtUs = -Infinity;
+  /** When the last beat was answered that ended a suspension or showed a broken link. */
+  #outageAtUs = -Infinity;
 
   constructor(options: CallRolesOptions) {
     const { machine, self, ports, ring, generation, era } = options;
@@ -49,7 +49,7 @@ export class CallRoles {
       incarnation,
       machine: self.id,
       clusterStart: generation,
-      wasSuspendedSince: (sinceUs) => !options.hasLease() || sinceUs < this.#resumedAtUs,
+      hadOutageSince: (sinceUs) => !options.hasLease() || sinceUs < this.#outageAtUs,
       attemptTimeoutMs: machine.attemptTimeoutMs,
       writesPerPartMax: machine.tuning?.writesPerPartMax,
       onDrained: machine.onDrained,
@@ -74,8 +74,8 @@ export class CallRoles {
   }
 
   /** Delivers what has waited for the lease. */
-  resume(wasSuspended: boolean): void {
-    if (wasSuspended) this.#resumedAtUs = this.#options.ports.clock.nowUs();
+  resume(hadOutage: boolean): void {
+    if (hadOutage) this.#outageAtUs = this.#options.ports.clock.nowUs();
     for (const held of this.#held) {
       if (!this.#options.hasLease()) return;
       held.role.receive(held.message);

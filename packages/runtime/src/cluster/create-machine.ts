@@ -3,6 +3,7 @@
  * (docs/protocol.md#machines).
  */
 import { type Failure, must } from '@stormglass/core';
+import { hasBrokenLink } from '../membership/broken-links.ts';
 import {
   type ClusterState,
   isServing,
@@ -184,11 +185,13 @@ class ClusterMachine implements Machine {
   #onBeat(sentMs: number): void {
     if (this.#view !== undefined && this.#state !== undefined) this.#renewView(this.#state);
     this.#lastFailure = undefined;
-    const wasSuspended = !this.#lease.isHeld();
+    const hadOutage =
+      !this.#lease.isHeld() ||
+      hasBrokenLink(this.#state?.members ?? [], this.#membership?.reports ?? new Map());
     this.#lease.renew(sentMs);
     if (!this.#lease.isHeld()) return;
     this.#setCondition('engine-unreachable', undefined);
-    this.#roles?.resume(wasSuspended);
+    this.#roles?.resume(hadOutage);
   }
 
   #onFailure(failure: EngineFailure): void {

@@ -123,9 +123,9 @@ export class MachineRoles {
   }
 
   /** Delivers what has waited for the lease. */
-  resume(wasSuspended: boolean): void {
+  resume(hadOutage: boolean): void {
     this.#nodes.inbox.flush();
-    this.#calls?.resume(wasSuspended);
+    this.#calls?.resume(hadOutage);
   }
 
   onLink(machine: MachineId, isUp: boolean): void {

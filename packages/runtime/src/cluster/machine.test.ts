@@ -215,12 +215,14 @@ describe('failures', () => {
   });
 
   test.each([
-    [0, 'timeout'],
-    [5_000, 'unavailable'],
-    [20_000, 'unavailable'],
-  ])('[MEMBER13] a run whose 10 s pass with an outage of %i ms ends with %s', async (ms, type) => {
+    ['engine', 0, 'timeout'],
+    ['engine', 5_000, 'unavailable'],
+    ['engine', 20_000, 'unavailable'],
+    ['link', 5_000, 'unavailable'],
+  ])('[MEMBER13] a run that times out, its %s gone for %i ms, has %s', async (what, ms, type) => {
     const stage = new MachineStage();
     const only = await stage.start({ attemptTimeoutMs: 60_000 });
+    if (what === 'link') await stage.start();
     const { client } = only.ready;
     const code = { language: 'javascript', source: '', javascript: '' } as const;
     const limits = { timeoutMs: 60_000, memoryMb: 32 };
@@ -231,8 +233,10 @@ describe('failures', () => {
     const call = { target: { function: 'f' }, arguments: new Map(), trace: false };
     const answer = client.invoke({ invocation: 'i1', timeoutMs: 10_000, ...call });
     await stage.advance(100);
-    only.engineFault = 'unreachable';
+    if (what === 'link') stage.isCut = () => true;
+    else only.engineFault = 'unreachable';
     await stage.advance(ms);
+    stage.isCut = () => false;
     only.engineFault = undefined;
     expect((await stage.result(answer)).failure?.type).toBe(type);
   });

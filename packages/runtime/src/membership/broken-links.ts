@@ -58,6 +58,12 @@ export class BrokenLinks {
   }
 }
 
+/** Whether a serving member reports that it cannot reach another, so that requests may be waiting. */
+export function hasBrokenLink(members: readonly Member[], reports: Reports): boolean {
+  const serving = members.filter(isServing).map(memberIdOf);
+  return serving.some((id) => reports.get(id)?.unlinked.some((other) => serving.includes(other)));
+}
+
 /** Members that all have links to each other. Fewer broken links win, and at a tie the elder does. */
 function keptOf(members: readonly Member[], brokenOf: (one: Member) => Member[]): Set<Member> {
   const ranked = members

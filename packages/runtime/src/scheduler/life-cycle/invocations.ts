@@ -84,7 +84,7 @@ const transientFailures: ReadonlySet<ProblemType> = new Set([
 /** Unlike `timeout` it is not recorded, so a retry with the same idempotency key runs again. */
 const TIMED_OUT_IN_OUTAGE: Failure = {
   type: 'unavailable',
-  detail: "The run's time ran out while the engine could not be reached. Try again.",
+  detail: "The run's time ran out while the engine or a machine could not be reached. Try again.",
 };
 
 export interface InvocationsOptions {
@@ -98,8 +98,8 @@ export interface InvocationsOptions {
   readonly strategies: ProtocolStrategies;
   readonly clusterStart: number | undefined;
   readonly ordinalBase: number;
-  /** Whether the machine has been without its lease at any time since then. Absent without an engine. */
-  readonly wasSuspendedSince?: ((sinceUs: number) => boolean) | undefined;
+  /** Whether the engine or a machine has been unreachable since then. Absent without an engine. */
+  readonly hadOutageSince?: ((sinceUs: number) => boolean) | undefined;
   /** Milliseconds without a sign of progress after which an attempt is given up. */
   readonly attemptTimeoutMs: number;
   readonly writesPerPartMax: number | undefined;
@@ -129,7 +129,7 @@ export class Invocations {
   readonly #watch: AttemptWatch;
   readonly #commits: Commits;
   readonly #answers: Answers;
-  readonly #wasSuspendedSince: InvocationsOptions['wasSuspendedSince'];
+  readonly #hadOutageSince: InvocationsOptions['hadOutageSince'];
   readonly #registries: Registries;
   readonly #retired: RetiredVersions;
   readonly #turns = new SpaceTurns();
@@ -157,7 +157,7 @@ export class Invocations {
       hasEngine: options.ordinalBase > 0,
     });
     this.#registries = options.registries;
-    this.#wasSuspendedSince = options.wasSuspendedSince;
+    this.#hadOutageSince = options.hadOutageSince;
     this.#retired = new RetiredVersions(options);
     this.#commits = new Commits({
       ports,
@@ -547,7 +547,7 @@ export class Invocations {
       this.#repeat(invocation, failure.detail);
       return;
     }
-    const isOutage = failure.type === 'timeout' && this.#wasSuspendedSince?.(invocation.startedUs);
+    const isOutage = failure.type === 'timeout' && this.#hadOutageSince?.(invocation.startedUs);
     const cause = isOutage === true ? TIMED_OUT_IN_OUTAGE : failure;
     this.#placer.shares.onOutcome(invocation, cause);
     this.#stop(invocation, []);
