@@ -141,7 +141,7 @@ export const stages = [
   {
     name: 'contract',
     heading: 'The API of a real server',
-    budgetS: { quick: 110, long: 290 },
+    budgetS: { quick: 110, long: 530 },
     kind: 'playwright',
     project: 'contract',
     tags: { quick: ['--grep-invert=@long'], long: ['--grep=@long'] },
@@ -152,7 +152,7 @@ export const stages = [
   {
     name: 'stories',
     heading: 'Stories in a browser',
-    budgetS: { quick: 160, long: 850 },
+    budgetS: { quick: 160, long: 600 },
     kind: 'playwright',
     project: 'studio',
     tags: { quick: ['--grep=@quick'], long: ['--grep-invert=@quick'] },
