@@ -6,6 +6,7 @@ packages:
 catalogMode: strict
 
 catalog:
+  '@aws-sdk/client-lambda': 3.1184.0
   '@codemirror/autocomplete': 6.20.4
   '@codemirror/commands': 6.11.1
   '@codemirror/lang-javascript': 6.2.5
@@ -29,11 +30,13 @@ catalog:
   ajv: 8.20.0
   axe-core: 4.14.1
   bullmq: 6.7.12
+  croner: 11.2.0
   eslint-scope: 9.1.2
   fast-check: 4.10.2
   fastest-levenshtein: 1.0.16
   fastify: 5.12.8
   ioredis: 6.2.0
+  ipaddr.js: 2.5.0
   isolated-vm: 7.0.1
   knip: 6.44.2
   koffi: 3.3.6
@@ -55,6 +58,7 @@ catalog:
   react-aria-components: 1.22.1
   react-dom: 19.3.1
   react-resizable-panels: 4.24.0
+  rolldown: 1.2.19
   tinykeys: 4.0.0
   typescript: 7.0.2
   undici: 8.12.4

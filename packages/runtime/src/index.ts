@@ -97,6 +97,15 @@ export type {
   MachineNetworkListener,
   MachinePeer,
 } from './ports/machine-network.ts';
+export type {
+  FetchErrorCode,
+  HeaderList,
+  Outbound,
+  OutboundLimits,
+  OutboundRequest,
+  OutboundResponse,
+  OutboundResult,
+} from './ports/outbound.ts';
 export type { Ownership } from './ports/ownership.ts';
 export type { Ports } from './ports/ports.ts';
 export type { Random } from './ports/random.ts';

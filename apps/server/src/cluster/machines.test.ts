@@ -19,7 +19,7 @@ const viewOf = (
   machines: MachineView[],
   holders: Record<string, [string, number]>,
 ): ClusterView => ({
-  ...{ epoch, generation: 1, originMs: 0, machines },
+  ...{ epoch, generation: 1, originMs: 0, protocol: 19, machines },
   holders: new Map(
     Object.entries(holders).map(([store, [machine, term]]) => [store, { machine, term }]),
   ),

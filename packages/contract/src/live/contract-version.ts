@@ -19,8 +19,9 @@ import type { EventKind } from '../events/runtime-event.ts';
  * 12: `subscribe` names the viewer's version, and a `gap` stands for events of newer kinds.
  * 13: a merge names its `lattice`, and what it added; a lead can be in the Lab, and tied to its stream.
  * 14: `cluster.changed` tells of machines, and of what moves between them.
+ * 15: a run names its trigger.
  */
-export const CONTRACT_VERSION = 14;
+export const CONTRACT_VERSION = 15;
 
 /** The oldest version still served: all its frames and fields still exist, with the same meaning. */
 export const CONTRACT_VERSION_MIN = 4;

@@ -25,16 +25,21 @@ const problemSlugs = [
   'not-found',
   'syntax-error',
   'unsupported-signature',
+  'unsupported-module',
+  'package-not-found',
   'invalid-name',
   'function-not-found',
   'name-taken',
+  'names-taken',
   'version-conflict',
   'version-not-found',
   'function-in-use',
+  'dag-in-use',
   'dag-not-found',
   'dag-cycle',
   'dag-empty',
   'unknown-function',
+  'unknown-dag',
   'unknown-node',
   'unknown-parameter',
   'duplicate-node',
@@ -56,6 +61,10 @@ const problemSlugs = [
   'key-deleted',
   'value-too-large',
   'key-not-found',
+  'trigger-not-found',
+  'route-taken',
+  'secret-not-found',
+  'api-key-not-found',
   'worker-not-found',
   'machine-not-found',
   'no-engine',
@@ -95,6 +104,12 @@ export interface Failure {
   readonly node?: string | undefined;
   readonly dag?: string | undefined;
   readonly function?: string | undefined;
+  readonly trigger?: string | undefined;
+  readonly package?: string | undefined;
+  /** A module as it was imported. */
+  readonly module?: string | undefined;
+  /** For `names-taken`, such as `functions/charge`. */
+  readonly names?: readonly string[] | undefined;
   readonly parameter?: string | undefined;
   readonly key?: string | undefined;
   /** The parts of a request that differ from the first request with the same idempotency key. */

@@ -63,6 +63,8 @@ export interface FunctionDefinition extends Saved {
   readonly parameters: readonly Parameter[];
   /** The position of `cloud` among all parameters of the signature, when it is there. */
   readonly cloudPosition?: number | undefined;
+  /** Called as Lambda calls a handler: with its one parameter `event`, a context and a callback. */
+  readonly isHandler?: true | undefined;
   readonly timeoutMs: number;
   readonly memoryMb: number;
   /** Set by the scheduler for executors, unless the space is `main`. Not stored. */

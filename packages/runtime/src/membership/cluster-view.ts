@@ -26,6 +26,8 @@ export interface ClusterView {
   readonly generation: number;
   /** By the engine's clock, in milliseconds since 1970; `at` of events counts from here on every machine. */
   readonly originMs: number;
+  /** The version of the roles' messages that every machine speaks. Nothing newer may pass between machines. */
+  readonly protocol: number;
   /** In the order of their numbers. */
   readonly machines: readonly MachineView[];
   /** The storage nodes and the controller. One that nobody holds is absent. */
@@ -42,6 +44,6 @@ export function viewOf(state: ClusterState, reports: Reports): ClusterView {
   for (const [store, { machine, term }] of Object.entries(state.stores)) {
     if (machine !== undefined) holders.set(store, { machine, term });
   }
-  const { epoch, generation, originMs } = state;
-  return { epoch, generation, originMs, machines, holders };
+  const { epoch, generation, originMs, protocol } = state;
+  return { epoch, generation, originMs, protocol, machines, holders };
 }

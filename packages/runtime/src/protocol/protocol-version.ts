@@ -17,8 +17,9 @@
  *     A storage node takes over with `storage.reopen` and `cache.roll-call`; its messages name its term.
  *     The controller sends its registry with `scheduler.follow`, and names its term to storage.
  *     `machine.changed` and `storage.moved`.
+ * 19: a definition may be a Lambda handler.
  */
-export const PROTOCOL_VERSION = 18;
+export const PROTOCOL_VERSION = 19;
 
 /** The oldest version accepted from a peer. Raise it with any change that such a peer would misread. */
 const PROTOCOL_VERSION_MIN = 17;

@@ -20,8 +20,9 @@
  * 5: spaces beside `main`, whose records keep their names; the class.
  * 6: the eras of the folder; a nonce on each saved definition; a set says which entity tag it has.
  * 7: an era may be a cluster's, whose session tokens have a time. An engine has the history as records.
+ * 8: a definition may be a Lambda handler.
  */
-export const STORAGE_VERSION = 7;
+export const STORAGE_VERSION = 8;
 
 /** The oldest version whose data folders still open whole. */
 export const STORAGE_VERSION_MIN = 1;

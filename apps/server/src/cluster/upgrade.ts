@@ -1,0 +1,18 @@
+/**
+ * During a rolling upgrade, machines of the release before would misread what only this one knows.
+ */
+import type { Failure } from '@stormglass/core';
+import { PROTOCOL_VERSION } from '@stormglass/runtime';
+import type { Cluster } from './cluster.ts';
+
+/** The reason to refuse a new feature while the cluster speaks an older protocol. `what` begins a sentence. */
+export function refusalDuringUpgrade(
+  { machines }: Pick<Cluster, 'machines'>,
+  what: string,
+): Failure | undefined {
+  if (machines === undefined || machines.view().protocol >= PROTOCOL_VERSION) return undefined;
+  return {
+    type: 'unavailable',
+    detail: `${what} cannot be used until the cluster's upgrade has ended, ten minutes after its last older machine has left.`,
+  };
+}

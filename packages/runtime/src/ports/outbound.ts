@@ -1,0 +1,53 @@
+/**
+ * Sends the HTTP requests of functions. Workers have no network and hold no secret, so the server of
+ * their machine does it for them.
+ */
+import type { SpaceId } from '@stormglass/core';
+
+export type HeaderList = readonly (readonly [name: string, value: string])[];
+
+/** URL, headers and a text body may have placeholders of secrets. */
+export interface OutboundRequest {
+  readonly method: string;
+  readonly url: string;
+  readonly headers: HeaderList;
+  readonly body?: string | Uint8Array | undefined;
+  readonly redirect: 'follow' | 'manual' | 'error';
+}
+
+/** The body is decompressed. The values of secrets are replaced by their placeholders everywhere. */
+export interface OutboundResponse {
+  readonly status: number;
+  readonly statusText: string;
+  readonly url: string;
+  readonly isRedirected: boolean;
+  readonly headers: HeaderList;
+  readonly body: Uint8Array;
+}
+
+/** The `code` of the `TypeError` with which `fetch` rejects. */
+export type FetchErrorCode =
+  | 'host-not-allowed'
+  | 'secret-not-allowed'
+  | 'secret-not-found'
+  | 'fetch-failed';
+
+export type OutboundResult<T> =
+  | { readonly ok: true; readonly value: T }
+  | { readonly ok: false; readonly code: FetchErrorCode; readonly message: string };
+
+export interface OutboundLimits {
+  readonly timeoutMs: number;
+  readonly responseBytesMax: number;
+}
+
+/** No method rejects. */
+export interface Outbound {
+  readonly send: (
+    space: SpaceId,
+    request: OutboundRequest,
+    limits: OutboundLimits,
+  ) => Promise<OutboundResult<OutboundResponse>>;
+  /** HMAC-SHA-256 of `text` in hex, with the secret's value as the key. */
+  readonly hmac: (space: SpaceId, secret: string, text: string) => Promise<OutboundResult<string>>;
+}
