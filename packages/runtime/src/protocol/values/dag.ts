@@ -35,6 +35,7 @@ export const functionDefinition: z.ZodType<FunctionDefinition> = z.object({
   javascript: z.string(),
   parameters: z.array(z.object({ name: z.string(), required: z.boolean() })),
   cloudPosition: z.number().optional(),
+  isHandler: z.literal(true).optional(),
   timeoutMs: z.number(),
   memoryMb: z.number(),
   space: z.string().optional(),
