@@ -26,6 +26,7 @@ export {
 export { type RetryOptions, withRetries } from './http/retries.ts';
 export { type Connection, type ConnectionStatus, isCurrent } from './live/connection.ts';
 export { type ConnectionStore, LiveStream, type LiveStreamOptions } from './live/live-stream.ts';
+export { createApiKey, deleteApiKey, listApiKeys } from './routes/api-keys.ts';
 export { takeBackup } from './routes/backups.ts';
 export {
   addWorker,
@@ -125,6 +126,9 @@ export {
 export { Session, type SessionOptions } from './session.ts';
 export type {
   AnswerBody,
+  ApiKeyBody,
+  ApiKeyCreated,
+  ApiKeyDetail,
   ClassDetail,
   ClassExport,
   ClusterStatus,

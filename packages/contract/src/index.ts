@@ -138,6 +138,15 @@ export {
   cachedKeyList,
   type CachedKeyPage,
 } from './http/cluster.ts';
+export {
+  apiKeyBody,
+  type ApiKeyBody,
+  apiKeyCreated,
+  type ApiKeyCreated,
+  apiKeyDetail,
+  type ApiKeyDetail,
+  apiKeyList,
+} from './http/api-keys.ts';
 export { dagBody, type DagBody, dagDetail, type DagDetail, dagList } from './http/dags.ts';
 export {
   type Example,
