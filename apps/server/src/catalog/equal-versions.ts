@@ -3,8 +3,10 @@
  * archived versions, so it also holds for what earlier releases saved.
  */
 import { hash } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
 import { type InTurn, oneAtATime } from '@stormglass/core';
 import { turns } from '@stormglass/node';
+import type { FunctionDraft } from './drafts.ts';
 import type { Definition } from './program.ts';
 
 /** The versions of a definition below a number, newest first. */
@@ -13,10 +15,19 @@ type VersionsBelow<T> = (newest: T, below: number) => AsyncIterable<T>;
 const inAnyOrder = (items: Iterable<readonly unknown[]>): readonly string[] =>
   Array.from(items, (item) => JSON.stringify(item)).toSorted();
 
+function contentOfFunction(draft: FunctionDraft): readonly unknown[] {
+  const { source, language, timeoutMs, memoryMb, files, packages, env } = draft;
+  const tables = [files, packages, env].map((table) => table && inAnyOrder(Object.entries(table)));
+  return [source, language, timeoutMs, memoryMb, ...tables];
+}
+
+/** Whether saving one in place of the other would change nothing. Names and versions do not count. */
+export const areEqualFunctions = (a: FunctionDraft, b: FunctionDraft): boolean =>
+  isDeepStrictEqual(contentOfFunction(a), contentOfFunction(b));
+
 function contentOf(definition: Definition): readonly unknown[] {
   if (!('nodes' in definition)) {
-    const { source, language, timeoutMs, memoryMb } = definition;
-    return [source, language, timeoutMs, memoryMb];
+    return contentOfFunction(definition);
   }
   const { nodes, edges, layout = [], consistency, timeoutMs } = definition;
   return [

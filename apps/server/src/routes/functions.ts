@@ -35,6 +35,8 @@ function summaryOf(definition: FunctionDefinition): FunctionSummary {
     usesCloud: definition.cloudPosition !== undefined,
     timeoutMs,
     memoryMb,
+    packages: definition.packages,
+    packageBytes: definition.packages && definition.artifact?.packageBytes,
     etag: etagOfDefinition(definition),
   };
 }
@@ -42,12 +44,14 @@ function summaryOf(definition: FunctionDefinition): FunctionSummary {
 export const functionDetailOf = (definition: FunctionDefinition): FunctionDetail => ({
   ...summaryOf(definition),
   source: definition.source,
+  files: definition.files,
+  env: definition.env,
 });
 
 const putQuery = z.object({ dryRun: z.enum(['true', 'false']).optional() });
 
 function putFunction(
-  { catalog, analyzeFunction }: ServerContext,
+  { catalog, draftFunction }: ServerContext,
   resource: Resource<FunctionDefinition>,
 ): Endpoint {
   return bodyEndpoint({
@@ -76,20 +80,14 @@ function putFunction(
       'version-conflict',
       'unavailable',
     ],
-    handle: async (input, { source, language, timeoutMs, memoryMb, etag }) => {
+    handle: async (input, body) => {
       const parsed = parseQuery(putQuery, input.rawQuery);
       if (!parsed.ok) return refuse(parsed.problem);
       const { name, precondition } = targetOfPut(resource, input);
-      const analyzed = await analyzeFunction({
-        name,
-        version: 0,
-        source,
-        language,
-        timeoutMs,
-        memoryMb,
-      });
-      if (!analyzed.ok) return refuseFailure(analyzed.failure);
-      const draft = analyzed.value;
+      const mayInstall = input.caller.role === 'owner';
+      const drafted = await draftFunction(name, body, { mayInstall });
+      if (!drafted.ok) return refuseFailure(drafted.failure);
+      const draft = { ...drafted.value, version: 0 };
       const keepsLimits = input.isSourceFile;
       const before = catalog.functions.named(name);
       const broken = catalog.dags
@@ -107,7 +105,10 @@ function putFunction(
           breaks,
         });
       }
-      const saved = await catalog.putFunction(draft, precondition, { keepsLimits, restores: etag });
+      const saved = await catalog.putFunction(draft, precondition, {
+        keepsLimits,
+        restores: body.etag,
+      });
       if (!saved.ok) return refuseWrite(resource, input, name, saved.failure);
       const answer = { ...summaryOf(saved.value.definition), breaks };
       return tagged(saved.value.created ? 201 : 200, answer);

@@ -6,6 +6,7 @@ import { type InvocationId, MAIN_SPACE, type MachineId } from '@stormglass/core'
 import { INVOCATIONS_MAX } from '@stormglass/runtime';
 import { Catalog } from '../catalog/catalog.ts';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
+import { type FunctionDrafter, makeFunctionDrafter } from '../catalog/function-drafter.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { boundsOf } from '../cluster/space-bounds.ts';
 import { type ExampleCatalog, makeExampleCatalog } from '../examples/example-catalog.ts';
@@ -24,6 +25,7 @@ export interface SpaceServices {
   readonly cluster: Cluster;
   /** Checks a source's syntax and extracts its parameters, without running it. */
   readonly analyzeFunction: FunctionAnalyzer;
+  readonly draftFunction: FunctionDrafter;
   readonly invocations: InvocationService;
   readonly catalog: Catalog;
   readonly history: RunHistory;
@@ -114,6 +116,7 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
   const services = {
     cluster,
     analyzeFunction,
+    draftFunction: makeFunctionDrafter(analyzeFunction),
     invocations,
     catalog,
     history,

@@ -10,11 +10,23 @@ const FUNCTION_MEMORY_MB_MIN = 8;
 const FUNCTION_MEMORY_MB_MAX = 512;
 const SOURCE_LENGTH_MAX = 512 * 1024;
 
+const texts = z.record(z.string(), z.string());
+const environment = z.record(
+  z.string(),
+  z.union([z.string(), z.strictObject({ $secret: z.string() })]),
+);
+const packageBytes = z.record(z.string(), z.number());
+
 export const functionBody = z.strictObject({
   source: z.string().min(1).max(SOURCE_LENGTH_MAX),
   language: z.enum(['javascript', 'typescript']).optional(),
   timeoutMs: z.number().int().min(1).max(FUNCTION_TIMEOUT_MS_MAX).optional(),
   memoryMb: z.number().int().min(FUNCTION_MEMORY_MB_MIN).max(FUNCTION_MEMORY_MB_MAX).optional(),
+  packages: texts
+    .optional()
+    .describe('A version, range or tag for imported packages, such as `{"zod": "^4"}`.'),
+  files: texts.optional().describe('Modules and JSON for relative imports, by path.'),
+  env: environment.optional().describe('Becomes `process.env`; a secret as its placeholder.'),
   // This field and those below let the body of a GET be sent back in a PUT. They are ignored, except that
   // the `etag` of a deleted version restores its history too.
   name: z.string().optional(),
@@ -22,6 +34,7 @@ export const functionBody = z.strictObject({
   parameters: z.array(z.string()).optional(),
   optional: z.array(z.string()).optional(),
   usesCloud: z.boolean().optional(),
+  packageBytes: packageBytes.optional(),
   etag: z.string().optional(),
   breaks: z.array(z.string()).optional(),
 });
@@ -37,6 +50,10 @@ const functionSummary = z.object({
   usesCloud: z.boolean(),
   timeoutMs: z.number(),
   memoryMb: z.number(),
+  /** The exact version of each imported package. */
+  packages: texts.optional(),
+  /** What each of them adds to the artifact. */
+  packageBytes: packageBytes.optional(),
   etag: z.string().optional(),
 });
 export type FunctionSummary = z.infer<typeof functionSummary>;
@@ -45,7 +62,11 @@ export type FunctionSummary = z.infer<typeof functionSummary>;
 export const functionSaved = functionSummary.extend({ breaks: z.array(z.string()).optional() });
 export type FunctionSaved = z.infer<typeof functionSaved>;
 
-export const functionDetail = functionSummary.extend({ source: z.string() });
+export const functionDetail = functionSummary.extend({
+  source: z.string(),
+  files: texts.optional(),
+  env: environment.optional(),
+});
 export type FunctionDetail = z.infer<typeof functionDetail>;
 
 export const functionList = z.object({ functions: z.array(functionSummary) });

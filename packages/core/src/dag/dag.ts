@@ -51,6 +51,18 @@ export interface Parameter {
   readonly required: boolean;
 }
 
+/** The values of `process.env`. A secret is only named; the function gets its placeholder. */
+export type Environment = Readonly<Record<string, string | { readonly $secret: string }>>;
+
+/** A function's source with all that it imports, as one CommonJS script. */
+export interface Artifact {
+  readonly code: string;
+  /** The source map of `code`, as JSON. It covers only the author's files. */
+  readonly map: string;
+  /** The bytes of `code` that each imported package brings, with its own dependencies. */
+  readonly packageBytes: Readonly<Record<string, number>>;
+}
+
 export interface FunctionDefinition extends Saved {
   readonly name: FunctionName;
   readonly version: number;
@@ -65,6 +77,13 @@ export interface FunctionDefinition extends Saved {
   readonly cloudPosition?: number | undefined;
   /** Called as Lambda calls a handler: with its one parameter `event`, a context and a callback. */
   readonly isHandler?: true | undefined;
+  /** The modules that the source imports by a relative path. */
+  readonly files?: Readonly<Record<string, string>> | undefined;
+  /** The exact version of each imported package. */
+  readonly packages?: Readonly<Record<string, string>> | undefined;
+  readonly env?: Environment | undefined;
+  /** Runs in place of `javascript`. Only a source that imports something has one. */
+  readonly artifact?: Artifact | undefined;
   readonly timeoutMs: number;
   readonly memoryMb: number;
   /** Set by the scheduler for executors, unless the space is `main`. Not stored. */

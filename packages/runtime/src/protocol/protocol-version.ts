@@ -17,7 +17,7 @@
  *     A storage node takes over with `storage.reopen` and `cache.roll-call`; its messages name its term.
  *     The controller sends its registry with `scheduler.follow`, and names its term to storage.
  *     `machine.changed` and `storage.moved`.
- * 19: a definition may be a Lambda handler.
+ * 19: a definition may be a Lambda handler, and have files, packages, an environment and an artifact.
  */
 export const PROTOCOL_VERSION = 19;
 

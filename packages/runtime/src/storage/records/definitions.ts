@@ -36,6 +36,12 @@ export const storedFunction: z.ZodType<FunctionDefinition> = z.object({
   parameters: z.array(z.object({ name: z.string(), required: z.boolean() })),
   cloudPosition: z.number().optional(),
   isHandler: z.literal(true).optional(),
+  files: z.record(z.string(), z.string()).optional(),
+  packages: z.record(z.string(), z.string()).optional(),
+  env: z.record(z.string(), z.union([z.string(), z.object({ $secret: z.string() })])).optional(),
+  artifact: z
+    .object({ code: z.string(), map: z.string(), packageBytes: z.record(z.string(), z.number()) })
+    .optional(),
   timeoutMs: z.number(),
   memoryMb: z.number(),
 } satisfies FieldsOf<Omit<FunctionDefinition, 'space'>>);

@@ -20,7 +20,7 @@
  * 5: spaces beside `main`, whose records keep their names; the class.
  * 6: the eras of the folder; a nonce on each saved definition; a set says which entity tag it has.
  * 7: an era may be a cluster's, whose session tokens have a time. An engine has the history as records.
- * 8: a definition may be a Lambda handler.
+ * 8: a definition may be a Lambda handler, and have files, packages, an environment and an artifact.
  */
 export const STORAGE_VERSION = 8;
 
