@@ -123,6 +123,7 @@ export {
   putSpace,
   takeCopy,
 } from './routes/spaces.ts';
+export { deleteTrigger, getTrigger, listTriggers, putTrigger } from './routes/triggers.ts';
 export { Session, type SessionOptions } from './session.ts';
 export type {
   AnswerBody,
@@ -173,6 +174,8 @@ export type {
   SignInPreview,
   SpaceBody,
   SpaceDetail,
+  TriggerBody,
+  TriggerDetail,
   VersionList,
   DeletedList,
   WorkerChanged,

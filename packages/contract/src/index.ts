@@ -228,6 +228,16 @@ export {
   type CandidateList,
 } from './http/spaces.ts';
 export {
+  type HttpTrigger,
+  type ScheduleTrigger,
+  triggerBody,
+  type TriggerBody,
+  triggerDetail,
+  type TriggerDetail,
+  triggerList,
+  triggerMethods,
+} from './http/triggers.ts';
+export {
   deletedList,
   type DeletedList,
   renameBody,

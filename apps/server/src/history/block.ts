@@ -41,6 +41,8 @@ export interface Block {
 /** The term of blocks in which a worker crashed or left. */
 export const WORKER_END_TERM = 'worker-crashed';
 
+export const triggerTerm = (name: string): string => `trigger ${name}`;
+
 /** @param keyText the key as JSON text */
 export const keyTerm = (access: 'read' | 'change', keyText: string): string =>
   `${access} ${keyText}`;
@@ -137,6 +139,7 @@ export class OpenBlock {
     this.#programs.set(program.text, (this.#programs.get(program.text) ?? 0) + 1);
     this.#terms.add(program.id).add(run.status).add(run.consistency);
     for (const worker of run.workers) this.#terms.add(worker);
+    if (run.trigger !== undefined) this.#terms.add(triggerTerm(run.trigger));
     this.#needsSync ||= run.isAccepted;
     this.#widen(run);
   }

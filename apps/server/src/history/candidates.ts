@@ -3,6 +3,7 @@
  * the events of a mark. A search takes the way that reads the fewest blocks.
  */
 import type { BlockStore, EndedRun } from './block-store.ts';
+import { triggerTerm } from './block.ts';
 import { accessorsIn, blocksWithKey, type KeyFilter, keyFiltersOf } from './key-filter.ts';
 import {
   hasRecordCondition,
@@ -57,6 +58,7 @@ function* recordBlocks(
   last?: number,
 ): Generator<number> {
   const choices = [
+    filter.trigger?.map(triggerTerm),
     filter.status,
     filter.consistency,
     filter.worker,

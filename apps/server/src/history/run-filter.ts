@@ -18,6 +18,7 @@ export interface RunFilter extends Boundaries {
   /** Only runs with a smaller ordinal. */
   readonly before?: number | undefined;
   readonly targets: readonly TargetFilter[];
+  readonly trigger?: readonly string[] | undefined;
   readonly status?: readonly string[] | undefined;
   readonly consistency?: readonly string[] | undefined;
   readonly worker?: readonly string[] | undefined;
@@ -52,7 +53,17 @@ export const hasRecordCondition = (filter: RunFilter): boolean =>
   filter.targets.length > 0 ||
   filter.restarted === true ||
   (
-    ['status', 'consistency', 'worker', 'version', 'minMs', 'maxMs', 'argument', 'result'] as const
+    [
+      'trigger',
+      'status',
+      'consistency',
+      'worker',
+      'version',
+      'minMs',
+      'maxMs',
+      'argument',
+      'result',
+    ] as const
   ).some((name) => filter[name] !== undefined);
 
 const isOneOf = <T>(value: T, wanted: readonly T[] | undefined): boolean =>
@@ -86,6 +97,7 @@ export function recordMatcher(filter: RunFilter): (run: RunRecord) => boolean {
   return (run) =>
     isInTime(run, filter) &&
     filter.targets.every((target) => isOfTarget(run, target)) &&
+    isOneOf(run.trigger, filter.trigger) &&
     isOneOf(run.status, filter.status) &&
     isOneOf(run.consistency, filter.consistency) &&
     isOneOf(run.program.version, filter.version) &&

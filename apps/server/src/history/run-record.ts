@@ -9,6 +9,8 @@ export interface RunRecord {
   /** Grows with the time of the start, also over restarts; the page cursor. */
   readonly ordinal: number;
   readonly program: Program;
+  /** The name of the trigger that started the run. */
+  readonly trigger?: string | undefined;
   readonly consistency: string;
   readonly status: string;
   /** Milliseconds since 1970. */
@@ -40,7 +42,8 @@ const UNIT = '\u001F';
 const headText = (run: RunRecord): string =>
   `${run.id} ${run.ordinal} ${run.consistency} ${run.status} ${run.startedAtMs} ${run.durationUs} ` +
   `${run.attempts} ${run.workers.join(',')} ${Number(run.isTraced)} ${run.firstBlock} ${run.outputField} ` +
-  `${Number(run.isAccepted)}${UNIT}${run.program.text}${UNIT}`;
+  `${Number(run.isAccepted)}${run.trigger === undefined ? '' : ` ${run.trigger}`}` +
+  `${UNIT}${run.program.text}${UNIT}`;
 
 /** The stored form, with each field that may be large as a piece of its own. */
 export const runPieces = (run: RunRecord): readonly string[] => [
@@ -76,6 +79,7 @@ export function parseRuns(text: string): readonly RunRecord[] {
       firstBlock: Number(word(9)),
       outputField: word(10),
       isAccepted: word(11) === '1',
+      ...(words.length > 12 && { trigger: word(12) }),
       program,
       arguments: args,
       output: [output],

@@ -48,6 +48,7 @@ const acceptedInvocation = z.object({
   /** Milliseconds since 1970. */
   startedAtMs: z.number(),
   consistency: z.enum(consistencyLevels),
+  trigger: z.string().optional(),
   /** Absent once the invocation has ended. */
   request: z
     .object({

@@ -22,6 +22,7 @@ export interface InvocationRecord {
   readonly arguments: ArgumentMap | undefined;
   /** The DAG or function as it was when it was invoked. */
   readonly target: InvocationTarget;
+  readonly trigger: RunRecord['trigger'];
   readonly consistency: ConsistencyLevel;
   /** Milliseconds since 1970. */
   readonly startedAtMs: number;
@@ -118,6 +119,7 @@ export function runOf(record: InvocationRecord, isAccepted = false): RunRecord {
     id: record.id,
     ordinal: record.ordinal,
     program: record.program,
+    trigger: record.trigger,
     consistency: record.consistency,
     status: statusOf(record),
     startedAtMs: record.startedAtMs,

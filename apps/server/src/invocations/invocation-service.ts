@@ -51,6 +51,8 @@ export interface BoundRequest extends Omit<
 > {
   readonly target: InvocationTarget;
   readonly consistency: ConsistencyLevel;
+  /** The name of the trigger that starts the run. */
+  readonly trigger?: string | undefined;
 }
 
 /** The state of a request when its caller is answered. */
@@ -257,7 +259,7 @@ export class InvocationService {
   }
 
   async #accept(
-    { target, consistency, ...options }: BoundRequest,
+    { target, consistency, trigger, ...options }: BoundRequest,
     { id, startedAtMs, ordinal, program }: Arrival,
     identity: RequestIdentity,
   ): Promise<Submission> {
@@ -269,6 +271,7 @@ export class InvocationService {
       program: program.text,
       startedAtMs,
       consistency,
+      trigger,
       request,
     });
     return { status: 'accepted', invocation: id };
@@ -407,7 +410,7 @@ export class InvocationService {
 
   async #resume(accepted: AcceptedInvocation): Promise<void> {
     const { cluster, history } = this.#deps;
-    const { id, target, startedAtMs, consistency, request } = accepted;
+    const { id, target, startedAtMs, consistency, trigger, request } = accepted;
     const program = await this.#programOf(accepted);
     const arrival = {
       id,
@@ -418,7 +421,7 @@ export class InvocationService {
     const restore = (answer: InvocationAnswer, args: ArgumentMap | undefined): void => {
       // Marked as traced, so that its trace reports the events as lost.
       const record = this.#end(
-        this.#track({ target, consistency, arguments: args, trace: true }, arrival),
+        this.#track({ target, consistency, trigger, arguments: args, trace: true }, arrival),
         answer,
       );
       if (history.isRecording) history.addRun(runOf(record, true));
@@ -428,7 +431,7 @@ export class InvocationService {
     // The invocation may have committed just before the crash. Then storage has its answer.
     await cluster.gateway.idempotency.runOnce<void>(request.identity, id, {
       run: () => {
-        void this.#start({ ...request, target, consistency }, arrival, request.identity);
+        void this.#start({ ...request, target, consistency, trigger }, arrival, request.identity);
         return Promise.resolve(succeed(undefined));
       },
       replay: async (recorded) => {
@@ -489,6 +492,7 @@ export class InvocationService {
   #track(
     request: Pick<InvocationRecord, 'target' | 'arguments' | 'consistency'> & {
       readonly trace: boolean;
+      readonly trigger?: string | undefined;
     },
     { id, startedAtMs, ordinal, program }: Arrival,
   ): InvocationRecord {
@@ -499,6 +503,7 @@ export class InvocationService {
       program,
       arguments: request.arguments,
       target: request.target,
+      trigger: request.trigger,
       consistency: request.consistency,
       startedAtMs,
       traced: request.trace,

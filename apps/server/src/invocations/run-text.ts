@@ -16,10 +16,12 @@ export const targetField = (
 });
 
 /** The fields that status and trace begin with. */
-export function headOf(catalog: Catalog, { id, program, status, consistency }: RunRecord): object {
+export function headOf(catalog: Catalog, run: RunRecord): object {
+  const { id, program, trigger, status, consistency } = run;
   return {
     invocation: id,
     ...targetField(catalog, program),
+    trigger,
     status,
     consistency,
     dagVersion: program.kind === 'dag' ? program.version : undefined,

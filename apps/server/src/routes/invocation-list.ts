@@ -66,6 +66,7 @@ const listQuery = pageQuery.extend({
   cursor: cursorText(/^\d{1,15}$/u),
   dag: z.string().optional(),
   function: z.string().optional(),
+  trigger: several((value) => value !== '', 'the name of a trigger').optional(),
   status: oneOf(invocationStatus.shape.status.options),
   consistency: oneOf(consistencyLevels),
   worker: several((value) => value !== '', 'a worker such as w1').optional(),

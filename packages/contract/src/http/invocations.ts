@@ -73,6 +73,8 @@ export const invocationStatus = z.object({
   /** The DAG, or absent for a single function. */
   dag: z.string().optional(),
   function: z.string().optional(),
+  /** The name of the trigger that started the run. */
+  trigger: z.string().optional(),
   status: z.enum(['running', 'succeeded', 'failed', 'cancelled']),
   consistency: z.enum(consistencyLevels),
   /** ISO 8601. */
@@ -177,6 +179,7 @@ const traceHead = invocationStatus.pick({
   invocation: true,
   dag: true,
   function: true,
+  trigger: true,
   status: true,
   consistency: true,
   dagVersion: true,

@@ -1,0 +1,95 @@
+/**
+ * Bodies of `/api/v1/triggers` (docs/triggers.md).
+ */
+import * as z from 'zod';
+import { consistencyLevels } from '@stormglass/core';
+
+export const triggerMethods = [
+  'GET',
+  'POST',
+  'PUT',
+  'PATCH',
+  'DELETE',
+  'HEAD',
+  'OPTIONS',
+  'ANY',
+] as const;
+
+const auth = z.enum(['api-key', 'none']);
+const origin = z.string().min(1).max(300);
+
+const httpTrigger = z.strictObject({
+  method: z.enum(triggerMethods),
+  /** `{name}` takes one segment, and a last `{name+}` the rest of the path. */
+  path: z.string().min(1).max(512),
+  auth: auth.default('api-key'),
+  /** Whole origins such as `https://shop.example`, or `*`. */
+  cors: z.strictObject({ origins: z.union([z.array(origin).max(100), z.literal('*')]) }).optional(),
+  /** A dotted path such as `request.body.id`. By default the header `Idempotency-Key`. */
+  idempotencyKey: z.string().min(1).max(300).optional(),
+});
+export type HttpTrigger = z.output<typeof httpTrigger>;
+
+const EVERY_MS_MIN = 1_000;
+
+const scheduleTrigger = z.union(
+  [
+    z.strictObject({ cron: z.string().max(300), timezone: z.string().max(100).optional() }),
+    z.strictObject({ everyMs: z.number().int().min(EVERY_MS_MIN) }),
+    z.strictObject({ at: z.string().max(100) }),
+  ],
+  { error: 'expected {"cron", "timezone"?}, {"everyMs"} or {"at"}' },
+);
+export type ScheduleTrigger = z.output<typeof scheduleTrigger>;
+
+/** Has one of `function` and `dag`, and one of `http` and `schedule`. */
+export const triggerBody = z.strictObject({
+  function: z.string().optional(),
+  dag: z.string().optional(),
+  http: httpTrigger.optional(),
+  schedule: scheduleTrigger.optional(),
+  /** As in an invocation: parameter → value for a function, node → parameter → value for a DAG. */
+  arguments: z.record(z.string(), z.unknown()).optional(),
+  consistency: z.enum(consistencyLevels).optional(),
+  /** By default true. */
+  enabled: z.boolean().optional(),
+  // These let the body of a GET be sent back in a PUT, and are ignored.
+  name: z.string().optional(),
+  etag: z.string().optional(),
+  url: z.string().optional(),
+  nextRunAt: z.string().optional(),
+});
+export type TriggerBody = z.input<typeof triggerBody>;
+
+export const triggerDetail = z.object({
+  name: z.string(),
+  etag: z.string(),
+  function: z.string().optional(),
+  dag: z.string().optional(),
+  http: z
+    .object({
+      method: z.enum(triggerMethods),
+      path: z.string(),
+      auth,
+      cors: z.object({ origins: z.union([z.array(z.string()), z.literal('*')]) }).optional(),
+      idempotencyKey: z.string().optional(),
+    })
+    .optional(),
+  schedule: z
+    .union([
+      z.object({ cron: z.string(), timezone: z.string().optional() }),
+      z.object({ everyMs: z.number() }),
+      z.object({ at: z.string() }),
+    ])
+    .optional(),
+  arguments: z.record(z.string(), z.unknown()).optional(),
+  consistency: z.enum(consistencyLevels).optional(),
+  enabled: z.boolean(),
+  /** Of an HTTP endpoint. Path parameters stay as `{name}`. */
+  url: z.string().optional(),
+  /** Of a schedule that is enabled and has a due time left (ISO 8601). */
+  nextRunAt: z.string().optional(),
+});
+export type TriggerDetail = z.infer<typeof triggerDetail>;
+
+export const triggerList = z.object({ triggers: z.array(triggerDetail) });
