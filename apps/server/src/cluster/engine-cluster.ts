@@ -13,6 +13,7 @@ import {
   type EngineMeter,
   type Machine,
   type MachineEnd,
+  PROTOCOL_VERSION,
   type ReadyMachine,
   type Store,
 } from '@stormglass/runtime';
@@ -191,6 +192,7 @@ async function startOn(
   const supervisor = await host.openSupervisor({
     machine: id,
     engineClock: clock,
+    isUpgrading: () => machine.view().protocol < PROTOCOL_VERSION,
     storageNodes: ring.nodes,
     era: founding.era,
     nextIncarnation: (worker) => incarnations.next(worker),

@@ -13,6 +13,7 @@ import {
   selfOf,
   statusOfMachine,
 } from './machine-calls.ts';
+import { upgradeOf } from './upgrade.ts';
 import { releaseOf } from './release.ts';
 
 type NodeStatus = ClusterStatus['storage'][number];
@@ -77,6 +78,7 @@ export async function statusOfCluster(main: Cluster, inSpace: Cluster): Promise<
     })),
     epoch: view.epoch,
     generation: view.generation,
+    ...upgradeOf(view),
     engine: machines.engine(),
     workers: all.flatMap(({ workers }) => workers),
     spares: all.flatMap(({ spares }) => spares),

@@ -1,9 +1,17 @@
 /**
  * During a rolling upgrade, machines of the release before would misread what only this one knows.
  */
+import type { ClusterStatus } from '@stormglass/contract';
 import type { Failure } from '@stormglass/core';
-import { PROTOCOL_VERSION } from '@stormglass/runtime';
+import { type ClusterView, PROTOCOL_VERSION } from '@stormglass/runtime';
 import type { Cluster } from './cluster.ts';
+
+/** The field of the cluster's status that tells of a pending upgrade, or no field. */
+export function upgradeOf({ protocol, upgradeAtMs }: ClusterView): Pick<ClusterStatus, 'upgrade'> {
+  if (protocol >= PROTOCOL_VERSION) return {};
+  const endsAt = upgradeAtMs === undefined ? undefined : new Date(upgradeAtMs).toISOString();
+  return { upgrade: { from: protocol, to: PROTOCOL_VERSION, endsAt } };
+}
 
 /** The reason to refuse a new feature while the cluster speaks an older protocol. `what` begins a sentence. */
 export function refusalDuringUpgrade(

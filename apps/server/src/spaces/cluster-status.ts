@@ -39,6 +39,7 @@ export async function clusterStatusIn(
     startedAt,
     machines: machines?.map(({ address: _address, ...machine }) => machine),
     ...(epoch !== undefined && { epoch, generation }),
+    ...(status.upgrade !== undefined && { upgrade: status.upgrade }),
     workers,
     spares,
     storage,

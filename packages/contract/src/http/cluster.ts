@@ -138,6 +138,15 @@ export const clusterStatus = z.object({
   epoch: z.number().optional(),
   /** With an engine: counts the starts of the whole cluster. */
   generation: z.number().optional(),
+  /** Present while the machines speak the protocol of the release before, and new features wait. */
+  upgrade: z
+    .object({
+      from: z.number(),
+      to: z.number(),
+      /** ISO 8601. Absent while an older machine is a member. */
+      endsAt: z.string().optional(),
+    })
+    .optional(),
   /** The database that the machines share; absent on a single server. */
   engine: engineStatus.optional(),
   workers: z.array(workerStatus),

@@ -71,6 +71,8 @@ export class MachineLinks implements MachineNetwork, Peers {
   #opened: { readonly self: MachinePeer; readonly listener: MachineNetworkListener } | undefined;
   #marks: MarkListener | undefined;
   #nextMark = 1;
+  /** The cluster's version: an older machine refuses a hello with a newer one. */
+  #protocol: number = PROTOCOL_VERSION;
   #isClosed = false;
 
   private constructor(sockets: MachineSockets, { log, silenceMs }: MachineLinksOptions) {
@@ -92,8 +94,9 @@ export class MachineLinks implements MachineNetwork, Peers {
     if (!this.#isClosed) this.#sockets.open(key, (caller) => this.#onCaller(caller));
   };
 
-  readonly setPeers = (peers: readonly MachinePeer[]): void => {
+  readonly setPeers = (peers: readonly MachinePeer[], protocol = PROTOCOL_VERSION): void => {
     if (this.#isClosed) return;
+    this.#protocol = protocol;
     const ended = [...this.#members.values()].filter(
       (member) => !peers.some((peer) => isSame(peer, member.peer)),
     );
@@ -232,7 +235,7 @@ export class MachineLinks implements MachineNetwork, Peers {
     const { id, incarnation, address } = member.peer;
     const socket = await this.#sockets.dial(address, {
       version: MACHINE_LINK_VERSION,
-      protocol: PROTOCOL_VERSION,
+      protocol: this.#protocol,
       purpose,
       from: { id: this.self.id, incarnation: this.self.incarnation },
       to: { id, incarnation },

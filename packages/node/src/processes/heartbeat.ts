@@ -29,6 +29,8 @@ export interface HeartbeatOptions {
   readonly heartbeatTimeoutMs: number | undefined;
   /** Pings pass its corrections on. */
   readonly engineClock?: EngineClock | undefined;
+  /** Pings pass its result on. */
+  readonly isUpgrading?: (() => boolean) | undefined;
   /** Called for a worker that has exceeded a time-out at two checks in a row. */
   readonly onSilent: (worker: SupervisedWorker) => void;
 }
@@ -86,6 +88,7 @@ export class Heartbeat {
     const { workers, heartbeatTimeoutMs = HEARTBEAT_TIMEOUT_MS, onSilent } = this.#options;
     const nowMs = performance.now();
     const engineTime = this.#options.engineClock?.time;
+    const isUpgrading = this.#options.isUpgrading?.();
     for (const worker of workers.values()) {
       const { connection, process } = worker;
       if (connection === undefined || process === undefined) continue;
@@ -97,7 +100,7 @@ export class Heartbeat {
       // reports in between.
       if (isSilent && connection.isSuspect) onSilent(worker);
       connection.isSuspect = isSilent;
-      connection.socket.send({ type: 'ping', number: UNAWAITED, engineTime });
+      connection.socket.send({ type: 'ping', number: UNAWAITED, engineTime, isUpgrading });
     }
   }
 }

@@ -68,6 +68,8 @@ export interface SupervisorOptions {
   readonly machine?: MachineId | undefined;
   /** Only with an engine. The workers show its time. */
   readonly engineClock?: EngineClock | undefined;
+  /** Only with an engine. The workers' roles get it as a port. */
+  readonly isUpgrading?: (() => boolean) | undefined;
   /** Without `engineClock`: when the cluster started, on the machine's monotonic clock. */
   readonly startedAtNs?: bigint | undefined;
   /** The wall time at `startedAtNs`. By default each worker reads the system time. */
@@ -117,6 +119,7 @@ export class Supervisor {
     this.#ids = new WorkerIds(options.machine);
     this.#heartbeat = new Heartbeat({
       engineClock: options.engineClock,
+      isUpgrading: options.isUpgrading,
       workers: this.#workers,
       heartbeatTimeoutMs: options.heartbeatTimeoutMs,
       onSilent: ({ id, process: silent }) => {
@@ -327,6 +330,7 @@ export class Supervisor {
       startedAtWallMs: this.#options.startedAtWallMs,
       machine: this.#options.machine,
       engineTime: this.#options.engineClock?.time,
+      isUpgrading: this.#options.isUpgrading?.(),
       peers: others.map((other) => other.peer),
     });
     for (const other of others) other.socket.send({ type: 'peer-joined', peer });

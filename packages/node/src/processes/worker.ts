@@ -138,6 +138,7 @@ class WelcomedWorker {
   readonly #knowledge: CausalKnowledge;
   readonly #log: Log;
   readonly #engineClock: EngineClock | undefined;
+  #isUpgrading: boolean;
   readonly #inbox = new Inbox({
     nowMs: () => performance.now(),
     afterReading: afterNextRead,
@@ -157,6 +158,7 @@ class WelcomedWorker {
       this.#engineClock ?? systemClock(BigInt(welcome.startedAtNs), welcome.startedAtWallMs);
     this.#worker = worker;
     this.#machine = welcome.machine;
+    this.#isUpgrading = welcome.isUpgrading ?? false;
     this.#knowledge = knowledge;
     this.#log = log;
     this.#server = server;
@@ -199,6 +201,7 @@ class WelcomedWorker {
           random: systemRandom(),
           transport: this.#transport,
           events: this.#outbox,
+          isUpgrading: () => this.#isUpgrading,
         },
       },
       (host) => this.#guard.wrap(host),
@@ -218,6 +221,7 @@ class WelcomedWorker {
         return true;
       case 'ping':
         if (frame.engineTime !== undefined) this.#engineClock?.adopt(frame.engineTime);
+        this.#isUpgrading = frame.isUpgrading ?? this.#isUpgrading;
         this.#server.send({ type: 'pong', number: frame.number, stats: this.#stats() });
         return true;
       case 'events-ack':

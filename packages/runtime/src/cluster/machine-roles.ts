@@ -26,6 +26,7 @@ import type { Store } from '../ports/store.ts';
 import type { Cancel } from '../ports/timers.ts';
 import type { Address } from '../ports/transport.ts';
 import { cacheAddress, parseAddress } from '../protocol/address.ts';
+import { PROTOCOL_VERSION } from '../protocol/protocol-version.ts';
 import type { RoleMessage } from '../protocol/role-message.ts';
 import { HashRing } from '../storage/hash-ring.ts';
 import type { StorageNode } from '../storage/storage-node.ts';
@@ -65,7 +66,8 @@ export class MachineRoles {
     const { machine, self, hasLease, hurry } = options;
     this.#options = options;
     this.#state = state;
-    this.#ports = withLocalEvents(machine.ports);
+    const isUpgrading = (): boolean => this.#state.protocol < PROTOCOL_VERSION;
+    this.#ports = withLocalEvents({ ...machine.ports, isUpgrading });
     this.#ring = new HashRing(storageIdsOf(state));
     this.#stores = new EngineStores({
       engine: machine.engine,

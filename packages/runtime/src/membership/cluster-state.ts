@@ -45,6 +45,8 @@ const storedState = z.object({
   version: z.literal(STATE_VERSION),
   /** The protocol version that the members speak. */
   protocol: z.number(),
+  /** When `protocol` rises, by the engine's clock. Present while all members could speak a newer one. */
+  upgradeAtMs: z.number().optional(),
   storageNodes: z.number(),
   tokenDigest: z.string(),
   /** Empty until the first machine joins. */
@@ -171,6 +173,8 @@ const report = z.object({
   unlinked: z.array(z.string()),
   /** In its last beat: it has found that the engine lost writes, which ends the whole generation. */
   hasFoundLoss: z.boolean().optional(),
+  /** The newest protocol version that it speaks. Absent up to 18. */
+  protocol: z.number().optional(),
 });
 /** A member's report about itself, sent with each beat. */
 export type Report = z.infer<typeof report>;

@@ -28,6 +28,8 @@ export interface ClusterView {
   readonly originMs: number;
   /** The version of the roles' messages that every machine speaks. Nothing newer may pass between machines. */
   readonly protocol: number;
+  /** When `protocol` rises, by the engine's clock. Absent while an older machine is a member. */
+  readonly upgradeAtMs?: number | undefined;
   /** In the order of their numbers. */
   readonly machines: readonly MachineView[];
   /** The storage nodes and the controller. One that nobody holds is absent. */
@@ -44,6 +46,6 @@ export function viewOf(state: ClusterState, reports: Reports): ClusterView {
   for (const [store, { machine, term }] of Object.entries(state.stores)) {
     if (machine !== undefined) holders.set(store, { machine, term });
   }
-  const { epoch, generation, originMs, protocol } = state;
-  return { epoch, generation, originMs, protocol, machines, holders };
+  const { epoch, generation, originMs, protocol, upgradeAtMs } = state;
+  return { epoch, generation, originMs, protocol, upgradeAtMs, machines, holders };
 }

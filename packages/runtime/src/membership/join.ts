@@ -78,7 +78,7 @@ async function tryToJoin(options: JoinOptions, silence: Silence): Promise<Outcom
   const agreed: ClusterState = {
     ...state,
     tokenDigest: settings.tokenDigest,
-    protocol: state.members.length === 0 ? PROTOCOL_VERSION : state.protocol,
+    ...(state.members.length === 0 && { protocol: PROTOCOL_VERSION, upgradeAtMs: undefined }),
     linkKey: state.linkKey || options.newLinkKey,
   };
   const next = withJoined(agreed, id, applicant);

@@ -8,6 +8,7 @@ import { type Engine, EngineFailure, type EngineView } from '../ports/engine.ts'
 import type { MachineNetwork, MachineNetworkListener } from '../ports/machine-network.ts';
 import type { Cancel, Timers } from '../ports/timers.ts';
 import { MEMBERSHIP } from '../protocol/address.ts';
+import { PROTOCOL_VERSION } from '../protocol/protocol-version.ts';
 import { BrokenLinks } from './broken-links.ts';
 import {
   changeOf,
@@ -32,6 +33,7 @@ import {
   withFreed,
   withMemberState,
 } from './state-changes.ts';
+import { withUpgrade } from './upgrade.ts';
 
 /** The machine's progress and wishes, as far as they change the state. */
 export interface Intent {
@@ -183,7 +185,7 @@ export class Membership {
     const unlinked = this.#others()
       .filter(({ id }) => !this.#linked.has(id))
       .map(memberIdOf);
-    const report: Report = { ...this.#options.report(), unlinked };
+    const report: Report = { ...this.#options.report(), unlinked, protocol: PROTOCOL_VERSION };
     const view = await engine.beat(memberIdOf(self), JSON.stringify(report));
     if (this.#isClosed) return undefined;
     const state = view === undefined ? endedAfter(self.leaseMs) : this.#stateIn(view);
@@ -227,7 +229,7 @@ export class Membership {
     this.#state = state;
     if (before === undefined) network.open(peerOf(self), state.linkKey, this.#listener());
     for (const { id } of missingFrom(state, before)) this.#linked.delete(id);
-    network.setPeers(this.#others().map(peerOf));
+    network.setPeers(this.#others().map(peerOf), state.protocol);
     this.#options.onState(state, before);
   }
 
@@ -270,6 +272,7 @@ export class Membership {
       withFreed(state, this.#reports),
       silent.map((other) => other.id),
     );
+    next = withUpgrade(next, { self: this.#options.self, reports: this.#reports, engineMs });
     if (own === 'ready' && isDraining) next = withMemberState(next, id, 'draining');
     if (own === 'joining') {
       const isLinked = next.members.filter(isServing).every((other) => this.#linked.has(other.id));

@@ -24,8 +24,11 @@ export interface MachineNetworkListener {
 export interface MachineNetwork {
   /** Called once, when this machine has its id. `key` is the cluster's pre-shared key, as hex. */
   readonly open: (self: MachinePeer, key: string, listener: MachineNetworkListener) => void;
-  /** Keeps a link to each of these. Nothing from any other incarnation is delivered after this call. */
-  readonly setPeers: (peers: readonly MachinePeer[]) => void;
+  /**
+   * Keeps a link to each of these. Nothing from any other incarnation is delivered after this call.
+   * `protocol` is the version that hellos announce; by default this release's.
+   */
+  readonly setPeers: (peers: readonly MachinePeer[], protocol?: number) => void;
   /** Returns false if the link is down. */
   readonly send: (machine: MachineId, to: Address, message: RoleMessage) => boolean;
   readonly backlogBytes: (machine: MachineId) => number;

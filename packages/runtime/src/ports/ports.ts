@@ -13,4 +13,10 @@ export interface Ports {
   readonly random: Random;
   readonly transport: Transport;
   readonly events: EventSink;
+  /**
+   * Whether the cluster still speaks the protocol of the release before. Nothing newer may then be sent to a
+   * role that may be on another machine, or be saved. It turns false once, on each machine and worker at its
+   * own moment, so a receiver must not depend on it. Absent without an engine.
+   */
+  readonly isUpgrading?: (() => boolean) | undefined;
 }

@@ -111,6 +111,8 @@ const linkWelcome = z.object({
   /** Only with an engine. The worker then follows `engineTime`, and ignores the two fields above. */
   machine: z.string().optional(),
   engineTime: engineTime.optional(),
+  /** See `Ports.isUpgrading`. A `ping` tells when it is over. */
+  isUpgrading: z.boolean().optional(),
   peers: z.array(peer),
 });
 
@@ -201,6 +203,7 @@ const linkPing = z.object({
   type: z.literal('ping'),
   number: z.number(),
   engineTime: engineTime.optional(),
+  isUpgrading: z.boolean().optional(),
 });
 const linkPong = z.object({
   type: z.literal('pong'),

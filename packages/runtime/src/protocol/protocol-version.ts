@@ -18,11 +18,13 @@
  *     The controller sends its registry with `scheduler.follow`, and names its term to storage.
  *     `machine.changed` and `storage.moved`.
  * 19: a definition may be a Lambda handler, and have files, packages, an environment and an artifact.
+ * 19: a definition may be a Lambda handler.
+ *     `welcome` and `ping` say whether the cluster is upgrading.
  */
 export const PROTOCOL_VERSION = 19;
 
 /** The oldest version accepted from a peer. Raise it with any change that such a peer would misread. */
-const PROTOCOL_VERSION_MIN = 17;
+const PROTOCOL_VERSION_MIN = 18;
 
 /** The reason to refuse a peer that announces this version, or `undefined` if the peer is accepted. */
 export function protocolMismatch(version: number): string | undefined {

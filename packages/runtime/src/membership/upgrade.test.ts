@@ -1,0 +1,50 @@
+// When the cluster's protocol rises.
+import { expect, test } from 'vitest';
+import { UPGRADE_DELAY_MS } from '../limits.ts';
+import { PROTOCOL_VERSION } from '../protocol/protocol-version.ts';
+import { MachineStage } from '../testkit/machine-stage.ts';
+
+const OLDER = PROTOCOL_VERSION - 1;
+/** Few beats in ten minutes. */
+const leaseMs = 200_000;
+
+const changed = (json: string, fields: object): string =>
+  JSON.stringify({ ...(JSON.parse(json) as object), ...fields });
+
+/** Writes the state as the release before does. */
+async function rewriteAsOlder({ engine }: MachineStage): Promise<void> {
+  const view = await engine.view();
+  const state = changed(view.state, { protocol: OLDER, upgradeAtMs: undefined });
+  await engine.change({ epoch: view.epoch, state, ended: [], joined: [], moved: [] });
+}
+
+test('[MEMBER14] the protocol rises ten minutes after the last older machine has left', async () => {
+  const stage = new MachineStage();
+  const { engine } = stage;
+  const { machine } = await stage.start({ leaseMs });
+  const beat: typeof engine.beat = (member, report) =>
+    engine.beat(member, changed(report, { protocol: undefined }));
+  const change: typeof engine.change = (asked) =>
+    asked.state.includes('upgradeAtMs') ? new Promise(() => undefined) : engine.change(asked);
+  const older = await stage.start({ leaseMs, engine: { ...engine, beat, change } });
+  await rewriteAsOlder(stage);
+  await stage.advance(leaseMs / 2);
+  expect(machine.view()).toMatchObject({ protocol: OLDER, upgradeAtMs: undefined });
+
+  await stage.result(older.machine.leave());
+  await stage.advance(UPGRADE_DELAY_MS - 1_000);
+  expect(machine.view()).toMatchObject({ protocol: OLDER, upgradeAtMs: expect.any(Number) });
+  // An older machine has come and gone between two beats.
+  await rewriteAsOlder(stage);
+  await stage.advance(UPGRADE_DELAY_MS - 1_000);
+  expect(machine.view().protocol).toBe(OLDER);
+  await stage.advance(leaseMs / 2);
+  expect(machine.view()).toMatchObject({ protocol: PROTOCOL_VERSION, upgradeAtMs: undefined });
+});
+
+test('[MEMBER14] it rises at once if the older members are all dead', async () => {
+  const stage = new MachineStage();
+  (await stage.start()).kill();
+  await rewriteAsOlder(stage);
+  expect((await stage.start()).machine.view().protocol).toBe(PROTOCOL_VERSION);
+});

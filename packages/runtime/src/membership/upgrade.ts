@@ -1,0 +1,29 @@
+/**
+ * When a cluster begins to speak this release's protocol (docs/protocol.md#upgrades).
+ */
+import { UPGRADE_DELAY_MS } from '../limits.ts';
+import { PROTOCOL_VERSION } from '../protocol/protocol-version.ts';
+import { type ClusterState, type Member, memberIdOf, type Reports } from './cluster-state.ts';
+
+/**
+ * Raises the protocol, or sets or clears the time for that. Returns the same object if nothing changes.
+ *
+ * A member's version is in its report, because an older machine that writes the state drops the fields that
+ * it does not know. So its join also drops `upgradeAtMs`, even if no member sees it before it is gone again.
+ */
+export function withUpgrade(
+  state: ClusterState,
+  seen: { readonly self: Member; readonly reports: Reports; readonly engineMs: number },
+): ClusterState {
+  if (state.protocol >= PROTOCOL_VERSION) return state;
+  const others = state.members.filter(({ id }) => id !== seen.self.id);
+  const reports = others.map((member) => seen.reports.get(memberIdOf(member)));
+  if (reports.some((report) => report !== undefined && (report.protocol ?? 0) < PROTOCOL_VERSION))
+    return state.upgradeAtMs === undefined ? state : { ...state, upgradeAtMs: undefined };
+  if (reports.includes(undefined)) return state;
+  // While no machine serves, this is a start of the whole cluster.
+  if (state.founding === undefined || seen.engineMs >= (state.upgradeAtMs ?? Infinity))
+    return { ...state, protocol: PROTOCOL_VERSION, upgradeAtMs: undefined };
+  if (state.upgradeAtMs !== undefined) return state;
+  return { ...state, upgradeAtMs: Math.ceil(seen.engineMs) + UPGRADE_DELAY_MS };
+}
