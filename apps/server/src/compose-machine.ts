@@ -5,6 +5,7 @@
 import { memoryStore } from '@stormglass/runtime';
 import type { FastifyInstance } from 'fastify';
 import { SignIns } from './access/sign-ins.ts';
+import { Cipher } from './cluster/cipher.ts';
 import type { AppDependencies } from './compose.ts';
 import type { IsForMachine } from './forwarding/destination.ts';
 import { addEndpoint } from './http/endpoint.ts';
@@ -23,12 +24,22 @@ export async function buildMachineApp(
   const { security, logger, metrics, nowMs } = dependencies;
   const { app, codec, addLastRoutes } = makeApp(dependencies);
   const onBug = (err: unknown): void => logger.error({ err }, 'bug');
+  const cipher = new Cipher({
+    cluster: dependencies.cluster,
+    isCopy: true,
+    warn: (err, message) => logger.warn({ err }, message),
+    dataDir: undefined,
+    givenKey: dependencies.secretsKey,
+  });
+  await cipher.load();
   const { services, start, close } = manageMachineServices({
     ...dependencies,
     history: undefined,
+    cipher,
     onBug,
   });
   app.addHook('onClose', close);
+  app.addHook('onClose', async () => cipher.close());
   // It knows the token and nobody's cookie, since requests with one go to the controller.
   const signIns = new SignIns({ store: memoryStore(), warn: onBug, token: security.token, nowMs });
   addSecurity(app, security, signIns);

@@ -10,6 +10,7 @@ import { SignIns } from './access/sign-ins.ts';
 import type { FunctionAnalyzer } from './catalog/function-analyzer.ts';
 import { ClassHooks } from './class/class-hooks.ts';
 import { Classroom } from './class/classroom.ts';
+import { Cipher } from './cluster/cipher.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import type { HistorySettings } from './history/history-service.ts';
 import { addEndpoint, type Endpoint } from './http/endpoint.ts';
@@ -52,6 +53,8 @@ export interface AppDependencies {
   readonly cluster: Cluster;
   readonly analyzeFunction: FunctionAnalyzer;
   readonly security: SecurityConfig;
+  /** The variable `SECRETS_KEY`. */
+  readonly secretsKey?: string | undefined;
   /** Folder of the built studio. */
   readonly studioFolder: string;
   readonly logger: Logger;
@@ -105,8 +108,15 @@ function makeContext(dependencies: AppDependencies) {
   const signIns = new SignIns({ ...durable, token: security.token, nowMs, requestPurge });
   const classHooks = new ClassHooks();
   classHooks.add({ onClosed: async () => requestPurge?.() });
+  const cipher = new Cipher({
+    cluster,
+    isCopy: false,
+    warn: durable.warn,
+    dataDir: cluster.folder?.path,
+    givenKey: dependencies.secretsKey,
+  });
   const spaces = new SpaceDirectory(
-    { cluster, analyzeFunction, history, metrics, logger, nowMs, onBug },
+    { cluster, analyzeFunction, history, cipher, metrics, logger, nowMs, onBug },
     signIns,
   );
   const { onClosed, onPersonLeft } = spaces;
@@ -208,10 +218,16 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
   const { context, close } = makeContext(dependencies);
   app.addHook('onClose', async () => {
     await Promise.all([context.spaces.close(), context.lessons.close(), context.solutions.close()]);
+    context.cipher.close();
     close?.();
   });
   const { signIns } = context;
-  await Promise.all([signIns.load(), context.lessons.load(), context.solutions.load()]);
+  await Promise.all([
+    signIns.load(),
+    context.cipher.load(),
+    context.lessons.load(),
+    context.solutions.load(),
+  ]);
   const classroom = await openClassroom(app, context, dependencies.security);
   const guard = addSecurity(app, dependencies.security, signIns);
 

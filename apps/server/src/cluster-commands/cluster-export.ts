@@ -19,11 +19,13 @@ import {
   type StoreEntry,
   type StoreName,
 } from '@stormglass/runtime';
+import { SECRETS_KEY_RECORD } from '../cluster/cipher.ts';
 import { Eras } from '../cluster/eras.ts';
 import { lastStartEntry, workerIncarnationsIn } from '../cluster/incarnations.ts';
 import { STORAGE_NODES_DEFAULT } from '../config/config.ts';
 import { DataLock, LOCK_FILE, PID_FILE } from '../data/data-lock.ts';
 import { replaceData, UNPACKING, withNewStores } from '../data/restore.ts';
+import { writeSecretsKey } from '../data/secrets-key-file.ts';
 import { OWN_STORE, type OpenStore, ownStoreOf } from '../data/store-marks.ts';
 import { latestWatermark, watermarkEntry } from '../data/time-watermark.ts';
 import { TOKEN_FILE, TOKEN_KEY } from '../data/token-file.ts';
@@ -45,6 +47,8 @@ export interface ExportOptions {
 }
 
 const WATCH_MS = 100;
+/** The controller's records that a data folder has as files. */
+const KEYS_OF_FILES = new Set([TOKEN_KEY, SECRETS_KEY_RECORD.key]);
 /** The entries of an empty disk, and those that an interrupted export leaves. */
 const NO_DATA = new Set(['lost+found', LOCK_FILE, PID_FILE, UNPACKING]);
 
@@ -149,7 +153,7 @@ async function copyController(
   try {
     for await (const { entries, bytes } of scanPages(controller)) {
       for (const [space, group] of Map.groupBy(entries, ({ key }) => spaceOfHistoryKey(key))) {
-        if (space === undefined) await own.save(group.filter(({ key }) => key !== TOKEN_KEY));
+        if (space === undefined) await own.save(group.filter(({ key }) => !KEYS_OF_FILES.has(key)));
         else await histories.add(space, group);
       }
       count(bytes);
@@ -159,6 +163,8 @@ async function copyController(
   }
   const token = await controller.load(TOKEN_KEY);
   if (token !== undefined) writeFileSync(join(folder, TOKEN_FILE), token, { mode: 0o600 });
+  const key = await controller.load(SECRETS_KEY_RECORD.key);
+  if (key !== undefined) writeSecretsKey(folder, SECRETS_KEY_RECORD.codec.decode(key));
 }
 
 /** Lets the folder's first start go on from the cluster's numbers, its time and its last era. */

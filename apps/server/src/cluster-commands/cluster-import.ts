@@ -21,12 +21,14 @@ import {
   storageIdsOf,
   type StoreEntry,
 } from '@stormglass/runtime';
+import { SECRETS_KEY_RECORD } from '../cluster/cipher.ts';
 import { lastStartIn, workerIncarnationsIn } from '../cluster/incarnations.ts';
 import { FolderInUse } from '../data/data-lock.ts';
 import { orUndefined, sizeOf } from '../data/files.ts';
 import { HISTORY_FOLDER } from '../data/folder-layout.ts';
 import { describeDamage } from '../data/open-stores.ts';
 import { type KeyTest, Purge } from '../data/purge.ts';
+import { readSecretsKey } from '../data/secrets-key-file.ts';
 import { type OpenStore, ownStoreOf, readMark } from '../data/store-marks.ts';
 import { watermarkEntry, watermarkOfFolder } from '../data/time-watermark.ts';
 import { TOKEN_FILE, TOKEN_KEY } from '../data/token-file.ts';
@@ -128,6 +130,9 @@ async function copyFolder(opened: readonly OpenStore[], options: ImportOptions):
     add(CONTROLLER, watermarkEntry(await watermarkOfFolder(opened)));
     const token = orUndefined(() => readFileSync(join(dataDir, TOKEN_FILE)));
     if (token !== undefined) add(CONTROLLER, { key: TOKEN_KEY, bytes: token });
+    const secretsKey = readSecretsKey(dataDir);
+    const { key, codec } = SECRETS_KEY_RECORD;
+    if (secretsKey !== undefined) add(CONTROLLER, { key, bytes: codec.encode(secretsKey) });
     await copyHistories(dataDir, { filling, onPage });
     await filling.finish();
     return strays;

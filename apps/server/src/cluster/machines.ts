@@ -2,7 +2,7 @@
  * The other machines, as the server of a cluster on an engine sees them.
  */
 import type { MachineId } from '@stormglass/core';
-import type { Peers } from '@stormglass/node';
+import { type Peers, PeerUnreachable } from '@stormglass/node';
 import type { ClusterView } from '@stormglass/runtime';
 
 export interface EngineStatus {
@@ -31,6 +31,15 @@ export interface Machines {
   /** Ends this process with SIGKILL, once the answer to the request has had time to leave. */
   readonly kill: () => void;
 }
+
+/** The pause before a call to another machine is repeated. */
+export const PEER_RETRY_MS = 100;
+
+/** Resolves with `undefined` if the machine cannot be reached. */
+export const ignoreUnreachable = (error: unknown): undefined => {
+  if (error instanceof PeerUnreachable) return undefined;
+  throw error;
+};
 
 /** The machine was ended while it joined. Its process has to end, and a new one may well succeed. */
 export class MachineEnded extends Error {

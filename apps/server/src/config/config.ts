@@ -39,6 +39,7 @@ const STORAGE_MEMORY_MB_MIN = 16;
 const STORAGE_MEMORY_MB_MAX = 1024 * 1024;
 const ATTEMPT_TIMEOUT_MS_MIN = 100;
 const ATTEMPT_TIMEOUT_MS_MAX = 600_000;
+const SECRETS_KEY_LENGTH_MIN = 32;
 const LEASE_MS_MIN = 1_000;
 const LEASE_MS_MAX = 600_000;
 
@@ -106,6 +107,11 @@ const environment = z.object({
   PREVIEWS: z.enum(['on', 'off']).default('on'),
   /** When set, every API request needs `Authorization: Bearer <token>` or the cookie of a sign-in. */
   STORMGLASS_TOKEN: z.string().trim().optional(),
+  /**
+   * The key that encrypts secrets and API keys, the same on all machines. Default: one that the server makes,
+   * and keeps with its data.
+   */
+  SECRETS_KEY: z.string().optional(),
   /** Further names that the server may be called by, separated by commas. */
   ALLOWED_HOSTS: listOf(hostOf, 'whole names such as studio.example, without wildcards'),
   /**
@@ -168,6 +174,7 @@ export interface Config {
   readonly logLevel: string | undefined;
   readonly hasPreviews: boolean;
   readonly token: string | undefined;
+  readonly secretsKey: string | undefined;
   /** `undefined` allows any host name, because a token is required anyway. */
   readonly allowedHosts: readonly string[] | undefined;
   readonly allowedOrigins: readonly string[];
@@ -238,6 +245,10 @@ export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
       `Set STORMGLASS_TOKEN to a secret of at least ${TOKEN_LENGTH_MIN} characters first.`;
     return { ok: false, message };
   }
+  if (values.SECRETS_KEY !== undefined && values.SECRETS_KEY.length < SECRETS_KEY_LENGTH_MIN) {
+    const message = `SECRETS_KEY needs at least ${SECRETS_KEY_LENGTH_MIN} characters. "openssl rand -hex 32" makes one.`;
+    return { ok: false, message };
+  }
   const engine = engineOf(values);
   const limit = engine === undefined ? WORKERS_LIMIT : WORKERS_PER_MACHINE_MAX;
   const { WORKERS: workers, WORKERS_MAX: workersMax = Math.min(limit, workers + EXTRA_WORKERS) } =
@@ -261,6 +272,7 @@ export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
     logLevel: values.LOG_LEVEL,
     hasPreviews: values.PREVIEWS === 'on',
     token,
+    secretsKey: values.SECRETS_KEY,
     allowedHosts: isLoopback(host) ? [...new Set(names)] : undefined,
     allowedOrigins: values.ALLOWED_ORIGINS,
     isClass,

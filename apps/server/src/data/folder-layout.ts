@@ -2,6 +2,7 @@
  * Where a data folder has what.
  */
 import { basename, dirname, join } from 'node:path';
+import { SECRETS_KEY_FILE } from './secrets-key-file.ts';
 import { OWN_STORE } from './store-marks.ts';
 import { TOKEN_FILE } from './token-file.ts';
 
@@ -11,7 +12,7 @@ export const HISTORY_FOLDER = 'history';
 export const BACKUP_FOLDER = 'backup.copying';
 
 /** The entries that a backup holds, and a restore replaces. */
-export const DATA_ENTRIES = [OWN_STORE, NODES_FOLDER, HISTORY_FOLDER, TOKEN_FILE];
+export const DATA_ENTRIES = [OWN_STORE, NODES_FOLDER, HISTORY_FOLDER, TOKEN_FILE, SECRETS_KEY_FILE];
 
 export const historyFileOf = (dataDir: string): string =>
   join(dataDir, HISTORY_FOLDER, 'history.sqlite');

@@ -67,7 +67,7 @@ const unpack = (
         await must(found, 'the manifest names every store').store.saveBatch(body);
       } else {
         mkdirSync(dirname(join(folder, head.path)), { recursive: true });
-        appendFileSync(join(folder, head.path), body);
+        appendFileSync(join(folder, head.path), body, { mode: 0o600 });
       }
       onProgress(head.progress);
     }

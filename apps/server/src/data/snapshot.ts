@@ -11,12 +11,13 @@ import { STORAGE_VERSION } from '@stormglass/runtime';
 import { encodeBackup, type Frame } from './backup-file.ts';
 import { sizeOf } from './files.ts';
 import type { KeyTest } from './purge.ts';
+import { SECRETS_KEY_FILE } from './secrets-key-file.ts';
 import { OWN_STORE, type OpenStore } from './store-marks.ts';
 import { TOKEN_FILE } from './token-file.ts';
 
 const PIECE_BYTES = 1024 * 1024;
 
-/** The files that a backup holds beside the stores and the token. */
+/** The files that a backup holds beside the stores, the token and the key of secrets. */
 export interface HistoryFiles {
   /** For each path in the data folder, the file that has its content and does not change. */
   readonly files: ReadonlyMap<string, string>;
@@ -50,9 +51,11 @@ export class Snapshot {
   }
 
   async *#frames({ files: histories, omissions }: HistoryFiles): AsyncGenerator<Frame> {
-    const token = join(this.#dataDir, TOKEN_FILE);
     const files = new Map(histories);
-    if (existsSync(token)) files.set(TOKEN_FILE, token);
+    for (const name of [TOKEN_FILE, SECRETS_KEY_FILE]) {
+      const path = join(this.#dataDir, name);
+      if (existsSync(path)) files.set(name, path);
+    }
     const sizes = [...this.#stores.map(({ bytes }) => bytes), ...files.values().map(sizeOf)];
     const totalBytes = sizes.reduce((sum, bytes) => sum + bytes, 1);
     let doneBytes = 0;

@@ -13,17 +13,9 @@ import {
   type MachinePeer,
 } from '@stormglass/runtime';
 import * as z from 'zod';
-import type { Machines } from '../cluster/machines.ts';
+import { ignoreUnreachable, type Machines, PEER_RETRY_MS } from '../cluster/machines.ts';
 import type { Schedulers } from './durable-queue.ts';
-import {
-  answerCodec,
-  assignmentCodec,
-  encoded,
-  ignoreUnreachable,
-  PEER_RETRY_MS,
-  TOPICS,
-  unlessSilent,
-} from './peer-topics.ts';
+import { answerCodec, assignmentCodec, encoded, TOPICS, unlessSilent } from './peer-topics.ts';
 
 interface Assigned {
   /** `undefined` between two machines. */

@@ -2,9 +2,10 @@
  * The calls about invocations between controller and machines (docs/protocol.md#the-controller).
  */
 import { consistencyLevels } from '@stormglass/core';
-import { PeerUnreachable, storedCodec } from '@stormglass/node';
+import { storedCodec } from '@stormglass/node';
 import { storedAnswer, storedIdentity } from '@stormglass/runtime';
 import * as z from 'zod';
+import { ignoreUnreachable } from '../cluster/machines.ts';
 import { storedArguments } from './durable-queue.ts';
 
 export const TOPICS = {
@@ -64,16 +65,8 @@ export const assignmentCodec = storedCodec((value) => assignment.parse(value));
 export const answerCodec = storedCodec((value) => storedAnswer.parse(value));
 export const encoded = z.instanceof(Uint8Array);
 
-/** The pause before a call is repeated. */
-export const PEER_RETRY_MS = 100;
 /** The time that a question waits for a machine that hangs. */
 const PEER_TIMEOUT_MS = 2_000;
-
-/** Resolves with `undefined` if the machine cannot be reached. */
-export const ignoreUnreachable = (error: unknown): undefined => {
-  if (error instanceof PeerUnreachable) return undefined;
-  throw error;
-};
 
 /** Resolves with `undefined` if the machine cannot be reached, or does not answer in time. */
 export async function unlessSilent<T>(answer: Promise<T>): Promise<T | undefined> {

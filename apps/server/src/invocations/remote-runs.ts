@@ -6,19 +6,13 @@ import type { LogEntry } from '@stormglass/contract';
 import { copyOfText, type InvocationId, type MachineId } from '@stormglass/core';
 import { ignoreRefusal } from '@stormglass/runtime';
 import * as z from 'zod';
-import type { Machines } from '../cluster/machines.ts';
+import { ignoreUnreachable, type Machines } from '../cluster/machines.ts';
 import type { RunHistory } from '../history/history.ts';
 import { parseRuns, type RunRecord, runText } from '../history/run-record.ts';
 import type { DurableQueue } from './durable-queue.ts';
 import { machineOfInvocation } from './invocation-id.ts';
 import { INVOCATIONS_RETAINED_MAX, RESULT_CHARACTERS_RETAINED_MAX } from './invocation-record.ts';
-import {
-  ignoreUnreachable,
-  runBatch,
-  type runningQuery,
-  TOPICS,
-  unlessSilent,
-} from './peer-topics.ts';
+import { runBatch, type runningQuery, TOPICS, unlessSilent } from './peer-topics.ts';
 
 /** More than all machines run at a time. The oldest are then of runs whose record or events were lost. */
 const STARTS_MAX = 100_000;

@@ -4,17 +4,11 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as z from 'zod';
-import type { Machines } from '../cluster/machines.ts';
+import { ignoreUnreachable, type Machines, PEER_RETRY_MS } from '../cluster/machines.ts';
 import { listed, RECORD_SEPARATOR, runText } from '../history/run-record.ts';
 import { type InvocationRecord, runOf } from './invocation-record.ts';
 import type { InvocationService } from './invocation-service.ts';
-import {
-  ignoreUnreachable,
-  PEER_RETRY_MS,
-  runningQuery,
-  TOPICS,
-  unlessSilent,
-} from './peer-topics.ts';
+import { runningQuery, TOPICS, unlessSilent } from './peer-topics.ts';
 
 /** How long a record waits for others, and so how much the history loses with this machine. */
 const BATCH_DELAY_MS = 20;

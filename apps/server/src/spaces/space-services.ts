@@ -7,6 +7,7 @@ import { INVOCATIONS_MAX } from '@stormglass/runtime';
 import { Catalog } from '../catalog/catalog.ts';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import { type FunctionDrafter, makeFunctionDrafter } from '../catalog/function-drafter.ts';
+import type { Cipher } from '../cluster/cipher.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { boundsOf } from '../cluster/space-bounds.ts';
 import { type ExampleCatalog, makeExampleCatalog } from '../examples/example-catalog.ts';
@@ -32,6 +33,8 @@ export interface SpaceServices {
   readonly runs: RunDirectory;
   readonly examples: ExampleCatalog;
   readonly copies: Copies;
+  /** The same in all spaces. */
+  readonly cipher: Cipher;
 }
 
 export interface ServicesDependencies {
@@ -40,6 +43,7 @@ export interface ServicesDependencies {
   /** If absent, no history is recorded. */
   readonly history: HistorySettings | undefined;
   readonly historyThread?: HistoryThread;
+  readonly cipher: Cipher;
   readonly metrics: Metrics;
   readonly nowMs: () => number;
   readonly onBug: (error: unknown) => void;
@@ -123,6 +127,7 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
     runs,
     examples,
     copies,
+    cipher: deps.cipher,
   };
   return { services, assigner, remote };
 }

@@ -167,6 +167,7 @@ export function appSettingsOf(
   return {
     analyzeFunction,
     security: config,
+    secretsKey: config.secretsKey,
     history: config.historyMb === 0 ? undefined : history,
     studioFolder: STUDIO_FOLDER,
     logger,
