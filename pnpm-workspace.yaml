@@ -16,22 +16,27 @@ catalog:
   '@codemirror/view': 6.43.15
   '@dagrejs/dagre': 3.1.3
   '@fastify/static': 10.1.11
+  '@jridgewell/sourcemap-codec': 1.6.0
   '@lezer/highlight': 1.2.5
   '@playwright/test': 1.65.1
   '@types/node': ^24.0.0
   '@types/pg': 8.23.1
   '@types/react': 19.3.0
   '@types/react-dom': 19.3.0
+  '@types/semver': 7.8.0
   '@types/ws': 8.18.2
   '@vitejs/plugin-react': 6.3.0
   '@xyflow/react': 12.12.1
   '@vitest/browser-playwright': 5.1.1
   acorn: 8.19.0
   ajv: 8.20.0
+  assert: 2.1.0
   axe-core: 4.14.1
+  buffer: 6.0.3
   bullmq: 6.7.12
   croner: 11.2.0
   eslint-scope: 9.1.2
+  events: 3.3.0
   fast-check: 4.10.2
   fastest-levenshtein: 1.0.16
   fastify: 5.12.8
@@ -48,20 +53,26 @@ catalog:
   oxfmt: 0.79.0
   oxlint: 1.94.0
   oxlint-tsgolint: 7.0.2007
+  path-browserify: 1.0.1
   pg: 8.23.1
   pino: 10.4.0
   preact: 11.3.0
   prom-client: 15.1.3
   playwright: 1.65.1
   puppeteer-core: 26.3.0
+  querystring-es3: 0.2.1
   react: 19.3.1
   react-aria-components: 1.22.1
   react-dom: 19.3.1
   react-resizable-panels: 4.24.0
   rolldown: 1.2.19
+  semver: 7.8.6
+  string_decoder: 1.3.0
   tinykeys: 4.0.0
   typescript: 7.0.2
   undici: 8.12.4
+  url: 0.11.4
+  util: 0.12.5
   vega-datasets: 3.2.1
   vite: 8.3.8
   vitest: 5.1.1

@@ -193,6 +193,9 @@ const serverPackages = [
   'ipaddr.js',
   'lru-cache',
   'rolldown',
+  'semver/',
+  '@jridgewell/sourcemap-codec',
+  '@noble/hashes/',
   'undici',
 ];
 const studioPackages = [
@@ -334,13 +337,13 @@ const functionsZones: readonly Zone[] = [
     name: 'functions calls',
     pattern: /^packages\/functions\/src\/javascript\/calls\//u,
     own: [bridge],
-    outside: domainPackages,
+    outside: [...domainPackages, '@jridgewell/sourcemap-codec'],
   },
   {
     name: 'functions source',
     pattern: /^packages\/functions\/src\/javascript\/source\//u,
     own: [],
-    outside: [...domainPackages, 'acorn'],
+    outside: [...domainPackages, 'acorn', 'eslint-scope'],
   },
   {
     name: 'functions page',
