@@ -15,6 +15,7 @@ export { type TaskOutcome, ThreadPool } from './processes/thread-pool.ts';
 export { tuneV8 } from './processes/v8-tuning.ts';
 export { readWorkerStart, WATCHDOG_FD } from './processes/worker-start.ts';
 export { runWorker } from './processes/worker.ts';
+export { signedPlaceholders } from './signed-placeholders.ts';
 export { EngineRefused } from './stores/engine-refused.ts';
 export { dataFileOf, faultOfLmdbFile } from './stores/lmdb-file.ts';
 export { type LmdbStore, openLmdbStore } from './stores/lmdb-store.ts';

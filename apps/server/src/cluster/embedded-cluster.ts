@@ -43,6 +43,7 @@ interface PartDependencies {
   readonly boot: number;
   /** The era in the writer ids of this start. */
   readonly era: string | undefined;
+  readonly placeholderKey: string;
   readonly conditions: Conditions;
   readonly router: EventRouter;
   readonly valueChanges: ValueChanges | undefined;
@@ -71,6 +72,7 @@ async function startParts(
     startedAtNs,
     startedAtWallMs,
     era,
+    placeholderKey: deps.placeholderKey,
     nextIncarnation: (worker) => incarnations.next(worker),
     takeFamily: (worker) => roles.client.takeFamily(worker),
   });
@@ -117,6 +119,7 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
     boot,
     // No backup is older than the first start, so its writer ids cannot come again.
     era: boot === 1 ? undefined : era,
+    placeholderKey: signer.placeholderKey,
     conditions,
   };
   // Start watching before recovery, so that a commit blocked by a full disk is reported.

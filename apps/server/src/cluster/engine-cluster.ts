@@ -195,6 +195,7 @@ async function startOn(
     isUpgrading: () => machine.view().protocol < PROTOCOL_VERSION,
     storageNodes: ring.nodes,
     era: founding.era,
+    placeholderKey: signer.placeholderKey,
     nextIncarnation: (worker) => incarnations.next(worker),
     takeFamily: (worker) => client.takeFamily(worker),
   });

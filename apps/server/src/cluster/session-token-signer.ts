@@ -8,6 +8,7 @@
 import {
   createHmac,
   createSecretKey,
+  hkdfSync,
   randomBytes,
   timingSafeEqual,
   type KeyObject,
@@ -30,6 +31,11 @@ const TIME_RADIX = 36;
 const TIME_LENGTH = 9;
 
 export class SessionTokenSigner {
+  /**
+   * Signs the placeholders of secrets. It comes from the secret of session tokens, which every machine has
+   * before its workers start, and which lasts as long as the data.
+   */
+  readonly placeholderKey: string;
   /** Cached, because creating the key costs more than the digest. */
   readonly #key: KeyObject;
   readonly #eras: Eras;
@@ -41,6 +47,8 @@ export class SessionTokenSigner {
   constructor(secret: Uint8Array, eras: Eras) {
     this.#eras = eras;
     this.#key = createSecretKey(secret);
+    const derived = hkdfSync('sha256', secret, '', 'placeholders', SECRET_BYTES);
+    this.placeholderKey = Buffer.from(derived).toString('hex');
   }
 
   /** Loads the secret, or creates it durably, so that tokens stay valid after a restart. */

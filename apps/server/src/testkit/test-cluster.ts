@@ -9,6 +9,7 @@ import {
   monotonicNs,
   nodeTimers,
   ServerHub,
+  signedPlaceholders,
   storedCodec,
   systemClock,
   systemRandom,
@@ -79,9 +80,11 @@ export function inProcessSupervisor(
   {
     incarnation,
     firstWorker,
+    placeholderKey,
     ...setup
   }: Pick<WorkerSetup, 'incarnation' | 'storages' | 'machine' | 'era'> & {
     readonly firstWorker: number;
+    readonly placeholderKey: string;
   },
 ): Cluster['supervisor'] {
   const workers = new Map<WorkerId, ReturnType<typeof createWorkerRoles>>();
@@ -118,7 +121,8 @@ export function inProcessSupervisor(
         executors: [`${worker}/e1`],
         ...setup,
         ports,
-        createHost: (executor) => createIsolateHost({ executor }),
+        createHost: (executor) =>
+          createIsolateHost({ executor, placeholderOf: signedPlaceholders(placeholderKey) }),
       });
       workers.set(worker, roles);
       for (const role of roles.all) transport.add(role);
@@ -175,10 +179,12 @@ export async function startTestCluster({
     },
     onDrained: (worker) => queueMicrotask(() => void supervisor.killWorker(worker)),
   });
+  const signer = await SessionTokenSigner.open(ownStore, eras);
   const supervisor = inProcessSupervisor(hub, ports, roles.client, {
     incarnation,
     firstWorker,
     storages: [STORAGE],
+    placeholderKey: signer.placeholderKey,
   });
   const all = isDistant ? roles.all.map(distant) : roles.all;
   for (const role of all) transport.add(role);
@@ -197,7 +203,7 @@ export async function startTestCluster({
     gateway: roles.client,
     startedAtMs,
     supervisor,
-    signer: await SessionTokenSigner.open(ownStore, eras),
+    signer,
     eras,
     ownStore,
     nodeStore,

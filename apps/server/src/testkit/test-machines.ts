@@ -101,15 +101,17 @@ async function joinCluster(engine: Engine, onController: (store: Store) => void)
     stop: nothing,
     kill: nothing,
   };
+  const founded = await readFounding(founding, machine.view().generation);
   const supervisor = inProcessSupervisor(hub, ports, client, {
     incarnation,
     firstWorker: firstNumberOf(id) + 1,
     storages: ring.nodes,
     machine: id,
     era: founding.era,
+    placeholderKey: founded.signer.placeholderKey,
   });
   const cluster: Cluster = {
-    ...(await readFounding(founding, machine.view().generation)),
+    ...founded,
     ...{ client, ring, supervisor, ownStore, machines, log, router, images },
     space: MAIN_SPACE,
     gateway: client,

@@ -3,7 +3,14 @@
  * watchdog that ends the process if a function cannot be stopped otherwise.
  */
 import { createIsolateHost, startGarbageWatch, startWatchdog } from '@stormglass/functions';
-import { lineLog, readWorkerStart, runWorker, tuneV8, WATCHDOG_FD } from '@stormglass/node';
+import {
+  lineLog,
+  readWorkerStart,
+  runWorker,
+  signedPlaceholders,
+  tuneV8,
+  WATCHDOG_FD,
+} from '@stormglass/node';
 import { createWorkerRoles } from '@stormglass/runtime';
 import { warmUp } from './warm-up.ts';
 
@@ -19,7 +26,9 @@ export async function startWorker(): Promise<void> {
     start: readWorkerStart(),
     log: lineLog,
     exit: (code) => process.exit(code),
-    createRoles: (setup, guard) => {
+    createRoles: ({ placeholderKey, ...setup }, guard) => {
+      const placeholderOf =
+        placeholderKey === undefined ? undefined : signedPlaceholders(placeholderKey);
       const warmLimit = {
         bytesMax: WARM_BYTES_MAX / setup.executors.length,
         fromRssBytes: LARGE_WORKER_BYTES,
@@ -27,7 +36,7 @@ export async function startWorker(): Promise<void> {
       const roles = createWorkerRoles({
         ...setup,
         createHost: (executor) =>
-          guard(createIsolateHost({ executor, watch: watchdog.watch, warmLimit })),
+          guard(createIsolateHost({ executor, watch: watchdog.watch, warmLimit, placeholderOf })),
       });
       return {
         all: roles.all,

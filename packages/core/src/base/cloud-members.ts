@@ -93,6 +93,12 @@ export const cloudMembers = {
     example: 'await cloud.sleep(100)',
     request: { hasEffect: false, isMail: false, step: 'sleep', verb: 'sleeps' },
   },
+  secret: {
+    type: '(name: string): string',
+    description:
+      'The placeholder of a secret. The server puts the value in its place in a request to one of the secret’s hosts.',
+    example: "cloud.secret('PAY')",
+  },
   log: {
     type: '(...values: unknown[]): void',
     description: 'Appears in the trace and in the list of events. So does console.log.',

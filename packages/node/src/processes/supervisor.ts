@@ -78,6 +78,8 @@ export interface SupervisorOptions {
   readonly takeFamily?: ((worker: WorkerId) => Promise<number>) | undefined;
   /** Part of all writer ids of this start. */
   readonly era?: string | undefined;
+  /** Signs the placeholders of secrets. */
+  readonly placeholderKey?: string | undefined;
   /** Allocates a number that the worker has never had, and resolves once that is durable. */
   readonly nextIncarnation: (worker: WorkerId) => Promise<number>;
   /** Sends to the scheduler. A new worker is reported after it has been announced to its peers. */
@@ -326,6 +328,7 @@ export class Supervisor {
       omitsPreviews: hub.events.omitsPreviews,
       family,
       era: this.#options.era,
+      placeholderKey: this.#options.placeholderKey,
       startedAtNs: String(startedAtNs),
       startedAtWallMs: this.#options.startedAtWallMs,
       machine: this.#options.machine,

@@ -38,7 +38,7 @@ export interface WorkerOptions {
   readonly start: WorkerStart;
   /** Every function host that runs user code on this thread must be wrapped with `guard`. */
   readonly createRoles: (
-    setup: WorkerSetup,
+    setup: WorkerSetup & { readonly placeholderKey: string | undefined },
     guard: (host: FunctionHost) => FunctionHost,
   ) => HostedRoles;
   readonly log: Log;
@@ -194,6 +194,7 @@ class WelcomedWorker {
         storages: welcome.storageNodes,
         family: welcome.family,
         era: welcome.era,
+        placeholderKey: welcome.placeholderKey,
         machine: welcome.machine,
         ports: {
           clock,

@@ -102,6 +102,8 @@ const linkWelcome = z.object({
   family: z.number(),
   /** Part of the worker's writer ids, too. */
   era: z.string().optional(),
+  /** Signs the placeholders of secrets. It cannot decrypt their values. */
+  placeholderKey: z.string().optional(),
   /**
    * When the cluster started, as a decimal number of nanoseconds of this machine's monotonic clock.
    */

@@ -5,6 +5,7 @@
 import type { cloudMembers } from '@stormglass/core';
 import { encode } from './encode.ts';
 import {
+  askPlaceholder,
   type Message,
   readAll,
   readMessage,
@@ -161,6 +162,14 @@ function sleep(slot: number, delayMs: unknown): Promise<void> {
   throw new TypeErrorConstructor('cloud.sleep takes a number of milliseconds, 0 or more.');
 }
 
+function placeholderOf(call: string, name: unknown): string {
+  const placeholder = typeof name === 'string' ? askPlaceholder(name) : undefined;
+  if (placeholder !== undefined) return placeholder;
+  throw new TypeErrorConstructor(
+    `${call}: the name of a secret starts with a letter or _ and has at most 64 letters, digits, _ and -.`,
+  );
+}
+
 /** Creates `cloud` for one call, which the host identifies by `slot`. */
 export function makeCloud(slot: number, id: string): Record<keyof typeof cloudMembers, unknown> {
   return {
@@ -186,6 +195,7 @@ export function makeCloud(slot: number, id: string): Record<keyof typeof cloudMe
     send: (to: unknown, message: unknown) => send(slot, to, message),
     recv: (options: unknown) => receive(slot, options),
     sleep: (delayMs: unknown) => sleep(slot, delayMs),
+    secret: (name: unknown) => placeholderOf('cloud.secret', name),
     log: (...values: readonly unknown[]) => {
       writeLine(slot, 'info', values);
     },

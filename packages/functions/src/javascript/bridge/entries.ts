@@ -56,8 +56,9 @@ export function connect(
   request: HostCalls['request'],
   log: HostCalls['log'],
   settleCall: HostCalls['settle'],
+  placeholder: HostCalls['placeholder'],
 ): void {
-  connectHost({ request, log, settle: settleCall });
+  connectHost({ request, log, settle: settleCall, placeholder });
   enterSlot(slot);
   ErrorConstructor.stackTraceLimit = STACK_FRAMES;
   for (const name of REMOVED_GLOBALS) Reflect.deleteProperty(globalThis, name);

@@ -33,11 +33,15 @@ export interface HostCalls {
     operation: Operation,
     ...texts: readonly (number | string | undefined)[]
   ) => DirectReply;
+  /** The placeholder of a secret; `undefined` for a name that no secret can have. */
+  readonly placeholder: (name: string) => string | undefined;
   /** Returns whether the call may log further lines. */
   readonly log: (slot: number, level: string, text: string) => boolean;
   /** Ends a call: `returned` with the result's JSON, or `threw` with the error's JSON and problem type. */
   readonly settle: (slot: number, tag: string, ...texts: readonly (string | undefined)[]) => void;
 }
+
+const NOT_ASKED = 'The platform could not be asked, perhaps because of deep recursion.';
 
 let host: HostCalls | undefined;
 
@@ -63,10 +67,15 @@ function callHost(
   try {
     return apply(call('request'), undefined, values) as DirectReply;
   } catch {
-    throw refusal(
-      'internal',
-      'The platform could not be asked, perhaps because of deep recursion.',
-    );
+    throw refusal('internal', NOT_ASKED);
+  }
+}
+
+export function askPlaceholder(name: string): string | undefined {
+  try {
+    return call('placeholder')(name);
+  } catch {
+    throw refusal('internal', NOT_ASKED);
   }
 }
 

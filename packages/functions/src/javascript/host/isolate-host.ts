@@ -21,6 +21,9 @@ import {
   type Failure,
   type FunctionDefinition,
   InFlightMap,
+  NAME_PATTERN,
+  type PlaceholderOf,
+  unsignedPlaceholderOf,
 } from '@stormglass/core';
 import {
   type CallListener,
@@ -94,6 +97,8 @@ export interface IsolateHostOptions {
   readonly instanceWaitMs?: number | undefined;
   /** Connects the watchdog. Without it, an entry that V8 cannot interrupt blocks the thread indefinitely. */
   readonly watch?: EntryWatch | undefined;
+  /** By default placeholders are unsigned, and no server takes them. */
+  readonly placeholderOf?: PlaceholderOf | undefined;
 }
 
 /**
@@ -243,7 +248,8 @@ class IsolateHost implements FunctionHost {
   /** Functions that wait for an isolate because other functions' calls fill the pool. */
   readonly #starved = new Set<FunctionInstances<ActiveCall>>();
   readonly #bridge = loadBridge();
-  readonly #hostCalls: SandboxCalls;
+  readonly #hostCalls: Omit<SandboxCalls, 'placeholder'>;
+  readonly #placeholderOf: PlaceholderOf;
   readonly #entryLimit = new EntryLimit();
   readonly #watch: EntryWatch | undefined;
   readonly #calls = new InFlightMap<number, ActiveCall>();
@@ -262,12 +268,14 @@ class IsolateHost implements FunctionHost {
     warmLimit,
     instanceWaitMs = INSTANCE_WAIT_MS_DEFAULT,
     watch,
+    placeholderOf = unsignedPlaceholderOf,
   }: IsolateHostOptions) {
     assert(maxIsolates >= 1, `executor ${executor} needs at least one isolate`);
     for (const flag of V8_FLAGS) setFlagsFromString(flag);
     this.#pool = new InstancePool<ActiveCall>(maxIsolates, warmLimit);
     this.#instanceWaitMs = instanceWaitMs;
     this.#watch = watch;
+    this.#placeholderOf = placeholderOf;
     this.#hostCalls = {
       request: (slot, operation, ...values) => {
         this.#entryLimit.enforce();
@@ -425,7 +433,13 @@ class IsolateHost implements FunctionHost {
     return new Sandbox({
       definition,
       bridge: this.#bridge,
-      calls: this.#hostCalls,
+      calls: {
+        ...this.#hostCalls,
+        placeholder: (name) => {
+          this.#entryLimit.enforce();
+          return NAME_PATTERN.test(name) ? this.#placeholderOf(definition.space, name) : undefined;
+        },
+      },
       // The watchdog ends the process and names the call, so the process must not abort first.
       onCatastrophe: this.#watch === undefined ? undefined : () => {},
     });

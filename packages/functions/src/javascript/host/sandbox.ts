@@ -137,9 +137,9 @@ export class Instance {
     const namespace: ivm.Reference<Entries> = this.#loadBridge(BRIDGE_ENTRY).namespace;
     const entry = <Name extends keyof Entries>(name: Name): Entry<Name> =>
       namespace.getSync(name, { reference: true });
-    const { request, log, settle } = calls;
+    const { request, log, settle, placeholder } = calls;
     // Functions cross as plain synchronous callbacks.
-    entry('connect').applySync(undefined, [slot, request, log, settle]);
+    entry('connect').applySync(undefined, [slot, request, log, settle, placeholder]);
     this.#install = entry('install');
     this.#start = entry('start');
     this.#deliver = entry('deliver');

@@ -1,7 +1,7 @@
 /**
  * One call in the page, and the bridge's connection to it. All calls of the thread share one bridge.
  */
-import type { Failure } from '@stormglass/core';
+import { type Failure, NAME_PATTERN, unsignedPlaceholderOf } from '@stormglass/core';
 import type { CallListener, CloudReply, FunctionCall, Outcome } from '@stormglass/runtime';
 import { type ConsoleState, newConsoleState, resumeConsole } from '../bridge/console.ts';
 import { deliver, install, start } from '../bridge/entries.ts';
@@ -32,6 +32,8 @@ const hostCalls: HostCalls = {
       ? bySlot.get(slot)?.request(operation, values)
       : ['refused', 'cancelled', 'This call has ended.'],
   log: (slot, level, text) => bySlot.get(slot)?.log(level, text) ?? false,
+  placeholder: (name) =>
+    NAME_PATTERN.test(name) ? unsignedPlaceholderOf(undefined, name) : undefined,
   settle: (slot, tag, ...texts) => bySlot.get(slot)?.settle(tag, texts),
 };
 
