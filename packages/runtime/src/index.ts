@@ -179,3 +179,11 @@ export { storedDag, storedFunction } from './storage/records/definitions.ts';
 export { storedAnswer, storedIdentity } from './storage/records/idempotency-record.ts';
 export { STORAGE_VERSION } from './storage/records/storage-version.ts';
 export { lastStartOf, type ReadableStore, respreadRecords } from './storage/respread.ts';
+export type {
+  FetchOrigin,
+  FetchService,
+  RecordedResponse,
+  ResponseKeeper,
+  SentRequest,
+} from './ports/fetch-service.ts';
+export type { FetchOutcome, FetchRequest } from './protocol/values/outbound.ts';

@@ -5,6 +5,7 @@
 import type { EventKind, EventRecord, ReadRecord, RecordOf } from '@stormglass/contract';
 import { parseCallAddress } from '@stormglass/core';
 import stripAnsi from 'strip-ansi';
+import { fetchText } from './fetch-text.ts';
 import { countText, durationText } from './format-amount.ts';
 import { mergeText } from './merge-text.ts';
 
@@ -92,6 +93,7 @@ const describers: { readonly [K in EventKind]: (record: RecordOf<K>, isOwn: bool
     ],
     'message.sent': ({ node, to }) => [`${node} sends a message to ${nodeAt(to)}`],
     'message.received': ({ node, from }) => [`${node} gets a message from ${nodeAt(from)}`],
+    'fetch.finished': (record) => [fetchText(record)],
     log: ({ level, text }) => [`${level}: ${stripAnsi(text)}`],
     'events.omitted': (record) => [omittedWords(record)],
     'cluster.changed': ({ change, id }) => [
@@ -116,13 +118,14 @@ const planWords = ({ add, why }: RecordOf<'plan.made'>['actions'][number]): stri
 
 /** `Counted, but not told one by one: 12 reads and 1 write` */
 export function omittedWords(
-  record: Pick<RecordOf<'events.omitted'>, 'reads' | 'writes' | 'messages'>,
+  record: Pick<RecordOf<'events.omitted'>, 'reads' | 'writes' | 'messages' | 'requests'>,
 ): string {
-  const { reads, writes, messages } = record;
+  const { reads, writes, messages, requests = 0 } = record;
   const parts = [
     ...(reads > 0 ? [countText(reads, 'read')] : []),
     ...(writes > 0 ? [countText(writes, 'write')] : []),
     ...(messages > 0 ? [countText(messages, 'message')] : []),
+    ...(requests > 0 ? [countText(requests, 'request')] : []),
   ];
   return `Counted, but not told one by one: ${parts.join(' and ')}`;
 }

@@ -37,6 +37,8 @@ export const eventsOmitted = z.object({
   reads: z.number(),
   writes: z.number(),
   messages: z.number(),
+  /** Absent if the trace has every `fetch`. */
+  requests: z.number().optional(),
 });
 
 /** The changes that only a cluster on an engine has. `id` is the machine, the storage node or `controller`. */

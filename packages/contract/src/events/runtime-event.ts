@@ -11,6 +11,7 @@ import {
   cacheWrite,
 } from './cache-events.ts';
 import { envelope } from './envelope.ts';
+import { fetchFinished } from './fetch-events.ts';
 import { functionFinished, functionStarted, functionTriggered } from './function-events.ts';
 import { invocationFinished, invocationStarted } from './invocation-events.ts';
 import {
@@ -39,6 +40,7 @@ const runtimeEvents = [
   storageGossip,
   messageSent,
   messageReceived,
+  fetchFinished,
   logLine,
   eventsOmitted,
   clusterChanged,

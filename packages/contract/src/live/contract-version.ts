@@ -20,6 +20,7 @@ import type { EventKind } from '../events/runtime-event.ts';
  * 13: a merge names its `lattice`, and what it added; a lead can be in the Lab, and tied to its stream.
  * 14: `cluster.changed` tells of machines, and of what moves between them.
  * 15: a run names its trigger.
+ *     `fetch.finished`.
  */
 export const CONTRACT_VERSION = 15;
 
@@ -50,6 +51,7 @@ export const versionOfKind: Readonly<Record<EventKind, number>> = {
   'events.omitted': 4,
   'cluster.changed': 4,
   'plan.made': 5,
+  'fetch.finished': 15,
 };
 
 /** The version that added a `change` of `cluster.changed`. */

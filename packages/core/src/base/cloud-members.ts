@@ -75,6 +75,12 @@ export const cloudMembers = {
     description: 'This invocation’s address, unique for each call of a function.',
     example: "await cloud.send(cloud.id, 'a note to myself')",
   },
+  invocation: {
+    type: ': { id: string, node: string, attempt: number, retry: number }',
+    description:
+      'The run and the node of this call. All attempts share the id, so it can serve as an idempotency key.',
+    example: 'const { id, attempt } = cloud.invocation',
+  },
   send: {
     type: '(id: string, message: Value): Promise<void>',
     description: 'Sends a message to another running function.',
@@ -130,14 +136,24 @@ export const latticeMembers = {
   },
 } as const satisfies Record<string, CloudMember>;
 
-type Members = typeof cloudMembers;
+/** All that asks the executor: the methods of `cloud`, and the global `fetch`. */
+const askers = {
+  ...cloudMembers,
+  // The scheduler passes each request on, and so needs no question beforehand about those with an effect.
+  fetch: { request: { hasEffect: false, isMail: false, step: 'fetch', verb: 'sends a request' } },
+} as const;
+
+type Askers = typeof askers;
 
 /** The names of the methods whose `request` has these traits. By default, of all that make a request. */
 export type CloudRequestType<Traits = RequestTraits> = {
-  [Name in keyof Members]: Members[Name] extends { readonly request: Traits } ? Name : never;
-}[keyof Members];
+  [Name in keyof Askers]: Askers[Name] extends { readonly request: Traits } ? Name : never;
+}[keyof Askers];
 
-export const cloudRequests = Object.values(cloudMembers).flatMap((member) =>
+export const traitsOfRequest = (type: CloudRequestType): Askers[CloudRequestType]['request'] =>
+  askers[type].request;
+
+export const cloudRequests = Object.values(askers).flatMap((member) =>
   'request' in member ? [member.request] : [],
 );
 

@@ -1,6 +1,6 @@
 /**
- * The scheduler and the gateway of one machine. While it is suspended, no run starts and none is answered:
- * it may have been ended, and then its caches are out of date.
+ * The scheduler and the gateway of one machine. While it is suspended, no run starts, sends a request or is
+ * answered: it may have been ended, and then its caches are out of date.
  */
 import { gatewayWriterOf } from '@stormglass/core';
 import { Gateway } from '../gateway/gateway.ts';
@@ -27,6 +27,7 @@ const NEEDS_LEASE: ReadonlySet<RoleMessage['type']> = new Set([
   'scheduler.invoke',
   'scheduler.cancel',
   'scheduler.cancel-space',
+  'scheduler.outbound',
   'invoked',
 ] as const);
 

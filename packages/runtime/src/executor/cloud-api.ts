@@ -6,7 +6,6 @@ import {
   type AttemptId,
   attemptIdOf,
   type CapsuleOrAbsent,
-  cloudMembers,
   type CloudRequestType,
   type EncodedValue,
   type ExecutorId,
@@ -17,6 +16,7 @@ import {
   type ProtocolStrategies,
   type Session,
   siblingsOf,
+  traitsOfRequest,
   valueOf,
   type WorkerId,
 } from '@stormglass/core';
@@ -37,6 +37,7 @@ import { FlushedWrites } from './flushed-writes.ts';
 import { KeyOrder } from './key-order.ts';
 import type { Call, LocalAttempt } from './local-attempt.ts';
 import type { Messenger } from './messenger.ts';
+import type { OutboundCalls } from './outbound-calls.ts';
 import { PutPipeline } from './put-pipeline.ts';
 import { qualifyRequest } from './space-requests.ts';
 
@@ -70,6 +71,7 @@ interface CloudApiOptions {
   readonly incarnation: number;
   readonly effects: EffectGate;
   readonly messenger: Messenger;
+  readonly outbound: OutboundCalls;
   readonly address: Address;
   readonly strategies: ProtocolStrategies;
   /** Restarts an attempt that cannot continue consistently. The pending request gets no reply. */
@@ -310,6 +312,13 @@ export class CloudApi {
       case 'sleep':
         this.#sleep(call, request.delayMs, reply);
         break;
+      case 'fetch':
+        this.#options.outbound.fetch(call, request, reply);
+        break;
+      case 'abort':
+        this.#options.outbound.abort(call, request.id);
+        reply({ status: 'done' });
+        break;
       case 'recv':
         // Its time-out must not run while an earlier message of this call is held back.
         this.#options.effects.afterHeld(call, () => call.mailbox.receive(request.timeoutMs, reply));
@@ -545,7 +554,7 @@ function* valuesInSteps(
 }
 
 const hasEffect = (request: CloudRequest): request is EffectRequest =>
-  cloudMembers[request.type].request.hasEffect;
+  request.type !== 'abort' && traitsOfRequest(request.type).hasEffect;
 
 const operationOf = (request: Replacement): WriteOperation =>
   request.type === 'put' ? { type: 'put', value: request.value } : { type: 'delete' };

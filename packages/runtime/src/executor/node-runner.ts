@@ -45,6 +45,7 @@ import type { EffectGate } from './effect-gate.ts';
 import type { ArgumentSource, Call, LocalAttempt } from './local-attempt.ts';
 import { Mailbox } from './mailbox.ts';
 import type { Messenger } from './messenger.ts';
+import type { OutboundCalls } from './outbound-calls.ts';
 import { TraceBudget } from './trace-budget.ts';
 import type { Trigger } from './trigger-inbox.ts';
 import { Utilisation } from './utilisation.ts';
@@ -60,6 +61,7 @@ interface NodeRunnerOptions {
   readonly cloud: CloudApi;
   readonly effects: EffectGate;
   readonly messenger: Messenger;
+  readonly outbound: OutboundCalls;
   readonly strategies: ProtocolStrategies;
   /** Called when all of the attempt's nodes on this executor have finished. */
   readonly onAttemptDone: (local: LocalAttempt) => void;
@@ -387,6 +389,7 @@ export class NodeRunner {
     this.#utilisation.end();
     this.#options.effects.forget(call);
     this.#options.messenger.close(call);
+    this.#options.outbound.forget(call);
     this.#cloud.forget(call);
     call.local.nodesLeft -= 1;
     if (call.local.nodesLeft === 0) this.#options.onAttemptDone(call.local);
@@ -423,6 +426,8 @@ export class NodeRunner {
 
   #emitFinished(call: Call, outcome: Parameters<typeof describeOutcome>[0]): void {
     const { events, clock } = this.#options.ports;
+    // The next attempt of a cancelled call takes its requests over.
+    if (outcome.status !== 'cancelled') this.#options.outbound.traceUnanswered(call);
     call.traceBudget?.close();
     if (!call.local.trace || !events.isListening('function.finished')) return;
     const nowUs = clock.nowUs();

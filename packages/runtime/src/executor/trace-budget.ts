@@ -1,6 +1,6 @@
 /**
- * Limits the reads, writes and messages that one call adds to its trace, and reports the number of the
- * others as `events.omitted`. Log lines are left out only while the server lags. Affects only the trace.
+ * Limits the reads, writes, messages and requests that one call adds to its trace, and reports the number of
+ * the others as `events.omitted`. Log lines are left out only while the server lags. Affects only the trace.
  */
 import type { EmittedEvent, RuntimeEvent } from '@stormglass/contract';
 import { ACCESSES_TRACED_MAX } from '../limits.ts';
@@ -8,14 +8,22 @@ import type { EventSink } from '../ports/event-sink.ts';
 
 type OmittedEvent = Extract<RuntimeEvent, { kind: 'events.omitted' }>;
 type LogEvent = Extract<RuntimeEvent, { kind: 'log' }>;
-type AccessKind = 'cache.read' | 'cache.write' | 'message.sent' | 'message.received';
+type AccessKind =
+  | 'cache.read'
+  | 'cache.write'
+  | 'message.sent'
+  | 'message.received'
+  | 'fetch.finished';
 
 const countOf = {
   'cache.read': 'reads',
   'cache.write': 'writes',
   'message.sent': 'messages',
   'message.received': 'messages',
+  'fetch.finished': 'requests',
 } as const satisfies Readonly<Record<AccessKind, keyof OmittedEvent>>;
+
+type Counts = Pick<OmittedEvent, (typeof countOf)[AccessKind]>;
 
 const LINES_OMITTED = 'Log lines are left out here: they come faster than the server takes them.';
 
@@ -28,7 +36,7 @@ export type CallOrigin = Pick<
 export class TraceBudget {
   readonly #events: EventSink;
   readonly #origin: CallOrigin;
-  readonly #omitted = { reads: 0, writes: 0, messages: 0 };
+  readonly #omitted: Counts = { reads: 0, writes: 0, messages: 0 };
   #left = ACCESSES_TRACED_MAX;
   /** Accesses were omitted since the last `events.omitted`. */
   #hasUnreported = false;
@@ -64,7 +72,7 @@ export class TraceBudget {
   }
 
   #omit(kind: AccessKind, accesses: number): void {
-    this.#omitted[countOf[kind]] += accesses;
+    this.#omitted[countOf[kind]] = (this.#omitted[countOf[kind]] ?? 0) + accesses;
     this.#hasUnreported = true;
     if (this.#hasBegun) return;
     // Report the first omission at once, for live viewers.

@@ -14,6 +14,7 @@ import type { Role } from '../ports/transport.ts';
 import { CLIENT, SCHEDULER } from '../protocol/address.ts';
 import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
 import { ClusterCalls, type GatewayOptions, type NodeUsage } from './cluster-calls.ts';
+import { OutboundRequests } from './outbound-requests.ts';
 import { SpaceGateway } from './space-gateway.ts';
 
 /** How much a space holds. */
@@ -27,12 +28,15 @@ export interface SpaceUsage {
 /** The gateway's own calls address `main`. */
 export class Gateway extends SpaceGateway implements Role {
   readonly address = CLIENT;
+  /** The requests that functions make on this machine, in all spaces. */
+  readonly outbound: OutboundRequests;
   readonly #calls: ClusterCalls;
 
   constructor(options: GatewayOptions) {
     const calls = new ClusterCalls(options);
     super(calls, MAIN_SPACE);
     this.#calls = calls;
+    this.outbound = new OutboundRequests(options.ports);
   }
 
   /** The same calls for another space. A space needs no creating: it exists while it holds something. */
@@ -109,10 +113,13 @@ export class Gateway extends SpaceGateway implements Role {
   }
 
   receive(message: RoleMessage): void {
-    this.#calls.receive(message);
+    if (message.type === 'outbound') this.outbound.onOutbound(message);
+    else if (message.type === 'outbound-end') this.outbound.onEnd(message);
+    else this.#calls.receive(message);
   }
 
   close(): void {
+    this.outbound.close();
     this.#calls.close();
   }
 }

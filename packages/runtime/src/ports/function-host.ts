@@ -10,14 +10,20 @@ import type {
   Key,
   MergeOperand,
 } from '@stormglass/core';
+import type { FetchOutcome, FetchRequest } from '../protocol/values/outbound.ts';
 
 /** The union of one request for each method, from the methods' arguments. */
 type RequestsWith<Arguments extends Record<CloudRequestType, unknown>> = {
   [Type in CloudRequestType]: { readonly type: Type } & Arguments[Type];
 }[CloudRequestType];
 
-/** A request that user code makes through `cloud`. */
-export type CloudRequest = RequestsWith<{
+/** A request that user code makes through `cloud` or `fetch`. */
+export type CloudRequest =
+  | MethodRequest
+  /** Gives up the `fetch` with this id, which is then answered as `done`. */
+  | { readonly type: 'abort'; readonly id: number };
+
+type MethodRequest = RequestsWith<{
   /** `isWithPrevious`: nothing was awaited since the read before, as in `Promise.all`. */
   get: { readonly keys: readonly Key[]; readonly isWithPrevious?: true };
   siblings: { readonly key: Key; readonly isWithPrevious?: true };
@@ -28,6 +34,8 @@ export type CloudRequest = RequestsWith<{
   /** Answered as `done` after this time, never at once. */
   sleep: { readonly delayMs: number };
   send: { readonly to: string; readonly message: EncodedValue };
+  /** No other `fetch` of the call has this `id`. */
+  fetch: { readonly id: number; readonly request: FetchRequest };
   recv: { readonly timeoutMs: number | undefined };
 }>;
 
@@ -36,6 +44,7 @@ export type CloudReply =
   | { readonly status: 'values'; readonly values: readonly (EncodedValue | undefined)[] }
   | { readonly status: 'done' }
   | { readonly status: 'message'; readonly from: string; readonly message: EncodedValue }
+  | { readonly status: 'fetched'; readonly outcome: FetchOutcome }
   /** `recv` timed out. */
   | { readonly status: 'none' }
   /** Thrown inside the function as an error whose `code` is the failure's type. */

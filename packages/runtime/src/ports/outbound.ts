@@ -39,6 +39,13 @@ export type OutboundResult<T> =
 export interface OutboundLimits {
   readonly timeoutMs: number;
   readonly responseBytesMax: number;
+  /** An `AbortSignal`: nobody waits for the response any more, so the connection can be closed. */
+  readonly signal?:
+    | {
+        readonly aborted: boolean;
+        readonly addEventListener: (type: 'abort', listener: () => void) => void;
+      }
+    | undefined;
 }
 
 /** No method rejects. */

@@ -20,6 +20,7 @@
  * 19: a definition may be a Lambda handler, and have files, packages, an environment and an artifact.
  * 19: a definition may be a Lambda handler.
  *     `welcome` and `ping` say whether the cluster is upgrading.
+ *     `scheduler.outbound` takes a function's `fetch` or `cloud.hmac` to the gateway of its machine.
  */
 export const PROTOCOL_VERSION = 19;
 

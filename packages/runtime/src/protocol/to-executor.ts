@@ -5,6 +5,7 @@ import * as z from 'zod';
 import { capsuleOrAbsent } from './values/capsule.ts';
 import { dagEdge, dagNode, functionDefinition, schedule } from './values/dag.ts';
 import { failure } from './values/failure.ts';
+import { fetchOutcome, hmacOutcome } from './values/outbound.ts';
 import { restartReason } from './values/restart-reason.ts';
 import { session } from './values/session.ts';
 
@@ -155,6 +156,24 @@ const executorEffectAllowed = z.object({
   request: z.number(),
 });
 
+/** The gateway's answer to the `scheduler.outbound` of a fetch. */
+const executorFetched = z.object({
+  type: z.literal('executor.fetched'),
+  request: z.number(),
+  outcome: fetchOutcome,
+  /** Counts the requests of the run, from 1. Absent if this one was refused before it was counted. */
+  ordinal: z.number().optional(),
+  /** An earlier attempt has sent the request. */
+  isReplayed: z.boolean(),
+});
+
+/** The gateway's answer to the `scheduler.outbound` of `cloud.hmac`. */
+const executorSigned = z.object({
+  type: z.literal('executor.signed'),
+  request: z.number(),
+  outcome: hmacOutcome,
+});
+
 /** Requests the progress of an attempt. Answered with `scheduler.progress`. */
 const executorProbe = z.object({
   type: z.literal('executor.probe'),
@@ -183,6 +202,8 @@ export const toExecutor = [
   executorReceipt,
   executorFlushed,
   executorEffectAllowed,
+  executorFetched,
+  executorSigned,
   executorProbe,
   executorEvict,
 ] as const;

@@ -4,6 +4,7 @@
 import * as z from 'zod';
 import { cachedKey, versionVector } from '@stormglass/contract';
 import { failure } from './values/failure.ts';
+import { outboundAsk } from './values/outbound.ts';
 import { registryChange } from './values/registry-change.ts';
 import { invocationAnswer } from './values/request-identity.ts';
 
@@ -70,7 +71,31 @@ const listed = z.object({
 /** Answers `scheduler.cancel-space`. */
 const spaceIdle = z.object({ type: z.literal('space-idle'), request: z.number() });
 
+/** A `scheduler.outbound` that may go ahead. The answer goes straight to the executor, which is `from`. */
+const outbound = z.object({
+  type: z.literal('outbound'),
+  request: z.number(),
+  from: z.string(),
+  /** Absent for `main`. */
+  space: z.string().optional(),
+  invocation: z.string(),
+  attempt: z.number(),
+  node: z.string(),
+  trace: z.boolean(),
+  ask: outboundAsk,
+});
+
+/** An invocation for which the scheduler has sent `outbound` has ended. */
+const outboundEnd = z.object({
+  type: z.literal('outbound-end'),
+  invocation: z.string(),
+  /** It was cancelled or has timed out, so its requests under way end too. */
+  isCutShort: z.boolean(),
+});
+
 export const toGateway = [
+  outbound,
+  outboundEnd,
   registered,
   registryChanged,
   subscribed,

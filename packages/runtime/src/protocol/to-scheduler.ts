@@ -4,6 +4,7 @@
 import * as z from 'zod';
 import { consistencyLevels } from '@stormglass/core';
 import { failure } from './values/failure.ts';
+import { outboundAsk } from './values/outbound.ts';
 import { registryChange } from './values/registry-change.ts';
 import { restartReason } from './values/restart-reason.ts';
 import { session } from './values/session.ts';
@@ -82,6 +83,20 @@ const schedulerEffect = z.object({
   request: z.number(),
   from: z.string(),
   ...ofAttempt,
+});
+
+/**
+ * A call's `fetch` or `cloud.hmac`. It goes on to the gateway as `outbound`, unless the attempt has ended or
+ * is moved instead. Sent once: the link from a worker to its server loses nothing while the worker lives.
+ */
+const schedulerOutbound = z.object({
+  type: z.literal('scheduler.outbound'),
+  request: z.number(),
+  from: z.string(),
+  ...ofAttempt,
+  ask: outboundAsk,
+  /** Attempts whose uncommitted writes the call has read. */
+  commitsAfter: z.array(z.string()).optional(),
 });
 
 /** An executor has handled the `executor.start` of an attempt in a limited space. */
@@ -270,6 +285,7 @@ export const toScheduler = [
   schedulerRestart,
   schedulerFlush,
   schedulerEffect,
+  schedulerOutbound,
   schedulerStarted,
   schedulerProgress,
   schedulerReport,

@@ -4,10 +4,10 @@
  */
 import type { NodeMove } from '@stormglass/contract/lab';
 import {
-  cloudMembers,
   cloudRequests,
   type Key,
   type NodeId,
+  traitsOfRequest,
   type WorkerId,
 } from '@stormglass/core';
 import type {
@@ -56,6 +56,7 @@ export class GatedCall {
   isOver = false;
   readonly #time: LabTime;
   #pending: Pending[] = [];
+  readonly #fetches = new Map<number, Pending>();
   #listener: CallListener | undefined;
   #sleptMs = 0;
   #timeoutMs = Infinity;
@@ -156,7 +157,11 @@ export class GatedCall {
   }
 
   #onRequest(request: CloudRequest, send: () => void): void {
-    const operation = cloudMembers[request.type].request.step;
+    if (request.type === 'abort') {
+      this.#onAbort(request.id, send);
+      return;
+    }
+    const operation = traitsOfRequest(request.type).step;
     const keys = 'keys' in request ? request.keys : 'key' in request ? [request.key] : [];
     const action = (): void => {
       if (operation === 'get' || operation === 'all') this.reading = operation;
@@ -168,7 +173,17 @@ export class GatedCall {
       for (const key of keys) last.keys.push(key);
       last.actions.push(action);
     } else if (isRead(operation) && keys.length === 0) action();
-    else this.#add(operation, keys, action);
+    else {
+      const pending = this.#add(operation, keys, action);
+      if (request.type === 'fetch') this.#fetches.set(request.id, pending);
+    }
+  }
+
+  /** An abort is no step of its own. If its request still waits here, it follows that through. */
+  #onAbort(id: number, send: () => void): void {
+    const fetch = this.#fetches.get(id);
+    if (fetch !== undefined && this.#pending.includes(fetch)) fetch.actions.push(send);
+    else send();
   }
 
   /** Only the call's own sleeps count against its time-out, not the steps of others. */
@@ -202,8 +217,10 @@ export class GatedCall {
     });
   }
 
-  #add(operation: Operation, keys: readonly Key[], action: () => void, dueUs = 0): void {
+  #add(operation: Operation, keys: readonly Key[], action: () => void, dueUs = 0): Pending {
     const at = this.#pending.findLastIndex((pending) => pending.dueUs <= dueUs) + 1;
-    this.#pending.splice(at, 0, { operation, keys: [...keys], actions: [action], dueUs });
+    const added = { operation, keys: [...keys], actions: [action], dueUs };
+    this.#pending.splice(at, 0, added);
+    return added;
   }
 }

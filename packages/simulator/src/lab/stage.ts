@@ -2,7 +2,13 @@
  * A cluster with its runs, stopped at the gates. Between two steps nothing on it moves.
  */
 import { MAIN_RUN } from '@stormglass/contract/lab';
-import { cloudMembers, must, type NodeId, parseCallAddress, type WorkerId } from '@stormglass/core';
+import {
+  must,
+  type NodeId,
+  parseCallAddress,
+  traitsOfRequest,
+  type WorkerId,
+} from '@stormglass/core';
 import type { FunctionHost } from '@stormglass/runtime';
 import { seededRandom } from '../world/seeded-random.ts';
 import type { SimLifetime } from '../world/sim-lifetime.ts';
@@ -110,7 +116,9 @@ export class Stage {
     this.watcher?.onAdvance(call);
     await call.advance();
     const isServed = (): boolean =>
-      call.unanswered.values().every(({ type }) => cloudMembers[type].request.isMail);
+      call.unanswered
+        .values()
+        .every(({ type }) => type === 'abort' || traitsOfRequest(type).isMail);
     if (!isServed()) await this.time.pass(BRIEF_WAIT_MS, isServed);
   }
 

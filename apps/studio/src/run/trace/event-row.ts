@@ -98,6 +98,13 @@ function particularsOf(record: EventRecord): Omit<EventRow, 'sentence'> {
       return { node: record.from, detail: `${bytesText(record.bytes)}${payloadText(record)}` };
     case 'cache.read':
       return { detail: `${outcomeWord(record)}, ${durationText(record.durationUs)}` };
+    case 'fetch.finished':
+      return {
+        detail: [
+          ...(record.status === undefined ? [] : [bytesText(record.bytes)]),
+          durationText(record.durationUs),
+        ].join(', '),
+      };
     case 'cache.update':
       return { detail: `from ${record.from}` };
     case 'storage.merged':
@@ -148,7 +155,7 @@ export const eventGroups = {
   writes: ['cache.write', 'storage.merged'],
   functions: ['function.started', 'function.finished', 'function.triggered'],
   caches: ['cache.update', 'cache.evicted', 'cache.pinned', 'cache.released', 'storage.gossip'],
-  logs: ['log', 'message.sent', 'message.received'],
+  logs: ['log', 'message.sent', 'message.received', 'fetch.finished'],
   run: [
     'invocation.started',
     'invocation.finished',

@@ -17,11 +17,14 @@ import {
 import { lattice } from './lattice.ts';
 import { operandOf } from './operand.ts';
 import {
+  indexOf,
   isArray,
   isFinite,
   isWellFormed,
   list,
+  slice,
   stringify,
+  toNumber,
   toText,
   TypeErrorConstructor,
 } from './primordials.ts';
@@ -170,10 +173,24 @@ function placeholderOf(call: string, name: unknown): string {
   );
 }
 
+/** @param id a call's address, which ends in `#invocation.attempt.node` */
+function invocationAt(id: string) {
+  const start = indexOf(id, '#') + 1;
+  const idEnd = indexOf(id, '.', start);
+  const attemptEnd = indexOf(id, '.', idEnd + 1);
+  return {
+    id: slice(id, start, idEnd),
+    node: slice(id, attemptEnd + 1),
+    attempt: toNumber(slice(id, idEnd + 1, attemptEnd)),
+    retry: 0,
+  };
+}
+
 /** Creates `cloud` for one call, which the host identifies by `slot`. */
 export function makeCloud(slot: number, id: string): Record<keyof typeof cloudMembers, unknown> {
   return {
     id,
+    invocation: invocationAt(id),
     lattice,
     get: (keys: unknown) => get(slot, keys),
     siblings: (key: unknown) => {

@@ -186,6 +186,17 @@ function writeObject(output: Output, value: object): void {
     case '[object URLSearchParams]':
       output.text += `${name} ${stringify(toText(value))}`;
       return;
+    case '[object Headers]':
+    case '[object FormData]':
+      output.text += `${name} `;
+      write(output, [...(value as Iterable<unknown>)]);
+      return;
+    case '[object Request]':
+    case '[object Response]': {
+      const { method, status, url } = value as Record<string, unknown>;
+      output.text += `${name} ${stringify({ method, status, url })}`;
+      return;
+    }
     case '[object ArrayBuffer]':
       output.text += `ArrayBuffer(${toText(arrayBufferLengthOf(value))})`;
       return;

@@ -2,7 +2,7 @@
  * Converts `cloud` requests and replies from and to the strings and numbers that the bridge exchanges.
  */
 import { assert, type MergeOperand, must } from '@stormglass/core';
-import type { CloudReply, CloudRequest } from '@stormglass/runtime';
+import type { CloudReply, CloudRequest, FetchOutcome, FetchRequest } from '@stormglass/runtime';
 import type { DirectReply, Operation } from '../bridge/host.ts';
 
 function asText(value: unknown): string {
@@ -37,6 +37,32 @@ function parseOperand(kind: unknown, content: readonly unknown[]): MergeOperand 
   }
 }
 
+/** The headers cross as one text, a name or a value a line, since neither can have a line break. */
+function parseFetch([
+  method,
+  url,
+  redirect,
+  headers,
+  body,
+  encoding,
+]: readonly unknown[]): FetchRequest {
+  const lines = asText(headers).split('\n').slice(1);
+  return {
+    method: asText(method),
+    url: asText(url),
+    headers: pairs(lines).map(([name, value]) => [name, value]),
+    body: body === undefined ? undefined : asText(body),
+    isBase64Encoded: encoding === 'base64',
+    redirect: redirect === 'manual' || redirect === 'error' ? redirect : 'follow',
+  };
+}
+
+function fetchedTexts(outcome: FetchOutcome): [string, ...string[]] {
+  if (outcome.type === 'error') return ['error', outcome.code, outcome.message];
+  const { body, ...head } = outcome;
+  return ['response', JSON.stringify(head), body];
+}
+
 export function parseRequest(type: Operation, values: readonly unknown[]): CloudRequest {
   switch (type) {
     case 'get':
@@ -67,6 +93,10 @@ export function parseRequest(type: Operation, values: readonly unknown[]): Cloud
       return { type, delayMs: asNumber(values[0]) };
     case 'send':
       return { type, to: asText(values[0]), message: asText(values[1]) };
+    case 'fetch':
+      return { type, id: asNumber(values[0]), request: parseFetch(values.slice(1)) };
+    case 'abort':
+      return { type, id: asNumber(values[0]) };
     case 'recv':
       return { type, timeoutMs: values[0] === undefined ? undefined : asNumber(values[0]) };
     default:
@@ -81,6 +111,8 @@ export function replyTexts(reply: CloudReply): [string, ...(string | undefined)[
       return ['values', ...reply.values];
     case 'message':
       return ['message', reply.from, reply.message];
+    case 'fetched':
+      return fetchedTexts(reply.outcome);
     case 'refused':
       return ['refused', reply.failure.type, reply.failure.detail];
     default:

@@ -11,9 +11,7 @@ const FILES = "There are no files here. Keep it in a key: cloud.get('template').
 const PAGE = 'This runs on a server, where there is no page. Return what the page should show.';
 const STORAGE = 'Use cloud.put and cloud.get: they last, too.';
 const MODULES = 'A function has no modules to load: put everything it needs into its own source.';
-const NETWORK =
-  'Functions cannot ask other servers yet. Pass what they need as an argument, or put it into a key.';
-const HTTP = 'A function takes its arguments and returns its result as plain values.';
+const STREAMS = 'There are no streams here. Read a body whole, with text(), json() or bytes().';
 const BYTES = 'Use Uint8Array with TextEncoder, TextDecoder, atob and btoa.';
 const CLOUD = `cloud has ${methods.slice(0, -1).join(', ')} and ${methods.at(-1)}.`;
 const LIMITS = 'It is switched off for functions: it would reach past their limits.';
@@ -38,11 +36,9 @@ export const insteadOf: ReadonlyMap<string, string> = new Map([
   ['require', MODULES],
   ['module', MODULES],
   ['exports', MODULES],
-  ['fetch', NETWORK],
-  ['XMLHttpRequest', NETWORK],
-  ...['Headers', 'Request', 'Response', 'FormData'].map((name) => [name, HTTP] as const),
-  ...['Blob', 'File', 'ReadableStream', 'WritableStream', 'TransformStream'].map(
-    (name) => [name, BYTES] as const,
+  ['XMLHttpRequest', 'Use fetch.'],
+  ...['ReadableStream', 'WritableStream', 'TransformStream'].map(
+    (name) => [name, STREAMS] as const,
   ),
   ['WebSocket', 'A function answers and ends. The live stream is at /api/v1/events.'],
   ['Buffer', BYTES],

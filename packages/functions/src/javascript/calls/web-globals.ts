@@ -25,6 +25,7 @@ const modules: ReadonlyMap<string, readonly string[]> = new Map([
     ],
   ],
   ['./web-events.ts', ['AbortController', 'AbortSignal', 'CustomEvent', 'Event', 'EventTarget']],
+  ['./web-fetch.ts', ['fetch', 'Headers', 'Request', 'Response', 'FormData', 'Blob', 'File']],
 ]);
 
 export const webGlobals: readonly string[] = [...modules.values()].flat();

@@ -30,7 +30,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
     ['[total = 1] = left', 'total', 'total is not defined.'],
     ['{ let inner } return inner', 'inner', 'inner is not defined.'],
     ['try {} catch (fault) {} return fault', 'fault', 'fault is not defined.'],
-    ['return fetch(left)', 'fetch', expect.stringContaining('cannot ask other servers')],
+    ['return new XMLHttpRequest()', 'XMLHttpRequest', expect.stringContaining('Use fetch')],
     ['return new WeakRef(left)', 'WeakRef', expect.stringContaining('switched off')],
     ['cloud.gett(left)', 'gett', 'cloud has no gett. Did you mean get?'],
     ['cloud?.pt(left)', 'pt', expect.stringContaining('cloud has no pt.')],

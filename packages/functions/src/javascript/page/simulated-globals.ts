@@ -2,6 +2,7 @@
  * The globals of one module instance, in which time and randomness come from the simulation.
  */
 import { userConsole } from '../bridge/console.ts';
+import { fetchGlobals } from '../bridge/fetch.ts';
 import { timerGlobals } from '../bridge/timers.ts';
 import { seededCrypto } from './seeded-crypto.ts';
 
@@ -24,6 +25,7 @@ function timeoutSignal(delayMs: number): AbortSignal {
 const sharedGlobals = {
   __proto__: null,
   ...timerGlobals,
+  ...fetchGlobals,
   AbortSignal: new Proxy(AbortSignal, {
     get: (target, name) => (name === 'timeout' ? timeoutSignal : Reflect.get(target, name)),
   }),

@@ -324,6 +324,19 @@ export class Invocations {
     );
   }
 
+  /** What leaves the cluster must not tell of a write that is lost in the end, so it waits like a flush. */
+  onOutbound(message: MessageOf<'scheduler.outbound'>): void {
+    const invocation: Owned | undefined = this.current(message);
+    if (invocation === undefined) return;
+    const { request, from, attempt, node, ask } = message;
+    const { from: gateway, space, trace } = invocation.request;
+    invocation.hasOutbound = true;
+    const asked = { request, from, space, invocation: invocation.id, attempt, node, trace, ask };
+    this.#commits.whenCommitted(invocation, message, () =>
+      this.#ports.transport.send(gateway, { type: 'outbound', ...asked }),
+    );
+  }
+
   /** A call of the invocation has blocked a worker's thread. */
   noteComputed(invocation: Owned): void {
     invocation.hasComputed = true;
@@ -570,6 +583,11 @@ export class Invocations {
     this.#completed += 1;
     this.#endAttempt(invocation);
     const next = this.#turns.leave(invocation);
+    if (invocation.hasOutbound) {
+      const isCutShort = answer.failure?.type === 'cancelled' || answer.failure?.type === 'timeout';
+      const end = { type: 'outbound-end', invocation: id, isCutShort } as const;
+      this.#ports.transport.send(invocation.request.from, end);
+    }
     this.#answers.send(invocation, answer);
     if (this.#waiting.size > 0) this.beginWaiting();
     if (next?.attempt.state.status === 'waiting') this.#begin(next);

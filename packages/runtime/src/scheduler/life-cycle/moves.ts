@@ -72,7 +72,7 @@ export class Moves {
   }
 
   /**
-   * A call is about to flush or to send a message.
+   * A call is about to flush, or to send a message or a request that may change something.
    * @returns whether it may; if not, its attempt has ended
    */
   allowEffect(call: {

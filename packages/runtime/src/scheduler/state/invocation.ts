@@ -37,6 +37,8 @@ export interface Invocation extends InvocationTerms {
   readonly wasCutOff: boolean;
   /** A call of one of its attempts has blocked a worker's thread. */
   readonly hasComputed: boolean;
+  /** The gateway has had a `fetch` or `cloud.hmac` of it, and must hear of its end. */
+  readonly hasOutbound: boolean;
   /** Keys that earlier attempts read in conflicting versions. */
   readonly conflictKeys: ReadonlySet<Key>;
   /** Clocks that reads must cover, accumulated from earlier attempts. */
@@ -64,6 +66,7 @@ export const openInvocation = (
   isSliced: false,
   wasCutOff: false,
   hasComputed: false,
+  hasOutbound: false,
   conflictKeys: NO_KEYS,
   minimumVersions: NO_DEPENDENCIES,
 });

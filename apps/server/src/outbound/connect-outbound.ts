@@ -1,0 +1,60 @@
+/**
+ * Lets the functions of this machine use the server's `Outbound`. Between processes a body is text, so
+ * bytes that are not UTF-8 travel as base64.
+ */
+import { isUtf8 } from 'node:buffer';
+import { createHash } from 'node:crypto';
+import type {
+  FetchOutcome,
+  FetchRequest,
+  Outbound,
+  OutboundResponse,
+  OutboundResult,
+} from '@stormglass/runtime';
+import type { Cluster } from '../cluster/cluster.ts';
+
+function outcomeOf(result: OutboundResult<OutboundResponse>): FetchOutcome {
+  if (!result.ok) return { type: 'error', code: result.code, message: result.message };
+  const { status, statusText, url, isRedirected, headers, body } = result.value;
+  const bytes = Buffer.from(body.buffer, body.byteOffset, body.byteLength);
+  const isBase64Encoded = !isUtf8(bytes);
+  return {
+    type: 'response',
+    status,
+    statusText,
+    url,
+    isRedirected,
+    headers: headers.map(([name, value]) => [name, value]),
+    body: bytes.toString(isBase64Encoded ? 'base64' : 'utf8'),
+    isBase64Encoded,
+    bytes: bytes.length,
+  };
+}
+
+const digest = ({ method, url, headers, redirect, isBase64Encoded, body }: FetchRequest): string =>
+  createHash('sha256')
+    .update(JSON.stringify([method, url, headers, redirect, isBase64Encoded]))
+    .update(body ?? '')
+    .digest('base64url');
+
+/** Call it before any run starts in this process. A later call replaces an earlier one. */
+export function connectOutbound({ client }: Pick<Cluster, 'client'>, outbound: Outbound): void {
+  client.outbound.connect({
+    digest,
+    send: ({ space }, { body, isBase64Encoded, ...head }, limits) => {
+      const aborter = new AbortController();
+      const sent = outbound.send(
+        space,
+        { ...head, body: isBase64Encoded ? Buffer.from(body ?? '', 'base64') : body },
+        { ...limits, signal: aborter.signal },
+      );
+      return { outcome: sent.then(outcomeOf), abort: () => aborter.abort() };
+    },
+    hmac: async (space, secret, text) => {
+      const result = await outbound.hmac(space, secret, text);
+      return result.ok
+        ? { type: 'hmac', hex: result.value }
+        : { type: 'error', code: result.code, message: result.message };
+    },
+  });
+}

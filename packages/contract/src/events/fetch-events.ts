@@ -1,0 +1,27 @@
+/**
+ * A function's `fetch` has ended. Emitted by executors, without headers or bodies.
+ */
+import * as z from 'zod';
+import { ofNode } from './envelope.ts';
+
+export const fetchFinished = z.object({
+  kind: z.literal('fetch.finished'),
+  ...ofNode,
+  method: z.string(),
+  /** As the function wrote it, so with the placeholders of secrets. Cut like a preview. */
+  url: z.string(),
+  /** Absent if there is no response. */
+  status: z.number().optional(),
+  /**
+   * In place of `status`: the `code` of the `TypeError`, `aborted` if the function's signal ended the
+   * request, or `unanswered` if the function ended first.
+   */
+  error: z.string().optional(),
+  /** The size of the response's body. */
+  bytes: z.number(),
+  durationUs: z.number(),
+  /** An earlier attempt has sent the request, and this one got its response. */
+  replayed: z.boolean(),
+  /** The request's number in its run, from 1, under which the history may have the response. */
+  request: z.number().optional(),
+});

@@ -1,0 +1,64 @@
+/**
+ * `fetch`. The request goes to the executor like one of `cloud`, and the server sends it.
+ */
+import { toBase64 } from './base64.ts';
+import { Blob, File } from './fetch-blob.ts';
+import { stateOf, take } from './fetch-body.ts';
+import { FormData } from './fetch-form.ts';
+import { Headers } from './fetch-headers.ts';
+import { Request } from './fetch-request.ts';
+import { receivedResponse, Response } from './fetch-response.ts';
+import { currentSlot, readNothing, sendRequest } from './host.ts';
+
+let lastId = 0;
+
+function textsOf(request: Request): readonly (string | undefined)[] {
+  const state = stateOf(request);
+  const content = state && take(state);
+  const isBytes = typeof content === 'object';
+  const { method, url, redirect, headers } = request;
+  return [
+    method,
+    url.split('#')[0],
+    redirect,
+    ['', ...[...headers].flat()].join('\n'),
+    isBytes ? toBase64(content) : content,
+    isBytes ? 'base64' : 'text',
+  ];
+}
+
+function requestOf(...input: ConstructorParameters<typeof Request>): Request {
+  try {
+    return new Request(...input);
+  } catch (error) {
+    throw error instanceof TypeError ? Object.assign(error, { code: 'fetch-failed' }) : error;
+  }
+}
+
+function fetch(...input: ConstructorParameters<typeof Request>): Promise<Response> {
+  // Made here, so that its stack shows where the request was made.
+  const failure = new TypeError('fetch failed');
+  return new Promise((resolve, reject) => {
+    const request = requestOf(...input);
+    const { signal, method } = request;
+    if (signal.aborted) throw signal.reason;
+    const slot = currentSlot();
+    lastId += 1;
+    const id = lastId;
+    const abort = (): void => {
+      reject(signal.reason);
+      // The signal may outlive the call, in a module variable.
+      sendRequest(slot, 'abort', [id], readNothing).catch(() => undefined);
+    };
+    signal.addEventListener('abort', abort, { once: true });
+    const answered = sendRequest(slot, 'fetch', [id, ...textsOf(request)], (tag, texts) => {
+      const [first = '', second = ''] = texts;
+      signal.removeEventListener('abort', abort);
+      if (tag === 'response') resolve(receivedResponse(method, first, second));
+      else reject(Object.assign(failure, { code: first, message: second }));
+    });
+    answered.catch(reject);
+  });
+}
+
+export const fetchGlobals = { fetch, Headers, Request, Response, FormData, Blob, File };

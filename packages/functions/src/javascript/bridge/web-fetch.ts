@@ -1,0 +1,10 @@
+/**
+ * Defines `fetch` and its classes, after the globals that they are built on.
+ */
+import './web-events.ts';
+import './web-text.ts';
+import './web-url.ts';
+import { fetchGlobals } from './fetch.ts';
+import { provide } from './web-support.ts';
+
+provide(fetchGlobals);

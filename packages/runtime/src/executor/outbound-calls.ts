@@ -1,0 +1,208 @@
+/**
+ * Takes a call's `fetch` and `cloud.hmac` to the server of its machine, since a worker has no network and
+ * holds no secret, and adds each request to the trace.
+ */
+import { PREVIEW_LENGTH_MAX, type RuntimeEvent } from '@stormglass/contract';
+import { copyOfText } from '@stormglass/core';
+import { FETCH_GRACE_MS, FETCHES_PER_CALL_MAX, runLimitsOf } from '../limits.ts';
+import { Requests } from '../messaging/requests.ts';
+import type { CloudReply, CloudRequest } from '../ports/function-host.ts';
+import type { Ports } from '../ports/ports.ts';
+import type { Address } from '../ports/transport.ts';
+import { SCHEDULER } from '../protocol/address.ts';
+import type { MessageOf } from '../protocol/role-message.ts';
+import {
+  fetchFailed,
+  type FetchRequest,
+  type HmacOutcome,
+  type OutboundAsk,
+} from '../protocol/values/outbound.ts';
+import type { Call } from './local-attempt.ts';
+
+type Answer = MessageOf<'executor.fetched' | 'executor.signed'>;
+type Fetched = Omit<MessageOf<'executor.fetched'>, 'type' | 'request'>;
+type FetchEvent = Extract<RuntimeEvent, { kind: 'fetch.finished' }>;
+type Ending = Pick<FetchEvent, 'status' | 'error' | 'bytes' | 'replayed' | 'request'>;
+
+interface Fetch {
+  readonly id: number;
+  readonly request: FetchRequest;
+  readonly number: number;
+  readonly startedUs: number;
+  readonly reply: (reply: CloudReply) => void;
+}
+
+/** Both by the bridge's id, oldest first. */
+interface Fetches {
+  readonly sent: Map<number, Fetch>;
+  readonly waiting: Map<number, Fetch>;
+}
+
+const MEGABYTE = 1024 * 1024;
+/** More than HTTP servers commonly take. */
+const HEAD_LENGTH_MAX = 128 * 1024;
+
+function isLarger({ body = '', isBase64Encoded }: FetchRequest, bytesMax: number): boolean {
+  if (isBase64Encoded) {
+    const padding = body.endsWith('==') ? 2 : Number(body.endsWith('='));
+    return (body.length / 4) * 3 - padding > bytesMax;
+  }
+  if (body.length * 3 <= bytesMax) return false;
+  let bytes = body.length;
+  for (let index = 0; index < body.length && bytes <= bytesMax; index += 1) {
+    // oxlint-disable-next-line unicorn/prefer-code-point -- each half of a surrogate pair takes two bytes
+    const unit = body.charCodeAt(index);
+    if (unit >= 0x80) bytes += unit < 0x8_00 || (unit >= 0xd8_00 && unit < 0xe0_00) ? 1 : 2;
+  }
+  return bytes > bytesMax;
+}
+
+function refusalOf(request: FetchRequest, bodyBytesMax: number): string | undefined {
+  const { method, url, headers } = request;
+  const head = headers.reduce((sum, [name, value]) => sum + name.length + value.length, 0);
+  if (method.length + url.length + head > HEAD_LENGTH_MAX)
+    return `URL and headers are larger than ${HEAD_LENGTH_MAX / 1024} KB.`;
+  return isLarger(request, bodyBytesMax)
+    ? `The body is larger than ${bodyBytesMax / MEGABYTE} MB.`
+    : undefined;
+}
+
+export class OutboundCalls {
+  readonly #ports: Ports;
+  readonly #from: Address;
+  readonly #requests: Requests<Answer>;
+  readonly #fetches = new Map<Call, Fetches>();
+  /** The numbers of each call's unanswered `cloud.hmac`. */
+  readonly #hmacs = new Map<Call, Set<number>>();
+
+  constructor(ports: Ports, from: Address, incarnation: number) {
+    this.#ports = ports;
+    this.#from = from;
+    this.#requests = new Requests(ports, incarnation);
+  }
+
+  fetch(
+    call: Call,
+    { id, request }: Extract<CloudRequest, { type: 'fetch' }>,
+    reply: Fetch['reply'],
+  ): void {
+    const number = this.#requests.nextNumber();
+    const fetch = { id, request, number, startedUs: this.#ports.clock.nowUs(), reply };
+    const { bodyBytes } = runLimitsOf(call.local.space);
+    const refusal = refusalOf(request, bodyBytes);
+    if (refusal !== undefined) {
+      this.#answer(call, fetch, { outcome: fetchFailed(refusal), isReplayed: false });
+      return;
+    }
+    const fetches = this.#fetches.get(call) ?? { sent: new Map(), waiting: new Map() };
+    this.#fetches.set(call, fetches);
+    fetches.waiting.set(id, fetch);
+    this.#sendNext(call, fetches);
+  }
+
+  /** The function has given the request up. */
+  abort(call: Call, id: number): void {
+    const fetches = this.#fetches.get(call);
+    const fetch = fetches?.sent.get(id) ?? fetches?.waiting.get(id);
+    if (fetches === undefined || fetch === undefined) return;
+    this.#emit(call, fetch, { error: 'aborted', bytes: 0, replayed: false });
+    fetches.waiting.delete(id);
+    if (fetches.sent.delete(id)) {
+      this.#requests.cancel(fetch.number);
+      this.#ports.transport.send(SCHEDULER, this.#message(call, fetch.number, { type: 'abort' }));
+      this.#sendNext(call, fetches);
+    }
+    fetch.reply({ status: 'done' });
+  }
+
+  /** HMAC-SHA-256 of `text`, with a secret's value as the key. `then` does not run once the call has ended. */
+  hmac(call: Call, secret: string, text: string, then: (outcome: HmacOutcome) => void): void {
+    const number = this.#requests.nextNumber();
+    const numbers = this.#hmacs.get(call) ?? new Set();
+    this.#hmacs.set(call, numbers.add(number));
+    const message = this.#message(call, number, { type: 'hmac', secret, text });
+    this.#requests.send(SCHEDULER, message, (answer) => {
+      numbers.delete(number);
+      if (answer.type === 'executor.signed') then(answer.outcome);
+    });
+  }
+
+  onAnswer(answer: Answer): void {
+    this.#requests.onReply(answer.request, answer);
+  }
+
+  /** Adds to the trace the requests whose function has ended before their response came. */
+  traceUnanswered(call: Call): void {
+    for (const fetch of this.#fetches.get(call)?.sent.values() ?? [])
+      this.#emit(call, fetch, { error: 'unanswered', bytes: 0, replayed: false });
+  }
+
+  /** The server goes on with the call's requests, since the next attempt may wait for them. */
+  forget(call: Call): void {
+    if (this.#fetches.size + this.#hmacs.size === 0) return;
+    for (const { number } of this.#fetches.get(call)?.sent.values() ?? [])
+      this.#requests.cancel(number);
+    for (const number of this.#hmacs.get(call) ?? []) this.#requests.cancel(number);
+    this.#fetches.delete(call);
+    this.#hmacs.delete(call);
+  }
+
+  #sendNext(call: Call, fetches: Fetches): void {
+    const [fetch] = fetches.waiting.values();
+    if (fetch === undefined || fetches.sent.size >= FETCHES_PER_CALL_MAX) return;
+    fetches.waiting.delete(fetch.id);
+    fetches.sent.set(fetch.id, fetch);
+    const timeoutMs = call.definition.timeoutMs + FETCH_GRACE_MS;
+    const ask = { type: 'fetch', fetch: fetch.request, timeoutMs } as const;
+    this.#requests.send(SCHEDULER, this.#message(call, fetch.number, ask), (answer) => {
+      fetches.sent.delete(fetch.id);
+      this.#sendNext(call, fetches);
+      if (answer.type === 'executor.fetched') this.#answer(call, fetch, answer);
+    });
+  }
+
+  #message(call: Call, request: number, ask: OutboundAsk): MessageOf<'scheduler.outbound'> {
+    const { local, node, session } = call;
+    return {
+      type: 'scheduler.outbound',
+      request,
+      from: this.#from,
+      invocation: local.invocation,
+      attempt: local.attempt,
+      node,
+      ask,
+      commitsAfter: session.commitsAfter && [...session.commitsAfter],
+    };
+  }
+
+  #answer(call: Call, fetch: Fetch, { outcome, ordinal, isReplayed }: Fetched): void {
+    this.#emit(call, fetch, {
+      ...(outcome.type === 'error'
+        ? { error: outcome.code, bytes: 0 }
+        : { status: outcome.status, bytes: outcome.bytes }),
+      replayed: isReplayed,
+      request: ordinal,
+    });
+    fetch.reply({ status: 'fetched', outcome });
+  }
+
+  #emit(call: Call, { request: { method, url }, startedUs }: Fetch, ending: Ending): void {
+    const { events, clock, isUpgrading } = this.#ports;
+    if (isUpgrading?.() === true || call.traceBudget?.take('fetch.finished') !== true) return;
+    const { space, invocation, attempt } = call.local;
+    const { node, worker, executor } = call;
+    events.emit({
+      kind: 'fetch.finished',
+      space,
+      invocation,
+      attempt,
+      node,
+      worker,
+      executor,
+      method,
+      url: copyOfText(url.slice(0, PREVIEW_LENGTH_MAX)),
+      durationUs: clock.nowUs() - startedUs,
+      ...ending,
+    });
+  }
+}

@@ -1,0 +1,85 @@
+/**
+ * Answers the `fetch` and `cloud.hmac` of the functions that run on this machine. The scheduler passes each
+ * on, so only attempts that are under way get here.
+ */
+import { type InvocationId, MAIN_SPACE, type SpaceId } from '@stormglass/core';
+import { runLimitsOf } from '../limits.ts';
+import type { FetchService, ResponseKeeper } from '../ports/fetch-service.ts';
+import type { Ports } from '../ports/ports.ts';
+import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
+import { fetchFailed } from '../protocol/values/outbound.ts';
+import { RunRequests } from './run-requests.ts';
+
+const UNCONNECTED = fetchFailed('Nothing is sent from here.');
+const UPGRADING = fetchFailed("Nothing is sent until the cluster's upgrade has ended.");
+
+export class OutboundRequests {
+  readonly #ports: Ports;
+  readonly #runs = new Map<InvocationId, RunRequests>();
+  readonly #keepers = new Map<SpaceId, ResponseKeeper>();
+  #service: FetchService | undefined;
+  #isClosed = false;
+
+  constructor(ports: Ports) {
+    this.#ports = ports;
+  }
+
+  /** Until this is called, every request fails. */
+  connect(service: FetchService): void {
+    this.#service = service;
+  }
+
+  /** Gives the space's responses to `keeper` until the returned function is called. */
+  keepWith(space: SpaceId, keeper: ResponseKeeper): () => void {
+    this.#keepers.set(space, keeper);
+    return () => {
+      if (this.#keepers.get(space) === keeper) this.#keepers.delete(space);
+    };
+  }
+
+  onOutbound(asked: MessageOf<'outbound'>): void {
+    const { ask, request, space = MAIN_SPACE } = asked;
+    const service = this.#service;
+    const answer = (message: RoleMessage): void => {
+      if (!this.#isClosed) this.#ports.transport.send(asked.from, message);
+    };
+    if (ask.type === 'abort') void this.#runs.get(asked.invocation)?.abort(asked);
+    else if (service === undefined || this.#ports.isUpgrading?.() === true) {
+      const refused = { request, outcome: service === undefined ? UNCONNECTED : UPGRADING };
+      answer(
+        ask.type === 'hmac'
+          ? { type: 'executor.signed', ...refused }
+          : { type: 'executor.fetched', ...refused, isReplayed: false },
+      );
+    } else if (ask.type === 'hmac') {
+      void service
+        .hmac(space, ask.secret, ask.text)
+        .then((outcome) => answer({ type: 'executor.signed', request, outcome }));
+    } else {
+      void this.#runOf(asked, service)
+        .fetch(asked, ask)
+        .then((fetched) => answer({ type: 'executor.fetched', request, ...fetched }));
+    }
+  }
+
+  onEnd({ invocation, isCutShort }: MessageOf<'outbound-end'>): void {
+    void this.#runs.get(invocation)?.end(isCutShort);
+    this.#runs.delete(invocation);
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    for (const run of this.#runs.values()) void run.end(true);
+    this.#runs.clear();
+  }
+
+  #runOf(asked: MessageOf<'outbound'>, service: FetchService): RunRequests {
+    const { invocation, space = MAIN_SPACE } = asked;
+    const limits = runLimitsOf(asked.space);
+    const run =
+      this.#runs.get(invocation) ??
+      new RunRequests({ space, invocation, limits, service, keeper: this.#keepers.get(space) });
+    this.#runs.set(invocation, run);
+    return run;
+  }
+}

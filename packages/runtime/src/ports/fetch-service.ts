@@ -1,0 +1,48 @@
+/**
+ * What the gateway needs for the requests of functions. The server provides it with its `Outbound` and its
+ * store, and the Lab with an experiment's responses. No promise here rejects.
+ */
+import type { InvocationId, NodeId, SpaceId } from '@stormglass/core';
+import type { FetchOutcome, FetchRequest, HmacOutcome } from '../protocol/values/outbound.ts';
+
+export interface FetchOrigin {
+  readonly space: SpaceId;
+  readonly invocation: InvocationId;
+  readonly node: NodeId;
+}
+
+export interface SentRequest {
+  readonly outcome: Promise<FetchOutcome>;
+  /** Gives the request up. Its outcome does not count afterwards. */
+  readonly abort: () => void;
+}
+
+export interface FetchService {
+  readonly send: (
+    origin: FetchOrigin,
+    request: FetchRequest,
+    limits: { readonly timeoutMs: number; readonly responseBytesMax: number },
+  ) => SentRequest;
+  readonly hmac: (space: SpaceId, secret: string, text: string) => Promise<HmacOutcome>;
+  /** A text that only equal requests share. */
+  readonly digest: (request: FetchRequest) => string;
+}
+
+export interface RecordedResponse {
+  /** Identifies the request within its run, in every attempt. */
+  readonly key: string;
+  /** Counts the requests of the run, from 1. */
+  readonly ordinal: number;
+  /** What a new attempt gets. */
+  readonly outcome: FetchOutcome;
+}
+
+/** Keeps the responses of one space's runs beyond this process. */
+export interface ResponseKeeper {
+  /** What the run has recorded before a restart, or on another machine. */
+  readonly load: (invocation: InvocationId) => Promise<readonly RecordedResponse[]>;
+  /** Resolves when the record is as durable as its run. */
+  readonly save: (invocation: InvocationId, recorded: RecordedResponse) => Promise<void>;
+  /** Offers a response of a traced run to the history. */
+  readonly archive: (invocation: InvocationId, ordinal: number, outcome: FetchOutcome) => void;
+}
