@@ -1,12 +1,13 @@
 /**
- * The app that every machine of a cluster has: synchronous invocations and the keys of `main`, health,
- * metrics and the studio's files. The controller's app, of `compose.ts`, answers the rest.
+ * The app that every machine of a cluster has: synchronous invocations, HTTP endpoints and keys of `main`,
+ * health, metrics and the studio's files. The controller's app, of `compose.ts`, answers the rest.
  */
 import { memoryStore } from '@stormglass/runtime';
 import type { FastifyInstance } from 'fastify';
 import { SignIns } from './access/sign-ins.ts';
 import { Cipher } from './cluster/cipher.ts';
 import type { AppDependencies } from './compose.ts';
+import { addEndpointsApp, ownEndpointsPort } from './endpoints/add-endpoints.ts';
 import type { IsForMachine } from './forwarding/destination.ts';
 import { addEndpoint } from './http/endpoint.ts';
 import { makeApp } from './make-app.ts';
@@ -35,6 +36,7 @@ export async function buildMachineApp(
   const { services, start, close } = manageMachineServices({
     ...dependencies,
     history: undefined,
+    endpoints: dependencies.endpoints ?? ownEndpointsPort(app),
     cipher,
     onBug,
   });
@@ -43,6 +45,7 @@ export async function buildMachineApp(
   // It knows the token and nobody's cookie, since requests with one go to the controller.
   const signIns = new SignIns({ store: memoryStore(), warn: onBug, token: security.token, nowMs });
   addSecurity(app, security, signIns);
+  addEndpointsApp(app, { spaces: { main: services }, codec, token: security.token, nowMs });
   const context = { ...services, metrics, nowMs };
   const endpoints = [
     ...invokeRoutes(context),

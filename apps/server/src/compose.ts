@@ -12,6 +12,7 @@ import { ClassHooks } from './class/class-hooks.ts';
 import { Classroom } from './class/classroom.ts';
 import { Cipher } from './cluster/cipher.ts';
 import type { Cluster } from './cluster/cluster.ts';
+import { addEndpointsApp, ownEndpointsPort } from './endpoints/add-endpoints.ts';
 import type { HistorySettings } from './history/history-service.ts';
 import { addEndpoint, type Endpoint } from './http/endpoint.ts';
 import { LessonStore } from './lessons/lesson-store.ts';
@@ -45,7 +46,9 @@ import type { ServerContext } from './routes/server-context.ts';
 import { signInRoutes } from './routes/sign-in.ts';
 import { exportSpaces } from './routes/spaces-export.ts';
 import { spaceRoutes } from './routes/spaces.ts';
+import { triggerRoutes } from './routes/triggers.ts';
 import { SpaceDirectory } from './spaces/space-directory.ts';
+import type { EndpointsAccess } from './triggers/endpoints-access.ts';
 import type { FastifyInstance } from 'fastify';
 import { makeApp } from './make-app.ts';
 
@@ -63,6 +66,8 @@ export interface AppDependencies {
    * requests on to `app.routing` once the app is ready, and closes it.
    */
   readonly server?: Server | undefined;
+  /** The port of the HTTP endpoints, whose owner passes its requests on to `app.endpoints`. */
+  readonly endpoints?: EndpointsAccess | undefined;
   /** If absent, no history is recorded. */
   readonly history?: HistorySettings | undefined;
   /** Milliseconds since 1970; by default the system's time. */
@@ -94,7 +99,7 @@ export const countEvents = ({ router }: Cluster, metrics: Metrics, logger: Logge
   });
 
 /** Creates the services behind the routes, and subscribes the metrics to the events. */
-function makeContext(dependencies: AppDependencies) {
+function makeContext(dependencies: AppDependencies, endpoints: EndpointsAccess) {
   const { cluster, analyzeFunction, logger, security, history } = dependencies;
   const { metrics = new Metrics(), nowMs = () => Date.now() } = dependencies;
   const onBug = (err: unknown): void => {
@@ -116,7 +121,7 @@ function makeContext(dependencies: AppDependencies) {
     givenKey: dependencies.secretsKey,
   });
   const spaces = new SpaceDirectory(
-    { cluster, analyzeFunction, history, cipher, metrics, logger, nowMs, onBug },
+    { cluster, analyzeFunction, history, endpoints, cipher, metrics, logger, nowMs, onBug },
     signIns,
   );
   const { onClosed, onPersonLeft } = spaces;
@@ -170,6 +175,7 @@ const routesOfSpace = (context: ServerContext): readonly Endpoint[] => [
   ...functionRoutes(context),
   ...dagRoutes(context),
   deletedRoute(context),
+  ...triggerRoutes(context),
   ...invokeRoutes(context),
   ...invocationRoutes(context),
   ...keyRoutes(context),
@@ -215,7 +221,16 @@ async function openClassroom(
 
 export async function buildApp(dependencies: AppDependencies): Promise<FastifyInstance> {
   const { app, codec, addLastRoutes } = makeApp(dependencies);
-  const { context, close } = makeContext(dependencies);
+  const { context, close } = makeContext(
+    dependencies,
+    dependencies.endpoints ?? ownEndpointsPort(app),
+  );
+  addEndpointsApp(app, {
+    spaces: { main: context.spaces.main.services, find: (name) => context.spaces.find(name) },
+    codec,
+    token: dependencies.security.token,
+    nowMs: context.nowMs,
+  });
   app.addHook('onClose', async () => {
     await Promise.all([context.spaces.close(), context.lessons.close(), context.solutions.close()]);
     context.cipher.close();

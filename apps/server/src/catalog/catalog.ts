@@ -75,6 +75,9 @@ interface SaveOptions {
   readonly restores?: string | undefined;
 }
 
+/** The reason why a definition may not be deleted. */
+type RemovalGuard = (kind: DefinitionKind, definition: Definition) => Failure | undefined;
+
 export class Catalog {
   readonly dags: Definitions<Dag>;
   readonly functions: Definitions<FunctionDefinition>;
@@ -84,6 +87,7 @@ export class Catalog {
   /** A rename that failed half way. It is finished before the next change. */
   #unfinished: Rename | undefined;
   readonly #inTurn = oneAtATime();
+  #removalGuard: RemovalGuard | undefined;
 
   constructor(cluster: Cluster, nowMs: () => number) {
     this.#cluster = cluster;
@@ -172,9 +176,21 @@ export class Catalog {
     precondition?: Precondition,
   ): Promise<Result<undefined>> {
     return this.#change(async () => {
-      const conflict = this.of(kind).named(name) && this.conflictOf(kind, name, precondition);
-      return conflict === undefined ? this.of(kind).remove(name) : fail(conflict);
+      const current = this.of(kind).named(name);
+      const refusal =
+        current &&
+        (this.conflictOf(kind, name, precondition) ?? this.#removalGuard?.(kind, current));
+      return refusal === undefined ? this.of(kind).remove(name) : fail(refusal);
     });
+  }
+
+  guardRemovals(guard: RemovalGuard): void {
+    this.#removalGuard = guard;
+  }
+
+  /** Runs `work` while no definition changes. It must not wait for a change of the catalog. */
+  inTurn<T>(work: () => Promise<T>): Promise<T> {
+    return this.#change(work);
   }
 
   rename(

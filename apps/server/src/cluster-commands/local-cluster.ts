@@ -1,7 +1,9 @@
 /**
- * `cluster local`: several machines as processes of this computer, behind one port.
+ * `cluster local`: several machines as processes of this computer, behind one port for the API and one for
+ * HTTP endpoints.
  */
 import { setMaxListeners } from 'node:events';
+import type { Server } from 'node:http';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { LocalPostgres } from '@stormglass/node';
@@ -9,10 +11,11 @@ import * as z from 'zod';
 import { isWildcard, networkAddresses } from '../access/network-addresses.ts';
 import { CommandFailed } from '../commands/command-failed.ts';
 import type { Config } from '../config/config.ts';
+import { EndpointsPort } from '../endpoints/endpoints-port.ts';
 import { listen, urlOf } from '../startup/serve.ts';
 import { clusterFolderOf, type CommandEngine, withEngine } from './command-engine.ts';
 import { LocalMachine } from './local-machine.ts';
-import { serveRoundRobin } from './round-robin.ts';
+import { makeRoundRobin } from './round-robin.ts';
 
 const POSTGRES_AFTER_MS = 2_000;
 
@@ -39,6 +42,8 @@ function environmentOf({ config, machines: { env } }: LocalClusterOptions, place
     LOG_LEVEL: config.logLevel ?? 'warn',
     CLUSTER_PORT: '0',
     CLUSTER_ADDRESS: undefined,
+    ENDPOINTS_PORT: '0',
+    STORMGLASS_LOCAL_CLUSTER: 'yes',
   };
 }
 
@@ -106,6 +111,22 @@ async function startAll([first, ...others]: readonly LocalMachine[]): Promise<bo
   return (await Promise.all(others.map((machine) => machine.start()))).every(Boolean);
 }
 
+function serveInTurn(
+  server: Server,
+  front: EndpointsPort,
+  machines: readonly LocalMachine[],
+): void {
+  const { route, upgrade } = makeRoundRobin(machines);
+  server.on('request', route).on('upgrade', upgrade);
+  const endpoints = machines.map((machine) => ({
+    get state() {
+      return machine.state;
+    },
+    connect: () => machine.connectToEndpoints(),
+  }));
+  front.serve(makeRoundRobin(endpoints).route);
+}
+
 /** Resolves when `stopping` has aborted and everything has ended. */
 export async function runLocalCluster(options: LocalClusterOptions): Promise<void> {
   const { config, programs } = options;
@@ -115,6 +136,7 @@ export async function runLocalCluster(options: LocalClusterOptions): Promise<voi
   const stopping = AbortSignal.any([options.stopping, failed.signal]);
   setMaxListeners(Infinity, stopping);
   const host = isWildcard(config.host) ? '127.0.0.1' : config.host;
+  const front = new EndpointsPort({ host: config.host, port: config.endpointsPort });
   let engine: CommandEngine | undefined;
   const machines = Array.from(
     { length: options.machines.count },
@@ -125,13 +147,15 @@ export async function runLocalCluster(options: LocalClusterOptions): Promise<voi
         lifeline: () => engine?.own?.lifeline,
         textOf: (line) => (config.logLevel === undefined ? readableOf(line, config) : line),
         host,
+        openFront: () => front.listen(),
         stopping,
       }),
   );
-  serveRoundRobin(server, machines);
+  serveInTurn(server, front, machines);
   options.stopping.addEventListener('abort', () => {
     console.log('  Stopping the machines …');
     server.close();
+    front.stopListening();
   });
   await withEngine(config, programs, async (started) => {
     engine = started;

@@ -8,9 +8,11 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import type { Writable } from 'node:stream';
 import { setTimeout as delay } from 'node:timers/promises';
+import type { Result } from '@stormglass/core';
 import { freePort } from '@stormglass/node';
 import { MACHINE_HEADER } from '../forwarding/forwarder.ts';
 import { request } from '../http/node-http.ts';
+import { type FrontAnswer, frontRequest } from '../startup/open-front.ts';
 
 /** Long enough to watch the storage nodes move away before they come back. */
 const REPLACE_AFTER_MS = 6_000;
@@ -29,6 +31,8 @@ export interface LocalMachineOptions {
   readonly lifeline: () => Writable | undefined;
   /** Returns the text to print for a line of the process's standard error, if any. */
   readonly textOf: (line: string) => string | undefined;
+  /** Opens the cluster's port for HTTP endpoints, and gives its number. */
+  readonly openFront: () => Promise<Result<number>>;
   readonly stopping: AbortSignal;
 }
 
@@ -41,6 +45,7 @@ export class LocalMachine {
   #child: ChildProcess | undefined;
   #id: string | undefined;
   #port = 0;
+  #endpointsPort: number | undefined;
   #ended: Promise<unknown> = Promise.resolve();
 
   constructor(options: LocalMachineOptions) {
@@ -58,6 +63,7 @@ export class LocalMachine {
     this.#port = await freePort();
     if (stopping.aborted) return false;
     this.#id = undefined;
+    this.#endpointsPort = undefined;
     this.state = 'starting';
     const child = spawn(process.execPath, this.#options.arguments, {
       env: { ...env(), PORT: String(this.#port) },
@@ -72,7 +78,13 @@ export class LocalMachine {
       });
     child.once('exit', () => (this.state = 'down'));
     this.#ended = once(child, 'close');
-    const hasStarted = await Promise.race([once(child, 'message').then(() => true), this.#ended]);
+    const ready = Promise.withResolvers<true>();
+    child.on('message', (message) => {
+      const { data } = frontRequest.safeParse(message);
+      if (data === undefined) ready.resolve(true);
+      else void this.#openFront(child, data.endpointsPort);
+    });
+    const hasStarted = await Promise.race([ready.promise, this.#ended]);
     if (hasStarted !== true) return false;
     await this.#check(child);
     void this.#watch(child);
@@ -92,10 +104,26 @@ export class LocalMachine {
     }
   }
 
-  async connect(): Promise<Socket> {
-    const socket = connect({ host: this.#options.host, port: this.#port, noDelay: true });
+  async connect(port = this.#port): Promise<Socket> {
+    const socket = connect({ host: this.#options.host, port, noDelay: true });
     await once(socket, 'connect');
     return socket;
+  }
+
+  connectToEndpoints(): Promise<Socket> {
+    return this.#endpointsPort === undefined
+      ? Promise.reject(new Error('The machine has not opened its port for endpoints'))
+      : this.connect(this.#endpointsPort);
+  }
+
+  async #openFront(child: ChildProcess, endpointsPort: number): Promise<void> {
+    this.#endpointsPort = endpointsPort;
+    const opened = await this.#options.openFront();
+    const answer: FrontAnswer = opened.ok
+      ? { port: opened.value }
+      : { refusal: opened.failure.detail };
+    // The callback takes the error if the process has ended.
+    child.send(answer, () => undefined);
   }
 
   get #fate(): string {

@@ -2,10 +2,11 @@
  * The load balancer of a local cluster: each request and each WebSocket goes to the next machine that is
  * ready.
  */
-import type { IncomingMessage, Server, ServerResponse } from 'node:http';
+import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { setTimeout as delay } from 'node:timers/promises';
 import { must } from '@stormglass/core';
+import { isRead } from '../forwarding/destination.ts';
 import { Forwarder } from '../forwarding/forwarder.ts';
 import { writeProblem } from '../http/answer.ts';
 import { problemFor } from '../http/problem-document.ts';
@@ -21,7 +22,12 @@ const NO_MACHINE =
 const MACHINE_GONE =
   'The machine went away while it had this request, which may have taken effect. Try again in a moment.';
 
-export function serveRoundRobin(server: Server, machines: readonly Target[]): void {
+interface RoundRobin {
+  readonly route: (request: IncomingMessage, response: ServerResponse) => void;
+  readonly upgrade: (request: IncomingMessage, socket: Duplex, head: Buffer) => void;
+}
+
+export function makeRoundRobin(machines: readonly Target[]): RoundRobin {
   const byName = new Map(machines.map((machine, index) => [`m${index + 1}`, machine]));
   const forwarder = new Forwarder({
     openTunnel: (name) => must(byName.get(name), 'only these names are picked').connect(),
@@ -49,7 +55,7 @@ export function serveRoundRobin(server: Server, machines: readonly Target[]): vo
     const isOver = await tryMachines(async (name) => {
       const outcome = response.closed ? 'over' : await forwarder.forward(name, request, response);
       if (outcome !== 'unanswered') return outcome === 'over';
-      if (request.method === 'GET' || request.method === 'HEAD') return false;
+      if (isRead(request)) return false;
       writeProblem(response, problemFor('unavailable', MACHINE_GONE));
       return true;
     });
@@ -67,6 +73,8 @@ export function serveRoundRobin(server: Server, machines: readonly Target[]): vo
     );
     if (!isOver) socket.destroy();
   };
-  server.on('request', (request, response) => void pass(request, response));
-  server.on('upgrade', (request, socket, head) => void passUpgrade(request, socket, head));
+  return {
+    route: (request, response) => void pass(request, response),
+    upgrade: (request, socket, head) => void passUpgrade(request, socket, head),
+  };
 }

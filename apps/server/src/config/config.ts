@@ -57,6 +57,17 @@ const environment = z.object({
   HOST: hostName.optional(),
   /** Default 4600; 0 takes any free port. */
   PORT: portNumber.default(4_600),
+  /** The port of HTTP endpoints, opened with the first of them. Default `PORT` + 1; 0 with `PORT=0`. */
+  ENDPOINTS_PORT: portNumber.optional(),
+  /** The address at which callers have that port behind a proxy, such as `https://hooks.example`. */
+  ENDPOINTS_URL: z
+    .string()
+    .refine(
+      (text) => /^https?:\/\/[^\s?#@]+$/iu.test(text) && URL.canParse(text),
+      'expected an address such as https://hooks.example',
+    )
+    .transform((text) => new URL(text).href.replace(/\/+$/u, ''))
+    .optional(),
   /** Where everything durable lives. Default `.data` in the project folder. */
   DATA_DIR: z
     .string()
@@ -143,6 +154,8 @@ const environment = z.object({
   LEASE_MS: z.coerce.number().int().min(LEASE_MS_MIN).max(LEASE_MS_MAX).default(4_000),
   /** Set by `npm run class`: makes a token if there is none, and prints the owner's link. */
   STORMGLASS_CLASS: z.enum(['yes', 'no']).default('no'),
+  /** Set by `cluster local`, which has a port for HTTP endpoints in front of its machines. */
+  STORMGLASS_LOCAL_CLUSTER: z.enum(['yes', 'no']).default('no'),
   /** Set by the `stormglass` command, so that error messages suggest its flags. */
   STORMGLASS_STARTED_BY: z.enum(['npm', 'command']).default('npm'),
 });
@@ -161,6 +174,9 @@ export interface EngineConfig {
 export interface Config {
   readonly host: string;
   readonly port: number;
+  readonly endpointsPort: number;
+  readonly endpointsUrl: string | undefined;
+  readonly isOfLocalCluster: boolean;
   readonly dataDir: string;
   readonly acceptsDataLoss: boolean;
   readonly checksData: boolean;
@@ -215,6 +231,12 @@ function engineOf(values: z.infer<typeof environment>): EngineConfig | undefined
   };
 }
 
+const endpointsOf = (values: z.infer<typeof environment>) => ({
+  endpointsPort: values.ENDPOINTS_PORT ?? (values.PORT === 0 ? 0 : values.PORT + 1),
+  endpointsUrl: values.ENDPOINTS_URL,
+  isOfLocalCluster: values.STORMGLASS_LOCAL_CLUSTER === 'yes',
+});
+
 function workersFault(workers: number, workersMax: number, limit: number): string | undefined {
   const [name, most] = workers > limit ? ['WORKERS', workers] : ['WORKERS_MAX', workersMax];
   if (most > limit)
@@ -249,6 +271,8 @@ export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
     const message = `SECRETS_KEY needs at least ${SECRETS_KEY_LENGTH_MIN} characters. "openssl rand -hex 32" makes one.`;
     return { ok: false, message };
   }
+  if (values.PORT !== 0 && values.ENDPOINTS_PORT === values.PORT)
+    return { ok: false, message: `ENDPOINTS_PORT and PORT are both ${values.PORT}. Change one.` };
   const engine = engineOf(values);
   const limit = engine === undefined ? WORKERS_LIMIT : WORKERS_PER_MACHINE_MAX;
   const { WORKERS: workers, WORKERS_MAX: workersMax = Math.min(limit, workers + EXTRA_WORKERS) } =
@@ -259,6 +283,7 @@ export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
   const config: Config = {
     host,
     port: values.PORT,
+    ...endpointsOf(values),
     dataDir: values.DATA_DIR,
     checksData: values.CHECK_DATA === 'yes',
     acceptsDataLoss: values.ACCEPT_DATA_LOSS === 'yes',

@@ -25,7 +25,20 @@ const NO_FILE = /^(?:\/(?:api\/|docs|openapi\.json|[^/]*%)|[^/])/u;
 
 type Asked = Pick<IncomingMessage, 'method' | 'url' | 'headers'>;
 
-/** Whether the machine's own app can serve a request of the owner to the API. */
+/**
+ * Marks a request that came to the endpoints' port, also on its way to the controller, and has its sender's
+ * address.
+ */
+export const ENDPOINT_HEADER = 'stormglass-endpoint';
+
+export const isForEndpoint = ({ headers }: Asked): boolean =>
+  headers[ENDPOINT_HEADER] !== undefined;
+
+/** Whether the request may be repeated. The function behind an endpoint may write on any method. */
+export const isRead = (request: Asked): boolean =>
+  (request.method === 'GET' || request.method === 'HEAD') && !isForEndpoint(request);
+
+/** Whether the machine's own app can serve a request of the owner to the API, or one to an endpoint. */
 export type IsForMachine = (request: Asked) => boolean;
 
 /** @param hasToken without a token everybody is the owner, and a cookie means nothing */
@@ -34,6 +47,7 @@ export function destinationOf(
   hasToken: boolean,
   isForMachine: IsForMachine,
 ): Destination {
+  if (isForEndpoint(request)) return isForMachine(request) ? MACHINE : CONTROLLER;
   const { method, url = '/', headers } = request;
   // Only the controller knows who is signed in.
   const isSignedIn = hasToken && headers.cookie !== undefined && readCookie(headers) !== undefined;

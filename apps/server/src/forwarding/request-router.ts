@@ -11,7 +11,13 @@ import * as z from 'zod';
 import type { Machines } from '../cluster/machines.ts';
 import { writeProblem } from '../http/answer.ts';
 import { problemFor } from '../http/problem-document.ts';
-import { type Destination, destinationOf, type IsForMachine } from './destination.ts';
+import {
+  type Destination,
+  destinationOf,
+  ENDPOINT_HEADER,
+  type IsForMachine,
+  isRead,
+} from './destination.ts';
 import { Forwarder, MACHINE_HEADER } from './forwarder.ts';
 import { StalledRequests } from './stalled-requests.ts';
 
@@ -31,8 +37,6 @@ const NO_CONTROLLER =
   'The controller is moving to another machine. Nothing of this request has taken effect; try again in a moment.';
 const CONTROLLER_GONE =
   'The controller went away while it had this request, which may have taken effect. Try again in a moment.';
-
-const isRead = ({ method }: IncomingMessage): boolean => method === 'GET' || method === 'HEAD';
 
 /** Resolves to whether the condition came true before `deadlineMs` on the `performance.now` clock. */
 export async function until(isTrue: () => boolean, deadlineMs: number): Promise<boolean> {
@@ -118,7 +122,14 @@ export class RequestRouter {
     this.#controllerApp = app;
   }
 
+  /** For the API's port, where only another machine can say that a request is for an endpoint. */
   readonly route = (request: IncomingMessage, response: ServerResponse): void => {
+    if (ENDPOINT_HEADER in request.headers && !this.#tunnels.has(request.socket))
+      Reflect.deleteProperty(request.headers, ENDPOINT_HEADER);
+    this.routeAsMarked(request, response);
+  };
+
+  readonly routeAsMarked = (request: IncomingMessage, response: ServerResponse): void => {
     const { machines, hasToken } = this.#options;
     if (!this.#tunnels.has(request.socket)) {
       response.setHeader(MACHINE_HEADER, machines.self);

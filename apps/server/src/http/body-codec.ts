@@ -2,10 +2,12 @@
  * Parses request bodies, and packs answers as MessagePack. Large ones go to a separate thread, so that they
  * do not block other requests.
  */
+import { fail, type Result } from '@stormglass/core';
 import { type TaskOutcome, ThreadPool } from '@stormglass/node';
 import type { CodecAnswer, CodecTask } from './body-codec-main.ts';
 import { packJsonText } from './msgpack.ts';
 import { readBody, type BodyRead, type BodyToRead } from './read-body.ts';
+import { type Content, type ContentToRead, readContent } from './read-content.ts';
 
 /** Up to this many bytes are handled inline, which takes less than a millisecond. */
 const AT_ONCE_MAX = 64 * 1024;
@@ -17,11 +19,14 @@ const THREADS_MAX = 2;
  */
 const RESOURCE_LIMITS = { maxOldGenerationSizeMb: 768, stackSizeMb: 32 };
 
-const tooCostly: BodyRead = {
-  ok: false,
+const TOO_COSTLY = {
   type: 'body-too-large',
   detail: 'Reading the body takes too much memory: it holds millions of values. Send it in parts.',
-};
+} as const;
+
+/** Bytes that share their memory with others are copied. */
+const transferOf = ({ buffer, byteLength }: Uint8Array): ArrayBuffer[] =>
+  buffer instanceof ArrayBuffer && buffer.byteLength === byteLength ? [buffer] : [];
 
 export class BodyCodec {
   readonly #threads = new ThreadPool<CodecTask, CodecAnswer>({
@@ -33,6 +38,9 @@ export class BodyCodec {
 
   readonly read = (body: BodyToRead): BodyRead | Promise<BodyRead> =>
     body.bytes.length <= AT_ONCE_MAX ? readBody(body) : this.#readLarge(body);
+
+  readonly readContent = (body: ContentToRead): Result<Content> | Promise<Result<Content>> =>
+    body.bytes.length <= AT_ONCE_MAX ? readContent(body) : this.#readLargeContent(body);
 
   /** Converts JSON text to MessagePack. Throws or rejects if that is impossible. */
   readonly pack = (text: string): Uint8Array | Promise<Uint8Array> => {
@@ -47,11 +55,14 @@ export class BodyCodec {
   };
 
   async #readLarge(body: BodyToRead): Promise<BodyRead> {
-    const { buffer, byteLength } = body.bytes;
-    const isAlone = buffer instanceof ArrayBuffer && buffer.byteLength === byteLength;
-    const outcome = await this.#threads.run({ type: 'read', body }, isAlone ? [buffer] : []);
+    const outcome = await this.#threads.run({ type: 'read', body }, transferOf(body.bytes));
     if (outcome.ok && outcome.answer.type === 'read') return outcome.answer.read;
-    return tooCostly;
+    return { ok: false, ...TOO_COSTLY };
+  }
+
+  async #readLargeContent(body: ContentToRead): Promise<Result<Content>> {
+    const outcome = await this.#threads.run({ type: 'content', body }, transferOf(body.bytes));
+    return outcome.ok && outcome.answer.type === 'content' ? outcome.answer.read : fail(TOO_COSTLY);
   }
 
   async #packLarge(text: string): Promise<Uint8Array> {

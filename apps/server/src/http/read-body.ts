@@ -16,7 +16,7 @@ import {
 import { unpackToJsonForm } from './msgpack.ts';
 
 /** The same limit as for values that functions return and write. */
-const VALUE_DEPTH_MAX = 500;
+export const VALUE_DEPTH_MAX = 500;
 
 /**
  * Characters of JSON text; enough for 16 MB as base64. A value can be longer as JSON than in the body, for

@@ -14,7 +14,7 @@ import { STATUS_CODES } from '../http/node-http.ts';
 export const BODY_BYTES_MAX = 16 * 1024 * 1024;
 const MEGABYTE = 1024 * 1024;
 /** An oversized body is drained up to this size, so that the client can read the refusal. */
-const DISCARDED_BYTES_MAX = 128 * MEGABYTE;
+export const DISCARDED_BYTES_MAX = 128 * MEGABYTE;
 
 /** A body that could not be read, with the problem that says why. */
 export class UnreadableBody extends Error {

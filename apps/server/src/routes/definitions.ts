@@ -93,15 +93,14 @@ export function definitionRoutes<T extends Definition>(
       method: 'DELETE',
       path,
       tag,
-      summary: kind === 'dag' ? 'Delete a DAG' : 'Delete a function that no DAG uses',
+      summary:
+        kind === 'dag'
+          ? 'Delete a DAG that no trigger uses'
+          : 'Delete a function that no DAG or trigger uses',
       description: 'Its versions stay, and can be restored.',
       headers: preconditionHeaders,
       answers: { 204: { description: 'Deleted.' } },
-      problems: [
-        `${kind}-not-found`,
-        'version-conflict',
-        ...(kind === 'dag' ? [] : ['function-in-use' as const]),
-      ],
+      problems: [`${kind}-not-found`, 'version-conflict', `${kind}-in-use`],
       handle: async (input) => {
         const name = input.param('name');
         const removed = await catalog.remove(kind, name, preconditionOf(input));

@@ -23,9 +23,11 @@ export function manageMachineServices(deps: ServicesDependencies): ManagedServic
   return {
     services,
     start: async () => {
+      await services.triggers.load();
       await cluster.whenWorkersJoined();
     },
     close: async () => {
+      services.triggers.close();
       await reporter.close();
       assigned.close();
     },

@@ -20,6 +20,8 @@ import { InvocationService } from '../invocations/invocation-service.ts';
 import { RemoteRuns } from '../invocations/remote-runs.ts';
 import { RunDirectory } from '../invocations/run-directory.ts';
 import type { Metrics } from '../metrics/metrics.ts';
+import type { EndpointsAccess } from '../triggers/endpoints-access.ts';
+import { Triggers } from '../triggers/triggers.ts';
 import { Copies } from './copies.ts';
 
 export interface SpaceServices {
@@ -33,6 +35,8 @@ export interface SpaceServices {
   readonly runs: RunDirectory;
   readonly examples: ExampleCatalog;
   readonly copies: Copies;
+  readonly triggers: Triggers;
+  readonly endpoints: EndpointsAccess;
   /** The same in all spaces. */
   readonly cipher: Cipher;
 }
@@ -44,6 +48,7 @@ export interface ServicesDependencies {
   readonly history: HistorySettings | undefined;
   readonly historyThread?: HistoryThread;
   readonly cipher: Cipher;
+  readonly endpoints: EndpointsAccess;
   readonly metrics: Metrics;
   readonly nowMs: () => number;
   readonly onBug: (error: unknown) => void;
@@ -117,6 +122,9 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
   });
   const examples = makeExampleCatalog({ catalog, gateway: cluster.gateway }, analyzeFunction);
   const copies = new Copies(cluster, catalog);
+  const { endpoints } = deps;
+  const isCopy = ofMachine !== undefined;
+  const triggers = new Triggers({ cluster, isCopy, warn: onBug, catalog, endpoints, nowMs });
   const services = {
     cluster,
     analyzeFunction,
@@ -127,6 +135,8 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
     runs,
     examples,
     copies,
+    triggers,
+    endpoints,
     cipher: deps.cipher,
   };
   return { services, assigner, remote };
@@ -149,6 +159,7 @@ export function manageServices(deps: ServicesDependencies): ManagedServices {
       // A machine that has just become the controller is still loading the registry.
       if (remote !== undefined) await cluster.client.whenRegistryIsCurrent();
       await Promise.all([cluster.whenWorkersJoined(), catalog.load(), opened]);
+      await services.triggers.load();
       await copies.undoInterrupted();
       await invocations.resume();
       remote?.start();
@@ -156,6 +167,7 @@ export function manageServices(deps: ServicesDependencies): ManagedServices {
     },
     close: async () => {
       assigner?.close();
+      services.triggers.close();
       await Promise.all([cluster.whenLogged(), opened]);
       remote?.close();
       stopListening();

@@ -14,6 +14,8 @@ import { clusterOfSpace, storeOfSpace } from '../cluster/space-cluster.ts';
 import { historyFileOfSpace } from '../data/folder-layout.ts';
 import type { HistorySettings } from '../history/history-service.ts';
 import { DurableQueue } from '../invocations/durable-queue.ts';
+import { SPACES_SEGMENT } from '../triggers/path-pattern.ts';
+import { Triggers } from '../triggers/triggers.ts';
 import { CopyIntent } from './copy-intent.ts';
 import { RECORD_PREFIX, recordCodec, type SpaceRecord } from './space-record.ts';
 import {
@@ -136,10 +138,11 @@ export class Space {
     }
   }
 
-  /** After a restart, starts the services of `main`, and of a space with interrupted runs or a copy. */
+  /** After a restart, starts the services of `main`, and of a space with triggers, interrupted runs or a copy. */
   async resume(): Promise<void> {
     if (
       this.#record.kind === 'main' ||
+      (await Triggers.areIn(this.#store())) ||
       (await DurableQueue.hasRecords(this.#store())) ||
       (await CopyIntent.isIn(this.#store()))
     )
@@ -190,6 +193,12 @@ export class Space {
             cluster: this.cluster,
             analyzeFunction: limitedAnalyzer(deps.analyzeFunction),
             history: this.#historySettings(),
+            endpoints: {
+              open: deps.endpoints.open,
+              reopen: deps.endpoints.reopen,
+              urlOf: (headers) =>
+                `${deps.endpoints.urlOf(headers)}/${SPACES_SEGMENT}/${this.#record.name}`,
+            },
           },
     );
     return this.#managed;

@@ -4,6 +4,7 @@
 import type { Server } from 'node:http';
 import { isWildcard } from '../access/network-addresses.ts';
 import type { Cluster } from '../cluster/cluster.ts';
+import type { EndpointsPort } from '../endpoints/endpoints-port.ts';
 import {
   appSettingsOf,
   type RunningServer,
@@ -20,18 +21,33 @@ export interface EmbeddedOptions extends ServeOptions {
 async function startService(server: Server, options: EmbeddedOptions): Promise<Service> {
   const { config } = options;
   const cluster = await options.startCluster();
+  let endpoints: EndpointsPort | undefined;
   try {
     cluster.folder?.announce(urlOf(server, isWildcard(config.host) ? '127.0.0.1' : config.host));
     // Imported late, so that loading overlaps with the start of the worker processes.
-    const { buildApp } = await import('../compose.ts');
-    const app = await buildApp({ ...appSettingsOf(options, config.dataDir), cluster, server });
+    const [{ buildApp }, { endpointsPortOf }] = await Promise.all([
+      import('../compose.ts'),
+      import('./endpoints-port-of.ts'),
+    ]);
+    endpoints = endpointsPortOf(options);
+    const app = await buildApp({
+      ...appSettingsOf(options, config.dataDir),
+      cluster,
+      server,
+      endpoints,
+    });
     await app.ready();
+    endpoints.serve(app.endpoints.route);
     return {
       cluster,
       route: (request, response) => app.routing(request, response),
-      close: () => app.close(),
+      close: () => {
+        endpoints?.close();
+        return app.close();
+      },
     };
   } catch (error) {
+    endpoints?.close();
     await cluster.close();
     throw error;
   }

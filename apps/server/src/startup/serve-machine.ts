@@ -2,16 +2,19 @@
  * The service of one machine in a cluster: its own app, the controller's if it becomes that, and the order
  * in which it stops without an error.
  */
-import type { Server } from 'node:http';
+import type { RequestListener, Server } from 'node:http';
 import { Server as TcpServer } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { FastifyInstance } from 'fastify';
 import { type EngineClusterOptions, startEngineCluster } from '../cluster/engine-cluster.ts';
 import { buildMachineApp } from '../compose-machine.ts';
 import { buildApp, countEvents } from '../compose.ts';
+import { followController, MachinePorts } from '../endpoints/machine-ports.ts';
+import { isForEndpoint } from '../forwarding/destination.ts';
 import { RequestRouter, until } from '../forwarding/request-router.ts';
 import { Metrics } from '../metrics/metrics.ts';
-import { appSettingsOf, type ServeOptions, type Service } from './serve.ts';
+import { endpointsPortOf } from './endpoints-port-of.ts';
+import { appSettingsOf, portOf, type ServeOptions, type Service } from './serve.ts';
 
 /** How long a machine that stops waits for its runs and requests. */
 const FINISH_MS_MAX = 25_000;
@@ -19,6 +22,13 @@ const FINISH_MS_MAX = 25_000;
 const NOTICE_MS = 1_000;
 /** How long open connections may still begin a request after that. */
 const LINGER_MS = 300;
+
+const listenerOf =
+  (app: FastifyInstance): RequestListener =>
+  (request, response) => {
+    if (isForEndpoint(request)) app.endpoints.route(request, response);
+    else app.routing(request, response);
+  };
 
 export async function serveMachine(
   server: Server,
@@ -40,21 +50,28 @@ export async function serveMachine(
   });
   countEvents(cluster, metrics, logger);
   const settings = { ...appSettingsOf(options, scratchFolder), server, nowMs, metrics };
+  const endpoints = endpointsPortOf(options);
+  const following = followController(machines, endpoints, portOf(server));
+  let ports: MachinePorts | undefined;
   let controllerApp: Promise<FastifyInstance> | undefined;
   const whenControlling = whenController.then(async (control) => {
-    controllerApp = buildApp({ ...settings, cluster: control.cluster });
+    ports = new MachinePorts(machines, endpoints);
+    controllerApp = buildApp({ ...settings, cluster: control.cluster, endpoints: ports });
     const built = await controllerApp;
     await built.ready();
     await control.openLog();
-    router.useControllerApp((request, response) => built.routing(request, response));
+    router.useControllerApp(listenerOf(built));
     logger.info({ machine: machines.self }, 'this machine is the controller');
   });
-  const { app, isForMachine } = await buildMachineApp({ ...settings, cluster });
+  const { app, isForMachine } = await buildMachineApp({ ...settings, cluster, endpoints });
   await app.ready();
   router.useMachineApp({
-    route: (request, response) => app.routing(request, response),
-    isForMachine,
+    route: listenerOf(app),
+    isForMachine: (request) =>
+      isForEndpoint(request) ? app.endpoints.isForMachine(request) : isForMachine(request),
   });
+  endpoints.serve(router.routeAsMarked);
+  const stopFollowing = await following;
   // A later failure is unhandled, and ends the process: another machine then becomes the controller.
   if (machines.controller() === machines.self) await whenControlling;
 
@@ -66,7 +83,8 @@ export async function serveMachine(
     const unconnected = new Promise(
       (resolve) => void TcpServer.prototype.close.call(server, resolve),
     );
-    await Promise.race([unconnected, delay(LINGER_MS)]);
+    const endpointsUnconnected = new Promise<void>((resolve) => endpoints.stopListening(resolve));
+    await Promise.race([Promise.all([unconnected, endpointsUnconnected]), delay(LINGER_MS)]);
     await router.ofClients.whenOver(deadlineMs);
     // Runs that the controller's requests wait for keep coming until it closes.
     await until(() => client.unansweredInvocations <= router.atController.changes, deadlineMs);
@@ -74,6 +92,7 @@ export async function serveMachine(
     await router.ofClients.whenOver(deadlineMs);
     // A client that kept a connection unused until now would reach an app that is closing.
     server.closeIdleConnections();
+    endpoints.server.closeIdleConnections();
   };
   return {
     cluster,
@@ -81,6 +100,9 @@ export async function serveMachine(
     upgrade: router.upgrade,
     finish,
     close: async () => {
+      stopFollowing();
+      ports?.close();
+      endpoints.close();
       // The machine's app hands its last records to the controller's.
       await app.close();
       if (controllerApp !== undefined) {

@@ -13,14 +13,9 @@ import type { Cluster } from '../cluster/cluster.ts';
 import type { AppDependencies } from '../compose.ts';
 import type { Config } from '../config/config.ts';
 import { historyFileOf } from '../data/folder-layout.ts';
-import { createServer } from '../http/node-http.ts';
+import { createServer, KEEP_ALIVE_MS } from '../http/node-http.ts';
 import type { SecurityConfig } from '../plugins/security.ts';
 
-/**
- * Longer than the minute that proxies keep idle connections, so that the proxy is the one to close
- * them.
- */
-const KEEP_ALIVE_MS = 72_000;
 const STUDIO_FOLDER = fileURLToPath(new URL('../../../studio/dist', import.meta.url));
 
 /** The host and port cannot be bound. */
@@ -138,13 +133,15 @@ function holdRequests(server: Server, logger: Logger): WaitingRequests {
 type UpgradeListener = (request: IncomingMessage, socket: Duplex, head: Buffer) => void;
 type RequestListener = (request: IncomingMessage, response: ServerResponse) => void;
 
-export function urlOf(server: Server, host: string): string {
+export function portOf(server: Server): number {
   const address = server.address();
   const isBound = (bound: string | AddressInfo | null): bound is AddressInfo =>
     typeof bound === 'object' && bound !== null;
-  const port = isBound(address) ? address.port : 0;
-  return `http://${isIPv6(host) ? `[${host}]` : host}:${port}`;
+  return isBound(address) ? address.port : 0;
 }
+
+export const urlOf = (server: Server, host: string): string =>
+  `http://${isIPv6(host) ? `[${host}]` : host}:${portOf(server)}`;
 
 function closeServer(server: Server): Promise<void> {
   return new Promise((resolve) => {

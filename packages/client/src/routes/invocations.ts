@@ -104,6 +104,7 @@ type TextFilter =
   | 'function'
   | 'status'
   | 'consistency'
+  | 'trigger'
   | 'worker'
   | 'from'
   | 'to'

@@ -1,0 +1,145 @@
+/**
+ * Runs the trigger of an HTTP endpoint for one request that may call it.
+ */
+import type { ServerResponse } from 'node:http';
+import { fail, type Result, succeed } from '@stormglass/core';
+import { identifyRequest, type RequestIdentity } from '@stormglass/runtime';
+import { ENDPOINT_HEADER } from '../forwarding/destination.ts';
+import type { BodyCodec } from '../http/body-codec.ts';
+import { type Content, type ContentToRead, keyOf } from '../http/read-content.ts';
+import { fillPorts, type Port, type PortValues } from '../triggers/ports.ts';
+import { headersForFunction } from './credentials.ts';
+import type { Address } from './endpoint-address.ts';
+import { receiveBody } from './receive-body.ts';
+import {
+  gatewayEventText,
+  lazily,
+  parseQuery,
+  type RequestParts,
+  requestText,
+  valueInHead,
+} from './request-values.ts';
+import { refuseRequest, respondWithRun } from './respond.ts';
+import { paramsOf, type Route } from './route-table.ts';
+
+export interface CallDependencies {
+  readonly codec: BodyCodec;
+  /** Whether a text is an API key's secret or the server's token. */
+  readonly isCredential: (text: string) => boolean;
+  readonly nowMs: () => number;
+}
+
+const WHOLE_REQUEST = 'request';
+
+const isInBody = (path: readonly string[] | undefined): boolean =>
+  path?.[0] === 'body' || path?.[0] === 'text';
+
+function partsOf(
+  { isCredential }: CallDependencies,
+  { prefix, path, parts, queryText }: Address,
+  route: Route,
+  { req: request }: ServerResponse,
+): RequestParts {
+  return {
+    method: request.method ?? 'GET',
+    path,
+    queryText,
+    params: paramsOf(route, parts),
+    query: lazily(() => parseQuery(queryText)),
+    headers: lazily(() => {
+      const headers = headersForFunction(request.headers, isCredential);
+      if (prefix !== '')
+        headers.set('x-forwarded-prefix', (headers.get('x-forwarded-prefix') ?? '') + prefix);
+      return headers;
+    }),
+  };
+}
+
+function whatToRead(
+  ports: readonly Port[],
+  { idempotencyPath }: Route,
+  bytes: Uint8Array,
+  contentType = '',
+): ContentToRead {
+  const open = ports.filter(({ fixed }) => fixed === undefined);
+  const fields = open.filter(({ isEvent }) => !isEvent).map(({ name }) => name);
+  const needsRaw = fields.length < open.length;
+  return {
+    bytes,
+    contentType,
+    // A handler parses the body itself, and decides what to answer to a broken one.
+    isParsed: !needsRaw || fields.length > 0 || idempotencyPath?.[0] === 'body',
+    fields,
+    needsWhole: fields.includes(WHOLE_REQUEST),
+    needsRaw,
+    keyPath: isInBody(idempotencyPath) ? idempotencyPath : undefined,
+  };
+}
+
+function valuesOf(parts: RequestParts, content: Content, event: () => string): PortValues {
+  const whole = lazily(() => requestText(parts, content));
+  return ({ name, isEvent }) => {
+    if (isEvent) return event();
+    if (name === WHOLE_REQUEST) return whole();
+    const param = parts.params.get(name);
+    if (param !== undefined) return JSON.stringify(param);
+    return content.fields.get(name) ?? JSON.stringify(parts.query().get(name));
+  };
+}
+
+/** Without digests, a request with the same key is the same request, whatever else differs. */
+function identityOf(
+  { trigger, idempotencyPath }: Route,
+  parts: RequestParts,
+  content: Result<Content>,
+  header: string | undefined,
+): Result<RequestIdentity | undefined> {
+  let key: string | undefined;
+  if (idempotencyPath === undefined) {
+    if (header === undefined) return succeed(undefined);
+    const identity = identifyRequest(header, '', new Map(), String);
+    if (!identity.ok) return identity;
+    key = identity.value?.key;
+  } else if (!isInBody(idempotencyPath)) key = keyOf(valueInHead(parts, idempotencyPath));
+  else if (content.ok) key = content.value.key;
+  // No header has a line break, so the key is none of the API's.
+  return succeed(
+    key === undefined ? key : { key: `endpoint\n${trigger.id}\n${key}`, digests: new Map() },
+  );
+}
+
+export async function callEndpoint(
+  deps: CallDependencies,
+  address: Address,
+  route: Route,
+  response: ServerResponse,
+): Promise<void> {
+  const { headers, httpVersion } = response.req;
+  const { triggers, cluster, invocations } = address.services;
+  const bytes = await receiveBody(response, cluster);
+  const open = triggers.portsOf(route.trigger);
+  const ports = open.ok ? open.value.ports : [];
+  const content = bytes.ok
+    ? await deps.codec.readContent(whatToRead(ports, route, bytes.value, headers['content-type']))
+    : bytes;
+  const parts = partsOf(deps, address, route, response);
+  const identity = identityOf(route, parts, content, headers['idempotency-key']?.toString());
+  const bind = (read: Content) => {
+    const event = lazily(() => {
+      const sourceIp = String(headers[ENDPOINT_HEADER]);
+      return gatewayEventText(parts, read, route, { sourceIp, httpVersion, nowMs: deps.nowMs() });
+    });
+    const { consistency, name } = route.trigger;
+    return open.ok
+      ? fillPorts(open.value, valuesOf(parts, read, event), { consistency, trigger: name })
+      : open;
+  };
+  // A repeated request gets the first response even if it could not run itself.
+  const bound = content.ok ? bind(content.value) : content;
+  const submitted = identity.ok
+    ? await address.use(() => invocations.submit(bound, identity.value, false))
+    : fail(identity.failure);
+  if (!submitted.ok) refuseRequest(response, submitted.failure);
+  else if ('answer' in submitted.value)
+    respondWithRun(response, route, submitted.value.answer, submitted.value.status === 'replayed');
+}

@@ -1,0 +1,161 @@
+/**
+ * Answers the requests to the endpoints' port: finds the space and the trigger, and checks the caller. It knows
+ * nothing of the API.
+ */
+import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
+import { StoreRefusal } from '@stormglass/runtime';
+import { isSameSecret } from '../access/secrets.ts';
+import type { BodyCodec } from '../http/body-codec.ts';
+import type { SpaceServices } from '../spaces/space-services.ts';
+import { isReserved, LAMBDA_SEGMENT } from '../triggers/path-pattern.ts';
+import type { Trigger } from '../triggers/trigger-record.ts';
+import { type CallDependencies, callEndpoint } from './call-endpoint.ts';
+import { allowsOrigin, answerPreflight, preflightMethodOf, setCorsHeaders } from './cors.ts';
+import { type Address, addressOf, NOTHING_HERE, type Spaces } from './endpoint-address.ts';
+import { refuse, refuseRequest } from './respond.ts';
+import { enabledRoutesOf, matchPaths, type Route, routeFor, type Routes } from './route-table.ts';
+
+type Asked = Pick<IncomingMessage, 'method' | 'url' | 'headers'>;
+
+export interface ApiKeyCheck {
+  /** Whether the request has an API key of the space that opens the trigger. */
+  readonly opens: (
+    services: SpaceServices,
+    trigger: Trigger,
+    headers: IncomingHttpHeaders,
+  ) => boolean;
+  /** By its form, so that revoked ones and those of other spaces count too. */
+  readonly isSecret: (text: string) => boolean;
+  /** False on a machine that has not had the controller's API keys yet. */
+  readonly isCurrent: (services: SpaceServices) => boolean;
+}
+
+/** Serves the paths below `/2015-03-31/`. */
+export interface LambdaApi {
+  readonly answer: (address: Address, response: ServerResponse) => Promise<void>;
+  /** Whether a machine's own services can answer a request for `main`. */
+  readonly isForMachine: (address: Address, request: Asked) => boolean;
+}
+
+export interface EndpointsAppOptions {
+  readonly spaces: Spaces;
+  readonly codec: BodyCodec;
+  readonly token: string | undefined;
+  readonly nowMs: () => number;
+  readonly onBug: (error: unknown) => void;
+  readonly apiKeys?: ApiKeyCheck | undefined;
+  readonly lambda?: LambdaApi | undefined;
+}
+
+const NEEDS_KEY =
+  'This endpoint needs an API key that lists it, as "Authorization: Bearer <secret>" or in X-Api-Key.';
+
+const isLambda = ({ parts }: Address): boolean => isReserved(parts) && parts[0] === LAMBDA_SEGMENT;
+
+const pathsAt = ({ services, parts }: Address): readonly Routes[] =>
+  isReserved(parts) ? [] : matchPaths(services.triggers.all(), parts);
+
+/** For a request whose method no endpoint of the path has. */
+function refuseMethod(paths: readonly Routes[], response: ServerResponse): void {
+  const { method, headers } = response.req;
+  const routes = enabledRoutesOf(paths);
+  const withCors = routes.find((route) => allowsOrigin(route, headers.origin));
+  if (withCors !== undefined) setCorsHeaders(withCors, response);
+  const methods = routes.flatMap(({ http }) =>
+    http.method === 'GET' ? ['GET', 'HEAD'] : http.method,
+  );
+  const allow = [...new Set(methods)];
+  if (allow.length === 0) {
+    refuse(response, NOTHING_HERE.type, NOTHING_HERE.detail);
+    return;
+  }
+  response.setHeader('allow', allow.join(', '));
+  const detail = `This address takes ${allow.join(', ')}, not ${method}.`;
+  refuse(response, 'method-not-allowed', detail, { allow });
+}
+
+/** The route with `cors` that answers a preflight. A browser then refuses a method that is not the route's. */
+function preflightRoute(paths: readonly Routes[], method: string): Route | undefined {
+  const route = routeFor(paths, method) ?? enabledRoutesOf(paths).find(({ origins }) => origins);
+  return route?.origins === undefined ? undefined : route;
+}
+
+export class EndpointsApp {
+  readonly #options: EndpointsAppOptions;
+  readonly #calls: CallDependencies;
+
+  constructor(options: EndpointsAppOptions) {
+    const { codec, nowMs, token, apiKeys } = options;
+    this.#options = options;
+    const isCredential = (text: string): boolean =>
+      apiKeys?.isSecret(text) === true || (token !== undefined && isSameSecret(text, token));
+    this.#calls = { codec, nowMs, isCredential };
+  }
+
+  readonly route = (request: IncomingMessage, response: ServerResponse): void => {
+    this.#answer(request, response).catch((error: unknown) => {
+      if (!(error instanceof StoreRefusal)) {
+        this.#options.onBug(error);
+        refuse(
+          response,
+          'internal',
+          'The server made a mistake with this request; its log says which.',
+        );
+      } else if (error.failure.type === 'space-not-found')
+        refuse(response, NOTHING_HERE.type, NOTHING_HERE.detail);
+      else refuseRequest(response, error.failure);
+    });
+  };
+
+  /**
+   * Whether a machine of a cluster answers the request itself. One with an idempotency key goes to the
+   * controller: on two machines, both copies of a request would run, and only the second commit be dropped.
+   */
+  readonly isForMachine = (request: Asked): boolean => {
+    const { spaces, apiKeys, lambda } = this.#options;
+    const address = addressOf(request.url ?? '/', spaces);
+    if (!address.ok || !spaces.main.triggers.isCurrent || apiKeys?.isCurrent(spaces.main) === false)
+      return false;
+    if (isLambda(address.value)) return lambda?.isForMachine(address.value, request) ?? true;
+    const route = routeFor(pathsAt(address.value), request.method ?? '');
+    return route?.idempotencyPath === undefined && request.headers['idempotency-key'] === undefined;
+  };
+
+  async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const { spaces, lambda } = this.#options;
+    const address = addressOf(request.url ?? '/', spaces);
+    if (!address.ok) refuse(response, address.failure.type, address.failure.detail);
+    else if (lambda !== undefined && isLambda(address.value))
+      await lambda.answer(address.value, response);
+    else {
+      const route = this.#admit(address.value, request, response);
+      if (route !== undefined) await callEndpoint(this.#calls, address.value, route, response);
+    }
+  }
+
+  /** The route that the request may call. Without one, the request has been answered. */
+  #admit(address: Address, request: IncomingMessage, response: ServerResponse): Route | undefined {
+    const paths = pathsAt(address);
+    const asked = preflightMethodOf(request);
+    const withCors = asked === undefined ? undefined : preflightRoute(paths, asked);
+    if (asked !== undefined && withCors !== undefined) {
+      answerPreflight(withCors, asked, response);
+      return undefined;
+    }
+    const route = routeFor(paths, request.method ?? '');
+    if (route === undefined) {
+      refuseMethod(paths, response);
+      return undefined;
+    }
+    const { trigger, http } = route;
+    setCorsHeaders(route, response);
+    if (!trigger.enabled) refuse(response, NOTHING_HERE.type, NOTHING_HERE.detail);
+    else if (
+      http.auth === 'none' ||
+      this.#options.apiKeys?.opens(address.services, trigger, request.headers)
+    )
+      return route;
+    else refuse(response.setHeader('www-authenticate', 'Bearer'), 'unauthorized', NEEDS_KEY);
+    return undefined;
+  }
+}

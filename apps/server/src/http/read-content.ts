@@ -1,0 +1,155 @@
+/**
+ * Reads the body of a request to an HTTP endpoint, of any content type. Only the parts that are asked for come
+ * out, as JSON text. For large bodies this runs on a separate thread (body-codec-main.ts).
+ */
+import { isUtf8 } from 'node:buffer';
+import { fail, parseJsonText, type Result, succeed } from '@stormglass/core';
+import { digestOf, VALUE_DEPTH_MAX } from './read-body.ts';
+
+export interface ContentToRead {
+  readonly bytes: Uint8Array;
+  readonly contentType: string;
+  /** False if nothing looks into the body, so that it need not be well-formed. */
+  readonly isParsed: boolean;
+  readonly fields: readonly string[];
+  /** Asks for `body` and `text`. */
+  readonly needsWhole: boolean;
+  readonly needsRaw: boolean;
+  /** The path of an idempotency key that begins with `body` or `text`. */
+  readonly keyPath: readonly string[] | undefined;
+}
+
+export interface Content {
+  /** Those of the wanted fields that a JSON object or a form has. */
+  readonly fields: ReadonlyMap<string, string>;
+  readonly body: string | undefined;
+  /** Absent if the body is not UTF-8. */
+  readonly text: string | undefined;
+  /** The body as a string, in base64 unless it is text. Absent if it is empty. */
+  readonly raw: { readonly text: string; readonly isBase64: boolean } | undefined;
+  readonly key: string | undefined;
+}
+
+const JSON_TYPE = /^application\/(?:[^\s;]+\+)?json\s*(?:;|$)/iu;
+const FORM_TYPE = /^application\/x-www-form-urlencoded\s*(?:;|$)/iu;
+const MULTIPART_TYPE = /^multipart\/form-data\s*(?:;|$)/iu;
+const TEXT_TYPE =
+  /^(?:$|text\/|application\/(?:[^\s;]*(?:json|xml|yaml|script|graphql)|x-www-form-urlencoded)\s*(?:;|$))/iu;
+
+/** `request` and `body` are two more levels. */
+const DEPTH_MAX = VALUE_DEPTH_MAX - 1;
+
+/** A name that comes several times has the list of its values. */
+export function groupFields(entries: Iterable<readonly [string, unknown]>): Map<string, unknown> {
+  const fields = new Map<string, unknown>();
+  for (const [name, value] of entries) {
+    const before = fields.get(name);
+    if (Array.isArray(before)) before.push(value);
+    else fields.set(name, before === undefined ? value : [before, value]);
+  }
+  return fields;
+}
+
+/** The same digest for `7` and `"7"`; `undefined` for nothing, `null` and empty text. */
+export function keyOf(value: unknown): string | undefined {
+  if (value === undefined || value === null || value === '') return undefined;
+  return digestOf(typeof value === 'number' ? String(value) : value);
+}
+
+function memberOf(value: unknown, name: string): unknown {
+  return typeof value === 'object' && value !== null
+    ? Object.getOwnPropertyDescriptor(value, name)?.value
+    : undefined;
+}
+
+/** A webhook's sender cannot be asked to quote its 64-bit ids, and rounding would make two ids one. */
+function keepExact(
+  _name: string,
+  value: unknown,
+  { source = '' }: { source?: string } = {},
+): unknown {
+  if (typeof value !== 'number' || Number.isSafeInteger(value)) return value;
+  return Number.isFinite(value) && /[.e]/iu.test(source) ? value : source;
+}
+
+function parseJson(text: string | undefined): Result<unknown> {
+  if (text === undefined) return fail({ type: 'malformed-json', detail: 'The body is not UTF-8.' });
+  const parsed = parseJsonText(text, DEPTH_MAX);
+  if (parsed.ok) return succeed(parsed.value);
+  if (parsed.cause === 'number')
+    return succeed(JSON.parse(text.replace(/^\uFEFF/u, ''), keepExact));
+  const type = parsed.cause === 'depth' ? 'invalid-request' : 'malformed-json';
+  return fail({ type, detail: `The body ${parsed.reason}` });
+}
+
+const bufferOf = ({ buffer, byteOffset, byteLength }: Uint8Array): Buffer =>
+  Buffer.from(buffer, byteOffset, byteLength);
+
+const bytesValue = (bytes: Uint8Array) => ({ $bytes: bufferOf(bytes).toString('base64') });
+
+async function parseMultipart({ bytes, contentType }: ContentToRead): Promise<Result<unknown>> {
+  const headers = { 'content-type': contentType };
+  const form = await new Response(bufferOf(bytes), { headers }).formData().catch(() => undefined);
+  if (form === undefined)
+    return fail({ type: 'invalid-request', detail: 'The body is not a valid multipart form.' });
+  const entries: [string, unknown][] = [];
+  for (const [field, value] of form) {
+    if (typeof value === 'string') entries.push([field, value]);
+    else
+      entries.push([
+        field,
+        { name: value.name, type: value.type, bytes: bytesValue(await value.bytes()) },
+      ]);
+  }
+  return succeed(Object.fromEntries(groupFields(entries)));
+}
+
+/** `undefined` for a type without fields. */
+function parseFields(
+  toRead: ContentToRead,
+  text: string | undefined,
+): Result<unknown> | Promise<Result<unknown>> | undefined {
+  const { bytes, contentType } = toRead;
+  if (!toRead.isParsed || bytes.length === 0) return undefined;
+  if (JSON_TYPE.test(contentType)) return parseJson(text);
+  if (MULTIPART_TYPE.test(contentType)) return parseMultipart(toRead);
+  if (!FORM_TYPE.test(contentType)) return undefined;
+  const form = new URLSearchParams(text ?? bufferOf(bytes).toString());
+  return succeed(Object.fromEntries(groupFields(form)));
+}
+
+function contentOf(toRead: ContentToRead, text: string | undefined, parsed: unknown): Content {
+  const { bytes, contentType, needsWhole, needsRaw, keyPath } = toRead;
+  const plain = (): string | undefined => (TEXT_TYPE.test(contentType) ? text : undefined);
+  const body = (): unknown => {
+    if (parsed !== undefined) return parsed;
+    return bytes.length === 0 ? null : (plain() ?? bytesValue(bytes));
+  };
+  const fields = new Map<string, string>();
+  for (const name of Array.isArray(parsed) ? [] : toRead.fields) {
+    const value = memberOf(parsed, name);
+    if (value !== undefined) fields.set(name, JSON.stringify(value));
+  }
+  return {
+    fields,
+    body: needsWhole ? JSON.stringify(body()) : undefined,
+    text: needsWhole ? JSON.stringify(text) : undefined,
+    raw:
+      needsRaw && bytes.length > 0
+        ? {
+            text: JSON.stringify(plain() ?? bytesValue(bytes).$bytes),
+            isBase64: plain() === undefined,
+          }
+        : undefined,
+    key: keyPath && keyOf(keyPath.reduce(memberOf, { body: body(), text })),
+  };
+}
+
+export function readContent(toRead: ContentToRead): Result<Content> | Promise<Result<Content>> {
+  // Unlike `TextDecoder`, this keeps a byte order mark, which a signature covers.
+  const text = isUtf8(toRead.bytes) ? bufferOf(toRead.bytes).toString() : undefined;
+  const finish = (parsed: Result<unknown> | undefined): Result<Content> =>
+    parsed?.ok === false ? parsed : succeed(contentOf(toRead, text, parsed?.value));
+  const parsed = parseFields(toRead, text);
+  return parsed instanceof Promise ? parsed.then(finish) : finish(parsed);
+}

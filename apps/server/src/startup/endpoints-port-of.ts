@@ -1,0 +1,13 @@
+import { EndpointsPort } from '../endpoints/endpoints-port.ts';
+import { openFront } from './open-front.ts';
+import type { ServeOptions } from './serve.ts';
+
+/** The configured port for HTTP endpoints, still closed. */
+export const endpointsPortOf = ({ config, logger }: ServeOptions): EndpointsPort =>
+  new EndpointsPort({
+    host: config.host,
+    port: config.endpointsPort,
+    publicUrl: config.endpointsUrl,
+    openFront: config.isOfLocalCluster ? openFront : undefined,
+    warn: (message) => logger.warn(message),
+  });

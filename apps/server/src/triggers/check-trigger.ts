@@ -1,0 +1,120 @@
+/**
+ * Checks what the schema of a trigger cannot: its target, its arguments, and the parts of an HTTP endpoint.
+ */
+import type { HttpTrigger, triggerBody } from '@stormglass/contract';
+import { fail, type Failure, NAME_PATTERN, type Result, succeed } from '@stormglass/core';
+import type * as z from 'zod';
+import { invalidName } from '../catalog/catalog.ts';
+import type { DagDraft, FunctionDraft } from '../catalog/drafts.ts';
+import type { DefinitionKind } from '../catalog/program.ts';
+import { originOf } from '../config/setting-texts.ts';
+import { shown } from '../http/problem-document.ts';
+import { isReference } from '../http/read-body.ts';
+import { bindDagArguments, bindFunctionArguments } from '../invocations/bind-arguments.ts';
+import { parsePath } from './path-pattern.ts';
+import { parseRequestPath } from './request-path.ts';
+
+export type NamedBody = z.output<typeof triggerBody> & { readonly name: string };
+
+/** Finds what a trigger may name. */
+export interface Targets {
+  readonly function: (name: string) => FunctionDraft | undefined;
+  readonly dag: (name: string) => DagDraft | undefined;
+}
+
+/** Every machine keeps all triggers in memory. */
+const ARGUMENTS_LENGTH_MAX = 256 * 1024;
+
+const invalid = (what: string): Failure => ({
+  type: 'invalid-request',
+  detail: `${what}. Correct it and send the request again.`,
+});
+
+const unexpected = (field: string, expected: string, came: unknown): Failure =>
+  invalid(`${field}: expected ${expected}, got ${shown(came)}`);
+
+export const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+const mapValues = (record: object, change: (value: unknown) => unknown): object =>
+  Object.fromEntries(Object.entries(record).map(([name, value]) => [name, change(value)]));
+
+/** As `readBody` gives them to an invocation. */
+const encoded = (parameters: unknown): object =>
+  mapValues(isRecord(parameters) ? parameters : {}, (value) =>
+    isReference(value) ? value : JSON.stringify(value),
+  );
+
+function httpFailure({ path, cors, idempotencyKey }: HttpTrigger): Failure | undefined {
+  const parsed = parsePath(path);
+  if (!parsed.ok) return unexpected('http/path', parsed.expected, path);
+  const origin = [cors?.origins ?? []].flat().find((one) => one !== '*' && !originOf(one));
+  if (origin !== undefined)
+    return unexpected('http/cors/origins', 'origins such as https://shop.example, or *', origin);
+  return idempotencyKey === undefined || parseRequestPath(idempotencyKey) !== undefined
+    ? undefined
+    : unexpected(
+        'http/idempotencyKey',
+        'a path such as request.body.id or request.headers.x-delivery',
+        idempotencyKey,
+      );
+}
+
+/** The caller of the trigger may bring the other values, so no parameter is required here. */
+const withoutRequired = (draft: FunctionDraft) => ({
+  ...draft,
+  version: 0,
+  parameters: draft.parameters.map(({ name }) => ({ name, required: false })),
+});
+
+function checkFunction(name: string, args: object, targets: Targets): Result<string> {
+  const found = targets.function(name);
+  if (found === undefined) {
+    const detail = `No function is called ${shown(name)}. PUT it first.`;
+    return fail({ type: 'unknown-function', detail, function: name });
+  }
+  const bound = bindFunctionArguments(withoutRequired(found), encoded(args));
+  return bound.ok ? succeed(found.name) : bound;
+}
+
+function checkDag(name: string, args: object, targets: Targets): Result<string> {
+  const found = targets.dag(name);
+  if (found === undefined)
+    return fail({
+      type: 'unknown-dag',
+      detail: `No DAG is called ${shown(name)}. PUT it first.`,
+      dag: name,
+    });
+  const flat = Object.entries(args).find(([, parameters]) => !isRecord(parameters));
+  if (flat !== undefined)
+    return fail(
+      unexpected(`arguments/${flat[0]}`, 'the parameters of a node as an object', flat[1]),
+    );
+  if (Object.keys(args).length === 0) return succeed(found.name);
+  const bound = bindDagArguments({ ...found, version: 0 }, mapValues(args, encoded), (one) => {
+    const draft = targets.function(one);
+    return draft && withoutRequired(draft);
+  });
+  return bound.ok ? succeed(found.name) : bound;
+}
+
+/** Succeeds with the target under its current name. A schedule is not looked into. */
+export function checkTrigger(
+  body: NamedBody,
+  targets: Targets,
+): Result<{ readonly kind: DefinitionKind; readonly name: string }> {
+  const { dag, http, schedule, arguments: args = {} } = body;
+  if (!NAME_PATTERN.test(body.name)) return fail(invalidName(body.name));
+  const name = dag ?? body.function;
+  if (name === undefined || (dag !== undefined && body.function !== undefined))
+    return fail(invalid('A trigger has either "function" or "dag"'));
+  if ((http === undefined) === (schedule === undefined))
+    return fail(invalid('A trigger has either "http" or "schedule"'));
+  const failure = http && httpFailure(http);
+  if (failure !== undefined) return fail(failure);
+  if (JSON.stringify(args).length > ARGUMENTS_LENGTH_MAX)
+    return fail(invalid('The arguments of a trigger may have 256 KB; pass {"$ref": key} for more'));
+  const kind = dag === undefined ? 'function' : 'dag';
+  const checked = (kind === 'dag' ? checkDag : checkFunction)(name, args, targets);
+  return checked.ok ? succeed({ kind, name: checked.value }) : checked;
+}

@@ -1,0 +1,112 @@
+/**
+ * Fills the open ports of a function or DAG: the parameters that no edge fills. One value fills all ports of
+ * its name.
+ */
+import {
+  type ConsistencyLevel,
+  fail,
+  invocationLevel,
+  type NodeId,
+  planDag,
+  type PlannedNode,
+  type Result,
+  succeed,
+} from '@stormglass/core';
+import type { Argument, ArgumentMap } from '@stormglass/runtime';
+import { type Catalog, notFound } from '../catalog/catalog.ts';
+import type { InvocationTarget } from '../catalog/program.ts';
+import type { BoundRequest } from '../invocations/invocation-service.ts';
+
+export interface Port {
+  readonly node: NodeId;
+  readonly name: string;
+  readonly required: boolean;
+  /** The port is the event of a Lambda handler. */
+  readonly isEvent: boolean;
+  /** The trigger's own value, which wins over the caller's. */
+  readonly fixed: Argument | undefined;
+}
+
+export interface OpenPorts {
+  readonly target: InvocationTarget;
+  readonly ports: readonly Port[];
+}
+
+/** The value of a port as JSON text; `undefined` if the caller has none. */
+export type PortValues = (port: Port) => string | undefined;
+
+type FixedArguments = (node: NodeId, parameter: string) => Argument | undefined;
+
+const NO_EDGES: ReadonlySet<string> = new Set();
+
+function nodesOf({ functions }: Catalog, target: InvocationTarget): Result<Iterable<PlannedNode>> {
+  if (target.kind === 'dag') {
+    const plan = planDag(target.dag, functions.named);
+    return plan.ok ? succeed(plan.value.values()) : plan;
+  }
+  const definition = functions.named(target.name);
+  return definition === undefined
+    ? fail(notFound('function', target.name))
+    : succeed([{ id: target.name, definition, fromEdges: NO_EDGES }]);
+}
+
+/** Fails if a DAG no longer fits its functions. */
+export function openPortsOf(
+  catalog: Catalog,
+  target: InvocationTarget,
+  fixedOf?: FixedArguments,
+): Result<OpenPorts> {
+  const nodes = nodesOf(catalog, target);
+  if (!nodes.ok) return nodes;
+  const ports: Port[] = [];
+  for (const { id: node, definition, fromEdges } of nodes.value) {
+    const isEvent = definition.isHandler === true;
+    for (const { name, required } of definition.parameters) {
+      if (!fromEdges.has(name))
+        ports.push({ node, name, required, isEvent, fixed: fixedOf?.(node, name) });
+    }
+  }
+  return succeed({ target, ports });
+}
+
+/** A caller's value is always data, also if it looks like `{"$ref": key}`. */
+export function fillPorts(
+  { target, ports }: OpenPorts,
+  valueOf: PortValues,
+  options: {
+    readonly consistency?: ConsistencyLevel | undefined;
+    readonly trigger?: string | undefined;
+  } = {},
+): Result<BoundRequest> {
+  const args: ArgumentMap = new Map();
+  if (target.kind === 'function') args.set(target.name, new Map());
+  for (const port of ports) {
+    const { node, name, required, fixed } = port;
+    const value = fixed === undefined ? valueOf(port) : undefined;
+    const argument = value === undefined ? fixed : { value };
+    if (argument !== undefined)
+      args.set(node, (args.get(node) ?? new Map<string, Argument>()).set(name, argument));
+    else if (required) {
+      const detail = `${node} needs a value for ${name}.`;
+      return fail({ type: 'missing-argument', detail, node, parameter: name });
+    }
+  }
+  const dag = target.kind === 'dag' ? target.dag : undefined;
+  return succeed({
+    target,
+    arguments: args,
+    consistency: invocationLevel(options.consistency, dag),
+    timeoutMs: dag?.timeoutMs,
+    trace: true,
+    trigger: options.trigger,
+  });
+}
+
+export function bindPorts(
+  catalog: Catalog,
+  target: InvocationTarget,
+  valueOf: PortValues,
+): Result<BoundRequest> {
+  const open = openPortsOf(catalog, target);
+  return open.ok ? fillPorts(open.value, valueOf) : open;
+}

@@ -1,0 +1,27 @@
+/**
+ * A trigger as it is stored.
+ */
+import { triggerDetail } from '@stormglass/contract';
+import { consistencyLevels } from '@stormglass/core';
+import * as z from 'zod';
+
+export const triggerRecord = z.object({
+  name: z.string(),
+  /** Stays when the trigger is replaced, and is new after a delete. */
+  id: z.string(),
+  /** Random for each save. */
+  nonce: z.string(),
+  /** Milliseconds since 1970. */
+  savedAtMs: z.number(),
+  /** The id finds the function or DAG after a rename. The name is the one that it had at the save. */
+  target: z.object({ kind: z.enum(['dag', 'function']), id: z.string(), name: z.string() }),
+  http: triggerDetail.shape.http,
+  schedule: triggerDetail.shape.schedule,
+  /** JSON text. */
+  arguments: z.string().optional(),
+  consistency: z.enum(consistencyLevels).optional(),
+  enabled: z.boolean(),
+});
+export type Trigger = z.infer<typeof triggerRecord>;
+
+export const TRIGGERS_TABLE = { name: 'triggers', title: 'Triggers', schema: triggerRecord };

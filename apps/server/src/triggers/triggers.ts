@@ -1,0 +1,323 @@
+/**
+ * The triggers of a space. They are saved in the catalog's turn, so no target is deleted between the check of
+ * a trigger and its save. On a machine of a cluster this is a copy, which only reads.
+ */
+import type { IncomingHttpHeaders } from 'node:http';
+import type { ScheduleTrigger, TriggerDetail } from '@stormglass/contract';
+import {
+  fail,
+  type Failure,
+  must,
+  type Precondition,
+  type Result,
+  succeed,
+  versionConflict,
+} from '@stormglass/core';
+import type { Argument, Store } from '@stormglass/runtime';
+import { type Catalog, notFound, NOUNS } from '../catalog/catalog.ts';
+import { idOf, newId, newNonce } from '../catalog/definitions.ts';
+import type { Definition, DefinitionKind } from '../catalog/program.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import { prefixOfTable, SharedTable, type TableDependencies } from '../cluster/shared-table.ts';
+import { boundReached, boundsOf } from '../cluster/space-bounds.ts';
+import { refusalDuringUpgrade } from '../cluster/upgrade.ts';
+import { digestOf, isReference } from '../http/read-body.ts';
+import type { BoundRequest } from '../invocations/invocation-service.ts';
+import { checkTrigger, isRecord, type NamedBody, type Targets } from './check-trigger.ts';
+import type { EndpointsAccess } from './endpoints-access.ts';
+import { parsePath, shapeOf } from './path-pattern.ts';
+import { fillPorts, type OpenPorts, openPortsOf, type PortValues } from './ports.ts';
+import { type Trigger, TRIGGERS_TABLE } from './trigger-record.ts';
+
+interface TriggersDependencies extends TableDependencies {
+  readonly cluster: Cluster;
+  readonly catalog: Catalog;
+  readonly endpoints: EndpointsAccess;
+  readonly nowMs: () => number;
+}
+
+/** What only the part that fires schedules knows. */
+export interface ScheduleHooks {
+  readonly check: (schedule: ScheduleTrigger) => Promise<Failure | undefined>;
+  /** ISO 8601; `undefined` if no due time is left. Asked only of enabled schedules. */
+  readonly nextRunAt: (trigger: Trigger) => string | undefined;
+}
+
+/** What a PUT would have to send to make the trigger as it is. */
+type SavedBody = Omit<TriggerDetail, 'name' | 'etag' | 'url' | 'nextRunAt'>;
+
+export const triggerNotFound = (name: string): Failure => ({
+  type: 'trigger-not-found',
+  detail: `No trigger is called ${name}. GET /api/v1/triggers lists them.`,
+  trigger: name,
+});
+
+const USERS_NAMED_MAX = 5;
+
+function argumentsOf({ arguments: text }: Trigger): Readonly<Record<string, unknown>> | undefined {
+  const parsed: unknown = text === undefined ? undefined : JSON.parse(text);
+  return isRecord(parsed) ? parsed : undefined;
+}
+
+const membersOf = (value: unknown): [string, unknown][] =>
+  isRecord(value) ? Object.entries(value) : [];
+
+/** By `node parameter`. The node of a function is empty, because a rename would change it. */
+function fixedArgumentsOf(trigger: Trigger): ReadonlyMap<string, Argument> {
+  const args = argumentsOf(trigger);
+  const byNode = trigger.target.kind === 'dag' ? membersOf(args) : [['', args] as const];
+  return new Map(
+    byNode.flatMap(([node, parameters]) =>
+      membersOf(parameters).map(([name, value]): [string, Argument] => [
+        `${node} ${name}`,
+        isReference(value) ? { ref: String(value.$ref) } : { value: JSON.stringify(value) },
+      ]),
+    ),
+  );
+}
+
+function routeOf({ http }: Pick<NamedBody, 'http'>): string | undefined {
+  const parsed = http && parsePath(http.path);
+  return parsed?.ok === true ? `${http?.method} ${shapeOf(parsed.segments)}` : undefined;
+}
+
+export class Triggers {
+  readonly #deps: TriggersDependencies;
+  readonly #table: SharedTable<Trigger>;
+  /** The last known name of each renamed target, which saves a search by its id. */
+  readonly #targetNames = new WeakMap<Trigger, string>();
+  readonly #fixed = new WeakMap<Trigger, ReadonlyMap<string, Argument>>();
+  #all: readonly Trigger[] = [];
+  #schedules: ScheduleHooks | undefined;
+
+  constructor(deps: TriggersDependencies) {
+    this.#deps = deps;
+    this.#table = new SharedTable(deps, TRIGGERS_TABLE);
+    this.#table.onChange(() => {
+      this.#all = this.#table.entries().map(([, trigger]) => trigger);
+    });
+    deps.catalog.guardRemovals((kind, definition) => this.#useOf(kind, definition));
+  }
+
+  static async areIn(store: Store): Promise<boolean> {
+    return (await store.count(prefixOfTable(TRIGGERS_TABLE.name))) > 0;
+  }
+
+  async load(): Promise<void> {
+    await this.#table.load();
+    if (this.#all.some(({ http }) => http !== undefined)) await this.#deps.endpoints.reopen();
+  }
+
+  /** False for a copy that has not had the controller's triggers yet. */
+  get isCurrent(): boolean {
+    return this.#table.isCurrent;
+  }
+
+  close(): void {
+    this.#table.close();
+  }
+
+  useSchedules(hooks: ScheduleHooks): void {
+    this.#schedules = hooks;
+  }
+
+  /** By name. The same array until a trigger changes. */
+  all(): readonly Trigger[] {
+    return this.#all;
+  }
+
+  get(name: string): Trigger | undefined {
+    return this.#table.get(name);
+  }
+
+  /** Calls back after the triggers have loaded or changed, until the returned function is called. */
+  onChange(listener: () => void): () => void {
+    return this.#table.onChange(listener);
+  }
+
+  bodyOf(trigger: Trigger): SavedBody {
+    const { target, http, schedule, consistency, enabled } = trigger;
+    return {
+      [target.kind]: (this.#targetOf(trigger) ?? target).name,
+      http,
+      schedule,
+      arguments: argumentsOf(trigger),
+      consistency,
+      enabled,
+    };
+  }
+
+  /** @param headers of the request that is answered, whose address decides `url` */
+  detailOf(trigger: Trigger, headers: IncomingHttpHeaders): TriggerDetail {
+    const { name, http, schedule, enabled } = trigger;
+    return {
+      name,
+      etag: this.#etagOf(trigger),
+      ...this.bodyOf(trigger),
+      url: http && this.#deps.endpoints.urlOf(headers) + http.path,
+      nextRunAt: schedule && enabled ? this.#schedules?.nextRunAt(trigger) : undefined,
+    };
+  }
+
+  /** Fixed arguments for parameters that the target no longer has are left out. */
+  portsOf(trigger: Trigger): Result<OpenPorts> {
+    const definition = this.#targetOf(trigger);
+    if (definition === undefined) return fail(notFound(trigger.target.kind, trigger.target.name));
+    const fixed = this.#fixed.get(trigger) ?? fixedArgumentsOf(trigger);
+    this.#fixed.set(trigger, fixed);
+    const isDag = 'nodes' in definition;
+    return openPortsOf(
+      this.#deps.catalog,
+      isDag ? { kind: 'dag', dag: definition } : { kind: 'function', name: definition.name },
+      fixed.size === 0 ? undefined : (node, name) => fixed.get(`${isDag ? node : ''} ${name}`),
+    );
+  }
+
+  /** The request for a run of the trigger, to be passed to `InvocationService.submit`. */
+  bind(trigger: Trigger, valueOf: PortValues): Result<BoundRequest> {
+    const open = this.portsOf(trigger);
+    const options = { consistency: trigger.consistency, trigger: trigger.name };
+    return open.ok ? fillPorts(open.value, valueOf, options) : open;
+  }
+
+  /**
+   * Why these triggers could not be saved together; a failure names its `trigger`.
+   * @param given finds functions and DAGs that are not saved yet, before the catalog is asked
+   */
+  async check(bodies: readonly NamedBody[], given?: Targets): Promise<Failure | undefined> {
+    const targets = this.#targetsWith(given);
+    for (const body of bodies) {
+      const checked = checkTrigger(body, targets);
+      const failure = checked.ok
+        ? body.schedule && (await this.#schedules?.check(body.schedule))
+        : checked.failure;
+      if (failure !== undefined) return { ...failure, trigger: body.name };
+    }
+    if (bodies.length === 0) return undefined;
+    return this.#setFailure(bodies) ?? refusalDuringUpgrade(this.#deps.cluster, 'Triggers');
+  }
+
+  put(
+    body: NamedBody,
+    precondition?: Precondition,
+  ): Promise<Result<{ readonly trigger: Trigger; readonly created: boolean }>> {
+    const { name } = body;
+    return this.#deps.catalog.inTurn(async () => {
+      const created = this.get(name) === undefined;
+      const conflict = this.#conflictOf(name, precondition);
+      const saved = conflict === undefined ? await this.putAll([body]) : fail(conflict);
+      return saved.ok
+        ? succeed({ trigger: must(this.get(name), 'it was saved in this turn'), created })
+        : saved;
+    });
+  }
+
+  /** Checks the triggers, and saves all or none. The caller must have the catalog's turn. */
+  putAll(bodies: readonly NamedBody[]): Promise<Result<undefined>> {
+    return this.#table.change(async () => {
+      const failure = await this.check(bodies);
+      if (failure !== undefined) return fail(failure);
+      if (bodies.some(({ http }) => http !== undefined)) {
+        const opened = await this.#deps.endpoints.open();
+        if (!opened.ok) return opened;
+      }
+      return succeed(bodies.map((body) => [body.name, this.#recordOf(body)] as const));
+    });
+  }
+
+  remove(name: string, precondition?: Precondition): Promise<Result<undefined>> {
+    return this.#deps.catalog.inTurn(() =>
+      this.#table.change(() => {
+        const failure =
+          this.get(name) === undefined
+            ? triggerNotFound(name)
+            : this.#conflictOf(name, precondition);
+        return failure === undefined ? succeed([[name, undefined] as const]) : fail(failure);
+      }),
+    );
+  }
+
+  #recordOf(body: NamedBody): Trigger {
+    const { catalog, nowMs } = this.#deps;
+    const { name, dag, http, schedule, consistency, enabled = true } = body;
+    const kind = dag === undefined ? 'function' : 'dag';
+    const target = must(catalog.of(kind).find(dag ?? body.function ?? ''), 'it was checked');
+    return {
+      name,
+      id: this.get(name)?.id ?? newId(),
+      nonce: newNonce(),
+      savedAtMs: nowMs(),
+      target: { kind, id: idOf(target), name: target.name },
+      http,
+      schedule,
+      arguments: body.arguments && JSON.stringify(body.arguments),
+      consistency,
+      enabled,
+    };
+  }
+
+  #targetsWith(given: Targets | undefined): Targets {
+    const { functions, dags } = this.#deps.catalog;
+    return {
+      function: (name) => given?.function(name) ?? functions.find(name),
+      dag: (name) => given?.dag(name) ?? dags.find(name),
+    };
+  }
+
+  /** Judges the triggers that there would be after the save, so two of them may swap their routes. */
+  #setFailure(bodies: readonly NamedBody[]): Failure | undefined {
+    const names = new Set(bodies.map(({ name }) => name));
+    const kept = this.#all.filter(({ name }) => !names.has(name));
+    if (kept.length + names.size > (boundsOf(this.#deps.cluster)?.triggers ?? Infinity))
+      return boundReached('triggers');
+    const holders = new Map(kept.map((one) => [routeOf(one), one.name]));
+    for (const body of bodies) {
+      const route = routeOf(body);
+      const holder = route && holders.get(route);
+      if (holder !== undefined) {
+        const detail =
+          `The trigger ${holder} has ${body.http?.method} ${body.http?.path} already. ` +
+          'Choose another method or path, or delete that trigger.';
+        return { type: 'route-taken', detail, trigger: body.name };
+      }
+      holders.set(route, body.name);
+    }
+    return undefined;
+  }
+
+  #conflictOf(name: string, precondition: Precondition = {}): Failure | undefined {
+    const current = this.get(name);
+    const etag = current && this.#etagOf(current);
+    const conflict = versionConflict(precondition, etag, `The trigger ${name}`);
+    return conflict && { ...conflict, trigger: name };
+  }
+
+  /** A rename of the target changes the answer, and so the tag. */
+  #etagOf(trigger: Trigger): string {
+    return `${trigger.nonce}-${digestOf(this.#targetOf(trigger)?.name ?? '').slice(0, 6)}`;
+  }
+
+  /** `undefined` if its record is damaged. */
+  #targetOf(trigger: Trigger): Definition | undefined {
+    const { kind, id } = trigger.target;
+    const name = this.#targetNames.get(trigger) ?? trigger.target.name;
+    const definition = this.#deps.catalog.of(kind).newest({ id, name });
+    if (definition !== undefined && definition.name !== name)
+      this.#targetNames.set(trigger, definition.name);
+    return definition;
+  }
+
+  #useOf(kind: DefinitionKind, definition: Definition): Failure | undefined {
+    const names = this.#all
+      .filter(({ target }) => target.kind === kind && target.id === idOf(definition))
+      .map(({ name }) => name);
+    if (names.length === 0) return undefined;
+    const listed = names.slice(0, USERS_NAMED_MAX).join(', ');
+    const users =
+      names.length === 1
+        ? `the trigger ${listed}. Delete that`
+        : `the triggers ${listed}${names.length > USERS_NAMED_MAX ? ' and more' : ''}. Delete those`;
+    const detail = `The ${NOUNS[kind]} ${definition.name} is run by ${users} first.`;
+    return { type: `${kind}-in-use`, detail, [kind]: definition.name, trigger: names[0] };
+  }
+}
