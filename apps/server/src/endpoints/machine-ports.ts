@@ -3,7 +3,7 @@
  * open its own.
  */
 import type { IncomingHttpHeaders } from 'node:http';
-import { fail, type MachineId, type Result, succeed } from '@stormglass/core';
+import { fail, type MachineId, type Result } from '@stormglass/core';
 import * as z from 'zod';
 import type { Machines } from '../cluster/machines.ts';
 import { refusalDuringUpgrade } from '../cluster/upgrade.ts';
