@@ -304,3 +304,4 @@ export {
   type TriggerRecord,
   type WriteRecord,
 } from './views/run-view.ts';
+export { expiryFactsOf } from './values/expiry.ts';

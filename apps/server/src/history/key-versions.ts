@@ -64,7 +64,7 @@ function entryOf(event: StoredEvent, record: RecordOf<'storage.merged' | 'cache.
       event,
       version: { ...state, version: record.version, replaces: [], unrecorded: true },
     };
-  const { after, invocation, replaces } = record;
+  const { after, invocation, replaces, expiresAt, expired } = record;
   return {
     event,
     version: {
@@ -72,6 +72,8 @@ function entryOf(event: StoredEvent, record: RecordOf<'storage.merged' | 'cache.
       version: after,
       invocation,
       replaces: replaces === undefined ? [] : [replaces],
+      expiresAt,
+      expired,
     },
   };
 }

@@ -1,11 +1,14 @@
 /**
  * The query of a list of keys in the order of their names, whose cursor is the last key of a page.
  */
-import { isKey, type Key, KEY_LENGTH_MAX } from '@stormglass/core';
+import {
+  isKey,
+  type Key,
+  KEY_LENGTH_MAX,
+  KEY_PAGE_SIZE_DEFAULT,
+  KEY_PAGE_SIZE_MAX,
+} from '@stormglass/core';
 import * as z from 'zod';
-
-const PAGE_SIZE_DEFAULT = 100;
-export const KEY_PAGE_SIZE_MAX = 1_000;
 
 export const cursorOf = (key: Key): string => Buffer.from(key, 'utf8').toString('base64url');
 
@@ -21,5 +24,5 @@ export const keyPageQuery = z.object({
     .string()
     .refine((text) => keyOf(text) !== undefined, 'expected a cursor from an earlier page')
     .optional(),
-  limit: z.coerce.number().int().min(1).max(KEY_PAGE_SIZE_MAX).default(PAGE_SIZE_DEFAULT),
+  limit: z.coerce.number().int().min(1).max(KEY_PAGE_SIZE_MAX).default(KEY_PAGE_SIZE_DEFAULT),
 });

@@ -2,6 +2,7 @@
  * `GET /api/v1/keys/{key}/history`: the versions of a key, and the version that each place holds now.
  */
 import {
+  expiryFactsOf,
   type KeyHistory,
   type KeyVersion,
   siblingCountOf,
@@ -47,6 +48,7 @@ const unrecordedVersion = (capsule: Capsule, nowMs: number): KeyVersion => ({
   siblings: siblingCountOf(capsule),
   preview: valuePreviewOf(capsule),
   values: siblingPreviewsOf(capsule),
+  ...expiryFactsOf(capsule),
   replaces: [],
   reads: [],
   unrecorded: true,

@@ -2,6 +2,7 @@
  * `/api/v1/keys`. A key may contain any characters, slashes included, percent-encoded or not.
  */
 import {
+  expiryFactsOf,
   keyBody,
   keyDetail,
   keyHistory,
@@ -22,14 +23,17 @@ import {
   isKey,
   type Key,
   KEY_LENGTH_MAX,
+  KEY_PAGE_SIZE_MAX,
   type Result,
   siblingsOf,
   succeed,
+  valueExpiryMs,
   versionOf,
 } from '@stormglass/core';
 import { failureOfRefusal, type KeyWrite } from '@stormglass/runtime';
 import * as z from 'zod';
 import type { Cluster } from '../cluster/cluster.ts';
+import { refusalDuringUpgrade } from '../cluster/upgrade.ts';
 import {
   answerResult,
   type HttpAnswer,
@@ -51,7 +55,7 @@ import {
   IDEMPOTENT_REPLAYED,
   requestIdentityOf,
 } from '../http/idempotency-key.ts';
-import { cursorOf, KEY_PAGE_SIZE_MAX, keyOf, keyPageQuery } from '../http/key-page-query.ts';
+import { cursorOf, keyOf, keyPageQuery } from '../http/key-page-query.ts';
 import { mapInSlices } from '../http/map-in-slices.ts';
 import { pageQuery } from '../http/page-query.ts';
 import {
@@ -80,12 +84,16 @@ const listQuery = keyPageQuery.extend({
   prefix: z.string().max(KEY_LENGTH_MAX).default(''),
 });
 
+const expiryField = (dueMs: number | undefined): string =>
+  dueMs === undefined ? '' : `,"expiresAt":"${new Date(dueMs).toISOString()}"`;
+
 /** Values are spliced in as the text they are stored as. */
 function detailText(key: Key, capsule: Capsule, value: string): readonly string[] {
   const siblings = siblingsOf(capsule).flatMap((write, index) => [
     `${index === 0 ? '' : ','}{"value":`,
     write.value ?? 'null',
-    `,"writer":${JSON.stringify(write.writer)},"timestamp":${write.timestamp}}`,
+    `,"writer":${JSON.stringify(write.writer)},"timestamp":${write.timestamp}`,
+    `${expiryField(write.expiresAtMs)}}`,
   ]);
   return [
     `{"key":${JSON.stringify(key)},"value":`,
@@ -94,7 +102,7 @@ function detailText(key: Key, capsule: Capsule, value: string): readonly string[
     ...siblings,
     `],"version":${JSON.stringify(toVersionVector(versionOf(capsule)))},` +
       `"dependencies":${JSON.stringify(toVersionVectors(dependenciesOf(capsule)))},` +
-      `"etag":"${etagOf(capsule)}","kind":"${capsule.kind}"}`,
+      `"etag":"${etagOf(capsule)}","kind":"${capsule.kind}"${expiryField(valueExpiryMs(capsule))}}`,
   ];
 }
 
@@ -124,12 +132,12 @@ async function readKey({ cluster }: MachineContext, key: Key): Promise<HttpAnswe
 async function writeKey(
   context: MachineContext,
   input: EndpointInput,
-  { method, key, value }: KeyWrite & { readonly method: 'PUT' | 'DELETE' },
+  { method, key, value, ttlMs }: KeyWrite & { readonly method: 'PUT' | 'DELETE' },
 ): Promise<HttpAnswer> {
   const identity = requestIdentityOf(input, `${method} /api/v1/keys/${key}`);
   if (!identity.ok) return refuseFailure(identity.failure);
   const done = await context.cluster.gateway.write(
-    { key, value, precondition: preconditionOf(input) },
+    { key, value, ttlMs, precondition: preconditionOf(input) },
     identity.value,
   );
   if (!done.ok && done.failure.type === 'version-conflict') {
@@ -158,6 +166,7 @@ const summaryOf = ([key, capsule]: readonly [Key, Capsule]) => ({
   bytes: encodedBytes(capsule),
   siblings: siblingCountOf(capsule),
   preview: valuePreviewOf(capsule),
+  ...expiryFactsOf(capsule),
 });
 type KeySummary = ReturnType<typeof summaryOf>;
 
@@ -255,7 +264,9 @@ function putRoute(context: MachineContext): Endpoint {
     path,
     tag,
     summary: 'Write a key',
-    description: `When it answers, the value is durable. ${ONCE}`,
+    description:
+      'When it answers, the value is durable. With `ttlMs` this version is deleted after so many ' +
+      `milliseconds; a newer one stays. ${ONCE}`,
     headers: [idempotencyHeader, ...preconditionHeaders],
     body: keyBody,
     valuePath: ['value'],
@@ -272,14 +283,16 @@ function putRoute(context: MachineContext): Endpoint {
       const key = input.param('key');
       const refused = checkKey(key);
       if (refused !== undefined) return refused;
-      const { value } = body;
+      const { value, ttlMs } = body;
       if (value === undefined) {
         const message = 'expected {"value": …}, got no value. Use DELETE to delete a key.';
         const errors = [{ field: '/value', message }];
         return refuse(problemFor('invalid-request', `value: ${message}`, { errors }));
       }
+      const tooEarly = ttlMs === undefined ? ttlMs : refusalDuringUpgrade(context.cluster, 'ttlMs');
+      if (tooEarly !== undefined) return refuseFailure(tooEarly);
       const text = typeof value === 'string' ? value : JSON.stringify(value);
-      return writeKey(context, input, { method: 'PUT', key, value: text });
+      return writeKey(context, input, { method: 'PUT', key, value: text, ttlMs });
     },
   });
 }

@@ -31,6 +31,8 @@ export interface CopiedKey {
   readonly value: EncodedValue;
   /** Rebuilds the value if it is a lattice other than a register. */
   readonly operand?: MergeOperand | undefined;
+  /** A copy expires with its original. */
+  readonly expiresAtMs?: number | undefined;
 }
 
 export interface Original {

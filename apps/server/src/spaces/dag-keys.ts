@@ -16,6 +16,7 @@ import {
   spaceFull,
   succeed,
   valueOf,
+  valueExpiryMs,
 } from '@stormglass/core';
 import { turns } from '@stormglass/node';
 import type { Cluster } from '../cluster/cluster.ts';
@@ -130,7 +131,12 @@ export async function keysOfDag(
   for await (const [key, capsule] of entriesOf(services.cluster, selection)) {
     const value = found.has(key) ? undefined : valueOf(capsule);
     if (value === undefined) continue;
-    const copied = { key, value, operand: operandOf(capsule, value) };
+    const copied = {
+      key,
+      value,
+      operand: operandOf(capsule, value),
+      expiresAtMs: valueExpiryMs(capsule),
+    };
     found.set(key, copied);
     bytes += bytesOfKey(copied);
     if (found.size <= SPACE_LIMITS.keys && bytes <= SPACE_LIMITS.bytes) continue;

@@ -4,6 +4,7 @@
 import { joinVersions, type VersionVector } from '@stormglass/contract';
 import {
   countPartsOf,
+  EXPIRY_WRITER,
   FORMER,
   FORMER_PUTS,
   HYBRID_TICKS_PER_MS,
@@ -32,6 +33,7 @@ export function wallTimeText(timestamp: number): string {
 
 /** `write 4 of worker w1 after 2 restarts, in slot 3` */
 export function entryWords({ writer, count }: Pick<VersionEntry, 'writer' | 'count'>): string {
+  if (writer === EXPIRY_WRITER) return `a value expired at ${wallTimeText(count)}`;
   if (isTimestamp(writer, count)) {
     const what = writer === FORMER_PUTS ? 'siblings from before a restart' : 'last writer wins';
     return `${what}: timestamp ${wallTimeText(count)}, logical time ${count % HYBRID_TICKS_PER_MS}`;

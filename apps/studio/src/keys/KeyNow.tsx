@@ -7,17 +7,26 @@ import { orderingWords } from '../clock-glyph/clock-entries.ts';
 import { CopyButton } from '../ui/CopyButton.tsx';
 import { writtenText } from '../run/marks/written-text.ts';
 import { keyAddress } from '../address/addresses.ts';
+import { ExpiryBadge } from './ExpiryBadge.tsx';
 import page from '../page/Page.module.css';
 import styles from './Keys.module.css';
 
 const SHOWN_LENGTH_MAX = 20_000;
 
-function Value({ value, caption }: { readonly value: unknown; readonly caption: string }) {
+interface ValueProps {
+  readonly value: unknown;
+  readonly caption: string;
+  readonly expiresAt: string | undefined;
+}
+
+function Value({ value, caption, expiresAt }: ValueProps) {
   const text = JSON.stringify(value, undefined, 2) ?? 'nothing';
   return (
     <figure>
       <figcaption className={styles['caption']}>
-        {caption}
+        <span>
+          {caption} <ExpiryBadge expiresAt={expiresAt} />
+        </span>
         <CopyButton text={text} label="Copy the value" />
       </figcaption>
       <pre className={styles['value']} tabIndex={0}>
@@ -39,16 +48,18 @@ export function ValueNow({ detail }: { readonly detail: KeyDetail | undefined })
       {detail === undefined ? (
         <p className={page['quiet']}>The key is absent from the store.</p>
       ) : siblings.length > 1 ? (
-        siblings.map(({ value, writer, timestamp }) => (
+        siblings.map(({ value, writer, timestamp, expiresAt }) => (
           <Value
             key={`${writer} ${timestamp}`}
             value={value}
+            expiresAt={expiresAt}
             caption={writtenText({ writer, timestamp }, nowOf(backend))}
           />
         ))
       ) : (
         <Value
           value={detail.value}
+          expiresAt={detail.expiresAt}
           caption={
             detail.kind === 'register' ? 'register' : `${detail.kind}, changed only by merging`
           }

@@ -27,6 +27,10 @@ const SEARCHED_VERSIONS_MAX = 1_000;
 
 const staleReadsOf = ({ reads }: KeyVersion) => reads.filter((read) => read.stale);
 
+/** When a sibling expires, the key may come back to an earlier tag. */
+const identityOf = ({ etag, expired, at }: KeyVersion): string =>
+  expired === true ? `${etag} ${at}` : etag;
+
 /** Like `getKey`, but an absent key is a result rather than a problem. */
 async function findKey(
   backend: Backend,
@@ -49,7 +53,7 @@ function KeyPage({ name }: { readonly name: Key }) {
     ['key history', name],
     (cursor) => getKeyHistory(backend, name, { cursor }),
     ({ versions }) => versions,
-    ({ etag }) => etag,
+    identityOf,
   );
   // Only a delete lets a key change its kind, so the versions since the last one have today's.
   const deletedAt = rows.findIndex(({ siblings }) => siblings === 0);
@@ -112,7 +116,7 @@ function KeyPage({ name }: { readonly name: Key }) {
           <ol className={page['stack']}>
             {shown.map((entry) => (
               <VersionCard
-                key={entry.etag}
+                key={identityOf(entry)}
                 name={name}
                 entry={entry}
                 replacedAt={replacedAt.get(entry.etag)}

@@ -9,6 +9,7 @@ import { countText } from '../text/format-amount.ts';
 import { Mark } from '../run/marks/Mark.tsx';
 import { runsAddress } from '../address/addresses.ts';
 import { timeText } from '../text/time-text.ts';
+import { ExpiryBadge } from './ExpiryBadge.tsx';
 import { MomentLink } from './MomentLink.tsx';
 import { ReadTable } from './ReadTable.tsx';
 import page from '../page/Page.module.css';
@@ -25,6 +26,7 @@ function Writer({ name, entry, isMerged }: VersionProps) {
   const { invocation, unrecorded, siblings } = entry;
   if (unrecorded === true)
     return siblings === 0 ? 'found absent' : 'first seen; its write is not in the history';
+  if (entry.expired === true) return siblings === 0 ? 'expired' : 'left when another value expired';
   // Each value names its own writer below.
   if (siblings > 1 && entry.values?.every((value) => value.invocation !== undefined) === true)
     return null;
@@ -110,6 +112,7 @@ export function VersionCard(props: VersionCardProps) {
         <span className={styles['writer']}>
           <Writer name={name} entry={entry} isMerged={isMerged} />
         </span>
+        {siblings === 1 && replacedAt === undefined && <ExpiryBadge expiresAt={entry.expiresAt} />}
         {siblings > 1 && <span className={page['badge']}>{siblings} concurrent values</span>}
         <span className={page['marked']}>
           <span aria-hidden className={page['quiet']}>

@@ -19,12 +19,17 @@ interface WriteKeyProps {
   readonly onClose: () => void;
 }
 
+function hintOf(detail: KeyDetail | undefined): string | undefined {
+  const siblings = detail?.siblings.length ?? 0;
+  if (siblings > 1) return `It replaces all ${siblings} concurrent values.`;
+  return detail?.expiresAt === undefined ? undefined : 'The value that you save will not expire.';
+}
+
 export function WriteKey({ name, detail, onClose }: WriteKeyProps) {
   const backend = useBackend();
   const isNew = name === undefined;
   const [key, setKey] = useState(name ?? '');
   const [text, setText] = useState(() => JSON.stringify(detail?.value, undefined, 2) ?? '');
-  const siblings = detail?.siblings.length ?? 0;
 
   async function write(seen: Seen) {
     if (!isKey(key)) return `A key has 1 to ${KEY_LENGTH_MAX} characters.`;
@@ -61,7 +66,7 @@ export function WriteKey({ name, detail, onClose }: WriteKeyProps) {
         autoFocus={!isNew}
         value={text}
         onChange={setText}
-        hint={siblings > 1 ? `It replaces all ${siblings} concurrent values.` : undefined}
+        hint={hintOf(detail)}
       />
     </GuardedDialog>
   );

@@ -84,7 +84,8 @@ export function actorOf({ record, isOwn }: Moment): string {
   if (record.kind === 'cache.update') return record.worker;
   if (record.kind === 'cluster.changed') return record.id;
   if (record.kind === 'function.triggered') return record.from;
-  if (record.kind === 'storage.merged' && record.invocation === undefined) return 'a client';
+  if (record.kind === 'storage.merged' && record.invocation === undefined)
+    return record.expired === true ? 'the store' : 'a client';
   if (!isOwn) return 'another run';
   return ('node' in record ? record.node : undefined) ?? 'the run';
 }
@@ -92,6 +93,7 @@ export function actorOf({ record, isOwn }: Moment): string {
 const actionNames: Partial<Record<EventKind, string>> = {
   'cache.read': 'read',
   'cache.write': 'write',
+  'keys.listed': 'list',
   'cache.update': 'update',
   'storage.merged': 'commit',
   'function.started': 'start',

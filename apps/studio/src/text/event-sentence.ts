@@ -6,7 +6,7 @@ import type { EventKind, EventRecord, ReadRecord, RecordOf } from '@stormglass/c
 import { parseCallAddress } from '@stormglass/core';
 import stripAnsi from 'strip-ansi';
 import { fetchText } from './fetch-text.ts';
-import { countText, durationText } from './format-amount.ts';
+import { countText, durationText, ttlText } from './format-amount.ts';
 import { mergeText } from './merge-text.ts';
 
 /** Keys are separate parts, so that they can be rendered as code. */
@@ -78,6 +78,7 @@ const describers: { readonly [K in EventKind]: (record: RecordOf<K>, isOwn: bool
     'cache.write': (write, isOwn) => [
       `${isOwn ? (write.node ?? 'The run') : 'Another run'} ${writeVerb(write)} `,
       { key: write.key },
+      ...(write.ttlMs === undefined ? [] : [`, to expire in ${ttlText(write.ttlMs)}`]),
     ],
     'cache.update': ({ key, worker }) => [{ key }, ` reaches ${worker}`],
     'cache.evicted': ({ key, worker }) => [{ key }, ` leaves ${worker}’s cache`],
@@ -85,6 +86,7 @@ const describers: { readonly [K in EventKind]: (record: RecordOf<K>, isOwn: bool
     'cache.released': ({ key, worker }) => [`${worker} releases `, { key }],
     'storage.merged': (merge, isOwn) => {
       const { key, invocation, lattice } = merge;
+      if (merge.expired === true) return ['A value of ', { key }, ' expires'];
       const writer = invocation === undefined ? 'A client' : isOwn ? 'The run' : 'Another run';
       return [`${writer} commits `, { key }, lattice === undefined ? '' : `, ${mergeText(merge)}`];
     },
@@ -94,6 +96,10 @@ const describers: { readonly [K in EventKind]: (record: RecordOf<K>, isOwn: bool
     'message.sent': ({ node, to }) => [`${node} sends a message to ${nodeAt(to)}`],
     'message.received': ({ node, from }) => [`${node} gets a message from ${nodeAt(from)}`],
     'fetch.finished': (record) => [fetchText(record)],
+    'keys.listed': ({ node, prefix, count }) => [
+      `${node} lists ${countText(count, 'key')}`,
+      ...(prefix === '' ? [] : [' with the prefix ', { key: prefix }]),
+    ],
     log: ({ level, text }) => [`${level}: ${stripAnsi(text)}`],
     'events.omitted': (record) => [omittedWords(record)],
     'cluster.changed': ({ change, id }) => [

@@ -11,6 +11,19 @@ export function durationText(durationUs: number): string {
   return `${Math.floor(seconds / 60)} min ${Math.floor(seconds % 60)} s`;
 }
 
+const TTL_UNITS = [
+  ['d', 86_400_000],
+  ['h', 3_600_000],
+  ['min', 60_000],
+  ['s', 1_000],
+] as const;
+
+/** In the largest unit that is exact: `1500 ms`, `90 s`, `7 d`. */
+export function ttlText(ttlMs: number): string {
+  const [unit, unitMs] = TTL_UNITS.find(([, ms]) => ttlMs % ms === 0) ?? ['ms', 1];
+  return `${ttlMs / unitMs} ${unit}`;
+}
+
 /** `812 B`, `1.2 KB`, `3.4 MB`, in steps of 1024. */
 export function bytesText(bytes: number): string {
   if (bytes < 1_024) return `${bytes} B`;

@@ -75,17 +75,20 @@ export const getKeyHistory = (
     schema: keyHistory,
   });
 
-/** Resolves when the value is durable. */
+/** Resolves when the value is durable. With `ttlMs` this version is deleted after so many milliseconds. */
 export const putKey = (
   client: Client,
   key: string,
   value: unknown,
-  options?: WriteOptions & IdempotentOptions,
+  {
+    ttlMs,
+    ...options
+  }: WriteOptions & IdempotentOptions & { readonly ttlMs?: number | undefined } = {},
 ): Promise<ApiResult<KeyWritten>> =>
   requestKey(client, 'PUT', key, {
     ...options,
     schema: keyWritten,
-    body: { value },
+    body: ttlMs === undefined ? { value } : { value, ttlMs },
     deduplicated: true,
   });
 

@@ -55,6 +55,7 @@ export const cacheWrite = z.object({
   dependencyCount: z.number().optional(),
   before: versionVector.optional(),
   operation: z.enum(['put', 'delete', 'merge']),
+  ttlMs: z.number().optional(),
   lattice,
   /** The amount that a merge adds to a counter. Its `preview` is the writer's whole share. */
   added: z.number().optional(),

@@ -1,5 +1,5 @@
 /**
- * Events for messages between functions, user log lines, truncated traces, and changes of the cluster.
+ * Events for messages between functions, lists of keys, user log lines, truncated traces, and changes of the cluster.
  */
 import * as z from 'zod';
 import { ofNode } from './envelope.ts';
@@ -18,6 +18,18 @@ export const messageReceived = z.object({
   from: z.string(),
   to: z.string(),
   bytes: z.number(),
+});
+
+/** A call of `cloud.list`. */
+export const keysListed = z.object({
+  kind: z.literal('keys.listed'),
+  ...ofNode,
+  prefix: z.string(),
+  after: z.string().optional(),
+  count: z.number(),
+  /** The first ten. */
+  keys: z.array(z.string()),
+  durationUs: z.number(),
 });
 
 export const logLine = z.object({

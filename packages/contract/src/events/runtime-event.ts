@@ -17,6 +17,7 @@ import { invocationFinished, invocationStarted } from './invocation-events.ts';
 import {
   clusterChanged,
   eventsOmitted,
+  keysListed,
   logLine,
   messageReceived,
   messageSent,
@@ -41,6 +42,7 @@ const runtimeEvents = [
   messageSent,
   messageReceived,
   fetchFinished,
+  keysListed,
   logLine,
   eventsOmitted,
   clusterChanged,

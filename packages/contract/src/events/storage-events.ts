@@ -2,6 +2,7 @@
  * A storage node joined a value into a key, or gossiped. Emitted by storage nodes.
  */
 import * as z from 'zod';
+import { expiresAt } from '../values/expiry.ts';
 import { versionVector } from '../values/version-vector.ts';
 import { lattice } from './merge-facts.ts';
 import { siblingPreview } from './value-preview.ts';
@@ -24,6 +25,9 @@ export const storageMerged = z.object({
   /** A counter's total, a maximum, or the size of a set or map. Omitted without a value, and by `PREVIEWS=off`. */
   amountBefore: z.number().optional(),
   amountAfter: z.number().optional(),
+  expiresAt,
+  /** The merge is the owner's delete of a version whose `ttlMs` has passed. */
+  expired: z.boolean().optional(),
   /** The etag of the state before the merge. */
   replaces: z.string().optional(),
   /** Counts the gets and merges that have reached this storage node since it started. */

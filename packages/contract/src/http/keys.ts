@@ -1,12 +1,16 @@
 /**
  * Bodies of `/api/v1/keys` (docs/http.md).
  */
+import { TTL_MS_MAX } from '@stormglass/core';
 import * as z from 'zod';
 import { siblingPreview } from '../events/value-preview.ts';
+import { expiresAt } from '../values/expiry.ts';
 import { versionVector, versionVectors } from '../values/version-vector.ts';
 
 export const keyBody = z.strictObject({
   value: z.unknown(),
+  /** This version is deleted after so many milliseconds. */
+  ttlMs: z.number().int().min(1).max(TTL_MS_MAX).optional(),
   // This field and those below are ignored, so that the body of a GET can be sent back in a PUT.
   key: z.string().optional(),
   siblings: z.array(z.unknown()).optional(),
@@ -14,16 +18,20 @@ export const keyBody = z.strictObject({
   etag: z.string().optional(),
   dependencies: z.unknown().optional(),
   kind: z.string().optional(),
+  expiresAt,
 });
 
 export const keyDetail = z.object({
   key: z.string(),
   value: z.unknown(),
-  siblings: z.array(z.object({ value: z.unknown(), writer: z.string(), timestamp: z.number() })),
+  siblings: z.array(
+    z.object({ value: z.unknown(), writer: z.string(), timestamp: z.number(), expiresAt }),
+  ),
   version: versionVector,
   etag: z.string().optional(),
   dependencies: versionVectors,
   kind: z.enum(['register', 'counter', 'set', 'map', 'max']),
+  expiresAt,
 });
 export type KeyDetail = z.infer<typeof keyDetail>;
 
@@ -45,6 +53,7 @@ export const keyList = z.object({
       siblings: z.number().optional(),
       /** The value's JSON text, cut at 200 characters. */
       preview: z.string().optional(),
+      expiresAt,
     }),
   ),
   cursor: z.string().optional(),
@@ -77,7 +86,7 @@ const keyVersion = z.object({
   version: versionVector,
   /** When the version was stored or, with `unrecorded`, first seen (ISO 8601). */
   at: z.string(),
-  /** Absent if the version was written over HTTP. */
+  /** Absent if the version was written over HTTP, or by an expiry. */
   invocation: z.string().optional(),
   ...moment,
   /** Present if `preview` holds the whole value, and for the newest version up to 256 KB. */
@@ -90,6 +99,9 @@ const keyVersion = z.object({
     .array(siblingPreview.extend({ invocation: z.string().optional(), ...moment }))
     .optional(),
   replaces: z.array(z.string()),
+  expiresAt,
+  /** This version is what was left when a value expired. */
+  expired: z.boolean().optional(),
   /** Newest first. */
   reads: z.array(keyRead),
   /** There may be more reads than these: `GET /api/v1/invocations?read=key@etag` pages through their runs. */

@@ -37,6 +37,7 @@ const callKinds = [
   'function.started',
   'cache.read',
   'cache.write',
+  'keys.listed',
   'message.sent',
   'message.received',
   'function.finished',

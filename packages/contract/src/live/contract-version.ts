@@ -21,6 +21,7 @@ import type { EventKind } from '../events/runtime-event.ts';
  * 14: `cluster.changed` tells of machines, and of what moves between them.
  * 15: a run names its trigger.
  *     `fetch.finished`.
+ *     `keys.listed`; a write names its `ttlMs`, and a merge its expiry.
  */
 export const CONTRACT_VERSION = 15;
 
@@ -52,6 +53,7 @@ export const versionOfKind: Readonly<Record<EventKind, number>> = {
   'cluster.changed': 4,
   'plan.made': 5,
   'fetch.finished': 15,
+  'keys.listed': 15,
 };
 
 /** The version that added a `change` of `cluster.changed`. */

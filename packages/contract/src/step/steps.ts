@@ -42,6 +42,7 @@ function trackOf({ record }: Moment): string | undefined {
   switch (record.kind) {
     case 'cache.read':
     case 'cache.write':
+    case 'keys.listed':
     case 'message.sent':
     case 'message.received':
       return `call ${callOf(record)}`;

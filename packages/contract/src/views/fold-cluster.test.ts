@@ -137,6 +137,14 @@ const events: { readonly [K in EventKind]: fc.Arbitrary<Extract<RuntimeEvent, { 
   }),
   'message.sent': fc.record({ kind: fc.constant('message.sent'), ...message }),
   'message.received': fc.record({ kind: fc.constant('message.received'), ...message }),
+  'keys.listed': fc.record({
+    kind: fc.constant('keys.listed'),
+    ...ofNode,
+    prefix: name,
+    count: fc.nat(),
+    keys: fc.array(name),
+    durationUs: fc.nat(),
+  }),
   log: fc.record({ kind: fc.constant('log'), ...ofNode, level: fc.constant('info'), text: name }),
   'events.omitted': fc.record({
     kind: fc.constant('events.omitted'),
@@ -200,6 +208,7 @@ test('[VW2] a record that changes nothing returns the same view, and nothing is 
     'storage.gossip',
     'message.sent',
     'message.received',
+    'keys.listed',
     'log',
     'events.omitted',
     'plan.made',

@@ -39,10 +39,17 @@ export const cloudMembers = {
     example: "await cloud.siblings('cart:ann')",
     request: { hasEffect: false, isMail: false, step: 'all', verb: 'reads' },
   },
-  put: {
-    type: '(key: string, value: Value): Promise<void>',
+  list: {
+    type: '(prefix?: string, options?: { after?: string, limit?: number }): Promise<string[]>',
     description:
-      'Writes. Visible to this session at once, to others when the invocation commits. At the causal levels it replaces what this session has read of the key, else what its cache holds; what others wrote at the same time is kept beside it.',
+      'The names of the keys with this prefix, in order: those in the store, with this session’s own writes. A page has 100 keys, or limit, at most 1,000. For the next page, pass the last key as after.',
+    example: "await cloud.list('fruit:', { limit: 2 })",
+    request: { hasEffect: false, isMail: false, step: 'list', verb: 'lists keys' },
+  },
+  put: {
+    type: '(key: string, value: Value, options?: { ttlMs?: number }): Promise<void>',
+    description:
+      'Writes. Visible to this session at once, to others when the invocation commits. At the causal levels it replaces what this session has read of the key, else what its cache holds; what others wrote at the same time is kept beside it. With ttlMs this version is deleted after so many milliseconds.',
     example: "await cloud.put('user:ann', { city: 'Oslo' })",
     request: { hasEffect: false, isMail: false, step: 'put', verb: 'writes' },
   },

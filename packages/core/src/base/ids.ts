@@ -43,6 +43,10 @@ export type EncodedValue = string;
 
 export const KEY_LENGTH_MAX = 1024;
 
+/** The keys in one page of `GET /keys` and of `cloud.list`. */
+export const KEY_PAGE_SIZE_DEFAULT = 100;
+export const KEY_PAGE_SIZE_MAX = 1_000;
+
 export const isKey = (text: string): boolean =>
   text.length > 0 && text.length <= KEY_LENGTH_MAX && text.isWellFormed();
 export const NAME_PATTERN = /^[A-Za-z_][A-Za-z0-9_-]{0,63}$/u;

@@ -13,6 +13,9 @@ export type CapsuleKind = (typeof capsuleKinds)[number];
 /** The clock entry under which every LWW write counts: its counter is the write's hybrid timestamp. */
 export const LWW_WRITER: WriterId = 'lww';
 
+/** The writer of the tombstones that replace expired writes (`expiry.ts`). Its counts are timestamps. */
+export const EXPIRY_WRITER: WriterId = 'expiry';
+
 /**
  * One write to a register. With `counter` it is a dotted causal event, dot = (writer, counter).
  * Without, it is an LWW write: its dot is (`lww`, timestamp), its context covers every smaller LWW
@@ -27,6 +30,8 @@ export interface RegisterWrite {
   readonly dependencies: Dependencies;
   /** `null` is a tombstone (the JSON value null is the text `'null'`). */
   readonly value: EncodedValue | null;
+  /** When the key's owner deletes this write, in milliseconds since 1970. Omitted if it never does. */
+  readonly expiresAtMs?: number | undefined;
 }
 
 /** The remains of other kinds of lattice that the key held earlier. */

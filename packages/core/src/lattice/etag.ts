@@ -5,6 +5,7 @@
 import { memoizedSetSum } from '../collections/set-growth.ts';
 import { isDeleted } from './capsule-view.ts';
 import type { Capsule, CounterCapsule, SetCapsule } from './capsule.ts';
+import { withoutExpiry } from './register-capsule.ts';
 
 /** Limits of what the former tag of a set covers. A larger set was tagged by its size. */
 const FORMER_ELEMENTS_MAX = 256;
@@ -87,11 +88,14 @@ function stateOf(capsule: Exclude<Capsule, { kind: 'register' }>): string | numb
 
 const digitsOf = (bits: number): string => bits.toString(36).padStart(5, '0');
 
-/** Ten letters and digits. */
+/**
+ * Ten letters and digits. The tombstone of an expiry does not count beside a write, which so keeps the tag
+ * that its writer was given.
+ */
 export function etagOf(capsule: Capsule): string {
   const hash =
     capsule.kind === 'register'
-      ? sumOf(capsule.writes, ({ writer, timestamp }) => `${writer} ${timestamp}`)
+      ? sumOf(withoutExpiry(capsule.writes), ({ writer, timestamp }) => `${writer} ${timestamp}`)
       : hashOf(`${capsule.kind} ${capsule.epoch} ${stateOf(capsule)}`);
   return digitsOf(Math.floor(hash / 2 ** 24)) + digitsOf(hash % 2 ** 24);
 }

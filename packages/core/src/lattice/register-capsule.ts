@@ -15,10 +15,17 @@ import {
   withCount,
 } from '../clock/vector-clock.ts';
 import { compareTexts } from '../text/text-order.ts';
-import { LWW_WRITER, type RegisterCapsule, type RegisterWrite } from './capsule.ts';
+import { EXPIRY_WRITER, LWW_WRITER, type RegisterCapsule, type RegisterWrite } from './capsule.ts';
 
 export const isCausalWrite = (write: RegisterWrite): write is RegisterWrite & { counter: number } =>
   write.counter !== undefined;
+
+/** Whether the write is the tombstone of expired writes. */
+export const isExpiry = ({ writer }: RegisterWrite): boolean => writer === EXPIRY_WRITER;
+
+/** The writes without the tombstone of an expiry, unless nothing else is left. */
+export const withoutExpiry = (writes: readonly RegisterWrite[]): readonly RegisterWrite[] =>
+  writes.length > 1 && writes.some(isExpiry) ? writes.filter((write) => !isExpiry(write)) : writes;
 
 /**
  * Negative when `a` is older: by timestamp, then writer id, then counter. Total over the writes of

@@ -12,9 +12,9 @@ import {
 import type { HybridTimestamp } from '../clock/hybrid-clock.ts';
 import { covers, EMPTY_CLOCK, joinClocks, type VectorClock } from '../clock/vector-clock.ts';
 import { dependenciesOf, versionOf } from './capsule-view.ts';
-import { type Capsule, LWW_WRITER, type RegisterWrite } from './capsule.ts';
+import { type Capsule, EXPIRY_WRITER, LWW_WRITER, type RegisterWrite } from './capsule.ts';
 import { partOf } from './kinds.ts';
-import { isCausalWrite } from './register-capsule.ts';
+import { isCausalWrite, isExpiry } from './register-capsule.ts';
 
 export interface RegisterWriteInput {
   readonly level: ConsistencyLevel;
@@ -39,6 +39,7 @@ export interface RegisterWriteInput {
   /** The writer's next dot; spent only when the result has a counter. */
   readonly counter: number;
   readonly timestamp: HybridTimestamp;
+  readonly expiresAtMs?: number | undefined;
 }
 
 /**
@@ -51,6 +52,12 @@ export interface RegisterWriteInput {
  * their dependencies [CR6].
  */
 export function registerWrite(input: RegisterWriteInput): RegisterWrite {
+  const { expiresAtMs } = input;
+  const write = lastingWrite(input);
+  return expiresAtMs === undefined ? write : { ...write, expiresAtMs };
+}
+
+function lastingWrite(input: RegisterWriteInput): RegisterWrite {
   const { level, value, seen, key, writer, counter, timestamp } = input;
   const inherited = seen === undefined ? NO_DEPENDENCIES : dependenciesOf(seen);
   const { replaced = NO_DEPENDENCIES } = input;
@@ -87,8 +94,10 @@ function writtenOf(seen: Capsule | undefined): VectorClock {
   return versionOf(register);
 }
 
+/** An expiry does not count: a key that only LWW writes have met goes on with those, beside its tombstone. */
 const namesCausalWriter = (clock: VectorClock): boolean =>
-  [...clock.keys()].some((writer) => writer !== LWW_WRITER);
+  [...clock.keys()].some((writer) => writer !== LWW_WRITER && writer !== EXPIRY_WRITER);
 
 export const holdsCausalWrites = (capsule: Capsule): boolean =>
-  capsule.kind === 'register' && capsule.writes.some(isCausalWrite);
+  capsule.kind === 'register' &&
+  capsule.writes.some((write) => isCausalWrite(write) && !isExpiry(write));

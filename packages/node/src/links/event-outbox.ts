@@ -47,6 +47,7 @@ const highVolumeKinds: ReadonlySet<EventKind> = new Set([
   'cache.evicted',
   'cache.pinned',
   'cache.released',
+  'keys.listed',
   'message.sent',
   'message.received',
   'log',

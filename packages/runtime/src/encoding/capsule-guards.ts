@@ -35,6 +35,7 @@ function isRegisterWrite(written: unknown): written is RegisterWrite {
     context,
     dependencies: depends,
     value,
+    expiresAtMs,
     ...more
   }: Partial<Record<keyof RegisterWrite, unknown>> = written;
   return (
@@ -44,6 +45,7 @@ function isRegisterWrite(written: unknown): written is RegisterWrite {
     isVectorClock(context) &&
     isDependencies(depends) &&
     (value === null || typeof value === 'string') &&
+    (expiresAtMs === undefined || Number.isFinite(expiresAtMs)) &&
     Object.keys(more).length === 0
   );
 }

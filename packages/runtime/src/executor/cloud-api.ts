@@ -32,8 +32,10 @@ import type { WriteOperation } from '../protocol/to-cache.ts';
 import { reasonOf, type RestartReason } from '../protocol/values/restart-reason.ts';
 import { collectionText, isLargeCollection } from '../turns/collection-texts.ts';
 import { Pieces } from '../turns/pieces.ts';
+import { StepQueue } from '../turns/step-queue.ts';
 import type { EffectGate } from './effect-gate.ts';
 import { FlushedWrites } from './flushed-writes.ts';
+import type { KeyLister } from './key-lister.ts';
 import { KeyOrder } from './key-order.ts';
 import type { Call, LocalAttempt } from './local-attempt.ts';
 import type { Messenger } from './messenger.ts';
@@ -47,6 +49,15 @@ const SLEEP_MS_MAX = 24 * 60 * 60 * 1_000;
 /** A function waits for the put of a longer value, so that a pipeline holds little memory. */
 const PIPELINED_LENGTH_MAX = 64 * 1024;
 
+/** The keys of a list that its event names. */
+const LISTED_KEYS_TRACED_MAX = 10;
+
+const TTL_DURING_UPGRADE: Failure = {
+  type: 'unavailable',
+  detail: "ttlMs cannot be used until the cluster's upgrade has ended.",
+};
+
+type List = Extract<CloudRequest, { type: 'list' }>;
 type Replacement = Extract<CloudRequest, { type: 'put' | 'delete' }>;
 type Get = Extract<CloudRequest, { type: 'get' }>;
 type EffectRequest = Extract<CloudRequest, { type: CloudRequestType<{ hasEffect: true }> }>;
@@ -72,6 +83,7 @@ interface CloudApiOptions {
   readonly effects: EffectGate;
   readonly messenger: Messenger;
   readonly outbound: OutboundCalls;
+  readonly lister: KeyLister;
   readonly address: Address;
   readonly strategies: ProtocolStrategies;
   /** Restarts an attempt that cannot continue consistently. The pending request gets no reply. */
@@ -85,7 +97,7 @@ export class CloudApi {
   readonly #gets: Requests<GetResult>;
   readonly #writes: Requests<WriteResult>;
   readonly #flushes: Requests<Failure | undefined>;
-  /** Cancels the pending sleeps and flushes of each call. */
+  /** Cancels the pending sleeps, lists and flushes of each call. */
   readonly #cancels = new Map<Call, Set<Cancel>>();
   readonly #pieces: Pieces;
   readonly #compacting = new Set<AttemptId>();
@@ -103,7 +115,11 @@ export class CloudApi {
 
   onRequest(call: Call, request: CloudRequest, reply: Reply): void {
     const { space, writeBudget } = call.local;
-    const refused = writeBudget?.take(request);
+    const expires = request.type === 'put' && request.ttlMs !== undefined;
+    const refused =
+      expires && this.#options.ports.isUpgrading?.() === true
+        ? TTL_DURING_UPGRADE
+        : writeBudget?.take(request);
     if (refused !== undefined) reply(doneOr(refused));
     else {
       this.#accept(call, qualifyRequest(space, request), (answer) =>
@@ -230,6 +246,7 @@ export class CloudApi {
   forget(call: Call): void {
     call.pipeline?.clear();
     call.keyOrder?.close();
+    call.lists?.clear();
     for (const cancel of this.#cancels.get(call) ?? []) cancel();
     this.#cancels.delete(call);
   }
@@ -302,6 +319,10 @@ export class CloudApi {
           siblingValues(found),
         );
         break;
+      case 'list':
+        if (call.keyOrder === undefined) this.#list(call, request, reply);
+        else call.keyOrder.flush(() => this.#list(call, request, reply));
+        break;
       case 'put':
       case 'delete':
         this.#replace(call, request, reply);
@@ -365,6 +386,33 @@ export class CloudApi {
       else this.#pieces.later(() => (reader.isWaiting() ? step() : steps.return([])));
     };
     step();
+  }
+
+  #list(call: Call, { prefix, after, limit }: List, reply: Reply): void {
+    const { ports, lister } = this.#options;
+    const listing = { prefix, after, limit, space: call.local.space, writes: call.session.writes };
+    (call.lists ??= new StepQueue(this.#pieces)).add((next) => {
+      const cancels = this.#cancelsOf(call);
+      const beganUs = ports.clock.nowUs();
+      const cancel = lister.list(listing, (listed) => {
+        cancels.delete(cancel);
+        if (listed.ok) {
+          const keys = listed.value;
+          if (ports.isUpgrading?.() !== true) {
+            call.traceBudget?.listed({
+              prefix,
+              after,
+              count: keys.length,
+              keys: keys.slice(0, LISTED_KEYS_TRACED_MAX),
+              durationUs: ports.clock.nowUs() - beganUs,
+            });
+          }
+          reply({ status: 'values', values: keys.map((key) => JSON.stringify(key)) });
+        } else reply(doneOr(listed.failure));
+        next();
+      });
+      cancels.add(cancel);
+    });
   }
 
   #sleep(call: Call, delayMs: number, reply: Reply): void {
@@ -556,8 +604,11 @@ function* valuesInSteps(
 const hasEffect = (request: CloudRequest): request is EffectRequest =>
   request.type !== 'abort' && traitsOfRequest(request.type).hasEffect;
 
-const operationOf = (request: Replacement): WriteOperation =>
-  request.type === 'put' ? { type: 'put', value: request.value } : { type: 'delete' };
+function operationOf(request: Replacement): WriteOperation {
+  if (request.type === 'delete') return { type: 'delete' };
+  const { type, value, ttlMs } = request;
+  return ttlMs === undefined ? { type, value } : { type, value, ttlMs };
+}
 
 const doneOr = (failure: Failure | undefined): CloudReply =>
   failure === undefined ? { status: 'done' } : { status: 'refused', failure };

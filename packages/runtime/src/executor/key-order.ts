@@ -22,7 +22,7 @@ export class KeyOrder {
   /** By key, the last access, until it has ended. */
   readonly #last = new Map<Key, Access>();
   readonly #ready: StepQueue;
-  /** A flush that waits for the accesses before it, and all that the call has asked for since. */
+  /** A flush or a list that waits for the accesses before it, and all that the call has asked for since. */
   readonly #behindFlush: StepQueue;
   #onAllEnded: (() => void) | undefined;
   #isClosed = false;
@@ -50,7 +50,7 @@ export class KeyOrder {
     });
   }
 
-  /** Sends a flush when the session has all earlier writes, and none of the later ones. */
+  /** Sends a flush, or begins a list, when the session has all earlier writes, and none of the later ones. */
   flush(send: () => void): void {
     this.#behindFlush.add((next) => {
       const sendAndGoOn = (): void => {

@@ -34,6 +34,7 @@ import {
 import { runLimitsOf } from '../limits.ts';
 import type { CpuBudget } from '../ports/function-host.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
+import type { StepQueue } from '../turns/step-queue.ts';
 import type { FlushedWrites } from './flushed-writes.ts';
 import type { KeyOrder } from './key-order.ts';
 import type { Mailbox } from './mailbox.ts';
@@ -61,6 +62,8 @@ export interface Call {
   writesWaiting: number;
   /** Made at the first write. */
   keyOrder: KeyOrder | undefined;
+  /** Made at the first list. One runs at a time, since each keeps all storage nodes busy. */
+  lists?: StepQueue;
   /** Made at the first flush. */
   flushedWrites: FlushedWrites | undefined;
   /** Puts and deletes that the cache could not answer at once. At `WAITED_PUTS_MAX` they get a pipeline. */

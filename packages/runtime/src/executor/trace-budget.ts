@@ -8,8 +8,10 @@ import type { EventSink } from '../ports/event-sink.ts';
 
 type OmittedEvent = Extract<RuntimeEvent, { kind: 'events.omitted' }>;
 type LogEvent = Extract<RuntimeEvent, { kind: 'log' }>;
+type ListedEvent = Extract<RuntimeEvent, { kind: 'keys.listed' }>;
 type AccessKind =
   | 'cache.read'
+  | 'keys.listed'
   | 'cache.write'
   | 'message.sent'
   | 'message.received'
@@ -17,6 +19,7 @@ type AccessKind =
 
 const countOf = {
   'cache.read': 'reads',
+  'keys.listed': 'reads',
   'cache.write': 'writes',
   'message.sent': 'messages',
   'message.received': 'messages',
@@ -55,6 +58,12 @@ export class TraceBudget {
     this.#left -= traced;
     if (traced < accesses) this.#omit(kind, accesses - traced);
     return isTraced;
+  }
+
+  /** Adds a list to the trace. It counts as one read. */
+  listed(facts: Omit<ListedEvent, 'kind' | keyof CallOrigin>): void {
+    if (this.take('keys.listed'))
+      this.#events.emit({ kind: 'keys.listed', ...this.#origin, ...facts });
   }
 
   /** Emits the final counts when the call ends. */

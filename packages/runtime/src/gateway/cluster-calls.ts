@@ -16,6 +16,7 @@ import {
 import { IdempotencyLocks } from '../idempotency/idempotency-locks.ts';
 import { REQUEST_RETRY_MS } from '../limits.ts';
 import { Requests } from '../messaging/requests.ts';
+import type { KeyRange } from '../messaging/scan-answers.ts';
 import type { Ownership } from '../ports/ownership.ts';
 import type { Ports } from '../ports/ports.ts';
 import { StoreRefusal } from '../ports/store.ts';
@@ -27,12 +28,6 @@ import type { IdempotentResult } from '../protocol/values/request-identity.ts';
 import { KeyWriter } from './key-writer.ts';
 import { RegistryCopy } from './registry-copy.ts';
 import type { WriteReply } from './unanswered-writes.ts';
-
-export interface KeyRange {
-  readonly prefix: string;
-  readonly after?: Key | undefined;
-  readonly limit: number;
-}
 
 export interface GatewayOptions {
   readonly ports: Ports;

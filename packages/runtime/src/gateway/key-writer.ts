@@ -10,6 +10,7 @@ import {
   EMPTY_CLOCK,
   type EncodedValue,
   etagOfValue,
+  expiryAfter,
   fail,
   type Failure,
   type InvocationId,
@@ -55,6 +56,9 @@ export interface KeyWrite {
   /** Gives a key that has no value this lattice, in place of a register with `value`. */
   readonly operand?: MergeOperand | undefined;
   readonly precondition?: Precondition | undefined;
+  /** Lets a register's value expire, so long after the write or at a given time. */
+  readonly ttlMs?: number | undefined;
+  readonly expiresAtMs?: number | undefined;
 }
 
 export interface WrittenKey {
@@ -166,6 +170,8 @@ export class KeyWriter {
     value,
     operand,
     precondition,
+    ttlMs,
+    expiresAtMs,
   }: KeyWrite): Promise<Result<Capsule | undefined>> {
     const found = await this.#options.get(key).catch(failureOfRefusal);
     const isDamaged = found !== undefined && 'detail' in found;
@@ -203,6 +209,7 @@ export class KeyWriter {
       value,
       seen: held,
       causalContext: NO_DEPENDENCIES,
+      expiresAtMs: expiresAtMs ?? expiryAfter(this.#options.clock.wallMs(), ttlMs),
       ...by,
     } as const;
     return succeed(withTombstonesOf(held, registerOf(registerWrite(write))));

@@ -4,7 +4,6 @@
 import {
   assert,
   type Capsule,
-  compareTexts,
   type ConsistencyLevel,
   type EncodedValue,
   fail,
@@ -22,6 +21,12 @@ import {
   type WorkerId,
 } from '@stormglass/core';
 import type { IdempotencyLocks } from '../idempotency/idempotency-locks.ts';
+import {
+  type KeyRange,
+  pageOfAnswers,
+  qualifyRange,
+  type ScannedKeys,
+} from '../messaging/scan-answers.ts';
 import { failureOfRefusal, StoreRefusal } from '../ports/store.ts';
 import { SCHEDULER } from '../protocol/address.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
@@ -33,7 +38,7 @@ import type {
   InvocationAnswer,
   RequestIdentity,
 } from '../protocol/values/request-identity.ts';
-import type { CacheQuery, ClusterCalls, KeyRange } from './cluster-calls.ts';
+import type { CacheQuery, ClusterCalls } from './cluster-calls.ts';
 import type { KeyWrite, WrittenKey } from './key-writer.ts';
 import type { RegistryView } from './registry-copy.ts';
 
@@ -195,24 +200,9 @@ export class SpaceGateway {
    * Keys in order, deleted ones left out, from all storage nodes. With large values an incomplete result
    * has fewer than `limit` keys, but at least one.
    */
-  async scan({ prefix, after, limit }: KeyRange): Promise<{
-    readonly entries: readonly (readonly [Key, Capsule])[];
-    readonly complete: boolean;
-  }> {
-    const answers = await this.#calls.scan('user', {
-      prefix: this.#qualify(prefix),
-      after: after === undefined ? after : this.#qualify(after),
-      limit,
-    });
-    // Beyond the last key of an incomplete answer, that node's keys would be missing.
-    const ends = answers.flatMap((answer) => (answer.complete ? [] : answer.entries.slice(-1)));
-    const entries = answers
-      .flatMap((answer) => answer.entries)
-      .filter(([key]) => ends.every(([end]) => compareTexts(key, end) <= 0))
-      .map(([key, capsule]) => [localName(key), capsule] as const)
-      .toSorted(([a], [b]) => compareTexts(a, b));
-    const complete = entries.length <= limit && answers.every((answer) => answer.complete);
-    return { entries: entries.slice(0, limit), complete };
+  async scan(range: KeyRange): Promise<ScannedKeys<Capsule>> {
+    const answers = await this.#calls.scan('user', qualifyRange(this.#space, range));
+    return pageOfAnswers(answers, range.limit);
   }
 
   /**

@@ -27,7 +27,9 @@ type MethodRequest = RequestsWith<{
   /** `isWithPrevious`: nothing was awaited since the read before, as in `Promise.all`. */
   get: { readonly keys: readonly Key[]; readonly isWithPrevious?: true };
   siblings: { readonly key: Key; readonly isWithPrevious?: true };
-  put: { readonly key: Key; readonly value: EncodedValue };
+  /** Answered as `values`: the JSON text of each key. */
+  list: { readonly prefix: string; readonly after?: Key | undefined; readonly limit: number };
+  put: { readonly key: Key; readonly value: EncodedValue; readonly ttlMs?: number };
   delete: { readonly key: Key };
   merge: { readonly key: Key; readonly operand: MergeOperand };
   flush: unknown;

@@ -66,6 +66,8 @@ const scanResult = z.object({
   request: z.number(),
   from: z.string(),
   entries: z.array(keyedCapsule),
+  /** Each key with its epoch, which is 0 for a register. */
+  names: z.array(z.tuple([z.string(), z.number()])).optional(),
   /** False if `limit` truncated the result. */
   complete: z.boolean(),
 });

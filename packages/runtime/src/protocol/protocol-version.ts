@@ -21,6 +21,7 @@
  * 19: a definition may be a Lambda handler.
  *     `welcome` and `ping` say whether the cluster is upgrading.
  *     `scheduler.outbound` takes a function's `fetch` or `cloud.hmac` to the gateway of its machine.
+ *     A write may expire; a scan may ask for names only.
  */
 export const PROTOCOL_VERSION = 19;
 

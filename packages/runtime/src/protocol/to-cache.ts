@@ -15,7 +15,7 @@ const mergeOperand: z.ZodType<MergeOperand> = z.discriminatedUnion('kind', [
 ]);
 
 export const writeOperation = z.discriminatedUnion('type', [
-  z.object({ type: z.literal('put'), value: z.string() }),
+  z.object({ type: z.literal('put'), value: z.string(), ttlMs: z.number().optional() }),
   z.object({ type: z.literal('delete') }),
   z.object({ type: z.literal('merge'), operand: mergeOperand }),
 ]);

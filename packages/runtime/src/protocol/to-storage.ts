@@ -213,6 +213,8 @@ const storageScan = z.object({
   prefix: z.string(),
   after: z.string().optional(),
   limit: z.number(),
+  /** Asks for `names` in place of `entries`. A node of protocol 18 sends `entries` all the same. */
+  isNamesOnly: z.boolean().optional(),
   /** When a new controller loads the registry: its term. */
   controllerTerm: z.number().optional(),
 });

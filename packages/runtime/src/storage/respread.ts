@@ -11,11 +11,11 @@ import { commitIdentity } from './records/commit-record.ts';
 import type { CodecFactory } from './records/record-codecs.ts';
 import {
   ANSWER_PREFIX,
-  DELETED_PREFIX,
   DEPENDENCIES_PREFIX,
   parseStoreKey,
   RECORD_PART_PREFIX,
   RECORD_PREFIX,
+  valueKeyOf,
 } from './records/store-key.ts';
 
 export type ReadableStore = Pick<Store, 'load' | 'scan'>;
@@ -36,12 +36,11 @@ const isOfCommit = (storeKey: string): boolean =>
 const staysBehind = (storeKey: string): boolean =>
   !storeKey.includes('/') || storeKey.startsWith(DEPENDENCIES_PREFIX);
 
-/** The owner of a value, a tombstone or an idempotency record. */
+/** The owner of a value, a tombstone, an entry of the expiry index or an idempotency record. */
 function ownerOf(ring: HashRing, storeKey: string): StorageId {
   if (storeKey.startsWith(ANSWER_PREFIX))
     return ring.ownerOf('user', storeKey.slice(ANSWER_PREFIX.length));
-  const start = storeKey.startsWith(DELETED_PREFIX) ? DELETED_PREFIX.length : 0;
-  const { keyspace, key } = parseStoreKey(storeKey.slice(start));
+  const { keyspace, key } = parseStoreKey(valueKeyOf(storeKey));
   return ring.ownerOf(keyspace, key);
 }
 

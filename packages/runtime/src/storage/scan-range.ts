@@ -1,11 +1,12 @@
 /**
- * Reads a range of a keyspace from the store, in key order and page by page. Skips deleted keys.
+ * Reads a range of a keyspace from the store, in key order and page by page. Skips deleted and overdue keys.
  */
 import {
   type Capsule,
   type CapsuleOrAbsent,
   compareTexts,
   isDeleted,
+  isOverdue,
   type Key,
 } from '@stormglass/core';
 import { memoryBytesOf } from '../encoding/capsule-size.ts';
@@ -27,6 +28,7 @@ const RESULT_BYTES_MAX = 8 * 1024 * 1024;
 
 export interface ScanRangeOptions {
   readonly store: Store;
+  readonly nowMs: number;
   /** The key's durable value, if it is in memory. */
   readonly known: (storeKey: string) => CapsuleOrAbsent | undefined;
   /** Keys whose delete the store may already show, although the delete is not durable. */
@@ -53,7 +55,7 @@ function withLeaving(
 
 export const scanRange = async (
   range: Pick<MessageOf<'storage.scan'>, 'keyspace' | 'prefix' | 'after' | 'limit'>,
-  { store, known, leaving, decode }: ScanRangeOptions,
+  { store, nowMs, known, leaving, decode }: ScanRangeOptions,
 ): Promise<ScannedRange> => {
   const { keyspace, limit } = range;
   const prefix = storeKeyOf(keyspace, range.prefix);
@@ -74,7 +76,7 @@ export const scanRange = async (
     const found = await store.scan({ prefix, after, ...STEP, limit: limitOfStep, isKnown });
     for (const entry of withLeaving(found, leaving(), { prefix, after })) {
       const capsule = inMemory.get(entry.key) ?? known(entry.key) ?? decode(entry);
-      if (capsule === 'absent' || isDeleted(capsule)) continue;
+      if (capsule === 'absent' || isDeleted(capsule) || isOverdue(capsule, nowMs)) continue;
       if (entries.length === limit) return { entries, complete: false };
       entries.push([parseStoreKey(entry.key).key, capsule]);
       bytes += memoryBytesOf(capsule);

@@ -22,6 +22,8 @@ export interface MergeRequest {
   /** The id under which the writes were prepared, if they were. */
   readonly commit?: string | undefined;
   readonly trace: boolean;
+  /** The write is the tombstone of expired writes. */
+  readonly isExpiry?: boolean | undefined;
   /** Evaluated just before the merge; true drops the writes. */
   readonly isVoid?: (() => boolean) | undefined;
   /** Entries that become durable in the same batch. */

@@ -15,6 +15,7 @@ import {
   type Key,
   lateMergeFailure,
   memoizedSetSum,
+  nextExpiryMs,
   NO_DEPENDENCIES,
   partOf,
   versionConflict,
@@ -43,6 +44,10 @@ const MEASURED_BYTES_MIN = 64 * 1024;
 const estimatedBytes = (capsule: Capsule): number =>
   RECORD_BYTES + encodedBytes(capsule) + PART_BYTES * partCountOf(capsule);
 
+/** A key that expires is named again by its entry in the expiry index. */
+const keyBytesOf = (key: Key, capsule: Capsule): number =>
+  nextExpiryMs(capsule) === Infinity ? key.length : 2 * key.length + RECORD_BYTES;
+
 /** The bytes of an element beyond one a character: the rest of its UTF-8, and its MessagePack header. */
 const extraBytesOf = (element: string): number =>
   utf8BytesOf(element) - element.length + (element.length < 80 ? 2 : 5);
@@ -66,7 +71,7 @@ const isLargeSet = (capsule: Capsule): capsule is Extract<Capsule, { kind: 'set'
 export function diskBytesOf(writes: readonly (readonly [string, Capsule])[]): number {
   let bytes = 0;
   for (const [key, capsule] of writes) {
-    if (!isDeleted(capsule)) bytes += key.length + estimatedBytes(capsule);
+    if (!isDeleted(capsule)) bytes += keyBytesOf(key, capsule) + estimatedBytes(capsule);
   }
   return bytes;
 }
@@ -212,7 +217,7 @@ export class WriteAdmission {
   }
 
   #reservedBytesOf(key: Key, after: Capsule): number {
-    const estimate = key.length + estimatedBytes(after);
+    const estimate = keyBytesOf(key, after) + estimatedBytes(after);
     if (estimate < MEASURED_BYTES_MIN) return estimate;
     return isLargeSet(after) ? bytesMaxOf(after) : this.#bytesOf(after);
   }

@@ -133,7 +133,7 @@ export const observerOf = (record: (entry: HistoryEntry) => void, nowUs: () => n
   called: ({ id: call, definition, arguments: values }: FunctionCall): void =>
     record({ kind: 'called', atUs: nowUs(), call, function: definition.name, values }),
   replied: (call: string, request: CloudRequest, reply: CloudReply): void => {
-    if (reply.status !== 'values') return;
+    if (reply.status !== 'values' || request.type === 'list') return;
     const { values } = reply;
     const keys = keysOf(request);
     record({ kind: 'seen', atUs: nowUs(), call, operation: request.type, keys, values });

@@ -18,6 +18,7 @@ import {
   HYBRID_TICKS_PER_MS,
   isMismatch,
   type Key,
+  EXPIRY_WRITER,
   LWW_WRITER,
   type MergeOperand,
   NO_DEPENDENCIES,
@@ -97,12 +98,14 @@ function registerWrites(
   const siblings = siblingsIn(entry);
   const version = entry.version ?? inventVersion(siblings.length, history.length, timestamp);
   const unused = writersOf(version, history).filter((id) =>
-    siblings.every(({ writer }) => writer !== id),
+    siblings.every(
+      ({ writer, value }) => writer !== id && (id !== EXPIRY_WRITER || value === undefined),
+    ),
   );
   // The context has all of the version but the siblings' own dots.
   const context = new Map(Object.entries(version));
   const dots = new Set<string>();
-  return siblings.map((sibling, index) => {
+  const writes = siblings.map((sibling, index): RegisterWrite => {
     const named =
       sibling.writer !== undefined && Object.hasOwn(version, sibling.writer)
         ? sibling.writer
@@ -136,6 +139,19 @@ function registerWrites(
           value,
         };
   });
+  const counter = version[EXPIRY_WRITER];
+  if (counter === undefined || writes.some((write) => write.counter !== undefined)) return writes;
+  // An LWW write has no context, so the tombstone of an earlier expiry stands beside it.
+  context.delete(EXPIRY_WRITER);
+  const expiry = {
+    writer: EXPIRY_WRITER,
+    counter,
+    timestamp: 0,
+    context,
+    dependencies,
+    value: null,
+  };
+  return [...writes, expiry];
 }
 
 /** A version without a value is a tombstone. */

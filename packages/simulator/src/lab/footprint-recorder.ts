@@ -134,6 +134,9 @@ export class FootprintRecorder {
         this.#onArrival(from, message.key);
         if (!this.#wasWarm(from, message.key)) this.#fetchedLate.add(copyName(from, message.key));
         break;
+      case 'storage.scan':
+        this.#footprint.add('store', 'read');
+        break;
       case 'storage.commit':
         this.#footprint.add(`run ${message.invocation}`, 'write');
         this.#onCommit(message.writes.map(([key]) => key));

@@ -1,7 +1,7 @@
 /**
  * The simulated cluster as the Lab sets it up: fixed delays, timers that stand still, and real functions.
  */
-import type { Capsule, Key, WorkerId } from '@stormglass/core';
+import { type Capsule, type Key, nextExpiryMs, type WorkerId } from '@stormglass/core';
 import type { EventSink, RegistrationPace, RoleMessage } from '@stormglass/runtime';
 import { SimCluster } from '../cluster/sim-cluster.ts';
 import type { Steering } from '../cluster/sim-environment.ts';
@@ -30,6 +30,8 @@ export class LabCluster extends SimCluster {
   lastReply: RoleMessage | undefined;
   readonly #options: LabClusterOptions;
   #stored: ReadonlyMap<Key, Capsule> | undefined;
+  /** When the first of those values expires, which no message announces. */
+  #storedUntilMs = Infinity;
 
   constructor(options: LabClusterOptions) {
     const { program, time, events } = options;
@@ -67,7 +69,13 @@ export class LabCluster extends SimCluster {
 
   /** The same map is returned until storage writes again. */
   override stored(): ReadonlyMap<Key, Capsule> {
-    return (this.#stored ??= super.stored());
+    if (this.#stored === undefined || this.#storedUntilMs <= this.#options.time.clock.wallMs()) {
+      this.#stored = super.stored();
+      this.#storedUntilMs = this.#stored
+        .values()
+        .reduce((first, capsule) => Math.min(first, nextExpiryMs(capsule)), Infinity);
+    }
+    return this.#stored;
   }
 
   /** The replacement joins after the scheduler has dealt with the loss. */

@@ -104,6 +104,8 @@ function forcedInLastRun(
   if (grain === 'call' && run.attempt > 1 && stage.writes.size === 0) return stepOf(call, grain);
   if (run.results.size < run.placement.size - 1 || run.upstreamOf(node).length < 2)
     return undefined;
+  // Any key may change what a list finds.
+  if (next.operation === 'list') return undefined;
   const contested = new Set(
     outside.flatMap(({ move }) => ('keys' in move ? move.keys : 'key' in move ? [move.key] : [])),
   );

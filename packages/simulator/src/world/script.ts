@@ -71,8 +71,12 @@ export function* siblings(key: Key): ScriptRun<readonly unknown[]> {
   return yield* valuesOf({ type: 'siblings', key });
 }
 
-export function* put(key: Key, value: unknown): ScriptRun<void> {
-  yield { type: 'put', key, value: JSON.stringify(value) };
+export function* list(prefix: string, limit: number, after?: Key): ScriptRun<readonly unknown[]> {
+  return yield* valuesOf({ type: 'list', prefix, after, limit });
+}
+
+export function* put(key: Key, value: unknown, ttlMs?: number): ScriptRun<void> {
+  yield { type: 'put', key, value: JSON.stringify(value), ...(ttlMs !== undefined && { ttlMs }) };
 }
 
 export function* remove(key: Key): ScriptRun<void> {

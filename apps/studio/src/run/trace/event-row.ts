@@ -105,6 +105,8 @@ function particularsOf(record: EventRecord): Omit<EventRow, 'sentence'> {
           durationText(record.durationUs),
         ].join(', '),
       };
+    case 'keys.listed':
+      return { detail: durationText(record.durationUs) };
     case 'cache.update':
       return { detail: `from ${record.from}` };
     case 'storage.merged':
@@ -151,7 +153,7 @@ export function housekeepingWords(records: readonly EventRecord[]): string {
 
 /** The event kinds that each filter selects. */
 export const eventGroups = {
-  reads: ['cache.read'],
+  reads: ['cache.read', 'keys.listed'],
   writes: ['cache.write', 'storage.merged'],
   functions: ['function.started', 'function.finished', 'function.triggered'],
   caches: ['cache.update', 'cache.evicted', 'cache.pinned', 'cache.released', 'storage.gossip'],

@@ -48,6 +48,8 @@ function callPatternOf(record: EventRecord): RegExp | undefined {
       return /\breturn\b|(?<=\bexport default [^{;]*)=>(?!\s*\{)/gu;
     case 'log':
       return /\b(?:cloud\.log|console\.\w+)(?=\()/gu;
+    case 'keys.listed':
+      return /\bcloud\s*\.list(?=\()/gu;
     case 'message.sent':
       return /\bcloud\s*\.send(?=\()/gu;
     default:

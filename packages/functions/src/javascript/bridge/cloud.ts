@@ -21,6 +21,7 @@ import {
   isArray,
   isFinite,
   isWellFormed,
+  keys as keysOf,
   list,
   slice,
   stringify,
@@ -31,6 +32,10 @@ import {
 
 /** In characters. Must equal `KEY_LENGTH_MAX` of core, which the bridge cannot import. */
 const KEY_LENGTH_MAX = 1024;
+
+/** Must equal `KEY_PAGE_SIZE_MAX` and `TTL_MS_MAX` of core. */
+const KEY_PAGE_SIZE_MAX = 1_000;
+const TTL_MS_MAX = 36_500 * 24 * 60 * 60 * 1_000;
 
 /** Bounded because all keys of a get are arguments of one call into the host. */
 const KEYS_PER_GET_MAX = 10_000;
@@ -96,8 +101,13 @@ function getAll(slot: number, keys: unknown[]): Promise<unknown[]> {
   return sendRequest(slot, isWithPrevious(slot) ? 'get-too' : 'get', wanted, readAll);
 }
 
-function merge(slot: number, key: unknown, value: unknown): Promise<void> {
+function merge(slot: number, key: unknown, value: unknown, options: unknown): Promise<void> {
   checkKey('cloud.merge', key);
+  if (typeof options === 'object' && options !== null && 'ttlMs' in options) {
+    throw new TypeErrorConstructor(
+      'cloud.merge: a counter, set, map or maximum cannot expire. Only cloud.put takes ttlMs.',
+    );
+  }
   const operand = operandOf(value);
   if (operand === undefined) {
     throw new TypeErrorConstructor(
@@ -140,14 +150,59 @@ function send(slot: number, to: unknown, message: unknown): Promise<void> {
   );
 }
 
-function put(slot: number, key: unknown, value: unknown): Promise<void> {
+/** Throws on any other option, so that a misspelt one is not silently without effect. */
+function optionsOf(call: string, options: unknown, first: string, second = first) {
+  const input = options ?? {};
+  const shape = first === second ? `{ ${first} }` : `{ ${first}, ${second} }`;
+  if (typeof input !== 'object')
+    throw new TypeErrorConstructor(`${call}: the options are an object, ${shape}.`);
+  const names = keysOf(input);
+  for (let index = 0; index < names.length; index += 1) {
+    const name = names[index];
+    if (name !== first && name !== second)
+      throw new TypeErrorConstructor(`${call} has no option ${toText(name)}; it takes ${shape}.`);
+  }
+  return input as Readonly<Record<string, unknown>>;
+}
+
+const isCount = (value: unknown, max: number): value is number =>
+  typeof value === 'number' && value >= 1 && value <= max && value % 1 === 0;
+
+function put(slot: number, key: unknown, value: unknown, options: unknown): Promise<void> {
   checkKey('cloud.put', key);
+  const ttlMs = options === undefined ? options : optionsOf('cloud.put', options, 'ttlMs')['ttlMs'];
+  if (ttlMs !== undefined && !isCount(ttlMs, TTL_MS_MAX)) {
+    throw new TypeErrorConstructor(
+      'cloud.put: ttlMs is a whole number of milliseconds, from 1 to 100 years.',
+    );
+  }
+  const text = encodeDefined('cloud.put', 'the value', value);
   return sendRequest(
     slot,
     'put',
-    texts(key, encodeDefined('cloud.put', 'the value', value)),
+    ttlMs === undefined ? texts(key, text) : [key, text, ttlMs],
     readNothing,
   );
+}
+
+function checkBound(subject: string, text: unknown): asserts text is string {
+  if (typeof text === 'string' && text.length <= KEY_LENGTH_MAX && isWellFormed(text)) return;
+  throw new TypeErrorConstructor(
+    `cloud.list: ${subject} is a well-formed string of at most ${toText(KEY_LENGTH_MAX)} characters.`,
+  );
+}
+
+function listKeys(slot: number, prefix: unknown, options: unknown): Promise<unknown[]> {
+  checkBound('the prefix', prefix);
+  const { after, limit } = optionsOf('cloud.list', options, 'after', 'limit');
+  const start = after ?? '';
+  checkBound('after', start);
+  if (limit !== undefined && !isCount(limit, KEY_PAGE_SIZE_MAX)) {
+    throw new TypeErrorConstructor(
+      `cloud.list: limit is a whole number from 1 to ${toText(KEY_PAGE_SIZE_MAX)}.`,
+    );
+  }
+  return sendRequest(slot, 'list', [prefix, start, limit], readAll);
 }
 
 function get(slot: number, keys: unknown): Promise<unknown> {
@@ -202,12 +257,13 @@ export function makeCloud(slot: number, id: string): Record<keyof typeof cloudMe
         readAll,
       );
     },
-    put: (key: unknown, value: unknown) => put(slot, key, value),
+    list: (prefix: unknown = '', options?: unknown) => listKeys(slot, prefix, options),
+    put: (key: unknown, value: unknown, options?: unknown) => put(slot, key, value, options),
     delete: (key: unknown) => {
       checkKey('cloud.delete', key);
       return sendRequest(slot, 'delete', texts(key), readNothing);
     },
-    merge: (key: unknown, value: unknown) => merge(slot, key, value),
+    merge: (key: unknown, value: unknown, options?: unknown) => merge(slot, key, value, options),
     flush: () => sendRequest(slot, 'flush', texts(), readNothing),
     send: (to: unknown, message: unknown) => send(slot, to, message),
     recv: (options: unknown) => receive(slot, options),

@@ -1,7 +1,7 @@
 /**
  * Converts `cloud` requests and replies from and to the strings and numbers that the bridge exchanges.
  */
-import { assert, type MergeOperand, must } from '@stormglass/core';
+import { assert, KEY_PAGE_SIZE_DEFAULT, type MergeOperand, must } from '@stormglass/core';
 import type { CloudReply, CloudRequest, FetchOutcome, FetchRequest } from '@stormglass/runtime';
 import type { DirectReply, Operation } from '../bridge/host.ts';
 
@@ -74,8 +74,17 @@ export function parseRequest(type: Operation, values: readonly unknown[]): Cloud
     case 'siblings':
     case 'delete':
       return { type, key: asText(values[0]) };
-    case 'put':
-      return { type, key: asText(values[0]), value: asText(values[1]) };
+    case 'list':
+      return {
+        type,
+        prefix: asText(values[0]),
+        after: values[1] === '' ? undefined : asText(values[1]),
+        limit: asNumber(values[2] ?? KEY_PAGE_SIZE_DEFAULT),
+      };
+    case 'put': {
+      const put = { type, key: asText(values[0]), value: asText(values[1]) };
+      return values[2] === undefined ? put : { ...put, ttlMs: asNumber(values[2]) };
+    }
     case 'merge':
       return {
         type,

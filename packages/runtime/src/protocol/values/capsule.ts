@@ -26,6 +26,7 @@ const registerWrite: z.ZodType<RegisterWrite> = z.object({
   context: vectorClock,
   dependencies,
   value: z.string().nullable(),
+  expiresAtMs: z.number().optional(),
 });
 
 const metadata = { epoch: z.number(), clock: vectorClock, dependencies };

@@ -30,6 +30,25 @@ export const ANSWER_PREFIX = '!answer/';
 /** Prefix of the tombstones of user keys, so that scans and counts of user keys meet only live values. */
 export const DELETED_PREFIX = '!deleted/';
 
+/** Prefix of the expiry index: one empty record for each key that expires, in the order of time. */
+export const EXPIRY_PREFIX = '!expiry/';
+const EXPIRY_DIGITS = 15;
+
+export const expiryKeyOf = (dueMs: number, storeKey: string): string =>
+  `${EXPIRY_PREFIX}${String(dueMs).padStart(EXPIRY_DIGITS, '0')}/${storeKey}`;
+
+/** The inverse of {@link expiryKeyOf}. */
+export function parseExpiryKey(key: string): { readonly dueMs: number; readonly storeKey: string } {
+  const end = EXPIRY_PREFIX.length + EXPIRY_DIGITS;
+  return { dueMs: Number(key.slice(EXPIRY_PREFIX.length, end)), storeKey: key.slice(end + 1) };
+}
+
+/** The store key of the value that a tombstone or an entry of the expiry index is about; else `storeKey`. */
+export function valueKeyOf(storeKey: string): string {
+  if (storeKey.startsWith(EXPIRY_PREFIX)) return parseExpiryKey(storeKey).storeKey;
+  return storeKey.slice(storeKey.startsWith(DELETED_PREFIX) ? DELETED_PREFIX.length : 0);
+}
+
 const keyspaces = ['user', 'functions', 'dags'] as const;
 type StoredKeyspace = (typeof keyspaces)[number];
 
@@ -80,7 +99,7 @@ export const deletedKeyOf = (storeKey: string): string | undefined =>
  */
 export function isLeftOver(storeKey: string, deletedSpaces: ReadonlySet<SpaceId>): boolean {
   if (storeKey.startsWith(DEPENDENCIES_PREFIX)) return true;
-  const key = storeKey.slice(storeKey.startsWith(DELETED_PREFIX) ? DELETED_PREFIX.length : 0);
+  const key = valueKeyOf(storeKey);
   const isOfValue = /^(?:user@[^/]+|functions|dags)\//u.test(key);
   return isOfValue && deletedSpaces.has(spaceOf(parseStoreKey(key).key));
 }

@@ -13,6 +13,7 @@ const registerWrite = z.object({
   context: storedClock,
   dependencies: storedDependencies,
   value: z.string().nullable(),
+  expiresAtMs: z.number().optional(),
 } satisfies FieldsOf<RegisterWrite>);
 
 const tombstones = z

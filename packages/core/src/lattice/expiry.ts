@@ -1,0 +1,64 @@
+/**
+ * Writes that expire, and the tombstone with which the key's owner replaces them
+ * (docs/protocol.md#expiry).
+ */
+import { joinAllDependencies } from '../clock/dependencies.ts';
+import { nextTimestamp } from '../clock/hybrid-clock.ts';
+import { countOf } from '../clock/vector-clock.ts';
+import { siblingsOf, versionOf } from './capsule-view.ts';
+import {
+  type Capsule,
+  type CapsuleOrAbsent,
+  EXPIRY_WRITER,
+  type RegisterWrite,
+} from './capsule.ts';
+import { clockOfWrites, isExpiry, registerOf } from './register-capsule.ts';
+
+/** A hundred years. */
+export const TTL_MS_MAX = 36_500 * 24 * 60 * 60 * 1_000;
+
+/** Rounded up, so that no write expires early. */
+export const expiryAfter = (wallMs: number, ttlMs: number | undefined): number | undefined =>
+  ttlMs === undefined ? undefined : Math.ceil(wallMs) + ttlMs;
+
+/** When the first of the key's writes expires; `Infinity` if none does. */
+export function nextExpiryMs(found: CapsuleOrAbsent | undefined): number {
+  let first = Infinity;
+  if (found === undefined || found === 'absent' || found.kind !== 'register') return first;
+  for (const { expiresAtMs = Infinity } of found.writes) first = Math.min(first, expiresAtMs);
+  return first;
+}
+
+/** When the value that a `get` returns expires. A sibling may outlive it. */
+export const valueExpiryMs = (capsule: Capsule): number | undefined =>
+  siblingsOf(capsule)[0]?.expiresAtMs;
+
+const isDue = ({ expiresAtMs = Infinity }: RegisterWrite, nowMs: number): boolean =>
+  expiresAtMs <= nowMs;
+
+/** Whether the key has a value only because its expiry has not been carried out yet. */
+export const isOverdue = (capsule: Capsule, nowMs: number): boolean =>
+  nextExpiryMs(capsule) <= nowMs && siblingsOf(capsule).every((write) => isDue(write, nowMs));
+
+/**
+ * The tombstone for the writes that are due; `undefined` if none is. Its context is their clock and no
+ * more, so it replaces only what they had replaced, and any other write survives it, however late that
+ * arrives. An LWW tombstone could not promise this: no timestamp is sure to be free just above a write's.
+ *
+ * @param held the key at its owner, pending writes included. Nobody else may issue the next dot.
+ */
+export function expiryTombstone(held: Capsule, nowMs: number): Capsule | undefined {
+  if (held.kind !== 'register' || nextExpiryMs(held) > nowMs) return undefined;
+  // A dot implies its writer's earlier dots, so the tombstones of earlier expiries are replaced too.
+  const replaced = held.writes.filter((write) => isDue(write, nowMs) || isExpiry(write));
+  return registerOf({
+    writer: EXPIRY_WRITER,
+    // Taken from the time, so that no count comes again after a restart has dropped the tombstone.
+    counter: nextTimestamp(countOf(versionOf(held), EXPIRY_WRITER), nowMs),
+    // Writes are sorted newest first. A writer that sees the tombstone must stamp above all of them.
+    timestamp: replaced[0]?.timestamp ?? 0,
+    context: clockOfWrites(replaced),
+    dependencies: joinAllDependencies(replaced.map(({ dependencies }) => dependencies)),
+    value: null,
+  });
+}

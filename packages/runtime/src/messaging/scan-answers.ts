@@ -1,0 +1,46 @@
+/**
+ * Makes one ordered page of the answers that all storage nodes gave to a scan. `GET /keys` and `cloud.list`
+ * both list this way.
+ */
+import { compareTexts, type Key, localName, qualify, type SpaceId } from '@stormglass/core';
+
+export interface KeyRange {
+  readonly prefix: string;
+  readonly after?: Key | undefined;
+  readonly limit: number;
+}
+
+export interface ScannedKeys<Value> {
+  /** In order. */
+  readonly entries: readonly (readonly [Key, Value])[];
+  /** False if more keys may follow; `entries` is not empty then. */
+  readonly complete: boolean;
+}
+
+export const qualifyRange = (
+  space: SpaceId | undefined,
+  { prefix, after, limit }: KeyRange,
+): KeyRange => ({
+  prefix: qualify(space, prefix),
+  after: after === undefined ? after : qualify(space, after),
+  limit,
+});
+
+/** The page has local names. */
+export function pageOfAnswers<Value>(
+  answers: readonly ScannedKeys<Value>[],
+  limit: number,
+): ScannedKeys<Value> {
+  // Beyond the last key of an incomplete answer, that node's keys would be missing.
+  const [end] = answers
+    .flatMap(({ entries, complete }) => (complete ? [] : entries.slice(-1)))
+    .map(([key]) => localName(key))
+    .toSorted(compareTexts);
+  const entries = answers
+    .flatMap((answer) => answer.entries)
+    .map(([key, value]) => [localName(key), value] as const)
+    .filter(([key]) => end === undefined || compareTexts(key, end) <= 0)
+    .toSorted(([a], [b]) => compareTexts(a, b));
+  const complete = entries.length <= limit && end === undefined;
+  return { entries: entries.slice(0, limit), complete };
+}
