@@ -178,6 +178,8 @@ export class ServerProcess {
         PATH: process.env['PATH'] ?? '',
         HOME: process.env['HOME'] ?? '',
         PORT: String(this.port),
+        // The port after a free one may be taken.
+        ENDPOINTS_PORT: '0',
         DATA_DIR: this.#dataDir,
         LOG_LEVEL: 'warn',
         ...this.#env,

@@ -74,6 +74,10 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
     await route(client, 'f');
   for (const route of [sdk.getFunctionVersion, sdk.getDagVersion]) await route(client, 'f', 1);
 
+  await sdk.putTrigger(client, 't', { dag: 'f', http: { method: 'POST', path: '/t' } });
+  await sdk.listTriggers(client);
+  for (const route of [sdk.getTrigger, sdk.deleteTrigger]) await route(client, 't');
+
   const { invocation } = await sdk.unwrap(sdk.invokeDag(client, 'f'));
   await sdk.pinInvocation(client, invocation, true);
   for (const route of [sdk.getInvocation, sdk.getTrace, sdk.getProgram, sdk.cancelInvocation])

@@ -21,10 +21,13 @@ async function newSpace(url: string, space: string): Promise<ApiDriver> {
   return api;
 }
 
-/** Gives the space a function, a DAG and a key called `name`, and returns a run that swaps the key. */
+/** Gives the space a function, DAG, trigger and key called `name`, and returns a run that swaps the key. */
 async function fill(api: ApiDriver, name: string, value: string) {
   await api.putFunction(name, `${SWAP} // ${value}`);
   await api.putDag(name, { nodes: [{ id: 'n', function: name }] });
+  await sdk.unwrap(
+    sdk.putTrigger(api.client, name, { dag: name, http: { method: 'GET', path: `/${name}` } }),
+  );
   await api.putKey(name, `old ${value}`);
   return api.invokeDag(name, { n: { key: name, value } }, { consistency: 'causal' });
 }

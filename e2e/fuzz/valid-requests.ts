@@ -2,7 +2,7 @@
  * The fuzzer's corpus: a valid request for each operation, and the resources that it needs.
  */
 import { readFileSync } from 'node:fs';
-import type { DagBody } from '@stormglass/client';
+import type { DagBody, TriggerBody } from '@stormglass/client';
 import type { ApiDriver } from '../api-driver.ts';
 import type { Operation } from '../published-api.ts';
 
@@ -23,6 +23,21 @@ const dag = {
   timeoutMs: 60_000,
   layout: { a: { x: 0, y: 0 } },
 } satisfies DagBody;
+
+const triggerAt = (path: string) =>
+  ({
+    dag: 'used',
+    http: {
+      method: 'POST',
+      path,
+      auth: 'none',
+      cors: { origins: ['https://shop.example'] },
+      idempotencyKey: 'request.body.id',
+    },
+    arguments: { a: { x: 1 } },
+    consistency: 'causal',
+    enabled: true,
+  }) satisfies TriggerBody;
 
 const LESSON_FILE = new URL('../../lessons/04-the-lost-passenger.md', import.meta.url);
 
@@ -77,7 +92,7 @@ export class ValidRequests {
       // The resources are in `main`, so only requests that need none go to another space.
       const isSelfContained =
         (!path.includes('{') && rest.query === undefined) ||
-        (operation.method === 'PUT' && !path.includes('dags'));
+        (operation.method === 'PUT' && !/dags|triggers/u.test(path));
       return { params: { ...params, space: isSelfContained ? 'class' : 'main' }, ...rest };
     }
     if (/\/key(?:\/|$)/u.test(operation.path)) {
@@ -126,6 +141,7 @@ export class ValidRequests {
         parameters: ['x'],
       },
       'PUT /dags/{name}': dag,
+      'PUT /triggers/{name}': triggerAt('/changed/{x}'),
       'PATCH /functions/{name}': { name: `renamed${this.#count}` },
       'PATCH /dags/{name}': { name: `renamed${this.#count}` },
       'POST /functions/{name}/invocations': { arguments: { x }, ...options },
@@ -180,6 +196,9 @@ export class ValidRequests {
         );
         return { id: made.body.id ?? 'none' };
       }
+      case 'triggers':
+        await api.http.send('PUT', '/api/v1/triggers/changed', triggerAt('/changed/{x}'));
+        return { name: 'changed' };
       case 'people':
         return { id: 'none' };
       case 'lessons':

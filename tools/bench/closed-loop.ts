@@ -8,6 +8,8 @@ import { connect, type Socket } from 'node:net';
 export interface BenchRequest {
   readonly path: string;
   readonly body: object;
+  /** The DAG that the request runs through an HTTP endpoint, instead of through the API. */
+  readonly endpointOf?: string;
 }
 
 export interface LoadResult {

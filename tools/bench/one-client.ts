@@ -11,7 +11,7 @@ const CALLS = { calls: 3_000, batch: 1_000, settle: 1_500 };
 
 export interface Target {
   readonly name: string;
-  readonly server: ServerProcess;
+  readonly server: Pick<ServerProcess, 'url'>;
   /** The result of the request must be 25. */
   readonly request: BenchRequest;
 }
@@ -24,9 +24,9 @@ function post(client: Client, { name, request: { path, body } }: Target): Contes
       const headers = { 'content-type': 'application/json' };
       const response = await client.request({ method: 'POST', path, headers, body: text });
       const answer: unknown = await response.body.json();
-      const isRight =
-        typeof answer === 'object' && answer !== null && 'result' in answer && answer.result === 25;
-      if (!isRight) throw new Error(`${name} answered ${JSON.stringify(answer)}`);
+      const isWrapped = typeof answer === 'object' && answer !== null && 'result' in answer;
+      if ((isWrapped ? answer.result : answer) !== 25)
+        throw new Error(`${name} answered ${JSON.stringify(answer)}`);
     },
   };
 }

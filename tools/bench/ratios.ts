@@ -11,7 +11,7 @@ import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { drive, type BenchRequest, type LoadResult } from './closed-loop.ts';
 import { cpuNs, descendantsOf } from './process-usage.ts';
-import { fillStormglass, requests } from './workloads.ts';
+import { fillStormglass, originFor, requests } from './workloads.ts';
 import {
   contestants,
   missingFor,
@@ -94,6 +94,12 @@ const comparisons: readonly Comparison[] = [
     beside: besideContestant('floor', composition()),
   },
   {
+    name: 'f(g(x)) at an endpoint',
+    clients: 32,
+    request: requests.compositionAtEndpoint(),
+    beside: besideItself('the API', composition()),
+  },
+  {
     name: 'ten cached keys read',
     clients: 32,
     request: readTen(),
@@ -154,8 +160,9 @@ async function measureRound(
   const pid = child.pid ?? 0;
   const workers = descendantsOf(pid);
   const ofWorkers = (): number => workers.reduce((sum, worker) => sum + cpuNs(worker), 0);
+  const origin = await originFor(url, request);
   const before = { server: cpuNs(pid), workers: ofWorkers() };
-  const run = await drive(url, request, until);
+  const run = await drive(origin, request, until);
   return {
     ...run,
     serverUs: (cpuNs(pid) - before.server) / run.calls / 1_000,
@@ -282,7 +289,10 @@ export async function measureRatios(args: readonly string[]): Promise<void> {
       // Alternate the sides: a side that idled during the other's warm-up measured a tenth slower.
       for (let round = 0; round < (callsMin === 0 ? WARM_UP_ROUNDS : 0); round += 1) {
         for (const side of sides)
-          await drive(side.server.url, side.request, { clients, ...WARM_UP });
+          await drive(await originFor(side.server.url, side.request), side.request, {
+            clients,
+            ...WARM_UP,
+          });
       }
       const callsOf = (taken: readonly Round[]): number =>
         taken.reduce((sum, round) => sum + round.calls, 0);

@@ -8,7 +8,7 @@ import { measureCluster } from './cluster.ts';
 import { compareCompositions } from './composition.ts';
 import { measureGrowth } from './growth.ts';
 import { measureSpaces } from './spaces.ts';
-import { fillStormglass, requests } from './workloads.ts';
+import { fillStormglass, originFor, requests } from './workloads.ts';
 import { measureNeighbours } from './neighbours.ts';
 import { reportLatency, measureLatency } from './one-client.ts';
 import { measureRatios } from './ratios.ts';
@@ -26,9 +26,12 @@ async function measureWaiting(): Promise<void> {
       server: stormglass,
       request,
     });
+    const atEndpoint = requests.compositionAtEndpoint();
+    const endpoints = { url: await originFor(stormglass.url, atEndpoint) };
     const figures = await measureLatency([
       { name: 'bare Fastify route', server: bare, request: composition() },
       own('square(increment(x)), traced', composition()),
+      { name: 'the same at an HTTP endpoint', server: endpoints, request: atEndpoint },
       own('square(increment(x)), trace off', composition({ trace: 'off' })),
       own('one function, one cached read', lookup()),
       own('the same at causal', lookup({ consistency: 'causal' })),

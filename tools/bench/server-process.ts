@@ -40,7 +40,14 @@ async function start(
   const dataDir = await mkdtemp(join(tmpdir(), 'stormglass-bench-'));
   const port = await freePort();
   const child = spawn(command, args, {
-    env: { ...process.env, ...env, PORT: String(port), DATA_DIR: dataDir, LOG_LEVEL: 'error' },
+    env: {
+      ...process.env,
+      ...env,
+      PORT: String(port),
+      ENDPOINTS_PORT: '0',
+      DATA_DIR: dataDir,
+      LOG_LEVEL: 'error',
+    },
     // With the channel a server notices when the bench is gone, however it ended.
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
     // A session of its own, as under `npm start`: Linux shares the cores among sessions first.

@@ -1,6 +1,7 @@
 /**
  * The benches' workloads: the functions, DAGs and keys to register, and the requests to send.
  */
+import { ApiClient } from './api-client.ts';
 import { put, type BenchRequest } from './closed-loop.ts';
 
 const functions = {
@@ -59,6 +60,18 @@ export async function fillStormglass(url: string): Promise<void> {
   await register('keys/large-bytes', { value: { $bytes: bytes } });
 }
 
+/** The server's address for the request. Creates the HTTP endpoint that it needs. */
+export async function originFor(url: string, { path, endpointOf }: BenchRequest): Promise<string> {
+  if (endpointOf === undefined) return url;
+  const api = new ApiClient(url);
+  const body = { dag: endpointOf, http: { method: 'POST', path, auth: 'none' } };
+  const trigger: { url: string } = JSON.parse(
+    await api.send('PUT', `triggers/${endpointOf}`, body),
+  );
+  await api.close();
+  return new URL(trigger.url).origin;
+}
+
 type Options = { readonly consistency?: string; readonly trace?: 'off' };
 
 const invocation = (target: string, args: object, options: Options): BenchRequest => ({
@@ -69,6 +82,11 @@ const invocation = (target: string, args: object, options: Options): BenchReques
 export const requests = {
   composition: (options: Options = {}) =>
     invocation('dags/composition', { increment: { x: 4 } }, options),
+  compositionAtEndpoint: (): BenchRequest => ({
+    path: '/composition',
+    body: { x: 4 },
+    endpointOf: 'composition',
+  }),
   /** Both functions keep their result: two keys, one commit. */
   storedComposition: (options: Options = {}) => {
     const { consistency = 'lww' } = options;

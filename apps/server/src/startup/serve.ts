@@ -133,7 +133,7 @@ function holdRequests(server: Server, logger: Logger): WaitingRequests {
 type UpgradeListener = (request: IncomingMessage, socket: Duplex, head: Buffer) => void;
 type RequestListener = (request: IncomingMessage, response: ServerResponse) => void;
 
-export function portOf(server: Server): number {
+export function portOf(server: Pick<Server, 'address'>): number {
   const address = server.address();
   const isBound = (bound: string | AddressInfo | null): bound is AddressInfo =>
     typeof bound === 'object' && bound !== null;
