@@ -2,6 +2,7 @@
  * The app that every machine of a cluster has: synchronous invocations, HTTP endpoints and keys of `main`,
  * health, metrics and the studio's files. The controller's app, of `compose.ts`, answers the rest.
  */
+import { MAIN_SPACE } from '@stormglass/core';
 import { memoryStore } from '@stormglass/runtime';
 import type { FastifyInstance } from 'fastify';
 import { SignIns } from './access/sign-ins.ts';
@@ -12,6 +13,8 @@ import type { IsForMachine } from './forwarding/destination.ts';
 import { addEndpoint } from './http/endpoint.ts';
 import { makeApp } from './make-app.ts';
 import type { Metrics } from './metrics/metrics.ts';
+import { connectOutbound } from './outbound/connect-outbound.ts';
+import { ServerOutbound } from './outbound/server-outbound.ts';
 import { addSecurity } from './plugins/security.ts';
 import { healthRoutes } from './routes/health.ts';
 import { invokeRoutes } from './routes/invoke.ts';
@@ -25,23 +28,39 @@ export async function buildMachineApp(
   const { security, logger, metrics, nowMs } = dependencies;
   const { app, codec, addLastRoutes } = makeApp(dependencies);
   const onBug = (err: unknown): void => logger.error({ err }, 'bug');
+  const warn = (err: unknown, message: string): void => logger.warn({ err }, message);
   const cipher = new Cipher({
     cluster: dependencies.cluster,
     isCopy: true,
-    warn: (err, message) => logger.warn({ err }, message),
+    warn,
     dataDir: undefined,
     givenKey: dependencies.secretsKey,
   });
-  await cipher.load();
   const { services, start, close } = manageMachineServices({
     ...dependencies,
     history: undefined,
     endpoints: dependencies.endpoints ?? ownEndpointsPort(app),
     cipher,
     onBug,
+    warn,
   });
+  // Before any `await`, so that the controller's app, which also knows the other spaces, connects later.
+  const outbound = new ServerOutbound({
+    cluster: dependencies.cluster,
+    server: app.server,
+    settingsOf: async (space) =>
+      space === MAIN_SPACE
+        ? { hosts: [services.outboundHosts], secrets: services.secrets }
+        : undefined,
+    onBug,
+  });
+  connectOutbound(dependencies.cluster, outbound);
+  await cipher.load();
   app.addHook('onClose', close);
-  app.addHook('onClose', async () => cipher.close());
+  app.addHook('onClose', async () => {
+    cipher.close();
+    await outbound.close();
+  });
   // It knows the token and nobody's cookie, since requests with one go to the controller.
   const signIns = new SignIns({ store: memoryStore(), warn: onBug, token: security.token, nowMs });
   addSecurity(app, security, signIns);

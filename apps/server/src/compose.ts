@@ -19,6 +19,8 @@ import { LessonStore } from './lessons/lesson-store.ts';
 import { Solutions } from './lessons/solutions.ts';
 import { addLiveStream } from './live/socket.ts';
 import { Metrics } from './metrics/metrics.ts';
+import { connectOutbound } from './outbound/connect-outbound.ts';
+import { ServerOutbound } from './outbound/server-outbound.ts';
 import { addSecurity, type SecurityConfig } from './plugins/security.ts';
 import { backupRoute } from './routes/backups.ts';
 import { classRoutes } from './routes/class.ts';
@@ -42,11 +44,13 @@ import { lessonRoutes } from './routes/lessons.ts';
 import { addOpenApi } from './routes/openapi.ts';
 import { peopleRoutes } from './routes/people.ts';
 import { questionRoutes } from './routes/questions.ts';
+import { outboundHostRoutes, secretRoutes } from './routes/secrets.ts';
 import type { ServerContext } from './routes/server-context.ts';
 import { signInRoutes } from './routes/sign-in.ts';
 import { exportSpaces } from './routes/spaces-export.ts';
 import { spaceRoutes } from './routes/spaces.ts';
 import { triggerRoutes } from './routes/triggers.ts';
+import { outboundSettingsOf } from './spaces/outbound-settings.ts';
 import { SpaceDirectory } from './spaces/space-directory.ts';
 import type { EndpointsAccess } from './triggers/endpoints-access.ts';
 import type { FastifyInstance } from 'fastify';
@@ -121,7 +125,18 @@ function makeContext(dependencies: AppDependencies, endpoints: EndpointsAccess) 
     givenKey: dependencies.secretsKey,
   });
   const spaces = new SpaceDirectory(
-    { cluster, analyzeFunction, history, endpoints, cipher, metrics, logger, nowMs, onBug },
+    {
+      cluster,
+      analyzeFunction,
+      history,
+      endpoints,
+      cipher,
+      metrics,
+      logger,
+      nowMs,
+      onBug,
+      warn: durable.warn,
+    },
     signIns,
   );
   const { onClosed, onPersonLeft } = spaces;
@@ -181,6 +196,8 @@ const routesOfSpace = (context: ServerContext): readonly Endpoint[] => [
   ...keyRoutes(context),
   keyLookupRoute(context),
   ...exampleRoutes(context),
+  ...outboundHostRoutes(context),
+  ...secretRoutes(context),
   clusterStatusRoute(context),
   cachedKeysRoute(context),
 ];
@@ -231,8 +248,16 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
     token: dependencies.security.token,
     nowMs: context.nowMs,
   });
+  const outbound = new ServerOutbound({
+    cluster: context.cluster,
+    server: app.server,
+    settingsOf: (space) => outboundSettingsOf(context.spaces, space),
+    onBug: (err) => dependencies.logger.error({ err }, 'bug'),
+  });
+  connectOutbound(context.cluster, outbound);
   app.addHook('onClose', async () => {
     await Promise.all([context.spaces.close(), context.lessons.close(), context.solutions.close()]);
+    await outbound.close();
     context.cipher.close();
     close?.();
   });

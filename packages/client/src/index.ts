@@ -27,6 +27,14 @@ export { type RetryOptions, withRetries } from './http/retries.ts';
 export { type Connection, type ConnectionStatus, isCurrent } from './live/connection.ts';
 export { type ConnectionStore, LiveStream, type LiveStreamOptions } from './live/live-stream.ts';
 export { createApiKey, deleteApiKey, listApiKeys } from './routes/api-keys.ts';
+export {
+  deleteSecret,
+  getOutboundHosts,
+  getSecret,
+  listSecrets,
+  putOutboundHosts,
+  putSecret,
+} from './routes/secrets.ts';
 export { takeBackup } from './routes/backups.ts';
 export {
   addWorker,
@@ -130,6 +138,8 @@ export type {
   ApiKeyBody,
   ApiKeyCreated,
   ApiKeyDetail,
+  SecretBody,
+  SecretDetail,
   ClassDetail,
   ClassExport,
   ClusterStatus,

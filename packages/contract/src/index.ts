@@ -147,6 +147,15 @@ export {
   type ApiKeyDetail,
   apiKeyList,
 } from './http/api-keys.ts';
+export {
+  outboundHostList,
+  outboundHostsBody,
+  secretBody,
+  type SecretBody,
+  secretDetail,
+  type SecretDetail,
+  secretList,
+} from './http/secrets.ts';
 export { dagBody, type DagBody, dagDetail, type DagDetail, dagList } from './http/dags.ts';
 export {
   type Example,

@@ -8,11 +8,12 @@ import type { OpenApiDocument } from '../http/openapi-document.ts';
 import { makeTestClass } from '../testkit/test-class.ts';
 
 const IN_SPACE =
-  '(functions|dags|triggers|deleted|invocations|keys?|key-lookups|examples|copies|cluster$|cluster/workers/x/cache)';
+  '(functions|dags|triggers|deleted|invocations|keys?|key-lookups|examples|outbound-hosts|secrets|copies|cluster$|cluster/workers/x/cache)';
 
 /** The first match counts. A route that matches nothing is the owner's. */
 const NEEDS: readonly (readonly [string, AccessRole | 'nothing'])[] = [
   ['GET /(healthz|readyz)$', 'nothing'],
+  ['PUT (/spaces/[^/]+)?/outbound-hosts$', 'owner'],
   ['\\w+ /sign-in', 'nothing'],
   ['\\w+ /me(/link)?$', 'follow'],
   [

@@ -56,7 +56,7 @@ export class Cipher {
    * Only on the controller. Resolves once the key is durable, and on every machine.
    * @param context names the value's place, so that it cannot be decrypted in another
    */
-  async encrypt(value: string, context: string): Promise<Result<Uint8Array>> {
+  async encrypt(value: string, context: string): Promise<Result<Uint8Array<ArrayBuffer>>> {
     const { givenKey } = this.#deps;
     const text = givenKey === undefined ? await this.#keptOrMade() : succeed(givenKey);
     if (!text.ok) return text;

@@ -10,6 +10,7 @@ const MB = 1024 * KB;
 export const SPACE_BOUNDS = {
   pins: 20,
   triggers: 10,
+  secrets: 10,
   /** The body of any request but a write of a key. */
   bodyBytes: 256 * KB,
   // Past the limits below, the oldest entries are dropped and nothing is refused.
@@ -31,6 +32,7 @@ export const boundsOf = ({ space }: Cluster): typeof SPACE_BOUNDS | undefined =>
 const DETAILS = {
   pins: `Your space is full: ${SPACE_BOUNDS.pins} pinned runs. Unpin some.`,
   triggers: `Your space is full: ${SPACE_BOUNDS.triggers} triggers. Delete some.`,
+  secrets: `Your space is full: ${SPACE_BOUNDS.secrets} secrets. Delete some.`,
   body:
     `A request in a space may have ${SPACE_BOUNDS.bodyBytes / KB} KB. ` +
     'PUT large values into keys, and pass {"$ref": key}.',

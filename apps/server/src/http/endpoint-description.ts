@@ -34,6 +34,8 @@ export interface EndpointDescription {
   /** Long answers are sent with gzip. Not for the hot path, or for answers with an `ETag`. */
   readonly isCompressed?: boolean | undefined;
   readonly body?: z.ZodType | undefined;
+  /** No problem repeats any part of the body. */
+  readonly hasSecretBody?: boolean | undefined;
   /** The location of user values in the body. The handler receives them as JSON text. */
   readonly valuePath?: ValuePath | undefined;
   /** A source file may stand for the body `{"source", "language"}`. */

@@ -125,7 +125,7 @@ export function bodyEndpoint<Body>(
       const body = bodySchema().safeParse(raw === undefined ? {} : raw);
       return body.success
         ? handle(inputOf(request), body.data)
-        : refuse(schemaProblem(body.error, raw, 'body'));
+        : refuse(schemaProblem(body.error, raw, 'body', description.hasSecretBody));
     },
   };
 }
@@ -155,6 +155,7 @@ export function addEndpoint(app: FastifyInstance, operation: Endpoint, codec: Bo
       takesMarkdown,
       ignoredFields,
       isCompressed,
+      hasSecretBody: operation.hasSecretBody,
     },
     handler: (request, reply) => {
       const problem = unknownInputOf(request);

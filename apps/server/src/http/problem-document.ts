@@ -62,9 +62,14 @@ interface FieldProblem {
   readonly message: string;
 }
 
-function fieldProblems(issue: z.core.$ZodIssue, input: unknown): readonly FieldProblem[] {
+function fieldProblems(
+  issue: z.core.$ZodIssue,
+  input: unknown,
+  isSecret: boolean,
+): readonly FieldProblem[] {
   if (issue.code === 'unrecognized_keys') {
     const message = 'there is no such field';
+    if (isSecret) return [{ field: pointer(issue.path), message: 'has an unknown field' }];
     return issue.keys
       .slice(0, FIELDS_NAMED_MAX)
       .map((key) => ({ field: pointer([...issue.path, key]), message }));
@@ -74,15 +79,23 @@ function fieldProblems(issue: z.core.$ZodIssue, input: unknown): readonly FieldP
     .replace(/, received .*$/u, '')
     .replace(/^expected record$/u, 'expected object')
     .replace(/^expected nonoptional$/u, 'expected a value');
-  const message = `${expected}, got ${shown(valueAt(input, issue.path))}`;
+  const message = isSecret ? expected : `${expected}, got ${shown(valueAt(input, issue.path))}`;
   return [{ field: pointer(issue.path), message }];
 }
 
-/** An `invalid-request` problem that lists each wrong field with the expected and the received value. */
-export function schemaProblem(error: z.ZodError, input: unknown, where: string): Problem {
+/**
+ * An `invalid-request` problem that lists each wrong field with the expected and the received value.
+ * @param isSecret leaves out what was received
+ */
+export function schemaProblem(
+  error: z.ZodError,
+  input: unknown,
+  where: string,
+  isSecret = false,
+): Problem {
   const errors = error.issues
     .slice(0, FIELDS_NAMED_MAX)
-    .flatMap((issue) => fieldProblems(issue, input))
+    .flatMap((issue) => fieldProblems(issue, input, isSecret))
     .slice(0, FIELDS_NAMED_MAX);
   const [first] = errors;
   const place = first === undefined || first.field === '' ? `the ${where}` : first.field.slice(1);

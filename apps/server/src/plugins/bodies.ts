@@ -15,6 +15,7 @@ declare module 'fastify' {
     valuePath?: ValuePath | undefined;
     takesSource?: boolean | undefined;
     takesMarkdown?: boolean | undefined;
+    hasSecretBody?: boolean | undefined;
     ignoredFields?: BodyToRead['ignoredFields'];
   }
   interface FastifyRequest {
@@ -25,6 +26,10 @@ declare module 'fastify' {
     isSourceFile: boolean;
   }
 }
+
+/** The usual explanations quote the place of the mistake. */
+const UNREADABLE_SECRET =
+  'The body cannot be read. It may hold a secret, so none of it is shown. Check its quotes and backslashes.';
 
 function refuseEncoded({ headers }: FastifyRequest): void {
   const encoding = headers['content-encoding'];
@@ -61,7 +66,10 @@ export function addBodies(app: FastifyInstance, codec: BodyCodec): void {
   app.decorateRequest('bodyBytes', undefined);
   app.decorateRequest('isSourceFile', false);
   const take = (request: FastifyRequest, read: BodyRead): unknown => {
-    if (!read.ok) throw new UnreadableBody(read.type, read.detail);
+    if (!read.ok) {
+      const { hasSecretBody = false } = request.routeOptions.config;
+      throw new UnreadableBody(read.type, hasSecretBody ? UNREADABLE_SECRET : read.detail);
+    }
     request.bodyDigests = read.digests;
     return read.body;
   };

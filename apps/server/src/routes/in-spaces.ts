@@ -69,8 +69,8 @@ function inSpace(
   return {
     ...ofMain,
     ...(hasPrefix && { path: pathIn('{space}', ofMain.path), tag: 'In a space' }),
-    needs: 'follow',
-    spacesNeed: action === 'change' ? 'edit' : undefined,
+    needs: ofMain.needs ?? 'follow',
+    spacesNeed: action === 'change' && ofMain.needs === undefined ? 'edit' : undefined,
     problems: [
       ...ofMain.problems,
       'role-needed',

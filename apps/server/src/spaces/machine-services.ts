@@ -24,12 +24,15 @@ export function manageMachineServices(deps: ServicesDependencies): ManagedServic
     services,
     start: async () => {
       await services.triggers.load();
+      await Promise.all([services.outboundHosts.load(), services.secrets.load()]);
       await cluster.whenWorkersJoined();
     },
     close: async () => {
       services.triggers.close();
       await reporter.close();
       assigned.close();
+      services.outboundHosts.close();
+      services.secrets.close();
     },
   };
 }

@@ -3,7 +3,7 @@
  * records are stored at their first use, and after a delete they start again empty.
  */
 import { hasRole, type PersonDetail, type Problem } from '@stormglass/contract';
-import { MAIN_SPACE } from '@stormglass/core';
+import { MAIN_SPACE, type SpaceId } from '@stormglass/core';
 import { ignoreRefusal, StoreRefusal } from '@stormglass/runtime';
 import type { SignIns } from '../access/sign-ins.ts';
 import { HistoryThread } from '../history/history-thread.ts';
@@ -66,6 +66,10 @@ export class SpaceDirectory {
     return holder === undefined
       ? undefined
       : this.#add(newRecord({ name, kind: 'personal', holder }));
+  }
+
+  findById(id: SpaceId): Space | undefined {
+    return this.#byName.values().find(({ record }) => record.id === id);
   }
 
   all(): readonly Space[] {

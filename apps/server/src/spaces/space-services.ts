@@ -22,6 +22,8 @@ import { RunDirectory } from '../invocations/run-directory.ts';
 import type { Metrics } from '../metrics/metrics.ts';
 import type { EndpointsAccess } from '../triggers/endpoints-access.ts';
 import { Triggers } from '../triggers/triggers.ts';
+import { OutboundHosts } from '../outbound/outbound-hosts.ts';
+import { Secrets } from '../outbound/secrets.ts';
 import { Copies } from './copies.ts';
 
 export interface SpaceServices {
@@ -37,6 +39,8 @@ export interface SpaceServices {
   readonly copies: Copies;
   readonly triggers: Triggers;
   readonly endpoints: EndpointsAccess;
+  readonly outboundHosts: OutboundHosts;
+  readonly secrets: Secrets;
   /** The same in all spaces. */
   readonly cipher: Cipher;
 }
@@ -52,6 +56,7 @@ export interface ServicesDependencies {
   readonly metrics: Metrics;
   readonly nowMs: () => number;
   readonly onBug: (error: unknown) => void;
+  readonly warn: (error: unknown, message: string) => void;
 }
 
 export interface ManagedServices {
@@ -123,8 +128,8 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
   const examples = makeExampleCatalog({ catalog, gateway: cluster.gateway }, analyzeFunction);
   const copies = new Copies(cluster, catalog);
   const { endpoints } = deps;
-  const isCopy = ofMachine !== undefined;
-  const triggers = new Triggers({ cluster, isCopy, warn: onBug, catalog, endpoints, nowMs });
+  const tables = { cluster, isCopy: ofMachine !== undefined, warn: deps.warn };
+  const triggers = new Triggers({ ...tables, catalog, endpoints, nowMs });
   const services = {
     cluster,
     analyzeFunction,
@@ -137,6 +142,8 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
     copies,
     triggers,
     endpoints,
+    outboundHosts: new OutboundHosts(tables),
+    secrets: new Secrets(tables, deps.cipher),
     cipher: deps.cipher,
   };
   return { services, assigner, remote };
@@ -156,6 +163,7 @@ export function manageServices(deps: ServicesDependencies): ManagedServices {
   return {
     services,
     start: async () => {
+      await Promise.all([services.outboundHosts.load(), services.secrets.load()]);
       // A machine that has just become the controller is still loading the registry.
       if (remote !== undefined) await cluster.client.whenRegistryIsCurrent();
       await Promise.all([cluster.whenWorkersJoined(), catalog.load(), opened]);
@@ -168,6 +176,8 @@ export function manageServices(deps: ServicesDependencies): ManagedServices {
     close: async () => {
       assigner?.close();
       services.triggers.close();
+      services.outboundHosts.close();
+      services.secrets.close();
       await Promise.all([cluster.whenLogged(), opened]);
       remote?.close();
       stopListening();

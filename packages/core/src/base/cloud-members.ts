@@ -112,6 +112,12 @@ export const cloudMembers = {
       'The placeholder of a secret. The server puts the value in its place in a request to one of the secret’s hosts.',
     example: "cloud.secret('PAY')",
   },
+  hmac: {
+    type: '(name: string, text: string): Promise<string>',
+    description: 'HMAC-SHA-256 of a text in hex, with the value of a secret as the key.',
+    example: "await cloud.hmac('HOOK', text)",
+    request: { hasEffect: false, isMail: false, step: 'hmac', verb: 'signs a text' },
+  },
   log: {
     type: '(...values: unknown[]): void',
     description: 'Appears in the trace and in the list of events. So does console.log.',

@@ -336,6 +336,11 @@ export class CloudApi {
       case 'fetch':
         this.#options.outbound.fetch(call, request, reply);
         break;
+      case 'hmac':
+        this.#options.outbound.hmac(call, request.secret, request.text, (outcome) =>
+          reply({ status: 'signed', outcome }),
+        );
+        break;
       case 'abort':
         this.#options.outbound.abort(call, request.id);
         reply({ status: 'done' });

@@ -10,7 +10,7 @@ import type {
   Key,
   MergeOperand,
 } from '@stormglass/core';
-import type { FetchOutcome, FetchRequest } from '../protocol/values/outbound.ts';
+import type { FetchOutcome, FetchRequest, HmacOutcome } from '../protocol/values/outbound.ts';
 
 /** The union of one request for each method, from the methods' arguments. */
 type RequestsWith<Arguments extends Record<CloudRequestType, unknown>> = {
@@ -36,6 +36,7 @@ type MethodRequest = RequestsWith<{
   /** Answered as `done` after this time, never at once. */
   sleep: { readonly delayMs: number };
   send: { readonly to: string; readonly message: EncodedValue };
+  hmac: { readonly secret: string; readonly text: string };
   /** No other `fetch` of the call has this `id`. */
   fetch: { readonly id: number; readonly request: FetchRequest };
   recv: { readonly timeoutMs: number | undefined };
@@ -46,6 +47,7 @@ export type CloudReply =
   | { readonly status: 'values'; readonly values: readonly (EncodedValue | undefined)[] }
   | { readonly status: 'done' }
   | { readonly status: 'message'; readonly from: string; readonly message: EncodedValue }
+  | { readonly status: 'signed'; readonly outcome: HmacOutcome }
   | { readonly status: 'fetched'; readonly outcome: FetchOutcome }
   /** `recv` timed out. */
   | { readonly status: 'none' }

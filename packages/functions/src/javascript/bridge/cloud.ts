@@ -29,6 +29,7 @@ import {
   toText,
   TypeErrorConstructor,
 } from './primordials.ts';
+import { withCode } from './refusal.ts';
 
 /** In characters. Must equal `KEY_LENGTH_MAX` of core, which the bridge cannot import. */
 const KEY_LENGTH_MAX = 1024;
@@ -41,6 +42,7 @@ const TTL_MS_MAX = 36_500 * 24 * 60 * 60 * 1_000;
 const KEYS_PER_GET_MAX = 10_000;
 /** The stack has no room for many more arguments, so a larger operand crosses as one JSON array. */
 const OPERAND_TEXTS_MAX = 20_000;
+const HMAC_LENGTH_MAX = 16 * 1024 * 1024;
 
 function checkKey(call: string, key: unknown): asserts key is string {
   let found: string = typeof key;
@@ -220,6 +222,19 @@ function sleep(slot: number, delayMs: unknown): Promise<void> {
   throw new TypeErrorConstructor('cloud.sleep takes a number of milliseconds, 0 or more.');
 }
 
+/** Rejects as `fetch` does, with a `TypeError` that has a `code`. */
+function hmac(slot: number, name: unknown, text: unknown): Promise<string> {
+  placeholderOf('cloud.hmac', name);
+  if (typeof text !== 'string' || text.length > HMAC_LENGTH_MAX) {
+    throw new TypeErrorConstructor('cloud.hmac: the second argument is a string of at most 16 MB.');
+  }
+  const callSite = new TypeErrorConstructor();
+  return sendRequest(slot, 'hmac', texts(toText(name), text), (tag, reply) => {
+    if (tag === 'hmac') return reply[0] ?? '';
+    throw withCode(callSite, reply[0] ?? '', reply[1] ?? '');
+  });
+}
+
 function placeholderOf(call: string, name: unknown): string {
   const placeholder = typeof name === 'string' ? askPlaceholder(name) : undefined;
   if (placeholder !== undefined) return placeholder;
@@ -269,6 +284,7 @@ export function makeCloud(slot: number, id: string): Record<keyof typeof cloudMe
     recv: (options: unknown) => receive(slot, options),
     sleep: (delayMs: unknown) => sleep(slot, delayMs),
     secret: (name: unknown) => placeholderOf('cloud.secret', name),
+    hmac: (name: unknown, text: unknown) => hmac(slot, name, text),
     log: (...values: readonly unknown[]) => {
       writeLine(slot, 'info', values);
     },

@@ -17,12 +17,17 @@ function define(target: object, property: string, value: unknown): void {
   } as PropertyDescriptor);
 }
 
+/** Gives an error a message and a `code`. Uncaught, it fails the call like any error of the function. */
+export function withCode(error: Error, code: string, message: string): Error {
+  define(error, 'message', message);
+  define(error, 'code', code);
+  return error;
+}
+
 /** Fills in an error created earlier, so that its stack shows where the request was made. */
 export function asRefusal(error: Error, type: string, detail: string): Error {
-  define(error, 'message', detail);
-  define(error, 'code', type);
   types.set(error, type);
-  return error;
+  return withCode(error, type, detail);
 }
 
 export function refusal(type: string, detail: string): Error {

@@ -104,6 +104,8 @@ export function parseRequest(type: Operation, values: readonly unknown[]): Cloud
       return { type, to: asText(values[0]), message: asText(values[1]) };
     case 'fetch':
       return { type, id: asNumber(values[0]), request: parseFetch(values.slice(1)) };
+    case 'hmac':
+      return { type, secret: asText(values[0]), text: asText(values[1]) };
     case 'abort':
       return { type, id: asNumber(values[0]) };
     case 'recv':
@@ -120,6 +122,10 @@ export function replyTexts(reply: CloudReply): [string, ...(string | undefined)[
       return ['values', ...reply.values];
     case 'message':
       return ['message', reply.from, reply.message];
+    case 'signed':
+      return reply.outcome.type === 'hmac'
+        ? ['hmac', reply.outcome.hex]
+        : fetchedTexts(reply.outcome);
     case 'fetched':
       return fetchedTexts(reply.outcome);
     case 'refused':

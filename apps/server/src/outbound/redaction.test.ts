@@ -1,0 +1,58 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { redact, ValueFinder } from './redaction.ts';
+import { asBytesText } from './substitution.ts';
+
+const hide = (text: string, values: Record<string, string>, lengthMax = 2 ** 20): string =>
+  redact(
+    asBytesText(text),
+    Object.entries(values).map(([name, value]) => ({
+      finder: new ValueFinder(value),
+      placeholder: () => `(${name})`,
+    })),
+    { lengthMax },
+  );
+
+const json = (text: string): string => JSON.stringify(text).slice(1, -1);
+const unit = (sign: string): string => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`;
+const ENCODINGS: readonly ((text: string) => string)[] = [
+  (text) => text,
+  json,
+  (text) => json(json(text)),
+  (text) => json(text).replaceAll('/', '\\/'),
+  (text) => json(text).replaceAll(/[<>&+\u0080-\uFFFF]/g, unit),
+  (text) => json(asBytesText(text)),
+  encodeURI,
+  encodeURIComponent,
+  (text) => encodeURIComponent(json(text)),
+  (text) => encodeURIComponent(encodeURIComponent(text)),
+  (text) => encodeURIComponent(text).replaceAll(/%../gu, (escape) => escape.toLowerCase()),
+  (text) => new URLSearchParams({ text }).toString().slice(5),
+  (text) => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll("'", '&#x27;'),
+];
+
+test('a value is found in the encodings of JSON, URLs, forms and XML', () => {
+  const signs = fc.constantFrom(...Array.from('an25 "\'\\/+=&%<>.*$\né€🔑'));
+  fc.assert(
+    fc.property(fc.string({ unit: signs, size: 'medium' }), (middle) => {
+      const value = `k${middle}z`;
+      const text = ENCODINGS.map((encode) => encode(value)).join(' | ');
+      expect(hide(text, { A: value })).toBe(ENCODINGS.map(() => '(A)').join(' | '));
+    }),
+  );
+});
+
+test('no part is left of values that overlap, and a placeholder is not searched', () => {
+  expect(hide('abcdef abcd', { A: 'abcd', B: 'cdef', C: 'bc', D: 'A' })).toBe('(A)(B) (A)');
+  expect(hide('Bearer token.', { A: 'token\n' })).toBe('Bearer (A).');
+});
+
+test('the longest and oddest values are found', () => {
+  for (const value of ['"\\'.repeat(4_096), '€ '.repeat(4_095) + '€', 'x'.repeat(8_192)])
+    expect(hide(`<${json(value)}> ${value.slice(0, 60)}`, { A: value })).toMatch(/^<\(A\)> /u);
+});
+
+test('a response can neither grow beyond its limit nor keep the search busy', () => {
+  expect(() => hide('a'.repeat(100), { A: 'a' }, 200)).toThrow('larger than');
+  expect(() => hide('a'.repeat(2 ** 20), { A: `${'a'.repeat(8_000)}b` })).toThrow('cannot be searched');
+});

@@ -1,0 +1,170 @@
+/**
+ * Puts placeholders in place of the values of secrets in a response.
+ *
+ * A host that repeats a request returns a value as it was sent, or as the host's own library writes it. So
+ * each sign of a value may be plain, or escaped as in JSON, URLs, forms or XML, in any mix. Other encodings,
+ * such as base64, are not found.
+ */
+import { FetchError, tooLarge } from './fetch-error.ts';
+import { asBytesText } from './substitution.ts';
+
+/** JSON in a string of JSON doubles the backslashes. This allows for three levels. */
+const BACKSLASHES_MAX = 8;
+const BACKSLASH = String.raw`(?:\\|%5[Cc]|%255[Cc])`;
+const PIECE_SIGNS = 24;
+const LOOKAHEAD_SIGNS = 6;
+const WASTED_LENGTH_MAX = 2 ** 20;
+const JSON_LETTERS = new Map([
+  ['\n', 'n'],
+  ['\r', 'r'],
+  ['\t', 't'],
+  ['\b', 'b'],
+  ['\f', 'f'],
+]);
+const XML_NAMES = new Map([
+  ['&', 'amp'],
+  ['<', 'lt'],
+  ['>', 'gt'],
+  ['"', 'quot'],
+  ["'", 'apos'],
+]);
+
+const hexOf = (code: number, length: number): string => code.toString(16).padStart(length, '0');
+const inAnyCase = (hex: string): string =>
+  hex.replaceAll(/[a-f]/gu, (digit) => `[${digit}${digit.toUpperCase()}]`);
+const eachByte = (text: string, spell: (hex: string) => string): string =>
+  Array.from(Buffer.from(text), (byte) => spell(hexOf(byte, 2))).join('');
+const plain = (text: string): string => eachByte(text, (hex) => String.raw`\x${hex}`);
+const inJsonUnits = (text: string, escape: string): string =>
+  text
+    .split('')
+    .map((unit) => `u${inAnyCase(hexOf(unit.charCodeAt(0), 4))}`)
+    .join(escape);
+
+/** The time of a search grows with the longest row of backslashes in the value. */
+export const canBeFound = (value: string): boolean => !value.includes('\\'.repeat(BACKSLASHES_MAX + 1));
+
+/** The source of a pattern for one character, after this many backslashes of the value. */
+function patternOfSign(sign: string, backslashes: number): string {
+  const escape = `${BACKSLASH}{1,${BACKSLASHES_MAX}}`;
+  // One loop takes the value's backslashes and those of an escape. Two in a row could backtrack for ever.
+  const before = `${BACKSLASH}{${backslashes},${(backslashes + 1) * BACKSLASHES_MAX}}`;
+  if (/^[A-Za-z0-9]?$/u.test(sign)) return backslashes === 0 ? sign : before + sign;
+  const code = sign.codePointAt(0) ?? 0;
+  const isAscii = code < 0x80;
+  // A header's bytes, which the host took for Latin-1.
+  const misread = isAscii ? undefined : asBytesText(sign);
+  const name = XML_NAMES.get(sign);
+  const escaped = [
+    JSON_LETTERS.get(sign),
+    inJsonUnits(sign, escape),
+    misread && inJsonUnits(misread, escape),
+  ];
+  const unescaped = [
+    eachByte(sign, (hex) => `%(?:25)?${inAnyCase(hex)}`),
+    `&(?:#0{0,4}${code}|#[xX]0{0,4}${inAnyCase(hexOf(code, 1))}${name === undefined ? '' : `|${name}`});`,
+    sign === ' ' ? String.raw`\+` : undefined,
+    misread && plain(misread),
+    plain(sign),
+  ];
+  const anyOf = (sources: readonly (string | undefined)[]): string =>
+    `(?:${[...new Set(sources)].filter((source) => source !== undefined).join('|')})`;
+  // No two alternatives take the same text, which would also make the search backtrack.
+  if (backslashes > 0) return before + anyOf([...escaped, ...unescaped]);
+  if (`"'/`.includes(sign)) escaped.push(...unescaped);
+  return anyOf([escape + anyOf(escaped), ...unescaped]);
+}
+
+/** Finds a value in text that has one character for each byte. */
+export class ValueFinder {
+  /** V8 cannot compile one pattern for a long value, so each piece of it has its own. */
+  readonly #sources: string[] = [];
+  readonly #patterns = new Map<string, readonly RegExp[]>();
+
+  constructor(value: string) {
+    // A header has the value without the white space around it.
+    const signs = Array.from(value.trim().matchAll(/(\\*)([^\\]?)/gu), ([, run = '', sign = '']) =>
+      patternOfSign(sign, run.length),
+    );
+    for (let at = 0; at < signs.length; at += PIECE_SIGNS) {
+      const end = at + PIECE_SIGNS;
+      // What follows decides whether `%25` is one sign or three.
+      const next = signs.slice(end, end + LOOKAHEAD_SIGNS).join('');
+      this.#sources.push(`${signs.slice(at, end).join('')}(?=${next})`);
+    }
+  }
+
+  /** Throws a {@link FetchError} if the text has so many near misses that the search would hold the server. */
+  *find(text: string, ignoresCase: boolean): Generator<{ start: number; end: number }> {
+    const [first, ...rest] = this.#patternsFor(ignoresCase ? 'i' : '');
+    let wastedLength = 0;
+    for (let from = 0; first !== undefined; ) {
+      first.lastIndex = from;
+      const start = first.exec(text)?.index;
+      if (start === undefined) return;
+      let end = first.lastIndex;
+      const isWhole = rest.every((pattern) => {
+        pattern.lastIndex = end;
+        if (!pattern.test(text)) return false;
+        end = pattern.lastIndex;
+        return true;
+      });
+      if (isWhole) yield { start, end };
+      else wastedLength += end - start;
+      if (wastedLength > text.length + WASTED_LENGTH_MAX)
+        throw new FetchError('fetch-failed', 'The response cannot be searched for secrets.');
+      from = isWhole ? end : start + 1;
+    }
+  }
+
+  #patternsFor(flags: string): readonly RegExp[] {
+    const patterns =
+      this.#patterns.get(flags) ??
+      this.#sources.map((source, index) => new RegExp(source, flags + (index === 0 ? 'g' : 'y')));
+    this.#patterns.set(flags, patterns);
+    return patterns;
+  }
+}
+
+export interface HiddenValue {
+  readonly finder: ValueFinder;
+  /** Asked only if the value is found. */
+  readonly placeholder: () => string;
+}
+
+export interface RedactOptions {
+  /** The result may be larger than the text. Beyond this length a {@link FetchError} is thrown. */
+  readonly lengthMax: number;
+  /** For names of headers and of hosts, which reach the server in lower case. */
+  readonly ignoresCase?: boolean;
+}
+
+/** @param text has one character for each byte */
+export function redact(
+  text: string,
+  hidden: Iterable<HiddenValue>,
+  { lengthMax, ignoresCase = false }: RedactOptions,
+): string {
+  // All are found first, because a short value may also be a part of another's placeholder.
+  const found: { start: number; end: number; placeholder: string }[] = [];
+  let insertedLength = 0;
+  for (const { finder, placeholder: placeholderOf } of hidden) {
+    for (const place of finder.find(text, ignoresCase)) {
+      const placeholder = placeholderOf();
+      found.push({ ...place, placeholder });
+      insertedLength += placeholder.length;
+      if (insertedLength > lengthMax) throw tooLarge('The response', lengthMax);
+    }
+  }
+  if (found.length === 0) return text;
+  let result = '';
+  let done = 0;
+  for (const one of found.toSorted((a, b) => a.start - b.start || b.end - a.end)) {
+    if (one.end <= done) continue;
+    result += text.slice(done, Math.max(done, one.start)) + one.placeholder;
+    done = one.end;
+  }
+  result += text.slice(done);
+  if (result.length > lengthMax) throw tooLarge('The response', lengthMax);
+  return result;
+}

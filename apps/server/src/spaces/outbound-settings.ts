@@ -1,0 +1,22 @@
+/**
+ * The hosts and secrets that the functions of a space may use. A space other than `main` also has the hosts
+ * of `class`, so that the owner lists a service once for everybody.
+ */
+import type { SpaceId } from '@stormglass/core';
+import { ignoreRefusal } from '@stormglass/runtime';
+import type { OutboundSettings } from '../outbound/server-outbound.ts';
+import type { SpaceDirectory } from './space-directory.ts';
+import { CLASS_SPACE } from './space-record.ts';
+
+export async function outboundSettingsOf(
+  spaces: SpaceDirectory,
+  id: SpaceId,
+): Promise<OutboundSettings | undefined> {
+  const space = spaces.findById(id);
+  // A space in which a function runs has its services.
+  const { outboundHosts, secrets } = space?.openedServices ?? {};
+  if (outboundHosts === undefined || secrets === undefined) return undefined;
+  const shared = space === spaces.main ? undefined : spaces.find(CLASS_SPACE);
+  const ofClass = await shared?.use((services) => services.outboundHosts).catch(ignoreRefusal);
+  return { hosts: ofClass === undefined ? [outboundHosts] : [outboundHosts, ofClass], secrets };
+}

@@ -1,0 +1,30 @@
+/**
+ * Bodies of `/api/v1/outbound-hosts` and `/api/v1/secrets` (docs/fetch.md).
+ */
+import * as z from 'zod';
+
+const HOSTS_MAX = 1_000;
+const VALUE_LENGTH_MAX = 8_192;
+
+const hosts = z
+  .array(z.string().max(300))
+  .max(HOSTS_MAX)
+  .describe(
+    'Such as `api.pay.example`, `*.chat.example`, `127.0.0.1:8080`. Without a port: 80 and 443.',
+  );
+
+export const outboundHostsBody = z.strictObject({ hosts });
+export const outboundHostList = z.object({ hosts: z.array(z.string()) });
+
+export const secretBody = z.strictObject({
+  value: z.string().min(1).max(VALUE_LENGTH_MAX),
+  /** The hosts that may get the value. A secret that is only for `cloud.hmac` has none. */
+  hosts,
+});
+export type SecretBody = z.input<typeof secretBody>;
+
+/** No answer has the value. */
+export const secretDetail = z.object({ name: z.string(), hosts: z.array(z.string()) });
+export type SecretDetail = z.infer<typeof secretDetail>;
+
+export const secretList = z.object({ secrets: z.array(secretDetail) });
