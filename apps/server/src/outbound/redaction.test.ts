@@ -54,5 +54,7 @@ test('the longest and oddest values are found', () => {
 
 test('a response can neither grow beyond its limit nor keep the search busy', () => {
   expect(() => hide('a'.repeat(100), { A: 'a' }, 200)).toThrow('larger than');
-  expect(() => hide('a'.repeat(2 ** 20), { A: `${'a'.repeat(8_000)}b` })).toThrow('cannot be searched');
+  expect(() => hide('a'.repeat(2 ** 20), { A: `${'a'.repeat(8_000)}b` })).toThrow(
+    'cannot be searched',
+  );
 });

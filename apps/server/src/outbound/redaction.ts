@@ -42,7 +42,8 @@ const inJsonUnits = (text: string, escape: string): string =>
     .join(escape);
 
 /** The time of a search grows with the longest row of backslashes in the value. */
-export const canBeFound = (value: string): boolean => !value.includes('\\'.repeat(BACKSLASHES_MAX + 1));
+export const canBeFound = (value: string): boolean =>
+  !value.includes('\\'.repeat(BACKSLASHES_MAX + 1));
 
 /** The source of a pattern for one character, after this many backslashes of the value. */
 function patternOfSign(sign: string, backslashes: number): string {
@@ -98,7 +99,7 @@ export class ValueFinder {
   *find(text: string, ignoresCase: boolean): Generator<{ start: number; end: number }> {
     const [first, ...rest] = this.#patternsFor(ignoresCase ? 'i' : '');
     let wastedLength = 0;
-    for (let from = 0; first !== undefined; ) {
+    for (let from = 0; first !== undefined;) {
       first.lastIndex = from;
       const start = first.exec(text)?.index;
       if (start === undefined) return;
