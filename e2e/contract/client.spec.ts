@@ -76,6 +76,13 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
 
   await sdk.putTrigger(client, 't', { dag: 'f', http: { method: 'POST', path: '/t' } });
   await sdk.listTriggers(client);
+  await sdk.putOutboundHosts(client, ['api.pay.example']);
+  await sdk.putSecret(client, 'PAY', {
+    value: 'v',
+    hosts: await sdk.unwrap(sdk.getOutboundHosts(client)),
+  });
+  await sdk.listSecrets(client);
+  for (const route of [sdk.getSecret, sdk.deleteSecret]) await route(client, 'PAY');
   for (const route of [sdk.getTrigger, sdk.deleteTrigger]) await route(client, 't');
 
   const { invocation } = await sdk.unwrap(sdk.invokeDag(client, 'f'));

@@ -3,6 +3,7 @@
  */
 import { execFile, spawnSync } from 'node:child_process';
 import { promisify } from 'node:util';
+import { putSecret, unwrap } from '@stormglass/client';
 import { cloudMembers, latticeMembers } from '@stormglass/core';
 import { expect, test } from '../contract-fixture.ts';
 import { sectionOf, sectionsOf } from '../manual-page.ts';
@@ -83,6 +84,8 @@ test('the examples of cloud return what the page shows', async ({ api, unique })
   const { session } = await api.invokeFunction(look, {}, causal);
   for (const item of ['tea', 'milk'])
     await api.invokeFunction(fill, { item }, { ...causal, session });
+
+  await unwrap(putSecret(api.client, 'HOOK', { value: 'key', hosts: [] }));
 
   const examples = sectionsOf('cloud').flatMap(({ heading, blocks }) =>
     blocks.map(({ code }) => ({ heading, code, name: unique('example') })),

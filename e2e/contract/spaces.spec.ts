@@ -21,13 +21,15 @@ async function newSpace(url: string, space: string): Promise<ApiDriver> {
   return api;
 }
 
-/** Gives the space a function, DAG, trigger and key called `name`, and returns a run that swaps the key. */
+/** Gives the space a function, DAG, trigger, secret and key called `name`, and returns a run that swaps the key. */
 async function fill(api: ApiDriver, name: string, value: string) {
   await api.putFunction(name, `${SWAP} // ${value}`);
   await api.putDag(name, { nodes: [{ id: 'n', function: name }] });
   await sdk.unwrap(
     sdk.putTrigger(api.client, name, { dag: name, http: { method: 'GET', path: `/${name}` } }),
   );
+  await sdk.unwrap(sdk.putOutboundHosts(api.client, [`${value}.example`]));
+  await sdk.unwrap(sdk.putSecret(api.client, name, { value, hosts: [] }));
   await api.putKey(name, `old ${value}`);
   return api.invokeDag(name, { n: { key: name, value } }, { consistency: 'causal' });
 }
@@ -82,7 +84,7 @@ for (const home of ['main', 'ann']) {
 
     const foreign = await walk(url, other, name, invocation, /GET|POST|PATCH|DELETE/u);
     expect(foreign.length).toBeGreaterThan(25);
-    const leak = new RegExp(`secret|${name}|${invocation}`, 'u');
+    const leak = new RegExp(`secret(?!s")|${name}|${invocation}`, 'u');
     for (const { route, status, text } of foreign) {
       // Deleting a key that does not exist succeeds.
       if (/^DELETE.*\{key\}/u.test(route)) continue;

@@ -39,6 +39,8 @@ const triggerAt = (path: string) =>
     enabled: true,
   }) satisfies TriggerBody;
 
+const SECRET = { value: 'open sesame', hosts: ['api.pay.example', '*.chat.example:8443'] };
+
 const LESSON_FILE = new URL('../../lessons/04-the-lost-passenger.md', import.meta.url);
 
 const CLASS_BODIES: Readonly<Record<string, object>> = {
@@ -141,6 +143,8 @@ export class ValidRequests {
         parameters: ['x'],
       },
       'PUT /dags/{name}': dag,
+      'PUT /outbound-hosts': { hosts: SECRET.hosts },
+      'PUT /secrets/{name}': SECRET,
       'PUT /triggers/{name}': triggerAt('/changed/{x}'),
       'PATCH /functions/{name}': { name: `renamed${this.#count}` },
       'PATCH /dags/{name}': { name: `renamed${this.#count}` },
@@ -198,6 +202,9 @@ export class ValidRequests {
       }
       case 'triggers':
         await api.http.send('PUT', '/api/v1/triggers/changed', triggerAt('/changed/{x}'));
+        return { name: 'changed' };
+      case 'secrets':
+        await api.http.send('PUT', '/api/v1/secrets/changed', SECRET);
         return { name: 'changed' };
       case 'people':
         return { id: 'none' };

@@ -12,19 +12,23 @@ import {
   ignoredBody,
   type RequestOptions,
   segmentOf,
+  spacePath,
 } from '../http/client.ts';
 import { mapResult } from '../http/results.ts';
 
 const HOSTS = '/api/v1/outbound-hosts';
 const path = (name: string) => `/api/v1/secrets/${segmentOf(name)}`;
 
-/** The space's own, without those that it has from `class`. */
+/** A space's own, by default the client's. Every space but `main` may also call those of `class`. */
 export const getOutboundHosts = (
   client: Client,
-  options?: RequestOptions,
+  { space, ...options }: RequestOptions & { readonly space?: string } = {},
 ): Promise<ApiResult<readonly string[]>> =>
   client
-    .request('GET', HOSTS, { ...options, schema: outboundHostList })
+    .request('GET', space === undefined ? HOSTS : `${spacePath(space)}/outbound-hosts`, {
+      ...options,
+      schema: outboundHostList,
+    })
     .then((result) => mapResult(result, (list) => list.hosts));
 
 /** Replaces the list, and resolves with it as it is stored. Only the owner may. */
