@@ -1,0 +1,86 @@
+/**
+ * The times at which a schedule is due, in milliseconds since 1970.
+ */
+import type { ScheduleTrigger } from '@stormglass/contract';
+import { fail, type Result, succeed } from '@stormglass/core';
+import * as z from 'zod';
+import { shown } from '../http/problem-document.ts';
+
+export interface DueTimes {
+  /** The first due time after `ms`, if there is one. */
+  readonly after: (ms: number) => number | undefined;
+  /** The last due time up to and including `ms`, if there is one. */
+  readonly upTo: (ms: number) => number | undefined;
+}
+
+/** Later times have no year of four digits. */
+const TIME_MS_MAX = Date.UTC(10_000, 0) - 1;
+
+const ISO_TIME =
+  /^(?<date>\d{4}-\d\d-\d\d)(?:T(?<time>\d\d:\d\d(?::\d\d(?:\.\d+)?)?)(?<offset>Z|[+-]\d\d:?\d\d)?)?$/u;
+
+const invalid = (field: string, detail: string): Result<never> =>
+  fail({ type: 'invalid-request', detail: `"schedule.${field}" ${detail}` });
+
+function once(at: string): Result<DueTimes> {
+  const { date, time = '00:00', offset = 'Z' } = ISO_TIME.exec(at)?.groups ?? {};
+  const atMs = Date.parse(`${date}T${time}${offset}`);
+  // `Date.parse` takes 30 February for a day in March.
+  if (Number.isNaN(atMs) || !z.iso.date().safeParse(date).success)
+    return invalid('at', `takes ISO 8601, such as 2030-01-31T07:00:00Z; got ${shown(at)}.`);
+  return succeed({
+    after: (ms) => (atMs > ms ? atMs : undefined),
+    upTo: (ms) => (atMs <= ms ? atMs : undefined),
+  });
+}
+
+function every(everyMs: number): Result<DueTimes> {
+  if (everyMs > TIME_MS_MAX) return invalid('everyMs', 'is so long that it is never due.');
+  const upTo = (ms: number): number => Math.floor(ms / everyMs) * everyMs;
+  return succeed({ after: (ms) => upTo(ms) + everyMs, upTo });
+}
+
+function isTimeZone(timeZone: string): boolean {
+  try {
+    return Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone !== '';
+  } catch {
+    return false;
+  }
+}
+
+async function byCron(pattern: string, timezone = 'UTC'): Promise<Result<DueTimes>> {
+  if (!isTimeZone(timezone))
+    return invalid('timezone', `takes a name such as Europe/Berlin; got ${shown(timezone)}.`);
+  const wanted =
+    'takes five fields (minute, hour, day, month, weekday), such as "0 7 * * 1-5"; ' +
+    `got ${shown(pattern)}.`;
+  // The library would take a text with a colon for a single time.
+  if (!/^\s*(?:@\w+|[^\s:]+(?:\s+[^\s:]+){4})\s*$/u.test(pattern)) return invalid('cron', wanted);
+  const { Cron } = await import('croner');
+  const options = {
+    timezone,
+    mode: '5-part',
+    // As in Vixie cron, `30 2,14 * * *` names times of day, which a change of daylight saving time keeps.
+    fixedTimeRule: 'no-wildcard',
+    // Lets `0/15` stand for `0-59/15`, as people write it for EventBridge.
+    sloppyRanges: true,
+  } as const;
+  try {
+    const cron = new Cron(pattern, options);
+    if (cron.nextRun(new Date(0)) === null)
+      return invalid('cron', `is never due: no year has the day that ${shown(pattern)} names.`);
+    return succeed({
+      after: (ms) => cron.nextRun(new Date(ms))?.getTime(),
+      upTo: (ms) => cron.previousRuns(1, new Date(Math.floor(ms) + 1))[0]?.getTime(),
+    });
+  } catch (error) {
+    const reason = error instanceof Error ? error.message.replace(/^Cron\w*: /u, '') : '';
+    return invalid('cron', `${wanted} ${reason}`);
+  }
+}
+
+/** Fails with `invalid-request` if the schedule is malformed, or never due. */
+export async function dueTimesOf(schedule: ScheduleTrigger): Promise<Result<DueTimes>> {
+  if ('cron' in schedule) return byCron(schedule.cron, schedule.timezone);
+  return 'at' in schedule ? once(schedule.at) : every(schedule.everyMs);
+}
