@@ -5,6 +5,7 @@ import { randomUUID } from 'node:crypto';
 import type { Server } from 'node:http';
 import type { RuntimeEvent } from '@stormglass/contract';
 import { MAIN_SPACE } from '@stormglass/core';
+import type { Timers } from '@stormglass/runtime';
 import type { Logger } from 'pino';
 import { SignIns } from './access/sign-ins.ts';
 import type { FunctionAnalyzer } from './catalog/function-analyzer.ts';
@@ -22,6 +23,7 @@ import { Metrics } from './metrics/metrics.ts';
 import { connectOutbound } from './outbound/connect-outbound.ts';
 import { ServerOutbound } from './outbound/server-outbound.ts';
 import { addSecurity, type SecurityConfig } from './plugins/security.ts';
+import { apiKeyRoutes } from './routes/api-keys.ts';
 import { backupRoute } from './routes/backups.ts';
 import { classRoutes } from './routes/class.ts';
 import { cachedKeysRoute, clusterRoutes, clusterStatusRoute } from './routes/cluster.ts';
@@ -76,6 +78,8 @@ export interface AppDependencies {
   readonly history?: HistorySettings | undefined;
   /** Milliseconds since 1970; by default the system's time. */
   readonly nowMs?: () => number;
+  /** Wakes the schedules; by default Node's timers. */
+  readonly timers?: Pick<Timers, 'after'>;
   /** Given if the caller lets it count the events; see {@link countEvents}. */
   readonly metrics?: Metrics;
 }
@@ -134,6 +138,7 @@ function makeContext(dependencies: AppDependencies, endpoints: EndpointsAccess) 
       metrics,
       logger,
       nowMs,
+      timers: dependencies.timers,
       onBug,
       warn: durable.warn,
     },
@@ -191,6 +196,7 @@ const routesOfSpace = (context: ServerContext): readonly Endpoint[] => [
   ...dagRoutes(context),
   deletedRoute(context),
   ...triggerRoutes(context),
+  ...apiKeyRoutes(context),
   ...invokeRoutes(context),
   ...invocationRoutes(context),
   ...keyRoutes(context),

@@ -10,6 +10,8 @@ const MB = 1024 * KB;
 export const SPACE_BOUNDS = {
   pins: 20,
   triggers: 10,
+  apiKeys: 10,
+  everyMsMin: 60_000,
   secrets: 10,
   /** The body of any request but a write of a key. */
   bodyBytes: 256 * KB,
@@ -33,6 +35,7 @@ const DETAILS = {
   pins: `Your space is full: ${SPACE_BOUNDS.pins} pinned runs. Unpin some.`,
   triggers: `Your space is full: ${SPACE_BOUNDS.triggers} triggers. Delete some.`,
   secrets: `Your space is full: ${SPACE_BOUNDS.secrets} secrets. Delete some.`,
+  'api-keys': `Your space is full: ${SPACE_BOUNDS.apiKeys} API keys. Delete some.`,
   body:
     `A request in a space may have ${SPACE_BOUNDS.bodyBytes / KB} KB. ` +
     'PUT large values into keys, and pass {"$ref": key}.',

@@ -2,40 +2,20 @@
  * Answers the requests to the endpoints' port: finds the space and the trigger, and checks the caller. It knows
  * nothing of the API.
  */
-import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
+import type { IncomingMessage, ServerResponse } from 'node:http';
 import { StoreRefusal } from '@stormglass/runtime';
 import { isSameSecret } from '../access/secrets.ts';
 import type { BodyCodec } from '../http/body-codec.ts';
-import type { SpaceServices } from '../spaces/space-services.ts';
+import { isApiKeySecret } from '../triggers/api-keys.ts';
 import { isReserved, LAMBDA_SEGMENT } from '../triggers/path-pattern.ts';
-import type { Trigger } from '../triggers/trigger-record.ts';
 import { type CallDependencies, callEndpoint } from './call-endpoint.ts';
 import { allowsOrigin, answerPreflight, preflightMethodOf, setCorsHeaders } from './cors.ts';
 import { type Address, addressOf, NOTHING_HERE, type Spaces } from './endpoint-address.ts';
+import { answerLambda, isLambdaForMachine } from './lambda/lambda-invoke.ts';
 import { refuse, refuseRequest } from './respond.ts';
 import { enabledRoutesOf, matchPaths, type Route, routeFor, type Routes } from './route-table.ts';
 
 type Asked = Pick<IncomingMessage, 'method' | 'url' | 'headers'>;
-
-export interface ApiKeyCheck {
-  /** Whether the request has an API key of the space that opens the trigger. */
-  readonly opens: (
-    services: SpaceServices,
-    trigger: Trigger,
-    headers: IncomingHttpHeaders,
-  ) => boolean;
-  /** By its form, so that revoked ones and those of other spaces count too. */
-  readonly isSecret: (text: string) => boolean;
-  /** False on a machine that has not had the controller's API keys yet. */
-  readonly isCurrent: (services: SpaceServices) => boolean;
-}
-
-/** Serves the paths below `/2015-03-31/`. */
-export interface LambdaApi {
-  readonly answer: (address: Address, response: ServerResponse) => Promise<void>;
-  /** Whether a machine's own services can answer a request for `main`. */
-  readonly isForMachine: (address: Address, request: Asked) => boolean;
-}
 
 export interface EndpointsAppOptions {
   readonly spaces: Spaces;
@@ -43,8 +23,6 @@ export interface EndpointsAppOptions {
   readonly token: string | undefined;
   readonly nowMs: () => number;
   readonly onBug: (error: unknown) => void;
-  readonly apiKeys?: ApiKeyCheck | undefined;
-  readonly lambda?: LambdaApi | undefined;
 }
 
 const NEEDS_KEY =
@@ -85,10 +63,10 @@ export class EndpointsApp {
   readonly #calls: CallDependencies;
 
   constructor(options: EndpointsAppOptions) {
-    const { codec, nowMs, token, apiKeys } = options;
+    const { codec, nowMs, token } = options;
     this.#options = options;
     const isCredential = (text: string): boolean =>
-      apiKeys?.isSecret(text) === true || (token !== undefined && isSameSecret(text, token));
+      isApiKeySecret(text) || (token !== undefined && isSameSecret(text, token));
     this.#calls = { codec, nowMs, isCredential };
   }
 
@@ -112,21 +90,20 @@ export class EndpointsApp {
    * controller: on two machines, both copies of a request would run, and only the second commit be dropped.
    */
   readonly isForMachine = (request: Asked): boolean => {
-    const { spaces, apiKeys, lambda } = this.#options;
+    const { spaces } = this.#options;
     const address = addressOf(request.url ?? '/', spaces);
-    if (!address.ok || !spaces.main.triggers.isCurrent || apiKeys?.isCurrent(spaces.main) === false)
+    if (!address.ok || !spaces.main.triggers.isCurrent || !spaces.main.apiKeys.isCurrent)
       return false;
-    if (isLambda(address.value)) return lambda?.isForMachine(address.value, request) ?? true;
+    if (isLambda(address.value)) return isLambdaForMachine(address.value, request);
     const route = routeFor(pathsAt(address.value), request.method ?? '');
     return route?.idempotencyPath === undefined && request.headers['idempotency-key'] === undefined;
   };
 
   async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const { spaces, lambda } = this.#options;
+    const { spaces } = this.#options;
     const address = addressOf(request.url ?? '/', spaces);
     if (!address.ok) refuse(response, address.failure.type, address.failure.detail);
-    else if (lambda !== undefined && isLambda(address.value))
-      await lambda.answer(address.value, response);
+    else if (isLambda(address.value)) await answerLambda(this.#options, address.value, response);
     else {
       const route = this.#admit(address.value, request, response);
       if (route !== undefined) await callEndpoint(this.#calls, address.value, route, response);
@@ -152,7 +129,7 @@ export class EndpointsApp {
     if (!trigger.enabled) refuse(response, NOTHING_HERE.type, NOTHING_HERE.detail);
     else if (
       http.auth === 'none' ||
-      this.#options.apiKeys?.opens(address.services, trigger, request.headers)
+      address.services.apiKeys.opensTrigger(request.headers, trigger)
     )
       return route;
     else refuse(response.setHeader('www-authenticate', 'Bearer'), 'unauthorized', NEEDS_KEY);

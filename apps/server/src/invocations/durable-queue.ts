@@ -18,6 +18,7 @@ import {
   storedAnswer,
   storedDag,
   storedIdentity,
+  type StoreEntry,
   StoreRefusal,
 } from '@stormglass/runtime';
 import * as z from 'zod';
@@ -136,11 +137,14 @@ export class DurableQueue {
     return found.toSorted((a, b) => a.startedAtMs - b.startedAtMs || (a.id < b.id ? -1 : 1));
   }
 
-  /** Resolves when the record is durable; only then may the 202 be sent. An existing record is unchanged. */
-  accept(accepted: AcceptedInvocation): Promise<void> {
+  /**
+   * Resolves when the record is durable; only then may the 202 be sent. An existing record is unchanged.
+   * @param others are saved in the same write as a new record
+   */
+  accept(accepted: AcceptedInvocation, others?: readonly StoreEntry[]): Promise<void> {
     const known = this.#accepted.get(accepted.id);
     if (known !== undefined) return known.durable;
-    const durable = this.#save(accepted);
+    const durable = this.#save(accepted, others);
     this.#remember(accepted, durable);
     durable.catch(() => this.#accepted.delete(accepted.id));
     return durable;
@@ -229,10 +233,10 @@ export class DurableQueue {
     this.#accepted.set(accepted.id, { accepted, durable });
   }
 
-  #save(accepted: AcceptedInvocation): Promise<void> {
+  #save(accepted: AcceptedInvocation, others: readonly StoreEntry[] = []): Promise<void> {
     const bytes = codec.encode(accepted);
     const refused = accepted.request && this.#store.reserve?.(bytes.length);
     if (refused !== undefined) return Promise.reject(new StoreRefusal(refused));
-    return this.#store.save([{ key: `${PREFIX}${accepted.id}`, bytes }]);
+    return this.#store.save([{ key: `${PREFIX}${accepted.id}`, bytes }, ...others]);
   }
 }

@@ -11,6 +11,7 @@ import {
   type Failure,
   InFlightMap,
   type InvocationId,
+  invocationLevel,
   type MachineId,
   must,
   numberOfMachine,
@@ -26,6 +27,7 @@ import {
   type InvocationAnswer,
   type InvocationRequest,
   type RequestIdentity,
+  type StoreEntry,
 } from '@stormglass/runtime';
 import { type Catalog, unversionedProgram } from '../catalog/catalog.ts';
 import { type InvocationTarget, parseProgram, type Program } from '../catalog/program.ts';
@@ -53,6 +55,13 @@ export interface BoundRequest extends Omit<
   readonly consistency: ConsistencyLevel;
   /** The name of the trigger that starts the run. */
   readonly trigger?: string | undefined;
+}
+
+interface SubmitOptions {
+  /** From {@link InvocationService.newId}, for a caller that has to know it beforehand. */
+  readonly id?: InvocationId;
+  /** Entries of `ownStore` that become durable together with the request, if it is accepted under `id`. */
+  readonly savedWith?: readonly StoreEntry[];
 }
 
 /** The state of a request when its caller is answered. */
@@ -141,11 +150,13 @@ export class InvocationService {
     bound: Result<BoundRequest>,
     identity: RequestIdentity | undefined,
     isAsync: boolean,
+    options?: SubmitOptions,
   ): Promise<Result<Submission>> {
-    const id = this.#newId();
-    if (identity === undefined) return this.#run(bound, id, undefined, isAsync);
+    const id = options?.id ?? this.newId();
+    const savedWith = options?.savedWith;
+    if (identity === undefined) return this.#run(bound, id, undefined, isAsync, savedWith);
     return this.#deps.cluster.gateway.idempotency.runOnce<Submission>(identity, id, {
-      run: () => this.#run(bound, id, identity, isAsync),
+      run: () => this.#run(bound, id, identity, isAsync, savedWith),
       replay: (answer) => ({
         status: 'replayed',
         answer: this.#forClient(answer.invocation, answer),
@@ -160,6 +171,23 @@ export class InvocationService {
               )
           : undefined,
     });
+  }
+
+  newId(): InvocationId {
+    const id = invocationId(Math.floor(this.#deps.nowMs()), Math.random(), this.#deps.machine);
+    return this.#records.has(id) ? this.newId() : id;
+  }
+
+  /** Records a failed run for a request that cannot start, and has no caller who could be told. */
+  recordRefused(
+    target: InvocationTarget,
+    { trigger, consistency: asked }: { trigger: string; consistency: ConsistencyLevel | undefined },
+    failure: Failure,
+  ): void {
+    const consistency = invocationLevel(asked, target.kind === 'dag' ? target.dag : undefined);
+    const request = { target, consistency, trigger, arguments: new Map(), trace: false };
+    const record = this.#track(request, this.#arrive(this.newId(), request));
+    this.#deps.onSettled(this.#end(record, failedAnswer(record, failure)), false);
   }
 
   /** Ends the invocation with the failure `cancelled`. Does nothing if it has ended or is unknown. */
@@ -216,6 +244,7 @@ export class InvocationService {
     id: InvocationId,
     identity: RequestIdentity | undefined,
     isAsync: boolean,
+    savedWith: SubmitOptions['savedWith'],
   ): Promise<Result<Submission>> {
     const admitted = this.#admit(bound, isAsync);
     if (!admitted.ok) {
@@ -232,7 +261,7 @@ export class InvocationService {
     const durableIdentity = identity ?? acceptedIdentity(id);
     this.#accepting += 1;
     try {
-      const accepted = await this.#accept(request, arrival, durableIdentity);
+      const accepted = await this.#accept(request, arrival, durableIdentity, savedWith);
       void this.#start(request, arrival, durableIdentity);
       return succeed(accepted);
     } catch (error) {
@@ -262,9 +291,10 @@ export class InvocationService {
     { target, consistency, trigger, ...options }: BoundRequest,
     { id, startedAtMs, ordinal, program }: Arrival,
     identity: RequestIdentity,
+    savedWith?: SubmitOptions['savedWith'],
   ): Promise<Submission> {
     const request = { ...options, identity };
-    await this.#queue.accept({
+    const accepted = {
       id,
       ordinal,
       target,
@@ -273,7 +303,8 @@ export class InvocationService {
       consistency,
       trigger,
       request,
-    });
+    };
+    await this.#queue.accept(accepted, savedWith);
     return { status: 'accepted', invocation: id };
   }
 
@@ -456,11 +487,6 @@ export class InvocationService {
   /** Frees the idempotency key of a request that never reached the gateway. */
   #unlock(identity: RequestIdentity | undefined): void {
     if (identity !== undefined) this.#deps.cluster.gateway.idempotency.release(identity.key);
-  }
-
-  #newId(): InvocationId {
-    const id = invocationId(Math.floor(this.#deps.nowMs()), Math.random(), this.#deps.machine);
-    return this.#records.has(id) ? this.#newId() : id;
   }
 
   #arrive(id: InvocationId, { target }: BoundRequest): Arrival {

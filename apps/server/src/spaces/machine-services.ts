@@ -23,12 +23,13 @@ export function manageMachineServices(deps: ServicesDependencies): ManagedServic
   return {
     services,
     start: async () => {
-      await services.triggers.load();
+      await Promise.all([services.triggers.load(), services.apiKeys.load()]);
       await Promise.all([services.outboundHosts.load(), services.secrets.load()]);
       await cluster.whenWorkersJoined();
     },
     close: async () => {
       services.triggers.close();
+      services.apiKeys.close();
       await reporter.close();
       assigned.close();
       services.outboundHosts.close();

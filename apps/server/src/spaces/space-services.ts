@@ -3,7 +3,8 @@
  * cluster, so none of them can reach another space.
  */
 import { type InvocationId, MAIN_SPACE, type MachineId } from '@stormglass/core';
-import { INVOCATIONS_MAX } from '@stormglass/runtime';
+import { nodeTimers } from '@stormglass/node';
+import { INVOCATIONS_MAX, type Timers } from '@stormglass/runtime';
 import { Catalog } from '../catalog/catalog.ts';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import { type FunctionDrafter, makeFunctionDrafter } from '../catalog/function-drafter.ts';
@@ -20,7 +21,9 @@ import { InvocationService } from '../invocations/invocation-service.ts';
 import { RemoteRuns } from '../invocations/remote-runs.ts';
 import { RunDirectory } from '../invocations/run-directory.ts';
 import type { Metrics } from '../metrics/metrics.ts';
+import { ApiKeys } from '../triggers/api-keys.ts';
 import type { EndpointsAccess } from '../triggers/endpoints-access.ts';
+import { Schedules } from '../triggers/schedules.ts';
 import { Triggers } from '../triggers/triggers.ts';
 import { OutboundHosts } from '../outbound/outbound-hosts.ts';
 import { Secrets } from '../outbound/secrets.ts';
@@ -38,6 +41,7 @@ export interface SpaceServices {
   readonly examples: ExampleCatalog;
   readonly copies: Copies;
   readonly triggers: Triggers;
+  readonly apiKeys: ApiKeys;
   readonly endpoints: EndpointsAccess;
   readonly outboundHosts: OutboundHosts;
   readonly secrets: Secrets;
@@ -55,6 +59,8 @@ export interface ServicesDependencies {
   readonly endpoints: EndpointsAccess;
   readonly metrics: Metrics;
   readonly nowMs: () => number;
+  /** Wakes the schedules; by default Node's timers. */
+  readonly timers?: Pick<Timers, 'after'> | undefined;
   readonly onBug: (error: unknown) => void;
   readonly warn: (error: unknown, message: string) => void;
 }
@@ -63,6 +69,8 @@ export interface ManagedServices {
   readonly services: SpaceServices;
   /** Loads the stored state, and resumes the work that a restart interrupted. */
   readonly start: () => Promise<void>;
+  /** Resolves when the services start no more runs by themselves. `close` includes it. */
+  readonly stopSchedules?: () => Promise<void>;
   readonly close: () => Promise<void>;
 }
 
@@ -141,6 +149,7 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
     examples,
     copies,
     triggers,
+    apiKeys: new ApiKeys({ ...deps, ...tables, catalog, triggers }),
     endpoints,
     outboundHosts: new OutboundHosts(tables),
     secrets: new Secrets(tables, deps.cipher),
@@ -160,21 +169,27 @@ export function manageServices(deps: ServicesDependencies): ManagedServices {
   });
   cluster.valueChanges?.on(`replaced in ${cluster.space}`, history.addReplaced);
   const opened = deps.history && history.open(deps.history);
+  const schedules = new Schedules({ ...deps, ...services, timers: deps.timers ?? nodeTimers });
   return {
     services,
+    stopSchedules: () => schedules.close(),
     start: async () => {
       await Promise.all([services.outboundHosts.load(), services.secrets.load()]);
       // A machine that has just become the controller is still loading the registry.
       if (remote !== undefined) await cluster.client.whenRegistryIsCurrent();
       await Promise.all([cluster.whenWorkersJoined(), catalog.load(), opened]);
       await services.triggers.load();
+      await services.apiKeys.load();
       await copies.undoInterrupted();
       await invocations.resume();
       remote?.start();
       await runs.resumePins();
+      await schedules.start();
     },
     close: async () => {
       assigner?.close();
+      await schedules.close();
+      services.apiKeys.close();
       services.triggers.close();
       services.outboundHosts.close();
       services.secrets.close();

@@ -14,6 +14,7 @@ import { clusterOfSpace, storeOfSpace } from '../cluster/space-cluster.ts';
 import { historyFileOfSpace } from '../data/folder-layout.ts';
 import type { HistorySettings } from '../history/history-service.ts';
 import { DurableQueue } from '../invocations/durable-queue.ts';
+import { ApiKeys } from '../triggers/api-keys.ts';
 import { SPACES_SEGMENT } from '../triggers/path-pattern.ts';
 import { Triggers } from '../triggers/triggers.ts';
 import { CopyIntent } from './copy-intent.ts';
@@ -138,11 +139,12 @@ export class Space {
     }
   }
 
-  /** After a restart, starts the services of `main`, and of a space with triggers, interrupted runs or a copy. */
+  /** After a restart, starts `main`, and a space with triggers, API keys, interrupted runs or a copy. */
   async resume(): Promise<void> {
     if (
       this.#record.kind === 'main' ||
       (await Triggers.areIn(this.#store())) ||
+      (await ApiKeys.areIn(this.#store())) ||
       (await DurableQueue.hasRecords(this.#store())) ||
       (await CopyIntent.isIn(this.#store()))
     )
@@ -152,6 +154,7 @@ export class Space {
   /** Ends the runs and the services of a space that is marked as deleted. Can be repeated. */
   async stop(): Promise<void> {
     const cancelRuns = () => this.#managed?.services.invocations.cancelAll();
+    await this.#managed?.stopSchedules?.();
     await cancelRuns();
     await Promise.allSettled(this.#uses);
     // A request that was under way may have started another run.

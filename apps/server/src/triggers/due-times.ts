@@ -2,11 +2,14 @@
  * The times at which a schedule is due, in milliseconds since 1970.
  */
 import type { ScheduleTrigger } from '@stormglass/contract';
-import { fail, type Result, succeed } from '@stormglass/core';
+import { fail, must, type Result, succeed } from '@stormglass/core';
+import type * as Croner from 'croner';
 import * as z from 'zod';
 import { shown } from '../http/problem-document.ts';
 
 export interface DueTimes {
+  /** Set if the schedule is due only once. */
+  readonly onlyMs?: number;
   /** The first due time after `ms`, if there is one. */
   readonly after: (ms: number) => number | undefined;
   /** The last due time up to and including `ms`, if there is one. */
@@ -20,7 +23,7 @@ const ISO_TIME =
   /^(?<date>\d{4}-\d\d-\d\d)(?:T(?<time>\d\d:\d\d(?::\d\d(?:\.\d+)?)?)(?<offset>Z|[+-]\d\d:?\d\d)?)?$/u;
 
 const invalid = (field: string, detail: string): Result<never> =>
-  fail({ type: 'invalid-request', detail: `"schedule.${field}" ${detail}` });
+  fail({ type: 'invalid-request', detail: `schedule/${field} ${detail}` });
 
 function once(at: string): Result<DueTimes> {
   const { date, time = '00:00', offset = 'Z' } = ISO_TIME.exec(at)?.groups ?? {};
@@ -29,6 +32,7 @@ function once(at: string): Result<DueTimes> {
   if (Number.isNaN(atMs) || !z.iso.date().safeParse(date).success)
     return invalid('at', `takes ISO 8601, such as 2030-01-31T07:00:00Z; got ${shown(at)}.`);
   return succeed({
+    onlyMs: atMs,
     after: (ms) => (atMs > ms ? atMs : undefined),
     upTo: (ms) => (atMs <= ms ? atMs : undefined),
   });
@@ -48,7 +52,15 @@ function isTimeZone(timeZone: string): boolean {
   }
 }
 
-async function byCron(pattern: string, timezone = 'UTC'): Promise<Result<DueTimes>> {
+/** Loaded with the first cron schedule, so that it costs other servers nothing. */
+let croner: typeof Croner | undefined;
+
+/** Must have resolved for a schedule before {@link dueTimesOf} gets it. */
+export async function prepareDueTimes(schedule: ScheduleTrigger): Promise<void> {
+  if ('cron' in schedule) croner ??= await import('croner');
+}
+
+function byCron(pattern: string, timezone = 'UTC'): Result<DueTimes> {
   if (!isTimeZone(timezone))
     return invalid('timezone', `takes a name such as Europe/Berlin; got ${shown(timezone)}.`);
   const wanted =
@@ -56,7 +68,7 @@ async function byCron(pattern: string, timezone = 'UTC'): Promise<Result<DueTime
     `got ${shown(pattern)}.`;
   // The library would take a text with a colon for a single time.
   if (!/^\s*(?:@\w+|[^\s:]+(?:\s+[^\s:]+){4})\s*$/u.test(pattern)) return invalid('cron', wanted);
-  const { Cron } = await import('croner');
+  const { Cron } = must(croner, 'the schedule has been prepared');
   const options = {
     timezone,
     mode: '5-part',
@@ -80,7 +92,7 @@ async function byCron(pattern: string, timezone = 'UTC'): Promise<Result<DueTime
 }
 
 /** Fails with `invalid-request` if the schedule is malformed, or never due. */
-export async function dueTimesOf(schedule: ScheduleTrigger): Promise<Result<DueTimes>> {
+export function dueTimesOf(schedule: ScheduleTrigger): Result<DueTimes> {
   if ('cron' in schedule) return byCron(schedule.cron, schedule.timezone);
   return 'at' in schedule ? once(schedule.at) : every(schedule.everyMs);
 }

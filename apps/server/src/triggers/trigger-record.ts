@@ -13,6 +13,8 @@ export const triggerRecord = z.object({
   nonce: z.string(),
   /** Milliseconds since 1970. */
   savedAtMs: z.number(),
+  /** When the schedule was last set or enabled. Earlier due times of a repeating one do not count. */
+  dueAfterMs: z.number().optional(),
   /** The id finds the function or DAG after a rename. The name is the one that it had at the save. */
   target: z.object({ kind: z.enum(['dag', 'function']), id: z.string(), name: z.string() }),
   http: triggerDetail.shape.http,

@@ -3,6 +3,7 @@
  * a trigger and its save. On a machine of a cluster this is a copy, which only reads.
  */
 import type { IncomingHttpHeaders } from 'node:http';
+import { isDeepStrictEqual } from 'node:util';
 import type { ScheduleTrigger, TriggerDetail } from '@stormglass/contract';
 import {
   fail,
@@ -242,11 +243,14 @@ export class Triggers {
     const { name, dag, http, schedule, consistency, enabled = true } = body;
     const kind = dag === undefined ? 'function' : 'dag';
     const target = must(catalog.of(kind).find(dag ?? body.function ?? ''), 'it was checked');
+    const before = this.get(name);
+    const goesOn = before?.enabled === true && isDeepStrictEqual(before.schedule, schedule);
     return {
       name,
-      id: this.get(name)?.id ?? newId(),
+      id: before?.id ?? newId(),
       nonce: newNonce(),
       savedAtMs: nowMs(),
+      dueAfterMs: schedule && (goesOn ? before.dueAfterMs : nowMs()),
       target: { kind, id: idOf(target), name: target.name },
       http,
       schedule,

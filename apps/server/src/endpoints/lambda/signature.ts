@@ -112,7 +112,8 @@ export function signatureProblemOf(
   const hash = createHash('sha256').update(canonicalRequest(request, signedHeaders)).digest('hex');
   const key = scope.reduce<Buffer>(hmac, Buffer.from(`AWS4${secret}`));
   const expected = hmac(key, [ALGORITHM, date, wanted, hash].join('\n'));
-  return /^[\da-f]{64}$/u.test(signature) && timingSafeEqual(Buffer.from(signature, 'hex'), expected)
+  return /^[\da-f]{64}$/u.test(signature) &&
+    timingSafeEqual(Buffer.from(signature, 'hex'), expected)
     ? undefined
     : "The signature does not match the request. Check the API key's secret, and that no proxy changes Host, path or body.";
 }

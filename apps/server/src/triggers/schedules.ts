@@ -1,0 +1,268 @@
+/**
+ * Starts the runs of a space's schedules. Only the controller does that.
+ *
+ * A due time's mark and the durable queue's record of its run are saved in one write. So a crash leaves both
+ * or neither, and no due time runs twice, also when its idempotency record has long expired.
+ */
+import type { ScheduleTrigger } from '@stormglass/contract';
+import type { Failure, InvocationId } from '@stormglass/core';
+import { storedCodec, turns } from '@stormglass/node';
+import { ignoreRefusal, type StoreEntry, type Timers } from '@stormglass/runtime';
+import * as z from 'zod';
+import type { Catalog } from '../catalog/catalog.ts';
+import { makeProgram } from '../catalog/program.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import { boundsOf } from '../cluster/space-bounds.ts';
+import type { InvocationService } from '../invocations/invocation-service.ts';
+import { type DueTimes, dueTimesOf, prepareDueTimes } from './due-times.ts';
+import type { Trigger } from './trigger-record.ts';
+import type { ScheduleHooks, Triggers } from './triggers.ts';
+
+const PREFIX = 'schedule/';
+/** Timers do not notice a clock that is set or a computer that slept, so the clock is read this often. */
+const LOOK_MS_MAX = 1_000;
+/** As in Vixie cron, a clock that goes back further was wrong before, and its new time counts at once. */
+const SET_BACK_MS_MAX = 3 * 3_600_000;
+
+/** How far a schedule has come. Stored under its trigger's id. */
+const markSchema = z.object({
+  /** The last due time that has run or was skipped. */
+  dueMs: z.number(),
+  /** The trigger's `dueAfterMs` at that time. */
+  dueAfterMs: z.number(),
+  /** The schedule's last run. */
+  invocation: z.string().optional(),
+});
+type Mark = z.infer<typeof markSchema>;
+const codec = storedCodec((stored) => markSchema.parse(stored));
+
+const entryOf = ({ id }: Trigger, mark: Mark): StoreEntry => ({
+  key: PREFIX + id,
+  bytes: codec.encode(mark),
+});
+
+interface Plan {
+  readonly trigger: Trigger;
+  readonly times: DueTimes;
+  /** The first due time that has neither run nor been skipped; `Infinity` if there is none. */
+  nextMs: number;
+}
+
+interface SchedulesDependencies {
+  readonly cluster: Cluster;
+  readonly catalog: Catalog;
+  readonly triggers: Triggers;
+  readonly invocations: InvocationService;
+  readonly nowMs: () => number;
+  readonly timers: Pick<Timers, 'after'>;
+  readonly onBug: (error: unknown) => void;
+}
+
+const dueAfterOf = ({ dueAfterMs, savedAtMs }: Trigger): number => dueAfterMs ?? savedAtMs;
+
+export class Schedules implements ScheduleHooks {
+  readonly #deps: SchedulesDependencies;
+  /** By the trigger's id. A mark is here once it is durable. */
+  readonly #marks = new Map<string, Mark>();
+  readonly #plans = new WeakMap<Trigger, Plan | undefined>();
+  #startedAtMs = Infinity;
+  #cancelTimer: (() => void) | undefined;
+  #looking: Promise<void> | undefined;
+  #hasChanged = false;
+  #isClosed = false;
+
+  constructor(deps: SchedulesDependencies) {
+    this.#deps = deps;
+    deps.triggers.useSchedules(this);
+  }
+
+  /** Call this when the triggers are loaded, and the accepted invocations resumed. */
+  async start(): Promise<void> {
+    const { cluster, triggers, nowMs } = this.#deps;
+    const range = { prefix: PREFIX, limit: Number.MAX_SAFE_INTEGER };
+    for (const { key, bytes } of await cluster.ownStore.scan(range))
+      this.#marks.set(key.slice(PREFIX.length), codec.decode(bytes));
+    for (const { schedule } of triggers.all()) if (schedule) await prepareDueTimes(schedule);
+    this.#startedAtMs = nowMs();
+    triggers.onChange(() => this.#onChange());
+    this.#onChange();
+  }
+
+  /** Resolves when no further run can start. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    this.#cancelTimer?.();
+    await this.#looking;
+  }
+
+  async check(schedule: ScheduleTrigger): Promise<Failure | undefined> {
+    await prepareDueTimes(schedule);
+    const times = dueTimesOf(schedule);
+    if (!times.ok) return times.failure;
+    const everyMsMin = boundsOf(this.#deps.cluster)?.everyMsMin ?? 0;
+    if (!('everyMs' in schedule) || schedule.everyMs >= everyMsMin) return undefined;
+    const detail = `schedule/everyMs has to be at least ${everyMsMin} in a space; got ${schedule.everyMs}.`;
+    return { type: 'invalid-request', detail };
+  }
+
+  nextRunAt(trigger: Trigger): string | undefined {
+    const plan = this.#planOf(trigger);
+    if (plan === undefined || plan.nextMs === Infinity) return undefined;
+    const nowMs = Math.floor(this.#deps.nowMs());
+    const nextMs = plan.nextMs > nowMs ? plan.nextMs : (plan.times.after(nowMs) ?? nowMs);
+    return new Date(nextMs).toISOString();
+  }
+
+  /** `undefined` unless the trigger is an enabled schedule. */
+  #planOf(trigger: Trigger): Plan | undefined {
+    const { schedule, enabled } = trigger;
+    if (schedule === undefined || !enabled) return undefined;
+    if (this.#plans.has(trigger)) return this.#plans.get(trigger);
+    const times = dueTimesOf(schedule);
+    // It was checked when it was saved, but this machine may know other time zones.
+    if (!times.ok) this.#deps.onBug(new Error(`${trigger.name}: ${times.failure.detail}`));
+    const plan = times.ok
+      ? { trigger, times: times.value, nextMs: this.#nextOf(trigger, times.value) }
+      : undefined;
+    this.#plans.set(trigger, plan);
+    return plan;
+  }
+
+  #nextOf(trigger: Trigger, { onlyMs, after }: DueTimes): number {
+    if (onlyMs === undefined) return after(this.#doneUntilMs(trigger)) ?? Infinity;
+    return this.#marks.get(trigger.id)?.dueMs === onlyMs ? Infinity : onlyMs;
+  }
+
+  #doneUntilMs(trigger: Trigger): number {
+    const mark = this.#marks.get(trigger.id);
+    return mark?.dueAfterMs === dueAfterOf(trigger) ? mark.dueMs : dueAfterOf(trigger);
+  }
+
+  #onChange(): void {
+    this.#hasChanged = true;
+    if (this.#looking === undefined) this.#lookIn(0);
+  }
+
+  #lookIn(delayMs: number): void {
+    this.#cancelTimer?.();
+    if (this.#isClosed) return;
+    this.#cancelTimer = this.#deps.timers.after(delayMs, () => {
+      this.#looking = this.#lookAndWait();
+    });
+  }
+
+  async #lookAndWait(): Promise<void> {
+    const wakeMs = await this.#look().catch((error: unknown) => {
+      this.#deps.onBug(error);
+      return Number.MAX_SAFE_INTEGER;
+    });
+    this.#looking = undefined;
+    if (this.#hasChanged) this.#lookIn(0);
+    else if (wakeMs !== undefined)
+      this.#lookIn(Math.max(0, Math.min(LOOK_MS_MAX, Math.ceil(wakeMs - this.#deps.nowMs()))));
+  }
+
+  /** Serves the schedules that are due. Resolves with the next due time, or `undefined` if none is left. */
+  async #look(): Promise<number | undefined> {
+    const { triggers, nowMs, onBug } = this.#deps;
+    if (this.#hasChanged) {
+      this.#hasChanged = false;
+      await this.#removeMarksOfDeleted().catch(ignoreRefusal);
+    }
+    const lookedMs = nowMs();
+    const plans: Plan[] = [];
+    const served: Promise<void>[] = [];
+    for (const trigger of triggers.all()) {
+      if (turns.isSliceOver()) await turns.nextTurn();
+      const isCurrent = !this.#isClosed && triggers.get(trigger.name) === trigger;
+      const plan = isCurrent ? this.#planOf(trigger) : undefined;
+      if (plan === undefined || plan.nextMs === Infinity) continue;
+      plans.push(plan);
+      const serving = this.#serve(plan, lookedMs);
+      if (serving !== undefined) served.push(serving.catch(ignoreRefusal).catch(onBug));
+    }
+    await Promise.all(served);
+    if (plans.length === 0) return undefined;
+    // What is still due has to wait, and is tried again at the next look.
+    return plans.reduce(
+      (ms, { nextMs }) => (nextMs > lookedMs ? Math.min(ms, nextMs) : ms),
+      Infinity,
+    );
+  }
+
+  #serve(plan: Plan, nowMs: number): Promise<void> | undefined {
+    const { trigger, times } = plan;
+    const isRepeating = times.onlyMs === undefined;
+    if (isRepeating && this.#doneUntilMs(trigger) > nowMs + SET_BACK_MS_MAX)
+      return this.#pass(plan, nowMs);
+    if (plan.nextMs > nowMs) return undefined;
+    const dueMs = Math.max(plan.nextMs, times.upTo(nowMs) ?? -Infinity);
+    const last = this.#marks.get(trigger.id)?.invocation;
+    if (last === undefined || this.#deps.invocations.whenSettled(last) === undefined)
+      return this.#run(plan, dueMs);
+    // The last run may go on only because it was resumed, so a time that was missed waits for its end.
+    return isRepeating && dueMs > this.#startedAtMs ? this.#pass(plan, dueMs) : undefined;
+  }
+
+  async #run(plan: Plan, dueMs: number): Promise<void> {
+    const { triggers, invocations } = this.#deps;
+    const { trigger } = plan;
+    const time = new Date(dueMs).toISOString();
+    const bound = triggers.bind(trigger, ({ name, isEvent }) => {
+      if (isEvent) return JSON.stringify({ time });
+      return name === 'scheduledAt' ? JSON.stringify(time) : undefined;
+    });
+    if (!bound.ok) {
+      await this.#pass(plan, dueMs);
+      this.#recordFailure(trigger, bound.failure);
+      return;
+    }
+    const id = invocations.newId();
+    const mark = { dueMs, dueAfterMs: dueAfterOf(trigger), invocation: id };
+    // No header has a line break, so the key is none of the API's.
+    const identity = { key: `schedule\n${trigger.name}\n${time}`, digests: new Map() };
+    const options = { id, savedWith: [entryOf(trigger, mark)] };
+    const submitted = await invocations.submit(bound, identity, true, options);
+    // The queue has no room.
+    if (!submitted.ok) return;
+    const { value } = submitted;
+    const invocation = value.status === 'accepted' ? value.invocation : value.answer.invocation;
+    if (invocation === id) this.#advance(plan, mark);
+    else await this.#pass(plan, dueMs, invocation);
+  }
+
+  /** Marks the times up to `dueMs` as done, without starting a run. */
+  async #pass(plan: Plan, dueMs: number, last?: InvocationId): Promise<void> {
+    const { trigger } = plan;
+    const invocation = last ?? this.#marks.get(trigger.id)?.invocation;
+    const mark = { dueMs, dueAfterMs: dueAfterOf(trigger), invocation };
+    await this.#deps.cluster.ownStore.save([entryOf(trigger, mark)]);
+    this.#advance(plan, mark);
+  }
+
+  #advance(plan: Plan, mark: Mark): void {
+    const { trigger, times } = plan;
+    this.#marks.set(trigger.id, mark);
+    plan.nextMs = this.#nextOf(trigger, times);
+    // A PUT may have replaced the trigger while the mark was saved.
+    const current = this.#deps.triggers.get(trigger.name);
+    if (current !== undefined && current !== trigger) this.#plans.delete(current);
+  }
+
+  /** No caller is there to be refused, so the failure is shown as a run. */
+  #recordFailure({ name, target: reference, consistency }: Trigger, failure: Failure): void {
+    const { catalog, invocations } = this.#deps;
+    const { kind, ...named } = reference;
+    const target = catalog.targetOf(makeProgram(kind, { ...named, version: 0 }, []));
+    if (target !== undefined)
+      invocations.recordRefused(target, { trigger: name, consistency }, failure);
+  }
+
+  async #removeMarksOfDeleted(): Promise<void> {
+    const { cluster, triggers } = this.#deps;
+    const ids = new Set(triggers.all().map(({ id }) => id));
+    const deleted = [...this.#marks.keys()].filter((id) => !ids.has(id));
+    if (deleted.length > 0) await cluster.ownStore.remove(deleted.map((id) => PREFIX + id));
+    for (const id of deleted) this.#marks.delete(id);
+  }
+}
