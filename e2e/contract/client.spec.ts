@@ -76,6 +76,9 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
 
   await sdk.putTrigger(client, 't', { dag: 'f', http: { method: 'POST', path: '/t' } });
   await sdk.listTriggers(client);
+  const apiKey = await sdk.unwrap(sdk.createApiKey(client, { triggers: ['t'], functions: ['f'] }));
+  await sdk.listApiKeys(client);
+  await sdk.deleteApiKey(client, apiKey.id);
   await sdk.putOutboundHosts(client, ['api.pay.example']);
   await sdk.putSecret(client, 'PAY', {
     value: 'v',

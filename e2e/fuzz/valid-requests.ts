@@ -146,6 +146,7 @@ export class ValidRequests {
       'PUT /outbound-hosts': { hosts: SECRET.hosts },
       'PUT /secrets/{name}': SECRET,
       'PUT /triggers/{name}': triggerAt('/changed/{x}'),
+      'POST /api-keys': { name: 'Shop', triggers: [], functions: ['used'] },
       'PATCH /functions/{name}': { name: `renamed${this.#count}` },
       'PATCH /dags/{name}': { name: `renamed${this.#count}` },
       'POST /functions/{name}/invocations': { arguments: { x }, ...options },
@@ -191,6 +192,7 @@ export class ValidRequests {
         return {
           id: (await api.http.send<{ id: string }>('POST', '/api/v1/cluster/workers')).body.id,
         };
+      case 'api-keys':
       case 'invitations':
       case 'questions': {
         const made = await api.http.send<{ id?: string }>(
