@@ -46,14 +46,28 @@ export const findChromium = () =>
 export const findFirefox = () =>
   process.env['STORMGLASS_FIREFOX'] || findProgram(['firefox-esr', 'firefox']);
 
-/** Where Debian's package of nginx is unpacked. Installing it would start a service. */
-export const NGINX_FOLDER = join(projectRoot, '.toolchain/nginx');
+/** Where Debian's packages are unpacked if installing them would start a service. */
+export const UNPACKED_FOLDER = join(projectRoot, '.toolchain/unpacked');
+/** Where programs from conda-forge go, which Debian lacks. */
+export const CONDA_FOLDER = join(projectRoot, '.toolchain/conda');
 
-/** The system's nginx, which only root may have on the PATH, or the unpacked one. */
-export const findNginx = () =>
-  [...pathFolders(), '/usr/sbin', join(NGINX_FOLDER, 'usr/sbin')]
-    .map((folder) => join(folder, 'nginx'))
+/**
+ * The system's program, which only root may have on the PATH, or the one in the toolchain.
+ *
+ * @param {string} command
+ */
+export const findTool = (command) =>
+  [
+    ...pathFolders(),
+    '/usr/sbin',
+    join(UNPACKED_FOLDER, 'usr/sbin'),
+    join(UNPACKED_FOLDER, 'usr/bin'),
+    join(CONDA_FOLDER, 'bin'),
+  ]
+    .map((folder) => join(folder, command))
     .find((candidate) => existsSync(candidate));
+
+export const findNginx = () => findTool('nginx');
 
 /**
  * Playwright's launch options for a Chromium that talks to nothing but the pages it is given.

@@ -177,8 +177,9 @@ export const stages = [
     budgetS: { long: 110 },
     kind: 'vitest',
     projects: ['install'],
+    needs: ['helm', 'promtool'],
     has: (file) => file.endsWith('.install.test.ts'),
-    folders: () => ['tools/launch', 'tools/client-package', 'apps/server', 'apps/studio'],
+    folders: () => ['tools/launch', 'tools/client-package', 'apps/server', 'apps/studio', 'deploy'],
   },
 ];
 

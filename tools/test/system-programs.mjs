@@ -8,15 +8,17 @@ import { attempt } from '../launch/progress.mjs';
 import { projectRoot, toolchainEnvironment } from '../launch/toolchain.mjs';
 import {
   BROWSERS_FOLDER,
+  CONDA_FOLDER,
   findChromium,
   findFirefox,
   findNginx,
   findProgram,
+  findTool,
   HEADLESS_SHELL,
-  NGINX_FOLDER,
+  UNPACKED_FOLDER,
 } from './browsers.mjs';
 
-/** @typedef {keyof typeof debianPackages} Program */
+/** @typedef {keyof typeof debianPackages | 'helm'} Program */
 
 const debianPackages = {
   chromium: {
@@ -27,26 +29,42 @@ const debianPackages = {
   bubblewrap: { name: 'bubblewrap', find: () => findProgram(['bwrap']) },
   nginx: { name: 'nginx', find: findNginx },
   postgres: { name: 'postgresql', find: () => findPostgres()[0] },
+  promtool: { name: 'prometheus', find: () => findTool('promtool') },
 };
 
-async function unpackNginx() {
-  mkdirSync(NGINX_FOLDER, { recursive: true });
-  const script = 'cd "$0" && apt-get download nginx && dpkg-deb -x nginx_*.deb . && rm nginx_*.deb';
-  await attempt('Unpacking nginx', 'sh', ['-c', script, NGINX_FOLDER], process.env);
+/** Installing these would start a service. */
+const UNPACKED = new Set(['nginx', 'prometheus']);
+
+/** @param {string} name */
+async function unpack(name) {
+  mkdirSync(UNPACKED_FOLDER, { recursive: true });
+  const script = 'cd "$0" && apt-get download "$1" && dpkg-deb -x "$1"_*.deb . && rm "$1"_*.deb';
+  await attempt(`Unpacking ${name}`, 'sh', ['-c', script, UNPACKED_FOLDER, name], process.env);
+}
+
+/** Helm, and Compose 2, where there is a micromamba to fetch them. */
+async function installHelm() {
+  const micromamba = findTool('micromamba');
+  if (micromamba === undefined || findTool('helm') !== undefined) return;
+  const create = ['create', '-y', '-q', '-p', CONDA_FOLDER, '-c', 'conda-forge'];
+  const names = ['kubernetes-helm', 'docker-compose'];
+  await attempt('Installing Helm and Compose', micromamba, [...create, ...names], process.env);
 }
 
 /** @param {readonly Program[]} programs */
 export async function installSystemPrograms(programs) {
+  if (programs.includes('helm')) await installHelm();
   if (!canUseApt()) return;
   const names = [...new Set(programs)]
-    .map((program) => debianPackages[program])
+    .flatMap((program) => (program === 'helm' ? [] : debianPackages[program]))
     .filter(({ find }) => find() === undefined)
     .map(({ name }) => name);
   if (names.length === 0) return;
   await readPackageList();
-  if (names.includes('nginx')) await unpackNginx();
+  for (const name of names) if (UNPACKED.has(name)) await unpack(name);
   // OpenSSL has the library that nginx needs, and makes its certificate.
-  await installPackages(names.map((name) => (name === 'nginx' ? 'openssl' : name)));
+  const installed = [...names, ...(names.includes('nginx') ? ['openssl'] : [])];
+  await installPackages(installed.filter((name) => !UNPACKED.has(name)));
 }
 
 /**

@@ -691,6 +691,7 @@ function testZone(path: string): Zone | undefined {
         : []),
       ...(owner[0] === 'packages/node/' ? ['@stormglass/functions'] : []),
       ...(owner[0] === 'apps/studio/' ? ['@stormglass/lessons/read'] : []),
+      ...(owner[0] === 'tools/' ? ['yaml'] : []),
     ],
   };
 }

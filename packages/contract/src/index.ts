@@ -119,6 +119,7 @@ export {
   clusterStatus,
   type ClusterStatus,
   type ComputingStatus,
+  condition,
   type Condition,
   droppedRecords,
   type DroppedRecords,

@@ -6,7 +6,7 @@ import { existsSync, mkdirSync, mkdtempSync, renameSync, writeFileSync } from 'n
 import { homedir } from 'node:os';
 import { dirname, isAbsolute, join } from 'node:path';
 import { endingSignal, exitCode, startProcess } from '../child-process.mjs';
-import { NODE_BINARY } from '../toolchain.mjs';
+import { NODE_BINARY, pnpmPath, projectRoot } from '../toolchain.mjs';
 import { digest } from '../when-changed.mjs';
 import { BUILT_SERVER, BUILT_STUDIO } from '../workspace.mjs';
 import { manifest, packageFiles } from './package-files.mjs';
@@ -80,6 +80,8 @@ async function install(files, copy, progress) {
  * @param {NodeJS.WriteStream} progress takes the output of a first start
  */
 export async function ensureCopy(progress = process.stdout) {
+  // A container image is itself a built copy. A checkout is not: it still has pnpm, and may have changed.
+  if (isComplete(projectRoot) && !existsSync(pnpmPath)) return projectRoot;
   const files = packageFiles();
   // The version alone is not unique: commits share it, and different machines may share a home folder.
   const contents = digest([...files.keys()], (path) => files.get(path) ?? '').slice(0, 12);

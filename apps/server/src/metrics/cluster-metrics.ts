@@ -1,7 +1,7 @@
 /**
  * The cluster's status as gauges.
  */
-import { type ClusterStatus, workerStatus } from '@stormglass/contract';
+import { type ClusterStatus, condition, workerStatus } from '@stormglass/contract';
 import { Counts, gauge, type Sample } from './exposition.ts';
 
 const each = <Part extends { readonly id: string }>(
@@ -19,9 +19,12 @@ export function clusterMetrics(status: ClusterStatus, acceptedWaiting: number): 
     states.add(state);
     threads.add(thread);
   }
+  const conditions = new Counts('type', condition.shape.type.options);
+  for (const { type } of status.conditions ?? []) conditions.add(type);
   const underWay = schedulers.reduce((sum, one) => sum + one.running, 0);
   const waiting = schedulers.reduce((sum, one) => sum + (one.waiting ?? 0), 0);
   return [
+    gauge('stormglass_condition', '1 while a fault needs attention.', conditions.samples()),
     gauge('stormglass_workers', 'Worker processes, by state.', states.samples()),
     gauge(
       'stormglass_worker_threads',

@@ -1,0 +1,26 @@
+# One image for a single server and for the machines of a cluster (docs/containers.md).
+FROM node:24-bookworm-slim AS build
+WORKDIR /opt/stormglass
+COPY . .
+RUN node tools/launch/package/build-copy.mjs
+
+# This base has npm, with which the server installs the packages that functions import.
+FROM node:24-bookworm-slim
+RUN apt-get update \
+ && apt-get install -y --no-install-recommends bubblewrap ca-certificates tini \
+ && rm -rf /var/lib/apt/lists/*
+COPY --from=build /opt/stormglass /opt/stormglass
+RUN ln -s /opt/stormglass/tools/launch/package/stormglass.mjs /usr/local/bin/stormglass \
+ && install -d -o 1000 -g 1000 -m 0700 /data
+
+# A number, because Kubernetes cannot tell from a name that it is not root.
+USER 1000:1000
+WORKDIR /data
+ENV HOST=0.0.0.0 DATA_DIR=/data/stormglass
+VOLUME /data
+# The API, HTTP endpoints, and links between machines.
+EXPOSE 4600 4601 4700
+HEALTHCHECK --interval=10s --timeout=5s --start-period=60s --retries=3 \
+  CMD ["node", "/opt/stormglass/tools/launch/health-check.mjs"]
+# tini collects the processes that a crashed server leaves behind.
+ENTRYPOINT ["tini", "--", "stormglass"]

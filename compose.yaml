@@ -1,0 +1,54 @@
+# Three machines on one PostgreSQL, behind a proxy (docs/containers.md).
+#
+#   printf 'STORMGLASS_TOKEN=%s\nPOSTGRES_PASSWORD=%s\n' $(openssl rand -hex 24) $(openssl rand -hex 24) > .env
+#   docker compose up --build
+x-machine: &machine
+  build: .
+  restart: unless-stopped
+  # Runs get 25 s to finish, and closing 8 s.
+  stop_grace_period: 45s
+  depends_on:
+    postgres:
+      condition: service_healthy
+  environment:
+    # Part of a URL, so the password has only letters and digits.
+    ENGINE: postgres://stormglass:${POSTGRES_PASSWORD:?Put POSTGRES_PASSWORD into .env}@postgres/stormglass
+    STORMGLASS_TOKEN: ${STORMGLASS_TOKEN:?Put STORMGLASS_TOKEN into .env}
+    SECRETS_KEY: ${SECRETS_KEY:-}
+    ENDPOINTS_URL: ${ENDPOINTS_URL:-}
+    OTEL_EXPORTER_OTLP_ENDPOINT: ${OTEL_EXPORTER_OTLP_ENDPOINT:-}
+  cap_drop: [ALL]
+  security_opt: ['no-new-privileges:true']
+
+services:
+  machine-a: *machine
+  machine-b: *machine
+  machine-c: *machine
+
+  postgres:
+    image: postgres:15
+    restart: unless-stopped
+    environment:
+      POSTGRES_USER: stormglass
+      POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:?Put POSTGRES_PASSWORD into .env}
+    volumes:
+      - postgres:/var/lib/postgresql/data
+    healthcheck:
+      # Over TCP, because the server that initialises the database listens only on its socket.
+      test: [CMD, pg_isready, --host=127.0.0.1, --username=stormglass]
+      interval: 2s
+      retries: 30
+
+  proxy:
+    image: haproxy:2.8
+    restart: unless-stopped
+    depends_on: [machine-a, machine-b, machine-c]
+    volumes:
+      - ./deploy/compose/haproxy.cfg:/usr/local/etc/haproxy/haproxy.cfg:ro
+    ports:
+      # The proxy speaks plain HTTP, so other computers get in only if you ask for it.
+      - ${LISTEN_ON:-127.0.0.1}:4600:4600
+      - ${LISTEN_ON:-127.0.0.1}:4601:4601
+
+volumes:
+  postgres:

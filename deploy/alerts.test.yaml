@@ -1,0 +1,52 @@
+# `promtool test rules` plays these: each alert fires for its fault, and not before.
+rule_files: [helm/stormglass/files/alerts.yaml]
+evaluation_interval: 1m
+
+tests:
+  - interval: 1m
+    input_series:
+      - { series: 'up{job="stormglass", instance="a"}', values: '1x20 0x20' }
+      - { series: 'up{job="other", instance="x"}', values: '0x40' }
+      # One failover of the engine passes unreported.
+      - series: 'stormglass_condition{job="stormglass", instance="b", type="engine-unreachable"}'
+        values: '0x8 1 0x10 1x20'
+      - series: 'stormglass_condition{job="stormglass", instance="b", type="engine-not-replicated"}'
+        values: '0x20 1x20'
+      - series: 'stormglass_workers{job="stormglass", instance="b", state="running"}'
+        values: '2x20 0x20'
+      - series: 'stormglass_workers{job="stormglass", instance="b", state="draining"}'
+        values: '0x40'
+      - series: 'stormglass_worker_crashes_total{job="stormglass", instance="b"}'
+        values: '0x20 1+1x20'
+      - series: 'stormglass_invocations_total{job="stormglass", instance="b", status="failed"}'
+        values: '0+100x40'
+      - series: 'stormglass_invocation_failures_total{job="stormglass", instance="b", type="function-failed"}'
+        values: '0+90x40'
+      - series: 'stormglass_invocation_failures_total{job="stormglass", instance="b", type="overloaded"}'
+        values: '0x20 10+10x20'
+      - series: 'stormglass_objective_met{job="stormglass", instance="b", of="dags/orders"}'
+        values: '1x20 0x20'
+      - { series: 'stormglass_machines{job="stormglass", instance="c"}', values: '3x40' }
+      - { series: 'stormglass_machines_wanted{job="stormglass", instance="b"}', values: '3x20 5x20' }
+      - series: 'stormglass_engine_save_duration_seconds_bucket{job="stormglass", instance="b", le="0.25"}'
+        values: '0+100x20 2000x20'
+      - series: 'stormglass_engine_save_duration_seconds_bucket{job="stormglass", instance="b", le="0.5"}'
+        values: '0+100x40'
+      - series: 'stormglass_engine_save_duration_seconds_bucket{job="stormglass", instance="b", le="+Inf"}'
+        values: '0+100x40'
+    promql_expr_test:
+      - expr: count_over_time(ALERTS{alertstate="firing"}[20m])
+        eval_time: 19m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 39m
+        exp_samples:
+          - { labels: '{alertname="StormglassDown"}', value: 1 }
+          - { labels: '{alertname="StormglassNotServing"}', value: 1 }
+          - { labels: '{alertname="StormglassDegraded"}', value: 1 }
+          - { labels: '{alertname="StormglassNoWorkers"}', value: 1 }
+          - { labels: '{alertname="StormglassWorkersCrash"}', value: 1 }
+          - { labels: '{alertname="StormglassCallsRefused"}', value: 1 }
+          - { labels: '{alertname="StormglassObjectiveMissed"}', value: 1 }
+          - { labels: '{alertname="StormglassMachinesMissing"}', value: 1 }
+          - { labels: '{alertname="StormglassEngineSlow"}', value: 1 }

@@ -1,0 +1,76 @@
+# Alert rules for /metrics. They expect every machine to be scraped, by a job with `stormglass` in its name.
+groups:
+  - name: stormglass
+    rules:
+      - alert: StormglassDown
+        expr: up{job=~".*stormglass.*"} == 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: '{{ $labels.instance }} does not answer, or refuses the token of the scraper.'
+
+      - alert: StormglassNotServing
+        expr: stormglass_condition{type=~"engine-unreachable|storage-full|data-missing"} == 1
+        # Longer than a failover of the engine.
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: '{{ $labels.instance }} reports {{ $labels.type }}. Its /readyz has the remedy.'
+
+      - alert: StormglassDegraded
+        expr: stormglass_condition{type!~"engine-unreachable|storage-full|data-missing"} == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: '{{ $labels.instance }} reports {{ $labels.type }}. Its /readyz has the remedy.'
+
+      - alert: StormglassNoWorkers
+        expr: stormglass_workers{state="running"} == 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: '{{ $labels.instance }} has no running worker.'
+
+      - alert: StormglassWorkersCrash
+        expr: increase(stormglass_worker_crashes_total[15m]) > 5
+        labels: { severity: warning }
+        annotations:
+          summary: 'More than five workers of {{ $labels.instance }} have crashed in 15 minutes.'
+
+      # What a function throws is its author's matter, so only the platform's own failures count.
+      - alert: StormglassCallsRefused
+        expr: |
+          sum without (instance, pod, type) (
+            rate(stormglass_invocation_failures_total{type=~"overloaded|unavailable|internal"}[5m])
+          )
+          / sum without (instance, pod, status) (rate(stormglass_invocations_total[5m])) > 0.01
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: '{{ $value | humanizePercentage }} of the invocations fail for lack of capacity or storage.'
+
+      - alert: StormglassObjectiveMissed
+        expr: min without (instance, pod) (stormglass_objective_met) == 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: 'The objective of {{ $labels.of }} is missed. The page Scaling says why.'
+
+      - alert: StormglassMachinesMissing
+        expr: |
+          max without (instance, pod) (stormglass_machines)
+          < max without (instance, pod) (stormglass_machines_wanted)
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: 'The cluster has fewer machines than it wants.'
+
+      - alert: StormglassEngineSlow
+        expr: |
+          histogram_quantile(0.99,
+            sum without (instance, pod) (rate(stormglass_engine_save_duration_seconds_bucket[5m]))
+          ) > 0.25
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: 'One save in a hundred takes PostgreSQL over 250 ms, and writes wait for it.'

@@ -1,0 +1,90 @@
+// The chart, the Compose file and the alert rules, each read by its own program.
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { parseAllDocuments } from 'yaml';
+import { findTool } from '../test/browsers.mjs';
+
+const root = join(import.meta.dirname, '../..');
+const CHART = 'deploy/helm/stormglass';
+const [helm, compose, promtool] = ['helm', 'docker-compose', 'promtool'].map(findTool);
+
+function run(program, args, env = {}) {
+  const options = { cwd: root, encoding: 'utf8', env: { PATH: process.env['PATH'], ...env } };
+  const { status, stdout, stderr } = spawnSync(program, args, options);
+  return { status, stdout, output: stdout + stderr };
+}
+
+const template = (...values) =>
+  run(helm, ['template', 'shop', CHART, ...values.flatMap((value) => ['--set', value])]);
+
+function objectsWith(...values) {
+  const { status, stdout, output } = template(...values);
+  expect(status, output).toBe(0);
+  const objects = parseAllDocuments(stdout).map((document) => document.toJS());
+  return Object.fromEntries(objects.map((object) => [object.kind, object]));
+}
+
+describe.skipIf(helm === undefined)('the chart', () => {
+  test('passes lint, and by default has three machines that take the engine from a Secret', () => {
+    expect(run(helm, ['lint', '--strict', CHART])).toMatchObject({ status: 0 });
+    const { Deployment, ...others } = objectsWith();
+    expect(Object.keys(others).toSorted()).toEqual(['PodDisruptionBudget', 'Service']);
+    expect(Deployment.spec.replicas).toBe(3);
+    const [{ env, readinessProbe, livenessProbe }] = Deployment.spec.template.spec.containers;
+    expect(env[0].valueFrom.secretKeyRef).toMatchObject({ name: 'stormglass', key: 'ENGINE' });
+    expect([readinessProbe.httpGet.path, livenessProbe.httpGet.path]).toEqual([
+      '/readyz',
+      '/healthz',
+    ]);
+  });
+
+  test('keeps a given password in its own Secret, which the scaler and the scraper use', () => {
+    const { Secret, ...others } = objectsWith(
+      'engine.url=postgres://ann:hush@db/shop,token=0123456789abcdef,autoscaling.kind=keda',
+      'monitoring.podMonitor=true,monitoring.alerts=true',
+    );
+    expect(Secret.stringData.ENGINE).toBe('postgres://ann:hush@db/shop');
+    expect(JSON.stringify(others)).not.toContain('hush');
+    expect(others.TriggerAuthentication.spec.secretTargetRef[0].name).toBe(Secret.metadata.name);
+    expect(others.PodMonitor.spec.podMetricsEndpoints[0].authorization.credentials.name).toBe(
+      Secret.metadata.name,
+    );
+    expect(others.PrometheusRule.spec.groups[0].name).toBe('stormglass');
+  });
+
+  test.each([
+    ['keda', 'ScaledObject'],
+    ['hpa', 'HorizontalPodAutoscaler'],
+  ])('leaves the number of machines to %s', (kind, scaler) => {
+    const objects = objectsWith(`autoscaling.kind=${kind}`);
+    expect(objects.Deployment.spec).not.toHaveProperty('replicas');
+    expect(objects[scaler].spec.scaleTargetRef.name).toBe(objects.Deployment.metadata.name);
+  });
+
+  test.each([
+    ['engine.url=postgres://db/shop', 'Set token'],
+    ['autoscaling.kind=kida', 'keda'],
+    ['autoscaling.kind=hpa,autoscaling.min=9', 'above autoscaling.max'],
+    ['ingress.enabled=true,ingress.host=a.example,ingress.endpointsHost=a.example', 'different'],
+  ])('refuses %s', (values, reason) => {
+    expect(template(values)).toMatchObject({ status: 1, output: expect.stringContaining(reason) });
+  });
+});
+
+test.skipIf(compose === undefined)('the Compose file needs its secrets, and fits its proxy', () => {
+  const config = (env) => run(compose, ['--env-file', '/dev/null', 'config', '--services'], env);
+  expect(config({ POSTGRES_PASSWORD: 'hush' }).output).toContain('Put STORMGLASS_TOKEN into .env');
+  const { stdout } = config({ POSTGRES_PASSWORD: 'hush', STORMGLASS_TOKEN: '0123456789abcdef' });
+  const proxy = readFileSync(join(root, 'deploy/compose/haproxy.cfg'), 'utf8');
+  const machines = Array.from(proxy.matchAll(/server \w+ ([\w-]+):4600/gu), ([, name]) => name);
+  expect(stdout.trim().split('\n').toSorted()).toEqual([...machines, 'postgres', 'proxy']);
+});
+
+test.skipIf(promtool === undefined)('each alert fires for its fault, and not before', () => {
+  const rules = `${CHART}/files/alerts.yaml`;
+  expect(run(promtool, ['check', 'rules', rules])).toMatchObject({ status: 0 });
+  const { status, output } = run(promtool, ['test', 'rules', 'deploy/alerts.test.yaml']);
+  expect(status, output).toBe(0);
+});
