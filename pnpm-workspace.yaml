@@ -18,6 +18,12 @@ catalog:
   '@fastify/static': 10.1.11
   '@jridgewell/sourcemap-codec': 1.6.0
   '@lezer/highlight': 1.2.5
+  '@opentelemetry/api': 1.10.0
+  '@opentelemetry/core': 3.1.2
+  '@opentelemetry/exporter-trace-otlp-http': 0.302.0
+  '@opentelemetry/exporter-trace-otlp-proto': 0.302.0
+  '@opentelemetry/resources': 3.1.2
+  '@opentelemetry/sdk-trace': 3.1.2
   '@playwright/test': 1.65.1
   '@types/node': ^24.0.0
   '@types/pg': 8.23.1

@@ -182,6 +182,7 @@ const runtimeZones: readonly Zone[] = [
 const serverPackages = [
   'fastify',
   '@fastify/',
+  '@opentelemetry/',
   'ws',
   'zod',
   'pino',
@@ -552,6 +553,7 @@ const serverFolderZones: readonly Zone[] = [
   'history',
   'invocations',
   'metrics',
+  'telemetry',
   'triggers',
   'bundles',
   'spaces',
