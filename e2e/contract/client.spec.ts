@@ -90,6 +90,7 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
 
   const { invocation } = await sdk.unwrap(sdk.invokeDag(client, 'f'));
   await sdk.pinInvocation(client, invocation, true);
+  await sdk.getRecordedResponse(client, invocation, 1);
   for (const route of [sdk.getInvocation, sdk.getTrace, sdk.getProgram, sdk.cancelInvocation])
     await route(client, invocation);
   for (const route of [sdk.renameDag, sdk.renameFunction]) await route(client, 'f', 'g');

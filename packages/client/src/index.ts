@@ -71,6 +71,7 @@ export {
   cancelInvocation,
   getInvocation,
   getProgram,
+  getRecordedResponse,
   getTrace,
   type InvocationQuery,
   invokeDag,

@@ -315,3 +315,4 @@ export {
   type WriteRecord,
 } from './views/run-view.ts';
 export { expiryFactsOf } from './values/expiry.ts';
+export { type RecordedResponse, recordedResponse } from './http/recorded-response.ts';

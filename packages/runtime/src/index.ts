@@ -182,7 +182,7 @@ export { lastStartOf, type ReadableStore, respreadRecords } from './storage/resp
 export type {
   FetchOrigin,
   FetchService,
-  RecordedResponse,
+  ResponseRecord,
   ResponseKeeper,
   SentRequest,
 } from './ports/fetch-service.ts';

@@ -22,6 +22,8 @@ const NEEDS: readonly (readonly [string, AccessRole | 'nothing'])[] = [
   ],
   ['PUT /(questions|lessons)/x/mine$', 'follow'],
   ['POST /class/poll$', 'follow'],
+  ['GET /invocations/x/responses/', 'edit'],
+  ['GET /spaces/class/invocations/x/responses/', 'present'],
   [`GET (/spaces/class)?/${IN_SPACE}`, 'follow'],
   ['POST (/spaces/class)?/key-lookups$', 'follow'],
   [`\\w+ /${IN_SPACE}`, 'edit'],

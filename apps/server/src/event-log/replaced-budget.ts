@@ -32,6 +32,16 @@ export class ReplacedBudget {
     const bytes = encodedBytes(capsule);
     // A large set or map is charged although it is dropped, because measuring it took time.
     if (bytes > VALUE_BYTES_MAX && capsule.kind === 'register') return undefined;
+    return this.#charge(bytes);
+  }
+
+  /** Whether something else of this size is to be kept, such as a response. */
+  takeBytes(bytes: number): boolean {
+    const fits = this.#bytes < PERIOD_BYTES_MAX && bytes <= VALUE_BYTES_MAX;
+    return fits && this.#charge(bytes) !== undefined;
+  }
+
+  #charge(bytes: number): number | undefined {
     if (this.#bytes === 0) setTimeout(() => this.#renew(), PERIOD_MS).unref();
     this.#bytes += Math.min(Math.max(bytes, ROW_BYTES_MIN), VALUE_BYTES_MAX);
     return bytes <= VALUE_BYTES_MAX ? bytes : undefined;

@@ -43,6 +43,9 @@ export interface HistoryDependencies {
 /** Smaller drift is jitter between the wall clock and the monotonic clock, and must not reorder events. */
 const DRIFT_MS_MIN = 250;
 
+/** Responses are past values of the empty name, which no key has and no route of keys can ask for. */
+const NO_KEY = '';
+
 const REOPEN_MS = 5_000;
 const REOPEN_AFTER_CRASH_MS = 1_000;
 
@@ -205,6 +208,17 @@ export class RunHistory {
   async pastValue(key: Key, etag: string): Promise<string | undefined> {
     this.#pastValues.flush();
     return this.#file?.service.pastValue(key, etag);
+  }
+
+  /** Keeps what a request of the run got, among the past values. */
+  addResponse(id: InvocationId, request: number, text: string): void {
+    if (this.#file !== undefined && !this.#isFailing)
+      this.#pastValues.addResponse({ key: NO_KEY, etag: `${id} ${request}`, text });
+  }
+
+  /** The JSON text of a `RecordedResponse`, if it was kept. */
+  response(id: InvocationId, request: string): Promise<string | undefined> {
+    return this.pastValue(NO_KEY, `${id} ${request}`);
   }
 
   /** Copies all that was added before this call, and nothing later; `undefined` if nothing is recorded. */

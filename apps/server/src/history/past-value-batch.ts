@@ -1,15 +1,20 @@
 /**
- * Collects the replaced values that the history keeps, in batches of one second.
+ * Collects the replaced values and the responses that the history keeps, in batches of one second.
  */
 import { type Capsule, etagOf, type Key } from '@stormglass/core';
 import { ReplacedBudget } from '../event-log/replaced-budget.ts';
 import { keyStateText } from './key-state-text.ts';
 import type { PastValue } from './past-values.ts';
 
+const BATCH_MS = 1_000;
+
 export class PastValueBatch {
   readonly #save: (values: readonly PastValue[]) => void;
   #replaced: (readonly [Key, Capsule])[] = [];
   readonly #budget = new ReplacedBudget(() => this.flush());
+
+  #responses: PastValue[] = [];
+  #timer: NodeJS.Timeout | undefined;
 
   constructor(save: (values: readonly PastValue[]) => void) {
     this.#save = save;
@@ -19,13 +24,23 @@ export class PastValueBatch {
     if (this.#budget.take(capsule) !== undefined) this.#replaced.push([key, capsule]);
   }
 
+  /** The caller has a budget of its own for these. */
+  addResponse(response: PastValue): void {
+    this.#responses.push(response);
+    this.#timer ??= setTimeout(() => this.flush(), BATCH_MS).unref();
+  }
+
   flush(): void {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
     const values = this.#replaced.map(([key, capsule]) => ({
       key,
       etag: etagOf(capsule),
       text: keyStateText(key, capsule),
     }));
+    values.push(...this.#responses);
     this.#replaced = [];
+    this.#responses = [];
     if (values.length > 0) this.#save(values);
   }
 }

@@ -21,6 +21,8 @@ export interface EndpointDescription {
   readonly spacesNeed?: AccessRole | undefined;
   /** True for an operation that changes nothing although its method is not GET. */
   readonly isReadOnly?: boolean | undefined;
+  /** True for a GET that is only for those who may change the space. */
+  readonly isForEditors?: boolean | undefined;
   /** Names the operation when a role is refused, such as `Leading the class`. */
   readonly action?: string | undefined;
   readonly tag: string;

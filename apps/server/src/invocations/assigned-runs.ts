@@ -33,6 +33,7 @@ export class AssignedRuns {
   /** The ids that the scheduler may remember, oldest first. Storage has no record of a transient failure. */
   readonly #ended = new Map<InvocationId, Failure | undefined>();
   #lookingUp = 0;
+  #isClosed = false;
   readonly #stops: readonly (() => void)[];
 
   constructor({ peers }: Machines, client: Cluster['client']) {
@@ -44,7 +45,11 @@ export class AssignedRuns {
     ];
   }
 
+  /** Whether this machine runs the invocation, and has not closed. */
+  readonly has = (id: InvocationId): boolean => !this.#isClosed && this.#running.has(id);
+
   close(): void {
+    this.#isClosed = true;
     for (const stop of this.#stops) stop();
   }
 

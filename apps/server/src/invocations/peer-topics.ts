@@ -23,6 +23,12 @@ export const TOPICS = {
   assigned: 'accepted.assigned',
   /** To a machine: the id of an accepted invocation. */
   cancelAssigned: 'accepted.cancel',
+  /** To the controller: the id of an accepted invocation. Answered with its recorded responses. */
+  loadResponses: 'responses.load',
+  /** To the controller: a response of an accepted invocation. Answered when it is durable. */
+  saveResponse: 'responses.save',
+  /** To the controller: a response for the history. */
+  archiveResponse: 'responses.archive',
 } as const;
 
 export const runBatch = z.object({

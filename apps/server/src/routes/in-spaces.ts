@@ -36,7 +36,8 @@ function inSpace(
   endpointIn: (services: SpaceServices) => Endpoint,
   hasPrefix: boolean,
 ): Endpoint {
-  const action = ofMain.method === 'GET' || ofMain.isReadOnly === true ? 'read' : 'change';
+  const isReading = ofMain.method === 'GET' || ofMain.isReadOnly === true;
+  const action = isReading && ofMain.isForEditors !== true ? 'read' : 'change';
   // The value of a key counts towards the space's bytes instead.
   const bodyBytesMax = /^\/api\/v1\/key(?:s\/|$)/u.test(ofMain.path)
     ? Infinity
@@ -75,7 +76,7 @@ function inSpace(
       ...ofMain.problems,
       'role-needed',
       ...(hasPrefix ? (['space-not-found'] as const) : []),
-      ...(action === 'change' ? (['space-full'] as const) : []),
+      ...(isReading ? [] : (['space-full'] as const)),
     ],
     refusalOf: (request) => {
       const admitted = isOwnerInMain(request) ? undefined : admit(request);

@@ -7,6 +7,7 @@ import {
   type InvocationProgram,
   invocationStatus,
   invocationTrace,
+  recordedResponse,
 } from '@stormglass/contract';
 import type { Dag } from '@stormglass/core';
 import { turns } from '@stormglass/node';
@@ -127,6 +128,30 @@ function traceRoute(context: ServerContext): Endpoint {
   });
 }
 
+const NO_RESPONSE =
+  'The history does not have this response. It keeps the recent ones of traced runs, up to 256 KB each.';
+
+function responseRoute(context: ServerContext): Endpoint {
+  return endpoint({
+    method: 'GET',
+    path: `${path}/responses/{request}`,
+    tag,
+    summary: 'What a `fetch` of an invocation got',
+    description: '`request` is the number in the event `fetch.finished`.',
+    isForEditors: true,
+    isCompressed: true,
+    answers: { 200: { description: 'The response, or the error.', schema: recordedResponse } },
+    problems: ['invocation-not-found', 'not-found'],
+    handle: (input) =>
+      withRun(context, input, async ({ id }) => {
+        const text = await context.history.response(id, input.param('request'));
+        return text === undefined
+          ? refuse(problemFor('not-found', NO_RESPONSE))
+          : jsonText(200, [text]);
+      }),
+  });
+}
+
 async function sourcesOf(
   { dags, functions }: Catalog,
   program: Program,
@@ -164,6 +189,7 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
       handle: (input, { wait = 0 }) => statusAfter(context, input, wait),
     }),
     traceRoute(context),
+    responseRoute(context),
     endpoint({
       method: 'GET',
       path: `${path}/program`,

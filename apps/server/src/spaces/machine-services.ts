@@ -2,8 +2,9 @@
  * The services that every machine of a cluster has, for synchronous invocations and keys of `main`. They store
  * nothing: definitions come from the scheduler's registry, and runs go to the controller's history.
  */
-import { must } from '@stormglass/core';
+import { MAIN_SPACE, must } from '@stormglass/core';
 import { AssignedRuns } from '../invocations/assigned-runs.ts';
+import { RemoteResponses } from '../invocations/remote-responses.ts';
 import { RunReporter } from '../invocations/run-reporter.ts';
 import { makeServices, type ManagedServices, type ServicesDependencies } from './space-services.ts';
 
@@ -20,6 +21,7 @@ export function manageMachineServices(deps: ServicesDependencies): ManagedServic
   });
   const reporter = new RunReporter(machines, services.invocations, onBug);
   const assigned = new AssignedRuns(machines, cluster.client);
+  cluster.client.outbound.keepWith(MAIN_SPACE, new RemoteResponses(machines, assigned.has, onBug));
   return {
     services,
     start: async () => {

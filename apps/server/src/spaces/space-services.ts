@@ -18,6 +18,8 @@ import { RunHistory } from '../history/history.ts';
 import { Assigner } from '../invocations/assigner.ts';
 import { DurableQueue } from '../invocations/durable-queue.ts';
 import { InvocationService } from '../invocations/invocation-service.ts';
+import { KeptResponses } from '../invocations/kept-responses.ts';
+import { serveResponses } from '../invocations/remote-responses.ts';
 import { RemoteRuns } from '../invocations/remote-runs.ts';
 import { RunDirectory } from '../invocations/run-directory.ts';
 import type { Metrics } from '../metrics/metrics.ts';
@@ -85,6 +87,7 @@ interface MadeServices {
   /** These two exist on the controller of a cluster, for `main`. Other spaces run on its machine alone. */
   readonly assigner: Assigner | undefined;
   readonly remote: RemoteRuns | undefined;
+  readonly responses: KeptResponses;
 }
 
 export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine): MadeServices {
@@ -118,9 +121,16 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
     nowMs,
     onBug,
     onSettled: (record, isAccepted) => {
+      if (isAccepted) responses.forget(record.id);
       metrics.countInvocation(record, bounds === undefined);
       (ofMachine ?? runs).onSettled(record, isAccepted);
     },
+  });
+  const responses = new KeptResponses({
+    store: cluster.ownStore,
+    history: cluster.valueChanges && history,
+    isDurable: (id) => queue.has(id) && invocations.whenSettled(id) !== undefined,
+    onBug,
   });
   const runs: RunDirectory = new RunDirectory({
     invocations,
@@ -155,12 +165,12 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
     secrets: new Secrets(tables, deps.cipher),
     cipher: deps.cipher,
   };
-  return { services, assigner, remote };
+  return { services, assigner, remote, responses };
 }
 
 /** Begins to open the history at once. */
 export function manageServices(deps: ServicesDependencies): ManagedServices {
-  const { services, assigner, remote } = makeServices(deps);
+  const { services, assigner, remote, responses } = makeServices(deps);
   const { cluster, catalog, history, invocations, runs, copies } = services;
   const { log } = cluster;
   const stopListening = log.onAppend((entry) => {
@@ -168,6 +178,11 @@ export function manageServices(deps: ServicesDependencies): ManagedServices {
     history.addEvent(log.newest, entry);
   });
   cluster.valueChanges?.on(`replaced in ${cluster.space}`, history.addReplaced);
+  // In a cluster the machines' own services answer for `main`, and ask these once they have resumed.
+  const machines = remote && cluster.machines;
+  let stopKeeping = machines
+    ? undefined
+    : cluster.client.outbound.keepWith(cluster.space, responses);
   const opened = deps.history && history.open(deps.history);
   const schedules = new Schedules({ ...deps, ...services, timers: deps.timers ?? nodeTimers });
   return {
@@ -182,6 +197,8 @@ export function manageServices(deps: ServicesDependencies): ManagedServices {
       await services.apiKeys.load();
       await copies.undoInterrupted();
       await invocations.resume();
+      if (machines !== undefined) stopKeeping = serveResponses(machines, responses);
+      await responses.start();
       remote?.start();
       await runs.resumePins();
       await schedules.start();
@@ -190,6 +207,7 @@ export function manageServices(deps: ServicesDependencies): ManagedServices {
       assigner?.close();
       await schedules.close();
       services.apiKeys.close();
+      stopKeeping?.();
       services.triggers.close();
       services.outboundHosts.close();
       services.secrets.close();

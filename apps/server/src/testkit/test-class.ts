@@ -43,14 +43,18 @@ async function openStream(url: string, headers: Record<string, string>, autoPong
 }
 
 /** @param cluster that of an earlier app, for a restart */
-export async function makeTestClass(cluster?: TestCluster, token = TOKEN) {
+export async function makeTestClass(
+  cluster?: TestCluster,
+  token = TOKEN,
+  more: Parameters<typeof makeTestApp>[0] = {},
+) {
   const security = {
     allowedHosts: undefined,
     allowedOrigins: [],
     token,
     ownerSecret: OWNER_SECRET,
   };
-  const server = await makeTestApp({ security, ...(cluster && { cluster }) });
+  const server = await makeTestApp({ ...more, security, ...(cluster && { cluster }) });
   const url = await server.listen();
   const visitor = (credentials: Record<string, string>) => {
     const headers = { host: 'class.test:4600', ...credentials };

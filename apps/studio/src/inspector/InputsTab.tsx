@@ -1,4 +1,4 @@
-/** The Inputs tab: a node's arguments with their sources, its result, its triggers and its log. */
+/** The Inputs tab: a node's arguments with their sources, its result, its triggers, requests and log. */
 import {
   type LogRecord,
   type NodeRun,
@@ -11,6 +11,7 @@ import { Button } from '../ui/Button.tsx';
 import { selectNode } from '../document/selection-store.ts';
 import { causesText } from '../text/causes-text.ts';
 import { useRun } from '../backend/run-store.ts';
+import { fetchExplanation } from '../text/fetch-text.ts';
 import { bytesText, countText } from '../text/format-amount.ts';
 import { prettyJson } from '../text/sink-results.ts';
 import { LogLevel } from '../run/marks/LogLevel.tsx';
@@ -46,6 +47,8 @@ export function InputsTab({ node, run, edges }: InputsTabProps) {
       {run.triggers.map((trigger) => (
         <TriggerView key={trigger.seq} trigger={trigger} />
       ))}
+      {run.requests.length > 0 && <h3 className={styles['heading']}>Requests</h3>}
+      {run.requests.length > 0 && <RequestsView requests={run.requests} />}
       {run.logs.length > 0 && <h3 className={styles['heading']}>Log</h3>}
       {run.logs.length > 0 && <LogView logs={run.logs} />}
     </div>
@@ -115,6 +118,19 @@ function TriggerView({ trigger }: { readonly trigger: TriggerRecord }) {
         {countText(dependencies, 'dependency', 'dependencies')}
       </span>
     </p>
+  );
+}
+
+function RequestsView({ requests }: Pick<NodeRun, 'requests'>) {
+  return (
+    <ol className={styles['log']} tabIndex={0} aria-label="Requests">
+      {requests.map((request) => (
+        <li key={request.seq} data-level={request.error === undefined ? 'info' : 'error'}>
+          {request.method} {request.url}{' '}
+          <span className={styles['quiet']}>{fetchExplanation(request)}</span>
+        </li>
+      ))}
+    </ol>
   );
 }
 

@@ -103,6 +103,7 @@ const actionNames: Partial<Record<EventKind, string>> = {
   'invocation.finished': 'end',
   'message.sent': 'message',
   'message.received': 'receipt',
+  'fetch.finished': 'request',
   'cluster.changed': 'crash',
 };
 

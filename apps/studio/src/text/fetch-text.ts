@@ -2,6 +2,7 @@
  * The words for a function's request to another service. Pure.
  */
 import type { RecordOf } from '@stormglass/contract';
+import { bytesText, durationText } from './format-amount.ts';
 
 type FetchRecord = RecordOf<'fetch.finished'>;
 
@@ -35,4 +36,22 @@ export function fetchText(record: FetchRecord): string {
     return `${node} does not send ${request} again: ${outcomeText(record)}, as recorded`;
   const verb = status === undefined ? 'tries' : 'sends';
   return `${node} ${verb} ${request}: ${outcomeText(record)}`;
+}
+
+const remedies: ReadonlyMap<string, string> = new Map([
+  ['host-not-allowed', ' The owner lists the outbound hosts in Settings.'],
+  ['secret-not-allowed', ' Each secret has its own list of hosts, in Settings.'],
+  ['secret-not-found', ' Secrets are in Settings.'],
+]);
+
+export function fetchExplanation(record: FetchRecord): string {
+  const { status, error = '', bytes, durationUs, replayed } = record;
+  const after = `after ${durationText(durationUs)}`;
+  const ending =
+    status === undefined
+      ? `No response ${after}: ${outcomeText(record)}.${remedies.get(error) ?? ''}`
+      : `Status ${status} with ${bytesText(bytes)}, ${after}.`;
+  return replayed
+    ? `${ending} An earlier attempt had sent the same request, so this one got what was recorded.`
+    : ending;
 }

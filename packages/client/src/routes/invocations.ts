@@ -16,6 +16,8 @@ import {
   invocationTrace,
   type LatestInvocation,
   latestInvocations,
+  type RecordedResponse,
+  recordedResponse,
 } from '@stormglass/contract';
 import {
   type ApiResult,
@@ -166,6 +168,18 @@ export const getProgram = (
   options?: RequestOptions,
 ): Promise<ApiResult<InvocationProgram>> =>
   client.request('GET', `${path(id)}/program`, { ...options, schema: invocationProgram });
+
+/** What a `fetch` of the invocation got. `request` is the number in its event `fetch.finished`. */
+export const getRecordedResponse = (
+  client: Client,
+  id: string,
+  request: number,
+  options?: RequestOptions,
+): Promise<ApiResult<RecordedResponse>> =>
+  client.request('GET', `${path(id)}/responses/${request}`, {
+    ...options,
+    schema: recordedResponse,
+  });
 
 export const cancelInvocation = (
   client: Client,

@@ -6,6 +6,7 @@ import * as z from 'zod';
 import { capsuleKinds, consistencyLevels, isKey } from '@stormglass/core';
 import { dagBody } from '../http/dags.ts';
 import { functionBody } from '../http/functions.ts';
+import { recordedResponse } from '../http/recorded-response.ts';
 import { versionVector, versionVectors } from '../values/version-vector.ts';
 import { writeStamp } from './recording.ts';
 
@@ -75,6 +76,24 @@ const labRun = z.object({
 });
 export type LabRun = z.infer<typeof labRun>;
 
+/**
+ * What `fetch` gets in the Lab. `{url, body}` is enough; the body of a recorded response fits too. Several
+ * for one request are given in turn, to each node of each run, and the last one again.
+ */
+const labResponse = recordedResponse.extend({
+  /** The whole URL, or its beginning and `*`. */
+  url: z.string(),
+  /** Any by default. */
+  method: z.string().optional(),
+  /** Any by default. */
+  node: z.string().optional(),
+  /** 200 by default. */
+  status: z.number().int().min(200).max(999).optional(),
+  /** Anything but a text is sent as JSON. */
+  body: z.unknown().optional(),
+});
+export type LabResponse = z.infer<typeof labResponse>;
+
 /** The size of a search's steps: one access through `cloud`, or a node's whole call. */
 export const grain = z.enum(['access', 'call']);
 export type Grain = z.infer<typeof grain>;
@@ -136,6 +155,8 @@ export const experiment = z.object({
   startMs: z.number().min(0).optional(),
   /** Function → the result of a call that waits for something other than `cloud`. */
   answers: z.record(z.string(), z.unknown()).optional(),
+  /** The answers to `fetch`. Nothing is sent. */
+  responses: z.array(labResponse).optional(),
   grain: grain.optional(),
   /** Whether a search also lets one worker crash, at any step. */
   mayCrash: z.boolean().optional(),

@@ -11,6 +11,7 @@ export {
   type LabEntry,
   labEntry,
   type LabFunction,
+  type LabResponse,
   type LabRun,
   type LabSetup,
   MAIN_RUN,

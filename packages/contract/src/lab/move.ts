@@ -4,6 +4,7 @@
  *
  *     main.dan@w2 get k,l      the node dan of the run main makes its next access; also `argument` ($ref),
  *                              and each `step` of core's `cloudMembers`, such as `put` or `all` (siblings)
+ *     main.dan@w2 fetch        … sends a request, and gets one of the experiment's `responses`
  *     main.dan@w2 return       … ends, which for the last node commits the run; `fail` if it throws
  *     main.dan@w2 call         … goes on until it ends, sleeps or waits, and its triggers arrive
  *     push k to w2             the oldest update of k reaches the cache of w2

@@ -121,6 +121,8 @@ export const playResult = observation.extend({
   ),
   /** Calls that wait for something other than `cloud`. */
   stuck: z.array(z.object({ run: z.string(), node: z.string(), function: z.string() })),
+  /** Requests that a call waits for, and for which the experiment has no response. */
+  unanswered: z.array(z.object({ node: z.string(), method: z.string(), url: z.string() })),
   /** The messages between machines, and the bytes of session metadata that triggers carried along. */
   costs: z.object({ messages: z.number(), carriedBytes: z.number() }),
 });

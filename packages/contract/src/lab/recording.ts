@@ -40,6 +40,7 @@ const callKinds = [
   'keys.listed',
   'message.sent',
   'message.received',
+  'fetch.finished',
   'function.finished',
 ] as const;
 export type CallEvent = Extract<EventRecord, { kind: (typeof callKinds)[number] }>;

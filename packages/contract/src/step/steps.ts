@@ -45,6 +45,7 @@ function trackOf({ record }: Moment): string | undefined {
     case 'keys.listed':
     case 'message.sent':
     case 'message.received':
+    case 'fetch.finished':
       return `call ${callOf(record)}`;
     case 'function.started':
     case 'function.finished':

@@ -31,6 +31,7 @@ type Draft = { -readonly [K in keyof NodeRun]: NodeRun[K] } & {
   reads: ReadRecord[];
   writes: WriteRecord[];
   logs: LogRecord[];
+  requests: RecordOf<'fetch.finished'>[];
   triggeredBy: TriggerRecord[];
   triggers: TriggerRecord[];
 };
@@ -106,6 +107,7 @@ class RunFold {
       reads: [],
       writes: [],
       logs: [],
+      requests: [],
       triggeredBy: [],
       triggers: [],
     };
@@ -193,6 +195,9 @@ function applyToNode(draft: Draft, record: EventRecord): void {
     case 'log':
       draft.logs.push(record);
       break;
+    case 'fetch.finished':
+      draft.requests.push(record);
+      break;
     case 'events.omitted':
       draft.omitted = record;
       break;
@@ -206,6 +211,7 @@ const copyOf = (draft: Draft): NodeRun => ({
   reads: [...draft.reads],
   writes: [...draft.writes],
   logs: [...draft.logs],
+  requests: [...draft.requests],
   triggeredBy: [...draft.triggeredBy],
   triggers: [...draft.triggers],
 });

@@ -48,6 +48,8 @@ export interface NodeRun {
   /** If the run did not succeed: the node's writes that were discarded. Flushed writes are durable. */
   readonly uncommitted?: ReadonlySet<ReadRecord | WriteRecord> | undefined;
   readonly logs: readonly LogRecord[];
+  /** Its requests to other services, in the order in which they ended. */
+  readonly requests: readonly RecordOf<'fetch.finished'>[];
   /** Counts of the operations that the trace leaves out. */
   readonly omitted?: OmittedRecord | undefined;
   /** The results that arrived here, in order of arrival. */

@@ -63,22 +63,29 @@ export class OutboundRequests {
   }
 
   onEnd({ invocation, isCutShort }: MessageOf<'outbound-end'>): void {
-    void this.#runs.get(invocation)?.end(isCutShort);
+    this.#runs.get(invocation)?.end(isCutShort);
     this.#runs.delete(invocation);
   }
 
   close(): void {
     this.#isClosed = true;
-    for (const run of this.#runs.values()) void run.end(true);
+    for (const run of this.#runs.values()) run.end(true);
     this.#runs.clear();
   }
 
   #runOf(asked: MessageOf<'outbound'>, service: FetchService): RunRequests {
-    const { invocation, space = MAIN_SPACE } = asked;
+    const { invocation, trace, space = MAIN_SPACE } = asked;
     const limits = runLimitsOf(asked.space);
     const run =
       this.#runs.get(invocation) ??
-      new RunRequests({ space, invocation, limits, service, keeper: this.#keepers.get(space) });
+      new RunRequests({
+        space,
+        invocation,
+        trace,
+        limits,
+        service,
+        keeper: this.#keepers.get(space),
+      });
     this.#runs.set(invocation, run);
     return run;
   }

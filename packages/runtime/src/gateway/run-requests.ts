@@ -26,6 +26,7 @@ interface Entry {
 }
 
 interface RunRequestsOptions extends Omit<FetchOrigin, 'node'> {
+  readonly trace: boolean;
   readonly limits: RunLimits;
   readonly service: FetchService;
   readonly keeper: ResponseKeeper | undefined;
@@ -59,6 +60,7 @@ export class RunRequests {
   #lastOrdinal = 0;
   #bytes = 0;
   #hasEnded = false;
+  #isCutShort = false;
 
   constructor(options: RunRequestsOptions) {
     this.#options = options;
@@ -67,6 +69,8 @@ export class RunRequests {
 
   async fetch(asked: Asked, fetch: Fetch): Promise<Answer> {
     await this.#loaded;
+    // The keeper may have given up on the records.
+    if (this.#isCutShort) return { outcome: fetchFailed('The run has ended.'), isReplayed: false };
     const { limits, service } = this.#options;
     const request = `${asked.node} ${service.digest(fetch.fetch)}`;
     const count = (this.#counts.get(`${asked.attempt} ${request}`) ?? 0) + 1;
@@ -90,23 +94,25 @@ export class RunRequests {
   }
 
   /** Requests that the function has not awaited go on, unless the run was cut short. */
-  async end(isCutShort: boolean): Promise<void> {
+  end(isCutShort: boolean): void {
     this.#hasEnded = true;
-    await this.#loaded;
+    this.#isCutShort = isCutShort;
     if (isCutShort) for (const { abort } of this.#entries.values()) abort?.();
   }
 
   async #load(): Promise<void> {
-    const { keeper, invocation } = this.#options;
+    const { keeper, invocation, trace } = this.#options;
     for (const { key, ordinal, outcome } of (await keeper?.load(invocation)) ?? []) {
       this.#entries.set(key, { ordinal, outcome: Promise.resolve(outcome) });
       this.#lastOrdinal = Math.max(this.#lastOrdinal, ordinal);
       this.#bytes += sizeOf(outcome);
+      // The history may have lost it with the last server.
+      if (trace) keeper?.archive(invocation, ordinal, outcome);
     }
   }
 
-  #send(key: string, { node, trace }: Asked, { fetch, timeoutMs }: Fetch): Entry {
-    const { space, invocation, limits, service, keeper } = this.#options;
+  #send(key: string, { node }: Asked, { fetch, timeoutMs }: Fetch): Entry {
+    const { space, invocation, trace, limits, service, keeper } = this.#options;
     this.#lastOrdinal += 1;
     const ordinal = this.#lastOrdinal;
     const sent = service.send({ space, invocation, node }, fetch, {

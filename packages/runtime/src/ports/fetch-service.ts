@@ -28,7 +28,7 @@ export interface FetchService {
   readonly digest: (request: FetchRequest) => string;
 }
 
-export interface RecordedResponse {
+export interface ResponseRecord {
   /** Identifies the request within its run, in every attempt. */
   readonly key: string;
   /** Counts the requests of the run, from 1. */
@@ -40,9 +40,9 @@ export interface RecordedResponse {
 /** Keeps the responses of one space's runs beyond this process. */
 export interface ResponseKeeper {
   /** What the run has recorded before a restart, or on another machine. */
-  readonly load: (invocation: InvocationId) => Promise<readonly RecordedResponse[]>;
+  readonly load: (invocation: InvocationId) => Promise<readonly ResponseRecord[]>;
   /** Resolves when the record is as durable as its run. */
-  readonly save: (invocation: InvocationId, recorded: RecordedResponse) => Promise<void>;
+  readonly save: (invocation: InvocationId, recorded: ResponseRecord) => Promise<void>;
   /** Offers a response of a traced run to the history. */
   readonly archive: (invocation: InvocationId, ordinal: number, outcome: FetchOutcome) => void;
 }

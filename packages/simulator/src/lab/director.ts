@@ -102,6 +102,7 @@ export class Director implements LabSession {
         .flatMap(({ run, node, stuckFunction: name }) =>
           name === undefined ? [] : { run: run.name, node, function: name },
         ),
+      unanswered: stage.responses.unanswered((run) => stage.run(run)?.status === 'running'),
       costs: { ...stage.recorder.costs },
     };
   }

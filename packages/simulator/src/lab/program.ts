@@ -54,6 +54,7 @@ export interface Program extends Definitions {
   readonly splitsUpdates: boolean;
   readonly seed: string;
   readonly answers: ReadonlyMap<string, unknown>;
+  readonly responses: NonNullable<Experiment['responses']>;
 }
 
 function demand(isMet: boolean, problem: string): asserts isMet {
@@ -120,6 +121,7 @@ export function programOf(experiment: Experiment, code: LabCode): Program {
     workers,
     seed,
     answers: new Map(Object.entries(experiment.answers ?? {})),
+    responses: experiment.responses ?? [],
     stamps: experiment.stamps,
     hasLateNotices: experiment.setup?.hasLateNotices ?? false,
     splitsUpdates: experiment.setup?.splitsUpdates ?? false,

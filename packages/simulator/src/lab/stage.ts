@@ -16,6 +16,7 @@ import { type Envelope, updatesIn } from '../world/sim-network.ts';
 import { GatedCall } from './gated-call.ts';
 import type { OutsideWrite } from './initial-data.ts';
 import { LabCluster } from './lab-cluster.ts';
+import { LabResponses } from './lab-responses.ts';
 import type { LabCode, SessionFunctions } from './lab-session.ts';
 import { LabTime } from './lab-time.ts';
 import { MessageGate } from './message-gate.ts';
@@ -36,6 +37,7 @@ export class Stage {
   readonly cluster: LabCluster;
   readonly outside: OutsideClient;
   readonly gate: MessageGate;
+  readonly responses: LabResponses;
   readonly runs: readonly Run[];
   /** The experiment's writes that are not made yet. */
   readonly writes: Set<OutsideWrite>;
@@ -61,12 +63,14 @@ export class Stage {
       hostOf: (lifetime) => this.#gatedHost(lifetime),
     });
     this.gate = new MessageGate(this.cluster.network, program.hasLateNotices);
+    this.responses = new LabResponses(program.responses);
     this.outside = new OutsideClient(this.cluster, this.time, program);
   }
 
   /** Starts the cluster, loads the data and starts the main run. */
   async open(isTraced: boolean): Promise<void> {
     await this.cluster.start();
+    this.cluster.client.outbound.connect(this.responses);
     const updates = await this.outside.load();
     this.cluster.intercept = (update) => this.gate.keep(update, 0);
     for (const update of updates) this.outside.send(update);

@@ -75,8 +75,11 @@ function Compared({
     experiment.view.key;
   const cells = useMemo(() => sharedCells(comparison, followed), [comparison, followed]);
   const [stuck] = sides.flatMap(({ play }) => play.stuck);
+  const [request] = sides.flatMap(({ play }) => play.unanswered);
   const shownNote =
-    note ?? (stuck && `${stuck.function} waits for more than cloud. Give it an answer in Play.`);
+    note ??
+    (stuck && `${stuck.function} waits for more than cloud. Give it an answer in Play.`) ??
+    (request && `${request.node} waits for a response. Give it one in Play.`);
   return (
     <main className={styles['compare']}>
       <LabHeadline

@@ -6,6 +6,7 @@ import {
   type VersionVector,
 } from '@stormglass/contract';
 import { isCallEvent, type PlayResult } from '@stormglass/contract/lab';
+import { replacePlaceholders } from '@stormglass/core';
 import type { Comparison, Divergence } from '../replay-report.ts';
 import { isSameVersion } from './key-past.ts';
 
@@ -15,6 +16,9 @@ type Unknown = ReadonlyMap<string, readonly VersionVector[]>;
 const CHANCE = 'It may depend on the time, on chance or on earlier calls.';
 
 function nameOf(record: EventRecord): string {
+  // Concurrent requests end in any order. A placeholder has another tag in the Lab.
+  if (record.kind === 'fetch.finished')
+    return `${record.attempt} ${record.node} ${replacePlaceholders(record.url, (_, name) => name)}`;
   if (isCallEvent(record))
     return `${record.attempt} ${record.node} ${'key' in record ? record.key : ''}`;
   if (record.kind === 'cache.update')
@@ -88,6 +92,8 @@ function differenceOf(then: EventRecord, now: EventRecord, unknown: Unknown): st
     return isSameValue(then, now)
       ? undefined
       : `${now.node} wrote another value to ${now.key}. ${CHANCE}`;
+  if (then.kind === 'fetch.finished' && now.kind === then.kind && then.status !== now.status)
+    return `the server no longer has the response that ${now.node} got to ${then.method} ${then.url}.`;
   if (then.kind === 'invocation.finished' && now.kind === then.kind && then.status !== now.status)
     return `the run ${now.status}. ${(now.error ?? then.error)?.detail ?? ''}`;
   return undefined;
@@ -99,6 +105,10 @@ function unpairedReason(record: EventRecord, isMissing: boolean): string | undef
       return `${record.node} ${isMissing ? 'did not read' : 'also read'} ${record.key}.`;
     case 'cache.write':
       return `${record.node} ${isMissing ? 'did not write' : 'also wrote'} ${record.key}.`;
+    case 'fetch.finished':
+      return isMissing
+        ? `${record.node} did not get the response to ${record.method} ${record.url}.`
+        : `${record.node} also sent ${record.method} ${record.url}.`;
     case 'function.finished':
       return isMissing ? `${record.node} did not end.` : undefined;
     case 'invocation.started':

@@ -18,6 +18,7 @@ import { cuesOf, type Timing } from './cues.ts';
 import { keyPastsOf } from './key-past.ts';
 import { inputsOfRun } from './load-target.ts';
 import { programOf } from './program.ts';
+import { loadResponses } from './recorded-responses.ts';
 import { recordedSetup } from './recorded-setup.ts';
 import { answerOf, checkedExperiment, checkKeyCount, type Sources } from './sources.ts';
 import { loadWholeValues } from './whole-values.ts';
@@ -144,10 +145,11 @@ export async function replayRun(
   run: InvocationStatus,
   seq?: number,
 ): Promise<Replay> {
-  const [trace, program] = await Promise.all([
+  const [trace, code] = await Promise.all([
     answerOf(getTrace(sources.client, run.invocation, { with: 'keys' })),
     loadProgram(sources, run),
   ]);
+  const program = { ...code, responses: await loadResponses(sources.client, trace) };
   const reason = whyIncomplete(trace);
   if (reason !== undefined) {
     const experiment = await withServerData(sources, { ...program, startMs: undefined });

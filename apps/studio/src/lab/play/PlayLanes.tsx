@@ -41,15 +41,17 @@ export function PlayLanes({
   } = played;
   const hasOthers = writes.length > 0;
   const hasRuns = runs.length > 0;
+  const hasRequests = way.records.some(({ kind }) => kind === 'fetch.finished');
   const { timeline } = scene;
   const machines = useMemo(
     () => ({
       workers,
       storages,
       hasOthers,
+      hasRequests,
       calls: hasRuns ? callsOfAllRuns(play, timeline) : undefined,
     }),
-    [workers, storages, hasOthers, hasRuns, play, timeline],
+    [workers, storages, hasOthers, hasRequests, hasRuns, play, timeline],
   );
   const whole = timelineOfRun(way, run);
   const growths = Math.ceil((whole.steps.length + FREE_COLUMNS_MIN) / COLUMNS_PER_GROWTH);

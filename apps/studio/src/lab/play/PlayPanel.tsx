@@ -13,6 +13,7 @@ import { changeView, openWay } from '../lab-store.ts';
 import { AnswerForm } from './AnswerForm.tsx';
 import { RuleVerdict, RunOutcomes } from './Outcomes.tsx';
 import type { PlayScene } from './play-scene.ts';
+import { ResponseForm } from './ResponseForm.tsx';
 import type { Played } from './use-played.ts';
 import panelStyles from '../../step/panel/Panel.module.css';
 import styles from './Play.module.css';
@@ -37,6 +38,7 @@ interface PlayPanelProps {
 
 export function PlayPanel({ played, shown, moves, children }: PlayPanelProps) {
   const { experiment, play } = played;
+  const [request] = play.unanswered;
   const hasEnded = play.runs.every(({ status }) => status !== 'running');
   return (
     <aside
@@ -54,6 +56,13 @@ export function PlayPanel({ played, shown, moves, children }: PlayPanelProps) {
               {[...new Set(play.stuck.map((call) => call.function))].map((name) => (
                 <AnswerForm key={name} name={name} answers={experiment.answers} />
               ))}
+              {request !== undefined && (
+                <ResponseForm
+                  key={`${request.method} ${request.url}`}
+                  request={request}
+                  responses={experiment.responses}
+                />
+              )}
               {played.way.isOver && <RuleVerdict played={played} />}
               {hasEnded && <RunOutcomes played={played} />}
               {children}

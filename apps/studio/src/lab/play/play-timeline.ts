@@ -22,6 +22,7 @@ const sharedKinds = new Set<EventRecord['kind']>([
   'cache.read',
   'cache.write',
   'cache.update',
+  'fetch.finished',
   'storage.merged',
 ]);
 

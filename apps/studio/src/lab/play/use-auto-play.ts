@@ -9,7 +9,7 @@ export function useAutoPlay({ play, way }: Played) {
   const [start, setStart] = useState<Played['play']>();
   const { stepMs, ...speed } = useSpeed(steadySpeedNames);
   const isAtEnd = play.steps.length === way.steps.length && play.nextLine === undefined;
-  const needsAnswer = play.stuck.length > 0 && play.nextLine === 'wait';
+  const needsAnswer = play.stuck.length + play.unanswered.length > 0 && play.nextLine === 'wait';
   if (start !== undefined && start !== play && (isAtEnd || needsAnswer)) setStart(undefined);
   const isPlaying = start !== undefined;
   useEffect(() => {

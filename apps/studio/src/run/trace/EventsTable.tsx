@@ -32,6 +32,7 @@ const kindChoices: readonly Choice<Filter>[] = [
   { id: 'functions', label: 'Functions' },
   { id: 'caches', label: 'Caches' },
   { id: 'logs', label: 'Logs and messages' },
+  { id: 'requests', label: 'Requests' },
   { id: 'run', label: 'Run' },
 ];
 

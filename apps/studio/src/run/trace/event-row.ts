@@ -157,7 +157,8 @@ export const eventGroups = {
   writes: ['cache.write', 'storage.merged'],
   functions: ['function.started', 'function.finished', 'function.triggered'],
   caches: ['cache.update', 'cache.evicted', 'cache.pinned', 'cache.released', 'storage.gossip'],
-  logs: ['log', 'message.sent', 'message.received', 'fetch.finished'],
+  logs: ['log', 'message.sent', 'message.received'],
+  requests: ['fetch.finished'],
   run: [
     'invocation.started',
     'invocation.finished',

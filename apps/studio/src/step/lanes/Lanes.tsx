@@ -13,6 +13,7 @@ import { Proof, Shades } from './Comparison.tsx';
 import { laneLayoutOf } from './lane-layout.ts';
 import { type Drawing, MarkAt, Marks, Threads } from './Marks.tsx';
 import type { OpenEnd } from './open-end.ts';
+import { Requests } from './Requests.tsx';
 import { Ruler, RULER_HEIGHT } from './Ruler.tsx';
 import { firstAround, GUTTER, viewportOf } from './viewport.ts';
 import styles from './Lanes.module.css';
@@ -120,6 +121,7 @@ export function Lanes({ scene, moves, landmarks, isPresenting, openEnd, children
           <g transform={`translate(${-GUTTER})`}>
             {pair !== undefined && <Shades {...drawing} pair={pair} />}
             <Threads {...drawing} />
+            <Requests {...drawing} />
             <CallBars {...drawing} />
             <Marks {...drawing} />
             <g className={styles['gliding']} style={{ translate: `${view.xOf(head.step)}px` }}>

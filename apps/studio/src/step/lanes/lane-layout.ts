@@ -24,8 +24,8 @@ export interface Bar {
   readonly handsOn: boolean;
 }
 
-const ROOMY = { outside: 25, call: 28, cache: 48, storage: 31 };
-const LOW = { outside: 22, call: 25, cache: 42, storage: 24 };
+const ROOMY = { outside: 25, services: 28, call: 28, cache: 48, storage: 31 };
+const LOW = { outside: 22, services: 24, call: 25, cache: 42, storage: 24 };
 /** More calls at once on one worker get thinner bars. */
 const TRACKS_IN_FULL_MAX = 3;
 
@@ -63,6 +63,7 @@ export interface Machines {
   readonly workers: readonly string[];
   readonly storages: readonly string[];
   readonly hasOthers: boolean;
+  readonly hasRequests?: boolean | undefined;
   /** The calls of all runs. With them, other runs are drawn on their workers' lanes. */
   readonly calls?: readonly Call[] | undefined;
 }
@@ -89,10 +90,15 @@ export function laneLayoutOf(timeline: Timeline, isLow: boolean, machines?: Mach
   const hasOthers =
     machines?.hasOthers === true ||
     timeline.moments.some((moment) => isOutside(moment) && moment.record.kind === 'cache.write');
+  const hasRequests =
+    machines?.hasRequests === true ||
+    timeline.moments.some(({ record }) => record.kind === 'fetch.finished');
+  const sharedLabel = hasRequests ? 'clients' : 'outside';
   const others = hasOthers
-    ? add('outside', isLow ? 'outside' : 'other runs', heights.outside)
+    ? add('outside', isLow ? sharedLabel : 'other runs', heights.outside)
     : undefined;
   const client = (isLow ? others : undefined) ?? add('outside', 'client', heights.outside);
+  const services = hasRequests ? add('outside', 'outside', heights.services) : undefined;
   const { workers, storages } = machines ?? machinesOf(timeline);
   for (const worker of workers) {
     const tracks = tracksOf(calls.filter((call) => call.worker === worker));
@@ -142,6 +148,8 @@ export function laneLayoutOf(timeline: Timeline, isLow: boolean, machines?: Mach
     bars: [...bars.values()],
     height: bottom + 4,
     outside,
+    /** The lane of the services that functions ask, if there is a request. */
+    services,
     laneAt,
     laneOf,
     barOf,

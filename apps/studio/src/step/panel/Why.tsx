@@ -26,6 +26,7 @@ import { actorOf, delayText } from '../step-sentence.ts';
 import { Holders } from './Holders.tsx';
 import { LogLevel } from '../../run/marks/LogLevel.tsx';
 import { ReadDetails } from './ReadDetails.tsx';
+import { RequestFacts } from './RequestFacts.tsx';
 import { Section, Texts } from './Section.tsx';
 import { type ShownValue, shownValuesOf } from './shown-values.ts';
 import { ValueCards, Values } from './Values.tsx';
@@ -290,6 +291,8 @@ function Facts({ head: { record, causes } }: { readonly head: Moment }) {
           texts={[['', record.text]]}
         />
       );
+    case 'fetch.finished':
+      return <RequestFacts record={record} />;
     case 'cluster.changed':
       return <Texts title={`How ${record.id} ended`} texts={[['', record.detail]]} />;
     default:

@@ -52,6 +52,8 @@ function callPatternOf(record: EventRecord): RegExp | undefined {
       return /\bcloud\s*\.list(?=\()/gu;
     case 'message.sent':
       return /\bcloud\s*\.send(?=\()/gu;
+    case 'fetch.finished':
+      return /\bfetch(?=\()/gu;
     default:
       return undefined;
   }

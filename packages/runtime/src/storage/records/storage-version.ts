@@ -22,6 +22,7 @@
  * 7: an era may be a cluster's, whose session tokens have a time. An engine has the history as records.
  * 8: a definition may be a Lambda handler, and have files, packages, an environment and an artifact.
  *    A write may expire, and a store has an index of the keys that do.
+ *    An accepted invocation has the responses to its requests beside it, until it ends.
  */
 export const STORAGE_VERSION = 8;
 

@@ -1,0 +1,20 @@
+/**
+ * What a function's `fetch` got, as the history keeps it.
+ */
+import * as z from 'zod';
+
+/** It has `status` or `error`. The values of secrets are replaced by their placeholders. */
+export const recordedResponse = z.object({
+  status: z.number().int().optional(),
+  statusText: z.string().optional(),
+  /** Only after a redirect: where the response came from. */
+  redirectedTo: z.string().optional(),
+  /** Names are in lower case. A header that came several times is a list. */
+  headers: z.record(z.string(), z.union([z.string(), z.array(z.string())])).optional(),
+  body: z.string().optional(),
+  /** True for a body that is not UTF-8. */
+  isBase64Encoded: z.boolean().optional(),
+  /** The `TypeError` with which `fetch` rejected. */
+  error: z.object({ code: z.string(), message: z.string() }).optional(),
+});
+export type RecordedResponse = z.infer<typeof recordedResponse>;

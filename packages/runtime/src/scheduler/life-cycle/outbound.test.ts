@@ -1,0 +1,60 @@
+import { attemptIdOf } from '@stormglass/core';
+import { describe, expect, test } from 'vitest';
+import { startScheduler } from '../../testkit/scheduler-stage.ts';
+
+function ask(
+  { scheduler, stage }: ReturnType<typeof startScheduler>,
+  invocation: string,
+  {
+    method = 'GET',
+    attempt = 1,
+    commitsAfter,
+  }: Partial<{ method: string; attempt: number; commitsAfter: string[] }>,
+) {
+  const fetch = {
+    method,
+    url: '',
+    headers: [],
+    isBase64Encoded: false,
+    redirect: 'follow' as const,
+  };
+  scheduler.receive({
+    type: 'scheduler.outbound',
+    request: 1,
+    from: 'executor',
+    invocation,
+    attempt,
+    node: 'a',
+    ask: { type: 'fetch', fetch, timeoutMs: 1_000 },
+    commitsAfter,
+  });
+  return stage.take('outbound');
+}
+
+describe('[FETCH4] a request', () => {
+  test('waits for a write that was read early, and is not sent if that is lost', () => {
+    const pool = startScheduler(2);
+    pool.invoke('main', 'writer');
+    pool.invokeAgain('main', 'reader');
+    expect(
+      ask(pool, 'reader', { commitsAfter: [attemptIdOf({ invocation: 'writer', attempt: 1 })] }),
+    ).toEqual([]);
+    pool.cancel('writer');
+    expect(pool.stage.take('outbound')).toEqual([]);
+    expect(ask(pool, 'reader', { attempt: 1 })).toEqual([]);
+    expect(ask(pool, 'reader', { attempt: 2 })).toMatchObject([{ invocation: 'reader' }]);
+    pool.cancel('reader');
+    expect(pool.stage.take('outbound-end')).toMatchObject([
+      { invocation: 'reader', isCutShort: true },
+    ]);
+  });
+
+  test('that may change something leaves only an attempt without a time slice', () => {
+    const pool = startScheduler(3);
+    expect(pool.invoke('ann')).toMatchObject([{ sliceMs: expect.any(Number) }]);
+    expect(ask(pool, 'ann', { method: 'GET' })).toMatchObject([{ space: 'ann' }]);
+    expect(ask(pool, 'ann', { method: 'POST' })).toEqual([]);
+    expect(pool.started()).toMatchObject([{ sliceMs: undefined }]);
+    expect(ask(pool, 'ann', { method: 'POST', attempt: 2 })).toHaveLength(1);
+  });
+});
