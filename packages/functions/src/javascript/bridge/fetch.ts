@@ -52,7 +52,7 @@ function fetch(...input: ConstructorParameters<typeof Request>): Promise<Respons
     };
     signal.addEventListener('abort', abort, { once: true });
     const answered = sendRequest(slot, 'fetch', [id, ...textsOf(request)], (tag, texts) => {
-      const [first = '', second = ''] = texts;
+      const [first, second] = [texts[0] ?? '', texts[1] ?? ''];
       signal.removeEventListener('abort', abort);
       if (tag === 'response') resolve(receivedResponse(method, first, second));
       else reject(Object.assign(failure, { code: first, message: second }));
