@@ -4,7 +4,7 @@
 import { expect, test } from '@playwright/test';
 import type { InvocationResult, InvocationStatus } from '@stormglass/client';
 import { reportWait, shareCluster } from '../cluster-fixture.ts';
-import type { RawHttp } from '../raw-http.ts';
+import { RawHttp } from '../raw-http.ts';
 
 const shared = shareCluster();
 
@@ -116,7 +116,7 @@ test('an idempotency key gives one effect and one answer through all machines at
   expect(await valueOf(cluster.roaming(), 'once')).toBe(100);
 });
 
-test('a space comes back on the next controller with its functions, keys, runs and limits @long', async () => {
+test('a space and all endpoints come back on the next controller, with functions, keys, runs and limits @long', async () => {
   const { cluster } = shared();
   const http = cluster.roaming();
   const root = '/api/v1/spaces/terns';
@@ -124,6 +124,31 @@ test('a space comes back on the next controller with its functions, keys, runs a
   await http.send('PUT', `${root}/functions/count`, { source: COUNT });
   await inLanes(999, (at) => http.send('PUT', `${root}/keys/k${at}`, { value: at }));
   const accepted = await inLanes(4, () => count(http, 'runs', 400, ASYNC, root));
+  await http.putFunction('count', COUNT);
+  const endpoint = { method: 'GET', path: '/{key}', auth: 'none' };
+  for (const space of [root, '/api/v1'])
+    await http.send('PUT', `${space}/triggers/t`, {
+      function: 'count',
+      http: endpoint,
+      arguments: { ms: 50 },
+    });
+  /** Calls the endpoint at the port of each running machine. */
+  const everywhere = (space: string, key: string, headers = {}) =>
+    Promise.all(
+      cluster.running.map(async ({ url }) => {
+        const trigger = await new RawHttp(url).get<{ url: string }>(`${space}/triggers/t`);
+        const answer = await fetch(trigger.body.url.replace('{key}', key), { headers });
+        expect(await answer.text()).toBe(key);
+        return {
+          machine: answer.headers.get('stormglass-machine'),
+          run: answer.headers.get('x-invocation-id'),
+        };
+      }),
+    );
+  const served = await everywhere('/api/v1', 'each');
+  expect(new Set(served.map(({ machine }) => machine)).size).toBe(3);
+  for (const { machine, run } of served) expect(run).toMatch(new RegExp(`-${machine}$`, 'u'));
+  const hooked = await everywhere('/api/v1', 'hook', { 'idempotency-key': 'hook' });
 
   await (await cluster.controller()).killEverything();
   await cluster.whenSettled();
@@ -131,6 +156,10 @@ test('a space comes back on the next controller with its functions, keys, runs a
   const ends = await Promise.all(accepted.map(({ body }) => endOf(http, body.invocation, root)));
   expect(ends.map(({ status }) => status)).toEqual(accepted.map(() => 'succeeded'));
   expect(await valueOf(http, 'runs', root)).toBe(4);
+  await everywhere(root, 'runs');
+  hooked.push(...(await everywhere('/api/v1', 'hook', { 'idempotency-key': 'hook' })));
+  expect(new Set(hooked.map(({ run }) => run)).size).toBe(1);
+  expect(await valueOf(http, 'hook')).toBe(1);
   expect((await http.get(root)).body).toMatchObject({ title: 'Terns' });
   expect((await http.send('PUT', `${root}/keys/more`, { value: 1 })).body).toMatchObject({
     type: 'space-full',

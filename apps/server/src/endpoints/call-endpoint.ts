@@ -9,7 +9,7 @@ import type { BodyCodec } from '../http/body-codec.ts';
 import { type Content, type ContentToRead, keyOf } from '../http/read-content.ts';
 import { fillPorts, type Port, type PortValues } from '../triggers/ports.ts';
 import { headersForFunction } from './credentials.ts';
-import type { Address } from './endpoint-address.ts';
+import { type Address, NOTHING_HERE } from './endpoint-address.ts';
 import { receiveBody } from './receive-body.ts';
 import {
   gatewayEventText,
@@ -117,6 +117,11 @@ export async function callEndpoint(
   const { headers, httpVersion } = response.req;
   const { triggers, cluster, invocations } = address.services;
   const bytes = await receiveBody(response, cluster);
+  // The trigger may have been deleted or disabled while the body arrived.
+  if (triggers.get(route.trigger.name)?.enabled !== true) {
+    refuseRequest(response, NOTHING_HERE);
+    return;
+  }
   const open = triggers.portsOf(route.trigger);
   const ports = open.ok ? open.value.ports : [];
   const content = bytes.ok

@@ -27,6 +27,7 @@ const OF_THE_REQUEST: ReadonlySet<ProblemType> = new Set([
   'invalid-idempotency-key',
   'invalid-request',
   'malformed-json',
+  'not-found',
   'space-full',
   'unsupported-media-type',
 ]);

@@ -5,6 +5,7 @@
 import {
   type ConsistencyLevel,
   fail,
+  type Failure,
   invocationLevel,
   type NodeId,
   planDag,
@@ -15,6 +16,7 @@ import {
 import type { Argument, ArgumentMap } from '@stormglass/runtime';
 import { type Catalog, notFound } from '../catalog/catalog.ts';
 import type { InvocationTarget } from '../catalog/program.ts';
+import { lengthOfArguments } from '../invocations/invocation-record.ts';
 import type { BoundRequest } from '../invocations/invocation-service.ts';
 
 export interface Port {
@@ -69,6 +71,25 @@ export function openPortsOf(
   return succeed({ target, ports });
 }
 
+/** A body grows by escapes, and with each port that gets it. The message to a worker has 64 MB at most. */
+const ARGUMENTS_BYTES_MAX = 40 * 1024 * 1024;
+const BYTES_PER_CHARACTER_MAX = 3;
+
+const TOO_LARGE: Failure = {
+  type: 'body-too-large',
+  detail: 'As JSON, the arguments from this request would take more than 40 MB. Send it in parts.',
+};
+
+function isTooLarge(args: ArgumentMap): boolean {
+  if (lengthOfArguments(args) * BYTES_PER_CHARACTER_MAX <= ARGUMENTS_BYTES_MAX) return false;
+  let bytes = 0;
+  for (const argument of args.values().flatMap((parameters) => parameters.values())) {
+    if ('value' in argument) bytes += Buffer.byteLength(argument.value);
+    if (bytes > ARGUMENTS_BYTES_MAX) return true;
+  }
+  return false;
+}
+
 /** A caller's value is always data, also if it looks like `{"$ref": key}`. */
 export function fillPorts(
   { target, ports }: OpenPorts,
@@ -91,6 +112,7 @@ export function fillPorts(
       return fail({ type: 'missing-argument', detail, node, parameter: name });
     }
   }
+  if (isTooLarge(args)) return fail(TOO_LARGE);
   const dag = target.kind === 'dag' ? target.dag : undefined;
   return succeed({
     target,
