@@ -433,6 +433,7 @@ const studioFolders: Readonly<Record<string, readonly string[]>> = {
   keys: ['page', 'saving', 'run/marks'],
   runs: ['page', 'run/marks'],
   worker: ['page', 'cluster'],
+  settings: ['page'],
   versions: ['document', 'graph', 'page', 'saving', 'canvas'],
   lab: [
     'bar',

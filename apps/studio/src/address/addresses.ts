@@ -73,6 +73,7 @@ export function keyOfPath(path: string): Key {
 }
 
 export const DELETED_ADDRESS = '/deleted';
+export const SETTINGS_ADDRESS = '/settings';
 
 export const versionsAddress = (
   kind: 'dag' | 'function',

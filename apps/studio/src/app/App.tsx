@@ -54,6 +54,11 @@ const DeletedScreen = lazy(async () => {
   return { default: component };
 });
 
+const SettingsScreen = lazy(async () => {
+  const { SettingsScreen: component } = await import('../settings/SettingsScreen.tsx');
+  return { default: component };
+});
+
 const RecordedRunScreen = lazy(async () => {
   const { RecordedRunScreen: component } = await import('../past/RecordedRunScreen.tsx');
   return { default: component };
@@ -122,6 +127,11 @@ function ServerScreens() {
       <Route path="/deleted">
         <Region>
           <DeletedScreen />
+        </Region>
+      </Route>
+      <Route path="/settings">
+        <Region>
+          <SettingsScreen />
         </Region>
       </Route>
       <Route path="/runs">

@@ -8,7 +8,12 @@ import { useLocation } from 'wouter';
 import { withBase } from '../../address/base-path.ts';
 import { BackendContext } from '../../backend/backend.ts';
 import { chooseTheme, themeChoices } from '../../design/theme.ts';
-import { dagAddress, runsAddress, workerAddress } from '../../address/addresses.ts';
+import {
+  dagAddress,
+  runsAddress,
+  SETTINGS_ADDRESS,
+  workerAddress,
+} from '../../address/addresses.ts';
 import { type CommandId, commandIds, commands, offeredCommands } from '../../ui/commands.ts';
 import type { PaletteEntry, ScreenEntries } from './palette-entries.ts';
 
@@ -79,6 +84,11 @@ export function usePaletteEntries(entries: ScreenEntries | undefined): readonly 
         ? [
             { kind: 'place' as const, title: 'All runs', run: () => navigate('/runs') },
             { kind: 'place' as const, title: 'All keys', run: () => navigate('/keys') },
+            {
+              kind: 'place' as const,
+              title: 'Settings: outbound hosts, secrets and API keys',
+              run: () => navigate(SETTINGS_ADDRESS),
+            },
             { kind: 'place' as const, title: 'Lab', run: () => navigate('/lab') },
             {
               kind: 'place' as const,
