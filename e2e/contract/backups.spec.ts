@@ -18,6 +18,7 @@ import { ApiDriver } from '../api-driver.ts';
 import { test as base, expect } from '../contract-fixture.ts';
 import { keyPath } from '../raw-http.ts';
 import type { ServerProcess } from '../server-process.ts';
+import { addSecret, useSecret } from '../signing-function.ts';
 import { findRuns, read } from './history-requests.ts';
 
 const LAUNCHER = join(import.meta.dirname, '../../tools/launch/backup.mjs');
@@ -70,9 +71,11 @@ test('a backup of a running server comes back, and what it lacks is told apart',
   const api = new ApiDriver(server.url);
   await api.putFunction('update', UPDATE);
   const kept = (await update(api, 'kept')).body;
+  await addSecret(api);
   expect(await run(['backup', 'my backup'])).toEqual(succeeded('100%'));
   expect(statSync(join(folder, 'my backup')).mode & 0o777).toBe(0o600);
   const lost = (await update(api, 'lost', kept.session)).body;
+  const signed = await useSecret(api);
   expect(await run(['restore', 'my backup'])).toEqual(refused('Stop the server first'));
   await server.stop();
   expect(await run(['restore', 'my backup'])).toEqual(succeeded(`${server.dataDir}/replaced-`));
@@ -80,6 +83,7 @@ test('a backup of a running server comes back, and what it lacks is told apart',
   expect((await api.http.get('/readyz')).body).toEqual({ status: 'ok' });
   expect((await api.key('k')).value).toBe('kept');
   expect(await findRuns(api, {})).toEqual([kept.invocation]);
+  expect(await useSecret(api)).toEqual(signed);
   expect(await update(api, 'refused', lost.session)).toMatchObject(LOST);
   await expect(
     api.startFunction('update', { key: 'k', value: 'refused' }, { session: lost.session }),

@@ -12,6 +12,7 @@ import { TestEngine, withoutPostgres } from '../cluster/test-engine.ts';
 import { transfer } from '../cluster/transfer.ts';
 import { expect, test } from '../contract-fixture.ts';
 import { ServerProcess } from '../server-process.ts';
+import { addSecret, useSecret } from '../signing-function.ts';
 import { read } from './history-requests.ts';
 
 const UPDATE = `export default async (value, cloud) => {
@@ -69,6 +70,8 @@ test('C12, C13: a folder is imported, worked on through the loss of its controll
   await before.putFunction('update', UPDATE);
   let { session } = await update(before, 1);
   await before.http.send('PUT', '/api/v1/keys/once', 1, { 'idempotency-key': 'one' });
+  await addSecret(before);
+  const signed = await useSecret(before);
   await expect(transfer('import', source.dataDir, cluster.env)).rejects.toThrow('Stop the server');
   await source.stop();
   writeFileSync(join(source.dataDir, 'token'), 'the-token-of-a-class\n');
@@ -78,6 +81,7 @@ test('C12, C13: a folder is imported, worked on through the loss of its controll
 
   await cluster.startAll();
   expect((await cluster.status()).storage).toHaveLength(32);
+  for (const index of [0, 1]) expect(await useSecret(cluster.api(index))).toEqual(signed);
   const second = await update(cluster.api(1), 2, session);
   expect(second.result).toBe(1);
   ({ session } = second);
@@ -109,6 +113,7 @@ test('C12, C13: a folder is imported, worked on through the loss of its controll
   await single.start();
   const after = new ApiDriver(single.url);
   expect(await answersOf(after, second.invocation)).toEqual(answers);
+  expect(await useSecret(after)).toEqual(signed);
   expect((await update(after, 3, session)).result).toBe(2);
   expect((await after.key('k')).siblings).toHaveLength(1);
 });

@@ -22,6 +22,7 @@
  *     `welcome` and `ping` say whether the cluster is upgrading.
  *     `scheduler.outbound` takes a function's `fetch` or `cloud.hmac` to the gateway of its machine.
  *     A write may expire; a scan may ask for names only.
+ *     Machines copy the controller's shared tables; `welcome` has the key of placeholders.
  */
 export const PROTOCOL_VERSION = 19;
 

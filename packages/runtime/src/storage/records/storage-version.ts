@@ -23,6 +23,7 @@
  * 8: a definition may be a Lambda handler, and have files, packages, an environment and an artifact.
  *    A write may expire, and a store has an index of the keys that do.
  *    An accepted invocation has the responses to its requests beside it, until it ends.
+ *    The server's own store has shared tables, and a data folder may have `secrets.key`.
  */
 export const STORAGE_VERSION = 8;
 
