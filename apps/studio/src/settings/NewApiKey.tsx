@@ -142,7 +142,9 @@ export function NewApiKey({ onCreated, onClose }: NewApiKeyProps) {
       />
       <Choices
         legend="Functions that it may call through Lambda Invoke"
-        options={allFunctions.value?.map((one) => ({ name: one.name }))}
+        options={allFunctions.value
+          ?.map((one) => ({ name: one.name }))
+          .toSorted((a, b) => a.name.localeCompare(b.name))}
         empty="There are no functions yet."
         chosen={functions}
         onChange={setFunctions}

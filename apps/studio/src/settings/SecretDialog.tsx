@@ -51,9 +51,7 @@ export function SecretDialog({ secret, takenNames, onClose }: SecretDialogProps)
           onChange={setName}
         />
       ) : (
-        <p>
-          Other hosts need the value too, so that only somebody who knows it can send it elsewhere.
-        </p>
+        <p>Enter the value even if you only change the hosts.</p>
       )}
       {/* A password field would drop the line breaks of a key file, and make the browser offer to keep it. */}
       <div className={styles['value']} data-shown={isShown}>
