@@ -98,8 +98,9 @@ export class ValueFinder {
   /** Throws a {@link FetchError} if the text has so many near misses that the search would hold the server. */
   *find(text: string, ignoresCase: boolean): Generator<{ start: number; end: number }> {
     const [first, ...rest] = this.#patternsFor(ignoresCase ? 'i' : '');
+    if (first === undefined) return;
     let wastedLength = 0;
-    for (let from = 0; first !== undefined;) {
+    for (let from = 0; from < text.length;) {
       first.lastIndex = from;
       const start = first.exec(text)?.index;
       if (start === undefined) return;

@@ -138,7 +138,7 @@ const hideInText = (text: string, secrets: RequestSecrets): string =>
 function reasonOf(error: unknown): string {
   // Each address that was tried has an error of its own.
   const cause: unknown = error instanceof AggregateError ? error.errors[0] : error;
-  return (cause instanceof Error ? cause.message : String(cause)).trim().replace(/\.$/u, '');
+  return (cause instanceof Error ? cause.message : String(cause)).trim().replace(/[.:]$/u, '');
 }
 
 export class Sender {
