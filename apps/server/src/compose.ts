@@ -14,6 +14,7 @@ import { Classroom } from './class/classroom.ts';
 import { Cipher } from './cluster/cipher.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import { addEndpointsApp, ownEndpointsPort } from './endpoints/add-endpoints.ts';
+import type { TelemetrySettings } from './config/telemetry-settings.ts';
 import type { HistorySettings } from './history/history-service.ts';
 import { addEndpoint, type Endpoint } from './http/endpoint.ts';
 import { LessonStore } from './lessons/lesson-store.ts';
@@ -74,6 +75,8 @@ export interface AppDependencies {
   readonly server?: Server | undefined;
   /** The port of the HTTP endpoints, whose owner passes its requests on to `app.endpoints`. */
   readonly endpoints?: EndpointsAccess | undefined;
+  /** If absent, no spans are exported. */
+  readonly telemetry?: TelemetrySettings | undefined;
   /** If absent, no history is recorded. */
   readonly history?: HistorySettings | undefined;
   /** Milliseconds since 1970; by default the system's time. */
@@ -267,6 +270,13 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
     context.cipher.close();
     close?.();
   });
+  if (dependencies.telemetry !== undefined) {
+    const { exportTraces } = await import('./telemetry/export-traces.ts');
+    app.addHook(
+      'onClose',
+      exportTraces(dependencies.telemetry, context.cluster, dependencies.logger),
+    );
+  }
   const { signIns } = context;
   await Promise.all([
     signIns.load(),

@@ -14,6 +14,7 @@ import {
   TOKEN_LENGTH_MIN,
   tokenFault,
 } from './setting-texts.ts';
+import { readTelemetrySettings, type TelemetrySettings } from './telemetry-settings.ts';
 
 /** A list whose entries `read` puts into their usual form, or refuses. */
 const listOf = (read: (entry: string) => string | undefined, expected: string) =>
@@ -196,6 +197,7 @@ export interface Config {
   readonly allowedOrigins: readonly string[];
   readonly isClass: boolean;
   readonly startedBy: 'npm' | 'command';
+  readonly telemetry: TelemetrySettings | undefined;
   /** `undefined` for a single machine. */
   readonly engine: EngineConfig | undefined;
 }
@@ -302,6 +304,7 @@ export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
     allowedOrigins: values.ALLOWED_ORIGINS,
     isClass,
     startedBy: values.STORMGLASS_STARTED_BY,
+    telemetry: readTelemetrySettings(tidied(variables)),
     engine,
   };
   return { ok: true, config: Object.freeze(config) };

@@ -7,6 +7,7 @@ import { identifyRequest, type RequestIdentity } from '@stormglass/runtime';
 import { ENDPOINT_HEADER } from '../forwarding/destination.ts';
 import type { BodyCodec } from '../http/body-codec.ts';
 import { type Content, type ContentToRead, keyOf } from '../http/read-content.ts';
+import { inTraceOf } from '../invocations/invocation-service.ts';
 import { fillPorts, type Port, type PortValues } from '../triggers/ports.ts';
 import { headersForFunction } from './credentials.ts';
 import { type Address, NOTHING_HERE } from './endpoint-address.ts';
@@ -140,7 +141,7 @@ export async function callEndpoint(
       : open;
   };
   // A repeated request gets the first response even if it could not run itself.
-  const bound = content.ok ? bind(content.value) : content;
+  const bound = inTraceOf(headers['traceparent'], content.ok ? bind(content.value) : content);
   const submitted = identity.ok
     ? await address.use(() => invocations.submit(bound, identity.value, false))
     : fail(identity.failure);

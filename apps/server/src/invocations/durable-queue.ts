@@ -59,6 +59,7 @@ const acceptedInvocation = z.object({
       store: z.string().optional(),
       timeoutMs: z.number().optional(),
       trace: z.boolean(),
+      traceparent: z.string().optional(),
     })
     .optional(),
   answer: storedAnswer.optional(),

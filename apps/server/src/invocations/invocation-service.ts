@@ -34,6 +34,7 @@ import { type InvocationTarget, parseProgram, type Program } from '../catalog/pr
 import type { Cluster } from '../cluster/cluster.ts';
 import { boundsOf } from '../cluster/space-bounds.ts';
 import type { RunHistory } from '../history/history.ts';
+import { traceparentOf } from '../http/traceparent.ts';
 import type { Assigner } from './assigner.ts';
 import type { AcceptedInvocation, DurableQueue } from './durable-queue.ts';
 import { invocationId, startedAtMsOf } from './invocation-id.ts';
@@ -62,6 +63,15 @@ interface SubmitOptions {
   readonly id?: InvocationId;
   /** Entries of `ownStore` that become durable together with the request, if it is accepted under `id`. */
   readonly savedWith?: readonly StoreEntry[];
+}
+
+/** Lets the run continue the OpenTelemetry trace that the request's header `traceparent` names. */
+export function inTraceOf(
+  header: string | readonly string[] | undefined,
+  bound: Result<BoundRequest>,
+): Result<BoundRequest> {
+  const traceparent = traceparentOf(header);
+  return traceparent === undefined || !bound.ok ? bound : succeed({ ...bound.value, traceparent });
 }
 
 /** The state of a request when its caller is answered. */
@@ -391,6 +401,7 @@ export class InvocationService {
       store: request.store,
       timeoutMs: request.timeoutMs,
       trace: request.trace,
+      traceparent: request.traceparent,
     };
   }
 

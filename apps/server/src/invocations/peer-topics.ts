@@ -59,6 +59,7 @@ const assignment = z.object({
   store: z.string().optional(),
   timeoutMs: z.number().optional(),
   trace: z.boolean(),
+  traceparent: z.string().optional(),
   /** Another machine had it, and may have committed it. */
   isRepeated: z.boolean(),
   /** It was cancelled while no machine could be told. */

@@ -27,9 +27,14 @@ import {
   requestIdentityOf,
 } from '../http/idempotency-key.ts';
 import { problemOf } from '../http/problem-document.ts';
+import { traceparentHeader } from '../http/traceparent.ts';
 import { bindDagArguments, bindFunctionArguments } from '../invocations/bind-arguments.ts';
 import { outputOf } from '../invocations/invocation-record.ts';
-import type { BoundRequest, Submission } from '../invocations/invocation-service.ts';
+import {
+  type BoundRequest,
+  inTraceOf,
+  type Submission,
+} from '../invocations/invocation-service.ts';
 import type { MachineContext } from './server-context.ts';
 
 interface Options {
@@ -81,7 +86,8 @@ function invoke(
   const identity = requestIdentityOf(input, path);
   if (!identity.ok) return refuseFailure(identity.failure);
   const isAsync = hasPreference(input.header('prefer'), 'respond-async');
-  return invocations.submit(bound, identity.value, isAsync).then(httpAnswerOf);
+  const request = inTraceOf(input.header('traceparent'), bound);
+  return invocations.submit(request, identity.value, isAsync).then(httpAnswerOf);
 }
 
 const requestOf = (
@@ -137,6 +143,7 @@ const description =
 const headers = [
   { name: 'Prefer', description: '`respond-async`: answer 202 before it has ended.' },
   idempotencyHeader,
+  traceparentHeader,
 ];
 
 function bindDag(

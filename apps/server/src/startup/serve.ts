@@ -165,6 +165,7 @@ export function appSettingsOf(
     analyzeFunction,
     security: config,
     secretsKey: config.secretsKey,
+    telemetry: config.telemetry,
     history: config.historyMb === 0 ? undefined : history,
     studioFolder: STUDIO_FOLDER,
     logger,

@@ -17,6 +17,8 @@ export const invocationStarted = z.object({
   cause: z.string().optional(),
   /** Nodes of the previous attempt whose result or restart request had reached the scheduler. */
   heardFrom: z.array(z.string()).optional(),
+  /** The request's header of W3C Trace Context. */
+  traceparent: z.string().optional(),
 });
 
 export const invocationFinished = z.object({

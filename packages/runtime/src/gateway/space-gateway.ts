@@ -53,6 +53,7 @@ export interface InvocationRequest {
   readonly store?: Key | undefined;
   readonly timeoutMs?: number | undefined;
   readonly trace: boolean;
+  readonly traceparent?: string | undefined;
 }
 
 /** Keys that `clear` deletes together. Definitions go one by one, since all spaces share the registrar. */
@@ -117,6 +118,7 @@ export class SpaceGateway {
       store: store && this.#qualify(store),
       timeoutMs: invocation.timeoutMs,
       trace: invocation.trace,
+      traceparent: invocation.traceparent,
     });
   }
 

@@ -225,6 +225,8 @@ const invokeOptions = {
   store: z.string().optional(),
   timeoutMs: z.number().optional(),
   trace: z.boolean(),
+  /** The caller's W3C Trace Context, for `invocation.started`. */
+  traceparent: z.string().optional(),
 };
 
 /** Run a DAG or a function; answered with `invoked`. */

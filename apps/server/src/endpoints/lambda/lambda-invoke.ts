@@ -11,7 +11,7 @@ import type { BodyCodec } from '../../http/body-codec.ts';
 import { shown } from '../../http/problem-document.ts';
 import { digestOf } from '../../http/read-body.ts';
 import { outputOf } from '../../invocations/invocation-record.ts';
-import type { BoundRequest } from '../../invocations/invocation-service.ts';
+import { type BoundRequest, inTraceOf } from '../../invocations/invocation-service.ts';
 import type { SpaceServices } from '../../spaces/space-services.ts';
 import type { ApiKey } from '../../triggers/api-keys.ts';
 import { bindPorts } from '../../triggers/ports.ts';
@@ -198,7 +198,8 @@ async function invoke(
   const type = headers[INVOCATION_TYPE];
   const isEmpty = caller.bytes.length === 0;
   return address.use(async () => {
-    const bound = await bind(codec, services, resolved.definition, caller.bytes);
+    const request = await bind(codec, services, resolved.definition, caller.bytes);
+    const bound = inTraceOf(headers['traceparent'], request);
     if (type === 'Event') return accept(services, bound, identityOf(caller, response.req));
     if (type !== 'DryRun')
       return run(services, bound, resolved.version, headers[LOG_TYPE] === 'Tail');

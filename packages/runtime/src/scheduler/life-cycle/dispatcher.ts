@@ -51,6 +51,7 @@ export class Dispatcher {
       schedule: Object.fromEntries(schedule),
       cause: attempt.restart?.cause,
       heardFrom: attempt.restart?.heardFrom,
+      ...(request.traceparent !== undefined && { traceparent: request.traceparent }),
     });
   }
 

@@ -1,0 +1,85 @@
+import { expect, test } from 'vitest';
+import { readTelemetrySettings } from '../config/telemetry-settings.ts';
+import { startMockService } from '../testkit/mock-service.ts';
+import { makeTestApp } from '../testkit/test-app.ts';
+
+const TRACE = '4bf92f3577b34da6a3ce929d0e0e4736';
+const PARENT = '00f067aa0ba902b7';
+
+const attributesOf = ({ attributes }) =>
+  Object.fromEntries(attributes.map(({ key, value }) => [key, Object.values(value)[0]]));
+
+/** The spans that a collector has once the server has closed. */
+async function spansAfter(work, variables = {}) {
+  const collector = await startMockService((_, response) => void response.end('{}'));
+  const telemetry = readTelemetrySettings({
+    OTEL_EXPORTER_OTLP_ENDPOINT: `${collector.url}/`,
+    OTEL_EXPORTER_OTLP_PROTOCOL: 'http/json',
+    ...variables,
+  });
+  {
+    await using server = await makeTestApp({ telemetry });
+    await server.registerComposition();
+    await work(server.send);
+  }
+  for (const { url } of collector.received) expect(url).toBe('/v1/traces');
+  return collector.received
+    .flatMap(({ body }) => JSON.parse(body).resourceSpans)
+    .flatMap(({ scopeSpans }) => scopeSpans.flatMap(({ spans }) => spans));
+}
+
+const runComposition = (send, headers = {}) =>
+  send('POST', '/api/v1/dags/composition/invocations', { arguments: { inc: { x: 2 } } }, headers);
+
+test('a run continues its caller’s trace, with a span for each node and events for its keys', async () => {
+  const beforeNs = BigInt(Date.now() - 1_000) * 1_000_000n;
+  const spans = await spansAfter(async (send) => {
+    await send('PUT', '/api/v1/keys/price', { value: 12.345_678 });
+    await send(
+      'POST',
+      '/api/v1/dags/composition/invocations',
+      { arguments: { inc: { x: { $ref: 'price' } } }, store: 'total' },
+      { traceparent: `00-${TRACE}-${PARENT}-01` },
+    );
+  });
+  const { 'run composition': run, inc, sq } = Object.fromEntries(spans.map((s) => [s.name, s]));
+  expect(spans.map(({ traceId }) => traceId)).toEqual([TRACE, TRACE, TRACE]);
+  expect([run, inc, sq].map((span) => span.parentSpanId)).toEqual([PARENT, run.spanId, run.spanId]);
+  const times = [run, inc, sq].map((span) => BigInt(span.startTimeUnixNano));
+  const inOrder = [beforeNs, ...times, BigInt(run.endTimeUnixNano)];
+  expect(inOrder).toEqual(inOrder.toSorted((a, b) => Number(a - b)));
+  const events = spans.flatMap((span) =>
+    (span.events ?? []).map((event) => `${event.name} ${attributesOf(event)['stormglass.key']}`),
+  );
+  expect(events).toEqual(expect.arrayContaining(['read price', 'commit total']));
+  expect(JSON.stringify(spans)).not.toContain('.345678');
+});
+
+test('an accepted run keeps its traceparent, and a failure marks node and run', async () => {
+  const spans = await spansAfter(async (send) => {
+    const source = 'export default (x) => { throw new RangeError("too large") }';
+    await send('PUT', '/api/v1/functions/square', { source });
+    const headers = { traceparent: `00-${TRACE}-${PARENT}-01`, prefer: 'respond-async' };
+    const accepted = await runComposition(send, headers);
+    await send('GET', `${accepted.headers.location}?wait=10`);
+  });
+  expect(spans.map(({ name, traceId, status }) => [name, traceId, status.code])).toEqual([
+    ['inc', TRACE, undefined],
+    ['sq', TRACE, 2],
+    ['run composition', TRACE, 2],
+  ]);
+  expect(attributesOf(spans[1].events[0])).toMatchObject({ 'exception.message': 'too large' });
+});
+
+test('the sampler and the caller decide which runs are exported; a bad header is ignored', async () => {
+  const spans = await spansAfter(
+    async (send) => {
+      await runComposition(send);
+      expect((await runComposition(send, { traceparent: 'nonsense' })).statusCode).toBe(200);
+      await runComposition(send, { traceparent: `00-${'1'.repeat(32)}-${PARENT}-00` });
+      await runComposition(send, { traceparent: `00-${TRACE}-${PARENT}-01` });
+    },
+    { OTEL_TRACES_SAMPLER: 'parentbased_traceidratio', OTEL_TRACES_SAMPLER_ARG: '0' },
+  );
+  expect(spans.map(({ traceId }) => traceId)).toEqual([TRACE, TRACE, TRACE]);
+});

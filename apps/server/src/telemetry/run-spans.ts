@@ -1,0 +1,200 @@
+/**
+ * Turns the events of runs into OpenTelemetry spans: one for a run, one below it for each call of a node,
+ * and one below that for each `fetch`. Names of keys leave the server this way, but no values.
+ */
+import {
+  type Attributes,
+  defaultTextMapGetter,
+  type HrTime,
+  ROOT_CONTEXT,
+  type Span,
+  SpanKind,
+  SpanStatusCode,
+  trace,
+  type Tracer,
+} from '@opentelemetry/api';
+import { W3CTraceContextPropagator } from '@opentelemetry/core';
+import type { LogEntry, RuntimeEvent } from '@stormglass/contract';
+import { type InvocationId, MAIN_SPACE } from '@stormglass/core';
+import { LRUCache } from 'lru-cache';
+
+type EventOf<Kind> = Extract<RuntimeEvent, { kind: Kind }>;
+
+/** More than all machines run at a time. The oldest are then runs whose machine has died. */
+const RUNS_MAX = 50_000;
+/** A commit is answered once it is recorded, so the merges at other storage nodes may follow the end. */
+const LINGER_MS = 500;
+const FUNCTION_LABEL = 'function:';
+
+interface Run {
+  readonly span: Span;
+  /** The calls under way, by attempt and node. */
+  readonly calls: Map<string, Span>;
+  lastAt: number;
+  endedAt: number | undefined;
+}
+
+const callOf = ({ attempt, node }: { attempt: number; node?: string | undefined }): string =>
+  `${attempt} ${node}`;
+
+const under = (span: Span) => trace.setSpan(ROOT_CONTEXT, span);
+
+function markFailed(span: Span, type: string, message: string): void {
+  span.setAttribute('error.type', type).setStatus({ code: SpanStatusCode.ERROR, message });
+}
+
+export class RunSpans {
+  readonly #tracer: Tracer;
+  readonly #startedAtMs: number;
+  readonly #propagator = new W3CTraceContextPropagator();
+  readonly #runs = new LRUCache<InvocationId, Run>({
+    max: RUNS_MAX,
+    dispose: (run) => this.#end(run),
+  });
+
+  /** @param startedAtMs the wall time from which `at` of events counts */
+  constructor(tracer: Tracer, startedAtMs: number) {
+    this.#tracer = tracer;
+    this.#startedAtMs = startedAtMs;
+  }
+
+  /** The events of a run that the sampler has dropped are not even parsed. */
+  readonly add = (entry: LogEntry): void => {
+    const { invocation, kind, at } = entry;
+    if (invocation === undefined) return;
+    const run = this.#runs.get(invocation);
+    if (run === undefined) {
+      const event = kind === 'invocation.started' ? entry.event() : undefined;
+      if (event?.kind === 'invocation.started' && event.cause === undefined)
+        this.#startRun(event, entry);
+      return;
+    }
+    run.lastAt = at;
+    this.#follow(run, entry.event(), at);
+  };
+
+  /** Ends the spans of all runs, also of those under way. */
+  close(): void {
+    this.#runs.clear();
+  }
+
+  #startRun(event: EventOf<'invocation.started'>, { at, space }: LogEntry): void {
+    const { dag, invocation, traceparent } = event;
+    const isFunction = dag.startsWith(FUNCTION_LABEL);
+    const name = isFunction ? dag.slice(FUNCTION_LABEL.length) : dag;
+    const attributes = {
+      'faas.invocation_id': invocation,
+      [isFunction ? 'stormglass.function' : 'stormglass.dag']: name,
+      'stormglass.consistency': event.consistency,
+      'stormglass.space': space ?? MAIN_SPACE,
+    };
+    const span = this.#tracer.startSpan(
+      `run ${name}`,
+      { kind: SpanKind.SERVER, startTime: this.#timeOf(at), attributes },
+      this.#propagator.extract(ROOT_CONTEXT, { traceparent }, defaultTextMapGetter),
+    );
+    if (span.isRecording())
+      this.#runs.set(invocation, { span, calls: new Map(), lastAt: at, endedAt: undefined });
+  }
+
+  #follow(run: Run, event: RuntimeEvent, at: number): void {
+    const note = (span: Span | undefined, name: string, attributes: Attributes): void =>
+      void (span ?? run.span).addEvent(name, attributes, this.#timeOf(at));
+    if (event.kind === 'function.started') this.#startCall(run, event, at);
+    else if (event.kind === 'function.finished') this.#finishCall(run, event, at);
+    else if (event.kind === 'fetch.finished') this.#addFetch(run, event, at);
+    else if (event.kind === 'invocation.finished') this.#finishRun(run, event, at);
+    else if (event.kind === 'invocation.started')
+      note(run.span, 'attempt', {
+        'stormglass.attempt': event.attempt,
+        'stormglass.cause': event.cause,
+      });
+    else if (event.kind === 'cache.read')
+      note(run.calls.get(callOf(event)), 'read', {
+        'stormglass.key': event.key,
+        'stormglass.outcome': event.outcome,
+        'stormglass.version': JSON.stringify(event.version),
+        'stormglass.bytes': event.bytes,
+        'stormglass.duration_us': event.durationUs,
+      });
+    else if (event.kind === 'cache.write')
+      note(run.calls.get(callOf(event)), 'write', {
+        'stormglass.key': event.key,
+        'stormglass.operation': event.operation,
+        'stormglass.bytes': event.bytes,
+      });
+    else if (event.kind === 'storage.merged')
+      note(run.span, 'commit', {
+        'stormglass.key': event.key,
+        'stormglass.storage': event.storage,
+        'stormglass.version': JSON.stringify(event.after),
+        'stormglass.relation': event.relation,
+      });
+  }
+
+  #startCall(run: Run, event: EventOf<'function.started'>, at: number): void {
+    const attributes = {
+      'stormglass.node': event.node,
+      'stormglass.function': event.function,
+      'stormglass.worker': event.worker,
+      'stormglass.attempt': event.attempt,
+    };
+    const options = { startTime: this.#timeOf(at), attributes };
+    const span = this.#tracer.startSpan(event.node ?? event.function, options, under(run.span));
+    run.calls.set(callOf(event), span);
+  }
+
+  #finishCall({ calls }: Run, event: EventOf<'function.finished'>, at: number): void {
+    const span = calls.get(callOf(event));
+    if (span === undefined) return;
+    calls.delete(callOf(event));
+    span.setAttribute('stormglass.status', event.status);
+    const { error } = event;
+    if (error !== undefined && event.status === 'failed') {
+      const { name, message, stack } = error;
+      span.recordException({ name, message, ...(stack && { stack }) }, this.#timeOf(at));
+      markFailed(span, error.type, message);
+    }
+    span.end(this.#timeOf(at));
+  }
+
+  #addFetch(run: Run, event: EventOf<'fetch.finished'>, at: number): void {
+    const { method, status, error } = event;
+    const url = URL.parse(event.url);
+    const attributes = {
+      'http.request.method': method,
+      'http.response.status_code': status,
+      // Without the query, which often has values.
+      'url.full': url === null ? undefined : url.origin + url.pathname,
+      'server.address': url?.hostname,
+      'stormglass.replayed': event.replayed,
+    };
+    const span = this.#tracer.startSpan(
+      method,
+      { kind: SpanKind.CLIENT, startTime: this.#timeOf(at - event.durationUs), attributes },
+      under(run.calls.get(callOf(event)) ?? run.span),
+    );
+    if (status === undefined || status >= 400) markFailed(span, error ?? String(status), '');
+    span.end(this.#timeOf(at));
+  }
+
+  #finishRun(run: Run, event: EventOf<'invocation.finished'>, at: number): void {
+    const { status, attempts, error, invocation } = event;
+    run.endedAt = at;
+    run.span.setAttributes({ 'stormglass.status': status, 'stormglass.attempts': attempts });
+    if (error !== undefined && status === 'failed') markFailed(run.span, error.type, error.detail);
+    setTimeout(() => this.#runs.delete(invocation), LINGER_MS).unref();
+  }
+
+  #end({ span, calls, endedAt, lastAt }: Run): void {
+    const endTime = this.#timeOf(endedAt ?? lastAt);
+    for (const call of calls.values()) call.setAttribute('stormglass.status', 'lost').end(endTime);
+    if (endedAt === undefined) span.setAttribute('stormglass.status', 'lost');
+    span.end(endTime);
+  }
+
+  #timeOf(at: number): HrTime {
+    const us = Math.round(this.#startedAtMs * 1_000 + at);
+    return [Math.floor(us / 1e6), (us % 1e6) * 1_000];
+  }
+}
