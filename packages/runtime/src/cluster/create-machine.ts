@@ -2,7 +2,7 @@
  * The life of one machine of a cluster: it joins, serves while it has a lease, and leaves or is ended
  * (docs/protocol.md#machines).
  */
-import { type Failure, must } from '@stormglass/core';
+import { must } from '@stormglass/core';
 import { hasBrokenLink } from '../membership/broken-links.ts';
 import {
   type ClusterState,
@@ -12,7 +12,7 @@ import {
 } from '../membership/cluster-state.ts';
 import { type ClusterView, viewOf } from '../membership/cluster-view.ts';
 import { join } from '../membership/join.ts';
-import { Lease, SUSPENDED } from '../membership/lease.ts';
+import { Lease } from '../membership/lease.ts';
 import { LEFT, type MachineEnd } from '../membership/machine-end.ts';
 import { Membership } from '../membership/membership.ts';
 import type { EngineFailure } from '../ports/engine.ts';
@@ -71,9 +71,6 @@ class ClusterMachine implements Machine {
   readonly view = (): ClusterView => must(this.#view, 'the machine has started');
 
   readonly hasLease = (): boolean => this.#lease.isHeld();
-
-  readonly whenLeased = (timeoutMs: number): Promise<Failure | undefined> =>
-    this.#isClosed ? Promise.resolve(SUSPENDED) : this.#lease.whenHeld(timeoutMs);
 
   readonly drain = async (): Promise<void> => {
     if (this.#starting !== undefined) return;

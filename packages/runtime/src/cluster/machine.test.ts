@@ -204,13 +204,13 @@ describe('failures', () => {
     const answered: string[] = [];
     void only.ready.client.get('k').then(() => answered.push('get'));
     void invoke(only).then(() => answered.push('invoke'));
-    expect(await stage.result(only.machine.whenLeased(5_100))).toMatchObject({
-      type: 'unavailable',
-    });
+    await stage.advance(5_100);
+    expect(only.machine.hasLease()).toBe(false);
     expect(answered).toEqual([]);
     expect(only.sent.filter(({ message }) => message.type === 'invoked')).toEqual([]);
     only.engineFault = undefined;
-    expect(await stage.result(only.machine.whenLeased(5_000))).toBeUndefined();
+    await stage.advance(1_000);
+    expect(only.machine.hasLease()).toBe(true);
     expect(answered.toSorted()).toEqual(['get', 'invoke']);
   });
 

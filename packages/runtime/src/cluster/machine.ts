@@ -1,7 +1,7 @@
 /**
  * One machine of a cluster, as its host sees it: the server, or the simulator.
  */
-import type { Failure, MachineId } from '@stormglass/core';
+import type { MachineId } from '@stormglass/core';
 import type { Gateway } from '../gateway/gateway.ts';
 import type { ClusterView } from '../membership/cluster-view.ts';
 import type { EngineMeter } from '../membership/engine-stores.ts';
@@ -90,8 +90,6 @@ export interface Machine {
   /** Available once `start` has resolved. */
   readonly view: () => ClusterView;
   readonly hasLease: () => boolean;
-  /** Resolves when the machine has a lease, or with `unavailable` after `timeoutMs`. */
-  readonly whenLeased: (timeoutMs: number) => Promise<Failure | undefined>;
   /** Resolves when this machine's storage nodes have moved to others. The last machine keeps them. */
   readonly drain: () => Promise<void>;
   /** Gives up the membership, and with it the controller, without making the others wait for the lease. */

@@ -1,14 +1,8 @@
 /**
  * A member's lease: the time in which no other can have ended it. Without one the machine is suspended.
  */
-import type { Failure } from '@stormglass/core';
 import { LEASE_SHARE_RELIED_ON } from '../limits.ts';
 import type { Cancel, Timers } from '../ports/timers.ts';
-
-export const SUSPENDED: Failure = {
-  type: 'unavailable',
-  detail: "This machine cannot reach the cluster's engine. Try again, or try another machine.",
-};
 
 export interface LeaseOptions {
   readonly timers: Timers;
@@ -20,7 +14,6 @@ export interface LeaseOptions {
 
 export class Lease {
   readonly #options: LeaseOptions;
-  readonly #waiters = new Set<(failure: Failure | undefined) => void>();
   #untilMs = -Infinity;
   #cancelLapse: Cancel | undefined;
 
@@ -38,25 +31,10 @@ export class Lease {
     this.#untilMs = sentMs + LEASE_SHARE_RELIED_ON * leaseMs;
     this.#cancelLapse?.();
     this.#cancelLapse = timers.after(Math.max(0, this.#untilMs - monotonicMs()), onLapse);
-    if (this.isHeld()) for (const wake of this.#waiters) wake(undefined);
-  }
-
-  whenHeld(timeoutMs: number): Promise<Failure | undefined> {
-    if (this.isHeld()) return Promise.resolve(undefined);
-    return new Promise((resolve) => {
-      const wake = (failure: Failure | undefined): void => {
-        cancel();
-        this.#waiters.delete(wake);
-        resolve(failure);
-      };
-      const cancel = this.#options.timers.after(timeoutMs, () => wake(SUSPENDED));
-      this.#waiters.add(wake);
-    });
   }
 
   close(): void {
     this.#untilMs = -Infinity;
     this.#cancelLapse?.();
-    for (const wake of this.#waiters) wake(SUSPENDED);
   }
 }

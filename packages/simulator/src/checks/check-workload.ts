@@ -1,17 +1,19 @@
 /**
- * The checks for drawn scenarios: the general invariants, the workload's counter, and liveness.
+ * The checks for drawn scenarios: the general invariants, the workload's counter and expiries, and liveness.
  */
 import type { InvocationId } from '@stormglass/core';
 import type { SimHistory } from '../history/history.ts';
 import type { Scenario, InvokeStep } from '../schedule/scenario.ts';
 import { stepOfTry } from '../schedule/tries.ts';
 import { additionsIn, COUNTER } from '../workload/drawn-plan.ts';
+import { checkExpiries } from './check-expiries.ts';
 import { findViolations } from './check-history.ts';
 import type { Violation } from './violation.ts';
 
 export const violationsIn = (history: SimHistory, scenario: Scenario): readonly Violation[] => [
   ...findViolations(history, scenario),
   ...checkCounter(history, scenario).map((sentence) => ({ kind: 'counter' as const, sentence })),
+  ...checkExpiries(history, scenario),
   ...timeouts(history),
 ];
 

@@ -28,6 +28,7 @@ import type {
   SimHistory,
   PutEntry,
 } from '../history/history.ts';
+import { expiryIn } from '../history/expiry-in.ts';
 import { type Scenario, dagEdges, nodeAndAncestors } from '../schedule/scenario.ts';
 import { RecordedDeletes, withLastWrites, withoutAbsorbed } from './recorded-deletes.ts';
 import { invocationsOf } from './recorded-invocations.ts';
@@ -143,6 +144,9 @@ function recordStart(
         puts.push(entry);
         break;
       case 'held': {
+        const capsule = expiryIn(entry.capsule);
+        for (const write of capsule ? writes.sent({ key: entry.key, capsule }) : [])
+          clientWrites.set(write.value, write);
         deletes.noteRest(entry.key, entry.capsule);
         const held = places.get(entry.place);
         const one = { key: nameIn(start, entry.key), ...show(entry.key, entry.capsule) };

@@ -5,6 +5,7 @@ import type { Effect, WriteOperation as RecordedWrite } from '@stormglass/checke
 import {
   type Capsule,
   EMPTY_CLOCK,
+  EXPIRY_WRITER,
   isDeleted,
   type Key,
   LWW_WRITER,
@@ -61,12 +62,15 @@ export class RecordedWrites {
     const written = { attempt: `start ${start}`, capsule: part, part };
     const note = (write: RecordedWrite): RecordedWrite => this.#deletes.note(key, written, write);
     if (part.kind === 'register') {
-      return part.writes.map((write) => {
-        this.#found.add(plainNameOf(write, key));
-        this.#dots.add(this.nameOf(write, key));
-        const alone = { ...write, context: EMPTY_CLOCK, dependencies: NO_DEPENDENCIES };
-        return note(this.#registerWrite(key, alone));
-      });
+      // A start drops the tombstone of an expiry.
+      return part.writes
+        .filter(({ writer }) => writer !== EXPIRY_WRITER)
+        .map((write) => {
+          this.#found.add(plainNameOf(write, key));
+          this.#dots.add(this.nameOf(write, key));
+          const alone = { ...write, context: EMPTY_CLOCK, dependencies: NO_DEPENDENCIES };
+          return note(this.#registerWrite(key, alone));
+        });
     }
     this.#dots.add(`${FORMER} ${start}`);
     return partsFound(part).map((found, index) =>
@@ -112,9 +116,14 @@ export class RecordedWrites {
     return common;
   }
 
-  sent({ key, capsule }: SentEntry): readonly RecordedWrite[] {
+  sent({ key, capsule }: Pick<SentEntry, 'key' | 'capsule'>): readonly RecordedWrite[] {
     if (capsule.kind !== 'register') return [];
-    return capsule.writes.map((made) => {
+    return capsule.writes.flatMap((made) => {
+      if (made.writer === EXPIRY_WRITER) {
+        // Its tombstone is seen again in every copy of the key.
+        if (this.#dots.has(this.nameOf(made, key))) return [];
+        this.#dots.add(this.nameOf(made, key));
+      }
       const write = this.#registerWrite(key, made);
       return this.#deletes.note(key, { attempt: write.value, capsule, part: capsule }, write);
     });
@@ -164,10 +173,10 @@ export class RecordedWrites {
 
 /**
  * An LWW write is named by its stamp, others by their dot. On machines a writer's stamps differ only
- * within a key.
+ * within a key, and so do the dots of expiries.
  */
 const plainNameOf = ({ writer, counter, timestamp, value }: RegisterWrite, key: Key): string =>
-  `${value ?? (counter === undefined ? `deletion at ${key}` : 'deletion')} of ${counter === undefined ? `${writer} at ${timestamp}` : `${writer} ${counter}`}`;
+  `${value ?? (counter === undefined || writer === EXPIRY_WRITER ? `deletion at ${key}` : 'deletion')} of ${counter === undefined ? `${writer} at ${timestamp}` : `${writer} ${counter}`}`;
 
 /** The JSON text of a put. */
 const textOf = (write: WriteResultEntry['write']): string | undefined =>

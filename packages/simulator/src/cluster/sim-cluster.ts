@@ -351,6 +351,7 @@ export class SimCluster {
 
   #startServing(control: SimControl): void {
     if (!control.isWaiting) return;
+    for (const storage of this.#storages.values()) storage.startExpiring();
     control.start();
     const era = this.#era;
     for (const [id, { declared, incarnation }] of this.#workers) {

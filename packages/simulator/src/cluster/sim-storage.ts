@@ -87,11 +87,17 @@ export class SimStorage {
     this.#node = node;
     node.setSchedulers([SCHEDULER]);
     this.recovered = (start.isAlone ? node.takeOver() : node.recover()).then(() => node.whenIdle());
+    if (incarnation === 1) node.startExpiring();
   }
 
   /** Call after every node has recovered and before any other role starts. */
   startAnew(clusterStart: number): Promise<void> {
     return this.#node.startAnew(clusterStart);
+  }
+
+  /** Call when the cluster's start is complete. */
+  startExpiring(): void {
+    if (this.lifetime.isAlive) this.#node.startExpiring();
   }
 
   /** Returns how many values left the memory. */

@@ -174,7 +174,7 @@ export interface FlushEntry extends CallSite {
   readonly isDone: boolean;
 }
 
-/** A client's write reached storage. It may never be acknowledged. */
+/** A client's write reached storage, or storage has sent the tombstone of an expiry. Neither need be acknowledged. */
 export interface SentEntry {
   readonly kind: 'sent';
   readonly atUs: number;

@@ -2,7 +2,13 @@
  * Records the reads and writes of executors and the gateway from delivered messages, so that the checks
  * do not depend on the system's own events.
  */
-import { type Key, ordersAcrossKeys, withDependencies, withoutKey } from '@stormglass/core';
+import {
+  type CapsuleOrAbsent,
+  type Key,
+  ordersAcrossKeys,
+  withDependencies,
+  withoutKey,
+} from '@stormglass/core';
 import {
   type Address,
   CLIENT,
@@ -13,6 +19,8 @@ import {
   parseAddress,
   type RoleMessage,
 } from '@stormglass/runtime';
+import { updatesIn } from '../world/sim-network.ts';
+import { expiryIn } from './expiry-in.ts';
 import type { HistoryEntry } from './history.ts';
 
 type CacheRequest = MessageOf<'cache.get'> | MessageOf<'cache.write'>;
@@ -53,9 +61,20 @@ export class MessageRecorder {
         this.#record({ kind: 'flush', atUs, invocation, attempt, node, isDone });
         break;
       }
-      default:
+      case 'storage.get-result':
+        this.#onServed(message.key, message.found);
         break;
+      default:
+        for (const [key, capsule] of message.type === 'cache.registered'
+          ? message.newer
+          : updatesIn(message))
+          this.#onServed(key, capsule);
     }
+  }
+
+  #onServed(key: Key, found: CapsuleOrAbsent): void {
+    const tombstone = expiryIn(found);
+    if (tombstone !== undefined) this.#onSent([[key, tombstone]]);
   }
 
   #pendingOf(from: Address): Map<number, CacheRequest> {

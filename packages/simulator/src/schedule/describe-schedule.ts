@@ -99,7 +99,9 @@ const placesOf = (step: InvokeStep): readonly string[] => {
 const describeAction = (action: unknown): string =>
   typeof action === 'object' && action !== null
     ? Object.entries(action)
-        .map(([name, args], index) => (index === 0 ? `${name} ${String(args)}` : String(args)))
+        .map(([name, args], index) =>
+          index === 0 || name === 'ttlMs' ? `${name} ${String(args)}` : String(args),
+        )
         .join(' ')
     : JSON.stringify(action);
 

@@ -23,10 +23,10 @@ type Action =
   | { readonly get: Key }
   | { readonly getAll: readonly Key[] }
   | { readonly siblings: Key }
-  | { readonly put: Key; readonly value: string }
+  | { readonly put: Key; readonly value: string; readonly ttlMs?: number }
   | { readonly remove: Key }
   | { readonly add: Key }
-  | { readonly reuse: Key; readonly value?: string | undefined }
+  | { readonly reuse: Key; readonly value?: string | undefined; readonly ttlMs?: number }
   | { readonly workMs: number };
 
 type Reuse = Extract<Action, { reuse: Key }>;
@@ -54,7 +54,7 @@ export const perform: ScenarioFunction = {
       else if ('getAll' in action) yield* getAll(action.getAll);
       else if ('siblings' in action) yield* siblings(action.siblings);
       else if ('remove' in action) yield* remove(action.remove);
-      else if ('put' in action) yield* put(action.put, `${action.value}${again}`);
+      else if ('put' in action) yield* put(action.put, `${action.value}${again}`, action.ttlMs);
       else if ('reuse' in action) yield* reuse(action, again);
       else if ('add' in action) yield* merge(action.add, { kind: 'counter', add: 1 });
       else yield* work(action.workMs);
@@ -65,9 +65,11 @@ export const perform: ScenarioFunction = {
 };
 
 /** Writes the key as text or as a counter, first deleting a value of another kind. */
-function* reuse({ reuse: key, value }: Reuse, again: string): ReturnType<typeof put> {
+function* reuse({ reuse: key, value, ttlMs }: Reuse, again: string): ReturnType<typeof put> {
   const write = (): ReturnType<typeof put> =>
-    value === undefined ? merge(key, { kind: 'counter', add: 1 }) : put(key, `${value}${again}`);
+    value === undefined
+      ? merge(key, { kind: 'counter', add: 1 })
+      : put(key, `${value}${again}`, ttlMs);
   try {
     yield* write();
   } catch (error) {
@@ -119,6 +121,8 @@ export interface PlanStyle {
   readonly keys: readonly Key[];
   /** The share of plans that use a key which is deleted and reused for another lattice kind. */
   readonly reuseShare?: number | undefined;
+  /** Whether half of the puts expire. */
+  readonly expires?: boolean | undefined;
 }
 
 const REUSE_SHARE = 0.2;
@@ -126,15 +130,30 @@ const REUSE_SHARE = 0.2;
 /** All written values are unique, so a value identifies its write. */
 export function drawPlan(
   random: Random,
-  { keys, reuseShare = REUSE_SHARE }: PlanStyle,
+  { keys, reuseShare = REUSE_SHARE, expires = false }: PlanStyle,
   label: string,
 ): readonly Action[] {
   const reused = drawReuse(random.fork(`reuse ${label}`), reuseShare, label);
   const plan = drawChance(random, 0.5)
     ? drawShaped(random, keys, label)
     : drawFree(random, keys, label);
-  return reused.length === 0 ? plan : [...reused, ...plan];
+  const whole = [...reused, ...plan];
+  return expires ? withExpiries(random.fork(`expiries ${label}`), whole) : whole;
 }
+
+/** Some scenarios are about expiry. */
+export const drawExpires = (random: Random): boolean => drawChance(random.fork('expires'), 0.2);
+
+/** From over before the commit to longer than most faults, and all over when the cluster is at rest. */
+const TTLS_MS = [1, 5, 20, 60, 200, 800];
+
+const withExpiries = (random: Random, plan: readonly Action[]): readonly Action[] =>
+  plan.map((action) =>
+    ('put' in action || ('reuse' in action && action.value !== undefined)) &&
+    drawChance(random, 0.5)
+      ? { ...action, ttlMs: drawOne(random, TTLS_MS) }
+      : action,
+  );
 
 function drawReuse(random: Random, share: number, label: string): readonly Action[] {
   if (!drawChance(random, share)) return [];
@@ -164,11 +183,11 @@ function drawShaped(random: Random, keys: readonly Key[], label: string): readon
 /** One client's plan on a contended key: mostly read-modify-write, with variations. */
 export function drawTurn(
   random: Random,
-  { key, keys }: { readonly key: Key; readonly keys: readonly Key[] },
+  { key, keys, expires = false }: PlanStyle & { readonly key: Key },
   label: string,
 ): readonly Action[] {
   const turn: readonly Action[] = [{ get: key }, { put: key, value: label }];
-  return drawOne<readonly Action[]>(random, [
+  const plan = drawOne<readonly Action[]>(random, [
     turn,
     turn,
     turn,
@@ -184,6 +203,7 @@ export function drawTurn(
     [{ put: key, value: label }, { get: key }],
     [...turn, { put: drawOne(random, keys), value: `${label}.more` }],
   ]);
+  return expires ? withExpiries(random.fork(`expiries ${label}`), plan) : plan;
 }
 
 function drawFree(random: Random, keys: readonly Key[], label: string): readonly Action[] {

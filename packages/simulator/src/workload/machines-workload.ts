@@ -8,7 +8,7 @@ import type { ClientStep, Scenario } from '../schedule/scenario.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 import { seededRandom } from '../world/seeded-random.ts';
 import { drawMachineFaults, drawStrandedCommits } from './draw-machine-faults.ts';
-import { COUNTER, drawKeys } from './drawn-plan.ts';
+import { COUNTER, drawExpires, drawKeys } from './drawn-plan.ts';
 import { homeOf } from './home-keys.ts';
 import { NARROW } from './workload-shapes.ts';
 import { CROWD_DAG, drawClient, drawCrowd, drawScenario } from './workload.ts';
@@ -41,7 +41,7 @@ export function drawMachinesScenario(
   const count = machines ?? drawOne(random.fork('count'), [2, 3, 3, 3, 4]);
   const single = drawScenario(seed, level);
   const keys = drawKeys(random.fork('keys'));
-  const style = { level, keys, shape: NARROW };
+  const style = { level, keys, shape: NARROW, expires: drawExpires(random) };
   // The second burst meets the take-overs that the first one's faults lead to, or what follows them.
   const secondAtMs = drawInteger(world, { min: LEASE_MS * 0.9, max: LEASE_MS * 1.4 });
   const burstsAtMs = [

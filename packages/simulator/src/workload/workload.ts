@@ -15,7 +15,14 @@ import type {
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 import { seededRandom } from '../world/seeded-random.ts';
 import { drawCacheBudget, drawFaults, drawNetwork, drawTakeOvers } from './draw-faults.ts';
-import { drawKeys, drawPlan, drawTurn, perform, type PlanStyle } from './drawn-plan.ts';
+import {
+  drawExpires,
+  drawKeys,
+  drawPlan,
+  drawTurn,
+  perform,
+  type PlanStyle,
+} from './drawn-plan.ts';
 import { homeOf, settleHomesOn, stayHome, stayHomeDagOn } from './home-keys.ts';
 import { NARROW, type WorkloadShape } from './workload-shapes.ts';
 
@@ -50,7 +57,13 @@ export function drawScenario(
     ...drawFaults(random.fork('faults'), targets),
     ...(takeOvers === undefined ? [] : drawTakeOvers(random.fork('crashes'), targets)),
   ];
-  const style = { level, keys, shape, reuseShare: takeOvers?.reuseShare };
+  const style = {
+    level,
+    keys,
+    shape,
+    reuseShare: takeOvers?.reuseShare,
+    expires: drawExpires(random),
+  };
   const clients = Array.from({ length: drawInteger(world, { min: 2, max: 3 }) }, (_, client) =>
     drawClient(random.fork(`client ${client}`), client, style),
   );
@@ -158,7 +171,7 @@ export const CROWD_DAG: ScenarioDag = {
 /** Clients that contend for one key with read-modify-write. */
 export function drawCrowd(
   random: Random,
-  { level, keys }: Style,
+  { level, keys, expires }: Style,
 ): readonly (readonly ClientStep[])[] {
   if (!drawChance(random, 0.2)) return [];
   const key = drawOne(random, keys);
@@ -170,7 +183,10 @@ export function drawCrowd(
         invocation,
         dag: CROWD_DAG.name,
         arguments: new Map([
-          ['n1', new Map([['plan', { value: drawTurn(random, { key, keys }, invocation) }]])],
+          [
+            'n1',
+            new Map([['plan', { value: drawTurn(random, { key, keys, expires }, invocation) }]]),
+          ],
         ]),
         level,
         continuesSession: drawChance(random, 0.3),
