@@ -2,6 +2,7 @@
  * Shared state: sessions read their own writes, merges lose nothing, and concurrent writes become
  * siblings or are ordered, depending on the level.
  */
+import { getKeyHistory, putKey, unwrap } from '@stormglass/client';
 import { keyPath } from '../raw-http.ts';
 import { expect, test } from '../contract-fixture.ts';
 import { waitUntil } from '../server-process.ts';
@@ -331,3 +332,29 @@ for (const consistency of ['lww', 'causal'] as const) {
     expect(result).toEqual(['absent', 5000]);
   });
 }
+
+test('a value expires, and a function lists the keys that are left', async ({ api, unique }) => {
+  const [name, prefix] = [unique('list'), unique('ttl')];
+  const [brief, long, own] = [`${prefix}:brief`, `${prefix}:long`, `${prefix}:own`];
+  await api.putFunction(
+    name,
+    `export default async (prefix, cloud) => {
+      await cloud.put(prefix + ':own', 1, { ttlMs: 3600000 })
+      return cloud.list(prefix + ':')
+    }`,
+  );
+  await unwrap(putKey(api.client, brief, 1, { ttlMs: 1 }));
+  await unwrap(putKey(api.client, long, 1, { ttlMs: 3_600_000 }));
+  await expect.poll(() => api.findKey(brief)).toBeUndefined();
+  const { result, invocation } = await api.invokeFunction(name, { prefix });
+  expect(result).toEqual([long, own]);
+  expect(await api.trace(invocation)).toContainEqual(
+    expect.objectContaining({ kind: 'keys.listed', count: 2, keys: [long, own] }),
+  );
+  for (const key of [long, own])
+    expect(Date.parse((await api.key(key)).expiresAt!)).toBeGreaterThan(Date.now() + 3_000_000);
+  const { versions } = await unwrap(getKeyHistory(api.client, brief));
+  expect(versions).toMatchObject([{ expired: true, siblings: 0 }, { value: 1 }]);
+  const refused = await putKey(api.client, long, 2, { ttlMs: 0 });
+  expect(refused).toMatchObject({ problem: { type: 'invalid-request' } });
+});

@@ -61,6 +61,17 @@ describe('a play', () => {
     expect(results(played)).toEqual({ a: [1, [1, []]] });
   });
 
+  test('offers a list as a step, and lets a value expire when time passes', async () => {
+    const a = `(cloud) => { await cloud.put('l', 2, { ttlMs: 500 }); return cloud.list() }`;
+    const base = experimentOf({ a }, [], { data: reader.data });
+    const played = await finish(base);
+    const lines = linesOf(played.steps);
+    expect(lines).toEqual(['main.a@w1 put l', 'main.a@w1 list', 'main.a@w1 return']);
+    expect(results(played)).toEqual({ a: ['k', 'l'] });
+    expect(stored(await play(base, ...lines, 'wait 400'))).toEqual({ k: 1, l: 2 });
+    expect(stored(await play(base, ...lines, 'wait 600'))).toEqual({ k: 1 });
+  });
+
   test('keeps only the flushed writes of a run that fails', async () => {
     const a = `(cloud) => { await cloud.put('k', 1); await cloud.flush(); await cloud.put('l', 2); throw new Error('no') }`;
     const played = await finish(experimentOf({ a }));
