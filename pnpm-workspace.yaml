@@ -79,7 +79,9 @@ catalog:
   undici: 8.12.4
   url: 0.11.4
   util: 0.12.5
+  vega: 6.4.0
   vega-datasets: 3.2.1
+  vega-lite: 6.5.0
   vite: 8.3.8
   vitest: 5.1.1
   wouter: 3.13.0

@@ -63,6 +63,7 @@ const turns = /^packages\/runtime\/src\/turns\//u;
 const messaging = /^packages\/runtime\/src\/messaging\//u;
 const protocol = /^packages\/runtime\/src\/protocol\//u;
 const idempotency = /^packages\/runtime\/src\/idempotency\//u;
+const policy = /^packages\/runtime\/src\/policy\//u;
 const encoding = /^packages\/runtime\/src\/encoding\//u;
 const link = /^packages\/runtime\/src\/link\//u;
 const records = /^packages\/runtime\/src\/storage\/records\//u;
@@ -83,6 +84,7 @@ const roleZones: readonly Zone[] = roles.map((role) => ({
     messaging,
     ...(role === 'gateway' || role === 'storage' ? [idempotency] : []),
     ...(role === 'storage' || role === 'cache' ? [encoding] : []),
+    ...(role === 'storage' ? [policy] : []),
   ],
   outside: [
     '@stormglass/core',
@@ -137,6 +139,7 @@ const runtimeZones: readonly Zone[] = [
     own: [protocol, ports, limits],
     outside: ['@stormglass/core'],
   },
+  { name: 'runtime policy', pattern: policy, own: [], outside: [] },
   { name: 'runtime encoding', pattern: encoding, own: [], outside: ['@stormglass/core'] },
   {
     name: 'runtime link',
@@ -174,7 +177,19 @@ const runtimeZones: readonly Zone[] = [
   {
     name: 'runtime index',
     pattern: /^packages\/runtime\/src\/index\.ts$/u,
-    own: [protocol, ports, limits, turns, messaging, link, idempotency, anyRole, cluster, memory],
+    own: [
+      protocol,
+      ports,
+      limits,
+      turns,
+      messaging,
+      link,
+      idempotency,
+      policy,
+      anyRole,
+      cluster,
+      memory,
+    ],
     outside: [],
   },
 ];
@@ -245,6 +260,7 @@ const simulatorZone: Zone = {
 const simulatorFolders: Readonly<Record<string, readonly string[]>> = {
   world: [],
   history: [],
+  elasticity: [],
   schedule: ['world'],
   workload: ['world', 'schedule'],
   trace: ['world', 'history', 'schedule'],
@@ -283,6 +299,8 @@ const simulatorCommandsZone: Zone = {
     '@stormglass/functions',
     '@stormglass/functions/page',
     'node:',
+    'vega',
+    'vega-lite',
     'vite',
   ],
 };

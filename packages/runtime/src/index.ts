@@ -72,6 +72,13 @@ export {
   workerSource,
 } from './messaging/causal-knowledge.ts';
 export { CausalMerge } from './messaging/causal-merge.ts';
+export {
+  PEAK_WINDOW_MS,
+  PLAN_PERIOD_MS,
+  planCluster,
+  waitingChance,
+} from './policy/plan-cluster.ts';
+export { CALM_MS, planReplicas, WRITE_COST_MS } from './policy/plan-replicas.ts';
 export type { Clock } from './ports/clock.ts';
 export type { Codec } from './ports/codec.ts';
 export {

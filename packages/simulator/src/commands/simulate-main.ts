@@ -69,6 +69,7 @@ function run(options: SweepOptions): Promise<boolean> {
 
 const options = sweepOptionsFrom(process.argv.slice(2));
 if (options === undefined) process.exitCode = 2;
+else if (options.isPolicy) await (await import('./simulate/policy-report.ts')).reportPolicies();
 else if (options.replay === undefined) process.exitCode = (await run(options)) ? 0 : 1;
 else {
   // Imported here, so that a sweep loads neither the bundler nor the isolates.

@@ -24,6 +24,8 @@ export interface SweepOptions {
   readonly replay: string | undefined;
   /** Whether the file is an experiment whose ways are searched. */
   readonly isSearch: boolean;
+  /** Whether the scaling policies are compared, instead of anything else. */
+  readonly isPolicy: boolean;
   /** These three override the experiment. */
   readonly hasChosenLevels: boolean;
   readonly grain: Grain | undefined;
@@ -45,6 +47,7 @@ const USAGE = `Usage: npm run simulate -- [options]
   --search            with --replay: search the ways of that test for one that breaks its rule
   --grain G           with --search: a step is a whole call, or one access
   --crash             with --search: one worker may crash
+  --policy            compare the scaling policy with the published one, and write policy.svg
 `;
 
 const isLevel = (text: string): text is ConsistencyLevel =>
@@ -68,6 +71,7 @@ export function sweepOptionsFrom(commandLine: readonly string[]): SweepOptions |
       search: { type: 'boolean', default: false },
       grain: { type: 'string' },
       crash: { type: 'boolean' },
+      policy: { type: 'boolean', default: false },
     },
   });
   const [firstSeed, schedules, threads] = [values.seed, values.schedules, values.threads].map(
@@ -108,6 +112,7 @@ export function sweepOptionsFrom(commandLine: readonly string[]): SweepOptions |
     tracedSeed: values.trace,
     replay: values.replay,
     isSearch: values.search,
+    isPolicy: values.policy,
     hasChosenLevels: values.level !== undefined,
     grain,
     mayCrash: values.crash,

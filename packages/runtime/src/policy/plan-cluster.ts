@@ -1,0 +1,213 @@
+/**
+ * How many machines a cluster wants, and why. It knows no clock and starts nothing: whatever has to be
+ * remembered is in the snapshot, and Kubernetes or `cluster local` follows the result (docs/scaling.md).
+ */
+
+/** The time between two plans. */
+export const PLAN_PERIOD_MS = 15_000;
+/** Machines go only when the busiest period of this long has not needed them. */
+export const PEAK_WINDOW_MS = 600_000;
+
+/** The highest load of a thread that is planned for. Beyond it, a small rise makes queues long. */
+const LOAD_MAX = 0.7;
+/** The lowest. An objective that needs less would cost over twice the machines. */
+const LOAD_MIN = 0.3;
+const LOAD_STEP = 0.01;
+/** The share that waiting may take of the time that an objective leaves. */
+const WAITING_SHARE = 2 / 3;
+/** The recent peak counts this much higher, so that a load at the edge does not add and remove in turns. */
+const PEAK_MARGIN = 1.1;
+const REMOVED_SHARE_MAX = 0.1;
+
+/** The threads of one kind over all machines: those of the workers, or those of the storage nodes. */
+export interface Pool {
+  /** Seconds of work that arrive in a second, also of calls that still wait or were refused. */
+  readonly demand: number;
+  /** The highest `demand` within {@link PEAK_WINDOW_MS}. */
+  readonly peakDemand: number;
+  /** The threads that one machine can run at a time. */
+  readonly threadsPerMachine: number;
+  /** The mean time for which one request keeps a thread. */
+  readonly serviceMs: number;
+}
+
+export interface ObjectiveState {
+  /** The objective's subject in a sentence, such as `the DAG orders`. */
+  readonly subject: string;
+  /** 95 or 99. */
+  readonly percentile: number;
+  readonly limitMs: number;
+  readonly nowMs: number;
+  /** The percentile without any waiting for a thread, which no machine makes shorter. */
+  readonly floorMs: number;
+  /** The largest part of `floorMs` as a clause, such as `compare computes for 17 of the 20 ms`. */
+  readonly floorCause: string;
+}
+
+export interface ClusterSnapshot {
+  /** The machines that serve. */
+  readonly machines: number;
+  /** The result of the last plan; before the first, `machines`. */
+  readonly wanted: number;
+  /** The time that the peaks cover. It begins anew with each controller. */
+  readonly measuredMs: number;
+  readonly workers: Pool;
+  readonly storage: Pool;
+  /** Those that had calls lately. */
+  readonly objectives: readonly ObjectiveState[];
+}
+
+export interface ScalingLimits {
+  readonly machinesMin: number;
+  readonly machinesMax: number;
+  readonly isPaused: boolean;
+}
+
+export interface ClusterPlan {
+  readonly wanted: number;
+  /** One sentence, also if nothing changes. */
+  readonly why: string;
+  /** Empty, or the change of `wanted`. */
+  readonly actions: readonly {
+    readonly type: 'machines';
+    readonly add: number;
+    readonly why: string;
+  }[];
+  /** One sentence for each thing that no decision mends. */
+  readonly unmet: readonly string[];
+}
+
+/** The chance that a request waits at all in an M/M/c queue, by Sakasegawa's approximation. */
+export const waitingChance = (load: number, threads: number): number =>
+  load ** (Math.sqrt(2 * (threads + 1)) - 1);
+
+/** The percentile of the wait for a thread of one machine. A call never moves to another machine. */
+function waitMsOf(
+  { threadsPerMachine, serviceMs }: Pool,
+  load: number,
+  percentile: number,
+): number {
+  const odds = waitingChance(load, threadsPerMachine) / (1 - percentile / 100);
+  return odds <= 1 ? 0 : (Math.log(odds) * serviceMs) / (threadsPerMachine * (1 - load));
+}
+
+const isMendable = ({ floorMs, limitMs }: ObjectiveState): boolean => floorMs < limitMs;
+
+/** The highest load that the objectives allow, and the one that allows least. */
+function targetOf({ workers, storage, objectives }: ClusterSnapshot) {
+  let load = LOAD_MAX;
+  let strictest: ObjectiveState | undefined;
+  for (const objective of objectives.filter(isMendable)) {
+    const { percentile, limitMs, floorMs } = objective;
+    const allowedMs = (limitMs - floorMs) * WAITING_SHARE;
+    const waitMs = () => waitMsOf(workers, load, percentile) + waitMsOf(storage, load, percentile);
+    while (load > LOAD_MIN + LOAD_STEP / 2 && waitMs() > allowedMs) {
+      load -= LOAD_STEP;
+      strictest = objective;
+    }
+  }
+  return { load, strictest };
+}
+
+const percent = (share: number): string => `${Math.round(share * 100)} %`;
+const counted = (machines: number): string => `${machines} machine${machines === 1 ? '' : 's'}`;
+const msText = (ms: number): string => `${ms < 10 ? Number(ms.toFixed(1)) : Math.round(ms)} ms`;
+
+interface Need {
+  /** The machines for the load of now. */
+  readonly now: number;
+  /** The machines for the recent peak, with its margin. */
+  readonly atPeak: number;
+  readonly why: string;
+}
+
+/** Machines are alike, so the need is that of the busier pool. */
+function needOf(snapshot: ClusterSnapshot): Need {
+  const { workers, storage, machines } = snapshot;
+  const { load, strictest } = targetOf(snapshot);
+  const filled = (demandOf: (pool: Pool) => number): number =>
+    Math.max(...[workers, storage].map((pool) => demandOf(pool) / pool.threadsPerMachine));
+  const now = filled(({ demand }) => demand);
+  const busier = now > workers.demand / workers.threadsPerMachine ? 'Storage is' : 'Workers are';
+  const reason =
+    strictest === undefined
+      ? 'leaves room for bursts'
+      : `should keep p${strictest.percentile} of ${strictest.subject} under ${msText(strictest.limitMs)}`;
+  return {
+    now: Math.ceil(now / load),
+    atPeak: Math.ceil(
+      (PEAK_MARGIN * filled((pool) => Math.max(pool.peakDemand, pool.demand))) / load,
+    ),
+    why: `${busier} ${percent(now / Math.max(machines, 1))} busy; up to ${percent(load)} ${reason}.`,
+  };
+}
+
+function decide(
+  { wanted: before, machines, measuredMs }: ClusterSnapshot,
+  { machinesMin, machinesMax, isPaused }: ScalingLimits,
+  need: Need,
+): Pick<ClusterPlan, 'wanted' | 'why'> {
+  if (isPaused) return { wanted: before, why: 'Scaling is paused.' };
+  if (before > machinesMax)
+    return { wanted: machinesMax, why: `The maximum is ${counted(machinesMax)}.` };
+  if (Math.max(before, need.now) < machinesMin)
+    return { wanted: machinesMin, why: `The minimum is ${counted(machinesMin)}.` };
+  if (need.now >= before) return { wanted: Math.min(need.now, machinesMax), why: need.why };
+  if (before === machinesMin)
+    return { wanted: before, why: `${need.why} The minimum is ${counted(machinesMin)}.` };
+  if (measuredMs < PEAK_WINDOW_MS)
+    return { wanted: before, why: `${need.why} No machine goes before ten minutes are measured.` };
+  const atPeak = Math.max(need.atPeak, 1);
+  if (atPeak >= before)
+    return {
+      wanted: before,
+      why: `${need.why} The busiest of the last ten minutes needed them all.`,
+    };
+  const kept = Math.max(atPeak, machinesMin, before - Math.ceil(before * REMOVED_SHARE_MAX));
+  // Machines that were wanted and never came need no slow farewell.
+  const wanted = Math.min(kept, Math.max(machines, atPeak, machinesMin));
+  return {
+    wanted,
+    why: `The busiest of the last ten minutes needed ${atPeak} of ${counted(before)}.`,
+  };
+}
+
+function unmetOf(
+  { objectives, machines }: ClusterSnapshot,
+  { machinesMax, isPaused }: ScalingLimits,
+  need: Need,
+  wanted: number,
+): string[] {
+  const hindrance = isPaused ? 'scaling is paused' : `the maximum is ${machinesMax}`;
+  const shortage =
+    need.now > wanted ? [`The load needs ${counted(need.now)}, but ${hindrance}.`] : [];
+  const missed = objectives.filter(({ nowMs, limitMs }) => nowMs > limitMs);
+  const causeOf = (objective: ObjectiveState): string | undefined => {
+    if (!isMendable(objective)) return `${objective.floorCause}. No machine mends that`;
+    if (wanted > machines) return `${counted(wanted - machines)} more should mend that`;
+    if (shortage.length > 0) return undefined;
+    return 'calls wait although the machines have room on average, as after a burst or an uneven spread';
+  };
+  return [
+    ...shortage,
+    ...missed.flatMap((objective) => {
+      const { percentile, subject, nowMs, limitMs } = objective;
+      const cause = causeOf(objective);
+      const fact = `p${percentile} of ${subject} is ${msText(nowMs)}, not ${msText(limitMs)}`;
+      return cause === undefined ? [] : `${fact}: ${cause}.`;
+    }),
+  ];
+}
+
+/** Adds all the machines that the load needs at once, and removes a tenth of them a round. */
+export function planCluster(snapshot: ClusterSnapshot, limits: ScalingLimits): ClusterPlan {
+  const need = needOf(snapshot);
+  const { wanted, why } = decide(snapshot, limits, need);
+  const add = wanted - snapshot.wanted;
+  return {
+    wanted,
+    why,
+    actions: add === 0 ? [] : [{ type: 'machines', add, why }],
+    unmet: unmetOf(snapshot, limits, need, wanted),
+  };
+}
