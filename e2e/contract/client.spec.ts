@@ -85,6 +85,8 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
     hosts: await sdk.unwrap(sdk.getOutboundHosts(client)),
   });
   await sdk.listSecrets(client);
+  await sdk.previewBundle(client, await sdk.unwrap(sdk.getDagBundle(client, 'f')));
+  await sdk.importBundle(client, await sdk.unwrap(sdk.getBundle(client, { data: true })));
   for (const route of [sdk.getSecret, sdk.deleteSecret]) await route(client, 'PAY');
   for (const route of [sdk.getTrigger, sdk.deleteTrigger]) await route(client, 't');
 

@@ -26,6 +26,7 @@ import { ServerOutbound } from './outbound/server-outbound.ts';
 import { addSecurity, type SecurityConfig } from './plugins/security.ts';
 import { apiKeyRoutes } from './routes/api-keys.ts';
 import { backupRoute } from './routes/backups.ts';
+import { bundleRoutes } from './routes/bundles.ts';
 import { classRoutes } from './routes/class.ts';
 import { cachedKeysRoute, clusterRoutes, clusterStatusRoute } from './routes/cluster.ts';
 import { copyRoute } from './routes/copies.ts';
@@ -198,6 +199,7 @@ const routesOfSpace = (context: ServerContext): readonly Endpoint[] => [
   ...functionRoutes(context),
   ...dagRoutes(context),
   deletedRoute(context),
+  ...bundleRoutes(context),
   ...triggerRoutes(context),
   ...apiKeyRoutes(context),
   ...invokeRoutes(context),

@@ -55,6 +55,7 @@ export {
   putDag,
   renameDag,
 } from './routes/dags.ts';
+export { getBundle, getDagBundle, importBundle, previewBundle } from './routes/bundles.ts';
 export { installExample, listExamples } from './routes/examples.ts';
 export {
   deleteFunction,

@@ -166,6 +166,16 @@ export {
   exampleList,
 } from './http/examples.ts';
 export {
+  bundle,
+  type Bundle,
+  bundleBody,
+  type BundleBody,
+  bundleImported,
+  type BundleImported,
+  type ConflictChoice,
+  conflictChoices,
+} from './http/bundles.ts';
+export {
   FUNCTION_MEMORY_MB_DEFAULT,
   FUNCTION_TIMEOUT_MS_DEFAULT,
   functionBody,

@@ -66,6 +66,11 @@ export const invalidName = (name: string): Failure => ({
     `this one is ${JSON.stringify(name.slice(0, 200))}.`,
 });
 
+export const emptyDag: Failure = {
+  type: 'dag-empty',
+  detail: 'A DAG needs at least one node; "nodes" is empty. Add one.',
+};
+
 export interface Saved<T> extends Registration {
   readonly definition: T;
 }
@@ -77,6 +82,21 @@ interface SaveOptions {
 
 /** The reason why a definition may not be deleted. */
 type RemovalGuard = (kind: DefinitionKind, definition: Definition) => Failure | undefined;
+
+/** A draft, and the precondition on the definition that has its name. */
+export interface Conditional<Draft> {
+  readonly draft: Draft;
+  readonly precondition: Precondition;
+}
+
+export interface DefinitionBatch {
+  readonly functions: readonly Conditional<FunctionDraft>[];
+  readonly dags: readonly Conditional<DagDraft>[];
+  /** All versions of the batch get it, so that they can be recognised after a crash. */
+  readonly nonce: string;
+  /** The drafts are former versions, which come back even if they do not fit each other. */
+  readonly isUndo?: boolean;
+}
 
 export class Catalog {
   readonly dags: Definitions<Dag>;
@@ -151,6 +171,51 @@ export class Catalog {
       const stamp = await this.#stampOfSave(this.functions, draft.name, restores);
       return this.#put(this.functions, { ...next, ...stamp }, precondition);
     });
+
+  /**
+   * Saves functions and DAGs so that a run sees all of them or none. After a crash, or a refusal by storage,
+   * some may be saved: `BatchWriter` undoes those.
+   */
+  putTogether({ functions, dags, nonce, isUndo }: DefinitionBatch): Promise<Result<undefined>> {
+    return this.#change(async () => {
+      const all = [
+        ...functions.map((one) => ({ ...one, definitions: this.functions })),
+        ...dags.map((one) => ({ ...one, definitions: this.dags })),
+      ];
+      for (const { definitions, draft, precondition } of all) {
+        const conflict = this.conflictOf(definitions.kind, draft.name, precondition);
+        if (conflict !== undefined) return fail(conflict);
+      }
+      const saved = new Map(
+        functions.map(({ draft }) => {
+          const stamp = this.#stampAfter(this.functions.named(draft.name));
+          return [draft.name, { ...draft, ...stamp, nonce }];
+        }),
+      );
+      const idOfFunction = (name: string): string =>
+        (saved.get(name) ?? this.functions.named(name))?.id ?? name;
+      const [first, ...more] = [
+        ...saved.values().map((definition) => ({ type: 'put-function', definition }) as const),
+        ...dags.map(({ draft }) => {
+          const before = this.dags.named(draft.name);
+          // The scheduler does not check a DAG that brings its version.
+          const version = isUndo === true && before !== undefined ? before.version + 1 : 0;
+          const functionIds = draft.nodes.map((node) => idOfFunction(node.function));
+          const dag = { ...draft, ...this.#stampAfter(before), version, nonce, functionIds };
+          return { type: 'put-dag', dag } as const;
+        }),
+      ];
+      if (first === undefined) return succeed(undefined);
+      const archive = <T extends Definition>(definitions: Definitions<T>, name: string) =>
+        definitions.archive(definitions.named(name));
+      for (const { draft } of functions) await archive(this.functions, draft.name);
+      for (const { draft } of dags) await archive(this.dags, draft.name);
+      const { failure } = await this.#cluster.gateway.register(first, more);
+      if (failure !== undefined) return fail(failure);
+      for (const { definitions, draft } of all) await definitions.dropFormerName(draft.name);
+      return succeed(undefined);
+    });
+  }
 
   /** Checks a precondition against the definition that has this name now; `undefined` if it holds. */
   conflictOf(

@@ -202,9 +202,14 @@ export class Definitions<T extends Definition> {
       this.#registry.changeOf(definition),
     );
     if (failure !== undefined) return fail(failure);
+    await this.dropFormerName(name);
+    return succeed({ version, created });
+  }
+
+  /** Call when a definition has taken the name. */
+  async dropFormerName(name: string): Promise<void> {
     if (this.#aliases.delete(name))
       await this.#store.remove([this.#aliasKey(name)]).catch(ignoreRefusal);
-    return succeed({ version, created });
   }
 
   /** Archived versions stay: past runs refer to them, and they can be restored. */

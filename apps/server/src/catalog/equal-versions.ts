@@ -6,7 +6,7 @@ import { hash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import { type InTurn, oneAtATime } from '@stormglass/core';
 import { turns } from '@stormglass/node';
-import type { FunctionDraft } from './drafts.ts';
+import type { DagDraft, FunctionDraft } from './drafts.ts';
 import type { Definition } from './program.ts';
 
 /** The versions of a definition below a number, newest first. */
@@ -25,11 +25,8 @@ function contentOfFunction(draft: FunctionDraft): readonly unknown[] {
 export const areEqualFunctions = (a: FunctionDraft, b: FunctionDraft): boolean =>
   isDeepStrictEqual(contentOfFunction(a), contentOfFunction(b));
 
-function contentOf(definition: Definition): readonly unknown[] {
-  if (!('nodes' in definition)) {
-    return contentOfFunction(definition);
-  }
-  const { nodes, edges, layout = [], consistency, timeoutMs } = definition;
+function contentOfDag(dag: DagDraft): readonly unknown[] {
+  const { nodes, edges, layout = [], consistency, timeoutMs } = dag;
   return [
     inAnyOrder(nodes.map((node) => [node.id, node.function])),
     inAnyOrder(edges.map(({ from, to, parameter }) => [from, to, parameter])),
@@ -38,6 +35,12 @@ function contentOf(definition: Definition): readonly unknown[] {
     timeoutMs,
   ];
 }
+
+export const areEqualDags = (a: DagDraft, b: DagDraft): boolean =>
+  isDeepStrictEqual(contentOfDag(a), contentOfDag(b));
+
+const contentOf = (definition: Definition): readonly unknown[] =>
+  'nodes' in definition ? contentOfDag(definition) : contentOfFunction(definition);
 
 const digestOf = (definition: Definition): string =>
   hash('sha256', JSON.stringify(contentOf(definition)));

@@ -33,6 +33,12 @@ const NAME_LENGTH_MAX = 4_096;
 
 /** The path to the user values in a body; `*` matches any name, as in `['arguments', '*']`. */
 export type ValuePath = readonly string[];
+/** The step of a path into each item of an array. */
+export const EACH_ITEM = '[]';
+
+const BODY_LIMITS = { members: MEMBERS_MAX, width: WIDTH_MAX, hasInnerTexts: false };
+/** A body whose values are in a list is a bundle: it holds many other bodies, with their sources. */
+const BUNDLE_LIMITS = { members: 300_000, width: 50_000, hasInnerTexts: true };
 
 export interface BodyToRead {
   readonly bytes: Uint8Array;
@@ -121,6 +127,7 @@ function checkName(text: unknown): void {
 function countMembers(
   part: unknown,
   path: ValuePath | undefined,
+  limits: typeof BODY_LIMITS,
   left: number,
   isInner = false,
 ): number {
@@ -130,20 +137,19 @@ function countMembers(
   if (typeof part !== 'object' || part === null) return left;
   const members = Object.entries(part);
   let remaining = left - members.length;
-  if (remaining < 0 || members.length > WIDTH_MAX) {
+  if (remaining < 0 || members.length > limits.width) {
     const detail =
-      `The body has more than ${MEMBERS_MAX.toLocaleString('en')} names and items beside its values, ` +
-      `or ${WIDTH_MAX.toLocaleString('en')} in one object or array. Send it in parts.`;
+      `The body has more than ${limits.members.toLocaleString('en')} names and items beside its values, ` +
+      `or ${limits.width.toLocaleString('en')} in one object or array. Send it in parts.`;
     throw new Refusal('invalid-request', detail);
   }
   for (const [key, member] of members) {
-    // A path leads through objects only: `encodeValues` leaves an array as it is.
-    const isOnPath = isRecord(part) && (name === '*' || name === key);
+    const isOnPath = isRecord(part) ? name === '*' || name === key : name === EACH_ITEM;
     checkName(key);
     // Long strings, such as a source or a session token, are allowed only at the top level.
-    if (isInner && !isOnPath) checkName(member);
+    if (isInner && !isOnPath && !limits.hasInnerTexts) checkName(member);
     const leadsToValue = isOnPath && !(name === '*' && isReference(member));
-    remaining = countMembers(member, leadsToValue ? rest : undefined, remaining, true);
+    remaining = countMembers(member, leadsToValue ? rest : undefined, limits, remaining, true);
   }
   return remaining;
 }
@@ -163,6 +169,8 @@ function encodeValues(part: unknown, path: ValuePath, depth = 0): unknown {
   const name = path[depth];
   if (name === undefined)
     return path.at(-1) === '*' && isReference(part) ? part : encodeValue(part);
+  if (name === EACH_ITEM && Array.isArray(part))
+    return part.map((item) => encodeValues(item, path, depth + 1));
   if (!isRecord(part)) return part;
   const encoded: Record<string, unknown> = {};
   for (const key of Object.keys(part)) {
@@ -201,7 +209,8 @@ export function readBody({
       for (const name of ignoredFields) Reflect.deleteProperty(body, name);
     }
     if (bytes.length > WIDTH_MAX) {
-      countMembers(body, valuePath.length === 0 ? undefined : valuePath, MEMBERS_MAX);
+      const limits = valuePath.includes(EACH_ITEM) ? BUNDLE_LIMITS : BODY_LIMITS;
+      countMembers(body, valuePath.length === 0 ? undefined : valuePath, limits, limits.members);
     }
     return {
       ok: true,

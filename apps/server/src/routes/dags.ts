@@ -11,7 +11,7 @@ import {
   sourcesOf,
   validateDag,
 } from '@stormglass/core';
-import { invalidName } from '../catalog/catalog.ts';
+import { emptyDag, invalidName } from '../catalog/catalog.ts';
 import { etagOfDefinition } from '../catalog/definitions.ts';
 import { jsonWithList, refuse, refuseFailure } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
@@ -99,10 +99,7 @@ function putDag({ catalog }: ServerContext, resource: Resource<Dag>): Endpoint {
         function: catalog.functions.find(node.function)?.name ?? node.function,
       }));
       const draft = draftOf(name, { ...body, nodes });
-      if (draft.nodes.length === 0) {
-        const detail = 'A DAG needs at least one node; "nodes" is empty. Add one.';
-        return refuse(problemFor('dag-empty', detail));
-      }
+      if (draft.nodes.length === 0) return refuseFailure(emptyDag);
       const refused = refuseDag(validateDag(draft, catalog.functions.named));
       if (refused !== undefined) return refused;
       const saved = await catalog.putDag(draft, precondition, { restores: body.etag });

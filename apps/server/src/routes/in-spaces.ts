@@ -38,8 +38,8 @@ function inSpace(
 ): Endpoint {
   const isReading = ofMain.method === 'GET' || ofMain.isReadOnly === true;
   const action = isReading && ofMain.isForEditors !== true ? 'read' : 'change';
-  // The value of a key counts towards the space's bytes instead.
-  const bodyBytesMax = /^\/api\/v1\/key(?:s\/|$)/u.test(ofMain.path)
+  // The value of a key counts towards the space's bytes instead, and a bundle's limit is for each part.
+  const bodyBytesMax = /^\/api\/v1\/(?:keys\/|key$|bundles$)/u.test(ofMain.path)
     ? Infinity
     : SPACE_BOUNDS.bodyBytes;
   const isOwnerInMain = ({ caller }: FastifyRequest): boolean =>

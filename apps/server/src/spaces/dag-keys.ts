@@ -10,21 +10,19 @@ import {
   isKey,
   type Key,
   MAIN_SPACE,
-  type MergeOperand,
   type Result,
   SPACE_LIMITS,
   spaceFull,
   succeed,
-  valueOf,
-  valueExpiryMs,
 } from '@stormglass/core';
 import { turns } from '@stormglass/node';
+import { bytesOfKeys, type KeyValue, keyValueOf } from '../bundles/key-values.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { TracedKeys } from '../history/read-trace.ts';
 import type { RunRecord } from '../history/run-record.ts';
 import { mapInSlices } from '../http/map-in-slices.ts';
 import { isReference } from '../http/read-body.ts';
-import { bytesOfKey, type CopiedKey, type Original } from './copies.ts';
+import type { Original } from './copies.ts';
 import { scanKeys } from './scan-keys.ts';
 import type { SpaceServices } from './space-services.ts';
 
@@ -102,43 +100,19 @@ async function* entriesOf(
   for (const prefix of prefixes) yield* scanKeys(gateway, prefix);
 }
 
-function operandOf(capsule: Capsule, value: string): MergeOperand | undefined {
-  switch (capsule.kind) {
-    case 'register':
-      return undefined;
-    case 'counter':
-      return { kind: 'counter', add: Number(value) };
-    case 'max':
-      return { kind: 'max', max: Number(value) };
-    case 'set':
-      return { kind: 'set', elements: [...capsule.elements] };
-    case 'map':
-      return {
-        kind: 'map',
-        fields: Array.from(capsule.fields, ([name, field]) => [name, field.value]),
-      };
-  }
-}
-
 /** Fails as soon as the keys are more than any space holds. */
 export async function keysOfDag(
   services: SpaceServices,
   usage: DagUsage,
-): Promise<Result<readonly CopiedKey[]>> {
-  const found = new Map<Key, CopiedKey>();
+): Promise<Result<readonly KeyValue[]>> {
+  const found = new Map<Key, KeyValue>();
   const selection = await select(services, usage);
   let bytes = 0;
   for await (const [key, capsule] of entriesOf(services.cluster, selection)) {
-    const value = found.has(key) ? undefined : valueOf(capsule);
-    if (value === undefined) continue;
-    const copied = {
-      key,
-      value,
-      operand: operandOf(capsule, value),
-      expiresAtMs: valueExpiryMs(capsule),
-    };
+    const copied = found.has(key) ? undefined : keyValueOf(key, capsule);
+    if (copied === undefined) continue;
     found.set(key, copied);
-    bytes += bytesOfKey(copied);
+    bytes += bytesOfKeys([copied]);
     if (found.size <= SPACE_LIMITS.keys && bytes <= SPACE_LIMITS.bytes) continue;
     const detail = 'This DAG has more data than a space holds. Take the copy without its data.';
     return fail({ ...spaceFull(bytes > SPACE_LIMITS.bytes ? 'bytes' : 'keys'), detail });

@@ -5,6 +5,8 @@
 import { type InvocationId, MAIN_SPACE, type MachineId } from '@stormglass/core';
 import { nodeTimers } from '@stormglass/node';
 import { INVOCATIONS_MAX, type Timers } from '@stormglass/runtime';
+import { BatchWriter } from '../bundles/batch-writer.ts';
+import { BundleImporter } from '../bundles/bundle-importer.ts';
 import { Catalog } from '../catalog/catalog.ts';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import { type FunctionDrafter, makeFunctionDrafter } from '../catalog/function-drafter.ts';
@@ -41,7 +43,9 @@ export interface SpaceServices {
   readonly history: RunHistory;
   readonly runs: RunDirectory;
   readonly examples: ExampleCatalog;
+  readonly batches: BatchWriter;
   readonly copies: Copies;
+  readonly bundles: BundleImporter;
   readonly triggers: Triggers;
   readonly apiKeys: ApiKeys;
   readonly endpoints: EndpointsAccess;
@@ -144,25 +148,30 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
     onBug,
   });
   const examples = makeExampleCatalog({ catalog, gateway: cluster.gateway }, analyzeFunction);
-  const copies = new Copies(cluster, catalog);
   const { endpoints } = deps;
   const tables = { cluster, isCopy: ofMachine !== undefined, warn: deps.warn };
   const triggers = new Triggers({ ...tables, catalog, endpoints, nowMs });
+  const secrets = new Secrets(tables, deps.cipher);
+  const draftFunction = makeFunctionDrafter(analyzeFunction);
+  const parts = { cluster, catalog, triggers };
+  const batches = new BatchWriter(parts);
   const services = {
     cluster,
     analyzeFunction,
-    draftFunction: makeFunctionDrafter(analyzeFunction),
+    draftFunction,
     invocations,
     catalog,
     history,
     runs,
     examples,
-    copies,
+    batches,
+    copies: new Copies(cluster, catalog, batches),
+    bundles: new BundleImporter({ ...parts, batches, draftFunction, endpoints, secrets, nowMs }),
     triggers,
     apiKeys: new ApiKeys({ ...deps, ...tables, catalog, triggers }),
     endpoints,
     outboundHosts: new OutboundHosts(tables),
-    secrets: new Secrets(tables, deps.cipher),
+    secrets,
     cipher: deps.cipher,
   };
   return { services, assigner, remote, responses };
@@ -171,7 +180,7 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
 /** Begins to open the history at once. */
 export function manageServices(deps: ServicesDependencies): ManagedServices {
   const { services, assigner, remote, responses } = makeServices(deps);
-  const { cluster, catalog, history, invocations, runs, copies } = services;
+  const { cluster, catalog, history, invocations, runs, batches } = services;
   const { log } = cluster;
   const stopListening = log.onAppend((entry) => {
     remote?.onEvent(entry);
@@ -195,7 +204,7 @@ export function manageServices(deps: ServicesDependencies): ManagedServices {
       await Promise.all([cluster.whenWorkersJoined(), catalog.load(), opened]);
       await services.triggers.load();
       await services.apiKeys.load();
-      await copies.undoInterrupted();
+      await batches.undoInterrupted();
       await invocations.resume();
       if (machines !== undefined) stopKeeping = serveResponses(machines, responses);
       await responses.start();

@@ -7,6 +7,7 @@ import { dirname } from 'node:path';
 import { type Failure, oneAtATime, SPACE_LIMITS, succeed } from '@stormglass/core';
 import { type Store, StoreRefusal } from '@stormglass/runtime';
 import type { Logger } from 'pino';
+import { BatchIntent } from '../bundles/batch-intent.ts';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { SPACE_BOUNDS } from '../cluster/space-bounds.ts';
@@ -17,7 +18,6 @@ import { DurableQueue } from '../invocations/durable-queue.ts';
 import { ApiKeys } from '../triggers/api-keys.ts';
 import { SPACES_SEGMENT } from '../triggers/path-pattern.ts';
 import { Triggers } from '../triggers/triggers.ts';
-import { CopyIntent } from './copy-intent.ts';
 import { RECORD_PREFIX, recordCodec, type SpaceRecord } from './space-record.ts';
 import {
   type ManagedServices,
@@ -146,7 +146,7 @@ export class Space {
       (await Triggers.areIn(this.#store())) ||
       (await ApiKeys.areIn(this.#store())) ||
       (await DurableQueue.hasRecords(this.#store())) ||
-      (await CopyIntent.isIn(this.#store()))
+      (await BatchIntent.isIn(this.#store()))
     )
       await this.use(() => undefined);
   }

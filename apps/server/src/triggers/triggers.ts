@@ -77,7 +77,7 @@ function fixedArgumentsOf(trigger: Trigger): ReadonlyMap<string, Argument> {
   );
 }
 
-function routeOf({ http }: Pick<NamedBody, 'http'>): string | undefined {
+export function routeOf({ http }: Pick<NamedBody, 'http'>): string | undefined {
   const parsed = http && parsePath(http.path);
   return parsed?.ok === true ? `${http?.method} ${shapeOf(parsed.segments)}` : undefined;
 }

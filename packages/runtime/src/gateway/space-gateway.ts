@@ -78,12 +78,13 @@ export class SpaceGateway {
     };
   }
 
-  register(change: RegistryChange): Promise<MessageOf<'registered'>> {
+  register(change: RegistryChange, more?: RegistryChange[]): Promise<MessageOf<'registered'>> {
     return this.#calls.request('registered', SCHEDULER, {
       type: 'scheduler.register',
       ...this.#calls.envelope(),
       space: this.#space,
       change,
+      more,
     });
   }
 

@@ -162,6 +162,11 @@ const schedulerRegister = z.object({
   /** Absent for `main`. */
   space: z.string().optional(),
   change: registryChange,
+  /**
+   * Further changes, which runs see together with the first. If one does not fit, none is made. If storage
+   * refuses one, those before it stay.
+   */
+  more: z.array(registryChange).optional(),
 });
 
 /**

@@ -258,63 +258,82 @@ export class Registrar {
       this.#next();
       return;
     }
-    const registry = this.#registries.of(message.space);
-    const allowed = runLimitsOf(message.space).isLimited
-      ? withinLimits(registry, message.change)
-      : succeed(message.change);
-    const change = allowed.ok ? this.#changeOf(registry, allowed.value) : allowed.failure;
-    if ('type' in change) {
-      this.#reply(message, { version: 0, created: false, failure: change });
+    const changes = this.#changesOf(message);
+    if ('type' in changes) {
+      this.#reply(message, { version: 0, created: false, failure: changes });
       this.#next();
       return;
     }
     this.#isBusy = true;
-    if (this.#isFirst) {
-      this.#store(message, change);
+    this.#storeFrom(0, message, changes);
+  }
+
+  /** Checks each change against the registry as those before it would leave it. */
+  #changesOf({ space, change: first, more = [] }: Register): Change[] | Failure {
+    const current = this.#registries.of(space);
+    const registry = more.length === 0 ? current : current.copy();
+    const changes: Change[] = [];
+    for (const asked of [first, ...more]) {
+      const allowed = runLimitsOf(space).isLimited ? withinLimits(registry, asked) : succeed(asked);
+      const change = allowed.ok ? this.#changeOf(registry, allowed.value) : allowed.failure;
+      if ('type' in change) return change;
+      if (registry !== current) registry.apply(change.applied);
+      changes.push(change);
+    }
+    return changes;
+  }
+
+  #storeFrom(index: number, message: Register, changes: readonly Change[]): void {
+    const change = changes[index];
+    if (change === undefined) {
+      this.#finish(message, changes, undefined);
       return;
     }
-    // The write must win over one by an earlier scheduler whose clock was ahead.
-    this.#storage.get(change.keyspace, qualify(message.space, change.name), (found) => {
-      if (found !== 'absent')
-        this.#lastTimestamp = Math.max(this.#lastTimestamp, newestTimestamp(found));
-      this.#store(message, change);
+    this.#store(qualify(message.space, change.name), change, (failure) => {
+      if (failure === undefined) this.#storeFrom(index + 1, message, changes);
+      else this.#finish(message, changes.slice(0, index), failure);
     });
   }
 
-  #store(message: Register, change: Change): void {
-    this.#lastTimestamp = nextTimestamp(this.#lastTimestamp, this.#ports.clock.wallMs());
-    const capsule = registerOf({
-      writer: SCHEDULER,
-      timestamp: this.#lastTimestamp,
-      context: EMPTY_CLOCK,
-      dependencies: NO_DEPENDENCIES,
-      value: change.text,
+  #store(key: string, change: Change, then: (failure: Failure | undefined) => void): void {
+    const merge = (): void => {
+      this.#lastTimestamp = nextTimestamp(this.#lastTimestamp, this.#ports.clock.wallMs());
+      const capsule = registerOf({
+        writer: SCHEDULER,
+        timestamp: this.#lastTimestamp,
+        context: EMPTY_CLOCK,
+        dependencies: NO_DEPENDENCIES,
+        value: change.text,
+      });
+      this.#storage.merge(change.keyspace, key, capsule, then);
+    };
+    if (this.#isFirst) {
+      merge();
+      return;
+    }
+    // The write must win over one by an earlier scheduler whose clock was ahead.
+    this.#storage.get(change.keyspace, key, (found) => {
+      if (found !== 'absent')
+        this.#lastTimestamp = Math.max(this.#lastTimestamp, newestTimestamp(found));
+      merge();
     });
-    this.#storage.merge(
-      change.keyspace,
-      qualify(message.space, change.name),
-      capsule,
-      (failure) => {
-        const answer = (): void => {
-          this.#isBusy = false;
-          this.#reply(message, { ...change, failure });
-          this.#next();
-        };
-        if (failure !== undefined) {
-          answer();
-          return;
-        }
-        this.#apply(message.space, change.applied);
-        this.#ports.events.emit({
-          kind: 'cluster.changed',
-          space: message.space,
-          change: change.event,
-          id: change.name,
-        });
-        if (this.#followers === undefined || message.space !== undefined) answer();
-        else this.#followers.publish(change.applied, answer);
-      },
-    );
+  }
+
+  /** Applies the stored changes in one turn, so that no run is planned between two of them. */
+  #finish(message: Register, stored: readonly Change[], failure: Failure | undefined): void {
+    const { space } = message;
+    for (const { applied, event, name } of stored) {
+      this.#apply(space, applied);
+      this.#ports.events.emit({ kind: 'cluster.changed', space, change: event, id: name });
+    }
+    const answer = (): void => {
+      this.#isBusy = false;
+      this.#reply(message, { version: 0, created: false, ...stored[0], failure });
+      this.#next();
+    };
+    const applied = stored.map((change) => change.applied);
+    if (this.#followers === undefined || space !== undefined || applied.length === 0) answer();
+    else this.#followers.publish(applied, answer);
   }
 
   #reply(

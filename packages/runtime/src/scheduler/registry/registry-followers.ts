@@ -83,10 +83,10 @@ export class RegistryFollowers {
     this.#wake();
   }
 
-  /** `then` runs when each machine has applied the change, or has ended. Send one change at a time. */
-  publish(change: RegistryChange, then: () => void): void {
+  /** `then` runs when each machine has applied the changes, or has ended. Do not publish before that. */
+  publish(changes: RegistryChange[], then: () => void): void {
     for (const follower of this.#followers.values()) {
-      if (follower.updates.push({ changes: [change] }) === 1) this.#send(follower);
+      if (follower.updates.push({ changes }) === 1) this.#send(follower);
     }
     // This machine may not know yet that one which is joining has begun to serve.
     this.#waiter = { awaits: () => true, wake: then };

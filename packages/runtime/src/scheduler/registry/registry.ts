@@ -82,6 +82,13 @@ export class Registry {
     ];
   }
 
+  copy(): Registry {
+    const copy = new Registry();
+    for (const change of this.asChanges()) copy.apply(change);
+    copy.keepVersions(this.#lastVersions);
+    return copy;
+  }
+
   /** The changes that make `next` of this registry. */
   changesTo(next: Registry): RegistryChange[] {
     const isNew = (change: RegistryChange): boolean =>

@@ -1,0 +1,200 @@
+/**
+ * Saves the keys, functions, DAGs and triggers of a copy or a bundle, all or nothing.
+ *
+ * The changes are listed on disk first, so that a failure or a restart can undo them. Keys go first, since
+ * they are the bulk and no code depends on them yet.
+ */
+import {
+  type Dag,
+  fail,
+  type Failure,
+  type FunctionDefinition,
+  MAIN_SPACE,
+  oneAtATime,
+  type Result,
+  SPACE_LIMITS,
+  spaceFull,
+  succeed,
+} from '@stormglass/core';
+import { failureOfRefusal } from '@stormglass/runtime';
+import { etagOfDefinition, newNonce } from '../catalog/definitions.ts';
+import type { DagDraft, FunctionDraft } from '../catalog/drafts.ts';
+import type { Definition } from '../catalog/program.ts';
+import { mapInSlices } from '../http/map-in-slices.ts';
+import type { NamedBody } from '../triggers/check-trigger.ts';
+import {
+  type BatchDependencies,
+  BatchIntent,
+  digestOf,
+  digestOfTrigger,
+  type Intent,
+  type KeyChange,
+} from './batch-intent.ts';
+import { bytesOfKeys, IF_ABSENT, inParts, type KeyValue, writeValue } from './key-values.ts';
+
+/** Without `before` the name must be free. A definition must still be `before` when it is replaced. */
+export interface Change<Draft, Before = Draft> {
+  readonly draft: Draft;
+  readonly before?: Before | undefined;
+}
+
+export interface Batch {
+  readonly keys: readonly Change<KeyValue>[];
+  readonly functions: readonly Change<FunctionDraft, FunctionDefinition>[];
+  readonly dags: readonly Change<DagDraft, Dag>[];
+  /** With `enabled`, and the current names of their targets. */
+  readonly triggers: readonly NamedBody[];
+}
+
+/** A record's size on disk beyond its content. */
+const RECORD_BYTES = 256;
+/** The intent is one record, and has all that the batch replaces. */
+const REPLACED_BYTES_MAX = 64 * 1024 * 1024;
+
+const conditional = <Draft>({ draft, before }: Change<Draft, Definition>) => ({
+  draft,
+  precondition: before === undefined ? IF_ABSENT : { ifMatch: [etagOfDefinition(before)] },
+});
+
+const countNew = (changes: readonly Change<unknown>[]): number =>
+  changes.filter(({ before }) => before === undefined).length;
+
+/** The sizes of what the batch writes, and of what that replaces. */
+async function bytesOf({ keys, functions, dags, triggers }: Batch) {
+  const sizeOf = async (values: readonly unknown[]): Promise<number> =>
+    (await mapInSlices(values, (one) => Buffer.byteLength(JSON.stringify(one ?? '')))).reduce(
+      (sum, size) => sum + size,
+      0,
+    );
+  const definitions = [...functions, ...dags];
+  const writtenKeys = bytesOfKeys(keys.map(({ draft }) => draft));
+  const replacedKeys = bytesOfKeys(keys.flatMap(({ before }) => before ?? []));
+  return {
+    keyGrowth: writtenKeys - replacedKeys,
+    written: writtenKeys + (await sizeOf([...definitions.map(({ draft }) => draft), ...triggers])),
+    replaced: replacedKeys + (await sizeOf(definitions.map(({ before }) => before))),
+  };
+}
+
+export class BatchWriter {
+  readonly #deps: BatchDependencies;
+  readonly #intent: BatchIntent;
+  readonly #inTurn = oneAtATime();
+
+  constructor(deps: BatchDependencies) {
+    this.#deps = deps;
+    this.#intent = new BatchIntent(deps);
+  }
+
+  /** Call before the space takes requests. */
+  undoInterrupted(): Promise<void> {
+    return this.#intent.recover();
+  }
+
+  /**
+   * Saves a batch, and resolves to the answer that was planned with it.
+   * @param plan runs when the earlier batches are over
+   */
+  write<Answer>(
+    plan: () => Promise<Result<Batch & { readonly answer: Answer }>>,
+    { isDryRun = false } = {},
+  ): Promise<Result<Answer>> {
+    return this.#inTurn(async () => {
+      const notUndone = await this.#intent.retryUndo();
+      if (notUndone !== undefined) return fail(notUndone);
+      const planned = await plan();
+      if (!planned.ok) return planned;
+      const batch = planned.value;
+      const count = [batch.keys, batch.functions, batch.dags, batch.triggers].flat().length;
+      if (count === 0) return succeed(batch.answer);
+      const bytes = await bytesOf(batch);
+      const { folder, disk = folder } = this.#deps.cluster;
+      // With room for the undoing too, a disk seldom fills half way.
+      const needed = bytes.written + 2 * bytes.replaced + count * RECORD_BYTES;
+      const failure =
+        (await this.#checkLimits(batch, bytes)) ??
+        (isDryRun ? undefined : (disk?.reserve(needed) ?? (await this.#save(batch))));
+      return failure === undefined ? succeed(batch.answer) : fail(failure);
+    });
+  }
+
+  async #checkLimits(
+    { functions, dags, keys }: Batch,
+    { keyGrowth, replaced }: Awaited<ReturnType<typeof bytesOf>>,
+  ): Promise<Failure | undefined> {
+    const { space, client } = this.#deps.cluster;
+    if (replaced > REPLACED_BYTES_MAX) {
+      const detail = 'A bundle may replace 64 MB of keys and functions. Send it in parts.';
+      return { type: 'value-too-large', detail };
+    }
+    if (space === MAIN_SPACE) return undefined;
+    const used = await client.usageOf(space);
+    const growth = {
+      functions: countNew(functions),
+      dags: countNew(dags),
+      keys: countNew(keys),
+      bytes: keyGrowth,
+    };
+    const limit = (['functions', 'dags', 'keys', 'bytes'] as const).find(
+      (one) => growth[one] > 0 && used[one] + growth[one] > SPACE_LIMITS[one],
+    );
+    return limit && spaceFull(limit);
+  }
+
+  async #save(batch: Batch): Promise<Failure | undefined> {
+    const { functions, dags, keys, triggers } = batch;
+    const [trigger] = triggers;
+    const intent = {
+      dag: dags.at(-1)?.draft.name ?? '',
+      nonce: newNonce(),
+      functions: functions.map(({ draft: { name, source }, before }) => ({
+        name,
+        digest: digestOf(source),
+        before,
+      })),
+      dags: dags.map(({ draft: { name }, before }) => ({ name, before })),
+      keys: await mapInSlices(keys, ({ draft: { key, value }, before }) => ({
+        name: key,
+        digest: digestOf(value),
+        before,
+      })),
+      trigger: trigger && { name: trigger.name, digest: digestOfTrigger(trigger) },
+    } satisfies Intent;
+    await this.#intent.save(intent);
+    const tried: KeyChange[] = [];
+    const failure = await this.#steps(batch, intent.nonce, tried).catch(failureOfRefusal);
+    await (failure === undefined
+      ? this.#intent.remove()
+      : this.#intent.undo({ ...intent, keys: tried }));
+    return failure;
+  }
+
+  /** Notes each key in `tried` that it may have changed. */
+  async #steps(batch: Batch, nonce: string, tried: KeyChange[]): Promise<Failure | undefined> {
+    const { cluster, catalog, triggers } = this.#deps;
+    const writeKey = async ({ draft, before }: Change<KeyValue>): Promise<Result<unknown>> => {
+      const written = await writeValue(cluster.gateway, draft, before).catch((error: unknown) =>
+        fail(failureOfRefusal(error)),
+      );
+      if (written.ok) tried.push({ name: draft.key, etag: written.value.etag, before });
+      else if (written.failure.type !== 'version-conflict')
+        tried.push({ name: draft.key, digest: digestOf(draft.value), before });
+      return written;
+    };
+    for (const part of inParts(batch.keys)) {
+      const refused = (await Promise.all(part.map(writeKey))).find((written) => !written.ok);
+      if (refused !== undefined) return refused.failure;
+    }
+    const functions = batch.functions.map(conditional);
+    const saved = await catalog.putTogether({
+      functions,
+      dags: batch.dags.map(conditional),
+      nonce,
+    });
+    const last =
+      saved.ok && batch.triggers.length > 0
+        ? await catalog.inTurn(() => triggers.putAll(batch.triggers))
+        : saved;
+    return last.ok ? undefined : last.failure;
+  }
+}

@@ -1,0 +1,198 @@
+/**
+ * Brings a bundle into a space. Everything is checked and built before the first write.
+ */
+import type { bundleBody, BundleImported, FunctionBody } from '@stormglass/contract';
+import {
+  fail,
+  type Failure,
+  type FunctionDefinition,
+  MAIN_SPACE,
+  NAME_PATTERN,
+  type Result,
+  SPACE_LIMITS,
+  spaceFull,
+  succeed,
+} from '@stormglass/core';
+import { turns } from '@stormglass/node';
+import type * as z from 'zod';
+import { invalidName } from '../catalog/catalog.ts';
+import { draftOf, type FunctionDraft } from '../catalog/drafts.ts';
+import { areEqualFunctions } from '../catalog/equal-versions.ts';
+import type { DraftOptions, FunctionDrafter } from '../catalog/function-drafter.ts';
+import { boundReached, boundsOf } from '../cluster/space-bounds.ts';
+import { refusalDuringUpgrade } from '../cluster/upgrade.ts';
+import { shown } from '../http/problem-document.ts';
+import type { Secrets } from '../outbound/secrets.ts';
+import type { EndpointsAccess } from '../triggers/endpoints-access.ts';
+import { type BatchDependencies, digestOf } from './batch-intent.ts';
+import type { Batch, BatchWriter, Change } from './batch-writer.ts';
+import { ImportPlan, unlessEmpty } from './import-plan.ts';
+import { inParts, type KeyValue, keyValueOf, normalized } from './key-values.ts';
+import { secretsNamedBy } from './secret-names.ts';
+
+/** The values of `data` are JSON text. */
+type Body = z.output<typeof bundleBody>;
+
+interface ImporterDependencies extends BatchDependencies {
+  readonly batches: BatchWriter;
+  readonly draftFunction: FunctionDrafter;
+  readonly endpoints: EndpointsAccess;
+  readonly secrets: Secrets;
+  readonly nowMs: () => number;
+}
+
+interface ImportOptions extends DraftOptions {
+  readonly isDryRun: boolean;
+}
+
+const EXPECTED = {
+  register: 'a value',
+  counter: 'a number for a counter',
+  max: 'a number for a max',
+  set: 'an array for a set',
+  map: 'an object for a map',
+};
+
+const invalid = (what: string, fields: Partial<Failure>): Failure => ({
+  type: 'invalid-request',
+  detail: `${what}. Correct it and send the bundle again.`,
+  ...fields,
+});
+
+const dagsOf = ({ dag, dags = [] }: Body) => (dag === undefined ? dags : [dag, ...dags]);
+
+export class BundleImporter {
+  readonly #deps: ImporterDependencies;
+  /** The digest of a body that gave this version. So a folder's deployment builds only what was edited. */
+  readonly #builtFrom = new WeakMap<FunctionDefinition, string>();
+
+  constructor(deps: ImporterDependencies) {
+    this.#deps = deps;
+  }
+
+  async take(body: Body, options: ImportOptions): Promise<Result<BundleImported>> {
+    const { cluster, catalog, batches } = this.#deps;
+    const refusal = refusalDuringUpgrade(cluster, 'Bundles') ?? this.#checkLists(body);
+    if (refusal !== undefined) return fail(refusal);
+    const built: (readonly [FunctionDraft, digest: string])[] = [];
+    const taken = await batches.write(() => this.#plan(body, options, built), options);
+    for (const [draft, digest] of built) {
+      const saved = catalog.functions.named(draft.name);
+      if (saved !== undefined && areEqualFunctions(saved, draft))
+        this.#builtFrom.set(saved, digest);
+    }
+    return taken;
+  }
+
+  #checkLists(body: Body): Failure | undefined {
+    const { cluster } = this.#deps;
+    const { functions = [], triggers = [], data = [] } = body;
+    const dags = dagsOf(body);
+    const lengths = { functions: functions.length, dags: dags.length, keys: data.length };
+    for (const limit of ['functions', 'dags', 'keys'] as const)
+      if (cluster.space !== MAIN_SPACE && lengths[limit] > SPACE_LIMITS[limit])
+        return spaceFull(limit);
+    const bytesMax = boundsOf(cluster)?.bodyBytes;
+    for (const [kind, list] of Object.entries({
+      function: functions,
+      dag: dags,
+      trigger: triggers,
+    })) {
+      const seen = new Set<string>();
+      for (const item of list) {
+        const { name } = item;
+        const where = { [kind]: name.slice(0, 200) };
+        if (!NAME_PATTERN.test(name)) return { ...invalidName(name), ...where };
+        if (seen.has(name)) return invalid(`The bundle has ${kind}s/${name} twice`, where);
+        if (bytesMax !== undefined && Buffer.byteLength(JSON.stringify(item)) > bytesMax)
+          return { ...boundReached('body'), ...where };
+        seen.add(name);
+      }
+    }
+    return undefined;
+  }
+
+  async #plan(
+    body: Body,
+    options: ImportOptions,
+    built: (readonly [FunctionDraft, digest: string])[],
+  ): Promise<Result<Batch & { readonly answer: BundleImported }>> {
+    const { triggers = [], secrets = [], data, onConflict, enableTriggers } = body;
+    const entries = await this.#entriesOf(data ?? []);
+    if (!entries.ok) return entries;
+    for (const bundled of body.functions ?? []) {
+      const digest = digestOf(JSON.stringify(bundled));
+      const draft = await this.#draftOf(bundled, digest, options);
+      if (!draft.ok) return fail({ ...draft.failure, function: bundled.name });
+      built.push([draft.value, digest]);
+    }
+    const functions = built.map(([draft]) => draft);
+    const dags = dagsOf(body).map((dag) => draftOf(dag.name, dag));
+    const drafts = { functions, dags, triggers, onConflict, enableTriggers };
+    const planned = await new ImportPlan(this.#deps, drafts).make();
+    if (!planned.ok) return planned;
+    const { changes, kept } = await this.#compareKeys(entries.value, onConflict === 'replace');
+    if (!options.isDryRun && planned.value.triggers.some(({ http }) => http !== undefined)) {
+      const opened = await this.#deps.endpoints.open();
+      if (!opened.ok) return opened;
+    }
+    const named = new Set([...secrets, ...secretsNamedBy(functions)]);
+    const answer = {
+      ...planned.value.answer,
+      keys: changes.length + kept > 0 ? { written: changes.length, kept } : undefined,
+      missingSecrets: unlessEmpty(
+        [...named].filter((name) => this.#deps.secrets.get(name) === undefined),
+      ),
+    };
+    return succeed({ ...planned.value, keys: changes, answer });
+  }
+
+  async #draftOf(
+    body: FunctionBody & { readonly name: string },
+    digest: string,
+    options: DraftOptions,
+  ): Promise<Result<FunctionDraft>> {
+    if (turns.isSliceOver()) await turns.nextTurn();
+    const present = this.#deps.catalog.functions.named(body.name);
+    if (present !== undefined && this.#builtFrom.get(present) === digest) return succeed(present);
+    return this.#deps.draftFunction(body.name, body, options);
+  }
+
+  /** Leaves out the keys that have expired since the export. */
+  async #entriesOf(data: NonNullable<Body['data']>): Promise<Result<readonly KeyValue[]>> {
+    const entries = new Map<string, KeyValue>();
+    for (const { key, kind = 'register', value, expiresAt } of data) {
+      if (turns.isSliceOver()) await turns.nextTurn();
+      const expiresAtMs = expiresAt === undefined ? undefined : Date.parse(expiresAt);
+      const entry = typeof value === 'string' && normalized({ key, kind, value, expiresAtMs });
+      if (!entry) return fail(invalid(`The key ${shown(key)} needs ${EXPECTED[kind]}`, { key }));
+      if (entry.expiresAtMs !== expiresAtMs)
+        return fail(invalid(`The key ${shown(key)} is a ${kind}, which cannot expire`, { key }));
+      if (entries.has(key)) return fail(invalid(`The bundle has ${shown(key)} twice`, { key }));
+      entries.set(key, entry);
+    }
+    const nowMs = this.#deps.nowMs();
+    return succeed(
+      [...entries.values()].filter(({ expiresAtMs = Infinity }) => expiresAtMs > nowMs),
+    );
+  }
+
+  async #compareKeys(entries: readonly KeyValue[], overwrites: boolean) {
+    const { gateway } = this.#deps.cluster;
+    const changes: Change<KeyValue>[] = [];
+    let kept = 0;
+    for (const part of inParts(entries)) {
+      await turns.nextTurn();
+      const held = await Promise.all(part.map(({ key }) => gateway.get(key)));
+      for (const [at, draft] of part.entries()) {
+        const before = keyValueOf(draft.key, held[at]);
+        const fields = ['kind', 'value', 'expiresAtMs'] as const;
+        if (before !== undefined && fields.every((field) => before[field] === draft[field]))
+          continue;
+        if (before === undefined || overwrites) changes.push({ draft, before });
+        else kept += 1;
+      }
+    }
+    return { changes, kept };
+  }
+}

@@ -1,0 +1,49 @@
+/**
+ * Definitions as a bundle has them: the bodies of their PUTs, without versions, tags and times, and in a fixed
+ * order. So equal spaces give equal text.
+ */
+import type { Bundle } from '@stormglass/contract';
+import { compareTexts } from '@stormglass/core';
+import type { DagDraft, FunctionDraft } from '../catalog/drafts.ts';
+import type { Trigger } from '../triggers/trigger-record.ts';
+import type { Triggers } from '../triggers/triggers.ts';
+
+type ItemOf<List extends 'functions' | 'dags' | 'triggers'> = NonNullable<Bundle[List]>[number];
+
+export const byName = <T extends { readonly name: string }>(list: readonly T[]): readonly T[] =>
+  list.toSorted((a, b) => compareTexts(a.name, b.name));
+
+const sorted = <T>(entries: Iterable<readonly [string, T]>): Record<string, T> =>
+  Object.fromEntries([...entries].toSorted(([a], [b]) => compareTexts(a, b)));
+
+export function bundledFunction(definition: FunctionDraft): ItemOf<'functions'> {
+  const { name, language, source, timeoutMs, memoryMb, packages, files, env } = definition;
+  return {
+    name,
+    language,
+    source,
+    timeoutMs,
+    memoryMb,
+    packages: packages && sorted(Object.entries(packages)),
+    files: files && sorted(Object.entries(files)),
+    env: env && sorted(Object.entries(env)),
+  };
+}
+
+export function bundledDag(dag: DagDraft): ItemOf<'dags'> {
+  const { name, nodes, edges, consistency, timeoutMs, layout } = dag;
+  return {
+    name,
+    nodes: nodes.map((node) => ({ id: node.id, function: node.function })),
+    edges: edges.map(({ from, to, parameter }) => ({ from, to, parameter })),
+    consistency,
+    timeoutMs,
+    layout: layout && sorted(layout),
+  };
+}
+
+/** `enabled` only if it is false: a deployment must not switch on what somebody has switched off since. */
+export function bundledTrigger(triggers: Triggers, trigger: Trigger): ItemOf<'triggers'> {
+  const { enabled, ...body } = triggers.bodyOf(trigger);
+  return { name: trigger.name, ...body, enabled: enabled ? undefined : false };
+}

@@ -1,0 +1,258 @@
+/**
+ * Compares the definitions of a bundle with those of a space, and decides what becomes of each. It checks
+ * DAGs and triggers against the functions as they will be, so that they can change together.
+ */
+import type { BundleImported, ConflictChoice } from '@stormglass/contract';
+import {
+  breaksDag,
+  type Dag,
+  describeDagProblem,
+  fail,
+  type Failure,
+  type FunctionDefinition,
+  type Result,
+  succeed,
+  validateDag,
+} from '@stormglass/core';
+import { turns } from '@stormglass/node';
+import { emptyDag } from '../catalog/catalog.ts';
+import type { DagDraft, FunctionDraft } from '../catalog/drafts.ts';
+import { areEqualDags, areEqualFunctions } from '../catalog/equal-versions.ts';
+import { mapInSlices } from '../http/map-in-slices.ts';
+import type { NamedBody } from '../triggers/check-trigger.ts';
+import { routeOf } from '../triggers/triggers.ts';
+import { type BatchDependencies, digestOfTrigger } from './batch-intent.ts';
+import type { Batch, Change } from './batch-writer.ts';
+import { freeName } from './free-name.ts';
+
+export interface Drafts {
+  readonly functions: readonly FunctionDraft[];
+  readonly dags: readonly DagDraft[];
+  readonly triggers: readonly NamedBody[];
+  readonly onConflict?: ConflictChoice | undefined;
+  readonly enableTriggers?: boolean | undefined;
+}
+
+interface Named {
+  readonly name: string;
+}
+
+/** The fate of one list of a bundle. */
+class ListPlan<Draft extends Named, Present extends Named> {
+  readonly changes = new Map<string, Change<Draft, Present>>();
+  readonly equal: Draft[] = [];
+  /** The names with other content, of which the server's stays. */
+  readonly kept: string[] = [];
+  readonly copies = new Map<string, string>();
+  readonly list: string;
+  readonly #names: ReadonlySet<string>;
+  readonly #find: (name: string) => Present | undefined;
+
+  constructor(
+    list: string,
+    bundled: readonly Named[],
+    find: (name: string) => Present | undefined,
+  ) {
+    this.list = list;
+    this.#names = new Set(bundled.map(({ name }) => name));
+    this.#find = find;
+  }
+
+  /** The name that a reference in the bundle comes to; `undefined` if the bundle has no such entry. */
+  nameOf(name: string): string | undefined {
+    return this.copies.get(name) ?? (this.#names.has(name) ? name : undefined);
+  }
+
+  add(draft: Draft, isEqual: (present: Present) => boolean, choice: ConflictChoice = 'keep'): void {
+    const { name } = draft;
+    const before = this.#find(name);
+    if (before !== undefined && isEqual(before)) this.equal.push(draft);
+    else if (before === undefined || choice === 'replace')
+      this.changes.set(name, { draft, before });
+    else if (choice === 'keep') this.kept.push(name);
+    else {
+      const free = freeName(
+        name,
+        (one) => this.#names.has(one) || this.changes.has(one) || this.#find(one) !== undefined,
+      );
+      this.copies.set(name, free);
+      this.changes.set(free, { draft: { ...draft, name: free } });
+    }
+  }
+}
+
+const NAMES_SHOWN_MAX = 5;
+
+function namesTaken(names: readonly string[]): Failure {
+  const more = names.length - NAMES_SHOWN_MAX;
+  const listed = names.slice(0, NAMES_SHOWN_MAX).join(', ') + (more > 0 ? ` and ${more} more` : '');
+  const detail =
+    `The server has ${listed} with other content, so nothing was imported. ` +
+    'Set "onConflict" to keep, replace or copy.';
+  return { type: 'names-taken', detail, names };
+}
+
+export const unlessEmpty = <T>(list: T[]): T[] | undefined => (list.length > 0 ? list : undefined);
+
+export class ImportPlan {
+  readonly #deps: BatchDependencies;
+  readonly #drafts: Drafts;
+  readonly #functions;
+  readonly #dags;
+  readonly #triggers;
+
+  constructor(deps: BatchDependencies, drafts: Drafts) {
+    const { catalog, triggers } = deps;
+    this.#deps = deps;
+    this.#drafts = drafts;
+    this.#functions = new ListPlan<FunctionDraft, FunctionDefinition>(
+      'functions',
+      drafts.functions,
+      catalog.functions.named,
+    );
+    this.#dags = new ListPlan<DagDraft, Dag>('dags', drafts.dags, catalog.dags.named);
+    this.#triggers = new ListPlan<NamedBody, NamedBody>('triggers', drafts.triggers, (name) => {
+      const trigger = triggers.get(name);
+      return trigger && { ...triggers.bodyOf(trigger), name };
+    });
+  }
+
+  async make(): Promise<Result<Omit<Batch, 'keys'> & { readonly answer: BundleImported }>> {
+    const { functions, dags, triggers, onConflict } = this.#drafts;
+    await mapInSlices(functions, (draft) =>
+      this.#functions.add(draft, (present) => areEqualFunctions(present, draft), onConflict),
+    );
+    await mapInSlices(dags, (draft) => this.#addDag(draft));
+    await mapInSlices(triggers, (body) => this.#addTrigger(body));
+    const taken = this.#names(({ kept }) => kept);
+    if (onConflict === undefined && taken.length > 0) return fail(namesTaken(taken));
+    const failure = (await this.#checkDags()) ?? (await this.#checkTriggers());
+    if (failure !== undefined) return fail(failure);
+    return succeed({
+      functions: [...this.#functions.changes.values()],
+      dags: [...this.#dags.changes.values()],
+      triggers: this.#changedTriggers(),
+      answer: this.#answer(),
+    });
+  }
+
+  /** A name outside the bundle may be a former one. */
+  #functionName(name: string): string {
+    return this.#functions.nameOf(name) ?? this.#deps.catalog.functions.find(name)?.name ?? name;
+  }
+
+  #dagName(name: string): string {
+    return this.#dags.nameOf(name) ?? this.#deps.catalog.dags.find(name)?.name ?? name;
+  }
+
+  readonly #functionAfter = (name: string): FunctionDefinition | undefined => {
+    const draft = this.#functions.changes.get(name)?.draft;
+    return draft === undefined
+      ? this.#deps.catalog.functions.named(name)
+      : { ...draft, version: 0 };
+  };
+
+  #addDag(bundled: DagDraft): void {
+    const nodes = bundled.nodes.map(({ id, function: name }) => ({
+      id,
+      function: this.#functionName(name),
+    }));
+    const ids = new Set(nodes.map(({ id }) => id));
+    const present = this.#deps.catalog.dags.named(bundled.name)?.layout;
+    const layout =
+      bundled.layout ?? (present && new Map([...present].filter(([id]) => ids.has(id))));
+    const draft = { ...bundled, nodes, ...(layout && { layout }) };
+    this.#dags.add(draft, (before) => areEqualDags(before, draft), this.#drafts.onConflict);
+  }
+
+  #addTrigger(bundled: NamedBody): void {
+    const { onConflict, enableTriggers = false } = this.#drafts;
+    const present = this.#deps.triggers.get(bundled.name);
+    // Only `replace` switches on what is here, or else a second import would not find its own triggers equal.
+    const state =
+      onConflict === 'replace' || enableTriggers || bundled.enabled === false
+        ? bundled.enabled
+        : undefined;
+    const body = {
+      ...bundled,
+      function: bundled.function && this.#functionName(bundled.function),
+      dag: bundled.dag && this.#dagName(bundled.dag),
+      enabled: state ?? present?.enabled,
+    };
+    const isNew = present === undefined || onConflict === 'copy';
+    const enabled = isNew ? enableTriggers && bundled.enabled !== false : body.enabled;
+    // A copy would need the route of its original.
+    const hasSameRoute = body.http !== undefined && routeOf(body) === routeOf(present ?? {});
+    this.#triggers.add(
+      { ...body, enabled },
+      (before) => digestOfTrigger(before) === digestOfTrigger(body),
+      onConflict === 'copy' && hasSameRoute ? 'keep' : onConflict,
+    );
+  }
+
+  #changedTriggers(): readonly NamedBody[] {
+    return Array.from(this.#triggers.changes.values(), ({ draft }) => draft);
+  }
+
+  /** A DAG that is broken on the server already may come back as it is. */
+  async #checkDags(): Promise<Failure | undefined> {
+    const { changes, equal } = this.#dags;
+    const affected = equal.filter(({ nodes }) =>
+      nodes.some((node) => this.#functions.changes.has(node.function)),
+    );
+    for (const draft of [...changes.values().map((change) => change.draft), ...affected]) {
+      if (turns.isSliceOver()) await turns.nextTurn();
+      const dag = [...this.#dags.copies].find(([, to]) => to === draft.name)?.[0] ?? draft.name;
+      if (draft.nodes.length === 0) return { ...emptyDag, dag };
+      const [problem] = validateDag(draft, this.#functionAfter);
+      if (problem !== undefined) return { ...problem, detail: describeDagProblem(problem), dag };
+    }
+    return undefined;
+  }
+
+  #checkTriggers(): Promise<Failure | undefined> {
+    const changes = { function: this.#functions.changes, dag: this.#dags.changes };
+    const affected = this.#triggers.equal.filter(({ function: name = '', dag }) =>
+      dag === undefined ? changes.function.has(name) : changes.dag.has(dag),
+    );
+    return this.#deps.triggers.check([...affected, ...this.#changedTriggers()], {
+      function: (name) => changes.function.get(name)?.draft,
+      dag: (name) => changes.dag.get(name)?.draft,
+    });
+  }
+
+  #names(select: (plan: ListPlan<Named, Named>) => readonly string[]): string[] {
+    return this.#lists().flatMap((plan) => select(plan).map((name) => `${plan.list}/${name}`));
+  }
+
+  #lists(): readonly ListPlan<Named, Named>[] {
+    return [this.#functions, this.#dags, this.#triggers];
+  }
+
+  #answer(): BundleImported {
+    const changed = (isNew: boolean): string[] =>
+      this.#names(({ changes }) =>
+        [...changes].flatMap(([name, { before }]) =>
+          (before === undefined) === isNew ? name : [],
+        ),
+      );
+    const copies = this.#lists().flatMap(({ list, copies: made }) =>
+      Array.from(made, ([from, to]) => [`${list}/${from}`, `${list}/${to}`] as const),
+    );
+    const replaced = [...this.#functions.changes.values()];
+    const broken = this.#deps.catalog.dags
+      .all()
+      .filter(({ name }) => this.#dags.nameOf(name) === undefined)
+      .filter((dag) =>
+        replaced.some(({ draft, before }) => before && breaksDag(dag, before, draft)),
+      );
+    return {
+      created: changed(true),
+      updated: changed(false),
+      unchanged: this.#names(({ equal, kept }) => [...equal.map(({ name }) => name), ...kept]),
+      kept: unlessEmpty(this.#names(({ kept }) => kept)),
+      copies: copies.length > 0 ? Object.fromEntries(copies) : undefined,
+      breaks: unlessEmpty(broken.map(({ name }) => name)),
+    };
+  }
+}

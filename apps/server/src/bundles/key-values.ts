@@ -1,0 +1,90 @@
+/**
+ * The values of keys without their versions, as copies and bundles move them, and writing them back.
+ */
+import {
+  applyMerge,
+  type Capsule,
+  type CapsuleKind,
+  type EncodedValue,
+  type Key,
+  type MergeOperand,
+  NO_DEPENDENCIES,
+  type Precondition,
+  type Result,
+  valueExpiryMs,
+  valueOf,
+} from '@stormglass/core';
+import type { SpaceGateway } from '@stormglass/runtime';
+
+export interface KeyValue {
+  readonly key: Key;
+  /** A register if absent. */
+  readonly kind?: CapsuleKind | undefined;
+  /** As `valueOf` gives it, so that equal values have one text. */
+  readonly value: EncodedValue;
+  /** A copy expires with its original. */
+  readonly expiresAtMs?: number | undefined;
+}
+
+export const bytesOfKeys = (keys: readonly KeyValue[]): number =>
+  keys.reduce((sum, { key, value }) => sum + Buffer.byteLength(key) + Buffer.byteLength(value), 0);
+
+/** `undefined` for a key that is absent or deleted. */
+export function keyValueOf(key: Key, capsule: Capsule | undefined): KeyValue | undefined {
+  const value = capsule && valueOf(capsule);
+  if (capsule === undefined || value === undefined) return undefined;
+  return { key, kind: capsule.kind, value, expiresAtMs: valueExpiryMs(capsule) };
+}
+
+const isLattice = ({ kind = 'register' }: KeyValue): boolean => kind !== 'register';
+
+/** The merge that rebuilds the value; `undefined` for a register, and if the value does not fit its kind. */
+function operandOf(entry: KeyValue): MergeOperand | undefined {
+  const { kind } = entry;
+  const value: unknown = isLattice(entry) ? JSON.parse(entry.value) : undefined;
+  if (typeof value === 'number') {
+    if (kind === 'counter') return { kind, add: value };
+    return kind === 'max' ? { kind, max: value } : undefined;
+  }
+  if (Array.isArray(value))
+    return kind === 'set' ? { kind, elements: value.map((one) => JSON.stringify(one)) } : undefined;
+  if (kind !== 'map' || typeof value !== 'object' || value === null) return undefined;
+  return { kind, fields: Object.entries(value).map(([name, one]) => [name, JSON.stringify(one)]) };
+}
+
+const ANY_STAMP = { writer: '', counter: 1, timestamp: 1, dependencies: NO_DEPENDENCIES };
+
+/** The entry as its key would return it: a set sorted, and so on. `undefined` if it does not fit its kind. */
+export function normalized(entry: KeyValue): KeyValue | undefined {
+  if (!isLattice(entry)) return entry;
+  const operand = operandOf(entry);
+  const merged = operand && applyMerge(undefined, operand, ANY_STAMP);
+  return merged === undefined || 'mismatch' in merged ? undefined : keyValueOf(entry.key, merged);
+}
+
+export const IF_ABSENT = { ifNoneMatch: '*' } as const;
+
+/**
+ * Gives the key this value. Only a register replaces a register in one write; else the key is deleted first.
+ * @param held the value that is replaced; without one, the key must be absent
+ */
+export async function writeValue(
+  gateway: SpaceGateway,
+  entry: KeyValue,
+  held: KeyValue | undefined,
+): ReturnType<SpaceGateway['write']> {
+  const { key, value, expiresAtMs } = entry;
+  const deletes = held !== undefined && (isLattice(held) || isLattice(entry));
+  const deleted: Result<unknown> | undefined = deletes ? await gateway.delete(key) : undefined;
+  if (deleted?.ok === false) return deleted;
+  const precondition: Precondition | undefined =
+    held === undefined || deletes ? IF_ABSENT : undefined;
+  return gateway.write({ key, value, operand: operandOf(entry), expiresAtMs, precondition });
+}
+
+const KEYS_AT_ONCE = 200;
+
+/** Storage saves the writes of one part together, and other requests get their turn between parts. */
+export function* inParts<T>(items: readonly T[]): Generator<readonly T[]> {
+  for (let at = 0; at < items.length; at += KEYS_AT_ONCE) yield items.slice(at, at + KEYS_AT_ONCE);
+}

@@ -1,0 +1,73 @@
+/**
+ * Bundles: functions, DAGs, triggers and keys as one JSON document (docs/cli.md#bundles).
+ */
+import * as z from 'zod';
+import { capsuleKinds, isKey, KEY_LENGTH_MAX } from '@stormglass/core';
+import { dagBody } from './dags.ts';
+import { functionBody } from './functions.ts';
+import { keyBody } from './keys.ts';
+import { triggerBody } from './triggers.ts';
+
+const DEFINITIONS_MAX = 2_000;
+const KEYS_MAX = 50_000;
+
+const named = { name: z.string() };
+const bundledDag = dagBody.extend(named);
+
+/** The body of `GET /keys/{key}` fits too. */
+const bundledKey = keyBody
+  .pick({ value: true, siblings: true, version: true, etag: true, dependencies: true })
+  .extend({
+    key: z.string().min(1).max(KEY_LENGTH_MAX).refine(isKey, 'expected well-formed text'),
+    /** A register by default. A counter or max has a number, a set an array, a map an object. */
+    kind: z.enum(capsuleKinds).optional(),
+    /** When a register's value is deleted. An import leaves it out if that is past. */
+    expiresAt: z.iso.datetime({ offset: true }).optional(),
+  });
+
+export const conflictChoices = ['keep', 'replace', 'copy'] as const;
+export type ConflictChoice = (typeof conflictChoices)[number];
+
+/** The bundle of one DAG has `dag` and `arguments`, and that of a space has `dags` and `triggers`. */
+export const bundle = z.strictObject({
+  stormglass: z.literal(1),
+  functions: z.array(functionBody.extend(named)).max(DEFINITIONS_MAX).optional(),
+  dag: bundledDag.optional(),
+  /** The inputs of the DAG's newest run: node → parameter → value. An import saves them nowhere. */
+  arguments: z.record(z.string(), z.unknown()).optional(),
+  dags: z.array(bundledDag).max(DEFINITIONS_MAX).optional(),
+  triggers: z.array(triggerBody.extend(named)).max(DEFINITIONS_MAX).optional(),
+  /** Names only. */
+  secrets: z.array(z.string().max(200)).max(DEFINITIONS_MAX).optional(),
+  data: z.array(bundledKey).max(KEYS_MAX).optional(),
+});
+export type Bundle = z.input<typeof bundle>;
+
+export const bundleBody = bundle.extend({
+  /** For names that have other content on the server. Only `replace` overwrites keys. */
+  onConflict: z.enum(conflictChoices).optional(),
+  /** Without it, new triggers arrive disabled. */
+  enableTriggers: z.boolean().optional(),
+});
+export type BundleBody = z.input<typeof bundleBody>;
+
+/** Names such as `functions/charge`, `dags/orders` and `triggers/order`. */
+const names = z.array(z.string());
+
+/** An optional field is absent where it has nothing to tell. */
+export const bundleImported = z.object({
+  created: names,
+  updated: names,
+  unchanged: names,
+  /** Those of `unchanged` whose content differs from the bundle's. */
+  kept: names.optional(),
+  /** With `copy`: the name in the bundle → the one in `created`. */
+  copies: z.record(z.string(), z.string()).optional(),
+  /** How many keys got the bundle's value, and how many kept another one. */
+  keys: z.object({ written: z.number(), kept: z.number() }).optional(),
+  /** DAGs outside the bundle that the new parameters do not fit, or whose callers must send others. */
+  breaks: z.array(z.string()).optional(),
+  /** Secrets that the bundle names, and the space does not have. */
+  missingSecrets: z.array(z.string()).optional(),
+});
+export type BundleImported = z.infer<typeof bundleImported>;
