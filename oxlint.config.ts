@@ -71,6 +71,9 @@ export default defineConfig({
     '**/.data/**',
     '**/test-results/**',
     '**/playwright-report/**',
+    // Users' folders, which their own tsconfig.json checks.
+    'examples/**',
+    'tools/launch/package/cli/template/**',
   ],
   rules: {
     'house/no-export-star': 'error',

@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { COMMAND_LIST } from './cli/command-call.mjs';
 
 /** @param {string} dataDir the default */
 export const optionLines = (dataDir, workers = '2') => `\
@@ -17,6 +18,7 @@ export const optionLines = (dataDir, workers = '2') => `\
 An option overrides the environment variable beside it; docs/install.md lists more.`;
 
 export const USAGE = `Usage: stormglass [class] [options]
+       stormglass init|deploy|invoke|logs|get|put|export|import …
        stormglass backup|restore FILE [--data-dir FOLDER]
        stormglass cluster local|import|export …
        stormglass lesson check|grade|pack …
@@ -26,7 +28,11 @@ With \`class\` it listens to the network, and prints a link that makes you the o
 \`backup\` saves all data in FILE, also while a server runs; \`restore\` brings it back.
 
 ${optionLines('./stormglass-data')}
-The first start installs into ~/.cache/stormglass, or below XDG_CACHE_HOME.`;
+The first start installs into ~/.cache/stormglass, or below XDG_CACHE_HOME.
+
+These work with a running server, install nothing, and each have a --help:
+
+${COMMAND_LIST}`;
 
 /**
  * @param {string} command

@@ -1,0 +1,113 @@
+// `stormglass export` and `stormglass import`.
+import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { failureOf, refused, wrongUsage } from './command-failure.mjs';
+import { FolderReader } from './folder-reader.mjs';
+import { remark } from './output.mjs';
+import { planFolder } from './plan-folder.mjs';
+import { counted, sendBundle } from './send-bundle.mjs';
+import {
+  decodeText,
+  parseJsonObject,
+  placeOfField,
+  readStandardInput,
+  STANDARD_INPUT,
+  wrongFieldOf,
+} from './user-text.mjs';
+import { writeFolder } from './write-folder.mjs';
+
+/**
+ * @typedef {import('./command-call.mjs').CommandCall} CommandCall
+ * @typedef {import('./plan-folder.mjs').Bundle} Bundle
+ */
+
+const CHOICES = ['keep', 'replace', 'copy'];
+/** The server's limits for one import. */
+const IMPORT_MAX = { bytes: 16 * 1024 * 1024, keys: 50_000 };
+
+/**
+ * Indented for diffs, but with each key on one line, since values can be large.
+ *
+ * @param {Bundle} bundle
+ */
+function textOfBundle({ data, ...definitions }) {
+  const text = JSON.stringify(definitions, undefined, 2);
+  if (data === undefined) return `${text}\n`;
+  const lines = data.map((entry) => `\n    ${JSON.stringify(entry)}`);
+  return `${text.slice(0, -'\n}'.length)},\n  "data": [${lines.join(',')}\n  ]\n}\n`;
+}
+
+/**
+ * A write that fails leaves an earlier export as it was.
+ *
+ * @param {string} path
+ * @param {string} text
+ */
+function replaceFile(path, text) {
+  const unfinished = `${path}.${process.pid}.tmp`;
+  mkdirSync(dirname(path), { recursive: true });
+  try {
+    writeFileSync(unfinished, text, { flag: 'wx' });
+    renameSync(unfinished, path);
+  } finally {
+    rmSync(unfinished, { force: true });
+  }
+}
+
+/** @param {CommandCall} call */
+export async function exportSpace({ server, operands: [path = ''], options }) {
+  const isBundle = /\.json$/iu.test(path);
+  if (options.data && !isBundle)
+    throw wrongUsage('A folder holds no keys. For --data, give a PATH that ends in .json.');
+  if (path === '-') throw wrongUsage('PATH is a folder, or a file that ends in .json.');
+  /** @type {Bundle} */
+  const bundle = await server.get(options.data ? '/bundle?data=true' : '/bundle');
+  if (isBundle) {
+    const text = textOfBundle(bundle);
+    replaceFile(path, text);
+    if (Buffer.byteLength(text) > IMPORT_MAX.bytes || (bundle.data?.length ?? 0) > IMPORT_MAX.keys)
+      await remark(
+        'An import takes 16 MB and 50,000 keys, and this is more. `stormglass backup` has no limit.',
+      );
+  } else {
+    const plan = planFolder(new FolderReader(path), bundle);
+    const written = writeFolder(path, plan);
+    for (const file of plan.replaced) await remark(`removed  ${file}`);
+    for (const file of written) await remark(`wrote    ${file}`);
+  }
+  const counts = [
+    counted(bundle.functions.length, 'function'),
+    counted(bundle.dags.length, 'DAG'),
+    counted(bundle.triggers.length, 'trigger'),
+    ...(bundle.data === undefined ? [] : [counted(bundle.data.length, 'key')]),
+  ];
+  await remark(`Exported ${new Intl.ListFormat('en-GB').format(counts)} to ${path}.`);
+}
+
+/** @param {CommandCall} call */
+export async function importBundle(call) {
+  const [path = ''] = call.operands;
+  const { 'on-conflict': onConflict, 'enable-triggers': enableTriggers } = call.options;
+  if (onConflict !== undefined && !CHOICES.includes(onConflict))
+    throw wrongUsage(`--on-conflict takes keep, replace or copy, not '${onConflict}'.`);
+  if (new FolderReader(path).kindOf('.') === 'folder')
+    throw wrongUsage(`${path} is a folder. \`stormglass deploy\` takes those.`);
+  const file = path === '-' ? STANDARD_INPUT : path;
+  const text = path === '-' ? await readStandardInput() : decodeText(readFileSync(path), file);
+  parseJsonObject(text, file);
+  try {
+    await sendBundle(call, text, { onConflict, enableTriggers });
+  } catch (error) {
+    const { problem } = failureOf(error);
+    if (problem.type === 'names-taken') {
+      const advice = 'Here that is --on-conflict keep, replace or copy.';
+      throw refused({ ...problem, detail: `${problem.detail} ${advice}` });
+    }
+    if (problem.errors !== undefined)
+      throw refused({ ...problem, file, ...placeOfField(text, wrongFieldOf(problem)) });
+    const kind = /** @type {const} */ (['trigger', 'dag', 'function']).find((one) => problem[one]);
+    if (kind === undefined) throw error;
+    const place = [`${kind}s/${problem[kind]}`, problem.file].filter(Boolean).join(', ');
+    throw refused({ ...problem, file: place });
+  }
+}

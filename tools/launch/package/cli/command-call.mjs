@@ -1,0 +1,213 @@
+// The commands that work with a running server: their arguments, their help, and reading a command line.
+import { parseArgs } from 'node:util';
+import { wrongUsage } from './command-failure.mjs';
+import { Server, URL_DEFAULT } from './server.mjs';
+
+const OPTIONS = /** @type {const} */ ({
+  url: { type: 'string' },
+  space: { type: 'string' },
+  json: { type: 'boolean' },
+  help: { type: 'boolean', short: 'h' },
+  'dry-run': { type: 'boolean' },
+  watch: { type: 'boolean', short: 'w' },
+  consistency: { type: 'string' },
+  async: { type: 'boolean' },
+  follow: { type: 'boolean', short: 'f' },
+  'ttl-ms': { type: 'string' },
+  data: { type: 'boolean' },
+  'on-conflict': { type: 'string' },
+  'enable-triggers': { type: 'boolean' },
+});
+
+/**
+ * @typedef {object} CommandCall
+ * @property {Server} server
+ * @property {readonly string[]} operands
+ * @property {ReturnType<typeof parseArgs<{ options: typeof OPTIONS }>>['values']} options
+ */
+
+/**
+ * @typedef {object} Command
+ * @property {string} operands optional ones in brackets
+ * @property {string} summary
+ * @property {string} details
+ * @property {Record<string, string>} [options] the help of each, by its usage
+ */
+
+const COMMON_OPTIONS = {
+  '--url URL': `the server; default STORMGLASS_URL, or ${URL_DEFAULT}`,
+  '--space NAME': 'default STORMGLASS_SPACE, or your own',
+  '--json': 'print each answer or problem as one line of JSON',
+  '-h, --help': '',
+};
+
+/** @satisfies {Record<string, Command>} */
+const COMMANDS = {
+  init: {
+    operands: '[FOLDER]',
+    summary: 'start a folder of functions, with types for your editor',
+    details: `Writes functions/hello.ts, stormglass.d.ts and tsconfig.json. It overwrites only
+stormglass.d.ts, so run it again after an upgrade. It needs no server.`,
+  },
+  deploy: {
+    operands: '[FOLDER]',
+    summary: 'save the functions, DAGs and triggers of a folder, all or none',
+    details: `Replaces what differs, and deletes nothing. FOLDER is the current one by default:
+
+  functions/NAME.ts   a function: .js, .mjs, .cjs or .ts; or NAME/index.js
+  lib/                shared code, which functions import by its path
+  dags/NAME.json      a DAG
+  triggers/NAME.json  an HTTP endpoint or a schedule
+  package.json        the versions of npm packages, in "dependencies"
+  stormglass.json     {"functions": {NAME: {"timeoutMs", "memoryMb", "env"}}}`,
+    options: {
+      '--dry-run': 'check and tell, but change nothing',
+      '-w, --watch': 'deploy again at each save, until Ctrl-C',
+    },
+  },
+  invoke: {
+    operands: 'NAME [JSON]',
+    summary: 'run a function or a DAG, and print its result',
+    details: `NAME is a function, else a DAG; dags/NAME chooses the DAG. JSON has the arguments, and
+- reads them from standard input:
+
+  stormglass invoke hello '{"name": "Ada"}'
+  stormglass invoke dags/welcome '{"greet": {"name": "Ada"}}'    (by node)`,
+    options: {
+      '--consistency LEVEL': 'such as lww or causal',
+      '--async': "print the run's id, and do not wait for its end",
+    },
+  },
+  logs: {
+    operands: '[NAME]',
+    summary: 'print the log lines of the last 20 runs, oldest first',
+    details: `NAME is a function, also where a DAG runs it, or else a DAG; dags/NAME chooses the DAG.`,
+    options: { '-f, --follow': 'go on with new lines, until Ctrl-C' },
+  },
+  get: {
+    operands: 'KEY',
+    summary: 'print the value of a key as JSON',
+    details: 'With --json the answer also has its version and its siblings.',
+  },
+  put: {
+    operands: 'KEY JSON',
+    summary: 'write a key',
+    details: `- for JSON reads standard input. A text needs JSON's quotes inside the shell's:
+
+  stormglass put greeting '"Hello"'`,
+    options: { '--ttl-ms NUMBER': 'delete the value after so many milliseconds' },
+  },
+  export: {
+    operands: 'PATH',
+    summary: 'save the space as a folder, or as a bundle if PATH ends in .json',
+    details: `Overwrites the files of what the space has, and leaves others alone. No value of a
+secret is exported.`,
+    options: { '--data': 'add the keys to a bundle' },
+  },
+  import: {
+    operands: 'FILE',
+    summary: 'bring in a bundle, all or nothing',
+    details: `- for FILE reads standard input. Without --on-conflict, a name that has other content on
+the server refuses the bundle. Only replace overwrites keys.`,
+    options: {
+      '--on-conflict CHOICE': "keep the server's, replace it, or copy yours as NAME-2",
+      '--enable-triggers': 'new triggers arrive enabled',
+      '--dry-run': 'check and tell, but change nothing',
+    },
+  },
+};
+
+/** @typedef {keyof typeof COMMANDS} CommandName */
+
+/**
+ * @param {string} name
+ * @returns {name is CommandName}
+ */
+const isCommand = (name) => Object.hasOwn(COMMANDS, name);
+
+/** @param {readonly (readonly string[])[]} rows */
+const table = (rows) =>
+  rows.map(([left = '', right]) => `  ${left.padEnd(21)} ${right}`.trimEnd()).join('\n');
+
+export const COMMAND_LIST = table(
+  Object.entries(COMMANDS).map(([name, one]) => [`${name} ${one.operands}`, one.summary]),
+);
+
+/** @param {CommandName} name */
+const optionsOf = (name) => ({
+  .../** @type {Command} */ (COMMANDS[name]).options,
+  ...COMMON_OPTIONS,
+});
+
+/** @param {CommandName} name */
+export const usageOf = (name) => `Usage: stormglass ${name} ${COMMANDS[name].operands} [options]`;
+
+/** @param {CommandName} name */
+export const helpOf = (name) => `${usageOf(name)}
+
+${COMMANDS[name].summary.replace(/^./u, (first) => first.toUpperCase())}.
+${COMMANDS[name].details}
+
+${table(Object.entries(optionsOf(name)))}
+
+The variable STORMGLASS_TOKEN has the server's token, if it needs one.
+Exit codes: 0 done, 1 refused or failed, 2 wrong usage or unreadable input, 3 no server answers.`;
+
+/**
+ * The command that a command line names, and its other arguments. Common options may stand before it.
+ *
+ * @param {readonly string[]} args
+ */
+export function findCommand(args) {
+  let at = 0;
+  while (/^--(?:url|space|json)(?:=|$)/u.test(args[at] ?? ''))
+    at += args[at] === '--url' || args[at] === '--space' ? 2 : 1;
+  const name = args[at] ?? '';
+  return isCommand(name) ? { name, args: args.toSpliced(at, 1) } : undefined;
+}
+
+/** No argument has this character. It keeps a negative number from being read as an option. */
+const SHIELD = '\0';
+/** @param {string} text */
+const unshielded = (text) => text.replace(SHIELD, '');
+
+/**
+ * @param {CommandName} name
+ * @param {readonly string[]} args
+ * @param {NodeJS.ProcessEnv} env
+ * @returns {CommandCall | 'help'}
+ */
+export function readCall(name, args, env) {
+  const shielded = args.map((arg) => (/^-\d/u.test(arg) ? SHIELD + arg : arg));
+  const config = /** @type {const} */ ({
+    args: shielded,
+    options: OPTIONS,
+    allowPositionals: true,
+  });
+  const { tokens } = parseArgs({ ...config, strict: false, tokens: true });
+  const given = tokens.flatMap((token) => (token.kind === 'option' ? [token] : []));
+  if (given.some((option) => option.name === 'help')) return 'help';
+  const allowed = Object.keys(optionsOf(name)).flatMap((usage) => usage.split(/,? /u));
+  for (const { name: option, rawName, value } of given) {
+    if (!allowed.includes(`--${option}`)) throw wrongUsage(`${name} has no option '${rawName}'.`);
+    // An empty value is usually an unset shell variable. The default could be the wrong server or space.
+    if (value === '') throw wrongUsage(`The option '${rawName}' is empty.`);
+    if (value?.startsWith(SHIELD)) throw wrongUsage(`'${rawName}' takes no negative number.`);
+  }
+  let parsed;
+  try {
+    parsed = parseArgs(config);
+  } catch (error) {
+    throw wrongUsage(error instanceof Error ? error.message : String(error));
+  }
+  const operands = parsed.positionals.map(unshielded);
+  const expected = COMMANDS[name].operands.split(' ');
+  const [extra] = operands.slice(expected.length);
+  if (extra !== undefined) throw wrongUsage(`'${extra}' is one argument too many.`);
+  for (const [at, operand] of expected.entries()) {
+    if (operands[at] === '') throw wrongUsage(`${operand.replaceAll(/\W/gu, '')} is empty.`);
+    if (operands[at] === undefined && !operand.startsWith('['))
+      throw wrongUsage(`${operand} is missing.`);
+  }
+  return { server: new Server(parsed.values, env), operands, options: parsed.values };
+}

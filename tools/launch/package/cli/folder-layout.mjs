@@ -1,0 +1,37 @@
+// What the paths in a folder of functions mean (docs/cli.md). They have forward slashes, and begin at the
+// folder.
+
+export const SETTINGS_FILE = 'stormglass.json';
+export const MANIFEST_FILE = 'package.json';
+
+export const CODE_EXTENSIONS = ['.js', '.ts', '.mjs', '.cjs', '.mts', '.cts'];
+
+/** Hidden files, editors' backups, tests, declarations and installed packages. */
+const IGNORED = /^[.#~]|~$|\.(?:d|test|spec)\.[cm]?[jt]s$|^(?:node_modules|__\w+__)$/u;
+
+/** @param {string} name of a file or a folder */
+export const isIgnored = (name) => IGNORED.test(name);
+
+/** @param {string} path */
+export const languageOf = (path) => (/\.[cm]?ts$/u.test(path) ? 'typescript' : 'javascript');
+
+/**
+ * The name of the function whose source is at this path, if it is such a path.
+ *
+ * @param {string} path
+ */
+export function functionAt(path) {
+  const name = /^functions\/([^/]+)(?:\/index)?\.[cm]?[jt]s$/u.exec(path)?.[1];
+  return path.split('/').some(isIgnored) ? undefined : name;
+}
+
+/**
+ * All paths at which the source of a function may be.
+ *
+ * @param {string} name
+ */
+export const entryPathsOf = (name) =>
+  CODE_EXTENSIONS.flatMap((ending) => [
+    `functions/${name}${ending}`,
+    `functions/${name}/index${ending}`,
+  ]).filter((path) => functionAt(path) === name);

@@ -1,0 +1,18 @@
+// `stormglass invoke`: runs a function or a DAG.
+import { print, printValue } from './output.mjs';
+import { withTarget } from './target.mjs';
+import { parseJsonObject, readJsonArgument, withFields } from './user-text.mjs';
+
+/** @param {import('./command-call.mjs').CommandCall} call */
+export async function invoke({ server, operands: [name = '', json = '{}'], options }) {
+  const args = await readJsonArgument(json, parseJsonObject);
+  const body = withFields(`{"arguments":${args}}`, { consistency: options.consistency });
+  const headers = options.async ? { prefer: 'respond-async' } : {};
+  const text = await withTarget(name, ({ path }) =>
+    server.send('POST', `${path}/invocations`, body, headers),
+  );
+  if (options.json) return print(text);
+  /** @type {{ invocation: string, result?: unknown, results?: unknown }} */
+  const { invocation, result, results } = JSON.parse(text);
+  return options.async ? print(invocation) : printValue(results ?? result);
+}

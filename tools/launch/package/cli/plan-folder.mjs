@@ -1,0 +1,199 @@
+// The files of a folder that deploys as a given bundle.
+import { posix } from 'node:path';
+import { refused } from './command-failure.mjs';
+import {
+  entryPathsOf,
+  functionAt,
+  languageOf,
+  MANIFEST_FILE,
+  SETTINGS_FILE,
+} from './folder-layout.mjs';
+import { readDependencies, readSettings } from './read-folder.mjs';
+
+/**
+ * @typedef {import('./folder-reader.mjs').FolderReader} FolderReader
+ * @typedef {object} BundledFunction
+ * @property {string} name
+ * @property {string} source
+ * @property {string} language
+ * @property {number} timeoutMs
+ * @property {number} memoryMb
+ * @property {object} [env]
+ * @property {Record<string, string>} [packages]
+ * @property {Record<string, string>} [files]
+ * @typedef {object} Bundle
+ * @property {BundledFunction[]} functions
+ * @property {{ name: string }[]} dags
+ * @property {{ name: string }[]} triggers
+ * @property {unknown[]} [data]
+ */
+
+/** A function without these settings gets them from the server. */
+const DEFAULTS = { timeoutMs: 10_000, memoryMb: 64 };
+const OWN_FOLDERS_MAX = 10;
+
+/** @param {unknown} value */
+const jsonFile = (value) => `${JSON.stringify(value, undefined, 2)}\n`;
+
+/** @param {Iterable<readonly [string, unknown]>} entries */
+const sortedTable = (entries) =>
+  Object.fromEntries([...entries].toSorted(([a], [b]) => (a < b ? -1 : 1)));
+
+/** @param {string} path */
+const foldersOf = (path) => [...path.matchAll(/\//gu)].map(({ index }) => path.slice(0, index));
+
+/** The sources of functions and their `files`, at paths where each import finds the text that it has now. */
+class CodeLayout {
+  /** @type {Map<string, string>} */
+  files = new Map();
+  /** @type {Map<string, string>} The path of each function's source. */
+  entries = new Map();
+  /** @type {Set<string>} */
+  #folders = new Set();
+  #reader;
+
+  /** @param {FolderReader} reader */
+  constructor(reader) {
+    this.#reader = reader;
+  }
+
+  /**
+   * Places a function with its source at `entry`, if all its files then have room.
+   *
+   * @param {BundledFunction} definition
+   * @param {string} entry
+   */
+  tryAt({ name, source, language, files = {} }, entry) {
+    if (languageOf(entry) !== language) return false;
+    const added = new Map([[entry, source]]);
+    for (const [file, text] of Object.entries(files)) {
+      const path = posix.join(entry, '..', file);
+      if ((added.get(path) ?? text) !== text) return false;
+      // At a path like this the file would become a function.
+      if (functionAt(path) !== undefined && path !== entry && !this.files.has(path)) return false;
+      added.set(path, text);
+    }
+    const folders = [...added.keys()].flatMap(foldersOf);
+    if (folders.some((folder) => this.files.has(folder) || added.has(folder))) return false;
+    if ([...added].some(([path, text]) => !this.#hasRoom(path, text))) return false;
+    for (const [path, text] of added) this.files.set(path, text);
+    for (const folder of folders) this.#folders.add(folder);
+    this.entries.set(name, entry);
+    return true;
+  }
+
+  /**
+   * Others than the exporter may have chosen the paths, so only two folders take new text.
+   *
+   * @param {string} path
+   * @param {string} text
+   */
+  #hasRoom(path, text) {
+    if (this.#folders.has(path) || (this.files.get(path) ?? text) !== text) return false;
+    if (/(?:^|\/)\.git(?:\/|$)|[\\\0]/iu.test(path)) return false;
+    if (/^(?:functions|lib)\//u.test(path)) return true;
+    return this.#reader.kindOf(path) === 'file' && this.#reader.text(path) === text;
+  }
+}
+
+/** @param {BundledFunction} definition */
+const endingOf = ({ language }) => (language === 'typescript' ? '.ts' : '.js');
+
+/**
+ * Where the function is in the folder already, and the two usual places.
+ *
+ * @param {FolderReader} reader
+ * @param {BundledFunction} definition
+ * @param {unknown} main
+ */
+function usualEntries(reader, definition, main) {
+  const { name, files = {} } = definition;
+  const present = [...(typeof main === 'string' ? [main] : []), ...entryPathsOf(name)];
+  const fresh = [name, `${name}/index`].map((stem) => `functions/${stem}${endingOf(definition)}`);
+  const hasOwnFiles = Object.keys(files).some((file) => !file.startsWith('../'));
+  return [
+    ...present.filter((path) => reader.kindOf(path) === 'file').map(posix.normalize),
+    ...(hasOwnFiles ? fresh.toReversed() : fresh).filter((path) => functionAt(path) === name),
+  ];
+}
+
+/**
+ * Places so deep in the function's own folder that all its files are in there too.
+ *
+ * @param {BundledFunction} definition
+ */
+function* ownEntries(definition) {
+  const { name, files = {} } = definition;
+  const ups = Object.keys(files).map((file) => /^(?:\.\.\/)*/u.exec(file)?.[0].length ?? 0);
+  const depth = 1 + Math.max(0, ...ups) / '../'.length;
+  for (let number = 1; number <= OWN_FOLDERS_MAX; number += 1) {
+    const suffix = number === 1 ? '' : number;
+    yield `functions/${name}/${`src${suffix}/`.repeat(depth)}main${suffix}${endingOf(definition)}`;
+  }
+}
+
+/**
+ * @param {FolderReader} reader
+ * @param {readonly BundledFunction[]} functions
+ * @param {import('./read-folder.mjs').Settings} settings
+ */
+function layOutCode(reader, functions, settings) {
+  const layout = new CodeLayout(reader);
+  let left = functions;
+  // A function that imports another one has room only after that one.
+  for (let count = Infinity; left.length < count;) {
+    count = left.length;
+    left = left.filter((one) => {
+      const entries = usualEntries(reader, one, settings.get(one.name)?.['main']);
+      return !entries.some((entry) => layout.tryAt(one, entry));
+    });
+  }
+  for (const one of left) {
+    if ([...ownEntries(one)].some((entry) => layout.tryAt(one, entry))) continue;
+    const detail = `The files of ${one.name} have paths that no folder can hold. Export to a .json file.`;
+    throw refused({ type: 'not-exportable', detail, function: one.name });
+  }
+  return layout;
+}
+
+/**
+ * @param {FolderReader} reader the folder as it is, whose own settings and dependencies stay
+ * @param {Bundle} bundle
+ * @returns {{ files: Map<string, string>, replaced: string[] }} `replaced` are sources of functions that
+ * are at another path now
+ */
+export function planFolder(reader, { functions, dags, triggers }) {
+  const settings = readSettings(reader);
+  const { files, entries } = layOutCode(reader, functions, settings);
+  const versions = new Map(functions.flatMap((one) => Object.entries(one.packages ?? {})));
+  for (const { name, timeoutMs, memoryMb, env, packages = {} } of functions) {
+    const entry = entries.get(name) ?? '';
+    const others = Object.entries(packages).filter(([one, exact]) => versions.get(one) !== exact);
+    const own = {
+      main: functionAt(entry) === name ? undefined : entry,
+      timeoutMs: timeoutMs === DEFAULTS.timeoutMs ? undefined : timeoutMs,
+      memoryMb: memoryMb === DEFAULTS.memoryMb ? undefined : memoryMb,
+      env,
+      packages: others.length === 0 ? undefined : sortedTable(others),
+    };
+    if (Object.values(own).every((value) => value === undefined)) settings.delete(name);
+    else settings.set(name, own);
+  }
+  if (settings.size > 0 || reader.kindOf(SETTINGS_FILE) === 'file')
+    files.set(SETTINGS_FILE, jsonFile({ functions: sortedTable(settings) }));
+  if (versions.size > 0) {
+    const manifest = reader.kindOf(MANIFEST_FILE) === 'file' && reader.object(MANIFEST_FILE);
+    const dependencies = { ...readDependencies(reader), ...Object.fromEntries(versions) };
+    const sorted = sortedTable(Object.entries(dependencies));
+    files.set(
+      MANIFEST_FILE,
+      jsonFile({ ...(manifest || { private: true }), dependencies: sorted }),
+    );
+  }
+  for (const [list, items] of Object.entries({ dags, triggers }))
+    for (const { name, ...body } of items) files.set(`${list}/${name}.json`, jsonFile(body));
+  const replaced = functions
+    .flatMap(({ name }) => entryPathsOf(name))
+    .filter((path) => !files.has(path) && reader.kindOf(path) === 'file');
+  return { files, replaced };
+}

@@ -1,0 +1,231 @@
+// Makes a bundle of a folder, and finds the file and line that a refusal of that bundle means.
+import { posix } from 'node:path';
+import { unreadable } from './command-failure.mjs';
+import { functionAt, languageOf, MANIFEST_FILE, SETTINGS_FILE } from './folder-layout.mjs';
+import { importsOf } from './imports.mjs';
+import { isObject, placeOfField, withFields, wrongFieldOf } from './user-text.mjs';
+
+/**
+ * @typedef {import('./folder-reader.mjs').FolderReader} FolderReader
+ * @typedef {import('./command-failure.mjs').Problem} Problem
+ * @typedef {Map<string, Record<string, unknown>>} Settings by function
+ */
+
+const LISTS = ['functions', 'dags', 'triggers'];
+const SETTINGS = ['timeoutMs', 'memoryMb', 'env', 'packages', 'main'];
+
+/**
+ * @param {FolderReader} reader
+ * @param {string} file
+ * @param {readonly string[]} path
+ */
+const placeIn = (reader, file, path) => ({ file, ...placeOfField(reader.text(file), path) });
+
+/**
+ * The object at a path in a JSON file; an empty one if the file or the field is missing.
+ *
+ * @param {FolderReader} reader
+ * @param {string} file
+ * @param {readonly string[]} path
+ * @param {unknown} value
+ * @param {readonly string[]} [fields] refuses any other
+ */
+function objectAt(reader, file, path, value = {}, fields) {
+  if (!isObject(value))
+    throw unreadable(`"${path.at(-1)}" must be an object: { … }.`, placeIn(reader, file, path));
+  const unknown = Object.keys(value).find((field) => fields?.includes(field) === false);
+  if (unknown === undefined) return value;
+  const detail = `There is no field "${unknown}" here, only ${fields?.join(', ')}.`;
+  throw unreadable(detail, placeIn(reader, file, [...path, unknown]));
+}
+
+/**
+ * @param {FolderReader} reader
+ * @returns {Settings}
+ */
+export function readSettings(reader) {
+  const whole = reader.object(SETTINGS_FILE);
+  const { functions } = objectAt(reader, SETTINGS_FILE, [], whole, ['functions']);
+  return new Map(
+    Object.entries(objectAt(reader, SETTINGS_FILE, ['functions'], functions)).map(([name, one]) => [
+      name,
+      objectAt(reader, SETTINGS_FILE, ['functions', name], one, SETTINGS),
+    ]),
+  );
+}
+
+/** @param {FolderReader} reader */
+export const readDependencies = (reader) =>
+  objectAt(reader, MANIFEST_FILE, ['dependencies'], reader.object(MANIFEST_FILE)['dependencies']);
+
+/**
+ * The path of each function's source, by name.
+ *
+ * @param {FolderReader} reader
+ * @param {Settings} settings
+ */
+function findEntries(reader, settings) {
+  /** @type {Map<string, string>} */
+  const entries = new Map();
+  for (const path of reader.list('functions').flatMap((one) => [one, ...reader.list(one)])) {
+    const name = functionAt(path);
+    if (name === undefined || reader.kindOf(path) !== 'file') continue;
+    if (settings.get(name)?.['main'] !== undefined) continue;
+    if (entries.has(name)) {
+      const detail = `${entries.get(name)} is the function ${name} too. Remove or rename one.`;
+      throw unreadable(detail, { file: path });
+    }
+    entries.set(name, path);
+  }
+  for (const [name, { main }] of settings) {
+    if (typeof main === 'string' && reader.kindOf(main) === 'file')
+      entries.set(name, posix.normalize(main));
+    if (entries.has(name)) continue;
+    const file = main === undefined ? `functions/${name}.js or .ts` : JSON.stringify(main);
+    const place = placeIn(reader, SETTINGS_FILE, ['functions', name]);
+    throw unreadable(`There is no file ${file}. Correct the name, or remove its settings.`, place);
+  }
+  return entries;
+}
+
+/** @param {Iterable<readonly [string, unknown]>} entries */
+function tableOf(entries) {
+  const table = Object.fromEntries(entries);
+  return Object.keys(table).length === 0 ? undefined : table;
+}
+
+export class FolderBundle {
+  #reader;
+  #settings;
+  #entries;
+  /** @type {Record<string, string[]>} The items of each list, as JSON text. */
+  lists;
+
+  /** @param {FolderReader} reader */
+  constructor(reader) {
+    this.#reader = reader;
+    if (LISTS.every((list) => reader.kindOf(list) !== 'folder')) {
+      const what = reader.kindOf('.') === 'folder' ? 'has no folder functions/' : 'is no folder';
+      const name = reader.folder === '.' ? 'This folder' : reader.folder;
+      throw unreadable(`${name} ${what}. \`stormglass init\` starts one.`);
+    }
+    this.#settings = readSettings(reader);
+    this.#entries = findEntries(reader, this.#settings);
+    const dependencies = readDependencies(reader);
+    this.lists = {
+      functions: Array.from(this.#entries, ([name, entry]) =>
+        JSON.stringify(this.#functionOf(name, entry, dependencies)),
+      ),
+      dags: this.#bodiesIn('dags'),
+      triggers: this.#bodiesIn('triggers'),
+    };
+  }
+
+  /** The bundle as JSON. */
+  get text() {
+    const lists = LISTS.map((list) => `"${list}":[${this.lists[list]?.join(',')}]`);
+    return `{"stormglass":1,${lists.join(',')}}`;
+  }
+
+  /**
+   * @param {string} name
+   * @param {string} entry
+   * @param {Record<string, unknown>} dependencies
+   */
+  #functionOf(name, entry, dependencies) {
+    const reader = this.#reader;
+    const { timeoutMs, memoryMb, env, packages: own } = this.#settings.get(name) ?? {};
+    const source = reader.text(entry);
+    if (source.trim() === '')
+      throw unreadable('The file is empty.', { file: entry, line: 1, column: 1 });
+    const { files, packages } = importsOf(reader, entry);
+    const ranges = {
+      ...dependencies,
+      ...objectAt(reader, SETTINGS_FILE, ['functions', name, 'packages'], own),
+    };
+    return {
+      name,
+      source,
+      language: languageOf(entry),
+      timeoutMs,
+      memoryMb,
+      env,
+      // Other dependencies, such as Stormglass itself from git, are none of the server's business.
+      packages: tableOf(Object.entries(ranges).filter(([one]) => packages.has(one))),
+      files: tableOf(files),
+    };
+  }
+
+  /** @param {string} list */
+  #bodiesIn(list) {
+    const reader = this.#reader;
+    return reader
+      .list(list)
+      .filter((path) => path.endsWith('.json') && reader.kindOf(path) === 'file')
+      .map((path) => {
+        reader.object(path);
+        return withFields(reader.text(path), { name: posix.basename(path, '.json') });
+      });
+  }
+
+  /**
+   * The problem with the place of its cause in the folder.
+   *
+   * @param {Problem} problem
+   * @returns {Problem}
+   */
+  locate(problem) {
+    const [list, index, ...field] = wrongFieldOf(problem);
+    const isInList = LISTS.includes(list ?? '') && index !== undefined;
+    const path = isInList ? field : wrongFieldOf(problem);
+    const detail = isInList ? problem.detail.replace(`${list}/${index}/`, '') : problem.detail;
+    return { ...problem, detail, ...this.#placeOf(problem, path) };
+  }
+
+  /**
+   * @param {Problem} problem
+   * @param {readonly string[]} path of the wrong field in its function, DAG or trigger
+   */
+  #placeOf(problem, path) {
+    const { trigger, dag, function: name = '', node, edge } = problem;
+    const file = trigger === undefined ? `dags/${dag}.json` : `triggers/${trigger}.json`;
+    if ((trigger ?? dag) === undefined) return this.#placeInFunction(problem, name, path);
+    if (this.#reader.kindOf(file) !== 'file') return {};
+    const { nodes } = this.#reader.object(file);
+    const nodeAt = Array.isArray(nodes) ? nodes.findLastIndex((one) => one?.id === node) : -1;
+    const guesses = [
+      path,
+      edge === undefined ? [] : ['edges', String(edge)],
+      nodeAt < 0 ? [] : ['nodes', String(nodeAt)],
+      [FIELDS_OF_PROBLEMS.get(problem.type) ?? ''],
+    ];
+    return placeIn(this.#reader, file, guesses.find(({ length }) => length > 0) ?? []);
+  }
+
+  /**
+   * @param {Problem} problem
+   * @param {string} name
+   * @param {readonly string[]} path
+   */
+  #placeInFunction({ file, line, column }, name, path) {
+    const entry = this.#entries.get(name);
+    if (entry === undefined) return {};
+    const [field = '', member = ''] = path;
+    const setting = this.#settings.get(name)?.[field];
+    if (field === 'packages' && !(isObject(setting) && member in setting) && member !== '')
+      return placeIn(this.#reader, MANIFEST_FILE, ['dependencies', member]);
+    if (setting !== undefined)
+      return placeIn(this.#reader, SETTINGS_FILE, ['functions', name, ...path]);
+    return { file: file === undefined ? entry : posix.join(entry, '..', file), line, column };
+  }
+}
+
+/** The field of a DAG or trigger that a problem of this type is about. */
+const FIELDS_OF_PROBLEMS = new Map([
+  ['dag-cycle', 'edges'],
+  ['dag-empty', 'nodes'],
+  ['unknown-function', 'function'],
+  ['unknown-dag', 'dag'],
+  ['unknown-parameter', 'arguments'],
+  ['route-taken', 'http'],
+]);

@@ -1,0 +1,127 @@
+// Requests to one space of a server. Not through `fetch`, which refuses some ports and gives up on a run
+// after five minutes.
+import { text as textOf } from 'node:stream/consumers';
+import { refused, unreachable, wrongUsage } from './command-failure.mjs';
+
+export const URL_DEFAULT = 'http://127.0.0.1:4600';
+
+const CONNECT_MS_MAX = 10_000;
+/** The longest silence of a server. A run may take ten minutes. */
+const SILENCE_MS_MAX = { GET: 60_000, PUT: 60_000, POST: 11 * 60_000 };
+
+/**
+ * Drops blanks, line ends and quotes around a variable's value, as the server does.
+ *
+ * @param {string | undefined} text
+ */
+const settingOf = (text = '') => text.trim().replace(/^(["'])(.*)\1$/u, '$2') || undefined;
+
+/** @param {string} text */
+function parseUrl(text) {
+  const whole = text.includes('://') ? text : `http://${text}`;
+  const url = URL.canParse(whole) ? new URL(whole) : undefined;
+  if (url === undefined || !/^https?:$/u.test(url.protocol) || /^[\d:]*$/u.test(text))
+    throw wrongUsage(`'${text}' is no address of a server, such as ${URL_DEFAULT}.`);
+  return url;
+}
+
+/**
+ * @param {string} text
+ * @returns {object | undefined}
+ */
+function parseObject(text) {
+  try {
+    return Object(JSON.parse(text));
+  } catch {
+    return undefined;
+  }
+}
+
+export class Server {
+  #url;
+  #root;
+  #token;
+
+  /**
+   * @param {{ url?: string | undefined, space?: string | undefined }} options
+   * @param {NodeJS.ProcessEnv} env
+   */
+  constructor(options, env) {
+    this.#url = parseUrl(options.url ?? settingOf(env['STORMGLASS_URL']) ?? URL_DEFAULT);
+    const prefix = this.#url.pathname.replace(/(?:\/api\/v1)?\/*$/u, '');
+    const space = options.space ?? settingOf(env['STORMGLASS_SPACE']);
+    this.#root = `${prefix}/api/v1${space === undefined ? '' : `/spaces/${encodeURIComponent(space)}`}`;
+    this.#token = settingOf(env['STORMGLASS_TOKEN']);
+    if (/[^ -~]/u.test(this.#token ?? ''))
+      throw wrongUsage('STORMGLASS_TOKEN has a character that no token has.');
+    /** Without the password that the URL may have for a proxy. */
+    this.address = `${this.#url.origin}${prefix}`;
+  }
+
+  /**
+   * Resolves to the JSON text of the answer, and rejects with the failure of the command.
+   *
+   * @param {'GET' | 'PUT' | 'POST'} method
+   * @param {string} path below `/api/v1`
+   * @param {string} [body] JSON text
+   * @param {Record<string, string>} [headers]
+   */
+  async send(method, path, body, headers) {
+    const { status, text, location } = await this.#exchange(method, path, body, headers).catch(
+      (/** @type {NodeJS.ErrnoException} */ error) => {
+        throw unreachable(
+          `No server answers at ${this.address} (${error.code ?? error.message}). ` +
+            'Start one with `stormglass`, or name another with --url.',
+        );
+      },
+    );
+    const answer = parseObject(text);
+    if (answer !== undefined && status < 300) return text;
+    if (answer !== undefined && 'type' in answer && 'detail' in answer) {
+      const advice = status === 401 ? ' This command sends the variable STORMGLASS_TOKEN.' : '';
+      const detail = `${String(answer.detail)}${advice}`;
+      throw refused({ ...answer, type: String(answer.type), detail });
+    }
+    const where = location === undefined ? '' : `, and leads to ${location}`;
+    const detail = `What answers at ${this.address} is not Stormglass: it has the status ${status}${where}.`;
+    throw status === 413
+      ? refused({ type: 'body-too-large', status, detail: `${detail} A proxy limits the size.` })
+      : unreachable(detail);
+  }
+
+  /**
+   * @template Answer
+   * @param {string} path
+   * @returns {Promise<Answer>}
+   */
+  async get(path) {
+    return JSON.parse(await this.send('GET', path));
+  }
+
+  /**
+   * @param {'GET' | 'PUT' | 'POST'} method
+   * @param {string} path
+   * @param {string | undefined} body
+   * @param {Record<string, string> | undefined} more
+   */
+  async #exchange(method, path, body, more) {
+    const { request } =
+      this.#url.protocol === 'https:' ? await import('node:https') : await import('node:http');
+    const headers = {
+      accept: 'application/json',
+      ...(body !== undefined && { 'content-type': 'application/json' }),
+      ...(this.#token !== undefined && { authorization: `Bearer ${this.#token}` }),
+      ...more,
+    };
+    /** @type {import('node:http').IncomingMessage} */
+    const response = await new Promise((resolve, reject) => {
+      const options = { method, headers, path: this.#root + path, timeout: CONNECT_MS_MAX };
+      const sent = request(this.#url, options, resolve).on('error', reject);
+      // This replaces the time-out above once the connection stands.
+      sent.setTimeout(SILENCE_MS_MAX[method], () => sent.destroy(new Error('no answer in time')));
+      sent.end(body);
+    });
+    const { statusCode: status = 0, headers: answered } = response;
+    return { status, location: answered.location, text: await textOf(response) };
+  }
+}

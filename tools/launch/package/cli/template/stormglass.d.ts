@@ -1,0 +1,175 @@
+// The types of Stormglass for your editor. `stormglass init` writes this file anew, so do not edit it.
+//
+//   TypeScript: export default async (id: string, cloud: Cloud) => …
+//   JavaScript: /** @param {Cloud} cloud */
+
+/** The state of the cluster: keys, lattices and messages. A parameter called `cloud` receives it. */
+interface Cloud {
+  /**
+   * The value at this session’s consistency level, or undefined when absent. A list of keys is read
+   * in one round trip.
+   * @example await cloud.get(['price:tea', 'price:milk'])
+   */
+  get<T = Cloud.Value>(key: string): Promise<T | undefined>;
+  /**
+   * The value at this session’s consistency level, or undefined when absent. A list of keys is read
+   * in one round trip.
+   * @example await cloud.get(['price:tea', 'price:milk'])
+   */
+  get<T = Cloud.Value>(keys: readonly string[]): Promise<(T | undefined)[]>;
+  /**
+   * Every concurrent value of a key; one element when there is no conflict.
+   * @example await cloud.siblings('cart:ann')
+   */
+  siblings<T = Cloud.Value>(key: string): Promise<T[]>;
+  /**
+   * The names of the keys with this prefix, in order: those in the store, with this session’s own
+   * writes. A page has 100 keys, or limit, at most 1,000. For the next page, pass the last key as
+   * after.
+   * @example await cloud.list('fruit:', { limit: 2 })
+   */
+  list(prefix?: string, options?: { after?: string, limit?: number }): Promise<string[]>;
+  /**
+   * Writes. Visible to this session at once, to others when the invocation commits. At the causal
+   * levels it replaces what this session has read of the key, else what its cache holds; what others
+   * wrote at the same time is kept beside it. With ttlMs this version is deleted after so many
+   * milliseconds.
+   * @example await cloud.put('user:ann', { city: 'Oslo' })
+   */
+  put(key: string, value: Cloud.Value, options?: { ttlMs?: number }): Promise<void>;
+  /**
+   * Joins a lattice value into a key without reading it first. Make one with cloud.lattice.
+   * @example await cloud.merge('following:ann', cloud.lattice.set(['ben']))
+   */
+  merge(key: string, lattice: Cloud.Lattice): Promise<void>;
+  /**
+   * Writes a tombstone, ordered like any other write.
+   * @example await cloud.delete('draft:ann')
+   */
+  delete(key: string): Promise<void>;
+  /**
+   * Commits what this session has written so far.
+   * @example await cloud.flush()
+   */
+  flush(): Promise<void>;
+  /**
+   * Makers of values that join by themselves.
+   * @example await cloud.merge('likes', cloud.lattice.counter(1))
+   */
+  readonly lattice: Cloud.Lattices;
+  /**
+   * This invocation’s address, unique for each call of a function.
+   * @example await cloud.send(cloud.id, 'a note to myself')
+   */
+  readonly id: string;
+  /**
+   * The run and the node of this call. All attempts share the id, so it can serve as an idempotency
+   * key.
+   * @example const { id, attempt } = cloud.invocation
+   */
+  readonly invocation: { id: string, node: string, attempt: number, retry: number };
+  /**
+   * Sends a message to another running function.
+   * @example await cloud.send(address, 21)
+   */
+  send(id: string, message: Cloud.Value): Promise<void>;
+  /**
+   * The next message to this function, or undefined at the timeout.
+   * @example const { from, message } = await cloud.recv()
+   */
+  recv<T = Cloud.Value>(options?: { timeoutMs: number }): Promise<{ from: string, message: T } | undefined>;
+  /**
+   * Waits, within the time that the function may take.
+   * @example await cloud.sleep(100)
+   */
+  sleep(ms: number): Promise<void>;
+  /**
+   * The placeholder of a secret. The server puts the value in its place in a request to one of the
+   * secret’s hosts.
+   * @example cloud.secret('PAY')
+   */
+  secret(name: string): string;
+  /**
+   * HMAC-SHA-256 of a text in hex, with the value of a secret as the key.
+   * @example await cloud.hmac('HOOK', text)
+   */
+  hmac(name: string, text: string): Promise<string>;
+  /**
+   * Appears in the trace and in the list of events. So does console.log.
+   * @example cloud.log('order', { items: 2 })
+   */
+  log(...values: unknown[]): void;
+}
+
+declare namespace Cloud {
+  /** JSON, or bytes. Say what you expect, as in `cloud.get<number>(key)`: nothing checks it at run time. */
+  type Value = any;
+
+  /** The argument of `cloud.merge`. Only `cloud.lattice` makes one. */
+  class Lattice {
+    private constructor();
+    private readonly kind: unknown;
+  }
+
+  interface Lattices {
+    /**
+     * Adds to a counter; concurrent additions all count.
+     * @example await cloud.merge('stock:tea', cloud.lattice.counter(-3))
+     */
+    counter(amount: number): Cloud.Lattice;
+    /**
+     * Adds items to a set; concurrent additions are united.
+     * @example await cloud.merge('tags', cloud.lattice.set(['wind', 'rain']))
+     */
+    set(items: readonly Cloud.Value[]): Cloud.Lattice;
+    /**
+     * Sets fields of a map; different fields never conflict.
+     * @example await cloud.merge('seats', cloud.lattice.map({ a1: 'ann', a2: 'ben' }))
+     */
+    map(fields: Record<string, Cloud.Value>): Cloud.Lattice;
+    /**
+     * Keeps the largest value ever joined.
+     * @example await cloud.merge('high-score', cloud.lattice.max(120))
+     */
+    max(value: number): Cloud.Lattice;
+  }
+}
+
+/** The second parameter of an exported `handler`. */
+interface LambdaContext {
+  readonly functionName: string;
+  readonly functionVersion: string;
+  /** The id of the run. */
+  readonly awsRequestId: string;
+  readonly memoryLimitInMB: string;
+  getRemainingTimeInMillis(): number;
+  readonly cloud: Cloud;
+}
+
+// The web's globals come from "WebWorker" in tsconfig.json. A function has those for timers, text, URLs,
+// events, `crypto`, `console` and `fetch`, without streams. Of Node's it has the following.
+
+/** Exists only in a function that has `env` in stormglass.json. A secret is its placeholder. */
+declare var process: { readonly env: Record<string, string | undefined> };
+declare var Buffer: any;
+declare function setImmediate(callback: () => void): number;
+declare function clearImmediate(id: number): void;
+
+declare module 'assert';
+declare module 'node:assert';
+declare module 'buffer';
+declare module 'node:buffer';
+declare module 'crypto';
+declare module 'node:crypto';
+declare module 'events';
+declare module 'node:events';
+declare module 'path';
+declare module 'node:path';
+declare module 'querystring';
+declare module 'node:querystring';
+declare module 'string_decoder';
+declare module 'node:string_decoder';
+declare module 'url';
+declare module 'node:url';
+declare module 'util';
+declare module 'node:util';

@@ -1,0 +1,179 @@
+// Text and JSON as people save them. These commands run before anything is installed, so they cannot use the
+// readers of packages/core.
+import { buffer } from 'node:stream/consumers';
+import { unreadable } from './command-failure.mjs';
+
+/**
+ * @param {string} text
+ * @param {number} offset
+ */
+function placeAt(text, offset) {
+  const lines = text.slice(0, offset).split('\n');
+  return { line: lines.length, column: (lines.at(-1)?.length ?? 0) + 1 };
+}
+
+/**
+ * Takes UTF-8, and the UTF-16 that PowerShell writes. Drops a byte order mark.
+ *
+ * @param {Uint8Array} bytes
+ * @param {string} file for messages
+ */
+export function decodeText(bytes, file) {
+  const [first, second] = bytes;
+  const isLittle = (first === 0xff && second === 0xfe) || second === 0;
+  const isBig = (first === 0xfe && second === 0xff) || first === 0;
+  const encoding = isLittle ? 'utf-16le' : isBig ? 'utf-16be' : 'utf-8';
+  try {
+    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+  } catch {
+    const lenient = new TextDecoder(encoding).decode(bytes);
+    const place = placeAt(lenient, lenient.indexOf('\uFFFD'));
+    throw unreadable('This is not UTF-8. Save the file as UTF-8.', { file, ...place });
+  }
+}
+
+export const STANDARD_INPUT = 'standard input';
+
+export const readStandardInput = async () =>
+  decodeText(await buffer(process.stdin), STANDARD_INPUT);
+
+/**
+ * Whether some JSON begins with the text.
+ *
+ * @param {string} text
+ */
+function beginsJson(text) {
+  try {
+    JSON.parse(text);
+    return true;
+  } catch (error) {
+    const position = /JSON at position (\d+)(?: \(.*\))?$/u.exec(String(error))?.[1];
+    return Number(position) >= text.length || String(error).endsWith('end of JSON input');
+  }
+}
+
+/**
+ * Searches the offset of the first mistake, because `JSON.parse` tells it only for some kinds.
+ *
+ * @param {string} text
+ */
+function offsetOfMistake(text) {
+  let [good, bad] = [0, text.length + 1];
+  while (bad - good > 1) {
+    const middle = (good + bad) >>> 1;
+    if (beginsJson(text.slice(0, middle))) good = middle;
+    else bad = middle;
+  }
+  return good;
+}
+
+/**
+ * @param {string} before
+ * @param {string} rest
+ */
+function describeMistake(before, rest) {
+  if (rest === '') return before.trim() === '' ? 'it is empty' : 'it ends too early';
+  if (/^(?:\/[/*]|#)/u.test(rest)) return 'JSON has no comments';
+  if (/^['‘’“”„]/u.test(rest)) return 'JSON takes straight double quotes';
+  if (/^[\]}]/u.test(rest) && before.trimEnd().endsWith(','))
+    return 'the comma before this is one too many';
+  const code = rest.codePointAt(0) ?? 0;
+  const shown = /^[\p{C}\p{Z}]/u.test(rest)
+    ? `the invisible character U+${code.toString(16).toUpperCase().padStart(4, '0')}`
+    : `'${String.fromCodePoint(code)}'`;
+  return `${shown} is not expected here`;
+}
+
+/**
+ * @param {string} text
+ * @param {string} file for messages
+ * @param {string} [advice]
+ * @returns {unknown}
+ */
+export function parseJson(text, file, advice = '') {
+  try {
+    return JSON.parse(text);
+  } catch {
+    const offset = offsetOfMistake(text);
+    const what = describeMistake(text.slice(0, offset), text.slice(offset));
+    throw unreadable(`This is not JSON: ${what}.${advice}`, { file, ...placeAt(text, offset) });
+  }
+}
+
+/**
+ * @param {unknown} value
+ * @returns {value is Record<string, unknown>}
+ */
+export const isObject = (value) =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/**
+ * @param {string} text
+ * @param {string} file for messages
+ */
+export function parseJsonObject(text, file) {
+  const value = parseJson(text, file);
+  if (isObject(value)) return value;
+  throw unreadable('This must be a JSON object: { … }.', { file, ...placeOfField(text, []) });
+}
+
+/**
+ * The text of a JSON object with fields added or replaced. Parsing and writing it again would round long
+ * numbers, which the server refuses to do silently.
+ *
+ * @param {string} text
+ * @param {object} fields
+ */
+export function withFields(text, fields) {
+  const open = text.trimEnd().slice(0, -1).trimEnd();
+  const added = JSON.stringify(fields).slice(1);
+  return `${open}${open.endsWith('{') || added === '}' ? '' : ','}${added}`;
+}
+
+/**
+ * The place of a field or an item in valid JSON. For one that is missing, the place of its nearest parent.
+ *
+ * @param {string} text
+ * @param {readonly string[]} path
+ */
+export function placeOfField(text, path) {
+  /** @type {(string | number)[]} */
+  const steps = [];
+  let found = { depth: 0, offset: text.search(/\S/u) };
+  let previous = '';
+  for (const { 0: token, index = 0 } of text.matchAll(/"[^"\\]*(?:\\.[^"\\]*)*"|[\w.+-]+|\S/gu)) {
+    const step = steps.at(-1);
+    if (/^[{[,]$/u.test(previous) && token !== '}' && token !== ']') {
+      steps[steps.length - 1] = typeof step === 'number' ? step + 1 : JSON.parse(token);
+      if (steps.length > found.depth && steps.every((one, at) => String(one) === path[at]))
+        found = { depth: steps.length, offset: index };
+    }
+    if (token === '{' || token === '[') steps.push(token === '[' ? -1 : '');
+    if (token === '}' || token === ']') steps.pop();
+    previous = token;
+  }
+  return placeAt(text, found.offset);
+}
+
+/**
+ * The steps of the JSON pointer in a problem's first error; none if it has no such list.
+ *
+ * @param {import('./command-failure.mjs').Problem} problem
+ */
+export const wrongFieldOf = ({ errors }) =>
+  (errors?.[0]?.field ?? '')
+    .split('/')
+    .slice(1)
+    .map((step) => step.replaceAll('~1', '/').replaceAll('~0', '~'));
+
+/**
+ * Reads the argument JSON of a command, and returns its text.
+ *
+ * @param {string} argument
+ * @param {(text: string, file: string) => unknown} check
+ */
+export async function readJsonArgument(argument, check) {
+  const text = argument === '-' ? await readStandardInput() : argument;
+  check(text, argument === '-' ? STANDARD_INPUT : 'JSON');
+  return text;
+}
