@@ -4,6 +4,7 @@
 import { lazy } from 'react';
 import { Route, Switch, useRoute, useSearchParams } from 'wouter';
 import { useMayChange } from '../backend/use-rights.ts';
+import { BundleDrop } from '../bundles/BundleDrop.tsx';
 import { SignInGate } from './SignInGate.tsx';
 import { Region } from '../ui/Region.tsx';
 
@@ -90,7 +91,10 @@ export function App() {
           <LabScreen />
         </Region>
       ) : (
-        <ServerScreens />
+        <>
+          <ServerScreens />
+          <BundleDrop />
+        </>
       )}
     </SignInGate>
   );

@@ -3,7 +3,7 @@
  */
 import type { DagDetail, LatestInvocation } from '@stormglass/contract';
 import type { DagName } from '@stormglass/core';
-import { Trash2 } from 'lucide-react';
+import { Download, Trash2 } from 'lucide-react';
 import { memo, useCallback, useEffect, useState } from 'react';
 import { Link } from 'wouter';
 import { nowOf, useBackend } from '../backend/backend.ts';
@@ -106,12 +106,20 @@ function DagLink({ name, dag, last }: Row) {
 interface DagRowProps extends Row {
   /** `undefined` for a viewer who may not delete. */
   readonly onDelete: ((name: DagName) => void) | undefined;
+  readonly onDownload: (name: DagName) => void;
 }
 
-function DagRowView({ onDelete, ...row }: DagRowProps) {
+function DagRowView({ onDelete, onDownload, ...row }: DagRowProps) {
   return (
     <li className={styles['dag']}>
       <DagLink {...row} />
+      <IconButton
+        label={`Download ${row.name} as a bundle`}
+        isDisabled={row.dag === undefined}
+        onPress={() => onDownload(row.name)}
+      >
+        <Download size={16} aria-hidden />
+      </IconButton>
       {onDelete && (
         <IconButton label={`Delete ${row.name}`} onPress={() => onDelete(row.name)}>
           <Trash2 size={16} aria-hidden />
@@ -139,9 +147,10 @@ interface DagListProps {
   readonly dags: readonly DagDetail[] | undefined;
   readonly localNames: readonly DagName[];
   readonly onChanged: () => void;
+  readonly onDownload: DagRowProps['onDownload'];
 }
 
-export function DagList({ dags, localNames, onChanged }: DagListProps) {
+export function DagList({ dags, localNames, onChanged, onDownload }: DagListProps) {
   const runs = useLastRuns(dags);
   const hasWaited = useHasWaited(dags !== undefined);
   const mayChange = useMayChange();
@@ -171,7 +180,12 @@ export function DagList({ dags, localNames, onChanged }: DagListProps) {
       <ul className={styles['dags']}>
         <LongList items={rows}>
           {(row) => (
-            <DagRow key={row.name} {...row} onDelete={mayChange ? setDeleting : undefined} />
+            <DagRow
+              key={row.name}
+              {...row}
+              onDelete={mayChange ? setDeleting : undefined}
+              onDownload={onDownload}
+            />
           )}
         </LongList>
       </ul>

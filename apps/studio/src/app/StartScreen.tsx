@@ -4,10 +4,14 @@
 import { listDags, listExamples } from '@stormglass/client';
 import type { DagDetail, Example, Problem } from '@stormglass/contract';
 import { Plus } from 'lucide-react';
-import { useEffect, useEffectEvent, useState } from 'react';
+import { useCallback, useEffect, useEffectEvent, useState } from 'react';
 import { Link, useLocation } from 'wouter';
+import { useStore } from 'zustand';
 import { type Backend, useBackend } from '../backend/backend.ts';
 import { useAuth, useMayChange } from '../backend/use-rights.ts';
+import { BundleButtons } from '../bundles/BundleButtons.tsx';
+import { bundleStore } from '../bundles/bundle-store.ts';
+import { downloadDag } from '../bundles/download-bundle.ts';
 import { Button } from '../ui/Button.tsx';
 import { Notice } from '../ui/Notice.tsx';
 import { Shortcut } from '../ui/Shortcut.tsx';
@@ -47,7 +51,8 @@ function useCatalog() {
   const backend = useBackend();
   const [catalog, setCatalog] = useState(NOTHING_YET);
   const load = () => void loadCatalog(backend).then(setCatalog);
-  useEffect(() => void loadCatalog(backend).then(setCatalog), [backend]);
+  const imports = useStore(bundleStore, (state) => state.imports);
+  useEffect(() => void loadCatalog(backend).then(setCatalog), [backend, imports]);
   return { catalog, load };
 }
 
@@ -66,6 +71,12 @@ export function StartScreen({ onIdle }: { readonly onIdle: () => void }) {
   const { catalog, load } = useCatalog();
   const [, navigate] = useLocation();
   const { dags, examples, problem } = catalog;
+  const backend = useBackend();
+  const [refusal, setRefusal] = useState<string>();
+  const download = useCallback(
+    (name: string) => void downloadDag(backend, name).then(setRefusal),
+    [backend],
+  );
 
   function startEmpty() {
     const taken = new Set((dags ?? []).map(({ name }) => name));
@@ -122,10 +133,14 @@ export function StartScreen({ onIdle }: { readonly onIdle: () => void }) {
           </section>
         )}
         <section aria-labelledby="dags-title">
-          <h2 id="dags-title" className={styles['section']}>
-            {foreignTitle === undefined ? 'Your DAGs' : `DAGs in ${foreignTitle}`}
-          </h2>
-          <DagList dags={dags} localNames={storedNames()} onChanged={load} />
+          <div className={styles['sectionBar']}>
+            <h2 id="dags-title" className={styles['section']}>
+              {foreignTitle === undefined ? 'Your DAGs' : `DAGs in ${foreignTitle}`}
+            </h2>
+            <BundleButtons onDownloaded={setRefusal} />
+            {refusal !== undefined && <Notice tone="danger">{refusal}</Notice>}
+          </div>
+          <DagList dags={dags} localNames={storedNames()} onChanged={load} onDownload={download} />
           {mayChange && (
             <p className={styles['hint']}>
               <Link href={DELETED_ADDRESS}>Restore a deleted DAG or function</Link>

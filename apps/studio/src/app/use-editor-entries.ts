@@ -4,6 +4,7 @@
 import type { DagName } from '@stormglass/core';
 import { useBackend } from '../backend/backend.ts';
 import { addFunctionNode } from '../canvas/gestures.ts';
+import { showNote } from '../canvas/interaction-store.ts';
 import { usePlaceInView, useReveal } from '../canvas/viewport.ts';
 import { getDocument } from '../document/document-store.ts';
 import { selectNode } from '../document/selection-store.ts';
@@ -16,7 +17,12 @@ export function useEditorEntries(dag: DagName): ScreenEntries {
   const backend = useBackend();
   const reveal = useReveal();
   const { next } = usePlaceInView();
+  const download = async () => {
+    const { downloadDag } = await import('../bundles/download-bundle.ts');
+    showNote((await downloadDag(backend, dag)) ?? `Downloaded ${dag} as it is saved.`);
+  };
   return () => [
+    { kind: 'command', title: 'Download as a bundle', run: () => void download() },
     ...getDocument().nodes.map(({ id }) => ({
       kind: 'node' as const,
       title: `Go to ${id}`,

@@ -1,4 +1,4 @@
-/** Parses pasted or dropped text as a DAG or a function, or explains why it is neither. Pure. */
+/** Parses pasted or dropped text as a DAG, a function or a bundle, or explains why it is none. Pure. */
 import { dagBody, type DagBody, functionBody, type FunctionBody } from '@stormglass/contract';
 import { parseJsonText } from '@stormglass/core';
 import { isRecord } from '../document/stored-document.ts';
@@ -6,6 +6,7 @@ import { isRecord } from '../document/stored-document.ts';
 export type Pasted =
   | { readonly kind: 'dag'; readonly body: DagBody }
   | { readonly kind: 'function'; readonly name: string; readonly body: FunctionBody }
+  | { readonly kind: 'bundle' }
   | { readonly kind: 'refused'; readonly reason: string };
 
 const refuse = (reason: string): Pasted => ({ kind: 'refused', reason });
@@ -24,6 +25,7 @@ export function readPasted(text: string): Pasted {
   const parsed = parseJsonText(text);
   if (!parsed.ok) return refuse(`It ${parsed.reason}`);
   const { value } = parsed;
+  if (isRecord(value) && 'stormglass' in value) return { kind: 'bundle' };
   const format = foreignFormatOf(value);
   if (format !== undefined)
     return refuse(`It looks like ${format}, which Stormglass does not read.`);

@@ -1,12 +1,15 @@
 /** A file dropped into the code. CodeMirror alone would silently replace what is not UTF-8. */
 import { EditorView } from '@codemirror/view';
+import { offerBundle } from '../bundles/bundle-store.ts';
 import { showNote } from '../canvas/interaction-store.ts';
+import { readPasted } from '../canvas/read-pasted.ts';
 import { readTextFile } from '../ui/read-text-file.ts';
 
 async function insertFiles(editor: EditorView, files: readonly File[]): Promise<void> {
   for (const file of files) {
     const read = await readTextFile(file);
-    if (read.ok) editor.dispatch(editor.state.replaceSelection(read.text));
+    if (read.ok && readPasted(read.text).kind === 'bundle') offerBundle([file]);
+    else if (read.ok) editor.dispatch(editor.state.replaceSelection(read.text));
     else showNote(`${file.name} ${read.reason}`);
   }
 }

@@ -2,6 +2,7 @@
 import type { DagBody, FunctionBody } from '@stormglass/contract';
 import type { FunctionName } from '@stormglass/core';
 import type { Backend } from '../../backend/backend.ts';
+import { offerBundle } from '../../bundles/bundle-store.ts';
 import { getDocument } from '../../document/document-store.ts';
 import { placedDocument } from '../../document/open-document.ts';
 import { readTextFile } from '../../ui/read-text-file.ts';
@@ -64,6 +65,7 @@ async function pasteOne(backend: Backend, item: string | File): Promise<PasteRef
   const pasted = readPasted(read.text);
   if (pasted.kind === 'refused') return refuse(pasted.reason);
   if (pasted.kind === 'dag') return pasteDag(backend, pasted.body);
+  if (pasted.kind === 'bundle') return void offerBundle([item]);
   const reason = await takeFunction(backend, pasted.name, pasted.body);
   if (reason !== undefined)
     return { headline: `The function ${pasted.name} was not pasted.`, reason, showsShape: false };
