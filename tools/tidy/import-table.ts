@@ -654,6 +654,7 @@ const toolZones: readonly Zone[] = [
     ],
     outside: ['node:', 'oxc-parser', 'undici', 'ws', 'fastify', 'ioredis', 'bullmq', 'vite'],
   },
+  { name: 'examples', pattern: /^examples\//u, own: [], outside: ['zod'] },
   {
     name: 'root configuration',
     pattern: /^[^/]+\.config\.ts$/u,

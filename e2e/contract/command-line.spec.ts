@@ -1,0 +1,108 @@
+/** The commands of docs/cli.md against a real server. Their rules for folders are tested beside their code. */
+import { renameSync } from 'node:fs';
+import { join } from 'node:path';
+import * as sdk from '@stormglass/client';
+import { ApiDriver } from '../api-driver.ts';
+import { linesOf, startCommand, writeFiles } from '../command-process.ts';
+import { expect, test } from '../contract-fixture.ts';
+
+const SHOP = {
+  'functions/price.ts': `import { cents } from '../lib/money.ts';
+export default (euros: number) => { console.log('price', euros); return cents(euros); };`,
+  'functions/label/index.js': `module.exports = (cents) => { console.warn('label'); return cents + process.env.UNIT; };`,
+  'lib/money.ts': 'export const cents = (euros: number) => euros * 100;',
+  'dags/price.json': {
+    nodes: [
+      { id: 'p', function: 'price' },
+      { id: 'l', function: 'label' },
+    ],
+    edges: [{ from: 'p', to: 'l', parameter: 'cents' }],
+  },
+  'triggers/yearly.json': { function: 'label', schedule: { cron: '@yearly' } },
+  'stormglass.json': { functions: { label: { env: { UNIT: ' ct' } } } },
+};
+
+test('a folder is deployed, run, exported and imported', async ({ server, api, unique }) => {
+  const [space, other] = [unique('shop'), unique('other')];
+  for (const name of [space, other]) await sdk.unwrap(sdk.putSpace(api.client, name));
+  const env = { STORMGLASS_URL: server.url, STORMGLASS_SPACE: space };
+  const run = (...args: string[]) => startCommand(args, env).ended;
+  const json = async (...args: string[]) => linesOf((await run(...args, '--json')).stdout);
+  const [folder, exported, file] = ['shop', 'exported', 'shop.json'].map((name) =>
+    test.info().outputPath(name),
+  ) as [string, string, string];
+  const names = ['functions/label', 'functions/price', 'dags/price', 'triggers/yearly'];
+
+  writeFiles(folder, SHOP);
+  expect(await json('deploy', folder)).toEqual([{ created: names, updated: [], unchanged: [] }]);
+  expect(await run('invoke', 'price', '{"euros": 2}')).toEqual({
+    code: 0,
+    stdout: '200\n',
+    stderr: '',
+  });
+  const piped = startCommand(['invoke', 'dags/price', '-'], env, '{"p": {"euros": 3}}');
+  expect((await piped.ended).stdout).toBe('"300 ct"\n');
+  expect(await json('logs', 'price')).toMatchObject([
+    { node: 'price', level: 'info', text: 'price 2' },
+    { node: 'p', text: 'price 3' },
+  ]);
+  expect(await run('put', '../a b', '-5')).toMatchObject({ code: 0, stdout: '' });
+
+  await Promise.all([run('export', exported), run('export', file, '--data')]);
+  expect(await json('deploy', exported)).toEqual([{ created: [], updated: [], unchanged: names }]);
+  expect(await json('import', file, '--space', other)).toMatchObject([{ created: names }]);
+  expect((await run('get', '../a b', '--space', other)).stdout).toBe('-5\n');
+
+  writeFiles(folder, { 'lib/money.ts': '\nexport const cents = (;' });
+  writeFiles(exported, { 'dags/price.json': '{"nodes": [\n  {"id": "a", "function": "none"}]}' });
+  const failures = await Promise.all([
+    run('deploy', folder),
+    run('deploy', exported),
+    run('invoke', 'none', '--json'),
+    run('put', 'key', 'text'),
+  ]);
+  expect(failures).toMatchObject([
+    { code: 1, stdout: '', stderr: expect.stringMatching(/^lib\/money\.ts:2:\d+: /u) },
+    { code: 1, stdout: '', stderr: expect.stringMatching(/^dags\/price\.json:2:3: .*none/u) },
+    { code: 1, stdout: expect.stringMatching(/^\{"type":"dag-not-found".*\}\n$/u) },
+    { code: 2, stdout: '', stderr: expect.stringMatching(/^JSON:1:2: .*quotes/u) },
+  ]);
+});
+
+test('deploy --watch and logs -f outlast mistakes and a restart @long', async ({ ownServer }) => {
+  const api = new ApiDriver(ownServer.url);
+  const env = { STORMGLASS_URL: ownServer.url };
+  const folder = test.info().outputPath('folder');
+  const say = (word: string) => `export default (n) => { console.log(n); return '${word}'; };`;
+  const resultOf = (name: string) => async () =>
+    (await api.http.invokeFunction(name, { n: 'poll' })).body.result;
+  writeFiles(folder, { 'functions/say.js': say('one') });
+  using watch = startCommand(['deploy', folder, '--watch'], env);
+  using logs = startCommand(['logs', '-f', '--json'], env);
+  await expect.poll(resultOf('say')).toBe('one');
+  await expect.poll(() => logs.output.stderr).toContain('Following');
+
+  writeFiles(folder, { 'functions/say.js': 'export default (' });
+  await expect.poll(() => watch.output.stderr).toContain('functions/say.js:1:');
+  writeFiles(folder, { 'functions/.say.js.new': say('two'), 'functions/new/index.js': say('new') });
+  renameSync(join(folder, 'functions/.say.js.new'), join(folder, 'functions/say.js'));
+  await expect.poll(resultOf('say')).toBe('two');
+  await expect.poll(resultOf('new')).toBe('new');
+
+  const numbers = Array.from({ length: 60 }, (_none, n) => n);
+  const logged = () =>
+    linesOf(logs.output.stdout).flatMap(({ text }) => (text === 'poll' ? [] : +text));
+  for (const n of numbers.slice(0, 50)) await api.invokeFunction('say', { n });
+  await ownServer.stop();
+  const { code, stderr } = await startCommand(['get', 'key'], env).ended;
+  expect([code, stderr]).toEqual([3, expect.stringContaining(ownServer.url)]);
+  writeFiles(folder, { 'functions/say.js': say('three') });
+  await ownServer.start();
+  await expect.poll(resultOf('say')).toBe('three');
+  for (const n of numbers.slice(50)) await api.invokeFunction('say', { n });
+  await expect.poll(() => logged().at(-1)).toBe(59);
+
+  for (const { child } of [watch, logs]) child.kill('SIGINT');
+  expect(await Promise.all([watch.ended, logs.ended])).toMatchObject([{ code: 0 }, { code: 0 }]);
+  expect(logged()).toEqual(numbers);
+});

@@ -1,0 +1,190 @@
+// Folders as people have them, and exports that deploy as they were.
+import { execFileSync } from 'node:child_process';
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { projectRoot } from '../../toolchain.mjs';
+import { FolderReader } from './folder-reader.mjs';
+import { planFolder } from './plan-folder.mjs';
+import { FolderBundle } from './read-folder.mjs';
+import { writeFolder } from './write-folder.mjs';
+
+type Files = Readonly<Record<string, string | Buffer>>;
+
+function folderWith(files: Files): string {
+  const folder = mkdtempSync(join(tmpdir(), 'stormglass-folder-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const [path, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), content);
+  }
+  return folder;
+}
+
+const bundleIn = (folder: string) => new FolderBundle(new FolderReader(folder));
+const read = (folder: string) => JSON.parse(bundleIn(folder).text);
+const F = 'export default () => 1';
+
+test('only functions are functions, each with the files and packages that it imports', () => {
+  const source = `import { z } from 'zod/mini';\r\nimport { m } from '../lib/money.js';\r\n${F}`;
+  const strays = [
+    'a.test.ts',
+    'b.spec.js',
+    'c.d.ts',
+    '.#a.ts',
+    'a.ts~',
+    '#a.ts#',
+    'a.ts.swp',
+    'README.md',
+    'node_modules/index.js',
+    '__tests__/index.js',
+    'shared/x.js',
+  ];
+  const folder = folderWith({
+    ...Object.fromEntries(strays.map((name) => [`functions/${name}`, '('])),
+    'functions/a.ts': `\uFEFF${source}`,
+    'functions/cart/index.cjs': Buffer.from(`\uFEFFrequire(/* own */ "./data")`, 'utf16le'),
+    'functions/cart/data.json': '{}',
+    'lib/money.ts': `export * from './rates'`,
+    'lib/rates/index.ts': '// 1',
+    'lib/unused.ts': '',
+    'dags/d.json': '\uFEFF{"name": "other", "nodes": []}\r\n',
+    'package.json': '{"dependencies": {"zod": "^4", "stormglass": "git+https://example.org/s"}}',
+    'stormglass.json': '{"functions": {"cart": {"timeoutMs": 5}}}',
+  });
+  expect(read(folder)).toEqual({
+    stormglass: 1,
+    functions: [
+      {
+        name: 'a',
+        source,
+        language: 'typescript',
+        packages: { zod: '^4' },
+        files: { '../lib/money.ts': `export * from './rates'`, '../lib/rates/index.ts': '// 1' },
+      },
+      {
+        name: 'cart',
+        source: `require(/* own */ "./data")`,
+        language: 'javascript',
+        timeoutMs: 5,
+        files: { 'data.json': '{}' },
+      },
+    ],
+    dags: [{ name: 'd', nodes: [] }],
+    triggers: [],
+  });
+});
+
+test.each([
+  [{ 'dags/d.json': '{\n "nodes": [1,]}' }, /^dags\/d\.json:2:14: .*comma/u],
+  [{ 'dags/d.json': '{"a": tru }' }, /^dags\/d\.json:1:10: /u],
+  [{ 'dags/d.json': '{\n // why\n}' }, /^dags\/d\.json:2:2: .*comments/u],
+  [{ 'dags/d.json': '{"a": "b' }, /^dags\/d\.json:1:9: .*ends too early/u],
+  [{ 'triggers/t.json': ' []' }, /^triggers\/t\.json:1:2: .*object/u],
+  [{ 'functions/a.ts': F }, /^functions\/a\.ts: functions\/a\.js is the function a too/u],
+  [{ 'functions/b.js': Buffer.from('\n// Köln', 'latin1') }, /^functions\/b\.js:2:5: .*UTF-8/u],
+  [{ 'stormglass.json': '{"functions": {\n"a": {"timeout": 1}}}' }, /^stormglass\.json:2:7: /u],
+  [{ 'stormglass.json': '{"functions": {"a": {},\n "b": {}}}' }, /^stormglass\.json:2:2: .*b\.js/u],
+])('%j is a mistake with a place', (files, message) => {
+  expect(() => read(folderWith({ 'functions/a.js': F, ...files }))).toThrow(message);
+});
+
+test.each([
+  [{ function: 'a', file: '../lib/m.ts', line: 3, column: 9 }, 'lib/m.ts 3 9'],
+  [
+    { function: 'a', errors: [{ field: '/functions/0/memoryMb', message: '' }] },
+    'stormglass.json 2 3',
+  ],
+  [{ dag: 'd', errors: [{ field: '/dags/0/nodes/1/id', message: '' }] }, 'dags/d.json 2 2'],
+  [{ dag: 'd', function: 'none', node: 'b' }, 'dags/d.json 2 1'],
+])('the refusal %j is located', (fields, place) => {
+  const folder = folderWith({
+    'functions/a.js': F,
+    'dags/d.json': '{"nodes": [{"id": "a", "x": [{"id": "]"}]},\n{"id": "b"}]}',
+    'stormglass.json': '{"functions": {"a": {\n  "memoryMb": 1}}}',
+  });
+  const { file, line, column } = bundleIn(folder).locate({ type: '', detail: '', ...fields });
+  expect(`${file} ${line} ${column}`).toBe(place);
+});
+
+function bundled(name: string, files?: Record<string, string>, zod?: string) {
+  const imports = [...Object.keys(files ?? {}).map((file) => `./${file}`), ...(zod ? ['zod'] : [])];
+  const source = `${imports.map((one) => `import '${one}';`).join('')}${F}`;
+  return { name, source, language: 'javascript', files, packages: zod ? { zod } : undefined };
+}
+
+function exportTo(folder: string, functions: readonly ReturnType<typeof bundled>[]) {
+  const whole = functions.map((one) => ({ timeoutMs: 10_000, memoryMb: 64, ...one }));
+  const plan = planFolder(new FolderReader(folder), { functions: whole, dags: [], triggers: [] });
+  return writeFolder(folder, plan as Parameters<typeof writeFolder>[1]);
+}
+
+test('an export deploys as it was, whatever the paths of its files, and stays in its folder', () => {
+  const functions = [
+    bundled('a', { '../lib/money.ts': '// 1' }, '4.1.0'),
+    bundled('b', { '../lib/money.ts': '// 2' }, '4.2.0'),
+    bundled('c', { 'storage.js': '\uFEFF// 3\r\n', '../lib/money.ts': '// 1' }),
+    bundled('d', { '../../../outside.js': '', 'index.js': '' }),
+    bundled('e', { '../package.json': '{}', '../dags/x.json': '{}' }),
+    bundled('f', { '../lib/money.ts': '// 1', '../other.js': '' }),
+    bundled('node_modules', { 'x.js': '' }),
+  ];
+  const parent = folderWith({
+    'export/functions/a.ts': F,
+    'export/package.json': '{"name": "mine"}',
+  });
+  const folder = join(parent, 'export');
+  expect(exportTo(folder, functions)).toEqual(
+    expect.arrayContaining(['functions/a.js', 'lib/money.ts', 'functions/c/storage.js']),
+  );
+  const deployed = read(folder);
+  expect(deployed.functions).toEqual(expect.arrayContaining(functions));
+  expect([deployed.functions.length, deployed.dags]).toEqual([functions.length, []]);
+  expect(exportTo(folder, functions)).toEqual([]);
+  expect(readdirSync(parent)).toEqual(['export']);
+  expect(readFileSync(join(folder, 'package.json'), 'utf8')).toContain('mine');
+});
+
+test('an export writes neither through a link nor into git', () => {
+  const [folder, outside] = [folderWith({}), folderWith({})];
+  symlinkSync(outside, join(folder, 'lib'));
+  expect(() => exportTo(folder, [bundled('a', { '../lib/x.js': '' })])).toThrow(
+    /^lib\/x\.js: A link/u,
+  );
+  expect(() => exportTo(folder, [bundled('a', { '../.git/config': '' })])).toThrow(/no folder/u);
+  expect([readdirSync(outside), readdirSync(join(folder, 'functions'))]).toEqual([[], []]);
+});
+
+test('after init, tsc knows cloud and the web with nothing installed, and init keeps what is there', () => {
+  const folder = folderWith({
+    'functions/typed.ts': `export const handler = async (event: { url: string }, { cloud }: LambdaContext) => {
+      // @ts-expect-error -- the type argument counts
+      const text: string | undefined = await cloud.get<number>('n');
+      // @ts-expect-error -- only a lattice can be merged
+      await cloud.merge('n', { kind: 1 });
+      return new Response(text ?? (await fetch(new URL(event.url))).statusText + process.env.A);
+    };`,
+    'functions/plain.js': `/** @param {Cloud} cloud */
+    module.exports = (key, cloud) =>
+      // @ts-expect-error -- there is no such method
+      cloud.gett(key);`,
+    'functions/hello.js': F,
+  });
+  const init = [join(projectRoot, 'tools/launch/package/stormglass.mjs'), 'init', folder];
+  execFileSync(process.execPath, init, { stdio: 'pipe' });
+  expect(readdirSync(join(folder, 'functions'))).toEqual(['hello.js', 'plain.js', 'typed.ts']);
+  rmSync(join(folder, 'functions/hello.js'));
+  execFileSync(process.execPath, init, { stdio: 'pipe' });
+  const tsc = join(projectRoot, 'node_modules/.bin/tsc');
+  for (const project of [folder, join(import.meta.dirname, '../../../../examples')])
+    expect(execFileSync(tsc, ['-p', project], { encoding: 'utf8' })).toBe('');
+});
