@@ -21,7 +21,7 @@ async function newSpace(url: string, space: string): Promise<ApiDriver> {
   return api;
 }
 
-/** Gives the space a function, DAG, trigger, secret and key called `name`, and returns a run that swaps the key. */
+/** Gives the space one of each thing, called `name`, and returns a run that swaps the key. */
 async function fill(api: ApiDriver, name: string, value: string) {
   await api.putFunction(name, `${SWAP} // ${value}`);
   await api.putDag(name, { nodes: [{ id: 'n', function: name }] });
@@ -80,11 +80,11 @@ for (const home of ['main', 'ann']) {
     const stranger = await newSpace(url, other);
     using stream = await RawStream.open(url);
     stream.subscribe({ space: other, since: 0 });
-    const { invocation } = await fill(owner, name, 'secret');
+    const { invocation } = await fill(owner, name, 'classified');
 
     const foreign = await walk(url, other, name, invocation, /GET|POST|PATCH|DELETE/u);
     expect(foreign.length).toBeGreaterThan(25);
-    const leak = new RegExp(`secret(?!s")|${name}|${invocation}`, 'u');
+    const leak = new RegExp(`classified|${name}|${invocation}`, 'u');
     for (const { route, status, text } of foreign) {
       // Deleting a key that does not exist succeeds.
       if (/^DELETE.*\{key\}/u.test(route)) continue;
@@ -95,7 +95,7 @@ for (const home of ['main', 'ann']) {
       expect(status, route).toBe(200);
       expect(text, route).not.toContain(QUALIFIER);
     }
-    expect((await owner.key(name)).value).toBe('secret');
+    expect((await owner.key(name)).value).toBe('classified');
 
     const own = await fill(stranger, 'mine', 'plain');
     await stream.untilEvent('the end', ({ kind }) => kind === 'invocation.finished');

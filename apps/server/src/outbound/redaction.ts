@@ -95,7 +95,7 @@ export class ValueFinder {
     }
   }
 
-  /** Throws a {@link FetchError} if the text has so many near misses that the search would hold the server. */
+  /** Throws a {@link FetchError} after so many near misses that the search would hold the server. */
   *find(text: string, ignoresCase: boolean): Generator<{ start: number; end: number }> {
     const [first, ...rest] = this.#patternsFor(ignoresCase ? 'i' : '');
     if (first === undefined) return;

@@ -34,7 +34,7 @@ const DEFAULT_HEADERS: HeaderList = [
   ['user-agent', 'stormglass'],
 ];
 
-/** What the functions of one space may do. */
+/** The hosts and secrets that the functions of one space may use. */
 export interface Permissions {
   readonly hosts: readonly string[];
   readonly secrets: readonly OpenSecret[];

@@ -53,7 +53,7 @@ export function SecretDialog({ secret, takenNames, onClose }: SecretDialogProps)
       ) : (
         <p>Enter the value even if you only change the hosts.</p>
       )}
-      {/* A password field would drop the line breaks of a key file, and make the browser offer to keep it. */}
+      {/* A password field would drop a key's line breaks, and make the browser offer to keep it. */}
       <div className={styles['value']} data-shown={isShown}>
         <Field
           label="Value"

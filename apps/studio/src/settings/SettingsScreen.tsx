@@ -1,4 +1,4 @@
-/** What connects the functions of a space to the world: outbound hosts, secrets and API keys. */
+/** The settings of a space: outbound hosts, secrets and API keys. */
 import { getOutboundHosts } from '@stormglass/client';
 import { useBackend } from '../backend/backend.ts';
 import { useRequest } from '../backend/queries.ts';

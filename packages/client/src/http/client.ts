@@ -111,8 +111,11 @@ export const segmentOf = (name: string): string =>
 export const spacePath = (space: string): string => `/api/v1/spaces/${segmentOf(space)}`;
 
 /** Matches the root of the paths that exist in every space. */
-const SPACE_ROOT =
-  /^\/api\/v1(?=\/(?:functions|dags|triggers|api-keys|secrets|outbound-hosts|bundle|deleted|invocations|key|examples|cluster(?:$|\/workers\/[^/]+\/cache)))/u;
+const SPACE_ROOT = new RegExp(
+  '^/api/v1(?=/(?:functions|dags|triggers|api-keys|secrets|outbound-hosts|bundle|' +
+    'deleted|invocations|key|examples|cluster(?:$|/workers/[^/]+/cache)))',
+  'u',
+);
 
 const pathIn = (space: string | undefined, path: string): string =>
   space === undefined ? path : path.replace(SPACE_ROOT, spacePath(space));
