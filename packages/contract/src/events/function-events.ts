@@ -27,6 +27,7 @@ export const functionFinished = z.object({
       name: z.string(),
       message: z.string(),
       stack: z.string().optional(),
+      file: z.string().optional(),
       line: z.number().optional(),
       column: z.number().optional(),
     })

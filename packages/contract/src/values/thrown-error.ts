@@ -9,6 +9,7 @@ export const thrownError: z.ZodType<ThrownError> = z.object({
   name: z.string(),
   message: z.string(),
   stack: z.string(),
+  file: z.string().optional(),
   line: z.number().optional(),
   column: z.number().optional(),
   code: z.string().optional(),

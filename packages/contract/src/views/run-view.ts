@@ -20,6 +20,8 @@ export interface NodeError {
   readonly name: string;
   readonly message: string;
   readonly stack?: string | undefined;
+  /** The key in the function's `files`, if the position is not in its source. */
+  readonly file?: string | undefined;
   /** 1-based position in the user's source. */
   readonly line?: number | undefined;
   readonly column?: number | undefined;

@@ -88,6 +88,8 @@ export interface ThrownError {
   readonly name: string;
   readonly message: string;
   readonly stack: string;
+  /** The key in the function's `files`, if the position is not in its source. */
+  readonly file?: string | undefined;
   /** 1-based position in the user's source, where it is known. */
   readonly line?: number | undefined;
   readonly column?: number | undefined;
@@ -117,6 +119,8 @@ export interface Failure {
   /** For `space-full`, the name of the limit, such as `keys`. */
   readonly limit?: string | undefined;
   readonly cycle?: readonly string[] | undefined;
+  /** The key in the function's `files`, if `line` is not in its source. */
+  readonly file?: string | undefined;
   readonly line?: number | undefined;
   readonly column?: number | undefined;
   readonly error?: ThrownError | undefined;

@@ -52,15 +52,25 @@ export interface Parameter {
 }
 
 /** The values of `process.env`. A secret is only named; the function gets its placeholder. */
-export type Environment = Readonly<Record<string, string | { readonly $secret: string }>>;
+type Environment = Readonly<Record<string, string | { readonly $secret: string }>>;
 
-/** A function's source with all that it imports, as one CommonJS script. */
+/** A function's source with all that it imports, as one CommonJS script that exports the function. */
 export interface Artifact {
   readonly code: string;
   /** The source map of `code`, as JSON. It covers only the author's files. */
   readonly map: string;
   /** The bytes of `code` that each imported package brings, with its own dependencies. */
   readonly packageBytes: Readonly<Record<string, number>>;
+}
+
+/** Where a source has its function. */
+export interface FunctionEntry {
+  /** The source is a script, which runs in sloppy mode. */
+  readonly isCommonJs?: true | undefined;
+  /** If absent, `module.exports` itself is the function. */
+  readonly exportName?: string | undefined;
+  /** A handler that returns no promise ends when it calls back. */
+  readonly takesCallback?: true | undefined;
 }
 
 export interface FunctionDefinition extends Saved {
@@ -77,6 +87,8 @@ export interface FunctionDefinition extends Saved {
   readonly cloudPosition?: number | undefined;
   /** Called as Lambda calls a handler: with its one parameter `event`, a context and a callback. */
   readonly isHandler?: true | undefined;
+  /** Absent for the default export of an ES module. */
+  readonly entry?: FunctionEntry | undefined;
   /** The modules that the source imports by a relative path. */
   readonly files?: Readonly<Record<string, string>> | undefined;
   /** The exact version of each imported package. */

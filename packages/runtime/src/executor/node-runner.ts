@@ -469,6 +469,7 @@ const describeOutcome = (
           name: error?.name ?? type,
           message: error?.message ?? detail,
           stack: error?.stack,
+          ...(error?.file === undefined ? {} : { file: error.file }),
           line: error?.line,
           column: error?.column,
         },

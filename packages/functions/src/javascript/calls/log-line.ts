@@ -1,7 +1,9 @@
 /**
  * Passes a call's log lines to its listener, up to a limit.
  */
-import type { CallListener } from '@stormglass/runtime';
+import type { CallListener, FunctionCall } from '@stormglass/runtime';
+import { withAuthorPlaces } from './author-places.ts';
+import { fileNameOf } from './thrown-error.ts';
 
 /** Log lines per call. Further lines are dropped after one warning. */
 const LOG_LINES_MAX = 1_000;
@@ -12,15 +14,20 @@ const levels = ['debug', 'info', 'warn', 'error'] as const;
 
 /** Returns the number of lines that the call has written, including this one. */
 export function logLine(
-  listener: CallListener,
+  { call, listener }: { readonly call: FunctionCall; readonly listener: CallListener },
   linesBefore: number,
   level: unknown,
   text: unknown,
 ): number {
   const known = levels.find((candidate) => candidate === level);
   if (known === undefined || typeof text !== 'string') return linesBefore;
-  if (linesBefore < LOG_LINES_MAX) listener.log(known, text);
-  else if (linesBefore === LOG_LINES_MAX) {
+  if (linesBefore < LOG_LINES_MAX) {
+    const { artifact } = call.definition;
+    listener.log(
+      known,
+      artifact ? withAuthorPlaces(text, artifact, fileNameOf(call.definition)) : text,
+    );
+  } else if (linesBefore === LOG_LINES_MAX) {
     listener.log('warn', `Only the first ${LOG_LINES_MAX} log lines of a call are kept.`);
   }
   return linesBefore + 1;

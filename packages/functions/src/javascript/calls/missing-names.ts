@@ -2,25 +2,28 @@
  * Advice for users whose function uses a global that exists only on other platforms.
  */
 import { cloudMembers, isMethod } from '@stormglass/core';
+import { FILES, insteadOfModule } from './node-modules.ts';
 
 const methods = Object.entries(cloudMembers).flatMap(([name, member]) =>
   isMethod(member) ? [name] : [],
 );
 
-const FILES = "There are no files here. Keep it in a key: cloud.get('template').";
 const PAGE = 'This runs on a server, where there is no page. Return what the page should show.';
 const STORAGE = 'Use cloud.put and cloud.get: they last, too.';
-const MODULES = 'A function has no modules to load: put everything it needs into its own source.';
+const REQUIRE = "Import a package or a file by its written name: import { z } from 'zod'.";
+const EXPORTS = 'A source with `export` is an ES module. Use `export` throughout, or not at all.';
 const STREAMS = 'There are no streams here. Read a body whole, with text(), json() or bytes().';
 const BYTES = 'Use Uint8Array with TextEncoder, TextDecoder, atob and btoa.';
 const CLOUD = `cloud has ${methods.slice(0, -1).join(', ')} and ${methods.at(-1)}.`;
 const LIMITS = 'It is switched off for functions: it would reach past their limits.';
-const CRYPTO = 'crypto has randomUUID, getRandomValues and subtle.digest.';
+const CRYPTO =
+  'crypto has randomUUID, getRandomValues and subtle.digest. ' +
+  'The module node:crypto has createHash, createHmac and randomBytes too.';
 const GLOBAL = 'Use globalThis.';
 const RUNTIME = 'This is neither Deno nor Bun. What they have as web standards is here.';
 
 export const insteadOf: ReadonlyMap<string, string> = new Map([
-  ['process', 'There is no process here. A setting belongs into a key.'],
+  ['process', 'Only a function that is saved with `env` has process.env.'],
   ['fs', FILES],
   ['__dirname', FILES],
   ['__filename', FILES],
@@ -33,15 +36,15 @@ export const insteadOf: ReadonlyMap<string, string> = new Map([
   ['MessageChannel', 'Invocations exchange messages with cloud.send and cloud.recv.'],
   ['localStorage', STORAGE],
   ['sessionStorage', STORAGE],
-  ['require', MODULES],
-  ['module', MODULES],
-  ['exports', MODULES],
+  ['require', REQUIRE],
+  ['module', EXPORTS],
+  ['exports', EXPORTS],
   ['XMLHttpRequest', 'Use fetch.'],
   ...['ReadableStream', 'WritableStream', 'TransformStream'].map(
     (name) => [name, STREAMS] as const,
   ),
   ['WebSocket', 'A function answers and ends. The live stream is at /api/v1/events.'],
-  ['Buffer', BYTES],
+  ['Buffer', `Only a function that is saved on a server has it. ${BYTES}`],
   ['global', GLOBAL],
   ['self', GLOBAL],
   ['WebAssembly', LIMITS],
@@ -61,12 +64,19 @@ const missingNamePatterns: ReadonlyMap<string, RegExp> = new Map([
   ['TypeError', /^globalThis\.([\w$]+) is not a (?:function|constructor)$/u],
 ]);
 
+const explainModule = (specifier: string): string =>
+  specifier.startsWith('.')
+    ? 'Send it in `files`, and write its name out.'
+    : `${insteadOfModule(specifier)} A package is bundled where its name is written out.`;
+
 /** Appends advice to the message if the error is about a known missing name. */
 export function explainMissing(name: string, message: string): string {
   if (name === 'TypeError' && /^cloud\.\w+ is not a function$/u.test(message))
     return `${message}. ${CLOUD}`;
   if (name === 'TypeError' && /^crypto\.(?:subtle\.)?\w+ is not a function$/u.test(message))
     return `${message}. ${CRYPTO}`;
+  const module = /^Cannot find module '(.*)'$/u.exec(message)?.[1];
+  if (module !== undefined) return `${message}. ${explainModule(module)}`;
   const missing = missingNamePatterns.get(name)?.exec(message)?.[1] ?? '';
   const instead = insteadOf.get(missing);
   return instead === undefined ? message : `${message}. ${instead}`;

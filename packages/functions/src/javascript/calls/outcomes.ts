@@ -106,7 +106,7 @@ export function entryFailure(
     thrown instanceof Error
       ? { name: thrown.name, message: thrown.message, stack: thrown.stack ?? '' }
       : { name: 'Error', message: `${String(thrown)} was thrown, which is no Error`, stack: '' };
-  const error = thrownError(raw, fileNameOf(definition));
+  const error = thrownError(raw, fileNameOf(definition), definition.artifact);
   return { failure: functionFailure(definition, error), isBroken: false };
 }
 
@@ -122,7 +122,7 @@ export function settledOutcome(
 ): Outcome {
   if (tag === 'returned') return { status: 'returned', value: texts[0] };
   const [thrown = '', type] = texts;
-  const error = thrownError(parseThrown(thrown), fileNameOf(definition));
+  const error = thrownError(parseThrown(thrown), fileNameOf(definition), definition.artifact);
   const { message } = error;
   const failure = functionFailure(definition, error);
   if (!isProblemType(type)) return { status: 'failed', failure };

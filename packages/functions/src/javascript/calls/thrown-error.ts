@@ -1,8 +1,9 @@
 /**
- * Describes an error of user code, keeping only the stack frames of the function's own source.
+ * Describes an error of user code, keeping only the stack frames of the author's own files.
  */
-import type { ThrownError } from '@stormglass/core';
+import type { Artifact, ThrownError } from '@stormglass/core';
 import type { ThrownText } from '../bridge/thrown.ts';
+import { filesOf, withAuthorPlaces } from './author-places.ts';
 import { explainMissing } from './missing-names.ts';
 
 /** The file name under which a function is compiled, as its stack lines show it. */
@@ -30,23 +31,35 @@ function stackOf(head: string, frames: readonly string[], inner: Partial<ThrownE
   ].join('\n');
 }
 
-export function thrownError(raw: ThrownText, fileName: string): ThrownError {
-  const place = new RegExp(`[\\s(]${fileName.replace('.', '\\.')}:(\\d+):(\\d+)\\)?$`, 'u');
-  const frames = raw.stack.split('\n').filter((line) => place.test(line));
-  const first = place.exec(frames[0] ?? '');
+/** `undefined` for a line that is no frame in one of these files. */
+function placeOfFrame(frame: string, files: readonly string[]) {
+  const [, before = '', line, column] = /^(.*):(\d+):(\d+)\)?$/u.exec(frame) ?? [];
+  const file = files.find((one) => before.endsWith(` ${one}`) || before.endsWith(`(${one}`));
+  return file === undefined ? undefined : { file, line: Number(line), column: Number(column) };
+}
+
+export function thrownError(raw: ThrownText, fileName: string, artifact?: Artifact): ThrownError {
+  const files = [fileName, ...(artifact === undefined ? [] : filesOf(artifact))];
+  const stack =
+    artifact === undefined ? raw.stack : withAuthorPlaces(raw.stack, artifact, fileName);
+  const frames = stack.split('\n').filter((line) => placeOfFrame(line, files) !== undefined);
+  const { file = fileName, ...place } = placeOfFrame(frames[0] ?? '', files) ?? {};
   const name = raw.name === '' ? 'Error' : raw.name;
   const message = explainMissing(name, raw.message);
   const head = message === '' ? name : `${name}: ${message}`;
   const { code, cause, errors } = raw;
   const inner = {
-    ...(cause === undefined ? {} : { cause: thrownError(cause, fileName) }),
-    ...(errors === undefined ? {} : { errors: errors.map((one) => thrownError(one, fileName)) }),
+    ...(cause === undefined ? {} : { cause: thrownError(cause, fileName, artifact) }),
+    ...(errors === undefined
+      ? {}
+      : { errors: errors.map((one) => thrownError(one, fileName, artifact)) }),
   };
   return {
     name,
     message,
     stack: stackOf(code === undefined ? head : `${head} (${code})`, frames, inner),
-    ...(first === null ? {} : { line: Number(first[1]), column: Number(first[2]) }),
+    ...place,
+    ...(file === fileName ? {} : { file }),
     ...(code === undefined ? {} : { code }),
     ...inner,
   };

@@ -10,7 +10,15 @@ import {
   type Result,
   succeed,
 } from '@stormglass/core';
+import { type NodeModule, nodeModuleOf } from '../calls/node-modules.ts';
 import { analyzeSource, type FunctionSource } from '../source/analyze-source.ts';
+import { refuseImports } from '../source/unbuilt-imports.ts';
+import {
+  type PlannedImport,
+  type PlannedModule,
+  type PlannedModules,
+  planModules,
+} from './build-plan.ts';
 
 /** How wide Node prints a tab in the excerpt of an error. */
 const TAB_WIDTH = 4;
@@ -59,8 +67,48 @@ function stripTypes(source: string): Result<string> {
   }
 }
 
-export type { FunctionSource };
+export type { FunctionSource, NodeModule, PlannedImport, PlannedModule };
+export { nodeModuleOf };
 
-/** Fails like {@link analyzeSource} and throws like {@link stripTypes}. */
-export const analyzeFunction = (input: FunctionSource): Result<FunctionDefinition> =>
-  analyzeSource(input, stripTypes);
+/** What a build needs to know of the author's text. */
+export interface BuildPlan extends PlannedModules {
+  /** Absent for `module.exports` itself. */
+  readonly exportName: string | undefined;
+  /** The source imports as an ES module, but exports as CommonJS. */
+  readonly isMixed: boolean;
+}
+
+export interface PlannedFunction {
+  /** Has the `files` that it imports, but neither `packages` nor an `artifact` yet. */
+  readonly definition: FunctionDefinition;
+  /** `undefined` if the source runs as it is. */
+  readonly plan: BuildPlan | undefined;
+}
+
+/** For a source that is not built. Fails like {@link analyzeSource} and throws like {@link stripTypes}. */
+export function analyzeFunction(input: FunctionSource): Result<FunctionDefinition> {
+  const analysis = analyzeSource(input, stripTypes, refuseImports);
+  return analysis.ok ? succeed(analysis.value.definition) : analysis;
+}
+
+/** As {@link analyzeFunction}, for a source that may import. */
+export function planFunction(input: FunctionSource): Result<PlannedFunction> {
+  const analysis = analyzeSource(input, stripTypes, planModules);
+  if (!analysis.ok) return analysis;
+  const { definition, entry, module, imports } = analysis.value;
+  if (imports === undefined) return succeed({ definition, plan: undefined });
+  const modules = imports.modules.map((one) =>
+    one.file === undefined ? { ...one, code: definition.javascript } : one,
+  );
+  const imported = new Set(modules.map(({ file }) => file));
+  const files = Object.entries(input.files ?? {}).filter(([file]) => imported.has(file));
+  const { sourceType, body } = module.program;
+  const isMixed =
+    sourceType === 'module' &&
+    !entry.isUnexported &&
+    !body.some(({ type }) => type.startsWith('Export'));
+  return succeed({
+    definition: files.length > 0 ? { ...definition, files: Object.fromEntries(files) } : definition,
+    plan: { modules, names: imports.names, exportName: entry.exportName, isMixed },
+  });
+}

@@ -214,7 +214,7 @@ class ActiveCall {
 
   log(level: unknown, text: unknown): boolean {
     if (this.isOver) return false;
-    this.#logLines = logLine(this.listener, this.#logLines, level, text);
+    this.#logLines = logLine(this, this.#logLines, level, text);
     return takesLogLines(this.#logLines);
   }
 
@@ -347,6 +347,7 @@ class IsolateHost implements FunctionHost {
     active.instance = instance;
     active.deadlineMs = Math.min(active.deadlineMs, performance.now() + definition.timeoutMs);
     this.#enter(active, (timeoutMs) => {
+      if (definition.isHandler) instance.announce(id, active.deadlineMs - performance.now());
       const result = instance.start(active.slot, id, texts, timeoutMs);
       if (result === undefined) return;
       const value = result === true ? undefined : result;

@@ -6,7 +6,16 @@ import { type FunctionDefinition, must } from '@stormglass/core';
 import ivm from 'isolated-vm';
 import type { connect, deliver, drop, install, start } from '../bridge/entries.ts';
 import type { HostCalls } from '../bridge/host.ts';
+import type { announceCall, installForm, prepareForm } from '../bridge/module-forms.ts';
 import type { CallWebService, connectWeb } from '../bridge/web-support.ts';
+import { ARTIFACT_FILE } from '../calls/author-places.ts';
+import {
+  codeOf,
+  formSettingsOf,
+  isPlain,
+  runIdOf,
+  SCRIPT_PARAMETERS,
+} from '../calls/form-settings.ts';
 import { fileNameOf } from '../calls/thrown-error.ts';
 import { CONSOLE, webModulesFor } from '../calls/web-globals.ts';
 import { BRIDGE_ENTRY, type BridgeSource } from './bridge-source.ts';
@@ -45,10 +54,11 @@ export class Sandbox {
   readonly #isolate: ivm.Isolate;
   readonly #options: SandboxOptions;
   #instances = 0;
+  #script: ivm.Script | undefined;
 
   constructor(options: SandboxOptions) {
     this.definition = options.definition;
-    this.webModules = webModulesFor(options.definition.javascript);
+    this.webModules = webModulesFor(codeOf(options.definition));
     this.#options = options;
     const { onCatastrophe } = options;
     this.#isolate = new ivm.Isolate({
@@ -76,6 +86,16 @@ export class Sandbox {
     if (this.#isolate.isDisposed) return 0;
     const statistics = this.#isolate.getHeapStatisticsSync();
     return statistics.used_heap_size + statistics.externally_allocated_size;
+  }
+
+  /** The CommonJS script as a function. It is compiled once for all instances, since it may be large. */
+  get script(): ivm.Script {
+    const { definition } = this;
+    this.#script ??= this.#isolate.compileScriptSync(
+      `(function (${SCRIPT_PARAMETERS}) {\n${codeOf(definition)}\n})`,
+      { filename: definition.artifact ? ARTIFACT_FILE : fileNameOf(definition), lineOffset: -1 },
+    );
+    return this.#script;
   }
 
   /** Creates a realm with only the bridge, for the call in `slot`. {@link Instance.load} adds the function. */
@@ -107,6 +127,13 @@ interface Entries {
   readonly drop: typeof drop;
 }
 
+/** The exports of `module-forms.ts`. */
+interface Forms {
+  readonly prepareForm: typeof prepareForm;
+  readonly installForm: typeof installForm;
+  readonly announceCall: typeof announceCall;
+}
+
 type Entry<Name extends keyof Entries> = ivm.Reference<Entries[Name]>;
 
 /**
@@ -128,6 +155,7 @@ export class Instance {
   readonly #start: Entry<'start'>;
   readonly #deliver: Entry<'deliver'>;
   readonly #drop: Entry<'drop'>;
+  #announce: ivm.Reference<Forms['announceCall']> | undefined;
 
   constructor({ sandbox, isolate, bridge, calls, slot }: InstanceOptions) {
     this.sandbox = sandbox;
@@ -183,18 +211,39 @@ export class Instance {
   /** Evaluates the user's module. Throws a SyntaxError, the user's own error, or a time-out. */
   load(timeoutMs: number): void {
     const { definition } = this.sandbox;
-    const { javascript, cloudPosition = -1 } = definition;
+    if (isPlain(definition)) {
+      const entry = this.#evaluateModule(timeoutMs);
+      this.#install.applySync(undefined, [entry.derefInto(), definition.cloudPosition ?? -1]);
+      return;
+    }
+    const settings = formSettingsOf(definition);
+    const forms: ivm.Reference<Forms> = this.#loadBridge('./module-forms.ts').namespace;
+    const form = <Name extends keyof Forms>(name: Name): ivm.Reference<Forms[Name]> =>
+      forms.getSync(name, { reference: true });
+    form('prepareForm').applySync(undefined, [JSON.stringify(settings)]);
+    this.#announce = form('announceCall');
+    const loaded = settings.isScript
+      ? this.sandbox.script.runSync(this.#context, { reference: true, timeout: timeoutMs })
+      : this.#evaluateModule(timeoutMs);
+    form('installForm').applySync(undefined, [loaded.derefInto({ release: true })], {
+      timeout: timeoutMs,
+    });
+  }
+
+  #evaluateModule(timeoutMs: number): ivm.Reference<Parameters<typeof install>[0]> {
+    const { definition } = this.sandbox;
     const filename = fileNameOf(definition);
-    const module = this.#isolate.compileModuleSync(javascript, { filename });
+    const module = this.#isolate.compileModuleSync(definition.javascript, { filename });
     module.instantiateSync(this.#context, (specifier) => {
-      throw new Error(`A function has no modules to import from; it asks for ${specifier}.`);
+      throw new Error(`A function that imports ${specifier} must be built.`);
     });
     module.evaluateSync({ timeout: timeoutMs });
-    const entry: ivm.Reference<Parameters<typeof install>[0]> = module.namespace.getSync(
-      'default',
-      { reference: true },
-    );
-    this.#install.applySync(undefined, [entry.derefInto(), cloudPosition]);
+    return module.namespace.getSync(definition.entry?.exportName ?? 'default', { reference: true });
+  }
+
+  /** Call before a handler starts. */
+  announce(id: string, leftMs: number): void {
+    this.#announce?.applySync(undefined, [runIdOf(id), Math.floor(leftMs)]);
   }
 
   start(
@@ -223,6 +272,7 @@ export class Instance {
   release(): void {
     if (this.sandbox.isDisposed) return;
     for (const entry of [this.#install, this.#start, this.#deliver, this.#drop]) entry.release();
+    this.#announce?.release();
     this.#context.release();
   }
 }

@@ -2,22 +2,22 @@
  * Finds mistakes in a source without running it, for an editor. A separate entry of the package, so that a
  * page can load it when somebody writes code.
  */
-import type { Failure } from '@stormglass/core';
-import { type FunctionSource, parseSource } from '../source/analyze-source.ts';
-import { findDefaultExport } from '../source/default-export.ts';
-import { readSignature } from '../source/read-signature.ts';
+import type { Failure, FunctionDefinition } from '@stormglass/core';
+import { findEntry } from '../source/find-entry.ts';
+import { Names } from '../source/names.ts';
+import { SourceFiles } from '../source/source-files.ts';
+import { parseSource, type SourceText } from '../source/source-module.ts';
 import type { Mistake } from './mistake.ts';
-import { Names } from './names.ts';
 import { stripTypes } from './strip-types.ts';
 import { unknownGlobals, unknownMembers } from './unknown-names.ts';
 
 export type { Mistake };
 
-type Source = Pick<FunctionSource, 'source' | 'language'>;
+type Source = SourceText & Pick<FunctionDefinition, 'files' | 'env'>;
 
 /** A failure without a place, such as a missing default export, is what unfinished code looks like. */
-const mistakesOf = ({ detail, line, column = 1 }: Failure): readonly Mistake[] =>
-  line === undefined ? [] : [{ message: detail, line, column }];
+const mistakesOf = ({ detail, file, line, column = 1 }: Failure): readonly Mistake[] =>
+  line === undefined || file !== undefined ? [] : [{ message: detail, line, column }];
 
 export function checkSyntax(input: Source): readonly Mistake[] {
   const parsed = parseSource(input, stripTypes);
@@ -30,13 +30,20 @@ export function checkFunction(input: Source): readonly Mistake[] {
   if (!parsed.ok) return mistakesOf(parsed.failure);
   const { program } = parsed.value;
   const names = new Names(program);
-  const exported = findDefaultExport(program);
-  const signature = exported.ok ? readSignature(exported.value, input.source) : exported;
-  const position = signature.ok ? signature.value.cloudPosition : undefined;
-  const cloud = exported.ok && position !== undefined ? exported.value.params[position] : undefined;
+  const entry = findEntry(parsed.value, new SourceFiles(input.files, stripTypes));
+  const cloud = entry.ok ? entry.value.cloud : undefined;
+  const isScript = program.sourceType === 'script';
+  const hasExports = program.body.some(({ type }) => type.startsWith('Export'));
+  const ofForm = [
+    'Buffer',
+    'require',
+    ...(hasExports ? [] : ['module', 'exports']),
+    ...(isScript ? ['global'] : []),
+    ...(input.env === undefined ? [] : ['process']),
+  ];
   return [
-    ...(signature.ok ? [] : mistakesOf(signature.failure)),
-    ...unknownGlobals(names),
+    ...(entry.ok ? [] : mistakesOf(entry.failure)),
+    ...unknownGlobals(names, ofForm, isScript),
     ...(cloud === undefined ? [] : unknownMembers(names, cloud)),
   ].toSorted((a, b) => a.line - b.line || a.column - b.column);
 }

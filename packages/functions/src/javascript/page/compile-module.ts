@@ -1,27 +1,34 @@
 /**
- * Turns an ES module into a script that can be evaluated many times, each time with fresh state and its
+ * Turns a module into a script that can be evaluated many times, each time with fresh state and its
  * own globals. `import()` could do neither. Only the `export` keywords change, so errors keep their place.
  */
-import { type Result, succeed } from '@stormglass/core';
+import { fail, type FunctionDefinition, type Result, succeed } from '@stormglass/core';
 import type { Program } from 'acorn';
-import { exportedByDefault, findDefaultExport } from '../source/default-export.ts';
-import { parseModule } from '../source/parse-module.ts';
+import { entryOf, globalsOf } from '../bridge/module-forms.ts';
+import { ARTIFACT_FILE } from '../calls/author-places.ts';
+import { formSettingsOf, SCRIPT_PARAMETERS } from '../calls/form-settings.ts';
+import { fileNameOf } from '../calls/thrown-error.ts';
+import { ModuleExports } from '../source/module-exports.ts';
+import { isFunctionNode, nodesOf, parseModule, placeOf } from '../source/parse-module.ts';
+import { blank, type SourceModule } from '../source/source-module.ts';
+import { refuseImports } from '../source/unbuilt-imports.ts';
 import { createMemo } from './create-memo.ts';
 
-export type UserFunction = (...values: readonly unknown[]) => unknown;
+type UserFunction = (...values: readonly unknown[]) => unknown;
+/** The function, and the position of its parameter `cloud`. */
+export type LoadedFunction = ReturnType<typeof entryOf>;
 
-/** Runs the module's top level and returns its default export. */
+/** Runs a module's top level and returns its export. A script is returned as a function instead. */
 type Evaluate = (globals: object) => UserFunction;
 
 /** Short enough that its declaration fits in the place of `export default`. */
 const DEFAULT_NAME = '$default';
 const EXPORT_DEFAULT = /^export(?:\s|\/\*.*?\*\/|\/\/[^\n]*)+default/su;
 
-const blank = (text: string): string => text.replaceAll(/[^\n]/gu, ' ');
-
-function toScript(source: string, program: Program): string {
-  const exported = exportedByDefault(program);
-  let name = exported !== undefined && 'name' in exported ? exported.name : DEFAULT_NAME;
+function toScript(module: SourceModule, exportName: string): string {
+  const { javascript: source, program } = module;
+  const exported = new ModuleExports().of(module).get(exportName)?.node;
+  let name = exported?.type === 'Identifier' ? exported.name : DEFAULT_NAME;
   let script = '';
   let copiedEnd = 0;
   for (const item of program.body) {
@@ -30,7 +37,7 @@ function toScript(source: string, program: Program): string {
       text = item.declaration ? text.replace('export', ';     ') : `;${blank(text.slice(1))}`;
     } else if (item.type === 'ExportDefaultDeclaration') {
       const id = item.declaration.type === 'FunctionDeclaration' ? item.declaration.id : undefined;
-      name = id?.name ?? DEFAULT_NAME;
+      if (exportName === 'default') name = id?.name ?? DEFAULT_NAME;
       const head = id ? ';' : `;let ${DEFAULT_NAME}=`;
       text = `${text.replace(EXPORT_DEFAULT, (words) => head + blank(words).slice(head.length))};`;
     }
@@ -40,22 +47,87 @@ function toScript(source: string, program: Program): string {
   return `${script}\n;${name}`;
 }
 
-/** A direct `eval` inherits the scope and the strict mode, and the engine caches its compiled code. */
-const EVALUATOR =
-  'with (arguments[0]) return function () { "use strict"; return eval(arguments[0]); };';
+const asFunction = (script: string): string => `(function (${SCRIPT_PARAMETERS}) {${script}\n})`;
+
+/** A direct `eval` inherits the scope and the mode, and the engine caches its compiled code. */
+function evaluatorOf(script: string, fileName: string, mode: 'strict' | 'sloppy'): Evaluate {
+  const directive = mode === 'strict' ? '"use strict";' : '';
+  // oxlint-disable-next-line typescript/no-implied-eval -- running user code is the purpose
+  const evaluator = new Function(
+    `with (arguments[0]) return function () { ${directive} return eval(arguments[0]); };`,
+  );
+  const named = `${script}\n//# sourceURL=${fileName}`;
+  return (globals) => Reflect.apply(evaluator, undefined, [globals])(named);
+}
+
+/** In sloppy mode an assignment can make a global, which would last from one play to the next. */
+function evaluatorOfScript(javascript: string, program: Program, fileName: string): Evaluate {
+  const assigned = [...nodesOf(program)].flatMap((node) =>
+    /^(?:Assignment|ForIn|ForOf)/u.test(node.type) &&
+    'left' in node &&
+    node.left.type === 'Identifier'
+      ? [node.left.name]
+      : [],
+  );
+  const evaluate = evaluatorOf(asFunction(javascript), fileName, 'sloppy');
+  return (globals) => {
+    for (const name of assigned)
+      if (!(name in globals || name in globalThis)) Reflect.set(globals, name, undefined);
+    return evaluate(globals);
+  };
+}
+
+function parse(javascript: string): Result<SourceModule> {
+  const program = parseModule(javascript);
+  if (!program.ok) return program;
+  const module = { source: javascript, javascript, program: program.value };
+  const refused = refuseImports(module);
+  return refused.ok ? succeed(module) : refused;
+}
 
 const memo = createMemo<Result<Evaluate>>();
 
-/** Fails with `syntax-error` or `unsupported-signature`. */
-export function compileModule(javascript: string, fileName: string): Result<Evaluate> {
+function compile(definition: FunctionDefinition): Result<Evaluate> {
+  const { javascript, artifact, entry } = definition;
+  if (artifact !== undefined)
+    return succeed(evaluatorOf(asFunction(artifact.code), ARTIFACT_FILE, 'sloppy'));
+  const fileName = fileNameOf(definition);
   return memo(`${fileName}\n${javascript}`, () => {
-    const program = parseModule(javascript);
-    if (!program.ok) return program;
-    const exported = findDefaultExport(program.value);
-    if (!exported.ok) return exported;
-    const script = `${toScript(javascript, program.value)}\n//# sourceURL=${fileName}`;
-    // oxlint-disable-next-line typescript/no-implied-eval -- running user code is the purpose
-    const evaluator = new Function(EVALUATOR);
-    return succeed<Evaluate>((globals) => Reflect.apply(evaluator, undefined, [globals])(script));
+    const module = parse(javascript);
+    if (!module.ok) return module;
+    return succeed(
+      entry?.isCommonJs
+        ? evaluatorOfScript(javascript, module.value.program, fileName)
+        : evaluatorOf(toScript(module.value, entry?.exportName ?? 'default'), fileName, 'strict'),
+    );
+  });
+}
+
+/** Fails with `syntax-error` or `unsupported-module`. */
+export function compileFunction(
+  definition: FunctionDefinition,
+): Result<(globals: object) => LoadedFunction> {
+  const compiled = compile(definition);
+  if (!compiled.ok) return compiled;
+  const settings = formSettingsOf(definition);
+  return succeed((globals) => {
+    Object.assign(globals, globalsOf(settings, Reflect.get(globals, 'globalThis')));
+    return entryOf(compiled.value(globals), settings);
+  });
+}
+
+/** Fails like {@link compileFunction}, or with `unsupported-signature`. */
+export function compileRule(javascript: string, fileName: string): Result<Evaluate> {
+  return memo(`rule\n${javascript}`, () => {
+    const module = parse(javascript);
+    if (!module.ok) return module;
+    const exports = new ModuleExports();
+    const isModule = module.value.program.sourceType === 'module';
+    const exported = isModule ? exports.of(module.value).get('default') : undefined;
+    const node = exported && exports.follow(exported).node;
+    if (isFunctionNode(node) && !node.generator)
+      return succeed(evaluatorOf(toScript(module.value, 'default'), fileName, 'strict'));
+    const detail = 'A rule has a function as its default export. Write `export default` before it.';
+    return fail({ type: 'unsupported-signature', detail, ...(exported && placeOf(exported.node)) });
   });
 }

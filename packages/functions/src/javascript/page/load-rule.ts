@@ -5,7 +5,7 @@ import { fail, type Result, succeed } from '@stormglass/core';
 import { enterSlot } from '../bridge/host.ts';
 import { thrownText } from '../bridge/thrown.ts';
 import { parseThrown, thrownError } from '../calls/thrown-error.ts';
-import { compileModule } from './compile-module.ts';
+import { compileRule } from './compile-module.ts';
 import { simulatedGlobals } from './simulated-globals.ts';
 import { announce } from './watch-user-code.ts';
 
@@ -15,11 +15,11 @@ const FILE_NAME = 'rule.js';
 type Rule = (...values: readonly unknown[]) => Result<unknown>;
 
 /**
- * Fails with `syntax-error` or `unsupported-signature`. A verdict depends only on the arguments: every
+ * Fails like {@link compileRule}. A verdict depends only on the arguments: every
  * call gets fresh module state, and time and random numbers are constant.
  */
 export function loadRule(source: string, globals: object = {}): Result<Rule> {
-  const compiled = compileModule(source, FILE_NAME);
+  const compiled = compileRule(source, FILE_NAME);
   if (!compiled.ok) return compiled;
   return succeed<Rule>((...values) => {
     announce({ kind: 'rule' });

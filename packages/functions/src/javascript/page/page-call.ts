@@ -13,13 +13,15 @@ import {
   type HostCalls,
   type Operation,
 } from '../bridge/host.ts';
+import { announceCall } from '../bridge/module-forms.ts';
 import { refusalType } from '../bridge/refusal.ts';
 import { thrownText } from '../bridge/thrown.ts';
 import { newTimersState, resumeTimers, type TimersState } from '../bridge/timers.ts';
 import { directReply, parseRequest, replyTexts } from '../calls/cloud-codec.ts';
+import { runIdOf } from '../calls/form-settings.ts';
 import { logLine, takesLogLines } from '../calls/log-line.ts';
 import { settledOutcome } from '../calls/outcomes.ts';
-import type { UserFunction } from './compile-module.ts';
+import type { LoadedFunction } from './compile-module.ts';
 import { announce } from './watch-user-code.ts';
 
 const bySlot = new Map<number, PageCall>();
@@ -75,10 +77,11 @@ export class PageCall {
   }
 
   /** Loads the function and calls it. As in an isolate, a module's top level belongs to its first call. */
-  begin(load: () => UserFunction): void {
+  begin(load: () => LoadedFunction): void {
     const { id, definition, arguments: texts } = this.call;
     enterSlot(this.#slot);
-    install(load(), definition.cloudPosition ?? -1);
+    install(...load());
+    announceCall(runIdOf(id), definition.timeoutMs, this.#timers.nowMs);
     const result = start(this.#slot, id, ...texts);
     if (result !== undefined) this.settle('returned', result === true ? [] : [result]);
   }
@@ -122,7 +125,12 @@ export class PageCall {
   }
 
   log(level: string, text: string): boolean {
-    this.#logLines = logLine(this.#listener, this.#logLines, level, text);
+    this.#logLines = logLine(
+      { call: this.call, listener: this.#listener },
+      this.#logLines,
+      level,
+      text,
+    );
     return takesLogLines(this.#logLines);
   }
 

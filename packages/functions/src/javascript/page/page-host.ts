@@ -11,8 +11,7 @@ import type {
   Outcome,
   Random,
 } from '@stormglass/runtime';
-import { fileNameOf } from '../calls/thrown-error.ts';
-import { compileModule, type UserFunction } from './compile-module.ts';
+import { compileFunction, type LoadedFunction } from './compile-module.ts';
 import { type Enqueue, PageCall } from './page-call.ts';
 import { simulatedGlobals } from './simulated-globals.ts';
 
@@ -24,7 +23,7 @@ export interface PageHostOptions {
 
 interface Instances {
   readonly version: number;
-  readonly idle: UserFunction[];
+  readonly idle: LoadedFunction[];
   opened: number;
 }
 
@@ -43,7 +42,7 @@ export class PageHost implements FunctionHost {
   readonly start = (call: FunctionCall, listener: CallListener): void => {
     const { id, definition } = call;
     const instances = this.#instancesOf(definition);
-    let instance: UserFunction | undefined;
+    let instance: LoadedFunction | undefined;
     const finished = (outcome: Outcome): void => {
       this.cancel(id);
       if (instance !== undefined && !active.isInterrupted) instances.idle.push(instance);
@@ -60,7 +59,7 @@ export class PageHost implements FunctionHost {
       this.#enqueue,
     );
     this.#calls.set(id, active);
-    const load = (): UserFunction => {
+    const load = (): LoadedFunction => {
       instance = instances.idle.pop() ?? this.#open(definition, instances);
       return instance;
     };
@@ -85,8 +84,8 @@ export class PageHost implements FunctionHost {
     return instances;
   }
 
-  #open(definition: FunctionDefinition, instances: Instances): UserFunction {
-    const compiled = compileModule(definition.javascript, fileNameOf(definition));
+  #open(definition: FunctionDefinition, instances: Instances): LoadedFunction {
+    const compiled = compileFunction(definition);
     if (!compiled.ok) throw new SyntaxError(compiled.failure.detail);
     instances.opened += 1;
     const random = this.#options.random.fork(`${definition.name} ${instances.opened}`);

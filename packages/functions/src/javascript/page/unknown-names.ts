@@ -7,7 +7,7 @@ import { globalNames, memberNames } from '../calls/known-names.ts';
 import { insteadOf } from '../calls/missing-names.ts';
 import { placeOf } from '../source/parse-module.ts';
 import type { Mistake } from './mistake.ts';
-import type { Names } from './names.ts';
+import type { Names } from '../source/names.ts';
 
 /** Pasted text can have thousands of unknown names, and each is compared with all known ones. */
 const UNKNOWN_NAMES_MAX = 100;
@@ -54,11 +54,26 @@ function isAskedOrSet(names: Names, node: AnyNode): boolean {
   );
 }
 
-export function unknownGlobals(names: Names): readonly Mistake[] {
-  const known = new Set([...globalNames, ...Object.getOwnPropertyNames(Object.prototype)]);
+const isAssignmentTo = (node: AnyNode, target: Node): boolean =>
+  /^(?:Assignment|ForIn|ForOf)/u.test(node.type) && 'left' in node && node.left === target;
+
+/** @param ofForm the further names that this source has */
+export function unknownGlobals(
+  names: Names,
+  ofForm: readonly string[],
+  isSloppy: boolean,
+): readonly Mistake[] {
+  const known = new Set([
+    ...globalNames,
+    ...ofForm,
+    ...Object.getOwnPropertyNames(Object.prototype),
+  ]);
   for (const { identifier } of names.undeclared) {
     if (isAskedOrSet(names, identifier)) known.add(identifier.name);
     const parent = names.parentOf(identifier);
+    // In sloppy mode an assignment makes a global.
+    if (isSloppy && parent !== undefined && isAssignmentTo(parent, identifier))
+      known.add(identifier.name);
     if (identifier.name !== 'globalThis' || parent?.type !== 'MemberExpression') continue;
     if (isAskedOrSet(names, parent)) known.add(nameOf(parent) ?? '');
   }

@@ -5,92 +5,96 @@
 import { FUNCTION_MEMORY_MB_DEFAULT, FUNCTION_TIMEOUT_MS_DEFAULT } from '@stormglass/contract';
 import {
   fail,
-  type Failure,
   type FunctionDefinition,
+  type FunctionEntry,
   NAME_PATTERN,
   type Result,
   succeed,
 } from '@stormglass/core';
-import type { Program } from 'acorn';
-import { findDefaultExport } from './default-export.ts';
-import { parseModule } from './parse-module.ts';
-import { readSignature } from './read-signature.ts';
+import { findEntry, type FoundEntry } from './find-entry.ts';
+import { SourceFiles } from './source-files.ts';
+import {
+  parseSource,
+  type SourceModule,
+  type SourceText,
+  type StripTypes,
+} from './source-module.ts';
 
-export interface FunctionSource {
+export interface FunctionSource extends SourceText, Pick<FunctionDefinition, 'files' | 'env'> {
   readonly name: string;
-  /** An ES module whose default export is a function. */
-  readonly source: string;
-  /** JavaScript when absent; never guessed. */
-  readonly language?: 'javascript' | 'typescript' | undefined;
   readonly timeoutMs?: number | undefined;
   readonly memoryMb?: number | undefined;
   readonly version: number;
 }
 
-/** Erases TypeScript types, preserving lines and columns. Each platform supplies its own. */
-export type StripTypes = (source: string) => Result<string>;
-
-interface Parsed {
-  readonly javascript: string;
-  readonly program: Program;
+export interface Analysis<Imports> {
+  /** Without `files`, `packages` and `artifact`. */
+  readonly definition: FunctionDefinition;
+  readonly entry: FoundEntry;
+  readonly module: SourceModule;
+  readonly imports: Imports;
 }
 
-function parseTypeScript(source: string, stripTypes: StripTypes): Result<Parsed> {
-  const stripped = stripTypes(source);
-  if (!stripped.ok) return stripped;
-  const program = parseModule(stripped.value);
-  return program.ok ? succeed({ javascript: stripped.value, program: program.value }) : program;
+/** `undefined` for the default export of an ES module. */
+function entryOf(found: FoundEntry, { program }: SourceModule): FunctionEntry | undefined {
+  const { exportName, takesCallback } = found;
+  const isCommonJs = program.sourceType === 'script';
+  if (!isCommonJs && exportName === 'default') return undefined;
+  return {
+    ...(isCommonJs && { isCommonJs }),
+    ...(exportName !== undefined && { exportName }),
+    ...(takesCallback && { takesCallback }),
+  };
 }
 
-function parseJavaScript(source: string, stripTypes: StripTypes): Result<Parsed> {
-  const program = parseModule(source);
-  if (program.ok) return succeed({ javascript: source, program: program.value });
-  if (!parseTypeScript(source, stripTypes).ok) return program;
-  const detail = `${program.failure.detail} This is valid TypeScript: set the language to typescript.`;
-  return fail({ ...program.failure, detail });
+function javascriptOf({ isUnexported }: FoundEntry, { javascript, program }: SourceModule): string {
+  if (!isUnexported) return javascript;
+  const statement =
+    program.sourceType === 'script' ? 'module.exports = { main }' : 'export { main }';
+  return `${javascript}\n;${statement};`;
 }
-
-/** Fails with `syntax-error`. */
-export const parseSource = (
-  { source, language }: Pick<FunctionSource, 'source' | 'language'>,
-  stripTypes: StripTypes,
-): Result<Parsed> =>
-  language === 'typescript'
-    ? parseTypeScript(source, stripTypes)
-    : parseJavaScript(source, stripTypes);
 
 /**
- * Fails with `invalid-name`, `syntax-error` or `unsupported-signature`, with `line` and `column`
- * where they are known.
+ * Fails with `invalid-name`, `syntax-error` or `unsupported-signature`, with `line` and `column` where they
+ * are known, and `file` if that is not in the source itself.
+ *
+ * @param checkImports runs before the signature is read, which a missing file would make look wrong
  */
-export function analyzeSource(
+export function analyzeSource<Imports>(
   input: FunctionSource,
   stripTypes: StripTypes,
-): Result<FunctionDefinition> {
-  const { name, source, language = 'javascript', version } = input;
-  const refuse = (failure: Failure): Result<never> => fail({ ...failure, function: name });
+  checkImports: (module: SourceModule, files: SourceFiles) => Result<Imports>,
+): Result<Analysis<Imports>> {
+  const { name, source, language = 'javascript', version, env } = input;
+  const refuse = ({ failure: { file, ...rest } }: Result<unknown> & { ok: false }): Result<never> =>
+    fail({ ...rest, ...(file !== undefined && { file }), function: name });
   if (!NAME_PATTERN.test(name)) {
-    return refuse({
-      type: 'invalid-name',
-      detail: `A name starts with a letter or _ and has at most 64 letters, digits, _ and -; this one is ${JSON.stringify(name)}.`,
-    });
+    const detail = `A name starts with a letter or _ and has at most 64 letters, digits, _ and -; this one is ${JSON.stringify(name)}.`;
+    return fail({ type: 'invalid-name', detail, function: name });
   }
   const parsed = parseSource(input, stripTypes);
-  if (!parsed.ok) return refuse(parsed.failure);
-  const exported = findDefaultExport(parsed.value.program);
-  if (!exported.ok) return refuse(exported.failure);
-  const signature = readSignature(exported.value, source);
-  if (!signature.ok) return refuse(signature.failure);
-  const { parameters, cloudPosition } = signature.value;
-  return succeed({
+  if (!parsed.ok) return refuse(parsed);
+  const files = new SourceFiles(input.files, stripTypes);
+  const checked = checkImports(parsed.value, files);
+  if (!checked.ok) return refuse(checked);
+  const found = findEntry(parsed.value, files);
+  if (!found.ok) return refuse(found);
+  const { parameters, cloudPosition, isHandler } = found.value;
+  const entry = entryOf(found.value, parsed.value);
+  const javascript = javascriptOf(found.value, parsed.value);
+  const definition = {
     name,
     version,
     language,
     source,
-    javascript: parsed.value.javascript,
+    javascript,
     parameters,
-    ...(cloudPosition === undefined ? {} : { cloudPosition }),
+    ...(cloudPosition !== undefined && { cloudPosition }),
+    ...(isHandler && { isHandler }),
+    ...(entry && { entry }),
+    ...(env && { env }),
     timeoutMs: input.timeoutMs ?? FUNCTION_TIMEOUT_MS_DEFAULT,
     memoryMb: input.memoryMb ?? FUNCTION_MEMORY_MB_DEFAULT,
-  });
+  };
+  return succeed({ definition, entry: found.value, module: parsed.value, imports: checked.value });
 }

@@ -1,9 +1,9 @@
 /**
- * The author's source as a syntax tree of an ES module, without imports and without `await` at the
- * top level.
+ * The author's text as a syntax tree, without `await` at the top level. As in Node, a text without `import`
+ * and `export` is a CommonJS script.
  */
 import { fail, type Failure, type Result, succeed } from '@stormglass/core';
-import { type AnyNode, type Node, parse, type Program } from 'acorn';
+import { type AnyNode, type Function as FunctionNode, type Node, parse, type Program } from 'acorn';
 
 interface Place {
   readonly line: number;
@@ -42,60 +42,99 @@ function describeParseError(error: Error): Failure {
   };
 }
 
-const moduleSyntax = new Set(['ImportDeclaration', 'ImportExpression', 'ExportAllDeclaration']);
-const functions = new Set(['FunctionDeclaration', 'FunctionExpression', 'ArrowFunctionExpression']);
+export const isFunctionNode = (node: Node | undefined): node is FunctionNode =>
+  node?.type === 'FunctionDeclaration' ||
+  node?.type === 'FunctionExpression' ||
+  node?.type === 'ArrowFunctionExpression';
 
-function isModuleSyntax(node: Node): boolean {
-  if (moduleSyntax.has(node.type)) return true;
-  return node.type === 'ExportNamedDeclaration' && 'source' in node && node.source !== null;
+/** The node and all below it, in the order of the text. */
+export function* nodesOf(
+  root: AnyNode,
+  goesInto: (node: AnyNode) => boolean = () => true,
+): Generator<AnyNode, undefined> {
+  const open = [root];
+  for (let node = open.pop(); node !== undefined; node = open.pop()) {
+    yield node;
+    if (goesInto(node)) for (const child of childrenOf(node).toReversed()) open.push(child);
+  }
 }
 
-function isAwait(node: Node): boolean {
-  if (node.type === 'AwaitExpression') return true;
-  return node.type === 'ForOfStatement' && 'await' in node && node.await === true;
+/** The value of a string literal, or of a template without expressions. */
+export function textOf(node: AnyNode | undefined): string | undefined {
+  if (node?.type === 'Literal') return typeof node.value === 'string' ? node.value : undefined;
+  if (node?.type !== 'TemplateLiteral' || node.expressions.length > 0) return undefined;
+  return node.quasis[0]?.value.cooked ?? undefined;
 }
 
-interface Found {
-  readonly node: Node;
-  readonly detail: string;
+/** The name of a member or property; `undefined` if it is computed at run time. */
+export function keyOf(node: AnyNode): string | undefined {
+  if (node.type !== 'MemberExpression' && node.type !== 'Property') return undefined;
+  const key = 'key' in node ? node.key : node.property;
+  return key.type === 'Identifier' && !node.computed ? key.name : textOf(key);
 }
+
+export const isNamed = (node: AnyNode | null | undefined, name: string): boolean =>
+  node?.type === 'Identifier' && node.name === name;
+
+const isAwait = (node: AnyNode): boolean =>
+  node.type === 'AwaitExpression' || (node.type === 'ForOfStatement' && node.await);
+
+const isModuleDeclaration = ({ type }: Node): boolean =>
+  /^(?:Im|Ex)port\w*Declaration$/u.test(type);
 
 /** Finds syntax that is valid in a module but not allowed in a function's source. */
-function findUnsupported(program: Program): Found | undefined {
-  const open: { readonly node: Node; readonly isInFunction: boolean }[] = [
-    { node: program, isInFunction: false },
-  ];
-  for (let next = open.pop(); next !== undefined; next = open.pop()) {
-    const { node } = next;
-    if (isModuleSyntax(node)) {
-      const detail =
-        'A function has no modules to import from: put everything it needs into its own source, and data into keys.';
-      return { node, detail };
-    }
-    if (isAwait(node) && !next.isInFunction) {
-      return { node, detail: '`await` works inside an async function only.' };
-    }
-    const isInFunction = next.isInFunction || functions.has(node.type);
-    for (const child of childrenOf(node)) open.push({ node: child, isInFunction });
-  }
-  return undefined;
+function findUnsupported(program: Program, javascript: string): Failure | undefined {
+  const refuse = (node: Node, detail: string): Failure => ({
+    type: 'syntax-error',
+    detail,
+    ...placeOf(node),
+  });
+  const awaited = nodesOf(program, (node) => !isFunctionNode(node)).find(isAwait);
+  if (awaited !== undefined) return refuse(awaited, '`await` works inside an async function only.');
+  const computed = javascript.includes('import')
+    ? nodesOf(program).find(
+        (node) => node.type === 'ImportExpression' && textOf(node.source) === undefined,
+      )
+    : undefined;
+  return (
+    computed &&
+    refuse(
+      computed,
+      "Imports are bundled when the function is saved, so their names must be written out: import('zod').",
+    )
+  );
 }
 
-/** Fails with `syntax-error`, `line` and `column` where they are known. */
-export function parseModule(javascript: string): Result<Program> {
-  let program: Program;
+function parseAs(sourceType: 'module' | 'commonjs', javascript: string): Result<Program> {
   try {
-    program = parse(javascript, {
-      ecmaVersion: 'latest',
-      sourceType: 'module',
-      locations: true,
-      ranges: true,
-    });
+    return succeed(
+      parse(javascript, { ecmaVersion: 'latest', sourceType, locations: true, ranges: true }),
+    );
   } catch (error) {
     if (!(error instanceof Error)) throw error;
     return fail(describeParseError(error));
   }
-  const found = findUnsupported(program);
-  if (found === undefined) return succeed(program);
-  return fail({ type: 'syntax-error', detail: found.detail, ...placeOf(found.node) });
+}
+
+const isLater = (a: Failure, b: Failure): boolean =>
+  ((a.line ?? 0) - (b.line ?? 0) || (a.column ?? 0) - (b.column ?? 0)) > 0;
+
+function parseEither(javascript: string): Result<Program> {
+  const module = parseAs('module', javascript);
+  if (module.ok && module.value.body.some(isModuleDeclaration)) return module;
+  const script = parseAs('commonjs', javascript);
+  if (script.ok) return succeed({ ...script.value, sourceType: 'script' });
+  // A script stops at the first `import` or `export`, which is no mistake.
+  const isModule = module.ok || script.failure.detail.includes('sourceType: module');
+  return isModule || isLater(module.failure, script.failure) ? module : script;
+}
+
+/**
+ * The tree's `sourceType` is `script` for CommonJS. Fails with `syntax-error`, `line` and `column` where they
+ * are known.
+ */
+export function parseModule(javascript: string): Result<Program> {
+  const program = parseEither(javascript);
+  const unsupported = program.ok ? findUnsupported(program.value, javascript) : undefined;
+  return unsupported === undefined ? program : fail(unsupported);
 }

@@ -36,6 +36,13 @@ export const functionDefinition: z.ZodType<FunctionDefinition> = z.object({
   parameters: z.array(z.object({ name: z.string(), required: z.boolean() })),
   cloudPosition: z.number().optional(),
   isHandler: z.literal(true).optional(),
+  entry: z
+    .object({
+      isCommonJs: z.literal(true).optional(),
+      exportName: z.string().optional(),
+      takesCallback: z.literal(true).optional(),
+    })
+    .optional(),
   files: z.record(z.string(), z.string()).optional(),
   packages: z.record(z.string(), z.string()).optional(),
   env: z.record(z.string(), z.union([z.string(), z.object({ $secret: z.string() })])).optional(),

@@ -21,6 +21,7 @@ export const failure: z.ZodType<Failure> = z.object({
   module: z.string().optional(),
   names: z.array(z.string()).optional(),
   cycle: z.array(z.string()).optional(),
+  file: z.string().optional(),
   line: z.number().optional(),
   column: z.number().optional(),
   error: thrownError.optional(),

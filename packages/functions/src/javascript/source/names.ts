@@ -3,7 +3,7 @@
  */
 import type { AnyNode, Identifier, Node, Program } from 'acorn';
 import { analyze, type Scope, type Variable } from 'eslint-scope';
-import { childrenOf } from '../source/parse-module.ts';
+import { childrenOf } from './parse-module.ts';
 
 export interface Undeclared {
   readonly identifier: Identifier;
@@ -32,7 +32,9 @@ export class Names {
     }
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- acorn has its own types for ESTree
     const tree = program as Parameters<typeof analyze>[0];
-    const options = { ecmaVersion: 2026, sourceType: 'module', ignoreEval: true } as const;
+    // Without a scope of its own, a script's variables would count as undeclared.
+    const sourceType = program.sourceType === 'module' ? 'module' : 'commonjs';
+    const options = { ecmaVersion: 2026, sourceType, ignoreEval: true } as const;
     const { scopes, globalScope } = analyze(tree, options);
     for (const variable of scopes.flatMap(({ variables }) => variables)) {
       const uses = variable.references.map(({ identifier }) => identifier);

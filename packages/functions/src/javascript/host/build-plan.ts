@@ -1,0 +1,135 @@
+/**
+ * Follows a source's imports through its `files`, and says what each one means. The build looks nothing up by
+ * the author's own words, so an import cannot reach the server's disk.
+ */
+import { isBuiltin } from 'node:module';
+import { fail, type Failure, type Result, succeed } from '@stormglass/core';
+import { insteadOfModule, type NodeModule, nodeModuleOf } from '../calls/node-modules.ts';
+import { nodesOf, placeOf } from '../source/parse-module.ts';
+import { isCode, isRelative, type SourceFiles } from '../source/source-files.ts';
+import type { SourceModule } from '../source/source-module.ts';
+import { type Import, mayNeedBuild, usesOf } from '../source/uses-of.ts';
+
+type Target =
+  | { readonly kind: 'file'; readonly file: string }
+  | { readonly kind: 'node'; readonly name: NodeModule }
+  | { readonly kind: 'package'; readonly name: string };
+
+/** An import that is not planned throws when it is reached. */
+export interface PlannedImport {
+  readonly specifier: string;
+  readonly target: Target;
+  readonly reached: Import['reached'];
+  readonly place: Pick<Failure, 'file' | 'line' | 'column'>;
+}
+
+export interface PlannedModule {
+  /** Its key in `files`; absent for the source itself. */
+  readonly file?: string | undefined;
+  readonly format: 'module' | 'commonjs' | 'json';
+  readonly code: string;
+  readonly imports: readonly PlannedImport[];
+  /** The offsets in `code` at which it names the global `process`. */
+  readonly processAt: readonly number[];
+}
+
+export interface PlannedModules {
+  /** The source, then the files that it reaches. */
+  readonly modules: readonly PlannedModule[];
+  /** The author's identifiers. Error messages quote them, so the build must keep them. */
+  readonly names: readonly string[];
+}
+
+const PACKAGE = /^(?<name>(?:@[\w~-][\w.~-]*\/)?[a-z\d][\w.~-]*)(?:\/[^\\\0?#]*)?$/iu;
+const NAME_LENGTH_MAX = 214;
+
+/** The target, or why there is none. */
+function targetOf(specifier: string, from: SourceModule, files: SourceFiles): Target | string {
+  if (isRelative(specifier)) {
+    const file = files.find(specifier, from.file);
+    if (file === undefined) return `The function has no file ${specifier}. Send it in \`files\`.`;
+    return isCode(file) || file.endsWith('.json')
+      ? { kind: 'file', file }
+      : `${specifier} is neither JavaScript, TypeScript nor JSON. Export its text from a module.`;
+  }
+  const node = nodeModuleOf(specifier);
+  if (node !== undefined) return { kind: 'node', name: node };
+  if (isBuiltin(specifier) || specifier.startsWith('node:'))
+    return `A function cannot import ${specifier}. ${insteadOfModule(specifier)}`;
+  const name = PACKAGE.exec(specifier)?.groups?.['name'];
+  return name === undefined || name.length > NAME_LENGTH_MAX || specifier.split('/').includes('..')
+    ? `${specifier.slice(0, NAME_LENGTH_MAX)} is neither the name of an npm package nor a relative path into \`files\`.`
+    : { kind: 'package', name };
+}
+
+function planJson(file: string, text: string): Result<PlannedModule> {
+  const code = text.replace(/^\uFEFF/u, ' ');
+  try {
+    JSON.parse(code);
+    return succeed({ file, format: 'json', code, imports: [], processAt: [] });
+  } catch (error) {
+    const message = error instanceof Error ? error.message : '';
+    const [, line, column] = /\(line (\d+) column (\d+)\)$/u.exec(message) ?? [];
+    const place = line === undefined ? {} : { line: Number(line), column: Number(column) };
+    return fail({
+      type: 'syntax-error',
+      detail: `${file} is not JSON: ${message}.`,
+      file,
+      ...place,
+    });
+  }
+}
+
+class Planner {
+  /** Whether the source can run only as an artifact. */
+  needsBuild = false;
+  readonly names = new Set<string>();
+  readonly #files: SourceFiles;
+
+  constructor(files: SourceFiles) {
+    this.#files = files;
+  }
+
+  planFile(file: string): Result<PlannedModule> {
+    if (!isCode(file)) return planJson(file, this.#files.textOf(file));
+    const module = this.#files.moduleOf(file);
+    return module.ok ? this.plan(module.value) : module;
+  }
+
+  plan(module: SourceModule): Result<PlannedModule> {
+    const { file, program, javascript: code } = module;
+    const uses = usesOf(module);
+    const imports: PlannedImport[] = [];
+    this.needsBuild ||= uses.namesBuffer;
+    for (const { specifier, node, reached, isRequire } of uses.imports) {
+      const place = { ...placeOf(node), ...(file !== undefined && { file }) };
+      const target = targetOf(specifier, module, this.#files);
+      if (typeof target !== 'string') imports.push({ specifier, target, reached, place });
+      else if (reached === 'always')
+        return fail({ type: 'unsupported-module', detail: target, module: specifier, ...place });
+      this.needsBuild ||= typeof target !== 'string' || !isRequire;
+    }
+    for (const node of nodesOf(program)) if (node.type === 'Identifier') this.names.add(node.name);
+    const format = program.sourceType === 'module' ? 'module' : 'commonjs';
+    return succeed({ file, format, code, imports, processAt: uses.processAt });
+  }
+}
+
+/** `undefined` if the source runs as it is. Fails with `unsupported-module` or `syntax-error`. */
+export function planModules(
+  source: SourceModule,
+  files: SourceFiles,
+): Result<PlannedModules | undefined> {
+  if (!mayNeedBuild(source.javascript)) return succeed(undefined);
+  const planner = new Planner(files);
+  const modules: PlannedModule[] = [];
+  const reached = new Set<string | undefined>([undefined]);
+  for (const file of reached) {
+    const planned = file === undefined ? planner.plan(source) : planner.planFile(file);
+    if (!planned.ok) return planned;
+    modules.push(planned.value);
+    for (const { target } of planned.value.imports)
+      if (target.kind === 'file') reached.add(target.file);
+  }
+  return succeed(planner.needsBuild ? { modules, names: [...planner.names] } : undefined);
+}

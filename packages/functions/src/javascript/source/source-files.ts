@@ -1,0 +1,79 @@
+/**
+ * The `files` of a function: which one a relative import means, and its tree. They are all that such an
+ * import can reach.
+ */
+import { fail, type Result, succeed } from '@stormglass/core';
+import { parseSource, type SourceModule, type StripTypes } from './source-module.ts';
+
+const EXTENSIONS = ['.js', '.ts', '.mjs', '.cjs', '.mts', '.cts', '.json'];
+
+export const isRelative = (specifier: string): boolean => /^\.\.?(?:\/|$)/u.test(specifier);
+
+/** Without `.` and inner `..`. The source's own folder is the empty path. */
+export function normalPath(path: string): string {
+  const steps: string[] = [];
+  for (const step of path.split('/')) {
+    if (step === '..' && steps.length > 0 && steps.at(-1) !== '..') steps.pop();
+    else if (step !== '.' && step !== '') steps.push(step);
+  }
+  return steps.join('/');
+}
+
+const candidatesOf = (path: string): readonly string[] => [
+  path,
+  ...EXTENSIONS.map((extension) => path + extension),
+  // TypeScript's imports name the file that the compiler would write.
+  path.replace(/\.([cm]?)js$/u, '.$1ts'),
+  ...EXTENSIONS.map((extension) => normalPath(`${path}/index${extension}`)),
+];
+
+/** The path, then what it is if it leads back into the source's folders, whose names are not known. */
+function* waysBack(path: string): Generator<string> {
+  const step = /\.\.\/(?!\.\.\/)[^/]+\//u;
+  let way = path;
+  for (; step.test(way); way = way.replace(step, '')) yield way;
+  yield way;
+}
+
+export class SourceFiles {
+  readonly #texts: ReadonlyMap<string, string>;
+  /** Normal path → key. */
+  readonly #keys: ReadonlyMap<string, string>;
+  readonly #stripTypes: StripTypes;
+  readonly #modules = new Map<string, Result<SourceModule>>();
+
+  constructor(files: Readonly<Record<string, string>> | undefined, stripTypes: StripTypes) {
+    this.#texts = new Map(Object.entries(files ?? {}));
+    this.#keys = new Map(this.#texts.keys().map((key) => [normalPath(key), key]));
+    this.#stripTypes = stripTypes;
+  }
+
+  /** The key of the file that `specifier` means in the file `from`, or in the source itself. */
+  find(specifier: string, from: string | undefined): string | undefined {
+    if (!isRelative(specifier)) return undefined;
+    const path = normalPath(from === undefined ? specifier : `${from}/../${specifier}`);
+    const isOutside = normalPath(from ?? '').startsWith('../');
+    const paths = isOutside ? [...waysBack(path)] : [path];
+    return this.#keys.get(paths.flatMap(candidatesOf).find((one) => this.#keys.has(one)) ?? '/');
+  }
+
+  textOf(file: string): string {
+    return this.#texts.get(file) ?? '';
+  }
+
+  /** For a file that {@link isCode}. Fails with `syntax-error`. */
+  moduleOf(file: string): Result<SourceModule> {
+    const module = this.#modules.get(file) ?? this.#parse(file);
+    this.#modules.set(file, module);
+    return module;
+  }
+
+  #parse(file: string): Result<SourceModule> {
+    const source = this.textOf(file);
+    const language = /\.[cm]?ts$/u.test(file) ? 'typescript' : 'javascript';
+    const module = parseSource({ source, language }, this.#stripTypes, 'let its name end in .ts');
+    return module.ok ? succeed({ ...module.value, file }) : fail({ ...module.failure, file });
+  }
+}
+
+export const isCode = (file: string): boolean => /(?:\.[cm]?[jt]s|(?:^|\/)[^./]+)$/u.test(file);
