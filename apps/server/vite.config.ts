@@ -7,7 +7,13 @@ import type { Plugin } from 'vite';
 const outputFolder = resolve(import.meta.dirname, 'dist');
 
 /** These packages find their binary by the path of their folder, so they cannot be bundled. */
-const nativePackages = new Set(['isolated-vm', 'koffi', 'msgpackr-extract']);
+const nativePackages = new Set([
+  'isolated-vm',
+  'koffi',
+  'msgpackr-extract',
+  'rolldown',
+  'rolldown/utils',
+]);
 
 const nativePackagesStay: Plugin = {
   name: 'native-packages-stay',

@@ -23,6 +23,7 @@ import { addLiveStream } from './live/socket.ts';
 import { Metrics } from './metrics/metrics.ts';
 import { connectOutbound } from './outbound/connect-outbound.ts';
 import { ServerOutbound } from './outbound/server-outbound.ts';
+import type { LoadBuilder } from './packages/load-builder.ts';
 import { addSecurity, type SecurityConfig } from './plugins/security.ts';
 import { apiKeyRoutes } from './routes/api-keys.ts';
 import { backupRoute } from './routes/backups.ts';
@@ -63,6 +64,7 @@ import { makeApp } from './make-app.ts';
 export interface AppDependencies {
   readonly cluster: Cluster;
   readonly analyzeFunction: FunctionAnalyzer;
+  readonly loadBuilder: LoadBuilder;
   readonly security: SecurityConfig;
   /** The variable `SECRETS_KEY`. */
   readonly secretsKey?: string | undefined;
@@ -112,7 +114,7 @@ export const countEvents = ({ router }: Cluster, metrics: Metrics, logger: Logge
 
 /** Creates the services behind the routes, and subscribes the metrics to the events. */
 function makeContext(dependencies: AppDependencies, endpoints: EndpointsAccess) {
-  const { cluster, analyzeFunction, logger, security, history } = dependencies;
+  const { cluster, analyzeFunction, loadBuilder, logger, security, history } = dependencies;
   const { metrics = new Metrics(), nowMs = () => Date.now() } = dependencies;
   const onBug = (err: unknown): void => {
     logger.error({ err }, 'bug');
@@ -136,6 +138,7 @@ function makeContext(dependencies: AppDependencies, endpoints: EndpointsAccess) 
     {
       cluster,
       analyzeFunction,
+      loadBuilder,
       history,
       endpoints,
       cipher,

@@ -60,6 +60,7 @@ export { installExample, listExamples } from './routes/examples.ts';
 export {
   deleteFunction,
   getFunction,
+  getFunctionArtifact,
   getFunctionVersion,
   listFunctions,
   listFunctionVersions,

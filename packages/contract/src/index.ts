@@ -178,6 +178,8 @@ export {
 export {
   FUNCTION_MEMORY_MB_DEFAULT,
   FUNCTION_TIMEOUT_MS_DEFAULT,
+  functionArtifact,
+  type FunctionArtifact,
   functionBody,
   type FunctionBody,
   functionDetail,
@@ -186,6 +188,7 @@ export {
   functionSaved,
   type FunctionSaved,
   type FunctionSummary,
+  SOURCE_LENGTH_MAX,
 } from './http/functions.ts';
 export {
   dagInvocationBody,

@@ -15,10 +15,21 @@ type VersionsBelow<T> = (newest: T, below: number) => AsyncIterable<T>;
 const inAnyOrder = (items: Iterable<readonly unknown[]>): readonly string[] =>
   Array.from(items, (item) => JSON.stringify(item)).toSorted();
 
+const inOneOrder = (table: object | undefined) => table && inAnyOrder(Object.entries(table));
+
+const codeOf = ({ source, language, files }: FunctionDraft) => [
+  source,
+  language,
+  inOneOrder(files),
+];
+
+/** Whether the author's text is the same. */
+export const haveEqualCode = (a: FunctionDraft, b: FunctionDraft): boolean =>
+  isDeepStrictEqual(codeOf(a), codeOf(b));
+
 function contentOfFunction(draft: FunctionDraft): readonly unknown[] {
-  const { source, language, timeoutMs, memoryMb, files, packages, env } = draft;
-  const tables = [files, packages, env].map((table) => table && inAnyOrder(Object.entries(table)));
-  return [source, language, timeoutMs, memoryMb, ...tables];
+  const { timeoutMs, memoryMb, packages, env } = draft;
+  return [...codeOf(draft), timeoutMs, memoryMb, inOneOrder(packages), inOneOrder(env)];
 }
 
 /** Whether saving one in place of the other would change nothing. Names and versions do not count. */

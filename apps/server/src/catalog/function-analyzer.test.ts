@@ -13,7 +13,10 @@ test('a source that stalls the parser is refused in time, and blocks no other so
     refused,
     analyze({ name: 'g', source: ordinary, language: 'typescript', version: 1 }),
   ]);
-  expect(first).toMatchObject({ ok: true, value: { name: 'g', parameters: [{ name: 'x' }] } });
+  expect(first).toMatchObject({
+    ok: true,
+    value: { definition: { name: 'g', parameters: [{ name: 'x' }] } },
+  });
   expect(await refused).toMatchObject({
     ok: false,
     failure: { type: 'syntax-error', function: 'f', detail: expect.stringContaining('2 s') },

@@ -2,8 +2,8 @@
  * Analyses function sources on separate threads: even a short source can keep a parser busy for minutes, or
  * crash it.
  */
-import { fail, type FunctionDefinition, type Result } from '@stormglass/core';
-import type { FunctionSource } from '@stormglass/functions/source';
+import { fail, type Result } from '@stormglass/core';
+import type { FunctionSource, PlannedFunction } from '@stormglass/functions/source';
 import { ThreadPool } from '@stormglass/node';
 
 /** Ten times as long as a source of the maximum size takes. */
@@ -11,11 +11,11 @@ const TIME_LIMIT_MS = 2_000;
 /** Enough that a few pathological sources do not block other authors. */
 const THREADS_MAX = 4;
 
-/** Fails like `analyzeFunction`, and with `syntax-error` if the parser times out or crashes. */
-export type FunctionAnalyzer = (input: FunctionSource) => Promise<Result<FunctionDefinition>>;
+/** Fails like `planFunction`, and with `syntax-error` if the parser times out or crashes. */
+export type FunctionAnalyzer = (input: FunctionSource) => Promise<Result<PlannedFunction>>;
 
 export function makeFunctionAnalyzer(): FunctionAnalyzer {
-  const threads = new ThreadPool<FunctionSource, Result<FunctionDefinition>>({
+  const threads = new ThreadPool<FunctionSource, Result<PlannedFunction>>({
     entry: new URL('analyze-function-main.ts', import.meta.url),
     threadsMax: THREADS_MAX,
     timeLimitMs: TIME_LIMIT_MS,

@@ -2,9 +2,24 @@
  * Turns the body of a function's PUT into a checked and built draft. It saves nothing.
  */
 import type { FunctionBody } from '@stormglass/contract';
-import { type Result, succeed } from '@stormglass/core';
+import {
+  fail,
+  type FunctionDefinition,
+  MAIN_SPACE,
+  oneAtATime,
+  type Result,
+  succeed,
+} from '@stormglass/core';
+import type { BuildPlan } from '@stormglass/functions/source';
+import type { Cluster } from '../cluster/cluster.ts';
+import { refusalDuringUpgrade } from '../cluster/upgrade.ts';
+import type { LoadBuilder } from '../packages/load-builder.ts';
+import type { Catalog } from './catalog.ts';
+import { referenceTo } from './definitions.ts';
 import type { FunctionDraft } from './drafts.ts';
+import { haveEqualCode } from './equal-versions.ts';
 import type { FunctionAnalyzer } from './function-analyzer.ts';
+import { refusalOfFields, refusalOfSize } from './function-fields.ts';
 
 export interface DraftOptions {
   /** Whether the caller is the owner. Others get `role-needed` for a package that is not installed. */
@@ -18,9 +33,92 @@ export type FunctionDrafter = (
   options: DraftOptions,
 ) => Promise<Result<FunctionDraft>>;
 
-export function makeFunctionDrafter(analyze: FunctionAnalyzer): FunctionDrafter {
-  return async (name, { source, language, timeoutMs, memoryMb, env }) => {
-    const analyzed = await analyze({ name, version: 0, source, language, timeoutMs, memoryMb });
-    return analyzed.ok ? succeed({ ...analyzed.value, env }) : analyzed;
+interface Dependencies {
+  readonly cluster: Cluster;
+  readonly catalog: Catalog;
+  readonly analyzeFunction: FunctionAnalyzer;
+  readonly loadBuilder: LoadBuilder;
+}
+
+const entriesOf = (table: Readonly<Record<string, string>> | undefined) =>
+  new Map(Object.entries(table ?? {}));
+
+/** The version that a body with this tag was read from, also of a deleted function. */
+async function versionSentBack(
+  { functions }: Catalog,
+  name: string,
+  etag: string | undefined,
+): Promise<FunctionDefinition | undefined> {
+  const version = Number.parseInt(etag ?? '', 10);
+  if (Number.isNaN(version)) return undefined;
+  const deleted = etag === undefined ? undefined : await functions.deletedWith(name, etag);
+  const named = functions.find(name);
+  const newest = deleted ?? (named && referenceTo(named));
+  return newest && functions.version({ ...newest, version });
+}
+
+async function build(
+  { catalog, loadBuilder }: Dependencies,
+  { draft, plan }: { readonly draft: FunctionDraft; readonly plan: BuildPlan },
+  body: FunctionBody,
+  { mayInstall }: DraftOptions,
+): Promise<Result<FunctionDraft>> {
+  const { allows } = await import('../packages/package-ranges.ts');
+  const ranges = entriesOf(body.packages);
+  const before = catalog.functions.named(draft.name);
+  // An artifact that fits needs neither the registry nor the folder of packages.
+  const fits = (saved: FunctionDefinition | undefined): saved is FunctionDefinition =>
+    saved?.artifact !== undefined &&
+    haveEqualCode(saved, draft) &&
+    entriesOf(saved.packages)
+      .entries()
+      .every(([name, version]) => allows(ranges.get(name), version)) &&
+    ranges.keys().every((name) => !names.has(name) || entriesOf(saved.packages).has(name));
+  const targets = plan.modules.flatMap(({ imports }) => imports.map(({ target }) => target));
+  const names = new Set(
+    targets.flatMap((target) => (target.kind === 'package' ? [target.name] : [])),
+  );
+  const saved = fits(before) ? before : await versionSentBack(catalog, draft.name, body.etag);
+  if (fits(saved)) return succeed({ ...draft, packages: saved.packages, artifact: saved.artifact });
+  const pins = entriesOf(before?.packages);
+  const wanted = [...names]
+    .toSorted()
+    .map((name) => ({ name, range: ranges.get(name), pinned: pins.get(name) }));
+  const built = await (await loadBuilder()).build(plan, wanted, mayInstall);
+  return built.ok ? succeed({ ...draft, ...built.value }) : built;
+}
+
+export function makeFunctionDrafter(deps: Dependencies): FunctionDrafter {
+  const { cluster, analyzeFunction } = deps;
+  const inTurn = oneAtATime();
+  const draftOf: FunctionDrafter = async (name, body, options) => {
+    const invalid = await refusalOfFields(body);
+    if (invalid !== undefined) return fail(invalid);
+    const { source, language, timeoutMs, memoryMb, files, env } = body;
+    const analyzed = await analyzeFunction({
+      name,
+      version: 0,
+      source,
+      language,
+      timeoutMs,
+      memoryMb,
+      files,
+      env,
+    });
+    if (!analyzed.ok) return analyzed;
+    const { definition: draft, plan } = analyzed.value;
+    const refusal =
+      refusalOfSize(draft) ??
+      ((plan ?? draft.entry ?? env) &&
+        refusalDuringUpgrade(cluster, 'Imports, `env`, and forms other than the default export'));
+    if (refusal !== undefined) return fail(refusal);
+    if (plan === undefined) return succeed(draft);
+    const buildNow = () => build(deps, { draft, plan }, body, options);
+    // A limited space has one build at a time, and so leaves room for the others.
+    return cluster.space === MAIN_SPACE ? buildNow() : inTurn(buildNow);
+  };
+  return async (name, body, options) => {
+    const drafted = await draftOf(name, body, options);
+    return drafted.ok ? drafted : fail({ ...drafted.failure, function: name });
   };
 }

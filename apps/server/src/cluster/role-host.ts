@@ -18,12 +18,9 @@ import type { Logger } from 'pino';
 import type { Config } from '../config/config.ts';
 import type { Conditions } from '../data/conditions.ts';
 import { StoreFailed } from '../data/store-failed.ts';
+import { CODE_PATHS } from './code-paths.ts';
 
 const WORKER_ENTRY = fileURLToPath(new URL('../worker/worker-main.ts', import.meta.url));
-/** The folders of the installation that a jailed worker may read. */
-const WORKER_CODE_PATHS = ['apps/server', 'packages', 'node_modules'].map((path) =>
-  fileURLToPath(new URL(`../../../../${path}`, import.meta.url)),
-);
 
 /** One spare process is enough: its replacement starts as soon as it becomes a worker. */
 const SPARES = 1;
@@ -108,7 +105,7 @@ export class RoleHost {
       ...options,
       hub,
       entry: WORKER_ENTRY,
-      jail: { codePaths: WORKER_CODE_PATHS },
+      jail: { codePaths: CODE_PATHS },
       onFailedStarts: (failed) =>
         this.#conditions.set('worker-start-failed', failed && describeFailedStarts(failed)),
       report: (message) => hub.transport.send(SCHEDULER, message),

@@ -117,6 +117,8 @@ const environment = z.object({
   CHECK_DATA: z.enum(['yes', 'no']).default('no'),
   /** `off` leaves the previews of stored values out of events. Default `on`. */
   PREVIEWS: z.enum(['on', 'off']).default('on'),
+  /** `offline` uses the installed npm packages only, and never asks a registry. Default `online`. */
+  PACKAGES: z.enum(['online', 'offline']).default('online'),
   /** When set, every API request needs `Authorization: Bearer <token>` or the cookie of a sign-in. */
   STORMGLASS_TOKEN: z.string().trim().optional(),
   /**
@@ -190,6 +192,7 @@ export interface Config {
   readonly attemptTimeoutMs: number;
   readonly logLevel: string | undefined;
   readonly hasPreviews: boolean;
+  readonly arePackagesOffline: boolean;
   readonly token: string | undefined;
   readonly secretsKey: string | undefined;
   /** `undefined` allows any host name, because a token is required anyway. */
@@ -298,6 +301,7 @@ export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
     attemptTimeoutMs: values.ATTEMPT_TIMEOUT_MS,
     logLevel: values.LOG_LEVEL,
     hasPreviews: values.PREVIEWS === 'on',
+    arePackagesOffline: values.PACKAGES === 'offline',
     token,
     secretsKey: values.SECRETS_KEY,
     allowedHosts: isLoopback(host) ? [...new Set(names)] : undefined,

@@ -17,7 +17,7 @@ import { CannotStart } from '../config/cannot-start.ts';
 import type { Conditions } from './conditions.ts';
 import { DataLock, LOCK_FILE, PID_FILE } from './data-lock.ts';
 import { identityOf, makePrivate, makeTreePrivate } from './files.ts';
-import { BACKUP_FOLDER, DATA_ENTRIES } from './folder-layout.ts';
+import { BACKUP_FOLDER, DATA_ENTRIES, PACKAGES_FOLDER } from './folder-layout.ts';
 import { DAMAGE_REMEDY, openStores, type FolderSettings } from './open-stores.ts';
 import { Purge } from './purge.ts';
 import { finishRestore } from './restore.ts';
@@ -36,7 +36,9 @@ const DAMAGED_NAMED_MAX = 5;
 /** A folder that holds other things as well, such as somebody's home, keeps its own mode. */
 function makeFolderPrivate(folder: string): void {
   for (const name of ENTRIES) makeTreePrivate(join(folder, name));
-  if (readdirSync(folder).every((name) => ENTRIES.includes(name) || name === 'lost+found'))
+  if (
+    readdirSync(folder).every((name) => [...ENTRIES, PACKAGES_FOLDER, 'lost+found'].includes(name))
+  )
     makePrivate(folder);
 }
 

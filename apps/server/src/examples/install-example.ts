@@ -96,7 +96,7 @@ export async function installExample(
     const source = await readFile(new URL(`${definition.id}/${file}`, import.meta.url), 'utf8');
     const analyzed = await analyze({ name: functionName(file), source, version: 0 });
     if (!analyzed.ok) return analyzed;
-    const { version: _unversioned, ...draft } = analyzed.value;
+    const { version: _unversioned, ...draft } = analyzed.value.definition;
     const name = await register(functionsIn(destination), draft);
     if (!name.ok) return name;
     names.set(draft.name, name.value);

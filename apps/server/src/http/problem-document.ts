@@ -18,7 +18,8 @@ export function problemFor(
 
 export function problemOf(failure: Failure): Problem {
   const { type, detail, ...fields } = failure;
-  return problemFor(type, detail, fields);
+  // The only failure of this type is that of installing a package.
+  return problemFor(type, detail, type === 'role-needed' ? { needs: 'owner', ...fields } : fields);
 }
 
 const VALUE_SHOWN_MAX = 80;

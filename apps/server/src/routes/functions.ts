@@ -19,7 +19,7 @@ import { parseQuery } from '../http/parse-query.ts';
 import { preconditionHeaders, tagged } from '../http/preconditions.ts';
 import type { ServerContext } from './server-context.ts';
 import { definitionRoutes, refuseWrite, targetOfPut, type Resource } from './definitions.ts';
-import { versionRoutes } from './versions.ts';
+import { artifactRoute, versionRoutes } from './versions.ts';
 
 const tag = 'Functions';
 const path = '/api/v1/functions/{name}';
@@ -60,9 +60,10 @@ function putFunction(
     tag,
     summary: 'Register or replace a function',
     description:
-      'The source is an ES module whose default export is a function. The names in its signature ' +
-      'are its ports; a parameter called `cloud` receives the state API. The file itself may be the body, ' +
-      'as `text/javascript` or `text/typescript`; `timeoutMs` and `memoryMb` then stay as they are. ' +
+      'The source is an ES module or CommonJS. Its function is the default export, a Lambda `handler`, `main` ' +
+      'or the only exported one. The names in its signature are its ports; a parameter called `cloud` receives ' +
+      'the state API. Imported packages are installed and bundled. The file itself may be the body, ' +
+      'as `text/javascript` or `text/typescript`; the other fields then stay as they are. ' +
       '`breaks` names the DAGs that the new parameters do not ' +
       'fit, or whose callers have to send other arguments; `dryRun` tells that and saves nothing.',
     headers: preconditionHeaders,
@@ -77,6 +78,8 @@ function putFunction(
       'invalid-name',
       'syntax-error',
       'unsupported-signature',
+      'unsupported-module',
+      'package-not-found',
       'version-conflict',
       'unavailable',
     ],
@@ -85,7 +88,12 @@ function putFunction(
       if (!parsed.ok) return refuse(parsed.problem);
       const { name, precondition } = targetOfPut(resource, input);
       const mayInstall = input.caller.role === 'owner';
-      const drafted = await draftFunction(name, body, { mayInstall });
+      const kept = input.isSourceFile ? catalog.functions.named(name) : undefined;
+      const drafted = await draftFunction(
+        name,
+        { files: kept?.files, env: kept?.env, ...body },
+        { mayInstall },
+      );
       if (!drafted.ok) return refuseFailure(drafted.failure);
       const draft = { ...drafted.value, version: 0 };
       const keepsLimits = input.isSourceFile;
@@ -139,5 +147,6 @@ export function functionRoutes(context: ServerContext): readonly Endpoint[] {
     }),
     ...definitionRoutes(context, resource),
     ...versionRoutes(context, resource),
+    artifactRoute(resource),
   ];
 }

@@ -1,12 +1,12 @@
 /**
  * The versions of DAGs and functions, also of deleted ones.
  */
-import { deletedList, versionList, type VersionList } from '@stormglass/contract';
-import { compareTexts } from '@stormglass/core';
+import { deletedList, functionArtifact, versionList, type VersionList } from '@stormglass/contract';
+import { compareTexts, type FunctionDefinition } from '@stormglass/core';
 import * as z from 'zod';
 import { notFound, NOUNS } from '../catalog/catalog.ts';
 import { type Definitions, idOf, referenceTo } from '../catalog/definitions.ts';
-import type { Definition } from '../catalog/program.ts';
+import type { Definition, DefinitionKind } from '../catalog/program.ts';
 import { foldEqual } from '../catalog/equal-versions.ts';
 import { type HttpAnswer, json, refuse, refuseFailure } from '../http/answer.ts';
 import { type Endpoint, queryEndpoint } from '../http/endpoint.ts';
@@ -45,6 +45,46 @@ async function withNewest<T extends Definition>(
   const detail = `No deleted ${NOUNS[kind]} has the id ${shown(deletedId)}. It may have been restored.`;
   return refuseFailure({ ...notFound(kind, name), detail });
 }
+
+function noSuchVersion(
+  kind: DefinitionKind,
+  { name, version }: Definition,
+  asked: string,
+): HttpAnswer {
+  const detail = `${name} has no version ${shown(asked)}; its newest is ${version}.`;
+  return refuse(problemFor('version-not-found', detail, { [kind]: name }));
+}
+
+export const artifactRoute = ({ definitions, path, tag }: Resource<FunctionDefinition>): Endpoint =>
+  queryEndpoint({
+    method: 'GET',
+    path: `${path}/artifact`,
+    tag,
+    summary: 'The code that runs for a function with imports',
+    description: 'A function that imports nothing runs as it is written, and has none.',
+    query: deletedQuery.extend({
+      version: z.string().optional().describe('The newest by default.'),
+    }),
+    isCompressed: true,
+    answers: {
+      200: { description: 'What an experiment of the Lab carries.', schema: functionArtifact },
+    },
+    problems: ['function-not-found', 'version-not-found', 'not-found'],
+    handle: ({ param }, { deleted, version }) =>
+      withNewest(definitions, param('name'), deleted, async (newest, isDeleted) => {
+        const { name } = newest;
+        if (isDeleted && (deleted ?? version) === undefined)
+          return refuseFailure(notFound('function', name));
+        const found = await definitions.version({
+          ...referenceTo(newest),
+          version: Number(version ?? newest.version),
+        });
+        if (found === undefined) return noSuchVersion('function', newest, version ?? '');
+        if (found.artifact !== undefined) return json(200, found.artifact);
+        const detail = `${name} imports nothing, so it runs as it is written and has no artifact.`;
+        return refuse(problemFor('not-found', detail, { function: name }));
+      }),
+  });
 
 export function versionRoutes<T extends Definition>(
   { history, runs }: ServerContext,
@@ -98,11 +138,9 @@ export function versionRoutes<T extends Definition>(
             ...referenceTo(newest),
             version: Number(param('version')),
           });
-          if (old !== undefined) return json(200, detailOf({ ...old, name }));
-          const detail =
-            `${name} has no version ${shown(param('version'))}; ` +
-            `its newest is ${newest.version}.`;
-          return refuse(problemFor('version-not-found', detail, { [kind]: name }));
+          return old === undefined
+            ? noSuchVersion(kind, newest, param('version'))
+            : json(200, detailOf({ ...old, name }));
         }),
     }),
   ];

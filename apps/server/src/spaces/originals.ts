@@ -27,7 +27,7 @@ export async function originalOfDag(
   const functions = [...used].flatMap((one) => catalog.functions.named(one) ?? []);
   const targets = [{ kind: 'dag', ids: [idOf(dag)] }] as const;
   const { runs: recent } = await runs.list({ targets }, withData ? RECENT_RUNS : 1);
-  const sources = functions.map(({ source }) => source);
+  const sources = functions.flatMap(({ source, files = {} }) => [source, ...Object.values(files)]);
   // A listed run has only the beginning of long arguments.
   const text = (recent[0] && (await runs.find(recent[0].id)))?.arguments ?? '';
   const inputs: Original['arguments'] =
@@ -51,7 +51,7 @@ export async function originalOfLesson(
   for (const { name, source } of installation.functions) {
     const analyzed = await analyze({ name, source, version: 0 });
     if (!analyzed.ok) return analyzed;
-    functions.push(analyzed.value);
+    functions.push(analyzed.value.definition);
   }
   const { dag, data } = installation;
   const keys = data.map(({ key, value }) => ({ key, value: JSON.stringify(value) }));

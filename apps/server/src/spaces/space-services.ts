@@ -31,6 +31,7 @@ import { Schedules } from '../triggers/schedules.ts';
 import { Triggers } from '../triggers/triggers.ts';
 import { OutboundHosts } from '../outbound/outbound-hosts.ts';
 import { Secrets } from '../outbound/secrets.ts';
+import type { LoadBuilder } from '../packages/load-builder.ts';
 import { Copies } from './copies.ts';
 
 export interface SpaceServices {
@@ -58,6 +59,7 @@ export interface SpaceServices {
 export interface ServicesDependencies {
   readonly cluster: Cluster;
   readonly analyzeFunction: FunctionAnalyzer;
+  readonly loadBuilder: LoadBuilder;
   /** If absent, no history is recorded. */
   readonly history: HistorySettings | undefined;
   readonly historyThread?: HistoryThread;
@@ -152,7 +154,7 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
   const tables = { cluster, isCopy: ofMachine !== undefined, warn: deps.warn };
   const triggers = new Triggers({ ...tables, catalog, endpoints, nowMs });
   const secrets = new Secrets(tables, deps.cipher);
-  const draftFunction = makeFunctionDrafter(analyzeFunction);
+  const draftFunction = makeFunctionDrafter({ ...deps, catalog });
   const parts = { cluster, catalog, triggers };
   const batches = new BatchWriter(parts);
   const services = {

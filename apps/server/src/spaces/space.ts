@@ -42,11 +42,10 @@ function limitedAnalyzer(analyze: FunctionAnalyzer): FunctionAnalyzer {
   return async (source) => {
     const analyzed = await inTurn(() => analyze(source));
     if (!analyzed.ok) return analyzed;
-    return succeed({
-      ...analyzed.value,
-      timeoutMs: Math.min(analyzed.value.timeoutMs, SPACE_LIMITS.timeoutMs),
-      memoryMb: Math.min(analyzed.value.memoryMb, SPACE_LIMITS.memoryMb),
-    });
+    const { definition, plan } = analyzed.value;
+    const timeoutMs = Math.min(definition.timeoutMs, SPACE_LIMITS.timeoutMs);
+    const memoryMb = Math.min(definition.memoryMb, SPACE_LIMITS.memoryMb);
+    return succeed({ definition: { ...definition, timeoutMs, memoryMb }, plan });
   };
 }
 

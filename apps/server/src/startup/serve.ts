@@ -4,6 +4,7 @@
  */
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { isIPv6, type AddressInfo } from 'node:net';
+import { join } from 'node:path';
 import type { Duplex } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
@@ -12,8 +13,9 @@ import { CannotStart } from '../config/cannot-start.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { AppDependencies } from '../compose.ts';
 import type { Config } from '../config/config.ts';
-import { historyFileOf } from '../data/folder-layout.ts';
+import { historyFileOf, PACKAGES_FOLDER } from '../data/folder-layout.ts';
 import { createServer, KEEP_ALIVE_MS } from '../http/node-http.ts';
+import { builderLoaderOf } from '../packages/load-builder.ts';
 import type { SecurityConfig } from '../plugins/security.ts';
 
 const STUDIO_FOLDER = fileURLToPath(new URL('../../../studio/dist', import.meta.url));
@@ -163,6 +165,10 @@ export function appSettingsOf(
   };
   return {
     analyzeFunction,
+    loadBuilder: builderLoaderOf({
+      folder: join(config.dataDir, PACKAGES_FOLDER),
+      isOffline: config.arePackagesOffline,
+    }),
     security: config,
     secretsKey: config.secretsKey,
     telemetry: config.telemetry,

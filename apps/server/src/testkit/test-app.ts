@@ -5,6 +5,7 @@ import type { FastifyInstance, LightMyRequestResponse } from 'fastify';
 import { pino } from 'pino';
 import { makeFunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import { type AppDependencies, buildApp } from '../compose.ts';
+import { builderLoaderOf } from '../packages/load-builder.ts';
 import { startTestCluster, type TestCluster } from './test-cluster.ts';
 
 export interface TestApp extends AsyncDisposable {
@@ -35,6 +36,7 @@ const NO_STUDIO = '/nonexistent/studio';
 
 export const TEST_SETTINGS = {
   analyzeFunction,
+  loadBuilder: builderLoaderOf({ folder: '/nonexistent/packages', isOffline: true }),
   security: LOOPBACK_ONLY,
   studioFolder: NO_STUDIO,
   logger: pino({ level: 'silent' }),

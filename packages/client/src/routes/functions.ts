@@ -1,5 +1,7 @@
 /** `/api/v1/functions`: functions and their versions. */
 import {
+  type FunctionArtifact,
+  functionArtifact,
   type FunctionBody,
   type FunctionDetail,
   functionDetail,
@@ -90,6 +92,21 @@ export const getFunctionVersion = (
   client.request('GET', `${path(name)}/versions/${version}${queryText({ deleted })}`, {
     ...options,
     schema: functionDetail,
+  });
+
+/** Of the newest version by default. Fails with `not-found` if the function imports nothing. */
+export const getFunctionArtifact = (
+  client: Client,
+  name: string,
+  {
+    version,
+    deleted,
+    ...options
+  }: RequestOptions & OfDeleted & { readonly version?: number | undefined } = {},
+): Promise<ApiResult<FunctionArtifact>> =>
+  client.request('GET', `${path(name)}/artifact${queryText({ version, deleted })}`, {
+    ...options,
+    schema: functionArtifact,
   });
 
 /** A dry run of {@link putFunction}: reports the DAGs that would break, and saves nothing. */

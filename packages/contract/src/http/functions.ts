@@ -8,7 +8,8 @@ const FUNCTION_TIMEOUT_MS_MAX = 300_000;
 export const FUNCTION_MEMORY_MB_DEFAULT = 64;
 const FUNCTION_MEMORY_MB_MIN = 8;
 const FUNCTION_MEMORY_MB_MAX = 512;
-const SOURCE_LENGTH_MAX = 512 * 1024;
+/** Of the source with the files that it imports. */
+export const SOURCE_LENGTH_MAX = 512 * 1024;
 
 const texts = z.record(z.string(), z.string());
 const environment = z.record(
@@ -68,5 +69,15 @@ export const functionDetail = functionSummary.extend({
   env: environment.optional(),
 });
 export type FunctionDetail = z.infer<typeof functionDetail>;
+
+/** A function's source with all that it imports. An experiment of the Lab carries it as `artifact`. */
+export const functionArtifact = z.object({
+  /** A CommonJS script that exports the function. */
+  code: z.string(),
+  /** Its source map as JSON, for the author's files. The source itself has the empty name. */
+  map: z.string(),
+  packageBytes,
+});
+export type FunctionArtifact = z.infer<typeof functionArtifact>;
 
 export const functionList = z.object({ functions: z.array(functionSummary) });

@@ -5,7 +5,7 @@
 import * as z from 'zod';
 import { capsuleKinds, consistencyLevels, isKey } from '@stormglass/core';
 import { dagBody } from '../http/dags.ts';
-import { functionBody } from '../http/functions.ts';
+import { functionArtifact, functionBody } from '../http/functions.ts';
 import { recordedResponse } from '../http/recorded-response.ts';
 import { versionVector, versionVectors } from '../values/version-vector.ts';
 import { writeStamp } from './recording.ts';
@@ -57,6 +57,8 @@ export type LabDag = z.infer<typeof labDag>;
 
 const labFunction = functionBody.extend({
   name: z.string().min(1),
+  /** Runs in place of the source. A function that imports needs one, because the Lab cannot build. */
+  artifact: functionArtifact.optional(),
 });
 export type LabFunction = z.infer<typeof labFunction>;
 

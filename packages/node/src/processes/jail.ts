@@ -1,5 +1,5 @@
 /**
- * Confines a worker process with bubblewrap: no network, environment or capabilities, and read-only
+ * Confines a worker or a build with bubblewrap: no network, environment or capabilities, and read-only
  * access to just the code that it runs. Only the socket directory is shared with the server.
  */
 import { execFile } from 'node:child_process';
@@ -14,13 +14,18 @@ export interface Jail {
   /** The command line that runs `command` in the jail. Bubblewrap reports the child's pid on `infoFd`. */
   readonly wrap: (
     command: readonly string[],
-    inside: { readonly infoFd?: number; readonly environment: Readonly<Record<string, string>> },
+    inside: {
+      readonly infoFd?: number;
+      readonly environment: Readonly<Record<string, string>>;
+      /** Absolute paths that only this command may read. */
+      readonly readPaths?: readonly string[];
+    },
   ) => readonly string[];
 }
 
 export interface JailOptions {
   /** Shared with the server and the other workers, writable. */
-  readonly socketDirectory: string;
+  readonly socketDirectory?: string;
   /** Absolute paths of the code that workers load, besides Node itself. Mounted read-only. */
   readonly codePaths: readonly string[];
   readonly log: Log;
@@ -52,15 +57,16 @@ function jailWith(bubblewrap: string, user: readonly string[], options: JailOpti
     ...LIBRARY_PATHS.flatMap((path) => ['--ro-bind-try', path, path]),
     ...['--proc', '/proc', '--dev', '/dev', '--tmpfs', '/tmp'],
     ...[process.execPath, ...codePaths].flatMap((path) => ['--ro-bind', path, path]),
-    ...['--bind', socketDirectory, socketDirectory],
+    ...(socketDirectory === undefined ? [] : ['--bind', socketDirectory, socketDirectory]),
     ...['--chdir', '/'],
   ];
   return {
-    wrap: (command, { infoFd, environment }) => [
+    wrap: (command, { infoFd, environment, readPaths = [] }) => [
       bubblewrap,
       ...ISOLATION,
       ...user,
       ...binds,
+      ...readPaths.flatMap((path) => ['--ro-bind', path, path]),
       ...Object.entries(environment).flatMap(([name, value]) => ['--setenv', name, value]),
       ...(infoFd === undefined ? [] : ['--info-fd', String(infoFd)]),
       '--',

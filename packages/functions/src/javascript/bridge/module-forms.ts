@@ -2,7 +2,9 @@
  * Turns a loaded module into the function that `entries.ts` calls, for all but a plain default export. A
  * script runs in sloppy mode. This code is strict, so neither `caller` nor a stack trace leads to it.
  */
+import type { FunctionDefinition } from '@stormglass/core';
 import { install } from './entries.ts';
+import { askPlaceholder } from './host.ts';
 import {
   apply,
   defineProperty,
@@ -25,7 +27,7 @@ export interface FormSettings {
   readonly isArtifact: boolean;
   /** The member of a script's exports to call. If absent, they are the function. */
   readonly exportName?: string | undefined;
-  readonly env?: Readonly<Record<string, string>> | undefined;
+  readonly env?: FunctionDefinition['env'];
   /** The index of `cloud` among the parameters, or -1. */
   readonly cloudPosition: number;
   readonly handler?:
@@ -38,10 +40,18 @@ export interface FormSettings {
     | undefined;
 }
 
+const variablesOf = (env: NonNullable<FormSettings['env']>): object =>
+  Object.fromEntries(
+    Object.entries(env).map(([name, value]) => [
+      name,
+      typeof value === 'string' ? value : askPlaceholder(value.$secret),
+    ]),
+  );
+
 /** The globals that this form has beside the usual ones. */
 export function globalsOf(settings: FormSettings, globalObject: object): Record<string, unknown> {
   return {
-    ...(settings.env && { process: { env: { ...settings.env } } }),
+    ...(settings.env && { process: { env: variablesOf(settings.env) } }),
     ...(settings.isScript && { global: globalObject }),
     // The browser builds of packages look for their globals there.
     ...(settings.isArtifact && { self: globalObject }),

@@ -17,15 +17,11 @@ export const isPlain = ({ entry, env, artifact }: FunctionDefinition): boolean =
 export function formSettingsOf(definition: FunctionDefinition): FormSettings {
   const { name, version, memoryMb, entry, artifact, env, cloudPosition = -1 } = definition;
   const isArtifact = artifact !== undefined;
-  const texts = Object.entries(env ?? {}).map(([key, value]) => [
-    key,
-    typeof value === 'string' ? value : value.$secret,
-  ]);
   return {
     isScript: isArtifact || entry?.isCommonJs === true,
     isArtifact,
     exportName: isArtifact ? undefined : entry?.exportName,
-    env: env && Object.fromEntries(texts),
+    env,
     cloudPosition,
     handler: definition.isHandler && {
       functionName: name,

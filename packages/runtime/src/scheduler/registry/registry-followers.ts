@@ -35,7 +35,10 @@ const DEFINITION_BYTES = 500;
 
 const weightOf = (change: RegistryChange): number =>
   change.type === 'put-function'
-    ? DEFINITION_BYTES + change.definition.source.length + change.definition.javascript.length
+    ? DEFINITION_BYTES +
+      change.definition.source.length +
+      change.definition.javascript.length +
+      (change.definition.artifact?.code.length ?? 0)
     : DEFINITION_BYTES * (change.type === 'put-dag' ? change.dag.nodes.length : 1);
 
 function copyOf(registry: Registry): Update[] {

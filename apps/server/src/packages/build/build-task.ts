@@ -1,0 +1,37 @@
+/**
+ * What the server and a build process agree on.
+ */
+import type { Failure } from '@stormglass/core';
+import type { BuildPlan, PlannedImport } from '@stormglass/functions/source';
+
+export const BUILD_MS_MAX = 30_000;
+export const BUILD_MEMORY_MB_MAX = 512;
+
+/** Comes as JSON on standard input. The answer, on standard output, is a `Result<Artifact>`. */
+export interface BuildTask {
+  readonly plan: BuildPlan;
+  /** `root` has the package's `node_modules`. */
+  readonly packages: readonly {
+    readonly name: string;
+    readonly version: string;
+    readonly root: string;
+  }[];
+  /** The folders of the server's own code, where the stand-ins for Node's modules are. */
+  readonly codePaths: readonly string[];
+}
+
+export const importsOfPackage = (
+  plan: BuildPlan,
+  name: string | undefined,
+): readonly PlannedImport[] =>
+  plan.modules
+    .flatMap(({ imports }) => imports)
+    .filter(({ target }) => target.kind === 'package' && target.name === name);
+
+/** Points at the author's import, if it is known. */
+export const unsupported = (detail: string, at: PlannedImport | undefined): Failure => ({
+  type: 'unsupported-module',
+  detail,
+  module: at?.specifier,
+  ...at?.place,
+});

@@ -1,0 +1,126 @@
+/**
+ * Makes the artifact of a build task with rolldown.
+ */
+import { resolve } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
+import { type Artifact, fail, type Failure, type Result, succeed } from '@stormglass/core';
+import { type OutputChunk, rolldown, type RolldownError } from 'rolldown';
+import { reduceMap } from './author-map.ts';
+import { type BuildTask, importsOfPackage, unsupported } from './build-task.ts';
+import { INJECTED, ModuleGraph, OWN_PROCESS } from './module-graph.ts';
+
+const ARTIFACT_MB_MAX = 4;
+
+async function generate({ plan }: BuildTask, graph: ModuleGraph): Promise<OutputChunk> {
+  const build = await rolldown({
+    input: graph.entry,
+    cwd: '/',
+    platform: 'browser',
+    tsconfig: false,
+    logLevel: 'silent',
+    // A function has no page, and packages have a build for workers where that matters.
+    resolve: { conditionNames: ['worker', 'browser', 'module', 'default'] },
+    transform: {
+      define: {
+        'process.env.NODE_ENV': '"production"',
+        [`${OWN_PROCESS}.env.NODE_ENV`]: '(globalThis.process?.env.NODE_ENV ?? "production")',
+      },
+      inject: {
+        Buffer: [INJECTED.buffer, 'Buffer'],
+        'globalThis.Buffer': [INJECTED.buffer, 'Buffer'],
+        'global.Buffer': [INJECTED.buffer, 'Buffer'],
+        process: INJECTED.process,
+      },
+    },
+    plugins: [graph.plugin()],
+  });
+  const { output } = await build.generate({
+    dir: '/',
+    format: 'cjs',
+    exports: 'default',
+    strict: false,
+    codeSplitting: false,
+    dynamicImportInCjs: false,
+    keepNames: true,
+    comments: false,
+    sourcemap: 'hidden',
+    sourcemapExcludeSources: true,
+    // Compressing would fold the author's functions and variables into each other, and blur the errors.
+    minify: {
+      compress: false,
+      mangle: { keepNames: true, reserved: [...plan.names] },
+      codegen: true,
+    },
+  });
+  return output[0];
+}
+
+/** Without colours, the excerpt and the server's paths. */
+const sentenceOf = ({ message }: RolldownError, { plan }: BuildTask): string =>
+  (stripVTControlCharacters(message).trim().split('\n')[0] ?? '')
+    .replace(/^\[\w+\] (?:Error: )?/u, '')
+    .replaceAll(/[^\s"'`]*node_modules\/|\.script\.cjs/gu, '')
+    .replaceAll(
+      /\/?function\/(\d+)\.\w+/gu,
+      (_, index) => plan.modules[Number(index)]?.file ?? 'the source',
+    )
+    .replace(/\.?$/u, '.');
+
+function failureOf(thrown: unknown, task: BuildTask, graph: ModuleGraph): Failure {
+  if (graph.failure !== undefined) return graph.failure;
+  const errors: unknown = thrown instanceof Error && 'errors' in thrown ? thrown.errors : undefined;
+  if (!Array.isArray(errors)) throw thrown;
+  const error: RolldownError = errors[0];
+  const id = resolve('/', error.id ?? error.loc?.file ?? '');
+  const sentence = sentenceOf(error, task);
+  const author = graph.authorModuleOf(id);
+  if (author !== undefined) {
+    const place = error.loc && { line: error.loc.line, column: error.loc.column + 1 };
+    return { type: 'syntax-error', detail: sentence, file: author.file, ...place };
+  }
+  const name = graph.packageOf(id)?.name;
+  const [planned] = importsOfPackage(task.plan, name);
+  return unsupported(`${name ?? 'An import'} cannot be bundled: ${sentence}`, planned);
+}
+
+function tooLarge(
+  { plan }: BuildTask,
+  bytes: number,
+  packageBytes: ReadonlyMap<string, number>,
+): Failure {
+  const [[name] = []] = [...packageBytes].toSorted((a, b) => b[1] - a[1]);
+  const detail =
+    `With its imports the function has ${(bytes / 2 ** 20).toFixed(1)} MB, and it may have ${ARTIFACT_MB_MAX}. ` +
+    `The largest package is ${name}: import less of it, or put data into keys.`;
+  return unsupported(detail, importsOfPackage(plan, name)[0]);
+}
+
+function artifactOf(task: BuildTask, graph: ModuleGraph, chunk: OutputChunk): Result<Artifact> {
+  const body = chunk.code.replaceAll(OWN_PROCESS, 'process');
+  const ids = (chunk.map?.sources ?? []).map((source) => resolve('/', source));
+  const authorIndexes = ids.map((id) => graph.authorIds.indexOf(id));
+  const { mappings, bytes } = reduceMap(body, chunk.map?.mappings ?? '', authorIndexes);
+  const packageBytes = new Map(task.packages.map(({ name }) => [name, 0]));
+  for (const [index, id] of ids.entries()) {
+    const name = graph.packageOf(id)?.name;
+    if (name !== undefined)
+      packageBytes.set(name, (packageBytes.get(name) ?? 0) + (bytes[index] ?? 0));
+  }
+  const isSloppy = chunk.moduleIds.some((id) => graph.sloppyIds.has(id));
+  const code = `${isSloppy ? '' : '"use strict";'}\n${body}`;
+  const size = Buffer.byteLength(code);
+  if (size > ARTIFACT_MB_MAX * 2 ** 20) return fail(tooLarge(task, size, packageBytes));
+  const sources = task.plan.modules.map(({ file = '' }) => file);
+  const map = JSON.stringify({ version: 3, sources, names: [], mappings: `;${mappings}` });
+  return succeed({ code, map, packageBytes: Object.fromEntries(packageBytes) });
+}
+
+/** Fails with `syntax-error` or `unsupported-module`. */
+export async function bundle(task: BuildTask): Promise<Result<Artifact>> {
+  const graph = new ModuleGraph(task);
+  try {
+    return artifactOf(task, graph, await generate(task, graph));
+  } catch (thrown) {
+    return fail(failureOf(thrown, task, graph));
+  }
+}

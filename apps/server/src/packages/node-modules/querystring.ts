@@ -1,0 +1,21 @@
+/**
+ * `node:querystring` in an artifact: the library, with `escape` and `unescape` added.
+ */
+import library from 'querystring-es3';
+
+function unescape(text: string): string {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text;
+  }
+}
+
+/** The library throws at a stray `%`, which Node keeps. */
+const parse = (text: unknown, ...rest: readonly unknown[]): object =>
+  library.parse(
+    typeof text === 'string' ? text.replaceAll(/%(?![\da-f]{2})/giu, '%25') : text,
+    ...rest,
+  );
+
+export default { ...library, parse, decode: parse, escape: encodeURIComponent, unescape };

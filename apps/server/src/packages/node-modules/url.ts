@@ -1,0 +1,12 @@
+/**
+ * `node:url` in an artifact: the library's `parse`, `format` and `resolve`, and the web's classes.
+ */
+import library from 'url/';
+
+export default {
+  ...library,
+  URL,
+  URLSearchParams,
+  fileURLToPath: (url: string | URL): string => decodeURIComponent(new URL(url).pathname),
+  pathToFileURL: (path: string): URL => new URL(encodeURI(path), 'file:///'),
+};

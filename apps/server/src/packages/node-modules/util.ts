@@ -1,0 +1,6 @@
+/**
+ * `node:util` in an artifact: the library, and the web's classes for text.
+ */
+import library from 'util/';
+
+export default { ...library, TextDecoder, TextEncoder };

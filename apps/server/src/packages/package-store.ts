@@ -1,0 +1,164 @@
+/**
+ * The installed packages: `NAME/VERSION/node_modules`, each version with dependencies of its own. A folder gets
+ * its name only when it is complete, and never changes afterwards. `NAME/TAG.tag` has the version that a tag
+ * meant. All of it is a cache, and may be deleted at any time.
+ */
+import { existsSync } from 'node:fs';
+import {
+  mkdir,
+  mkdtemp,
+  readdir,
+  readFile,
+  realpath,
+  rename,
+  rm,
+  stat,
+  writeFile,
+} from 'node:fs/promises';
+import { join } from 'node:path';
+import { fail, type Result, succeed } from '@stormglass/core';
+import validVersion from 'semver/functions/valid.js';
+import maxSatisfying from 'semver/ranges/max-satisfying.js';
+import { fewAtATime } from './few-at-a-time.ts';
+import { INSTALL_MS_MAX, npmInstall, unavailable } from './npm-install.ts';
+import { allows, isTag } from './package-ranges.ts';
+
+const INSTALLS_AT_ONCE = 3;
+/** No package's name begins with a dot. */
+const UNFINISHED = '.installing-';
+const LATEST = 'latest';
+
+export interface PackageSettings {
+  readonly folder: string;
+  /** The registry is never asked. */
+  readonly isOffline: boolean;
+}
+
+export interface WantedPackage {
+  readonly name: string;
+  readonly range: string | undefined;
+  /** The version that the function has now. It stays, unless the range excludes it. */
+  readonly pinned: string | undefined;
+}
+
+export interface InstalledPackage {
+  readonly name: string;
+  readonly version: string;
+  /** Has `node_modules`. Its path has no symbolic link. */
+  readonly root: string;
+}
+
+const remove = (path: string): Promise<void> =>
+  rm(path, { recursive: true, force: true }).catch(() => undefined);
+
+export class PackageStore {
+  readonly #settings: PackageSettings;
+  readonly #inTurn = fewAtATime(INSTALLS_AT_ONCE);
+  /** By `name@range`, for requests that want the same. */
+  readonly #installing = new Map<string, Promise<Result<string>>>();
+
+  constructor(settings: PackageSettings) {
+    this.#settings = settings;
+  }
+
+  /** Fails with `package-not-found`, `role-needed`, `unsupported-module` or `unavailable`. */
+  async provide(wanted: WantedPackage, mayInstall: boolean): Promise<Result<InstalledPackage>> {
+    const { name, range, pinned } = wanted;
+    const asked = pinned !== undefined && allows(range, pinned) ? pinned : range;
+    const mayAsk = mayInstall && !this.#settings.isOffline;
+    const present =
+      (await this.#find(name, asked)) ??
+      (!mayAsk && asked === LATEST ? await this.#find(name, pinned) : undefined);
+    if (present === undefined && !mayAsk) return this.#refuse(name, asked);
+    const found =
+      present === undefined ? await this.#install(name, asked ?? LATEST) : succeed(present);
+    if (!found.ok) return found;
+    const root = await realpath(join(this.#folderOf(name), found.value));
+    return succeed({ name, version: found.value, root });
+  }
+
+  #refuse(name: string, range: string | undefined): Result<never> {
+    const missing = `${name}${range === undefined ? '' : ` ${range}`} is not installed on this server`;
+    return fail(
+      this.#settings.isOffline
+        ? {
+            type: 'package-not-found',
+            detail: `${missing}, and PACKAGES=offline lets it ask no registry.`,
+            package: name,
+          }
+        : {
+            type: 'role-needed',
+            detail: `${missing}, and installing needs Owner. Ask the owner to save a function that imports it.`,
+            package: name,
+          },
+    );
+  }
+
+  #folderOf(name: string): string {
+    return join(this.#settings.folder, name.replace('/', '+'));
+  }
+
+  /** The newest installed version that fits. */
+  async #find(name: string, range: string | undefined): Promise<string | undefined> {
+    const folder = this.#folderOf(name);
+    const versions = (await readdir(folder).catch(() => [])).filter(
+      (one) => validVersion(one) === one,
+    );
+    const isByTag = range !== undefined && isTag(range);
+    const fitting = isByTag ? null : maxSatisfying(versions, range ?? '*');
+    if (fitting !== null || (range !== undefined && !isByTag)) return fitting ?? undefined;
+    const tagged = await readFile(join(folder, `${range ?? LATEST}.tag`), 'utf8').catch(() => '');
+    return versions.find((one) => one === tagged);
+  }
+
+  #install(name: string, range: string): Promise<Result<string>> {
+    const key = `${name}@${range}`;
+    const installing =
+      this.#installing.get(key) ??
+      this.#inTurn(() => this.#installNow(name, range))
+        .catch((error: NodeJS.ErrnoException) =>
+          fail(unavailable(name, `the folder of packages cannot be written (${error.code})`)),
+        )
+        .finally(() => this.#installing.delete(key));
+    this.#installing.set(key, installing);
+    return installing;
+  }
+
+  async #installNow(name: string, range: string): Promise<Result<string>> {
+    await mkdir(this.#settings.folder, { recursive: true });
+    await this.#removeAbandoned();
+    const unfinished = await mkdtemp(join(this.#settings.folder, UNFINISHED));
+    try {
+      const failure = await npmInstall(unfinished, name, range);
+      if (failure !== undefined) return fail(failure);
+      const manifest = await readFile(
+        join(unfinished, 'node_modules', name, 'package.json'),
+        'utf8',
+      );
+      const version = validVersion(String(JSON.parse(manifest).version));
+      if (version === null) return fail(unavailable(name, 'its package.json has no version'));
+      const folder = this.#folderOf(name);
+      await mkdir(folder, { recursive: true });
+      // Another range, or another machine with the same folder, may have led to this version.
+      await rename(unfinished, join(folder, version)).catch((error: unknown) => {
+        if (!existsSync(join(folder, version))) throw error;
+      });
+      if (isTag(range)) await writeFile(join(folder, `${range}.tag`), version);
+      return succeed(version);
+    } finally {
+      await remove(unfinished);
+    }
+  }
+
+  /** Removes what a killed server has left. A younger folder may be another machine's. */
+  async #removeAbandoned(): Promise<void> {
+    for (const name of await readdir(this.#settings.folder)) {
+      const path = join(this.#settings.folder, name);
+      const found = name.startsWith(UNFINISHED)
+        ? await stat(path).catch(() => undefined)
+        : undefined;
+      if (found !== undefined && Date.now() - found.mtimeMs > 2 * INSTALL_MS_MAX)
+        await remove(path);
+    }
+  }
+}
