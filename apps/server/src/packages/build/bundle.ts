@@ -7,7 +7,7 @@ import { type Artifact, fail, type Failure, type Result, succeed } from '@stormg
 import { type OutputChunk, rolldown, type RolldownError } from 'rolldown';
 import { reduceMap } from './author-map.ts';
 import { type BuildTask, importsOfPackage, unsupported } from './build-task.ts';
-import { INJECTED, ModuleGraph, OWN_PROCESS } from './module-graph.ts';
+import { INJECTED, KEPT_STRICT, ModuleGraph, OWN_PROCESS } from './module-graph.ts';
 
 const ARTIFACT_MB_MAX = 4;
 
@@ -96,7 +96,9 @@ function tooLarge(
 }
 
 function artifactOf(task: BuildTask, graph: ModuleGraph, chunk: OutputChunk): Result<Artifact> {
-  const body = chunk.code.replaceAll(OWN_PROCESS, 'process');
+  const body = chunk.code
+    .replaceAll(OWN_PROCESS, 'process')
+    .replaceAll(KEPT_STRICT, '"use strict"');
   const ids = (chunk.map?.sources ?? []).map((source) => resolve('/', source));
   const authorIndexes = ids.map((id) => graph.authorIds.indexOf(id));
   const { mappings, bytes } = reduceMap(body, chunk.map?.mappings ?? '', authorIndexes);

@@ -29,9 +29,11 @@ export const INJECTED = { buffer: 'stormglass:buffer', process: 'stormglass:proc
  * this name during the build, which is as long.
  */
 export const OWN_PROCESS = '$pr0$3s';
+/** The bundler drops a script's `'use strict'`, so this call of the same length keeps its place. */
+export const KEPT_STRICT = '$use$trict()';
 /** The bundler takes sloppy syntax only from a file with this ending. */
 const AS_SCRIPT = '.script.cjs';
-const USE_STRICT = /^(?:\s|\/\/[^\n]*\n|\/\*(?:[^*]|\*(?!\/))*\*\/)*['"]use strict['"]/u;
+const USE_STRICT = /^((?:\s|(?:\/\/|#!)[^\n]*\n|\/\*(?:[^*]|\*(?!\/))*\*\/)*)['"]use strict['"]/u;
 
 type Package = BuildTask['packages'][number];
 type Resolve = (specifier: string, importer: string) => Promise<PartialResolvedId | null>;
@@ -242,7 +244,12 @@ export class ModuleGraph {
     const author = this.authorModuleOf(id);
     const code =
       author === undefined ? (this.#madeUp.get(id) ?? this.#read(id)) : withOwnProcess(author);
-    if (id.endsWith('.cjs') && !USE_STRICT.test(code)) this.sloppyIds.add(id);
+    if (id.endsWith('.cjs')) {
+      if (!USE_STRICT.test(code)) this.sloppyIds.add(id);
+      // The stand-ins are strict only so as not to make the artifact sloppy.
+      if (!this.#madeUp.has(id))
+        return code.replace(USE_STRICT, (_, before: string) => before + KEPT_STRICT);
+    }
     const isMixed = this.#task.plan.isMixed && id === this.authorIds[0];
     return isMixed ? `${code}\n;import { module, exports } from '${MIXED}';` : code;
   }

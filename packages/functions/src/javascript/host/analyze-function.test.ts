@@ -118,10 +118,10 @@ describe('refusals', () => {
     'export { a as default } from "x"',
     'export default async () => await import("node:fs")',
     'const f = () => { class A { static { import("x") } } }\nexport default f',
-  ])('no modules: %s', (source) => {
+  ])('without a build there are no imports: %s', (source) => {
     const failure = failureOf(source);
-    expect(failure.type).toBe('syntax-error');
-    expect(failure.detail).toContain('no modules to import from');
+    expect(failure.type).toBe('unsupported-module');
+    expect(failure.detail).toContain('cannot be imported here');
     expect(failure.line).toBeGreaterThan(0);
   });
 
