@@ -64,6 +64,7 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
   await sdk.putDag(client, 'f', { nodes: [{ id: 'n', function: 'f' }] });
   for (const route of [
     sdk.getFunction,
+    sdk.getFunctionArtifact,
     sdk.getDag,
     sdk.listFunctionVersions,
     sdk.listDagVersions,

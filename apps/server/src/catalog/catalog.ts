@@ -4,15 +4,19 @@
  * A rename takes several durable steps. Its intent is stored first, so that a restart can finish it.
  */
 import {
+  artifactBytesOf,
   type Dag,
   describeDagProblem,
   fail,
   type Failure,
   type FunctionDefinition,
+  MAIN_SPACE,
   NAME_PATTERN,
   oneAtATime,
   type Precondition,
   type Result,
+  SPACE_LIMITS,
+  spaceFull,
   succeed,
   validateDag,
   versionConflict,
@@ -168,6 +172,8 @@ export class Catalog {
   ): Promise<Result<Saved<FunctionDefinition>>> =>
     this.#change(async () => {
       const next = keepsLimits ? withLimitsOf(this.functions.named(draft.name), draft) : draft;
+      const noRoom = await this.#refusalOfArtifacts([draft]);
+      if (noRoom !== undefined) return fail(noRoom);
       const stamp = await this.#stampOfSave(this.functions, draft.name, restores);
       return this.#put(this.functions, { ...next, ...stamp }, precondition);
     });
@@ -215,6 +221,16 @@ export class Catalog {
       for (const { definitions, draft } of all) await definitions.dropFormerName(draft.name);
       return succeed(undefined);
     });
+  }
+
+  /** `space-full` if a limited space has no room for these in place of the functions of their names. */
+  async #refusalOfArtifacts(drafts: readonly FunctionDraft[]): Promise<Failure | undefined> {
+    const { space, client } = this.#cluster;
+    const replaced = drafts.flatMap(({ name }) => this.functions.named(name) ?? []);
+    const added = artifactBytesOf(drafts) - artifactBytesOf(replaced);
+    if (space === MAIN_SPACE || added <= 0) return undefined;
+    const { bytes } = await client.usageOf(space);
+    return bytes + added > SPACE_LIMITS.bytes ? spaceFull('bytes') : undefined;
   }
 
   /** Checks a precondition against the definition that has this name now; `undefined` if it holds. */

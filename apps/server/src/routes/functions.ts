@@ -37,6 +37,7 @@ function summaryOf(definition: FunctionDefinition): FunctionSummary {
     memoryMb,
     packages: definition.packages,
     packageBytes: definition.packages && definition.artifact?.packageBytes,
+    artifactBytes: definition.artifact?.code.length,
     etag: etagOfDefinition(definition),
   };
 }

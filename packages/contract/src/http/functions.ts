@@ -36,6 +36,7 @@ export const functionBody = z.strictObject({
   optional: z.array(z.string()).optional(),
   usesCloud: z.boolean().optional(),
   packageBytes: packageBytes.optional(),
+  artifactBytes: z.number().optional(),
   etag: z.string().optional(),
   breaks: z.array(z.string()).optional(),
 });
@@ -55,6 +56,8 @@ const functionSummary = z.object({
   packages: texts.optional(),
   /** What each of them adds to the artifact. */
   packageBytes: packageBytes.optional(),
+  /** Absent if the source runs as it is written. */
+  artifactBytes: z.number().optional(),
   etag: z.string().optional(),
 });
 export type FunctionSummary = z.infer<typeof functionSummary>;

@@ -9,7 +9,7 @@ export const SPACE_LIMITS = {
   functions: 50,
   dags: 200,
   keys: 1_000,
-  /** UTF-8 bytes of all keys and their values. */
+  /** UTF-8 bytes of all keys and their values, and the length of the functions' artifacts. */
   bytes: 16 * MEGABYTE,
   /** Disk space of the tombstones since the server's start. Beyond it, no key with a new name is written. */
   deletedBytes: 16 * MEGABYTE,
@@ -24,7 +24,7 @@ const DETAILS = {
   functions: '50 functions. Delete some.',
   dags: '200 DAGs. Delete some.',
   keys: '1,000 keys. Delete some.',
-  bytes: '16 MB. Delete some keys.',
+  bytes: '16 MB. Delete some keys, or functions that import packages.',
   deleted:
     'too many deleted keys are remembered. Use their names again, or ask for a restart of the server.',
   runs: 'one run at a time, and too many wait already. Try again in a moment.',

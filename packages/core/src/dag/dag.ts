@@ -102,6 +102,11 @@ export interface FunctionDefinition extends Saved {
   readonly space?: SpaceId | undefined;
 }
 
+/** What these functions count towards the `bytes` of a limited space. */
+export const artifactBytesOf = (
+  functions: readonly Pick<FunctionDefinition, 'artifact'>[],
+): number => functions.reduce((sum, { artifact }) => sum + (artifact?.code.length ?? 0), 0);
+
 /** Identifies the code of a function over all spaces. */
 export const functionVersionId = ({
   space,

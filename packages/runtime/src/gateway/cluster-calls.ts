@@ -2,13 +2,16 @@
  * The gateway's requests to the other roles, shared by all spaces. Every key here is qualified.
  */
 import {
+  artifactBytesOf,
   type Capsule,
   type InvocationId,
   type Key,
   type MachineId,
+  MAIN_SPACE,
   must,
   qualify,
   type SpaceId,
+  spaceOf,
   type StorageId,
   type WorkerId,
   type WriterId,
@@ -94,8 +97,18 @@ export class ClusterCalls {
       get: (key) => this.get(key),
       recall: (key) => this.recall(key),
       store: (owned, message) =>
-        this.#write(this.#ownerOf(owned), { ...message, ...this.envelope() }),
+        this.#write(this.#ownerOf(owned), {
+          ...message,
+          ...this.envelope(),
+          ...this.#artifactsOf(spaceOf(owned)),
+        }),
     });
+  }
+
+  #artifactsOf(space: SpaceId): { readonly artifactBytes: number } | undefined {
+    const artifactBytes =
+      space === MAIN_SPACE ? 0 : artifactBytesOf(this.registry.viewOf(space).functions());
+    return artifactBytes === 0 ? undefined : { artifactBytes };
   }
 
   close(): void {

@@ -3,6 +3,7 @@
  * it reports as successful is durable. Pending requests are lost with the process.
  */
 import {
+  artifactBytesOf,
   assert,
   isSpaceId,
   MAIN_SPACE,
@@ -107,7 +108,10 @@ export class Gateway extends SpaceGateway implements Role {
         functions: registry.functions().length,
         dags: registry.dags().length,
         keys: shares.reduce((sum, { keys }) => sum + keys, 0),
-        bytes: shares.reduce((sum, { bytes }) => sum + bytes, 0),
+        bytes: shares.reduce(
+          (sum, { bytes }) => sum + bytes,
+          artifactBytesOf(registry.functions()),
+        ),
       };
     };
   }

@@ -18,6 +18,7 @@
  *     The controller sends its registry with `scheduler.follow`, and names its term to storage.
  *     `machine.changed` and `storage.moved`.
  * 19: a definition may be a Lambda handler, and have files, packages, an environment and an artifact.
+ *     A write to a limited space tells the room that its artifacts take.
  * 19: a definition may be a Lambda handler.
  *     `welcome` and `ping` say whether the cluster is upgrading.
  *     `scheduler.outbound` takes a function's `fetch` or `cloud.hmac` to the gateway of its machine.

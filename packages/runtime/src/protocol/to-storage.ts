@@ -69,6 +69,9 @@ export type WriteCondition = z.infer<typeof writeCondition>;
 
 const conditions = z.map(z.string(), writeCondition).optional();
 
+/** For writes to a limited space: the room that its functions' artifacts take, which another node stores. */
+const artifactBytes = z.number().optional();
+
 /** The term of the sending storage node. The recipient ignores terms before the newest that it knows. */
 export const term = z.number().optional();
 /** The newest term of the recipient that the sender knows. A later one ignores the message. */
@@ -85,6 +88,7 @@ const storageMerge = z.object({
   keyspace,
   writes: keyedWrites,
   conditions,
+  artifactBytes,
   invocation: z.string().optional(),
   /** The id under which the writes were prepared, if they were. */
   commit: z.string().optional(),
@@ -192,6 +196,7 @@ const storageCommit = z.object({
   ordinal: z.number(),
   writes: keyedWrites,
   conditions,
+  artifactBytes,
   idempotentResult: idempotentResult.optional(),
   trace: z.boolean(),
   /**

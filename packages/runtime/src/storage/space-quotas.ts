@@ -51,6 +51,8 @@ const STEP = { limit: 500, bytesMax: 4 * 1024 * 1024 };
 
 export class SpaceQuotas {
   readonly #heldOf: (key: Key) => Capsule | undefined;
+  /** As the latest write to each space has told. */
+  readonly #artifactBytes = new Map<SpaceId, number>();
   readonly #accounts = new Map<SpaceId, Account>();
 
   /** @param heldOf the key's value including pending writes, if it is in memory */
@@ -85,6 +87,16 @@ export class SpaceQuotas {
     return { keys: account?.durable.size ?? 0, bytes: account?.durableBytes ?? 0 };
   }
 
+  /** Call for each write that a gateway or scheduler sends, before {@link reserve}. */
+  noteArtifacts(message: {
+    readonly writes: MergeRequest['writes'];
+    readonly artifactBytes?: number | undefined;
+  }): void {
+    const { writes, artifactBytes } = message;
+    if (artifactBytes !== undefined) this.#artifactBytes.set(spaceOfWrites(writes), artifactBytes);
+    else if (this.#artifactBytes.size > 0) this.#artifactBytes.delete(spaceOfWrites(writes));
+  }
+
   /**
    * Reserves room for writes to one space until {@link release} gets the same list. Writes to existing keys
    * that do not add to the usage always fit.
@@ -103,8 +115,12 @@ export class SpaceQuotas {
     );
     const before = usageWith(account, new Map());
     const after = usageWith(account, sizes);
+    const room = {
+      keys: SPACE_LIMITS.keys,
+      bytes: SPACE_LIMITS.bytes - (this.#artifactBytes.get(space) ?? 0),
+    };
     for (const limit of ['keys', 'bytes'] as const) {
-      if (after[limit] > Math.max(SPACE_LIMITS[limit], before[limit])) return spaceFull(limit);
+      if (after[limit] > Math.max(room[limit], before[limit])) return spaceFull(limit);
     }
     account.reserved.set(writes, sizes);
     return undefined;

@@ -11,6 +11,7 @@ import { parseSync } from 'rolldown/utils';
 import { type BuildTask, importsOfPackage, unsupported } from './build-task.ts';
 import { manifestOf, needsMachineCode, packageFolderOf } from './machine-code.ts';
 import {
+  EMPTY,
   entryOf,
   MADE_UP,
   type MadeUpModule,
@@ -200,7 +201,7 @@ export class ModuleGraph {
       resolve(specifier, shared ? join(root, 'index.js') : importer),
     );
     if (found === undefined) return standIn && this.#add(standIn);
-    const folder = packageFolderOf(found.id);
+    const folder = this.#madeUp.has(found.id) ? undefined : packageFolderOf(found.id);
     const isOther = folder !== undefined && folder !== packageFolderOf(importer);
     if (!found.id.endsWith('.node') && !(isOther && this.#needsMachineCode(folder))) return found;
     if (/\btry\b/u.test(this.#load(importer))) return undefined;
@@ -233,14 +234,13 @@ export class ModuleGraph {
   ): Promise<PartialResolvedId | undefined> {
     const found = await resolving.catch(() => null);
     if (found === null || (found.external ?? false) !== false) return undefined;
-    // The bundler's own empty module, for what a `browser` field switches off.
-    if (found.id.startsWith('\0')) return found;
+    // So the bundler marks what a `browser` field switches off.
+    if (found.id.includes('\0')) return this.#add(EMPTY);
     if (!isIn(root, found.id)) return undefined;
     return this.#isScript(found.id) ? { ...found, id: found.id + AS_SCRIPT } : found;
   }
 
   #load(id: string): string {
-    if (id.startsWith('\0')) return 'module.exports = {};';
     const author = this.authorModuleOf(id);
     const code =
       author === undefined ? (this.#madeUp.get(id) ?? this.#read(id)) : withOwnProcess(author);

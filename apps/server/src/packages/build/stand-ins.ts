@@ -50,6 +50,8 @@ const exporting = (name: string, value: string): MadeUpModule => ({
   code: `'use strict'; module.exports = ${value};`,
 });
 
+export const EMPTY = exporting('empty', '{}');
+
 export const standInFor = (name: NodeModule): MadeUpModule => exporting(name, NODE_MODULES[name]);
 
 export function standInForPackages(specifier: string): MadeUpModule | undefined {

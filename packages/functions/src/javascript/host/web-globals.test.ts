@@ -342,7 +342,7 @@ describe('the console shows what browsers show', () => {
 test.each([
   [
     'process.env.X',
-    'process is not defined. There is no process here. A setting belongs into a key',
+    'process is not defined. Only a function that is saved with `env` has process.env',
   ],
   ['new XMLHttpRequest()', 'XMLHttpRequest is not defined. Use fetch'],
   ['WebAssembly', 'WebAssembly is not defined. It is switched off for functions'],

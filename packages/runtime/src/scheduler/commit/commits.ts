@@ -347,6 +347,7 @@ export class Commits {
     answer?: InvocationAnswer,
   ): MessageOf<'storage.commit'> {
     const { identity, trace } = invocation.request;
+    const { artifactBytes } = invocation.plan;
     return {
       type: 'storage.commit',
       request: this.#options.requests.nextNumber(),
@@ -357,6 +358,7 @@ export class Commits {
       writes: [...writes],
       idempotentResult: answer && identity && { identity, answer },
       trace,
+      ...(artifactBytes > 0 && { artifactBytes }),
     };
   }
 

@@ -2,6 +2,7 @@
  * Everything the scheduler derives from a DAG and its functions, computed once per registry revision.
  */
 import {
+  artifactBytesOf,
   type Dag,
   fail,
   type Failure,
@@ -30,6 +31,8 @@ export interface Plan {
   readonly definitions: ReadonlyMap<FunctionName, FunctionDefinition>;
   /** The definitions' ids, which are unique over all spaces. */
   readonly versionIds: readonly string[];
+  /** Of all functions of a limited space; they leave less room for its keys. */
+  readonly artifactBytes: number;
   readonly sinks: readonly NodeId[];
   /** The nodes in topological order. */
   readonly order: readonly NodeId[];
@@ -99,7 +102,19 @@ export function makePlan(target: Target, registry: Registry, space?: SpaceId): R
   const start = { dag: label, nodes: [...nodes], edges: [...edges], withoutCloud, versions };
   const versionIds = Array.from(definitions.values(), (one) => functionVersionId(one));
   const limits = runLimitsOf(space);
-  return succeed({ space, limits, dag, label, definitions, versionIds, sinks, order, start });
+  const artifactBytes = limits.isLimited ? artifactBytesOf(registry.functions()) : 0;
+  return succeed({
+    space,
+    limits,
+    dag,
+    label,
+    definitions,
+    versionIds,
+    artifactBytes,
+    sinks,
+    order,
+    start,
+  });
 }
 
 /** The function that a node calls; `undefined` if the plan has no such node. */
