@@ -133,7 +133,7 @@ export class BatchWriter {
       functions: countNew(functions),
       dags: countNew(dags),
       keys: countNew(keys),
-      bytes: keyGrowth,
+      bytes: keyGrowth + this.#deps.catalog.artifactGrowthOf(functions.map(({ draft }) => draft)),
     };
     const limit = (['functions', 'dags', 'keys', 'bytes'] as const).find(
       (one) => growth[one] > 0 && used[one] + growth[one] > SPACE_LIMITS[one],

@@ -172,7 +172,7 @@ export class Catalog {
   ): Promise<Result<Saved<FunctionDefinition>>> =>
     this.#change(async () => {
       const next = keepsLimits ? withLimitsOf(this.functions.named(draft.name), draft) : draft;
-      const noRoom = await this.#refusalOfArtifacts([draft]);
+      const noRoom = await this.#refusalOfArtifact(draft);
       if (noRoom !== undefined) return fail(noRoom);
       const stamp = await this.#stampOfSave(this.functions, draft.name, restores);
       return this.#put(this.functions, { ...next, ...stamp }, precondition);
@@ -223,11 +223,15 @@ export class Catalog {
     });
   }
 
-  /** `space-full` if a limited space has no room for these in place of the functions of their names. */
-  async #refusalOfArtifacts(drafts: readonly FunctionDraft[]): Promise<Failure | undefined> {
-    const { space, client } = this.#cluster;
+  /** The bytes of artifacts that these add, in place of the functions that have their names. */
+  artifactGrowthOf(drafts: readonly FunctionDraft[]): number {
     const replaced = drafts.flatMap(({ name }) => this.functions.named(name) ?? []);
-    const added = artifactBytesOf(drafts) - artifactBytesOf(replaced);
+    return artifactBytesOf(drafts) - artifactBytesOf(replaced);
+  }
+
+  async #refusalOfArtifact(draft: FunctionDraft): Promise<Failure | undefined> {
+    const { space, client } = this.#cluster;
+    const added = this.artifactGrowthOf([draft]);
     if (space === MAIN_SPACE || added <= 0) return undefined;
     const { bytes } = await client.usageOf(space);
     return bytes + added > SPACE_LIMITS.bytes ? spaceFull('bytes') : undefined;

@@ -28,11 +28,9 @@ test(
     const scripts = { postinstall: `touch ${scratch}/ran` };
     for (const version of ['1.0.0', '2.0.0'])
       registry.publish({ name: '@acme/greet', version, scripts }, `module.exports = '${version}'`);
-    await using room = await makeTestClass(
-      undefined,
-      TOKEN,
-      { loadBuilder: builderLoaderOf({ folder, isOffline: false }) },
-    );
+    await using room = await makeTestClass(undefined, TOKEN, {
+      loadBuilder: builderLoaderOf({ folder, isOffline: false }),
+    });
     const { json, send } = room.owner;
     const put = (name: string, more: object = {}) =>
       json('PUT', `/functions/${name}`, { source: SOURCE, ...more });

@@ -84,12 +84,17 @@ type HandlerSettings = NonNullable<FormSettings['handler']>;
 function contextOf(handler: HandlerSettings, cloud: unknown, callback: Callback): object {
   const { runId, leftMs, nowMs } = nextCall;
   const deadlineMs = nowMs() + leftMs;
-  return {
+  const data = {
     functionName: handler.functionName,
     functionVersion: handler.functionVersion,
     memoryLimitInMB: handler.memoryLimitInMB,
     awsRequestId: runId,
     callbackWaitsForEmptyEventLoop: false,
+  };
+  return {
+    ...data,
+    // Handlers log their context, or return it.
+    toJSON: () => data,
     getRemainingTimeInMillis: () => (deadlineMs > nowMs() ? deadlineMs - nowMs() : 0),
     cloud,
     // As Lambda's first runtimes ended a call.
