@@ -72,6 +72,10 @@ export function keyOfPath(path: string): Key {
   }
 }
 
+/** Without a subject, the triggers of all DAGs and functions. */
+export const triggersAddress = (subject?: Subject, query: Query = {}): string =>
+  `${subject === undefined ? '' : subjectPath(subject)}/triggers${queryText(query)}`;
+
 export const DELETED_ADDRESS = '/deleted';
 export const SETTINGS_ADDRESS = '/settings';
 

@@ -50,6 +50,11 @@ const VersionsScreen = lazy(async () => {
   return { default: component };
 });
 
+const TriggersScreen = lazy(async () => {
+  const { TriggersScreen: component } = await import('../triggers/TriggersScreen.tsx');
+  return { default: component };
+});
+
 const DeletedScreen = lazy(async () => {
   const { DeletedScreen: component } = await import('../versions/DeletedScreen.tsx');
   return { default: component };
@@ -174,6 +179,27 @@ function ServerScreens() {
           </Region>
         )}
       </Route>
+      <Route path="/triggers">
+        <Region>
+          <TriggersScreen />
+        </Region>
+      </Route>
+      <Route path="/f/:name/triggers">
+        {({ name }) => (
+          <Region>
+            <TriggersScreen subject={{ kind: 'function', name }} />
+          </Region>
+        )}
+      </Route>
+      {!mayChange && (
+        <Route path="/d/:name/triggers">
+          {({ name }) => (
+            <Region>
+              <TriggersScreen subject={{ kind: 'dag', name }} />
+            </Region>
+          )}
+        </Route>
+      )}
       <Route path="/f/:name/r/:run">
         {({ run }) => (
           <Region>

@@ -26,6 +26,7 @@ import { LongLabel, TopBar } from '../page/TopBar.tsx';
 import { useEditorEntries } from './use-editor-entries.ts';
 import { useOpenDag } from './use-open-dag.ts';
 import { questionStore } from '../saving/question-store.ts';
+import { useIsTriggersShown } from '../workspace/use-room-for-triggers.ts';
 import styles from '../page/TopBar.module.css';
 
 const CallDialog = lazy(async () => {
@@ -121,6 +122,7 @@ function SaveButton() {
 }
 
 export function EditorBar({ dag }: { readonly dag: string }) {
+  const isTriggersShown = useIsTriggersShown();
   const shown = useRun((run) => run.invocation);
   const isOnServer = useOpenDocument((open) => open.saved !== undefined);
   const isOpen = useOpenDocument((open) => open.phase.status === 'open');
@@ -132,7 +134,7 @@ export function EditorBar({ dag }: { readonly dag: string }) {
         <>
           <SubjectTabs
             subject={{ kind: 'dag', name: dag }}
-            current="Edit"
+            current={isTriggersShown ? 'Triggers' : 'Edit'}
             invocation={shown}
             absence={isOnServer ? undefined : 'unsaved'}
           />

@@ -17,7 +17,7 @@ import { Notice } from '../ui/Notice.tsx';
 import { Shortcut } from '../ui/Shortcut.tsx';
 import { createDocument } from '../document/open-document.ts';
 import { storedNames } from '../document/stored-document.ts';
-import { dagAddress, DELETED_ADDRESS, SETTINGS_ADDRESS } from '../address/addresses.ts';
+import { dagAddress, DELETED_ADDRESS, SETTINGS_ADDRESS, triggersAddress } from '../address/addresses.ts';
 import { DagList } from './DagList.tsx';
 import { ExampleCards } from './ExampleCards.tsx';
 import { TopBar } from '../page/TopBar.tsx';
@@ -146,6 +146,9 @@ export function StartScreen({ onIdle }: { readonly onIdle: () => void }) {
               <Link href={DELETED_ADDRESS}>Restore a deleted DAG or function</Link>
             </p>
           )}
+          <p className={styles['hint']}>
+            <Link href={triggersAddress()}>Triggers: HTTP endpoints and schedules</Link>
+          </p>
           <p className={styles['hint']}>
             <Link href={SETTINGS_ADDRESS}>Settings: outbound hosts, secrets and API keys</Link>
           </p>

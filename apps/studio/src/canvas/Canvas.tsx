@@ -9,7 +9,7 @@ import {
   type ReactFlowInstance,
   SelectionMode,
 } from '@xyflow/react';
-import { useRef, useState } from 'react';
+import { type ReactNode, useRef, useState } from 'react';
 import { selectionStore, selectNode } from '../document/selection-store.ts';
 import { useTheme } from '../design/theme.ts';
 import { CanvasControls } from './CanvasControls.tsx';
@@ -58,7 +58,7 @@ const ariaLabels = { 'minimap.ariaLabel': 'Overview of the DAG' };
 
 const minimapColor = () => 'var(--edge)';
 
-export function Canvas() {
+export function Canvas({ children }: { readonly children?: ReactNode }) {
   const aids = useGestureAids();
   const region = useRef<HTMLDivElement>(null);
   const [instance, setInstance] = useState<ReactFlowInstance<FlowNode, FlowEdge>>();
@@ -137,6 +137,7 @@ export function Canvas() {
               nodeBorderRadius={8}
             />
           )}
+          {children}
           <CanvasControls />
           <CanvasKeys region={region} />
           {aids && <aids.GestureAids region={region} />}

@@ -22,9 +22,16 @@ interface Size {
   readonly height: number;
 }
 
+let roomAtLeft = 0;
+
+/** Makes a fitted view include what is drawn up to this many canvas pixels left of the nodes. */
+export function keepRoomAtLeft(width: number): void {
+  roomAtLeft = width;
+}
+
 function fittedViewport(nodes: readonly FlowNode[], { width, height }: Size): Viewport {
   if (nodes.length === 0 || width === 0 || height === 0) return { x: 0, y: 0, zoom: 1 };
-  const left = Math.min(...nodes.map(({ position }) => position.x));
+  const left = Math.min(...nodes.map(({ position }) => position.x)) - roomAtLeft;
   const top = Math.min(...nodes.map(({ position }) => position.y));
   const right = Math.max(...nodes.map(({ position }) => position.x)) + NODE_WIDTH;
   const bottom = Math.max(

@@ -1,4 +1,4 @@
-/** A function's menu: versions and rename. */
+/** A function's menu: versions, triggers and rename. */
 import { ifUnchanged, isConflict, renameFunction, type Seen } from '@stormglass/client';
 import type { FunctionName } from '@stormglass/core';
 import { Ellipsis } from 'lucide-react';
@@ -11,7 +11,7 @@ import { IconButton } from '../ui/Button.tsx';
 import { Field } from '../ui/Field.tsx';
 import { Menu } from '../ui/Menu.tsx';
 import { documentStore } from '../document/document-store.ts';
-import { versionsAddress } from '../address/addresses.ts';
+import { triggersAddress, versionsAddress } from '../address/addresses.ts';
 import { useFunctions } from '../document/function-store.ts';
 import { catchUp } from '../saving/catch-up.ts';
 import { followFunctionRename } from '../document/follow-function-rename.ts';
@@ -19,6 +19,7 @@ import { serialize } from '../saving/serialize.ts';
 
 const items = [
   { id: 'versions', title: 'Versions' },
+  { id: 'triggers', title: 'Triggers' },
   { id: 'rename', title: 'Rename the function…' },
 ] as const;
 
@@ -47,13 +48,11 @@ export function FunctionMenu({ name }: { readonly name: FunctionName }) {
         label={`Function ${name}`}
         items={items}
         onChoose={(id) => {
+          const query = { dag: documentStore.getState().name };
           if (id === 'rename') setWanted(name);
-          else
-            navigate(
-              inThisSpace(
-                versionsAddress('function', name, { dag: documentStore.getState().name }),
-              ),
-            );
+          else if (id === 'versions')
+            navigate(inThisSpace(versionsAddress('function', name, query)));
+          else navigate(inThisSpace(triggersAddress({ kind: 'function', name }, query)));
         }}
       >
         <IconButton label="Versions and name" data-testid="function-menu">

@@ -1,4 +1,4 @@
-/** The second level of the top bar for a DAG or a function: Edit, Step, Versions, and the way to the Lab. */
+/** The second level of the top bar for a DAG or a function: its tabs, and the way to the Lab. */
 import { FlaskConical, Split } from 'lucide-react';
 import { Link } from 'wouter';
 import {
@@ -9,6 +9,7 @@ import {
   newestStepAddress,
   runLabAddress,
   type Subject,
+  triggersAddress,
   versionsAddress,
 } from '../address/addresses.ts';
 import { useMayChange } from '../backend/use-rights.ts';
@@ -17,7 +18,7 @@ import { BarLink, LongLabel } from './TopBar.tsx';
 
 interface SubjectTabsProps {
   readonly subject: Subject;
-  readonly current: 'Edit' | 'Step' | 'Versions';
+  readonly current: 'Edit' | 'Step' | 'Triggers' | 'Versions';
   /** The run that is shown. Without one, Step takes the newest. */
   readonly invocation?: string | undefined;
   /** A function is edited beside a DAG: the one from which the page was opened. */
@@ -39,6 +40,11 @@ function tabsOf(props: SubjectTabsProps, mayChange: boolean) {
       ? []
       : [{ id: 'Edit', title: editTitle, href: run || absence !== 'deleted' ? edit : undefined }]),
     { id: 'Step', title: 'Step', href: run || absence === undefined ? step : undefined },
+    {
+      id: 'Triggers',
+      title: 'Triggers',
+      href: absence ? undefined : triggersAddress(subject, { dag: editedIn }),
+    },
     {
       id: 'Versions',
       title: 'Versions',

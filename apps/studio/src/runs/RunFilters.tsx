@@ -1,5 +1,5 @@
 /** The filters of the list of runs. The address holds them under the names that the API has. */
-import { listDags, listFunctions } from '@stormglass/client';
+import { listDags, listFunctions, listTriggers } from '@stormglass/client';
 import { SlidersHorizontal } from 'lucide-react';
 import { useState } from 'react';
 import { nowOf, useBackend } from '../backend/backend.ts';
@@ -16,6 +16,7 @@ import styles from './Runs.module.css';
 
 const rareNames = [
   'function',
+  'trigger',
   'consistency',
   'read',
   'wrote',
@@ -59,6 +60,7 @@ export function RunFilters({ filters }: { readonly filters: AddressQuery }) {
   const backend = useBackend();
   const dags = useRequest(['dags'], () => listDags(backend)).value;
   const functions = useRequest(['functions'], () => listFunctions(backend)).value;
+  const triggers = useRequest(['triggers'], () => listTriggers(backend)).value;
   const rareCount = rareNames.filter((name) => filters[name] !== undefined).length;
   const [isExpanded, setExpanded] = useState(rareCount > 0);
   const choice = (name: string, known: readonly Choice<string>[]) => {
@@ -118,6 +120,7 @@ export function RunFilters({ filters }: { readonly filters: AddressQuery }) {
           <FilterField label="Read the key" {...text('read')} />
           <FilterField label="Wrote the key" {...text('wrote')} />
           <Select label="Function alone" {...choice('function', nameChoices(functions))} />
+          <Select label="Trigger" {...choice('trigger', nameChoices(triggers))} />
           <Select label="Level" {...choice('consistency', levelChoices)} />
           <FilterField label="Worker" {...text('worker')} />
           <FilterField label="Version" {...number('version')} />

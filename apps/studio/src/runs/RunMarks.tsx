@@ -1,7 +1,7 @@
-/** The marks of a run in the list: stale reads, siblings and restarts. */
+/** The marks of a run in the list: its trigger, stale reads, siblings and restarts. */
 import type { InvocationStatus } from '@stormglass/contract';
 import { Link } from 'wouter';
-import { listedRunAddress } from '../address/addresses.ts';
+import { listedRunAddress, runsAddress } from '../address/addresses.ts';
 import { countText } from '../text/format-amount.ts';
 import page from '../page/Page.module.css';
 import styles from './Runs.module.css';
@@ -12,9 +12,18 @@ const keyMarks = [
 ] as const;
 
 export function RunMarks({ run }: { readonly run: InvocationStatus }) {
-  const { marks, attempts, status } = run;
+  const { marks, attempts, status, trigger } = run;
   return (
     <span className={styles['marks']}>
+      {trigger !== undefined && (
+        <Link
+          href={runsAddress({ trigger })}
+          className={page['badge']}
+          title={`Started by the trigger ${trigger}. Show only its runs.`}
+        >
+          trigger <code>{trigger}</code>
+        </Link>
+      )}
       {keyMarks.map(({ mark, hint }) => {
         const keys = marks?.[mark] ?? [];
         const [key] = keys;

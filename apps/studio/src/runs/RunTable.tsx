@@ -72,8 +72,10 @@ function RunRowView({ run }: { readonly run: InvocationStatus }) {
   );
 }
 
-const isMarked = ({ marks, attempts }: InvocationStatus): boolean =>
-  attempts > 1 || (marks !== undefined && marks.stale.length + marks.siblings.length > 0);
+const isMarked = ({ marks, attempts, trigger }: InvocationStatus): boolean =>
+  attempts > 1 ||
+  trigger !== undefined ||
+  (marks !== undefined && marks.stale.length + marks.siblings.length > 0);
 
 const RunRow = memo(RunRowView);
 

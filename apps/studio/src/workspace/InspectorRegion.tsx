@@ -1,12 +1,15 @@
 /**
- * The right panel: the selected node or function, or else the runs of this DAG.
+ * The right panel: the selected node or function, or else the triggers or the runs of this DAG.
  */
 import type { DagName } from '@stormglass/core';
 import { lazy, useEffect } from 'react';
+import { useLocation } from 'wouter';
 import { useStore } from 'zustand';
+import { dagAddress } from '../address/addresses.ts';
 import { useDocument } from '../document/document-store.ts';
 import { selectionStore } from '../document/selection-store.ts';
 import { Region } from '../ui/Region.tsx';
+import { useIsTriggersShown } from './use-room-for-triggers.ts';
 import { useWideForCode } from './use-wide-for-code.ts';
 import styles from './Workspace.module.css';
 
@@ -22,6 +25,11 @@ const RunOverview = lazy(async () => {
   return { default: component };
 });
 
+const TriggersPanel = lazy(async () => {
+  const { TriggersPanel: component } = await import('../triggers/TriggersPanel.tsx');
+  return { default: component };
+});
+
 interface InspectorRegionProps {
   readonly dag: DagName;
   /** Told whether the inspector lies over its neighbours. */
@@ -34,13 +42,28 @@ export function InspectorRegion({ dag, onWide }: InspectorRegionProps) {
   const { nodes } = useDocument();
   const isNode = nodes.some(({ id }) => id === selectedNode);
   const wide = useWideForCode(isNode ? selectedNode : openFunction);
+  const isSelected = isNode || openFunction !== undefined;
+  const isTriggersShown = useIsTriggersShown();
+  const [, navigate] = useLocation();
   const isWide = wide['data-wide'] === true;
   useEffect(() => onWide(isWide), [onWide, isWide]);
   return (
     <section className={styles['inspector']} aria-label="Inspector" data-region {...wide}>
       <Region>
-        {isNode || openFunction !== undefined ? <SelectionInspector /> : <RunOverview dag={dag} />}
+        {isSelected ? <SelectionInspector /> : !isTriggersShown && <RunOverview dag={dag} />}
       </Region>
+      {isTriggersShown && (
+        // Only hidden while a node is selected, so that unsaved changes of a trigger stay.
+        <div className={styles['triggers']} hidden={isSelected}>
+          <Region>
+            <TriggersPanel
+              key={dag}
+              subject={{ kind: 'dag', name: dag }}
+              onClose={() => navigate(dagAddress(dag))}
+            />
+          </Region>
+        </div>
+      )}
     </section>
   );
 }

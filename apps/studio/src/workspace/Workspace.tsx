@@ -16,12 +16,18 @@ import { InspectorRegion } from './InspectorRegion.tsx';
 import { Region } from '../ui/Region.tsx';
 import { useCommandKeys } from '../ui/commands.ts';
 import { useLibraryPanel } from './use-library-panel.ts';
+import { useIsTriggersShown, useRoomForTriggers } from './use-room-for-triggers.ts';
 import { useSidePanel } from './use-side-panel.ts';
 import { browserStorage } from '../storage/safe-storage.ts';
 import styles from './Workspace.module.css';
 
 const Library = lazy(async () => {
   const { Library: component } = await import('../library/Library.tsx');
+  return { default: component };
+});
+
+const TriggerPills = lazy(async () => {
+  const { TriggerPills: component } = await import('../triggers/TriggerPills.tsx');
   return { default: component };
 });
 
@@ -59,6 +65,8 @@ export function Workspace({ dag }: { readonly dag: DagName }) {
   // Decided once: in a window that shrinks later, the panels give way and the canvas stays.
   const [startsOnPhone] = useState(isPhone);
   const inspector = useSidePanel({ isOpenAtStart: !startsOnPhone, width: width.inspector });
+  const isTriggersShown = useIsTriggersShown();
+  useRoomForTriggers(library, inspector);
   // A separator is hit by its position, so it would take the clicks into code that lies over it.
   const [isCovered, setCovered] = useState(false);
   useCommandKeys({
@@ -86,7 +94,13 @@ export function Workspace({ dag }: { readonly dag: DagName }) {
       <Panel id="middle-column" minSize={startsOnPhone ? 56 : 320}>
         <Dock>
           <section className={styles['canvas']} aria-label={`Canvas of ${dag}`} data-region>
-            <Canvas />
+            <Canvas>
+              {isTriggersShown && (
+                <Region>
+                  <TriggerPills dag={dag} />
+                </Region>
+              )}
+            </Canvas>
             <CanvasHead library={library} inspector={inspector} />
           </section>
         </Dock>

@@ -84,6 +84,7 @@ export function usePaletteEntries(entries: ScreenEntries | undefined): readonly 
         ? [
             { kind: 'place' as const, title: 'All runs', run: () => navigate('/runs') },
             { kind: 'place' as const, title: 'All keys', run: () => navigate('/keys') },
+            { kind: 'place' as const, title: 'All triggers', run: () => navigate('/triggers') },
             {
               kind: 'place' as const,
               title: 'Settings: outbound hosts, secrets and API keys',

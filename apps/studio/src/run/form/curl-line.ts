@@ -17,7 +17,7 @@ export function invocationsUrl({ origin, space, dag }: DagCall): string {
 }
 
 /** Between single quotes a shell changes nothing, and only the quote itself has to step outside. */
-const quoted = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;
+export const quoted = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;
 
 export const curlLine = (call: DagCall): string =>
   [

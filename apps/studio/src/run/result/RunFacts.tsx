@@ -1,5 +1,7 @@
-/** The input of the shown run, and the keys that it used. */
+/** The trigger and the input of the shown run, and the keys that it used. */
 import { useMemo } from 'react';
+import { Link } from 'wouter';
+import { subjectOf, triggersAddress } from '../../address/addresses.ts';
 import { KeyLink } from '../marks/KeyLink.tsx';
 import { inputText } from '../../text/run-texts.ts';
 import { countText } from '../../text/format-amount.ts';
@@ -47,6 +49,14 @@ export function RunFacts() {
   if (record === undefined) return null;
   return (
     <div className={styles['facts']}>
+      {record.trigger !== undefined && (
+        <p data-testid="run-trigger">
+          <strong>Trigger</strong>{' '}
+          <Link href={triggersAddress(subjectOf(record), { trigger: record.trigger })}>
+            {record.trigger}
+          </Link>
+        </p>
+      )}
       {record.arguments !== undefined && (
         <details data-testid="run-input">
           <summary>

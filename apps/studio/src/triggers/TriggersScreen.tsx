@@ -1,0 +1,26 @@
+/** Triggers without a canvas: those of the space, of a function, or of a DAG that the person may not change. */
+import type { Subject } from '../address/addresses.ts';
+import { useAddressQuery } from '../address/use-address-query.ts';
+import { Page } from '../page/Page.tsx';
+import { SubjectTabs } from '../page/SubjectTabs.tsx';
+import { TriggersPanel } from './TriggersPanel.tsx';
+import page from '../page/Page.module.css';
+
+export function TriggersScreen({ subject }: { readonly subject?: Subject }) {
+  const editedIn = useAddressQuery()['dag'];
+  const ofSubject = subject && {
+    subject: subject.name,
+    tabs: <SubjectTabs subject={subject} current="Triggers" editedIn={editedIn} />,
+  };
+  return (
+    <Page
+      title={subject ? `Triggers of ${subject.name}` : 'Triggers'}
+      section="DAGs"
+      {...ofSubject}
+    >
+      <div className={page['card']}>
+        <TriggersPanel key={subject?.name} subject={subject} />
+      </div>
+    </Page>
+  );
+}

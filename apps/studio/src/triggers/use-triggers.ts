@@ -1,0 +1,57 @@
+/** Hooks that load triggers, their runs and the ports of their targets. */
+import { getDag, listFunctions, listInvocations, listTriggers } from '@stormglass/client';
+import type { TriggerDetail } from '@stormglass/contract';
+import type { Subject } from '../address/addresses.ts';
+import { useAddressQuery } from '../address/use-address-query.ts';
+import { nowOf, useBackend } from '../backend/backend.ts';
+import { POLL_INTERVAL_MS, useRequest } from '../backend/queries.ts';
+import { useNowMs } from '../backend/use-now-ms.ts';
+import { type Graph, type OpenPort, openPortsOf } from './open-ports.ts';
+
+/** Counting reads a day's runs, so it is repeated less often than a list. */
+const COUNT_INTERVAL_MS = 15_000;
+
+export const useNow = (): Date => new Date(useNowMs(true, 1_000));
+
+/** `shown`: those of the subject, or all without one. `chosen`: the one in the address, else the first. */
+export function useTriggers(subject: Subject | undefined) {
+  const backend = useBackend();
+  const named = useAddressQuery()['trigger'];
+  const { value: all, problem } = useRequest(
+    ['triggers'],
+    () => listTriggers(backend),
+    POLL_INTERVAL_MS,
+  );
+  const shown = all?.filter((one) => subject === undefined || one[subject.kind] === subject.name);
+  return { all, shown, problem, chosen: shown?.find(({ name }) => name === named) ?? shown?.[0] };
+}
+
+/** The number of the trigger's runs since midnight, and the last of them. */
+export function useRunsToday({ name }: TriggerDetail) {
+  const backend = useBackend();
+  const from = new Date(nowOf(backend).setHours(0, 0, 0, 0)).toISOString();
+  const { value } = useRequest(
+    ['runs today', name, from],
+    () => listInvocations(backend, { trigger: name, from, limit: 1, with: 'total' }),
+    COUNT_INTERVAL_MS,
+  );
+  return { total: value?.total, last: value?.invocations[0] };
+}
+
+/** Of the saved DAG or function, which is what a trigger runs; `undefined` until that has loaded. */
+export function useOpenPorts(target: Subject | undefined): readonly OpenPort[] | undefined {
+  const backend = useBackend();
+  const functions = useRequest(
+    ['functions'],
+    () => listFunctions(backend),
+    COUNT_INTERVAL_MS,
+  ).value;
+  const { kind, name = '' } = target ?? {};
+  const alone: Graph = { nodes: name === '' ? [] : [{ id: name, function: name }], edges: [] };
+  const graph = useRequest<Graph>(
+    ['graph', kind, name],
+    () => (kind === 'dag' ? getDag(backend, name) : Promise.resolve({ ok: true, value: alone })),
+    COUNT_INTERVAL_MS,
+  ).value;
+  return functions && graph && openPortsOf(graph, (one) => functions.find((f) => f.name === one));
+}
