@@ -105,6 +105,9 @@ export function App() {
   );
 }
 
+/** In a narrower window, in CSS pixels, a DAG's triggers are a page of their own. */
+const TRIGGERS_BESIDE_CANVAS_MIN = 900;
+
 const STEPPABLE = /^\/[df]\/(?<name>[^/]+)(?:\/r\/(?<run>[^/]+))?\/?$/u;
 
 function ServerScreens() {
@@ -191,7 +194,7 @@ function ServerScreens() {
           </Region>
         )}
       </Route>
-      {!mayChange && (
+      {(!mayChange || window.innerWidth < TRIGGERS_BESIDE_CANVAS_MIN) && (
         <Route path="/d/:name/triggers">
           {({ name }) => (
             <Region>

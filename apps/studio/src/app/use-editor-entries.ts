@@ -1,7 +1,9 @@
 /**
- * The editor's palette entries: nodes, functions to add, levels.
+ * The editor's palette entries: nodes, functions to add, its triggers, levels.
  */
 import type { DagName } from '@stormglass/core';
+import { useLocation } from 'wouter';
+import { triggersAddress } from '../address/addresses.ts';
 import { useBackend } from '../backend/backend.ts';
 import { addFunctionNode } from '../canvas/gestures.ts';
 import { showNote } from '../canvas/interaction-store.ts';
@@ -21,6 +23,7 @@ export function useEditorEntries(dag: DagName): ScreenEntries {
     const { downloadDag } = await import('../bundles/download-bundle.ts');
     showNote((await downloadDag(backend, dag)) ?? `Downloaded ${dag} as it is saved.`);
   };
+  const [, navigate] = useLocation();
   return () => [
     { kind: 'command', title: 'Download as a bundle', run: () => void download() },
     ...getDocument().nodes.map(({ id }) => ({
@@ -39,6 +42,11 @@ export function useEditorEntries(dag: DagName): ScreenEntries {
         requestAnimationFrame(() => reveal(id));
       },
     })),
+    {
+      kind: 'place' as const,
+      title: `Triggers of ${dag}`,
+      run: () => navigate(triggersAddress({ kind: 'dag', name: dag })),
+    },
     ...levels.map(({ level, words }) => ({
       kind: 'level' as const,
       title: words,

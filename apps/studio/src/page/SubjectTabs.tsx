@@ -63,13 +63,14 @@ export function SubjectTabs(props: SubjectTabsProps) {
     <nav aria-label="Places" className={barTabs}>
       {tabsOf(props, useMayChange()).map(({ id, title, href }) =>
         href === undefined ? (
-          <span key={id} role="link" aria-disabled title={hint}>
+          <span key={id} role="link" aria-disabled title={hint} data-tab={id}>
             {title}
           </span>
         ) : (
           <Link
             key={id}
             href={href}
+            data-tab={id}
             aria-current={id === current ? 'page' : undefined}
             // The current tab must not forget the position in its screen.
             onClick={(event) => id === current && event.preventDefault()}

@@ -12,8 +12,8 @@ const SOURCE_WORDS: Readonly<Record<Exclude<PortSource, 'none'>, (name: string) 
   fixed: () => 'a fixed argument',
   event: () => "API Gateway's event",
   request: () => 'the whole request',
-  path: (name) => `{${name}} of the path`,
-  caller: (name) => `${name} of body or query`,
+  path: (name) => `{${name}} in the path`,
+  caller: (name) => `${name} in the body or query`,
   time: () => 'the due time',
 };
 

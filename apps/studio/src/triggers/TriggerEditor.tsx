@@ -177,8 +177,12 @@ export function TriggerEditor(props: TriggerEditorProps) {
         {ports && form.target && <Gives form={form} ports={ports} />}
         {form.kind === 'http' && <CallerFields {...fields} />}
         <RunFields {...fields} />
-        {saving.problem !== undefined && <Notice tone="danger">{saving.problem}</Notice>}
-        {mayChange && <Actions {...props} saving={saving} />}
+        {mayChange && (
+          <div className={styles['foot']} data-unsaved={draft !== undefined}>
+            {saving.problem !== undefined && <Notice tone="danger">{saving.problem}</Notice>}
+            <Actions {...props} saving={saving} />
+          </div>
+        )}
       </form>
       {saved && (
         <div className={styles['use']}>

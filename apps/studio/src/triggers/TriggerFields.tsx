@@ -135,7 +135,7 @@ export function CallerFields(props: FieldsProps) {
   return (
     <>
       <Row title="Who may call">
-        <div role="radiogroup" aria-label="Who may call">
+        <div role="radiogroup" aria-label="Who may call" className={styles['chips']}>
           {AUTH_WORDS.map(([auth, words]) => (
             <label key={auth} className={styles['option']}>
               <input
@@ -161,8 +161,8 @@ export function CallerFields(props: FieldsProps) {
         {...props}
         name="idempotencyKey"
         label="Idempotency key"
-        placeholder="request.body.id"
-        hint="The same value sent again within 24 hours gets the first response, and nothing runs. If this is empty, the header Idempotency-Key counts."
+        placeholder="the header, or such as request.body.id"
+        hint="The same value sent again gets the first response, and nothing runs."
       />
     </>
   );
@@ -221,7 +221,7 @@ export function ScheduleFields(props: FieldsProps) {
 }
 
 const levelChoices = [
-  { id: 'default', label: 'Default' } as const,
+  { id: 'default', label: 'Default level' } as const,
   ...levels.map(({ level, words }) => ({ id: level, label: words })),
 ];
 
@@ -229,9 +229,9 @@ export function RunFields(props: FieldsProps) {
   const { form, change } = props;
   const example = form.target?.kind === 'dag' ? '{"node": {"parameter": 1}}' : '{"parameter": 1}';
   return (
-    <>
-      <TextRow {...props} name="arguments" label="Fixed arguments" placeholder={example} />
-      <Row title="Level">
+    <Row title="Fixed arguments">
+      <div className={styles['wrapping']}>
+        <Text {...props} name="arguments" label="Fixed arguments" placeholder={example} />
         <Select
           label="Level"
           isLabelHidden
@@ -240,7 +240,7 @@ export function RunFields(props: FieldsProps) {
           value={form.consistency}
           onChange={(consistency) => change({ consistency })}
         />
-      </Row>
-    </>
+      </div>
+    </Row>
   );
 }

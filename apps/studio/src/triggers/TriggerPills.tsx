@@ -15,7 +15,7 @@ import { TriggerIcon } from './TriggerIcon.tsx';
 import { useNow, useRunsToday, useTriggers } from './use-triggers.ts';
 import styles from './TriggerPills.module.css';
 
-const PILL = { width: 200, height: 56, gap: 16, reach: 56 };
+const PILL = { width: 216, height: 56, gap: 16, reach: 48 };
 /** The list beside the canvas has all. */
 const PILLS_MAX = 8;
 

@@ -1,4 +1,4 @@
-/** Triggers without a canvas: those of the space, of a function, or of a DAG that the person may not change. */
+/** Triggers without a canvas: of the space, of a function, or of a DAG that cannot be edited beside them. */
 import type { Subject } from '../address/addresses.ts';
 import { useAddressQuery } from '../address/use-address-query.ts';
 import { Page } from '../page/Page.tsx';

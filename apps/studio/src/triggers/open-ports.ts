@@ -57,6 +57,13 @@ export function sourceOf({ node, name, isEvent }: OpenPort, trigger: Sourced): P
   return http.path.includes(`{${name}}`) || http.path.includes(`{${name}+}`) ? 'path' : 'caller';
 }
 
+/** curl infers GET, and POST from a body. With `-X HEAD` it would wait for a body. */
+const CURL_OPTIONS = new Map([
+  ['GET', ''],
+  ['POST', ''],
+  ['HEAD', '-I '],
+]);
+
 /** A command for a POSIX shell, in which the name of each value in capitals stands for that value. */
 export function curlLineOf(trigger: TriggerDetail, ports: readonly OpenPort[]): string {
   const { http, url = '' } = trigger;
@@ -70,7 +77,7 @@ export function curlLineOf(trigger: TriggerDetail, ports: readonly OpenPort[]): 
   const address = url.replaceAll(/\{(?<name>[^}+]+)\+?\}/gu, (_all, name: string) =>
     name.toUpperCase(),
   );
-  const option = { GET: '', POST: '', HEAD: '-I ' }[method] ?? `-X ${method} `;
+  const option = CURL_OPTIONS.get(method) ?? `-X ${method} `;
   return [
     `curl ${option}${quoted(query === '' ? address : `${address}?${query}`)}`,
     ...(http?.auth === 'api-key' ? ['-H "authorization: Bearer $API_KEY"'] : []),

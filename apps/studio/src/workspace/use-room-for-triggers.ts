@@ -8,8 +8,6 @@ type SidePanel = ReturnType<typeof useSidePanel>;
 
 const WIDTH_MAX = 610;
 const WINDOW_SHARE = 0.5;
-/** In a narrower window the canvas would be too small to use beside the triggers. */
-const SIDE_BY_SIDE_MIN = 800;
 
 export const useIsTriggersShown = (): boolean => useRoute('/d/:dag/triggers')[0];
 
@@ -18,12 +16,9 @@ export function useRoomForTriggers(library: SidePanel, inspector: SidePanel): vo
   const makeRoom = useEffectEvent(() => {
     const panels = [inspector, library].map(({ panel }) => panel.panelRef.current);
     const widths = panels.map((panel) => panel?.getSize().inPixels ?? 0);
-    const { innerWidth } = window;
     clearSelection();
     library.fold();
-    panels[0]?.resize(
-      innerWidth < SIDE_BY_SIDE_MIN ? innerWidth : Math.min(WIDTH_MAX, innerWidth * WINDOW_SHARE),
-    );
+    panels[0]?.resize(Math.min(WIDTH_MAX, window.innerWidth * WINDOW_SHARE));
     return () => {
       // The references are empty if the whole editor has gone.
       for (const [at, { panel }] of [inspector, library].entries())
