@@ -17,7 +17,12 @@ import { Notice } from '../ui/Notice.tsx';
 import { Shortcut } from '../ui/Shortcut.tsx';
 import { createDocument } from '../document/open-document.ts';
 import { storedNames } from '../document/stored-document.ts';
-import { dagAddress, DELETED_ADDRESS, SETTINGS_ADDRESS, triggersAddress } from '../address/addresses.ts';
+import {
+  dagAddress,
+  DELETED_ADDRESS,
+  SETTINGS_ADDRESS,
+  triggersAddress,
+} from '../address/addresses.ts';
 import { DagList } from './DagList.tsx';
 import { ExampleCards } from './ExampleCards.tsx';
 import { TopBar } from '../page/TopBar.tsx';
