@@ -93,6 +93,7 @@ export {
   putKey,
 } from './routes/keys.ts';
 export { listDeleted, type OfDeleted } from './routes/deleted.ts';
+export { deleteKeyReplicas, getKeyReplicas, putKeyReplicas } from './routes/key-replicas.ts';
 export { lookUpKeys } from './routes/key-lookups.ts';
 export {
   changeInvitation,
@@ -172,6 +173,7 @@ export type {
   KeyDetail,
   KeyHistory,
   KeyPage,
+  KeyReplicas,
   KeyWritten,
   LeadPlace,
   LeadState,

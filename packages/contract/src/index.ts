@@ -228,6 +228,7 @@ export {
   keyWritten,
   type KeyWritten,
 } from './http/keys.ts';
+export { type KeyReplicas, keyReplicas, keyReplicasBody } from './http/key-replicas.ts';
 export { isPathSafeKey } from './http/key-path.ts';
 export {
   KEY_LOOKUPS_MAX,
@@ -271,7 +272,7 @@ export {
   CONTRACT_VERSION,
   CONTRACT_VERSION_MIN,
   CONTRACT_VERSION_UNNAMED,
-  versionOfChange,
+  versionOfEvent,
   versionOfKind,
   isSupportedContract,
 } from './live/contract-version.ts';

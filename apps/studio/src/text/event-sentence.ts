@@ -93,6 +93,10 @@ const describers: { readonly [K in EventKind]: (record: RecordOf<K>, isOwn: bool
     'storage.gossip': ({ from, to, keys }) => [
       `${from} tells ${to} about ${countText(keys.length, 'key')}`,
     ],
+    'storage.replicated': ({ key, replicas, why }) => [
+      { key },
+      ` is on ${replicas.join(', ')}. ${why}`,
+    ],
     'message.sent': ({ node, to }) => [`${node} sends a message to ${nodeAt(to)}`],
     'message.received': ({ node, from }) => [`${node} gets a message from ${nodeAt(from)}`],
     'fetch.finished': (record) => [fetchText(record)],
@@ -119,8 +123,11 @@ function readEnding({ siblings, rule, outcome, from, worker }: ReadRecord): stri
 }
 
 /** `1 worker more: w1 computes slow.` */
-const planWords = ({ add, why }: RecordOf<'plan.made'>['actions'][number]): string =>
-  `${countText(Math.abs(add), 'worker')} ${add > 0 ? 'more' : 'fewer'}: ${why}`;
+function planWords(action: RecordOf<'plan.made'>['actions'][number]): string {
+  const { add, why } = action;
+  const [noun, of] = action.type === 'replicas' ? ['replica', ` of ${action.key}`] : ['worker', ''];
+  return `${countText(Math.abs(add), noun)} ${add > 0 ? 'more' : 'fewer'}${of}: ${why}`;
+}
 
 /** `Counted, but not told one by one: 12 reads and 1 write` */
 export function omittedWords(

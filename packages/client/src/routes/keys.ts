@@ -53,13 +53,13 @@ export const listKeys = (
 ): Promise<ApiResult<KeyPage>> =>
   client.request('GET', `/api/v1/keys${queryText(query)}`, { ...options, schema: keyList });
 
-/** Fails with `key-not-found` if the key is absent. */
+/** Fails with `key-not-found` if the key is absent. With `replica`, the value may be 100 ms old. */
 export const getKey = (
   client: Client,
   key: string,
-  options?: RequestOptions,
+  { replica, ...options }: RequestOptions & { readonly replica?: 'any' | undefined } = {},
 ): Promise<ApiResult<KeyDetail>> =>
-  requestKey(client, 'GET', key, { ...options, schema: keyDetail });
+  requestKey(client, 'GET', key, { ...options, query: queryText({ replica }), schema: keyDetail });
 
 /** One page, newest first. Always sends a limit: the bare path may name a key that ends in `/history`. */
 export const getKeyHistory = (

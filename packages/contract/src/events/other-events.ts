@@ -97,10 +97,18 @@ const workersAction = z.object({
   why: z.string(),
 });
 
+const replicasAction = z.object({
+  type: z.literal('replicas'),
+  key: z.string(),
+  /** The number of replicas to add or, if negative, to recall. */
+  add: z.number(),
+  why: z.string(),
+});
+
 /** A scaling decision, with the load that it was based on. */
 export const planMade = z.object({
   kind: z.literal('plan.made'),
-  actions: z.array(workersAction),
+  actions: z.array(z.discriminatedUnion('type', [workersAction, replicasAction])),
   /** Problems that no action can solve, one sentence each. */
   unmet: z.array(z.string()),
   snapshot: z.object({

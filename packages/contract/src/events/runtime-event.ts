@@ -23,7 +23,7 @@ import {
   messageSent,
   planMade,
 } from './other-events.ts';
-import { storageGossip, storageMerged } from './storage-events.ts';
+import { storageGossip, storageMerged, storageReplicated } from './storage-events.ts';
 
 const runtimeEvents = [
   invocationStarted,
@@ -39,6 +39,7 @@ const runtimeEvents = [
   cacheReleased,
   storageMerged,
   storageGossip,
+  storageReplicated,
   messageSent,
   messageReceived,
   fetchFinished,

@@ -1,9 +1,9 @@
 /**
- * A storage node joined a value into a key, or gossiped. Emitted by storage nodes.
+ * A storage node joined a value into a key, gossiped, or changed a key's replicas. Emitted by storage nodes.
  */
 import * as z from 'zod';
 import { expiresAt } from '../values/expiry.ts';
-import { versionVector } from '../values/version-vector.ts';
+import { versionVector, versionVectors } from '../values/version-vector.ts';
 import { lattice } from './merge-facts.ts';
 import { siblingPreview } from './value-preview.ts';
 
@@ -28,15 +28,33 @@ export const storageMerged = z.object({
   expiresAt,
   /** The merge is the owner's delete of a version whose `ttlMs` has passed. */
   expired: z.boolean().optional(),
+  /** `storage` is a replica of the key, not its owner. The versions are that replica's. */
+  isReplica: z.boolean().optional(),
   /** The etag of the state before the merge. */
   replaces: z.string().optional(),
   /** Counts the gets and merges that have reached this storage node since it started. */
   arrival: z.number().optional(),
 });
 
+/** `to` has joined and saved what `from` had of the keys. */
 export const storageGossip = z.object({
   kind: z.literal('storage.gossip'),
   from: z.string(),
   to: z.string(),
   keys: z.array(z.string()),
+  /** By key, the version at `to` after the join. */
+  versions: versionVectors.optional(),
+  /** By key, the version that `from` sent. */
+  sent: versionVectors.optional(),
+});
+
+/** A key has got replicas, or its owner has recalled them. */
+export const storageReplicated = z.object({
+  kind: z.literal('storage.replicated'),
+  key: z.string(),
+  /** Storage nodes, the owner first. After a recall, the owner alone. */
+  replicas: z.array(z.string()),
+  why: z.string(),
+  /** The version that all of them begin with. */
+  version: versionVector.optional(),
 });

@@ -1,5 +1,5 @@
 import { isMachineChange } from '../events/other-events.ts';
-import type { EventKind } from '../events/runtime-event.ts';
+import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
 
 /**
  * The version of the public contract, which the live stream announces as `protocol` in its `hello`.
@@ -22,6 +22,7 @@ import type { EventKind } from '../events/runtime-event.ts';
  * 15: a run names its trigger.
  *     `fetch.finished`.
  *     `keys.listed`; a write names its `ttlMs`, and a merge its expiry.
+ *     `storage.replicated`; a gossip names its `versions`; `plan.made` has the action `replicas`.
  */
 export const CONTRACT_VERSION = 15;
 
@@ -54,11 +55,15 @@ export const versionOfKind: Readonly<Record<EventKind, number>> = {
   'plan.made': 5,
   'fetch.finished': 15,
   'keys.listed': 15,
+  'storage.replicated': 15,
 };
 
-/** The version that added a `change` of `cluster.changed`. */
-export const versionOfChange = (change: string): number =>
-  isMachineChange(change) ? 14 : versionOfKind['cluster.changed'];
+/** The version that added the event's kind, its `change`, or the newest of its actions. */
+export function versionOfEvent(event: RuntimeEvent): number {
+  if (event.kind === 'cluster.changed' && isMachineChange(event.change)) return 14;
+  if (event.kind === 'plan.made' && event.actions.some(({ type }) => type !== 'workers')) return 15;
+  return versionOfKind[event.kind];
+}
 
 /** Whether the server that sent this `hello` serves the version that this code was built with. */
 export const isSupportedContract = ({

@@ -135,6 +135,12 @@ const events: { readonly [K in EventKind]: fc.Arbitrary<Extract<RuntimeEvent, { 
     to: name,
     keys: fc.array(name),
   }),
+  'storage.replicated': fc.record({
+    kind: fc.constant('storage.replicated'),
+    key: name,
+    replicas: fc.array(name),
+    why: name,
+  }),
   'message.sent': fc.record({ kind: fc.constant('message.sent'), ...message }),
   'message.received': fc.record({ kind: fc.constant('message.received'), ...message }),
   'keys.listed': fc.record({

@@ -156,7 +156,14 @@ export const eventGroups = {
   reads: ['cache.read', 'keys.listed'],
   writes: ['cache.write', 'storage.merged'],
   functions: ['function.started', 'function.finished', 'function.triggered'],
-  caches: ['cache.update', 'cache.evicted', 'cache.pinned', 'cache.released', 'storage.gossip'],
+  caches: [
+    'cache.update',
+    'cache.evicted',
+    'cache.pinned',
+    'cache.released',
+    'storage.gossip',
+    'storage.replicated',
+  ],
   logs: ['log', 'message.sent', 'message.received'],
   requests: ['fetch.finished'],
   run: [
