@@ -110,6 +110,33 @@ test("a function gets the whole request, without the server's credentials", asyn
   expect(await call(`${base}/api/v1/functions`, { headers: sent })).toMatchObject({ status: 404 });
 });
 
+test("a handler gets API Gateway's event, and parses the body itself", async () => {
+  await using server = await makeTestApp();
+  const code = 'export const handler = async (event) => event';
+  const base = await endpointsOf(server.send).serve('f', code, { method: 'POST', path: '/f/{id}' });
+  const sent = postJson('{', { cookie: 'a=1; stormglass=s; b=2', 'user-agent': 'test' });
+  const { json, text } = await call(`${base}/f/a%20b?q=1&q=2`, sent);
+  expect(json).toMatchObject({
+    version: '2.0',
+    routeKey: 'POST /f/{id}',
+    rawPath: '/f/a%20b',
+    rawQueryString: 'q=1&q=2',
+    cookies: ['a=1', 'b=2'],
+    headers: { 'content-type': 'application/json' },
+    queryStringParameters: { q: '1,2' },
+    pathParameters: { id: 'a b' },
+    requestContext: { http: { method: 'POST', sourceIp: '127.0.0.1', userAgent: 'test' } },
+    body: '{',
+    isBase64Encoded: false,
+  });
+  expect(text).not.toContain('"cookie"');
+  const image = { method: 'POST', body: 'hi', headers: { 'content-type': 'image/png' } };
+  expect((await call(`${base}/f/1`, image)).json).toMatchObject({
+    body: 'aGk=',
+    isBase64Encoded: true,
+  });
+});
+
 test('a result becomes the response, and a failure tells nothing of the code', async () => {
   await using server = await makeTestApp();
   const base = await endpointsOf(server.send).serve(

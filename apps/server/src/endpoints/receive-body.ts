@@ -1,7 +1,7 @@
 /**
  * Collects the body of a request to the endpoints' port.
  */
-import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { ServerResponse } from 'node:http';
 import { fail, type Failure, type Result, succeed } from '@stormglass/core';
 import type { Cluster } from '../cluster/cluster.ts';
 import { boundReached, boundsOf } from '../cluster/space-bounds.ts';
@@ -21,7 +21,7 @@ const CUT_OFF: Failure = { type: 'invalid-request', detail: 'The request ends to
 
 /** The rest of a body that is too large is read and dropped, so that its sender can read the refusal. */
 export function receiveBody(
-  response: ServerResponse<IncomingMessage>,
+  response: ServerResponse,
   cluster: Cluster,
 ): Result<Buffer> | Promise<Result<Buffer>> {
   const { req: request } = response;

@@ -107,7 +107,7 @@ function useSaving({ saved, draft, onDraft, onSaved }: TriggerEditorProps) {
     setProblem(undefined);
     onDraft(undefined);
   }
-  return { problem, isPending, isTried, save, switchTo, discard };
+  return { problem, isTried, save, switchTo, discard };
 }
 
 function Actions({
@@ -133,7 +133,7 @@ function Actions({
           Discard
         </Button>
       )}
-      <Button size="small" type="submit" isPending={saving.isPending} isDisabled={!draft}>
+      <Button size="small" type="submit" isDisabled={!draft}>
         {saved ? 'Save trigger' : 'Create trigger'}
       </Button>
     </div>

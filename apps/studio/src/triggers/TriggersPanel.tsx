@@ -1,6 +1,6 @@
 /** The triggers of a DAG, of a function or of the whole space: their list, and the chosen one. */
 import { Plus, X } from 'lucide-react';
-import { useState } from 'react';
+import { useRef, useState } from 'react';
 import type { Subject } from '../address/addresses.ts';
 import { changeQuery } from '../address/use-address-query.ts';
 import { nowOf, useBackend } from '../backend/backend.ts';
@@ -46,6 +46,7 @@ export function TriggersPanel({ subject, onClose }: TriggersPanelProps) {
   const mayChange = useMayChange();
   const { all = [], shown, chosen, problem } = useTriggers(subject);
   const { drafts, setDraft } = useDrafts();
+  const body = useRef<HTMLDivElement>(null);
   const saved = drafts.has(NEW) ? undefined : chosen;
   const name = saved?.name ?? NEW;
   const title = subject === undefined ? 'Triggers' : `Triggers of ${targetText(subject)}`;
@@ -84,7 +85,7 @@ export function TriggersPanel({ subject, onClose }: TriggersPanelProps) {
         )}
       </div>
       <RetryNotice problem={problem} />
-      <div className={styles['body']}>
+      <div ref={body} className={styles['body']}>
         {shown !== undefined && shown.length > 0 && (
           <TriggerList
             triggers={shown}
@@ -109,6 +110,10 @@ export function TriggersPanel({ subject, onClose }: TriggersPanelProps) {
             onSaved={(trigger) => {
               setDraft(name, undefined);
               choose(trigger);
+              // The button that had the focus is gone or disabled now.
+              requestAnimationFrame(() =>
+                body.current?.querySelector<HTMLElement>('[aria-current=true]')?.focus(),
+              );
             }}
           />
         )}
