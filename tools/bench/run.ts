@@ -7,6 +7,7 @@ import { measureClass } from './class.ts';
 import { measureCluster } from './cluster.ts';
 import { compareCompositions } from './composition.ts';
 import { measureGrowth } from './growth.ts';
+import { measureMerges } from './merges.ts';
 import { measureSpaces } from './spaces.ts';
 import { fillStormglass, originFor, requests } from './workloads.ts';
 import { measureNeighbours } from './neighbours.ts';
@@ -60,6 +61,7 @@ const benches: ReadonlyMap<string, Bench> = new Map([
   ['spaces', { does: '200 spaces, and waiting beside endless loops', run: measureSpaces }],
   ['cluster', { does: 'one and three machines on PostgreSQL, and a kill', run: measureCluster }],
   ['growth', { does: 'cost, memory and metadata over ten minutes', run: measureGrowth }],
+  ['merges', { does: 'one more member in a large set or map, and a small', run: measureMerges }],
   ['class', { does: '200 followers through an hour, played fast', run: measureClass }],
   [
     'all',

@@ -35,6 +35,7 @@ export {
   MEMBERS_PER_TURN_MAX,
   RECEIPT_TIMEOUT_MS,
   REGISTRATION_PACE,
+  type DeltaSizes,
   type RegistrationPace,
   RESULTS_LENGTH_MAX,
   RUN_SWEEP_MS,
@@ -45,6 +46,7 @@ export {
   PUSH_BACKLOG_BYTES_MAX,
 } from './limits.ts';
 export { LinkDecoder, LinkEncoder, type LinkSide } from './link/link-codec.ts';
+export { SetsOf18 } from './link/sets-of-18.ts';
 export type { LinkLimits } from './link/link-limits.ts';
 export { FrameParts } from './link/session-parts.ts';
 export type { ClusterView, MachineView } from './membership/cluster-view.ts';
@@ -177,7 +179,9 @@ export {
   parseStoreKey,
   storeKeyOf,
   USER_PREFIX,
+  withoutLayer,
 } from './storage/records/store-key.ts';
+export { joinLayers, layerKeysOf } from './storage/value-layers.ts';
 export { parseStoredCapsule, type StoredCapsule } from './storage/records/stored-capsule.ts';
 export { collectionText, isLargeCollection } from './turns/collection-texts.ts';
 export { runsOf } from './turns/pieces.ts';

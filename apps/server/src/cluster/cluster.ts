@@ -13,6 +13,7 @@ import {
   type SpaceGateway,
   type Store,
   StoreRefusal,
+  withoutLayer,
 } from '@stormglass/runtime';
 import type { Conditions } from '../data/conditions.ts';
 import type { DataFolder } from '../data/data-folder.ts';
@@ -100,8 +101,9 @@ export async function dropDamagedRecords(
 ): Promise<void> {
   if (folder === undefined) return;
   // User keys are deleted through storage, which counts them and notifies the caches.
-  for (const storeKey of storeKeys.filter(isUserStoreKey)) {
-    if (!folder.damaged().includes(storeKey)) continue;
+  for (const recordKey of storeKeys) {
+    const storeKey = withoutLayer(recordKey);
+    if (!isUserStoreKey(storeKey) || !folder.damaged().includes(recordKey)) continue;
     const { space, name } = unqualify(parseStoreKey(storeKey).key);
     const deleted = await client.in(space).delete(name);
     if (!deleted.ok) throw new StoreRefusal(deleted.failure);

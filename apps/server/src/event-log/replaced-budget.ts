@@ -11,7 +11,7 @@ const VALUE_BYTES_MAX = 256 * 1024;
 /** Each value counts as at least this size, which limits the number of rows. */
 const ROW_BYTES_MIN = 2 * 1024;
 
-/** Sets and maps are not measured, since that would visit all their members. */
+/** The text of a set or a map is not built just to measure it. */
 const mayExceedPreview = (capsule: Capsule): boolean =>
   capsule.kind === 'register'
     ? capsule.writes.some(({ value }) => (value?.length ?? 0) > VALUE_PREVIEW_LENGTH_MAX)
@@ -30,21 +30,15 @@ export class ReplacedBudget {
   take(capsule: Capsule): number | undefined {
     if (this.#bytes >= PERIOD_BYTES_MAX || !mayExceedPreview(capsule)) return undefined;
     const bytes = encodedBytes(capsule);
-    // A large set or map is charged although it is dropped, because measuring it took time.
-    if (bytes > VALUE_BYTES_MAX && capsule.kind === 'register') return undefined;
-    return this.#charge(bytes);
+    return this.takeBytes(bytes) ? bytes : undefined;
   }
 
-  /** Whether something else of this size is to be kept, such as a response. */
+  /** Whether something of this size is to be kept, such as a response. */
   takeBytes(bytes: number): boolean {
-    const fits = this.#bytes < PERIOD_BYTES_MAX && bytes <= VALUE_BYTES_MAX;
-    return fits && this.#charge(bytes) !== undefined;
-  }
-
-  #charge(bytes: number): number | undefined {
+    if (this.#bytes >= PERIOD_BYTES_MAX || bytes > VALUE_BYTES_MAX) return false;
     if (this.#bytes === 0) setTimeout(() => this.#renew(), PERIOD_MS).unref();
-    this.#bytes += Math.min(Math.max(bytes, ROW_BYTES_MIN), VALUE_BYTES_MAX);
-    return bytes <= VALUE_BYTES_MAX ? bytes : undefined;
+    this.#bytes += Math.max(bytes, ROW_BYTES_MIN);
+    return true;
   }
 
   #renew(): void {

@@ -4,8 +4,8 @@
 import type { WriterId } from '../base/ids.ts';
 import type { Dependencies } from '../clock/dependencies.ts';
 import type { HybridTimestamp } from '../clock/hybrid-clock.ts';
-import { clockOf } from '../clock/vector-clock.ts';
-import { isDeleted } from './capsule-view.ts';
+import { clockOf, countOf } from '../clock/vector-clock.ts';
+import { isDeleted, versionOf } from './capsule-view.ts';
 import type { Capsule, CounterShare, MapField, MergedMetadata, MergeOperand } from './capsule.ts';
 import { addToShare, NO_SHARE } from './counter-capsule.ts';
 import type { LatticeMismatch } from './join-capsules.ts';
@@ -26,7 +26,7 @@ export interface MergeStamp {
 
 /**
  * The capsule to join into the key, or a mismatch if the key has a value of another kind. The capsule
- * holds only this merge; the writer publishes it joined with its earlier merges into the key [LAT6].
+ * holds only this merge; the writer publishes it {@link afterEarlierMerges}.
  * @param held the known state of the key, whose epoch the merge adopts. Read the key first: a merge with
  * an outdated epoch is absorbed by the last delete.
  */
@@ -39,6 +39,21 @@ export function applyMerge(
     return { mismatch: { held: held.kind, offered: operand.kind } };
   }
   return withTombstonesOf(held, mergedInto(partOf(held, operand.kind), operand, by));
+}
+
+/**
+ * A dot implies its writer's earlier dots, so a merge is a delta whose base is the previous one [LAT6]. A
+ * counter needs none: a share includes the earlier merges.
+ * @param held has all committed merges of the writer
+ */
+export function afterEarlierMerges(
+  merged: Capsule,
+  writer: WriterId,
+  held: Capsule | undefined,
+): Capsule {
+  if (merged.kind === 'register' || merged.kind === 'counter') return merged;
+  const count = countOf(versionOf(partOf(held, merged.kind)), writer);
+  return count === 0 ? merged : { ...merged, base: clockOf([[writer, count]]) };
 }
 
 function mergedInto(held: Capsule | undefined, operand: MergeOperand, by: MergeStamp): Capsule {

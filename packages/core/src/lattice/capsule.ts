@@ -59,6 +59,8 @@ export interface MergedMetadata {
   readonly epoch: HybridTimestamp;
   readonly clock: VectorClock;
   readonly dependencies: Dependencies;
+  /** Only in a delta (`delta.ts`): the merges that this clock counts may be missing. Never empty. */
+  readonly base?: VectorClock | undefined;
 }
 
 /**
@@ -103,7 +105,8 @@ export interface MaxCapsule extends MergedMetadata, AfterDelete {
   readonly max?: number | undefined;
 }
 
-export type Capsule = RegisterCapsule | CounterCapsule | SetCapsule | MapCapsule | MaxCapsule;
+export type MergedCapsule = CounterCapsule | SetCapsule | MapCapsule | MaxCapsule;
+export type Capsule = RegisterCapsule | MergedCapsule;
 
 /** The argument of `cloud.merge`, as `cloud.lattice.…` builds it. It has no writer or clock yet. */
 export type MergeOperand =

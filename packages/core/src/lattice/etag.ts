@@ -2,9 +2,10 @@
  * The entity tag of a key's state. It must survive a restart, so it is derived from the stored writes and
  * not from the version vector, which a restart compacts.
  */
-import { memoizedSetSum } from '../collections/set-growth.ts';
+import { mapFold } from '../collections/layered-map.ts';
+import { setSum } from '../collections/layered-set.ts';
 import { isDeleted } from './capsule-view.ts';
-import type { Capsule, CounterCapsule, SetCapsule } from './capsule.ts';
+import type { Capsule, CounterCapsule, MapField, SetCapsule } from './capsule.ts';
 import { withoutExpiry } from './register-capsule.ts';
 
 /** Limits of what the former tag of a set covers. A larger set was tagged by its size. */
@@ -39,9 +40,6 @@ function totalsOf({ shares }: CounterCapsule): string {
   return shares.size === 0 ? '' : `${up} ${down}`;
 }
 
-const elementSums = new WeakMap<object, number>();
-const setStates = new WeakMap<object, string>();
-
 /**
  * Mixes the bits once more: without that, the sums for `11, 22` and `12, 21` are equal. The result has 30
  * bits, so the sum of eight million is still exact, and the same in any order.
@@ -53,14 +51,21 @@ function hashOfElement(element: string): number {
   return (bits ^ (bits >>> 16)) >>> 2;
 }
 
+const hashOfElements = setSum(hashOfElement);
+
 /** Covers the whole content: after a restore, a set can reach a size again with other elements. */
-function stateOfSet({ elements }: SetCapsule): string {
-  const state =
-    setStates.get(elements) ??
-    `${elements.size} ${memoizedSetSum(elements, hashOfElement, elementSums)}`;
-  setStates.set(elements, state);
-  return state;
-}
+const stateOfSet = ({ elements }: SetCapsule): string =>
+  `${elements.size} ${hashOfElements(elements)}`;
+
+/** A field changes only with a later timestamp or another writer. */
+const hashOfField = ({ timestamp, writer }: MapField): number =>
+  ((timestamp % MODULUS) + hashOf(writer)) % MODULUS;
+
+const hashOfFields = mapFold<MapField>(
+  (sum, _, field, replaced) =>
+    (sum + hashOfField(field) + MODULUS - (replaced === undefined ? 0 : hashOfField(replaced))) %
+    MODULUS,
+);
 
 const formerStateOfSet = ({ elements }: SetCapsule): number =>
   elements.size > FORMER_ELEMENTS_MAX
@@ -73,14 +78,8 @@ function stateOf(capsule: Exclude<Capsule, { kind: 'register' }>): string | numb
       return totalsOf(capsule);
     case 'set':
       return capsule.hasFormerTag === true ? formerStateOfSet(capsule) : stateOfSet(capsule);
-    case 'map': {
-      // A field changes only with a later timestamp or another writer.
-      let sum = 0;
-      for (const { timestamp, writer } of capsule.fields.values()) {
-        sum = (sum + (timestamp % MODULUS) + hashOf(writer)) % MODULUS;
-      }
-      return sum;
-    }
+    case 'map':
+      return hashOfFields(capsule.fields);
     case 'max':
       return capsule.max;
   }

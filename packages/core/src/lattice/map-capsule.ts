@@ -2,7 +2,7 @@
  * The map: each field is last-writer-wins by (timestamp, writer), and by value text when both are
  * equal, so the order of the fields is total whatever a writer does.
  */
-import { joinEntries } from '../collections/grown-map.ts';
+import { joinedMap } from '../collections/layered-map.ts';
 import { compareTexts } from '../text/text-order.ts';
 import type { MapCapsule, MapField } from './capsule.ts';
 import { joinMerged } from './merged-metadata.ts';
@@ -14,7 +14,7 @@ function joinFields(a: MapField, b: MapField): MapField {
 }
 
 function joinStates(a: MapCapsule, b: MapCapsule): MapCapsule {
-  const fields = joinEntries(a.fields, b.fields, joinFields);
+  const fields = joinedMap(a.fields, b.fields, joinFields);
   return fields === a.fields ? a : { ...a, fields };
 }
 

@@ -4,7 +4,14 @@
  * totally ordered, which makes the pair a lattice.
  */
 import { joinDependencies } from '../clock/dependencies.ts';
-import { joinClocks } from '../clock/vector-clock.ts';
+import type { WriterId } from '../base/ids.ts';
+import {
+  clocksEqual,
+  countOf,
+  EMPTY_CLOCK,
+  joinClocks,
+  type VectorClock,
+} from '../clock/vector-clock.ts';
 import type { MergedMetadata } from './capsule.ts';
 
 /**
@@ -23,8 +30,33 @@ export function joinMerged<T extends MergedMetadata>(
   const clock = joinClocks(a.clock, b.clock);
   const dependencies = joinDependencies(a.dependencies, b.dependencies);
   const state = newestEpochOf(a, b, joinStates);
-  if (state === a && clock === a.clock && dependencies === a.dependencies) return a;
-  return withMetadata(state, { epoch: state.epoch, clock, dependencies });
+  const base = baseOfJoin(a, b);
+  if (state === a && clock === a.clock && dependencies === a.dependencies && base === a.base)
+    return a;
+  const metadata = { epoch: state.epoch, clock, dependencies };
+  return withMetadata(state, base === state.base ? metadata : { ...metadata, base });
+}
+
+/**
+ * The base of the join of two capsules of one kind; `undefined` if the join is whole. Of each writer a capsule
+ * has the merges between its base and its clock, and two such ranges form one if they touch. Otherwise the
+ * lower one is forgotten, so deltas that are joined out of order may ask for more than they lack.
+ */
+export function baseOfJoin(a: MergedMetadata, b: MergedMetadata): VectorClock | undefined {
+  if (a.base === undefined && b.base === undefined) return undefined;
+  // A delete has absorbed all that a capsule of an earlier epoch counts, so nothing of that is missing.
+  const baseOfA = (a.epoch < b.epoch ? undefined : a.base) ?? EMPTY_CLOCK;
+  const baseOfB = (b.epoch < a.epoch ? undefined : b.base) ?? EMPTY_CLOCK;
+  const base = new Map<WriterId, number>();
+  for (const writer of [...baseOfA.keys(), ...baseOfB.keys()]) {
+    const [fromA, fromB] = [countOf(baseOfA, writer), countOf(baseOfB, writer)];
+    const [lower, upper] = [Math.min(fromA, fromB), Math.max(fromA, fromB)];
+    const endOfLower = countOf(fromA < fromB ? a.clock : b.clock, writer);
+    const from = endOfLower >= upper ? lower : upper;
+    if (from > 0) base.set(writer, from);
+  }
+  if (base.size === 0) return undefined;
+  return a.base !== undefined && clocksEqual(base, a.base) ? a.base : base;
 }
 
 function newestEpochOf<T extends MergedMetadata>(a: T, b: T, joinStates: (a: T, b: T) => T): T {

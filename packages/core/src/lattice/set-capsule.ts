@@ -1,22 +1,17 @@
 /**
  * The set: JSON texts, joined by union. `distinct-elements.ts` removes duplicates on reading.
  */
-import { grownSet, growthOf } from '../collections/set-growth.ts';
+import { grownSet } from '../collections/layered-set.ts';
 import type { SetCapsule } from './capsule.ts';
 import { joinMerged } from './merged-metadata.ts';
 
 type Elements = SetCapsule['elements'];
 
-function unionOf(a: Elements, b: Elements): Elements {
-  if (growthOf(b, a) !== undefined) return a;
-  return growthOf(a, b) === undefined ? grownSet(a, b) : b;
-}
-
 const keepsFormerTag = ({ hasFormerTag, elements }: SetCapsule, union: Elements): boolean =>
   hasFormerTag === true && elements.size === union.size;
 
 function joinStates(a: SetCapsule, b: SetCapsule): SetCapsule {
-  const elements = unionOf(a.elements, b.elements);
+  const elements = grownSet(a.elements, b.elements);
   const hasFormerTag = keepsFormerTag(a, elements) || keepsFormerTag(b, elements);
   if (elements === a.elements && hasFormerTag === (a.hasFormerTag === true)) return a;
   const { hasFormerTag: _, ...rest } = a;

@@ -14,6 +14,7 @@ import {
 } from '../clock/vector-clock.ts';
 import { dependenciesOf, versionOf } from '../lattice/capsule-view.ts';
 import type { Capsule, CapsuleOrAbsent } from '../lattice/capsule.ts';
+import { withoutGaps } from '../lattice/delta.ts';
 import { isMismatch, joinCapsules, joinCopies } from '../lattice/join-capsules.ts';
 import type { ReadDecision, ReadInput, ReadRule, ReadSource } from './read-decision.ts';
 import { requiredVersionOf } from './session-steps.ts';
@@ -38,8 +39,8 @@ export function decideRead(input: ReadInput): ReadDecision {
   const joined = decision.capsule === 'absent' ? own : joinCapsules(decision.capsule, own);
   // The key now holds another kind of lattice, so the session sees only its own write. The commit
   // reports the mismatch, unless the session deletes the key first.
-  if (isMismatch(joined)) return serveOwn(own);
-  return { ...decision, capsule: joined, read: decision.capsule };
+  if (isMismatch(joined)) return serveOwn(withoutGaps(own, 'absent'));
+  return { ...decision, capsule: withoutGaps(joined, decision.capsule), read: decision.capsule };
 }
 
 const deciders: Readonly<Record<ConsistencyLevel, (input: ReadInput) => ReadDecision>> = {

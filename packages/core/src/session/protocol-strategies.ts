@@ -13,7 +13,8 @@ import {
 import type { Dependencies } from '../clock/dependencies.ts';
 import { dependencySetsOf } from '../lattice/capsule-view.ts';
 import type { Capsule, CapsuleOrAbsent, RegisterWrite } from '../lattice/capsule.ts';
-import { joinCapsules, joinCopies, type LatticeMismatch } from '../lattice/join-capsules.ts';
+import { lacksBase } from '../lattice/delta.ts';
+import { joinCapsules, type LatticeMismatch } from '../lattice/join-capsules.ts';
 import { registerWrite, type RegisterWriteInput } from '../lattice/write-register.ts';
 import { decideRead } from './decide-read.ts';
 import { type MergedSessions, mergeSessions } from './merge-sessions.ts';
@@ -44,8 +45,8 @@ export interface ProtocolStrategies {
   readonly requirementsOf: (capsule: Capsule) => readonly Dependencies[];
   /** The dot, context and dependencies of a put or delete. */
   readonly registerWrite: (input: RegisterWriteInput) => RegisterWrite;
-  /** The capsule that a writer publishes, given its earlier writes to the key [CR4]. */
-  readonly published: (before: Capsule | undefined, write: Capsule) => Capsule;
+  /** Whether a cache must fetch the whole value instead of joining this delta [LAT13]. */
+  readonly lacksBase: (held: CapsuleOrAbsent | undefined, incoming: Capsule) => boolean;
   /** The join that roles apply to versions of a key. */
   readonly joinCapsules: (a: Capsule, b: Capsule) => Capsule | LatticeMismatch;
   /** The value that a function receives from the capsule served (T8). */
@@ -73,7 +74,7 @@ export const correctedProtocol: ProtocolStrategies = {
   pinnedVersion: (pinned) => pinned,
   requirementsOf: dependencySetsOf,
   registerWrite,
-  published: joinCopies,
+  lacksBase,
   joinCapsules,
   valueFor,
   isRepeatedTrigger: (arrived, from) => arrived.has(from),

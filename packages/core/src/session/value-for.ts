@@ -6,8 +6,8 @@ import type { EncodedValue, Key } from '../base/ids.ts';
 import { covers } from '../clock/vector-clock.ts';
 import { isDeleted, valueOf } from '../lattice/capsule-view.ts';
 import type {
-  Capsule,
   CapsuleOrAbsent,
+  MergedCapsule,
   RegisterCapsule,
   RegisterWrite,
 } from '../lattice/capsule.ts';
@@ -30,8 +30,6 @@ export function valueFor(
   const last = there.find(({ value }) => value !== null) ?? there[0];
   return last === undefined ? valueOf(found) : (last.value ?? undefined);
 }
-
-type MergedCapsule = Exclude<Capsule, RegisterCapsule>;
 
 /**
  * Whether the session's delete of a counter, set, map or max hides the register's value. It does not if a

@@ -33,7 +33,7 @@ test('a writer, key and field named __proto__ survive', () => {
 });
 
 test('bytes that are no capsule are an error', () => {
-  expect(() => codec.decode(Uint8Array.of(2, 0))).toThrow(/format 2/u);
+  expect(() => codec.decode(Uint8Array.of(3, 0))).toThrow(/format 3/u);
   const other = storedCodec<unknown>((value) => value);
   expect(() => codec.decode(other.encode({ kind: 'register', writes: 'none' }))).toThrow();
 });

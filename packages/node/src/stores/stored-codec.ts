@@ -10,7 +10,12 @@ import { packInSteps } from './pack-in-steps.ts';
 
 /** Names the encoding only. The fields of records are versioned by the runtime's `STORAGE_VERSION`. */
 const FORMAT = 1;
+/** The same encoding, for the head of a large set or map. Earlier releases would take it for the whole. */
+const FORMAT_OF_HEAD = 2;
 const FORMAT_BYTES = 1;
+
+const formatOf = (value: unknown): number =>
+  typeof value === 'object' && value !== null && 'layerCount' in value ? FORMAT_OF_HEAD : FORMAT;
 
 /** @param parse throws on anything but a `T` */
 export const storedCodec = <T>(parse: (value: unknown) => T): Codec<T> => {
@@ -18,7 +23,7 @@ export const storedCodec = <T>(parse: (value: unknown) => T): Codec<T> => {
   const packr = new Packr({ useRecords: true, mapsAsObjects: false, moreTypes: true });
   const encode = (value: unknown): Buffer => {
     const bytes = packAfter(FORMAT_BYTES, value, packr);
-    bytes[0] = FORMAT;
+    bytes[0] = formatOf(value);
     return bytes;
   };
   return {
@@ -27,8 +32,8 @@ export const storedCodec = <T>(parse: (value: unknown) => T): Codec<T> => {
     decode: (bytes) => {
       const format = bytes[0];
       assert(
-        format === FORMAT,
-        `A stored value has format ${format}, this version knows ${FORMAT}`,
+        format === FORMAT || format === FORMAT_OF_HEAD,
+        `A stored value has format ${format}, this version knows ${FORMAT} and ${FORMAT_OF_HEAD}`,
       );
       return parse(packr.unpack(bytes.subarray(1)));
     },

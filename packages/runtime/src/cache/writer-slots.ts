@@ -9,21 +9,15 @@ import {
   type Capsule,
   type CounterShare,
   COUNTS_PER_INCARNATION,
-  dependenciesOf,
   type HybridTimestamp,
   InFlightMap,
-  joinCopies,
   type Key,
-  NO_DEPENDENCIES,
   type NodeId,
   type VectorClock,
   versionOf,
-  withDependencies,
   withoutEra,
   type WriterId,
 } from '@stormglass/core';
-import { memoryBytesOf } from '../encoding/capsule-size.ts';
-import { PUBLISHED_BYTES_MAX } from '../limits.ts';
 
 /** The node of an attempt that holds a slot. */
 export interface WriteOwner {
@@ -47,7 +41,7 @@ export interface WriterSlot {
   owner: WriteOwner;
   /** Counter of the last dot while it is uncommitted; 0 once it is committed or abandoned. */
   pending: number;
-  /** Counter of a dot whose commit has an unknown outcome; otherwise 0. */
+  /** Counter of a dot that may be durable although the cached version lacks it; otherwise 0. */
   uncertain: number;
   /** The writer's share of a counter as of its last dot. */
   counter: { readonly epoch: HybridTimestamp; readonly share: CounterShare } | undefined;
@@ -58,15 +52,7 @@ export interface Dot {
   readonly counter: number;
 }
 
-/** The join of one writer's committed merges into a key, without dependencies. */
-interface Published {
-  readonly capsule: Capsule;
-  readonly bytes: number;
-}
-
 const ZERO_SHARE: CounterShare = { up: 0, down: 0 };
-/** Estimated overhead of a {@link Published} beyond key and value: its objects, clock and maps. */
-const PUBLISHED_ENTRY_BYTES = 1_000;
 
 export class WriterSlots {
   readonly #writerIds: WriterId[];
@@ -76,9 +62,6 @@ export class WriterSlots {
   #firstIndex = 0;
   /** Slots by key, indexed like `#writerIds`. */
   readonly #slots = new InFlightMap<Key, (WriterSlot | undefined)[]>();
-  /** By key and writer, for sets, maps and maxima. */
-  readonly #published = new Map<Key, Map<WriterId, Published>>();
-  #publishedBytes = 0;
 
   /** @param writer the first id, which an earlier process may have used */
   constructor(writer: WriterId, incarnation: number) {
@@ -117,7 +100,7 @@ export class WriterSlots {
     });
   }
 
-  /** Takes a slot for a merge. The merge includes the slot's earlier ones, so they must all be cached. */
+  /** Takes a slot for a merge. The merge builds on the slot's earlier ones, so they must all be cached. */
   forMerge(key: Key, owner: WriteOwner, view: KeyView): WriterSlot {
     const { known, cached } = view;
     return this.#take(
@@ -149,23 +132,15 @@ export class WriterSlots {
   }
 
   /**
-   * A capsule that includes the writer's earlier merges into a set, a map or a maximum. Its dependencies
-   * are those of the cached version, which contains these merges and is pruned as they become stable.
+   * Records that the attempt's write of the key is durable.
+   * @param isLeftOut the cached version has not taken it
    */
-  published({ key, writer }: WriterSlot, cached: Capsule | undefined): Capsule | undefined {
-    const own = this.#published.get(key)?.get(writer)?.capsule;
-    // Merges of an earlier process, or dropped for memory, are contained in the cached version.
-    if (own === undefined) return versionOf(cached).has(writer) ? cached : undefined;
-    return cached === undefined ? own : withDependencies(own, () => dependenciesOf(cached));
-  }
-
-  /** Records that the attempt's write of the key is durable. */
-  publish(attempt: object, key: Key, capsule: Capsule): void {
+  publish(attempt: object, key: Key, capsule: Capsule, isLeftOut: boolean): void {
     for (const slot of this.#slots.get(key) ?? []) {
       if (slot === undefined || slot.owner.attempt !== attempt) continue;
       const count = versionOf(capsule).get(slot.writer) ?? 0;
       if (count === 0) continue;
-      if (capsule.kind !== 'register' && capsule.kind !== 'counter') this.#remember(slot, capsule);
+      if (isLeftOut) slot.uncertain = Math.max(slot.uncertain, count);
       if (count >= slot.pending) slot.pending = 0;
     }
   }
@@ -179,13 +154,10 @@ export class WriterSlots {
     if (slots === undefined) return;
     let isOver = true;
     for (const slot of slots) {
-      if (slot?.owner.attempt === attempt && slot.pending > 0) {
-        if (isUncertain) {
-          slot.uncertain = slot.pending;
-          // The slot may stay for long, and must not keep the attempt's pins alive.
-          slot.owner = { ...slot.owner, attempt: {} };
-          this.#published.get(key)?.delete(slot.writer);
-        }
+      if (slot?.owner.attempt === attempt) {
+        if (isUncertain && slot.pending > 0) slot.uncertain = slot.pending;
+        // The slot may stay for long, and must not keep the attempt's pins alive.
+        if (slot.uncertain > 0) slot.owner = { ...slot.owner, attempt: {} };
         slot.pending = 0;
       }
       if (slot !== undefined && slot.pending + slot.uncertain > 0) isOver = false;
@@ -231,22 +203,6 @@ export class WriterSlots {
     const id = `${this.#writerIds[0]}-${number}`;
     this.#writerIds.push(id);
     return id;
-  }
-
-  #remember({ key, writer }: WriterSlot, capsule: Capsule): void {
-    const byWriter = this.#published.get(key) ?? new Map<WriterId, Published>();
-    this.#published.set(key, byWriter);
-    const before = byWriter.get(writer);
-    const after = joinCopies(
-      before?.capsule,
-      withDependencies(capsule, () => NO_DEPENDENCIES),
-    );
-    const bytes = PUBLISHED_ENTRY_BYTES + key.length + memoryBytesOf(after);
-    byWriter.set(writer, { capsule: after, bytes });
-    this.#publishedBytes += bytes - (before?.bytes ?? 0);
-    if (this.#publishedBytes <= PUBLISHED_BYTES_MAX) return;
-    this.#published.clear();
-    this.#publishedBytes = 0;
   }
 }
 

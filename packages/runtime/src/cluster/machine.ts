@@ -43,7 +43,9 @@ export interface MachineOptions extends Pick<
   readonly meter?: EngineMeter | undefined;
   readonly network: MachineNetwork;
   /** For the simulator, whose few keys must reach the code for many. */
-  readonly tuning?: Pick<StorageNodeOptions, 'pace' | 'writesPerPartMax'> | undefined;
+  readonly tuning?:
+    | Pick<StorageNodeOptions, 'pace' | 'writesPerPartMax' | 'deltaSizes'>
+    | undefined;
   readonly address: string;
   readonly release: string;
   readonly settings: ClusterSettings;

@@ -1,7 +1,7 @@
 /**
  * Estimates of the room that a capsule takes, for the budgets of caches, storage nodes and scans.
  */
-import { type Capsule, encodedBytes, memoizedSetSum, memoizedSum } from '@stormglass/core';
+import { type Capsule, encodedBytes, type MapField, mapSum, setSum } from '@stormglass/core';
 
 /** Overhead of one register write, counter share or map field: its object, strings and slot. */
 const PART_BYTES = 250;
@@ -15,7 +15,10 @@ const beyondLatin1 = /[\u0100-\uffff]/;
 const secondBytesOf = (text: string | null): number =>
   text !== null && beyondLatin1.test(text) ? text.length : 0;
 
-const secondBytes = new WeakMap<object, number>();
+const secondBytesOfElements = setSum(secondBytesOf);
+const secondBytesOfFields = mapSum<MapField>(
+  (name, { value }) => secondBytesOf(name) + secondBytesOf(value),
+);
 
 /** The number of register writes, counter shares, set elements or map fields. */
 export function partCountOf(capsule: Capsule): number {
@@ -40,13 +43,9 @@ export function memoryBytesOf(capsule: Capsule): number {
   if (capsule.kind === 'register') {
     for (const { value } of capsule.writes) bytes += secondBytesOf(value);
   } else if (capsule.kind === 'set') {
-    bytes += memoizedSetSum(capsule.elements, secondBytesOf, secondBytes);
+    bytes += secondBytesOfElements(capsule.elements);
   } else if (capsule.kind === 'map') {
-    bytes += memoizedSum(
-      capsule.fields,
-      ([name, { value }]) => secondBytesOf(name) + secondBytesOf(value),
-      secondBytes,
-    );
+    bytes += secondBytesOfFields(capsule.fields);
   }
   return bytes;
 }

@@ -20,12 +20,6 @@ const limits = record({
     largeEntriesMin: upTo(4),
     smallAgeMax: upTo(4),
   }),
-  sets: record({
-    sizeMin: upTo(3),
-    countMax: upTo(4),
-    bytesMax: upTo(2_000),
-    heartbeatsMax: upTo(3),
-  }),
   parts: record({ writesMax: upTo(3), keysMax: upTo(8) }),
 });
 

@@ -15,7 +15,6 @@ import { LINK_LIMITS, type LinkLimits } from './link-limits.ts';
 import { packedMessage } from './packed-message.ts';
 import { PlanDecoder, PlanEncoder, type ShortStart } from './plan-interning.ts';
 import { type FrameParts, inParts, SessionAssembly } from './session-parts.ts';
-import { SetDeltaDecoder, SetDeltaEncoder } from './set-deltas.ts';
 import { shortResult } from './short-result.ts';
 
 /**
@@ -25,19 +24,14 @@ import { shortResult } from './short-result.ts';
  */
 export type LinkSide = 'server' | 'worker' | 'peer';
 
-const isHeartbeat = ({ type }: WireFrame | LinkFrame): boolean =>
-  type === 'ping' || type === 'pong';
-
 const encoderTables = (limits: LinkLimits) => ({
   plans: new PlanEncoder(limits.plansMax),
   dependencies: new DependencyEncoder(limits.dependencies),
-  sets: new SetDeltaEncoder(limits.sets),
 });
 
 const decoderTables = (limits: LinkLimits) => ({
   plans: new PlanDecoder(),
   dependencies: new DependencyDecoder(limits.dependencies),
-  sets: new SetDeltaDecoder(limits.sets),
 });
 
 export class LinkEncoder {
@@ -56,7 +50,6 @@ export class LinkEncoder {
   encode(frame: LinkFrame): object | FrameParts {
     if (frame.type === 'message')
       return this.#side === 'server' ? this.#fromServer(frame) : this.#fromWorker(frame);
-    if (isHeartbeat(frame)) this.#tables.sets.noteHeartbeat();
     return frame;
   }
 
@@ -71,20 +64,18 @@ export class LinkEncoder {
 
   /** Parts are there to spread validation over turns, so the server needs none. */
   #fromServer(frame: LinkFrameOf<'message'>): object {
-    const { plans, dependencies, sets } = this.#tables;
+    const { plans, dependencies } = this.#tables;
     const { message } = frame;
     return message.type === 'executor.start'
       ? plans.encode(frame, message)
-      : dependencies.encode(sets.encode(frame));
+      : dependencies.encode(frame);
   }
 
   #fromWorker(frame: LinkFrameOf<'message'>): object | FrameParts {
     const special = shortResult(frame) ?? inParts(frame, this.#limits.parts);
     if (special !== undefined) return special;
-    // Between workers no heartbeats would let sets be forgotten.
-    const shortened = this.#side === 'peer' ? frame : this.#tables.sets.encode(frame);
-    const message = packedMessage(shortened.message, this.#limits.packedEntriesMin);
-    return message === shortened.message ? shortened : { ...shortened, message };
+    const message = packedMessage(frame.message, this.#limits.packedEntriesMin);
+    return message === frame.message ? frame : { ...frame, message };
   }
 }
 
@@ -128,11 +119,9 @@ export class LinkDecoder {
   }
 
   #restored(wire: LinkFrame | WireMessage | ShortStart): LinkFrame {
-    const { plans, dependencies, sets } = this.#tables;
+    const { plans, dependencies } = this.#tables;
     if (wire.type === 'start') return plans.decode(wire);
-    if (wire.type === 'message') return sets.decode(dependencies.decode(wire));
-    if (isHeartbeat(wire)) sets.noteHeartbeat();
-    return wire;
+    return wire.type === 'message' ? dependencies.decode(wire) : wire;
   }
 }
 

@@ -20,15 +20,6 @@ export interface LinkLimits {
     /** A small set is evicted after this many newer sets. */
     readonly smallAgeMax: number;
   };
-  readonly sets: {
-    /** Sets with fewer elements always travel whole. At least 1. */
-    readonly sizeMin: number;
-    /** Limits on the remembered sets. The oldest are forgotten first. */
-    readonly countMax: number;
-    readonly bytesMax: number;
-    /** A set is forgotten after this many pings or pongs, which are a clock that both ends share. */
-    readonly heartbeatsMax: number;
-  };
   /** A session with more writes, or more other entries, travels in parts of these sizes. */
   readonly parts: { readonly writesMax: number; readonly keysMax: number };
 }
@@ -37,6 +28,5 @@ export const LINK_LIMITS: LinkLimits = {
   plansMax: 1_024,
   packedEntriesMin: PACKED_ENTRIES_MIN,
   dependencies: { keysMin: 16, entriesMax: 100_000, largeEntriesMin: 1_000, smallAgeMax: 64 },
-  sets: { sizeMin: 500, countMax: 32, bytesMax: 96 * 1024 * 1024, heartbeatsMax: 30 },
   parts: { writesMax: WRITES_PER_TURN_MAX, keysMax: KEYS_PER_TURN_MAX },
 };

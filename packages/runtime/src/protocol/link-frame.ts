@@ -133,10 +133,8 @@ const linkMessage = z.object({
   causes,
 });
 
-/** A message whose large values are shortened. Both maps go by the position of a value in the message. */
+/** A message whose large values are shortened. The map goes by the position of a value in the message. */
 const wireMessage = linkMessage.extend({
-  /** The size of the earlier set that a set's elements add to; 0 if it is whole (link/set-deltas.ts). */
-  setBases: z.map(z.number(), z.number()).optional(),
   /** The numbers of interned dependency sets (link/dependency-interning.ts). A known set is sent empty. */
   dependencyNumbers: z.map(z.number(), z.number()).optional(),
 });

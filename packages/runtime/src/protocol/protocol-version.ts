@@ -19,8 +19,8 @@
  *     `machine.changed` and `storage.moved`.
  * 19: a definition may be a Lambda handler, and have files, packages, an environment and an artifact.
  *     A write to a limited space tells the room that its artifacts take.
- * 19: a definition may be a Lambda handler.
  *     `welcome` and `ping` say whether the cluster is upgrading.
+ *     A merge, a push or the reply to a renewal may carry a delta with its `base`; `setBases` is gone.
  *     `scheduler.outbound` takes a function's `fetch` or `cloud.hmac` to the gateway of its machine.
  *     A write may expire; a scan may ask for names only.
  *     Machines copy the controller's shared tables; `welcome` has the key of placeholders.

@@ -67,7 +67,8 @@ export class DeletedKeys {
       const over = found.filter(({ key, bytes }) => {
         const storeKey = prefix === DELETED_PREFIX ? key.slice(DELETED_PREFIX.length) : key;
         const stored = codec.decode(bytes);
-        return stored.start !== this.#clusterStart && isDeleted(stored) && !isWritten(storeKey);
+        const isTombstone = stored.layerCount === undefined && isDeleted(stored);
+        return stored.start !== this.#clusterStart && isTombstone && !isWritten(storeKey);
       });
       const removed = [
         ...over.map(({ key }) => key),

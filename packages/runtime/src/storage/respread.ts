@@ -36,7 +36,7 @@ const isOfCommit = (storeKey: string): boolean =>
 const staysBehind = (storeKey: string): boolean =>
   !storeKey.includes('/') || storeKey.startsWith(DEPENDENCIES_PREFIX);
 
-/** The owner of a value, a tombstone, an entry of the expiry index or an idempotency record. */
+/** The owner of a value, a layer, a tombstone, an entry of the expiry index or an idempotency record. */
 function ownerOf(ring: HashRing, storeKey: string): StorageId {
   if (storeKey.startsWith(ANSWER_PREFIX))
     return ring.ownerOf('user', storeKey.slice(ANSWER_PREFIX.length));

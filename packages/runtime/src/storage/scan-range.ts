@@ -33,7 +33,9 @@ export interface ScanRangeOptions {
   readonly known: (storeKey: string) => CapsuleOrAbsent | undefined;
   /** Keys whose delete the store may already show, although the delete is not durable. */
   readonly leaving: () => readonly string[];
-  readonly decode: (entry: StoreEntry) => CapsuleOrAbsent;
+  /** `undefined` if the entry is not the whole value. */
+  readonly decode: (entry: StoreEntry) => CapsuleOrAbsent | undefined;
+  readonly load: (storeKey: string) => Promise<CapsuleOrAbsent>;
 }
 
 /** Adds to a page the `leaving` keys that fall in its range. */
@@ -55,7 +57,7 @@ function withLeaving(
 
 export const scanRange = async (
   range: Pick<MessageOf<'storage.scan'>, 'keyspace' | 'prefix' | 'after' | 'limit'>,
-  { store, nowMs, known, leaving, decode }: ScanRangeOptions,
+  { store, nowMs, known, leaving, decode, load }: ScanRangeOptions,
 ): Promise<ScannedRange> => {
   const { keyspace, limit } = range;
   const prefix = storeKeyOf(keyspace, range.prefix);
@@ -75,7 +77,8 @@ export const scanRange = async (
     const limitOfStep = Math.min(left, STEP.limit);
     const found = await store.scan({ prefix, after, ...STEP, limit: limitOfStep, isKnown });
     for (const entry of withLeaving(found, leaving(), { prefix, after })) {
-      const capsule = inMemory.get(entry.key) ?? known(entry.key) ?? decode(entry);
+      const capsule =
+        inMemory.get(entry.key) ?? known(entry.key) ?? decode(entry) ?? (await load(entry.key));
       if (capsule === 'absent' || isDeleted(capsule) || isOverdue(capsule, nowMs)) continue;
       if (entries.length === limit) return { entries, complete: false };
       entries.push([parseStoreKey(entry.key).key, capsule]);

@@ -12,6 +12,9 @@ import {
   type Key,
   localName,
   MAIN_SPACE,
+  type MapField,
+  mapSum,
+  setSum,
   SPACE_LIMITS,
   spaceFull,
   type SpaceId,
@@ -20,10 +23,11 @@ import {
 } from '@stormglass/core';
 import { utf8BytesOf } from '../encoding/capsule-size.ts';
 import type { Codec } from '../ports/codec.ts';
-import type { Store, StoreEntry } from '../ports/store.ts';
+import { ignoreRefusal, type Store, type StoreEntry } from '../ports/store.ts';
 import { DELETED_PREFIX, parseStoreKey, SPACES_PREFIX } from './records/store-key.ts';
 import type { StoredCapsule } from './records/stored-capsule.ts';
 import type { MergeRequest } from './storage-requests.ts';
+import { readLayers } from './value-layers.ts';
 
 export interface KeyUsage {
   readonly keys: number;
@@ -71,9 +75,16 @@ export class SpaceQuotas {
   ): Promise<void> {
     // Recovered commits were counted against tombstones of the start before.
     this.#accounts.clear();
-    await visitEntries(store, SPACES_PREFIX, ({ key, bytes }) =>
-      this.onDurable(parseStoreKey(key).key, codec.decode(bytes)),
-    );
+    const heads: (readonly [string, StoredCapsule])[] = [];
+    await visitEntries(store, SPACES_PREFIX, ({ key, bytes }) => {
+      const stored = codec.decode(bytes);
+      if (stored.layerCount === undefined) this.onDurable(parseStoreKey(key).key, stored);
+      else heads.push([key, stored]);
+    });
+    for (const [key, head] of heads) {
+      const read = await readLayers({ store, codec }, key, head).catch(ignoreRefusal);
+      if (read !== undefined) this.onDurable(parseStoreKey(key).key, read.stored);
+    }
     if (clusterStart === undefined) return;
     await visitEntries(store, DELETED_PREFIX + SPACES_PREFIX, ({ key, bytes }) => {
       const tombstone = codec.decode(bytes);
@@ -196,12 +207,21 @@ function usageWith({ durable, durableBytes, reserved }: Account, own: Sizes): Ke
   return { keys, bytes };
 }
 
+/** The bytes of all members in the JSON text, each with the comma or bracket that follows it. */
+const elementBytes = setSum((element) => utf8BytesOf(element) + 1);
+const fieldBytes = mapSum<MapField>(
+  (name, { value }) => utf8BytesOf(JSON.stringify(name)) + utf8BytesOf(value) + 2,
+);
+
 /** Leaves out clocks and dependencies, which users do not control and a restart drops. */
 function sizeOf(key: Key, capsule: Capsule): number {
   if (isDeleted(capsule)) return 0;
+  const nameBytes = utf8BytesOf(localName(key));
+  if (capsule.kind === 'set') return nameBytes + 1 + Math.max(1, elementBytes(capsule.elements));
+  if (capsule.kind === 'map') return nameBytes + 1 + Math.max(1, fieldBytes(capsule.fields));
   const values =
     capsule.kind === 'register' ? capsule.writes.map(({ value }) => value) : [valueOf(capsule)];
-  return values.reduce((sum, value) => sum + utf8BytesOf(value ?? ''), utf8BytesOf(localName(key)));
+  return values.reduce((sum, value) => sum + utf8BytesOf(value ?? ''), nameBytes);
 }
 
 const tombstoneBytesOf = (key: Key, state: CapsuleOrAbsent): number =>

@@ -14,15 +14,17 @@ import {
   joinCopies,
   type Key,
   lateMergeFailure,
-  memoizedSetSum,
+  type MapField,
+  mapSum,
   nextExpiryMs,
   NO_DEPENDENCIES,
   partOf,
+  setSum,
   versionConflict,
   versionOf,
   withDependencies,
 } from '@stormglass/core';
-import { KEY_BYTES_MAX, MEMBERS_PER_TURN_MAX } from '../limits.ts';
+import { KEY_BYTES_MAX } from '../limits.ts';
 import type { Codec } from '../ports/codec.ts';
 import type { Store } from '../ports/store.ts';
 import type { WriteCondition } from '../protocol/to-storage.ts';
@@ -48,24 +50,32 @@ const estimatedBytes = (capsule: Capsule): number =>
 const keyBytesOf = (key: Key, capsule: Capsule): number =>
   nextExpiryMs(capsule) === Infinity ? key.length : 2 * key.length + RECORD_BYTES;
 
-/** The bytes of an element beyond one a character: the rest of its UTF-8, and its MessagePack header. */
-const extraBytesOf = (element: string): number =>
-  utf8BytesOf(element) - element.length + (element.length < 80 ? 2 : 5);
-const extraBytes = new WeakMap<object, number>();
+/** The bytes of a text beyond one a character: the rest of its UTF-8, and its MessagePack header. */
+const extraBytesOf = (text: string): number =>
+  utf8BytesOf(text) - text.length + (text.length < 80 ? 2 : 5);
+const extraBytesOfElements = setSum(extraBytesOf);
+/** A field also has a mark for its object, and one for its number. */
+const extraBytesOfFields = mapSum<MapField>(
+  (name, { value, writer }) => extraBytesOf(name) + extraBytesOf(value) + extraBytesOf(writer) + 2,
+);
 
-/** An upper bound of the record's size, which for a large set is close. */
+/** An upper bound of the record's size, which for a large set or map is close. */
 function bytesMaxOf(capsule: Capsule): number {
-  if (!isLargeSet(capsule)) return CHARACTER_BYTES_MAX * estimatedBytes(capsule);
-  const bare = { ...capsule, elements: new Set<string>() };
-  const elementBytes = encodedBytes(capsule) - encodedBytes(bare);
-  return (
-    bytesMaxOf(bare) + elementBytes + memoizedSetSum(capsule.elements, extraBytesOf, extraBytes)
-  );
+  if (!isLargeCollection(capsule)) return CHARACTER_BYTES_MAX * estimatedBytes(capsule);
+  const [bare, extraBytes] =
+    capsule.kind === 'set'
+      ? [{ ...capsule, elements: new Set<string>() }, extraBytesOfElements(capsule.elements)]
+      : [{ ...capsule, fields: new Map() }, extraBytesOfFields(capsule.fields)];
+  return bytesMaxOf(bare) + encodedBytes(capsule) - encodedBytes(bare) + extraBytes;
 }
 
-/** Whether the capsule is a set that is too large to be measured by encoding it in one turn. */
-const isLargeSet = (capsule: Capsule): capsule is Extract<Capsule, { kind: 'set' }> =>
-  capsule.kind === 'set' && capsule.elements.size > MEMBERS_PER_TURN_MAX;
+/** Whether the capsule is a set or a map that is too large to be encoded just to measure it. */
+const isLargeCollection = (
+  capsule: Capsule,
+): capsule is Extract<Capsule, { kind: 'set' | 'map' }> =>
+  (capsule.kind === 'set' || capsule.kind === 'map') &&
+  partCountOf(capsule) > 0 &&
+  estimatedBytes(capsule) >= MEASURED_BYTES_MIN;
 
 /** Estimated disk space for the writes. Deletes count as zero, so that a full disk can be freed. */
 export function diskBytesOf(writes: readonly (readonly [string, Capsule])[]): number {
@@ -219,7 +229,7 @@ export class WriteAdmission {
   #reservedBytesOf(key: Key, after: Capsule): number {
     const estimate = keyBytesOf(key, after) + estimatedBytes(after);
     if (estimate < MEASURED_BYTES_MIN) return estimate;
-    return isLargeSet(after) ? bytesMaxOf(after) : this.#bytesOf(after);
+    return isLargeCollection(after) ? bytesMaxOf(after) : this.#bytesOf(after);
   }
 
   #bytesOf(capsule: Capsule): number {

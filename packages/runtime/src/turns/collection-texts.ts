@@ -8,9 +8,10 @@ import {
   distinctFilter,
   encodedBytes,
   type EncodedValue,
-  memoizedSetSum,
-  memoizedSum,
+  type MapField,
+  mapSum,
   must,
+  setSum,
   valueOf,
 } from '@stormglass/core';
 import { MEMBERS_PER_TURN_MAX } from '../limits.ts';
@@ -39,7 +40,8 @@ export function isLargeCollection(found: CapsuleOrAbsent): found is Collection {
 const fieldText = (name: string, value: EncodedValue): string => `${JSON.stringify(name)}:${value}`;
 
 /** The characters of all members, each with the comma or bracket that follows it. */
-const memberLengths = new WeakMap<object, number>();
+const elementLengths = setSum((element) => element.length + 1);
+const fieldLengths = mapSum<MapField>((name, { value }) => fieldText(name, value).length + 1);
 
 /**
  * The length of a value's JSON text, for events. The text of a large collection is not built, so the
@@ -48,13 +50,7 @@ const memberLengths = new WeakMap<object, number>();
 export function valueLengthOf(capsule: Capsule): number {
   if (!isLargeCollection(capsule)) return valueOf(capsule)?.length ?? 0;
   const length =
-    capsule.kind === 'set'
-      ? memoizedSetSum(capsule.elements, (element) => element.length + 1, memberLengths)
-      : memoizedSum(
-          capsule.fields,
-          ([name, { value }]) => fieldText(name, value).length + 1,
-          memberLengths,
-        );
+    capsule.kind === 'set' ? elementLengths(capsule.elements) : fieldLengths(capsule.fields);
   return '['.length + length;
 }
 

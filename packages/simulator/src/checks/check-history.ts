@@ -9,6 +9,7 @@ import type { Scenario } from '../schedule/scenario.ts';
 import { checkCacheReads } from './check-cache-reads.ts';
 import { checkConditions } from './check-conditions.ts';
 import { checkClientReads, checkStoredValues } from './check-key-progress.ts';
+import { checkMembers } from './check-members.ts';
 import { recordedHistory } from './recorded-history.ts';
 import { keyOfName } from './starts-in-history.ts';
 import type { Violation } from './violation.ts';
@@ -28,6 +29,7 @@ export const findViolations = (history: SimHistory, scenario: Scenario): readonl
   ...checkClientReads(history),
   ...checkStoredValues(history),
   ...checkConditions(history),
+  ...checkMembers(history),
 ];
 
 /** Every request must be answered unless the server died meanwhile. */

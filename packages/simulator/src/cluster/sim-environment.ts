@@ -96,12 +96,14 @@ export class SimEnvironment {
 
   portsOf(address: string, lifetime: SimLifetime): Ports {
     const { queue, network, steering } = this;
+    const { upgradeEndsAtMs = 0 } = this.scenario;
     return {
       clock: steering.time?.clock ?? simClock(queue, this.wallOf(lifetime.machine)),
       timers: steering.time?.timersOf(lifetime) ?? simTimers(queue, lifetime),
       random: this.random.fork(`${address} from ${queue.nowUs}`),
       transport: network.transportOf(address, lifetime),
       events: this.#log.sinkOf(lifetime),
+      isUpgrading: () => queue.nowUs < upgradeEndsAtMs * 1_000,
     };
   }
 

@@ -15,6 +15,8 @@ import {
   StorageNode,
   type Role,
   DELETED_PREFIX,
+  joinLayers,
+  layerKeysOf,
   parseStoreKey,
   USER_PREFIX,
   type Codec,
@@ -75,6 +77,7 @@ export class SimStorage {
       ring,
       strategies: planted?.strategies,
       writesPerPartMax: scenario.writesPerPartMax,
+      deltaSizes: scenario.deltaSizes,
       pace: deps.scenario.pace,
       onStoreFailure: (cause) => {
         throw cause;
@@ -125,7 +128,12 @@ export function heldOnDisk(
   for (const [place, bytes] of entries) {
     const storeKey = place.startsWith(DELETED_PREFIX) ? place.slice(DELETED_PREFIX.length) : place;
     if (!storeKey.startsWith(USER_PREFIX)) continue;
-    const found = since(codec.decode(bytes), start);
+    const record = codec.decode(bytes);
+    // One batch may stand in for the disk, if only versions matter. It lacks the older layers.
+    const layers = layerKeysOf(storeKey, record)
+      .flatMap((key) => entries.get(key) ?? [])
+      .map((layer) => codec.decode(layer));
+    const found = since(joinLayers(record, layers).stored, start);
     if (found !== 'absent') held.set(parseStoreKey(storeKey).key, found);
   }
   return held;

@@ -96,6 +96,13 @@ function lateRegistration(ports: Ports): Interceptor {
 
 export const storeDefects: readonly Defect[] = [
   {
+    name: 'delta-without-base',
+    source: 'LAT13',
+    what: 'a cache joins a delta into a version that lacks its base',
+    level: 'causal',
+    plant: withDecisions({ lacksBase: () => false }),
+  },
+  {
     name: 'published-merge',
     source: 'T3',
     what: 'one clock for a set of values, merged as published',

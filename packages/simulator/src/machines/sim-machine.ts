@@ -188,7 +188,11 @@ export class SimMachine {
       newLinkKey: '00',
       codecOf,
       storageMemoryBytesMax: plan.storageBytesMax,
-      tuning: { pace: scenario.pace, writesPerPartMax: scenario.writesPerPartMax },
+      tuning: {
+        pace: scenario.pace,
+        writesPerPartMax: scenario.writesPerPartMax,
+        deltaSizes: scenario.deltaSizes,
+      },
       found: async (_store, generation) => ({ era: `era${generation}`, shared: '' }),
       onEnd: (end) => onEnd(this, end),
       onStoreFailure: (_storage, cause) =>

@@ -116,6 +116,7 @@ function describeSettings(scenario: Scenario): readonly string[] {
     crashDetectionUs,
     pace,
     writesPerPartMax: scenario.writesPerPartMax,
+    deltaSizes: scenario.deltaSizes,
     machines: scenario.machines && { ...scenario.machines, faults: undefined, homes: undefined },
     storages: scenario.machines && scenario.storages,
   };

@@ -15,7 +15,7 @@ import type {
   StorageId,
   WorkerId,
 } from '@stormglass/core';
-import type { RegistrationPace } from '@stormglass/runtime';
+import type { DeltaSizes, RegistrationPace } from '@stormglass/runtime';
 import type { Range } from '../world/draws.ts';
 import type { Script } from '../world/script.ts';
 import { EXACT_CLOCK, type ClockError } from '../world/sim-clock.ts';
@@ -109,6 +109,10 @@ export interface Scenario {
    * of calls that use thousands of keys.
    */
   readonly writesPerPartMax?: number | undefined;
+  /** Defaults to the production values. With small ones, a few members are pushed and saved as deltas. */
+  readonly deltaSizes?: DeltaSizes | undefined;
+  /** Until then the roles of a single server behave as during a rolling upgrade. Never drawn. */
+  readonly upgradeEndsAtMs?: number | undefined;
   /**
    * Makes it a cluster on an engine. Each machine then has `workers`, they share `storages`, `diskUs` is the
    * time of a statement, and `faults` is empty.

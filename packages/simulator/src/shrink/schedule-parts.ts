@@ -29,6 +29,7 @@ const STORAGE_BUDGET: PartName = 'storage budget';
 const settings = new Map<PartName, (scenario: Scenario) => Scenario>([
   ['disk', (scenario) => ({ ...scenario, diskUs: CALM_SCENARIO.diskUs })],
   ['parts', (scenario) => ({ ...scenario, writesPerPartMax: undefined })],
+  ['deltas', (scenario) => ({ ...scenario, deltaSizes: undefined })],
   ['pace', (scenario) => ({ ...scenario, pace: CALM_SCENARIO.pace })],
   ['start', (scenario) => ({ ...scenario, functionStartUs: CALM_SCENARIO.functionStartUs })],
   ['detection', (scenario) => ({ ...scenario, crashDetectionUs: CALM_SCENARIO.crashDetectionUs })],

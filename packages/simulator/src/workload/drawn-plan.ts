@@ -1,7 +1,7 @@
 /**
  * Plans: what one function of a drawn DAG does, as plain data, and the function that does it.
  */
-import { type Key, parseCallAddress } from '@stormglass/core';
+import { type Key, type MergeOperand, parseCallAddress } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
 import type { ScenarioFunction } from '../schedule/scenario.ts';
 import { stepOfTry } from '../schedule/tries.ts';
@@ -26,12 +26,26 @@ type Action =
   | { readonly put: Key; readonly value: string; readonly ttlMs?: number }
   | { readonly remove: Key }
   | { readonly add: Key }
-  | { readonly reuse: Key; readonly value?: string | undefined; readonly ttlMs?: number }
+  | { readonly merge: Key; readonly member: Member }
+  | {
+      readonly reuse: Key;
+      readonly value?: string | undefined;
+      readonly ttlMs?: number;
+      readonly member?: Member;
+    }
   | { readonly workMs: number };
+
+/** What a merge adds to a set, a map or a maximum. */
+interface Member {
+  readonly kind: 'set' | 'map' | 'max';
+  readonly label: string;
+  /** A map has few fields, so that merges replace each other's. */
+  readonly number: number;
+}
 
 type Reuse = Extract<Action, { reuse: Key }>;
 
-/** A key that alternates between text and counter. */
+/** A key that alternates between text and a counter, or in some scenarios a set or a map. */
 const REUSED: Key = 'reused';
 
 /** The counter of all `add` actions. */
@@ -57,6 +71,7 @@ export const perform: ScenarioFunction = {
       else if ('put' in action) yield* put(action.put, `${action.value}${again}`, action.ttlMs);
       else if ('reuse' in action) yield* reuse(action, again);
       else if ('add' in action) yield* merge(action.add, { kind: 'counter', add: 1 });
+      else if ('merge' in action) yield* merge(action.merge, operandOf(action.member, again));
       else yield* work(action.workMs);
       performed += 1;
     }
@@ -64,11 +79,22 @@ export const perform: ScenarioFunction = {
   },
 };
 
-/** Writes the key as text or as a counter, first deleting a value of another kind. */
-function* reuse({ reuse: key, value, ttlMs }: Reuse, again: string): ReturnType<typeof put> {
+function operandOf(member: Member | undefined, again: string): MergeOperand {
+  if (member === undefined) return { kind: 'counter', add: 1 };
+  const { kind, label, number } = member;
+  const text = JSON.stringify(`${label}${again}`);
+  if (kind === 'max') return { kind, max: number };
+  return kind === 'set' ? { kind, elements: [text] } : { kind, fields: [[`f${number}`, text]] };
+}
+
+/** Writes the key as text or merges into it, first deleting a value of another kind. */
+function* reuse(
+  { reuse: key, value, ttlMs, member }: Reuse,
+  again: string,
+): ReturnType<typeof put> {
   const write = (): ReturnType<typeof put> =>
     value === undefined
-      ? merge(key, { kind: 'counter', add: 1 })
+      ? merge(key, operandOf(member, again))
       : put(key, `${value}${again}`, ttlMs);
   try {
     yield* write();
@@ -123,6 +149,8 @@ export interface PlanStyle {
   readonly reuseShare?: number | undefined;
   /** Whether half of the puts expire. */
   readonly expires?: boolean | undefined;
+  /** Plans also merge into keys of these kinds, which are named after them, and read them. */
+  readonly mergedKinds?: readonly Member['kind'][] | undefined;
 }
 
 const REUSE_SHARE = 0.2;
@@ -130,15 +158,51 @@ const REUSE_SHARE = 0.2;
 /** All written values are unique, so a value identifies its write. */
 export function drawPlan(
   random: Random,
-  { keys, reuseShare = REUSE_SHARE, expires = false }: PlanStyle,
+  { keys, reuseShare = REUSE_SHARE, expires = false, mergedKinds }: PlanStyle,
   label: string,
 ): readonly Action[] {
   const reused = drawReuse(random.fork(`reuse ${label}`), reuseShare, label);
   const plan = drawChance(random, 0.5)
     ? drawShaped(random, keys, label)
     : drawFree(random, keys, label);
-  const whole = [...reused, ...plan];
-  return expires ? withExpiries(random.fork(`expiries ${label}`), whole) : whole;
+  const both = [...reused, ...plan];
+  const whole = expires ? withExpiries(random.fork(`expiries ${label}`), both) : both;
+  if (mergedKinds === undefined) return whole;
+  return withMerges(random.fork(`merges ${label}`), whole, mergedKinds, label);
+}
+
+/** The kinds for {@link PlanStyle.mergedKinds}: few, so that the merges into one key are many. */
+export const drawMergedKinds = (random: Random): readonly Member['kind'][] =>
+  drawOne(random, [['set'], ['map'], ['set', 'map'], ['set', 'max']]);
+
+/** Adds merges and reads at random places, and gives the reused key the first kind in place of a counter. */
+function withMerges(
+  random: Random,
+  plan: readonly Action[],
+  kinds: readonly Member['kind'][],
+  label: string,
+): readonly Action[] {
+  const memberOf = (kind: Member['kind'], index: number): Member => ({
+    kind,
+    label: `${label}.m${index}`,
+    number: drawInteger(random, { min: 1, max: 12 }),
+  });
+  const [reusedKind = 'set'] = kinds;
+  const actions = plan.map((action): Action =>
+    'reuse' in action ? { ...action, member: memberOf(reusedKind, 0) } : action,
+  );
+  for (let index = drawInteger(random, { min: 0, max: 3 }); index > 0; index -= 1) {
+    const kind = drawOne(random, kinds);
+    const action = drawOne<Action>(random, [
+      { get: kind },
+      { get: kind },
+      { merge: kind, member: memberOf(kind, index) },
+      { merge: kind, member: memberOf(kind, index) },
+      { reuse: REUSED, member: memberOf(reusedKind, index) },
+    ]);
+    actions.splice(drawInteger(random, { min: 0, max: actions.length }), 0, action);
+  }
+  return actions;
 }
 
 /** Some scenarios are about expiry. */

@@ -11,7 +11,7 @@ import { drawMachineFaults, drawStrandedCommits } from './draw-machine-faults.ts
 import { COUNTER, drawExpires, drawKeys } from './drawn-plan.ts';
 import { homeOf } from './home-keys.ts';
 import { NARROW } from './workload-shapes.ts';
-import { CROWD_DAG, drawClient, drawCrowd, drawScenario } from './workload.ts';
+import { CROWD_DAG, drawClient, drawCrowd, drawScenario, mergedKindsOf } from './workload.ts';
 
 /** One seed in this many runs several machines. */
 const MACHINES_EVERY = 8;
@@ -41,7 +41,13 @@ export function drawMachinesScenario(
   const count = machines ?? drawOne(random.fork('count'), [2, 3, 3, 3, 4]);
   const single = drawScenario(seed, level);
   const keys = drawKeys(random.fork('keys'));
-  const style = { level, keys, shape: NARROW, expires: drawExpires(random) };
+  const style = {
+    level,
+    keys,
+    shape: NARROW,
+    expires: drawExpires(random),
+    mergedKinds: mergedKindsOf(seed),
+  };
   // The second burst meets the take-overs that the first one's faults lead to, or what follows them.
   const secondAtMs = drawInteger(world, { min: LEASE_MS * 0.9, max: LEASE_MS * 1.4 });
   const burstsAtMs = [

@@ -18,6 +18,7 @@ import { drawCacheBudget, drawFaults, drawNetwork, drawTakeOvers } from './draw-
 import {
   drawExpires,
   drawKeys,
+  drawMergedKinds,
   drawPlan,
   drawTurn,
   perform,
@@ -34,6 +35,22 @@ const DRAWN_STORAGES: readonly StorageId[] = ['s1', 's2'];
  * and the reuse of a key tests those promises.
  */
 const TAKE_OVERS = { share: 0.125, storages: [...DRAWN_STORAGES, 's3'], reuseShare: 0.6 };
+
+/** Some scenarios are about sets, maps and maxima. Their sizes make a few members take the paths of many. */
+const DELTAS = {
+  share: 0.25,
+  sizes: [
+    { pushedBytesMin: 0, layeredBytesMin: 0, headBytesMax: 0 },
+    { pushedBytesMin: 0, layeredBytesMin: 60, headBytesMax: 60 },
+    { pushedBytesMin: 100, layeredBytesMin: 0, headBytesMax: 30 },
+  ],
+};
+
+/** The kinds that the plans of a seed merge into beside the counter, if any. */
+export function mergedKindsOf(seed: string): PlanStyle['mergedKinds'] {
+  const random = seededRandom(`${seed}/deltas`);
+  return drawChance(random, DELTAS.share) ? drawMergedKinds(random) : undefined;
+}
 
 /** The functions of drawn scenarios, needed to load a schedule file. */
 export const workloadFunctions: readonly ScenarioFunction[] = [stayHome, perform];
@@ -57,12 +74,14 @@ export function drawScenario(
     ...drawFaults(random.fork('faults'), targets),
     ...(takeOvers === undefined ? [] : drawTakeOvers(random.fork('crashes'), targets)),
   ];
+  const mergedKinds = mergedKindsOf(seed);
   const style = {
     level,
     keys,
     shape,
     reuseShare: takeOvers?.reuseShare,
     expires: drawExpires(random),
+    mergedKinds,
   };
   const clients = Array.from({ length: drawInteger(world, { min: 2, max: 3 }) }, (_, client) =>
     drawClient(random.fork(`client ${client}`), client, style),
@@ -99,6 +118,7 @@ export function drawScenario(
     faults,
     ...drawOne(random.fork('pace'), paces),
     ...drawOne(random.fork('parts'), partSizes),
+    ...(mergedKinds && { deltaSizes: drawOne(random.fork('deltas'), DELTAS.sizes) }),
     attemptLeaseMs: ATTEMPT_LEASE_MS,
   };
 }

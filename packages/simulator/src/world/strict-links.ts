@@ -26,16 +26,12 @@ const LIMITS: LinkLimits = {
   plansMax: 2,
   packedEntriesMin: 2,
   dependencies: { keysMin: 2, entriesMax: 24, largeEntriesMin: 4, smallAgeMax: 3 },
-  sets: { sizeMin: 1, countMax: 3, bytesMax: 1_000, heartbeatsMax: 2 },
   parts: { writesMax: 2, keysMax: 12 },
 };
-/** Heartbeats go by messages, since a timer would change what a seed means. */
-const MESSAGES_PER_HEARTBEAT = 32;
 
 interface Connection {
   readonly encoder: LinkEncoder;
   readonly decoder: LinkDecoder;
-  messages: number;
 }
 
 function isOnWorker(address: Address): boolean {
@@ -66,9 +62,6 @@ export class StrictLinks implements MessageCodec {
   carry(passage: Passage): RoleMessage {
     const { from, to, message } = passage;
     const connection = this.#connectionOf(passage);
-    connection.messages += 1;
-    if (connection.messages % MESSAGES_PER_HEARTBEAT === 0)
-      this.#transmit(connection, [connection.encoder.encode({ type: 'ping', number: 0 })]);
     const sent = frameOf(passage);
     const wireFrames = wireFramesOf(connection, sent);
     const arrived = messageIn(this.#transmit(connection, wireFrames));
@@ -107,7 +100,6 @@ export class StrictLinks implements MessageCodec {
     const connection = {
       encoder: new LinkEncoder(sideOf(from, to), LIMITS),
       decoder: new LinkDecoder(sideOf(to, from), LIMITS),
-      messages: 0,
     };
     this.#connections.set(sender, ofSender.set(recipient.lifetime, connection));
     return connection;

@@ -29,7 +29,12 @@ const registerWrite: z.ZodType<RegisterWrite> = z.object({
   expiresAtMs: z.number().optional(),
 });
 
-const metadata = { epoch: z.number(), clock: vectorClock, dependencies };
+const metadata = {
+  epoch: z.number(),
+  clock: vectorClock,
+  dependencies,
+  base: vectorClock.optional(),
+};
 const afterDelete = { tombstones: z.array(nested((): z.ZodType<Capsule> => capsule)).optional() };
 
 const anyCapsule: z.ZodType<Capsule> = z.discriminatedUnion('kind', [

@@ -6,8 +6,8 @@
  * record, and so the schemas in this folder read records of all supported versions side by side.
  *
  * The format byte of a value (`storedCodec` in `@stormglass/node`) is separate. It names the encoding,
- * MessagePack with field names, and is 1 in all versions so far. A change that older code would misread must
- * change that byte too, because older code refuses a byte that it does not know.
+ * MessagePack with field names. A record that older code would misread must have another byte, because older
+ * code refuses one that it does not know. So far that is 2 for the head of a set or map, and 1 for all else.
  *
  * To change a schema: raise the version, add a line below and a fingerprint in `storage-version.test.ts`,
  * and record a data folder for `e2e/contract/recorded-data`.
@@ -24,6 +24,7 @@
  *    A write may expire, and a store has an index of the keys that do.
  *    An accepted invocation has the responses to its requests beside it, until it ends.
  *    The server's own store has shared tables, and a data folder may have `secrets.key`.
+ *    A large set or map may be a head with layers; a commit record may have deltas.
  */
 export const STORAGE_VERSION = 8;
 

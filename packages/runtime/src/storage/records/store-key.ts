@@ -30,6 +30,9 @@ export const ANSWER_PREFIX = '!answer/';
 /** Prefix of the tombstones of user keys, so that scans and counts of user keys meet only live values. */
 export const DELETED_PREFIX = '!deleted/';
 
+/** Prefix of the layers of large sets and maps. A layer's number and the store key of its value follow. */
+const LAYER_PREFIX = '!layer/';
+
 /** Prefix of the expiry index: one empty record for each key that expires, in the order of time. */
 export const EXPIRY_PREFIX = '!expiry/';
 const EXPIRY_DIGITS = 15;
@@ -43,10 +46,12 @@ export function parseExpiryKey(key: string): { readonly dueMs: number; readonly 
   return { dueMs: Number(key.slice(EXPIRY_PREFIX.length, end)), storeKey: key.slice(end + 1) };
 }
 
-/** The store key of the value that a tombstone or an entry of the expiry index is about; else `storeKey`. */
+/** The store key of the value that a layer, tombstone or expiry entry is about; else `storeKey`. */
 export function valueKeyOf(storeKey: string): string {
   if (storeKey.startsWith(EXPIRY_PREFIX)) return parseExpiryKey(storeKey).storeKey;
-  return storeKey.slice(storeKey.startsWith(DELETED_PREFIX) ? DELETED_PREFIX.length : 0);
+  return withoutLayer(
+    storeKey.slice(storeKey.startsWith(DELETED_PREFIX) ? DELETED_PREFIX.length : 0),
+  );
 }
 
 const keyspaces = ['user', 'functions', 'dags'] as const;
@@ -92,6 +97,15 @@ export const isUserStoreKey = (storeKey: string): boolean =>
 export const deletedKeyOf = (storeKey: string): string | undefined =>
   isUserStoreKey(storeKey) ? `${DELETED_PREFIX}${storeKey}` : undefined;
 
+export const layerKeyOf = (storeKey: string, layer: number): string =>
+  `${LAYER_PREFIX}${layer}/${storeKey}`;
+
+/** The store key of the value that a layer belongs to. Any other store key is returned as it is. */
+export const withoutLayer = (storeKey: string): string =>
+  storeKey.startsWith(LAYER_PREFIX)
+    ? storeKey.slice(storeKey.indexOf('/', LAYER_PREFIX.length) + 1)
+    : storeKey;
+
 /**
  * Whether a record of a stopped cluster can go although no role has removed it: a deleted space leaves
  * tombstones, which have the names of its keys and functions. Dependency records name keys too, and the next
@@ -113,7 +127,8 @@ const NOUNS = [
 ] as const;
 
 /** Names a record in messages for people. */
-export function describeStoreKey(storeKey: string): string {
+export function describeStoreKey(recordKey: string): string {
+  const storeKey = withoutLayer(recordKey);
   if (isUserStoreKey(storeKey))
     return `the key ${JSON.stringify(storeKey.slice(storeKey.indexOf('/') + 1))}`;
   const [prefix, noun] = NOUNS.find(([one]) => storeKey.startsWith(one)) ?? ['', 'the entry'];

@@ -23,6 +23,8 @@ const metadata = {
   epoch: z.number(),
   clock: storedClock,
   dependencies: storedDependencies,
+  /** Only in a commit record. */
+  base: storedClock.optional(),
   tombstones,
 };
 const counterShare = z.object({ up: z.number(), down: z.number() });
@@ -48,7 +50,11 @@ export const capsuleRecord: z.ZodType<Capsule> = z.union([
  * A capsule with the number of the cluster start in which it was written. A value from an earlier start, or
  * without `start`, is compacted when it is read.
  */
-export type StoredCapsule = Capsule & { readonly start?: number | undefined };
+export type StoredCapsule = Capsule & {
+  readonly start?: number | undefined;
+  /** Only in the head of a large set or map, which lacks the members of its layers (`value-layers.ts`). */
+  readonly layerCount?: number | undefined;
+};
 
 /** The elements of a set are checked in place, because the schema would copy them. */
 function parseCapsule(value: unknown): Capsule {
@@ -67,7 +73,9 @@ function withKindOfTag(capsule: Capsule): Capsule {
 
 /** Throws if the value is not a capsule. */
 export function parseStoredCapsule(value: unknown): StoredCapsule {
-  const parsed = withKindOfTag(parseCapsule(value));
+  const capsule = withKindOfTag(parseCapsule(value));
+  const isHead = typeof value === 'object' && value !== null && 'layerCount' in value;
+  const parsed = isHead ? { ...capsule, layerCount: z.number().parse(value.layerCount) } : capsule;
   const hasStart = typeof value === 'object' && value !== null && 'start' in value;
   return hasStart && typeof value.start === 'number' ? { ...parsed, start: value.start } : parsed;
 }

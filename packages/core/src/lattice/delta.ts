@@ -1,0 +1,89 @@
+/**
+ * Deltas: capsules that leave out what their receiver has already (docs/protocol.md#deltas). A delta contains
+ * the merges that its clock counts beyond its `base`. Deltas join with each other and with whole values, and
+ * a join is whole once nothing is missing in it.
+ */
+import { countOf, EMPTY_CLOCK, type VectorClock } from '../clock/vector-clock.ts';
+import { entriesBeyond } from '../collections/layered-map.ts';
+import { elementsBeyond } from '../collections/layered-set.ts';
+import type { Capsule, CapsuleOrAbsent, MergedCapsule } from './capsule.ts';
+import { partOf, partsOf } from './kinds.ts';
+import { baseOfJoin } from './merged-metadata.ts';
+
+type Delta = MergedCapsule & { readonly base: VectorClock };
+
+const isDeltaPart = (part: Capsule): part is Delta =>
+  part.kind !== 'register' && part.base !== undefined;
+
+/** An earlier kind of the key can be a delta too: a session may merge, delete and write another kind. */
+const isDelta = (capsule: Capsule): boolean =>
+  isDeltaPart(capsule) || capsule.tombstones?.some(isDeltaPart) === true;
+
+function mergedPartOf(
+  held: CapsuleOrAbsent | undefined,
+  { kind }: Delta,
+): MergedCapsule | undefined {
+  const part = held === 'absent' ? undefined : partOf(held, kind);
+  return part?.kind === 'register' ? undefined : part;
+}
+
+/**
+ * Whether `incoming` is a delta whose join with the whole value `held` would count merges that it lacks. Such
+ * a join must be neither served nor saved: the receiver needs the whole value.
+ */
+export function lacksBase(held: CapsuleOrAbsent | undefined, incoming: Capsule): boolean {
+  if (!isDelta(incoming)) return false;
+  return partsOf(incoming)
+    .filter(isDeltaPart)
+    .some((delta) => {
+      const part = mergedPartOf(held, delta);
+      return part === undefined || baseOfJoin(part, delta) !== undefined;
+    });
+}
+
+/**
+ * The delta from a whole set or map to a later version of it, with that version's metadata. Between a version
+ * and itself it has no members, and tells only whether its receiver is up to date.
+ * @returns `undefined` for other kinds, which are small, and across a delete
+ */
+export function deltaSince(
+  before: CapsuleOrAbsent | undefined,
+  after: Capsule,
+): Capsule | undefined {
+  if (before === undefined || before === 'absent') return undefined;
+  if (before.kind === 'set' && after.kind === 'set' && before.epoch === after.epoch)
+    return {
+      ...after,
+      base: before.clock,
+      elements: elementsBeyond(before.elements, after.elements),
+    };
+  if (before.kind === 'map' && after.kind === 'map' && before.epoch === after.epoch)
+    return { ...after, base: before.clock, fields: entriesBeyond(before.fields, after.fields) };
+  return undefined;
+}
+
+function withEachDelta(capsule: Capsule, change: (delta: Delta) => Capsule): Capsule {
+  if (!isDelta(capsule)) return capsule;
+  const changePart = (part: Capsule): Capsule => (isDeltaPart(part) ? change(part) : part);
+  const changed = changePart(capsule);
+  const tombstones = capsule.tombstones?.map(changePart);
+  return tombstones === undefined ? changed : { ...changed, tombstones };
+}
+
+/** Declares a delta whole. Only for a receiver that has every merge that exists. */
+export const withoutBase = (capsule: Capsule): Capsule =>
+  withEachDelta(capsule, ({ base: _, ...whole }) => whole);
+
+/**
+ * Makes the join of `held` and a delta fit to be served, although `held` lacks the base: its clock no longer
+ * counts the writers of which it has only some merges.
+ */
+export const withoutGaps = (joined: Capsule, held: CapsuleOrAbsent): Capsule =>
+  withEachDelta(joined, (delta) => {
+    const { base, ...whole } = delta;
+    const counted = mergedPartOf(held, delta)?.clock ?? EMPTY_CLOCK;
+    const clock = new Map(delta.clock);
+    // An entry of 0 stays: a collection with an empty clock would count as never written.
+    for (const writer of base.keys()) clock.set(writer, countOf(counted, writer));
+    return { ...whole, clock };
+  });

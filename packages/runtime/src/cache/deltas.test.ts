@@ -1,0 +1,97 @@
+// The deltas that a cache makes and gets.
+import { type Capsule, clockOf, NO_DEPENDENCIES, type Session, valueOf } from '@stormglass/core';
+import { expect, test } from 'vitest';
+import { REGISTRATION_PACE } from '../limits.ts';
+import { CacheStage } from '../testkit/cache-stage.ts';
+
+/** The set after the merges 1 to `to` of another writer, or the delta from `from` to there. */
+const numbers = (to: number, from = 0): Capsule => ({
+  ...{ kind: 'set', epoch: 0, clock: clockOf([['other', to]]), dependencies: NO_DEPENDENCIES },
+  ...(from > 0 && { base: clockOf([['other', from]]) }),
+  elements: new Set(Array.from({ length: to - from }, (_, index) => `${from + index + 1}`)),
+});
+
+function holding(found: Capsule, stage = new CacheStage({ registration: 1 })): CacheStage {
+  stage.get(stage.session('lww', 'first'), 'k');
+  stage.store('k', found);
+  stage.values();
+  return stage;
+}
+
+const cached = (stage: CacheStage) => valueOf(stage.cache.peek('k') as Capsule);
+
+const add = (stage: CacheStage, session: Session, element: string): Capsule =>
+  stage
+    .write(session, 'k', { type: 'merge', operand: { kind: 'set', elements: [element] } })
+    .writes.get('k')!;
+
+test('[CACHE41] a merge carries only its own members, unless the cluster is upgrading', () => {
+  let isUpgrading = false;
+  const stage = new CacheStage();
+  Object.assign(stage.ports, { isUpgrading: () => isUpgrading });
+  holding(numbers(2), stage);
+  stage.finish('i1', [['k', add(stage, stage.session('lww', 'i1'), '7')]]);
+  const second = add(stage, stage.session('lww', 'i2'), '8');
+  expect(second).toMatchObject({ elements: new Set(['8']), base: clockOf([['w1.7', 7_000_001]]) });
+  stage.finish('i2', [['k', second]]);
+  isUpgrading = true;
+  const third = add(stage, stage.session('lww', 'i3'), '9');
+  expect([valueOf(third), 'base' in third]).toEqual(['[1,2,7,8,9]', false]);
+});
+
+test('[CACHE42] a push is joined if its base is here, also twice; after a lost one the key is fetched once', () => {
+  const stage = holding(numbers(1));
+  for (const push of [numbers(2, 1), numbers(2, 1), numbers(4, 3), numbers(5, 4)])
+    stage.push('k', push);
+  expect(cached(stage)).toBe('[1,2]');
+  expect(stage.store('k', numbers(5))).toBe(1);
+  stage.push('k', numbers(3, 2));
+  stage.push('k', numbers(6, 5));
+  expect([cached(stage), stage.take('storage.get')]).toEqual(['[1,2,3,4,5,6]', []]);
+});
+
+test('[CACHE42] a writer whose commit could not be joined is not used until a fetch has brought it', () => {
+  const stage = holding(numbers(1));
+  const own = add(stage, stage.session('lww', 'i1'), '7');
+  const withOthers = {
+    ...numbers(3, 2),
+    clock: new Map([
+      ['other', 3],
+      ['w1.7', 7_000_001],
+    ]),
+  };
+  stage.finish('i1', [['k', { ...withOthers, elements: new Set(['3', '7']) } as Capsule]]);
+  expect([valueOf(own), cached(stage), stage.take('storage.get').length]).toEqual([
+    '[7]',
+    '[1]',
+    1,
+  ]);
+  expect(add(stage, stage.session('lww', 'i2'), '8')).toMatchObject({
+    clock: clockOf([['w1.7-2', 7_000_002]]),
+  });
+});
+
+test('[CACHE42] a renewal confirms no key whose delta lacks its base', () => {
+  const stage = holding(numbers(1));
+  stage.advance(REGISTRATION_PACE.leaseMs);
+  stage.advance(REGISTRATION_PACE.intervalMs);
+  stage.registered({ newer: [['k', numbers(2, 2)]] });
+  stage.get(stage.session('causal'), 'k');
+  expect(stage.values()).toEqual([]);
+  stage.store('k', numbers(2));
+  expect(stage.values()).toEqual(['[1,2]']);
+});
+
+test('[CACHE41] a merge does not build on a late push that has brought an evicted key back', () => {
+  const stage = holding(numbers(1));
+  stage.cache.evict('k');
+  stage.get(stage.session('lww', 'i1'), 'k');
+  stage.push('k', numbers(1));
+  stage.sendWrite(stage.session('lww', 'i2'), 'k', {
+    type: 'merge',
+    operand: { kind: 'set', elements: ['7'] },
+  });
+  expect(stage.take('cache.write-result')).toEqual([]);
+  stage.store('k', numbers(2));
+  expect(stage.take('cache.write-result')).toHaveLength(1);
+});
