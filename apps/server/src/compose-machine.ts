@@ -58,6 +58,7 @@ export async function buildMachineApp(
   await cipher.load();
   app.addHook('onClose', close);
   app.addHook('onClose', async () => {
+    dependencies.cluster.client.outbound.close();
     cipher.close();
     await outbound.close();
   });

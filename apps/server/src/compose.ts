@@ -270,6 +270,7 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
   });
   connectOutbound(context.cluster, outbound);
   app.addHook('onClose', async () => {
+    context.cluster.client.outbound.close();
     await Promise.all([context.spaces.close(), context.lessons.close(), context.solutions.close()]);
     await outbound.close();
     context.cipher.close();

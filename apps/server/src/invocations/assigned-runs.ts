@@ -24,6 +24,7 @@ const ANSWER_LOST: Failure = {
 
 interface Run {
   readonly answer: Promise<InvocationAnswer>;
+  readonly hasResponses: boolean;
   isCancelled: boolean;
 }
 
@@ -46,7 +47,14 @@ export class AssignedRuns {
   }
 
   /** Whether this machine runs the invocation, and has not closed. */
-  readonly has = (id: InvocationId): boolean => !this.#isClosed && this.#running.has(id);
+  has(id: InvocationId): boolean {
+    return !this.#isClosed && this.#running.has(id);
+  }
+
+  /** Whether the controller had responses of the invocation when it gave it to this machine. */
+  hasResponses(id: InvocationId): boolean {
+    return this.#running.get(id)?.hasResponses === true;
+  }
 
   close(): void {
     this.#isClosed = true;
@@ -59,7 +67,7 @@ export class AssignedRuns {
     if (run === undefined) {
       if (!this.#hasRoom() && !this.#ended.has(id)) return null;
       const answer = this.#run(assignment).finally(() => this.#running.delete(id));
-      run = { answer, isCancelled: false };
+      run = { answer, hasResponses: assignment.hasResponses === true, isCancelled: false };
       this.#running.set(id, run);
     }
     if (assignment.isCancelled) this.#cancel(id);

@@ -28,10 +28,12 @@ export class Assigner implements Schedulers {
   readonly #assigned = new Map<InvocationId, Assigned>();
   /** The invocations that each machine has from here. Its own count is as old as its last beat. */
   readonly #counts = new Map<MachineId, number>();
+  readonly #hasResponses: (id: InvocationId) => boolean;
   #isClosed = false;
 
-  constructor(machines: Machines) {
+  constructor(machines: Machines, hasResponses: (id: InvocationId) => boolean) {
     this.#machines = machines;
+    this.#hasResponses = hasResponses;
   }
 
   count(): number {
@@ -108,7 +110,14 @@ export class Assigner implements Schedulers {
     isRepeated: boolean,
   ): Promise<unknown> {
     const identity = must(request.identity, 'an accepted invocation has an identity');
-    const body = assignmentCodec.encode({ ...request, identity, isRepeated, isCancelled });
+    const hasResponses = this.#hasResponses(request.invocation);
+    const body = assignmentCodec.encode({
+      ...request,
+      identity,
+      isRepeated,
+      isCancelled,
+      hasResponses,
+    });
     this.#counts.set(machine, this.#countOf(machine) + 1);
     try {
       return await this.#machines.peers.call(machine, TOPICS.assign, body).catch(ignoreUnreachable);

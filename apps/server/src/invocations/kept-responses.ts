@@ -83,13 +83,21 @@ export class KeptResponses implements ResponseKeeper {
     this.#deps = deps;
   }
 
-  /** Call once the accepted invocations are resumed. Removes what a crash has left of ended ones. */
-  async start(): Promise<void> {
-    const { store, isDurable } = this.#deps;
+  /** Call before the accepted invocations are resumed. */
+  async open(): Promise<void> {
+    const { store } = this.#deps;
     const note = (key: string): void => this.#note(key.split('/')[1] ?? '', key);
     const range = { ...ALL, prefix: PREFIX, isKnown: () => true, onDamaged: note };
     for (const { key } of await store.scan(range)) note(key);
-    for (const id of this.#keys.keys()) if (!isDurable(id)) this.forget(id);
+  }
+
+  /** Call once they are resumed. Removes what a crash has left of ended ones. */
+  forgetEnded(): void {
+    for (const id of this.#keys.keys()) if (!this.#deps.isDurable(id)) this.forget(id);
+  }
+
+  has(id: InvocationId): boolean {
+    return this.#keys.has(id);
   }
 
   async load(id: InvocationId): Promise<readonly ResponseRecord[]> {
@@ -103,9 +111,8 @@ export class KeptResponses implements ResponseKeeper {
   }
 
   async loadEncoded(id: InvocationId): Promise<readonly Uint8Array[]> {
-    const { store, isDurable } = this.#deps;
-    if (!isDurable(id)) return [];
-    const stored = await store.scan({ ...ALL, prefix: `${PREFIX}${id}/` });
+    if (!this.has(id)) return [];
+    const stored = await this.#deps.store.scan({ ...ALL, prefix: `${PREFIX}${id}/` });
     return stored.map(({ bytes }) => bytes);
   }
 

@@ -64,6 +64,8 @@ const assignment = z.object({
   isRepeated: z.boolean(),
   /** It was cancelled while no machine could be told. */
   isCancelled: z.boolean(),
+  /** The controller has responses to requests that it sent before. */
+  hasResponses: z.boolean().optional(),
 });
 export type Assignment = z.infer<typeof assignment>;
 

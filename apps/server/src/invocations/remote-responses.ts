@@ -7,8 +7,12 @@ import type { FetchOutcome, ResponseKeeper, ResponseRecord } from '@stormglass/r
 import * as z from 'zod';
 import { ignoreUnreachable, type Machines, PEER_RETRY_MS } from '../cluster/machines.ts';
 import { ReplacedBudget } from '../event-log/replaced-budget.ts';
+import type { AssignedRuns } from './assigned-runs.ts';
 import { archivedText, type KeptResponses, responseCodec } from './kept-responses.ts';
 import { encoded, TOPICS } from './peer-topics.ts';
+
+/** A run does not time out for the loss of the controller: it goes on, and its record follows later. */
+const SAVE_WAIT_MS = 1_000;
 
 const saved = z.object({ id: z.string(), record: encoded });
 const archived = z.object({ id: z.string(), ordinal: z.number(), text: z.string() });
@@ -34,23 +38,21 @@ export function serveResponses({ peers }: Machines, kept: KeptResponses): () => 
 
 export class RemoteResponses implements ResponseKeeper {
   readonly #machines: Machines;
-  readonly #isAssigned: (id: InvocationId) => boolean;
+  readonly #assigned: AssignedRuns;
   readonly #onBug: (error: unknown) => void;
   readonly #budget = new ReplacedBudget(() => undefined);
+  /** Saves that have waited for {@link SAVE_WAIT_MS}, and still do. */
+  #overdue = 0;
 
-  /** @param isAssigned whether this machine runs that accepted invocation */
-  constructor(
-    machines: Machines,
-    isAssigned: (id: InvocationId) => boolean,
-    onBug: (error: unknown) => void,
-  ) {
+  constructor(machines: Machines, assigned: AssignedRuns, onBug: (error: unknown) => void) {
     this.#machines = machines;
-    this.#isAssigned = isAssigned;
+    this.#assigned = assigned;
     this.#onBug = onBug;
   }
 
   async load(id: InvocationId): Promise<readonly ResponseRecord[]> {
-    const all = await this.#ask(id, TOPICS.loadResponses, () => id);
+    if (!this.#assigned.hasResponses(id)) return [];
+    const all = await this.#ask(id, TOPICS.loadResponses, id);
     return z
       .array(encoded)
       .parse(all ?? [])
@@ -58,7 +60,15 @@ export class RemoteResponses implements ResponseKeeper {
   }
 
   async save(id: InvocationId, record: ResponseRecord): Promise<void> {
-    await this.#ask(id, TOPICS.saveResponse, () => ({ id, record: responseCodec.encode(record) }));
+    if (!this.#assigned.has(id)) return;
+    const saving = this.#ask(id, TOPICS.saveResponse, { id, record: responseCodec.encode(record) });
+    if (this.#overdue > 0) return;
+    const late = sleep(SAVE_WAIT_MS, 'late', { ref: false });
+    if ((await Promise.race([saving, late])) !== 'late') return;
+    this.#overdue += 1;
+    void saving.finally(() => {
+      this.#overdue -= 1;
+    });
   }
 
   archive(id: InvocationId, ordinal: number, outcome: FetchOutcome): void {
@@ -68,16 +78,16 @@ export class RemoteResponses implements ResponseKeeper {
       this.#machines.peers.notify(controller, TOPICS.archiveResponse, { id, ordinal, text });
   }
 
-  /** Waits for a controller as long as the invocation runs here. A synchronous one asks nobody. */
-  async #ask(id: InvocationId, topic: string, bodyOf: () => unknown): Promise<unknown> {
+  /** Waits for a controller as long as the invocation runs here. */
+  async #ask(id: InvocationId, topic: string, body: unknown): Promise<unknown> {
     const machines = this.#machines;
-    while (this.#isAssigned(id)) {
+    while (this.#assigned.has(id)) {
       const controller = machines.controller();
       const answer =
         controller === undefined
           ? undefined
           : await machines.peers
-              .call(controller, topic, bodyOf())
+              .call(controller, topic, body)
               .catch(ignoreUnreachable)
               .catch(this.#onBug);
       if (answer !== undefined) return answer;

@@ -110,6 +110,19 @@ test('[FETCH2, FETCH3] an accepted invocation keeps its responses over a restart
   await expect.poll(() => second.cluster.ownStore.count('responses/')).toBe(0);
 });
 
+test('a server that stops leaves a request under way to its next start', async () => {
+  const first = await start(`return post('held')`);
+  const { service } = first;
+  const id = await accept(first);
+  await until(() => service.sent.length === 1);
+  await first.app.close();
+  expect(service.limits[0]?.signal?.aborted).toBe(true);
+  const second = await start('', first, service);
+  await until(() => service.sent.length === 2);
+  service.release();
+  expect(await resultOf(second, id)).toBe(2);
+});
+
 test('[FETCH3] an aborted request is closed, and only a safe one is sent again', async () => {
   const server = await start(`
     const soon = () => ({ signal: AbortSignal.timeout(1) });

@@ -21,7 +21,7 @@ export function manageMachineServices(deps: ServicesDependencies): ManagedServic
   });
   const reporter = new RunReporter(machines, services.invocations, onBug);
   const assigned = new AssignedRuns(machines, cluster.client);
-  cluster.client.outbound.keepWith(MAIN_SPACE, new RemoteResponses(machines, assigned.has, onBug));
+  cluster.client.outbound.keepWith(MAIN_SPACE, new RemoteResponses(machines, assigned, onBug));
   return {
     services,
     start: async () => {

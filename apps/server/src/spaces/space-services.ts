@@ -110,7 +110,7 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
   });
   const machines =
     ofMachine === undefined && cluster.space === MAIN_SPACE ? cluster.machines : undefined;
-  const assigner = machines && new Assigner(machines);
+  const assigner = machines && new Assigner(machines, (id) => responses.has(id));
   const queue = new DurableQueue(cluster, INVOCATIONS_MAX, assigner);
   const onEnded = (id: InvocationId): void => {
     if (history.isRecording) runs.onAdded(id);
@@ -132,7 +132,7 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
       (ofMachine ?? runs).onSettled(record, isAccepted);
     },
   });
-  const responses = new KeptResponses({
+  const responses: KeptResponses = new KeptResponses({
     store: cluster.ownStore,
     history: cluster.valueChanges && history,
     isDurable: (id) => queue.has(id) && invocations.whenSettled(id) !== undefined,
@@ -207,9 +207,10 @@ export function manageServices(deps: ServicesDependencies): ManagedServices {
       await services.triggers.load();
       await services.apiKeys.load();
       await batches.undoInterrupted();
+      await responses.open();
       await invocations.resume();
       if (machines !== undefined) stopKeeping = serveResponses(machines, responses);
-      await responses.start();
+      responses.forgetEnded();
       remote?.start();
       await runs.resumePins();
       await schedules.start();

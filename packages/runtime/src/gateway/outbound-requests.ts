@@ -27,6 +27,7 @@ export class OutboundRequests {
   /** Until this is called, every request fails. */
   connect(service: FetchService): void {
     this.#service = service;
+    this.#isClosed = false;
   }
 
   /** Gives the space's responses to `keeper` until the returned function is called. */
@@ -38,6 +39,7 @@ export class OutboundRequests {
   }
 
   onOutbound(asked: MessageOf<'outbound'>): void {
+    if (this.#isClosed) return;
     const { ask, request, space = MAIN_SPACE } = asked;
     const service = this.#service;
     const answer = (message: RoleMessage): void => {
@@ -67,6 +69,10 @@ export class OutboundRequests {
     this.#runs.delete(invocation);
   }
 
+  /**
+   * From now on no request is answered or recorded. Call it before the sender closes: a run that is resumed
+   * at the next start must not have failed for that.
+   */
   close(): void {
     this.#isClosed = true;
     for (const run of this.#runs.values()) run.end(true);
