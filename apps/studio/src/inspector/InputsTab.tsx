@@ -11,7 +11,7 @@ import { Button } from '../ui/Button.tsx';
 import { selectNode } from '../document/selection-store.ts';
 import { causesText } from '../text/causes-text.ts';
 import { useRun } from '../backend/run-store.ts';
-import { fetchExplanation } from '../text/fetch-text.ts';
+import { fetchOutcomeText } from '../text/fetch-text.ts';
 import { bytesText, countText } from '../text/format-amount.ts';
 import { prettyJson } from '../text/sink-results.ts';
 import { LogLevel } from '../run/marks/LogLevel.tsx';
@@ -126,8 +126,8 @@ function RequestsView({ requests }: Pick<NodeRun, 'requests'>) {
     <ol className={styles['log']} tabIndex={0} aria-label="Requests">
       {requests.map((request) => (
         <li key={request.seq} data-level={request.error === undefined ? 'info' : 'error'}>
-          {request.method} {request.url}{' '}
-          <span className={styles['quiet']}>{fetchExplanation(request)}</span>
+          <b>{fetchOutcomeText(request)}</b> {request.method} {request.url}
+          {request.replayed && ' (recorded)'}
         </li>
       ))}
     </ol>

@@ -6,52 +6,46 @@ import { bytesText, durationText } from './format-amount.ts';
 
 type FetchRecord = RecordOf<'fetch.finished'>;
 
-const ADDRESS_LENGTH_MAX = 48;
+const ADDRESS_LENGTH_MAX = 32;
 
-const errorWords: ReadonlyMap<string, string> = new Map([
-  ['host-not-allowed', 'the host is not allowed'],
-  ['secret-not-allowed', 'a secret may not go there'],
-  ['secret-not-found', 'a secret is missing'],
-  ['fetch-failed', 'it fails'],
-  ['aborted', 'it is aborted'],
-  ['unanswered', 'the function ends before the response'],
+const reasons: ReadonlyMap<string, string> = new Map([
+  ['host-not-allowed', 'The host is not allowed. The owner lists the outbound hosts in Settings.'],
+  ['secret-not-allowed', 'A secret may not go to this host. Its hosts are listed in Settings.'],
+  ['secret-not-found', 'A secret in the request does not exist. Secrets are in Settings.'],
+  ['aborted', 'The function aborted the request.'],
+  ['unanswered', 'The function ended first.'],
 ]);
 
-/** Host and path, short enough for a sentence. */
+/** Host and path, short enough for a sentence. The end of a path tells more than its beginning. */
 function shortAddress(url: string): string {
-  const address = url.replace(/^\w+:\/\//u, '').replace(/\/?(?:\?.*)?$/u, '');
-  return address.length > ADDRESS_LENGTH_MAX
-    ? `${address.slice(0, ADDRESS_LENGTH_MAX - 1)}…`
-    : address;
+  const address = url.replace(/^\w+:\/\//u, '').replace(/\/?(?:[?#].*)?$/u, '');
+  if (address.length <= ADDRESS_LENGTH_MAX) return address;
+  const [host = '', ...path] = address.split('/');
+  const ends = path.length > 1 ? `${host}/…/${path.at(-1)}` : address;
+  return ends.length > ADDRESS_LENGTH_MAX ? `${ends.slice(0, ADDRESS_LENGTH_MAX - 1)}…` : ends;
 }
 
 /** `200`, or why there is no response. */
-const outcomeText = ({ status, error = '' }: FetchRecord): string =>
-  status === undefined ? (errorWords.get(error) ?? error) : String(status);
+export const fetchOutcomeText = ({ status, error = '' }: FetchRecord): string =>
+  status === undefined ? error : String(status);
 
 export function fetchText(record: FetchRecord): string {
-  const { node, method, url, status, replayed } = record;
+  const { node, method, url, replayed } = record;
+  const outcome = `${replayed ? 'the recorded ' : ''}${fetchOutcomeText(record)}`;
   const request = `${method} ${shortAddress(url)}`;
-  if (replayed)
-    return `${node} does not send ${request} again: ${outcomeText(record)}, as recorded`;
-  const verb = status === undefined ? 'tries' : 'sends';
-  return `${node} ${verb} ${request}: ${outcomeText(record)}`;
+  return record.error === 'aborted' || record.error === 'unanswered'
+    ? `${node} gives up ${request}`
+    : `${node} gets ${outcome} for ${request}`;
 }
-
-const remedies: ReadonlyMap<string, string> = new Map([
-  ['host-not-allowed', ' The owner lists the outbound hosts in Settings.'],
-  ['secret-not-allowed', ' Each secret has its own list of hosts, in Settings.'],
-  ['secret-not-found', ' Secrets are in Settings.'],
-]);
 
 export function fetchExplanation(record: FetchRecord): string {
   const { status, error = '', bytes, durationUs, replayed } = record;
   const after = `after ${durationText(durationUs)}`;
   const ending =
     status === undefined
-      ? `No response ${after}: ${outcomeText(record)}.${remedies.get(error) ?? ''}`
+      ? `No response, ${after}. ${reasons.get(error) ?? 'The request failed.'}`
       : `Status ${status} with ${bytesText(bytes)}, ${after}.`;
   return replayed
-    ? `${ending} An earlier attempt had sent the same request, so this one got what was recorded.`
+    ? `${ending} Nothing was sent: an earlier attempt had made the same request.`
     : ending;
 }

@@ -13,6 +13,7 @@ import { takeLastExperiment } from '../lab-store.ts';
 import { secondRun } from '../run-dag.ts';
 import { lastInputs, loadTarget, withTarget } from './load-target.ts';
 import { programOf } from './program.ts';
+import { lastResponses } from './recorded-responses.ts';
 import { checkedExperiment } from './sources.ts';
 
 /** Neither the form in Edit nor the history has a value for each required parameter. */
@@ -61,8 +62,10 @@ export async function dagExperiment(backend: Backend, name: string): Promise<Exp
   const inputs = await inputsOf(backend, name, fields);
   // People find a bug, mend it in Edit, and come back to search again.
   const last = takeLastExperiment(name);
+  const mayFetch = functions.some(({ source }) => /\bfetch\b/u.test(source));
   const fresh = checkedExperiment({
     rule: last?.rule,
+    responses: last?.responses ?? (mayFetch ? await lastResponses(backend, name) : undefined),
     ...programOf(name, graph, functions),
     arguments: inputs,
     level: formOf(name).level ?? graph.consistency ?? 'lww',

@@ -1,8 +1,10 @@
 /** The responses that a recorded run got, for its experiment. Play asks for those that are missing. */
-import { type Client, getRecordedResponse } from '@stormglass/client';
+import { type Client, getRecordedResponse, getTrace } from '@stormglass/client';
 import type { InvocationTrace, RecordOf } from '@stormglass/contract';
 import { experiment, type LabResponse } from '@stormglass/contract/lab';
 import { replacePlaceholders, unsignedPlaceholderOf } from '@stormglass/core';
+import type { Backend } from '../../backend/backend.ts';
+import { findLastRun } from '../../backend/last-run.ts';
 
 /** Each takes a request to the server. */
 const RESPONSES_MAX = 200;
@@ -31,4 +33,15 @@ export async function loadResponses(
   return experiment.shape.responses.parse(
     JSON.parse(withLabPlaceholders(JSON.stringify(responses))),
   );
+}
+
+/** Those of the DAG's newest run. Without them, the Lab would find no key that is read after a request. */
+export async function lastResponses(
+  backend: Backend,
+  dag: string,
+): Promise<LabResponse[] | undefined> {
+  const page = await findLastRun(backend, { dag });
+  const last = page.ok ? page.value.invocations[0] : undefined;
+  const trace = last && (await getTrace(backend, last.invocation));
+  return trace?.ok === true ? loadResponses(backend, trace.value) : undefined;
 }

@@ -34,11 +34,10 @@ export function ResponseForm({
         }}
       >
         <p role="status">
-          <code>{node}</code> waits for{' '}
+          <code>{node}</code> waits for a response. The Lab sends nothing, so give it one:
           <code className={styles['address']}>
             {method} {url}
           </code>
-          . The Lab sends nothing, so give the response:
         </p>
         <Field label="Status" isMono value={status} error={statusError} onChange={setStatus} />
         <Field

@@ -1,6 +1,6 @@
 /** Everything that can come next, as a list of buttons. */
 import { isMessageMove, type LabChoice } from '@stormglass/contract/lab';
-import { Check, Clock, type LucideIcon, Mail, OctagonX, Play, Skull } from 'lucide-react';
+import { Check, Clock, Globe, type LucideIcon, Mail, OctagonX, Play, Skull } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Mark } from '../../run/marks/Mark.tsx';
 import { Section } from '../../step/panel/Section.tsx';
@@ -24,6 +24,7 @@ const icons: Partial<Record<string, LucideIcon>> = {
   fail: OctagonX,
   send: Mail,
   recv: Mail,
+  fetch: Globe,
 };
 
 function ChoiceMark({ choice: { move, source } }: { readonly choice: LabChoice }) {

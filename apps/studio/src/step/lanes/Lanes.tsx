@@ -13,7 +13,7 @@ import { Proof, Shades } from './Comparison.tsx';
 import { laneLayoutOf } from './lane-layout.ts';
 import { type Drawing, MarkAt, Marks, Threads } from './Marks.tsx';
 import type { OpenEnd } from './open-end.ts';
-import { Requests } from './Requests.tsx';
+import { RequestMark, Requests } from './Requests.tsx';
 import { Ruler, RULER_HEIGHT } from './Ruler.tsx';
 import { firstAround, GUTTER, viewportOf } from './viewport.ts';
 import styles from './Lanes.module.css';
@@ -145,6 +145,7 @@ export function Lanes({ scene, moves, landmarks, isPresenting, openEnd, children
                 <MarkAt kind={mark} x={0} y={layout.yOf(head)} size={16} />
               )}
             </g>
+            <RequestMark {...drawing} moment={head} isHead />
             <Breaks {...drawing} />
             {children?.(drawing)}
             {pair !== undefined && <Proof {...drawing} pair={pair} />}
