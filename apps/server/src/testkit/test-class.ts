@@ -46,7 +46,7 @@ async function openStream(url: string, headers: Record<string, string>, autoPong
 export async function makeTestClass(
   cluster?: TestCluster,
   token = TOKEN,
-  more: Parameters<typeof makeTestApp>[0] = {},
+  options: Parameters<typeof makeTestApp>[0] = {},
 ) {
   const security = {
     allowedHosts: undefined,
@@ -54,7 +54,7 @@ export async function makeTestClass(
     token,
     ownerSecret: OWNER_SECRET,
   };
-  const server = await makeTestApp({ ...more, security, ...(cluster && { cluster }) });
+  const server = await makeTestApp({ ...options, security, ...(cluster && { cluster }) });
   const url = await server.listen();
   const visitor = (credentials: Record<string, string>) => {
     const headers = { host: 'class.test:4600', ...credentials };

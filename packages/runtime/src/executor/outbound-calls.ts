@@ -50,7 +50,7 @@ function isLarger({ body = '', isBase64Encoded }: FetchRequest, bytesMax: number
   if (body.length * 3 <= bytesMax) return false;
   let bytes = body.length;
   for (let index = 0; index < body.length && bytes <= bytesMax; index += 1) {
-    // oxlint-disable-next-line unicorn/prefer-code-point -- each half of a surrogate pair takes two bytes
+    // Each half of a surrogate pair takes two bytes.
     const unit = body.charCodeAt(index);
     if (unit >= 0x80) bytes += unit < 0x8_00 || (unit >= 0xd8_00 && unit < 0xe0_00) ? 1 : 2;
   }
