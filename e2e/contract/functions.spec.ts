@@ -114,10 +114,14 @@ for (const name of ['1st', 'with%20space', 'a.b', 'x'.repeat(65)]) {
 
 test('user code has no authority of its own', async ({ api, unique }) => {
   const name = unique('jail');
-  const source = `export default () => ['require', 'process', 'fetch', 'WebSocket', 'Deno', 'Bun', 'Worker']
+  const source = `export default () => ['require', 'process', 'XMLHttpRequest', 'WebSocket', 'Deno', 'Bun', 'Worker']
     .filter((name) => name in globalThis)`;
   await api.putFunction(name, source);
   expect((await api.invokeFunction(name)).result).toEqual([]);
+
+  const asking = unique('asking');
+  await api.putFunction(asking, `export default () => fetch('${api.url}').catch((e) => e.code)`);
+  expect((await api.invokeFunction(asking)).result).toBe('host-not-allowed');
 
   const importing = `export default async () => (await import('node:fs')).readFileSync('/etc/passwd', 'utf8')`;
   expect((await api.http.putFunction(unique('importing'), importing)).status).toBe(400);

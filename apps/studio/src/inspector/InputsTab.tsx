@@ -123,7 +123,7 @@ function TriggerView({ trigger }: { readonly trigger: TriggerRecord }) {
 
 function RequestsView({ requests }: Pick<NodeRun, 'requests'>) {
   return (
-    <ol className={styles['log']} tabIndex={0} aria-label="Requests">
+    <ol className={styles['requests']} tabIndex={0} aria-label="Requests">
       {requests.map((request) => (
         <li key={request.seq} data-level={request.error === undefined ? 'info' : 'error'}>
           <b>{fetchOutcomeText(request)}</b> {request.method} {request.url}

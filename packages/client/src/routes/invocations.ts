@@ -169,7 +169,7 @@ export const getProgram = (
 ): Promise<ApiResult<InvocationProgram>> =>
   client.request('GET', `${path(id)}/program`, { ...options, schema: invocationProgram });
 
-/** What a `fetch` of the invocation got. `request` is the number in its event `fetch.finished`. */
+/** The outcome of one `fetch` of a run. `request` is the number in its event `fetch.finished`. */
 export const getRecordedResponse = (
   client: Client,
   id: string,

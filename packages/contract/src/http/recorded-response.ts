@@ -1,5 +1,5 @@
 /**
- * What a function's `fetch` got, as the history keeps it.
+ * The outcome of a function's `fetch`, as the history keeps it.
  */
 import * as z from 'zod';
 

@@ -79,7 +79,7 @@ const labRun = z.object({
 export type LabRun = z.infer<typeof labRun>;
 
 /**
- * What `fetch` gets in the Lab. `{url, body}` is enough; the body of a recorded response fits too. Several
+ * An answer to `fetch` in the Lab. `{url, body}` is enough; the body of a recorded response fits too. Several
  * for one request are given in turn, to each node of each run, and the last one again.
  */
 const labResponse = recordedResponse.extend({

@@ -40,7 +40,7 @@ function sizeOf(outcome: FetchOutcome): number {
   return Math.max(outcome.bytes, RECORD_OVERHEAD_BYTES + outcome.url.length + head);
 }
 
-/** What a new attempt gets if the response is missing; `undefined` if it may send the request again. */
+/** A new attempt's outcome if the response is missing; `undefined` if it may send the request again. */
 const inPlaceOfResponse = (request: FetchRequest, why: string): FetchOutcome | undefined =>
   isSafeRequest(request)
     ? undefined

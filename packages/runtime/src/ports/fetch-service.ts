@@ -1,5 +1,5 @@
 /**
- * What the gateway needs for the requests of functions. The server provides it with its `Outbound` and its
+ * The gateway's ports for the requests of functions. The server provides them with its `Outbound` and its
  * store, and the Lab with an experiment's responses. No promise here rejects.
  */
 import type { InvocationId, NodeId, SpaceId } from '@stormglass/core';
@@ -33,13 +33,13 @@ export interface ResponseRecord {
   readonly key: string;
   /** Counts the requests of the run, from 1. */
   readonly ordinal: number;
-  /** What a new attempt gets. */
+  /** The outcome for a new attempt. */
   readonly outcome: FetchOutcome;
 }
 
 /** Keeps the responses of one space's runs beyond this process. */
 export interface ResponseKeeper {
-  /** What the run has recorded before a restart, or on another machine. */
+  /** The run's records from before a restart, or from another machine. */
   readonly load: (invocation: InvocationId) => Promise<readonly ResponseRecord[]>;
   /** Resolves when the record is as durable as its run. */
   readonly save: (invocation: InvocationId, recorded: ResponseRecord) => Promise<void>;

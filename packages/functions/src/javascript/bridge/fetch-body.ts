@@ -81,7 +81,7 @@ interface Parts {
 let partsOf: (body: Body) => Parts;
 let setParts: (body: Body, parts: Parts) => void;
 
-/** What `Request` and `Response` have in common. */
+/** The common part of `Request` and `Response`. */
 export class Body {
   #parts: Parts;
 

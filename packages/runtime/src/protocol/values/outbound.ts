@@ -1,5 +1,5 @@
 /**
- * What a function asks of its machine's server, and the answers. A body is text, or bytes in base64.
+ * A function's requests to its machine's server, and the answers. A body is text, or bytes in base64.
  */
 import * as z from 'zod';
 

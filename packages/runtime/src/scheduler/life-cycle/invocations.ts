@@ -324,7 +324,7 @@ export class Invocations {
     );
   }
 
-  /** What leaves the cluster must not tell of a write that is lost in the end, so it waits like a flush. */
+  /** A request must not tell of a write that is lost in the end, so it waits like a flush. */
   onOutbound(message: MessageOf<'scheduler.outbound'>): void {
     const invocation: Owned | undefined = this.current(message);
     if (invocation === undefined) return;

@@ -7,7 +7,9 @@ const LAB = new URL('isolated-lab.ts', import.meta.url);
 test('a saved test finds no process, network or modules', { timeout: 60_000 }, async () => {
   const guest = `() => {
     const real = ({}).constructor.constructor('return this')();
-    const found = ['JSON', 'process', 'require', 'fetch', 'WebSocket'].filter((name) => name in real);
+    const found = ['JSON', 'process', 'require', 'WebSocket'].filter((name) => name in real);
+    // The isolate's own fetch only asks its host, which here answers with nothing.
+    await real.fetch('http://127.0.0.1:1').then(() => found.push('fetch'), (e) => e.code && found.push(e.code));
     await Function('return import("node:fs")')().then(() => found.push('fs'), () => {});
     throw new Error('found [' + found + ']');
   }`;
