@@ -93,7 +93,12 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
 
   const { invocation } = await sdk.unwrap(sdk.invokeDag(client, 'f'));
   await sdk.pinInvocation(client, invocation, true);
-  await sdk.getRecordedResponse(client, invocation, 1);
+  // No host is listed, so the recorded outcome is the refusal.
+  await sdk.putFunction(client, 'asking', {
+    source: `export default () => fetch('http://127.0.0.1:1').catch((error) => error.code)`,
+  });
+  const asked = await sdk.unwrap(sdk.invokeFunction(client, 'asking'));
+  await sdk.getRecordedResponse(client, asked.invocation, 1);
   for (const route of [sdk.getInvocation, sdk.getTrace, sdk.getProgram, sdk.cancelInvocation])
     await route(client, invocation);
   for (const route of [sdk.renameDag, sdk.renameFunction]) await route(client, 'f', 'g');
