@@ -209,9 +209,15 @@ const serverPackages = [
   'ipaddr.js',
   'lru-cache',
   'rolldown',
+  'rolldown/',
   'semver/',
   '@jridgewell/sourcemap-codec',
   '@noble/hashes/',
+  // They stand in for Node's modules in artifacts.
+  'buffer/',
+  'querystring-es3',
+  'url/',
+  'util/',
   'undici',
 ];
 const studioPackages = [

@@ -125,7 +125,7 @@ test('an interrupted first start leaves nothing', async () => {
   expect(readdirSync(join(home, 'interrupted/stormglass'))).toEqual([]);
 });
 
-test('two first starts at once serve the studio and run a function, from one copy', async () => {
+test('two first starts at once serve the studio and run functions, also with a package, from one copy', async () => {
   for (const server of [start(), start({ DATA_DIR: 'other data' })]) {
     const url = await server.url();
     const page = await (await fetch(url)).text();
@@ -134,6 +134,11 @@ test('two first starts at once serve the studio and run a function, from one cop
     await script.arrayBuffer();
     await saveSquare(url);
     expect(await square(url, 5)).toMatchObject({ result: 25 });
+    const source = 'exports.handler = () => Buffer.from(require("ms")(1000)).toString("hex")';
+    await call(url, 'PUT', 'functions/second', { source, packages: { ms: '2.1.3' } });
+    expect(await call(url, 'POST', 'functions/second/invocations', {})).toMatchObject({
+      result: '3173',
+    });
   }
   expect(readdirSync(folder)).toEqual(expect.arrayContaining(['stormglass-data', 'other data']));
   expect(readdirSync(join(env.XDG_CACHE_HOME, 'stormglass'))).toHaveLength(1);

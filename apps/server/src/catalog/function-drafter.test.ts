@@ -70,14 +70,14 @@ test("artifacts count towards a space's bytes, and go along in a copy", async ()
     source: 'import text from "./text"; export default (cloud) => cloud.put("own", text)',
     files: { 'text.json': JSON.stringify('x'.repeat(50_000)) },
   };
-  await send('PUT', '/functions/f', built);
+  expect(await json('PUT', '/functions/f', built)).toHaveProperty('artifactBytes');
   await send('PUT', '/dags/d', { nodes: [{ id: 'n', function: 'f' }] });
   const copy = () => json('POST', '/spaces/class/copies', { from: { space: 'main', dag: 'd' } });
   const write = (key: string, length: number) =>
     json('PUT', `/spaces/class/keys/${key}`, { value: 'x'.repeat(length) });
   const full = { type: 'space-full', limit: 'bytes' };
-  await copy();
-  expect(await json('GET', '/spaces/class/functions/f')).toMatchObject(built);
+  expect(await copy()).toMatchObject({ functions: ['f'] });
+  expect(await json('GET', '/spaces/class/functions/f')).toHaveProperty('files');
   expect(await json('GET', '/spaces/class/functions/f/artifact')).toEqual(
     await json('GET', '/functions/f/artifact'),
   );

@@ -36,7 +36,7 @@ import {
 import { editorTheme } from './editor-theme.ts';
 import { hangingIndent } from './hanging-indent.ts';
 import { hoverTypes } from './hover.ts';
-import { checkAgainst, diagnostics, summaryOf } from './diagnostics.ts';
+import { type Beside, checkAgainst, diagnostics, summaryOf } from './diagnostics.ts';
 import { steadyDoubleClick } from './steady-double-click.ts';
 import { offsetOf, type SourceProblem } from './source-problem.ts';
 import { dropFile } from './drop-file.ts';
@@ -51,6 +51,8 @@ export interface CodeEditorProps {
   readonly problem: SourceProblem | undefined;
   /** Also marks unknown names and `cloud` methods. Other code is checked only for its syntax. */
   readonly isFunction?: boolean;
+  /** What the function has beside its source, for those marks. */
+  readonly beside?: Beside | undefined;
   /** Omit for a read-only editor. */
   readonly onChange?: (source: string) => void;
 }
@@ -99,7 +101,8 @@ const behaviour: Extension = [
 ];
 
 export function CodeEditor(props: CodeEditorProps) {
-  const { label, source, language, problem, isFunction = false, onChange } = props;
+  const { label, source, language, problem, isFunction = false, beside, onChange } = props;
+  const { files, env } = beside ?? {};
   const [summary, setSummary] = useState<string>();
   const host = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(undefined);
@@ -156,8 +159,8 @@ export function CodeEditor(props: CodeEditorProps) {
   useEffect(() => {
     const { current: editor } = view;
     if (editor === undefined) return;
-    checkAgainst(editor, { language, isFunction, problem });
-  }, [language, isFunction, problem]);
+    checkAgainst(editor, { language, isFunction, problem, beside: { files, env } });
+  }, [language, isFunction, problem, files, env]);
 
   useEffect(() => {
     const { current: editor } = view;

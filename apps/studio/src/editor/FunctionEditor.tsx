@@ -18,8 +18,9 @@ import {
   sameCode,
   useFunctions,
 } from '../document/function-store.ts';
+import { FunctionChips } from './FunctionChips.tsx';
 import { loadCodeEditor } from './load-code-editor.ts';
-import { type SourceProblem, sourceProblemOf } from './source-problem.ts';
+import { detailWithFile, type SourceProblem, sourceProblemOf } from './source-problem.ts';
 import { FunctionMenu } from '../library/FunctionMenu.tsx';
 import { saveFunction } from '../saving/save.ts';
 import styles from './FunctionEditor.module.css';
@@ -119,6 +120,7 @@ function SaveState({ name }: { readonly name: FunctionName }) {
 export function FunctionEditor({ name, thrown }: FunctionEditorProps) {
   const backend = useBackend();
   const { source, problem: loadProblem } = useSource(name);
+  const saved = useFunctions((state) => state.details.get(name));
   const refused = useFunctions((state) => state.problems.get(name));
   const isDirty = useFunctions((state) => state.drafts.has(name));
   // A thrown error's position refers to the code that ran, so it is hidden once there is a draft.
@@ -149,12 +151,13 @@ export function FunctionEditor({ name, thrown }: FunctionEditorProps) {
         <SaveState name={name} />
         <FunctionMenu name={name} />
       </div>
+      {saved !== undefined && <FunctionChips saved={saved} code={source} />}
       <NewerCode name={name} />
       {inSource === undefined && refused === undefined ? null : (
         <div className={styles['notice']} data-testid="code-problem">
           <Notice tone="danger">
             {inSource === undefined
-              ? refused?.detail
+              ? refused && detailWithFile(refused)
               : `Line ${inSource.line}, column ${inSource.column}: ${inSource.message}`}
           </Notice>
         </div>
@@ -168,6 +171,7 @@ export function FunctionEditor({ name, thrown }: FunctionEditorProps) {
             language={source.language}
             problem={inSource}
             isFunction
+            beside={saved}
             onChange={(text) =>
               editFunction(backend, name, { source: text, language: source.language })
             }

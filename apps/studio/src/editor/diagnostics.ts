@@ -4,6 +4,7 @@
 import { type Diagnostic, forceLinting, forEachDiagnostic, linter } from '@codemirror/lint';
 import { type EditorState, StateEffect, StateField } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
+import type { FunctionBody } from '@stormglass/contract';
 import type { Mistake } from '@stormglass/functions/check';
 import { offsetOf, type SourceProblem } from './source-problem.ts';
 
@@ -11,7 +12,10 @@ const TYPING_PAUSE_MS = 400;
 /** A longer source would hold up typing. Saving still checks its syntax. */
 const CHECKED_LENGTH_MAX = 200_000;
 
+export type Beside = Pick<FunctionBody, 'files' | 'env'>;
+
 interface Subject {
+  readonly beside: Beside;
   readonly language: 'javascript' | 'typescript';
   readonly isFunction: boolean;
   readonly problem: SourceProblem | undefined;
@@ -39,7 +43,9 @@ async function mistakesIn(state: EditorState, subject: Subject): Promise<readonl
   // Loaded only now, because its parsers are large. Without a connection the editor works unchecked.
   const checks = await import('@stormglass/functions/check').catch(() => undefined);
   const check = subject.isFunction ? checks?.checkFunction : checks?.checkSyntax;
-  return check?.({ source: state.doc.toString(), language: subject.language }) ?? [];
+  return (
+    check?.({ source: state.doc.toString(), language: subject.language, ...subject.beside }) ?? []
+  );
 }
 
 /** The class of marks that were found while typing. */

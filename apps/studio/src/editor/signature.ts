@@ -1,8 +1,10 @@
 /**
- * The parameters of the default export, read from the editor's syntax tree while the text is being written.
+ * The parameters of the function that is called, read from the editor's syntax tree while the text is being written.
  */
 import { syntaxTree } from '@codemirror/language';
 import type { EditorState } from '@codemirror/state';
+
+const NAME_DISTANCE_MAX = 200;
 
 export interface WrittenParameter {
   readonly name: string;
@@ -24,7 +26,7 @@ export function parametersOf(state: EditorState): readonly WrittenParameter[] {
   tree.iterate({
     enter: (node) => {
       if (list !== undefined) return false;
-      if (node.name === 'ParamList' && isOfDefaultExport(state, node.from)) {
+      if (node.name === 'ParamList' && isOfEntry(state, node.from)) {
         list = { from: node.from, to: node.to };
         const names = node.node.getChildren('VariableDefinition');
         for (const [index, definition] of names.entries()) {
@@ -44,7 +46,10 @@ export function parametersOf(state: EditorState): readonly WrittenParameter[] {
   return parameters;
 }
 
-/** The first parameter list after `export default` is that of the exported function. */
-function isOfDefaultExport(state: EditorState, from: number): boolean {
-  return /export\s+default\b[^;]*$/u.test(state.sliceDoc(0, from));
+/** The first parameter list after `export default`, or that of `module.exports`, `handler` or `main`. */
+function isOfEntry(state: EditorState, from: number): boolean {
+  const before = state.sliceDoc(0, from);
+  return /\bexport\s+default\b/u.test(state.sliceDoc())
+    ? /export\s+default\b[^;]*$/u.test(before)
+    : /\b(?:module\.exports|handler|main)\b[\w\s=:]*$/u.test(before.slice(-NAME_DISTANCE_MAX));
 }

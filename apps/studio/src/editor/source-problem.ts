@@ -11,10 +11,16 @@ export interface SourceProblem {
   readonly column: number;
 }
 
+/** For a problem that the editor cannot mark, since it is in one of the function's files. */
+export const detailWithFile = ({ file, line, detail }: Problem): string =>
+  typeof file === 'string' && typeof line === 'number'
+    ? `${file}, line ${line}: ${detail}`
+    : detail;
+
 export function sourceProblemOf(problem: Problem | undefined): SourceProblem | undefined {
   if (problem === undefined) return undefined;
-  const { line, column, detail } = problem;
-  if (typeof line !== 'number') return undefined;
+  const { file, line, column, detail } = problem;
+  if (typeof line !== 'number' || file !== undefined) return undefined;
   return { message: detail, line, column: typeof column === 'number' ? column : 1 };
 }
 

@@ -17,7 +17,7 @@ export function useThrown(
   const ranVersion = useRun((run) => run.outcome?.functionVersions?.[name]);
   const isOtherCode = ranVersion !== undefined && ranVersion !== shownVersion;
   return useMemo(() => {
-    if (error?.line === undefined || isOtherCode) return undefined;
+    if (error?.line === undefined || error.file !== undefined || isOtherCode) return undefined;
     return {
       message: `${error.name}: ${error.message}`,
       line: error.line,

@@ -91,7 +91,8 @@ function ResultView({ run }: { readonly run: NodeRun }) {
     return (
       <p className={styles['error']}>
         {run.error.name}: {stripAnsi(run.error.message)}
-        {run.error.line !== undefined && ` (line ${run.error.line})`}
+        {run.error.line !== undefined &&
+          ` (${run.error.file === undefined ? '' : `${run.error.file}, `}line ${run.error.line})`}
         {causes !== undefined && `\n${causes}`}
       </p>
     );

@@ -27,7 +27,12 @@ export async function createFunction(
   if (error !== undefined) return error;
   const response = await putFunction(backend, name, body, { ifAbsent: true });
   if (!response.ok) return isConflict(response) ? takenText(name) : response.problem.detail;
-  rememberFunction(backend, { ...response.value, source: body.source });
+  rememberFunction(backend, {
+    ...response.value,
+    source: body.source,
+    files: body.files,
+    env: body.env,
+  });
   return undefined;
 }
 

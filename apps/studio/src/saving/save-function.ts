@@ -16,6 +16,7 @@ import {
   type FunctionCode,
   type FunctionDraft,
   functionStoreOf,
+  loadSource,
   noteRefusal,
   rememberFunction,
   sameCode,
@@ -79,7 +80,8 @@ export async function saveDraft(backend: Backend, name: FunctionName): Promise<b
 
   const target = current?.name ?? name;
   const { source, language } = draft;
-  const body = { source, language, timeoutMs: current?.timeoutMs, memoryMb: current?.memoryMb };
+  const { timeoutMs, memoryMb, packages, files, env } = current ?? {};
+  const body = { source, language, timeoutMs, memoryMb, packages, files, env };
   const preview = await previewFunction(backend, target, body);
   if (!preview.ok) return refuse(backend, name, preview.problem);
   const [before, after] = [current?.parameters ?? [], preview.value.parameters];
@@ -96,7 +98,9 @@ export async function saveDraft(backend: Backend, name: FunctionName): Promise<b
       : refuse(backend, name, response.problem);
   // Text typed during the request becomes a draft on top of the version just saved.
   const typed = draftOf(backend, name) ?? current ?? draft;
-  rememberFunction(backend, { ...response.value, source });
+  rememberFunction(backend, { ...response.value, source, files, env });
+  // Only the server knows which files the new source still imports.
+  if (files !== undefined) void loadSource(backend, name);
   setDraft(
     backend,
     name,

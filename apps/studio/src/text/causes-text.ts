@@ -5,7 +5,8 @@ import stripAnsi from 'strip-ansi';
 type Thrown = Omit<ThrownError, 'stack'>;
 
 function nestedLines(label: string, error: Thrown): readonly string[] {
-  const place = error.line === undefined ? '' : ` (line\u00A0${error.line})`;
+  const file = error.file === undefined ? '' : `${error.file}, `;
+  const place = error.line === undefined ? '' : ` (${file}line\u00A0${error.line})`;
   return [
     `${label} ${error.name}: ${error.message}${place}`,
     ...linesOf(error).map((line) => `  ${line}`),

@@ -20,6 +20,8 @@ export interface RunFailure {
   readonly thrown?:
     | (Omit<ThrownError, 'stack'> & { readonly stack?: string | undefined })
     | undefined;
+  /** One of the function's files, if the position is not in its source. */
+  readonly file?: string | undefined;
   /** 1-based position in the user's source. */
   readonly line?: number | undefined;
   readonly column?: number | undefined;
@@ -48,6 +50,7 @@ export function runFailureOf(
     node: node ?? failed?.node,
     function: failed?.function ?? textOf(problem?.['function']),
     thrown: type === 'function-failed' && error !== undefined ? error : undefined,
+    file: error?.file,
     line: error?.line ?? numberOf(problem?.['line']),
     column: error?.column ?? numberOf(problem?.['column']),
   };

@@ -22,8 +22,22 @@ export function DagDiff({ before, after }: VersionPair<DagDetail>) {
   );
 }
 
-const settingsText = ({ language, timeoutMs, memoryMb }: FunctionDetail): string =>
-  `language ${language}\ntime-out ${timeoutMs} ms\nmemory ${memoryMb} MB`;
+const settingsText = ({
+  language,
+  timeoutMs,
+  memoryMb,
+  packages = {},
+  env = {},
+}: FunctionDetail): string =>
+  [
+    `language ${language}\ntime-out ${timeoutMs} ms\nmemory ${memoryMb} MB`,
+    ...Object.entries(packages).map(([name, version]) => `package ${name} ${version}`),
+    ...Object.entries(env).map(([name, value]) => `env ${name} ${JSON.stringify(value)}`),
+  ].join('\n');
+
+/** The source, then each of its files. */
+export const codeText = ({ source, files = {} }: FunctionDetail): string =>
+  [source, ...Object.entries(files).map(([file, text]) => `// ${file}\n${text}`)].join('\n\n');
 
 export function FunctionDiff({ before, after }: VersionPair<FunctionDetail>) {
   return (
@@ -31,10 +45,10 @@ export function FunctionDiff({ before, after }: VersionPair<FunctionDetail>) {
       {settingsText(before) !== settingsText(after) && (
         <TextDiff before={settingsText(before)} after={settingsText(after)} />
       )}
-      {before.version !== after.version && before.source === after.source && (
+      {before.version !== after.version && codeText(before) === codeText(after) && (
         <p className={page['quiet']}>Both have the same code.</p>
       )}
-      <TextDiff before={before.source} after={after.source} />
+      <TextDiff before={codeText(before)} after={codeText(after)} />
     </>
   );
 }

@@ -26,7 +26,7 @@ import type { ComponentType } from 'react';
 import type { Backend } from '../backend/backend.ts';
 import { closeDocument } from '../document/document-store.ts';
 import { loadFunctions } from '../document/function-store.ts';
-import { DagDiff, FunctionDiff, type VersionPair } from './Diffs.tsx';
+import { codeText, DagDiff, FunctionDiff, type VersionPair } from './Diffs.tsx';
 import { dagText } from '../diff/dag-changes.ts';
 
 export type Definition = DagDetail | FunctionDetail;
@@ -93,6 +93,6 @@ export const versionedFunction: Versioned<FunctionDetail> = {
   caution: 'Every DAG that calls this function runs that code from now on.',
   preview: previewFunction,
   schema: functionDetail,
-  textOf: ({ source }) => source,
+  textOf: codeText,
   Diff: FunctionDiff,
 };

@@ -1,6 +1,6 @@
 /** The DAGs and functions of the space as this browser has them, drafts included, and their last inputs. */
 import { getFunction, getInvocation, listInvocations, previewFunction } from '@stormglass/client';
-import type { DagBody, FunctionDetail, InvocationStatus } from '@stormglass/contract';
+import type { DagBody, InvocationStatus } from '@stormglass/contract';
 import { type Experiment, experiment as experimentSchema } from '@stormglass/contract/lab';
 import type { Backend } from '../../backend/backend.ts';
 import { findLastRun } from '../../backend/last-run.ts';
@@ -13,6 +13,7 @@ import { currentDocument } from '../../document/undo-history.ts';
 import type { RunTarget } from '../run-dag.ts';
 import { programOf } from './program.ts';
 import { answerOf, checkedExperiment } from './sources.ts';
+import { type RunnableFunction, withArtifact } from './with-artifact.ts';
 
 async function loadGraph(backend: Backend, name: string): Promise<DagBody> {
   const open = documentStore.getState();
@@ -23,13 +24,15 @@ async function loadGraph(backend: Backend, name: string): Promise<DagBody> {
 }
 
 /** The server analyses a draft without saving it, since its parameters may have changed. */
-async function loadFunction(backend: Backend, name: string): Promise<FunctionDetail> {
+async function loadFunction(backend: Backend, name: string): Promise<RunnableFunction> {
   const saved = { ...(await answerOf(getFunction(backend, name))), name };
   const draft = functionStoreOf(backend).getState().drafts.get(name);
-  if (draft === undefined) return saved;
+  if (draft === undefined) return withArtifact(backend, saved);
   const code = { source: draft.source, language: draft.language };
-  const preview = await previewFunction(backend, name, code);
+  const preview = await previewFunction(backend, name, { ...code, files: saved.files });
   if (!preview.ok) throw new Error(`The draft of ${name} cannot run: ${preview.problem.detail}`);
+  if (preview.value.artifactBytes !== undefined)
+    throw new Error(`Save ${name} first: it imports something, and the Lab cannot build a draft.`);
   return {
     ...saved,
     ...code,
@@ -42,7 +45,7 @@ export interface LoadedTarget {
   readonly target: RunTarget;
   /** For a function, one node with the function's name. */
   readonly graph: DagBody;
-  readonly functions: readonly FunctionDetail[];
+  readonly functions: readonly RunnableFunction[];
 }
 
 export async function loadTarget(backend: Backend, target: RunTarget): Promise<LoadedTarget> {

@@ -22,6 +22,7 @@ import { loadResponses } from './recorded-responses.ts';
 import { recordedSetup } from './recorded-setup.ts';
 import { answerOf, checkedExperiment, checkKeyCount, type Sources } from './sources.ts';
 import { loadWholeValues } from './whole-values.ts';
+import { withArtifact } from './with-artifact.ts';
 import { withServerData } from './with-server-data.ts';
 import { writeStampsOf } from './write-stamps.ts';
 
@@ -36,8 +37,11 @@ async function loadProgram({ client }: Sources, status: InvocationStatus): Promi
     answerOf(getCluster(client)),
   ]);
   const name = dag?.name ?? functions[0]?.name ?? '';
+  const runnable = await Promise.all(
+    functions.map((one) => withArtifact(client, one, one.current?.name)),
+  );
   return checkedExperiment({
-    ...programOf(name, dag ?? { nodes: [{ id: name, function: name }] }, functions),
+    ...programOf(name, dag ?? { nodes: [{ id: name, function: name }] }, runnable),
     arguments: inputsOfRun({ ...status, function: name }),
     level: status.consistency,
     storages: storage.map(({ id }) => id),

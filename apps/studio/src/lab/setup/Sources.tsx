@@ -10,7 +10,7 @@ const CodeEditor = lazy(loadCodeEditor);
 
 interface SourcesProps {
   readonly modules: readonly (Pick<LabFunction, 'name' | 'source'> &
-    Partial<Pick<LabFunction, 'language'>>)[];
+    Partial<Pick<LabFunction, 'language' | 'files' | 'env' | 'artifact'>>)[];
   /** Omit to show the code read-only. */
   readonly onChange?: (index: number, source: string) => void;
 }
@@ -19,6 +19,8 @@ export function Sources({ modules, onChange }: SourcesProps) {
   const [index, setIndex] = useState(0);
   const shown = modules[index];
   if (shown === undefined) return <p>There is no code.</p>;
+  const isBuilt = shown.artifact !== undefined;
+  const edit = isBuilt ? undefined : onChange;
   return (
     <div className={styles['sources']}>
       <Select
@@ -28,11 +30,17 @@ export function Sources({ modules, onChange }: SourcesProps) {
         value={String(index)}
         onChange={(id) => setIndex(Number(id))}
       />
+      {isBuilt && (
+        <p className={styles['built']}>
+          Read-only: what runs is a build of this code with its imports, which only a server can
+          make.
+        </p>
+      )}
       {/* Esc releases the Tab key in the editor. It must not close the dialog and discard the edit. */}
       <div
         className={styles['editor']}
         onKeyDown={(event) => {
-          if (event.key === 'Escape' && onChange !== undefined) event.stopPropagation();
+          if (event.key === 'Escape' && edit !== undefined) event.stopPropagation();
         }}
       >
         <Region>
@@ -43,7 +51,8 @@ export function Sources({ modules, onChange }: SourcesProps) {
             language={shown.language ?? 'javascript'}
             problem={undefined}
             isFunction
-            {...(onChange && { onChange: (source: string) => onChange(index, source) })}
+            beside={shown}
+            {...(edit && { onChange: (source: string) => edit(index, source) })}
           />
         </Region>
       </div>

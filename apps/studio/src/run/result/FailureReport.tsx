@@ -14,7 +14,7 @@ import { sourceExcerpt } from './source-excerpt.ts';
 import styles from './ResultPanel.module.css';
 
 export function FailureReport({ failure }: { readonly failure: RunFailure }) {
-  const { node, function: name, thrown, line, column } = failure;
+  const { node, function: name, thrown, file, line, column } = failure;
   const causes = causesText(thrown);
   return (
     <div className={styles['failure']} role="alert" data-testid="problem" data-type={failure.type}>
@@ -27,7 +27,7 @@ export function FailureReport({ failure }: { readonly failure: RunFailure }) {
       <p>{placeWords(failure)}</p>
       {failure.type === 'space-full' && <RefusedWrites />}
       {name !== undefined && line !== undefined && (
-        <SourceLines name={name} line={line} column={column} />
+        <SourceLines name={name} file={file} line={line} column={column} />
       )}
       {thrown?.stack !== undefined && (
         <details className={styles['stack']}>
@@ -65,11 +65,20 @@ function RefusedWrites() {
 }
 
 /** The position of a thrown error, or the problem's detail for any other failure. */
-function placeWords({ detail, node, function: name, thrown, line, column }: RunFailure): string {
+function placeWords({
+  detail,
+  node,
+  function: name,
+  thrown,
+  file,
+  line,
+  column,
+}: RunFailure): string {
   if (thrown === undefined) return detail;
   const parts = [
     node === undefined ? 'Thrown' : `Thrown by ${node}`,
     ...(line === undefined ? [] : [`at line ${line}`]),
+    ...(file === undefined ? [] : [`in ${file}`]),
     ...(line === undefined || name === undefined || name === node ? [] : [`of ${name}`]),
     ...(column === undefined ? [] : [`(column ${column})`]),
   ];
@@ -78,6 +87,7 @@ function placeWords({ detail, node, function: name, thrown, line, column }: RunF
 
 interface SourceLinesProps {
   readonly name: string;
+  readonly file: string | undefined;
   /** 1-based. */
   readonly line: number;
   readonly column: number | undefined;
@@ -89,12 +99,13 @@ function reveal(culprit: HTMLElement | null): void {
 }
 
 /** The lines around the failure, from the version of the source that ran. */
-function SourceLines({ name, line, column }: SourceLinesProps) {
+function SourceLines({ name, file, line, column }: SourceLinesProps) {
   const backend = useBackend();
   const invocation = useRun((run) => run.invocation) ?? '';
   const program = useRequest(['program', invocation], () => getProgram(backend, invocation)).value;
   const detail = program?.functions.find((ran) => ran.name === name);
-  const lines = detail === undefined ? [] : sourceExcerpt(detail.source, line, column);
+  const text = file === undefined ? detail?.source : detail?.files?.[file];
+  const lines = text === undefined ? [] : sourceExcerpt(text, line, column);
   if (lines.length === 0) return null;
   return (
     <pre className={styles['source']} data-testid="failing-line" data-line={line} tabIndex={0}>

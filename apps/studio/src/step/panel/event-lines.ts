@@ -18,7 +18,8 @@ const lineAt = (code: string, offset: number): number => code.slice(0, offset).s
 
 export function signatureLine(source: string): number {
   const code = withoutComments(source);
-  return lineAt(code, Math.max(0, code.search(/\bexport\s+default\b/u)));
+  const forms = [/\bexport\s+default\b/u, /\b(?:handler|main)\b/u, /\bexports?\b/u];
+  return lineAt(code, forms.map((form) => code.search(form)).find((at) => at >= 0) ?? 0);
 }
 
 /** Whether the first argument of the call at `offset` can be `key`; `undefined` if the text does not tell. */
@@ -63,7 +64,9 @@ function callPatternOf(record: EventRecord): RegExp | undefined {
 export function linesOfEvent(source: string, record: EventRecord): readonly number[] {
   if (record.kind === 'function.started') return [signatureLine(source)];
   if (record.kind === 'function.finished' && record.error !== undefined)
-    return record.error.line === undefined ? [] : [record.error.line];
+    return record.error.line === undefined || record.error.file !== undefined
+      ? []
+      : [record.error.line];
   const code = withoutComments(source);
   const pattern = callPatternOf(record);
   const calls = [...(pattern === undefined ? [] : code.matchAll(pattern))].filter(

@@ -1,0 +1,95 @@
+/**
+ * What a saved function has beside its source: its packages, its files and its environment.
+ */
+import type { FunctionDetail } from '@stormglass/contract';
+import { Files, Package, Plus, Variable } from 'lucide-react';
+import { lazy, type ReactNode, Suspense, useState } from 'react';
+import { Button as AriaButton } from 'react-aria-components';
+import type { FunctionCode } from '../document/function-store.ts';
+import { bytesText } from '../text/format-amount.ts';
+import type { OpenChip } from './ChipDialog.tsx';
+import styles from './FunctionChips.module.css';
+
+const ChipDialog = lazy(async () => ({ default: (await import('./ChipDialog.tsx')).ChipDialog }));
+
+interface ChipProps {
+  readonly label: string;
+  readonly isOffer?: boolean;
+  readonly onPress: () => void;
+  readonly children: ReactNode;
+}
+
+const Chip = ({ label, isOffer = false, onPress, children }: ChipProps) => (
+  <AriaButton
+    className={styles['chip'] ?? ''}
+    aria-label={label}
+    data-offer={isOffer}
+    onPress={onPress}
+  >
+    {children}
+  </AriaButton>
+);
+
+const counted = (count: number, noun: string): string =>
+  `${count} ${noun}${count === 1 ? '' : 's'}`;
+const sizeText = (bytes: number): string => bytesText(bytes).replace(/(?<=\d\d)\.\d/u, '');
+
+interface FunctionChipsProps {
+  readonly saved: FunctionDetail;
+  /** The code on the screen, which may be a draft. */
+  readonly code: FunctionCode;
+}
+
+export function FunctionChips({ saved, code }: FunctionChipsProps) {
+  const [open, setOpen] = useState<OpenChip>();
+  const { packages = {}, packageBytes = {}, files, env } = saved;
+  const filesText = counted(Object.keys(files ?? {}).length, 'file');
+  const envText = counted(Object.keys(env ?? {}).length, 'variable');
+  return (
+    <div className={styles['chips']} role="group" aria-label="Packages, files and environment">
+      {Object.entries(packages).map(([name, version]) => {
+        const size = sizeText(packageBytes[name] ?? 0);
+        return (
+          <Chip
+            key={name}
+            label={`${name} ${version} · ${size}`}
+            onPress={() => setOpen({ kind: 'package', name })}
+          >
+            <Package size={14} aria-hidden />
+            <code>
+              {name} {version}
+            </code>{' '}
+            <span className={styles['size']}>· {size}</span>
+          </Chip>
+        );
+      })}
+      {files !== undefined && (
+        <Chip label={filesText} onPress={() => setOpen({ kind: 'files' })}>
+          <Files size={14} aria-hidden />
+          {filesText}
+        </Chip>
+      )}
+      {env !== undefined && (
+        <Chip label={envText} onPress={() => setOpen({ kind: 'env' })}>
+          <Variable size={14} aria-hidden />
+          {envText}
+        </Chip>
+      )}
+      <Chip label="Add a package" isOffer onPress={() => setOpen({ kind: 'new-package' })}>
+        <Plus size={14} aria-hidden />
+        Package
+      </Chip>
+      {env === undefined && code.source.includes('process.env') && (
+        <Chip label="Add a variable" isOffer onPress={() => setOpen({ kind: 'env' })}>
+          <Plus size={14} aria-hidden />
+          Variable
+        </Chip>
+      )}
+      {open !== undefined && (
+        <Suspense>
+          <ChipDialog open={open} saved={saved} code={code} onClose={() => setOpen(undefined)} />
+        </Suspense>
+      )}
+    </div>
+  );
+}
