@@ -40,6 +40,9 @@ const BODY_LIMITS = { members: MEMBERS_MAX, width: WIDTH_MAX, hasInnerTexts: fal
 /** A body whose values are in a list is a bundle: it holds many other bodies, with their sources. */
 const BUNDLE_LIMITS = { members: 300_000, width: 50_000, hasInnerTexts: true };
 
+/** The fields of a function whose members are texts of any length. */
+const TEXT_FIELDS = new Set(['files', 'env']);
+
 export interface BodyToRead {
   readonly bytes: Uint8Array;
   readonly format: 'json' | 'msgpack' | 'javascript' | 'typescript';
@@ -149,7 +152,8 @@ function countMembers(
     // Long strings, such as a source or a session token, are allowed only at the top level.
     if (isInner && !isOnPath && !limits.hasInnerTexts) checkName(member);
     const leadsToValue = isOnPath && !(name === '*' && isReference(member));
-    remaining = countMembers(member, leadsToValue ? rest : undefined, limits, remaining, true);
+    const within = !isInner && TEXT_FIELDS.has(key) ? { ...limits, hasInnerTexts: true } : limits;
+    remaining = countMembers(member, leadsToValue ? rest : undefined, within, remaining, true);
   }
   return remaining;
 }
