@@ -46,6 +46,7 @@ export {
   stopMachine,
   listCachedKeys,
 } from './routes/cluster.ts';
+export { getScaling, getScalingHistory, putScaling } from './routes/scaling.ts';
 export {
   deleteDag,
   getDag,

@@ -140,6 +140,20 @@ export {
   type CachedKeyPage,
 } from './http/cluster.ts';
 export {
+  type Objective,
+  objective,
+  type ObjectiveStatus,
+  type ScalingDecision,
+  type ScalingHistory,
+  scalingHistory,
+  type ScalingSample,
+  type ScalingSettings,
+  type ScalingSettingsBody,
+  scalingSettingsBody,
+  type ScalingStatus,
+  scalingStatus,
+} from './http/scaling.ts';
+export {
   apiKeyBody,
   type ApiKeyBody,
   apiKeyCreated,
