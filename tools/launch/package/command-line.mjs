@@ -39,7 +39,7 @@ ${COMMAND_LIST}`;
  * @param {string} dataDir the default
  */
 export const clusterUsage = (command, dataDir) => `\
-Usage: ${command} local [--machines NUMBER] [options]
+Usage: ${command} local [--machines NUMBER | --min NUMBER --max NUMBER] [options]
        ${command} import FOLDER
        ${command} export FOLDER
 
@@ -49,9 +49,11 @@ Usage: ${command} local [--machines NUMBER] [options]
 The engine is ENGINE. Without it, each starts a PostgreSQL of its own in --data-dir.
 
   --machines NUMBER  default ${MACHINES.usual}
+  --min NUMBER       with either, as many machines run as the load needs: by default
+  --max NUMBER       from 1 to ${MACHINES.usualMax}
 ${optionLines(dataDir, '1 for each machine')}`;
 
-const MACHINES = { usual: 3, max: 32 };
+const MACHINES = { usual: 3, usualMax: 4, max: 32 };
 
 const variables = { port: 'PORT', host: 'HOST', 'data-dir': 'DATA_DIR', workers: 'WORKERS' };
 
@@ -161,12 +163,14 @@ const mistake = (message) => /** @type {const} */ ({ kind: 'mistake', message })
 export function readClusterCommandLine(args, inherited) {
   let parsed;
   try {
-    const all = { ...options, machines: /** @type {const} */ ({ type: 'string' }) };
+    const number = /** @type {const} */ ({ type: 'string' });
+    const all = { ...options, machines: number, min: number, max: number };
     parsed = parseArgs({ args, options: all, allowPositionals: true });
   } catch (error) {
     return mistake(error instanceof Error ? error.message : String(error));
   }
-  const { machines, ...others } = parsed.values;
+  const { machines, min, max, ...others } = parsed.values;
+  const given = Object.entries({ machines, min, max }).filter(([, value]) => value !== undefined);
   const rest = Object.entries(others).map(([name, value]) =>
     typeof value === 'string' ? `--${name}=${value}` : `--${name}`,
   );
@@ -174,16 +178,34 @@ export function readClusterCommandLine(args, inherited) {
   if (command.kind !== 'serve') return command;
   const [verb = '', ...folders] = parsed.positionals;
   if (verb === 'local') {
-    const argument = String(machines ?? MACHINES.usual);
     if (folders.length > 0)
       return mistake(`'cluster local' takes options only, not '${folders[0]}'`);
-    if (!/^[1-9]\d*$/u.test(argument) || Number(argument) > MACHINES.max)
-      return mistake(`Option '--machines' takes a number from 1 to ${MACHINES.max}`);
-    return { kind: 'cluster', verb, argument, env: command.env };
+    const argument = readMachines(new Map(given));
+    return typeof argument === 'string'
+      ? { kind: 'cluster', verb, argument, env: command.env }
+      : argument;
   }
   if (verb !== 'import' && verb !== 'export') return mistake('Say local, import or export');
   const [folder = ''] = folders;
   if (folder === '' || folders.length > 1) return mistake(`The ${verb} needs one folder`);
-  if (machines !== undefined) return mistake("Only 'cluster local' takes '--machines'");
+  if (given.length > 0) return mistake(`Only 'cluster local' takes '--${given[0]?.[0]}'`);
   return { kind: 'cluster', verb, argument: resolve(withHome(folder)), env: command.env };
+}
+
+/**
+ * The machines of `cluster local` as its program takes them: `3`, or `1-4` for a range.
+ *
+ * @param {ReadonlyMap<string, unknown>} given the options `machines`, `min` and `max`
+ */
+function readMachines(given) {
+  for (const [name, value] of given) {
+    if (!/^[1-9]\d*$/u.test(String(value)) || Number(value) > MACHINES.max)
+      return mistake(`Option '--${name}' takes a number from 1 to ${MACHINES.max}`);
+  }
+  if (!given.has('min') && !given.has('max'))
+    return `${Number(given.get('machines') ?? MACHINES.usual)}`;
+  if (given.has('machines')) return mistake("Give either '--machines', or '--min' and '--max'");
+  const min = Number(given.get('min') ?? 1);
+  const max = Number(given.get('max') ?? Math.max(min, MACHINES.usualMax));
+  return min > max ? mistake("Option '--min' is above '--max'") : `${min}-${max}`;
 }

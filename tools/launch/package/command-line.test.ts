@@ -82,6 +82,10 @@ test.each([
   [['local', '-h'], { kind: 'help' }],
   [[], { message: 'Say local, import or export' }],
   [['local', '4'], { message: expect.stringContaining("not '4'") }],
+  [['local', '--min', '2', '--max', '6'], { argument: '2-6' }],
+  [['local', '--max', '2'], { argument: '1-2' }],
+  [['local', '--min', '3', '--max', '2'], { message: expect.stringContaining('above') }],
+  [['local', '--min', '1', '--machines', '2'], { message: expect.stringContaining('either') }],
   [['local', '--machines', '33'], { message: expect.stringContaining('from 1 to 32') }],
   [['export'], { message: 'The export needs one folder' }],
 ])('cluster %j', (args, command) => {

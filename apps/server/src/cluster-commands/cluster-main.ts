@@ -61,7 +61,8 @@ async function run(): Promise<void> {
   const { config } = read;
   if (isTransfer) return transfer(config);
   if (verb !== 'local') throw new CommandFailed(`There is no command "cluster ${verb}".`);
-  const machines = { count: Number(argument), arguments: machineArguments, env: process.env };
+  const [count = 1, countMax] = argument.split('-').map(Number);
+  const machines = { count, countMax, arguments: machineArguments, env: process.env };
   await runLocalCluster({ config, programs, machines, stopping: stopping.signal });
 }
 

@@ -6,6 +6,7 @@ import { setMaxListeners } from 'node:events';
 import type { Server } from 'node:http';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { MACHINES_MAX } from '@stormglass/core';
 import type { LocalPostgres } from '@stormglass/node';
 import * as z from 'zod';
 import { isWildcard, networkAddresses } from '../access/network-addresses.ts';
@@ -15,6 +16,7 @@ import { EndpointsPort } from '../endpoints/endpoints-port.ts';
 import { listen, urlOf } from '../startup/serve.ts';
 import { clusterFolderOf, type CommandEngine, withEngine } from './command-engine.ts';
 import { LocalMachine } from './local-machine.ts';
+import { followWanted } from './local-scaler.ts';
 import { makeRoundRobin } from './round-robin.ts';
 
 const POSTGRES_AFTER_MS = 2_000;
@@ -24,7 +26,10 @@ export interface LocalClusterOptions {
   /** The folders of PostgreSQL's programs. */
   readonly programs: readonly string[];
   readonly machines: {
+    /** The machines at the start, which is their minimum with `countMax`. */
     readonly count: number;
+    /** If given, the number of machines follows what the cluster wants. */
+    readonly countMax: number | undefined;
     /** The arguments with which Node runs a machine. */
     readonly arguments: readonly string[];
     readonly env: NodeJS.ProcessEnv;
@@ -70,7 +75,7 @@ function readableOf(line: string, { engine }: Config): string | undefined {
 
 function announce(
   url: string,
-  config: Config,
+  { config, machines: { count, countMax } }: LocalClusterOptions,
   machines: readonly LocalMachine[],
   engine: CommandEngine,
 ): void {
@@ -88,6 +93,9 @@ function announce(
       ? 'The data is in the PostgreSQL of ENGINE.'
       : `The data is in ${clusterFolderOf(config)}, in a PostgreSQL without a standby, of which the studio warns.`,
     'Stop or kill a machine in the studio, and watch its storage nodes move. A new one takes its place.',
+    ...(countMax === undefined
+      ? []
+      : [`${count} to ${countMax} machines run, by the load. ${url}/cluster/scaling says why.`]),
     'Ctrl-C stops everything.',
     '',
   ];
@@ -138,10 +146,10 @@ export async function runLocalCluster(options: LocalClusterOptions): Promise<voi
   const host = isWildcard(config.host) ? '127.0.0.1' : config.host;
   const front = new EndpointsPort({ host: config.host, port: config.endpointsPort });
   let engine: CommandEngine | undefined;
-  const machines = Array.from(
-    { length: options.machines.count },
-    (_, index) =>
-      new LocalMachine({
+  const { count, countMax } = options.machines;
+  const placeAt = (index: number): LocalMachine =>
+    new LocalMachine(
+      {
         arguments: options.machines.arguments,
         env: () => ({ ...environmentOf(options, index + 1), ENGINE: engine?.url }),
         lifeline: () => engine?.own?.lifeline,
@@ -149,9 +157,14 @@ export async function runLocalCluster(options: LocalClusterOptions): Promise<voi
         host,
         openFront: () => front.listen(),
         stopping,
-      }),
-  );
-  serveInTurn(server, front, machines);
+      },
+      index < count,
+    );
+  // The studio may raise the maximum.
+  const length = countMax === undefined ? count : MACHINES_MAX;
+  const places = Array.from({ length }, (_, index) => placeAt(index));
+  const machines = places.slice(0, count);
+  serveInTurn(server, front, places);
   options.stopping.addEventListener('abort', () => {
     console.log('  Stopping the machines …');
     server.close();
@@ -162,11 +175,20 @@ export async function runLocalCluster(options: LocalClusterOptions): Promise<voi
     console.log(
       `  Starting ${machines.length === 1 ? '1 machine' : `${machines.length} machines`}`,
     );
-    if (await startAll(machines)) announce(urlOf(server, config.host), config, machines, started);
+    if (await startAll(machines)) announce(urlOf(server, config.host), options, machines, started);
     else failed.abort(new CommandFailed('The cluster did not start. The lines above say why.'));
     if (started.own !== undefined)
       keepPostgres(started.own, stopping).catch((error: unknown) => failed.abort(error));
-    await Promise.all(machines.map((machine) => machine.keepRunning()));
+    if (countMax !== undefined && !stopping.aborted)
+      void followWanted({
+        places,
+        limits: { machinesMin: count, machinesMax: countMax },
+        url: urlOf(server, host),
+        token: config.token,
+        stopping,
+        print: (line) => console.log(`  ${line}`),
+      });
+    await Promise.all(places.map((place) => place.keepRunning()));
   });
   if (!options.stopping.aborted) failed.signal.throwIfAborted();
 }

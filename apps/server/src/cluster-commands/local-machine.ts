@@ -1,6 +1,6 @@
 /**
  * One place in a local cluster: it runs a machine's process, watches its readiness, and replaces it when
- * it ends.
+ * it ends while the place is wanted.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { connect, type Socket } from 'node:net';
@@ -47,10 +47,30 @@ export class LocalMachine {
   #port = 0;
   #endpointsPort: number | undefined;
   #ended: Promise<unknown> = Promise.resolve();
+  #isWanted: boolean;
+  /** The process ends because its place was not wanted, or there has been none yet. */
+  #isRetired: boolean;
+  #wake: (() => void) | undefined;
 
-  constructor(options: LocalMachineOptions) {
+  constructor(options: LocalMachineOptions, isWanted: boolean) {
     this.#options = options;
-    options.stopping.addEventListener('abort', () => this.#child?.kill('SIGTERM'));
+    this.#isWanted = isWanted;
+    this.#isRetired = !isWanted;
+    options.stopping.addEventListener('abort', () => this.want(false));
+  }
+
+  get isWanted(): boolean {
+    return this.#isWanted;
+  }
+
+  /** Lets `keepRunning` start a process, or stops the one that runs in order. */
+  want(isWanted: boolean): void {
+    this.#isWanted = isWanted;
+    this.#wake?.();
+    if (isWanted || this.#isRetired) return;
+    this.#isRetired = true;
+    this.state = 'down';
+    this.#child?.kill('SIGTERM');
   }
 
   get description(): string {
@@ -61,7 +81,8 @@ export class LocalMachine {
   async start(): Promise<boolean> {
     const { stopping, env, lifeline } = this.#options;
     this.#port = await freePort();
-    if (stopping.aborted) return false;
+    if (stopping.aborted || !this.#isWanted) return false;
+    this.#isRetired = false;
     this.#id = undefined;
     this.#endpointsPort = undefined;
     this.state = 'starting';
@@ -96,8 +117,14 @@ export class LocalMachine {
     const { stopping } = this.#options;
     let pauseMs = REPLACE_AFTER_MS;
     for (await this.#ended; !stopping.aborted; await this.#ended) {
-      console.log(`  ${this.description} ${this.#fate}. A new one starts in ${pauseMs / 1000} s.`);
-      await delay(pauseMs, undefined, { signal: stopping }).catch(() => undefined);
+      if (!this.#isRetired) {
+        console.log(
+          `  ${this.description} ${this.#fate}. A new one starts in ${pauseMs / 1000} s.`,
+        );
+        await delay(pauseMs, undefined, { signal: stopping }).catch(() => undefined);
+      } else if (this.#child !== undefined) console.log(`  ${this.description} ${this.#fate}.`);
+      this.#child = undefined;
+      if (!this.#isWanted && !stopping.aborted) await this.#whenWantedOrStopping();
       const hasStarted = await this.start();
       if (hasStarted) console.log(`  ${this.description} has joined.`);
       pauseMs = hasStarted ? REPLACE_AFTER_MS : Math.min(2 * pauseMs, REPLACE_AFTER_MS_MAX);
@@ -114,6 +141,14 @@ export class LocalMachine {
     return this.#endpointsPort === undefined
       ? Promise.reject(new Error('The machine has not opened its port for endpoints'))
       : this.connect(this.#endpointsPort);
+  }
+
+  #whenWantedOrStopping(): Promise<void> {
+    return new Promise((resolve) => {
+      this.#wake = () => {
+        if (this.#isWanted || this.#options.stopping.aborted) resolve();
+      };
+    });
   }
 
   async #openFront(child: ChildProcess, endpointsPort: number): Promise<void> {
