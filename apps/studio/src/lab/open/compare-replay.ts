@@ -92,6 +92,10 @@ function differenceOf(then: EventRecord, now: EventRecord, unknown: Unknown): st
     return isSameValue(then, now)
       ? undefined
       : `${now.node} wrote another value to ${now.key}. ${CHANCE}`;
+  if (then.kind === 'keys.listed' && now.kind === then.kind)
+    return then.count === now.count && then.keys.every((key, at) => key === now.keys[at])
+      ? undefined
+      : `${now.node} listed other keys. The history does not keep all keys of that time.`;
   if (then.kind === 'fetch.finished' && now.kind === then.kind && then.status !== now.status)
     return `the server no longer has the response that ${now.node} got to ${then.method} ${then.url}.`;
   if (then.kind === 'invocation.finished' && now.kind === then.kind && then.status !== now.status)

@@ -2,12 +2,15 @@
  * Finds the keys that a program touches by playing it, fetches them, and repeats until no new key turns up.
  * The program chooses the keys, so this must never be called with code from a link or a file.
  */
+import { listKeys } from '@stormglass/client';
 import type { KeyState } from '@stormglass/contract';
 import type { Experiment, LabEntry } from '@stormglass/contract/lab';
-import { checkKeyCount, entryOfState, fetchStates, type Sources } from './sources.ts';
+import { answerOf, checkKeyCount, entryOfState, fetchStates, type Sources } from './sources.ts';
 
 const ROUNDS_MAX = 64;
 const DATA_MB_MAX = 8;
+/** The keys that are fetched of each prefix that a function lists. */
+const LISTED_KEYS_MAX = 200;
 const STEPS_PER_ROUND = 1_200;
 /** Other orders and levels may lead the functions to other keys. */
 const VARIANTS: readonly Partial<Experiment>[] = [
@@ -28,17 +31,28 @@ export async function withServerData(
   { settled = [], accepts = () => true }: DataOptions = {},
 ): Promise<Experiment> {
   const known = new Set(settled);
+  const prefixes = new Set<string>();
+  const keysWith = async (prefix: string): Promise<string[]> => {
+    if (prefixes.has(prefix)) return [];
+    prefixes.add(prefix);
+    const page = await answerOf(listKeys(client, { prefix, limit: LISTED_KEYS_MAX }));
+    return page.keys.map(({ key }) => key);
+  };
   const fetchFor = async (
     variant: number,
     data: LabEntry[],
     round: number,
   ): Promise<LabEntry[]> => {
     if (variant === VARIANTS.length) return data;
-    const { accesses } = await play(
+    const { accesses, records } = await play(
       { ...start, ...VARIANTS[variant], data },
       { furtherSteps: STEPS_PER_ROUND },
     );
-    const keys = [...new Set(accesses.map(({ key }) => key))].filter((key) => !known.has(key));
+    const listed = await Promise.all(
+      records.filter((one) => one.kind === 'keys.listed').map(({ prefix }) => keysWith(prefix)),
+    );
+    const touched = [...accesses.map(({ key }) => key), ...listed.flat()];
+    const keys = [...new Set(touched)].filter((key) => !known.has(key));
     for (const key of keys) known.add(key);
     checkKeyCount(known.size);
     const found = (
