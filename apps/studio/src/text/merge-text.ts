@@ -1,5 +1,6 @@
 /** The effect of a write on the store, in the words of the key's kind of lattice. Pure. */
-import type { RecordOf } from '@stormglass/contract';
+import { coversVersion, type RecordOf } from '@stormglass/contract';
+import { EXPIRY_WRITER } from '@stormglass/core';
 import { countText } from './format-amount.ts';
 
 type Merge = RecordOf<'storage.merged'>;
@@ -12,11 +13,18 @@ const registerWords = {
   concurrent: 'concurrent, joined with what was there',
 } as const;
 
+/** An LWW put does not cover the tombstone of an expiry, but is in no conflict with it. */
+const followsExpiry = ({ before, incoming }: Merge): boolean =>
+  before?.[EXPIRY_WRITER] !== undefined &&
+  coversVersion(incoming, { ...before, [EXPIRY_WRITER]: 0 });
+
 /** `added: 100 → 101`, `gains 2 elements`, `concurrent, kept as a sibling` */
 export function mergeText(merge: Merge): string {
   const { lattice, relation, siblings, amountBefore, amountAfter } = merge;
   if (relation === 'equal' || relation === 'dominated') return registerWords[relation];
+  if (merge.expired === true) return siblings === 0 ? 'expired' : 'expired; other values stay';
   if (siblings === 0) return 'deleted';
+  if (relation === 'concurrent' && followsExpiry(merge)) return registerWords.dominates;
   if (leavesSiblings(merge))
     return relation === 'concurrent'
       ? 'concurrent, kept as a sibling'

@@ -60,9 +60,19 @@ export function Why({ scene, moves }: WhyProps) {
       {record.kind === 'cache.read' && (
         <Reason scene={scene} moves={moves} read={record} values={values} />
       )}
+      {record.kind === 'keys.listed' && record.count > 0 && (
+        <Section title="The keys that it found">
+          {record.keys.map((found) => (
+            <p key={found}>
+              <code>{found}</code>
+            </p>
+          ))}
+          {record.count > record.keys.length && <p>and {record.count - record.keys.length} more</p>}
+        </Section>
+      )}
       {key === undefined ? (
         <section>
-          <p className={styles['why']}>This run touched no key.</p>
+          <p className={styles['why']}>This run read and wrote no key.</p>
         </section>
       ) : (
         <Section
