@@ -9,5 +9,6 @@ export const expiresAt = z.string().optional();
 
 export function expiryFactsOf(capsule: Capsule): { readonly expiresAt: string } | undefined {
   const dueMs = valueExpiryMs(capsule);
+  // oxlint-disable-next-line no-restricted-globals -- formats a given time, and reads no clock
   return dueMs === undefined ? undefined : { expiresAt: new Date(dueMs).toISOString() };
 }

@@ -26,6 +26,10 @@ export function isTextSet(value: unknown): value is ReadonlySet<string> {
   return true;
 }
 
+/** Within what a date and an entry of the expiry index can hold. */
+export const isExpiryTime = (value: unknown): value is number =>
+  typeof value === 'number' && Number.isInteger(value) && value >= 0 && value < 1e15;
+
 function isRegisterWrite(written: unknown): written is RegisterWrite {
   if (typeof written !== 'object' || written === null) return false;
   const {
@@ -45,7 +49,7 @@ function isRegisterWrite(written: unknown): written is RegisterWrite {
     isVectorClock(context) &&
     isDependencies(depends) &&
     (value === null || typeof value === 'string') &&
-    (expiresAtMs === undefined || Number.isFinite(expiresAtMs)) &&
+    (expiresAtMs === undefined || isExpiryTime(expiresAtMs)) &&
     Object.keys(more).length === 0
   );
 }

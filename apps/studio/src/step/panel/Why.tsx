@@ -71,9 +71,11 @@ export function Why({ scene, moves }: WhyProps) {
         </Section>
       )}
       {key === undefined ? (
-        <section>
-          <p className={styles['why']}>This run read and wrote no key.</p>
-        </section>
+        record.kind !== 'keys.listed' && (
+          <section>
+            <p className={styles['why']}>This run touched no key.</p>
+          </section>
+        )
       ) : (
         <Section
           title={

@@ -6,6 +6,7 @@ import { nested } from '@stormglass/contract';
 import type { Capsule, Dependencies, RegisterWrite, VectorClock } from '@stormglass/core';
 import {
   isDependencies,
+  isExpiryTime,
   isPlainRegister,
   isTextSet,
   isVectorClock,
@@ -26,7 +27,7 @@ const registerWrite: z.ZodType<RegisterWrite> = z.object({
   context: vectorClock,
   dependencies,
   value: z.string().nullable(),
-  expiresAtMs: z.number().optional(),
+  expiresAtMs: z.number().refine(isExpiryTime).optional(),
 });
 
 const metadata = {
