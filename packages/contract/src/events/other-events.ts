@@ -1,5 +1,6 @@
 /**
- * Events for messages between functions, lists of keys, user log lines, truncated traces, and changes of the cluster.
+ * Events for messages between functions, lists of keys, user log lines, truncated traces, and changes of the
+ * cluster.
  */
 import * as z from 'zod';
 import { ofNode } from './envelope.ts';

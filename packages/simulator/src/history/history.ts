@@ -174,7 +174,7 @@ export interface FlushEntry extends CallSite {
   readonly isDone: boolean;
 }
 
-/** A client's write reached storage, or storage has sent the tombstone of an expiry. Neither need be acknowledged. */
+/** A client's write reached storage, and may never be acknowledged; or storage has sent an expiry. */
 export interface SentEntry {
   readonly kind: 'sent';
   readonly atUs: number;

@@ -19,7 +19,6 @@ import {
   parseAddress,
   type RoleMessage,
 } from '@stormglass/runtime';
-import { updatesIn } from '../world/sim-network.ts';
 import { expiryIn } from './expiry-in.ts';
 import type { HistoryEntry } from './history.ts';
 
@@ -64,11 +63,17 @@ export class MessageRecorder {
       case 'storage.get-result':
         this.#onServed(message.key, message.found);
         break;
+      case 'cache.update':
+        this.#onServed(message.key, message.capsule);
+        break;
+      case 'cache.updates':
+        for (const [key, capsule] of message.writes) this.#onServed(key, capsule);
+        break;
+      case 'cache.registered':
+        for (const [key, capsule] of message.newer) this.#onServed(key, capsule);
+        break;
       default:
-        for (const [key, capsule] of message.type === 'cache.registered'
-          ? message.newer
-          : updatesIn(message))
-          this.#onServed(key, capsule);
+        break;
     }
   }
 
