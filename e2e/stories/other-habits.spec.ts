@@ -155,6 +155,24 @@ test('a dropped file is pasted, or refused with a reason', async ({ page, saved,
   await studio.expectNote(/UTF-8/u);
   await drop(page, 'code-editor', Buffer.from('\uFEFF// Köln'));
   await studio.expectSource(`${PAIR_SOURCE}// Köln`);
+
+  const bundle = {
+    stormglass: 1,
+    functions: [{ name: saved.pair, source: 'export default (n) => n' }],
+    dag: { name: `${saved.pair}_dag`, nodes: [{ id: 'n', function: saved.pair }] },
+    arguments: { n: { n: 42 } },
+    onConflict: 'replace',
+  };
+  await drop(page, 'code-editor', Buffer.from(JSON.stringify(bundle)));
+  const dialog = page.getByRole('dialog', { name: 'Import flow.json' });
+  await expect(dialog.getByRole('listitem').first()).toHaveText(/Function .* differs, left out/u);
+  await dialog.getByRole('radio', { name: 'Keep both' }).check();
+  await expect(dialog.getByRole('listitem').first()).toContainText(`added as ${saved.pair}-2`);
+  await expectAccessible(page, 'the import of a bundle');
+  await dialog.getByRole('button', { name: 'Import' }).click();
+  await studio.expectNodes('n');
+  await studio.run();
+  await expect(page.getByTestId('result')).toHaveText('42');
 });
 
 test('a number that would not arrive as typed is refused at its field', async ({

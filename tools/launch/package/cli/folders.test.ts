@@ -132,7 +132,7 @@ test('an export deploys as it was, whatever the paths of its files, and stays in
   const functions = [
     bundled('a', { '../lib/money.ts': '// 1' }, '4.1.0'),
     bundled('b', { '../lib/money.ts': '// 2' }, '4.2.0'),
-    bundled('c', { 'storage.js': '\uFEFF// 3\r\n', '../lib/money.ts': '// 1' }),
+    bundled('c', { 'storage.js': '\uFEFF// 3\r\n', '../../lib/money.ts': '// 1' }),
     bundled('d', { '../../../outside.js': '', 'index.js': '' }),
     bundled('e', { '../package.json': '{}', '../dags/x.json': '{}' }),
     bundled('f', { '../lib/money.ts': '// 1', '../other.js': '' }),
