@@ -24,6 +24,7 @@
  *     `scheduler.outbound` takes a function's `fetch` or `cloud.hmac` to the gateway of its machine.
  *     A write may expire; a scan may ask for names only.
  *     Machines copy the controller's shared tables; `welcome` has the key of placeholders.
+ *     `scheduler.register` may have several changes.
  */
 export const PROTOCOL_VERSION = 19;
 

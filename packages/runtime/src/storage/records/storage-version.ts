@@ -25,6 +25,7 @@
  *    An accepted invocation has the responses to its requests beside it, until it ends.
  *    The server's own store has shared tables, and a data folder may have `secrets.key`.
  *    A large set or map may be a head with layers; a commit record may have deltas.
+ *    The intent of a copy may be that of a bundle, with what it replaces.
  */
 export const STORAGE_VERSION = 8;
 
