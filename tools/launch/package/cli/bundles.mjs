@@ -100,8 +100,10 @@ export async function importBundle(call) {
   } catch (error) {
     const { problem } = failureOf(error);
     if (problem.type === 'names-taken') {
-      const advice = 'Here that is --on-conflict keep, replace or copy.';
-      throw refused({ ...problem, detail: `${problem.detail} ${advice}` });
+      throw refused({
+        ...problem,
+        detail: problem.detail.replace('"onConflict"', '--on-conflict'),
+      });
     }
     if (problem.errors !== undefined)
       throw refused({ ...problem, file, ...placeOfField(text, wrongFieldOf(problem)) });

@@ -197,6 +197,8 @@ export class FolderBundle {
       path,
       edge === undefined ? [] : ['edges', String(edge)],
       nodeAt < 0 ? [] : ['nodes', String(nodeAt)],
+      // A detail may begin with its field, such as `schedule/cron`.
+      /^[a-z]+(?:\/\w+)+/u.exec(problem.detail)?.[0].split('/') ?? [],
       [FIELDS_OF_PROBLEMS.get(problem.type) ?? ''],
     ];
     return placeIn(this.#reader, file, guesses.find(({ length }) => length > 0) ?? []);
