@@ -3,14 +3,18 @@
  */
 import { execFile, spawnSync } from 'node:child_process';
 import { promisify } from 'node:util';
-import { putSecret, unwrap } from '@stormglass/client';
+import { createApiKey, putSecret, putSpace, unwrap } from '@stormglass/client';
 import { cloudMembers, latticeMembers } from '@stormglass/core';
+import { ApiDriver } from '../api-driver.ts';
+import { COMMAND } from '../command-process.ts';
 import { expect, test } from '../contract-fixture.ts';
 import { sectionOf, sectionsOf } from '../manual-page.ts';
 
 /** The variables and shell functions that a block defines, which a reader's shell would remember. */
 const DEFINITION = /^\w+=.*$|^\w+\(\) \{$[^]*?^\}$/gmu;
 const SHOWN_RESULT = /\n\/\/ → (?<json>.+)$/u;
+
+const SHORTENER = new URL('../../examples/url-shortener/', import.meta.url);
 
 // The first read must miss, and the page's names must be free, so the server is a new one.
 test('the commands of the tutorial print what the page shows', async ({ ownServer }) => {
@@ -37,6 +41,32 @@ test('the commands of the tutorial print what the page shows', async ({ ownServe
       invocation = answer.invocation ?? invocation;
     } else expect(stdout.trim(), script).toBe(shown.code);
   }
+});
+
+test('the tutorial’s service answers as the page shows', async ({ server, api, unique }) => {
+  test.skip(spawnSync('curl', ['--version']).status !== 0, 'curl is not installed');
+  const space = unique('tutorial');
+  await unwrap(putSpace(api.client, space));
+  const { url: endpoints } = await unwrap(
+    createApiKey(new ApiDriver(server.url, space).client, {}),
+  );
+  const { blocks } = sectionOf('tutorial', 'Deploy a service');
+  const textOf = (language: string, separator: string): string =>
+    blocks
+      .flatMap((block) => (block.language === language ? block.code : []))
+      .join(separator)
+      .replaceAll('http://127.0.0.1:4601', endpoints);
+  const script = textOf('sh', '\necho\n').replaceAll('npx stormglass', '"$0" "$1"');
+  const { stdout } = await promisify(execFile)('sh', ['-ec', script, ...COMMAND], {
+    cwd: new URL('../..', SHORTENER),
+    env: { PATH: process.env['PATH'], STORMGLASS_URL: server.url, STORMGLASS_SPACE: space },
+  });
+  const shown = textOf('text', '\n').split('\n');
+  expect(stdout.split('\n').filter(Boolean)).toEqual(
+    shown.map((line) =>
+      line.includes('…') ? expect.stringContaining(line.replace('…', '')) : line,
+    ),
+  );
 });
 
 test('every member of cloud has a row in the table, and a section with the row’s example', async ({

@@ -45,6 +45,11 @@ interface ImportOptions extends DraftOptions {
   readonly isDryRun: boolean;
 }
 
+type Built = readonly [draft: FunctionDraft, digestOfBody: string];
+
+/** Enough to keep the builds busy, while other requests need not wait behind a whole bundle. */
+const DRAFTS_AT_ONCE = 4;
+
 const EXPECTED = {
   register: 'a value',
   counter: 'a number for a counter',
@@ -74,7 +79,7 @@ export class BundleImporter {
     const { cluster, catalog, batches } = this.#deps;
     const refusal = refusalDuringUpgrade(cluster, 'Bundles') ?? this.#checkLists(body);
     if (refusal !== undefined) return fail(refusal);
-    const built: (readonly [FunctionDraft, digest: string])[] = [];
+    const built: Built[] = [];
     const taken = await batches.write(() => this.#plan(body, options, built), options);
     for (const [draft, digest] of built) {
       const saved = catalog.functions.named(draft.name);
@@ -115,16 +120,17 @@ export class BundleImporter {
   async #plan(
     body: Body,
     options: ImportOptions,
-    built: (readonly [FunctionDraft, digest: string])[],
+    built: Built[],
   ): Promise<Result<Batch & { readonly answer: BundleImported }>> {
     const { triggers = [], secrets = [], data, onConflict, enableTriggers } = body;
     const entries = await this.#entriesOf(data ?? []);
     if (!entries.ok) return entries;
-    for (const bundled of body.functions ?? []) {
-      const digest = digestOf(JSON.stringify(bundled));
-      const draft = await this.#draftOf(bundled, digest, options);
-      if (!draft.ok) return fail({ ...draft.failure, function: bundled.name });
-      built.push([draft.value, digest]);
+    for (const part of inParts(body.functions ?? [], DRAFTS_AT_ONCE)) {
+      const drafted = await Promise.all(part.map((bundled) => this.#draftOf(bundled, options)));
+      for (const one of drafted) {
+        if (!one.ok) return one;
+        built.push(one.value);
+      }
     }
     const functions = built.map(([draft]) => draft);
     const dags = dagsOf(body).map((dag) => draftOf(dag.name, dag));
@@ -136,10 +142,12 @@ export class BundleImporter {
       const opened = await this.#deps.endpoints.open();
       if (!opened.ok) return opened;
     }
+    const written = changes.length;
+    const replaced = changes.filter(({ before }) => before !== undefined).length;
     const named = new Set([...secrets, ...secretsNamedBy(functions)]);
     const answer = {
       ...planned.value.answer,
-      keys: changes.length + kept > 0 ? { written: changes.length, kept } : undefined,
+      keys: written + kept > 0 ? { written, replaced, kept } : undefined,
       missingSecrets: unlessEmpty(
         [...named].filter((name) => this.#deps.secrets.get(name) === undefined),
       ),
@@ -149,13 +157,15 @@ export class BundleImporter {
 
   async #draftOf(
     body: FunctionBody & { readonly name: string },
-    digest: string,
     options: DraftOptions,
-  ): Promise<Result<FunctionDraft>> {
+  ): Promise<Result<Built>> {
     if (turns.isSliceOver()) await turns.nextTurn();
+    const digest = digestOf(JSON.stringify(body));
     const present = this.#deps.catalog.functions.named(body.name);
-    if (present !== undefined && this.#builtFrom.get(present) === digest) return succeed(present);
-    return this.#deps.draftFunction(body.name, body, options);
+    if (present !== undefined && this.#builtFrom.get(present) === digest)
+      return succeed([present, digest]);
+    const draft = await this.#deps.draftFunction(body.name, body, options);
+    return draft.ok ? succeed([draft.value, digest]) : draft;
   }
 
   /** Leaves out the keys that have expired since the export. */

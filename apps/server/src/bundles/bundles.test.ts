@@ -110,7 +110,7 @@ test('other content is refused without a choice, and a dry run changes nothing',
     created: ['functions/third'],
     updated: ALL.slice(1),
     unchanged: ['functions/first'],
-    keys: { written: 4, kept: 0 },
+    keys: { written: 4, replaced: 3, kept: 0 },
   });
   expect((await space.run()).result).toBe(10);
   expect(await space.get('keys/a/counter')).toMatchObject({ kind: 'counter', value: 7 });

@@ -3,6 +3,7 @@
  * archived versions, so it also holds for what earlier releases saved.
  */
 import { hash } from 'node:crypto';
+import { posix } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { type InTurn, oneAtATime } from '@stormglass/core';
 import { turns } from '@stormglass/node';
@@ -28,8 +29,11 @@ export const haveEqualCode = (a: FunctionDraft, b: FunctionDraft): boolean =>
   isDeepStrictEqual(codeOf(a), codeOf(b));
 
 function contentOfFunction(draft: FunctionDraft): readonly unknown[] {
-  const { timeoutMs, memoryMb, packages, env } = draft;
-  return [...codeOf(draft), timeoutMs, memoryMb, inOneOrder(packages), inOneOrder(env)];
+  const { source, language, files = {}, timeoutMs, memoryMb, packages, env } = draft;
+  // A folder has `./a.js` as `a.js`, and deploying an export must change nothing.
+  const texts = Object.entries(files).map(([path, text]) => [posix.normalize(path), text]);
+  const tables = [inAnyOrder(texts), inOneOrder(packages), inOneOrder(env)];
+  return [source, language, timeoutMs, memoryMb, ...tables];
 }
 
 /** Whether saving one in place of the other would change nothing. Names and versions do not count. */

@@ -3,7 +3,7 @@
  */
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { portOf } from '../startup/serve.ts';
@@ -56,6 +56,15 @@ export async function startTestRegistry(folder: string) {
       writeFileSync(join(work, 'package/package.json'), JSON.stringify(manifest));
       writeFileSync(join(work, 'package/index.js'), code);
       releases.push({ manifest, tarball: execFileSync('tar', ['-cz', 'package'], { cwd: work }) });
+    },
+    /** Publishes an installed package that has no dependencies. */
+    publishFolder: (installed: string): void => {
+      const work = mkdtempSync(join(folder, 'release-'));
+      // The installed files are hard links, which npm would leave out.
+      cpSync(installed, join(work, 'package'), { recursive: true });
+      const manifest = JSON.parse(readFileSync(join(installed, 'package.json'), 'utf8'));
+      const tarball = execFileSync('tar', ['-cz', 'package'], { cwd: work, maxBuffer: 2 ** 26 });
+      releases.push({ manifest, tarball });
     },
     close: (): void => {
       server.close();

@@ -26,8 +26,8 @@ import styles from './Bundles.module.css';
 
 const CHOICES: Readonly<Record<ConflictChoice, readonly [string, string]>> = {
   keep: ['Keep what is here', 'Only new names and keys come in.'],
-  replace: ['Replace it', 'Functions and DAGs keep their versions. Keys are overwritten.'],
-  copy: ['Keep both', 'The bundle’s get a new name, such as name-2. Keys stay.'],
+  replace: ['Replace it', 'You can restore old versions of functions and DAGs.'],
+  copy: ['Keep both', 'What differs comes in under a new name. Keys stay.'],
 };
 
 function Parts({ rows }: { readonly rows: readonly ImportRow[] }) {
@@ -62,17 +62,16 @@ function Warnings({ answer }: { readonly answer: BundleImported | undefined }) {
 }
 
 interface ChoicesProps {
-  readonly legend: string;
   readonly choices: readonly ConflictChoice[];
   readonly chosen: ConflictChoice;
   readonly onChoose: (choice: ConflictChoice) => void;
 }
 
-function Choices({ legend, choices, chosen, onChoose }: ChoicesProps) {
+function Choices({ choices, chosen, onChoose }: ChoicesProps) {
   const group = useId();
   return (
     <fieldset className={styles['choices']}>
-      <legend>{legend}</legend>
+      <legend>Some names are here already, with other content</legend>
       {choices.map((choice) => (
         <label key={choice} className={styles['option']}>
           <input
@@ -132,7 +131,12 @@ function usePreview(bundle: Bundle, choice: ConflictChoice) {
   const { value, problem } = useRequest(key, () =>
     previewBundle(backend, { ...bundle, onConflict }),
   );
-  return { taken, differing, onConflict, answer: problem ? undefined : value, problem };
+  // The last answer stays until the next has come, so that the dialog does not jump under the pointer.
+  const [last, setLast] = useState(value);
+  if (value !== undefined && value !== last) setLast(value);
+  const answer = problem === undefined ? last : undefined;
+  const isReady = problem === undefined && value !== undefined;
+  return { taken, differing, onConflict, answer, problem, isReady };
 }
 
 interface ImportFormProps {
@@ -149,7 +153,7 @@ function ImportForm({ name, bundle, onImported, onClose }: ImportFormProps) {
   const [enableTriggers, setEnableTriggers] = useState(false);
   const [isPending, setPending] = useState(false);
   const [refusal, setRefusal] = useState<string>();
-  const { taken, differing, onConflict, answer, problem } = usePreview(bundle, choice);
+  const { taken, differing, onConflict, answer, problem, isReady } = usePreview(bundle, choice);
   const rows = importRows(bundle, answer, taken);
   const newTriggers = answer?.created.filter((one) => one.startsWith('triggers/')).length ?? 0;
   const message = problem === undefined ? refusal : refusalText(problem);
@@ -173,7 +177,7 @@ function ImportForm({ name, bundle, onImported, onClose }: ImportFormProps) {
             type="submit"
             form={form}
             variant="primary"
-            isDisabled={!answer}
+            isDisabled={!isReady}
             isPending={isPending}
           >
             Import
@@ -186,7 +190,7 @@ function ImportForm({ name, bundle, onImported, onClose }: ImportFormProps) {
         className={styles['stack']}
         onSubmit={(event) => {
           event.preventDefault();
-          if (answer !== undefined && !isPending) void submit();
+          if (isReady && !isPending) void submit();
         }}
       >
         <p role="status">
@@ -199,7 +203,6 @@ function ImportForm({ name, bundle, onImported, onClose }: ImportFormProps) {
         {rows.length > 0 && <Parts rows={rows} />}
         {differing > 0 && (
           <Choices
-            legend={`${countText(differing, taken.length > 0 ? 'name' : 'key')} ${differing === 1 ? 'is' : 'are'} here with other content`}
             choices={conflictChoices.filter((one) => one !== 'copy' || taken.length > 0)}
             chosen={choice}
             onChoose={setChoice}

@@ -33,11 +33,12 @@ function outcomeOf(
 }
 
 function keyRows(count: number, answer: BundleImported | undefined): readonly ImportRow[] {
-  const { written, kept } = answer?.keys ?? { written: 0, kept: 0 };
+  const { written = 0, replaced = 0, kept = 0 } = answer?.keys ?? {};
   const rest = answer === undefined ? '' : 'here already';
   const groups = [
     [kept, 'kept', kept === 1 ? 'differs, left out' : 'differ, left out'],
-    [written, 'new', 'written'],
+    [replaced, 'replaced', 'overwritten'],
+    [written - replaced, 'new', 'new'],
     [count - written - kept, answer === undefined ? 'unknown' : 'same', rest],
   ] as const;
   return groups

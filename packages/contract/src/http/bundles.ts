@@ -11,8 +11,11 @@ import { triggerBody } from './triggers.ts';
 const DEFINITIONS_MAX = 2_000;
 const KEYS_MAX = 50_000;
 
-const named = { name: z.string() };
-const bundledDag = dagBody.extend(named);
+const name = z.string();
+/** The body of a PUT, with its name as the first field. */
+const named = <Shape extends z.ZodRawShape>({ shape }: z.ZodObject<Shape>) =>
+  z.strictObject({ name }).extend(shape).extend({ name });
+const bundledDag = named(dagBody);
 
 /** The body of `GET /keys/{key}` fits too. */
 const bundledKey = keyBody
@@ -31,12 +34,12 @@ export type ConflictChoice = (typeof conflictChoices)[number];
 /** The bundle of one DAG has `dag` and `arguments`, and that of a space has `dags` and `triggers`. */
 export const bundle = z.strictObject({
   stormglass: z.literal(1),
-  functions: z.array(functionBody.extend(named)).max(DEFINITIONS_MAX).optional(),
+  functions: z.array(named(functionBody)).max(DEFINITIONS_MAX).optional(),
   dag: bundledDag.optional(),
   /** The inputs of the DAG's newest run: node → parameter → value. An import saves them nowhere. */
   arguments: z.record(z.string(), z.unknown()).optional(),
   dags: z.array(bundledDag).max(DEFINITIONS_MAX).optional(),
-  triggers: z.array(triggerBody.extend(named)).max(DEFINITIONS_MAX).optional(),
+  triggers: z.array(named(triggerBody)).max(DEFINITIONS_MAX).optional(),
   /** Names only. */
   secrets: z.array(z.string().max(200)).max(DEFINITIONS_MAX).optional(),
   data: z.array(bundledKey).max(KEYS_MAX).optional(),
@@ -63,8 +66,8 @@ export const bundleImported = z.object({
   kept: names.optional(),
   /** With `copy`: the name in the bundle → the one in `created`. */
   copies: z.record(z.string(), z.string()).optional(),
-  /** How many keys got the bundle's value, and how many kept another one. */
-  keys: z.object({ written: z.number(), kept: z.number() }).optional(),
+  /** How many keys got the bundle's value, how many of those had another, and how many kept another. */
+  keys: z.object({ written: z.number(), replaced: z.number(), kept: z.number() }).optional(),
   /** DAGs outside the bundle that the new parameters do not fit, or whose callers must send others. */
   breaks: z.array(z.string()).optional(),
   /** Secrets that the bundle names, and the space does not have. */

@@ -207,14 +207,17 @@ export class FolderBundle {
   /**
    * @param {Problem} problem
    * @param {string} name
-   * @param {readonly string[]} path
+   * @param {readonly string[]} fieldPath
    */
-  #placeInFunction({ file, line, column }, name, path) {
+  #placeInFunction({ file, line, column, package: dependency }, name, fieldPath) {
     const entry = this.#entries.get(name);
     if (entry === undefined) return {};
+    const isOfRange = dependency !== undefined && line === undefined;
+    const path = isOfRange ? ['packages', dependency] : fieldPath;
     const [field = '', member = ''] = path;
     const setting = this.#settings.get(name)?.[field];
-    if (field === 'packages' && !(isObject(setting) && member in setting) && member !== '')
+    const isOwn = isObject(setting) && member in setting;
+    if (field === 'packages' && !isOwn && this.#reader.kindOf(MANIFEST_FILE) === 'file')
       return placeIn(this.#reader, MANIFEST_FILE, ['dependencies', member]);
     if (setting !== undefined)
       return placeIn(this.#reader, SETTINGS_FILE, ['functions', name, ...path]);
