@@ -153,9 +153,9 @@ function send(slot: number, to: unknown, message: unknown): Promise<void> {
 }
 
 /** Throws on any other option, so that a misspelt one is not silently without effect. */
-function optionsOf(call: string, options: unknown, first: string, second = first) {
+function optionsOf(call: string, options: unknown, first: string, second: string) {
   const input = options ?? {};
-  const shape = first === second ? `{ ${first} }` : `{ ${first}, ${second} }`;
+  const shape = `{ ${first}, ${second} }`;
   if (typeof input !== 'object')
     throw new TypeErrorConstructor(`${call}: the options are an object, ${shape}.`);
   const names = keysOf(input);
@@ -172,7 +172,9 @@ const isCount = (value: unknown, max: number): value is number =>
 
 function put(slot: number, key: unknown, value: unknown, options: unknown): Promise<void> {
   checkKey('cloud.put', key);
-  const ttlMs = options === undefined ? options : optionsOf('cloud.put', options, 'ttlMs')['ttlMs'];
+  // Any other third argument is ignored, since functions that pass one have always worked.
+  const hasTtl = typeof options === 'object' && options !== null && 'ttlMs' in options;
+  const ttlMs = hasTtl ? options.ttlMs : undefined;
   if (ttlMs !== undefined && !isCount(ttlMs, TTL_MS_MAX)) {
     throw new TypeErrorConstructor(
       'cloud.put: ttlMs is a whole number of milliseconds, from 1 to 100 years.',

@@ -403,7 +403,7 @@ function describeRequests({ define, openStage }: Suite): void {
     ['cloud.put("k", { f() {} })', 'cloud.put: the value at .f is a function'],
     ['cloud.put("k", 1, { ttlMs: 0 })', 'cloud.put: ttlMs is a whole number'],
     ['cloud.put("k", 1, { ttlMs: Infinity })', 'cloud.put: ttlMs is a whole number'],
-    ['cloud.put("k", 1, { ttl: 5 })', 'cloud.put has no option ttl; it takes { ttlMs }'],
+    ['cloud.list("k", { max: 5 })', 'cloud.list has no option max; it takes { after, limit }'],
     ['cloud.merge("k", cloud.lattice.max(1), { ttlMs: 5 })', 'cannot expire'],
     ['cloud.list({ prefix: "k" })', 'cloud.list: the prefix is a well-formed string'],
     ['cloud.list("k", { limit: 1001 })', 'cloud.list: limit is a whole number from 1 to 1000'],
