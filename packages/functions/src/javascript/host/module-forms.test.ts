@@ -82,6 +82,7 @@ describe.each([
     `const wrap = (f) => (...all) => f(...all); exports.handler = wrap(${ECHO})`,
     `const handler = ${ECHO}; module.exports = Object.freeze({ other() {}, handler })`,
     `const api = {}; api.handler = ${ECHO}; module.exports = api`,
+    'module.exports.hello = (event, context, callback) => callback(null, [event])',
     `Object.assign(module.exports, { 'handler': ${ECHO} })`,
     `const h = ${ECHO}; Object.defineProperty(exports, 'handler', { get: function () { return h } })`,
     `(function (exports) { exports.handler = ${ECHO} })(exports)`,

@@ -72,7 +72,22 @@ const callsBack = (node: Node): boolean =>
   (node.params.filter((one) => !isCloud(one)).length >= HANDLER_PARAMETERS ||
     callOnSecond(node, CONTEXT_METHODS) !== undefined);
 
-function handlerOf(exported: Value | undefined, exports: ModuleExports): Result<FoundEntry> {
+/** No port can bring a function, so one that calls back is a handler whatever its name. */
+function mustBeHandler(node: Node): boolean {
+  if (!isFunctionNode(node)) return false;
+  const third = node.params.filter((one) => !isCloud(one))[2];
+  const isCalled = (one: AnyNode): boolean =>
+    third?.type === 'Identifier' &&
+    one.type === 'CallExpression' &&
+    isNamed(one.callee, third.name);
+  return nodesOf(node.body).some(isCalled) || callOnSecond(node, CONTEXT_METHODS) !== undefined;
+}
+
+function handlerOf(
+  exported: Value | undefined,
+  exports: ModuleExports,
+  exportName = 'handler',
+): Result<FoundEntry> {
   const { node, module } = exported === undefined ? {} : exports.follow(exported);
   const own = isFunctionNode(node) ? node : undefined;
   if (node !== undefined && NO_FUNCTION.test(node.type))
@@ -85,7 +100,7 @@ function handlerOf(exported: Value | undefined, exports: ModuleExports): Result<
       : [];
   const position = own?.params.findIndex(isCloud) ?? -1;
   return succeed({
-    exportName: 'handler',
+    exportName,
     isUnexported: false,
     isHandler: true,
     takesCallback: (own === undefined ? wrapped : [own]).some(callsBack),
@@ -151,6 +166,8 @@ export function findEntry(module: SourceModule, files?: SourceFiles): Result<Fou
   if (first === undefined && mayHideHandler(all, module)) return handlerOf(undefined, exports);
   const meant = all.has('default') || all.size === 1 ? [...all].findLast(isWhole) : undefined;
   const only = meant ?? (second === undefined ? first : undefined);
+  if (only !== undefined && !isWhole(only) && mustBeHandler(exports.follow(only[1]).node))
+    return handlerOf(only[1], exports, only[0]);
   if (only !== undefined) return plainOf(...only, exports);
   if (second === undefined) return refuse(NO_ENTRY);
   const names = functions.map(([name]) => name);
