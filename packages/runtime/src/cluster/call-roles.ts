@@ -2,7 +2,7 @@
  * The scheduler and the gateway of one machine. While it is suspended, no run starts, sends a request or is
  * answered: it may have been ended, and then its caches are out of date.
  */
-import { gatewayWriterOf } from '@stormglass/core';
+import { gatewayWriterOf, type StorageId } from '@stormglass/core';
 import { Gateway } from '../gateway/gateway.ts';
 import type { Member } from '../membership/cluster-state.ts';
 import type { Ports } from '../ports/ports.ts';
@@ -20,6 +20,7 @@ interface CallRolesOptions {
   readonly generation: number;
   readonly era: string;
   readonly hasLease: () => boolean;
+  readonly isNear: (node: StorageId) => boolean;
 }
 
 /** A cancellation waits too, or it would overtake its invocation. */
@@ -50,6 +51,7 @@ export class CallRoles {
       incarnation,
       machine: self.id,
       clusterStart: generation,
+      isNear: options.isNear,
       hadOutageSince: (sinceUs) => !options.hasLease() || sinceUs < this.#outageAtUs,
       attemptTimeoutMs: machine.attemptTimeoutMs,
       writesPerPartMax: machine.tuning?.writesPerPartMax,

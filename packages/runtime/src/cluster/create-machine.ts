@@ -159,6 +159,7 @@ class ClusterMachine implements Machine {
         machine: this.#options,
         self,
         hasLease: () => this.hasLease(),
+        busyOf: (id) => this.#membership?.reports.get(id)?.busy ?? 0,
         hurry: () => this.#membership?.hurry(),
         onReady: (ready) => {
           this.#starting?.resolve(ready);

@@ -18,6 +18,7 @@ import type { Address, Transport } from '../ports/transport.ts';
 import { storageAddress } from '../protocol/address.ts';
 import type { RoleMessage } from '../protocol/role-message.ts';
 import type { HashRing } from '../storage/hash-ring.ts';
+import type { HolderOf } from '../storage/replicas/place-replicas.ts';
 import type { StorageNode } from '../storage/storage-node.ts';
 import type { MachineOptions } from './machine.ts';
 import { createStorageNode } from './server-roles.ts';
@@ -29,6 +30,7 @@ interface HeldNodesOptions {
   readonly ring: HashRing;
   readonly stores: EngineStores;
   readonly hasLease: () => boolean;
+  readonly holderOf: HolderOf;
   /** Resolves when the store has saved what it has, or after a short while. */
   readonly flush: (store: StorageId) => Promise<void>;
   /** A node is closed, and waits for its next holder to be named. */
@@ -138,6 +140,7 @@ export class HeldNodes {
       ports: { ...ports, transport },
       store,
       ring,
+      holderOf: this.#options.holderOf,
     });
     const held: Held = { node, store, term, status: 'open' };
     const { address } = node;

@@ -40,6 +40,8 @@ interface MachineRolesOptions {
   readonly machine: MachineOptions;
   readonly self: Member;
   readonly hasLease: () => boolean;
+  /** By the machine's last report. */
+  readonly busyOf: (machine: MachineId) => number;
   /** The report or the intent has changed, or a store was fenced. */
   readonly hurry: () => void;
   readonly onReady: (ready: ReadyMachine) => void;
@@ -83,6 +85,10 @@ export class MachineRoles {
       ring: this.#ring,
       stores: this.#stores,
       hasLease,
+      holderOf: (node) => {
+        const holder = tenureOf(this.#state, node).machine;
+        return holder === undefined ? holder : { machine: holder, busy: options.busyOf(holder) };
+      },
       flush: (store) => this.#flush([store]),
       onReleased: hurry,
     });
@@ -193,7 +199,8 @@ export class MachineRoles {
     const { id, incarnation } = self;
     const { generation } = this.#state;
     const [ports, ring, { era }] = [this.#ports, this.#ring, founding];
-    const calls = new CallRoles({ machine, self, ports, ring, generation, era, hasLease });
+    const isNear = (node: StoreName): boolean => tenureOf(this.#state, node).machine === id;
+    const calls = new CallRoles({ machine, self, ports, ring, generation, era, hasLease, isNear });
     this.#calls = calls;
     const ownStore = this.#open(id, incarnation);
     const onStarted = (): void => {

@@ -30,6 +30,8 @@ export interface MachineOptions extends Pick<
   | 'codecOf'
   | 'storageMemoryBytesMax'
   | 'attemptTimeoutMs'
+  | 'hotKeyWrites'
+  | 'onMerges'
   | 'onStoreFailure'
   | 'onDrained'
   | 'pool'

@@ -5,6 +5,7 @@ import {
   artifactBytesOf,
   type Capsule,
   type InvocationId,
+  isDeleted,
   type Key,
   type MachineId,
   MAIN_SPACE,
@@ -50,7 +51,13 @@ export interface NodeUsage {
   readonly bytes: number;
 }
 
+export interface KeyHolders extends Pick<MessageOf<'storage.replicas-result'>, 'why' | 'count' | 'wasInMemory'> {
+  /** The owner first, each with its durable value. */
+  readonly holders: readonly { readonly node: StorageId; readonly value: Capsule }[];
+}
+
 type GatewayReply = MessageOf<
+  | 'storage.replicas-result'
   | 'storage.get-result'
   | 'storage.write-result'
   | 'storage.scan-result'
@@ -117,6 +124,7 @@ export class ClusterCalls {
 
   receive(message: RoleMessage): void {
     switch (message.type) {
+      case 'storage.replicas-result':
       case 'storage.get-result':
       case 'storage.write-result':
       case 'storage.scan-result':
@@ -160,17 +168,40 @@ export class ClusterCalls {
 
   /**
    * Reads from storage, tombstones included. Rejects with a {@link StoreRefusal} if the record is damaged.
+   * @param holder asks for what this node has, without the writes that it has not heard of
    */
-  async get(key: Key): Promise<Capsule | undefined> {
-    const reply = await this.#requestWithRetry('storage.get-result', this.#ownerOf(key), {
+  async get(key: Key, holder?: StorageId): Promise<Capsule | undefined> {
+    const to = holder === undefined ? this.#ownerOf(key) : storageAddress(holder);
+    const reply = await this.#requestWithRetry('storage.get-result', to, {
       type: 'storage.get',
       ...this.envelope(),
       keyspace: 'user',
       key,
       subscribe: false,
+      ...(holder !== undefined && { isAny: true }),
     });
     if (reply.failure !== undefined) throw new StoreRefusal(reply.failure);
     return reply.found === 'absent' ? undefined : reply.found;
+  }
+
+  /**
+   * Resolves with `undefined` if the key has no value. Rejects with a {@link StoreRefusal} if the change cannot
+   * be saved.
+   * @param count fixes the number of replicas; `null` leaves it to the policy
+   */
+  async replicas(key: Key, count?: number | null): Promise<KeyHolders | undefined> {
+    const message = { type: 'storage.replicas', ...this.envelope(), key, count } as const;
+    const reply = await this.#requestWithRetry('storage.replicas-result', this.#ownerOf(key), message);
+    const { found, nodes, why, wasInMemory, failure } = reply;
+    if (failure !== undefined) throw new StoreRefusal(failure);
+    if (found === 'absent' || isDeleted(found)) return undefined;
+    const holders = await Promise.all(
+      nodes.map(async (node, index) => {
+        const value = index === 0 ? found : await this.get(key, node);
+        return value === undefined ? [] : [{ node, value }];
+      }),
+    );
+    return { holders: holders.flat(), why, count: reply.count, wasInMemory };
   }
 
   /** The key's version in a worker's cache; `undefined` if the worker does not reply in time. */

@@ -49,6 +49,8 @@ const writeResult = z.object({
   failure: failure.optional(),
   /** Another invocation's answer for the same idempotency key. The commit was not applied. */
   earlier: invocationAnswer.optional(),
+  /** A part needs the owners of its commit's keys. In the answer to a commit: it went to them. */
+  isElsewhere: z.boolean().optional(),
   term,
 });
 

@@ -3,6 +3,7 @@
  * process border they are parsed by this schema.
  */
 import * as z from 'zod';
+import { betweenReplicas } from './between-replicas.ts';
 import { fromMembership } from './from-membership.ts';
 import { fromStorage } from './from-storage.ts';
 import { toCache } from './to-cache.ts';
@@ -14,6 +15,7 @@ import { toStorage } from './to-storage.ts';
 export const roleMessage = z.discriminatedUnion('type', [
   ...toStorage,
   ...fromStorage,
+  ...betweenReplicas,
   ...toCache,
   ...toExecutor,
   ...toScheduler,

@@ -32,6 +32,8 @@ const storageGet = z.object({
   keyspace,
   key: z.string(),
   subscribe: z.boolean(),
+  /** Asks for what the recipient has, as the key's owner or as a replica. Nothing is collected. */
+  isAny: z.boolean().optional(),
 });
 
 /**
@@ -78,6 +80,13 @@ export const term = z.number().optional();
 const ownerTerm = z.number().optional();
 
 /**
+ * Set in all parts of a commit that names replicas. Such a commit never waits for a recall, which may be
+ * waiting for one of its promises: it is answered with `isElsewhere`.
+ */
+const route = z.enum(['replica', 'beside-replica']).optional();
+export type Route = z.infer<typeof route>;
+
+/**
  * Joins capsules into keys that the recipient owns. Answered with `storage.write-result` once they are
  * durable. Idempotent.
  */
@@ -92,6 +101,7 @@ const storageMerge = z.object({
   invocation: z.string().optional(),
   /** The id under which the writes were prepared, if they were. */
   commit: z.string().optional(),
+  route,
   term,
   trace: z.boolean(),
   /** In a controller's change of the registry: its term. Ignored once a later term has scanned. */
@@ -122,6 +132,7 @@ const storagePrepare = z.object({
   from: z.string(),
   commit: z.string(),
   offers: z.array(kindOffer),
+  route,
   term,
   ownerTerm,
   /** An earlier term of the recipient has made this promise, so it cannot be refused. */
@@ -204,6 +215,8 @@ const storageCommit = z.object({
    * is committed or in progress at the recipient.
    */
   follows: z.array(z.string()).optional(),
+  /** By key, the replica that is to take the write in place of the owner. */
+  replicas: z.map(z.string(), z.string()).optional(),
   ownerTerm,
 });
 

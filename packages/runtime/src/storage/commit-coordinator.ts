@@ -24,7 +24,7 @@ import type { CommitRecords } from './commit-records.ts';
 import { Commit, type CommitPart } from './commit.ts';
 import type { OpenWork } from './open-work.ts';
 import type { CommitRecord } from './records/commit-record.ts';
-import { type Merge, type PrepareRequest, prepareRequestOf } from './storage-requests.ts';
+import { ELSEWHERE, type Merge, type PrepareRequest, prepareRequestOf } from './storage-requests.ts';
 import { diskBytesOf } from './write-admission.ts';
 
 export interface CommitCoordinatorOptions {
@@ -32,6 +32,7 @@ export interface CommitCoordinatorOptions {
   readonly id: StorageId;
   readonly incarnation: number;
   readonly ownerOf: (key: Key) => StorageId;
+  readonly nodes: readonly StorageId[];
   /** The newest term known of another node. */
   readonly termOf: (node: Address) => number;
   readonly work: OpenWork;
@@ -95,6 +96,7 @@ export class CommitCoordinator {
       ordinal,
       writes,
       identityKey: idempotentResult?.identity.key,
+      ...(message.replicas && { replicas: message.replicas }),
     };
     const { ownerOf, writesPerPartMax, work } = this.#options;
     const known = this.#inFlight.get(commitIdOf(record));
@@ -122,8 +124,11 @@ export class CommitCoordinator {
    * to them are back, which must be before it takes another write.
    */
   resume(records: readonly CommitRecord[], then: () => void): void {
-    const { address, ownerOf, writesPerPartMax, work } = this.#options;
-    const commits = records.map((record) => {
+    const { address, ownerOf, nodes, writesPerPartMax, work } = this.#options;
+    const commits = records.map((found) => {
+      // After an import the record may name nodes that no longer exist.
+      const isStale = found.replicas?.values().some((node) => !nodes.includes(node)) === true;
+      const record = isStale ? { ...found, replicas: undefined } : found;
       const commit = new Commit({ record, trace: false, ownerOf, writesPerPartMax, work });
       if (commit.isLarge) commit.cutAtOnce();
       for (const part of commit.parts) commit.promised.add(part);
@@ -174,7 +179,7 @@ export class CommitCoordinator {
   }
 
   onWriteResult(message: MessageOf<'storage.write-result'>): void {
-    this.#requests.onReply(message.request, message.failure);
+    this.#requests.onReply(message.request, message.isElsewhere === true ? ELSEWHERE : message.failure);
   }
 
   /** Calls back when no commit is under way. */
@@ -211,11 +216,16 @@ export class CommitCoordinator {
       commit.idempotentResult === undefined
         ? undefined
         : this.#options.idempotency.entryOf(commit.idempotentResult);
-    const isAllHere = !commit.isLarge && commit.parts.every(({ owner }) => owner === id);
+    // Two parts here, for the owner and for a replica, would not be saved in one batch.
+    const isAllHere = !commit.isLarge && commit.parts.length <= 1 && commit.parts.every(({ owner }) => owner === id);
     if (isAllHere) {
       const records = encoded === undefined ? [] : [encoded.entry];
       const isVoid = follows && (() => follows.some((one) => this.#refused.has(one)));
       mergeHere({ records, isVoid, ...commit.mergeOf() }, (_, failure) => {
+        if (failure === ELSEWHERE) {
+          this.#reroute(commit);
+          return;
+        }
         if (isVoid?.() === true) commit.requesters.clear();
         if (failure === undefined && encoded !== undefined)
           this.#options.idempotency.onDurable(encoded);
@@ -257,6 +267,10 @@ export class CommitCoordinator {
     };
     this.#forEachPart(commit, prepare, (refused) => {
       if (refused === undefined) then(recordBytes);
+      else if (refused === ELSEWHERE) {
+        this.#releaseAll(commit);
+        this.#reroute(commit);
+      }
       else this.#abort(commit, refused);
     });
   }
@@ -269,8 +283,8 @@ export class CommitCoordinator {
       return;
     }
     const to = storageAddress(owner);
-    const { commit, isRestored } = request;
-    const message = { ...this.#header(), commit, isRestored, offers: [...request.offers] };
+    const { commit, isRestored, route } = request;
+    const message = { ...this.#header(), commit, isRestored, route, offers: [...request.offers] };
     const transmit = (): void =>
       ports.transport.send(to, { type: 'storage.prepare', ...message, ownerTerm: termOf(to) });
     this.#requests.start(message.request, transmit, onResult, { to, retryMs: REQUEST_RETRY_MS });
@@ -287,18 +301,27 @@ export class CommitCoordinator {
       this.#prepare(part, { ...prepareRequestOf(part), isRestored: true }, onRestored);
   }
 
+  #reroute(commit: Commit): void {
+    commit.reroute();
+    this.#decide(commit);
+  }
+
   #abort(commit: Commit, failure: Failure): void {
+    this.#releaseAll(commit);
+    this.#settle(commit, failure);
+  }
+
+  #releaseAll(commit: Commit): void {
     const { id, releaseHere } = this.#options;
     commit.promised.clear();
     for (const part of commit.parts) {
       if (part.owner === id) releaseHere(part.id);
       else this.#send(part.owner, { type: 'storage.release', ...this.#header(), commit: part.id });
     }
-    this.#settle(commit, failure);
   }
 
   #mergeAll(commit: Commit): void {
-    const { id, mergeHere, records, ports } = this.#options;
+    const { id, mergeHere, records, ports, ownerOf } = this.#options;
     const merge = (part: CommitPart, onResult: OnResult): void => {
       if (this.#isClosed) return;
       // A recorded commit cannot be refused any more, so a part that meets a full disk is retried.
@@ -308,12 +331,15 @@ export class CommitCoordinator {
           return;
         }
         commit.promised.delete(part);
-        onResult(failure);
+        const [[key] = ['']] = part.writes;
+        // The replica was recalled: after it had merged this part, or while all nodes started together.
+        if (failure === ELSEWHERE) merge({ ...part, owner: ownerOf(key), route: undefined }, onResult);
+        else onResult(failure);
       };
       if (part.owner === id) mergeHere(commit.mergeOf(part), (_, failure) => onMerged(failure));
       else {
-        const { keyspace, invocation, trace } = commit.mergeOf(part);
-        const fields = { keyspace, writes: part.writes, invocation, commit: part.id, trace };
+        const { keyspace, invocation, trace, route } = commit.mergeOf(part);
+        const fields = { keyspace, writes: part.writes, invocation, commit: part.id, trace, route };
         this.#send(part.owner, { type: 'storage.merge', ...this.#header(), ...fields }, onMerged);
       }
     };
@@ -378,7 +404,8 @@ export class CommitCoordinator {
     const { ports, address, incarnation: term } = this.#options;
     for (const [from, request] of commit.requesters) {
       const answer = { request, from: address, term, versions: [], failure, earlier };
-      ports.transport.send(from, { type: 'storage.write-result', ...answer });
+      const rerouted = commit.isRerouted && { isElsewhere: true };
+      ports.transport.send(from, { type: 'storage.write-result', ...answer, ...rerouted });
     }
   }
 

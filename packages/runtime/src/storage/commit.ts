@@ -4,6 +4,7 @@
 import { commitIdOf, type Key, type StorageId } from '@stormglass/core';
 import { KEYS_PER_TURN_MAX } from '../limits.ts';
 import type { Address } from '../ports/transport.ts';
+import type { Route } from '../protocol/to-storage.ts';
 import type { IdempotentResult } from '../protocol/values/request-identity.ts';
 import { needsParts, partsOfWrites, type Writes } from '../turns/write-parts.ts';
 import type { OpenWork } from './open-work.ts';
@@ -24,12 +25,14 @@ interface CommitOptions {
 export interface CommitPart {
   /** Identifies the promise at the owner. */
   readonly id: string;
+  /** The key's owner, or the replica that takes the write in its place. */
   readonly owner: StorageId;
   readonly writes: Writes;
+  readonly route?: Route;
 }
 
 export class Commit {
-  readonly record: CommitRecord;
+  record: CommitRecord;
   readonly id: string;
   readonly idempotentResult: IdempotentResult | undefined;
   readonly conditions: MergeRequest['conditions'];
@@ -41,12 +44,14 @@ export class Commit {
   readonly requesters = new Map<Address, number>();
   /** The parts that their owners have promised and not yet merged. */
   readonly promised = new Set<CommitPart>();
+  /** The commit named replicas, and went to the owners instead. */
+  isRerouted = false;
   readonly #options: CommitOptions;
   /** Call when the commit is durable or refused. */
   readonly end: () => void;
 
   constructor(options: CommitOptions) {
-    const { record, ownerOf, writesPerPartMax } = options;
+    const { record, writesPerPartMax } = options;
     this.#options = options;
     this.end = options.work.begin();
     this.record = record;
@@ -54,9 +59,29 @@ export class Commit {
     this.idempotentResult = options.idempotentResult;
     this.conditions = options.conditions;
     this.isLarge = needsParts(record.writes, writesPerPartMax);
-    if (this.isLarge) return;
-    for (const [owner, writes] of Map.groupBy(record.writes, ([key]) => ownerOf(key))) {
-      this.parts.push({ id: this.id, owner, writes });
+    if (!this.isLarge) this.#makeParts();
+  }
+
+  /** Sends every write to its owner. The parts get other ids, so that no late release ends their promises. */
+  reroute(): void {
+    this.record = { ...this.record, replicas: undefined };
+    this.isRerouted = true;
+    this.parts.length = 0;
+    this.#makeParts();
+  }
+
+  #makeParts(): void {
+    const { ownerOf } = this.#options;
+    const { writes: all, replicas } = this.record;
+    const owned = replicas === undefined ? all : all.filter(([key]) => !replicas.has(key));
+    const named = replicas && ({ id: `${this.id}@`, route: 'beside-replica' } as const);
+    for (const [owner, writes] of Map.groupBy(owned, ([key]) => ownerOf(key)))
+      this.parts.push({ id: this.id, owner, writes, ...named });
+    if (replicas === undefined) return;
+    for (const [index, write] of all.entries()) {
+      const owner = replicas.get(write[0]);
+      if (owner !== undefined)
+        this.parts.push({ id: `${this.id}@${index}`, owner, writes: [write], route: 'replica' });
     }
   }
 
@@ -94,6 +119,7 @@ export class Commit {
       writes: (part ?? this.record).writes,
       invocation: this.record.invocation,
       commit: part?.id,
+      route: (part ?? this.parts[0])?.route,
       conditions: part === undefined ? this.conditions : undefined,
       trace: this.#options.trace,
     };

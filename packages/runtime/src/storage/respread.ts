@@ -12,9 +12,11 @@ import type { CodecFactory } from './records/record-codecs.ts';
 import {
   ANSWER_PREFIX,
   DEPENDENCIES_PREFIX,
+  parseReplicaKey,
   parseStoreKey,
   RECORD_PART_PREFIX,
   RECORD_PREFIX,
+  REPLICA_PREFIX,
   valueKeyOf,
 } from './records/store-key.ts';
 
@@ -65,7 +67,12 @@ export async function respreadRecords(options: RespreadOptions): Promise<number>
         // Any node can finish a commit, but its idempotency record is looked up where the commit is.
         if (isOfCommit(entry.key))
           add(after.ownerOf('user', commits.decode(entry.bytes).identityKey ?? ''), entry);
-        else if (ownerOf(before, entry.key) === node) add(ownerOf(after, entry.key), entry);
+        else if (entry.key.startsWith(REPLICA_PREFIX)) {
+          // The new owner joins the values of the replicas at its start, and needs only the owner's list.
+          const { key, node: replica } = parseReplicaKey(entry.key);
+          if (replica !== undefined || before.ownerOf('user', key) === node)
+            add(after.ownerOf('user', key), entry);
+        } else if (ownerOf(before, entry.key) === node) add(ownerOf(after, entry.key), entry);
         else strays += 1;
       }
       await options.onPage(bytes);

@@ -11,8 +11,11 @@ import {
   versionOf,
 } from '@stormglass/core';
 import type { StoreEntry } from '../ports/store.ts';
-import type { Keyspace, KindOffer, WriteCondition } from '../protocol/to-storage.ts';
+import type { Keyspace, KindOffer, Route, WriteCondition } from '../protocol/to-storage.ts';
 import type { Writes } from '../turns/write-parts.ts';
+
+/** The answer of a node that cannot take its part of a commit with replicas. No client sees it. */
+export const ELSEWHERE: Failure = { type: 'unavailable', detail: 'The write needs its owner.' };
 
 export interface MergeRequest {
   readonly keyspace: Keyspace;
@@ -22,6 +25,9 @@ export interface MergeRequest {
   /** The id under which the writes were prepared, if they were. */
   readonly commit?: string | undefined;
   readonly trace: boolean;
+  readonly route?: Route;
+  /** The keys whose replicas the owner has collected for this merge. */
+  readonly collected?: readonly Key[] | undefined;
   /** The write is the tombstone of expired writes. */
   readonly isExpiry?: boolean | undefined;
   /** Evaluated just before the merge; true drops the writes. */
@@ -43,14 +49,16 @@ export interface PrepareRequest {
   /** An earlier incarnation has made the promise, so conditions and limits are not checked. */
   readonly isRestored?: boolean | undefined;
   readonly offers: readonly KindOffer[];
+  readonly route?: Route;
 }
 
 /** The prepare request for one part of a commit. */
 export const prepareRequestOf = (
-  { id, writes }: { readonly id: string; readonly writes: Writes },
+  { id, writes, route }: { readonly id: string; readonly writes: Writes; readonly route?: Route },
   conditions?: MergeRequest['conditions'],
 ): PrepareRequest => ({
   commit: id,
+  route,
   offers: writes.map(([key, capsule]) => {
     const { kind, tombstones } = capsule;
     const deleted = tombstones && capsuleOfParts(tombstones);

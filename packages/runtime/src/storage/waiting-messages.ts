@@ -17,6 +17,10 @@ function mustWait(message: RoleMessage, stage: Exclude<Stage, 'open'>): boolean 
   switch (message.type) {
     case 'storage.prepare':
       return stage === 'reopening' && message.isRestored !== true;
+    case 'storage.collect':
+      return stage === 'reopening' && message.isRecall;
+    case 'storage.replicas':
+      return true;
     case 'storage.release':
       return stage === 'reopening';
     case 'storage.merge':

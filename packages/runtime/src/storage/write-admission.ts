@@ -196,15 +196,16 @@ export class WriteAdmission {
 
   #checkCondition(key: Key, incoming: Capsule, condition: WriteCondition): Failure | undefined {
     const held = this.#options.heldOf(key);
-    return unmetCondition(key, incoming, condition, { held, promised: this.#promisedOf(key) });
+    return unmetCondition(key, incoming, condition, { held, promised: this.promisedOf(key) });
   }
 
-  #promisedOf(key: Key): readonly Capsule[] {
+  /** The writes of the key that commits have prepared. */
+  promisedOf(key: Key): readonly Capsule[] {
     return [...(this.#byKey.get(key)?.values() ?? [])];
   }
 
   #checkGrowth(key: Key, after: Capsule): Failure | undefined {
-    const promised = this.#promisedOf(key).filter((one) => !isDeleted(one));
+    const promised = this.promisedOf(key).filter((one) => !isDeleted(one));
     const bytesMax = promised.reduce((sum, one) => sum + bytesMaxOf(one), bytesMaxOf(after));
     if (bytesMax <= this.#keyBytesMax) return undefined;
     const bytes = this.#bytesOf(after);

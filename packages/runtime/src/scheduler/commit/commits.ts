@@ -38,6 +38,7 @@ import type { InvocationAnswer } from '../../protocol/values/request-identity.ts
 import type { Pieces } from '../../turns/pieces.ts';
 import { needsParts, partsOfWrites } from '../../turns/write-parts.ts';
 import type { Invocation } from '../state/invocation.ts';
+import type { ReplicaRoutes } from './replica-routes.ts';
 
 type WritesByKey = ReadonlyMap<Key, Capsule>;
 
@@ -82,6 +83,7 @@ interface CommitNotice {
 export interface CommitsOptions {
   readonly ports: Ports;
   readonly ring: Ownership;
+  readonly routes: ReplicaRoutes;
   readonly requests: Requests<StorageReply>;
   readonly pieces: Pieces;
   readonly writesPerPartMax: number | undefined;
@@ -222,7 +224,7 @@ export class Commits {
     }
     commits.setFlush(message, { status: 'pending' });
     const committed = writesToCommit(session);
-    this.#send(this.#nextCommit(invocation, committed), ({ failure }) => {
+    this.#send(this.#withReplicas(this.#nextCommit(invocation, committed), committed), ({ failure }) => {
       const { attempt } = message;
       const end = (): void => {
         commits.setFlush(message, { status: 'done', failure });
@@ -308,13 +310,15 @@ export class Commits {
   ): void {
     const plain = this.#nextCommit(invocation, writes, answer);
     const conditions = conditionsOf({ invocation, session });
-    const commit = conditions === undefined ? plain : { ...plain, conditions };
+    // Only the owner judges a condition, and keeps commits that follow each other in order.
+    const needsOwners = (conditions ?? session.commitsAfter) !== undefined;
+    const commit = needsOwners ? { ...plain, conditions } : this.#withReplicas(plain, writes);
     // Only a single write at a causal level can be read early by other attempts.
     const id = isCausal(session.level) && writes.size === 1 ? attemptIdOf(session) : undefined;
     const sent: Sent = {
       invocation,
       commit: commitIdOf(commit),
-      key,
+      key: commit.replicas === undefined ? key : undefined,
       follows,
       request: commit.request,
     };
@@ -362,16 +366,24 @@ export class Commits {
     };
   }
 
+  #withReplicas(commit: MessageOf<'storage.commit'>, writes: WritesByKey): MessageOf<'storage.commit'> {
+    const { routes, writesPerPartMax } = this.#options;
+    const replicas = routes.of(writes);
+    return replicas === undefined || needsParts(writes, writesPerPartMax) ? commit : { ...commit, replicas };
+  }
+
   /** Retries until storage replies. Each try names those of `follows` that are still unanswered. */
   #send(
     commit: MessageOf<'storage.commit'>,
     then: (result: MessageOf<'storage.write-result'>) => void,
     follows = NO_ATTEMPTS,
   ): void {
-    const { ports, requests, ring } = this.#options;
+    const { ports, requests, ring, routes } = this.#options;
     // An idempotency record is looked up at the owner of its key, so that node has to coordinate.
-    const key = commit.idempotentResult?.identity.key ?? commit.writes[0]?.[0];
-    const to = storageAddress(ring.ownerOf('user', must(key, 'there is something to commit')));
+    const { idempotentResult, replicas } = commit;
+    const key = must(idempotentResult?.identity.key ?? commit.writes[0]?.[0], 'there is something to commit');
+    const replica = idempotentResult === undefined ? replicas?.get(key) : undefined;
+    const to = storageAddress(replica ?? ring.ownerOf('user', key));
     let mayHaveMoved = false;
     const transmit = (tries: number): void => {
       mayHaveMoved = tries > 1 && this.#options.ordinalBase > 0;
@@ -383,6 +395,8 @@ export class Commits {
     const onReply = (reply: StorageReply): void => {
       if (reply.type !== 'storage.write-result') return;
       const { failure } = reply;
+      // The owner announces the replicas again, if the key still has any.
+      if (reply.isElsewhere === true) for (const named of replicas?.keys() ?? []) routes.set(named, []);
       then(
         mayHaveMoved && failure ? { ...reply, failure: failureOfRepeatedWrite(failure) } : reply,
       );

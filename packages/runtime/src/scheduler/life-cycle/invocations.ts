@@ -35,6 +35,7 @@ import type { InvocationAnswer } from '../../protocol/values/request-identity.ts
 import { lostReason, reasonOf, type RestartReason } from '../../protocol/values/restart-reason.ts';
 import { Pieces } from '../../turns/pieces.ts';
 import { Commits } from '../commit/commits.ts';
+import type { ReplicaRoutes } from '../commit/replica-routes.ts';
 import type { FunctionHistory } from '../placement/function-history.ts';
 import type { Placer } from '../placement/placer.ts';
 import type { Registries } from '../registry/registry.ts';
@@ -94,6 +95,7 @@ export interface InvocationsOptions {
   readonly history: FunctionHistory;
   readonly registries: Registries;
   readonly ring: Ownership;
+  readonly routes: ReplicaRoutes;
   readonly requests: Requests<StorageReply>;
   readonly strategies: ProtocolStrategies;
   readonly clusterStart: number | undefined;
@@ -162,6 +164,7 @@ export class Invocations {
     this.#commits = new Commits({
       ports,
       ring: options.ring,
+      routes: options.routes,
       requests: options.requests,
       pieces,
       writesPerPartMax: options.writesPerPartMax,

@@ -6,7 +6,7 @@ import type { WorkerId } from '@stormglass/core';
 import type { Ports } from '../../ports/ports.ts';
 import type { Cancel } from '../../ports/timers.ts';
 import type { Fleet, WorkerState } from './fleet.ts';
-import { planPoolSize, TAKEN_MS, type PoolSnapshot } from './pool-size.ts';
+import { planPoolSize, TAKEN_MS, type PoolPlan, type PoolSnapshot } from './pool-size.ts';
 
 /** How long the pool stays at its peak need. */
 const MEMORY_MS = 15_000;
@@ -75,6 +75,12 @@ export class WorkerPool {
       });
     }
     if (plan.release !== undefined) control.drain(plan.release);
+  }
+
+  /** The load as `plan.made` reports it. */
+  load(): PoolPlan['event']['snapshot'] {
+    const { ports, control } = this.#options;
+    return planPoolSize(this.#snapshot(ports.clock.nowUs()), control.workersMax).event.snapshot;
   }
 
   close(): void {

@@ -12,6 +12,7 @@ import {
   qualify,
   type SpaceId,
   spaceOf,
+  type StorageId,
   unqualify,
 } from '@stormglass/core';
 
@@ -26,6 +27,25 @@ export const DEPENDENCIES_PREFIX = '!depends/';
 
 /** Prefix of idempotency records. */
 export const ANSWER_PREFIX = '!answer/';
+
+/** Prefix of both the lists of replicas and the values of replicas. */
+export const REPLICA_PREFIX = '!replica';
+const REPLICA_LIST_PREFIX = `${REPLICA_PREFIX}s/`;
+
+export const replicaListKeyOf = (key: Key): string => `${REPLICA_LIST_PREFIX}${key}`;
+
+/** Names the node, so that an import can bring the values of all replicas into one store. */
+export const replicaValueKeyOf = (key: Key, node: StorageId): string =>
+  `${REPLICA_PREFIX}/${node}/${key}`;
+
+/** The inverse of both. A list has no `node`. */
+export function parseReplicaKey(storeKey: string): { readonly key: Key; readonly node?: StorageId } {
+  if (storeKey.startsWith(REPLICA_LIST_PREFIX))
+    return { key: storeKey.slice(REPLICA_LIST_PREFIX.length) };
+  const rest = storeKey.slice(REPLICA_PREFIX.length + 1);
+  const slash = rest.indexOf('/');
+  return { key: rest.slice(slash + 1), node: rest.slice(0, slash) };
+}
 
 /** Prefix of the tombstones of user keys, so that scans and counts of user keys meet only live values. */
 export const DELETED_PREFIX = '!deleted/';
@@ -122,6 +142,8 @@ const NOUNS = [
   [storeKeyOf('functions', ''), 'the function'],
   [storeKeyOf('dags', ''), 'the DAG'],
   [ANSWER_PREFIX, 'the answer for the idempotency key'],
+  [REPLICA_LIST_PREFIX, 'the list of the replicas of the key'],
+  [`${REPLICA_PREFIX}/`, 'the replica'],
   [RECORD_PREFIX, 'the unfinished commit'],
   [RECORD_PART_PREFIX, 'the unfinished commit'],
 ] as const;

@@ -1,0 +1,115 @@
+/**
+ * Tells the other holders of one key about the writes that this node has taken. Each gets what the value has
+ * gained since its last receipt; in a new term, the whole value.
+ */
+import {
+  type Capsule,
+  deltaSince,
+  type Key,
+  type StorageId,
+  versionOf,
+} from '@stormglass/core';
+import { toVersionVector } from '@stormglass/contract';
+import { GOSSIP_MS } from '../../limits.ts';
+import type { Cancel } from '../../ports/timers.ts';
+import { parseAddress } from '../../protocol/address.ts';
+import type { ReplicaContext } from './replica-context.ts';
+
+export interface GossipOptions {
+  readonly key: Key;
+  readonly tenure: string;
+  /** All holders, the owner first. */
+  readonly nodes: readonly StorageId[];
+  readonly durable: () => Capsule | undefined;
+  readonly onOwnerHas?: (value: Capsule) => void;
+}
+
+interface Peer {
+  readonly node: StorageId;
+  /** The last value that the peer has saved. */
+  receipted?: Capsule;
+  isBehind: boolean;
+  /** One gossip at a time is on its way to a peer. */
+  isAsked: boolean;
+  cancel?: Cancel;
+}
+
+export class Gossip {
+  readonly #context: ReplicaContext;
+  readonly #options: GossipOptions;
+  #peers: readonly Peer[];
+  #cancelRound: Cancel | undefined;
+  #writes = 0;
+
+  constructor(context: ReplicaContext, options: GossipOptions) {
+    this.#context = context;
+    this.#options = options;
+    const others = options.nodes.filter((node) => node !== context.id);
+    this.#peers = others.map((node) => ({ node, isBehind: false, isAsked: false }));
+  }
+
+  /** Call when writes that this node has taken are durable. */
+  tellAll(writes: number): void {
+    this.#writes += writes;
+    for (const peer of this.#peers) peer.isBehind = true;
+    this.#planRound();
+  }
+
+  tellOwner(): void {
+    for (const peer of this.#peers) peer.isBehind ||= this.#isOwner(peer);
+    this.#planRound();
+  }
+
+  close(): void {
+    this.#cancelRound?.();
+    for (const peer of this.#peers) peer.cancel?.();
+    this.#peers = [];
+  }
+
+  #isOwner({ node }: Peer): boolean {
+    return node === this.#options.nodes[0];
+  }
+
+  #planRound(): void {
+    if (!this.#peers.some(({ isBehind }) => isBehind)) return;
+    this.#cancelRound ??= this.#context.ports.timers.after(GOSSIP_MS, () => {
+      this.#cancelRound = undefined;
+      for (const peer of this.#peers) if (peer.isBehind && !peer.isAsked) this.#tell(peer);
+    });
+  }
+
+  #tell(peer: Peer): void {
+    const { key, tenure, durable, onOwnerHas } = this.#options;
+    const value = durable();
+    if (value === undefined) return;
+    const writes = this.#isOwner(peer) ? this.#writes : 0;
+    this.#writes -= writes;
+    peer.isBehind = false;
+    peer.isAsked = true;
+    const capsule = deltaSince(peer.receipted, value) ?? value;
+    const gossip = { type: 'storage.gossip', key, tenure, capsule, writes } as const;
+    peer.cancel = this.#context.links.ask(peer.node, gossip, () => {
+      peer.isAsked = false;
+      peer.receipted = value;
+      if (this.#isOwner(peer)) onOwnerHas?.(value);
+      this.#planRound();
+    });
+  }
+}
+
+/** Reports that this node has saved the join of what another holder sent. */
+export function emitGossip(
+  { id, ports }: ReplicaContext,
+  { from, key, capsule }: { readonly from: string; readonly key: Key; readonly capsule: Capsule },
+  after: Capsule,
+): void {
+  if (!ports.events.isListening('storage.gossip')) return;
+  ports.events.emit({
+    kind: 'storage.gossip',
+    from: parseAddress(from).id,
+    to: id,
+    keys: [key],
+    versions: { [key]: toVersionVector(versionOf(after)) },
+    sent: { [key]: toVersionVector(versionOf(capsule)) },
+  });
+}

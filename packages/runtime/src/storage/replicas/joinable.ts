@@ -1,0 +1,46 @@
+/**
+ * Which values may have replicas, and which writes a replica may take. While a key has replicas it keeps its
+ * kind and is not deleted, so that no replica needs to know what the others have taken.
+ */
+import {
+  type Capsule,
+  encodedBytes,
+  epochOf,
+  isDeleted,
+  joinCopies,
+  NO_DEPENDENCIES,
+  nextExpiryMs,
+  partOf,
+  withDependencies,
+} from '@stormglass/core';
+import { REPLICATED_BYTES_MAX } from '../../limits.ts';
+import { isApplied } from '../write-admission.ts';
+
+/** The reason why a value has to be at its owner alone, if there is one. */
+export function whyOwnerOnly(value: Capsule): string | undefined {
+  if (nextExpiryMs(value) < Infinity) return 'A value that expires stays with its owner.';
+  return encodedBytes(value) > REPLICATED_BYTES_MAX
+    ? `A value above ${REPLICATED_BYTES_MAX / 1024} KB stays with its owner.`
+    : undefined;
+}
+
+/** The reason why the write needs the whole value of the key, if there is one. */
+export function whyNotJoinable(held: Capsule | undefined, incoming: Capsule): string | undefined {
+  const isNewDelete = (part: Capsule): boolean => !isApplied(partOf(held, part.kind), part);
+  const isPlain =
+    held?.kind === incoming.kind &&
+    epochOf(held) === epochOf(incoming) &&
+    !isDeleted(incoming) &&
+    incoming.tombstones?.some(isNewDelete) !== true &&
+    (incoming.kind !== 'register' || incoming.writes.every(({ value }) => value !== null));
+  return isPlain
+    ? (whyOwnerOnly(incoming) ?? whyOwnerOnly(joinCopies(held, incoming)))
+    : 'A delete, or a write of another kind, needs the whole value.';
+}
+
+/**
+ * The owner's value as a replica gets it. The dependencies of a counter, set, map or maximum only add up, and
+ * no cache reads a replica, so it need not keep those that the owner has.
+ */
+export const forReplica = (value: Capsule): Capsule =>
+  value.kind === 'register' ? value : withDependencies(value, () => NO_DEPENDENCIES);

@@ -1,0 +1,274 @@
+/**
+ * The replicas of this node's own keys (docs/protocol.md#replicas): requests for them, the policy, and the
+ * reads and writes that have to wait for them. Keys without replicas are not known here.
+ */
+import {
+  type Capsule,
+  type Failure,
+  hasValue,
+  type Key,
+  lacksBase,
+  MAIN_SPACE,
+  spaceOf,
+  type StorageId,
+} from '@stormglass/core';
+import { type Address, SCHEDULER, storageAddress } from '../../protocol/address.ts';
+import type { MessageOf } from '../../protocol/role-message.ts';
+import type { ReplicaList } from '../records/replica-list.ts';
+import type { MergeRequest, PrepareRequest } from '../storage-requests.ts';
+import { HotKeys } from './hot-keys.ts';
+import { whyNotJoinable } from './joinable.ts';
+import { type HolderOf, nodesForReplicas } from './place-replicas.ts';
+import type { ReplicaContext } from './replica-context.ts';
+import { type KeyOwner, type OwnedValues, ReplicatedKey, type Wanted } from './replicated-key.ts';
+
+export interface OwnedReplicasOptions {
+  readonly values: OwnedValues;
+  readonly hotKeyWrites: number;
+  readonly holderOf: HolderOf;
+}
+
+/** On fewer machines the policy still gives this many, although more than one a machine gains no speed. */
+const PLANNED_REPLICAS_MAX = 3;
+
+export class OwnedReplicas {
+  schedulers: readonly Address[] = [SCHEDULER];
+  readonly #context: ReplicaContext;
+  readonly #values: OwnedValues;
+  readonly #owner: KeyOwner;
+  readonly #hotKeys: HotKeys;
+  readonly #whyOrdinary: string;
+  readonly #keys = new Map<Key, ReplicatedKey>();
+  #isStarted = false;
+  #isHeld = false;
+  #tenures = 0;
+
+  constructor(context: ReplicaContext, { values, hotKeyWrites, holderOf }: OwnedReplicasOptions) {
+    const { id, term, ports, ring } = context;
+    this.#context = context;
+    this.#values = values;
+    this.#whyOrdinary =
+      hotKeyWrites === 0
+        ? 'Nobody has asked for replicas.'
+        : `A key gets replicas above ${hotKeyWrites} writes a second.`;
+    this.#owner = {
+      context,
+      values,
+      whyNone: () => this.#whyNone(),
+      candidates: () => nodesForReplicas(id, ring.nodes, holderOf),
+      nextTenure: () => `${term}.${(this.#tenures += 1)}`,
+      announce: (key, nodes) => {
+        for (const to of this.schedulers)
+          ports.transport.send(to, { type: 'scheduler.replicas', key, nodes: [...nodes] });
+      },
+      onOrdinary: (key) => this.#keys.delete(key),
+    };
+    this.#hotKeys = new HotKeys({
+      ports,
+      hotKeyWrites,
+      replicasMax: () =>
+        Math.min(ring.nodes.length, Math.max(this.schedulers.length, PLANNED_REPLICAS_MAX)),
+      wantedOf: (key) => this.#keys.get(key)?.wanted,
+      onPlan: (key, wanted) => this.#onPlan(key, wanted),
+    });
+  }
+
+  /** The earlier term may have begun a recall or a promotion, so a new one recalls, and promotes again. */
+  restore(key: Key, list: ReplicaList): void {
+    const known = new ReplicatedKey(this.#owner, key, list);
+    this.#keys.set(key, known);
+    known.recall('Its owner has started again.');
+    if (list.wanted?.writes !== undefined) this.#hotKeys.watch(key, list.wanted.writes);
+  }
+
+  /** Promotes keys from now on. Call once the node takes every write. */
+  start(): void {
+    this.#isStarted = true;
+    this.#advanceAll();
+  }
+
+  /** While held, all replicas are recalled, and no key is promoted. */
+  setHeld(isHeld: boolean): void {
+    this.#isHeld = isHeld;
+    this.#advanceAll();
+  }
+
+  /** Resolves when each promotion or recall that is under way has ended. */
+  async whenSteady(): Promise<void> {
+    const steady = [...this.#keys.values()].map(
+      (known) => new Promise<void>((resolve) => known.whenSteady(resolve)),
+    );
+    await Promise.all(steady);
+  }
+
+  /** Such a key stays in memory. */
+  has(key: Key): boolean {
+    return this.#keys.has(key);
+  }
+
+  /** Calls back when the owner has every write that is acknowledged by now; at once without replicas. */
+  collect(key: Key, then: () => void): void {
+    const tenure = this.#keys.get(key)?.tenure;
+    if (tenure === undefined) then();
+    else tenure.collect(then);
+  }
+
+  /**
+   * Whether the merge has to wait, for a recall or for the base of a delta. If so, `retry` gets it later.
+   * Its keys must be loaded.
+   */
+  delaysMerge(request: MergeRequest, retry: (request: MergeRequest) => void): boolean {
+    if (this.#keys.size === 0 || request.keyspace !== 'user') return false;
+    const again = (): void => retry(request);
+    return request.writes.some(([key, incoming]) => {
+      const known = this.#keys.get(key);
+      if (known === undefined) return false;
+      if (this.#needsRecall(known, incoming, request.conditions?.has(key), again)) return true;
+      // A commit that follows another must not overtake it.
+      if (request.isVoid !== undefined && known.waiting.length > 0) {
+        known.waiting.push(again);
+        return true;
+      }
+      const { collected = [] } = request;
+      const isWhole = collected.includes(key) || !lacksBase(this.#values.newest(key), incoming);
+      if (isWhole || known.tenure === undefined) return false;
+      known.tenure.collect(() => retry({ ...request, collected: [...collected, key] }));
+      return true;
+    });
+  }
+
+  /** Whether the prepare needs a recall, which then begins. `retry` runs after it. */
+  delaysPrepare({ offers, isRestored }: PrepareRequest, retry: () => void): boolean {
+    if (this.#keys.size === 0 || isRestored === true) return false;
+    return offers.some(({ key, capsule, condition }) => {
+      const known = this.#keys.get(key);
+      return known && capsule && this.#needsRecall(known, capsule, condition !== undefined, retry);
+    });
+  }
+
+  /** Call when writes that the owner has taken are durable. */
+  onWritten(writes: MergeRequest['writes']): void {
+    if (this.#keys.size === 0 && !this.#hotKeys.isOn) return;
+    for (const [key] of writes) {
+      this.#hotKeys.count(key, 1);
+      this.#keys.get(key)?.onWritten();
+    }
+  }
+
+  onRequest(message: MessageOf<'storage.replicas'>): void {
+    const { key, count, nodes } = message;
+    const wasInMemory = this.#values.isLoaded(key);
+    const answer = (failure?: Failure): void => {
+      const reply = (): void =>
+        this.#values.withLoaded(key, () => this.#describe(message, wasInMemory, failure));
+      const known = this.#keys.get(key);
+      if (known === undefined) reply();
+      else known.whenSteady(reply);
+    };
+    this.#values.withLoaded(key, () => {
+      const isFixed = fixedCountOf(this.#keys.get(key)?.wanted) !== undefined;
+      const isChange = count === null ? isFixed : count !== undefined && this.#mayReplicate(key);
+      const why = `The number was fixed at ${count} by a request.`;
+      const wanted = typeof count === 'number' ? { count, why } : undefined;
+      if (isChange) this.#known(key).want(wanted, answer, nodes);
+      else answer();
+    });
+  }
+
+  onAdopt(message: MessageOf<'storage.adopt'>): void {
+    const { links } = this.#context;
+    const tenure = this.#keys.get(message.key)?.tenure;
+    if (tenure?.id !== message.tenure) links.answer(message);
+    else if (message.needsAll) tenure.collect(() => links.answer(message, tenure.value()));
+    else links.answer(message, tenure.stage === 'promoting' ? tenure.value() : undefined);
+  }
+
+  onGossip(message: MessageOf<'storage.gossip'>): void {
+    const { key, from, capsule, writes } = message;
+    const known = this.#keys.get(key);
+    if (known?.tenure?.id !== message.tenure) return;
+    this.#hotKeys.count(key, writes);
+    known.tenure.take(from, capsule, (failure) => {
+      if (failure === undefined) this.#context.links.answer(message);
+      known.advance();
+    });
+  }
+
+  #needsRecall(
+    known: ReplicatedKey,
+    incoming: Capsule,
+    hasCondition: boolean | undefined,
+    retry: () => void,
+  ): boolean {
+    const why =
+      hasCondition === true
+        ? 'A write with a condition needs the whole value.'
+        : whyNotJoinable(this.#values.newest(known.key), incoming);
+    if (why === undefined) return false;
+    known.pause(why);
+    if (known.tenure === undefined) return false;
+    known.waiting.push(retry);
+    known.recall(why);
+    return true;
+  }
+
+  #whyNone(): string | undefined {
+    if (!this.#isStarted) return 'Its owner is starting.';
+    return this.#isHeld ? 'Replicas are recalled for a compaction.' : undefined;
+  }
+
+  #mayReplicate(key: Key): boolean {
+    const isUpgrading = this.#context.ports.isUpgrading?.() === true;
+    return !isUpgrading && spaceOf(key) === MAIN_SPACE && hasValue(this.#values.durable(key));
+  }
+
+  #known(key: Key): ReplicatedKey {
+    const known = this.#keys.get(key) ?? new ReplicatedKey(this.#owner, key, { nodes: [] });
+    this.#keys.set(key, known);
+    return known;
+  }
+
+  #advanceAll(): void {
+    for (const known of this.#keys.values()) known.advance();
+  }
+
+  #onPlan(key: Key, wanted: NonNullable<Wanted>): void {
+    this.#values.withLoaded(key, () => {
+      const before = this.#keys.get(key)?.wanted;
+      if (!this.#mayReplicate(key) || fixedCountOf(before) !== undefined) return;
+      const { count, why } = wanted;
+      const add = count - (before?.count ?? 1);
+      const { transport } = this.#context.ports;
+      transport.send(SCHEDULER, { type: 'scheduler.replicas-planned', key, add, why });
+      const known = this.#known(key);
+      if (count === 1) known.recall(why);
+      known.want(count === 1 ? undefined : wanted, () => undefined);
+    });
+  }
+
+  #describe(
+    { from, request, key }: MessageOf<'storage.replicas'>,
+    wasInMemory: boolean,
+    failure: Failure | undefined,
+  ): void {
+    const { id, ports } = this.#context;
+    const known = this.#keys.get(key);
+    const nodes: readonly StorageId[] = known?.nodes ?? [id];
+    const isInMain = spaceOf(key) === MAIN_SPACE;
+    ports.transport.send(from, {
+      type: 'storage.replicas-result',
+      request,
+      from: storageAddress(id),
+      key,
+      found: this.#values.durable(key) ?? 'absent',
+      wasInMemory,
+      nodes: [...nodes],
+      count: fixedCountOf(known?.wanted),
+      why: known?.why() ?? (isInMain ? this.#whyOrdinary : 'Only keys of main get replicas.'),
+      failure,
+    });
+  }
+}
+
+const fixedCountOf = (wanted: Wanted): number | undefined =>
+  wanted?.writes === undefined ? wanted?.count : undefined;

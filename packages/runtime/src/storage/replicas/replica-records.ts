@@ -1,0 +1,78 @@
+/**
+ * Loads and saves what a node knows of replicas: a key's list, at its owner and at each replica, and the value
+ * of a replica. Neither is among the user keys, so no scan or count meets them.
+ */
+import {
+  type Capsule,
+  EMPTY_CLOCK,
+  type Key,
+  NO_DEPENDENCIES,
+  registerOf,
+  type StorageId,
+  valueOf,
+} from '@stormglass/core';
+import type { Codec } from '../../ports/codec.ts';
+import type { Store, StoreEntry } from '../../ports/store.ts';
+import type { GroupCommit, Saved } from '../group-commit.ts';
+import { type ReplicaList, replicaList } from '../records/replica-list.ts';
+import {
+  parseReplicaKey,
+  REPLICA_PREFIX,
+  replicaListKeyOf,
+  replicaValueKeyOf,
+} from '../records/store-key.ts';
+import type { StoredCapsule } from '../records/stored-capsule.ts';
+
+export interface FoundReplicas {
+  readonly lists: ReadonlyMap<Key, ReplicaList>;
+  readonly values: readonly {
+    readonly key: Key;
+    readonly node: StorageId;
+    readonly value: Capsule;
+  }[];
+}
+
+export class ReplicaRecords {
+  readonly #store: Store;
+  readonly #codec: Codec<StoredCapsule>;
+  readonly #groupCommit: GroupCommit;
+
+  constructor(store: Store, codec: Codec<StoredCapsule>, groupCommit: GroupCommit) {
+    this.#store = store;
+    this.#codec = codec;
+    this.#groupCommit = groupCommit;
+  }
+
+  async load(): Promise<FoundReplicas> {
+    const lists = new Map<Key, ReplicaList>();
+    const values: FoundReplicas['values'][number][] = [];
+    const range = { prefix: REPLICA_PREFIX, limit: Number.MAX_SAFE_INTEGER };
+    for (const entry of await this.#store.scan(range)) {
+      const { key, node } = parseReplicaKey(entry.key);
+      // Every start recalls first, so no replica's value is of an earlier one.
+      const { start: _, ...value } = this.#codec.decode(entry.bytes);
+      if (node !== undefined) values.push({ key, node, value });
+      else lists.set(key, replicaList.parse(JSON.parse(valueOf(value) ?? 'null')));
+    }
+    return { lists, values };
+  }
+
+  /** Like a function's definition, a list is stored as the text of a register. */
+  listEntry(key: Key, list: ReplicaList): StoreEntry {
+    const write = { writer: '', timestamp: 0, context: EMPTY_CLOCK, dependencies: NO_DEPENDENCIES };
+    const bytes = this.#codec.encode(registerOf({ ...write, value: JSON.stringify(list) }));
+    return { key: replicaListKeyOf(key), bytes };
+  }
+
+  valueEntry(key: Key, node: StorageId, value: Capsule): StoreEntry {
+    return { key: replicaValueKeyOf(key, node), bytes: this.#codec.encode(value) };
+  }
+
+  save(entries: readonly StoreEntry[], durable: Saved): void {
+    this.#groupCommit.save([], entries, durable);
+  }
+
+  remove(storeKeys: readonly string[], durable: Saved): void {
+    this.#groupCommit.remove(storeKeys, durable);
+  }
+}

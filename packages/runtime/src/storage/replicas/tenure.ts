@@ -1,0 +1,123 @@
+/**
+ * One promotion of a key, at its owner: from the invitation of the replicas to their dismissal.
+ */
+import type { Capsule, Key, StorageId } from '@stormglass/core';
+import { REQUEST_RETRY_MS } from '../../limits.ts';
+import type { Cancel } from '../../ports/timers.ts';
+import { storageAddress } from '../../protocol/address.ts';
+import type { Saved } from '../group-commit.ts';
+import { isApplied } from '../write-admission.ts';
+import { emitGossip, Gossip } from './gossip.ts';
+import { forReplica } from './joinable.ts';
+import type { ReplicaContext } from './replica-context.ts';
+import type { Question } from './replica-links.ts';
+
+export interface TenureOptions {
+  readonly id: string;
+  readonly key: Key;
+  /** The owner first. */
+  readonly nodes: readonly StorageId[];
+  readonly durable: () => Capsule | undefined;
+  /** Joins a replica's value into the owner's, saves and pushes it. */
+  readonly join: (value: Capsule, done: Saved) => void;
+}
+
+export class Tenure {
+  readonly id: string;
+  readonly nodes: readonly StorageId[];
+  readonly gossip: Gossip;
+  stage: 'promoting' | 'active' | 'recalling' | 'handed-in' = 'promoting';
+  readonly #context: ReplicaContext;
+  readonly #options: TenureOptions;
+  #invitations: readonly Cancel[] = [];
+  /** Those who wait for the next round of collecting; `undefined` while no round is under way. */
+  #collectors: (() => void)[] | undefined;
+
+  constructor(context: ReplicaContext, options: TenureOptions) {
+    const { id, key, nodes } = options;
+    this.#context = context;
+    this.#options = options;
+    this.id = id;
+    this.nodes = nodes;
+    this.gossip = new Gossip(context, { key, tenure: id, nodes, durable: () => this.value() });
+  }
+
+  /** The owner's durable value, for a replica. */
+  value(): Capsule | undefined {
+    const durable = this.#options.durable();
+    return durable && forReplica(durable);
+  }
+
+  /** Call once the list of the replicas is durable. `then` does not run if they are recalled first. */
+  invite(then: () => void): void {
+    if (this.stage !== 'promoting') return;
+    const question = { type: 'storage.replicate', ...this.#name() } as const;
+    this.#invitations = this.#askAll({ ...question, nodes: [...this.nodes] }, () => {
+      if (this.stage !== 'promoting') return;
+      this.stage = 'active';
+      then();
+    });
+  }
+
+  /** Calls back when the owner has saved every write that a replica had acknowledged before this call. */
+  collect(then: () => void): void {
+    if (this.#collectors === undefined) this.#collectFor([then]);
+    else this.#collectors.push(then);
+  }
+
+  /** Calls back when the owner has saved all that the replicas took, and they have forgotten the key. */
+  recall(then: () => void): void {
+    this.stage = 'recalling';
+    for (const cancel of this.#invitations) cancel();
+    this.gossip.close();
+    this.#askAll({ type: 'storage.collect', ...this.#name(), isRecall: true }, () => {
+      this.stage = 'handed-in';
+      this.#askAll({ type: 'storage.dismiss', ...this.#name() }, then);
+    });
+  }
+
+  /** Saves what a replica has sent. */
+  take(from: string, value: Capsule, done: Saved): void {
+    const { key, durable, join } = this.#options;
+    if (this.stage === 'handed-in' || isApplied(durable(), value)) done();
+    else {
+      join(value, (failure) => {
+        if (failure === undefined)
+          emitGossip(this.#context, { from, key, capsule: value }, durable() ?? value);
+        done(failure);
+      });
+    }
+  }
+
+  #name(): { readonly key: Key; readonly tenure: string } {
+    return { key: this.#options.key, tenure: this.id };
+  }
+
+  #collectFor(collectors: readonly (() => void)[]): void {
+    this.#collectors = [];
+    this.#askAll({ type: 'storage.collect', ...this.#name(), isRecall: false }, () => {
+      for (const then of collectors) then();
+      const next = this.#collectors ?? [];
+      this.#collectors = undefined;
+      if (next.length > 0) this.#collectFor(next);
+    });
+  }
+
+  /** Calls back when each replica has answered, and the values in the answers are saved. */
+  #askAll(question: Question, then: () => void): readonly Cancel[] {
+    const { links, ports } = this.#context;
+    const replicas = this.nodes.slice(1);
+    let left = replicas.length;
+    if (left === 0) then();
+    const onAnswer = (node: StorageId, value: Capsule | undefined): void => {
+      const onSaved: Saved = (failure) => {
+        if (failure === undefined) left -= 1;
+        else ports.timers.after(REQUEST_RETRY_MS, () => onAnswer(node, value));
+        if (left === 0) then();
+      };
+      if (value === undefined) onSaved();
+      else this.take(storageAddress(node), value, onSaved);
+    };
+    return replicas.map((node) => links.ask(node, question, (value) => onAnswer(node, value)));
+  }
+}
