@@ -42,6 +42,7 @@ import { invitationRoutes } from './routes/invitations.ts';
 import { invocationRoutes } from './routes/invocations.ts';
 import { invokeRoutes } from './routes/invoke.ts';
 import { keyLookupRoute } from './routes/key-lookups.ts';
+import { keyReplicaRoutes } from './routes/key-replicas.ts';
 import { keyRoutes } from './routes/keys.ts';
 import { leadRoutes } from './routes/lead.ts';
 import { meRoutes, personalLinkRoutes } from './routes/me.ts';
@@ -209,6 +210,7 @@ const routesOfSpace = (context: ServerContext): readonly Endpoint[] => [
   ...invocationRoutes(context),
   ...keyRoutes(context),
   keyLookupRoute(context),
+  ...keyReplicaRoutes(context),
   ...exampleRoutes(context),
   ...outboundHostRoutes(context),
   ...secretRoutes(context),

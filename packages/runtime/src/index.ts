@@ -176,7 +176,9 @@ export {
   describeStoreKey,
   isLeftOver,
   isUserStoreKey,
+  parseReplicaKey,
   parseStoreKey,
+  REPLICA_PREFIX,
   storeKeyOf,
   USER_PREFIX,
   withoutLayer,
@@ -198,3 +200,4 @@ export type {
   SentRequest,
 } from './ports/fetch-service.ts';
 export type { FetchOutcome, FetchRequest } from './protocol/values/outbound.ts';
+export type { ReplicaFor } from './scheduler/commit/replica-routes.ts';

@@ -57,6 +57,8 @@ export interface Cluster extends Pick<ServerRoles, 'client' | 'ring'> {
   /** Absent without an engine. */
   readonly machines?: Machines | undefined;
   readonly conditions: Conditions;
+  /** The writes of user keys that this machine's storage nodes have taken, by their role for the key. */
+  readonly merges: Readonly<Record<'owner' | 'replica', number>>;
   /** The events of all processes, in causal order. */
   readonly log: EventLog;
   readonly router: EventRouter;

@@ -49,7 +49,7 @@ interface PartDependencies {
   readonly valueChanges: ValueChanges | undefined;
 }
 
-interface ClusterParts {
+interface ClusterParts extends Pick<Cluster, 'merges'> {
   readonly hub: ServerHub;
   readonly roles: ServerRoles;
   readonly supervisor: Supervisor;
@@ -84,7 +84,7 @@ async function startParts(
   });
   for (const role of roles.all) hub.transport.add(role);
   await roles.start();
-  return { hub, roles, supervisor };
+  return { hub, roles, supervisor, merges: host.merges };
 }
 
 /** Resolves when storage has recovered. The workers are still starting then. */
@@ -124,7 +124,7 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
   };
   // Start watching before recovery, so that a commit blocked by a full disk is reported.
   folder.watch();
-  const { hub, roles, supervisor } = await startParts(config, logger, deps);
+  const { hub, roles, supervisor, merges } = await startParts(config, logger, deps);
   const joined = addWorkers(supervisor, config.workers);
   const stopTrimming = startMemoryTrimmer(logger);
   return {
@@ -139,6 +139,7 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
     ownStore,
     folder,
     conditions,
+    merges,
     log,
     router: deps.router,
     images,

@@ -230,6 +230,7 @@ async function startOn(
     ownStore,
     machines,
     conditions,
+    merges: host.merges,
     log,
     router,
     images,

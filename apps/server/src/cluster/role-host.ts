@@ -47,6 +47,7 @@ export function addWorkers(supervisor: Supervisor, count: number): Promise<unkno
 export class RoleHost {
   readonly hub: ServerHub;
   readonly roleOptions: Omit<ServerRolesOptions, 'stores' | 'incarnation'>;
+  readonly merges = { owner: 0, replica: 0 };
   readonly #config: Config;
   readonly #log: Logger;
   readonly #conditions: Conditions;
@@ -75,6 +76,10 @@ export class RoleHost {
       ports,
       codecOf: storedCodec,
       storageMemoryBytesMax: config.storageMemoryMb * 1024 * 1024,
+      hotKeyWrites: config.hotKeyWrites,
+      onMerges: (role, writes) => {
+        this.merges[role] += writes;
+      },
       attemptTimeoutMs: config.attemptTimeoutMs,
       onStoreFailure: (storage, cause) => {
         // A store that fails may have lost bytes; nothing may be acknowledged any more.

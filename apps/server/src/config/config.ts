@@ -35,6 +35,7 @@ const EXTRA_WORKERS = 8;
 const EXECUTORS_MAX = 64;
 const HISTORY_MB_MAX = 1024 * 1024;
 export const STORAGE_NODES_DEFAULT = 2;
+const HOT_KEY_WRITES_DEFAULT = 500;
 const STORAGE_NODES_MAX = 64;
 const STORAGE_MEMORY_MB_MIN = 16;
 const STORAGE_MEMORY_MB_MAX = 1024 * 1024;
@@ -97,6 +98,11 @@ const environment = z.object({
     .min(STORAGE_MEMORY_MB_MIN)
     .max(STORAGE_MEMORY_MB_MAX)
     .default(512),
+  /**
+   * The writes a second above which a key gets replicas; with 0, only on request. Default 500 with `ENGINE`,
+   * otherwise 0.
+   */
+  HOT_KEY_WRITES: z.coerce.number().int().min(0).optional(),
   /**
    * Milliseconds after which an attempt is run again when nothing runs for it and nothing arrives.
    * A function that runs is left alone. Default 2,000.
@@ -189,6 +195,7 @@ export interface Config {
   readonly historyMb: number;
   readonly storageNodes: number;
   readonly storageMemoryMb: number;
+  readonly hotKeyWrites: number;
   readonly attemptTimeoutMs: number;
   readonly logLevel: string | undefined;
   readonly hasPreviews: boolean;
@@ -298,6 +305,7 @@ export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
     historyMb: values.HISTORY_MB,
     storageNodes: values.STORAGE_NODES ?? STORAGE_NODES_DEFAULT,
     storageMemoryMb: values.STORAGE_MEMORY_MB,
+    hotKeyWrites: values.HOT_KEY_WRITES ?? (engine === undefined ? 0 : HOT_KEY_WRITES_DEFAULT),
     attemptTimeoutMs: values.ATTEMPT_TIMEOUT_MS,
     logLevel: values.LOG_LEVEL,
     hasPreviews: values.PREVIEWS === 'on',

@@ -6,6 +6,7 @@ import type { ClusterStatus, LogEntry } from '@stormglass/contract';
 import { LRUCache } from 'lru-cache';
 import type { DefinitionKind } from '../catalog/program.ts';
 import { statusOf, type InvocationRecord } from '../invocations/invocation-record.ts';
+import type { Cluster } from '../cluster/cluster.ts';
 import { clusterMetrics } from './cluster-metrics.ts';
 import { counter, Counts, Durations, histogram } from './exposition.ts';
 import { MachineMetrics } from './machine-metrics.ts';
@@ -78,7 +79,11 @@ export class Metrics {
     this.#forwarded += 1;
   }
 
-  async read(status: ClusterStatus, acceptedWaiting: number): Promise<string> {
+  async read(
+    status: ClusterStatus,
+    acceptedWaiting: number,
+    merges: Cluster['merges'],
+  ): Promise<string> {
     const { ended, durations } = this.#all;
     return [
       await processMetrics(),
@@ -114,6 +119,11 @@ export class Metrics {
         'stormglass_forwarded_requests_total',
         'Requests that this machine passed on to the controller.',
         this.#forwarded,
+      ),
+      counter(
+        'stormglass_storage_merges_total',
+        'Writes of keys that storage nodes here have taken, as the owner or as a replica.',
+        Object.entries(merges).map(([role, count]) => [{ role }, count]),
       ),
       clusterMetrics(status, acceptedWaiting),
       this.machine.read(),

@@ -88,6 +88,7 @@ export function healthRoutes(
         const text = await metrics.read(
           await statusOfMachine(cluster, cluster.space),
           invocations.queued,
+          cluster.merges,
         );
         return { kind: 'text', status: 200, text, type: METRICS_TYPE };
       },

@@ -6,7 +6,7 @@ import { refuse } from '../http/answer.ts';
 import type { Endpoint } from '../http/endpoint.ts';
 import { parseQuery } from '../http/parse-query.ts';
 
-const KEY_IN_PATH = '/keys/{key...}';
+const KEY_IN_PATH = '/{key...}';
 
 const nameQuery = z.object({ name: z.string().describe('The key.') });
 
@@ -15,7 +15,7 @@ export function withKeyInQuery(inPath: Endpoint): Endpoint {
   const [, suffix = ''] = inPath.path.split(KEY_IN_PATH);
   return {
     ...inPath,
-    path: inPath.path.replace(KEY_IN_PATH, '/key'),
+    path: inPath.path.replace(`/keys${KEY_IN_PATH}`, '/key').replace(KEY_IN_PATH, ''),
     isRouted: true,
     summary: `${inPath.summary} (key in the query)`,
     description:

@@ -84,6 +84,13 @@ const listQuery = keyPageQuery.extend({
   prefix: z.string().max(KEY_LENGTH_MAX).default(''),
 });
 
+const readQuery = z.object({
+  replica: z
+    .literal('any')
+    .optional()
+    .describe('Waits for no replica, so the value may be 100 ms old.'),
+});
+
 const expiryField = (dueMs: number | undefined): string =>
   dueMs === undefined ? '' : `,"expiresAt":"${new Date(dueMs).toISOString()}"`;
 
@@ -106,22 +113,30 @@ function detailText(key: Key, capsule: Capsule, value: string): readonly string[
   ];
 }
 
-const missing = (key: Key): HttpAnswer =>
+export const missingKey = (key: Key): HttpAnswer =>
   refuse(problemFor('key-not-found', `The key ${JSON.stringify(key)} has no value.`, { key }));
 
-const getKey = ({ gateway }: Cluster, key: Key): Promise<Result<Capsule | undefined>> =>
-  gateway.get(key).then(succeed, (error: unknown) => fail(failureOfRefusal(error)));
+const getKey = (
+  { gateway }: Cluster,
+  key: Key,
+  replica?: 'any',
+): Promise<Result<Capsule | undefined>> =>
+  gateway.get(key, replica).then(succeed, (error: unknown) => fail(failureOfRefusal(error)));
 
 /** The tag follows the value. A browser's cache would show an outdated `version` and `dependencies`. */
 const NOT_CACHED = { 'cache-control': 'no-store' };
 
-async function readKey({ cluster }: MachineContext, key: Key): Promise<HttpAnswer> {
-  const found = await getKey(cluster, key);
+async function readKey(
+  { cluster }: MachineContext,
+  key: Key,
+  replica?: 'any',
+): Promise<HttpAnswer> {
+  const found = await getKey(cluster, key, replica);
   if (!found.ok) return refuseFailure(found.failure);
   const capsule = found.value;
   const text = capsule && (await valueInSlices(capsule));
   return capsule === undefined || text === undefined
-    ? missing(key)
+    ? missingKey(key)
     : jsonText(200, detailText(key, capsule, text), {
         ...etagHeader(etagOf(capsule)),
         ...NOT_CACHED,
@@ -151,7 +166,7 @@ async function writeKey(
   );
 }
 
-function checkKey(key: Key): HttpAnswer | undefined {
+export function checkKey(key: Key): HttpAnswer | undefined {
   if (isKey(key)) return undefined;
   const message = `A key has 1 to ${KEY_LENGTH_MAX} well-formed characters, this one has ${key.length}.`;
   const errors = [{ field: '/key', message }];
@@ -210,15 +225,17 @@ const HISTORY_SUFFIX = '/history';
 /** Keys may contain slashes, so one route serves both `{key}` and `{key}/history`. */
 function readRoutes(context: MachineContext): readonly Endpoint[] {
   const { cluster } = context;
-  const value = endpoint({
+  const value = queryEndpoint({
     method: 'GET',
     path,
     tag,
     summary: 'The value of a key, its siblings and its version',
     headers: [revalidationHeader],
+    query: readQuery,
     answers: { 200: { description: 'The key.', schema: keyDetail }, ...NOT_MODIFIED },
     problems: ['key-not-found', 'unavailable'],
-    handle: ({ param }) => checkKey(param('key')) ?? readKey(context, param('key')),
+    handle: ({ param }, { replica }) =>
+      checkKey(param('key')) ?? readKey(context, param('key'), replica),
   });
   const versions = queryEndpoint({
     method: 'GET',
@@ -241,7 +258,7 @@ function readRoutes(context: MachineContext): readonly Endpoint[] {
       const history = await historyOfKey(context, key, capsule, page);
       const isUnknown =
         history.versions.length === 0 && (page.cursor ?? history.cursor) === undefined;
-      return isUnknown ? missing(key) : json(200, history);
+      return isUnknown ? missingKey(key) : json(200, history);
     },
   });
   const run: Endpoint['run'] = async (request) => {

@@ -213,6 +213,7 @@ export async function startTestCluster({
     images,
     emit: events.emit,
     whenLogged: () => hub.whenLogged(),
+    merges: { owner: 0, replica: 0 },
     whenWorkersJoined: async () => joined,
     close,
   };

@@ -51,7 +51,10 @@ export interface NodeUsage {
   readonly bytes: number;
 }
 
-export interface KeyHolders extends Pick<MessageOf<'storage.replicas-result'>, 'why' | 'count' | 'wasInMemory'> {
+export interface KeyHolders extends Pick<
+  MessageOf<'storage.replicas-result'>,
+  'why' | 'count' | 'wasInMemory'
+> {
   /** The owner first, each with its durable value. */
   readonly holders: readonly { readonly node: StorageId; readonly value: Capsule }[];
 }
@@ -191,7 +194,11 @@ export class ClusterCalls {
    */
   async replicas(key: Key, count?: number | null): Promise<KeyHolders | undefined> {
     const message = { type: 'storage.replicas', ...this.envelope(), key, count } as const;
-    const reply = await this.#requestWithRetry('storage.replicas-result', this.#ownerOf(key), message);
+    const reply = await this.#requestWithRetry(
+      'storage.replicas-result',
+      this.#ownerOf(key),
+      message,
+    );
     const { found, nodes, why, wasInMemory, failure } = reply;
     if (failure !== undefined) throw new StoreRefusal(failure);
     if (found === 'absent' || isDeleted(found)) return undefined;

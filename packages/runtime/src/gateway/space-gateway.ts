@@ -38,7 +38,7 @@ import type {
   InvocationAnswer,
   RequestIdentity,
 } from '../protocol/values/request-identity.ts';
-import type { CacheQuery, ClusterCalls } from './cluster-calls.ts';
+import type { CacheQuery, ClusterCalls, KeyHolders } from './cluster-calls.ts';
 import type { KeyWrite, WrittenKey } from './key-writer.ts';
 import type { RegistryView } from './registry-copy.ts';
 
@@ -150,11 +150,19 @@ export class SpaceGateway {
     this.#calls.discardAnswer(this.#qualify(key));
   }
 
-  /** Reads from storage, tombstones included. Rejects with a {@link StoreRefusal} for a damaged record. */
-  async get(key: Key): Promise<Capsule | undefined> {
+  /** See {@link ClusterCalls.replicas}. */
+  replicas(key: Key, count?: number | null): Promise<KeyHolders | undefined> {
+    return this.#calls.replicas(this.#qualify(key), count);
+  }
+
+  /**
+   * Reads from storage, tombstones included. Rejects with a {@link StoreRefusal} for a damaged record.
+   * @param replica with `any`, the writes that replicas have not gossiped yet may be missing
+   */
+  async get(key: Key, replica?: 'any'): Promise<Capsule | undefined> {
     const qualified = this.#qualify(key);
     try {
-      const capsule = await this.#calls.get(qualified);
+      const capsule = await this.#calls.get(qualified, replica && this.ownerOf(key));
       return qualified === key ? capsule : capsule && withLocalDependencies(capsule);
     } catch (error) {
       throw new StoreRefusal(localFailure(this.#space, failureOfRefusal(error)));

@@ -54,7 +54,7 @@ const storageGossip = z.object({
   ...ofTenure,
   capsule,
   /** The writes that the sender has taken since its last gossip to the owner. */
-  writes: z.number(),
+  taken: z.number(),
 });
 
 /** The owner asks for a replica's durable value. */

@@ -24,7 +24,12 @@ import type { CommitRecords } from './commit-records.ts';
 import { Commit, type CommitPart } from './commit.ts';
 import type { OpenWork } from './open-work.ts';
 import type { CommitRecord } from './records/commit-record.ts';
-import { ELSEWHERE, type Merge, type PrepareRequest, prepareRequestOf } from './storage-requests.ts';
+import {
+  ELSEWHERE,
+  type Merge,
+  type PrepareRequest,
+  prepareRequestOf,
+} from './storage-requests.ts';
 import { diskBytesOf } from './write-admission.ts';
 
 export interface CommitCoordinatorOptions {
@@ -179,7 +184,10 @@ export class CommitCoordinator {
   }
 
   onWriteResult(message: MessageOf<'storage.write-result'>): void {
-    this.#requests.onReply(message.request, message.isElsewhere === true ? ELSEWHERE : message.failure);
+    this.#requests.onReply(
+      message.request,
+      message.isElsewhere === true ? ELSEWHERE : message.failure,
+    );
   }
 
   /** Calls back when no commit is under way. */
@@ -217,7 +225,10 @@ export class CommitCoordinator {
         ? undefined
         : this.#options.idempotency.entryOf(commit.idempotentResult);
     // Two parts here, for the owner and for a replica, would not be saved in one batch.
-    const isAllHere = !commit.isLarge && commit.parts.length <= 1 && commit.parts.every(({ owner }) => owner === id);
+    const isAllHere =
+      !commit.isLarge &&
+      commit.parts.length <= 1 &&
+      commit.parts.every(({ owner }) => owner === id);
     if (isAllHere) {
       const records = encoded === undefined ? [] : [encoded.entry];
       const isVoid = follows && (() => follows.some((one) => this.#refused.has(one)));
@@ -270,8 +281,7 @@ export class CommitCoordinator {
       else if (refused === ELSEWHERE) {
         this.#releaseAll(commit);
         this.#reroute(commit);
-      }
-      else this.#abort(commit, refused);
+      } else this.#abort(commit, refused);
     });
   }
 
@@ -333,7 +343,8 @@ export class CommitCoordinator {
         commit.promised.delete(part);
         const [[key] = ['']] = part.writes;
         // The replica was recalled: after it had merged this part, or while all nodes started together.
-        if (failure === ELSEWHERE) merge({ ...part, owner: ownerOf(key), route: undefined }, onResult);
+        if (failure === ELSEWHERE)
+          merge({ ...part, owner: ownerOf(key), route: undefined }, onResult);
         else onResult(failure);
       };
       if (part.owner === id) mergeHere(commit.mergeOf(part), (_, failure) => onMerged(failure));

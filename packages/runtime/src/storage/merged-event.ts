@@ -1,8 +1,24 @@
 /**
  * The event of a write that a storage node has joined into a key.
  */
-import { expiryFactsOf, mergeFactsOf, type RuntimeEvent, siblingCountOf, siblingPreviewsOf, toVersionVector, valuePreviewOf } from '@stormglass/contract';
-import { type Capsule, etagOf, type InvocationId, type Key, relationOf, type StorageId, versionOf } from '@stormglass/core';
+import {
+  expiryFactsOf,
+  mergeFactsOf,
+  type RuntimeEvent,
+  siblingCountOf,
+  siblingPreviewsOf,
+  toVersionVector,
+  valuePreviewOf,
+} from '@stormglass/contract';
+import {
+  type Capsule,
+  etagOf,
+  type InvocationId,
+  type Key,
+  relationOf,
+  type StorageId,
+  versionOf,
+} from '@stormglass/core';
 import type { EventSink } from '../ports/event-sink.ts';
 
 export const mergedEvent = (

@@ -10,6 +10,7 @@ import { checkCacheReads } from './check-cache-reads.ts';
 import { checkConditions } from './check-conditions.ts';
 import { checkClientReads, checkStoredValues } from './check-key-progress.ts';
 import { checkMembers } from './check-members.ts';
+import { checkReplicas } from './check-replicas.ts';
 import { recordedHistory } from './recorded-history.ts';
 import { keyOfName } from './starts-in-history.ts';
 import type { Violation } from './violation.ts';
@@ -30,6 +31,7 @@ export const findViolations = (history: SimHistory, scenario: Scenario): readonl
   ...checkStoredValues(history),
   ...checkConditions(history),
   ...checkMembers(history),
+  ...checkReplicas(history),
 ];
 
 /** Every request must be answered unless the server died meanwhile. */

@@ -40,6 +40,7 @@ export class SimControl {
       incarnation,
       clusterStart,
       place: deps.steering.place,
+      replicaFor: deps.steering.replicaFor,
       writesPerPartMax: deps.scenario.writesPerPartMax,
     });
     this.client = new Gateway({

@@ -10,6 +10,7 @@ import {
   type Ports,
   type Random,
   type PlaceAttempt,
+  type ReplicaFor,
   referenceCodec,
   type Scheduler,
   type DiskCodecs,
@@ -33,6 +34,7 @@ export type Supervision = Pick<
 /** The decisions that a schedule takes away from the cluster. */
 export interface Steering {
   readonly place?: PlaceAttempt;
+  readonly replicaFor?: ReplicaFor | undefined;
   readonly writeClocks?: WriteClocks | undefined;
   /** Replaces or wraps the host of the scenario's scripts. */
   readonly hostOf?: (lifetime: SimLifetime, scripted: FunctionHost) => FunctionHost;

@@ -35,7 +35,7 @@ async function sweepLevel(
   );
   line.clear();
   for (const broken of tally.broken.slice(0, SHOWN_SEEDS_MAX)) {
-    process.stdout.write(brokenSeedText(level, broken, options.machines));
+    process.stdout.write(brokenSeedText(level, broken, options.machines, options.hasReplicas));
   }
   process.stdout.write(levelSummary(level, tally, secondsSince()));
   const [first] = tally.broken;
@@ -43,7 +43,7 @@ async function sweepLevel(
     const seed = `${first.seed}`;
     await shrinkAndReport(`${level}-${seed}`, {
       seed,
-      scenario: drawSweptScenario(seed, level, options.machines),
+      scenario: drawSweptScenario(seed, level, options.machines, options.hasReplicas),
     });
   }
   return tally.broken.length === 0;
@@ -64,7 +64,10 @@ function run(options: SweepOptions): Promise<boolean> {
   const { tracedSeed: seed, levels } = options;
   if (seed === undefined) return sweep(options);
   const level = must(levels[0], 'there is a level');
-  return printTrace({ seed, scenario: drawSweptScenario(seed, level, options.machines) });
+  return printTrace({
+    seed,
+    scenario: drawSweptScenario(seed, level, options.machines, options.hasReplicas),
+  });
 }
 
 const options = sweepOptionsFrom(process.argv.slice(2));

@@ -5,6 +5,7 @@ import type { Defect } from './defect.ts';
 import { machineDefects } from './machine-defects.ts';
 import { putDefects } from './put-defects.ts';
 import { readDefects } from './read-defects.ts';
+import { replicaDefects } from './replica-defects.ts';
 import { sessionDefects } from './session-defects.ts';
 import { startDefects } from './start-defects.ts';
 import { storeDefects } from './store-defects.ts';
@@ -20,4 +21,5 @@ export const allDefects: readonly Defect[] = [
   ...valueDefects,
   ...putDefects,
   ...machineDefects,
+  ...replicaDefects,
 ];

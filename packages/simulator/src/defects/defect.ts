@@ -21,6 +21,8 @@ export interface Defect {
   readonly plant: Plant;
   /** Whether only schedules with several machines can show it. */
   readonly hasMachines?: boolean | undefined;
+  /** Whether only schedules with replicas can show it. */
+  readonly hasReplicas?: boolean | undefined;
   /** Whether finding it takes more schedules than the test suite runs. */
   readonly isRare?: boolean | undefined;
 }

@@ -5,8 +5,7 @@ import { isSameClass, type Violation } from '../checks/violation.ts';
 import { violationsOf } from '../run/run-schedule.ts';
 import type { Scenario, SeededSchedule } from '../schedule/scenario.ts';
 import { shrinkSchedule, type ShrunkSchedule } from '../shrink/shrink-schedule.ts';
-import { drawMachinesScenario } from '../workload/machines-workload.ts';
-import { drawScenario } from '../workload/workload.ts';
+import { drawMachinesScenario, drawSweptScenario } from '../workload/machines-workload.ts';
 import type { Defect } from './defect.ts';
 
 export interface SearchResult {
@@ -21,8 +20,10 @@ export interface Found {
   readonly violation: Violation;
 }
 
-const scenarioFor = ({ level, hasMachines }: Defect, seed: string): Scenario =>
-  hasMachines === true ? drawMachinesScenario(seed, level) : drawScenario(seed, level);
+const scenarioFor = ({ level, hasMachines, hasReplicas }: Defect, seed: string): Scenario =>
+  hasMachines === true
+    ? drawMachinesScenario(seed, level)
+    : drawSweptScenario(seed, level, 0, hasReplicas);
 
 /**
  * The violations that occur with the defect but not without it. Schema checks are off: they change no

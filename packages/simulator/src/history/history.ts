@@ -199,6 +199,14 @@ export interface HeldEntry {
   readonly capsule: CapsuleOrAbsent;
 }
 
+/** The holders of a key at rest, the owner first. */
+interface ReplicasEntry {
+  readonly kind: 'replicas';
+  readonly atUs: number;
+  readonly key: Key;
+  readonly holders: readonly { readonly node: string; readonly value: Capsule }[];
+}
+
 export interface FaultEntry {
   readonly kind: 'crash' | 'restart';
   readonly atUs: number;
@@ -236,6 +244,7 @@ export type HistoryEntry =
   | SentEntry
   | StoredEntry
   | HeldEntry
+  | ReplicasEntry
   | FaultEntry
   | StartEntry;
 

@@ -2,14 +2,16 @@
  * A cluster of simulated machines on one engine. Each host has a launcher, which starts a new machine
  * when the last one has ended.
  */
-import { type Capsule, type Key } from '@stormglass/core';
+import { type Capsule, joinCopies, type Key } from '@stormglass/core';
 import {
   type Address,
   type Batch,
   CONTROLLER,
   type MachineEnd,
   type MachineOptions,
+  parseReplicaKey,
   parseStoredCapsule,
+  REPLICA_PREFIX,
   plainDataCodec,
   referenceCodec,
   type RoleMessage,
@@ -197,9 +199,16 @@ export class SimMachines {
       scenario.storages.map((id) => this.engine.primary.scan(id, all)),
     );
     const disk = new SimDisk();
-    for (const { key, bytes } of pages.flatMap(({ entries }) => entries))
-      disk.entries.set(key, bytes);
-    return heldOnDisk(disk, codecOf(parseStoredCapsule), generation);
+    const entries = pages.flatMap((page) => page.entries);
+    for (const { key, bytes } of entries) disk.entries.set(key, bytes);
+    const codec = codecOf(parseStoredCapsule);
+    const held = new Map(heldOnDisk(disk, codec, generation));
+    // A new generation has yet to recall what the replicas have taken.
+    for (const entry of entries.filter(({ key }) => key.startsWith(REPLICA_PREFIX))) {
+      const { key, node } = parseReplicaKey(entry.key);
+      if (node !== undefined) held.set(key, joinCopies(held.get(key), codec.decode(entry.bytes)));
+    }
+    return held;
   }
 
   /** Calls `watch` just before a role on the host gets a message. It may crash the machine. */

@@ -37,7 +37,7 @@ export interface RequestSubject {
 
 export type ClientGateway = Pick<
   Gateway,
-  'register' | 'get' | 'put' | 'delete' | 'write' | 'invoke' | 'invokeOnce'
+  'register' | 'get' | 'put' | 'delete' | 'write' | 'replicas' | 'invoke' | 'invokeOnce'
 >;
 
 /** The part of a cluster that clients need, with or without machines. */
@@ -132,6 +132,7 @@ export class ClientScripts {
     const { cluster, queue, record } = this.#options;
     const leftovers = cluster.leftovers();
     for (const leftover of leftovers) record({ kind: 'leftover', atUs: queue.nowUs, ...leftover });
+    await this.#recordReplicas();
     const inEngine = cluster.inEngine && (await cluster.inEngine());
     for (const key of keys) {
       await this.read('final', 0, key);
@@ -148,6 +149,19 @@ export class ClientScripts {
 
   wait(durationMs: number): Promise<void> {
     return this.#options.queue.wait(durationMs);
+  }
+
+  /** Comes before the last reads, which collect. */
+  async #recordReplicas(): Promise<void> {
+    const { scenario, queue, record } = this.#options;
+    const keys = scenario.clients
+      .flat()
+      .flatMap((step) => (step.do === 'replicate' ? [step.key] : []));
+    for (const key of new Set(keys)) {
+      const found = await this.#request({ client: 0, key }, (role) => role.replicas(key));
+      if (found !== undefined && !isUnanswered(found))
+        record({ kind: 'replicas', atUs: queue.nowUs, key, holders: found.holders });
+    }
   }
 
   #playedMs(): number {
@@ -242,6 +256,11 @@ export class ClientScripts {
         break;
       case 'race':
         await this.#race(client, step);
+        break;
+      case 'replicate':
+        await this.#request({ client, key: step.key }, (role) =>
+          role.replicas(step.key, step.count),
+        );
         break;
       case 'get':
         await this.read('get', client, step.key);

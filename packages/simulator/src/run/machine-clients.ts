@@ -104,6 +104,7 @@ export class MachineClients implements ClientCluster {
       put: (key, value) => request.ask((gateway) => gateway.put(key, value)),
       delete: (key) => request.ask((gateway) => gateway.delete(key)),
       write: (write) => request.ask((gateway) => gateway.write(write)),
+      replicas: (key, count) => request.ask((gateway) => gateway.replicas(key, count)),
       invoke: async (asked) =>
         this.#noted(await request.ask((gateway) => gateway.invoke(asked)), asked.invocation),
       invokeOnce: async (asked) => {

@@ -70,6 +70,8 @@ function stepLines(step: ClientStep): readonly string[] {
     }
     case 'put':
       return [`puts ${step.key} = ${JSON.stringify(step.value)}`];
+    case 'replicate':
+      return [`asks for ${step.count ?? 'no'} replicas of ${step.key}`];
     case 'race':
       return [`puts ${step.values.length} values to ${step.key}, all with its tag`];
     case 'get':

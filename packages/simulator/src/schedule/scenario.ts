@@ -76,6 +76,8 @@ export type ClientStep =
   | { readonly do: 'delete'; readonly key: Key }
   /** Reads the key's tag, and puts all values at once on the condition that it still has that tag. */
   | { readonly do: 'race'; readonly key: Key; readonly values: readonly unknown[] }
+  /** Fixes the number of the key's replicas; `null` leaves it to the policy. */
+  | { readonly do: 'replicate'; readonly key: Key; readonly count: number | null }
   | { readonly do: 'get'; readonly key: Key }
   /** With `isFromStart`, the time counts from the client's first step. */
   | { readonly do: 'wait'; readonly durationMs: number; readonly isFromStart?: true }

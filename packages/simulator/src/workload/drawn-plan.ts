@@ -56,6 +56,13 @@ const isAction = (value: unknown): value is Action => typeof value === 'object' 
 const actionsIn = (plan: unknown): readonly Action[] =>
   Array.isArray(plan) ? plan.filter(isAction) : [];
 
+export const keysWrittenBy = (plan: unknown): readonly Key[] =>
+  actionsIn(plan).flatMap((action) => {
+    if ('put' in action) return [action.put];
+    if ('reuse' in action) return [action.reuse];
+    return 'merge' in action ? [action.merge] : [];
+  });
+
 /** Does what its argument `plan` says. */
 export const perform: ScenarioFunction = {
   name: 'perform',

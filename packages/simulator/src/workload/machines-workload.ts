@@ -10,6 +10,7 @@ import { seededRandom } from '../world/seeded-random.ts';
 import { drawMachineFaults, drawStrandedCommits } from './draw-machine-faults.ts';
 import { COUNTER, drawExpires, drawKeys } from './drawn-plan.ts';
 import { homeOf } from './home-keys.ts';
+import { withReplicas } from './with-replicas.ts';
 import { NARROW } from './workload-shapes.ts';
 import { CROWD_DAG, drawClient, drawCrowd, drawScenario, mergedKindsOf } from './workload.ts';
 
@@ -25,9 +26,11 @@ export function drawSweptScenario(
   seed: string,
   level: ConsistencyLevel,
   machines?: number,
+  hasReplicas = false,
 ): Scenario {
   const isSingle = machines === undefined ? Number(seed) % MACHINES_EVERY !== 7 : machines === 0;
-  return isSingle ? drawScenario(seed, level) : drawMachinesScenario(seed, level, machines);
+  const drawn = isSingle ? drawScenario(seed, level) : drawMachinesScenario(seed, level, machines);
+  return hasReplicas ? withReplicas(seed, level, drawn) : drawn;
 }
 
 /** Equal arguments give equal scenarios. */

@@ -425,6 +425,13 @@ const repeatable: ReadonlySet<RoleMessage['type']> = new Set([
   'cache.updates',
   'storage.merge',
   'storage.commit',
+  'storage.replicate',
+  'storage.adopt',
+  'storage.gossip',
+  'storage.collect',
+  'storage.dismiss',
+  'storage.replica-reply',
+  'scheduler.replicas',
 ]);
 
 const mayRepeat = ({ type }: RoleMessage): boolean => repeatable.has(type);

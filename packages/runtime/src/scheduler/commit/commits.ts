@@ -224,18 +224,21 @@ export class Commits {
     }
     commits.setFlush(message, { status: 'pending' });
     const committed = writesToCommit(session);
-    this.#send(this.#withReplicas(this.#nextCommit(invocation, committed), committed), ({ failure }) => {
-      const { attempt } = message;
-      const end = (): void => {
-        commits.setFlush(message, { status: 'done', failure });
-        if (failure === undefined)
-          commits.noteDurable(message, committed, this.#options.writesPerPartMax);
-        this.#replyToFlush(message, failure);
-      };
-      const notice = { caches: session.participants, committed, final: false, attempt };
-      if (failure === undefined) this.notifyCaches(invocation, notice, end);
-      else end();
-    });
+    this.#send(
+      this.#withReplicas(this.#nextCommit(invocation, committed), committed),
+      ({ failure }) => {
+        const { attempt } = message;
+        const end = (): void => {
+          commits.setFlush(message, { status: 'done', failure });
+          if (failure === undefined)
+            commits.noteDurable(message, committed, this.#options.writesPerPartMax);
+          this.#replyToFlush(message, failure);
+        };
+        const notice = { caches: session.participants, committed, final: false, attempt };
+        if (failure === undefined) this.notifyCaches(invocation, notice, end);
+        else end();
+      },
+    );
   }
 
   #replyToFlush(message: MessageOf<'scheduler.flush'>, failure: Failure | undefined): void {
@@ -366,10 +369,15 @@ export class Commits {
     };
   }
 
-  #withReplicas(commit: MessageOf<'storage.commit'>, writes: WritesByKey): MessageOf<'storage.commit'> {
+  #withReplicas(
+    commit: MessageOf<'storage.commit'>,
+    writes: WritesByKey,
+  ): MessageOf<'storage.commit'> {
     const { routes, writesPerPartMax } = this.#options;
     const replicas = routes.of(writes);
-    return replicas === undefined || needsParts(writes, writesPerPartMax) ? commit : { ...commit, replicas };
+    return replicas === undefined || needsParts(writes, writesPerPartMax)
+      ? commit
+      : { ...commit, replicas };
   }
 
   /** Retries until storage replies. Each try names those of `follows` that are still unanswered. */
@@ -381,7 +389,10 @@ export class Commits {
     const { ports, requests, ring, routes } = this.#options;
     // An idempotency record is looked up at the owner of its key, so that node has to coordinate.
     const { idempotentResult, replicas } = commit;
-    const key = must(idempotentResult?.identity.key ?? commit.writes[0]?.[0], 'there is something to commit');
+    const key = must(
+      idempotentResult?.identity.key ?? commit.writes[0]?.[0],
+      'there is something to commit',
+    );
     const replica = idempotentResult === undefined ? replicas?.get(key) : undefined;
     const to = storageAddress(replica ?? ring.ownerOf('user', key));
     let mayHaveMoved = false;
@@ -396,7 +407,8 @@ export class Commits {
       if (reply.type !== 'storage.write-result') return;
       const { failure } = reply;
       // The owner announces the replicas again, if the key still has any.
-      if (reply.isElsewhere === true) for (const named of replicas?.keys() ?? []) routes.set(named, []);
+      if (reply.isElsewhere === true)
+        for (const named of replicas?.keys() ?? []) routes.set(named, []);
       then(
         mayHaveMoved && failure ? { ...reply, failure: failureOfRepeatedWrite(failure) } : reply,
       );

@@ -11,6 +11,8 @@ export const replicaList = z.object({
   /** At a replica: it takes no more writes. */
   isRecalled: z.boolean().optional(),
   /** At the owner: the number to have, the owner included. `writes` is set if the policy chose it. */
-  wanted: z.object({ count: z.number(), why: z.string(), writes: z.number().optional() }).optional(),
+  wanted: z
+    .object({ count: z.number(), why: z.string(), writes: z.number().optional() })
+    .optional(),
 });
 export type ReplicaList = z.infer<typeof replicaList>;

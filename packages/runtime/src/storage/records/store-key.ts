@@ -39,7 +39,10 @@ export const replicaValueKeyOf = (key: Key, node: StorageId): string =>
   `${REPLICA_PREFIX}/${node}/${key}`;
 
 /** The inverse of both. A list has no `node`. */
-export function parseReplicaKey(storeKey: string): { readonly key: Key; readonly node?: StorageId } {
+export function parseReplicaKey(storeKey: string): {
+  readonly key: Key;
+  readonly node?: StorageId;
+} {
   if (storeKey.startsWith(REPLICA_LIST_PREFIX))
     return { key: storeKey.slice(REPLICA_LIST_PREFIX.length) };
   const rest = storeKey.slice(REPLICA_PREFIX.length + 1);

@@ -2,13 +2,7 @@
  * Tells the other holders of one key about the writes that this node has taken. Each gets what the value has
  * gained since its last receipt; in a new term, the whole value.
  */
-import {
-  type Capsule,
-  deltaSince,
-  type Key,
-  type StorageId,
-  versionOf,
-} from '@stormglass/core';
+import { type Capsule, deltaSince, type Key, type StorageId, versionOf } from '@stormglass/core';
 import { toVersionVector } from '@stormglass/contract';
 import { GOSSIP_MS } from '../../limits.ts';
 import type { Cancel } from '../../ports/timers.ts';
@@ -87,7 +81,7 @@ export class Gossip {
     peer.isBehind = false;
     peer.isAsked = true;
     const capsule = deltaSince(peer.receipted, value) ?? value;
-    const gossip = { type: 'storage.gossip', key, tenure, capsule, writes } as const;
+    const gossip = { type: 'storage.gossip', key, tenure, capsule, taken: writes } as const;
     peer.cancel = this.#context.links.ask(peer.node, gossip, () => {
       peer.isAsked = false;
       peer.receipted = value;

@@ -86,6 +86,7 @@ export class HotKeys {
     const limits = { hotKeyWrites, replicasMax: replicasMax() };
     const plan = planReplicas({ writes, peakWrites, replicas }, limits);
     if ((plan?.replicas ?? replicas) > 1) this.#rates.set(key, [...earlier, { atMs, writes }]);
-    if (plan !== undefined) onPlan(key, { count: plan.replicas, why: plan.why, writes: peakWrites });
+    if (plan !== undefined)
+      onPlan(key, { count: plan.replicas, why: plan.why, writes: peakWrites });
   }
 }

@@ -184,10 +184,10 @@ export class OwnedReplicas {
   }
 
   onGossip(message: MessageOf<'storage.gossip'>): void {
-    const { key, from, capsule, writes } = message;
+    const { key, from, capsule, taken } = message;
     const known = this.#keys.get(key);
     if (known?.tenure?.id !== message.tenure) return;
-    this.#hotKeys.count(key, writes);
+    this.#hotKeys.count(key, taken);
     known.tenure.take(from, capsule, (failure) => {
       if (failure === undefined) this.#context.links.answer(message);
       known.advance();

@@ -3,13 +3,7 @@
  * wanted number; every change of that number is a recall and a new promotion.
  */
 import { toVersionVector } from '@stormglass/contract';
-import {
-  type Capsule,
-  hasValue,
-  type Key,
-  type StorageId,
-  versionOf,
-} from '@stormglass/core';
+import { type Capsule, hasValue, type Key, type StorageId, versionOf } from '@stormglass/core';
 import { PROMOTION_PAUSE_MS, REQUEST_RETRY_MS } from '../../limits.ts';
 import type { Cancel } from '../../ports/timers.ts';
 import type { Saved } from '../group-commit.ts';

@@ -53,8 +53,7 @@ export class Replication {
       this.#timers.add(end);
       return end;
     };
-    const { inLaterTurn, atTurnEnd } = timers;
-    const ports = { ...options.ports, timers: { ...timers, after, inLaterTurn, atTurnEnd } };
+    const ports = { ...options.ports, timers: { ...timers, after } };
     const links = new ReplicaLinks(ports, id, term);
     const records = new ReplicaRecords(store, codec, groupCommit);
     this.#context = { id, term, ports, ring, links, records };

@@ -21,7 +21,7 @@ async function runRange(range: SeedRange): Promise<Tally> {
     const isStrict = range.isStrict || STRICT_SEEDS.has(seed % STRICT_PERIOD);
     const schedule = {
       seed: `${seed}`,
-      scenario: drawSweptScenario(`${seed}`, level, range.machines),
+      scenario: drawSweptScenario(`${seed}`, level, range.machines, range.hasReplicas),
     };
     const options = { isTwice, isStrict, keepsEvents: false };
     countSchedule(tally, seed, await runSchedule(schedule, options));

@@ -13,6 +13,8 @@ export interface SweepOptions {
   readonly threads: number;
   /** The machines of every schedule, or 0 for a single server; by default each seed decides. */
   readonly machines: number | undefined;
+  /** Whether every schedule promotes and recalls its keys. */
+  readonly hasReplicas: boolean;
   readonly isTwice: boolean;
   /** Whether every message of every schedule is parsed with its schema. */
   readonly isStrict: boolean;
@@ -38,6 +40,7 @@ const USAGE = `Usage: npm run simulate -- [options]
   --level L           may be repeated; default all: ${consistencyLevels.join(', ')}
   --machines N        every schedule has N machines on an engine (1 to ${MACHINES_MAX - 2}),
                       or with 0 a single server; default: every eighth seed has two to four
+  --replicas          every schedule gives its keys replicas, and recalls them
   --threads N         default one a core
   --twice             run each seed twice and compare the histories
   --strict            parse each message of each schedule with its schema; otherwise of every 64th
@@ -63,6 +66,7 @@ export function sweepOptionsFrom(commandLine: readonly string[]): SweepOptions |
       level: { type: 'string', multiple: true },
       threads: { type: 'string', default: `${availableParallelism()}` },
       machines: { type: 'string' },
+      replicas: { type: 'boolean', default: false },
       twice: { type: 'boolean', default: false },
       strict: { type: 'boolean', default: false },
       'no-shrink': { type: 'boolean', default: false },
@@ -106,6 +110,7 @@ export function sweepOptionsFrom(commandLine: readonly string[]): SweepOptions |
     levels,
     threads,
     machines,
+    hasReplicas: values.replicas,
     isTwice: values.twice,
     isStrict: values.strict,
     isShrunk: !values['no-shrink'],

@@ -37,8 +37,9 @@ export function brokenSeedText(
   level: ConsistencyLevel,
   { seed, violations }: BrokenSeed,
   machines: number | undefined,
+  hasReplicas = false,
 ): string {
-  const command = `npm run simulate -- --level ${level}${machines === undefined ? '' : ` --machines ${machines}`}`;
+  const command = `npm run simulate -- --level ${level}${machines === undefined ? '' : ` --machines ${machines}`}${hasReplicas ? ' --replicas' : ''}`;
   const shown = violations.slice(0, SHOWN_VIOLATIONS_MAX);
   const more = violations.length - SHOWN_VIOLATIONS_MAX;
   return [

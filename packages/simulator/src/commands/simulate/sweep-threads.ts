@@ -42,7 +42,7 @@ export class SweepThreads {
 
   /** Runs all schedules of one level, calling `onProgress` after each range. */
   async run(level: ConsistencyLevel, onProgress: (tally: Tally) => void): Promise<Tally> {
-    const { firstSeed, schedules, isTwice, isStrict, machines } = this.#options;
+    const { firstSeed, schedules, isTwice, isStrict, machines, hasReplicas } = this.#options;
     const sum = emptyTally();
     let next = firstSeed;
     const end = firstSeed + schedules;
@@ -55,6 +55,7 @@ export class SweepThreads {
           isTwice,
           isStrict,
           machines,
+          hasReplicas,
         };
         next += range.schedules;
         addTally(sum, await this.#request(worker, range));
@@ -86,4 +87,5 @@ export interface SeedRange {
   readonly isTwice: boolean;
   readonly isStrict: boolean;
   readonly machines: number | undefined;
+  readonly hasReplicas: boolean;
 }
