@@ -74,8 +74,12 @@ async function joinCluster(engine: Engine, onController: (store: Store) => void)
   const hub = new ServerHub({ clock, log: logger, onEvent: router.append });
   const { transport, events } = hub;
   const ports = { clock, timers: nodeTimers, random: systemRandom(), transport, events };
+  const merges = { owner: 0, replica: 0 };
   const machine = createMachine({
     ...SETTINGS,
+    onMerges: (role, writes) => {
+      merges[role] += writes;
+    },
     ports,
     roles: transport,
     engine,
@@ -118,6 +122,7 @@ async function joinCluster(engine: Engine, onController: (store: Store) => void)
     startedAtMs: machine.view().originMs,
     conditions: new Conditions(logger),
     whenLogged: () => hub.whenLogged(),
+    merges,
     whenWorkersJoined: async () => undefined,
     close: async () => {
       await machine.leave();

@@ -100,7 +100,14 @@ export class SimStorage {
 
   /** Call when the cluster's start is complete. */
   startExpiring(): void {
-    if (this.lifetime.isAlive) this.#node.startExpiring();
+    if (!this.lifetime.isAlive) return;
+    this.#node.allowReplicas();
+    this.#node.startExpiring();
+  }
+
+  /** A node that took over during a cluster's start has promoted its keys, which in production none can. */
+  holdReplicas(): Promise<void> {
+    return this.#node.holdReplicas();
   }
 
   /** Returns how many values left the memory. */
