@@ -1,5 +1,5 @@
 /**
- * Gives an app the HTTP endpoints of its services. They are no routes of the app, and have a port of their own.
+ * Gives an app the HTTP endpoints of its services. They are not its routes, and have a port of their own.
  */
 import type { FastifyInstance } from 'fastify';
 import type { EndpointsAccess } from '../triggers/endpoints-access.ts';

@@ -1,6 +1,6 @@
 /**
- * Answers the requests to the endpoints' port: finds the space and the trigger, and checks the caller. It knows
- * nothing of the API.
+ * Answers the requests to the endpoints' port: finds the space and the trigger, and checks the caller. It
+ * knows nothing of the API.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { StoreRefusal } from '@stormglass/runtime';

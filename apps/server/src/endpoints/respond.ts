@@ -1,6 +1,6 @@
 /**
- * Writes the responses of HTTP endpoints. Callers are strangers, so a problem tells nothing of the code behind
- * the endpoint, and has no link into the API.
+ * Writes the responses of HTTP endpoints. Callers are strangers, so a problem tells nothing of the code
+ * behind the endpoint, and has no link into the API.
  */
 import type { ServerResponse } from 'node:http';
 import { problemTypes } from '@stormglass/contract';

@@ -1,6 +1,6 @@
 /**
- * Reads the body of a request to an HTTP endpoint, of any content type. Only the parts that are asked for come
- * out, as JSON text. For large bodies this runs on a separate thread (body-codec-main.ts).
+ * Reads the body of a request to an HTTP endpoint, of any content type. Only the parts that are asked for
+ * come out, as JSON text. For large bodies this runs on a separate thread (body-codec-main.ts).
  */
 import { isUtf8 } from 'node:buffer';
 import { fail, parseJsonText, type Result, succeed } from '@stormglass/core';

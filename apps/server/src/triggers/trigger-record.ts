@@ -5,7 +5,7 @@ import { triggerDetail } from '@stormglass/contract';
 import { consistencyLevels } from '@stormglass/core';
 import * as z from 'zod';
 
-export const triggerRecord = z.object({
+const triggerRecord = z.object({
   name: z.string(),
   /** Stays when the trigger is replaced, and is new after a delete. */
   id: z.string(),

@@ -37,14 +37,14 @@ interface TriggersDependencies extends TableDependencies {
   readonly nowMs: () => number;
 }
 
-/** What only the part that fires schedules knows. */
+/** Questions that only the part which fires schedules can answer. */
 export interface ScheduleHooks {
   readonly check: (schedule: ScheduleTrigger) => Promise<Failure | undefined>;
   /** ISO 8601; `undefined` if no due time is left. Asked only of enabled schedules. */
   readonly nextRunAt: (trigger: Trigger) => string | undefined;
 }
 
-/** What a PUT would have to send to make the trigger as it is. */
+/** The body of a PUT that would make the trigger as it is. */
 type SavedBody = Omit<TriggerDetail, 'name' | 'etag' | 'url' | 'nextRunAt'>;
 
 export const triggerNotFound = (name: string): Failure => ({

@@ -1,4 +1,4 @@
-/** What a trigger gives to each open port of its target. */
+/** The values that a trigger gives to the open ports of its target. */
 import { ArrowRight } from 'lucide-react';
 import { Notice } from '../ui/Notice.tsx';
 import { type OpenPort, type PortSource, sourceOf } from './open-ports.ts';

@@ -9,7 +9,7 @@ import { type ConsistencyLevel, NAME_PATTERN, parseJsonText } from '@stormglass/
 import type { Subject } from '../address/addresses.ts';
 import { targetOf } from './trigger-texts.ts';
 
-export type TriggerKind = 'http' | 'schedule';
+type TriggerKind = 'http' | 'schedule';
 
 export interface TriggerForm {
   readonly name: string;
@@ -109,12 +109,12 @@ const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** `undefined` if the text is no JSON object. */
-export function fixedArgumentsOf(form: TriggerForm): Record<string, unknown> | undefined {
+function fixedArgumentsOf(form: TriggerForm): Record<string, unknown> | undefined {
   const parsed = parseJsonText(unlessBlank(form.arguments) ?? '{}');
   return parsed.ok && isRecord(parsed.value) ? parsed.value : undefined;
 }
 
-/** What the server could not be asked about. */
+/** The mistakes that keep the form from being sent. The server finds the others. */
 export const errorsOf = (form: TriggerForm): FormErrors => ({
   ...(!NAME_PATTERN.test(form.name) && {
     name: 'Begin with a letter, and use at most 64 letters, digits, _ and -.',

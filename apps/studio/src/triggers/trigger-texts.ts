@@ -61,7 +61,7 @@ export function nearestRunText(
   return at === undefined ? 'no run today' : distanceText(at, now);
 }
 
-/** What the caller of an endpoint got; `undefined` while the run goes on, or if a list cut its result. */
+/** The status that the caller got; `undefined` while the run goes on, or if a list cut its result. */
 export function httpStatusOf(run: InvocationStatus): number | undefined {
   const { status, error, result, results, resultPreview } = run;
   if (status === 'running') return undefined;

@@ -38,7 +38,7 @@ export function useRunsToday({ name }: TriggerDetail) {
   return { total: value?.total, last: value?.invocations[0] };
 }
 
-/** Of the saved DAG or function, which is what a trigger runs; `undefined` until that has loaded. */
+/** The ports of the target as it is saved; `undefined` until that has loaded. */
 export function useOpenPorts(target: Subject | undefined): readonly OpenPort[] | undefined {
   const backend = useBackend();
   const functions = useRequest(

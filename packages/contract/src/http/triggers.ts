@@ -85,9 +85,9 @@ export const triggerDetail = z.object({
   arguments: z.record(z.string(), z.unknown()).optional(),
   consistency: z.enum(consistencyLevels).optional(),
   enabled: z.boolean(),
-  /** Of an HTTP endpoint. Path parameters stay as `{name}`. */
+  /** The address of an HTTP endpoint. Path parameters stay as `{name}`. */
   url: z.string().optional(),
-  /** Of a schedule that is enabled and has a due time left (ISO 8601). */
+  /** The next due time of an enabled schedule (ISO 8601). */
   nextRunAt: z.string().optional(),
 });
 export type TriggerDetail = z.infer<typeof triggerDetail>;
