@@ -64,7 +64,6 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
   await sdk.putDag(client, 'f', { nodes: [{ id: 'n', function: 'f' }] });
   for (const route of [
     sdk.getFunction,
-    sdk.getFunctionArtifact,
     sdk.getDag,
     sdk.listFunctionVersions,
     sdk.listDagVersions,
@@ -95,8 +94,10 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
   await sdk.pinInvocation(client, invocation, true);
   // No host is listed, so the recorded outcome is the refusal.
   await sdk.putFunction(client, 'asking', {
-    source: `export default () => fetch('http://127.0.0.1:1').catch((error) => error.code)`,
+    source: `import url from './url'; export default () => fetch(url).catch((error) => error.code)`,
+    files: { 'url.json': '"http://127.0.0.1:1"' },
   });
+  await sdk.getFunctionArtifact(client, 'asking');
   const asked = await sdk.unwrap(sdk.invokeFunction(client, 'asking'));
   await sdk.getRecordedResponse(client, asked.invocation, 1);
   for (const route of [sdk.getInvocation, sdk.getTrace, sdk.getProgram, sdk.cancelInvocation])

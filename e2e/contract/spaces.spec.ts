@@ -23,7 +23,10 @@ async function newSpace(url: string, space: string): Promise<ApiDriver> {
 
 /** Gives the space one of each thing, called `name`, and returns a run that swaps the key. */
 async function fill(api: ApiDriver, name: string, value: string) {
-  await api.putFunction(name, `${SWAP} // ${value}`);
+  // The import gives it an artifact. The host is not listed, so the run has a refusal as its response.
+  const source = `import swap from './swap';
+    export default (cloud, key, value) => fetch('http://127.0.0.1:1').catch(() => swap(cloud, key, value));`;
+  await api.putFunction(name, `${source} // ${value}`, { files: { 'swap.js': SWAP } });
   await api.putDag(name, { nodes: [{ id: 'n', function: name }] });
   await sdk.unwrap(
     sdk.putTrigger(api.client, name, { dag: name, http: { method: 'GET', path: `/${name}` } }),
@@ -36,7 +39,7 @@ async function fill(api: ApiDriver, name: string, value: string) {
 
 /** Calls each published operation of a space that addresses something that exists, with these names. */
 async function walk(url: string, space: string, name: string, id: string, methods: RegExp) {
-  const values: Record<string, string> = { space, name, id, key: name, version: '1' };
+  const values: Record<string, string> = { space, name, id, key: name, version: '1', request: '1' };
   const answers: { route: string; status: number; text: string }[] = [];
   // Workers belong to no space, so every space may ask each of them.
   const { workers } = await new ApiDriver(url).cluster();

@@ -13,6 +13,12 @@ const source = `export default async (x, cloud) => {
   return cloud.get('kept');
 }`;
 
+/** It has an artifact, and its runs have a recorded response: no request may go to this host. */
+const asking = {
+  source: `import url from './url'; export default () => fetch(url).catch(String)`,
+  files: { 'url.json': '"http://127.0.0.1:1"' },
+};
+
 const dag = {
   nodes: [
     { id: 'a', function: 'used' },
@@ -80,6 +86,7 @@ export class ValidRequests {
 
   async prepare(): Promise<void> {
     await this.#api.putFunction('used', source, { memoryMb: 256 });
+    await this.#api.putFunction('asking', asking.source, asking);
     await this.#api.putDag('used', dag);
     this.#session = (
       await this.#api.invokeFunction('used', { x: 1 }, { consistency: 'causal' })
@@ -177,6 +184,9 @@ export class ValidRequests {
     const api = this.#api;
     const [collection] = path.split('/').slice(3);
     if (!path.includes('{')) return {};
+    if (path.endsWith('/artifact')) return { name: 'asking' };
+    if (path.includes('/responses/'))
+      return { id: (await api.invokeFunction('asking')).invocation, request: '1' };
     switch (collection) {
       case 'spaces':
         await api.http.send('PUT', '/api/v1/spaces/team', {});
