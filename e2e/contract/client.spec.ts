@@ -127,6 +127,8 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
     sdk.listExamples,
     sdk.listSpaces,
     sdk.getCluster,
+    sdk.getScaling,
+    sdk.getScalingHistory,
     sdk.getHealth,
     sdk.getReadiness,
     sdk.getMetrics,
@@ -136,6 +138,7 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
     sdk.addWorker,
   ])
     await route(client);
+  await sdk.putScaling(client, { machinesMax: 4 });
   const backup = await sdk.unwrap(sdk.takeBackup(client));
   expect(await new Response(backup).text()).toMatch(/^Stormglass backup 1\n/u);
   await sdk.listCachedKeys(client, 'w1');

@@ -150,6 +150,12 @@ export class ValidRequests {
         parameters: ['x'],
       },
       'PUT /dags/{name}': dag,
+      'PUT /cluster/scaling': {
+        objective: { p99Ms: 60_000 },
+        machinesMin: 1,
+        machinesMax: 4,
+        isPaused: false,
+      },
       'PUT /outbound-hosts': { hosts: SECRET.hosts },
       'PUT /secrets/{name}': SECRET,
       'PUT /triggers/{name}': triggerAt('/changed/{x}'),

@@ -587,6 +587,7 @@ const serverFolderZones: readonly Zone[] = [
   'catalog',
   'examples',
   'history',
+  'scaling',
   'invocations',
   'metrics',
   'telemetry',

@@ -20,12 +20,14 @@ import { healthRoutes } from './routes/health.ts';
 import { invokeRoutes } from './routes/invoke.ts';
 import { keyRoutes } from './routes/keys.ts';
 import { isForMachine } from './routes/machine-requests.ts';
+import { MachineScaling } from './scaling/machine-scaling.ts';
 import { manageMachineServices } from './spaces/machine-services.ts';
 
 export async function buildMachineApp(
   dependencies: AppDependencies & { readonly metrics: Metrics; readonly nowMs: () => number },
 ): Promise<{ readonly app: FastifyInstance; readonly isForMachine: IsForMachine }> {
   const { security, logger, metrics, nowMs } = dependencies;
+  metrics.scaling ??= new MachineScaling(dependencies);
   const { app, codec, addLastRoutes } = makeApp(dependencies);
   const onBug = (err: unknown): void => logger.error({ err }, 'bug');
   const warn = (err: unknown, message: string): void => logger.warn({ err }, message);

@@ -50,12 +50,16 @@ import { lessonRoutes } from './routes/lessons.ts';
 import { addOpenApi } from './routes/openapi.ts';
 import { peopleRoutes } from './routes/people.ts';
 import { questionRoutes } from './routes/questions.ts';
+import { scalingRoutes } from './routes/scaling.ts';
 import { outboundHostRoutes, secretRoutes } from './routes/secrets.ts';
 import type { ServerContext } from './routes/server-context.ts';
 import { signInRoutes } from './routes/sign-in.ts';
 import { exportSpaces } from './routes/spaces-export.ts';
 import { spaceRoutes } from './routes/spaces.ts';
 import { triggerRoutes } from './routes/triggers.ts';
+import { Autoscaler } from './scaling/autoscaler.ts';
+import { MachineScaling } from './scaling/machine-scaling.ts';
+import type { ScalingClock } from './scaling/scaling-clock.ts';
 import { outboundSettingsOf } from './spaces/outbound-settings.ts';
 import { SpaceDirectory } from './spaces/space-directory.ts';
 import type { EndpointsAccess } from './triggers/endpoints-access.ts';
@@ -87,6 +91,10 @@ export interface AppDependencies {
   readonly nowMs?: () => number;
   /** Wakes the schedules; by default Node's timers. */
   readonly timers?: Pick<Timers, 'after'>;
+  /** The variable `WORKERS`; by default the workers that there are. */
+  readonly workers?: number | undefined;
+  /** By default the system's. */
+  readonly scalingClock?: ScalingClock | undefined;
   /** Given if the caller lets it count the events; see {@link countEvents}. */
   readonly metrics?: Metrics;
 }
@@ -252,6 +260,18 @@ async function openClassroom(
   return classroom;
 }
 
+function addAutoscaler(
+  app: FastifyInstance,
+  { cluster, metrics, nowMs }: ServerContext,
+  dependencies: AppDependencies,
+): Autoscaler {
+  metrics.scaling ??= new MachineScaling(dependencies);
+  const warn = (err: unknown, message: string): void => dependencies.logger.warn({ err }, message);
+  const autoscaler = new Autoscaler({ cluster, own: metrics.scaling, wallMs: nowMs, warn });
+  app.addHook('onClose', () => autoscaler.close());
+  return autoscaler;
+}
+
 export async function buildApp(dependencies: AppDependencies): Promise<FastifyInstance> {
   const { app, codec, addLastRoutes } = makeApp(dependencies);
   const { context, close } = makeContext(
@@ -285,6 +305,7 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
       exportTraces(dependencies.telemetry, context.cluster, dependencies.logger),
     );
   }
+  const autoscaler = addAutoscaler(app, context, dependencies);
   const { signIns } = context;
   await Promise.all([
     signIns.load(),
@@ -299,6 +320,7 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
   const endpoints: readonly Endpoint[] = [
     ...own,
     ...clusterRoutes(context),
+    ...scalingRoutes(autoscaler),
     backupRoute(context),
     ...spaceRoutes(context),
     ...lessonRoutes(context),
@@ -319,5 +341,6 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
   await addLastRoutes();
   // Not in Fastify's `onReady` hook, which times out after ten seconds.
   await context.spaces.load();
+  await autoscaler.start();
   return app;
 }

@@ -152,6 +152,7 @@ export {
   scalingSettingsBody,
   type ScalingStatus,
   scalingStatus,
+  shownObjective,
 } from './http/scaling.ts';
 export {
   apiKeyBody,

@@ -75,6 +75,8 @@ export {
 } from './messaging/causal-knowledge.ts';
 export { CausalMerge } from './messaging/causal-merge.ts';
 export {
+  type ClusterPlan,
+  type ObjectiveState,
   PEAK_WINDOW_MS,
   PLAN_PERIOD_MS,
   planCluster,
@@ -157,6 +159,7 @@ export {
   type PeerFrame,
   type ReplacedValue,
 } from './protocol/machine-frame.ts';
+export type { RegistryView } from './gateway/registry-copy.ts';
 export { type MessageOf, type RoleMessage, roleMessage } from './protocol/role-message.ts';
 export { PROTOCOL_VERSION, protocolMismatch } from './protocol/protocol-version.ts';
 export { threadReport, type ThreadReport } from './protocol/thread-report.ts';

@@ -24,6 +24,7 @@ export function bundledFunction(definition: FunctionDraft): ItemOf<'functions'> 
     source,
     timeoutMs,
     memoryMb,
+    objective: definition.objective,
     packages: packages && sorted(Object.entries(packages)),
     files: files && sorted(Object.entries(files)),
     env: env && sorted(Object.entries(env)),
@@ -38,6 +39,7 @@ export function bundledDag(dag: DagDraft): ItemOf<'dags'> {
     edges: edges.map(({ from, to, parameter }) => ({ from, to, parameter })),
     consistency,
     timeoutMs,
+    objective: dag.objective,
     layout: layout && sorted(layout),
   };
 }

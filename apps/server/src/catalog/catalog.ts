@@ -25,6 +25,7 @@ import { storedCodec } from '@stormglass/node';
 import { ignoreRefusal, storedDag, storedFunction } from '@stormglass/runtime';
 import * as z from 'zod';
 import { type Cluster, dropDamagedRecords } from '../cluster/cluster.ts';
+import { refusalDuringUpgrade } from '../cluster/upgrade.ts';
 import {
   Definitions,
   etagOfDefinition,
@@ -189,7 +190,9 @@ export class Catalog {
         ...dags.map((one) => ({ ...one, definitions: this.dags })),
       ];
       for (const { definitions, draft, precondition } of all) {
-        const conflict = this.conflictOf(definitions.kind, draft.name, precondition);
+        const conflict =
+          this.conflictOf(definitions.kind, draft.name, precondition) ??
+          this.#refusalOfObjective(draft);
         if (conflict !== undefined) return fail(conflict);
       }
       const saved = new Map(
@@ -227,6 +230,10 @@ export class Catalog {
   artifactGrowthOf(drafts: readonly FunctionDraft[]): number {
     const replaced = drafts.flatMap(({ name }) => this.functions.named(name) ?? []);
     return artifactBytesOf(drafts) - artifactBytesOf(replaced);
+  }
+
+  #refusalOfObjective({ objective }: DagDraft | FunctionDraft): Failure | undefined {
+    return objective && refusalDuringUpgrade(this.#cluster, 'Objectives');
   }
 
   async #refusalOfArtifact(draft: FunctionDraft): Promise<Failure | undefined> {
@@ -375,7 +382,9 @@ export class Catalog {
     definition: T,
     precondition: Precondition | undefined,
   ): Promise<Result<Saved<T>>> {
-    const conflict = this.conflictOf(definitions.kind, definition.name, precondition);
+    const conflict =
+      this.conflictOf(definitions.kind, definition.name, precondition) ??
+      this.#refusalOfObjective(definition);
     const registered = conflict === undefined ? await definitions.put(definition) : fail(conflict);
     if (!registered.ok) return registered;
     const { version, created } = registered.value;

@@ -20,8 +20,8 @@ function layoutOf(
 }
 
 export function draftOf(name: string, body: z.output<typeof dagBody>): DagDraft {
-  const { layout, nodes, edges, consistency, timeoutMs } = body;
-  const rest = { nodes, edges, consistency, timeoutMs };
+  const { layout, nodes, edges, consistency, timeoutMs, objective } = body;
+  const rest = { nodes, edges, consistency, timeoutMs, ...(objective && { objective }) };
   return layout === undefined
     ? { name, ...rest }
     : { name, ...rest, layout: layoutOf(layout, body.nodes) };

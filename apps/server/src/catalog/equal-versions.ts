@@ -18,6 +18,12 @@ const inAnyOrder = (items: Iterable<readonly unknown[]>): readonly string[] =>
 
 const inOneOrder = (table: object | undefined) => table && inAnyOrder(Object.entries(table));
 
+const objectiveOf = ({ objective }: DagDraft | FunctionDraft) => [
+  objective?.p95Ms,
+  objective?.p99Ms,
+  objective?.rate,
+];
+
 const codeOf = ({ source, language, files }: FunctionDraft) => [
   source,
   language,
@@ -32,7 +38,7 @@ function contentOfFunction(draft: FunctionDraft): readonly unknown[] {
   const { source, language, files = {}, timeoutMs, memoryMb, packages, env } = draft;
   // A folder has `./a.js` as `a.js`, and deploying an export must change nothing.
   const texts = Object.entries(files).map(([path, text]) => [posix.normalize(path), text]);
-  const tables = [inAnyOrder(texts), inOneOrder(packages), inOneOrder(env)];
+  const tables = [inAnyOrder(texts), inOneOrder(packages), inOneOrder(env), objectiveOf(draft)];
   return [source, language, timeoutMs, memoryMb, ...tables];
 }
 
@@ -48,6 +54,7 @@ function contentOfDag(dag: DagDraft): readonly unknown[] {
     inAnyOrder(Array.from(layout, ([node, { x, y }]) => [node, x, y])),
     consistency,
     timeoutMs,
+    objectiveOf(dag),
   ];
 }
 

@@ -119,6 +119,8 @@ export function makeFunctionDrafter(deps: Dependencies): FunctionDrafter {
   };
   return async (name, body, options) => {
     const drafted = await draftOf(name, body, options);
-    return drafted.ok ? drafted : fail({ ...drafted.failure, function: name });
+    if (!drafted.ok) return fail({ ...drafted.failure, function: name });
+    const { objective } = body;
+    return objective === undefined ? drafted : succeed({ ...drafted.value, objective });
   };
 }

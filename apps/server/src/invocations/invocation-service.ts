@@ -94,6 +94,10 @@ interface ServiceDependencies {
   /** Milliseconds since 1970. */
   readonly nowMs: () => number;
   readonly onBug: (error: unknown) => void;
+  /** The refusal of a call above the rate of an SLA that is missed. Only `main` has SLAs. */
+  readonly refusalBySla?:
+    | ((target: InvocationRequest['target']) => Failure | undefined)
+    | undefined;
   /** `isAccepted`: the invocation was answered with 202. */
   readonly onSettled: (record: InvocationRecord, isAccepted: boolean) => void;
 }
@@ -256,7 +260,12 @@ export class InvocationService {
     isAsync: boolean,
     savedWith: SubmitOptions['savedWith'],
   ): Promise<Result<Submission>> {
-    const admitted = this.#admit(bound, isAsync);
+    // A schedule, whose mark is saved with the request, has no caller who could try again.
+    const refusal =
+      bound.ok && savedWith === undefined
+        ? this.#deps.refusalBySla?.(nameOf(bound.value.target))
+        : undefined;
+    const admitted = refusal === undefined ? this.#admit(bound, isAsync) : fail(refusal);
     if (!admitted.ok) {
       this.#unlock(identity);
       return admitted;

@@ -7,10 +7,12 @@ import { LRUCache } from 'lru-cache';
 import type { DefinitionKind } from '../catalog/program.ts';
 import { statusOf, type InvocationRecord } from '../invocations/invocation-record.ts';
 import type { Cluster } from '../cluster/cluster.ts';
+import type { MachineScaling } from '../scaling/machine-scaling.ts';
 import { clusterMetrics } from './cluster-metrics.ts';
 import { counter, Counts, Durations, histogram } from './exposition.ts';
 import { MachineMetrics } from './machine-metrics.ts';
 import { processMetrics } from './process-metrics.ts';
+import { scalingMetrics } from './scaling-metrics.ts';
 
 export const METRICS_TYPE = 'text/plain; version=0.0.4; charset=utf-8';
 
@@ -34,6 +36,8 @@ const byName = (): LRUCache<string, Invocations> =>
 
 export class Metrics {
   readonly machine = new MachineMetrics();
+  /** Set by the first app of this machine, and shared with the controller's. */
+  scaling: MachineScaling | undefined;
   readonly #all = new Invocations();
   readonly #of = { dag: byName(), function: byName() };
   readonly #failures = new Counts('type', [
@@ -127,6 +131,7 @@ export class Metrics {
       ),
       clusterMetrics(status, acceptedWaiting),
       this.machine.read(),
+      scalingMetrics(this.scaling?.verdict()),
     ].join('');
   }
 

@@ -35,6 +35,7 @@ function summaryOf(definition: FunctionDefinition): FunctionSummary {
     usesCloud: definition.cloudPosition !== undefined,
     timeoutMs,
     memoryMb,
+    objective: definition.objective,
     packages: definition.packages,
     packageBytes: definition.packages && definition.artifact?.packageBytes,
     artifactBytes: definition.artifact?.code.length,
@@ -92,7 +93,7 @@ function putFunction(
       const kept = input.isSourceFile ? catalog.functions.named(name) : undefined;
       const drafted = await draftFunction(
         name,
-        { files: kept?.files, env: kept?.env, ...body },
+        { files: kept?.files, env: kept?.env, objective: kept?.objective, ...body },
         { mayInstall },
       );
       if (!drafted.ok) return refuseFailure(drafted.failure);

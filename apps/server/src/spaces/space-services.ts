@@ -126,6 +126,7 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
     history,
     nowMs,
     onBug,
+    refusalBySla: bounds === undefined ? (target) => metrics.scaling?.admit(target) : undefined,
     onSettled: (record, isAccepted) => {
       if (isAccepted) responses.forget(record.id);
       metrics.countInvocation(record, bounds === undefined);

@@ -170,6 +170,7 @@ export function appSettingsOf(
       isOffline: config.arePackagesOffline,
     }),
     security: config,
+    workers: config.workers,
     secretsKey: config.secretsKey,
     telemetry: config.telemetry,
     history: config.historyMb === 0 ? undefined : history,

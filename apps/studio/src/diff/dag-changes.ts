@@ -55,10 +55,12 @@ export function dagChangesOf(
 }
 
 /** One fact a line, sorted, so that a diff shows no change where only the order differs. */
-export function dagText({ nodes, edges, consistency, timeoutMs, layout = {} }: DagDetail): string {
+export function dagText(dag: DagDetail): string {
+  const { nodes, edges, consistency, timeoutMs, objective, layout = {} } = dag;
   return [
     consistency === undefined ? [] : [`level ${consistency}`],
     timeoutMs === undefined ? [] : [`time-out ${timeoutMs} ms`],
+    objective === undefined ? [] : [`objective ${JSON.stringify(objective)}`],
     nodes.map((node) => `node ${node.id} calls ${node.function}`),
     edges.map((edge) => `edge ${edgeText(edge)}`),
     Object.entries(layout).map(([id, { x, y }]) => `place ${id} at ${x}, ${y}`),

@@ -18,6 +18,7 @@ export interface DagDocument {
   readonly places: ReadonlyMap<NodeId, NodePlace>;
   readonly consistency?: ConsistencyLevel | undefined;
   readonly timeoutMs?: number | undefined;
+  readonly objective?: DagBody['objective'];
 }
 
 export const EMPTY_DOCUMENT: DagDocument = { nodes: [], edges: [], places: new Map() };
@@ -38,6 +39,7 @@ export function fromDagBody(body: DagBody | DagDetail): DagDocument {
     places: new Map(places),
     consistency: body.consistency,
     timeoutMs: body.timeoutMs,
+    objective: body.objective,
   };
 }
 
@@ -58,6 +60,7 @@ export function toDagBody(document: DagDocument): DagBody {
     layout: Object.fromEntries(document.places),
     ...(document.consistency === undefined ? {} : { consistency: document.consistency }),
     ...(document.timeoutMs === undefined ? {} : { timeoutMs: document.timeoutMs }),
+    ...(document.objective && { objective: document.objective }),
   };
 }
 
@@ -87,6 +90,7 @@ export function toDagDetail(document: DagDocument, name: DagName, version: numbe
     ...(body.layout === undefined ? {} : { layout: body.layout }),
     ...(body.consistency === undefined ? {} : { consistency: body.consistency }),
     ...(body.timeoutMs === undefined ? {} : { timeoutMs: body.timeoutMs }),
+    ...(body.objective && { objective: body.objective }),
   };
 }
 

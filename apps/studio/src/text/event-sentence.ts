@@ -125,6 +125,8 @@ function readEnding({ siblings, rule, outcome, from, worker }: ReadRecord): stri
 /** `1 worker more: w1 computes slow.` */
 function planWords(action: RecordOf<'plan.made'>['actions'][number]): string {
   const { add, why } = action;
+  if (action.type === 'machines')
+    return `${countText(Math.abs(add), 'machine')} ${add > 0 ? 'more' : 'fewer'} wanted: ${why}`;
   const [noun, of] = action.type === 'replicas' ? ['replica', ` of ${action.key}`] : ['worker', ''];
   return `${countText(Math.abs(add), noun)} ${add > 0 ? 'more' : 'fewer'}${of}: ${why}`;
 }

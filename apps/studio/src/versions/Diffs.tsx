@@ -26,11 +26,13 @@ const settingsText = ({
   language,
   timeoutMs,
   memoryMb,
+  objective,
   packages = {},
   env = {},
 }: FunctionDetail): string =>
   [
     `language ${language}\ntime-out ${timeoutMs} ms\nmemory ${memoryMb} MB`,
+    ...(objective ? [`objective ${JSON.stringify(objective)}`] : []),
     ...Object.entries(packages).map(([name, version]) => `package ${name} ${version}`),
     ...Object.entries(env).map(([name, value]) => `env ${name} ${JSON.stringify(value)}`),
   ].join('\n');

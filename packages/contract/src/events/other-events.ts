@@ -106,10 +106,17 @@ const replicasAction = z.object({
   why: z.string(),
 });
 
+const machinesAction = z.object({
+  type: z.literal('machines'),
+  /** The change in the number of machines that the cluster wants. */
+  add: z.number(),
+  why: z.string(),
+});
+
 /** A scaling decision, with the load that it was based on. */
 export const planMade = z.object({
   kind: z.literal('plan.made'),
-  actions: z.array(z.discriminatedUnion('type', [workersAction, replicasAction])),
+  actions: z.array(z.discriminatedUnion('type', [workersAction, replicasAction, machinesAction])),
   /** Problems that no action can solve, one sentence each. */
   unmet: z.array(z.string()),
   snapshot: z.object({

@@ -3,6 +3,7 @@
  */
 import * as z from 'zod';
 import { consistencyLevels } from '@stormglass/core';
+import { objective, shownObjective } from './scaling.ts';
 
 const name = z.string().regex(/^[A-Za-z_][A-Za-z0-9_-]{0,63}$/u);
 
@@ -14,6 +15,7 @@ export const dagBody = z.strictObject({
     .default([]),
   consistency: z.enum(consistencyLevels).optional(),
   timeoutMs: z.number().int().min(1).max(600_000).optional(),
+  objective: objective.optional(),
   layout: z.record(z.string(), z.strictObject({ x: z.number(), y: z.number() })).optional(),
   // This field and those below let the body of a GET be sent back in a PUT. They are ignored, except that
   // the `etag` of a deleted version restores its history too.
@@ -35,6 +37,7 @@ export const dagDetail = z.object({
   sinks: z.array(z.string()),
   consistency: z.enum(consistencyLevels).optional(),
   timeoutMs: z.number().optional(),
+  objective: shownObjective.optional(),
   layout: z.record(z.string(), z.object({ x: z.number(), y: z.number() })).optional(),
 });
 export type DagDetail = z.infer<typeof dagDetail>;

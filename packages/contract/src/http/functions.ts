@@ -2,6 +2,7 @@
  * Bodies of `/api/v1/functions` (docs/http.md).
  */
 import * as z from 'zod';
+import { objective, shownObjective } from './scaling.ts';
 
 export const FUNCTION_TIMEOUT_MS_DEFAULT = 10_000;
 const FUNCTION_TIMEOUT_MS_MAX = 300_000;
@@ -23,6 +24,7 @@ export const functionBody = z.strictObject({
   language: z.enum(['javascript', 'typescript']).optional(),
   timeoutMs: z.number().int().min(1).max(FUNCTION_TIMEOUT_MS_MAX).optional(),
   memoryMb: z.number().int().min(FUNCTION_MEMORY_MB_MIN).max(FUNCTION_MEMORY_MB_MAX).optional(),
+  objective: objective.optional(),
   packages: texts
     .optional()
     .describe('A version, range or tag for imported packages, such as `{"zod": "^4"}`.'),
@@ -52,6 +54,7 @@ const functionSummary = z.object({
   usesCloud: z.boolean(),
   timeoutMs: z.number(),
   memoryMb: z.number(),
+  objective: shownObjective.optional(),
   /** The exact version of each imported package. */
   packages: texts.optional(),
   /** What each of them adds to the artifact. */

@@ -19,6 +19,13 @@ export const objective = z
   );
 export type Objective = z.infer<typeof objective>;
 
+/** An objective in an answer, which a later release may extend. */
+export const shownObjective = z.object({
+  p95Ms: z.number().optional(),
+  p99Ms: z.number().optional(),
+  rate: z.number().optional(),
+});
+
 const machines = z.number().int().min(1).max(MACHINES_MAX);
 
 /** A field that is left out keeps its value. `objective: null` removes the cluster's objective. */
@@ -31,7 +38,7 @@ export const scalingSettingsBody = z.strictObject({
 export type ScalingSettingsBody = z.infer<typeof scalingSettingsBody>;
 
 const scalingSettings = z.object({
-  objective: objective.optional(),
+  objective: shownObjective.optional(),
   machinesMin: z.number(),
   machinesMax: z.number(),
   isPaused: z.boolean(),

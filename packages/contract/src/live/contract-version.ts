@@ -22,7 +22,8 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  * 15: a run names its trigger.
  *     `fetch.finished`.
  *     `keys.listed`; a write names its `ttlMs`, and a merge its expiry.
- *     `storage.replicated`; a gossip names its `versions`; `plan.made` has the action `replicas`.
+ *     `storage.replicated`; a gossip names its `versions`; `plan.made` has the action `replicas`
+ *     and `machines`.
  */
 export const CONTRACT_VERSION = 15;
 

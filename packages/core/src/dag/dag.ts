@@ -32,6 +32,13 @@ interface Saved {
   readonly nonce?: string | undefined;
 }
 
+/** A limit for one percentile of the latency. With a `rate`, in calls a second, it is an SLA. */
+export interface Objective {
+  readonly p95Ms?: number | undefined;
+  readonly p99Ms?: number | undefined;
+  readonly rate?: number | undefined;
+}
+
 export interface Dag extends Saved {
   readonly name: DagName;
   readonly version: number;
@@ -39,6 +46,7 @@ export interface Dag extends Saved {
   readonly edges: readonly DagEdge[];
   readonly consistency?: ConsistencyLevel | undefined;
   readonly timeoutMs?: number | undefined;
+  readonly objective?: Objective | undefined;
   readonly layout?: ReadonlyMap<NodeId, NodePlace> | undefined;
   /** The id of each node's function when this version was saved: a name may later be reused. */
   readonly functionIds?: readonly string[] | undefined;
@@ -98,6 +106,7 @@ export interface FunctionDefinition extends Saved {
   readonly artifact?: Artifact | undefined;
   readonly timeoutMs: number;
   readonly memoryMb: number;
+  readonly objective?: Objective | undefined;
   /** Set by the scheduler for executors, unless the space is `main`. Not stored. */
   readonly space?: SpaceId | undefined;
 }

@@ -35,6 +35,7 @@ import { runLimitsOf } from '../limits.ts';
 import type { CpuBudget } from '../ports/function-host.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
 import type { StepQueue } from '../turns/step-queue.ts';
+import type { CallTimer } from './call-timer.ts';
 import type { FlushedWrites } from './flushed-writes.ts';
 import type { KeyOrder } from './key-order.ts';
 import type { Mailbox } from './mailbox.ts';
@@ -53,6 +54,7 @@ export interface Call {
   readonly definition: FunctionDefinition;
   readonly mailbox: Mailbox;
   readonly startedUs: number;
+  readonly timer: CallTimer;
   session: Session;
   /** `undefined` if the invocation is not traced. */
   readonly traceBudget: TraceBudget | undefined;

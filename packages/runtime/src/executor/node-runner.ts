@@ -36,13 +36,15 @@ import {
   runLimitsOf,
   STARVED_ATTEMPTS_MAX,
 } from '../limits.ts';
-import type { FunctionHost, Outcome } from '../ports/function-host.ts';
+import type { CloudReply, CloudRequest, FunctionHost, Outcome } from '../ports/function-host.ts';
 import type { Ports } from '../ports/ports.ts';
 import { executorAddress, SCHEDULER } from '../protocol/address.ts';
+import { withoutWork } from '../protocol/values/path-time.ts';
 import { lostReason, reasonOf, type RestartReason } from '../protocol/values/restart-reason.ts';
+import { CallTimer, waitOf } from './call-timer.ts';
 import type { CloudApi } from './cloud-api.ts';
 import type { EffectGate } from './effect-gate.ts';
-import type { ArgumentSource, Call, LocalAttempt } from './local-attempt.ts';
+import type { Call, LocalAttempt } from './local-attempt.ts';
 import { Mailbox } from './mailbox.ts';
 import type { Messenger } from './messenger.ts';
 import type { OutboundCalls } from './outbound-calls.ts';
@@ -110,7 +112,7 @@ export class NodeRunner {
       });
       return;
     }
-    this.#resolve(local, node, merged.session, local.argumentSources(node, triggers));
+    this.#resolve(local, node, merged.session, triggers);
   }
 
   /** The share of the last period in which calls ran or waited here. */
@@ -154,15 +156,14 @@ export class NodeRunner {
       this.#fail(local, node, session, first.failure);
       return;
     }
-    const sources = local.argumentSources(node, triggers);
     if (sessionToken === undefined || isEmptySession(session)) {
-      this.#resolve(local, node, first.value, sources);
+      this.#resolve(local, node, first.value, triggers);
       return;
     }
     // The scheduler has pinned keys without knowing what the token requires of them.
     const merged = this.#options.strategies.mergeSessions([first.value, session]);
     const [conflict] = merged.conflicts;
-    if (conflict === undefined) this.#resolve(local, node, merged.session, sources);
+    if (conflict === undefined) this.#resolve(local, node, merged.session, triggers);
     else {
       const cause = `${conflict} was pinned in an older version than the session token requires.`;
       this.restart(local, node, merged.session, reasonOf(merged, cause));
@@ -173,15 +174,19 @@ export class NodeRunner {
     local: LocalAttempt,
     node: NodeId,
     session: Session,
-    sources: readonly ArgumentSource[],
+    triggers: ReadonlyMap<NodeId, Trigger>,
   ): void {
+    const sources = local.argumentSources(node, triggers);
+    const timer = new CallTimer(this.#options.ports.clock, triggers.values());
     const keys = sources.flatMap((source) => ('ref' in source ? [source.ref] : []));
     if (keys.length === 0) {
       const values = sources.map((source) => ('ref' in source ? undefined : source.value));
-      this.#call(local, node, session, values);
+      this.#call(local, node, session, { values, timer });
       return;
     }
+    timer.begin();
     this.#cloud.readArguments(local, node, session, keys, (result) => {
+      timer.end('reading');
       if (result.restart !== undefined) {
         this.restart(local, node, result.session, result.restart);
         return;
@@ -196,7 +201,7 @@ export class NodeRunner {
           'ref' in source ? found.next().value : source.value,
         );
         const absent = local.absentReference(node, sources, values);
-        if (absent === undefined) this.#call(local, node, result.session, values);
+        if (absent === undefined) this.#call(local, node, result.session, { values, timer });
         else this.#fail(local, node, result.session, absent);
       });
     });
@@ -206,7 +211,7 @@ export class NodeRunner {
     local: LocalAttempt,
     node: NodeId,
     session: Session,
-    values: readonly (EncodedValue | undefined)[],
+    { values, timer }: { values: readonly (EncodedValue | undefined)[]; timer: CallTimer },
   ): void {
     if (local.isCancelled) return;
     const { executor, worker, ports, host, effects, messenger } = this.#options;
@@ -221,6 +226,7 @@ export class NodeRunner {
       definition: local.definitionOf(node),
       mailbox: new Mailbox(ports.timers),
       startedUs: ports.clock.nowUs(),
+      timer,
       session,
       traceBudget: local.trace ? new TraceBudget(ports.events, place) : undefined,
       readGroup: 0,
@@ -247,9 +253,10 @@ export class NodeRunner {
         leftMs,
         sliceMs: local.start.sliceMs,
         cpuBudget: local.cpuBudget,
+        meter: timer,
       },
       {
-        request: (request, reply) => this.#cloud.onRequest(call, request, reply),
+        request: (request, reply) => this.#onRequest(call, request, reply),
         log: (level, text) => call.traceBudget?.log(level, text),
         finished: (outcome) => {
           // A message that the function has not awaited is still sent, unless the next attempt will send it.
@@ -258,6 +265,19 @@ export class NodeRunner {
         },
       },
     );
+  }
+
+  /** Most requests are answered at once, and those read no clock. */
+  #onRequest(call: Call, request: CloudRequest, reply: (reply: CloudReply) => void): void {
+    let isAnswered = false;
+    let isAwaited = false;
+    this.#cloud.onRequest(call, request, (answer) => {
+      isAnswered = true;
+      if (isAwaited) call.timer.end(waitOf(request));
+      reply(answer);
+    });
+    isAwaited = !isAnswered;
+    if (isAwaited) call.timer.begin();
   }
 
   #onFinished(call: Call, outcome: Outcome): void {
@@ -280,7 +300,7 @@ export class NodeRunner {
       this.#close(call);
       const { failure } = outcome;
       if (isLost(outcome)) this.restart(local, node, call.session, lostReason(failure.detail));
-      else this.#fail(local, node, call.session, failure);
+      else this.#fail(local, node, call.session, failure, call);
       this.#stopOthers(local);
       return;
     }
@@ -314,7 +334,7 @@ export class NodeRunner {
     if (failure !== undefined) {
       this.#emitFinished(call, { status: 'failed', failure });
       this.#close(call);
-      this.#fail(local, node, call.session, failure);
+      this.#fail(local, node, call.session, failure, call);
       return;
     }
     this.#emitFinished(call, { status: 'returned', value });
@@ -326,9 +346,11 @@ export class NodeRunner {
   }
 
   /** Sends a sink's result to the scheduler. A session that will be joined with no other is compacted. */
-  #reportSink({ local, node }: Call, value: EncodedValue | undefined, whole: Session): void {
+  #reportSink(call: Call, value: EncodedValue | undefined, whole: Session): void {
     const { ports } = this.#options;
+    const { local, node } = call;
     const { invocation, attempt } = local;
+    const time = call.timer.path(call.definition.name);
     const isAlone = local.hasOneSink && whole.reportedBy === undefined;
     const end = (session: Session): void =>
       ports.transport.send(SCHEDULER, {
@@ -337,6 +359,7 @@ export class NodeRunner {
         attempt,
         node,
         value,
+        time,
         ...(isAlone ? summaryOf(session, local) : { session }),
       });
     if (isAlone && reportsAllReads(whole)) this.#cloud.compactSession(whole, end);
@@ -370,6 +393,7 @@ export class NodeRunner {
     if (local.trace && ports.events.isListening('function.triggered')) {
       for (const { target, session } of targets) emitTriggered(ports, call, target, session, value);
     }
+    let time = call.timer.path(call.definition.name);
     for (const { target, executor, session } of targets) {
       ports.transport.send(executorAddress(executor), {
         type: 'executor.trigger',
@@ -379,7 +403,9 @@ export class NodeRunner {
         to: target,
         value,
         session,
+        time,
       });
+      time &&= withoutWork(time);
     }
   }
 
@@ -396,7 +422,7 @@ export class NodeRunner {
     this.#waiting.shift()?.();
   }
 
-  #fail(local: LocalAttempt, node: NodeId, session: Session, failure: Failure): void {
+  #fail(local: LocalAttempt, node: NodeId, session: Session, failure: Failure, call?: Call): void {
     local.hasReported = true;
     this.#options.ports.transport.send(SCHEDULER, {
       type: 'scheduler.failed',
@@ -404,6 +430,7 @@ export class NodeRunner {
       attempt: local.attempt,
       node,
       failure: { ...failure, node, function: local.definitionOf(node).name },
+      time: call?.timer.path(call.definition.name),
       participants: [...session.participants],
       commitsAfter: session.commitsAfter && [...session.commitsAfter],
     });

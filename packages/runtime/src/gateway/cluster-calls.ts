@@ -83,6 +83,12 @@ const LIST_TIMEOUT_MS = 2_000;
 
 export type CacheQuery = Pick<MessageOf<'cache.list'>, 'contains' | 'after' | 'limit'>;
 
+/** Hears of each invocation when it is sent to the scheduler. */
+export type CallObserver = (
+  request: MessageOf<'scheduler.invoke'>,
+  answer: Promise<MessageOf<'invoked'>>,
+) => void;
+
 const UNTIL_ANSWERED = { retryMs: REQUEST_RETRY_MS };
 
 export class ClusterCalls {
@@ -92,6 +98,7 @@ export class ClusterCalls {
   readonly #requests: Requests<GatewayReply>;
   readonly keys: KeyWriter;
   readonly registry = new RegistryCopy();
+  observer: CallObserver | undefined;
   #unanswered = 0;
 
   constructor(options: GatewayOptions) {
@@ -162,7 +169,9 @@ export class ClusterCalls {
 
   invoke(message: MessageOf<'scheduler.invoke'>): Promise<MessageOf<'invoked'>> {
     this.#unanswered += 1;
-    return this.request('invoked', SCHEDULER, message);
+    const invoked = this.request('invoked', SCHEDULER, message);
+    this.observer?.(message, invoked);
+    return invoked;
   }
 
   cancel(invocation: InvocationId): void {

@@ -14,7 +14,12 @@ import {
 import type { Role } from '../ports/transport.ts';
 import { CLIENT, SCHEDULER } from '../protocol/address.ts';
 import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
-import { ClusterCalls, type GatewayOptions, type NodeUsage } from './cluster-calls.ts';
+import {
+  type CallObserver,
+  ClusterCalls,
+  type GatewayOptions,
+  type NodeUsage,
+} from './cluster-calls.ts';
 import { OutboundRequests } from './outbound-requests.ts';
 import { SpaceGateway } from './space-gateway.ts';
 
@@ -52,6 +57,11 @@ export class Gateway extends SpaceGateway implements Role {
    */
   get unansweredInvocations(): number {
     return this.#calls.unansweredInvocations;
+  }
+
+  /** The one observer of the invocations of all spaces. */
+  observeCalls(observer: CallObserver): void {
+    this.#calls.observer = observer;
   }
 
   /** Resolves when `registry` has the definitions, in every space. From then on it gets each change. */

@@ -6,7 +6,15 @@ import { emptySession, isEmptySession, type Session } from '@stormglass/core';
 import { SCHEDULER } from '../protocol/address.ts';
 import type { LinkFrameOf, LinkResult } from '../protocol/link-frame.ts';
 
-const RESULT_FIELDS = new Set(['type', 'invocation', 'attempt', 'node', 'value', 'session']);
+const RESULT_FIELDS = new Set([
+  'type',
+  'invocation',
+  'attempt',
+  'node',
+  'value',
+  'session',
+  'time',
+]);
 const SESSION_FIELDS = new Set(Object.keys(emptySession('', 0, 'lww')));
 
 /** A compact form has no place for further fields, also not for those that are added later. */
@@ -28,9 +36,9 @@ export function shortResult({
   causes,
 }: LinkFrameOf<'message'>): LinkResult | undefined {
   if (message.type !== 'scheduler.sink' || to !== SCHEDULER) return undefined;
-  const { invocation, attempt, node, value, session } = message;
+  const { invocation, attempt, node, value, session, time } = message;
   const isOwnSession = session.invocation === invocation && session.attempt === attempt;
   if (!isOwnSession || !isBlankSession(session) || !hasOnly(RESULT_FIELDS, message))
     return undefined;
-  return { type: 'result', invocation, attempt, level: session.level, node, value, causes };
+  return { type: 'result', invocation, attempt, level: session.level, node, value, time, causes };
 }

@@ -86,6 +86,8 @@ export interface FunctionCall {
   readonly sliceMs?: number | undefined;
   /** Once this is used up, the call is cut off instead of being started or resumed. */
   readonly cpuBudget?: CpuBudget | undefined;
+  /** A host that runs real code adds the time for which the call keeps the thread. */
+  readonly meter?: { computedMs: number } | undefined;
 }
 
 export interface CallListener {

@@ -8,6 +8,7 @@ import { consistencyLevels, emptySession } from '@stormglass/core';
 import { SCHEDULER } from './address.ts';
 import { roleMessage } from './role-message.ts';
 import { packedWrites } from './values/packed-writes.ts';
+import { pathTime } from './values/path-time.ts';
 import { session as sessionSchema } from './values/session.ts';
 
 /**
@@ -152,9 +153,10 @@ const linkResult = z
     level: z.enum(consistencyLevels),
     node: z.string(),
     value: z.string().optional(),
+    time: pathTime.optional(),
     causes,
   })
-  .transform(({ invocation, attempt, level, node, value, causes: learnt }) => ({
+  .transform(({ invocation, attempt, level, node, value, time, causes: learnt }) => ({
     type: 'message' as const,
     to: SCHEDULER,
     message: {
@@ -164,6 +166,7 @@ const linkResult = z
       node,
       value,
       session: emptySession(invocation, attempt, level),
+      time,
     },
     causes: learnt,
   }));

@@ -7,6 +7,7 @@ import { dagEdge, dagNode, functionDefinition, schedule } from './values/dag.ts'
 import { failure } from './values/failure.ts';
 import { fetchOutcome, hmacOutcome } from './values/outbound.ts';
 import { restartReason } from './values/restart-reason.ts';
+import { pathTime } from './values/path-time.ts';
 import { session } from './values/session.ts';
 
 /** A literal as JSON text, or the key that it is read from. */
@@ -68,6 +69,7 @@ const executorTrigger = z.object({
   /** JSON text; absent when the function returned nothing. */
   value: z.string().optional(),
   session,
+  time: pathTime.optional(),
 });
 
 /** The attempt is over: stop what still runs, forget the rest. */

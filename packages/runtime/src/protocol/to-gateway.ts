@@ -5,6 +5,7 @@ import * as z from 'zod';
 import { cachedKey, versionVector } from '@stormglass/contract';
 import { failure } from './values/failure.ts';
 import { outboundAsk } from './values/outbound.ts';
+import { pathTime } from './values/path-time.ts';
 import { registryChange } from './values/registry-change.ts';
 import { invocationAnswer } from './values/request-identity.ts';
 
@@ -50,6 +51,8 @@ const invoked = z.object({
   ...invocationAnswer.shape,
   /** Only with an engine: the invocation has sent no commit. */
   isReadOnly: z.boolean().optional(),
+  /** Present if the last attempt's executors have measured it. `elapsedUs` always includes the commit. */
+  time: z.object({ elapsedUs: z.number(), commitUs: z.number(), path: pathTime }).optional(),
 });
 
 /** Answers `cache.peek`. */

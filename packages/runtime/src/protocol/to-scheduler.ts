@@ -5,6 +5,7 @@ import * as z from 'zod';
 import { consistencyLevels } from '@stormglass/core';
 import { failure } from './values/failure.ts';
 import { outboundAsk } from './values/outbound.ts';
+import { pathTime } from './values/path-time.ts';
 import { registryChange } from './values/registry-change.ts';
 import { restartReason } from './values/restart-reason.ts';
 import { session } from './values/session.ts';
@@ -21,6 +22,7 @@ const schedulerSink = z.object({
   ...ofAttempt,
   value: z.string().optional(),
   session,
+  time: pathTime.optional(),
 });
 
 /**
@@ -47,6 +49,7 @@ const schedulerFailed = z.object({
   type: z.literal('scheduler.failed'),
   ...ofAttempt,
   failure,
+  time: pathTime.optional(),
   participants: z.array(z.string()),
   /** Attempts whose uncommitted writes this attempt has read. */
   commitsAfter: z.array(z.string()).optional(),

@@ -18,6 +18,7 @@ import { readDependencies, readSettings } from './read-folder.mjs';
  * @property {string} language
  * @property {number} timeoutMs
  * @property {number} memoryMb
+ * @property {object} [objective]
  * @property {object} [env]
  * @property {Record<string, string>} [packages]
  * @property {Record<string, string>} [files]
@@ -166,13 +167,14 @@ export function planFolder(reader, { functions, dags, triggers }) {
   const settings = readSettings(reader);
   const { files, entries } = layOutCode(reader, functions, settings);
   const versions = new Map(functions.flatMap((one) => Object.entries(one.packages ?? {})));
-  for (const { name, timeoutMs, memoryMb, env, packages = {} } of functions) {
+  for (const { name, timeoutMs, memoryMb, objective, env, packages = {} } of functions) {
     const entry = entries.get(name) ?? '';
     const others = Object.entries(packages).filter(([one, exact]) => versions.get(one) !== exact);
     const own = {
       main: functionAt(entry) === name ? undefined : entry,
       timeoutMs: timeoutMs === DEFAULTS.timeoutMs ? undefined : timeoutMs,
       memoryMb: memoryMb === DEFAULTS.memoryMb ? undefined : memoryMb,
+      objective,
       env,
       packages: others.length === 0 ? undefined : sortedTable(others),
     };

@@ -454,7 +454,7 @@ class IsolateHost implements FunctionHost {
 
   /** Runs one entry under the call's time limit, then reports the calls that have finished. */
   #enter(active: ActiveCall, action: (timeoutMs: number) => void, { isLoad = false } = {}): void {
-    const { definition, id, cpuBudget, sliceMs = Number.POSITIVE_INFINITY } = active.call;
+    const { definition, id, cpuBudget, meter, sliceMs = Number.POSITIVE_INFINITY } = active.call;
     const enteredMs = performance.now();
     active.noteEntered();
     const leftMs = Math.ceil(Math.min(active.deadlineMs - enteredMs, definition.timeoutMs));
@@ -494,6 +494,7 @@ class IsolateHost implements FunctionHost {
     } finally {
       this.#entryLimit.leave();
       this.#watch?.leave();
+      if (meter !== undefined && !isLoad) meter.computedMs += performance.now() - enteredMs;
     }
     this.#reportDecided();
     const bug = this.#bug;

@@ -14,6 +14,12 @@ const saved = {
   nonce: z.string().optional(),
 };
 
+const objective = z.object({
+  p95Ms: z.number().optional(),
+  p99Ms: z.number().optional(),
+  rate: z.number().optional(),
+});
+
 export const dag: z.ZodType<Dag> = z.object({
   ...saved,
   name: z.string(),
@@ -23,6 +29,7 @@ export const dag: z.ZodType<Dag> = z.object({
   functionIds: z.array(z.string()).optional(),
   consistency: z.enum(consistencyLevels).optional(),
   timeoutMs: z.number().optional(),
+  objective: objective.optional(),
   layout: z.map(z.string(), z.object({ x: z.number(), y: z.number() })).optional(),
 });
 
@@ -51,6 +58,7 @@ export const functionDefinition: z.ZodType<FunctionDefinition> = z.object({
     .optional(),
   timeoutMs: z.number(),
   memoryMb: z.number(),
+  objective: objective.optional(),
   space: z.string().optional(),
 });
 

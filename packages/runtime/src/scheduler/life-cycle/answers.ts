@@ -59,7 +59,10 @@ export class Answers {
     // A stored answer's duration excludes the commit. A request that the client can retry has digests and
     // must get the same answer each time; all other durations include the commit.
     const isRepeatable = (request.identity?.digests.size ?? 0) > 0;
-    const durationUs = isRepeatable ? answer.durationUs : ports.clock.nowUs() - startedUs;
+    const nowUs = ports.clock.nowUs();
+    const elapsedUs = nowUs - startedUs;
+    const durationUs = isRepeatable ? answer.durationUs : elapsedUs;
+    const { time: path, committingUs = nowUs } = attempt;
     if (request.trace) {
       ports.events.emit({
         kind: 'invocation.finished',
@@ -80,6 +83,7 @@ export class Answers {
       request: request.request,
       ...answer,
       durationUs,
+      time: path && { elapsedUs, commitUs: nowUs - committingUs, path },
       ...(this.#options.hasEngine && {
         isReadOnly: request.identity === undefined && !attempt.commits.hasCommitted,
       }),

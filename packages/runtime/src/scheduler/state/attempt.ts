@@ -6,6 +6,7 @@
  * A restart or a failure ends it from any state.
  */
 import type { NodeId, Schedule } from '@stormglass/core';
+import type { PathTime } from '../../protocol/values/path-time.ts';
 import type { Plan } from '../registry/plan.ts';
 import { CommitLog } from './commit-log.ts';
 import type { Placement } from './placement.ts';
@@ -33,6 +34,10 @@ export interface Attempt {
   readonly stoppedBy: NodeId | undefined;
   /** The scheduler has allowed a flush or a message, which a move would repeat. */
   readonly hasEffects: boolean;
+  /** The time of the nodes that have reported, if their executors measure it. */
+  readonly time: PathTime | undefined;
+  /** When its last commit began. */
+  readonly committingUs: number | undefined;
   readonly results: SinkResults;
   readonly commits: CommitLog;
 }
@@ -51,6 +56,8 @@ const newAttempt = (
   state: WAITING,
   stoppedBy: undefined,
   hasEffects: false,
+  time: undefined,
+  committingUs: undefined,
   results: new SinkResults(plan.sinks),
   commits,
 });

@@ -14,6 +14,12 @@ const saved = {
 const dagNode = z.object({ id: z.string(), function: z.string() });
 const dagEdge = z.object({ from: z.string(), to: z.string(), parameter: z.string() });
 
+const objective = z.object({
+  p95Ms: z.number().optional(),
+  p99Ms: z.number().optional(),
+  rate: z.number().optional(),
+});
+
 export const storedDag: z.ZodType<Dag> = z.object({
   ...saved,
   name: z.string(),
@@ -23,6 +29,7 @@ export const storedDag: z.ZodType<Dag> = z.object({
   functionIds: z.array(z.string()).optional(),
   consistency: storedLevel.optional(),
   timeoutMs: z.number().optional(),
+  objective: objective.optional(),
   layout: z.map(z.string(), z.object({ x: z.number(), y: z.number() })).optional(),
 } satisfies FieldsOf<Dag>);
 
@@ -51,6 +58,7 @@ export const storedFunction: z.ZodType<FunctionDefinition> = z.object({
     .optional(),
   timeoutMs: z.number(),
   memoryMb: z.number(),
+  objective: objective.optional(),
 } satisfies FieldsOf<Omit<FunctionDefinition, 'space'>>);
 
 /** JSON has no maps, so a DAG's layout is stored as pairs. */

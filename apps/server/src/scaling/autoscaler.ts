@@ -1,0 +1,341 @@
+/**
+ * The controller's part in scaling: it gathers what the machines measure, judges the objectives, and asks
+ * the policy once a period how many machines are wanted (docs/scaling.md).
+ */
+import {
+  logEntry,
+  type LogEntry,
+  type ScalingDecision,
+  type ScalingHistory,
+  type ScalingSample,
+  type ScalingSettingsBody,
+  type ScalingStatus,
+} from '@stormglass/contract';
+import { type MachineId, oneAtATime, type Result, succeed } from '@stormglass/core';
+import { type ClusterPlan, PEAK_WINDOW_MS, PLAN_PERIOD_MS, planCluster } from '@stormglass/runtime';
+import type { Cluster } from '../cluster/cluster.ts';
+import type { MachineScaling } from './machine-scaling.ts';
+import {
+  judge,
+  type Judgement,
+  msOf,
+  percentileOf,
+  type Subject,
+  subjectsOf,
+} from './objectives.ts';
+import { callAt, Period, shareOf } from './period.ts';
+import { CLUSTER, type Report } from './reports.ts';
+import { ScalingPeers } from './scaling-peers.ts';
+import { ScalingRecords } from './scaling-records.ts';
+import { SlaGuard } from './sla-guard.ts';
+
+const SAMPLES_MAX = (6 * 3_600_000) / PLAN_PERIOD_MS;
+const DECISIONS_MAX = 500;
+/** A report over more than this is from before an upgrade or an outage, and says nothing of now. */
+const SPAN_MS_MAX = 4 * PLAN_PERIOD_MS;
+/** Less of a period gives no rate worth telling. */
+const SPAN_MS_MIN = 1_000;
+/** Above this load, threads have queues. */
+const CROWDED = 0.7;
+/** The thread of storage also works without calls, so its time for one call is capped. */
+const STORAGE_SERVICE_MS_MAX = 1;
+
+/** Seconds of work in a second, and the mean work of a call. */
+interface Load {
+  readonly workers: number;
+  readonly storage: number;
+  readonly workMs: number;
+  readonly storageMs: number;
+}
+
+const IDLE: Load = { workers: 0, storage: 0, workMs: 0, storageMs: 0 };
+
+const loadOf = ({ calls, workMs, storageMs }: Period, spanMs: number): Load => ({
+  workers: workMs / spanMs,
+  storage: storageMs / spanMs,
+  workMs: workMs / Math.max(1, calls),
+  storageMs: Math.min(STORAGE_SERVICE_MS_MAX, storageMs / Math.max(1, calls)),
+});
+
+const rounded = (value: number): number => Math.round(value * 1_000) / 1_000;
+
+type Judged = Judgement & { readonly subject: Subject };
+
+interface Dependencies {
+  readonly cluster: Cluster;
+  readonly own: MachineScaling;
+  /** Milliseconds since 1970. */
+  readonly wallMs: () => number;
+  readonly warn: (error: unknown, message: string) => void;
+}
+
+export class Autoscaler {
+  readonly #deps: Dependencies;
+  readonly #peers: ScalingPeers;
+  readonly #records: ScalingRecords;
+  readonly #guard = new SlaGuard();
+  readonly #inTurn = oneAtATime();
+  readonly #machines = new Map<MachineId, Pick<Report, 'threads' | 'pool'>>();
+  readonly #samples: ScalingSample[] = [];
+  readonly #decisions: ScalingDecision[] = [];
+  /** Those of the periods within the window of the peak, oldest first. */
+  #loads: (Load & { readonly atMs: number })[] = [];
+  #startedAtMs = 0;
+  #last = new Period(0);
+  #open = new Period(0);
+  #decided: number | undefined;
+  #machinesMost = 1;
+  #why = '';
+  #asked: Promise<ScalingStatus> | undefined;
+  #stopListening: (() => void) | undefined;
+  #cancelTimer: (() => void) | undefined;
+  #isClosed = false;
+
+  constructor(deps: Dependencies) {
+    this.#deps = deps;
+    this.#peers = new ScalingPeers(deps.cluster, deps.own);
+    this.#records = new ScalingRecords(deps.cluster, deps.warn);
+  }
+
+  async start(): Promise<void> {
+    const { cluster, own } = this.#deps;
+    await this.#records.load();
+    this.#decided = this.#records.wanted;
+    // What the machines have counted so far belongs to no period.
+    await this.#gather();
+    this.#startedAtMs = own.clock.nowMs();
+    this.#open = new Period(this.#startedAtMs);
+    this.#stopListening = cluster.router.onAppend(this.#onEvent);
+    this.#decide();
+    void this.#publish();
+    this.#wakeLater();
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#cancelTimer?.();
+    this.#stopListening?.();
+  }
+
+  /** With the calls up to now. Callers that wait together share one round of the machines. */
+  status(): Promise<ScalingStatus> {
+    this.#asked ??= this.#inTurn(async () => {
+      this.#asked = undefined;
+      await this.#gather();
+      return this.#publish();
+    });
+    return this.#asked;
+  }
+
+  async configure(body: ScalingSettingsBody): Promise<Result<ScalingStatus>> {
+    const saved = await this.#records.configure(body);
+    if (!saved.ok) return saved;
+    return this.#inTurn(async () => {
+      await this.#gather();
+      this.#decided = this.#wanted();
+      this.#decide();
+      return succeed(await this.#publish());
+    });
+  }
+
+  history(): ScalingHistory {
+    return { samples: this.#samples, decisions: this.#decisions };
+  }
+
+  #wakeLater(): void {
+    if (this.#isClosed) return;
+    this.#cancelTimer = this.#deps.own.clock.after(PLAN_PERIOD_MS, async () => {
+      this.#wakeLater();
+      await this.#inTurn(() => this.#endPeriod())
+        .then((charge) => charge())
+        .catch(this.#warn);
+    });
+  }
+
+  readonly #warn = (error: unknown): void => {
+    if (!this.#isClosed) this.#deps.warn(error, 'a round of scaling has failed');
+  };
+
+  async #gather(): Promise<void> {
+    await this.#peers.gather((machine, report, weight) => {
+      this.#machines.set(machine, { threads: report.threads, pool: report.pool });
+      if (report.spanMs <= SPAN_MS_MAX) this.#open.add(machine, report, weight);
+    });
+    const { ids } = this.#peers;
+    for (const id of this.#machines.keys()) if (!ids.includes(id)) this.#machines.delete(id);
+  }
+
+  /** Returns the saving of the budgets, which may wait for the engine and so must not keep the turn. */
+  async #endPeriod(): Promise<() => Promise<void>> {
+    await this.#gather();
+    const atMs = this.#deps.own.clock.nowMs();
+    const period = this.#open;
+    const spanMs = Math.max(SPAN_MS_MIN, atMs - period.fromMs);
+    const load = { ...loadOf(period, spanMs), atMs };
+    this.#last = period;
+    this.#open = new Period(atMs);
+    this.#loads = [...this.#loads.filter((one) => atMs - one.atMs < PEAK_WINDOW_MS), load];
+    this.#decide();
+    const judged = this.#judge(load).filter(({ state }) => state !== undefined);
+    const { serving: machines } = this.#peers;
+    const slow = callAt([period], CLUSTER, 99);
+    this.#samples.push({
+      at: this.#now(),
+      callsPerSecond: rounded((period.calls * 1_000) / spanMs),
+      p99Ms: slow && msOf(slow.elapsedUs),
+      workersLoad: rounded(load.workers / this.#threads() / machines),
+      storageLoad: rounded(load.storage / machines),
+      machines,
+      wanted: this.#wanted(),
+      objectives: judged.map(({ status: { of, limitMs, nowMs, isMet } }) => ({
+        of,
+        limitMs,
+        nowMs,
+        isMet,
+      })),
+    });
+    if (this.#samples.length > SAMPLES_MAX) this.#samples.shift();
+    await this.#publish();
+    const missed = judged.filter(({ status }) => !status.isMet).map(({ subject }) => subject.id);
+    return () => this.#records.charge(missed, Math.min(spanMs, SPAN_MS_MAX), this.#deps.wallMs());
+  }
+
+  /** Until the first decision or setting, the machines that were started count as wanted. */
+  #wanted(): number {
+    this.#machinesMost = Math.max(this.#machinesMost, this.#peers.serving);
+    return this.#decided ?? this.#machinesMost;
+  }
+
+  /** The mean over the machines. */
+  #threads(): number {
+    const sum = this.#machines.values().reduce((all, { threads }) => all + threads, 0);
+    return sum / this.#machines.size || 1;
+  }
+
+  #judge(load: Load): readonly Judged[] {
+    const { client, machines } = this.#deps.cluster;
+    const circumstances = {
+      isCrowded:
+        Math.max(load.workers / this.#threads(), load.storage) > CROWDED * this.#peers.serving,
+      saveMs: machines?.engine().saveMs,
+    };
+    return subjectsOf(client.registry, this.#records.settings.objective).map((subject) => {
+      const call = callAt([this.#last, this.#open], subject.of, percentileOf(subject.objective));
+      return { subject, ...judge(subject, call, circumstances) };
+    });
+  }
+
+  #plan(load: Load, judged: readonly Judged[]): ClusterPlan {
+    const { serving: machines } = this.#peers;
+    const poolOf = (kind: 'workers' | 'storage', threadsPerMachine: number, serviceMs: number) => ({
+      demand: load[kind],
+      peakDemand: Math.max(0, ...this.#loads.map((one) => one[kind])),
+      threadsPerMachine,
+      serviceMs,
+    });
+    const snapshot = {
+      machines,
+      wanted: this.#wanted(),
+      measuredMs: this.#deps.own.clock.nowMs() - this.#startedAtMs,
+      workers: poolOf('workers', this.#threads(), load.workMs),
+      storage: poolOf('storage', 1, load.storageMs),
+      objectives: judged.flatMap(({ state }) => state ?? []),
+    };
+    const plan = planCluster(snapshot, this.#records.settings);
+    if (this.#deps.cluster.machines !== undefined || plan.wanted === 1) return plan;
+    const alone = `${plan.wanted} machines are wanted, but this server runs without \`ENGINE\`, so none can join it.`;
+    return { ...plan, unmet: [alone, ...plan.unmet] };
+  }
+
+  /** By whole periods only, so that a burst of a second adds no machine. */
+  #decide(): void {
+    const load = this.#loads.at(-1) ?? IDLE;
+    const { wanted, why, actions, unmet } = this.#plan(load, this.#judge(load));
+    this.#why = why;
+    if (actions.length > 0) this.#decided = wanted;
+    if (this.#decided !== undefined) this.#records.saveWanted(this.#decided).catch(this.#warn);
+    if (actions.length === 0) return;
+    for (const action of actions) this.#note({ ...action, at: this.#now(), wanted });
+    const { cluster, wallMs } = this.#deps;
+    const total = (part: keyof Report['pool']): number =>
+      this.#machines.values().reduce((sum, { pool }) => sum + pool[part], 0);
+    const snapshot = {
+      workers: total('workers'),
+      computing: total('computing'),
+      waiting: total('waiting'),
+      needed: Math.round(wanted * this.#threads()),
+    };
+    const event = {
+      kind: 'plan.made' as const,
+      actions: [...actions],
+      unmet: [...unmet],
+      snapshot,
+    };
+    cluster.router.append(
+      logEntry(Math.max(0, Math.round((wallMs() - cluster.startedAtMs) * 1_000)), event),
+    );
+  }
+
+  /** Judges the calls up to now, and tells the machines. */
+  async #publish(): Promise<ScalingStatus> {
+    const nowMs = this.#deps.own.clock.nowMs();
+    const spanMs = nowMs - this.#open.fromMs;
+    const closed = this.#loads.at(-1) ?? IDLE;
+    const rising = spanMs < SPAN_MS_MIN ? IDLE : loadOf(this.#open, spanMs);
+    const load = rising.workers > closed.workers ? rising : closed;
+    const judged = this.#judge(load);
+    const { serving: machines, ids } = this.#peers;
+    const wanted = this.#wanted();
+    const periods = [this.#last, this.#open];
+    const slas = judged.map(({ subject: { of, objective }, status: { isMet } }) => {
+      const hasRefused = periods.some(({ subjects }) => (subjects.get(of)?.refused ?? 0) > 0);
+      return { of, objective, isMet, hasRefused };
+    });
+    const limited = this.#guard.limited(slas, machines, nowMs);
+    await this.#peers.tell((machine) => ({
+      wanted,
+      objectives: slas.map(({ of, isMet }) => ({ of, isMet })),
+      limits: limited.map(({ of, objective }) => ({
+        of,
+        objective,
+        share: shareOf(periods, of, machine, ids),
+      })),
+    }));
+    const refusing = judged
+      .filter(({ subject }) =>
+        limited.some(({ of, hasRefused }) => of === subject.of && hasRefused),
+      )
+      .map(
+        ({ subject }) =>
+          `Calls of ${subject.title} above ${subject.objective.rate} a second are refused.`,
+      );
+    return {
+      machines,
+      wanted,
+      why: this.#why,
+      unmet: [...this.#plan(load, judged).unmet, ...refusing],
+      objectives: judged.map(({ subject, status }) => ({
+        ...status,
+        budgetLeft: this.#records.budgetLeft(subject.id, this.#deps.wallMs()),
+      })),
+      settings: this.#records.settings,
+    };
+  }
+
+  readonly #onEvent = (entry: LogEntry): void => {
+    if (entry.kind !== 'storage.replicated') return;
+    const event = entry.event();
+    if (event.kind !== 'storage.replicated') return;
+    const { key, replicas, why } = event;
+    this.#note({ type: 'replicas', at: this.#now(), key, replicas: replicas.length, why });
+  };
+
+  #note(decision: ScalingDecision): void {
+    this.#decisions.push(decision);
+    if (this.#decisions.length > DECISIONS_MAX) this.#decisions.shift();
+  }
+
+  #now(): string {
+    return new Date(this.#deps.wallMs()).toISOString();
+  }
+}

@@ -1,0 +1,144 @@
+/**
+ * One machine's part in scaling: it measures its calls for the controller, and refuses those above its share
+ * of the rate of an SLA that is missed.
+ */
+import { availableParallelism } from 'node:os';
+import type { Objective } from '@stormglass/contract';
+import type { Failure } from '@stormglass/core';
+import { type InvocationRequest, PLAN_PERIOD_MS } from '@stormglass/runtime';
+import type { Cluster } from '../cluster/cluster.ts';
+import { LoadMeter } from './load-meter.ts';
+import { areEqualObjectives } from './objectives.ts';
+import { CLUSTER, type Report, TOPICS, type Verdict, verdict } from './reports.ts';
+import { type ScalingClock, systemScalingClock } from './scaling-clock.ts';
+
+/** Without news from a controller for this long, a machine refuses nothing and reports no verdict. */
+const VERDICT_MS = 4 * PLAN_PERIOD_MS;
+
+type Target = InvocationRequest['target'];
+
+/** A token bucket that holds the calls of one second. */
+interface Limit {
+  readonly objective: Objective;
+  readonly perSecond: number;
+  tokens: number;
+  atMs: number;
+}
+
+interface Dependencies {
+  readonly cluster: Pick<Cluster, 'client' | 'supervisor' | 'machines'>;
+  readonly workers?: number | undefined;
+  readonly scalingClock?: ScalingClock | undefined;
+}
+
+const nameOf = (target: Target): string =>
+  'dag' in target ? `dags/${target.dag}` : `functions/${target.function}`;
+
+const refusalOf = (of: string, { rate }: Objective): Failure => ({
+  type: 'overloaded',
+  detail: `The objective of ${of === CLUSTER ? 'the cluster' : of} is missed, so calls above its rate of ${rate} a second are refused. Try again in a moment.`,
+});
+
+export class MachineScaling {
+  readonly clock: ScalingClock;
+  readonly #deps: Dependencies;
+  readonly #meter = new LoadMeter();
+  #limits = new Map<string, Limit>();
+  #last: { readonly verdict: Verdict; readonly atMs: number } | undefined;
+  #reported: { readonly atMs: number; readonly cpuMs: number };
+
+  /** Measures, and answers the controller, from now on. */
+  constructor(deps: Dependencies) {
+    const { client, machines } = deps.cluster;
+    this.#deps = deps;
+    this.clock = deps.scalingClock ?? systemScalingClock;
+    this.#reported = { atMs: this.clock.nowMs(), cpuMs: this.clock.cpuMs() };
+    client.observeCalls(({ space, target }, answered) => {
+      const name = nameOf(target);
+      const cost = this.#meter.arrive(space === undefined ? name : `${space}/${name}`);
+      void answered.then(
+        (answer) => {
+          this.#meter.price(cost, answer);
+          // A run in another space waits for its turn by design, so its latency says nothing.
+          if (space === undefined) this.#meter.end(this.#objectiveOf(target) && name, answer);
+        },
+        () => undefined,
+      );
+    });
+    machines?.peers.serve(TOPICS.report, () => this.report());
+    machines?.peers.serve(TOPICS.verdict, (body) => {
+      this.follow(verdict.parse(body));
+      return null;
+    });
+  }
+
+  /** Counts a call to `main` that is about to start. Returns its refusal, if an SLA has one. */
+  admit(target: Target): Failure | undefined {
+    const objective = this.#objectiveOf(target);
+    this.#meter.subject(CLUSTER).offered += 1;
+    if (objective !== undefined) this.#meter.subject(nameOf(target)).offered += 1;
+    if (this.#limits.size === 0 || this.verdict() === undefined) return undefined;
+    const name = nameOf(target);
+    const nowMs = this.clock.nowMs();
+    // An objective that has changed since the verdict has not been missed yet.
+    const limits = [name, CLUSTER].flatMap((of) => {
+      const limit = this.#limits.get(of);
+      const holds = limit && (of === CLUSTER || areEqualObjectives(limit.objective, objective));
+      return holds ? [{ of, limit }] : [];
+    });
+    for (const { of, limit } of limits) {
+      const earned = ((nowMs - limit.atMs) * limit.perSecond) / 1_000;
+      limit.tokens = Math.min(Math.max(1, limit.perSecond), limit.tokens + earned);
+      limit.atMs = nowMs;
+      if (limit.tokens >= 1) continue;
+      this.#meter.arrive(name);
+      this.#meter.subject(of).refused += 1;
+      return refusalOf(of, limit.objective);
+    }
+    for (const { limit } of limits) limit.tokens -= 1;
+    return undefined;
+  }
+
+  async report(): Promise<Report> {
+    const { client, supervisor } = this.#deps.cluster;
+    const { waiting } = await client.schedulerStatus();
+    const workers = supervisor.workers();
+    const before = this.#reported;
+    this.#reported = { atMs: this.clock.nowMs(), cpuMs: this.clock.cpuMs() };
+    return {
+      ...this.#meter.take(),
+      spanMs: this.#reported.atMs - before.atMs,
+      storageMs: this.#reported.cpuMs - before.cpuMs,
+      // The workers that the pool adds are for long calls, and share the same cores.
+      threads: Math.max(1, Math.min(this.#deps.workers ?? workers.length, availableParallelism())),
+      pool: {
+        workers: workers.length,
+        computing: workers.filter(({ thread }) => thread !== 'free').length,
+        waiting,
+      },
+    };
+  }
+
+  follow(next: Verdict): void {
+    const atMs = this.clock.nowMs();
+    this.#last = { verdict: next, atMs };
+    this.#limits = new Map(
+      next.limits.map(({ of, objective, share }) => {
+        const perSecond = (objective.rate ?? 0) * share;
+        const full = { tokens: Math.max(1, perSecond), atMs };
+        return [of, { ...(this.#limits.get(of) ?? full), objective, perSecond }];
+      }),
+    );
+  }
+
+  verdict(): Verdict | undefined {
+    const last = this.#last;
+    return last && this.clock.nowMs() - last.atMs <= VERDICT_MS ? last.verdict : undefined;
+  }
+
+  #objectiveOf(target: Target): Objective | undefined {
+    const { registry } = this.#deps.cluster.client;
+    return ('dag' in target ? registry.dag(target.dag) : registry.function(target.function))
+      ?.objective;
+  }
+}
