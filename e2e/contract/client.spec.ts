@@ -108,6 +108,8 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
   for (const key of ['a', 'a/b']) {
     await sdk.putKey(client, key, 1);
     await sdk.lookUpKeys(client, [{ key }]);
+    await sdk.putKeyReplicas(client, key, 2);
+    for (const route of [sdk.getKeyReplicas, sdk.deleteKeyReplicas]) await route(client, key);
     for (const route of [sdk.getKey, sdk.getKeyHistory, sdk.deleteKey]) await route(client, key);
   }
   await sdk.installExample(client, 'composition');

@@ -5,7 +5,7 @@ import { writeFile } from 'node:fs/promises';
 import { setTimeout as delay } from 'node:timers/promises';
 import { expect, test } from '@playwright/test';
 import { checkHistory, parseHistory } from '@stormglass/checker';
-import type { KeyDetail } from '@stormglass/client';
+import type { KeyDetail, KeyReplicas } from '@stormglass/client';
 import { consistencyLevels } from '@stormglass/core';
 import { reportWait, shareCluster } from '../cluster-fixture.ts';
 import { CountingLoad } from '../cluster/counting-load.ts';
@@ -181,6 +181,59 @@ test('C5: of two writes with one tag, through two machines, one succeeds @long',
   };
   await Promise.all(namesOf('raced', 20).map(race));
   reportWait('longest wait', longestWaitMs);
+});
+
+test('C15, C16: a replica dies under load; the count is exact, and a delete brings nothing back @long', async () => {
+  const { cluster } = shared();
+  const client = cluster.roaming();
+  const path = '/api/v1/key-replicas/likes';
+  const replicas = async () => (await client.get<KeyReplicas>(path)).body.replicas;
+  const value = async () => (await client.get<KeyDetail>(keyPath('likes'))).body.value;
+  await client.putFunction(
+    'like',
+    `export default (cloud) => cloud.merge('likes', cloud.lattice.counter(1))`,
+  );
+  let likes = 0;
+  const like = async (): Promise<void> => {
+    likes += 1;
+    const once = { 'idempotency-key': `like-${likes}` };
+    const body = { consistency: consistencyLevels[likes % consistencyLevels.length] };
+    const { status } = await client.send('POST', '/api/v1/functions/like/invocations', body, once);
+    expect(status).toBe(200);
+  };
+  const likeUntil = async (total: number): Promise<void> => {
+    const lane = async (): Promise<void> => {
+      if (likes < total) await like().then(lane);
+    };
+    await Promise.all(Array.from({ length: 12 }, lane));
+  };
+  const whenEqual = () =>
+    expect
+      .poll(async () => (await replicas()).map(({ preview }) => preview), { intervals: [10] })
+      .toEqual([`${likes}`, `${likes}`, `${likes}`]);
+  await like();
+  await client.send('PUT', path, { count: 3 });
+  const holders = (await replicas()).map(({ machine }) => machine);
+  expect(new Set(holders).size).toBe(3);
+
+  await likeUntil(200);
+  const lastMs = performance.now();
+  await whenEqual();
+  reportWait('equal after', performance.now() - lastMs);
+  const ids = await Promise.all(cluster.machines.map((machine) => cluster.idOf(machine)));
+  const load = likeUntil(500);
+  await expect.poll(() => likes, { intervals: [5] }).toBeGreaterThan(250);
+  await cluster.machine(ids.indexOf(holders[1]!)).killEverything();
+  await load;
+  expect(await value()).toBe(500);
+  await whenEqual();
+
+  await like();
+  expect((await client.send('DELETE', keyPath('likes'))).status).toBe(200);
+  await client.putKey('likes', 'text');
+  await client.send('PUT', path, { count: 3 });
+  expect((await replicas()).map(({ preview }) => preview)).toEqual(['"text"', '"text"', '"text"']);
+  expect(await value()).toBe('text');
 });
 
 test('C9: the primary dies and a standby is promoted 25 s later; no machine ends, nothing is lost @long', async () => {

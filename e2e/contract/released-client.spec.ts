@@ -65,7 +65,10 @@ test('whatever a single server may send fits the released schemas, except events
   server,
 }) => {
   const current = answersOf(await (await fetch(`${server.url}/openapi.json`)).text(), needsEngine);
-  const isNewerEvent = (schema: JsonSchema) => newerKinds.has(schema.properties?.['kind']?.const);
+  // The stream also withholds a plan with one of the newer actions.
+  const isNewerEvent = ({ properties }: JsonSchema) =>
+    newerKinds.has(properties?.['kind']?.const) ||
+    ['replicas', 'machines'].includes(String(properties?.['type']?.const));
   expect(released.size).toBeGreaterThan(50);
   expect(
     [...released].flatMap(([name, schema]) => {

@@ -46,7 +46,7 @@ async function walk(url: string, space: string, name: string, id: string, method
   const operations = (await publishedOperations(url)).flatMap(({ method, path }) =>
     path.includes('/workers/{id}')
       ? workers.map((worker) => ({ method, path: path.replace('{id}', worker.id) }))
-      : [{ method, path: path.replace(/\/key(?:\/history)?$/u, '$&?name={key}') }],
+      : [{ method, path: path.replace(/\/key(?:\/history|-replicas)?$/u, '$&?name={key}') }],
   );
   for (const { method, path } of operations) {
     if (!path.includes('{space}/') || !methods.test(method)) continue;

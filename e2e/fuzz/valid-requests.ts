@@ -104,8 +104,10 @@ export class ValidRequests {
         (operation.method === 'PUT' && !/dags|triggers/u.test(path));
       return { params: { ...params, space: isSelfContained ? 'class' : 'main' }, ...rest };
     }
-    if (/\/key(?:\/|$)/u.test(operation.path)) {
-      const path = operation.path.replace('/key', '/keys/{key}');
+    if (/\/key(?:\/|$|-replicas$)/u.test(operation.path)) {
+      const path = operation.path.endsWith('-replicas')
+        ? `${operation.path}/{key}`
+        : operation.path.replace('/key', '/keys/{key}');
       const { params, body } = await this.of({ ...operation, path }, isFailing);
       return { params: {}, query: `name=${params['key']}`, body };
     }
@@ -166,6 +168,7 @@ export class ValidRequests {
       'POST /dags/{name}/invocations': { arguments: { a: { x } }, ...options },
       'PATCH /invocations/{id}': { pinned: isFailing },
       'PUT /keys/{key}': { value: { list: [1] } },
+      'PUT /key-replicas/{key}': { count: 1 },
       'PUT /spaces/{space}': { title: 'Team', people: [] },
       'POST /copies': { from: { space: 'main', dag: 'used' }, name: 'copy', data: true },
       'POST /bundles': {
@@ -197,6 +200,7 @@ export class ValidRequests {
       case 'spaces':
         await api.http.send('PUT', '/api/v1/spaces/team', {});
         return { space: 'team' };
+      case 'key-replicas':
       case 'keys':
         if (
           method !== 'GET' ||

@@ -11,8 +11,8 @@ import { COUNTER, keysWrittenBy } from './drawn-plan.ts';
 import { CROWD_DAG } from './workload.ts';
 
 const STORAGES_MIN = ['s1', 's2', 's3'];
-/** Clients make these puts on a condition. */
-const TAGGED: Key = 'tagged';
+/** Gets conditional puts beside those of functions. */
+const TAGGED: Key = 'raced';
 
 const plansOf = ({ clients }: Scenario): readonly unknown[] =>
   clients
@@ -71,14 +71,11 @@ export function withReplicas(seed: string, level: ConsistencyLevel, scenario: Sc
       return [invoke(name, plan), pause(random, pauseMsMax)];
     }).flat(),
   );
-  const racer = [0, 1].flatMap((round): readonly ClientStep[] => [
+  // Only one race: the history would take a refused put for acknowledged once a later one covers its dot.
+  const racer: readonly ClientStep[] = [
     pause(random, 6 * pauseMsMax),
-    {
-      do: 'race',
-      key: TAGGED,
-      values: [`left of replicas ${round}`, `right of replicas ${round}`],
-    },
-  ]);
+    { do: 'race', key: TAGGED, values: ['left of replicas', 'right of replicas'] },
+  ];
   const targets = { workers: scenario.workers.map(({ id }) => id), storages, keys };
   const mayTakeOver = storages !== scenario.storages && drawChance(random, 0.4);
   return {

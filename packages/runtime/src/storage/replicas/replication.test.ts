@@ -1,0 +1,183 @@
+// Three storage nodes with stores in memory, whose messages and time the test moves.
+import { type Capsule, NO_DEPENDENCIES, type StorageId, valueOf } from '@stormglass/core';
+import { expect, test } from 'vitest';
+import { createStorageNode, startStorageAnew } from '../../cluster/server-roles.ts';
+import { memoryStore } from '../../memory/memory-store.ts';
+import { plainDataCodec } from '../../memory/plain-data-codec.ts';
+import type { Store } from '../../ports/store.ts';
+import type { RoleMessage } from '../../protocol/role-message.ts';
+import { RoleStage } from '../../testkit/role-stage.ts';
+import { HashRing } from '../hash-ring.ts';
+import { respreadRecords } from '../respread.ts';
+import { nodesForReplicas } from './place-replicas.ts';
+
+const KEY = 'likes';
+const storesOf = (ids: StorageId[]) => new Map(ids.map((id) => [id, memoryStore()]));
+
+const counted = (writer: string, up: number): Capsule => ({
+  kind: 'counter',
+  epoch: 0,
+  clock: new Map([[writer, up]]),
+  dependencies: NO_DEPENDENCIES,
+  shares: new Map([[writer, { up, down: 0 }]]),
+});
+
+async function startNodes({
+  stores = storesOf(['s1', 's2', 's3']),
+  incarnation = 1,
+  hotKeyWrites = 0,
+  isUpgrading = false,
+}: {
+  stores?: Map<StorageId, Store>;
+  incarnation?: number;
+  hotKeyWrites?: number;
+  isUpgrading?: boolean;
+} = {}) {
+  const stage = new RoleStage();
+  const ring = new HashRing([...stores.keys()]);
+  const ports = { ...stage.ports, isUpgrading: () => isUpgrading };
+  const onStoreFailure = (_: StorageId, cause: unknown) => expect.unreachable(String(cause));
+  const options = { codecOf: plainDataCodec, hotKeyWrites, onStoreFailure };
+  const nodes = [...stores].map(([id, store]) =>
+    createStorageNode(options, { id, incarnation, ports, store, ring }),
+  );
+  const owner = nodes.find(({ id }) => id === ring.ownerOf('user', KEY))!;
+  /** Delivers the messages between nodes until none is left. No time passes. */
+  const settle = async (): Promise<void> => {
+    for (let turn = 0; turn < 300; turn += 1) {
+      await Promise.resolve();
+      const index = stage.sent.findIndex(({ to }) => to.startsWith('storage/'));
+      if (index === -1) continue;
+      const { to, message } = stage.sent.splice(index, 1)[0]!;
+      nodes.find(({ address }) => address === to)!.receive(message);
+      turn = 0;
+    }
+  };
+  const send = (node: StorageId, message: RoleMessage): Promise<void> => {
+    stage.sent.push({ to: `storage/${node}`, message });
+    return settle();
+  };
+  let request = 0;
+  const envelope = () => ({ request: (request += 1), from: 'client' });
+  const write = (node: StorageId, capsule: Capsule) =>
+    send(node, {
+      ...{
+        type: 'storage.commit',
+        ...envelope(),
+        invocation: `i${request}`,
+        attempt: 1,
+        ordinal: 1,
+      },
+      writes: [[KEY, capsule]],
+      trace: false,
+      ...(node !== owner.id && { replicas: new Map([[KEY, node]]) }),
+    });
+  const read = async (node: StorageId, isAny = false) => {
+    const get = { keyspace: 'user', key: KEY, subscribe: false, isAny } as const;
+    await send(node, { type: 'storage.get', ...envelope(), ...get });
+    const { found } = stage.take('storage.get-result')[0]!;
+    return found === 'absent' ? found : valueOf(found);
+  };
+  const replicas = async (count?: number | null) => {
+    await send(owner.id, { type: 'storage.replicas', ...envelope(), key: KEY, count });
+    return stage.take('storage.replicas-result')[0]!.nodes;
+  };
+  const pass = (ms: number): Promise<void> => {
+    stage.advance(ms);
+    return settle();
+  };
+  await Promise.all([startStorageAnew(nodes, incarnation), settle()]);
+  await settle();
+  return { stage, stores, nodes, owner, settle, write, read, replicas, pass };
+}
+
+/** The owner has counted 1. Its replicas have counted 10 and 100, and told nobody yet. */
+async function startDiverged() {
+  const started = await startNodes();
+  await started.write(started.owner.id, counted('a', 1));
+  const [, first = '', second = ''] = await started.replicas(3);
+  await started.write(first, counted('b', 10));
+  await started.write(second, counted('c', 100));
+  return { ...started, holders: [started.owner.id, first, second] };
+}
+
+test('[STO40] replicas take writes alone, are equal after one gossip, and count no key', async () => {
+  const { holders, read, pass, nodes } = await startDiverged();
+  const values = async () => [
+    await read(holders[0]!, true),
+    await read(holders[1]!, true),
+    await read(holders[2]!, true),
+  ];
+  expect(await values()).toEqual(['1', '11', '101']);
+  await pass(100);
+  expect(await values()).toEqual(['111', '111', '111']);
+  expect(nodes.map(({ keys }) => keys).toSorted((a, b) => a - b)).toEqual([0, 0, 1]);
+});
+
+test('[STO41] a get collects', async () => {
+  const { owner, read } = await startDiverged();
+  expect(await read(owner.id)).toBe('111');
+});
+
+test('[STO42] [STO43] a start recalls first, and gives the fixed number back', async () => {
+  const { stores } = await startDiverged();
+  const { owner, read, replicas } = await startNodes({ stores, incarnation: 2 });
+  expect(await read(owner.id, true)).toBe('111');
+  expect(await replicas()).toHaveLength(3);
+});
+
+test.each([[['s1']], [['s1', 's2', 's3', 's4', 's5']]])(
+  '[STO42] an import to %j has what only the replicas had',
+  async (to) => {
+    const { stores: from } = await startDiverged();
+    const stores = storesOf(to);
+    const strays = await respreadRecords({
+      ...{ from, to, codecOf: plainDataCodec },
+      add: (node, entry) => void stores.get(node)!.save([entry]),
+      onPage: async () => undefined,
+    });
+    const { owner, read, replicas } = await startNodes({ stores, incarnation: 2 });
+    expect([strays, await read(owner.id, true)]).toEqual([0, '111']);
+    expect(await replicas()).toHaveLength(Math.min(3, to.length));
+  },
+);
+
+test('[STO43] a held node has no replicas, and a write to a former one reaches the owner', async () => {
+  const { owner, holders, settle, write, read, replicas, stores } = await startDiverged();
+  await Promise.all([owner.holdReplicas(), settle()]);
+  expect(await stores.get(holders[1]!)!.count('!replica')).toBe(0);
+  await write(holders[1]!, counted('b', 20));
+  expect([await replicas(), await read(owner.id, true)]).toEqual([[owner.id], '121']);
+  owner.allowReplicas();
+  expect(await replicas()).toEqual(holders);
+});
+
+test('[STO43] a hot key has replicas until it has been calm for a minute', async () => {
+  const { stage, owner, write, replicas, pass } = await startNodes({ hotKeyWrites: 5 });
+  for (let count = 1; count <= 6; count += 1) await write(owner.id, counted('a', count));
+  await pass(1_000);
+  for (let second = 0; second < 59; second += 1) await pass(1_000);
+  expect(await replicas()).toHaveLength(2);
+  await pass(1_000);
+  expect(await replicas()).toHaveLength(1);
+  expect(stage.take('scheduler.replicas-planned')).toMatchObject([
+    { add: 1, why: 'It takes 6 writes a second, and is hot above 5.' },
+    { add: -1 },
+  ]);
+});
+
+test('[STO43] no key gets replicas during an upgrade', async () => {
+  const { owner, write, replicas, pass } = await startNodes({ hotKeyWrites: 1, isUpgrading: true });
+  for (const count of [1, 2, 3]) await write(owner.id, counted('a', count));
+  await pass(1_000);
+  expect(await replicas(3)).toEqual([owner.id]);
+});
+
+test('replicas go to other machines first, the least busy before the others', () => {
+  const machines = { s1: 'm1', s2: 'm1', s3: 'm2', s4: 'm2', s5: 'm3' } as Record<string, string>;
+  const holderOf = (node: string) => ({
+    machine: machines[node]!,
+    busy: machines[node] === 'm2' ? 0.9 : 0.1,
+  });
+  expect(nodesForReplicas('s1', Object.keys(machines), holderOf)).toEqual(['s5', 's3', 's2', 's4']);
+});
