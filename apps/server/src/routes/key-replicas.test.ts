@@ -15,6 +15,7 @@ test('C15, C16: replicas count exactly while a machine leaves, and a delete brin
   const { send } = machines[0]!;
   const replicas = async () => keyReplicas.parse((await send('GET', REPLICAS)).json());
   const value = async () => keyDetail.parse((await send('GET', KEY)).json()).value;
+  await Promise.all(machines.map(({ cluster }) => cluster.supervisor.addWorker()));
   await send('PUT', '/api/v1/functions/like', { source });
   expect((await send('PUT', REPLICAS, { count: 3 })).json()).toMatchObject({
     type: 'key-not-found',

@@ -61,7 +61,8 @@ export class OwnedReplicas {
         for (const to of this.schedulers)
           ports.transport.send(to, { type: 'scheduler.replicas', key, nodes: [...nodes] });
       },
-      onOrdinary: (key) => this.#keys.delete(key),
+      // A timer of a key that was forgotten may end after the key has got replicas again.
+      onOrdinary: (known) => this.#keys.get(known.key) === known && this.#keys.delete(known.key),
     };
     this.#hotKeys = new HotKeys({
       ports,

@@ -36,7 +36,7 @@ export interface KeyOwner {
   readonly nextTenure: () => string;
   readonly announce: (key: Key, nodes: readonly StorageId[]) => void;
   /** The key has no replicas and is to have none. */
-  readonly onOrdinary: (key: Key) => void;
+  readonly onOrdinary: (known: ReplicatedKey) => void;
 }
 
 export type Wanted = ReplicaList['wanted'];
@@ -183,7 +183,7 @@ export class ReplicatedKey {
       }
       this.pause(why);
     }
-    if (this.wanted === undefined) onOrdinary(key);
+    if (this.wanted === undefined) onOrdinary(this);
     this.#onSteady();
   }
 
