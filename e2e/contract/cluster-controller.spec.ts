@@ -2,8 +2,17 @@
  * The services of the controller: the catalog, accepted invocations, the list of runs, and spaces.
  */
 import { expect, test } from '@playwright/test';
-import type { InvocationResult, InvocationStatus } from '@stormglass/client';
+import {
+  createApiKey,
+  deleteApiKey,
+  type InvocationPage,
+  type InvocationResult,
+  type InvocationStatus,
+  listApiKeys,
+  unwrap,
+} from '@stormglass/client';
 import { reportWait, shareCluster } from '../cluster-fixture.ts';
+import { invoke, lambdaClientOf } from '../lambda-client.ts';
 import { RawHttp } from '../raw-http.ts';
 
 const shared = shareCluster();
@@ -40,10 +49,36 @@ async function inLanes<T>(total: number, work: (at: number) => Promise<T>): Prom
   return results;
 }
 
-test('C7: accepted invocations take effect once and are found, although the controller dies @long', async () => {
+/** Starts a schedule. The returned function waits for a later run, ends the schedule and judges its runs. */
+async function startTicking(http: RawHttp): Promise<() => Promise<void>> {
+  await http.putFunction(
+    'tick',
+    `export default (scheduledAt, cloud) => cloud.merge('tick/' + scheduledAt, cloud.lattice.counter(1))`,
+  );
+  await http.send('PUT', '/api/v1/triggers/tick', { function: 'tick', schedule: { everyMs: 1_000 } });
+  const runs = async () =>
+    (await http.get<InvocationPage>('/api/v1/invocations?trigger=tick&limit=100')).body.invocations;
+  const untilNextRun = async () => {
+    const newest = async () => (await runs())[0]?.invocation;
+    const before = await newest();
+    await expect.poll(newest, { timeout: 20_000, intervals: [100] }).not.toBe(before);
+  };
+  await untilNextRun();
+  return async () => {
+    await untilNextRun();
+    await http.send('DELETE', '/api/v1/triggers/tick');
+    const ends = await Promise.all((await runs()).map(({ invocation }) => endOf(http, invocation)));
+    const times = ends.map((end) => String(end.arguments?.['scheduledAt']));
+    expect(new Set(times).size).toBe(times.length);
+    for (const time of times) expect(await valueOf(http, `tick/${time}`), time).toBe(1);
+  };
+}
+
+test('C7: accepted invocations and due times take effect once and are found, although the controller dies @long', async () => {
   const { cluster } = shared();
   const http = cluster.roaming();
   await http.putFunction('count', COUNT);
+  const expectEachTickOnce = await startTicking(http);
   const controller = await cluster.controller();
   const ids = await inLanes(ACCEPTED, async (at) => {
     if (at === ACCEPTED * 0.6) await controller.killEverything();
@@ -62,6 +97,7 @@ test('C7: accepted invocations take effect once and are found, although the cont
     '/api/v1/invocations?function=count&with=total&limit=1',
   );
   expect(listed.body.total).toEqual({ runs: ACCEPTED, exact: true });
+  await expectEachTickOnce();
   reportWait('longest request', http.longestWaitMs);
 });
 
@@ -166,4 +202,23 @@ test('a space and all endpoints come back on the next controller, with functions
   });
   expect((await http.send('DELETE', root)).status).toBeLessThan(300);
   expect((await http.get(root)).status).toBe(404);
+});
+
+test('every machine answers Lambda Invoke, and none after the API key is revoked @long', async () => {
+  const { cluster } = shared();
+  const { client } = cluster.api();
+  await cluster.api().putFunction('greet', `export default () => console.log('hello')`);
+  const key = await unwrap(createApiKey(client, { functions: ['greet'] }));
+  const urls = await Promise.all(
+    cluster.machines.map(async (_, index) => (await unwrap(listApiKeys(cluster.api(index).client)))[0]?.url ?? ''),
+  );
+  expect(new Set(urls).size).toBe(3);
+  const expectAll = async (input: Parameters<typeof invoke>[2], answer: object) => {
+    const calls = urls.map((url) => invoke(lambdaClientOf({ ...key, url }), 'greet', input));
+    expect(await Promise.all(calls)).toMatchObject([answer, answer, answer]);
+  };
+  await expectAll({ LogType: 'Tail' }, { log: expect.stringContaining('\thello\n') });
+  await expectAll({ InvocationType: 'Event' }, { StatusCode: 202 });
+  await unwrap(deleteApiKey(client, key.id));
+  await expectAll({}, { error: '403 UnrecognizedClientException' });
 });

@@ -11,7 +11,11 @@ import { isReserved, LAMBDA_SEGMENT } from '../triggers/path-pattern.ts';
 import { type CallDependencies, callEndpoint } from './call-endpoint.ts';
 import { allowsOrigin, answerPreflight, preflightMethodOf, setCorsHeaders } from './cors.ts';
 import { type Address, addressOf, NOTHING_HERE, type Spaces } from './endpoint-address.ts';
-import { answerLambda, isLambdaForMachine } from './lambda/lambda-invoke.ts';
+import {
+  answerLambda,
+  isLambdaForMachine,
+  refuseLambdaWithoutSpace,
+} from './lambda/lambda-invoke.ts';
 import { refuse, refuseRequest } from './respond.ts';
 import { enabledRoutesOf, matchPaths, type Route, routeFor, type Routes } from './route-table.ts';
 
@@ -102,8 +106,11 @@ export class EndpointsApp {
   async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { spaces } = this.#options;
     const address = addressOf(request.url ?? '/', spaces);
-    if (!address.ok) refuse(response, address.failure.type, address.failure.detail);
-    else if (isLambda(address.value)) await answerLambda(this.#options, address.value, response);
+    if (!address.ok) {
+      const { type, detail } = address.failure;
+      if (type !== NOTHING_HERE.type || !refuseLambdaWithoutSpace(response))
+        refuse(response, type, detail);
+    } else if (isLambda(address.value)) await answerLambda(this.#options, address.value, response);
     else {
       const route = this.#admit(address.value, request, response);
       if (route !== undefined) await callEndpoint(this.#calls, address.value, route, response);

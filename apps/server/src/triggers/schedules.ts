@@ -79,7 +79,8 @@ export class Schedules implements ScheduleHooks {
   /** Call this when the triggers are loaded, and the accepted invocations resumed. */
   async start(): Promise<void> {
     const { cluster, triggers, nowMs } = this.#deps;
-    const range = { prefix: PREFIX, limit: Number.MAX_SAFE_INTEGER };
+    // The data folder reports the records that it cannot read.
+    const range = { prefix: PREFIX, limit: Number.MAX_SAFE_INTEGER, onDamaged: () => undefined };
     for (const { key, bytes } of await cluster.ownStore.scan(range))
       this.#marks.set(key.slice(PREFIX.length), codec.decode(bytes));
     for (const { schedule } of triggers.all()) if (schedule) await prepareDueTimes(schedule);

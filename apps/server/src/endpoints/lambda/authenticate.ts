@@ -20,7 +20,7 @@ const UNSIGNED = serviceError(
   'UnrecognizedClientException',
   "The request has no Signature Version 4. Sign it with an API key's id and secret.",
 );
-const UNKNOWN_KEY = serviceError(
+export const UNKNOWN_KEY = serviceError(
   'UnrecognizedClientException',
   "No API key has this access key id here. Check that the endpoint is the API key's url.",
 );

@@ -4,9 +4,10 @@
  */
 import { randomUUID } from 'node:crypto';
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
-import { type FunctionDefinition, must, type Result } from '@stormglass/core';
+import { fail, type FunctionDefinition, must, type Result } from '@stormglass/core';
 import { failureOfRefusal, type InvocationAnswer, type RequestIdentity } from '@stormglass/runtime';
-import { idOf } from '../../catalog/definitions.ts';
+import { notFound } from '../../catalog/catalog.ts';
+import { referenceTo } from '../../catalog/definitions.ts';
 import type { BodyCodec } from '../../http/body-codec.ts';
 import { shown } from '../../http/problem-document.ts';
 import { digestOf } from '../../http/read-body.ts';
@@ -14,9 +15,10 @@ import { outputOf } from '../../invocations/invocation-record.ts';
 import { type BoundRequest, inTraceOf } from '../../invocations/invocation-service.ts';
 import type { SpaceServices } from '../../spaces/space-services.ts';
 import type { ApiKey } from '../../triggers/api-keys.ts';
+import { LAMBDA_SEGMENT, SPACES_SEGMENT } from '../../triggers/path-pattern.ts';
 import { bindPorts } from '../../triggers/ports.ts';
 import type { Address } from '../endpoint-address.ts';
-import { authenticate, type Authenticated } from './authenticate.ts';
+import { authenticate, type Authenticated, UNKNOWN_KEY } from './authenticate.ts';
 import { parseFunctionName } from './function-name.ts';
 import {
   functionErrorText,
@@ -118,9 +120,9 @@ async function bind(
   if (!content.ok) return content;
   const { body, fields } = content.value;
   // While a large payload was read, the function may have been renamed, or another have taken its name.
-  const name =
-    catalog.functions.newest({ id: idOf(definition), name: definition.name })?.name ?? '';
-  return bindPorts(catalog, { kind: 'function', name }, (port) =>
+  const newest = catalog.functions.newest(referenceTo(definition));
+  if (newest === undefined) return fail(notFound('function', definition.name));
+  return bindPorts(catalog, { kind: 'function', name: newest.name }, (port) =>
     port.isEvent && !isEmpty ? body : fields.get(port.name),
   );
 }
@@ -208,15 +210,7 @@ async function invoke(
   });
 }
 
-/** Answers any request for a path below `/2015-03-31/`. */
-export async function answerLambda(
-  deps: LambdaDependencies,
-  address: Address,
-  response: ServerResponse,
-): Promise<void> {
-  const { status, headers, body } = await invoke(deps, address, response).catch((error: unknown) =>
-    refusalOf(failureOfRefusal(error)),
-  );
+function write(response: ServerResponse, { status, headers, body }: LambdaResponse): void {
   // A request that outlasted an outage of the engine has had its 503.
   if (response.headersSent) return;
   response.writeHead(status, {
@@ -227,6 +221,26 @@ export async function answerLambda(
     ...headers,
   });
   response.end(body);
+}
+
+/** Answers any request for a path below `/2015-03-31/`. */
+export async function answerLambda(
+  deps: LambdaDependencies,
+  address: Address,
+  response: ServerResponse,
+): Promise<void> {
+  const answer = await invoke(deps, address, response).catch((error: unknown) =>
+    refusalOf(failureOfRefusal(error)),
+  );
+  write(response, answer);
+}
+
+/** For a request to a space that does not exist: answers it if it is Lambda's, and returns whether it was. */
+export function refuseLambdaWithoutSpace(response: ServerResponse): boolean {
+  const [, first, , third] = response.req.url?.split('/') ?? [];
+  const isLambda = first === SPACES_SEGMENT && third === LAMBDA_SEGMENT;
+  if (isLambda) write(response, UNKNOWN_KEY);
+  return isLambda;
 }
 
 /** Only the controller has the durable queue, and knows former names. */
