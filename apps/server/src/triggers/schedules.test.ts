@@ -195,7 +195,8 @@ test('a clock that is set back repeats nothing, and one that was far ahead does 
 
 test('a handler gets the time, and a port without a value leaves a failed run', async () => {
   const server = await startAt(0.5);
-  await server.send('PUT', '/functions/f', { source: 'export const handler = ({ time }) => time' });
+  const source = 'export const handler = (event) => event.time';
+  expect((await server.send('PUT', '/functions/f', { source })).statusCode).toBe(201);
   await server.put(MINUTELY);
   expect(await server.visit(1)).toEqual([1]);
   await server.send('PUT', '/functions/f', { source: 'export default (x) => x' });
