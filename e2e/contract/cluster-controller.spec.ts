@@ -55,7 +55,10 @@ async function startTicking(http: RawHttp): Promise<() => Promise<void>> {
     'tick',
     `export default (scheduledAt, cloud) => cloud.merge('tick/' + scheduledAt, cloud.lattice.counter(1))`,
   );
-  await http.send('PUT', '/api/v1/triggers/tick', { function: 'tick', schedule: { everyMs: 1_000 } });
+  await http.send('PUT', '/api/v1/triggers/tick', {
+    function: 'tick',
+    schedule: { everyMs: 1_000 },
+  });
   const runs = async () =>
     (await http.get<InvocationPage>('/api/v1/invocations?trigger=tick&limit=100')).body.invocations;
   const untilNextRun = async () => {
@@ -210,7 +213,9 @@ test('every machine answers Lambda Invoke, and none after the API key is revoked
   await cluster.api().putFunction('greet', `export default () => console.log('hello')`);
   const key = await unwrap(createApiKey(client, { functions: ['greet'] }));
   const urls = await Promise.all(
-    cluster.machines.map(async (_, index) => (await unwrap(listApiKeys(cluster.api(index).client)))[0]?.url ?? ''),
+    cluster.machines.map(
+      async (_, index) => (await unwrap(listApiKeys(cluster.api(index).client)))[0]?.url ?? '',
+    ),
   );
   expect(new Set(urls).size).toBe(3);
   const expectAll = async (input: Parameters<typeof invoke>[2], answer: object) => {

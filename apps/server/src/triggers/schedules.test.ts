@@ -49,7 +49,7 @@ async function startAt(minutes: number, { root = '/api/v1', ...options }: Start 
     timers.clear();
     for (const one of woken) one();
   };
-  /** Sets the clock and wakes the schedules. The stores are in memory, so a look is over within some turns. */
+  /** Sets the clock and wakes the schedules. With stores in memory, a look ends within some turns. */
   const look = async (to = now): Promise<void> => {
     wake(to);
     for (let turn = 0; turn < 20 && timers.size === 0; turn += 1)

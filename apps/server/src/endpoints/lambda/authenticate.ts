@@ -1,5 +1,5 @@
 /**
- * Finds the API key that has signed a request to Lambda Invoke, and receives the body that the signature covers.
+ * Finds the API key that has signed a request to Lambda Invoke, and receives the signed body.
  */
 import { subtle } from 'node:crypto';
 import type { ServerResponse } from 'node:http';

@@ -1,6 +1,6 @@
 /**
- * Collects the end of one run's log, in the lines that Lambda writes. It listens while the run goes on, because
- * a machine of a cluster keeps no log of its own.
+ * Collects the end of one run's log, in the lines that Lambda writes. It listens while the run goes on,
+ * because a machine of a cluster keeps no log of its own.
  */
 import { type InvocationId, MAIN_SPACE } from '@stormglass/core';
 import type { Cluster } from '../../cluster/cluster.ts';

@@ -26,6 +26,7 @@
  *    The server's own store has shared tables, and a data folder may have `secrets.key`.
  *    A large set or map may be a head with layers; a commit record may have deltas.
  *    The intent of a copy may be that of a bundle, with what it replaces.
+ *    Triggers and API keys are shared tables, and each schedule has a mark of its last due time.
  */
 export const STORAGE_VERSION = 8;
 
