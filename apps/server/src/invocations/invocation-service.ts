@@ -199,7 +199,7 @@ export class InvocationService {
     failure: Failure,
   ): void {
     const consistency = invocationLevel(asked, target.kind === 'dag' ? target.dag : undefined);
-    const request = { target, consistency, trigger, arguments: new Map(), trace: false };
+    const request = { target, consistency, trigger, arguments: new Map(), trace: true };
     const record = this.#track(request, this.#arrive(this.newId(), request));
     this.#deps.onSettled(this.#end(record, failedAnswer(record, failure)), false);
   }

@@ -215,7 +215,9 @@ export class Schedules implements ScheduleHooks {
     });
     if (!bound.ok) {
       await this.#pass(plan, dueMs);
-      this.#recordFailure(trigger, bound.failure);
+      const { type, detail } = bound.failure;
+      const advice = type === 'missing-argument' ? ` Add it to the trigger's "arguments".` : '';
+      this.#recordFailure(trigger, { ...bound.failure, detail: detail + advice });
       return;
     }
     const id = invocations.newId();
