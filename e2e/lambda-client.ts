@@ -23,12 +23,20 @@ export const lambdaClientOf = ({ id, secret, url }: Key, config?: LambdaClientCo
     ...config,
   });
 
+interface Invoked {
+  /** The request id, and the decoded tail of the log; empty where there is none. */
+  readonly id: string;
+  readonly log: string;
+  readonly result?: unknown;
+  readonly error?: string;
+}
+
 /** The SDK's answer with the payload parsed, or the status and name of the error that it throws. */
 export async function invoke(
   client: LambdaClient,
   FunctionName: string,
   input?: Partial<InvokeCommandInput>,
-) {
+): Promise<Invoked> {
   try {
     const answer = await client.send(new InvokeCommand({ FunctionName, ...input }));
     const text = answer.Payload?.transformToString() ?? '';
@@ -37,7 +45,7 @@ export async function invoke(
     return { ...answer, result, log, id: answer.$metadata.requestId ?? '' };
   } catch (error) {
     if (!(error instanceof LambdaServiceException)) throw error;
-    const { name, message, $metadata } = error;
-    return { error: `${$metadata.httpStatusCode} ${name}`, message, log: '', id: '' };
+    const { name, $metadata } = error;
+    return { error: `${$metadata.httpStatusCode} ${name}`, log: '', id: '' };
   }
 }
