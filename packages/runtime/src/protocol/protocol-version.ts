@@ -25,6 +25,7 @@
  *     A write may expire; a scan may ask for names only.
  *     Machines copy the controller's shared tables; `welcome` has the key of placeholders.
  *     `scheduler.register` may have several changes.
+ *     A definition may have an objective; triggers, results and `invoked` carry the parts of a run's time.
  *     Replicas of keys, and their gossip; a commit may name replicas.
  */
 export const PROTOCOL_VERSION = 19;

@@ -21,6 +21,7 @@
  * 6: the eras of the folder; a nonce on each saved definition; a set says which entity tag it has.
  * 7: an era may be a cluster's, whose session tokens have a time. An engine has the history as records.
  * 8: a definition may be a Lambda handler, and have files, packages, an environment and an artifact.
+ *    A definition may have an objective; scaling keeps its settings and error budgets in tables.
  *    A write may expire, and a store has an index of the keys that do.
  *    An accepted invocation has the responses to its requests beside it, until it ends.
  *    The server's own store has shared tables, and a data folder may have `secrets.key`.
