@@ -51,7 +51,7 @@ export interface CodeEditorProps {
   readonly problem: SourceProblem | undefined;
   /** Also marks unknown names and `cloud` methods. Other code is checked only for its syntax. */
   readonly isFunction?: boolean;
-  /** What the function has beside its source, for those marks. */
+  /** The function's files and environment, for those marks. */
   readonly beside?: Beside | undefined;
   /** Omit for a read-only editor. */
   readonly onChange?: (source: string) => void;

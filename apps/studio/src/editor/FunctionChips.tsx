@@ -1,5 +1,5 @@
 /**
- * What a saved function has beside its source: its packages, its files and its environment.
+ * Chips for a saved function's packages, files and environment.
  */
 import type { FunctionDetail } from '@stormglass/contract';
 import { Files, Package, Plus, Variable } from 'lucide-react';

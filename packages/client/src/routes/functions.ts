@@ -94,7 +94,7 @@ export const getFunctionVersion = (
     schema: functionDetail,
   });
 
-/** Of the newest version by default. Fails with `not-found` if the function imports nothing. */
+/** The artifact of the newest version by default. Fails with `not-found` if the function imports nothing. */
 export const getFunctionArtifact = (
   client: Client,
   name: string,

@@ -9,7 +9,7 @@ const FUNCTION_TIMEOUT_MS_MAX = 300_000;
 export const FUNCTION_MEMORY_MB_DEFAULT = 64;
 const FUNCTION_MEMORY_MB_MIN = 8;
 const FUNCTION_MEMORY_MB_MAX = 512;
-/** Of the source with the files that it imports. */
+/** Characters of the source and the files that it imports. */
 export const SOURCE_LENGTH_MAX = 512 * 1024;
 
 const texts = z.record(z.string(), z.string());
@@ -57,7 +57,7 @@ const functionSummary = z.object({
   objective: shownObjective.optional(),
   /** The exact version of each imported package. */
   packages: texts.optional(),
-  /** What each of them adds to the artifact. */
+  /** The bytes that each package adds to the artifact. */
   packageBytes: packageBytes.optional(),
   /** Absent if the source runs as it is written. */
   artifactBytes: z.number().optional(),

@@ -111,7 +111,7 @@ export interface FunctionDefinition extends Saved {
   readonly space?: SpaceId | undefined;
 }
 
-/** What these functions count towards the `bytes` of a limited space. */
+/** The length of the artifacts, which counts towards the `bytes` of a limited space. */
 export const artifactBytesOf = (
   functions: readonly Pick<FunctionDefinition, 'artifact'>[],
 ): number => functions.reduce((sum, { artifact }) => sum + (artifact?.code.length ?? 0), 0);

@@ -1,5 +1,5 @@
 /**
- * What the server and a build process agree on.
+ * The task and the limits of a build, which the server and the build process share.
  */
 import type { Failure } from '@stormglass/core';
 import type { BuildPlan, PlannedImport } from '@stormglass/functions/source';

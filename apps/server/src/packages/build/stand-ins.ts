@@ -9,7 +9,7 @@ const FOLDER = fileURLToPath(new URL('../node-modules/', import.meta.url));
 /** Made-up modules lie here, so that they find the server's libraries. The folder does not exist. */
 export const MADE_UP = `${FOLDER}made-up/`;
 
-const own = (name: string): string => `require(${JSON.stringify(`${FOLDER}${name}.ts`)}).default`;
+const own = (name: string): string => `require(${JSON.stringify(`${FOLDER}${name}.ts`)}).standIn`;
 
 /** A trailing slash asks for the library, rather than for Node's module of that name. */
 const NODE_MODULES: Readonly<Record<NodeModule, string>> = {

@@ -29,4 +29,4 @@ Reflect.set(Bytes.prototype, 'toString', function (this: unknown, ...values: rea
   return text.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 });
 
-export default Object.assign(library, { atob, btoa });
+export const standIn = Object.assign(library, { atob, btoa });

@@ -92,7 +92,7 @@ function timingSafeEqual(first: Data, second: Data): boolean {
   return a.reduce((differences, byte, index) => differences | (byte ^ (b[index] ?? 0)), 0) === 0;
 }
 
-export default {
+export const standIn = {
   createHash,
   createHmac: (name: string, key: Data): Hash =>
     new Hash(hmac.create(algorithmOf(name), bytesOf(key))),

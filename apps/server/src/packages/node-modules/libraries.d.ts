@@ -1,5 +1,5 @@
 /**
- * What the stand-ins use of libraries that bring no types.
+ * Types for the parts of untyped libraries that the stand-ins use.
  */
 declare module 'querystring-es3' {
   const library: { readonly parse: (...values: readonly unknown[]) => object };
@@ -17,6 +17,6 @@ declare module 'util/' {
 }
 
 declare module 'buffer/' {
-  const library: Pick<typeof import('node:buffer'), 'Buffer'>;
+  const library: { readonly Buffer: BufferConstructor };
   export default library;
 }

@@ -4,7 +4,7 @@
 const nothing = (): void => undefined;
 const given: { readonly env?: object } | undefined = Reflect.get(globalThis, 'process');
 
-export default {
+export const standIn = {
   env: given?.env ?? {},
   browser: true,
   title: 'browser',

@@ -18,4 +18,4 @@ const parse = (text: unknown, ...rest: readonly unknown[]): object =>
     ...rest,
   );
 
-export default { ...library, parse, decode: parse, escape: encodeURIComponent, unescape };
+export const standIn = { ...library, parse, decode: parse, escape: encodeURIComponent, unescape };

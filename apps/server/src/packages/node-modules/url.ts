@@ -3,7 +3,7 @@
  */
 import library from 'url/';
 
-export default {
+export const standIn = {
   ...library,
   URL,
   URLSearchParams,

@@ -3,4 +3,4 @@
  */
 import library from 'util/';
 
-export default { ...library, TextDecoder, TextEncoder };
+export const standIn = { ...library, TextDecoder, TextEncoder };

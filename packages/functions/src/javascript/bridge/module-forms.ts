@@ -126,6 +126,7 @@ function asHandler(own: UserFunction, handler: HandlerSettings, position: number
       const thrown = typeof error === 'string' ? new ErrorConstructor(error) : error;
       answer ??= () => {
         if (thrown === undefined || thrown === null) return result;
+        // oxlint-disable-next-line typescript/only-throw-error -- the handler's own value, whatever it is
         throw thrown;
       };
       wake?.(undefined);

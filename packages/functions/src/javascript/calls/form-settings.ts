@@ -1,5 +1,5 @@
 /**
- * What the bridge must know of a definition to load and call it.
+ * The settings with which the bridge loads and calls a definition.
  */
 import { type FunctionDefinition, parseCallAddress } from '@stormglass/core';
 import type { FormSettings } from '../bridge/module-forms.ts';

@@ -31,7 +31,7 @@ const ADVICE: ReadonlyMap<string, string> = new Map([
   ['timers', 'The timers are globals, and cloud.sleep waits.'],
 ]);
 
-/** What to do about another of Node's modules. */
+/** Advice for an author who imports another of Node's modules. */
 export const insteadOfModule = (specifier: string): string =>
   ADVICE.get(specifier.replace(/^node:/u, '').split('/')[0] ?? '') ??
   `Of Node's modules there are ${NAMES.join(', ')}.`;

@@ -70,7 +70,7 @@ function stripTypes(source: string): Result<string> {
 export type { FunctionSource, NodeModule, PlannedImport, PlannedModule };
 export { nodeModuleOf };
 
-/** What a build needs to know of the author's text. */
+/** The author's text as a build needs it. */
 export interface BuildPlan extends PlannedModules {
   /** Absent for `module.exports` itself. */
   readonly exportName: string | undefined;

@@ -41,7 +41,12 @@ function pageStage(): HostStage {
     });
     void functions.untilQuiet();
   };
-  return new HostStage({ ...host, start });
+  return new HostStage({
+    start,
+    cancel: host.cancel,
+    close: host.close,
+    pinnedFunctions: host.pinnedFunctions,
+  });
 }
 
 const ADD = '(a, b = 2) => a + b';

@@ -1,5 +1,5 @@
 /**
- * What a module exports, followed through variables and into `files` as far as the text tells.
+ * The exports of a module, followed through variables and into `files` as far as the text tells.
  */
 import type { AnyNode, Identifier, Literal, ModuleDeclaration, Pattern, Statement } from 'acorn';
 import { exportStepsOf } from './commonjs-exports.ts';
@@ -64,7 +64,7 @@ export class ModuleExports {
     return last;
   }
 
-  /** What is declared under this name at the top level. */
+  /** The value declared under this name at the top level. */
   bindingOf(module: SourceModule, name: string): Value | undefined {
     for (const node of module.program.body.map(declarationOf)) {
       if (node.type === 'FunctionDeclaration' || node.type === 'ClassDeclaration') {

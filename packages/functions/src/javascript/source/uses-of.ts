@@ -1,5 +1,5 @@
 /**
- * What a module takes from outside: other modules, and the globals that only a build provides.
+ * A module's imports, and its uses of the globals that only a build provides.
  */
 import type { AnyNode } from 'acorn';
 import { Names } from './names.ts';

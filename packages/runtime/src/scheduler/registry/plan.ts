@@ -31,7 +31,7 @@ export interface Plan {
   readonly definitions: ReadonlyMap<FunctionName, FunctionDefinition>;
   /** The definitions' ids, which are unique over all spaces. */
   readonly versionIds: readonly string[];
-  /** Of all functions of a limited space; they leave less room for its keys. */
+  /** The artifacts of all functions of a limited space, which leave less room for its keys. */
   readonly artifactBytes: number;
   readonly sinks: readonly NodeId[];
   /** The nodes in topological order. */
