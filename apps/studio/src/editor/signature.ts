@@ -1,5 +1,6 @@
 /**
- * The parameters of the function that is called, read from the editor's syntax tree while the text is being written.
+ * The parameters of the function that is called, read from the editor's syntax tree while the text is being
+ * written.
  */
 import { syntaxTree } from '@codemirror/language';
 import type { EditorState } from '@codemirror/state';

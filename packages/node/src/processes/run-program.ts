@@ -63,7 +63,7 @@ async function run(
   });
 }
 
-/** Never rejects. The program gets none of this process's open files, and is killed when this process exits. */
+/** Never rejects. The program gets none of this process's open files, and ends with this process. */
 export const runProgram = (
   command: readonly string[],
   options: ProgramOptions,

@@ -1,6 +1,6 @@
 /**
- * Resolves and loads the modules of one build. The author's imports mean what the plan says. A package reaches
- * only the folder that it was installed into.
+ * Resolves and loads the modules of one build. The author's imports mean what the plan says. A package
+ * reaches only the folder that it was installed into.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

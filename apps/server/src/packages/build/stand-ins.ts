@@ -23,7 +23,7 @@ const NODE_MODULES: Readonly<Record<NodeModule, string>> = {
   querystring: own('querystring'),
   string_decoder: "require('string_decoder/')",
   url: own('url'),
-  util: own('util'),
+  util: own('node-util'),
   'util/types': "require('util/').types",
 };
 
