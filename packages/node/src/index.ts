@@ -10,6 +10,7 @@ export { ServerHub } from './links/server-hub.ts';
 export { lineLog, SILENT_LOG } from './log.ts';
 export { anonymousBytes } from './processes/anonymous-memory.ts';
 export { type Jail, openJail } from './processes/jail.ts';
+export { Lending } from './processes/lending.ts';
 export { startMemoryTrimmer } from './processes/memory-trimmer.ts';
 export { runProgram } from './processes/run-program.ts';
 export { Supervisor, type SupervisorOptions } from './processes/supervisor.ts';

@@ -25,6 +25,7 @@ export function bundledFunction(definition: FunctionDraft): ItemOf<'functions'> 
     timeoutMs,
     memoryMb,
     objective: definition.objective,
+    needs: definition.needs?.toSorted(),
     packages: packages && sorted(Object.entries(packages)),
     files: files && sorted(Object.entries(files)),
     env: env && sorted(Object.entries(env)),

@@ -39,7 +39,7 @@ function contentOfFunction(draft: FunctionDraft): readonly unknown[] {
   // A folder has `./a.js` as `a.js`, and deploying an export must change nothing.
   const texts = Object.entries(files).map(([path, text]) => [posix.normalize(path), text]);
   const tables = [inAnyOrder(texts), inOneOrder(packages), inOneOrder(env), objectiveOf(draft)];
-  return [source, language, timeoutMs, memoryMb, ...tables];
+  return [source, language, timeoutMs, memoryMb, draft.needs?.toSorted(), ...tables];
 }
 
 /** Whether saving one in place of the other would change nothing. Names and versions do not count. */

@@ -43,6 +43,9 @@ interface Dependencies {
 const entriesOf = (table: Readonly<Record<string, string>> | undefined) =>
   new Map(Object.entries(table ?? {}));
 
+const withNeeds = (draft: FunctionDraft, needs: readonly string[] = []): FunctionDraft =>
+  needs.length === 0 ? draft : { ...draft, needs: [...new Set(needs)] };
+
 /** The version that a body with this tag was read from, also of a deleted function. */
 async function versionSentBack(
   { functions }: Catalog,
@@ -106,9 +109,11 @@ export function makeFunctionDrafter(deps: Dependencies): FunctionDrafter {
       env,
     });
     if (!analyzed.ok) return analyzed;
-    const { definition: draft, plan } = analyzed.value;
+    const { definition, plan } = analyzed.value;
+    const draft = withNeeds(definition, body.needs);
     const refusal =
       refusalOfSize(draft) ??
+      (draft.needs && refusalDuringUpgrade(cluster, '`needs`')) ??
       ((plan ?? draft.entry ?? env) &&
         refusalDuringUpgrade(cluster, 'Imports, `env`, and forms other than the default export'));
     if (refusal !== undefined) return fail(refusal);

@@ -42,6 +42,8 @@ export interface Cluster extends Pick<ServerRoles, 'client' | 'ring'> {
   /** The space to which `gateway`, `ownStore`, `log` and `images` belong. */
   readonly space: SpaceId;
   readonly gateway: SpaceGateway;
+  /** The labels of this machine. */
+  readonly labels?: readonly string[] | undefined;
   readonly supervisor: Pick<
     Supervisor,
     'workers' | 'spares' | 'failedStarts' | 'refresh' | 'addWorker' | 'drainWorker' | 'killWorker'

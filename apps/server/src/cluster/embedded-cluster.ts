@@ -134,6 +134,7 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
     gateway: roles.client,
     startedAtMs,
     supervisor,
+    labels: config.labels,
     signer,
     eras,
     ownStore,

@@ -5,7 +5,7 @@
 import { hash, randomBytes } from 'node:crypto';
 import { EventEmitter } from 'node:events';
 import { MAIN_SPACE } from '@stormglass/core';
-import { EngineClock, startMemoryTrimmer } from '@stormglass/node';
+import { EngineClock, Lending, startMemoryTrimmer } from '@stormglass/node';
 import {
   type ClusterView,
   CONTROLLER,
@@ -29,6 +29,7 @@ import { announceIn, type Cluster, type ValueChanges } from './cluster.ts';
 import { connectMachine, type MachineConnections } from './connections.ts';
 import { foundGeneration, readFounding } from './founding.ts';
 import { Incarnations } from './incarnations.ts';
+import { loansOf } from './loans.ts';
 import { serveMachineCalls, serveWhileStarting } from './machine-calls.ts';
 import { emitMachineChanges } from './machine-events.ts';
 import { MachineEnded, type Machines } from './machines.ts';
@@ -58,7 +59,7 @@ export interface EngineCluster {
   readonly scratchFolder: string;
   /** By the engine's clock, in milliseconds since 1970. */
   readonly nowMs: () => number;
-  /** Begins to stop in order. Resolves when the storage nodes have moved to other machines. */
+  /** Begins to stop in order. Resolves when the storage nodes have moved, and lent workers are back. */
   readonly drain: () => Promise<void>;
 }
 
@@ -92,6 +93,11 @@ function makeMachine(options: EngineClusterOptions, parts: Parts): Machine {
   const machine: Machine = createMachine({
     ...host.roleOptions,
     roles: host.hub.transport,
+    loans: loansOf({
+      links: connections.links,
+      view: () => machine.view(),
+      supervisor: () => host.supervisor,
+    }),
     engine,
     meter: options.meter,
     network: connections.links,
@@ -200,6 +206,13 @@ async function startOn(
     takeFamily: (worker) => client.takeFamily(worker),
   });
   const joined = addWorkers(supervisor, config.workers);
+  const lending = new Lending({
+    takeProcess: () => supervisor.takeProcess(),
+    engineClock: clock,
+    lentMax: config.workersMax,
+    log: logger,
+  });
+  connections.links.onTunnel((tunnel, from) => lending.accept(tunnel, from), 'worker');
   const stopTrimming = startMemoryTrimmer(logger);
   let isStopping = false;
   const machines: Machines = {
@@ -227,6 +240,7 @@ async function startOn(
     gateway: client,
     startedAtMs: originMs,
     supervisor,
+    labels: config.labels,
     ownStore,
     machines,
     conditions,
@@ -238,6 +252,7 @@ async function startOn(
     whenWorkersJoined: () => joined,
     close: async () => {
       stopTrimming();
+      lending.close();
       await supervisor.close();
       await jointLog.close();
       await machine.leave();
@@ -254,9 +269,9 @@ async function startOn(
     whenController: controller.promise.then((store) => controlOf(cluster, store, jointLog, config)),
     scratchFolder: scratch.path,
     nowMs: () => Math.floor(clock.wallMs()),
-    drain: () => {
+    drain: async () => {
       isStopping = true;
-      return machine.drain();
+      await Promise.all([machine.drain(), lending.drain()]);
     },
   };
 }

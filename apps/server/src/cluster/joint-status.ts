@@ -36,11 +36,19 @@ function conditionsOf(parts: ReadonlyMap<MachineId, OwnStatus>): Condition[] {
   );
 }
 
-function onlyMachine(id: MachineId, { workers }: OwnStatus): MachineStatus {
+function onlyMachine(main: Cluster, { workers }: OwnStatus): MachineStatus {
   const executors = workers.flatMap((worker) => worker.executors);
   const used = executors.reduce((sum, { utilisation }) => sum + utilisation, 0);
   const busy = used / Math.max(1, executors.length);
-  return { id, state: 'ready', isController: true, release: releaseOf(), busy };
+  const labels = [...(main.labels ?? [])];
+  return {
+    id: selfOf(main),
+    state: 'ready',
+    isController: true,
+    release: releaseOf(),
+    labels,
+    busy,
+  };
 }
 
 /** @param inSpace the space whose keys and bytes the storage nodes report */
@@ -48,7 +56,7 @@ export async function statusOfCluster(main: Cluster, inSpace: Cluster): Promise<
   const { machines, ring } = main;
   if (machines === undefined) {
     const own = await statusOfMachine(main, inSpace.space);
-    return { ...own, machines: [onlyMachine(selfOf(main), own)] };
+    return { ...own, machines: [onlyMachine(main, own)] };
   }
   const asked = machineIdsOf(main);
   const answers = await askAllMachines(main, GET_STATUS, inSpace.space);
@@ -67,12 +75,13 @@ export async function statusOfCluster(main: Cluster, inSpace: Cluster): Promise<
   const { failedStarts } = all.find((part) => part.failedStarts !== undefined) ?? {};
   return {
     startedAt: new Date(main.startedAtMs).toISOString(),
-    machines: view.machines.map(({ id, address, state, release, busy }) => ({
+    machines: view.machines.map(({ id, address, state, release, labels = [], busy }) => ({
       id,
       address,
       state: answers.get(id) === null ? 'joining' : state,
       isController: view.holders.get(CONTROLLER)?.machine === id,
       release,
+      labels: [...labels],
       busy,
       ...(asked.includes(id) && !answers.has(id) && state !== 'joining' && { isSilent: true }),
     })),

@@ -74,7 +74,9 @@ export async function statusOfMachine(cluster: Cluster, space: SpaceId): Promise
   const scheduler = machines === undefined ? 'scheduler' : `scheduler/${machine}`;
   return {
     ...health,
-    workers: health.workers.map((worker) => ({ ...worker, machine })),
+    workers: health.workers.map((worker) =>
+      worker.machine === undefined ? { ...worker, machine } : { ...worker, lentTo: machine },
+    ),
     spares: health.spares.map((spare) => ({ ...spare, machine })),
     storage: shares.map(({ id, keys, bytes }) => ({
       id,

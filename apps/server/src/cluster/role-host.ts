@@ -80,6 +80,7 @@ export class RoleHost {
       onMerges: (role, writes) => {
         this.merges[role] += writes;
       },
+      labels: config.labels,
       attemptTimeoutMs: config.attemptTimeoutMs,
       onStoreFailure: (storage, cause) => {
         // A store that fails may have lost bytes; nothing may be acknowledged any more.
@@ -100,6 +101,10 @@ export class RoleHost {
         missing: () => this.#supervisor?.missing() ?? config.workers,
       },
     };
+  }
+
+  get supervisor(): Supervisor | undefined {
+    return this.#supervisor;
   }
 
   async openSupervisor(

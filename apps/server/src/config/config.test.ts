@@ -23,6 +23,7 @@ test.each([
   [{ ENGINE: 'postgres://db/glass', WORKERS_MAX: '16' }, /^WORKERS_MAX=16 .* 15 workers/u],
   [{ ENGINE: 'postgres://db/glass', WORKERS: '16' }, /^WORKERS=16 .* 15 workers/u],
   [{ CLUSTER_ADDRESS: '10.0.0.7' }, /^CLUSTER_ADDRESS .*host:port/u],
+  [{ LABELS: 'gpu,*' }, /^LABELS .*not \*/u],
   [{ LEASE_MS: '4' }, /^LEASE_MS /u],
   [{ LOG_LEVEL: 'loud' }, /^LOG_LEVEL /u],
   [{ STORMGLASS_TOKEN: 'correct hörse battery' }, /header.*character 10 is not printable ASCII/u],

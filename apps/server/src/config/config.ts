@@ -3,7 +3,7 @@
  */
 import { isIP } from 'node:net';
 import { fileURLToPath } from 'node:url';
-import { WORKERS_PER_MACHINE_MAX } from '@stormglass/core';
+import { LABEL_PATTERN, type Labels, WORKERS_PER_MACHINE_MAX } from '@stormglass/core';
 import * as z from 'zod';
 import {
   bare,
@@ -82,6 +82,11 @@ const environment = z.object({
    * scaling off.
    */
   WORKERS_MAX: z.coerce.number().int().min(1).max(WORKERS_LIMIT).optional(),
+  /** What this machine has, for functions that need it, such as `gpu,zone-a`. Default none. */
+  LABELS: listOf(
+    (entry) => (LABEL_PATTERN.test(entry) ? entry : undefined),
+    'names such as gpu,zone-a, of up to 63 letters, digits and . _ - / : =',
+  ),
   /** Executors of each worker. Default 2. */
   EXECUTORS: z.coerce.number().int().min(1).max(EXECUTORS_MAX).default(2),
   /** Megabytes of disk for past runs; the oldest are forgotten. 0 records none. Default 1,024. */
@@ -191,6 +196,7 @@ export interface Config {
   readonly checksData: boolean;
   readonly workers: number;
   readonly workersMax: number;
+  readonly labels: Labels;
   readonly executors: number;
   readonly historyMb: number;
   readonly storageNodes: number;
@@ -301,6 +307,7 @@ export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
     acceptsDataLoss: values.ACCEPT_DATA_LOSS === 'yes',
     workers,
     workersMax,
+    labels: [...new Set(values.LABELS)],
     executors: values.EXECUTORS,
     historyMb: values.HISTORY_MB,
     storageNodes: values.STORAGE_NODES ?? STORAGE_NODES_DEFAULT,

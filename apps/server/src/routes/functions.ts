@@ -36,6 +36,7 @@ function summaryOf(definition: FunctionDefinition): FunctionSummary {
     timeoutMs,
     memoryMb,
     objective: definition.objective,
+    needs: definition.needs?.slice(),
     packages: definition.packages,
     packageBytes: definition.packages && definition.artifact?.packageBytes,
     artifactBytes: definition.artifact?.code.length,
@@ -93,7 +94,7 @@ function putFunction(
       const kept = input.isSourceFile ? catalog.functions.named(name) : undefined;
       const drafted = await draftFunction(
         name,
-        { files: kept?.files, env: kept?.env, objective: kept?.objective, ...body },
+        { files: kept?.files, env: kept?.env, objective: kept?.objective, needs: kept?.needs?.slice(), ...body },
         { mayInstall },
       );
       if (!drafted.ok) return refuseFailure(drafted.failure);

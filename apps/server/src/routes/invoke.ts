@@ -122,6 +122,7 @@ const problems: readonly ProblemType[] = [
   'timeout',
   'cancelled',
   'overloaded',
+  'no-placement',
 ];
 
 const answers = {

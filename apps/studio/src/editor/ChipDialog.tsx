@@ -21,7 +21,7 @@ const CodeEditor = lazy(loadCodeEditor);
 
 export type OpenChip =
   | { readonly kind: 'package'; readonly name: string }
-  | { readonly kind: 'new-package' | 'files' | 'env' };
+  | { readonly kind: 'new-package' | 'files' | 'env' | 'needs' };
 
 interface Props {
   readonly saved: FunctionDetail;
@@ -83,6 +83,29 @@ function NewPackage({ saved, code, onClose }: Props) {
         autoFocus
         value={name}
         onChange={setName}
+      />
+    </ActionDialog>
+  );
+}
+
+function Needs({ saved, onClose }: Props) {
+  const backend = useBackend();
+  const [text, setText] = useState(saved.needs?.join(', ') ?? '');
+  const perform = () => saveWith(backend, saved, { needs: text.match(/[^\s,]+/gu) ?? [] });
+  return (
+    <ActionDialog
+      title={`Labels of ${saved.name}`}
+      action="Save"
+      perform={perform}
+      onClose={onClose}
+    >
+      <Field
+        label="Labels that it needs"
+        hint="It runs only on a machine whose LABELS has them all. Without any, it runs anywhere."
+        isMono
+        autoFocus
+        value={text}
+        onChange={setText}
       />
     </ActionDialog>
   );
@@ -208,6 +231,8 @@ function Environment({ saved, onClose }: Props) {
 
 export function ChipDialog({ open, ...props }: Props & { readonly open: OpenChip }) {
   if (open.kind === 'package') return <PackageVersion name={open.name} {...props} />;
-  const Shown = { 'new-package': NewPackage, files: FileViewer, env: Environment }[open.kind];
+  const Shown = { 'new-package': NewPackage, files: FileViewer, env: Environment, needs: Needs }[
+    open.kind
+  ];
   return <Shown {...props} />;
 }

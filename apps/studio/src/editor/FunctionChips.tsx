@@ -1,8 +1,8 @@
 /**
- * Chips for a saved function's packages, files and environment.
+ * Chips for a saved function's packages, files, environment and labels.
  */
 import type { FunctionDetail } from '@stormglass/contract';
-import { Files, Package, Plus, Variable } from 'lucide-react';
+import { Files, Package, Plus, Tag, Variable } from 'lucide-react';
 import { lazy, type ReactNode, Suspense, useState } from 'react';
 import { Button as AriaButton } from 'react-aria-components';
 import type { FunctionCode } from '../document/function-store.ts';
@@ -73,6 +73,12 @@ export function FunctionChips({ saved, code }: FunctionChipsProps) {
         <Chip label={envText} onPress={() => setOpen({ kind: 'env' })}>
           <Variable size={14} aria-hidden />
           {envText}
+        </Chip>
+      )}
+      {saved.needs !== undefined && (
+        <Chip label={`needs ${saved.needs.join(', ')}`} onPress={() => setOpen({ kind: 'needs' })}>
+          <Tag size={14} aria-hidden />
+          needs <code>{saved.needs.join(', ')}</code>
         </Chip>
       )}
       <Chip label="Add a package" isOffer onPress={() => setOpen({ kind: 'new-package' })}>

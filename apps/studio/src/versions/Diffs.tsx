@@ -29,10 +29,12 @@ const settingsText = ({
   objective,
   packages = {},
   env = {},
+  needs = [],
 }: FunctionDetail): string =>
   [
     `language ${language}\ntime-out ${timeoutMs} ms\nmemory ${memoryMb} MB`,
     ...(objective ? [`objective ${JSON.stringify(objective)}`] : []),
+    ...needs.map((label) => `needs ${label}`),
     ...Object.entries(packages).map(([name, version]) => `package ${name} ${version}`),
     ...Object.entries(env).map(([name, value]) => `env ${name} ${JSON.stringify(value)}`),
   ].join('\n');

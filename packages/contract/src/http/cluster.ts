@@ -43,6 +43,8 @@ const machine = z.string().optional();
 export const workerStatus = z.object({
   id: z.string(),
   machine,
+  /** Present if `machine` has lent the worker: the machine whose calls it runs. */
+  lentTo: machine,
   pid: z.number(),
   incarnation: z.number(),
   state: z.enum(['starting', 'running', 'draining']),
@@ -96,6 +98,8 @@ export const machineStatus = z.object({
   state: z.enum(['joining', 'ready', 'draining']),
   isController: z.boolean(),
   release: z.string(),
+  /** Its `LABELS`. Functions that need labels run only on a machine that has them all. */
+  labels: z.array(z.string()).optional(),
   /** The share of its workers' time that goes into calls, 0 to 1. */
   busy: z.number(),
   /** Present if the machine did not answer in time. Its workers and its scheduler are then not listed. */

@@ -2,6 +2,7 @@
  * Bodies of `/api/v1/functions` (docs/http.md).
  */
 import * as z from 'zod';
+import { LABEL_PATTERN } from '@stormglass/core';
 import { objective, shownObjective } from './scaling.ts';
 
 export const FUNCTION_TIMEOUT_MS_DEFAULT = 10_000;
@@ -12,6 +13,14 @@ const FUNCTION_MEMORY_MB_MAX = 512;
 /** Characters of the source and the files that it imports. */
 export const SOURCE_LENGTH_MAX = 512 * 1024;
 
+const NEEDS_MAX = 16;
+
+const label = z
+  .string()
+  .regex(
+    LABEL_PATTERN,
+    'expected a label such as gpu, of up to 63 letters, digits and . _ - / : =',
+  );
 const texts = z.record(z.string(), z.string());
 const environment = z.record(
   z.string(),
@@ -30,6 +39,11 @@ export const functionBody = z.strictObject({
     .describe('A version, range or tag for imported packages, such as `{"zod": "^4"}`.'),
   files: texts.optional().describe('Modules and JSON for relative imports, by path.'),
   env: environment.optional().describe('Becomes `process.env`; a secret as its placeholder.'),
+  needs: z
+    .array(label)
+    .max(NEEDS_MAX)
+    .optional()
+    .describe('Labels that a machine must have to run it.'),
   // This field and those below let the body of a GET be sent back in a PUT. They are ignored, except that
   // the `etag` of a deleted version restores its history too.
   name: z.string().optional(),
@@ -55,6 +69,8 @@ const functionSummary = z.object({
   timeoutMs: z.number(),
   memoryMb: z.number(),
   objective: shownObjective.optional(),
+  /** It runs only on a machine that has all these labels. */
+  needs: z.array(z.string()).optional(),
   /** The exact version of each imported package. */
   packages: texts.optional(),
   /** The bytes that each package adds to the artifact. */

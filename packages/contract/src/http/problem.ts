@@ -81,6 +81,7 @@ export const problemTypes = {
   'api-key-not-found': { status: 404, title: 'There is no such API key' },
   'worker-not-found': { status: 404, title: 'There is no such worker' },
   'machine-not-found': { status: 404, title: 'There is no such machine' },
+  'no-placement': { status: 503, title: 'No machine has the labels that a function needs' },
   'no-engine': { status: 409, title: 'This server is not a machine of a cluster' },
   'lesson-not-found': { status: 404, title: 'There is no such lesson' },
   'lesson-untrue': { status: 400, title: 'The lesson has a mistake or states something untrue' },

@@ -56,6 +56,7 @@ const problemSlugs = [
   'timeout',
   'cancelled',
   'overloaded',
+  'no-placement',
   'unavailable',
   'lattice-mismatch',
   'key-deleted',

@@ -107,6 +107,8 @@ export interface FunctionDefinition extends Saved {
   readonly timeoutMs: number;
   readonly memoryMb: number;
   readonly objective?: Objective | undefined;
+  /** It runs only on a machine that has all these labels. Never empty. */
+  readonly needs?: readonly string[] | undefined;
   /** Set by the scheduler for executors, unless the space is `main`. Not stored. */
   readonly space?: SpaceId | undefined;
 }

@@ -50,6 +50,8 @@ interface Member {
   problem: string | undefined;
 }
 
+type TunnelPurpose = 'tunnel' | 'worker';
+type AcceptTunnel = (tunnel: Duplex, from: MachineId) => void;
 type Named = MachineHello['from'];
 const isSame = (a: Named, b: Named): boolean => a.id === b.id && a.incarnation === b.incarnation;
 const nameOf = ({ id, incarnation }: Named): string => `${id} (incarnation ${incarnation})`;
@@ -67,7 +69,7 @@ export class MachineLinks implements MachineNetwork, Peers {
   readonly #toSelf: FrameRoute = {
     send: (frame) => queueMicrotask(() => this.#calls.receive(frame, this.self.id, this.#toSelf)),
   };
-  #acceptTunnel: ((tunnel: Duplex, from: MachineId) => void) | undefined;
+  readonly #acceptors = new Map<MachineHello['purpose'], AcceptTunnel>();
   #opened: { readonly self: MachinePeer; readonly listener: MachineNetworkListener } | undefined;
   #marks: MarkListener | undefined;
   #nextMark = 1;
@@ -149,18 +151,21 @@ export class MachineLinks implements MachineNetwork, Peers {
     return () => void this.#linkListeners.delete(listener);
   };
 
-  readonly openTunnel = async (machine: MachineId): Promise<Duplex> => {
+  readonly openTunnel = async (
+    machine: MachineId,
+    purpose: TunnelPurpose = 'tunnel',
+  ): Promise<Duplex> => {
     const member = this.#members.get(machine);
     if (member?.link === undefined) throw new PeerUnreachable(`There is no link to ${machine}`);
-    const socket = await this.#dial(member, 'tunnel').catch((cause: unknown) => {
+    const socket = await this.#dial(member, purpose).catch((cause: unknown) => {
       throw new PeerUnreachable(`No tunnel to ${machine}: ${reasonOf(cause)}`, { cause });
     });
     this.#keepTunnel(member, socket);
     return socket;
   };
 
-  readonly onTunnel = (accept: (tunnel: Duplex, from: MachineId) => void): void => {
-    this.#acceptTunnel = accept;
+  readonly onTunnel = (accept: AcceptTunnel, purpose: TunnelPurpose = 'tunnel'): void => {
+    this.#acceptors.set(purpose, accept);
   };
 
   /** Sends what is buffered, and closes everything. Calls under way fail; no listener is called again. */
@@ -302,12 +307,13 @@ export class MachineLinks implements MachineNetwork, Peers {
   }
 
   #admit(caller: Caller, member: Member): void {
+    const accept = this.#acceptors.get(caller.hello.purpose);
     if (caller.hello.purpose === 'link') void this.#admitLink(caller, member);
-    else if (this.#acceptTunnel === undefined) caller.refuse('This machine takes no tunnels yet');
+    else if (accept === undefined) caller.refuse('This machine takes no tunnels yet');
     else {
       caller.accept();
       this.#keepTunnel(member, caller.socket);
-      this.#acceptTunnel(caller.socket, member.peer.id);
+      accept(caller.socket, member.peer.id);
     }
   }
 

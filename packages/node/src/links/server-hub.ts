@@ -65,7 +65,7 @@ export interface Attachment {
  * Pushes and mail are held back from a worker that does not read. A sender on another machine cannot see
  * that, so they are dropped here; renewals and retries make up for them.
  */
-function hasRoom({ backlogBytes }: Link, message: RoleMessage): boolean {
+export function hasRoom({ backlogBytes }: Link, message: RoleMessage): boolean {
   if (message.type === 'executor.deliver') return hasRoomForMail(backlogBytes, message.message);
   const isPush = message.type === 'cache.update' || message.type === 'cache.updates';
   return !isPush || backlogBytes < PUSH_BACKLOG_BYTES_MAX;

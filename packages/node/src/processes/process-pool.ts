@@ -5,6 +5,7 @@
 import { randomUUID } from 'node:crypto';
 import { rm } from 'node:fs/promises';
 import type { FailedStarts, SpareStatus } from '@stormglass/contract';
+import type { LinkFrame } from '@stormglass/runtime';
 import { SERVER_SOCKET, type SocketDirectory } from '../links/socket-directory.ts';
 import type { Link } from '../links/link.ts';
 import { inLaterTurn } from '../turns.ts';
@@ -13,7 +14,7 @@ import { nodeTimers } from '../system-ports.ts';
 import type { Jail } from './jail.ts';
 import { describeExit, startErrorOf } from './worker-exit.ts';
 import type { WorkerConnection } from './worker-listener.ts';
-import { WorkerProcess } from './worker-process.ts';
+import { type ProcessHandle, WorkerProcess } from './worker-process.ts';
 
 const START_TIMEOUT_MS = 30_000;
 /** A process that starts at low priority gets full priority if it is not ready after this time. */
@@ -45,7 +46,7 @@ export interface ProcessPoolOptions {
 
 /** A process that has sent `ready`. Its new owner takes over the link and sets `onClosed`. */
 export interface ReadyProcess {
-  readonly process: WorkerProcess;
+  readonly process: ProcessHandle;
   readonly link: Link;
   /** The socket on which the process listens for other workers. */
   readonly listenPath: string;
@@ -53,6 +54,8 @@ export interface ReadyProcess {
   /** Resolves when the link has closed and all its frames have been delivered. */
   readonly closed: Promise<void>;
   onClosed: (reason: string) => void;
+  /** Only for a lent process. Returns whether the frame was one of its lender. */
+  readonly takeFrame?: (frame: LinkFrame) => boolean;
 }
 
 /** A process that has been started but not taken. */

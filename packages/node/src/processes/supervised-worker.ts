@@ -1,15 +1,36 @@
 /**
  * The supervisor's state for one worker. A worker outlives crashes; its process and incarnation change.
  */
+import type { Duplex } from 'node:stream';
 import type { WorkerStatus } from '@stormglass/contract';
-import { type CallPlace, type ExecutorId, parseCallAddress, type WorkerId } from '@stormglass/core';
-import type { Peer, WorkerStats } from '@stormglass/runtime';
+import {
+  type CallPlace,
+  type ExecutorId,
+  type Labels,
+  type MachineId,
+  parseCallAddress,
+  type WorkerId,
+} from '@stormglass/core';
+import type { Peer, ThreadReport, WorkerStats } from '@stormglass/runtime';
 import type { Attachment } from '../links/server-hub.ts';
 import type { Link } from '../links/link.ts';
-import type { WorkerProcess } from './worker-process.ts';
+import type { ProcessPriority } from './process-priority.ts';
+import type { ProcessHandle } from './worker-process.ts';
 
 /** A thread that one call has blocked for this long is reported as `stuck`. */
 const STUCK_MS = 1_000;
+
+/** A worker that has computed for this long gets a lower priority. */
+const YIELD_MS = 200;
+
+export const priorityOf = ({ computing }: ThreadReport): ProcessPriority =>
+  (computing?.forMs ?? 0) > YIELD_MS ? 'computing' : 'full';
+
+/** The machine that a worker is borrowed from. */
+export interface Loan {
+  readonly lender: { readonly id: MachineId; readonly labels: Labels };
+  readonly openTunnel: () => Promise<Duplex>;
+}
 
 /** The call that is occupying a worker's thread. */
 export interface ComputingCall extends CallPlace {
@@ -22,7 +43,8 @@ export interface ComputingCall extends CallPlace {
 export interface Connection {
   readonly socket: Link;
   readonly attachment: Attachment;
-  readonly peer: Peer;
+  /** Absent for a lent worker, which other workers reach through the server. */
+  readonly peer: Peer | undefined;
   readonly sinceMs: number;
   computing: ComputingCall | undefined;
   /** The worker had exceeded a heartbeat time-out at the previous check. */
@@ -34,6 +56,8 @@ export interface SupervisedWorker {
   readonly executors: readonly ExecutorId[];
   /** The scheduler requested this worker and may release it. */
   readonly isExtra: boolean;
+  /** Present if the process runs on another machine. Such a worker is not replaced. */
+  readonly loan: Loan | undefined;
   readonly joined: PromiseWithResolvers<WorkerId>;
   hasJoined: boolean;
   isDraining: boolean;
@@ -41,7 +65,7 @@ export interface SupervisedWorker {
   isStopping: boolean;
   incarnation: number;
   isJailed: boolean;
-  process: WorkerProcess | undefined;
+  process: ProcessHandle | undefined;
   connection: Connection | undefined;
   stats: WorkerStats | undefined;
   /** The reason passed to `killWorker`, if any. */
@@ -51,11 +75,17 @@ export interface SupervisedWorker {
   cancelTimer: (() => void) | undefined;
 }
 
-export function newWorker(id: WorkerId, executors: number, isExtra: boolean): SupervisedWorker {
+export function newWorker(
+  id: WorkerId,
+  executors: number,
+  isExtra: boolean,
+  loan?: Loan,
+): SupervisedWorker {
   return {
     id,
     executors: Array.from({ length: executors }, (_, index) => `${id}/e${index + 1}`),
     isExtra,
+    loan,
     joined: Promise.withResolvers<WorkerId>(),
     hasJoined: false,
     isDraining: false,
@@ -115,6 +145,7 @@ export function statusOf(worker: SupervisedWorker): WorkerStatus {
     worker.stats?.executors ?? worker.executors.map((id) => ({ id, ...IDLE_EXECUTOR }));
   return {
     id: worker.id,
+    ...(worker.loan && { machine: worker.loan.lender.id }),
     pid: worker.process?.pid ?? 0,
     incarnation: worker.incarnation,
     state: worker.connection === undefined ? 'starting' : running,

@@ -29,6 +29,7 @@ import {
 import type { Link } from '../links/link.ts';
 import type { Log } from '../log.ts';
 import { nodeTimers } from '../system-ports.ts';
+import { borrowProcess } from './borrowed-process.ts';
 import { Heartbeat } from './heartbeat.ts';
 import { type JailOptions, openJail } from './jail.ts';
 import {
@@ -40,7 +41,9 @@ import {
 import {
   computingCallOf,
   type Connection,
+  type Loan,
   newWorker,
+  priorityOf,
   statusOf,
   type SupervisedWorker,
 } from './supervised-worker.ts';
@@ -50,8 +53,6 @@ import { WorkerListener } from './worker-listener.ts';
 
 const EXECUTORS_PER_WORKER_DEFAULT = 2;
 const STOP_TIMEOUT_MS = 1_000;
-/** A worker's priority is lowered once a call has computed for this long. */
-const YIELD_MS = 200;
 /** An incarnation that lives this long resets the back-off of restarts. */
 const LONG_LIFE_MS = 5_000;
 /** Shortest interval between the busy reports for a worker with a large transfer under way. */
@@ -154,8 +155,9 @@ export class Supervisor {
    * Resolves with the worker's id when it has joined. Rejects if it could not be started.
    *
    * @param isExtra whether the scheduler may release the worker again
+   * @param loan makes it a process of another machine
    */
-  addWorker({ isExtra = false } = {}): Promise<WorkerId> {
+  addWorker({ isExtra = false, loan }: { isExtra?: boolean; loan?: Loan } = {}): Promise<WorkerId> {
     if (this.#isClosed) return Promise.reject(new Error('The server stops'));
     const executors = this.#options.executorsPerWorker ?? EXECUTORS_PER_WORKER_DEFAULT;
     const id = this.#ids.take(isExtra);
@@ -163,7 +165,7 @@ export class Supervisor {
       const limit = `A machine of a cluster has at most ${WORKERS_PER_MACHINE_MAX} workers`;
       return Promise.reject(new Error(`${limit}. Remove one, or add a machine.`));
     }
-    const worker = newWorker(id, executors, isExtra);
+    const worker = newWorker(id, executors, isExtra, loan);
     this.#workers.set(worker.id, worker);
     this.#launch(worker);
     return worker.joined.promise;
@@ -231,6 +233,11 @@ export class Supervisor {
     return [...this.#workers.values()].filter(isMissing).length;
   }
 
+  /** Takes a process for another machine. It ends with the supervisor at the latest. */
+  takeProcess(): Promise<ReadyProcess> {
+    return this.#processes.take({ waitsIndefinitely: false, isUrgent: true });
+  }
+
   /** The processes that stand by. */
   spares(): readonly SpareStatus[] {
     return this.#processes.spares();
@@ -262,7 +269,9 @@ export class Supervisor {
       .catch((error: unknown) => {
         const reason = error instanceof Error ? error.message : String(error);
         if (!this.#isClosed) {
-          this.#options.log.error({ worker: worker.id, error: reason }, 'no worker started');
+          // A lender that has no room refuses.
+          const level = worker.loan === undefined ? 'error' : 'info';
+          this.#options.log[level]({ worker: worker.id, error: reason }, 'no worker started');
         }
         worker.joined.reject(new Error(`The worker ${worker.id} did not start: ${reason}`));
         this.#remove(worker);
@@ -274,10 +283,7 @@ export class Supervisor {
   async #live(worker: SupervisedWorker): Promise<void> {
     const incarnation = await this.#options.nextIncarnation(worker.id);
     if (this.#isClosed || worker.isStopping) return;
-    const ready = await this.#processes.take({
-      waitsIndefinitely: worker.hasJoined,
-      isUrgent: !worker.isExtra,
-    });
+    const ready = await this.#processFor(worker);
     // As late as possible, because the family of the lost process may have become free meanwhile.
     const family = (await this.#options.takeFamily?.(worker.id)) ?? incarnation;
     if (this.#isClosed || worker.isStopping) {
@@ -291,19 +297,25 @@ export class Supervisor {
     this.#onExit(worker, exit);
   }
 
+  async #processFor({ loan, hasJoined, isExtra }: SupervisedWorker): Promise<ReadyProcess> {
+    if (loan !== undefined) return borrowProcess(await loan.openTunnel(), this.#options.log);
+    return this.#processes.take({ waitsIndefinitely: hasJoined, isUrgent: !isExtra });
+  }
+
   #welcome(worker: SupervisedWorker, ready: ReadyProcess, family: number): void {
     const { hub, log, storageNodes, startedAtNs = 0n } = this.#options;
     const { id, incarnation, executors } = worker;
     const { link: socket, process: started } = ready;
     const peer = { worker: id, incarnation, path: ready.listenPath, token: randomUUID() };
-    const others = this.#connections();
-    const attachment = hub.attach(id, workerSource(id, incarnation), socket, (frame) =>
-      this.#onControlFrame(worker, socket, frame),
-    );
+    const isLent = worker.loan !== undefined;
+    const others = isLent ? [] : this.#connections().filter((other) => other.peer !== undefined);
+    const attachment = hub.attach(id, workerSource(id, incarnation), socket, (frame) => {
+      if (ready.takeFrame?.(frame) !== true) this.#onControlFrame(worker, socket, frame);
+    });
     const connection: Connection = {
       socket,
       attachment,
-      peer,
+      peer: isLent ? undefined : peer,
       sinceMs: performance.now(),
       computing: undefined,
       isSuspect: false,
@@ -334,7 +346,7 @@ export class Supervisor {
       machine: this.#options.machine,
       engineTime: this.#options.engineClock?.time,
       isUpgrading: this.#options.isUpgrading?.(),
-      peers: others.map((other) => other.peer),
+      peers: others.flatMap((other) => other.peer ?? []),
     });
     for (const other of others) other.socket.send({ type: 'peer-joined', peer });
     this.#heartbeat.begin(connection);
@@ -361,8 +373,7 @@ export class Supervisor {
     const before = connection.computing;
     const computing = computingCallOf(report.computing);
     connection.computing = computing;
-    const { forMs = 0 } = report.computing ?? {};
-    worker.process?.prioritise(forMs > YIELD_MS ? 'computing' : 'full');
+    worker.process?.prioritise(priorityOf(report));
     if (!report.isBusy && before === undefined && computing === undefined) return;
     this.#options.report({
       type: 'scheduler.busy',
@@ -409,7 +420,8 @@ export class Supervisor {
     }
     const level = worker.isStopping ? 'info' : 'warn';
     log[level]({ worker: id, incarnation, reason }, 'a worker process ended');
-    if (worker.isStopping || worker.isDraining || this.#isClosed) this.#remove(worker);
+    const isOver = worker.isStopping || worker.isDraining || worker.loan !== undefined;
+    if (isOver || this.#isClosed) this.#remove(worker);
     else this.#replace(worker, connection);
   }
 
@@ -438,18 +450,24 @@ export class Supervisor {
 
   #emit(
     change: Extract<RuntimeEvent, { kind: 'cluster.changed' }>['change'],
-    { id, incarnation }: SupervisedWorker,
+    { id, incarnation, loan }: SupervisedWorker,
     detail = `incarnation ${incarnation}`,
   ): void {
-    this.#options.hub.events.emit({ kind: 'cluster.changed', change, id, detail });
+    this.#options.hub.events.emit({
+      kind: 'cluster.changed',
+      change,
+      id,
+      detail,
+      ...(loan && { machine: loan.lender.id }),
+    });
   }
 
   #report(
-    { id, executors, isExtra }: SupervisedWorker,
+    { id, executors, isExtra, loan }: SupervisedWorker,
     status: MessageOf<'scheduler.worker'>['status'],
     failedCall?: MessageOf<'scheduler.worker'>['failedCall'],
   ): void {
     const fields = { worker: id, executors: [...executors], status, isExtra, failedCall };
-    this.#options.report({ type: 'scheduler.worker', ...fields });
+    this.#options.report({ type: 'scheduler.worker', ...fields, lender: loan?.lender });
   }
 }

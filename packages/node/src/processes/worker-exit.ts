@@ -12,6 +12,8 @@ export interface WorkerExit {
   readonly exitReport: string | undefined;
   /** Why the process could not be spawned ({@link startErrorOf}). */
   readonly startError?: string | undefined;
+  /** Why the tunnel to a lent process has closed, if that came before its end. */
+  readonly tunnelError?: string | undefined;
 }
 
 /** The system's message for a failed spawn, such as `too many open files`. */
@@ -23,7 +25,9 @@ export function startErrorOf(error: unknown): string {
 }
 
 /** Describes the exit for the log and the cluster view. */
-export function describeExit({ code, signal, exitReport, startError }: WorkerExit): string {
+export function describeExit(exit: WorkerExit): string {
+  const { code, signal, exitReport, startError, tunnelError } = exit;
+  if (tunnelError !== undefined) return `The link to its machine closed: ${tunnelError}`;
   if (startError !== undefined) return `The system refused: ${startError}`;
   const how =
     signal === null ? `It ended with code ${code ?? 'unknown'}` : `It was ended by ${signal}`;

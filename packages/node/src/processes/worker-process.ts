@@ -54,6 +54,12 @@ function threadReportOf(line: string): ThreadReport | undefined {
 const isReadable = (stream: Readable | Writable | null | undefined): stream is Readable =>
   stream !== null && stream !== undefined && 'read' in stream;
 
+/** What the supervisor needs of a process, which may run on another machine. */
+export type ProcessHandle = Pick<
+  WorkerProcess,
+  'exited' | 'onThread' | 'lastReportAtMs' | 'pid' | 'kill' | 'prioritise' | 'name'
+>;
+
 export class WorkerProcess {
   /** Resolves when the process has exited and its output has been read. Never rejects. */
   readonly exited: Promise<WorkerExit>;

@@ -275,7 +275,9 @@ class WelcomedWorker {
     // A worker has no network, so the server relays to the workers of other machines.
     if (this.#machine !== undefined && machineOfWorker(worker) !== this.#machine)
       return this.#server;
-    return worker === this.#worker ? undefined : this.#peers.linkTo(worker);
+    if (worker === this.#worker) return undefined;
+    // A lent worker has no peers, and is nobody's peer.
+    return this.#peers.linkTo(worker) ?? (this.#machine === undefined ? undefined : this.#server);
   }
 
   #flush(): void {

@@ -56,6 +56,8 @@ export class CallRoles {
       attemptTimeoutMs: machine.attemptTimeoutMs,
       writesPerPartMax: machine.tuning?.writesPerPartMax,
       onDrained: machine.onDrained,
+      labels: machine.labels,
+      loans: machine.loans,
       pool: machine.pool,
       onOvertime: machine.onOvertime,
     });

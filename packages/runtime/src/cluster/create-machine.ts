@@ -117,7 +117,10 @@ class ClusterMachine implements Machine {
       network,
       timers: ports.timers,
       monotonicMs,
-      report: () => this.#roles?.report() ?? { running: 0, busy: 0, settledEpoch: 0 },
+      report: () => ({
+        ...(this.#roles?.report() ?? { running: 0, busy: 0, settledEpoch: 0 }),
+        labels: this.#options.labels,
+      }),
       intent: () => ({ ...roles().intent(), isDraining: this.#draining !== undefined }),
       onMessage: (from, to, message) => this.#roles?.receive(from, to, message),
       onLink: (machine, isUp) => this.#roles?.onLink(machine, isUp),

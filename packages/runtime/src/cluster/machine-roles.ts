@@ -124,6 +124,7 @@ export class MachineRoles {
     }
     const { holders, machines } = viewOf(state, new Map());
     this.#calls?.scheduler.onMembers({ controller: holders.get(CONTROLLER), machines });
+    this.#calls?.scheduler.onLenders();
     this.#offerController();
     this.#nodes.inbox.flush();
     this.#resendTo((node) => tenureOf(state, node).term !== before?.stores[node]?.term);

@@ -13,6 +13,7 @@ import type { Ports } from '../ports/ports.ts';
 import type { Store } from '../ports/store.ts';
 import type { Address, Role } from '../ports/transport.ts';
 import type { RoleMessage } from '../protocol/role-message.ts';
+import type { SchedulerOptions } from '../scheduler/scheduler.ts';
 import type { HashRing } from '../storage/hash-ring.ts';
 import type { StorageNodeOptions } from '../storage/storage-node.ts';
 import type { ServerRolesOptions } from './server-roles.ts';
@@ -35,12 +36,14 @@ export interface MachineOptions extends Pick<
   | 'onStoreFailure'
   | 'onDrained'
   | 'pool'
+  | 'labels'
   | 'onOvertime'
 > {
   /** Its transport delivers to this machine's roles and workers, and gives the rest to `Machine.sendOut`. */
   readonly ports: Ports;
   /** Connects a role to `ports.transport`, and disconnects it. */
   readonly roles: { readonly add: (role: Role) => void; readonly remove: (at: Address) => void };
+  readonly loans?: SchedulerOptions['loans'];
   readonly engine: Engine;
   readonly meter?: EngineMeter | undefined;
   readonly network: MachineNetwork;

@@ -169,6 +169,8 @@ const report = z.object({
   busy: z.number(),
   /** The nodes that the member held in this epoch have finished all that they had taken by then. */
   settledEpoch: z.number(),
+  /** Not a field of the member, which an older machine would lose when it writes the state. */
+  labels: z.array(z.string()).readonly().optional(),
   /** The members to which it has no link. */
   unlinked: z.array(z.string()),
   /** In its last beat: it has found that the engine lost writes, which ends the whole generation. */

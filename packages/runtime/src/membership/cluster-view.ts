@@ -1,7 +1,7 @@
 /**
  * The membership as one machine last saw it.
  */
-import type { MachineId } from '@stormglass/core';
+import type { Labels, MachineId } from '@stormglass/core';
 import type { StoreName } from '../ports/engine.ts';
 import type { MachinePeer } from '../ports/machine-network.ts';
 import { type ClusterState, memberIdOf, type Reports } from './cluster-state.ts';
@@ -13,6 +13,7 @@ export interface MachineView extends MachinePeer {
   readonly running: number;
   /** The share of its workers' time that went into calls, 0 to 1, by its last beat. */
   readonly busy: number;
+  readonly labels?: Labels | undefined;
 }
 
 export interface Holder {
@@ -39,8 +40,8 @@ export interface ClusterView {
 export function viewOf(state: ClusterState, reports: Reports): ClusterView {
   const machines = state.members.map((member): MachineView => {
     const { id, incarnation, address, release } = member;
-    const { running = 0, busy = 0 } = reports.get(memberIdOf(member)) ?? {};
-    return { id, incarnation, address, state: member.state, release, running, busy };
+    const { running = 0, busy = 0, labels } = reports.get(memberIdOf(member)) ?? {};
+    return { id, incarnation, address, state: member.state, release, running, busy, labels };
   });
   const holders = new Map<StoreName, Holder>();
   for (const [store, { machine, term }] of Object.entries(state.stores)) {

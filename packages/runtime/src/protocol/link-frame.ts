@@ -7,6 +7,7 @@ import { compiledOnUse } from '@stormglass/contract';
 import { consistencyLevels, emptySession } from '@stormglass/core';
 import { SCHEDULER } from './address.ts';
 import { roleMessage } from './role-message.ts';
+import { threadReport } from './thread-report.ts';
 import { packedWrites } from './values/packed-writes.ts';
 import { pathTime } from './values/path-time.ts';
 import { session as sessionSchema } from './values/session.ts';
@@ -217,6 +218,17 @@ const linkPong = z.object({
 /** Asks the worker to cancel its calls and exit. */
 const linkStop = z.object({ type: z.literal('stop') });
 
+/** The first frame of a lender, in place of its process's `ready`. */
+const linkLent = z.object({ type: z.literal('lent'), pid: z.number(), isJailed: z.boolean() });
+
+/** The last frame of a lender: how the process has ended. */
+const linkExit = z.object({
+  type: z.literal('exit'),
+  code: z.number().nullable(),
+  signal: z.string().nullable(),
+  exitReport: z.string().optional(),
+});
+
 /** The frames that travel as they are. */
 const plainFrames = [
   linkReady,
@@ -229,6 +241,9 @@ const plainFrames = [
   linkPing,
   linkPong,
   linkStop,
+  linkLent,
+  threadReport,
+  linkExit,
 ] as const;
 
 /** A frame on its way, between the two halves of link/link-codec.ts. */

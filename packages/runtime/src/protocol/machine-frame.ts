@@ -19,8 +19,11 @@ export const machineHello = z.object({
   version: z.number(),
   /** The version of the roles' messages. */
   protocol: z.number(),
-  /** A probe ends with its answer: it proves that the dialled address leads to `to`. */
-  purpose: z.enum(['link', 'probe', 'tunnel']),
+  /**
+   * A probe ends with its answer: it proves that the dialled address leads to `to`. `worker`, since
+   * protocol 19, is a tunnel that asks for a lent worker and then carries its link.
+   */
+  purpose: z.enum(['link', 'probe', 'tunnel', 'worker']),
   from: machine,
   to: machine,
 });

@@ -151,6 +151,8 @@ export const workerStatusMessage = z.object({
   status: z.enum(['joined', 'draining', 'lost']),
   /** The pool policy added the worker and may remove it. */
   isExtra: z.boolean().optional(),
+  /** The machine that has lent the worker. */
+  lender: z.object({ id: z.string(), labels: z.array(z.string()).readonly() }).optional(),
   /** The call that brought the worker down. Its invocation fails; the others run again. */
   failedCall: z
     .object({ ...ofAttempt, type: z.enum(['timeout', 'memory-limit']), detail: z.string() })

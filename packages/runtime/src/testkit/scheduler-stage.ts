@@ -3,11 +3,15 @@
  */
 import { MAIN_SPACE } from '@stormglass/core';
 import { lostReason } from '../protocol/values/restart-reason.ts';
-import { Scheduler } from '../scheduler/scheduler.ts';
+import { Scheduler, type SchedulerOptions } from '../scheduler/scheduler.ts';
 import { HashRing } from '../storage/hash-ring.ts';
 import { RoleStage } from './role-stage.ts';
 
-export function startScheduler(workers: number, workersMax = 6) {
+export function startScheduler(
+  workers: number,
+  workersMax = 6,
+  options?: Pick<SchedulerOptions, 'labels' | 'loans'>,
+) {
   const stage = new RoleStage();
   const added: unknown[] = [];
   /** The workers that the scheduler has asked to end. */
@@ -16,6 +20,7 @@ export function startScheduler(workers: number, workersMax = 6) {
     ports: stage.ports,
     ring: new HashRing(['s1']),
     incarnation: 1,
+    ...options,
     attemptTimeoutMs: 60_000,
     onOvertime: (worker) => ended.push(worker),
     pool: {

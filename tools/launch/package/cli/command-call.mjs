@@ -59,7 +59,7 @@ stormglass.d.ts, so run it again after an upgrade. It needs no server.`,
   dags/NAME.json      a DAG
   triggers/NAME.json  an HTTP endpoint or a schedule
   package.json        the versions of npm packages, in "dependencies"
-  stormglass.json     {"functions": {NAME: {"timeoutMs", "memoryMb", "objective", "env"}}}`,
+  stormglass.json     {"functions": {NAME: {"timeoutMs", "memoryMb", "objective", "env", "needs"}}}`,
     options: {
       '--dry-run': 'check and tell, but change nothing',
       '-w, --watch': 'deploy again at each save, until Ctrl-C',

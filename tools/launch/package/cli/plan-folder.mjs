@@ -20,6 +20,7 @@ import { readDependencies, readSettings } from './read-folder.mjs';
  * @property {number} memoryMb
  * @property {object} [objective]
  * @property {object} [env]
+ * @property {string[]} [needs]
  * @property {Record<string, string>} [packages]
  * @property {Record<string, string>} [files]
  * @typedef {object} Bundle
@@ -167,7 +168,7 @@ export function planFolder(reader, { functions, dags, triggers }) {
   const settings = readSettings(reader);
   const { files, entries } = layOutCode(reader, functions, settings);
   const versions = new Map(functions.flatMap((one) => Object.entries(one.packages ?? {})));
-  for (const { name, timeoutMs, memoryMb, objective, env, packages = {} } of functions) {
+  for (const { name, timeoutMs, memoryMb, objective, env, needs, packages = {} } of functions) {
     const entry = entries.get(name) ?? '';
     const others = Object.entries(packages).filter(([one, exact]) => versions.get(one) !== exact);
     const own = {
@@ -176,6 +177,7 @@ export function planFolder(reader, { functions, dags, triggers }) {
       memoryMb: memoryMb === DEFAULTS.memoryMb ? undefined : memoryMb,
       objective,
       env,
+      needs,
       packages: others.length === 0 ? undefined : sortedTable(others),
     };
     if (Object.values(own).every((value) => value === undefined)) settings.delete(name);

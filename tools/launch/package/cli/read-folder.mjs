@@ -12,7 +12,7 @@ import { isObject, placeOfField, withFields, wrongFieldOf } from './user-text.mj
  */
 
 const LISTS = ['functions', 'dags', 'triggers'];
-const SETTINGS = ['timeoutMs', 'memoryMb', 'objective', 'env', 'packages', 'main'];
+const SETTINGS = ['timeoutMs', 'memoryMb', 'objective', 'env', 'needs', 'packages', 'main'];
 
 /**
  * @param {FolderReader} reader
@@ -134,7 +134,7 @@ export class FolderBundle {
    */
   #functionOf(name, entry, dependencies) {
     const reader = this.#reader;
-    const { timeoutMs, memoryMb, objective, env, packages: own } = this.#settings.get(name) ?? {};
+    const { timeoutMs, memoryMb, objective, env, needs, packages: own } = this.#settings.get(name) ?? {};
     const source = reader.text(entry);
     if (source.trim() === '')
       throw unreadable('The file is empty.', { file: entry, line: 1, column: 1 });
@@ -151,6 +151,7 @@ export class FolderBundle {
       memoryMb,
       objective,
       env,
+      needs,
       // Other dependencies, such as Stormglass itself from git, are none of the server's business.
       packages: tableOf(Object.entries(ranges).filter(([one]) => packages.has(one))),
       files: tableOf(files),

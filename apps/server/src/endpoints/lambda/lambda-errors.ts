@@ -59,6 +59,7 @@ const OF_THE_SERVICE: ReadonlySet<ProblemType> = new Set([
   'function-not-found',
   'internal',
   'overloaded',
+  'no-placement',
   'storage-full',
   'unavailable',
 ]);

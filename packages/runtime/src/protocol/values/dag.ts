@@ -59,6 +59,7 @@ export const functionDefinition: z.ZodType<FunctionDefinition> = z.object({
   timeoutMs: z.number(),
   memoryMb: z.number(),
   objective: objective.optional(),
+  needs: z.array(z.string()).readonly().optional(),
   space: z.string().optional(),
 });
 

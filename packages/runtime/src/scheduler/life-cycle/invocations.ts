@@ -78,6 +78,7 @@ const ENDED: AttemptState = { status: 'ended' };
 const transientFailures: ReadonlySet<ProblemType> = new Set([
   'unavailable',
   'overloaded',
+  'no-placement',
   'storage-full',
   'space-full',
   'damaged-record',
@@ -263,9 +264,21 @@ export class Invocations {
   /** Places waiting invocations. Call when a worker has joined or become free. */
   beginWaiting(): void {
     for (const invocation of this.#placer.inOrder(this.#waiting)) {
-      if (this.#fleet.freeWorkers().length === 0) return;
+      const isFull = this.#fleet.freeWorkers().length === 0;
+      if (isFull && !this.#placer.remote.has(invocation.plan)) continue;
       if (this.#waiting.has(invocation)) this.#begin(invocation);
     }
+  }
+
+  /** Fails the waiting invocations that need labels which no machine has any more. */
+  failUnplaceable(): void {
+    const refused = [...this.#waiting].flatMap((invocation) => {
+      const refusal = this.#placer.remote.refusalOf(invocation.plan);
+      return refusal === undefined ? [] : [{ invocation, refusal }];
+    });
+    // All leave first, since each end tries to place those that wait.
+    for (const { invocation } of refused) this.#waiting.delete(invocation);
+    for (const { invocation, refusal } of refused) this.#fail(invocation, refusal);
   }
 
   /** Places the attempt and starts it; without a worker it goes on waiting. */
@@ -273,9 +286,7 @@ export class Invocations {
     const isWaiting = this.#waiting.has(invocation);
     const placement = this.#placer.place(invocation, isWaiting);
     if (placement === undefined) {
-      if (isWaiting) return;
-      this.#waiting.add(invocation);
-      this.#onWaiting();
+      if (!isWaiting) this.#wait(invocation);
       return;
     }
     const { attempt, plan, conflictKeys } = invocation;
@@ -290,6 +301,15 @@ export class Invocations {
     this.#dispatcher.announce(invocation, placement);
     if (conflictKeys.size > 0) this.#dispatcher.pin(invocation, placement);
     else this.#dispatcher.start(invocation, placement);
+  }
+
+  #wait(invocation: Invocation): void {
+    const refusal = this.#placer.remote.refusalOf(invocation.plan);
+    if (refusal !== undefined) this.#fail(invocation, refusal);
+    else {
+      this.#waiting.add(invocation);
+      this.#onWaiting();
+    }
   }
 
   /** Starts the attempt once its conflicting keys are pinned. */

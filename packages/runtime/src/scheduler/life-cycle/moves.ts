@@ -123,6 +123,8 @@ export class Moves {
     const { worker } = message;
     const nowUs = clock.nowUs();
     placer.bulk.onReported(culprit, worker);
+    // This machine's workers cannot take the calls of a lent one.
+    if (this.#fleet.worker(worker)?.lender !== undefined) return;
     for (const { invocation, placement, workers } of this.#movable()) {
       if (!workers.includes(worker) || nowUs - placement.placedUs >= BULK_NEIGHBOUR_MS * 1_000)
         continue;

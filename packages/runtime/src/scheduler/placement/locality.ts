@@ -30,6 +30,8 @@ export interface PlacementRequest {
   readonly preferred?: ReadonlySet<WorkerId> | undefined;
   /** A worker to exclude. */
   readonly spared?: WorkerId | undefined;
+  /** The candidates; by default the free executors of this machine. */
+  readonly among?: readonly ExecutorState[] | undefined;
 }
 
 /** With this many nodes an executor is full, and its cached keys no longer attract more. */
@@ -45,11 +47,7 @@ const BUSY_LOAD = 4;
  * An executor without load is never busy, because the scheduler's count is newer than any report.
  */
 export const placeByLocality = (request: PlacementRequest, fleet: Fleet): Schedule | undefined => {
-  const { spared } = request;
-  const candidates =
-    spared === undefined
-      ? fleet.candidates()
-      : fleet.candidates().filter(({ worker }) => worker !== spared);
+  const candidates = candidatesOf(request, fleet);
   if (candidates.length === 0) return undefined;
   const schedule = new Map<NodeId, { worker: string; executor: string }>();
   /** Indexed like `candidates`. */
@@ -93,6 +91,11 @@ export const placeByLocality = (request: PlacementRequest, fleet: Fleet): Schedu
   }
   return schedule;
 };
+
+function candidatesOf({ among, spared }: PlacementRequest, fleet: Fleet): readonly ExecutorState[] {
+  const all = among ?? fleet.candidates();
+  return spared === undefined ? all : all.filter(({ worker }) => worker !== spared);
+}
 
 /** `undefined` without a recent report: the executor then counts as neither busy nor idle. */
 const utilisationOf = ({ report }: ExecutorState, nowUs: number): number | undefined =>

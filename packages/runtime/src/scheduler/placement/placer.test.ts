@@ -1,10 +1,12 @@
 import { type FunctionDefinition, must } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { RoleStage } from '../../testkit/role-stage.ts';
+import { Borrowing } from '../workers/borrowing.ts';
 import { Fleet } from '../workers/fleet.ts';
 import { openInvocation } from '../state/invocation.ts';
 import { FunctionHistory } from './function-history.ts';
 import { Placer } from './placer.ts';
+import { RemoteNodes } from './remote-nodes.ts';
 import { makePlan, type Plan } from '../registry/plan.ts';
 import { Registry } from '../registry/registry.ts';
 
@@ -36,6 +38,10 @@ function stageOfTwo() {
     ports,
     fleet,
     history: new FunctionHistory(ports.clock),
+    remote: new RemoteNodes(
+      [],
+      new Borrowing({ ports, fleet, control: undefined, wanted: () => [] }),
+    ),
     place: undefined,
     workersMax: 10,
     inFlight: () => [],

@@ -6,6 +6,8 @@
  *   rather than take the last free one.
  * - One whose function is known to have effects gets no time slice, since a cut-off would repeat them.
  *
+ * Nodes that need another machine's labels go to lent workers (`remote-nodes.ts`).
+ *
  * Spaces differ only in their `RunLimits`. Where those let an attempt share workers without a time slice, it
  * gets none while it could delay nobody.
  */
@@ -21,6 +23,7 @@ import type { Fleet, WorkerState } from '../workers/fleet.ts';
 import { BulkCalls, hasBulkWork } from './bulk-calls.ts';
 import type { FunctionHistory } from './function-history.ts';
 import { placeByLocality, type PlacementRequest } from './locality.ts';
+import type { RemoteNodes } from './remote-nodes.ts';
 import { SpaceShares } from './space-shares.ts';
 
 type Placed = Pick<Placement, 'schedule' | 'sliceMs'>;
@@ -32,6 +35,7 @@ export interface PlacerOptions {
   readonly ports: Ports;
   readonly fleet: Fleet;
   readonly history: FunctionHistory;
+  readonly remote: RemoteNodes;
   readonly place: PlaceAttempt | undefined;
   /** The limit of the worker pool; 0 without a pool. */
   readonly workersMax: number;
@@ -56,6 +60,7 @@ const ROUND_MS = 200;
 export class Placer {
   readonly shares: SpaceShares;
   readonly bulk: BulkCalls;
+  readonly remote: RemoteNodes;
   readonly #options: PlacerOptions;
   readonly #fleet: Fleet;
   /** The schedule on an idle fleet, valid until the fleet changes. */
@@ -64,6 +69,7 @@ export class Placer {
   constructor(options: PlacerOptions) {
     this.#options = options;
     this.#fleet = options.fleet;
+    this.remote = options.remote;
     this.shares = new SpaceShares(options.workersMax);
     this.bulk = new BulkCalls(options.fleet, options.ports.clock);
   }
@@ -142,16 +148,31 @@ export class Placer {
   #choose(invocation: Invocation, needs: Needs): Placed | undefined {
     const { place } = this.#options;
     if (place !== undefined) return place(invocation.id, invocation.attempt.number);
-    const schedule = needs.isAlone
-      ? this.#ownWorkers(invocation, needs)
-      : this.#sharedWorkers(invocation, needs);
+    if (!this.#isWithinShares(invocation, needs)) return undefined;
+    const { plan, request } = invocation;
+    const schedule = this.remote.has(plan)
+      ? this.remote.place(plan, {
+          local: (part) => this.#onThisMachine(part, request, needs),
+          remote: (part, among) => this.#byLocality(part, refsOf(request), { among }),
+        })
+      : this.#onThisMachine(plan, request, needs);
     if (schedule === undefined) return undefined;
     return { schedule, sliceMs: this.#sliceFor(schedule, needs) };
   }
 
-  #sharedWorkers({ plan, request }: Invocation, needs: Needs): Schedule | undefined {
+  #isWithinShares(invocation: Invocation, { limits, isAlone }: Needs): boolean {
+    if (!limits.isLimited) return true;
+    return isAlone ? this.shares.askToReserve(invocation) : this.shares.mayStart;
+  }
+
+  #onThisMachine(plan: Plan, request: Invocation['request'], needs: Needs): Schedule | undefined {
+    return needs.isAlone
+      ? this.#ownWorkers(plan, request, needs)
+      : this.#sharedWorkers(plan, request, needs);
+  }
+
+  #sharedWorkers(plan: Plan, request: Invocation['request'], needs: Needs): Schedule | undefined {
     const fleet = this.#fleet;
-    if (needs.limits.isLimited && !this.shares.mayStart) return undefined;
     // It may never end, and nothing would cut it off.
     if (needs.hasEffects && needs.isUntried && this.#isLastWorkerKept) return undefined;
     const refs = refsOf(request);
@@ -165,9 +186,7 @@ export class Placer {
     return schedule;
   }
 
-  #ownWorkers(invocation: Invocation, needs: Needs): Schedule | undefined {
-    const { plan, request } = invocation;
-    if (needs.limits.isLimited && !this.shares.askToReserve(invocation)) return undefined;
+  #ownWorkers(plan: Plan, request: Invocation['request'], needs: Needs): Schedule | undefined {
     if (this.#isLastWorkerKept) return undefined;
     if (needs.limits.mayShareUnsliced) {
       const among = { preferred: this.#preferred(needs), spared: this.#sparedWorker() };
@@ -214,12 +233,12 @@ export class Placer {
   #byLocality(
     { space, dag: { nodes, edges }, order }: Plan,
     refs: Refs,
-    { preferred, spared }: Pick<PlacementRequest, 'preferred' | 'spared'>,
+    { preferred, spared, among }: Pick<PlacementRequest, 'preferred' | 'spared' | 'among'>,
   ): Schedule | undefined {
     const keysOf = (node: NodeId): readonly Key[] => refs.get(node) ?? [];
     const nowUs = this.#options.ports.clock.nowUs();
     return placeByLocality(
-      { space, nodes, edges, order, keysOf, nowUs, preferred, spared },
+      { space, nodes, edges, order, keysOf, nowUs, preferred, spared, among },
       this.#fleet,
     );
   }

@@ -9,6 +9,7 @@ import {
   type FunctionDefinition,
   type FunctionName,
   functionVersionId,
+  type Labels,
   type NodeId,
   planDag,
   type Result,
@@ -33,6 +34,8 @@ export interface Plan {
   readonly versionIds: readonly string[];
   /** The artifacts of all functions of a limited space, which leave less room for its keys. */
   readonly artifactBytes: number;
+  /** The nodes whose functions need labels, in topological order. Absent if there are none. */
+  readonly needs: ReadonlyMap<NodeId, Labels> | undefined;
   readonly sinks: readonly NodeId[];
   /** The nodes in topological order. */
   readonly order: readonly NodeId[];
@@ -111,10 +114,23 @@ export function makePlan(target: Target, registry: Registry, space?: SpaceId): R
     definitions,
     versionIds,
     artifactBytes,
+    needs: needsOf(order, (node) => planned.value.get(node)?.definition),
     sinks,
     order,
     start,
   });
+}
+
+function needsOf(
+  order: readonly NodeId[],
+  definitionOf: (node: NodeId) => FunctionDefinition | undefined,
+): Plan['needs'] {
+  const needs = new Map<NodeId, Labels>();
+  for (const node of order) {
+    const labels = definitionOf(node)?.needs;
+    if (labels !== undefined) needs.set(node, labels);
+  }
+  return needs.size === 0 ? undefined : needs;
 }
 
 /** The function that a node calls; `undefined` if the plan has no such node. */

@@ -2,7 +2,15 @@
  * The scheduler's view of workers and executors: their reports, which may be stale, and its own count of
  * placed nodes.
  */
-import type { ExecutorId, InvocationId, Key, NodeId, WorkerId } from '@stormglass/core';
+import type {
+  ExecutorId,
+  InvocationId,
+  Key,
+  Labels,
+  MachineId,
+  NodeId,
+  WorkerId,
+} from '@stormglass/core';
 import { BUSY_REPORT_TTL_MS } from '../../limits.ts';
 
 export interface UtilisationReport {
@@ -44,8 +52,16 @@ interface Reservation {
   readonly sinceUs: number;
 }
 
+/** Another machine, which lends workers for the functions that need its labels. */
+export interface Lender {
+  readonly id: MachineId;
+  readonly labels: Labels;
+}
+
 export interface WorkerState {
   readonly id: WorkerId;
+  /** Present if the worker runs on another machine. It then takes only the functions that need it. */
+  readonly lender: Lender | undefined;
   /** The pool policy added the worker and may remove it. */
   readonly isExtra: boolean;
   isDraining: boolean;
@@ -84,6 +100,8 @@ export class Fleet {
   /** Counts the time-sliced attempts that were stopped before their end. */
   slicedStops = 0;
   readonly #workers = new Map<WorkerId, WorkerState>();
+  /** The workers that other machines have lent. */
+  readonly #lent = new Map<WorkerId, WorkerState>();
   readonly #executors = new Map<ExecutorId, ExecutorState>();
   #availability: Availability = {
     revision: -1,
@@ -93,7 +111,7 @@ export class Fleet {
     executors: [],
   };
 
-  join(worker: WorkerId, executors: readonly ExecutorId[], isExtra = false): void {
+  join(worker: WorkerId, executors: readonly ExecutorId[], isExtra = false, lender?: Lender): void {
     this.leave(worker);
     const states = executors.map((id) => ({
       id,
@@ -103,8 +121,9 @@ export class Fleet {
       definitions: new Set<string>(),
       warm: new Set<string>(),
     }));
-    this.#workers.set(worker, {
+    const joined: WorkerState = {
       id: worker,
+      lender,
       isExtra,
       isDraining: false,
       isSuspect: false,
@@ -117,7 +136,9 @@ export class Fleet {
       bulkUntilUs: 0,
       executors: states,
       keys: new Set(),
-    });
+    };
+    this.#workers.set(worker, joined);
+    if (lender !== undefined) this.#lent.set(worker, joined);
     for (const state of states) this.#executors.set(state.id, state);
     this.revision += 1;
   }
@@ -129,6 +150,7 @@ export class Fleet {
     }
     this.revision += 1;
     this.#workers.delete(worker);
+    this.#lent.delete(worker);
   }
 
   drain(worker: WorkerId): void {
@@ -206,8 +228,13 @@ export class Fleet {
     this.revision += 1;
   }
 
+  /** The number of this machine's own workers. */
   get size(): number {
-    return this.#workers.size;
+    return this.#workers.size - this.#lent.size;
+  }
+
+  lentWorkers(): readonly WorkerState[] {
+    return [...this.#lent.values()];
   }
 
   workers(): readonly WorkerState[] {
@@ -219,7 +246,7 @@ export class Fleet {
     return this.#currentAvailability().isTaken;
   }
 
-  /** Workers that new invocations may use. */
+  /** This machine's own workers that new invocations may use. */
   freeWorkers(): readonly WorkerState[] {
     return this.#currentAvailability().workers;
   }
@@ -259,11 +286,11 @@ export class Fleet {
     this.revision += 1;
   }
 
-  /** The mean of the executors' last reports. */
+  /** The mean of the last reports of this machine's own executors. */
   utilisation(): number {
-    let sum = 0;
-    for (const { report } of this.#executors.values()) sum += report?.utilisation ?? 0;
-    return sum / Math.max(1, this.#executors.size);
+    const own = [...this.#executors.values()].filter(({ worker }) => !this.#lent.has(worker));
+    const sum = own.reduce((total, { report }) => total + (report?.utilisation ?? 0), 0);
+    return sum / Math.max(1, own.length);
   }
 
   workerIds(): WorkerId[] {
@@ -285,13 +312,15 @@ export class Fleet {
 
   #currentAvailability(): Availability {
     if (this.#availability.revision === this.revision) return this.#availability;
-    const open = [...this.#workers.values()].filter(({ isDraining }) => !isDraining);
+    const open = [...this.#workers.values()].filter(
+      ({ isDraining, lender }) => !isDraining && lender === undefined,
+    );
     const untaken = open.filter((worker) => !isTaken(worker));
     const trusted = untaken.filter(({ isSuspect }) => !isSuspect);
     const free = trusted.length > 0 ? trusted : untaken;
     this.#availability = {
       revision: this.revision,
-      isTaken: untaken.length < open.length,
+      isTaken: untaken.length < open.length || this.#lent.values().some(isTaken),
       untaken: untaken.length,
       workers: free,
       executors: free.flatMap(({ executors }) => executors),
@@ -305,5 +334,5 @@ export class Fleet {
   }
 }
 
-const isTaken = ({ computing, reservation }: WorkerState): boolean =>
+export const isTaken = ({ computing, reservation }: WorkerState): boolean =>
   computing !== undefined || reservation !== undefined;

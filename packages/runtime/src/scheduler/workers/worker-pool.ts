@@ -95,7 +95,7 @@ export class WorkerPool {
     return {
       workers: fleet.workers().flatMap((worker) => {
         const { id, isDraining, isExtra } = worker;
-        if (isDraining) return [];
+        if (isDraining || worker.lender !== undefined) return [];
         const sinceUs = takenSinceUs(worker);
         const computingMs = sinceUs === undefined ? 0 : (nowUs - sinceUs) / 1_000;
         return [{ id, isExtra, isIdle: fleet.isIdle(id), computingMs }];

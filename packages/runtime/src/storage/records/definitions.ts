@@ -59,6 +59,7 @@ export const storedFunction: z.ZodType<FunctionDefinition> = z.object({
   timeoutMs: z.number(),
   memoryMb: z.number(),
   objective: objective.optional(),
+  needs: z.array(z.string()).readonly().optional(),
 } satisfies FieldsOf<Omit<FunctionDefinition, 'space'>>);
 
 /** JSON has no maps, so a DAG's layout is stored as pairs. */

@@ -1,0 +1,97 @@
+/**
+ * Places the nodes whose functions need labels that this machine lacks, on workers that others have lent.
+ */
+import {
+  type Failure,
+  hasAllLabels,
+  type Labels,
+  must,
+  type NodeId,
+  type Schedule,
+} from '@stormglass/core';
+import { definitionAt, type Plan } from '../registry/plan.ts';
+import type { Borrowing } from '../workers/borrowing.ts';
+import type { ExecutorState } from '../workers/fleet.ts';
+
+/** Nodes with the same needs, in topological order. */
+interface Group {
+  readonly needs: Labels;
+  readonly order: readonly NodeId[];
+}
+
+interface Split {
+  readonly groups: readonly Group[];
+  /** The plan whose `order` has only the nodes that run on this machine. */
+  readonly local: Plan;
+}
+
+export interface PlaceParts {
+  readonly local: (plan: Plan) => Schedule | undefined;
+  readonly remote: (plan: Plan, candidates: readonly ExecutorState[]) => Schedule | undefined;
+}
+
+export class RemoteNodes {
+  readonly #labels: Labels;
+  readonly #borrowing: Borrowing;
+  readonly #splits = new WeakMap<Plan, Split>();
+
+  /** @param labels those of this machine */
+  constructor(labels: Labels, borrowing: Borrowing) {
+    this.#labels = labels;
+    this.#borrowing = borrowing;
+  }
+
+  /** Whether a node of the plan has to run on another machine. */
+  has(plan: Plan): boolean {
+    return plan.needs !== undefined && this.#splitOf(plan).groups.length > 0;
+  }
+
+  /** The needs of the plan for which no lent worker is free. */
+  unmetNeeds(plan: Plan): readonly Labels[] {
+    if (plan.needs === undefined) return [];
+    const all = this.#splitOf(plan).groups.map(({ needs }) => needs);
+    return all.filter((needs) => this.#borrowing.freeWorkers(needs).length === 0);
+  }
+
+  /** The failure of a plan with a function that no machine can run. */
+  refusalOf(plan: Plan): Failure | undefined {
+    if (plan.needs === undefined) return undefined;
+    const { groups } = this.#splitOf(plan);
+    const group = groups.find(({ needs }) => this.#borrowing.lendersOf(needs).length === 0);
+    if (group === undefined) return undefined;
+    const node = must(group.order[0], 'a group has a node');
+    const { name } = must(definitionAt(plan, node), 'a node has a function');
+    const [list, them] = [group.needs.join(','), group.needs.length === 1 ? 'it' : 'them all'];
+    const detail = `${name} needs ${list}, and no machine has ${them}. Start one with LABELS=${list}.`;
+    return { type: 'no-placement', detail, function: name, node };
+  }
+
+  /** `undefined` if a part of the plan has to wait. */
+  place(plan: Plan, parts: PlaceParts): Schedule | undefined {
+    const { groups, local } = this.#splitOf(plan);
+    const schedules = groups.map(({ needs, order }) => {
+      const candidates = this.#borrowing.freeWorkers(needs).flatMap(({ executors }) => executors);
+      return parts.remote({ ...plan, order }, candidates);
+    });
+    if (local.order.length > 0) schedules.push(parts.local(local));
+    if (schedules.includes(undefined)) return undefined;
+    const places = new Map(schedules.flatMap((schedule) => [...(schedule ?? [])]));
+    for (const { worker } of places.values()) this.#borrowing.noteUsed(worker);
+    return new Map(plan.order.map((node) => [node, must(places.get(node), 'all are placed')]));
+  }
+
+  #splitOf(plan: Plan): Split {
+    const known = this.#splits.get(plan);
+    if (known !== undefined) return known;
+    const needsOf = (node: NodeId): Labels => plan.needs?.get(node) ?? [];
+    const isLocal = (node: NodeId): boolean => hasAllLabels(this.#labels, needsOf(node));
+    const remote = plan.order.filter((node) => !isLocal(node));
+    const groups = Array.from(
+      Map.groupBy(remote, (node) => needsOf(node).join(',')),
+      ([list, order]) => ({ needs: list.split(','), order }),
+    );
+    const split = { groups, local: { ...plan, order: plan.order.filter(isLocal) } };
+    this.#splits.set(plan, split);
+    return split;
+  }
+}

@@ -1,0 +1,124 @@
+/**
+ * Borrows workers from the machines that have the labels which this one lacks, and gives them back
+ * (docs/protocol.md#lent-workers).
+ */
+import { hasAllLabels, type Labels, type MachineId, type WorkerId } from '@stormglass/core';
+import type { Ports } from '../../ports/ports.ts';
+import type { Cancel } from '../../ports/timers.ts';
+import { type Fleet, isTaken, type Lender, type WorkerState } from './fleet.ts';
+
+/** Lent workers take this machine's numbers, of which the default `WORKERS_MAX` leaves five. */
+const BORROWED_MAX = 5;
+const IDLE_MS = 30_000;
+/** The pause before a machine that has lent nothing is asked again. */
+const RETRY_MS = 500;
+const EVALUATION_MS = 250;
+
+/** Gets workers from other machines. */
+export interface LoanControl {
+  /** The other machines that are ready, the least busy first. */
+  readonly lenders: () => readonly Lender[];
+  /** `over` is called in a later turn, when the worker has joined or the machine has lent none. */
+  readonly borrow: (lender: Lender, over: (hasJoined: boolean) => void) => void;
+  readonly giveBack: (worker: WorkerId) => void;
+}
+
+export interface BorrowingOptions {
+  readonly ports: Ports;
+  readonly fleet: Fleet;
+  /** Absent without an engine. */
+  readonly control: LoanControl | undefined;
+  /** The needs of waiting invocations that this machine does not meet. */
+  readonly wanted: () => readonly Labels[];
+}
+
+export class Borrowing {
+  readonly #options: BorrowingOptions;
+  /** The machines whose answer is awaited. */
+  readonly #asked = new Set<Lender>();
+  readonly #refusedAtUs = new Map<MachineId, number>();
+  readonly #usedAtUs = new WeakMap<WorkerState, number>();
+  #cancelNext: Cancel | undefined;
+  #isClosed = false;
+
+  constructor(options: BorrowingOptions) {
+    this.#options = options;
+  }
+
+  lendersOf(needs: Labels): readonly Lender[] {
+    const lenders = this.#options.control?.lenders() ?? [];
+    return lenders.filter(({ labels }) => hasAllLabels(labels, needs));
+  }
+
+  /** The unblocked lent workers with these labels; suspected ones only if there is no other. */
+  freeWorkers(needs: Labels): readonly WorkerState[] {
+    const free = this.#workersWith(needs).filter((worker) => !isTaken(worker));
+    const trusted = free.filter(({ isSuspect }) => !isSuspect);
+    return trusted.length > 0 ? trusted : free;
+  }
+
+  noteUsed(id: WorkerId): void {
+    const worker = this.#options.fleet.worker(id);
+    if (worker !== undefined) this.#usedAtUs.set(worker, this.#options.ports.clock.nowUs());
+  }
+
+  /** Call when an invocation has to wait, and when a worker or a machine joins or leaves. */
+  evaluate(): void {
+    const { control, fleet, ports, wanted } = this.#options;
+    if (control === undefined || this.#isClosed) return;
+    const unmet = wanted();
+    const lent = fleet.lentWorkers();
+    if (unmet.length === 0 && lent.length === 0) return;
+    // First, because giving a worker back may call this method again.
+    this.#cancelNext ??= ports.timers.after(EVALUATION_MS, () => {
+      this.#cancelNext = undefined;
+      this.evaluate();
+    });
+    for (const needs of unmet) this.#borrowFor(needs, control);
+    for (const worker of lent) {
+      if (!worker.isDraining && this.#isDue(worker, control)) control.giveBack(worker.id);
+    }
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#cancelNext?.();
+  }
+
+  #workersWith(needs: Labels): readonly WorkerState[] {
+    return this.#options.fleet
+      .lentWorkers()
+      .filter(({ isDraining, lender }) => !isDraining && hasAllLabels(lender?.labels ?? [], needs));
+  }
+
+  #borrowFor(needs: Labels, control: LoanControl): void {
+    const { fleet, ports } = this.#options;
+    const isAsked = this.#asked.values().some(({ labels }) => hasAllLabels(labels, needs));
+    if (isAsked || this.freeWorkers(needs).length > 0) return;
+    const lent = fleet.lentWorkers();
+    const isFull = lent.length + this.#asked.size >= BORROWED_MAX;
+    if (isFull && this.#workersWith(needs).length > 0) return;
+    const refusedAtUs = ({ id }: Lender): number => this.#refusedAtUs.get(id) ?? -Infinity;
+    const countOf = ({ id }: Lender): number => lent.filter((one) => one.lender?.id === id).length;
+    const [lender] = this.lendersOf(needs)
+      .filter((one) => ports.clock.nowUs() - refusedAtUs(one) >= RETRY_MS * 1_000)
+      // A machine that has died is a member for some seconds more, and must not be the only one asked.
+      .toSorted((a, b) => refusedAtUs(a) - refusedAtUs(b) || countOf(a) - countOf(b));
+    if (lender === undefined) return;
+    this.#asked.add(lender);
+    control.borrow(lender, (hasJoined) => {
+      this.#asked.delete(lender);
+      if (hasJoined) this.#refusedAtUs.delete(lender.id);
+      else this.#refusedAtUs.set(lender.id, ports.clock.nowUs());
+      this.evaluate();
+    });
+  }
+
+  /** Whether the worker has been idle for long, or its machine stops. */
+  #isDue(worker: WorkerState, control: LoanControl): boolean {
+    const { fleet, ports } = this.#options;
+    if (!control.lenders().some(({ id }) => id === worker.lender?.id)) return true;
+    if (!fleet.isIdle(worker.id) || !this.#usedAtUs.has(worker)) this.noteUsed(worker.id);
+    return ports.clock.nowUs() - (this.#usedAtUs.get(worker) ?? 0) >= IDLE_MS * 1_000;
+  }
+}
