@@ -94,7 +94,13 @@ function putFunction(
       const kept = input.isSourceFile ? catalog.functions.named(name) : undefined;
       const drafted = await draftFunction(
         name,
-        { files: kept?.files, env: kept?.env, objective: kept?.objective, needs: kept?.needs?.slice(), ...body },
+        {
+          files: kept?.files,
+          env: kept?.env,
+          objective: kept?.objective,
+          needs: kept?.needs?.slice(),
+          ...body,
+        },
         { mayInstall },
       );
       if (!drafted.ok) return refuseFailure(drafted.failure);

@@ -134,7 +134,14 @@ export class FolderBundle {
    */
   #functionOf(name, entry, dependencies) {
     const reader = this.#reader;
-    const { timeoutMs, memoryMb, objective, env, needs, packages: own } = this.#settings.get(name) ?? {};
+    const {
+      timeoutMs,
+      memoryMb,
+      objective,
+      env,
+      needs,
+      packages: own,
+    } = this.#settings.get(name) ?? {};
     const source = reader.text(entry);
     if (source.trim() === '')
       throw unreadable('The file is empty.', { file: entry, line: 1, column: 1 });
