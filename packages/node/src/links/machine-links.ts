@@ -7,7 +7,7 @@ import type { Duplex } from 'node:stream';
 import { assert, type MachineId, must, numberOfMachine } from '@stormglass/core';
 import {
   type Address,
-  MACHINE_LINK_VERSION,
+  linkVersionFor,
   type MachineFrame,
   type MachineHello,
   machineMismatch,
@@ -239,7 +239,7 @@ export class MachineLinks implements MachineNetwork, Peers {
   async #dial(member: Member, purpose: MachineHello['purpose']): Promise<Socket> {
     const { id, incarnation, address } = member.peer;
     const socket = await this.#sockets.dial(address, {
-      version: MACHINE_LINK_VERSION,
+      version: linkVersionFor(purpose),
       protocol: this.#protocol,
       purpose,
       from: { id: this.self.id, incarnation: this.self.incarnation },

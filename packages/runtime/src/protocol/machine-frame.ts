@@ -3,13 +3,14 @@
  * and its answer. A link then carries frames; a tunnel carries its user's bytes.
  *
  * 1: the first version.
+ * 2: the purpose `worker`.
  */
 import * as z from 'zod';
 import type { LinkFrameOf } from './link-frame.ts';
 import { protocolMismatch } from './protocol-version.ts';
 import { keyedCapsule } from './values/packed-writes.ts';
 
-export const MACHINE_LINK_VERSION = 1;
+export const MACHINE_LINK_VERSION = 2;
 /** The oldest version accepted from a peer. Raise it with any change that such a peer would misread. */
 const MACHINE_LINK_VERSION_MIN = 1;
 
@@ -20,14 +21,18 @@ export const machineHello = z.object({
   /** The version of the roles' messages. */
   protocol: z.number(),
   /**
-   * A probe ends with its answer: it proves that the dialled address leads to `to`. `worker`, since
-   * protocol 19, is a tunnel that asks for a lent worker and then carries its link.
+   * A probe ends with its answer: it proves that the dialled address leads to `to`. `worker` is a tunnel that
+   * asks for a lent worker and then carries its link.
    */
   purpose: z.enum(['link', 'probe', 'tunnel', 'worker']),
   from: machine,
   to: machine,
 });
 export type MachineHello = z.infer<typeof machineHello>;
+
+/** The version to announce: the oldest that has the purpose, since older machines refuse a newer one. */
+export const linkVersionFor = (purpose: MachineHello['purpose']): number =>
+  purpose === 'worker' ? MACHINE_LINK_VERSION : MACHINE_LINK_VERSION_MIN;
 
 export const helloAnswer = z.object({ refusal: z.string().optional() });
 
