@@ -151,7 +151,6 @@ export {
   logBatch,
   logSummary,
   linkVersionFor,
-  MACHINE_LINK_VERSION,
   type MachineFrame,
   type MachineHello,
   machineHello,
