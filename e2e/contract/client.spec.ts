@@ -137,6 +137,7 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
     sdk.getPerson,
     sdk.signOut,
     sdk.dropDamagedRecords,
+    sdk.compactCluster,
     sdk.addWorker,
   ])
     await route(client);

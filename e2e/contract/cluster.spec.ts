@@ -2,6 +2,7 @@
  * `cluster local`: three machines behind one port, on a PostgreSQL of its own.
  */
 import { test as base, expect } from '@playwright/test';
+import { compactCluster, unwrap } from '@stormglass/client';
 import { ApiDriver } from '../api-driver.ts';
 import { reportWait } from '../cluster-fixture.ts';
 import { CountingLoad } from '../cluster/counting-load.ts';
@@ -45,6 +46,28 @@ test('cluster local: three machines serve in turn, and the controller is killed 
   expect(await command.end('SIGINT')).toBe(0);
 });
 
+const CHURN = `export default async function churn(isDelete, cloud) {
+  for (let at = 0; at < 1000; at += 1)
+    await (isDelete ? cloud.delete('gone/' + at) : cloud.put('gone/' + at, at))
+}`;
+
+/** The load's clients go on with their session tokens, and it checks their counts. */
+async function compactUnderLoad(url: string): Promise<void> {
+  const api = new ApiDriver(url);
+  const client = new RoamingClient(() => [url]);
+  const tombstones = async () =>
+    (await api.cluster()).storage.reduce((sum, node) => sum + (node.tombstones ?? 0), 0);
+  await client.putFunction('churn', CHURN);
+  for (const isDelete of [false, true]) await api.invokeFunction('churn', { isDelete });
+  await expect.poll(tombstones).toBe(1_000);
+  const load = await CountingLoad.start(client);
+  const { generation, pausedMs } = await unwrap(compactCluster(api.client));
+  reportWait('pause', pausedMs);
+  await load.finish();
+  expect(generation).toBe(2);
+  await expect.poll(tombstones).toBe(0);
+}
+
 test('a stopped machine is replaced, a killed command leaves no process, and the data stays @long', async ({
   command,
 }) => {
@@ -59,6 +82,7 @@ test('a stopped machine is replaced, a killed command leaves no process, and the
   const holders = async () => new Set((await api.cluster()).storage.map(({ machine }) => machine));
   await expect.poll(holders).toEqual(new Set(['m1', 'm2']));
   for (const stream of streams) stream.close();
+  await test.step('C14: a compaction under load', () => compactUnderLoad(command.url));
 
   await command.end('SIGKILL');
   await command.start(['--machines=1']);

@@ -59,6 +59,8 @@ const newerKinds = new Set<unknown>(
  */
 const needsEngine = (value: unknown): boolean =>
   isMachineChange(String(value)) ||
+  // A single server sends this one too, and withholds it likewise.
+  value === 'compacted' ||
   ['engine-unreachable', 'engine-not-replicated', 'machine-unreachable'].includes(String(value));
 
 test('whatever a single server may send fits the released schemas, except events of newer kinds', async ({

@@ -21,6 +21,7 @@ import { LessonStore } from './lessons/lesson-store.ts';
 import { Solutions } from './lessons/solutions.ts';
 import { addLiveStream } from './live/socket.ts';
 import { Metrics } from './metrics/metrics.ts';
+import { Compactions } from './cluster/compactions.ts';
 import { connectOutbound } from './outbound/connect-outbound.ts';
 import { ServerOutbound } from './outbound/server-outbound.ts';
 import type { LoadBuilder } from './packages/load-builder.ts';
@@ -29,7 +30,12 @@ import { apiKeyRoutes } from './routes/api-keys.ts';
 import { backupRoute } from './routes/backups.ts';
 import { bundleRoutes } from './routes/bundles.ts';
 import { classRoutes } from './routes/class.ts';
-import { cachedKeysRoute, clusterRoutes, clusterStatusRoute } from './routes/cluster.ts';
+import {
+  cachedKeysRoute,
+  clusterRoutes,
+  compactionRoute,
+  clusterStatusRoute,
+} from './routes/cluster.ts';
 import { copyRoute } from './routes/copies.ts';
 import { dagRoutes } from './routes/dags.ts';
 import { deletedRoute } from './routes/versions.ts';
@@ -272,6 +278,22 @@ function addAutoscaler(
   return autoscaler;
 }
 
+function watchTombstones(
+  app: FastifyInstance,
+  { cluster, spaces, nowMs }: ServerContext,
+  logger: AppDependencies['logger'],
+): Compactions {
+  const keysOfSpaces = async (): Promise<number> => {
+    const ids = spaces.all().flatMap((space) => (space === spaces.main ? [] : space.record.id));
+    const usageOf = await cluster.client.usageOfAll(ids);
+    return ids.reduce((sum, id) => sum + usageOf(id).keys, 0);
+  };
+  const compactions = new Compactions({ cluster, logger, nowMs, keysOfSpaces });
+  compactions.watch();
+  app.addHook('onClose', async () => compactions.close());
+  return compactions;
+}
+
 export async function buildApp(dependencies: AppDependencies): Promise<FastifyInstance> {
   const { app, codec, addLastRoutes } = makeApp(dependencies);
   const { context, close } = makeContext(
@@ -321,6 +343,7 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
     ...own,
     ...clusterRoutes(context),
     ...scalingRoutes(autoscaler),
+    compactionRoute(watchTombstones(app, context, dependencies.logger)),
     backupRoute(context),
     ...spaceRoutes(context),
     ...lessonRoutes(context),

@@ -39,6 +39,7 @@ export { takeBackup } from './routes/backups.ts';
 export {
   addWorker,
   drainWorker,
+  compactCluster,
   dropDamagedRecords,
   getCluster,
   killMachine,

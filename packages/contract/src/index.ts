@@ -124,6 +124,8 @@ export {
   droppedRecords,
   type DroppedRecords,
   type FailedStarts,
+  compaction,
+  type Compaction,
   machineChanged,
   type MachineChanged,
   type MachineStatus,

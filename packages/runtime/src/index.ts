@@ -3,6 +3,12 @@
  */
 export { Cache, type CacheStatistics } from './cache/cache.ts';
 export type { WriteClocks } from './cache/writer.ts';
+export {
+  compactedEvent,
+  type Compactor,
+  compactServer,
+  type ServerCompaction,
+} from './cluster/compaction.ts';
 export { createMachine } from './cluster/create-machine.ts';
 export type { Founding, Machine, MachineOptions, ReadyMachine } from './cluster/machine.ts';
 export {
@@ -42,6 +48,7 @@ export {
   STORAGE_NODES_DEFAULT,
   runLimitsOf,
   UTILISATION_PERIOD_MS,
+  COMPACTION_GRACE_MS,
   hasRoomForMail,
   PUSH_BACKLOG_BYTES_MAX,
 } from './limits.ts';

@@ -36,7 +36,7 @@ export const announceIn =
     valueChanges?.emit(`replaced in ${space}`, name, before);
   };
 
-export interface Cluster extends Pick<ServerRoles, 'client' | 'ring'> {
+export interface Cluster extends Pick<ServerRoles, 'client' | 'ring' | 'compactor'> {
   /** Wall time in milliseconds since 1970; `at` of events counts from here. */
   readonly startedAtMs: number;
   /** The space to which `gateway`, `ownStore`, `log` and `images` belong. */
@@ -46,7 +46,14 @@ export interface Cluster extends Pick<ServerRoles, 'client' | 'ring'> {
   readonly labels?: readonly string[] | undefined;
   readonly supervisor: Pick<
     Supervisor,
-    'workers' | 'spares' | 'failedStarts' | 'refresh' | 'addWorker' | 'drainWorker' | 'killWorker'
+    | 'workers'
+    | 'spares'
+    | 'failedStarts'
+    | 'refresh'
+    | 'addWorker'
+    | 'drainWorker'
+    | 'killWorker'
+    | 'prepareRenewal'
   >;
   readonly signer: SessionTokenSigner;
   readonly eras: Eras;

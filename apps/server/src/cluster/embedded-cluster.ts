@@ -130,6 +130,7 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
   return {
     client: roles.client,
     ring: roles.ring,
+    compactor: roles.compactor,
     space: MAIN_SPACE,
     gateway: roles.client,
     startedAtMs,

@@ -190,7 +190,7 @@ async function startOn(
     onController,
   });
   const endStarting = serveWhileStarting(connections.links);
-  const { id, incarnation, founding, client, ring, ownStore } = await join(machine);
+  const { id, incarnation, founding, client, ring, compactor, ownStore } = await join(machine);
   const { generation, originMs } = machine.view();
   const { eras, signer, watermarkMs } = await readFounding(founding, generation);
   clock.goOnFrom(watermarkMs - WATERMARK_AHEAD_MS);
@@ -236,6 +236,7 @@ async function startOn(
     signer,
     client,
     ring,
+    compactor,
     space: MAIN_SPACE,
     gateway: client,
     startedAtMs: originMs,

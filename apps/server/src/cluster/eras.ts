@@ -79,14 +79,25 @@ export class Eras {
 
   /** The name of the era that a start was in at a time; `undefined` if the start has none. */
   nameAt(start: number, atMs: number): string | undefined {
-    const ofStart = this.#byStart.get(start);
+    const ofStart = this.#ofStart(start);
     return (ofStart?.findLast(({ sinceMs }) => sinceMs <= atMs) ?? ofStart?.[0])?.name;
   }
 
   /** Whether the folder has lived through this era or, without a name, this start of an earlier release. */
   includes(start: number, name: string | undefined): boolean {
-    if (name !== undefined) return this.#byName.has(name);
-    return start <= this.#start && !this.#byStart.has(start);
+    const eras = this.#ofStart(start);
+    if (name !== undefined) return eras?.some((one) => one.name === name) === true;
+    return start <= this.#start && eras === undefined;
+  }
+
+  /** A generation that a compaction has begun goes on in the eras of the start before it. */
+  #ofStart(start: number): readonly Era[] | undefined {
+    const eras = this.#byStart.get(start);
+    if (eras !== undefined) return eras;
+    const before = this.#byStart
+      .keys()
+      .reduce((last, one) => (one < start ? Math.max(last, one) : last), -1);
+    return this.#byStart.get(before);
   }
 
   #add(one: Era): void {

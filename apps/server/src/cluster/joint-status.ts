@@ -56,7 +56,8 @@ export async function statusOfCluster(main: Cluster, inSpace: Cluster): Promise<
   const { machines, ring } = main;
   if (machines === undefined) {
     const own = await statusOfMachine(main, inSpace.space);
-    return { ...own, machines: [onlyMachine(main, own)] };
+    const generation = main.compactor.generation();
+    return { ...own, generation, machines: [onlyMachine(main, own)] };
   }
   const asked = machineIdsOf(main);
   const answers = await askAllMachines(main, GET_STATUS, inSpace.space);
@@ -94,9 +95,18 @@ export async function statusOfCluster(main: Cluster, inSpace: Cluster): Promise<
     ...(failedStarts !== undefined && { failedStarts }),
     ...(conditions.length > 0 && { conditions }),
     storage: ring.nodes.map((id) => {
-      const { keys = 0, bytes = 0 } = usage.get(id) ?? {};
+      const { keys = 0, bytes = 0, tombstones, memoryBytes } = usage.get(id) ?? {};
       const holder = view.holders.get(id);
-      return { id, ...holder, ringShare: ring.shareOf(id), keys, bytes, tier: 'disk' };
+      return {
+        id,
+        ...holder,
+        ringShare: ring.shareOf(id),
+        keys,
+        bytes,
+        tombstones,
+        memoryBytes,
+        tier: 'disk',
+      };
     }),
     schedulers: all.flatMap(({ schedulers }) => schedulers),
   };

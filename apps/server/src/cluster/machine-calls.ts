@@ -2,6 +2,7 @@
  * The controller's calls to one machine: its status, and changes of its workers and of its process. A
  * server without an engine is the machine `m1`, and asks itself in the same way.
  */
+import { setTimeout as delay } from 'node:timers/promises';
 import { clusterStatus } from '@stormglass/contract';
 import {
   type Failure,
@@ -26,6 +27,8 @@ const USAGE_WAIT_MS = 250;
 const CHANGE_WAIT_MS = 3_000;
 /** Longer than a worker process may take to start. */
 const START_WAIT_MS = 60_000;
+const PREPARE_WAIT_MS = 10_000;
+const PREPARE_POLL_MS = 20;
 
 interface MachineCall<Request, Answer> {
   readonly topic: string;
@@ -78,9 +81,10 @@ export async function statusOfMachine(cluster: Cluster, space: SpaceId): Promise
       worker.machine === undefined ? { ...worker, machine } : { ...worker, lentTo: machine },
     ),
     spares: health.spares.map((spare) => ({ ...spare, machine })),
-    storage: shares.map(({ id, keys, bytes }) => ({
+    storage: shares.map(({ id, keys, bytes, totals }) => ({
       id,
       machine,
+      ...totals,
       ringShare: ring.shareOf(id),
       keys,
       bytes,
@@ -129,6 +133,33 @@ export const END_WORKER = machineCall({
     how === 'drain' ? supervisor.drainWorker(id) : supervisor.killWorker(id),
 });
 
+/** Answers when the machine is ready for a short pause, or has tried for long enough. */
+export const PREPARE_COMPACTION = machineCall({
+  topic: 'machine.prepare-compaction',
+  request: z.null(),
+  answer: z.null(),
+  waitMs: PREPARE_WAIT_MS + CHANGE_WAIT_MS,
+  handle: async ({ supervisor, compactor }) => {
+    const sinceMs = performance.now();
+    await supervisor.prepareRenewal(PREPARE_WAIT_MS);
+    // An interrupted call would repeat its flushes and messages, so those that have made some may end first.
+    const readyMs = performance.now();
+    const mustWait = (nowMs: number): boolean =>
+      nowMs - sinceMs < PREPARE_WAIT_MS && compactor.longestAttemptMs(true) > nowMs - readyMs;
+    while (mustWait(performance.now())) await delay(PREPARE_POLL_MS);
+    return null;
+  },
+});
+
+/** Answers for how many milliseconds the machine's oldest attempt has been running. */
+export const LONGEST_ATTEMPT = machineCall({
+  topic: 'machine.longest-attempt',
+  request: z.null(),
+  answer: z.number(),
+  waitMs: STATUS_WAIT_MS,
+  handle: ({ compactor }) => compactor.longestAttemptMs(false),
+});
+
 export const END_MACHINE = machineCall({
   topic: 'machine.end',
   request: z.enum(['term', 'kill']),
@@ -157,6 +188,8 @@ export function serveMachineCalls(cluster: Cluster): void {
   serve(ADD_WORKER);
   serve(END_WORKER);
   serve(END_MACHINE);
+  serve(PREPARE_COMPACTION);
+  serve(LONGEST_ATTEMPT);
 }
 
 const silence = (machine: MachineId): Failure => ({

@@ -3,7 +3,12 @@
  * comes once; a new controller begins with what has happened since its predecessor was last seen.
  */
 import type { RuntimeEvent } from '@stormglass/contract';
-import { type ClusterView, CONTROLLER, type MachineView } from '@stormglass/runtime';
+import {
+  type ClusterView,
+  compactedEvent,
+  CONTROLLER,
+  type MachineView,
+} from '@stormglass/runtime';
 import type { Machines } from './machines.ts';
 
 type Change = Extract<RuntimeEvent, { kind: 'cluster.changed' }>;
@@ -36,7 +41,11 @@ function changesBetween(before: ClusterView, view: ClusterView): Change[] {
       ...change(store === CONTROLLER ? 'controller-moved' : 'storage-moved', store, machine),
       term,
     }));
-  return [...gone, ...joined, ...moved];
+  const compacted =
+    view.generation > before.generation
+      ? [{ ...compactedEvent(view.generation), epoch: view.epoch }]
+      : [];
+  return [...gone, ...joined, ...moved, ...compacted];
 }
 
 export function emitMachineChanges(machines: Machines, emit: (event: Change) => void): void {

@@ -87,6 +87,7 @@ export class RoleHost {
         throw new StoreFailed(storage, cause);
       },
       onDrained: (worker) => this.#supervisor?.stopWorker(worker),
+      renewWorkers: async () => this.#supervisor?.renewWorkers(),
       onOvertime: (worker, { function: name, invocation }) => {
         const reason = `${name} did not end although ${invocation} was over`;
         this.#supervisor?.killWorker(worker, reason);

@@ -45,7 +45,11 @@ export class EventRouter {
   #share(entry: LogEntry): void {
     const event = entry.event();
     let shared = entry;
-    if (event.kind === 'cluster.changed' && !isMachineChange(event.change)) {
+    if (
+      event.kind === 'cluster.changed' &&
+      !isMachineChange(event.change) &&
+      event.change !== 'compacted'
+    ) {
       const { kind, change, id } = event;
       if (!/^(?:worker|storage)-/u.test(change)) return;
       // The detail is left out, because the reason for a crash may name a function and its run.

@@ -4,6 +4,7 @@
 import {
   cachedKeyList,
   clusterStatus,
+  compaction,
   droppedRecords,
   machineChanged,
   workerChanged,
@@ -12,6 +13,7 @@ import type { Failure, MachineId, WorkerId } from '@stormglass/core';
 import { describeStoreKey } from '@stormglass/runtime';
 import * as z from 'zod';
 import type { Cluster } from '../cluster/cluster.ts';
+import type { Compactions } from '../cluster/compactions.ts';
 import {
   ADD_WORKER,
   askAllMachines,
@@ -126,6 +128,23 @@ const dropDamaged = ({ catalog }: ServerContext): Endpoint =>
     },
     problems: ['unavailable'],
     handle: async () => json(200, { dropped: (await catalog.dropDamaged()).map(describeStoreKey) }),
+  });
+
+export const compactionRoute = (compactions: Compactions): Endpoint =>
+  endpoint({
+    method: 'POST',
+    path: '/api/v1/cluster/compactions',
+    tag,
+    summary: 'Remove tombstones and old entries of clocks, without a restart',
+    description:
+      'New runs and writes of keys wait meanwhile. Calls that are under way get a second, and run ' +
+      'again afterwards if they need more. Requests that overlap share one compaction.',
+    answers: { 200: { description: 'It is done.', schema: compaction } },
+    problems: ['storage-full', 'unavailable'],
+    handle: async () => {
+      const done = await compactions.compact();
+      return done.ok ? json(200, done.value) : refuseFailure(done.failure);
+    },
   });
 
 export const clusterStatusRoute = (context: ServerContext): Endpoint =>

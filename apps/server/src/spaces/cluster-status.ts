@@ -38,11 +38,13 @@ export async function clusterStatusIn(
   return {
     startedAt,
     machines: machines?.map(({ address: _address, ...machine }) => machine),
-    ...(epoch !== undefined && { epoch, generation }),
+    ...(epoch !== undefined && { epoch }),
+    generation,
     ...(status.upgrade !== undefined && { upgrade: status.upgrade }),
     workers,
     spares,
-    storage,
+    // These two count what all spaces have.
+    storage: storage.map(({ tombstones: _tombstones, memoryBytes: _memoryBytes, ...node }) => node),
     schedulers,
     ...(conditions.length > 0 && { conditions }),
   };

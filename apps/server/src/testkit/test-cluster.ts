@@ -86,7 +86,7 @@ export function inProcessSupervisor(
     readonly firstWorker: number;
     readonly placeholderKey: string;
   },
-): Cluster['supervisor'] {
+): Cluster['supervisor'] & { readonly renewWorkers: () => Promise<void> } {
   const workers = new Map<WorkerId, ReturnType<typeof createWorkerRoles>>();
   let lastNumber = firstWorker - 1;
   const report = (worker: WorkerId, status: 'joined' | 'draining' | 'lost'): void =>
@@ -96,7 +96,12 @@ export function inProcessSupervisor(
       executors: [`${worker}/e1`],
       status,
     });
-  return {
+  const supervisor: ReturnType<typeof inProcessSupervisor> = {
+    prepareRenewal: async () => undefined,
+    renewWorkers: async () => {
+      const ended = [...workers.keys()].filter((worker) => supervisor.killWorker(worker));
+      await Promise.all(ended.map(() => supervisor.addWorker()));
+    },
     workers: () =>
       Array.from(workers, ([id, { cache }]): WorkerStatus => ({
         id,
@@ -146,6 +151,7 @@ export function inProcessSupervisor(
       return true;
     },
   };
+  return supervisor;
 }
 
 /** The cluster is closed when the current test ends. */
@@ -177,6 +183,7 @@ export async function startTestCluster({
     onStoreFailure: (_storage, cause) => {
       throw cause;
     },
+    renewWorkers: () => supervisor.renewWorkers(),
     onDrained: (worker) => queueMicrotask(() => void supervisor.killWorker(worker)),
   });
   const signer = await SessionTokenSigner.open(ownStore, eras);
@@ -199,6 +206,7 @@ export async function startTestCluster({
   return {
     client: roles.client,
     ring: roles.ring,
+    compactor: roles.compactor,
     space: MAIN_SPACE,
     gateway: roles.client,
     startedAtMs,

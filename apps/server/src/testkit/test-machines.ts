@@ -75,6 +75,7 @@ async function joinCluster(engine: Engine, onController: (store: Store) => void)
   const { transport, events } = hub;
   const ports = { clock, timers: nodeTimers, random: systemRandom(), transport, events };
   const merges = { owner: 0, replica: 0 };
+  let renewWorkers: (() => Promise<void>) | undefined;
   const machine = createMachine({
     ...SETTINGS,
     onMerges: (role, writes) => {
@@ -87,11 +88,12 @@ async function joinCluster(engine: Engine, onController: (store: Store) => void)
     address: `${HOST}:${links.port}`,
     onEngineTime: clock.follow,
     onController,
+    renewWorkers: async () => renewWorkers?.(),
   });
   hub.relayWith(machine);
   const ready = await machine.start();
   if ('reason' in ready) throw new Error(ready.detail);
-  const { id, incarnation, founding, client, ring, ownStore } = ready;
+  const { id, incarnation, founding, client, ring, compactor, ownStore } = ready;
   const machines: Machines = {
     self: id,
     incarnation,
@@ -114,9 +116,10 @@ async function joinCluster(engine: Engine, onController: (store: Store) => void)
     era: founding.era,
     placeholderKey: founded.signer.placeholderKey,
   });
+  ({ renewWorkers } = supervisor);
   const cluster: Cluster = {
     ...founded,
-    ...{ client, ring, supervisor, ownStore, machines, log, router, images },
+    ...{ client, ring, compactor, supervisor, ownStore, machines, log, router, images },
     space: MAIN_SPACE,
     gateway: client,
     startedAtMs: machine.view().originMs,

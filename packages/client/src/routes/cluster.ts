@@ -4,6 +4,8 @@ import {
   type CachedKeyPage,
   type ClusterStatus,
   clusterStatus,
+  type Compaction,
+  compaction,
   type DroppedRecords,
   droppedRecords,
   type MachineChanged,
@@ -86,6 +88,13 @@ export const killMachine = (
     ...options,
     schema: machineChanged,
   });
+
+/** Removes tombstones and old entries of clocks. Runs and writes of keys wait meanwhile. */
+export const compactCluster = (
+  client: Client,
+  options?: RequestOptions,
+): Promise<ApiResult<Compaction>> =>
+  client.request('POST', '/api/v1/cluster/compactions', { ...options, schema: compaction });
 
 /** Deletes the records that storage cannot read. Their contents are lost. */
 export const dropDamagedRecords = (

@@ -80,9 +80,12 @@ export const clusterChanged = z.object({
     'dag-registered',
     'dag-deleted',
     ...machineChanges,
+    'compacted',
   ]),
   id: z.string(),
   detail: z.string().optional(),
+  /** The one that a compaction has begun. Its `id` is `cluster`. */
+  generation: z.number().optional(),
   /** The machine that joined or went, or the new holder. */
   machine: z.string().optional(),
   epoch: z.number().optional(),

@@ -82,12 +82,16 @@ const storageStatus = z.object({
   id: z.string(),
   /** The machine that holds the node; absent while none does. */
   machine,
-  /** With an engine: rises each time that a machine takes the node. */
+  /** Rises each time that a machine takes the node; on a single server, with each start. */
   term: z.number().optional(),
   /** Share of the hash ring that this node owns, 0 to 1. */
   ringShare: z.number(),
   keys: z.number(),
   bytes: z.number(),
+  /** The deleted keys of all spaces that it remembers until the next compaction. */
+  tombstones: z.number().optional(),
+  /** The estimated size of the values that it has in memory, of all spaces. */
+  memoryBytes: z.number().optional(),
   tier: z.enum(['memory', 'disk']),
 });
 
@@ -140,7 +144,7 @@ export const clusterStatus = z.object({
   machines: z.array(machineStatus).optional(),
   /** With an engine: rises with each change of the machines, or of what they hold. */
   epoch: z.number().optional(),
-  /** With an engine: counts the starts of the whole cluster. */
+  /** Counts the starts of the whole cluster, and its compactions. */
   generation: z.number().optional(),
   /** Present while the machines speak the protocol of the release before, and new features wait. */
   upgrade: z
@@ -205,6 +209,14 @@ export type WorkerChanged = z.infer<typeof workerChanged>;
 
 export const machineChanged = z.object({ id: z.string(), state: z.enum(['draining', 'killed']) });
 export type MachineChanged = z.infer<typeof machineChanged>;
+
+export const compaction = z.object({
+  /** The generation that it has begun. */
+  generation: z.number(),
+  /** How long runs and writes of keys were held. */
+  pausedMs: z.number(),
+});
+export type Compaction = z.infer<typeof compaction>;
 
 export const droppedRecords = z.object({ dropped: z.array(z.string()) });
 export type DroppedRecords = z.infer<typeof droppedRecords>;

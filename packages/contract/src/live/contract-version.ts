@@ -24,6 +24,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     `keys.listed`; a write names its `ttlMs`, and a merge its expiry.
  *     `storage.replicated`; a gossip names its `versions`; `plan.made` has the action `replicas`
  *     and `machines`.
+ *     `cluster.changed` has the change `compacted`.
  */
 export const CONTRACT_VERSION = 15;
 
@@ -62,6 +63,7 @@ export const versionOfKind: Readonly<Record<EventKind, number>> = {
 /** The version that added the event's kind, its `change`, or the newest of its actions. */
 export function versionOfEvent(event: RuntimeEvent): number {
   if (event.kind === 'cluster.changed' && isMachineChange(event.change)) return 14;
+  if (event.kind === 'cluster.changed' && event.change === 'compacted') return 15;
   if (event.kind === 'plan.made' && event.actions.some(({ type }) => type !== 'workers')) return 15;
   return versionOfKind[event.kind];
 }

@@ -436,6 +436,7 @@ function changeCluster(view: ClusterView, record: RecordOf<'cluster.changed'>): 
     case 'machine-lost':
     case 'storage-moved':
     case 'controller-moved':
+    case 'compacted':
       return view;
   }
 }

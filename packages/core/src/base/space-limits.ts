@@ -11,7 +11,7 @@ export const SPACE_LIMITS = {
   keys: 1_000,
   /** UTF-8 bytes of all keys and their values, and the length of the functions' artifacts. */
   bytes: 16 * MEGABYTE,
-  /** Disk space of the tombstones since the server's start. Beyond it, no key with a new name is written. */
+  /** Disk space of the tombstones since the last compaction. Beyond it, no key with a new name is written. */
   deletedBytes: 16 * MEGABYTE,
   /** Invocations that wait while the space's one invocation runs. */
   waitingRuns: 16,
@@ -26,7 +26,7 @@ const DETAILS = {
   keys: '1,000 keys. Delete some.',
   bytes: '16 MB. Delete some keys, or functions that import packages.',
   deleted:
-    'too many deleted keys are remembered. Use their names again, or ask for a restart of the server.',
+    'too many deleted keys are remembered. Use their names again, or ask the owner to compact the cluster.',
   runs: 'one run at a time, and too many wait already. Try again in a moment.',
 } as const;
 

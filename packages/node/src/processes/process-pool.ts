@@ -24,6 +24,8 @@ const FIRST_SPARE_MS = 2_000;
 /** After this many failed starts in a row, `take` rejects unless its caller waits indefinitely. */
 const STARTS_MAX = 3;
 
+const PREPARE_POLL_MS = 20;
+
 const RESTART_DELAY_MS_MIN = 100;
 /** The back-off stays short: nothing runs without a worker, and a start is cheap. */
 const RESTART_DELAY_MS_MAX = 1_000;
@@ -120,6 +122,19 @@ export class ProcessPool {
     this.#isNewestUrgent = waiter.isUrgent;
     this.#serve();
     return waiter.taken.promise;
+  }
+
+  /**
+   * Starts processes until `count` stand by, for workers that are about to be replaced together. Resolves
+   * when they are ready, or after `waitMs`. Those that nobody takes stay as spares.
+   */
+  async prepare(count: number, waitMs: number): Promise<void> {
+    const untilMs = performance.now() + waitMs;
+    const readyCount = (): number => [...this.#standbys].filter(({ ready }) => ready).length;
+    while (!this.#isClosed && readyCount() < count && performance.now() < untilMs) {
+      if (this.#standbys.size < count && this.#cancelRetry === undefined) this.#start();
+      await new Promise<void>((resolve) => void nodeTimers.after(PREPARE_POLL_MS, resolve));
+    }
   }
 
   spares(): readonly SpareStatus[] {

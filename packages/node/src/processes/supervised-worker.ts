@@ -70,6 +70,8 @@ export interface SupervisedWorker {
   stats: WorkerStats | undefined;
   /** The reason passed to `killWorker`, if any. */
   killedBecause: string | undefined;
+  /** Set while its process is replaced on purpose. Resolves when the next has joined, or none will. */
+  renewal: PromiseWithResolvers<void> | undefined;
   /** How many incarnations in a row ended soon after their start. */
   shortLives: number;
   cancelTimer: (() => void) | undefined;
@@ -96,6 +98,7 @@ export function newWorker(
     connection: undefined,
     stats: undefined,
     killedBecause: undefined,
+    renewal: undefined,
     shortLives: 0,
     cancelTimer: undefined,
   };

@@ -218,6 +218,22 @@ export class Supervisor {
     return true;
   }
 
+  /** Starts the processes that {@link renewWorkers} will take, so that it need not wait for them. */
+  prepareRenewal(waitMs: number): Promise<void> {
+    return this.#processes.prepare(this.#connections().length, waitMs);
+  }
+
+  /** Replaces the process of every worker. Resolves when the new ones have joined. */
+  async renewWorkers(): Promise<void> {
+    const running = [...this.#workers.values()].filter(({ process }) => process !== undefined);
+    const renewals = running.map((worker) => {
+      worker.renewal ??= Promise.withResolvers();
+      this.killWorker(worker.id, 'replaced for a compaction');
+      return worker.renewal.promise;
+    });
+    await Promise.all(renewals);
+  }
+
   /** The statistics date from the last heartbeat or {@link refresh}. */
   workers(): readonly WorkerStatus[] {
     return [...this.#workers.values()].map(statusOf);
@@ -354,6 +370,8 @@ export class Supervisor {
     this.#report(worker, 'joined');
     worker.hasJoined = true;
     worker.joined.resolve(id);
+    worker.renewal?.resolve();
+    worker.renewal = undefined;
   }
 
   /** Probes and their replies wait behind a large transfer, so its progress is a sign of life. */
@@ -404,6 +422,7 @@ export class Supervisor {
     const { hub, log } = this.#options;
     const { connection, incarnation, id } = worker;
     const reason = worker.killedBecause ?? describeExit(exit);
+    const isPlanned = worker.isStopping || worker.renewal !== undefined;
     worker.killedBecause = undefined;
     worker.cancelTimer?.();
     worker.process = undefined;
@@ -415,13 +434,14 @@ export class Supervisor {
           socket.send({ type: 'peer-left', worker: id, incarnation });
         }
       });
-      this.#emit(worker.isStopping ? 'worker-left' : 'worker-crashed', worker, reason);
+      this.#emit(isPlanned ? 'worker-left' : 'worker-crashed', worker, reason);
       this.#report(worker, 'lost', failedCallOf(exit));
     }
-    const level = worker.isStopping ? 'info' : 'warn';
+    const level = isPlanned ? 'info' : 'warn';
     log[level]({ worker: id, incarnation, reason }, 'a worker process ended');
     const isOver = worker.isStopping || worker.isDraining || worker.loan !== undefined;
     if (isOver || this.#isClosed) this.#remove(worker);
+    else if (isPlanned) this.#launch(worker);
     else this.#replace(worker, connection);
   }
 
@@ -439,6 +459,7 @@ export class Supervisor {
       this.#workers.delete(worker.id);
       this.#ids.release(worker.id, worker.isExtra);
     }
+    worker.renewal?.resolve();
     // Avoid an unhandled rejection if no caller is waiting.
     worker.joined.promise.catch(() => undefined);
     worker.joined.reject(new Error(`The worker ${worker.id} was stopped`));

@@ -10,6 +10,7 @@ import type { Role } from '../ports/transport.ts';
 import type { RoleMessage } from '../protocol/role-message.ts';
 import { Scheduler } from '../scheduler/scheduler.ts';
 import type { HashRing } from '../storage/hash-ring.ts';
+import { CallPause } from './compaction.ts';
 import type { MachineOptions } from './machine.ts';
 
 interface CallRolesOptions {
@@ -35,6 +36,7 @@ const NEEDS_LEASE: ReadonlySet<RoleMessage['type']> = new Set([
 export class CallRoles {
   readonly scheduler: Scheduler;
   readonly client: Gateway;
+  readonly pause: CallPause;
   readonly #options: CallRolesOptions;
   /** In the order of arrival. */
   readonly #held = new Set<{ readonly role: Role; readonly message: RoleMessage }>();
@@ -63,6 +65,9 @@ export class CallRoles {
     });
     const writer = gatewayWriterOf(self.id, era);
     this.client = new Gateway({ ports, ring, incarnation, machine: self.id, writer });
+    const { renewWorkers = () => Promise.resolve() } = machine;
+    const { scheduler, client } = this;
+    this.pause = new CallPause({ clock: ports.clock, scheduler, client, renewWorkers });
     for (const role of [this.scheduler, this.client]) {
       machine.roles.add({
         address: role.address,

@@ -10,6 +10,7 @@ import {
   tenureOf,
 } from '../membership/cluster-state.ts';
 import type { EngineStores } from '../membership/engine-stores.ts';
+import { isWriteWhileSettling } from '../membership/generation-fence.ts';
 import { assignmentOf } from '../membership/state-changes.ts';
 import { StorageInbox } from '../membership/storage-inbox.ts';
 import type { Ports } from '../ports/ports.ts';
@@ -49,6 +50,7 @@ export class HeldNodes {
   readonly inbox: StorageInbox;
   readonly #options: HeldNodesOptions;
   readonly #held = new Map<Address, Held>();
+  #state: ClusterState | undefined;
 
   constructor(options: HeldNodesOptions) {
     this.#options = options;
@@ -57,7 +59,8 @@ export class HeldNodes {
       // Nobody repeats `storage.forget`, and it has no answer that could be out of date.
       const mayReceive = options.hasLease() || message.type === 'storage.forget';
       if (held?.status !== 'open' || !mayReceive) return false;
-      held.node.receive(message);
+      if (this.#state === undefined || !isWriteWhileSettling(message, this.#state))
+        held.node.receive(message);
       return true;
     });
   }
@@ -65,6 +68,11 @@ export class HeldNodes {
   /** The number of nodes that the state names this machine for, the closed ones included. */
   get size(): number {
     return this.#held.size;
+  }
+
+  /** The nodes that receive messages. */
+  open(): StorageNode[] {
+    return [...this.#held.values()].flatMap(({ node, status }) => (status === 'open' ? node : []));
   }
 
   released(): Set<StorageId> {
@@ -76,6 +84,7 @@ export class HeldNodes {
   follow(state: ClusterState): StorageNode[] {
     const { self } = this.#options;
     const assignment = assignmentOf(state);
+    this.#state = state;
     const serving = state.members.filter(isServing).map(({ id }) => id);
     const opened: StorageNode[] = [];
     for (const id of storageIdsOf(state)) {

@@ -16,6 +16,7 @@ import {
 } from '../membership/cluster-state.ts';
 import { viewOf } from '../membership/cluster-view.ts';
 import { EngineStores } from '../membership/engine-stores.ts';
+import { inGeneration, isFromBefore } from '../membership/generation-fence.ts';
 import type { MachineEnd } from '../membership/machine-end.ts';
 import type { Intent } from '../membership/membership.ts';
 import { localAddressOf, machineOf, sentFrom } from '../membership/routes.ts';
@@ -31,8 +32,10 @@ import type { RoleMessage } from '../protocol/role-message.ts';
 import { HashRing } from '../storage/hash-ring.ts';
 import type { StorageNode } from '../storage/storage-node.ts';
 import { CallRoles } from './call-roles.ts';
+import type { Compactor } from './compaction.ts';
 import { HeldNodes } from './held-nodes.ts';
 import { withLocalEvents } from './local-events.ts';
+import { MachineCompaction } from './machine-compaction.ts';
 import type { Founding, MachineOptions, ReadyMachine } from './machine.ts';
 import { startStorageAnew } from './server-roles.ts';
 
@@ -55,6 +58,7 @@ export class MachineRoles {
   readonly #ring: HashRing;
   readonly #stores: EngineStores;
   readonly #nodes: HeldNodes;
+  readonly #compaction: MachineCompaction;
   readonly #timers = new Set<Cancel>();
   #state: ClusterState;
   #calls: CallRoles | undefined;
@@ -92,6 +96,8 @@ export class MachineRoles {
       flush: (store) => this.#flush([store]),
       onReleased: hurry,
     });
+    const { onStoreFailure } = machine;
+    this.#compaction = new MachineCompaction({ nodes: this.#nodes, hurry, onStoreFailure });
   }
 
   get holdsNodes(): boolean {
@@ -104,11 +110,13 @@ export class MachineRoles {
       running: scheduler?.statistics().running ?? 0,
       busy: scheduler?.utilisation() ?? 0,
       settledEpoch: this.#settledEpoch,
+      compactedEpoch: this.#compaction.doneEpoch,
     };
   }
 
   intent(): Omit<Intent, 'isDraining'> {
-    return { founding: this.#founding, released: this.#nodes.released() };
+    const wantsCompaction = this.#compaction.isWanted;
+    return { founding: this.#founding, released: this.#nodes.released(), wantsCompaction };
   }
 
   follow(state: ClusterState, before: ClusterState | undefined): void {
@@ -122,6 +130,7 @@ export class MachineRoles {
     if (this.#calls === undefined && self !== undefined && isServing(self)) {
       if (state.founding !== undefined) this.#serve(state.founding);
     }
+    if (this.#calls !== undefined) this.#compaction.follow(state, this.#calls.pause);
     const { holders, machines } = viewOf(state, new Map());
     this.#calls?.scheduler.onMembers({ controller: holders.get(CONTROLLER), machines });
     this.#calls?.scheduler.onLenders();
@@ -144,6 +153,7 @@ export class MachineRoles {
   /** Takes a message from another machine. */
   receive(from: MachineId, to: Address, message: RoleMessage): void {
     if (this.#phase === 'closed' || isOutdatedRefusal(message, this.#state)) return;
+    if (isFromBefore(message, this.#state)) return;
     if (parseAddress(to).role === 'storage') this.#nodes.inbox.receive(to, message, from);
     else if (machineOf(to, this.#state) === this.#options.self.id)
       this.#ports.transport.send(localAddressOf(to), message);
@@ -153,8 +163,10 @@ export class MachineRoles {
     const { self, machine } = this.#options;
     const target = machineOf(to, this.#state);
     if (target === undefined || this.#phase === 'closed') return false;
-    if (target !== self.id)
-      return machine.network.send(target, to, sentFrom(self.id, forTerm(to, message, this.#state)));
+    if (target !== self.id) {
+      const fenced = inGeneration(forTerm(to, message, this.#state), this.#state);
+      return machine.network.send(target, to, sentFrom(self.id, fenced));
+    }
     const local = localAddressOf(to);
     if (local !== to) this.#ports.transport.send(local, message);
     return local !== to;
@@ -175,6 +187,7 @@ export class MachineRoles {
     if (this.#phase === 'closed') return;
     this.#phase = 'closed';
     for (const cancel of this.#timers) cancel();
+    this.#compaction.close();
     this.#calls?.close();
     this.#nodes.close();
     this.#stores.close();
@@ -204,8 +217,14 @@ export class MachineRoles {
     const calls = new CallRoles({ machine, self, ports, ring, generation, era, hasLease, isNear });
     this.#calls = calls;
     const ownStore = this.#open(id, incarnation);
+    const { client, scheduler } = calls;
+    const compactor: Compactor = {
+      compact: () => this.#compaction.request(),
+      generation: () => this.#state.generation,
+      longestAttemptMs: (needsEffects) => scheduler.pause.longestAttemptMs(needsEffects),
+    };
     const onStarted = (): void => {
-      this.#options.onReady({ id, incarnation, founding, client: calls.client, ring, ownStore });
+      this.#options.onReady({ id, incarnation, founding, client, ring, compactor, ownStore });
       // In a turn of its own, so that the host has the result of `start` first.
       this.#after(0, () => {
         this.#phase = 'ready';

@@ -16,6 +16,7 @@ import type { RoleMessage } from '../protocol/role-message.ts';
 import type { SchedulerOptions } from '../scheduler/scheduler.ts';
 import type { HashRing } from '../storage/hash-ring.ts';
 import type { StorageNodeOptions } from '../storage/storage-node.ts';
+import type { Compactor } from './compaction.ts';
 import type { ServerRolesOptions } from './server-roles.ts';
 
 /** The values that the founder of a generation gives to all machines that join it. */
@@ -35,6 +36,7 @@ export interface MachineOptions extends Pick<
   | 'onMerges'
   | 'onStoreFailure'
   | 'onDrained'
+  | 'renewWorkers'
   | 'pool'
   | 'labels'
   | 'onOvertime'
@@ -84,6 +86,7 @@ export interface ReadyMachine {
   readonly founding: Founding;
   readonly client: Gateway;
   readonly ring: HashRing;
+  readonly compactor: Compactor;
   /** Belongs to whichever machine has this id; it holds the incarnations of its workers. */
   readonly ownStore: Store;
 }

@@ -49,6 +49,7 @@ export interface NodeUsage {
   readonly id: StorageId;
   readonly keys: number;
   readonly bytes: number;
+  readonly totals: MessageOf<'storage.usage-result'>['totals'];
 }
 
 export interface KeyHolders extends Pick<
@@ -281,16 +282,20 @@ export class ClusterCalls {
     const replies = await Promise.all(
       this.ring.nodes.map(async (id) => {
         const message = { type: 'storage.usage' as const, ...this.envelope(), spaces: [...spaces] };
-        const { usage } = await this.#requestWithRetry(
+        const { usage, totals } = await this.#requestWithRetry(
           'storage.usage-result',
           storageAddress(id),
           message,
         );
-        return { id, usage };
+        return { id, usage, totals };
       }),
     );
     return (space) =>
-      replies.map(({ id, usage }) => ({ id, ...must(usage.get(space), 'it was asked for') }));
+      replies.map(({ id, usage, totals }) => ({
+        id,
+        totals,
+        ...must(usage.get(space), 'it was asked for'),
+      }));
   }
 
   async usageOfNodes(
@@ -301,8 +306,9 @@ export class ClusterCalls {
     const ask = (id: StorageId): Promise<NodeUsage[]> =>
       new Promise((resolve) => {
         const onReply = (reply: GatewayReply): void => {
-          const usage = reply.type === 'storage.usage-result' ? reply.usage.get(space) : undefined;
-          resolve(usage === undefined ? [] : [{ id, ...usage }]);
+          const result = reply.type === 'storage.usage-result' ? reply : undefined;
+          const usage = result?.usage.get(space);
+          resolve(usage === undefined ? [] : [{ id, totals: result?.totals, ...usage }]);
         };
         const message = { type: 'storage.usage' as const, ...this.envelope(), spaces: [space] };
         this.#requests.send(storageAddress(id), message, onReply, {

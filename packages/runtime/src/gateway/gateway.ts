@@ -64,6 +64,15 @@ export class Gateway extends SpaceGateway implements Role {
     this.#calls.observer = observer;
   }
 
+  /** Holds the puts and deletes of all spaces. Resolves when those under way are answered. */
+  pauseWrites(): Promise<void> {
+    return this.#calls.keys.pause();
+  }
+
+  resumeWrites(): void {
+    this.#calls.keys.resume();
+  }
+
   /** Resolves when `registry` has the definitions, in every space. From then on it gets each change. */
   async subscribeToRegistry(): Promise<void> {
     const message = { type: 'scheduler.subscribe', ...this.#calls.envelope() } as const;

@@ -98,6 +98,10 @@ export class KeyWriter {
   readonly #stamper: WriteStamper;
   /** Unlike the writer id, no other gateway has had it. */
   readonly #name: string;
+  /** Defined while new writes wait. */
+  #pause: PromiseWithResolvers<void> | undefined;
+  /** The writes that have begun and are not answered. */
+  readonly #open = new Set<Promise<unknown>>();
   #lastCounter: number;
   #lastIdempotentWrite = 0;
 
@@ -107,6 +111,17 @@ export class KeyWriter {
     this.#stamper = writeStamper(writer, machine);
     this.#name = machine === undefined ? writer : `${writer}.${incarnation}`;
     this.#lastCounter = machine === undefined ? 0 : incarnation * COUNTS_PER_INCARNATION;
+  }
+
+  /** Holds new writes until {@link resume}. Resolves when those under way are answered. */
+  async pause(): Promise<void> {
+    this.#pause ??= Promise.withResolvers();
+    await Promise.allSettled(this.#open);
+  }
+
+  resume(): void {
+    this.#pause?.resolve();
+    this.#pause = undefined;
   }
 
   write(write: KeyWrite): Promise<Result<WrittenKey>> {
@@ -157,11 +172,17 @@ export class KeyWriter {
     write: KeyWrite,
     store: (capsule: Capsule | undefined) => Promise<Result<T>>,
   ): Promise<Result<T>> {
+    if (this.#pause !== undefined)
+      return this.#pause.promise.then(() => this.#makeAndStore(write, store));
     const mode = write.precondition === undefined ? 'shared' : 'exclusive';
-    return this.#locks.hold(write.key, mode, async () => {
+    const written = this.#locks.hold(write.key, mode, async () => {
       const made = await this.#make(write);
       return made.ok ? store(made.value) : made;
     });
+    const onEnded = (): void => void this.#open.delete(written);
+    this.#open.add(written);
+    written.then(onEnded, onEnded);
+    return written;
   }
 
   /** Builds the capsule to write; `undefined` if there is nothing to delete. */

@@ -54,6 +54,18 @@ const storedState = z.object({
   /** An import has begun and not finished. */
   isImporting: z.boolean(),
   generation: z.number(),
+  /** The generation that the last compaction has begun. No write from before it counts. */
+  compactedTo: z.number().optional(),
+  /** Present while a compaction is under way. */
+  compaction: z
+    .object({
+      step: z.enum(['pausing', 'settling', 'starting']),
+      /** The epoch in which the step began. */
+      sinceEpoch: z.number(),
+      /** By the engine's clock. It is given up then, unless it has reached `starting`. */
+      untilMs: z.number(),
+    })
+    .optional(),
   originMs: z.number(),
   /** The member that is founding `generation`. */
   founder: z.string().optional(),
@@ -171,6 +183,8 @@ const report = z.object({
   settledEpoch: z.number(),
   /** Not a field of the member, which an older machine would lose when it writes the state. */
   labels: z.array(z.string()).readonly().optional(),
+  /** It has done the step of a compaction that the state had in this epoch, with the nodes held then. */
+  compactedEpoch: z.number().optional(),
   /** The members to which it has no link. */
   unlinked: z.array(z.string()),
   /** In its last beat: it has found that the engine lost writes, which ends the whole generation. */

@@ -23,7 +23,7 @@ export interface Holder {
 
 export interface ClusterView {
   readonly epoch: number;
-  /** Counts the starts of the whole cluster, as the number of a single server's start does. */
+  /** Counts the starts of the whole cluster, and its compactions. */
   readonly generation: number;
   /** By the engine's clock, in milliseconds since 1970; `at` of events counts from here on every machine. */
   readonly originMs: number;
@@ -31,6 +31,7 @@ export interface ClusterView {
   readonly protocol: number;
   /** When `protocol` rises, by the engine's clock. Absent while an older machine is a member. */
   readonly upgradeAtMs?: number | undefined;
+  readonly isCompacting?: boolean | undefined;
   /** In the order of their numbers. */
   readonly machines: readonly MachineView[];
   /** The storage nodes and the controller. One that nobody holds is absent. */
@@ -48,5 +49,6 @@ export function viewOf(state: ClusterState, reports: Reports): ClusterView {
     if (machine !== undefined) holders.set(store, { machine, term });
   }
   const { epoch, generation, originMs, protocol, upgradeAtMs } = state;
-  return { epoch, generation, originMs, protocol, upgradeAtMs, machines, holders };
+  const isCompacting = state.compaction !== undefined;
+  return { epoch, generation, originMs, protocol, upgradeAtMs, isCompacting, machines, holders };
 }

@@ -23,6 +23,7 @@ import {
   type Reports,
   reportsOf,
 } from './cluster-state.ts';
+import { withCompaction } from './compaction-steps.ts';
 import { endedAfter, type MachineEnd, refused, WRITES_LOST } from './machine-end.ts';
 import { Silence } from './silence.ts';
 import {
@@ -40,6 +41,7 @@ export interface Intent {
   /** Set when this machine, as the founder, has finished the start. */
   readonly founding: ClusterState['founding'];
   readonly isDraining: boolean;
+  readonly wantsCompaction: boolean;
   /** The nodes that it holds and has closed. */
   readonly released: ReadonlySet<StorageId>;
 }
@@ -266,7 +268,7 @@ export class Membership {
 
   #nextState(state: ClusterState, engineMs: number): ClusterState {
     const { id, state: own } = this.#selfIn(state);
-    const { founding, isDraining, released } = this.#options.intent();
+    const { founding, isDraining, released, wantsCompaction } = this.#options.intent();
     const silent = this.#others().filter((other) => this.#silence.isSilent(other));
     let next = withEnded(
       withFreed(state, this.#reports),
@@ -280,7 +282,8 @@ export class Membership {
       else if (next.founding === undefined) next = withFounder(next, id, engineMs);
       else if (isLinked) next = withMemberState(next, id, 'ready');
     }
-    return withAssigned(next, released);
+    next = withAssigned(next, released);
+    return withCompaction(next, { isWanted: wantsCompaction, reports: this.#reports, engineMs });
   }
 
   #announce({ members }: ClusterState, epoch: number): void {

@@ -63,7 +63,8 @@ export function withEnded(state: ClusterState, ids: readonly MachineId[]): Clust
   );
   const founder = isGone(state.founder) ? undefined : state.founder;
   const rest = { ...state, members, stores, founder };
-  if (!members.some(isServing)) return { ...rest, founding: undefined, settling: {} };
+  if (!members.some(isServing))
+    return { ...rest, founding: undefined, compaction: undefined, settling: {} };
   const settling = { ...state.settling };
   for (const member of state.members) {
     if (isGone(member.id) && isServing(member)) settling[member.id] = state.epoch + 1;
@@ -87,7 +88,8 @@ export function withFreed(state: ClusterState, reports: Reports): ClusterState {
 /** If no generation runs or is being founded, `founder` begins the next and takes every store. */
 export function withFounder(state: ClusterState, founder: MachineId, nowMs: number): ClusterState {
   if (state.founding !== undefined || state.founder !== undefined) return state;
-  const begun = { ...state, founder, generation: state.generation + 1, originMs: nowMs };
+  const generation = state.generation + 1;
+  const begun = { ...state, founder, generation, originMs: nowMs, compactedTo: undefined };
   return withMoved(
     begun,
     Object.keys(state.stores).map((store) => [store, founder]),

@@ -63,6 +63,11 @@ export class StorageInbox {
       if (held.to === node && held.from === undefined) this.#held.delete(held);
   }
 
+  /** Drops the held messages that `isOver` is true of. */
+  drop(isOver: (message: RoleMessage) => boolean): void {
+    for (const held of this.#held) if (isOver(held.message)) this.#held.delete(held);
+  }
+
   #expire(nowMs: number): void {
     for (const held of this.#held) {
       if (nowMs - held.atMs <= REQUEST_RETRY_MS) return;

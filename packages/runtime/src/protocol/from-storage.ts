@@ -80,6 +80,10 @@ const usageResult = z.object({
   from: z.string(),
   /** The durable keys with a value, by space. The bytes of `main` are those of the node's whole store. */
   usage: z.map(z.string(), z.object({ keys: z.number(), bytes: z.number() })),
+  /** About the whole node. Absent from an older machine. */
+  totals: z
+    .object({ term: z.number(), tombstones: z.number(), memoryBytes: z.number() })
+    .optional(),
 });
 
 export const fromStorage = [

@@ -28,6 +28,7 @@
  *     A definition may have an objective; triggers, results and `invoked` carry the parts of a run's time.
  *     Replicas of keys, and their gossip; a commit may name replicas.
  *     A definition may need labels. Machines lend workers, with the frames `lent`, `thread` and `exit`.
+ *     After a compaction, writes and pushes between machines name its generation.
  */
 export const PROTOCOL_VERSION = 19;
 

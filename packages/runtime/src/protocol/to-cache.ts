@@ -130,6 +130,8 @@ const cacheFetched = z.object({
 /** Pushed by storage: the joined state of a key that this cache subscribed to. */
 const cacheUpdateMessage = z.object({
   type: z.literal('cache.update'),
+  /** Between machines: the generation that the sender's last compaction began, if it has seen one. */
+  generation: z.number().optional(),
   from: z.string(),
   key: z.string(),
   capsule,
@@ -138,6 +140,8 @@ const cacheUpdateMessage = z.object({
 /** A push of several keys that became durable together. The cache considers them as a group. */
 const cacheUpdates = z.object({
   type: z.literal('cache.updates'),
+  /** Between machines: the generation that the sender's last compaction began, if it has seen one. */
+  generation: z.number().optional(),
   from: z.string(),
   writes: keyedWrites,
 });

@@ -92,6 +92,8 @@ export type Route = z.infer<typeof route>;
  */
 const storageMerge = z.object({
   type: z.literal('storage.merge'),
+  /** Between machines: the generation that the sender's last compaction began, if it has seen one. */
+  generation: z.number().optional(),
   request: z.number(),
   from: z.string(),
   keyspace,
@@ -128,6 +130,8 @@ export type KindOffer = z.infer<typeof kindOffer>;
  */
 const storagePrepare = z.object({
   type: z.literal('storage.prepare'),
+  /** Between machines: the generation that the sender's last compaction began, if it has seen one. */
+  generation: z.number().optional(),
   request: z.number(),
   from: z.string(),
   commit: z.string(),
@@ -199,6 +203,8 @@ const storageRecall = z.object({
  */
 const storageCommit = z.object({
   type: z.literal('storage.commit'),
+  /** Between machines: the generation that the sender's last compaction began, if it has seen one. */
+  generation: z.number().optional(),
   request: z.number(),
   from: z.string(),
   invocation: z.string(),

@@ -1,9 +1,9 @@
 /**
  * Garbage collection of tombstones. While the cluster runs, a cache, session token or commit may refer to a
- * tombstone's version. No such reference counts after a cluster start, so tombstones of earlier starts are
- * then removed in the background.
+ * tombstone's version. No such reference counts after a cluster start or a compaction, so earlier tombstones
+ * are then removed in the background.
  */
-import { isDeleted } from '@stormglass/core';
+import { type CapsuleOrAbsent, compareTexts, isDeleted } from '@stormglass/core';
 import type { Codec } from '../ports/codec.ts';
 import { ignoreRefusal, type Store, type StoreEntry } from '../ports/store.ts';
 import { DELETED_PREFIX, USER_PREFIX } from './records/store-key.ts';
@@ -25,9 +25,15 @@ export interface DeletedKeysOptions {
   readonly failed: (cause: unknown) => void;
 }
 
+const isTombstoned = (state: CapsuleOrAbsent = 'absent'): boolean =>
+  state !== 'absent' && isDeleted(state);
+
 export class DeletedKeys {
   readonly #options: DeletedKeysOptions;
   #clusterStart: number | undefined;
+  #count = 0;
+  /** While the removal passes through the tombstones and counts those that stay: the last one that it met. */
+  #countedTo: string | undefined;
   #isClosed = false;
 
   constructor(options: DeletedKeysOptions) {
@@ -38,9 +44,24 @@ export class DeletedKeys {
     this.#isClosed = true;
   }
 
+  /** The tombstones of this start. Too low for a moment after a take-over, until they are counted. */
+  get count(): number {
+    return Math.max(0, this.#count);
+  }
+
+  onDurable(storeKey: string, before: CapsuleOrAbsent | undefined, after: CapsuleOrAbsent): void {
+    const change = Number(isTombstoned(after)) - Number(isTombstoned(before));
+    if (change === 0) return;
+    const countedTo = this.#countedTo;
+    if (countedTo === undefined || compareTexts(DELETED_PREFIX + storeKey, countedTo) <= 0)
+      this.#count += change;
+  }
+
   /** @param moved runs once the tombstones that earlier releases left among the values are gone */
   removeEarlier(clusterStart: number, moved: () => void): void {
     this.#clusterStart = clusterStart;
+    this.#count = 0;
+    this.#countedTo = '';
     this.#removeAll(moved).catch(this.#options.failed);
   }
 
@@ -54,6 +75,7 @@ export class DeletedKeys {
 
   async #removeIn(prefix: string): Promise<void> {
     const { store, codec, isWritten } = this.#options;
+    const start = this.#clusterStart;
     let after: string | undefined;
     while (!this.#isClosed) {
       const damaged: string[] = [];
@@ -63,12 +85,16 @@ export class DeletedKeys {
         ...STEP,
         onDamaged: (key) => damaged.push(key),
       });
+      // The pass of a later compaction does the rest.
+      if (start !== this.#clusterStart) return;
       const last = found.at(-1);
+      if (prefix === DELETED_PREFIX) this.#countedTo = last?.key;
       const over = found.filter(({ key, bytes }) => {
         const storeKey = prefix === DELETED_PREFIX ? key.slice(DELETED_PREFIX.length) : key;
         const stored = codec.decode(bytes);
         const isTombstone = stored.layerCount === undefined && isDeleted(stored);
-        return stored.start !== this.#clusterStart && isTombstone && !isWritten(storeKey);
+        if (prefix === DELETED_PREFIX && stored.start === start) this.#count += 1;
+        return stored.start !== start && isTombstone && !isWritten(storeKey);
       });
       const removed = [
         ...over.map(({ key }) => key),

@@ -49,6 +49,8 @@ export class Expiries {
   #cancelWait: Cancel | undefined;
   /** Keys that the current sweep has expired. Like a call, it traces only its first writes. */
   #expired = 0;
+  /** Defined during a pause: the deletes that wait for its end. */
+  #held: (() => void)[] | undefined;
 
   constructor(options: ExpiriesOptions) {
     this.#options = options;
@@ -62,6 +64,17 @@ export class Expiries {
   close(): void {
     this.#status = 'closed';
     this.#cancelWait?.();
+  }
+
+  /** Begins no delete until {@link resume}. */
+  pause(): void {
+    this.#held ??= [];
+  }
+
+  resume(): void {
+    const held = this.#held ?? [];
+    this.#held = undefined;
+    for (const expire of held) expire();
   }
 
   onDurable(capsule: Capsule): void {
@@ -80,6 +93,11 @@ export class Expiries {
   /** Replaces the due writes of a key that is in memory, unless a pending write has done so. */
   expire(storeKey: string, done: Saved, isTraced = true): void {
     const { durable, groupCommit, merge } = this.#options;
+    if (this.#held !== undefined) {
+      const again = (): void => this.expire(storeKey, done, isTraced);
+      this.#held.push(() => durable.withLoaded([storeKey], again));
+      return;
+    }
     const held = groupCommit.pending(storeKey) ?? durable.get(storeKey) ?? 'absent';
     const tombstone = held === 'absent' ? undefined : expiryTombstone(held, this.#nowMs());
     if (tombstone === undefined) groupCommit.save([], [], done);

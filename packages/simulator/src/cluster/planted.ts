@@ -9,6 +9,7 @@ import type {
   MachineOptions,
   Ports,
   RoleMessage,
+  ServerCompaction,
   Store,
 } from '@stormglass/runtime';
 
@@ -27,6 +28,8 @@ export interface Planted {
   readonly interceptStorage?: ((ports: Ports) => Interceptor) | undefined;
   /** Wraps the store of each storage node that starts. */
   readonly store?: ((store: Store) => Store) | undefined;
+  /** Wraps the roles that a single server compacts. */
+  readonly compaction?: ((parts: ServerCompaction) => ServerCompaction) | undefined;
   /** With machines: wraps the engine itself, behind the network. */
   readonly engine?: ((engine: Engine) => Engine) | undefined;
   /** With machines: creates each one, with wrapped ports or inside a wrapper. */

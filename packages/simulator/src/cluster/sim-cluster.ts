@@ -36,6 +36,7 @@ import type { SimLifetime } from '../world/sim-lifetime.ts';
 import { type MessageCodec, SimNetwork } from '../world/sim-network.ts';
 import { SimDisk } from '../world/sim-store.ts';
 import type { Planted } from './planted.ts';
+import { compactSimulated } from './sim-compaction.ts';
 import { SimControl } from './sim-control.ts';
 import { heldOnDisk, SimStorage } from './sim-storage.ts';
 import { SimWorker } from './sim-worker.ts';
@@ -94,6 +95,9 @@ export class SimCluster {
   #clusterStart = 1;
   /** The last cluster start that storage has begun. */
   #begunStart = 1;
+  /** The generation is ahead of `#clusterStart` by this many. */
+  #compactions = 0;
+  #isCompacting = false;
   #up = Promise.withResolvers<undefined>();
   #isUp = false;
   readonly #workers = new Map<WorkerId, SimWorker>();
@@ -146,7 +150,7 @@ export class SimCluster {
   get isWhole(): boolean {
     const workers = this.#workers.values().filter((worker) => !this.#unreplaced.has(worker));
     const lifetimes = [...workers, ...this.#storages.values(), this.#control];
-    return lifetimes.every(({ lifetime }) => lifetime.isAlive);
+    return !this.#isCompacting && lifetimes.every(({ lifetime }) => lifetime.isAlive);
   }
 
   get ring(): Ownership {
@@ -249,6 +253,32 @@ export class SimCluster {
     this.#control.reportWorker(this.#worker(id).declared, 'draining');
   }
 
+  /** Does nothing unless every machine is up. */
+  compact(): void {
+    if (!this.isWhole || !this.#isUp) return;
+    this.#isCompacting = true;
+    const generation = this.#clusterStart + this.#compactions;
+    const parts = {
+      deps: this.#deps,
+      control: this.#control,
+      storages: [...this.#storages.values()],
+      endWorkers: () => {
+        const ended = this.liveWorkers();
+        for (const id of ended) this.crashWorker(id, 0);
+        return () => ended.every((id) => this.#worker(id).lifetime.isAlive);
+      },
+      onRaised: () => {
+        this.#compactions += 1;
+        this.#deps.faults.count('compaction');
+        this.#noteStart(generation + 1);
+      },
+    };
+    const control = this.#control;
+    void compactSimulated(parts, generation).then(() => {
+      if (control.lifetime.isAlive) this.#isCompacting = false;
+    });
+  }
+
   crashWorker(id: WorkerId, restartAfterMs: number | 'never'): void {
     const worker = this.#worker(id);
     if (!worker.lifetime.isAlive) return;
@@ -272,6 +302,10 @@ export class SimCluster {
   crashStorage(id: StorageId, restartAfterMs: number, disk?: SimDisk): void {
     const storage = must(this.#storages.get(id), `There is no storage node ${id}`);
     if (!storage.lifetime.isAlive) return;
+    if (this.#isCompacting) {
+      this.crashServer(restartAfterMs, { withStorage: true });
+      return;
+    }
     this.#deps.faults.count('storage crash');
     this.#endStorage(id, storage);
     if (disk !== undefined) this.#disks.set(id, disk);
@@ -284,8 +318,11 @@ export class SimCluster {
    * Crashes scheduler and gateway, optionally with all storage nodes. Workers exit when they see the
    * link close, and the next server starts new ones.
    */
-  crashServer(restartAfterMs: number, { withStorage }: { readonly withStorage: boolean }): void {
+  crashServer(restartAfterMs: number, what: { readonly withStorage: boolean }): void {
     if (!this.#control.lifetime.isAlive) return;
+    // A single server's compaction relies on its roles being one process.
+    const withStorage = what.withStorage || this.#isCompacting;
+    this.#isCompacting = false;
     const { queue, onFault, scenario } = this.#options;
     this.#deps.faults.count(withStorage ? 'server crash' : 'scheduler crash');
     const isStarting = this.#control.isWaiting;
@@ -316,7 +353,7 @@ export class SimCluster {
     for (const [id, { lifetime }] of this.#storages)
       if (!lifetime.isAlive) this.#restartStorage(id, isAlone);
     if (isWhole) this.#clusterStart = this.#era;
-    this.#control = new SimControl(this.#deps, this.#era, this.#clusterStart);
+    this.#control = new SimControl(this.#deps, this.#era, this.#clusterStart, this.#compactions);
     if (isWhole) void this.#startWhenRecovered(this.#control);
     else this.#startServing(this.#control);
   }
@@ -324,7 +361,7 @@ export class SimCluster {
   /** The production order: recover interrupted commits, begin a common start, then start the other roles. */
   async #startWhenRecovered(control: SimControl): Promise<void> {
     const storages = [...this.#storages.values()];
-    const start = this.#clusterStart;
+    const start = this.#clusterStart + this.#compactions;
     // Storage may have recovered already, if only the control machine died since.
     this.#options.queue.notePromise();
     await Promise.all(storages.flatMap((one) => [one.holdReplicas(), one.recovered]));

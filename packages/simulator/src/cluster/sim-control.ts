@@ -2,7 +2,14 @@
  * The control machine: scheduler, gateway and worker supervisor in one process. A crash loses all
  * pending requests.
  */
-import { CLIENT, Gateway, SCHEDULER, Scheduler } from '@stormglass/runtime';
+import {
+  CLIENT,
+  Gateway,
+  type Ports,
+  SCHEDULER,
+  Scheduler,
+  type ServerCompaction,
+} from '@stormglass/runtime';
 import { CONTROL_MACHINE, type ScenarioWorker } from '../schedule/scenario.ts';
 import { SimLifetime } from '../world/sim-lifetime.ts';
 import { executorsOf } from './sim-worker.ts';
@@ -20,11 +27,15 @@ export class SimControl {
   /** Restarts of this machine alone since the last cluster start. */
   readonly #startsAlone: number;
   readonly #scheduler: Scheduler;
+  readonly #ports: Ports;
   #isStarted = false;
   readonly #lose: (lost: 'lost') => void;
 
-  /** @param clusterStart the incarnation at the last start of the whole cluster */
-  constructor(deps: SimEnvironment, incarnation: number, clusterStart: number) {
+  /**
+   * @param clusterStart the incarnation at the last start of the whole cluster
+   * @param compactions their number so far, by which the generation is ahead of that
+   */
+  constructor(deps: SimEnvironment, incarnation: number, clusterStart: number, compactions = 0) {
     const { ring, planted, network } = deps;
     this.#deps = deps;
     this.#startsAlone = incarnation - clusterStart;
@@ -32,13 +43,14 @@ export class SimControl {
     this.lost = promise;
     this.#lose = resolve;
     const ports = deps.portsOf(SCHEDULER, this.lifetime);
+    this.#ports = ports;
     this.#scheduler = new Scheduler({
       ...deps.steering.supervision,
       ports,
       ring,
       strategies: planted?.strategies,
       incarnation,
-      clusterStart,
+      clusterStart: clusterStart + compactions,
       place: deps.steering.place,
       replicaFor: deps.steering.replicaFor,
       writesPerPartMax: deps.scenario.writesPerPartMax,
@@ -55,6 +67,12 @@ export class SimControl {
 
   get registry(): Scheduler['registry'] {
     return this.#scheduler.registry;
+  }
+
+  /** Its part of a compaction. */
+  get compacting(): Omit<ServerCompaction, 'storages' | 'renewWorkers'> {
+    const { clock, timers } = this.#ports;
+    return { clock, timers, scheduler: this.#scheduler, client: this.client };
   }
 
   /** Whether the process is alive and `start` has not been called. */

@@ -98,6 +98,11 @@ export class SimStorage {
     return this.#node.startAnew(clusterStart);
   }
 
+  /** The node's part of a compaction. */
+  get compacting(): Pick<StorageNode, 'settle' | 'compact' | 'resume'> {
+    return this.#node;
+  }
+
   /** Call when the cluster's start is complete. */
   startExpiring(): void {
     if (!this.lifetime.isAlive) return;

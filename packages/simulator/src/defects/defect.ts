@@ -23,6 +23,8 @@ export interface Defect {
   readonly hasMachines?: boolean | undefined;
   /** Whether only schedules with replicas can show it. */
   readonly hasReplicas?: boolean | undefined;
+  /** Whether only schedules with a compaction can show it. */
+  readonly hasCompactions?: boolean | undefined;
   /** Whether finding it takes more schedules than the test suite runs. */
   readonly isRare?: boolean | undefined;
 }

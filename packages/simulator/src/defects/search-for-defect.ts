@@ -5,7 +5,10 @@ import { isSameClass, type Violation } from '../checks/violation.ts';
 import { violationsOf } from '../run/run-schedule.ts';
 import type { Scenario, SeededSchedule } from '../schedule/scenario.ts';
 import { shrinkSchedule, type ShrunkSchedule } from '../shrink/shrink-schedule.ts';
-import { drawMachinesScenario, drawSweptScenario } from '../workload/machines-workload.ts';
+import { withCompactions } from '../workload/draw-compactions.ts';
+import { withReplicas } from '../workload/with-replicas.ts';
+import { drawMachinesScenario } from '../workload/machines-workload.ts';
+import { drawScenario } from '../workload/workload.ts';
 import type { Defect } from './defect.ts';
 
 export interface SearchResult {
@@ -20,10 +23,13 @@ export interface Found {
   readonly violation: Violation;
 }
 
-const scenarioFor = ({ level, hasMachines, hasReplicas }: Defect, seed: string): Scenario =>
-  hasMachines === true
-    ? drawMachinesScenario(seed, level)
-    : drawSweptScenario(seed, level, 0, hasReplicas);
+function scenarioFor(defect: Defect, seed: string): Scenario {
+  const { level, hasMachines, hasReplicas, hasCompactions } = defect;
+  const drawn =
+    hasMachines === true ? drawMachinesScenario(seed, level) : drawScenario(seed, level);
+  const scenario = hasReplicas === true ? withReplicas(seed, level, drawn) : drawn;
+  return hasCompactions === true ? withCompactions(seed, scenario) : scenario;
+}
 
 /**
  * The violations that occur with the defect but not without it. Schema checks are off: they change no

@@ -2,7 +2,7 @@
  * Defects of a cluster restart: storage recovers interrupted commits into values in the form of the
  * wrong start. Counters carry over between starts, so the error shows in their sums.
  */
-import type { Store } from '@stormglass/runtime';
+import type { ServerCompaction, Store } from '@stormglass/runtime';
 import { readStart, startEntry } from '@stormglass/runtime';
 import type { Defect } from './defect.ts';
 
@@ -23,6 +23,13 @@ const withStart =
     close: () => store.close(),
   });
 
+/** Neither the scheduler nor the storage nodes wait for the commits that are under way. */
+function withOpenCommits(parts: ServerCompaction): ServerCompaction {
+  Object.assign(parts.scheduler.pause, { whenCommitted: async () => undefined });
+  const storages = parts.storages.map((storage) => ({ ...storage, settle: async () => undefined }));
+  return { ...parts, storages };
+}
+
 export const startDefects: readonly Defect[] = [
   {
     name: 'forgotten-start',
@@ -40,5 +47,14 @@ export const startDefects: readonly Defect[] = [
     level: 'causal',
     // A number between the last start and the next.
     plant: () => ({ store: withStart((start = 0) => start + 0.5) }),
+  },
+  {
+    name: 'compaction-with-a-commit-open',
+    source: 'ADR 12',
+    what: 'a compaction does not wait for the commits that are under way',
+    level: 'causal',
+    hasCompactions: true,
+    isRare: true,
+    plant: () => ({ compaction: withOpenCommits }),
   },
 ];

@@ -67,6 +67,16 @@ export class MachineWorkers {
     queue.after(drawInteger(draws, scenario.crashDetectionUs), () => server.run(queue, notice));
   }
 
+  /** Resolves when the workers that were alive have been replaced. */
+  async renew(): Promise<void> {
+    const { environment, server } = this.#options;
+    const ended = [...this.#workers].filter(([, { lifetime }]) => lifetime.isAlive);
+    for (const [index] of ended) this.crash(index, 0);
+    while (server.isAlive && ended.some(([index, worker]) => this.#workers.get(index) === worker))
+      await environment.queue.wait(QUIET_POLL_US / 1000);
+    await new Promise<void>((resolve) => server.run(environment.queue, resolve));
+  }
+
   #isQuiet({ declared: { id } }: SimWorker): boolean {
     const { environment, server } = this.#options;
     const others = [server.machine, ...environment.scenario.workers.map((other) => other.id)];

@@ -49,6 +49,8 @@ export interface MachineWorld {
   readonly codecOf: MachineOptions['codecOf'];
   readonly messageCodec: MessageCodec | undefined;
   readonly trace: Tracer | undefined;
+  /** The generations that a machine has founded. Compactions have begun the others. */
+  readonly founded: Set<number>;
   readonly record: (entry: HistoryEntry) => void;
   /** Sees each message just before a role gets it. It may crash the machine. */
   readonly onDelivery: (host: Host, to: Address, message: RoleMessage) => void;
@@ -193,7 +195,11 @@ export class SimMachine {
         writesPerPartMax: scenario.writesPerPartMax,
         deltaSizes: scenario.deltaSizes,
       },
-      found: async (_store, generation) => ({ era: `era${generation}`, shared: '' }),
+      found: async (_store, generation) => {
+        this.#world.founded.add(generation);
+        return { era: `era${generation}`, shared: '' };
+      },
+      renewWorkers: async () => this.workers?.renew(),
       onEnd: (end) => onEnd(this, end),
       onStoreFailure: (_storage, cause) =>
         void queue.after(0, () => {

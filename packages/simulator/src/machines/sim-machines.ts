@@ -33,7 +33,7 @@ const START_KEY = startEntry(0).key;
 
 export interface SimMachinesOptions extends Omit<
   MachineWorld,
-  'engine' | 'links' | 'codecOf' | 'onDelivery' | 'onEnd'
+  'engine' | 'links' | 'founded' | 'codecOf' | 'onDelivery' | 'onEnd'
 > {
   readonly onDelivery: ((to: Address, message: RoleMessage) => void) | undefined;
   readonly onStatement: SimEngineOptions['onStatement'];
@@ -84,6 +84,7 @@ export class SimMachines {
       ...options,
       engine: this.engine,
       links: this.links,
+      founded: new Set(),
       codecOf: messageCodec === undefined ? sharedReferences() : plainDataCodec,
       onDelivery: (host, to, message) => {
         this.#watch(host);
@@ -119,6 +120,7 @@ export class SimMachines {
         return (
           one.workers?.isWhole === true &&
           one.machine.hasLease() &&
+          !one.machine.view().isCompacting &&
           machines.length === serving.length &&
           held.length >= Math.floor(stores.length / serving.length) &&
           held.length <= Math.ceil(stores.length / serving.length) &&
@@ -288,8 +290,10 @@ export class SimMachines {
       for (const [key, capsule] of found) held.set(key, capsule);
     };
     this.#watchOver(this.stored(before).then(fill));
-    for (const { workers, recorder } of this.live) recorder.isMuted ||= workers !== undefined;
-    faults.count('new generation');
+    const isFounded = this.#world.founded.has(start);
+    for (const { workers, recorder } of this.live)
+      recorder.isMuted ||= isFounded && workers !== undefined;
+    faults.count(isFounded ? 'new generation' : 'compaction');
     record({ kind: 'start', atUs: queue.nowUs, start, held });
   }
 }

@@ -117,6 +117,9 @@ export class FaultDriver {
         lifetime.pauseUntil(this.#options.queue.nowUs + fault.durationMs * 1000);
         break;
       }
+      case 'compaction':
+        cluster.compact();
+        break;
       case 'evictions':
         this.#evict(fault, 0);
         break;

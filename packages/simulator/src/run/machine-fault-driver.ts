@@ -80,6 +80,9 @@ export class MachineFaultDriver {
       case 'pause':
         machines.pause(host, fault.durationMs, fault);
         break;
+      case 'compaction':
+        void machines.on(host)?.serving?.compactor.compact();
+        break;
       case 'worker crash':
         machines.on(host)?.workers?.crash(fault.worker, fault.restartAfterMs);
         break;

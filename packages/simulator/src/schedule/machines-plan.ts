@@ -73,6 +73,11 @@ interface WorkerCrash {
   readonly restartAfterMs: number;
 }
 
+/** No fault, but it meets them. The host's machine begins it, if that serves. */
+interface Compaction {
+  readonly kind: 'compaction';
+}
+
 export type MachineFault = {
   /** Unique in the scenario. */
   readonly id: string;
@@ -84,7 +89,7 @@ export type MachineFault = {
    * way.
    */
   readonly afterMessages?: number | undefined;
-} & (Crash | Drain | Join | Pause | Partition | EngineFault | WorkerCrash);
+} & (Crash | Drain | Join | Pause | Partition | EngineFault | WorkerCrash | Compaction);
 
 export interface MachinesPlan {
   /** The hosts that have a machine from the start. */

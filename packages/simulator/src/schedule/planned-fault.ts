@@ -89,10 +89,26 @@ interface StorageEvictions {
   readonly everyMs: number;
 }
 
+/** No fault, but it meets them. It is left out unless the server is whole at that moment. */
+interface Compaction {
+  readonly kind: 'compaction';
+  readonly atMs: number;
+}
+
 export type PlannedFault = {
   /** Unique in the scenario. */
   readonly id: string;
-} & (Crash | Partition | ClockJump | SlowNode | Pause | SlowDisk | Evictions | StorageEvictions);
+} & (
+  | Crash
+  | Partition
+  | ClockJump
+  | SlowNode
+  | Pause
+  | SlowDisk
+  | Evictions
+  | StorageEvictions
+  | Compaction
+);
 
 export type FaultOf<Kind extends PlannedFault['kind']> = Extract<
   PlannedFault,

@@ -7,6 +7,7 @@ import type { Random } from '@stormglass/runtime';
 import type { ClientStep, Scenario } from '../schedule/scenario.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 import { seededRandom } from '../world/seeded-random.ts';
+import { hasCompactions, withCompactions } from './draw-compactions.ts';
 import { drawMachineFaults, drawStrandedCommits } from './draw-machine-faults.ts';
 import { COUNTER, drawExpires, drawKeys } from './drawn-plan.ts';
 import { homeOf } from './home-keys.ts';
@@ -30,7 +31,8 @@ export function drawSweptScenario(
 ): Scenario {
   const isSingle = machines === undefined ? Number(seed) % MACHINES_EVERY !== 7 : machines === 0;
   const drawn = isSingle ? drawScenario(seed, level) : drawMachinesScenario(seed, level, machines);
-  return hasReplicas ? withReplicas(seed, level, drawn) : drawn;
+  const scenario = hasReplicas ? withReplicas(seed, level, drawn) : drawn;
+  return hasCompactions(seed) ? withCompactions(seed, scenario) : scenario;
 }
 
 /** Equal arguments give equal scenarios. */

@@ -31,6 +31,8 @@ export type FaultKind =
   | 'machine ended'
   /** A start of the cluster after all its machines were gone. */
   | 'new generation'
+  /** One that has raised the generation. */
+  | 'compaction'
   /** A statement that such a fault has hit. */
   | `engine ${'outage' | 'lost answer' | 'late' | 'deposed' | 'full' | 'slow'}`;
 

@@ -18,7 +18,7 @@ import { deadlineUsOf, type Invocation, requestedDeadlineUs } from '../state/inv
 export interface AnswersOptions {
   readonly ports: Ports;
   readonly pieces: Pieces;
-  readonly clusterStart: number | undefined;
+  readonly clusterStart: () => number | undefined;
   readonly hasEngine: boolean;
 }
 
@@ -35,7 +35,8 @@ export class Answers {
     session: Session,
     then: (answer: InvocationAnswer) => void,
   ): void {
-    const { pieces, clusterStart } = this.#options;
+    const { pieces } = this.#options;
+    const clusterStart = this.#options.clusterStart();
     const withToken = (token: string): void => then(this.#answerOf(invocation, token, undefined));
     const { token } = invocation.attempt.results;
     if (token !== undefined) withToken(token);

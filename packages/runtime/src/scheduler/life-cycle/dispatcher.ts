@@ -27,7 +27,7 @@ import type { Fleet } from '../workers/fleet.ts';
 export interface DispatcherOptions {
   readonly ports: Ports;
   readonly fleet: Fleet;
-  readonly clusterStart: number | undefined;
+  readonly clusterStart: () => number | undefined;
 }
 
 export class Dispatcher {
@@ -77,7 +77,8 @@ export class Dispatcher {
    * @param pinned the session that {@link pin} has resulted in
    */
   start(invocation: Invocation, placement: Placement, pinned?: Session): void {
-    const { ports, clusterStart } = this.#options;
+    const { ports } = this.#options;
+    const clusterStart = this.#options.clusterStart();
     const { id, attempt, level, plan, request, minimumVersions } = invocation;
     const { schedule, sliceMs, isUntried } = placement;
     const { dag, nodes, edges, withoutCloud, versions } = plan.start;
@@ -132,7 +133,7 @@ export class Dispatcher {
     const token =
       request.sessionToken === undefined || longTokenOf(invocation) !== undefined
         ? undefined
-        : decodeSessionToken(request.sessionToken, this.#options.clusterStart);
+        : decodeSessionToken(request.sessionToken, this.#options.clusterStart());
     return startSession({ invocation: id, attempt: attempt.number, level, token, minimumVersions });
   }
 

@@ -16,6 +16,7 @@ import {
   joinDependencies,
   type Key,
   type MergedSessions,
+  NO_DEPENDENCIES,
   type NodeId,
   type ProblemType,
   type ProtocolStrategies,
@@ -100,7 +101,7 @@ export interface InvocationsOptions {
   readonly routes: ReplicaRoutes;
   readonly requests: Requests<StorageReply>;
   readonly strategies: ProtocolStrategies;
-  readonly clusterStart: number | undefined;
+  readonly clusterStart: () => number | undefined;
   readonly ordinalBase: number;
   /** Whether the engine or a machine has been unreachable since then. Absent without an engine. */
   readonly hadOutageSince?: ((sinceUs: number) => boolean) | undefined;
@@ -142,6 +143,8 @@ export class Invocations {
   readonly #waiting = new Set<Invocation>();
   /** Recently ended invocations, to ignore duplicate requests. */
   readonly #ended = new RecentSet(ENDED_ATTEMPTS_MAX);
+  /** During a pause: the invocations that wait for its end, each with the time since when. */
+  #parked: Map<Owned, number> | undefined;
   #completed = 0;
 
   constructor(options: InvocationsOptions) {
@@ -283,6 +286,10 @@ export class Invocations {
 
   /** Places the attempt and starts it; without a worker it goes on waiting. */
   #begin(invocation: Owned): void {
+    if (this.#parked !== undefined) {
+      this.#park(invocation, this.#ports.clock.nowUs());
+      return;
+    }
     const isWaiting = this.#waiting.has(invocation);
     const placement = this.#placer.place(invocation, isWaiting);
     if (placement === undefined) {
@@ -323,6 +330,52 @@ export class Invocations {
       invocation.attempt.state = { status: 'running', placement };
       this.#dispatcher.start(invocation, placement, session);
     }
+  }
+
+  // A pause for a compaction.
+
+  /** No attempt begins until {@link resume}, and the time-outs of those that wait stand still. */
+  pause(): void {
+    this.#parked ??= new Map();
+    for (const invocation of this.inFlight()) {
+      if (invocation.attempt.state.status === 'waiting')
+        this.#park(invocation, this.#ports.clock.nowUs());
+    }
+  }
+
+  /** Stops the attempts that are under way. Neither the attempt limit nor the time-out counts them. */
+  interrupt(): void {
+    const reason = lostReason('The cluster was compacted.');
+    for (const invocation of [...this.#inFlight.values()]) {
+      const placement = placementUnderWay(invocation.attempt);
+      if (placement === undefined) continue;
+      invocation.moves += 1;
+      if (this.#replaceAttempt(invocation, reason, [])) this.#park(invocation, placement.placedUs);
+    }
+  }
+
+  resume(): void {
+    const parked = [...(this.#parked ?? [])].filter(
+      ([{ attempt }]) => attempt.state.status === 'waiting',
+    );
+    this.#parked = undefined;
+    for (const [invocation, sinceUs] of parked) {
+      invocation.pausedUs += this.#ports.clock.nowUs() - sinceUs;
+      // No compacted value covers a clock from before, and every one is as new as that.
+      invocation.minimumVersions = NO_DEPENDENCIES;
+      this.#watch.begin(invocation);
+    }
+    for (const [invocation] of parked) {
+      const isDue =
+        invocation.attempt.state.status === 'waiting' && !this.#turns.isQueued(invocation);
+      if (isDue) this.#begin(invocation);
+    }
+  }
+
+  #park(invocation: Owned, sinceUs: number): void {
+    this.#waiting.delete(invocation);
+    this.#watch.end(invocation);
+    if (this.#parked?.has(invocation) === false) this.#parked.set(invocation, sinceUs);
   }
 
   // While it runs.

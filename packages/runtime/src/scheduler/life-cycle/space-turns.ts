@@ -27,6 +27,11 @@ export class SpaceTurns {
     return length > SPACE_LIMITS.waitingRuns || (length > 0 && this.#size >= QUEUED_MAX);
   }
 
+  /** Whether another invocation of its space has the turn. */
+  isQueued(invocation: Invocation): boolean {
+    return this.invocationsOf(invocation.plan.space ?? MAIN_SPACE).indexOf(invocation) > 0;
+  }
+
   /** @returns whether the invocation has the turn at once */
   enter(invocation: Invocation): boolean {
     const { space = MAIN_SPACE, limits } = invocation.plan;

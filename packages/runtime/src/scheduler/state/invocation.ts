@@ -25,6 +25,8 @@ export interface Invocation extends InvocationTerms {
   readonly id: InvocationId;
   readonly request: MessageOf<'scheduler.invoke'>;
   readonly startedUs: number;
+  /** The time that compactions have cost it, which its time-out does not count. */
+  readonly pausedUs: number;
   /** A restart replaces it with a new object. */
   readonly attempt: Attempt;
   /** Restarts that do not count against the attempt limit, such as moves off a blocked worker. */
@@ -60,6 +62,7 @@ export const openInvocation = (
   id: request.invocation,
   request,
   startedUs,
+  pausedUs: 0,
   attempt: firstAttempt(terms.plan),
   moves: 0,
   workers: NO_WORKERS,
@@ -71,8 +74,8 @@ export const openInvocation = (
   minimumVersions: NO_DEPENDENCIES,
 });
 
-export const requestedDeadlineUs = ({ startedUs, timeoutMs }: Invocation): number =>
-  startedUs + timeoutMs * 1_000;
+export const requestedDeadlineUs = ({ startedUs, pausedUs, timeoutMs }: Invocation): number =>
+  startedUs + pausedUs + timeoutMs * 1_000;
 
 /** The running time that a space allows counts from the placement of each attempt. */
 export function deadlineUsOf(invocation: Invocation): number {

@@ -1,0 +1,113 @@
+/**
+ * When the cluster is compacted: on request, and by itself once tombstones outnumber the live keys. It runs
+ * on the controller; the compaction itself is the runtime's (docs/protocol.md#compaction).
+ */
+import type { Compaction } from '@stormglass/contract';
+import { fail, MAIN_SPACE, type Result } from '@stormglass/core';
+import { nodeTimers } from '@stormglass/node';
+import { type Cancel, COMPACTION_GRACE_MS } from '@stormglass/runtime';
+import type { Logger } from 'pino';
+import type { Cluster } from './cluster.ts';
+import {
+  askAllMachines,
+  LONGEST_ATTEMPT,
+  machineIdsOf,
+  PREPARE_COMPACTION,
+} from './machine-calls.ts';
+import { refusalDuringUpgrade } from './upgrade.ts';
+
+const TOMBSTONES_MIN = 1_000_000;
+const CHECK_MS = 10_000;
+/** A compaction that is due waits this long for a moment without long calls. */
+const PATIENCE_MS = 24 * 60 * 60 * 1_000;
+/** The wait after an automatic compaction has failed, since each try may hold all calls. */
+const RETRY_MS = 60 * 60 * 1_000;
+
+interface CompactionsOptions {
+  readonly cluster: Cluster;
+  readonly logger: Logger;
+  readonly nowMs: () => number;
+  /** The keys with a value in the spaces other than `main`. */
+  readonly keysOfSpaces: () => Promise<number>;
+  /** Default one million. */
+  readonly tombstonesMin?: number;
+}
+
+export class Compactions {
+  readonly #options: CompactionsOptions;
+  #underWay: Promise<Result<Compaction>> | undefined;
+  #dueSinceMs: number | undefined;
+  #notBeforeMs = 0;
+  #cancelCheck: Cancel | undefined;
+  #isClosed = false;
+
+  constructor(options: CompactionsOptions) {
+    this.#options = options;
+  }
+
+  /** Requests that overlap share one compaction. */
+  compact(): Promise<Result<Compaction>> {
+    this.#underWay ??= this.#compact().finally(() => {
+      this.#underWay = undefined;
+    });
+    return this.#underWay;
+  }
+
+  /** Calls {@link check} at intervals, until {@link close}. */
+  watch(): void {
+    if (this.#isClosed) return;
+    this.#cancelCheck = nodeTimers.after(CHECK_MS, () => {
+      void this.check()
+        .catch((err: unknown) => this.#options.logger.error({ err }, 'bug'))
+        .then(() => this.watch());
+    });
+  }
+
+  /** Compacts if that is due, and the moment is good or has been awaited for a day. */
+  async check(): Promise<void> {
+    const { cluster, nowMs } = this.#options;
+    if (nowMs() < this.#notBeforeMs || this.#refusal() !== undefined) return;
+    if (!(await this.#isDue())) {
+      this.#dueSinceMs = undefined;
+      return;
+    }
+    this.#dueSinceMs ??= nowMs();
+    const longest = [...(await askAllMachines(cluster, LONGEST_ATTEMPT, null)).values()];
+    const isCalm =
+      longest.length === machineIdsOf(cluster).length &&
+      longest.every((ms) => ms < COMPACTION_GRACE_MS);
+    if (this.#isClosed || (!isCalm && nowMs() - this.#dueSinceMs < PATIENCE_MS)) return;
+    if (!(await this.compact()).ok) this.#notBeforeMs = nowMs() + RETRY_MS;
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#cancelCheck?.();
+  }
+
+  async #isDue(): Promise<boolean> {
+    const { cluster, keysOfSpaces, tombstonesMin = TOMBSTONES_MIN } = this.#options;
+    const nodes = await cluster.client.usageByNode(MAIN_SPACE);
+    const tombstones = nodes.reduce((sum, { totals }) => sum + (totals?.tombstones ?? 0), 0);
+    if (tombstones <= tombstonesMin) return false;
+    return tombstones > nodes.reduce((sum, { keys }) => sum + keys, await keysOfSpaces());
+  }
+
+  /** Each storage node has to save the new generation, so a full disk would keep the pause from ending. */
+  #refusal(): ReturnType<typeof refusalDuringUpgrade> {
+    const { cluster } = this.#options;
+    return refusalDuringUpgrade(cluster, 'Compaction') ?? cluster.ownStore.reserve?.(0);
+  }
+
+  async #compact(): Promise<Result<Compaction>> {
+    const { cluster, logger } = this.#options;
+    const refusal = this.#refusal();
+    if (refusal !== undefined) return fail(refusal);
+    await askAllMachines(cluster, PREPARE_COMPACTION, null);
+    if (this.#isClosed) return fail({ type: 'unavailable', detail: 'The server stops.' });
+    const result = await cluster.compactor.compact();
+    if (result.ok) logger.info(result.value, 'the cluster was compacted');
+    else logger.warn(result.failure.detail);
+    return result;
+  }
+}

@@ -1,0 +1,98 @@
+/**
+ * One machine's part of a compaction: it does the step that the cluster's state names, and reports that.
+ */
+import { fail, type Result, type StorageId, succeed } from '@stormglass/core';
+import type { ClusterState } from '../membership/cluster-state.ts';
+import { hasVersions } from '../membership/generation-fence.ts';
+import { type CallPause, type Compacted, GIVEN_UP } from './compaction.ts';
+import type { HeldNodes } from './held-nodes.ts';
+
+interface MachineCompactionOptions {
+  readonly nodes: HeldNodes;
+  /** The report or the intent has changed. */
+  readonly hurry: () => void;
+  readonly onStoreFailure: (storage: StorageId, cause: unknown) => void;
+}
+
+export class MachineCompaction {
+  readonly #options: MachineCompactionOptions;
+  #state: ClusterState | undefined;
+  /** The generation in which this machine paused; `undefined` unless it has. */
+  #pausedIn: number | undefined;
+  #doneEpoch: number | undefined;
+  #request: PromiseWithResolvers<Result<Compacted>> | undefined;
+
+  constructor(options: MachineCompactionOptions) {
+    this.#options = options;
+  }
+
+  /** The last epoch whose step this machine has done. */
+  get doneEpoch(): number | undefined {
+    return this.#doneEpoch;
+  }
+
+  get isWanted(): boolean {
+    return this.#request !== undefined && this.#pausedIn === undefined;
+  }
+
+  /** Begins a compaction, or joins the one that is under way. */
+  request(): Promise<Result<Compacted>> {
+    this.#request ??= Promise.withResolvers();
+    this.#options.hurry();
+    return this.#request.promise;
+  }
+
+  /** Call with each state once the machine serves, when its nodes have been opened and closed for it. */
+  follow(state: ClusterState, calls: CallPause): void {
+    const { compaction, generation, compactedTo } = state;
+    if (compactedTo !== this.#state?.compactedTo && compaction !== undefined)
+      this.#options.nodes.inbox.drop(hasVersions);
+    this.#state = state;
+    if (compaction === undefined) this.#resume(generation, calls);
+    else {
+      this.#pausedIn ??= compaction.step === 'starting' ? generation - 1 : generation;
+      void this.#doStep(state, calls);
+    }
+  }
+
+  /** The machine ends. The others finish a compaction that has begun. */
+  close(): void {
+    const detail = 'The machine stopped during the compaction. The others may finish it.';
+    this.#request?.resolve(fail({ type: 'unavailable', detail }));
+    this.#state = undefined;
+  }
+
+  /** Runs again in each epoch, which may have brought other nodes. */
+  async #doStep(state: ClusterState, calls: CallPause): Promise<void> {
+    const { nodes, hurry, onStoreFailure } = this.#options;
+    const step = state.compaction?.step;
+    const paused = calls.begin();
+    const steps = (step === 'pausing' ? [] : nodes.open()).map((node) =>
+      (step === 'settling' ? node.settle() : node.compact(state.generation)).then(
+        () => true,
+        (cause: unknown) => {
+          if (nodes.open().includes(node)) onStoreFailure(node.id, cause);
+          return false;
+        },
+      ),
+    );
+    await paused;
+    const isDone = (await Promise.all(steps)).every(Boolean);
+    // Of a node that is moving, only its next holder can tell.
+    if (!isDone || state !== this.#state || nodes.open().length < nodes.size) return;
+    this.#doneEpoch = state.epoch;
+    hurry();
+  }
+
+  #resume(generation: number, calls: CallPause): void {
+    const pausedIn = this.#pausedIn;
+    if (pausedIn === undefined) return;
+    this.#pausedIn = undefined;
+    for (const node of this.#options.nodes.open()) node.resume();
+    const pausedMs = calls.end(generation);
+    this.#request?.resolve(
+      generation > pausedIn ? succeed({ generation, pausedMs }) : fail(GIVEN_UP),
+    );
+    this.#request = undefined;
+  }
+}

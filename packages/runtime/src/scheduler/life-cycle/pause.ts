@@ -1,0 +1,106 @@
+/**
+ * The scheduler's part of a compaction (docs/protocol.md#compaction): it holds new runs, interrupts the
+ * attempts that take too long, and tells when nothing of its own can reach storage any more.
+ */
+import { COMPACTION_GRACE_MS } from '../../limits.ts';
+import type { Ports } from '../../ports/ports.ts';
+import type { Cancel } from '../../ports/timers.ts';
+import type { RoleMessage } from '../../protocol/role-message.ts';
+import { isUnderWay, placementUnderWay } from '../state/attempt.ts';
+import type { Invocations } from './invocations.ts';
+
+/** A pause is rare, so it polls, and the paths of ordinary runs need not report to it. */
+const POLL_MS = 5;
+
+interface PauseOptions {
+  readonly ports: Pick<Ports, 'clock' | 'timers'>;
+  readonly invocations: Invocations;
+  /** Whether storage has yet to answer a request. */
+  readonly hasRequests: () => boolean;
+  /** Gets the held messages at the end. */
+  readonly receive: (message: RoleMessage) => void;
+}
+
+export class Pause {
+  readonly #options: PauseOptions;
+  /** Defined during a pause. */
+  #held: RoleMessage[] | undefined;
+  #cancelPoll: Cancel | undefined;
+
+  constructor(options: PauseOptions) {
+    this.#options = options;
+  }
+
+  /** Begins the pause. Resolves when no attempt runs any more; never, if the pause ends first. */
+  async begin(): Promise<void> {
+    const { invocations, ports } = this.#options;
+    const untilUs = ports.clock.nowUs() + COMPACTION_GRACE_MS * 1_000;
+    this.#held ??= [];
+    invocations.pause();
+    await this.#until(() => {
+      const isRunning = invocations.inFlight().some(({ attempt }) => isUnderWay(attempt));
+      if (isRunning && ports.clock.nowUs() < untilUs) return false;
+      invocations.interrupt();
+      return true;
+    });
+  }
+
+  /** Resolves when every commit and flush is answered. Call after {@link begin} has resolved. */
+  whenCommitted(): Promise<void> {
+    const { invocations, hasRequests } = this.#options;
+    return this.#until(
+      () =>
+        !hasRequests() &&
+        invocations.inFlight().every(({ attempt }) => attempt.state.status === 'waiting'),
+    );
+  }
+
+  end(): void {
+    const held = this.#held ?? [];
+    this.#held = undefined;
+    this.close();
+    this.#options.invocations.resume();
+    for (const message of held) this.#options.receive(message);
+  }
+
+  /** Returns false if the message is to be handled now. */
+  hold(message: RoleMessage): boolean {
+    if (this.#held === undefined) return false;
+    // A cancellation must not overtake its invocation.
+    const waits =
+      message.type === 'scheduler.invoke' ||
+      message.type === 'scheduler.cancel-space' ||
+      (message.type === 'scheduler.cancel' && !this.#options.invocations.knows(message.invocation));
+    if (waits) this.#held.push(message);
+    return waits;
+  }
+
+  /**
+   * For how long the oldest attempt has been running; 0 if none is.
+   * @param needsEffects counts only those that have flushed or sent something, which a next one would repeat
+   */
+  longestAttemptMs(needsEffects: boolean): number {
+    const { invocations, ports } = this.#options;
+    const nowUs = ports.clock.nowUs();
+    const counted = invocations.inFlight().filter((one) => !needsEffects || one.attempt.hasEffects);
+    const firstUs = counted.reduce(
+      (least, { attempt }) => Math.min(least, placementUnderWay(attempt)?.placedUs ?? nowUs),
+      nowUs,
+    );
+    return (nowUs - firstUs) / 1_000;
+  }
+
+  close(): void {
+    this.#cancelPoll?.();
+  }
+
+  #until(isDone: () => boolean): Promise<void> {
+    return new Promise((resolve) => {
+      const poll = (): void => {
+        if (isDone()) resolve();
+        else this.#cancelPoll = this.#options.ports.timers.after(POLL_MS, poll);
+      };
+      poll();
+    });
+  }
+}
