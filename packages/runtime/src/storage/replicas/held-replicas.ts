@@ -167,9 +167,11 @@ export class HeldReplicas {
     const { events } = ports;
     const { key, newest: before } = replica;
     const after = replica.join(incoming);
+    const isTraced = request.trace && events.isListening('storage.merged');
+    if (isTraced && after !== before) events.onReplaced?.(key, before);
     replica.save((failure) => {
       if (failure === undefined) replica.gossip.tellAll(1);
-      if (failure === undefined && request.trace && events.isListening('storage.merged')) {
+      if (failure === undefined && isTraced) {
         const origin = { storage, by: request.invocation, isReplica: true };
         events.emit(mergedEvent(origin, { key, before, incoming, after }, events));
       }
