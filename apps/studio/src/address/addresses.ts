@@ -78,6 +78,8 @@ export const triggersAddress = (subject?: Subject, query: Query = {}): string =>
 
 export const DELETED_ADDRESS = '/deleted';
 export const SETTINGS_ADDRESS = '/settings';
+export const NODES_ADDRESS = '/cluster';
+export const SCALING_ADDRESS = '/cluster/scaling';
 
 export const versionsAddress = (
   kind: 'dag' | 'function',

@@ -45,6 +45,16 @@ const WorkerScreen = lazy(async () => {
   return { default: component };
 });
 
+const NodesScreen = lazy(async () => {
+  const { NodesScreen: component } = await import('../nodes/NodesScreen.tsx');
+  return { default: component };
+});
+
+const ScalingScreen = lazy(async () => {
+  const { ScalingScreen: component } = await import('../scaling/ScalingScreen.tsx');
+  return { default: component };
+});
+
 const VersionsScreen = lazy(async () => {
   const { VersionsScreen: component } = await import('../versions/VersionsScreen.tsx');
   return { default: component };
@@ -159,6 +169,16 @@ function ServerScreens() {
       <Route path={/^\/key(?:$|s\/.)/su}>
         <Region>
           <KeyScreen />
+        </Region>
+      </Route>
+      <Route path="/cluster">
+        <Region>
+          <NodesScreen />
+        </Region>
+      </Route>
+      <Route path="/cluster/scaling">
+        <Region>
+          <ScalingScreen />
         </Region>
       </Route>
       <Route path="/cluster/workers/:id">

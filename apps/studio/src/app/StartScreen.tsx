@@ -20,6 +20,7 @@ import { storedNames } from '../document/stored-document.ts';
 import {
   dagAddress,
   DELETED_ADDRESS,
+  NODES_ADDRESS,
   SETTINGS_ADDRESS,
   triggersAddress,
 } from '../address/addresses.ts';
@@ -156,6 +157,9 @@ export function StartScreen({ onIdle }: { readonly onIdle: () => void }) {
           </p>
           <p className={styles['hint']}>
             <Link href={SETTINGS_ADDRESS}>Settings: outbound hosts, secrets and API keys</Link>
+          </p>
+          <p className={styles['hint']}>
+            <Link href={NODES_ADDRESS}>Cluster: machines, storage nodes and scaling</Link>
           </p>
         </section>
       </main>

@@ -3,7 +3,9 @@
  * the ring. A cluster on an engine shows its machines instead.
  */
 import { lazy, Suspense } from 'react';
-import { bytesText, countText } from '../text/format-amount.ts';
+import { Link } from 'wouter';
+import { NODES_ADDRESS } from '../address/addresses.ts';
+import { bytesText, countText, percentText } from '../text/format-amount.ts';
 import { useWorkers } from './use-workers.ts';
 import { WorkerCard } from './WorkerCard.tsx';
 import styles from './ClusterStrip.module.css';
@@ -87,8 +89,8 @@ function ServerStrip({ status, problem, isLive, workers }: ReturnType<typeof use
             <span
               className={styles['share']}
               role="img"
-              aria-label={`owns ${percent(node.ringShare)} of the ring`}
-              title={`Owns ${percent(node.ringShare)} of the ring`}
+              aria-label={`owns ${percentText(node.ringShare)} of the ring`}
+              title={`Owns ${percentText(node.ringShare)} of the ring`}
             >
               <span style={{ width: `${node.ringShare * 100}%` }} />
             </span>
@@ -98,6 +100,7 @@ function ServerStrip({ status, problem, isLive, workers }: ReturnType<typeof use
           </li>
         ))}
       </ul>
+      <Link href={NODES_ADDRESS}>Cluster</Link>
       {workers.length === 0 && (
         <p className={styles['quiet']}>
           {problem === undefined ? 'Waiting for the cluster…' : problem.detail}
@@ -106,5 +109,3 @@ function ServerStrip({ status, problem, isLive, workers }: ReturnType<typeof use
     </section>
   );
 }
-
-const percent = (share: number): string => `${Math.round(share * 100)} %`;

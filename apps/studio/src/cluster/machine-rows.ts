@@ -22,6 +22,14 @@ export interface MachineRow extends Pick<
   readonly nodes: readonly NodeTile[];
 }
 
+export const STATE_WORDS: Readonly<Record<MachineRow['state'], string | undefined>> = {
+  ready: undefined,
+  joining: 'joining',
+  draining: 'stopping',
+  silent: 'no answer',
+  killed: 'killed',
+};
+
 /** The moves that the page has seen. They come from the polled status, so they outlast a controller. */
 export interface Moves {
   readonly status: ClusterStatus | undefined;

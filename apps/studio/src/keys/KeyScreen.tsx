@@ -8,9 +8,9 @@ import { type Backend, useBackend } from '../backend/backend.ts';
 import { POLL_INTERVAL_MS, useRequest } from '../backend/queries.ts';
 import { useCommandKeys } from '../ui/commands.ts';
 import { Notice } from '../ui/Notice.tsx';
+import { ClusterPage } from '../dashboard/ClusterPage.tsx';
 import { ListEnd } from '../page/ListEnd.tsx';
 import { NewerButton } from '../page/NewerButton.tsx';
-import { Page } from '../page/Page.tsx';
 import { RetryNotice } from '../page/RetryNotice.tsx';
 import { changeQuery, useAddressQuery } from '../address/use-address-query.ts';
 import { useSteadyList } from '../page/use-steady-list.ts';
@@ -18,6 +18,7 @@ import { countText } from '../text/format-amount.ts';
 import { keyOfPath, runsAddress, SEARCHING } from '../address/addresses.ts';
 import { KeyActions } from './KeyActions.tsx';
 import { Holders, ValueNow } from './KeyNow.tsx';
+import { Replicas } from './Replicas.tsx';
 import { VersionCard } from './VersionCard.tsx';
 import page from '../page/Page.module.css';
 import styles from './Keys.module.css';
@@ -74,7 +75,7 @@ function KeyPage({ name }: { readonly name: Key }) {
     rows.flatMap(({ replaces, at }) => replaces.map((etag) => [etag, at])),
   );
   return (
-    <Page title={name} section="Keys">
+    <ClusterPage title={name} place="Keys">
       <div className={page['line']}>
         <h2 className={page['title']}>
           <code>{name}</code>
@@ -83,6 +84,7 @@ function KeyPage({ name }: { readonly name: Key }) {
         <Link href={runsAddress({ wrote: name })}>Runs that wrote it</Link>
         {now !== undefined && <KeyActions name={name} detail={now.detail} />}
       </div>
+      {now?.detail !== undefined && <Replicas name={name} />}
       <div className={styles['columns']}>
         <div className={styles['now']}>
           <RetryNotice problem={problem} />
@@ -138,7 +140,7 @@ function KeyPage({ name }: { readonly name: Key }) {
           </ListEnd>
         </section>
       </div>
-    </Page>
+    </ClusterPage>
   );
 }
 

@@ -10,7 +10,7 @@ import { Button } from '../ui/Button.tsx';
 import { FilterField } from '../page/FilterField.tsx';
 import { KeyTable } from '../page/KeyTable.tsx';
 import { ListEnd } from '../page/ListEnd.tsx';
-import { Page } from '../page/Page.tsx';
+import { ClusterPage } from '../dashboard/ClusterPage.tsx';
 import { useAddressQuery } from '../address/use-address-query.ts';
 import { countText } from '../text/format-amount.ts';
 import { WriteKey } from './WriteKey.tsx';
@@ -31,7 +31,7 @@ export function KeysScreen() {
   const keys = pages.flatMap((one) => one.keys);
   const sought = contains ?? prefix;
   return (
-    <Page title="Keys" section="Keys">
+    <ClusterPage title="Keys" place="Keys">
       <div role="search" aria-label="Keys" className={styles['search']}>
         <FilterField
           label="Key contains"
@@ -78,6 +78,6 @@ export function KeysScreen() {
         )}
       </ListEnd>
       {isAdding && <WriteKey onClose={() => setAdding(false)} />}
-    </Page>
+    </ClusterPage>
   );
 }

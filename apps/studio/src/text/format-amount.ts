@@ -42,5 +42,7 @@ export function ageText(ageMs: number): string {
   return `${Math.floor(seconds / 86_400)} d`;
 }
 
+export const percentText = (share: number): string => `${Math.round(share * 100)} %`;
+
 export const countText = (count: number, one: string, many = `${one}s`): string =>
   `${count.toLocaleString('en')} ${count === 1 ? one : many}`;

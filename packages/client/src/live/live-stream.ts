@@ -6,6 +6,7 @@ import {
   type Down,
   down,
   CONTRACT_VERSION,
+  type EventKind,
   type Up,
   isSupportedContract,
 } from '@stormglass/contract';
@@ -35,6 +36,8 @@ interface Socket {
 export interface LiveStreamOptions extends ClientOptions {
   /** Defaults to the global class. Node 20 has none: pass that of the `ws` package. */
   readonly WebSocket?: new (url: string) => Socket;
+  /** Limits the stream to these kinds. It then begins with all of them that the server still has. */
+  readonly kinds?: readonly EventKind[];
   /** The clock of `lostAtMs` and `retryAtMs`. Defaults to `Date.now`. */
   readonly nowMs?: () => number;
   /** Called for each heartbeat, with the server's clock and `performance.now()` at the time of the ping. */
@@ -243,16 +246,19 @@ export class LiveStream {
     // Sequence numbers start over when the server restarts.
     if (this.#cluster !== hello.cluster || hello.seq < this.#seq) this.#seq = 0;
     this.#cluster = hello.cluster;
-    this.#helloSeq = hello.seq;
+    const { kinds } = this.#options;
+    // A filtered stream cannot tell when its replay is over.
+    this.#helloSeq = kinds === undefined ? hello.seq : 0;
     this.#setTimer(HEARTBEAT_INTERVAL_MS, this.#beat);
     this.#transition({ type: 'greeted' });
     this.#emit(hello);
     this.#ping();
-    const wantsImage = this.#seq === 0 && hello.seq > FIRST_REPLAY_EVENTS_MAX;
+    const wantsImage = this.#seq === 0 && this.#helloSeq > FIRST_REPLAY_EVENTS_MAX;
     this.send({
       type: 'subscribe',
       protocol: CONTRACT_VERSION,
       since: this.#seq,
+      ...(kinds !== undefined && { kinds: [...kinds] }),
       ...(wantsImage && { image: true }),
     });
   }
@@ -264,7 +270,7 @@ export class LiveStream {
       .filter((seq) => seq > this.#seq);
     const [first] = seqs;
     if (first === undefined) return;
-    if (first !== this.#seq + 1) {
+    if (first !== this.#seq + 1 && this.#options.kinds === undefined) {
       this.abandon(`Events ${this.#seq + 1} to ${first - 1} are missing.`);
       return;
     }

@@ -10,7 +10,9 @@ import { BackendContext } from '../../backend/backend.ts';
 import { chooseTheme, themeChoices } from '../../design/theme.ts';
 import {
   dagAddress,
+  NODES_ADDRESS,
   runsAddress,
+  SCALING_ADDRESS,
   SETTINGS_ADDRESS,
   workerAddress,
 } from '../../address/addresses.ts';
@@ -89,6 +91,12 @@ export function usePaletteEntries(entries: ScreenEntries | undefined): readonly 
               kind: 'place' as const,
               title: 'Settings: outbound hosts, secrets and API keys',
               run: () => navigate(SETTINGS_ADDRESS),
+            },
+            { kind: 'place' as const, title: 'Cluster: nodes', run: () => navigate(NODES_ADDRESS) },
+            {
+              kind: 'place' as const,
+              title: 'Cluster: scaling',
+              run: () => navigate(SCALING_ADDRESS),
             },
             { kind: 'place' as const, title: 'Lab', run: () => navigate('/lab') },
             {

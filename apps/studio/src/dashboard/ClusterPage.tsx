@@ -1,0 +1,31 @@
+/** The frame of the cluster's places: Keys, Nodes and Scaling. */
+import type { ReactNode } from 'react';
+import { Link } from 'wouter';
+import { NODES_ADDRESS, SCALING_ADDRESS } from '../address/addresses.ts';
+import { barTabs } from '../bar/Bar.tsx';
+import { Page } from '../page/Page.tsx';
+
+const PLACES = { Keys: '/keys', Nodes: NODES_ADDRESS, Scaling: SCALING_ADDRESS } as const;
+
+interface ClusterPageProps {
+  readonly title: string;
+  readonly place: keyof typeof PLACES;
+  readonly children: ReactNode;
+}
+
+export function ClusterPage({ title, place, children }: ClusterPageProps) {
+  const tabs = (
+    <nav aria-label="Places" className={barTabs}>
+      {Object.entries(PLACES).map(([name, href]) => (
+        <Link key={name} href={href} aria-current={name === place ? 'page' : undefined}>
+          {name}
+        </Link>
+      ))}
+    </nav>
+  );
+  return (
+    <Page title={title} subject="cluster" tabs={tabs} {...(place === 'Keys' && { section: place })}>
+      {children}
+    </Page>
+  );
+}
