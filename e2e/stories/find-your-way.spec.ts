@@ -19,7 +19,8 @@ test('every page has the same sections and theme switch', async ({ page }) => {
   await page.keyboard.press('Enter');
   for (const title of titles) {
     await link(page, title).click();
-    await expect(link(page, title)).toHaveAttribute('aria-current', 'page');
+    // Keys is also one of the cluster's places, and that link is the current page.
+    await expect(link(page, title).last()).toHaveAttribute('aria-current', 'page');
     await expect(sections(page)).toHaveText(titles);
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
   }

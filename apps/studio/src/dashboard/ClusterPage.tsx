@@ -2,6 +2,7 @@
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import { NODES_ADDRESS, SCALING_ADDRESS } from '../address/addresses.ts';
+import { useHasRole } from '../backend/use-rights.ts';
 import { barTabs } from '../bar/Bar.tsx';
 import { Page } from '../page/Page.tsx';
 
@@ -14,9 +15,11 @@ interface ClusterPageProps {
 }
 
 export function ClusterPage({ title, place, children }: ClusterPageProps) {
+  const isOwner = useHasRole('owner');
+  const places = Object.entries(PLACES).filter(([name]) => isOwner || name !== 'Scaling');
   const tabs = (
     <nav aria-label="Places" className={barTabs}>
-      {Object.entries(PLACES).map(([name, href]) => (
+      {places.map(([name, href]) => (
         <Link key={name} href={href} aria-current={name === place ? 'page' : undefined}>
           {name}
         </Link>

@@ -6,6 +6,7 @@ import { Link } from 'wouter';
 import { keyAddress } from '../address/addresses.ts';
 import { nowOf, useBackend } from '../backend/backend.ts';
 import { POLL_INTERVAL_MS, useRequest } from '../backend/queries.ts';
+import { useHasRole } from '../backend/use-rights.ts';
 import { ClusterPage } from '../dashboard/ClusterPage.tsx';
 import { Headline } from '../dashboard/Headline.tsx';
 import { periodOf } from '../dashboard/time-axis.ts';
@@ -34,6 +35,18 @@ import styles from './Scaling.module.css';
 const HISTORY_INTERVAL_MS = 5_000;
 
 export function ScalingScreen() {
+  return (
+    <ClusterPage title="Scaling" place="Scaling">
+      {useHasRole('owner') ? (
+        <Loading />
+      ) : (
+        <p className={page['empty']}>Only the owner of this server sees how it scales.</p>
+      )}
+    </ClusterPage>
+  );
+}
+
+function Loading() {
   const backend = useBackend();
   const status = useRequest(['scaling'], () => getScaling(backend), POLL_INTERVAL_MS);
   const history = useRequest(
@@ -42,12 +55,12 @@ export function ScalingScreen() {
     HISTORY_INTERVAL_MS,
   );
   return (
-    <ClusterPage title="Scaling" place="Scaling">
+    <>
       <RetryNotice problem={status.problem ?? history.problem} />
       {status.value !== undefined && history.value !== undefined && (
         <Scaling status={status.value} history={history.value} />
       )}
-    </ClusterPage>
+    </>
   );
 }
 

@@ -4,7 +4,6 @@ import type { ScalingSettings, ScalingSettingsBody } from '@stormglass/contract'
 import { useState } from 'react';
 import { useBackend } from '../backend/backend.ts';
 import { reloadQueries } from '../backend/queries.ts';
-import { useHasRole } from '../backend/use-rights.ts';
 import { countText } from '../text/format-amount.ts';
 import { ActionDialog } from '../ui/ActionDialog.tsx';
 import { Button } from '../ui/Button.tsx';
@@ -23,7 +22,6 @@ const PERCENTILES = [
 
 export function Settings({ settings }: { readonly settings: ScalingSettings }) {
   const backend = useBackend();
-  const isOwner = useHasRole('owner');
   const [form, setForm] = useState<SettingsForm>();
   const [refusal, setRefusal] = useState<string>();
   const { machinesMin, machinesMax, isPaused } = settings;
@@ -45,14 +43,12 @@ export function Settings({ settings }: { readonly settings: ScalingSettings }) {
           : `${percentile.slice(1, 3)} % of all calls within ${limit} ms.`}{' '}
         {isPaused && <span className={dashboard['warning']}>Scaling is paused.</span>}
       </p>
-      {isOwner && (
-        <div className={page['line']}>
-          <Button onPress={() => setForm(formOf(settings))}>Change…</Button>
-          <Button onPress={() => void save({ isPaused: !isPaused }).then(setRefusal)}>
-            {isPaused ? 'Resume scaling' : 'Pause scaling'}
-          </Button>
-        </div>
-      )}
+      <div className={page['line']}>
+        <Button onPress={() => setForm(formOf(settings))}>Change…</Button>
+        <Button onPress={() => void save({ isPaused: !isPaused }).then(setRefusal)}>
+          {isPaused ? 'Resume scaling' : 'Pause scaling'}
+        </Button>
+      </div>
       {refusal !== undefined && <Notice tone="danger">{refusal}</Notice>}
       {form !== undefined && (
         <ActionDialog

@@ -237,3 +237,26 @@ test('the token is sent as a header', () => {
     { headers: { authorization: 'Bearer secret' } },
   ]);
 });
+
+test('a stream of some kinds replays them from a full log, and resumes after the last', () => {
+  const { FakeSocket, socket, say } = fakeNetwork();
+  const kinds = ['cluster.changed'] as const;
+  const stream = new LiveStream({ url: 'http://localhost', WebSocket: FakeSocket, kinds });
+  const seqs: number[] = [];
+  stream.subscribe((message) => {
+    if (message.type === 'events') seqs.push(...message.events.map(({ seq }) => seq));
+  });
+  const greet = () =>
+    say({ type: 'hello', seq: 2_001, oldest: 1_001, protocol: CONTRACT_VERSION, cluster: 'c1' });
+  const subscription = { type: 'subscribe', protocol: CONTRACT_VERSION, kinds };
+  stream.open();
+  greet();
+  expect(socket().sent.at(-1)).toEqual({ ...subscription, since: 1_100 });
+  say(events(1_200, 1_500));
+  expect(seqs).toEqual([1_200, 1_500]);
+  socket().close();
+  stream.retryNow();
+  greet();
+  expect(socket().sent.at(-1)).toEqual({ ...subscription, since: 1_500 });
+  stream.close();
+});

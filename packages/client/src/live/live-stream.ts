@@ -36,7 +36,7 @@ interface Socket {
 export interface LiveStreamOptions extends ClientOptions {
   /** Defaults to the global class. Node 20 has none: pass that of the `ws` package. */
   readonly WebSocket?: new (url: string) => Socket;
-  /** Limits the stream to these kinds. It then begins with all of them that the server still has. */
+  /** Limits the stream to these kinds. It then begins with those that the server still has. */
   readonly kinds?: readonly EventKind[];
   /** The clock of `lostAtMs` and `retryAtMs`. Defaults to `Date.now`. */
   readonly nowMs?: () => number;
@@ -60,6 +60,8 @@ const HEARTBEAT_INTERVAL_MS = 2_000;
 const SILENT_BEATS_MAX = 3;
 /** With a longer log, a new subscriber starts from an image: a replay can be up to 16 MB. */
 const FIRST_REPLAY_EVENTS_MAX = 100;
+/** The oldest share of a full log, which a filtered replay leaves out. */
+const REPLAY_MARGIN = 0.1;
 
 const frameSchema = skippingUnknownEvents(down);
 
@@ -253,6 +255,11 @@ export class LiveStream {
     this.#transition({ type: 'greeted' });
     this.#emit(hello);
     this.#ping();
+    if (kinds !== undefined && hello.oldest > 1) {
+      // A full log goes on dropping its oldest events, and a replay that begins among those is skipped.
+      const margin = Math.floor((hello.seq - hello.oldest) * REPLAY_MARGIN);
+      this.#seq = Math.max(this.#seq, hello.oldest - 1 + Math.max(0, margin));
+    }
     const wantsImage = this.#seq === 0 && this.#helloSeq > FIRST_REPLAY_EVENTS_MAX;
     this.send({
       type: 'subscribe',
