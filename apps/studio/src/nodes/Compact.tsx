@@ -15,6 +15,7 @@ export function Compact({ status }: { readonly status: ClusterStatus }) {
   const [isAsking, setAsking] = useState(false);
   const [pausedMs, setPausedMs] = useState<number>();
   const tombstones = status.storage.reduce((sum, node) => sum + (node.tombstones ?? 0), 0);
+  const isCounted = status.storage.some((node) => node.tombstones !== undefined);
   async function compact() {
     const response = await compactCluster(backend);
     if (!response.ok) return response.problem.detail;
@@ -26,9 +27,7 @@ export function Compact({ status }: { readonly status: ClusterStatus }) {
       <span role="status" data-testid="compacted">
         {pausedMs !== undefined && `Compacted, with a pause of ${durationText(pausedMs * 1_000)}.`}
       </span>
-      <span className={page['quiet']} data-testid="tombstones">
-        {countText(tombstones, 'tombstone')}
-      </span>
+      {isCounted && <span className={page['quiet']}>{countText(tombstones, 'tombstone')}</span>}
       {isOwner && <Button onPress={() => setAsking(true)}>Compact now</Button>}
       {isAsking && (
         <ActionDialog

@@ -17,7 +17,7 @@ const SHAPES: Readonly<Record<Happening['change'], string>> = {
   'machine-lost': 'M-6-6L6 6M6-6L-6 6',
   'storage-moved': 'M-5 0a5 5 0 1 0 10 0a5 5 0 1 0-10 0',
   'controller-moved': 'M0-10L10 0L0 10L-10 0Z',
-  compacted: 'M-7-7L-1 0L-7 7M7-7L1 0L7 7',
+  compacted: 'M-3-8V8M3-8V8',
 };
 
 export function Lanes({

@@ -40,7 +40,9 @@ test('the nodes that reach a machine together are one move', () => {
   expect(newsOf(happenings)).toBe('m2 joined, and 1 storage node moved');
 });
 
-test('a lane is interrupted while its machine is away, and a compaction is on every lane', () => {
+test('a lane is interrupted while its machine is away, and a compaction is on the others', () => {
+  const lost = happeningsOf([event(20, 'machine-lost', 'm2'), event(30, 'compacted', 'm1')]);
+  expect(lanesText(lanesOf(lost, ['m1'], period))).toBe('m1 was compacted. m2 was lost.');
   expect(lanes.map(({ machine }) => machine)).toEqual(['m1', 'm2', 'm10']);
   expect(lanes[0]!.lives).toEqual([period]);
   expect(lanes[1]!.lives).toEqual([

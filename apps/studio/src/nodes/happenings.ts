@@ -97,8 +97,15 @@ export function lanesOf(
   return [...new Set([...members, ...happenings.flatMap(({ machine }) => machine ?? [])])]
     .toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }))
     .map((machine) => {
-      const own = happenings.filter((one) => (one.machine ?? machine) === machine);
-      return { machine, lives: livesOf(own, members.includes(machine), period), happenings: own };
+      const own = happenings.filter((one) => one.machine === machine);
+      const lives = livesOf(own, members.includes(machine), period);
+      const isThere = ({ atMs, machine: other }: Happening) =>
+        other === undefined
+          ? lives.some(
+              ({ fromMs, toMs }) => fromMs <= atMs && (atMs <= toMs || toMs === period.toMs),
+            )
+          : other === machine;
+      return { machine, lives, happenings: happenings.filter(isThere) };
     });
 }
 
@@ -111,7 +118,7 @@ export const lanesText = (lanes: readonly Lane[]): string =>
     )
     .join(' ');
 
-const CHARACTER_WIDTH = 7;
+const CHARACTER_WIDTH = 8;
 const SAME_PLACE = 12;
 
 /** The words over a lane's marks. Where room is short the newer ones win; the list has them all. */

@@ -56,7 +56,7 @@ export function Objectives({ objectives }: { readonly objectives: readonly Objec
         </p>
       ) : (
         <div className={dashboard['scroller']} tabIndex={0}>
-          <table className={dashboard['table']}>
+          <table className={`${dashboard['table']} ${styles['objectives']}`}>
             <thead>
               <tr>
                 <th>Objective</th>

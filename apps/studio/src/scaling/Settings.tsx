@@ -40,7 +40,7 @@ export function Settings({ settings }: { readonly settings: ScalingSettings }) {
         {countText(machinesMax, 'machine')}.{' '}
         {limit === ''
           ? 'No objective for all calls.'
-          : `${percentile.slice(1, 3)} % of all calls within ${limit} ms.`}{' '}
+          : `${percentile.slice(1, 3)} % of all calls within ${limit}\u00A0ms.`}{' '}
         {isPaused && <span className={dashboard['warning']}>Scaling is paused.</span>}
       </p>
       <div className={page['line']}>
