@@ -3,6 +3,7 @@
  * recorded after `kill -9`. Never replace a recording: add one for a new format.
  */
 import { execFileSync } from 'node:child_process';
+import { createHmac } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ApiDriver } from '../api-driver.ts';
@@ -217,3 +218,24 @@ testRecorded("format 7: a cluster's token, tag and history go on", 7, async (api
   expect((await api.invokeFunction('update', { value: 3 }, { ...CAUSAL, session })).result).toBe(2);
   expect(await sizesOf(api, 'k')).toEqual({ value: 3, siblings: 1, entries: 2 });
 });
+
+// The folder has no `packages`. The set `large` is stored in layers, `likes` had three replicas, and `expired`
+// had a second to live. `issued.json` has an API key.
+testRecorded(
+  'format 8: an artifact, a secret, triggers, an API key, expiry, layers and replicas',
+  8,
+  async (api, { dataDir }) => {
+    const { apiKey } = JSON.parse(readFileSync(join(dataDir, 'issued.json'), 'utf8'));
+    const { url } = await read(api, 'triggers/hook');
+    const answer = await fetch(url, { method: 'POST', headers: { 'x-api-key': apiKey } });
+    const signature = createHmac('sha256', 'open sesame').update('text').digest('hex');
+    expect(await answer.json()).toEqual([2_000, signature]);
+    expect((await read(api, 'functions/sign')).packages).toEqual({ ms: '2.1.3' });
+    expect((await read(api, 'triggers/later')).nextRunAt).toMatch(/^2100-01-01/u);
+    expect(await read(api, 'outbound-hosts')).toEqual({ hosts: ['api.pay.example'] });
+    expect((await read(api, 'keys/kept')).expiresAt).toMatch(/^21/u);
+    expect(await api.findKey('expired')).toBeUndefined();
+    expect((await api.key('large')).value).toHaveLength(6_005);
+    expect((await api.key('likes')).value).toBe(30);
+  },
+);
