@@ -19,7 +19,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  * 12: `subscribe` names the viewer's version, and a `gap` stands for events of newer kinds.
  * 13: a merge names its `lattice`, and what it added; a lead can be in the Lab, and tied to its stream.
  * 14: `cluster.changed` tells of machines, and of what moves between them.
- * 15: a run names its trigger.
+ * 15: a run names its trigger, and `invocation.started` its `traceparent`.
  *     `fetch.finished`.
  *     `keys.listed`; a write names its `ttlMs`, and a merge its expiry.
  *     `storage.replicated`; a gossip names its `versions`; `plan.made` has the action `replicas`

@@ -18,6 +18,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   16: '493dac9a',
   17: '01c7c8b7',
   18: 'a3684888',
+  19: '1f45ab61',
 };
 
 test('the schemas between processes are those of this protocol version', () => {

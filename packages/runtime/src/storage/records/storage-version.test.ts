@@ -14,6 +14,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   5: '55d03c33',
   6: '3b96218d',
   7: '3b96218d',
+  8: 'e933d7cb',
 };
 
 test('the record schemas are those of this storage version', () => {

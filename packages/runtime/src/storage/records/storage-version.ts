@@ -28,6 +28,8 @@
  *    A large set or map may be a head with layers; a commit record may have deltas.
  *    The intent of a copy may be that of a bundle, with what it replaces.
  *    Triggers and API keys are shared tables, and each schedule has a mark of its last due time.
+ *    A key may have a list of replicas, and a store the values of those that it holds.
+ *    A function may need labels.
  */
 export const STORAGE_VERSION = 8;
 
