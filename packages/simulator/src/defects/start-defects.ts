@@ -54,7 +54,6 @@ export const startDefects: readonly Defect[] = [
     what: 'a compaction does not wait for the commits that are under way',
     level: 'causal',
     hasCompactions: true,
-    isRare: true,
     plant: () => ({ compaction: withOpenCommits }),
   },
 ];
