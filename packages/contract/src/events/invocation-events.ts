@@ -12,7 +12,11 @@ export const invocationStarted = z.object({
   dag: z.string(),
   dagVersion: z.number(),
   consistency: z.enum(consistencyLevels),
-  schedule: z.record(z.string(), z.object({ worker: z.string(), executor: z.string() })),
+  /** `machine` is the lender of a lent worker. Other workers run on the machine that has the run. */
+  schedule: z.record(
+    z.string(),
+    z.object({ worker: z.string(), executor: z.string(), machine: z.string().optional() }),
+  ),
   /** Why this attempt exists, when it is not the first. */
   cause: z.string().optional(),
   /** Nodes of the previous attempt whose result or restart request had reached the scheduler. */

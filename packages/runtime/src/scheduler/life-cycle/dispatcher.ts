@@ -48,7 +48,9 @@ export class Dispatcher {
       dag: plan.label,
       dagVersion: plan.dag.version,
       consistency: level,
-      schedule: Object.fromEntries(schedule),
+      schedule: Object.fromEntries(
+        plan.needs === undefined ? schedule : this.#withLenders(schedule),
+      ),
       cause: attempt.restart?.cause,
       heardFrom: attempt.restart?.heardFrom,
       ...(request.traceparent !== undefined && { traceparent: request.traceparent }),
@@ -125,6 +127,15 @@ export class Dispatcher {
         attempt: attempt.number,
       });
     }
+  }
+
+  #withLenders(schedule: Schedule): Schedule {
+    return new Map(
+      Array.from(schedule, ([node, place]) => {
+        const lender = this.#options.fleet.worker(place.worker)?.lender;
+        return [node, { ...place, ...(lender && { machine: lender.id }) }] as const;
+      }),
+    );
   }
 
   /** The session with what earlier attempts require, and with the token unless that is long. */

@@ -64,7 +64,7 @@ function start(
   ];
   function invoke(invocation: string, name?: string) {
     scheduler.receive({
-      ...({ type: 'scheduler.invoke', request: 1, from: 'client', trace: false } as const),
+      ...({ type: 'scheduler.invoke', request: 1, from: 'client', trace: true } as const),
       space: space === MAIN_SPACE ? undefined : space,
       invocation,
       target: name === undefined ? { dag: 'd' } : { function: name },
@@ -112,6 +112,15 @@ test.each([MAIN_SPACE, 'other'])(
     expect(placed()).toEqual([[expect.stringMatching(/^w[12]$/u), 'w9']]);
   },
 );
+
+test('the trace names the machine of a lent worker', () => {
+  const { stage, invoke, answer } = start([M2]);
+  invoke('i1');
+  answer('w9');
+  expect(stage.emitted.find(({ kind }) => kind === 'invocation.started')).toMatchObject({
+    schedule: { infer: { worker: 'w9', machine: 'm2' } },
+  });
+});
 
 test('a lent worker takes no other function, however busy the own ones are', () => {
   const { invoke, answer, cancel, placed } = start([M2]);
