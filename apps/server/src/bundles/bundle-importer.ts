@@ -23,6 +23,7 @@ import { boundReached, boundsOf } from '../cluster/space-bounds.ts';
 import { refusalDuringUpgrade } from '../cluster/upgrade.ts';
 import { shown } from '../http/problem-document.ts';
 import type { Secrets } from '../outbound/secrets.ts';
+import { fewAtATime } from '../packages/few-at-a-time.ts';
 import type { EndpointsAccess } from '../triggers/endpoints-access.ts';
 import { type BatchDependencies, digestOf } from './batch-intent.ts';
 import type { Batch, BatchWriter, Change } from './batch-writer.ts';
@@ -48,7 +49,7 @@ interface ImportOptions extends DraftOptions {
 type Built = readonly [draft: FunctionDraft, digestOfBody: string];
 
 /** Enough to keep the builds busy, while other requests need not wait behind a whole bundle. */
-const DRAFTS_AT_ONCE = 4;
+const DRAFTS_AT_ONCE = 8;
 
 const EXPECTED = {
   register: 'a value',
@@ -125,12 +126,9 @@ export class BundleImporter {
     const { triggers = [], secrets = [], data, onConflict, enableTriggers } = body;
     const entries = await this.#entriesOf(data ?? []);
     if (!entries.ok) return entries;
-    for (const part of inParts(body.functions ?? [], DRAFTS_AT_ONCE)) {
-      const drafted = await Promise.all(part.map((bundled) => this.#draftOf(bundled, options)));
-      for (const one of drafted) {
-        if (!one.ok) return one;
-        built.push(one.value);
-      }
+    for (const one of await this.#draftsOf(body, options)) {
+      if (!one.ok) return one;
+      built.push(one.value);
     }
     const functions = built.map(([draft]) => draft);
     const dags = dagsOf(body).map((dag) => draftOf(dag.name, dag));
@@ -153,6 +151,21 @@ export class BundleImporter {
       ),
     };
     return succeed({ ...planned.value, keys: changes, answer });
+  }
+
+  /** Edited functions are built together, wherever they are in the list. None begins after a failure. */
+  #draftsOf({ functions = [] }: Body, options: DraftOptions): Promise<Result<Built>[]> {
+    const inTurn = fewAtATime(DRAFTS_AT_ONCE);
+    let failed: Result<Built> | undefined;
+    return Promise.all(
+      functions.map((bundled) =>
+        inTurn(async () => {
+          const drafted = failed ?? (await this.#draftOf(bundled, options));
+          if (!drafted.ok) failed = drafted;
+          return drafted;
+        }),
+      ),
+    );
   }
 
   async #draftOf(

@@ -85,6 +85,6 @@ export async function writeValue(
 const KEYS_AT_ONCE = 200;
 
 /** Storage saves the writes of one part together, and other requests get their turn between parts. */
-export function* inParts<T>(items: readonly T[], size = KEYS_AT_ONCE): Generator<readonly T[]> {
-  for (let at = 0; at < items.length; at += size) yield items.slice(at, at + size);
+export function* inParts<T>(items: readonly T[]): Generator<readonly T[]> {
+  for (let at = 0; at < items.length; at += KEYS_AT_ONCE) yield items.slice(at, at + KEYS_AT_ONCE);
 }

@@ -1,9 +1,11 @@
 /**
- * Runs builds, each in a process of its own that is jailed like a worker and sees only its own packages.
+ * Runs builds in processes that are jailed like a worker and see only the packages of their tasks. Starting
+ * one takes longer than most builds, so the tasks that come together, as those of a bundle do, share it.
  */
 import { hash } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { type Artifact, fail, type Result, succeed } from '@stormglass/core';
+import { type Artifact, fail, must, type Result, succeed } from '@stormglass/core';
 import { type Jail, openJail, runProgram, SILENT_LOG } from '@stormglass/node';
 import { LRUCache } from 'lru-cache';
 import { CODE_PATHS } from '../cluster/code-paths.ts';
@@ -17,6 +19,11 @@ import { fewAtATime } from './few-at-a-time.ts';
 
 const ENTRY = fileURLToPath(new URL('build/build-main.ts', import.meta.url));
 const BUILDS_AT_ONCE = 2;
+/** The time that a task waits for others. */
+const GATHER_MS = 25;
+const TOGETHER_MAX = 8;
+/** A slow task holds up the others of its process for no longer than this. */
+const TOGETHER_MS_MAX = 10_000;
 /** A dry run is usually followed by the same request in earnest. */
 const RECENT = { maxSize: 16 * 2 ** 20, ttl: 60_000, ttlAutopurge: true };
 /** By default the bundler starts threads for every core, each with its own memory. */
@@ -31,8 +38,20 @@ const SIGNALLED_CODE_MIN = 128;
 const beyond = (limit: string): Result<never> =>
   fail(unsupported(`Bundling the imports takes more than ${limit}. Import less.`, undefined));
 
+/** One task as JSON, and the folders that it reads. */
+interface Job {
+  readonly input: string;
+  readonly readPaths: readonly string[];
+}
+
+interface Waiting extends Job {
+  /** Gets `undefined` if the job has to be run again, alone. */
+  readonly settle: (built: Result<Artifact> | undefined) => void;
+}
+
 export class BuildProcesses {
   readonly #inTurn = fewAtATime(BUILDS_AT_ONCE);
+  readonly #waiting: Waiting[] = [];
   readonly #recent = new LRUCache<string, Artifact>({
     ...RECENT,
     sizeCalculation: ({ code, map }) => code.length + map.length,
@@ -44,19 +63,37 @@ export class BuildProcesses {
   async build(task: Omit<BuildTask, 'codePaths'>): Promise<Result<Artifact>> {
     const input = JSON.stringify({ ...task, codePaths: CODE_PATHS } satisfies BuildTask);
     const key = hash('sha256', input);
-    return this.#inTurn(async () => {
-      const recent = this.#recent.get(key);
-      if (recent !== undefined) return succeed(recent);
-      const built = await this.#run(
-        input,
-        task.packages.map(({ root }) => root),
-      );
-      if (built.ok) this.#recent.set(key, built.value);
-      return built;
+    const recent = this.#recent.get(key);
+    if (recent !== undefined) return succeed(recent);
+    const job = { input, readPaths: task.packages.map(({ root }) => root) };
+    const built = (await this.#withOthers(job)) ?? (await this.#inTurn(() => this.#alone(job)));
+    if (built.ok) this.#recent.set(key, built.value);
+    return built;
+  }
+
+  #withOthers(job: Job): Promise<Result<Artifact> | undefined> {
+    return new Promise((settle) => {
+      this.#waiting.push({ ...job, settle });
+      void sleep(GATHER_MS).then(() => this.#inTurn(() => this.#runWaiting()));
     });
   }
 
-  async #run(input: string, readPaths: readonly string[]): Promise<Result<Artifact>> {
+  /** Never rejects. If the process fails, only a run of each job alone can tell whose fault that was. */
+  async #runWaiting(): Promise<void> {
+    const jobs = this.#waiting.splice(0, TOGETHER_MAX);
+    const all =
+      jobs.length > 1 ? await this.#run(jobs, TOGETHER_MS_MAX).catch(() => undefined) : undefined;
+    for (const [index, { settle }] of jobs.entries())
+      settle(all?.ok === true ? all.value[index] : undefined);
+  }
+
+  async #alone(job: Job): Promise<Result<Artifact>> {
+    const all = await this.#run([job], BUILD_MS_MAX);
+    return all.ok ? must(all.value[0], 'each task has its answer') : all;
+  }
+
+  async #run(jobs: readonly Job[], timeLimitMs: number): Promise<Result<Result<Artifact>[]>> {
+    const readPaths = [...new Set(jobs.flatMap((job) => job.readPaths))];
     const node = [
       process.execPath,
       '--disable-warning=ExperimentalWarning',
@@ -65,12 +102,12 @@ export class BuildProcesses {
     ];
     const command = (await this.#jail)?.wrap(node, { environment: ENVIRONMENT, readPaths }) ?? node;
     const end = await runProgram(command, {
-      input,
+      input: `[${jobs.map(({ input }) => input).join(',')}]`,
       environment: ENVIRONMENT,
       folder: '/',
-      timeLimitMs: BUILD_MS_MAX,
+      timeLimitMs,
     });
-    if (end.status === 'time-limit') return beyond(`${BUILD_MS_MAX / 1_000} s`);
+    if (end.status === 'time-limit') return beyond(`${timeLimitMs / 1_000} s`);
     if (end.status === 'not-started')
       return fail({
         type: 'unavailable',
@@ -80,7 +117,7 @@ export class BuildProcesses {
       return beyond(`${BUILD_MEMORY_MB_MAX} MB of memory`);
     if (end.code !== 0)
       throw new Error(`The build ended with ${end.code}: ${end.errors.slice(-2_000)}`);
-    const built: Result<Artifact> = JSON.parse(end.output);
-    return built;
+    const built: Result<Artifact>[] = JSON.parse(end.output);
+    return succeed(built);
   }
 }

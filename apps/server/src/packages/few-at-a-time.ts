@@ -1,5 +1,5 @@
 /**
- * Limits how many processes run side by side.
+ * Limits how many tasks run side by side.
  */
 import type { InTurn } from '@stormglass/core';
 

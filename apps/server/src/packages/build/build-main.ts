@@ -1,5 +1,5 @@
 /**
- * The process that builds one artifact.
+ * The process that builds artifacts, one after the other.
  */
 import { text } from 'node:stream/consumers';
 import { BUILD_MEMORY_MB_MAX, BUILD_MS_MAX, type BuildTask } from './build-task.ts';
@@ -15,5 +15,7 @@ setInterval(() => {
   if (performance.now() > 2 * BUILD_MS_MAX) process.kill(process.pid, 'SIGKILL');
 }, LOOK_INTERVAL_MS);
 
-const task: BuildTask = JSON.parse(await text(process.stdin));
-process.stdout.write(JSON.stringify(await bundle(task)), () => process.exit(0));
+const tasks: readonly BuildTask[] = JSON.parse(await text(process.stdin));
+const built = [];
+for (const task of tasks) built.push(await bundle(task));
+process.stdout.write(JSON.stringify(built), () => process.exit(0));

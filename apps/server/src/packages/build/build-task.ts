@@ -7,7 +7,7 @@ import type { BuildPlan, PlannedImport } from '@stormglass/functions/source';
 export const BUILD_MS_MAX = 30_000;
 export const BUILD_MEMORY_MB_MAX = 512;
 
-/** Comes as JSON on standard input. The answer, on standard output, is a `Result<Artifact>`. */
+/** A list of these comes as JSON on standard input. Standard output gets a `Result<Artifact>` for each. */
 export interface BuildTask {
   readonly plan: BuildPlan;
   /** `root` has the package's `node_modules`. */
