@@ -136,6 +136,10 @@ test('an export deploys as it was, whatever the paths of its files, and stays in
     bundled('d', { '../../../outside.js': '', 'index.js': '' }),
     bundled('e', { '../package.json': '{}', '../dags/x.json': '{}' }),
     bundled('f', { '../lib/money.ts': '// 1', '../other.js': '' }),
+    {
+      ...bundled('g', { '../lib/back.js': 'import "../functions/tax"', 'tax.js': '// 4' }),
+      source: `import '../lib/back.js';${F}`,
+    },
     bundled('node_modules', { 'x.js': '' }),
   ];
   const parent = folderWith({

@@ -6,6 +6,8 @@ import { CODE_EXTENSIONS } from './folder-layout.mjs';
 
 const IMPORT =
   /\b(?:from|import|require)(?:[\s(]|\/\*(?:[^*]|\*(?!\/)){0,500}\*\/|\/\/.*\n)*(['"`])([^'"`\n]+)\1/gu;
+const NAMES_FOLDER = /\/(?!\.\.?\/)[^/]+\//u;
+const OUT_AND_BACK = /\.\.\/(?!\.\.\/)[^/]+\//u;
 const EXTENSIONS = [...CODE_EXTENSIONS, '.json'];
 
 /**
@@ -41,13 +43,31 @@ export function importsOf(reader, entry) {
     }
   };
   /**
+   * A shared file may import back into the source's folder by a name which that folder has lost in an
+   * export. The server, which knows no such name, follows the import in the same way.
+   *
+   * @param {string} file
+   * @param {string} specifier
+   */
+  const follow = (file, specifier) => {
+    const mayLeadBack = file.startsWith('../') && NAMES_FOLDER.test(specifier);
+    for (
+      let way = posix.join(posix.dirname(file), specifier);
+      ;
+      way = way.replace(OUT_AND_BACK, '')
+    ) {
+      const meanings = meaningsOf(way);
+      meanings.forEach(add);
+      if (!mayLeadBack || !OUT_AND_BACK.test(way) || meanings.some((one) => files.has(one))) return;
+    }
+  };
+  /**
    * @param {string} file
    * @param {string} text
    */
   const scan = (file, text) => {
     for (const [, , specifier = ''] of text.matchAll(IMPORT)) {
-      if (/^\.\.?(?:\/|$)/u.test(specifier))
-        meaningsOf(posix.join(posix.dirname(file), specifier)).forEach(add);
+      if (/^\.\.?(?:\/|$)/u.test(specifier)) follow(file, specifier);
       else packages.add(specifier.split('/', specifier.startsWith('@') ? 2 : 1).join('/'));
     }
   };

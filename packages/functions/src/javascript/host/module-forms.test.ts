@@ -221,6 +221,12 @@ describe('imports', () => {
     expect(planned).toHaveProperty('definition.parameters.1', { name: 'b', required: false });
   });
 
+  test('a file that is missing beside a shared one is not taken from beside the source', () => {
+    const files = { '../lib/add.js': 'import "./tax.json"', 'tax.json': '1' };
+    const planned = plan('import "../lib/add.js"; export default () => 1', { files });
+    expect(planned).toMatchObject({ type: 'unsupported-module', module: './tax.json' });
+  });
+
   test.each([
     'fs',
     'node:http',

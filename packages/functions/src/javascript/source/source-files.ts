@@ -6,6 +6,7 @@ import { fail, type Result, succeed } from '@stormglass/core';
 import { parseSource, type SourceModule, type StripTypes } from './source-module.ts';
 
 const EXTENSIONS = ['.js', '.ts', '.mjs', '.cjs', '.mts', '.cts', '.json'];
+const NAMES_FOLDER = /\/(?!\.\.?\/)[^/]+\//u;
 
 export const isRelative = (specifier: string): boolean => /^\.\.?(?:\/|$)/u.test(specifier);
 
@@ -53,7 +54,8 @@ export class SourceFiles {
     if (!isRelative(specifier)) return undefined;
     const path = normalPath(from === undefined ? specifier : `${from}/../${specifier}`);
     const isOutside = normalPath(from ?? '').startsWith('../');
-    const paths = isOutside ? [...waysBack(path)] : [path];
+    // Only a folder's name can lead back. A missing `./tax.js` is not the source's `tax.js`.
+    const paths = isOutside && NAMES_FOLDER.test(specifier) ? [...waysBack(path)] : [path];
     return this.#keys.get(paths.flatMap(candidatesOf).find((one) => this.#keys.has(one)) ?? '/');
   }
 
