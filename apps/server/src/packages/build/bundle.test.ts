@@ -139,7 +139,9 @@ exports.handler = (event: object) => {\n  return pay(data) + 1 }`,
       files: {
         'data.json': '{}',
         '../lib/pay.ts': `import { fail } from '@acme/dual';
-export function pay(order: object) {\n  try { order.total() } catch (error) { console.log(error) }\n  fail() }`,
+export function pay(order: object) {
+  try { order.total() } catch (error) { console.log(error) }
+  fail() }`,
       },
     },
   );
