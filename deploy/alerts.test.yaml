@@ -27,7 +27,10 @@ tests:
       - series: 'stormglass_objective_met{job="stormglass", instance="b", of="dags/orders"}'
         values: '1x20 0x20'
       - { series: 'stormglass_machines{job="stormglass", instance="c"}', values: '3x40' }
-      - { series: 'stormglass_machines_wanted{job="stormglass", instance="b"}', values: '3x20 5x20' }
+      - {
+          series: 'stormglass_machines_wanted{job="stormglass", instance="b"}',
+          values: '3x20 5x20',
+        }
       - series: 'stormglass_engine_save_duration_seconds_bucket{job="stormglass", instance="b", le="0.25"}'
         values: '0+100x20 2000x20'
       - series: 'stormglass_engine_save_duration_seconds_bucket{job="stormglass", instance="b", le="0.5"}'

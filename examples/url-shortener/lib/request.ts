@@ -1,4 +1,4 @@
-/** What a parameter called `request` gets at an HTTP endpoint. */
+/** The value that a parameter called `request` gets at an HTTP endpoint. */
 export interface HttpRequest {
   method: string;
   headers: Record<string, string | undefined>;

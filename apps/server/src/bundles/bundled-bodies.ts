@@ -1,6 +1,6 @@
 /**
- * Definitions as a bundle has them: the bodies of their PUTs, without versions, tags and times, and in a fixed
- * order. So equal spaces give equal text.
+ * Definitions as a bundle has them: the bodies of their PUTs, without versions, tags and times, and in a
+ * fixed order. So equal spaces give equal text.
  */
 import type { Bundle } from '@stormglass/contract';
 import { compareTexts } from '@stormglass/core';

@@ -36,7 +36,7 @@ async function ask({ url, token, stopping }: LocalScalerOptions, settings?: Scal
   }
 }
 
-/** Gives the cluster its limits once, so the studio may change them later. Resolves when the cluster stops. */
+/** Gives the cluster its limits once, so the studio may change them later. Resolves when it stops. */
 export async function followWanted(options: LocalScalerOptions): Promise<void> {
   const { places, limits, stopping, print } = options;
   let hasLimits = false;

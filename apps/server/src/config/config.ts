@@ -82,7 +82,7 @@ const environment = z.object({
    * scaling off.
    */
   WORKERS_MAX: z.coerce.number().int().min(1).max(WORKERS_LIMIT).optional(),
-  /** What this machine has, for functions that need it, such as `gpu,zone-a`. Default none. */
+  /** The labels of this machine, for functions that need them, such as `gpu,zone-a`. Default none. */
   LABELS: listOf(
     (entry) => (LABEL_PATTERN.test(entry) ? entry : undefined),
     'names such as gpu,zone-a, of up to 63 letters, digits and . _ - / : =',

@@ -1,5 +1,5 @@
 /**
- * What the controller and the machines tell each other about scaling.
+ * The messages between the controller and the machines about scaling.
  */
 import { shownObjective } from '@stormglass/contract';
 import * as z from 'zod';
@@ -10,7 +10,7 @@ export const CLUSTER = 'cluster';
 
 export const TOPICS = { report: 'scaling.report', verdict: 'scaling.verdict' } as const;
 
-/** What a machine has measured since its last report. */
+/** A machine's measurements since its last report. */
 export const report = z.object({
   spanMs: z.number(),
   /** The calls that have arrived, refused ones too. */

@@ -1,6 +1,6 @@
 /**
- * What scaling keeps over a restart and a change of controller: its settings, the machines that it wants,
- * and the time for which each objective was missed.
+ * The records that scaling keeps over a restart and a change of controller: its settings, the machines that
+ * it wants, and the time for which each objective was missed.
  */
 import {
   type ScalingSettings,

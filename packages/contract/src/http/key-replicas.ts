@@ -12,7 +12,7 @@ export const keyReplicasBody = z.strictObject({
 const keyReplica = z.object({
   storage: z.string(),
   machine: z.string().optional(),
-  /** What this replica has saved. Asking for it makes no replica gossip. */
+  /** The version that this replica has saved. Asking for it makes no replica gossip. */
   version: versionVector,
   /** The JSON text of its value, cut at 200 characters. */
   preview: z.string().optional(),

@@ -54,7 +54,7 @@ function threadReportOf(line: string): ThreadReport | undefined {
 const isReadable = (stream: Readable | Writable | null | undefined): stream is Readable =>
   stream !== null && stream !== undefined && 'read' in stream;
 
-/** What the supervisor needs of a process, which may run on another machine. */
+/** The part of a process that the supervisor needs. The process may run on another machine. */
 export type ProcessHandle = Pick<
   WorkerProcess,
   'exited' | 'onThread' | 'lastReportAtMs' | 'pid' | 'kill' | 'prioritise' | 'name'

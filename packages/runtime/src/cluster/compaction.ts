@@ -20,7 +20,7 @@ export interface Compactor {
   /** Begins a compaction, or joins the one that is under way. */
   readonly compact: () => Promise<Result<Compacted>>;
   readonly generation: () => number;
-  /** Of this server's own scheduler. */
+  /** The longest attempt of this server's own scheduler. */
   readonly longestAttemptMs: Scheduler['pause']['longestAttemptMs'];
 }
 

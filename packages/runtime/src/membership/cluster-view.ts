@@ -27,7 +27,7 @@ export interface ClusterView {
   readonly generation: number;
   /** By the engine's clock, in milliseconds since 1970; `at` of events counts from here on every machine. */
   readonly originMs: number;
-  /** The version of the roles' messages that every machine speaks. Nothing newer may pass between machines. */
+  /** The version of the roles' messages that every machine speaks. Nothing newer may pass between them. */
   readonly protocol: number;
   /** When `protocol` rises, by the engine's clock. Absent while an older machine is a member. */
   readonly upgradeAtMs?: number | undefined;

@@ -27,7 +27,7 @@ class NodeStage extends RoleStage {
   isUpgrading = false;
   savedBytes = 0;
   readonly damaged = new Set<string>();
-  /** What the merges of this test add up to. */
+  /** The value that the merges of this test add up to. */
   expected: Capsule | undefined;
   store = memoryStore();
   node!: StorageNode;

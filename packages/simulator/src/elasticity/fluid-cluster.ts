@@ -93,7 +93,7 @@ export class FluidCluster {
     return this.#wanted;
   }
 
-  /** Like a Deployment, the cluster keeps this number: it replaces what dies, and stops the youngest first. */
+  /** Like a Deployment, the cluster keeps this number: it replaces what dies and stops the youngest first. */
   want(machines: number): void {
     this.#wanted = Math.min(Math.max(machines, 1), MACHINES_MAX);
     this.#machines.splice(this.#wanted);

@@ -1,5 +1,6 @@
 /**
- * The policies that are compared: the product's own functions, and the rules that Cloudburst and Anna published.
+ * The policies that are compared: the product's own functions, and the rules that Cloudburst and Anna
+ * published.
  */
 import { MACHINES_MAX } from '@stormglass/core';
 import { CALM_MS, PEAK_WINDOW_MS, planCluster, planReplicas } from '@stormglass/runtime';

@@ -35,7 +35,7 @@ type Action =
     }
   | { readonly workMs: number };
 
-/** What a merge adds to a set, a map or a maximum. */
+/** The member that a merge adds to a set, a map or a maximum. */
 interface Member {
   readonly kind: 'set' | 'map' | 'max';
   readonly label: string;

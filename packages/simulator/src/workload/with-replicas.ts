@@ -1,5 +1,5 @@
 /**
- * Gives a drawn scenario replicas: clients that promote and recall its keys, and more writes for them to take.
+ * Gives a drawn scenario replicas: clients that promote and recall its keys, and more writes for them.
  */
 import type { ConsistencyLevel, Key } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';

@@ -1,6 +1,7 @@
 /**
  * Chooses the replica that takes a write. All writes of one writer go to the same replica, which then has the
- * base of the next delta. What a scheduler knows here is only a hint: a node that is no replica passes a write on.
+ * base of the next delta. What a scheduler knows here is only a hint: a node that is no replica passes
+ * a write on.
  */
 import { type Capsule, isDeleted, type Key, type StorageId, type WriterId } from '@stormglass/core';
 

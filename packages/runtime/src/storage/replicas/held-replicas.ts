@@ -90,7 +90,7 @@ export class HeldReplicas {
     }
   }
 
-  /** The value is asked for, not sent along, so that a late invitation cannot bring back a recalled replica. */
+  /** The value is asked for, not sent along, so a late invitation cannot bring back a recalled replica. */
   onInvited(message: MessageOf<'storage.replicate'>): void {
     const { key, tenure, nodes } = message;
     const { links } = this.#context;

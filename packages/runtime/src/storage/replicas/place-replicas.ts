@@ -9,8 +9,8 @@ export type HolderOf = (
 ) => { readonly machine: MachineId; readonly busy: number } | undefined;
 
 /**
- * The other nodes, best first: one of each other machine, the least busy first, before a machine gets a second.
- * Within a machine they follow the owner, so that the keys of different owners go to different nodes.
+ * The other nodes, best first: one of each other machine, the least busy first, before a machine gets a
+ * second. Within a machine they follow the owner, so that the keys of different owners go to different nodes.
  */
 export function nodesForReplicas(
   owner: StorageId,

@@ -1,6 +1,6 @@
 /**
- * Loads and saves what a node knows of replicas: a key's list, at its owner and at each replica, and the value
- * of a replica. Neither is among the user keys, so no scan or count meets them.
+ * Loads and saves what a node knows of replicas: a key's list, at its owner and at each replica, and the
+ * value of a replica. Neither is among the user keys, so no scan or count meets them.
  */
 import {
   type Capsule,
