@@ -161,7 +161,6 @@ export {
   type ApiKeyBody,
   apiKeyCreated,
   type ApiKeyCreated,
-  apiKeyDetail,
   type ApiKeyDetail,
   apiKeyList,
 } from './http/api-keys.ts';

@@ -3,12 +3,7 @@
  */
 export { Cache, type CacheStatistics } from './cache/cache.ts';
 export type { WriteClocks } from './cache/writer.ts';
-export {
-  compactedEvent,
-  type Compactor,
-  compactServer,
-  type ServerCompaction,
-} from './cluster/compaction.ts';
+export { compactedEvent, compactServer, type ServerCompaction } from './cluster/compaction.ts';
 export { createMachine } from './cluster/create-machine.ts';
 export type { Founding, Machine, MachineOptions, ReadyMachine } from './cluster/machine.ts';
 export {

@@ -32,7 +32,7 @@ export function subjectsOf(registry: RegistryView, ofCluster: Objective | undefi
 }
 
 export const percentileOf = ({ p95Ms }: Objective): number => (p95Ms === undefined ? 99 : 95);
-export const limitOf = ({ p95Ms, p99Ms = 0 }: Objective): number => p95Ms ?? p99Ms;
+const limitOf = ({ p95Ms, p99Ms = 0 }: Objective): number => p95Ms ?? p99Ms;
 
 export const areEqualObjectives = (a: Objective, b: Objective | undefined): boolean =>
   a.p95Ms === b?.p95Ms && a.p99Ms === b?.p99Ms && a.rate === b?.rate;

@@ -29,4 +29,5 @@ Reflect.set(Bytes.prototype, 'toString', function (this: unknown, ...values: rea
   return text.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 });
 
+/** @public The build of an artifact requires this by its path. */
 export const standIn = Object.assign(library, { atob, btoa });

@@ -92,6 +92,7 @@ function timingSafeEqual(first: Data, second: Data): boolean {
   return a.reduce((differences, byte, index) => differences | (byte ^ (b[index] ?? 0)), 0) === 0;
 }
 
+/** @public The build of an artifact requires this by its path. */
 export const standIn = {
   createHash,
   createHmac: (name: string, key: Data): Hash =>

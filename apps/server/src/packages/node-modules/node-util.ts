@@ -3,4 +3,5 @@
  */
 import library from 'util/';
 
+/** @public The build of an artifact requires this by its path. */
 export const standIn = { ...library, TextDecoder, TextEncoder };

@@ -4,6 +4,7 @@
 const nothing = (): void => undefined;
 const given: { readonly env?: object } | undefined = Reflect.get(globalThis, 'process');
 
+/** @public The build of an artifact requires this by its path. */
 export const standIn = {
   env: given?.env ?? {},
   browser: true,

@@ -18,4 +18,5 @@ const parse = (text: unknown, ...rest: readonly unknown[]): object =>
     ...rest,
   );
 
+/** @public The build of an artifact requires this by its path. */
 export const standIn = { ...library, parse, decode: parse, escape: encodeURIComponent, unescape };

@@ -3,6 +3,7 @@
  */
 import library from 'url/';
 
+/** @public The build of an artifact requires this by its path. */
 export const standIn = {
   ...library,
   URL,

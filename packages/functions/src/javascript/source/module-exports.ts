@@ -21,7 +21,7 @@ export type Exports = ReadonlyMap<string, Value>;
 /** Ends circles such as `const a = b, b = a`. */
 const STEPS_MAX = 50;
 
-export const exportedName = (node: Identifier | Literal): string =>
+const exportedName = (node: Identifier | Literal): string =>
   node.type === 'Identifier' ? node.name : String(node.value);
 
 const namesIn = (pattern: Pattern): readonly Identifier[] =>

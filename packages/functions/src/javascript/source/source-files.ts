@@ -11,7 +11,7 @@ const NAMES_FOLDER = /\/(?!\.\.?\/)[^/]+\//u;
 export const isRelative = (specifier: string): boolean => /^\.\.?(?:\/|$)/u.test(specifier);
 
 /** Without `.` and inner `..`. The source's own folder is the empty path. */
-export function normalPath(path: string): string {
+function normalPath(path: string): string {
   const steps: string[] = [];
   for (const step of path.split('/')) {
     if (step === '..' && steps.length > 0 && steps.at(-1) !== '..') steps.pop();
