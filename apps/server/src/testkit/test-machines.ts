@@ -75,7 +75,7 @@ async function joinCluster(engine: Engine, onController: (store: Store) => void)
   const { transport, events } = hub;
   const ports = { clock, timers: nodeTimers, random: systemRandom(), transport, events };
   const merges = { owner: 0, replica: 0 };
-  let renewWorkers: (() => Promise<void>) | undefined;
+  const started: { supervisor?: ReturnType<typeof inProcessSupervisor> } = {};
   const machine = createMachine({
     ...SETTINGS,
     onMerges: (role, writes) => {
@@ -88,7 +88,7 @@ async function joinCluster(engine: Engine, onController: (store: Store) => void)
     address: `${HOST}:${links.port}`,
     onEngineTime: clock.follow,
     onController,
-    renewWorkers: async () => renewWorkers?.(),
+    renewWorkers: async () => started.supervisor?.renewWorkers(),
   });
   hub.relayWith(machine);
   const ready = await machine.start();
@@ -116,7 +116,7 @@ async function joinCluster(engine: Engine, onController: (store: Store) => void)
     era: founding.era,
     placeholderKey: founded.signer.placeholderKey,
   });
-  ({ renewWorkers } = supervisor);
+  started.supervisor = supervisor;
   const cluster: Cluster = {
     ...founded,
     ...{ client, ring, compactor, supervisor, ownStore, machines, log, router, images },

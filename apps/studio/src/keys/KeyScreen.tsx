@@ -8,7 +8,7 @@ import { type Backend, useBackend } from '../backend/backend.ts';
 import { POLL_INTERVAL_MS, useRequest } from '../backend/queries.ts';
 import { useCommandKeys } from '../ui/commands.ts';
 import { Notice } from '../ui/Notice.tsx';
-import { ClusterPage } from '../dashboard/ClusterPage.tsx';
+import { ClusterPage } from '../page/ClusterPage.tsx';
 import { ListEnd } from '../page/ListEnd.tsx';
 import { NewerButton } from '../page/NewerButton.tsx';
 import { RetryNotice } from '../page/RetryNotice.tsx';

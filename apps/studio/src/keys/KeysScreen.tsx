@@ -10,7 +10,7 @@ import { Button } from '../ui/Button.tsx';
 import { FilterField } from '../page/FilterField.tsx';
 import { KeyTable } from '../page/KeyTable.tsx';
 import { ListEnd } from '../page/ListEnd.tsx';
-import { ClusterPage } from '../dashboard/ClusterPage.tsx';
+import { ClusterPage } from '../page/ClusterPage.tsx';
 import { useAddressQuery } from '../address/use-address-query.ts';
 import { countText } from '../text/format-amount.ts';
 import { WriteKey } from './WriteKey.tsx';

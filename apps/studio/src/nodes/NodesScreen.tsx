@@ -7,7 +7,7 @@ import { engineText, movesText, unheldNodesOf } from '../cluster/machine-rows.ts
 import { useMachines } from '../cluster/use-machines.tsx';
 import { useWorkers } from '../cluster/use-workers.ts';
 import type { WorkerRow } from '../cluster/worker-rows.ts';
-import { ClusterPage } from '../dashboard/ClusterPage.tsx';
+import { ClusterPage } from '../page/ClusterPage.tsx';
 import { Headline } from '../dashboard/Headline.tsx';
 import { periodOf } from '../dashboard/time-axis.ts';
 import { useSpan } from '../dashboard/use-span.tsx';

@@ -7,7 +7,7 @@ import { keyAddress } from '../address/addresses.ts';
 import { nowOf, useBackend } from '../backend/backend.ts';
 import { POLL_INTERVAL_MS, useRequest } from '../backend/queries.ts';
 import { useHasRole } from '../backend/use-rights.ts';
-import { ClusterPage } from '../dashboard/ClusterPage.tsx';
+import { ClusterPage } from '../page/ClusterPage.tsx';
 import { Headline } from '../dashboard/Headline.tsx';
 import { periodOf } from '../dashboard/time-axis.ts';
 import { useSpan } from '../dashboard/use-span.tsx';

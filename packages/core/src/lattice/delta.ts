@@ -72,7 +72,7 @@ function withEachDelta(capsule: Capsule, change: (delta: Delta) => Capsule): Cap
 
 /** Declares a delta whole. Only for a receiver that has every merge that exists. */
 export const withoutBase = (capsule: Capsule): Capsule =>
-  withEachDelta(capsule, ({ base: _, ...whole }) => whole);
+  withEachDelta(capsule, ({ base: _base, ...whole }) => whole);
 
 /**
  * Makes the join of `held` and a delta fit to be served, although `held` lacks the base: its clock no longer

@@ -90,7 +90,8 @@ class NodeStage extends RoleStage {
         : { kind, ...metadata, fields: new Map(names.map((name) => [name, field])) };
     this.expected = joinCopies(this.expected, merged);
     const base = count > 1 ? clockOf([['w', count - 1]]) : undefined;
-    expect((await this.write({ ...merged, base })).failure).toBeUndefined();
+    const { failure } = await this.write({ ...merged, base });
+    if (failure !== undefined) throw new Error(`The merge failed: ${JSON.stringify(failure)}`);
   }
 
   get() {

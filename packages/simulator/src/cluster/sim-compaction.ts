@@ -59,8 +59,9 @@ export async function compactSimulated(options: SimCompaction, generation: numbe
     ],
   };
   // Roles resolve their promises in turns of their own, which the queue does not know of.
+  const isUnderWay = (): boolean => control.lifetime.isAlive && !isOver;
   const tick = async (): Promise<void> => {
-    while (control.lifetime.isAlive && !isOver) await queue.wait(POLL_MS);
+    while (isUnderWay()) await queue.wait(POLL_MS);
   };
   await Promise.all([compactServer(planted?.compaction?.(parts) ?? parts, generation), tick()]);
 }

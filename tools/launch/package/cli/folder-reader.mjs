@@ -21,7 +21,8 @@ function look(path) {
     const state = [stats.ino, stats.size, stats.mtimeMs, stats.ctimeMs].join(' ');
     return { kind: stats.isFile() ? 'file' : 'none', state };
   } catch (error) {
-    return { kind: 'none', state: String(/** @type {NodeJS.ErrnoException} */ (error).code) };
+    const code = error instanceof Error && 'code' in error ? error.code : undefined;
+    return { kind: 'none', state: String(code) };
   }
 }
 

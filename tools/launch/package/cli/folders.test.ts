@@ -125,7 +125,7 @@ function bundled(name: string, files?: Record<string, string>, zod?: string) {
 function exportTo(folder: string, functions: readonly ReturnType<typeof bundled>[]) {
   const whole = functions.map((one) => ({ timeoutMs: 10_000, memoryMb: 64, ...one }));
   const plan = planFolder(new FolderReader(folder), { functions: whole, dags: [], triggers: [] });
-  return writeFolder(folder, plan as Parameters<typeof writeFolder>[1]);
+  return writeFolder(folder, plan);
 }
 
 test('an export deploys as it was, whatever the paths of its files, and stays in its folder', () => {

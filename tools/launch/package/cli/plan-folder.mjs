@@ -114,7 +114,9 @@ function usualEntries(reader, definition, main) {
   const fresh = [name, `${name}/index`].map((stem) => `functions/${stem}${endingOf(definition)}`);
   const hasOwnFiles = Object.keys(files).some((file) => !file.startsWith('../'));
   return [
-    ...present.filter((path) => reader.kindOf(path) === 'file').map(posix.normalize),
+    ...present
+      .filter((path) => reader.kindOf(path) === 'file')
+      .map((path) => posix.normalize(path)),
     ...(hasOwnFiles ? fresh.toReversed() : fresh).filter((path) => functionAt(path) === name),
   ];
 }

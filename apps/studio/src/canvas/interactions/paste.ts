@@ -65,7 +65,10 @@ async function pasteOne(backend: Backend, item: string | File): Promise<PasteRef
   const pasted = readPasted(read.text);
   if (pasted.kind === 'refused') return refuse(pasted.reason);
   if (pasted.kind === 'dag') return pasteDag(backend, pasted.body);
-  if (pasted.kind === 'bundle') return void offerBundle([item]);
+  if (pasted.kind === 'bundle') {
+    offerBundle([item]);
+    return undefined;
+  }
   const reason = await takeFunction(backend, pasted.name, pasted.body);
   if (reason !== undefined)
     return { headline: `The function ${pasted.name} was not pasted.`, reason, showsShape: false };

@@ -4,7 +4,7 @@ import { Link } from 'wouter';
 import { NODES_ADDRESS, SCALING_ADDRESS } from '../address/addresses.ts';
 import { useHasRole } from '../backend/use-rights.ts';
 import { barTabs } from '../bar/Bar.tsx';
-import { Page } from '../page/Page.tsx';
+import { Page } from './Page.tsx';
 
 const PLACES = { Keys: '/keys', Nodes: NODES_ADDRESS, Scaling: SCALING_ADDRESS } as const;
 
