@@ -24,7 +24,7 @@ const LAYERS_MAX = 8;
 /** A layer is saved anew with the members above it unless it is more than this many times as large. */
 const GROWTH = 8;
 
-/** The stored layers of a value, as far as its next save must know them. Members are shared with the value. */
+/** The stored layers of a value, as far as its next save needs them. Members are shared with the value. */
 export interface SavedLayers {
   readonly oldestBytes: number;
   /** The members of the other layers. */
