@@ -95,3 +95,21 @@ test('[CACHE41] a merge does not build on a late push that has brought an evicte
   stage.store('k', numbers(2));
   expect(stage.take('cache.write-result')).toHaveLength(1);
 });
+
+test('[CACHE41] a renewal does not let a merge build on a push that lacks what a replica has', () => {
+  const counted = (up: number): Capsule => ({
+    ...{ kind: 'counter', epoch: 0, dependencies: NO_DEPENDENCIES },
+    clock: clockOf([['w1.7', up]]),
+    shares: new Map([['w1.7', { up, down: 0 }]]),
+  });
+  const stage = holding(counted(10));
+  stage.cache.evict('k');
+  // The reply to this fetch waits for the replica that has the tenth merge.
+  stage.get(stage.session('lww', 'i1'), 'k');
+  stage.push('k', counted(9));
+  stage.advance(REGISTRATION_PACE.intervalMs);
+  stage.registered();
+  const merge = { type: 'merge', operand: { kind: 'counter', add: 1 } } as const;
+  const session = stage.write(stage.session('lww', 'i2'), 'k', merge, 'n', counted(10));
+  expect(valueOf(session.writes.get('k')!)).toBe('11');
+});
