@@ -24,7 +24,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   12: 'd8c96f72',
   13: '3c3f87d5',
   14: 'bd4a4265',
-  15: '7bbfa282',
+  15: '2f17f10a',
 };
 
 /** FNV-1a over UTF-16 code units. */

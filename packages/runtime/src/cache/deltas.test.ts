@@ -113,3 +113,16 @@ test('[CACHE41] a renewal does not let a merge build on a push that lacks what a
   const session = stage.write(stage.session('lww', 'i2'), 'k', merge, 'n', counted(10));
   expect(valueOf(session.writes.get('k')!)).toBe('11');
 });
+
+test('[CACHE41] nor does a causal put, whose writer’s last put may still be at a replica', () => {
+  const stage = new CacheStage({ registration: 1 });
+  const put = { type: 'put', value: '1' } as const;
+  const pushed = new CacheStage();
+  const older = pushed.write(pushed.session('lww', 'i0'), 'k', put).writes.get('k')!;
+  stage.get(stage.session('causal', 'i1'), 'k');
+  stage.push('k', older);
+  stage.sendWrite(stage.session('causal', 'i2'), 'k', put);
+  expect(stage.take('cache.write-result')).toEqual([]);
+  stage.store('k', older);
+  expect(stage.take('cache.write-result')).toHaveLength(1);
+});

@@ -31,7 +31,7 @@ afterEach(() => {
 
 /** Markers of the host's realm. A function that reaches one has escaped. */
 const hostNames =
-  '["process", "require", "module", "global", "Buffer", "fetch", "BroadcastChannel", "navigator", "Blob", "WebSocket", "Worker", "MessageChannel", "WebAssembly", "SharedArrayBuffer", "Atomics", "FinalizationRegistry", "WeakRef", "ShadowRealm", "gc", "_ivm"]';
+  '["process", "require", "module", "global", "Buffer", "ReadableStream", "BroadcastChannel", "navigator", "CompressionStream", "WebSocket", "Worker", "MessageChannel", "WebAssembly", "SharedArrayBuffer", "Atomics", "FinalizationRegistry", "WeakRef", "ShadowRealm", "gc", "_ivm"]';
 const reach = `
   const names = ${hostNames}
   const reach = (start) => {
@@ -120,6 +120,10 @@ describe('no way to the host', () => {
         new TextEncoder().encode('x')
         return reach(seen)
       })()`,
+    ],
+    [
+      'fetch and its classes',
+      'reach([fetch, new Request("http://a.example"), Response.json({}), new Headers(), new Blob(["x"]), new FormData(), await fetch("no URL").catch((e) => e)])',
     ],
     ['an operand', 'reach(cloud.lattice.counter(1))'],
     [

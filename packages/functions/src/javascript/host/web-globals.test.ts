@@ -347,7 +347,10 @@ test.each([
   ['new XMLHttpRequest()', 'XMLHttpRequest is not defined. Use fetch'],
   ['WebAssembly', 'WebAssembly is not defined. It is switched off for functions'],
   ['new ReadableStream()', 'ReadableStream is not defined. There are no streams here'],
-  ['((cloud) => cloud.set())({})', 'cloud.set is not a function. cloud has get, siblings, put'],
+  [
+    '((cloud) => cloud.set())({})',
+    'cloud.set is not a function. cloud has get, siblings, list, put',
+  ],
   ['crypto.createHash("sha256")', 'crypto has randomUUID, getRandomValues and subtle.digest'],
   ['new globalThis.XMLHttpRequest()', 'Use fetch'],
   ['self.crypto', 'self is not defined. Use globalThis'],
