@@ -10,6 +10,10 @@ import { ThreadPool } from '@stormglass/node';
 const TIME_LIMIT_MS = 2_000;
 /** Enough that a few pathological sources do not block other authors. */
 const THREADS_MAX = 4;
+/** The detail of a parse that ran out of time, which a busy host can cause too. */
+export const TOO_SLOW =
+  `Parsing the source takes longer than ${TIME_LIMIT_MS / 1_000} s. ` +
+  `Nest it less, or split it into several functions.`;
 
 /** Fails like `planFunction`, and with `syntax-error` if the parser times out or crashes. */
 export type FunctionAnalyzer = (input: FunctionSource) => Promise<Result<PlannedFunction>>;
@@ -26,8 +30,7 @@ export function makeFunctionAnalyzer(): FunctionAnalyzer {
     if (outcome.ok) return outcome.answer;
     const detail =
       outcome.reason === 'time-limit'
-        ? `Parsing the source takes longer than ${TIME_LIMIT_MS / 1_000} s. ` +
-          `Nest it less, or split it into several functions.`
+        ? TOO_SLOW
         : 'The source is nested too deeply to be parsed. Nest it less, or split it into several functions.';
     return fail({ type: 'syntax-error', detail, function: input.name });
   };
