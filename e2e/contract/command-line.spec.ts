@@ -58,7 +58,7 @@ test('a folder is deployed, run, exported and imported', async ({ server, api, u
   const failures = await Promise.all([
     run('deploy', folder),
     run('deploy', exported),
-    run('invoke', 'none', '--json'),
+    run('invoke', 'none', '{"euros": 2}', '--json'),
     run('put', 'key', 'text'),
   ]);
   expect(failures).toMatchObject([

@@ -103,7 +103,12 @@ export function readCommandLine(args, inherited) {
   try {
     ({ values } = parseArgs({ args: args.slice(isClass ? 1 : 0), options }));
   } catch (error) {
-    return { kind: 'mistake', message: error instanceof Error ? error.message : String(error) };
+    const message = error instanceof Error ? error.message : String(error);
+    const isMistyped = !isClass && /^[a-z]+$/u.test(args[0] ?? '');
+    return {
+      kind: 'mistake',
+      message: isMistyped ? `There is no command '${args[0]}' here` : message,
+    };
   }
   if (values['help'] === true) return { kind: 'help' };
   if (values['version'] === true) return { kind: 'version' };

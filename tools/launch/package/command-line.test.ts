@@ -32,6 +32,7 @@ test.each([
   ['--port', '--port'],
   ['--data-dir=', '--data-dir'],
   ['4700', '4700'],
+  ['deplyo', "no command 'deplyo'"],
 ])('%s is refused by name', (arg, name) => {
   const message = expect.stringContaining(name);
   expect(readCommandLine([arg], {})).toEqual({ kind: 'mistake', message });

@@ -1,4 +1,5 @@
 // `stormglass invoke`: runs a function or a DAG.
+import { failureOf } from './command-failure.mjs';
 import { print, printValue } from './output.mjs';
 import { withTarget } from './target.mjs';
 import { parseJsonObject, readJsonArgument, withFields } from './user-text.mjs';
@@ -8,8 +9,15 @@ export async function invoke({ server, operands: [name = '', json = '{}'], optio
   const args = await readJsonArgument(json, parseJsonObject);
   const body = withFields(`{"arguments":${args}}`, { consistency: options.consistency });
   const headers = options.async ? { prefer: 'respond-async' } : {};
-  const text = await withTarget(name, ({ path }) =>
-    server.send('POST', `${path}/invocations`, body, headers),
+  const text = await withTarget(name, ({ kind, path }) =>
+    server
+      .send('POST', `${path}/invocations`, body, headers)
+      .catch(async (/** @type {unknown} */ error) => {
+        // The server checks the body before the name, and a function's arguments do not fit a DAG's body.
+        if (kind === 'dag' && failureOf(error).problem.type === 'invalid-request')
+          await server.get(path);
+        throw error;
+      }),
   );
   if (options.json) return print(text);
   /** @type {{ invocation: string, result?: unknown, results?: unknown }} */

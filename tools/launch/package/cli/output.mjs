@@ -36,7 +36,9 @@ export const printValue = (value) =>
 export async function report({ message, problem }, isJson) {
   if (isJson) await print(JSON.stringify(problem));
   const frames = problem.error?.stack?.split('\n').filter((line) => /^\s+at /u.test(line)) ?? [];
-  await remark([message, ...frames].join('\n'));
+  // The message has the first of them.
+  const others = problem.errors?.slice(1).map((one) => `  ${one.field}: ${one.message}`) ?? [];
+  await remark([message, ...others, ...frames].join('\n'));
 }
 
 /** A reader that has had enough, such as `head`, ends the command quietly. */

@@ -187,7 +187,12 @@ export class FolderBundle {
     const [list, index, ...field] = wrongFieldOf(problem);
     const isInList = LISTS.includes(list ?? '') && index !== undefined;
     const path = isInList ? field : wrongFieldOf(problem);
-    const detail = isInList ? problem.detail.replace(`${list}/${index}/`, '') : problem.detail;
+    const told = isInList ? problem.detail.replace(`${list}/${index}/`, '') : problem.detail;
+    // That advice is for callers of the API.
+    const detail = told.replace(
+      / (?:PUT it first|Send it in `files`)\.$/u,
+      ' Check the name, or add its file.',
+    );
     return { ...problem, detail, ...this.#placeOf(problem, path) };
   }
 
