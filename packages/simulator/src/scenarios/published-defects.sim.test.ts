@@ -417,14 +417,18 @@ const rows: readonly DefectInScenario[] = [
 test('every defect has a schedule, or a reason', () => {
   // Schedules cannot express these defects. A repeated trigger needs a network fault (X4). A commit's
   // writes depend on themselves, which masks closure-without-itself. Schedules have no cluster restart
-  // (early-start, forgotten-start), no slow disk (forgotten-commit-dependency), no take-over and no
-  // machines.
+  // (early-start, forgotten-start), no slow disk (forgotten-commit-dependency), no sets, compaction,
+  // replicas, take-over or machines.
   const elsewhere = [
     'repeated-triggers',
     'closure-without-itself',
     'early-start',
     'forgotten-start',
     'forgotten-commit-dependency',
+    'delta-without-base',
+    'compaction-with-a-commit-open',
+    'no-collect',
+    'no-recall',
     ...[...takeOverDefects, ...machineDefects].map(({ name }) => name),
   ];
   const played = rows.map(({ defect }) => defect);
