@@ -52,6 +52,7 @@ test('copied nodes survive a round trip through text', () => {
     ...part,
     consistency: undefined,
     timeoutMs: undefined,
+    objective: undefined,
   });
 });
 
