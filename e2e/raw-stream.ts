@@ -60,6 +60,7 @@ export class RawStream {
       since?: number;
       space?: string;
       image?: boolean;
+      protocol?: number;
     } = {},
   ): void {
     this.say(JSON.stringify({ type: 'subscribe', ...filter }));

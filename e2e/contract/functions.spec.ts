@@ -124,7 +124,12 @@ test('user code has no authority of its own', async ({ api, unique }) => {
   expect((await api.invokeFunction(asking)).result).toBe('host-not-allowed');
 
   const importing = `export default async () => (await import('node:fs')).readFileSync('/etc/passwd', 'utf8')`;
-  expect((await api.http.putFunction(unique('importing'), importing)).status).toBe(400);
+  // An import inside a function is refused only when it is reached.
+  const late = unique('importing');
+  await api.putFunction(late, importing);
+  expect((await api.http.invokeFunction(late)).status).toBe(422);
+  const early = `import fs from 'node:fs'; export default () => fs.readFileSync('/etc/passwd')`;
+  expect((await api.http.putFunction(unique('early'), early)).status).toBe(400);
   const hidden = unique('hidden');
   await api.putFunction(hidden, `export default () => (0, eval)("import('node:fs')")`);
   expect((await api.http.invokeFunction(hidden)).status).toBe(422);

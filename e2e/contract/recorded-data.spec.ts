@@ -219,7 +219,7 @@ testRecorded("format 7: a cluster's token, tag and history go on", 7, async (api
   expect(await sizesOf(api, 'k')).toEqual({ value: 3, siblings: 1, entries: 2 });
 });
 
-// The folder has no `packages`. The set `large` is stored in layers, `likes` had three replicas, and `expired`
+// The folder has no `packages`. The set `large` is stored in layers, `likes` had two replicas, and `expired`
 // had a second to live. `issued.json` has an API key.
 testRecorded(
   'format 8: an artifact, a secret, triggers, an API key, expiry, layers and replicas',

@@ -2,6 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import * as sdk from '@stormglass/client';
+import { CONTRACT_VERSION } from '@stormglass/contract';
 import { ApiDriver } from '../api-driver.ts';
 import { expect, test } from '../contract-fixture.ts';
 import { publishedOperations } from '../published-api.ts';
@@ -82,7 +83,7 @@ for (const home of ['main', 'ann']) {
     const owner = home === 'main' ? new ApiDriver(url, home) : await newSpace(url, home);
     const stranger = await newSpace(url, other);
     using stream = await RawStream.open(url);
-    stream.subscribe({ space: other, since: 0 });
+    stream.subscribe({ space: other, since: 0, protocol: CONTRACT_VERSION });
     const { invocation } = await fill(owner, name, 'classified');
 
     const foreign = await walk(url, other, name, invocation, /GET|POST|PATCH|DELETE/u);

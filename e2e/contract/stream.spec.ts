@@ -1,6 +1,7 @@
 /**
  * The live stream: filters, resuming, and the refusal of invalid subscriptions.
  */
+import { CONTRACT_VERSION } from '@stormglass/contract';
 import type { DagBody } from '@stormglass/client';
 import { expect, test } from '../contract-fixture.ts';
 import { RawStream } from '../raw-stream.ts';
@@ -88,7 +89,8 @@ test('since resumes without a hole and without a repetition', async ({ api, uniq
   const [count, key] = [unique('count'), unique('resumed')];
   await api.putFunction(count, COUNT);
   const stream = await RawStream.open(server.url);
-  stream.subscribe({ since: 0 });
+  // The shared log has events that only viewers of the current version get.
+  stream.subscribe({ since: 0, protocol: CONTRACT_VERSION });
   const first = (await api.invokeFunction(count, { key })).invocation;
   const ended = (invocation: string) => (event: { kind: string; invocation?: string }) =>
     event.kind === 'invocation.finished' && event.invocation === invocation;
@@ -100,7 +102,7 @@ test('since resumes without a hole and without a repetition', async ({ api, uniq
   const missed = (await api.invokeFunction(count, { key })).invocation;
   using again = await RawStream.open(server.url);
   expect(again.helloSeq).toBeGreaterThan(lastSeq);
-  again.subscribe({ since: lastSeq });
+  again.subscribe({ since: lastSeq, protocol: CONTRACT_VERSION });
   await again.untilEvent('the end of what was missed', ended(missed));
   const all = [...seen, ...again.events].map(({ seq }) => seq);
   expect(again.events[0]?.seq).toBe(lastSeq + 1);

@@ -257,6 +257,8 @@ export class Autoscaler {
     if (actions.length === 0) return;
     for (const action of actions) this.#note({ ...action, at: this.#now(), wanted });
     const { cluster, wallMs } = this.#deps;
+    // Nothing follows the plan of a single server, and its released viewers would get a gap under load.
+    if (cluster.machines === undefined) return;
     const total = (part: keyof Report['pool']): number =>
       this.#machines.values().reduce((sum, { pool }) => sum + pool[part], 0);
     const snapshot = {
