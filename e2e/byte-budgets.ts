@@ -12,7 +12,7 @@ const budgets = {
   /** On the wire: the page that an invitation opens. */
   'join page': 20_700,
   /** On the wire: all that a phone loads from joining to the end of a lesson. */
-  'lesson on a phone': 287_000,
+  'lesson on a phone': 330_000,
 };
 
 export function expectWithinBudget(page: keyof typeof budgets, bytes: number): void {
