@@ -6,6 +6,7 @@
 import { measureClass } from './class.ts';
 import { measureCluster } from './cluster.ts';
 import { compareCompositions } from './composition.ts';
+import { measureDeploys } from './deploys.ts';
 import { measureGrowth } from './growth.ts';
 import { measureMerges } from './merges.ts';
 import { measureSpaces } from './spaces.ts';
@@ -62,6 +63,7 @@ const benches: ReadonlyMap<string, Bench> = new Map([
   ['cluster', { does: 'one and three machines on PostgreSQL, and a kill', run: measureCluster }],
   ['growth', { does: 'cost, memory and metadata over ten minutes', run: measureGrowth }],
   ['merges', { does: 'one more member in a large set or map, and a small', run: measureMerges }],
+  ['deploys', { does: 'from a saved file to its new code', run: measureDeploys }],
   ['class', { does: '200 followers through an hour, played fast', run: measureClass }],
   [
     'all',
