@@ -13,6 +13,9 @@ const SWAP = `export default async (cloud, key, value) => {
   await cloud.put(key, value);
   return before;
 }`;
+/** The import gives it an artifact. The host is not listed, so its run has a refusal as its response. */
+const ASKING_SWAP = `import swap from './swap';
+export default (cloud, key, value) => fetch('http://127.0.0.1:1').catch(() => swap(cloud, key, value));`;
 /** The mark of the runtime's qualified names, which users must never see. */
 const QUALIFIER = '\uFDD0';
 
@@ -23,10 +26,7 @@ async function newSpace(url: string, space: string): Promise<ApiDriver> {
 }
 
 /** Gives the space one of each thing, called `name`, and returns a run that swaps the key. */
-async function fill(api: ApiDriver, name: string, value: string) {
-  // The import gives it an artifact. The host is not listed, so the run has a refusal as its response.
-  const source = `import swap from './swap';
-    export default (cloud, key, value) => fetch('http://127.0.0.1:1').catch(() => swap(cloud, key, value));`;
+async function fill(api: ApiDriver, name: string, value: string, source = SWAP) {
   await api.putFunction(name, `${source} // ${value}`, { files: { 'swap.js': SWAP } });
   await api.putDag(name, { nodes: [{ id: 'n', function: name }] });
   await sdk.unwrap(
@@ -84,7 +84,7 @@ for (const home of ['main', 'ann']) {
     const stranger = await newSpace(url, other);
     using stream = await RawStream.open(url);
     stream.subscribe({ space: other, since: 0, protocol: CONTRACT_VERSION });
-    const { invocation } = await fill(owner, name, 'classified');
+    const { invocation } = await fill(owner, name, 'classified', ASKING_SWAP);
 
     const foreign = await walk(url, other, name, invocation, /GET|POST|PATCH|DELETE/u);
     expect(foreign.length).toBeGreaterThan(25);
