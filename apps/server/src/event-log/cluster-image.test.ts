@@ -6,7 +6,7 @@ import {
   reduceClusterView,
   type RuntimeEvent,
 } from '@stormglass/contract';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { ClusterImage, type Image } from './cluster-image.ts';
 import { EventLog } from './event-log.ts';
 import fc from 'fast-check';
@@ -132,26 +132,17 @@ test('an image equals the fold of all events, however few the log still has', ()
   );
 });
 
-test('events of an invocation too old for the view are never parsed', () => {
+test('no event is parsed until an image is asked for', () => {
   const image = new ClusterImage({ add: (job) => Array.from(job) });
   const log = new EventLog(INVOCATIONS_IN_VIEW_MAX * 5, image);
-  let read = 0;
+  image.follow(log);
+  const parse = vi.spyOn(JSON, 'parse');
+  onTestFinished(() => parse.mockRestore());
   for (let index = 0; index < INVOCATIONS_IN_VIEW_MAX * 10; index += 1) {
-    for (const event of life(`i${index}`, true)) {
-      if (event.kind === 'cache.read') continue;
-      const entry = logEntry(index, event);
-      const { at, kind, invocation, length } = entry;
-      const countRead = (): RuntimeEvent => {
-        read += 1;
-        return event;
-      };
-      log.append({
-        ...{ at, kind, invocation, length, read: undefined, mergedAt: undefined, event: countRead },
-        text: () => entry.text(),
-        rawText: () => entry.text(),
-      });
-    }
+    for (const event of life(`i${index}`, true)) log.append(logEntry(index, event));
   }
   expect(log.oldest).toBeGreaterThan(INVOCATIONS_IN_VIEW_MAX * 30);
-  expect(read).toBe(0);
+  expect(parse).not.toHaveBeenCalled();
+  imageOf(image);
+  expect(parse).toHaveBeenCalled();
 });

@@ -20,6 +20,7 @@ import { type InvocationId, must, type StorageId, type WorkerId } from '@stormgl
 import { turns } from '@stormglass/node';
 import type { TurnQueue } from '@stormglass/runtime';
 import { type EventHead, EventLog, type LogFollower, recordOf } from './event-log.ts';
+import type { RunSummary } from './run-summaries.ts';
 
 /** The start and end of a run. */
 const outlineKinds: ReadonlySet<EventKind> = new Set(['invocation.started', 'invocation.finished']);
@@ -49,22 +50,9 @@ export interface ImageSource {
   readonly request: (ready: (image: Image) => void) => void;
 }
 
-/** An invocation whose end has not left the log. */
-interface TrackedRun {
-  readonly invocation: InvocationId;
-  /** How many invocations started before this one. */
-  readonly ordinal: number;
-  events: number;
-  isFinished: boolean;
-  /** Some events were skipped, so the per-node detail is incomplete. */
-  hasGaps: boolean;
-  /** The view contains the run, so the run's end must be folded too. */
-  isInView: boolean;
-}
-
 interface DeferredEvent {
   readonly seq: number;
-  readonly run: TrackedRun;
+  readonly run: RunSummary;
   readonly entry: LogEntry;
 }
 
@@ -93,12 +81,10 @@ function withNodesOfNewest(view: ClusterView): ClusterView {
 
 export class ClusterImage implements ImageSource, LogFollower {
   readonly #queue: Pick<TurnQueue, 'add'>;
-  readonly #runs = new Map<InvocationId, TrackedRun>();
-  #started = 0;
   #view: ClusterView = emptyClusterView;
   /** The newest event that has been folded, deferred or skipped. */
   #seq = 0;
-  #log: EventLog | undefined;
+  #followed: EventLog | undefined;
   /** Events that have left the log and are not in the view yet, in order. */
   #deferred: DeferredEvent[] = [];
   /** Above this length, deferred events that no view will show are pruned. */
@@ -115,48 +101,32 @@ export class ClusterImage implements ImageSource, LogFollower {
 
   /** Sets the log to read. Not a constructor parameter, because the log is constructed with its follower. */
   readonly follow = (log: EventLog): void => {
-    this.#log = log;
+    this.#followed = log;
   };
 
-  readonly appended = ({ kind, invocation }: LogEntry): void => {
-    if (invocation === undefined) return;
-    const run = this.#runs.get(invocation);
-    if (run !== undefined) {
-      run.events += 1;
-      if (kind === 'invocation.finished') run.isFinished = true;
-    } else if (kind === 'invocation.started') {
-      const ordinal = this.#started;
-      this.#started += 1;
-      this.#runs.set(invocation, {
-        invocation,
-        ordinal,
-        events: 1,
-        isFinished: false,
-        hasGaps: false,
-        isInView: false,
-      });
-    }
-  };
-
-  readonly evicting = (seq: number, head: EventHead, entry: () => LogEntry): void => {
-    if (seq > this.#seq) {
-      this.#seq = seq;
-      const run = this.#runOf(head);
-      if (head.kind === 'cluster.changed') this.#fold(seq, entry());
-      else if (run !== undefined && this.#isOutlined(run, head))
-        this.#defer({ seq, run, entry: entry() });
-      else this.#skip(run, head);
-    }
-    if (head.kind === 'invocation.finished' && head.invocation !== undefined) {
-      this.#runs.delete(head.invocation);
-    }
+  readonly evicting = (seq: number, head: EventHead): void => {
+    if (seq <= this.#seq) return;
+    this.#seq = seq;
+    const { kind, run } = head;
+    if (kind === 'cluster.changed') this.#fold(seq, this.#entryAt(seq));
+    else if (run !== undefined && this.#isOutlined(run, kind))
+      this.#defer({ seq, run, entry: this.#entryAt(seq) });
+    else this.#skip(head);
   };
 
   readonly request = (ready: (image: Image) => void): void => {
     this.#waiting.push(ready);
     if (this.#waiting.length > 1) return;
-    this.#queue.add(this.#catchUp(must(this.#log, 'an image needs the log that it follows')));
+    this.#queue.add(this.#catchUp());
   };
+
+  get #log(): EventLog {
+    return must(this.#followed, 'an image needs the log that it follows');
+  }
+
+  #entryAt(seq: number): LogEntry {
+    return must(this.#log.entry(seq), 'the log has what it has the head of');
+  }
 
   #answer(): void {
     const image = { seq: this.#seq, view: this.#view };
@@ -166,13 +136,13 @@ export class ClusterImage implements ImageSource, LogFollower {
   }
 
   /** Yields after each event. The log may evict events between two steps. */
-  *#catchUp(log: EventLog): Generator<undefined> {
-    const { newest } = log;
+  *#catchUp(): Generator<undefined> {
+    const { newest } = this.#log;
     this.#chooseDetailed();
     for (;;) {
       const deferred = this.#deferred.shift();
       if (deferred !== undefined) this.#foldForRun(deferred.run, deferred.seq, deferred.entry);
-      else if (this.#seq < newest) this.#take(log, this.#seq + 1);
+      else if (this.#seq < newest) this.#take(this.#seq + 1);
       else break;
       yield;
     }
@@ -181,35 +151,31 @@ export class ClusterImage implements ImageSource, LogFollower {
     this.#answer();
   }
 
-  #take(log: EventLog, seq: number): void {
-    const head = must(log.head(seq), 'the log keeps what was not taken');
-    const run = this.#runOf(head);
-    if (run?.hasGaps === true && !this.#isOutlined(run, head)) this.#skip(run, head);
-    else this.#foldForRun(run, seq, must(log.entry(seq), 'the log has what it has the head of'));
+  #take(seq: number): void {
+    const head = must(this.#log.head(seq), 'the log keeps what was not taken');
+    const { kind, run } = head;
+    if (run?.hasGaps === true && !this.#isOutlined(run, kind)) this.#skip(head);
+    else this.#foldForRun(run, seq, this.#entryAt(seq));
     this.#seq = seq;
   }
 
   /** Limits detail to the newest runs: parsing an event costs a hundred times more than counting it. */
   #chooseDetailed(): void {
     let events = 0;
-    for (const run of [...this.#runs.values()].slice(-INVOCATIONS_IN_VIEW_MAX).toReversed()) {
+    for (const run of this.#log.runs.newest(INVOCATIONS_IN_VIEW_MAX)) {
       events += run.events;
       if (events > DETAILED_EVENTS_MAX) run.hasGaps = true;
     }
   }
 
-  #runOf({ invocation }: EventHead): TrackedRun | undefined {
-    return invocation === undefined ? undefined : this.#runs.get(invocation);
-  }
-
-  #isOutlined(run: TrackedRun, { kind }: EventHead): boolean {
+  #isOutlined(run: RunSummary, kind: EventKind): boolean {
     if (outlineKinds.has(kind)) return run.isInView || !this.#isOutOfView(run);
-    return progressKinds.has(kind) && !run.isFinished;
+    return !run.isFinished && progressKinds.has(kind);
   }
 
   /** Whether the run has ended and newer runs have pushed it out of the view. */
-  #isOutOfView({ ordinal, isFinished }: TrackedRun): boolean {
-    return isFinished && this.#started - ordinal > INVOCATIONS_IN_VIEW_MAX;
+  #isOutOfView({ ordinal, isFinished }: RunSummary): boolean {
+    return isFinished && this.#log.runs.started - ordinal > INVOCATIONS_IN_VIEW_MAX;
   }
 
   #defer(deferred: DeferredEvent): void {
@@ -217,14 +183,14 @@ export class ClusterImage implements ImageSource, LogFollower {
     if (this.#deferred.length <= this.#deferredMax) return;
     const useful: DeferredEvent[] = [];
     for (const one of this.#deferred) {
-      if (this.#isOutlined(one.run, one.entry)) useful.push(one);
+      if (this.#isOutlined(one.run, one.entry.kind)) useful.push(one);
       else one.run.hasGaps = true;
     }
     this.#deferred = useful.slice(-DEFERRED_EVENTS_MAX);
     this.#deferredMax = 2 * Math.max(this.#deferred.length, INVOCATIONS_IN_VIEW_MAX * 2);
   }
 
-  #skip(run: TrackedRun | undefined, { kind, read, mergedAt }: EventHead): void {
+  #skip({ kind, run, read, mergedAt }: EventHead): void {
     if (run !== undefined && kindsOfNodes.has(kind)) run.hasGaps = true;
     if (mergedAt !== undefined)
       this.#skippedMerges.set(mergedAt, (this.#skippedMerges.get(mergedAt) ?? 0) + 1);
@@ -243,7 +209,7 @@ export class ClusterImage implements ImageSource, LogFollower {
     this.#skippedMerges.clear();
   }
 
-  #foldForRun(run: TrackedRun | undefined, seq: number, entry: LogEntry): void {
+  #foldForRun(run: RunSummary | undefined, seq: number, entry: LogEntry): void {
     if (run !== undefined && isProgressOfEndedRun({ seq, run, entry }) && run.hasGaps) return;
     this.#fold(seq, entry);
     if (run !== undefined) run.isInView = true;

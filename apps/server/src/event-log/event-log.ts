@@ -13,6 +13,7 @@ import {
 } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
 import { EventBytes } from './event-bytes.ts';
+import { RunSummaries, type RunSummary } from './run-summaries.ts';
 
 /** Roughly the events of 1,000 traced invocations of a five-node DAG. */
 const EVENT_LOG_CAPACITY = 32_768;
@@ -22,11 +23,9 @@ const EVENT_LOG_CAPACITY = 32_768;
  */
 const EVENT_LOG_LENGTH_MAX = 16 * 1024 * 1024;
 
-/** Is notified, in order, when an event enters the log and when it leaves. */
 export interface LogFollower {
-  readonly appended: (entry: LogEntry) => void;
-  /** Called just before the event is evicted. */
-  readonly evicting: (seq: number, head: EventHead, entry: () => LogEntry) => void;
+  /** Called just before an event is evicted, while the log still has it. */
+  readonly evicting: (seq: number, head: EventHead) => void;
 }
 
 /** Stays readable after the log has evicted the event. */
@@ -37,7 +36,9 @@ export interface TracedEvent {
 }
 
 /** The metadata of an event, available without parsing it. */
-export type EventHead = Pick<LogEntry, 'kind' | 'invocation' | 'read' | 'mergedAt'>;
+export interface EventHead extends Pick<LogEntry, 'kind' | 'invocation' | 'read' | 'mergedAt'> {
+  readonly run: RunSummary | undefined;
+}
 
 const numberOfKind = new Map(eventKinds.map((kind, number) => [kind, number]));
 const outcomes: readonly ReadOutcome[] = ['hit', 'miss', 'upstream'];
@@ -45,6 +46,7 @@ const NO_READ = 0;
 const SERVER = 'server';
 
 export class EventLog {
+  readonly runs = new RunSummaries();
   readonly #capacity: number;
   readonly #lengthMax: number;
   readonly #bytes: EventBytes;
@@ -55,10 +57,8 @@ export class EventLog {
   /** Index into `#placeNames`: the emitting worker, or the storage node of a merge. */
   readonly #places: Uint16Array;
   readonly #lengths: Uint32Array;
-  readonly #invocations: (InvocationId | undefined)[] = [];
-  /** The `seq` of the same invocation's previous event; 0 for its first. */
-  readonly #before: Float64Array;
-  readonly #newestOf = new Map<InvocationId, number>();
+  /** Each event's run, or only its id if the run has no summary. */
+  readonly #owners: (RunSummary | InvocationId | undefined)[] = [];
   readonly #placeNames: string[] = [SERVER];
   /** JSON text of records, made when one is first read and shared by all readers. */
   readonly #texts = new Map<number, string>();
@@ -83,7 +83,6 @@ export class EventLog {
     this.#reads = new Uint8Array(capacity);
     this.#places = new Uint16Array(capacity);
     this.#lengths = new Uint32Array(capacity);
-    this.#before = new Float64Array(capacity);
   }
 
   /** The sequence number of the newest event, 0 before the first. */
@@ -112,15 +111,7 @@ export class EventLog {
     this.#places[at] = this.#numberOfPlace(place);
     this.#lengths[at] = length;
     this.#bytes.push(entry.rawText());
-    this.#invocations[at] = invocation;
-    if (invocation !== undefined) {
-      const before = this.#newestOf.get(invocation) ?? 0;
-      this.#before[at] = before;
-      // Share one id string per invocation: each slice would retain the frame that it came from.
-      if (before > 0) this.#invocations[at] = this.#invocations[before % this.#capacity];
-      this.#newestOf.set(this.#invocations[at] ?? invocation, this.#newest);
-    }
-    this.#follower?.appended(entry);
+    this.#owners[at] = this.runs.count(entry) ?? invocation;
     for (const listener of this.#listeners) listener(entry);
   };
 
@@ -157,18 +148,27 @@ export class EventLog {
     return seq >= this.#oldest && seq <= this.#newest;
   }
 
+  /** Scans the ring: few traces are read from here, and an index would cost every event. */
   #seqsOf(invocation: InvocationId): readonly number[] {
     const seqs: number[] = [];
-    let seq = this.#newestOf.get(invocation) ?? 0;
-    for (; this.#has(seq); seq = this.#before[seq % this.#capacity] ?? 0) seqs.push(seq);
-    return seqs.toReversed();
+    for (let seq = this.#oldest; seq <= this.#newest; seq += 1) {
+      if (this.#invocationAt(seq % this.#capacity) === invocation) seqs.push(seq);
+    }
+    return seqs;
   }
 
   #head(seq: number): EventHead {
     const at = seq % this.#capacity;
     const kind = this.#kindAt(at);
     const mergedAt = kind === 'storage.merged' ? this.#placeAt(at) : undefined;
-    return { kind, invocation: this.#invocations[at], read: this.#readAt(at), mergedAt };
+    const owner = this.#owners[at];
+    const run = typeof owner === 'object' && !owner.isForgotten ? owner : undefined;
+    return { kind, invocation: this.#invocationAt(at), read: this.#readAt(at), mergedAt, run };
+  }
+
+  #invocationAt(at: number): InvocationId | undefined {
+    const owner = this.#owners[at];
+    return typeof owner === 'object' ? owner.invocation : owner;
   }
 
   #kindAt(at: number): EventKind {
@@ -176,7 +176,9 @@ export class EventLog {
   }
 
   #readAt(at: number): CountedRead | undefined {
-    const outcome = outcomes[(this.#reads[at] ?? NO_READ) - 1];
+    const read = this.#reads[at] ?? NO_READ;
+    // V8 looks a negative index up as a name, which is slow.
+    const outcome = read === NO_READ ? undefined : outcomes[read - 1];
     return outcome === undefined ? undefined : { worker: this.#placeAt(at), outcome };
   }
 
@@ -194,7 +196,7 @@ export class EventLog {
     const encoded = {
       at: this.#at[at] ?? 0,
       kind: this.#kindAt(at),
-      invocation: this.#invocations[at],
+      invocation: this.#invocationAt(at),
       outcome: this.#readAt(at)?.outcome,
       text: this.#bytes.at(seq),
     };
@@ -210,16 +212,14 @@ export class EventLog {
   #dropOldest(): void {
     const seq = this.#oldest;
     const at = seq % this.#capacity;
-    this.#follower?.evicting(seq, this.#head(seq), () => this.#entry(seq));
-    const invocation = this.#invocations[at];
+    const head = this.#head(seq);
+    this.#follower?.evicting(seq, head);
+    if (head.kind === 'invocation.finished' && head.run !== undefined) this.runs.forget(head.run);
     this.#oldest += 1;
     this.#length -= this.#lengths[at] ?? 0;
-    this.#invocations[at] = undefined;
+    this.#owners[at] = undefined;
     this.#texts.delete(seq);
     this.#bytes.dropOldest();
-    if (invocation !== undefined && this.#newestOf.get(invocation) === seq) {
-      this.#newestOf.delete(invocation);
-    }
   }
 }
 

@@ -163,7 +163,7 @@ test('long events push out more of the older ones, whose reader learns of the ga
   const { log, subscribe } = makeLog(100, 10_000);
   const next = subscribe({}, 0);
   for (const id of ['w1', 'w2', 'w3']) log.append(logEntry(1, joined(id)));
-  const text = JSON.stringify(line('i', 'x'.repeat(4_700)));
+  const text = JSON.stringify(line('i', 'x'.repeat(4_875)));
   for (const at of [4, 5]) {
     log.append(encodedEntry({ at, kind: 'log', invocation: 'i', text }, 'w1'));
   }

@@ -50,7 +50,7 @@ test('a plain hit gets its sentence and its candidate where it is read', () => {
   }
 });
 
-test('the length of an event with large clocks is near that of its text, local or remote', () => {
+test('the length of an event with large clocks is that of its text, local or remote', () => {
   const after = Object.fromEntries(Array.from({ length: 1_000 }, (_, n) => [`w1.1-${n}`, n + 100]));
   const merged: RuntimeEvent = {
     kind: 'storage.merged',
@@ -65,8 +65,7 @@ test('the length of an event with large clocks is near that of its text, local o
   const encodedMerge = { at: 7, kind: merged.kind, text: JSON.stringify(merged) };
   expect(encodedEntry(encodedMerge, 'w1').length).toBe(length);
   const entry = logEntry(7, merged);
-  expect(entry.length).toBeGreaterThan(length);
-  expect(entry.length).toBeLessThan(3 * length);
+  expect(entry.length).toBe(length);
 });
 
 test.each<[string, Partial<EncodedEntry>]>([

@@ -23,7 +23,7 @@ export interface LogEntry {
   readonly read: CountedRead | undefined;
   /** For a `storage.merged`, the storage node. */
   readonly mergedAt: StorageId | undefined;
-  /** The approximate length of the text in characters, available without serializing. */
+  /** The length of the text as emitted or received, in characters. */
   readonly length: number;
   readonly event: () => RuntimeEvent;
   /** JSON text of the event, an object. */
@@ -39,24 +39,22 @@ export interface LogEntry {
 /** A class, because the log retains tens of thousands of entries and closures would double their size. */
 class LocalEvent implements LogEntry {
   readonly at: number;
-  readonly length: number;
+  readonly kind: EventKind;
+  readonly invocation: InvocationId | undefined;
   readonly space: SpaceId | undefined;
   readonly #event: RuntimeEvent;
   #text: string | undefined;
 
   constructor(at: number, event: RuntimeEvent, space?: SpaceId) {
     this.at = at;
+    this.kind = event.kind;
+    this.invocation = 'invocation' in event ? event.invocation : undefined;
     this.space = space;
-    this.length = estimatedLengthOf(event);
     this.#event = event;
   }
 
-  get kind(): EventKind {
-    return this.#event.kind;
-  }
-
-  get invocation(): InvocationId | undefined {
-    return 'invocation' in this.#event ? this.#event.invocation : undefined;
+  get length(): number {
+    return this.text().length;
   }
 
   get read(): CountedRead | undefined {
@@ -86,21 +84,6 @@ export function logEntry(at: number, emitted: EmittedEvent): LogEntry {
   if (emitted.space === undefined) return new LocalEvent(at, publicEventOf(emitted));
   const { space, ...event } = emitted;
   return new LocalEvent(at, publicEventOf(event), space);
-}
-
-/** The length of a typical event in characters. */
-const USUAL_LENGTH = 300;
-/** The cost of one version vector entry in characters, including its memory overhead. */
-const ENTRY_LENGTH = 32;
-
-/** Among the server's own events, only `storage.merged` can have large clocks. */
-function estimatedLengthOf(event: RuntimeEvent): number {
-  if (event.kind !== 'storage.merged') return USUAL_LENGTH;
-  const { before = {}, incoming, after, preview = '', values = [] } = event;
-  const versions = [before, incoming, after, ...values.map(({ version }) => version)];
-  const sizes = versions.map((version) => Object.keys(version).length);
-  const textLength = USUAL_LENGTH * (1 + values.length) + preview.length;
-  return textLength + ENTRY_LENGTH * sizes.reduce((sum, size) => sum + size, 0);
 }
 
 export interface EncodedEntry {

@@ -43,8 +43,7 @@ describe('CausalMerge', () => {
     const merge = mergeInto(admitted);
     for (const source of ['w1.1', 'w2.1']) merge.open(source);
     merge.offer('w2.1', 0, [timed('before')]);
-    merge.require('w2.1', new Map([['w1.1', 1]]));
-    merge.offer('w2.1', 1, [timed('after')]);
+    merge.offer('w2.1', 1, [timed('after')], new Map([['w1.1', 1]]));
     expect(admitted).toEqual(['before']);
     merge.offer('w1.1', 0, [timed('cause')]);
     expect(admitted).toEqual(['before', 'cause', 'after']);
@@ -125,6 +124,9 @@ describe('CausalMerge', () => {
 });
 
 /** A frame on a simulated link. */
+let time = 0;
+const tick = () => (time += 1);
+
 type Sent =
   | {
       readonly type: 'events';
@@ -134,6 +136,7 @@ type Sent =
     }
   | {
       readonly type: 'message';
+      readonly sentAt: number;
       readonly past: ReadonlySet<string>;
       readonly causes: Causes | undefined;
     };
@@ -151,6 +154,7 @@ class TestProcess {
   readonly past = new Set<string>();
   endOfTurn: (() => void)[] = [];
   isAlive = true;
+  #turnBeganAt = 0;
   #emitted = 0;
 
   constructor(name: string, others: readonly string[]) {
@@ -171,7 +175,10 @@ class TestProcess {
           events: readEventLines(lines, count, name)!,
           causes: toServer.sentCauses.next(),
         }),
-      atTurnEnd: (callback) => this.endOfTurn.push(callback),
+      atTurnEnd: (callback) => {
+        this.#turnBeganAt = tick();
+        this.endOfTurn.push(callback);
+      },
     });
   }
 
@@ -185,7 +192,12 @@ class TestProcess {
 
   send(to: string): void {
     const { sentCauses, queue } = this.links.get(to)!;
-    queue.push({ type: 'message', past: new Set(this.past), causes: sentCauses.next() });
+    queue.push({
+      type: 'message',
+      sentAt: tick(),
+      past: new Set(this.past),
+      causes: sentCauses.next(),
+    });
   }
 
   turnEnds(): void {
@@ -193,10 +205,12 @@ class TestProcess {
   }
 
   receiveFrom(from: string, message: Extract<Sent, { type: 'message' }>): void {
+    // Sockets are read between turns.
+    if (message.sentAt > this.#turnBeganAt) this.turnEnds();
     if (message.causes !== undefined) {
       // Except on the link to the server, whose log needs every cause.
       if (from !== 'server') this.links.get(from)!.sentCauses.markKnown(message.causes);
-      this.outbox.learn(message.causes);
+      this.knowledge.learn(message.causes);
     }
     for (const id of message.past) this.past.add(id);
   }
@@ -232,6 +246,7 @@ class TestServer {
   readonly admitted: string[] = [];
   readonly merge = mergeInto(this.admitted);
   readonly knowledge = new CausalKnowledge('server');
+  readonly carried = new Map();
   readonly own = new SentCauses(this.knowledge, 'server');
   readonly sentCauses = new Map(WORKERS.map((name) => [name, new SentCauses(this.knowledge)]));
   readonly past = new Set<string>();
@@ -253,11 +268,12 @@ class TestServer {
 
   receiveFrom(from: (typeof WORKERS)[number], sent: Sent): void {
     const causes = new Map(sent.causes);
+    this.carried.set(from, new Map([...(this.carried.get(from) ?? []), ...causes]));
     if (sent.type === 'events') {
-      this.merge.offer(from, sent.first, sent.events, sent.causes);
+      this.merge.offer(from, sent.first, sent.events, this.carried.get(from));
+      this.carried.delete(from);
       causes.set(from, sent.first + sent.events.length);
     } else {
-      if (sent.causes !== undefined) this.merge.require(from, sent.causes);
       for (const id of sent.past) this.past.add(id);
     }
     this.sentCauses.get(from)!.markKnown(causes);
@@ -288,7 +304,9 @@ test('however links race and workers die, causes come first and no event is held
         if (action === 'server') {
           server.emit(pasts);
           const causes = server.sentCauses.get(at)!.next();
-          serverQueues.get(at)!.push({ type: 'message', past: new Set(server.past), causes });
+          serverQueues
+            .get(at)!
+            .push({ type: 'message', sentAt: tick(), past: new Set(server.past), causes });
           continue;
         }
         if (action === 'deliver') {

@@ -2,8 +2,9 @@
  * The EventSink port of a worker, and the format of the batches that it sends to the server.
  *
  * Events are numbered and sent at the end of the event-loop turn, behind that turn's messages; each
- * message carries the count of events before it. The batch is sent early when the worker learns of
- * other processes' events, so that its earlier events do not appear to depend on those.
+ * message carries the count of events before it. A batch waits in the log for all causes that the
+ * worker has learnt by then. No two batches wait for each other, because a turn handles only messages
+ * that were read before it began.
  */
 import {
   type EmittedEvent,
@@ -15,7 +16,7 @@ import {
   type TimedEvent,
 } from '@stormglass/contract';
 import type { WorkerId } from '@stormglass/core';
-import type { CausalKnowledge, Causes, Clock, EventSink } from '@stormglass/runtime';
+import type { CausalKnowledge, Clock, EventSink } from '@stormglass/runtime';
 
 export interface EventOutboxOptions {
   readonly knowledge: CausalKnowledge;
@@ -111,24 +112,16 @@ export class EventOutbox implements EventSink {
     this.#sentLength += lines.length;
     this.#options.send(first, events.length, lines);
   }
-
-  /** Records the causes that a message carried. Call this before delivering the message. */
-  learn(causes: Causes): void {
-    const { knowledge } = this.#options;
-    if (!knowledge.isNew(causes)) return;
-    this.flush();
-    knowledge.learn(causes);
-  }
 }
 
 const NO_INVOCATION = '-';
-const READ = 'cache.read=';
-const kinds = new Map<string, EventKind>(eventKinds.map((kind) => [kind, kind]));
 
-const outcomes = new Map<string, ReadOutcome>([
-  ['hit', 'hit'],
-  ['miss', 'miss'],
-  ['upstream', 'upstream'],
+/** The meaning of each text in a line's second field. */
+const heads = new Map<string, { kind: EventKind; outcome: ReadOutcome | undefined }>([
+  ...eventKinds.map((kind) => [kind, { kind, outcome: undefined }] as const),
+  ...(['hit', 'miss', 'upstream'] as const).map(
+    (outcome) => [`cache.read=${outcome}`, { kind: 'cache.read', outcome }] as const,
+  ),
 ]);
 
 /**
@@ -154,10 +147,9 @@ function readLine(line: string, worker: WorkerId): LogEntry | undefined {
   const invocationEnd = line.indexOf(' ', kindEnd + 1);
   if (atEnd < 1 || kindEnd < 0 || invocationEnd < 0) return undefined;
   const at = Number(line.slice(0, atEnd));
-  const head = line.slice(atEnd + 1, kindEnd);
-  const outcome = head.startsWith(READ) ? outcomes.get(head.slice(READ.length)) : undefined;
-  const kind = outcome === undefined ? kinds.get(head) : 'cache.read';
-  if (!Number.isFinite(at) || kind === undefined) return undefined;
+  const head = heads.get(line.slice(atEnd + 1, kindEnd));
+  if (!Number.isFinite(at) || head === undefined) return undefined;
+  const { kind, outcome } = head;
   const invocation = line.slice(kindEnd + 1, invocationEnd);
   return encodedEntry(
     {

@@ -164,6 +164,24 @@ test('a step in event order waits for the events of a worker that this process k
   expect(await before.promise).toBe(1);
 });
 
+test('events wait for a cause that only an earlier message of their worker has carried', async () => {
+  const { hub, worker, logged, farEnd } = await newHub();
+  const other = hub.attach('w2', 'w2.1', (await newHub()).worker.link, () => undefined);
+  const arrived = Promise.withResolvers();
+  hub.transport.add({ address: 'storage/s1', receive: arrived.resolve, close: () => undefined });
+  const message = { type: 'storage.forget', cache: 'any' } as const;
+  (await farEnd).send({
+    type: 'message',
+    to: 'storage/s1',
+    message,
+    causes: new Map([['w2.1', 1]]),
+  });
+  await arrived.promise;
+  await offer(hub, worker, frame(0, [joined('effect')]));
+  await offer(hub, other, frame(0, [joined('cause')]));
+  expect(logged.map((entry) => entry.event())).toMatchObject([{ id: 'cause' }, { id: 'effect' }]);
+});
+
 test('[EXEC5] workers thin their traces while the joint log is behind', async () => {
   const { hub, frames } = await newHub();
   const outbox = new EventOutbox({

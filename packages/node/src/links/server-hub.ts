@@ -8,6 +8,7 @@ import {
   type Address,
   CausalKnowledge,
   CausalMerge,
+  type Causes,
   type Clock,
   type EventSink,
   hasRoomForMail,
@@ -59,6 +60,8 @@ export interface Attachment {
   /** Characters of the worker's events that have been processed, and that have been acknowledged. */
   processedLength: number;
   ackedLength: number;
+  /** The causes that the worker's frames have carried since its last events. Its next events wait for them. */
+  causes: Map<Source, number>;
 }
 
 /**
@@ -172,6 +175,7 @@ export class ServerHub {
       lastFrameAtMs: performance.now(),
       processedLength: 0,
       ackedLength: 0,
+      causes: new Map(),
     };
     const refuseEvents = (): void => link.close('Not the next events');
     link.carryCauses(this.#knowledge);
@@ -202,24 +206,24 @@ export class ServerHub {
     );
   }
 
-  #onMessage({ source, link }: Attachment, frame: LinkFrameOf<'message'>): void {
-    const { causes } = frame;
-    if (causes !== undefined) {
-      this.#later(() => this.#merge.require(source, causes));
-      this.#knowledge.learn(causes);
-      link.markKnown(causes);
-    }
+  #learn(from: Attachment, causes: Causes): void {
+    for (const [source, count] of causes) from.causes.set(source, count);
+    this.#knowledge.learn(causes);
+    from.link.markKnown(causes);
+  }
+
+  #onMessage(from: Attachment, frame: LinkFrameOf<'message'>): void {
+    if (frame.causes !== undefined) this.#learn(from, frame.causes);
     if (this.#relay === undefined) this.transport.receive(frame.to, frame.message);
     else this.transport.send(frame.to, frame.message);
   }
 
   /** Queues a batch for the log. Calls `refused` if the batch is malformed or out of sequence. */
   onEvents(from: Attachment, frame: LinkFrameOf<'events'>, refused: () => void): void {
-    const { worker, source, link } = from;
-    const { first, count, lines, causes } = frame;
-    const known = new Map(causes).set(source, first + count);
-    this.#knowledge.learn(known);
-    link.markKnown(known);
+    const { worker, source, causes } = from;
+    const { first, count, lines } = frame;
+    this.#learn(from, new Map(frame.causes).set(source, first + count));
+    from.causes = new Map();
     this.#later(() => {
       const entries =
         first === this.#merge.offeredBy(source) ? readEventLines(lines, count, worker) : undefined;

@@ -258,7 +258,7 @@ class WelcomedWorker {
   }
 
   #onMessage({ to, message, causes }: LinkFrameOf<'message'>): void {
-    if (causes !== undefined) this.#outbox.learn(causes);
+    if (causes !== undefined) this.#knowledge.learn(causes);
     this.#transport.receive(to, message);
   }
 

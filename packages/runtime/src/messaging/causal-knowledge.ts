@@ -5,7 +5,6 @@
  * Messages carry the clock as their `causes`. The server uses it to restore causal order among events
  * that arrive over independent links (causal-merge.ts).
  */
-import { covers } from '@stormglass/core';
 
 /** A process that emits events: the server, or a worker and its incarnation. */
 export type Source = string;
@@ -35,10 +34,6 @@ export class CausalKnowledge {
 
   countEmitted(events: number): void {
     this.#raise(this.self, (this.#counts.get(this.self) ?? 0) + events);
-  }
-
-  isNew(causes: Causes): boolean {
-    return !covers(this.#counts, causes);
   }
 
   learn(causes: Causes): void {

@@ -23,7 +23,7 @@ export interface CausalMergeOptions<Entry = LogEntry> {
   readonly bufferedMax?: number | undefined;
 }
 
-/** Events with the same causes. An empty segment only adds causes for the source's later events. */
+/** Events with the same causes. */
 interface Segment<Entry> {
   readonly events: readonly Entry[];
   /** The causes that the source has learnt since its previous segment. */
@@ -82,12 +82,6 @@ export class CausalMerge<Entry = LogEntry> {
     assert(first === state.offered, `${source} goes on at ${first} instead of ${state.offered}`);
     state.offered += events.length;
     this.#enqueue(state, { events, causes, admitted: 0 });
-  }
-
-  /** Makes all later events of the source wait for these causes. */
-  require(source: Source, causes: Causes): void {
-    const state = must(this.#sources.get(source), `${source} is not open`);
-    this.#enqueue(state, { events: [], causes, admitted: 0 });
   }
 
   /** Ends a source. `drained` is called, possibly synchronously, once its last event is admitted. */

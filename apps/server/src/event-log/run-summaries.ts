@@ -1,0 +1,70 @@
+/**
+ * What the log knows of each run without parsing an event. Each event refers to its run's summary, so
+ * that an eviction looks nothing up.
+ */
+import type { LogEntry } from '@stormglass/contract';
+import type { InvocationId } from '@stormglass/core';
+
+export interface RunSummary {
+  readonly invocation: InvocationId;
+  /** How many invocations started before this one. */
+  readonly ordinal: number;
+  events: number;
+  isFinished: boolean;
+  /** The run's end has left the log. */
+  isForgotten: boolean;
+  /** The image has skipped some events, so its per-node detail is incomplete. */
+  hasGaps: boolean;
+  /** The image contains the run, so the run's end must be folded too. */
+  isInView: boolean;
+}
+
+export class RunSummaries {
+  readonly #runs = new Map<InvocationId, RunSummary>();
+  /** The run of the previous event, which is mostly that of the next. */
+  #last: RunSummary | undefined;
+  #started = 0;
+
+  /** How many invocations have started. */
+  get started(): number {
+    return this.#started;
+  }
+
+  /** Counts the event for its run. `undefined` if the run's start was never logged, or its end has left. */
+  count({ kind, invocation }: LogEntry): RunSummary | undefined {
+    if (invocation === undefined) return undefined;
+    const known = this.#last?.invocation === invocation ? this.#last : this.#runs.get(invocation);
+    const run = known ?? (kind === 'invocation.started' ? this.#start(invocation) : undefined);
+    if (run === undefined) return undefined;
+    run.events += 1;
+    run.isFinished ||= kind === 'invocation.finished';
+    this.#last = run;
+    return run;
+  }
+
+  forget(run: RunSummary): void {
+    run.isForgotten = true;
+    this.#runs.delete(run.invocation);
+    if (this.#last === run) this.#last = undefined;
+  }
+
+  /** The runs that started last, newest first. */
+  newest(count: number): readonly RunSummary[] {
+    return [...this.#runs.values()].slice(-count).toReversed();
+  }
+
+  #start(invocation: InvocationId): RunSummary {
+    const run = {
+      invocation,
+      ordinal: this.#started,
+      events: 0,
+      isFinished: false,
+      isForgotten: false,
+      hasGaps: false,
+      isInView: false,
+    };
+    this.#started += 1;
+    this.#runs.set(invocation, run);
+    return run;
+  }
+}
