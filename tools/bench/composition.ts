@@ -35,7 +35,7 @@ export async function compareCompositions(args: readonly string[]): Promise<void
   try {
     const targets: Target[] = [];
     for (const [contestant, name] of others) {
-      const missing = missingFor(contestant);
+      const missing = await missingFor(contestant);
       if (missing === undefined) {
         const server = await started(startContestant(contestant));
         targets.push({ name, server, request: requests.composition() });

@@ -64,3 +64,18 @@ export const measure = async (
     };
   });
 };
+
+/** The share of a batch in which client and server settle on their cores. */
+const SETTLE_SHARE = 0.25;
+
+/** Calls for `ms`, at least once. Returns the durations in ms of the calls that ended after settling. */
+export async function timeBatch({ call }: Contestant, ms: number): Promise<number[]> {
+  const start = performance.now();
+  const durations: number[] = [];
+  for (let elapsed = 0; elapsed <= ms;) {
+    const us = await timeUs(call);
+    elapsed = performance.now() - start;
+    if (elapsed > ms * SETTLE_SHARE) durations.push(us / 1_000);
+  }
+  return durations;
+}

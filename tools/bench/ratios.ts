@@ -277,7 +277,7 @@ export async function measureRatios(args: readonly string[]): Promise<void> {
         values.against === undefined
           ? beside
           : { server: 'another checkout', label: values.against, request };
-      const missing = isContestant(other.server) ? missingFor(other.server) : undefined;
+      const missing = isContestant(other.server) ? await missingFor(other.server) : undefined;
       if (missing !== undefined) {
         console.log(`${name}: ${missing}`);
         continue;

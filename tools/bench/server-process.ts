@@ -1,7 +1,7 @@
 /**
  * Servers that a measurement starts for itself, each with a folder of its own, on loopback.
  */
-import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
+import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
@@ -11,12 +11,14 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { V8_TUNING_FLAGS } from '../../packages/node/src/processes/v8-tuning.ts';
 import { V8_FLAGS } from '../launch/v8-flags.mjs';
+import { environmentFor, type ProgramName } from './programs.ts';
 
 const projectRoot = join(import.meta.dirname, '../..');
 
 export interface ServerProcess {
   readonly child: ChildProcess;
   readonly url: string;
+  readonly dataDir: string;
   /** Ends the server and removes its data. */
   readonly end: () => Promise<void>;
 }
@@ -64,7 +66,7 @@ async function start(
       (response) => response.ok,
       () => false,
     );
-    if (isReady) return { child, url, end };
+    if (isReady) return { child, url, dataDir, end };
     await new Promise((resolve) => setTimeout(resolve, 50));
   }
 }
@@ -109,16 +111,30 @@ export const contestants = {
 } as const;
 export type ContestantName = keyof typeof contestants;
 
-export const startContestant = (name: ContestantName): Promise<ServerProcess> =>
-  start(process.execPath, [
-    ...V8_FLAGS,
-    ...V8_TUNING_FLAGS,
-    join(import.meta.dirname, 'contestants', `${name}.ts`),
-  ]);
+const programOf: Partial<Record<ContestantName, ProgramName>> = {
+  redis: 'Redis',
+  bullmq: 'Redis',
+};
+
+async function environmentOf(name: ContestantName): Promise<NodeJS.ProcessEnv> {
+  const program = programOf[name];
+  return program === undefined ? {} : environmentFor(program);
+}
+
+/** Installs the contestant's program if need be. */
+export const startContestant = async (
+  name: ContestantName,
+  env: NodeJS.ProcessEnv = {},
+): Promise<ServerProcess> =>
+  start(
+    process.execPath,
+    [...V8_FLAGS, ...V8_TUNING_FLAGS, join(import.meta.dirname, 'contestants', `${name}.ts`)],
+    { ...(await environmentOf(name)), ...env },
+  );
 
 /** Why a contestant cannot take part here; `undefined` when it can. */
-export function missingFor(name: ContestantName): string | undefined {
-  const needsRedis = name === 'redis' || name === 'bullmq';
-  if (!needsRedis || spawnSync('redis-server', ['--version']).status === 0) return undefined;
-  return `${contestants[name]} is left out: there is no redis-server on the PATH (Debian: apt install redis-server).`;
-}
+export const missingFor = (name: ContestantName): Promise<string | undefined> =>
+  environmentOf(name).then(
+    () => undefined,
+    (error: Error) => `${contestants[name]} is left out: ${error.message}`,
+  );

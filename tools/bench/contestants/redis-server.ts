@@ -1,5 +1,6 @@
 /**
- * A Redis on a Unix socket that syncs every write to disk before it replies.
+ * A Redis on a Unix socket that syncs every write to disk before it replies. With
+ * `REDIS_FSYNC=false` it keeps everything in memory only.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -15,7 +16,7 @@ const settings = {
   unixsocket: redisPath,
   dir: folder,
   save: '',
-  appendonly: 'yes',
+  appendonly: process.env['REDIS_FSYNC'] === 'false' ? 'no' : 'yes',
   appendfsync: 'always',
   // BullMQ requires this policy.
   'maxmemory-policy': 'noeviction',

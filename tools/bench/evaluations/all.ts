@@ -1,0 +1,4 @@
+import type { Evaluation } from '../evaluate/evaluation.ts';
+
+/** In the order of the papers. */
+export const evaluations: readonly Evaluation[] = [];
