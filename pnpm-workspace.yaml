@@ -53,6 +53,7 @@ catalog:
   koffi: 3.3.6
   lmdb: 3.5.6
   lucide-react: 1.75.0
+  memcache: 1.12.1
   msgpackr: 2.1.3
   murmurhash: 2.0.1
   oxc-parser: 0.159.0

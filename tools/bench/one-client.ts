@@ -16,7 +16,10 @@ export interface Target {
   readonly request: BenchRequest;
 }
 
-function post(client: Client, { name, request: { path, body } }: Target): Contestant {
+export function checkedPost(
+  client: Client,
+  { name, request: { path, body } }: Omit<Target, 'server'>,
+): Contestant {
   const text = JSON.stringify(body);
   return {
     name,
@@ -31,17 +34,14 @@ function post(client: Client, { name, request: { path, body } }: Target): Contes
   };
 }
 
-export async function measureLatency(
-  targets: readonly Target[],
-  calls: typeof CALLS = CALLS,
-): Promise<readonly Figures[]> {
+export async function measureLatency(targets: readonly Target[]): Promise<readonly Figures[]> {
   const clients = new Map(targets.map(({ server }) => [server, new Client(server.url)]));
   const contestants = targets.flatMap((one) => {
     const client = clients.get(one.server);
-    return client === undefined ? [] : [post(client, one)];
+    return client === undefined ? [] : [checkedPost(client, one)];
   });
   try {
-    return await measure(contestants, calls);
+    return await measure(contestants, CALLS);
   } finally {
     await Promise.all([...clients.values()].map((client) => client.destroy()));
   }

@@ -31,7 +31,7 @@ const programs = {
   Restate: {
     probe: ['restate-server', '--version'],
     from: 'npm',
-    packages: ['@restatedev/restate-server@1.8.1', '@restatedev/restate-sdk'],
+    packages: ['@restatedev/restate-server@1.8.1', '@restatedev/restate-sdk@1.17.2'],
   },
 } as const satisfies Record<string, Program>;
 export type ProgramName = keyof typeof programs;

@@ -3,13 +3,15 @@
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
-import { mkdtemp, rm } from 'node:fs/promises';
-import { createServer } from 'node:net';
+import { existsSync, mkdtempSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
+import { connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { V8_TUNING_FLAGS } from '../../packages/node/src/processes/v8-tuning.ts';
+import { signalGroup } from '../launch/child-process.mjs';
 import { V8_FLAGS } from '../launch/v8-flags.mjs';
 import { environmentFor, type ProgramName } from './programs.ts';
 
@@ -33,14 +35,42 @@ export async function freePort(): Promise<number> {
   return address.port;
 }
 
+/** Waits until a port on loopback, or a Unix socket, takes connections. */
+export async function untilListening(at: number | string): Promise<void> {
+  for (;;) {
+    const socket = typeof at === 'number' ? connect(at, '127.0.0.1') : connect(at);
+    const isOpen = await once(socket, 'connect').then(
+      () => true,
+      () => false,
+    );
+    socket.destroy();
+    if (isOpen) return;
+    await sleep(20);
+  }
+}
+
+const START_TIMEOUT_MS = 120_000;
+/** The launcher kills a bench 15 s after Ctrl-C, and its servers must have ended by then. */
+const STOP_TIMEOUT_MS = 5_000;
+
+const running = new Set<ServerProcess['end']>();
+let isEnding = false;
+
+/** Ends every server, also those that are still starting, and refuses to start more. */
+export async function endAllServers(): Promise<void> {
+  isEnding = true;
+  await Promise.all([...running].map((end) => end()));
+}
+
 /** Starts a server with `PORT` and `DATA_DIR` set, and waits until it is ready. */
 async function start(
   command: string,
   args: readonly string[],
   env: NodeJS.ProcessEnv = {},
 ): Promise<ServerProcess> {
-  const dataDir = await mkdtemp(join(tmpdir(), 'stormglass-bench-'));
   const port = await freePort();
+  if (isEnding) throw new Error('The bench is ending');
+  const dataDir = mkdtempSync(join(tmpdir(), 'stormglass-bench-'));
   const child = spawn(command, args, {
     env: {
       ...process.env,
@@ -55,20 +85,32 @@ async function start(
     // A session of its own, as under `npm start`: Linux shares the cores among sessions first.
     detached: true,
   });
+  // A contestant that crashes would leave its program behind.
+  child.once('exit', () => signalGroup(child, 'SIGKILL'));
+  const isAlive = (): boolean => child.exitCode === null && child.signalCode === null;
   const end = async (): Promise<void> => {
-    if (child.exitCode === null && child.kill('SIGTERM')) await once(child, 'exit');
-    await rm(dataDir, { recursive: true, force: true });
+    const overdue = setTimeout(() => child.kill('SIGKILL'), STOP_TIMEOUT_MS);
+    if (isAlive() && child.kill('SIGTERM')) await once(child, 'exit');
+    clearTimeout(overdue);
+    await rm(dataDir, { recursive: true, force: true, maxRetries: 3 });
+    running.delete(end);
   };
+  running.add(end);
   const url = `http://127.0.0.1:${port}`;
-  for (;;) {
-    if (child.exitCode !== null) throw new Error(`${args.at(-1)} ended with ${child.exitCode}`);
+  const deadline = performance.now() + START_TIMEOUT_MS;
+  while (isAlive() && performance.now() < deadline) {
     const isReady = await fetch(`${url}/readyz`).then(
       (response) => response.ok,
       () => false,
     );
     if (isReady) return { child, url, dataDir, end };
-    await new Promise((resolve) => setTimeout(resolve, 50));
+    await sleep(50);
   }
+  const problem = isAlive()
+    ? `was not ready after ${START_TIMEOUT_MS / 1_000} s`
+    : 'ended before it was ready; the console has its output';
+  await end();
+  throw new Error(`${basename(args.at(-1) ?? command)} ${problem}`);
 }
 
 /** The exports of a module of the launcher in the checkout. An old checkout may not have it. */
@@ -108,12 +150,21 @@ export const contestants = {
   redis: 'Fastify + Redis',
   'durable-objects': 'Durable Objects',
   bullmq: 'BullMQ',
+  dask: 'Dask',
+  restate: 'Restate',
+  memcached: 'memcached',
+  'redis-arrays': 'Fastify + Redis',
 } as const;
 export type ContestantName = keyof typeof contestants;
 
 const programOf: Partial<Record<ContestantName, ProgramName>> = {
   redis: 'Redis',
   bullmq: 'Redis',
+  'redis-arrays': 'Redis',
+  'durable-objects': 'workerd',
+  dask: 'Dask',
+  restate: 'Restate',
+  memcached: 'memcached',
 };
 
 async function environmentOf(name: ContestantName): Promise<NodeJS.ProcessEnv> {

@@ -97,6 +97,7 @@ export const requests = {
     };
     return invocation('dags/kept-composition', args, options);
   },
+  square: () => invocation('functions/square', { x: 5 }, {}),
   lookup: (options: Options = {}) => invocation('functions/lookup', { key: 'bench' }, options),
   count: (options: Options = {}) =>
     invocation('functions/count', { key: 'bench', counter: 'counter' }, options),

@@ -1,13 +1,11 @@
 /**
  * Two Durable Objects that call one another, each with its last result in SQLite on disk, in `workerd`, the
- * runtime of Cloudflare. Its program, 50 MB, is fetched from the npm registry at the first use.
+ * runtime of Cloudflare.
  */
-import { execFileSync, spawn } from 'node:child_process';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-
-const WORKERD = 'workerd@1.20261211.1';
+import { supervise } from './supervise.ts';
 
 const objects = `
 import { DurableObject } from 'cloudflare:workers';
@@ -81,14 +79,4 @@ const disk = join(folder, 'objects');
 await mkdir(disk);
 await writeFile(join(folder, 'objects.js'), objects);
 await writeFile(join(folder, 'config.capnp'), config(process.env['PORT'] ?? '0', disk));
-const findProgram = ['--silent', `--package=${WORKERD}`, 'dlx', 'which', 'workerd'];
-const program = execFileSync('pnpm', findProgram, { encoding: 'utf8' }).trim();
-const workerd = spawn(program, ['serve', join(folder, 'config.capnp')]);
-workerd.stderr.setEncoding('utf8').on('data', (text: string) => {
-  if (!text.startsWith('Listening')) process.stderr.write(text);
-});
-const stop = (): void => {
-  workerd.kill();
-};
-workerd.once('exit', (code) => process.exit(code ?? 0));
-process.once('SIGTERM', stop).once('disconnect', stop);
+supervise('workerd', ['serve', join(folder, 'config.capnp')]);

@@ -6,6 +6,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { untilListening } from '../server-process.ts';
 
 const folder = process.env['DATA_DIR'] ?? tmpdir();
 /** The path of the Unix socket. */
@@ -27,6 +28,12 @@ const redis = spawn(
   Object.entries(settings).flatMap(([name, value]) => [`--${name}`, value]),
   { stdio: 'ignore' },
 );
+redis.once('exit', (code) => {
+  if (redis.killed) return;
+  console.error(`redis-server has ended with ${code ?? redis.signalCode}`);
+  process.exit(1);
+});
+await untilListening(redisPath);
 
 export async function endRedis(): Promise<void> {
   if (redis.exitCode === null && redis.kill()) await once(redis, 'exit');

@@ -1,6 +1,6 @@
 /**
  * State beside the functions, in Redis: a route that reads a key and counts in another; and a composition
- * whose first function leaves its result in Redis, where the second one gets it.
+ * that keeps both results in one write, as Stormglass does.
  */
 import { Redis } from 'ioredis';
 import { endRedis, redisPath } from './redis-server.ts';
@@ -18,12 +18,11 @@ addRoute<{ key: string; counter: string }>({
   },
 });
 
-let last = 0;
 addComposition(async (x) => {
-  last += 1;
-  const key = `increment:${last}`;
-  await redis.set(key, x + 1);
-  return Number(await redis.getdel(key)) ** 2;
+  const next = x + 1;
+  const result = next * next;
+  await redis.mset({ first: next, second: result });
+  return result;
 });
 
 await listen(async () => {

@@ -29,6 +29,18 @@ export function barOf(name: string, durations: readonly number[]): Bar {
   };
 }
 
+const TURN_TIMEOUT_MS = 120_000;
+
+/** Keeps a contestant that hangs from holding up the run. */
+function inTime<T>(turn: Promise<T>): Promise<T> {
+  const { promise: overdue, reject } = Promise.withResolvers<never>();
+  const timer = setTimeout(
+    () => reject(new Error(`a turn took over ${TURN_TIMEOUT_MS / 1_000} s`)),
+    TURN_TIMEOUT_MS,
+  );
+  return Promise.race([turn, overdue]).finally(() => clearTimeout(timer));
+}
+
 export class Context {
   /** Whether to take fewer measurements. */
   readonly quick: boolean;
@@ -63,6 +75,7 @@ export class Context {
     file: ContestantName,
     env: NodeJS.ProcessEnv = {},
   ): Promise<ServerProcess | undefined> {
+    this.progress(`Starting ${name}`);
     return this.attempt(name, () => this.#own(startContestant(file, env)));
   }
 
@@ -83,8 +96,12 @@ export class Context {
     }
   }
 
+  isLeftOut(name: string): boolean {
+    return this.leftOut.some((other) => other.name === name);
+  }
+
   leaveOut(name: string, reason: string): void {
-    if (this.leftOut.some((other) => other.name === name)) return;
+    if (this.isLeftOut(name)) return;
     this.leftOut.push({ name, reason });
     this.progress(`${name} is left out: ${reason}`);
   }
@@ -105,7 +122,7 @@ export class Context {
     for (let round = 0; round <= rounds; round += 1) {
       for (const [contestant, taken] of results) {
         const outcome = await this.attempt(contestant.name, async () => ({
-          result: await turn(contestant, round),
+          result: await inTime(turn(contestant, round)),
         }));
         if (outcome === undefined) results.delete(contestant);
         else if (round > 0) taken.push(outcome.result);

@@ -1,17 +1,80 @@
-import { parseArgs } from 'node:util';
+/** `npm run evaluate`: runs the evaluations, and writes their page and their JSON. */
+import { mkdir, writeFile } from 'node:fs/promises';
+import { constants } from 'node:os';
+import { dirname, join } from 'node:path';
 import { evaluations } from '../evaluations/all.ts';
-import { Context } from './context.ts';
+import { endAllServers } from '../server-process.ts';
+import { reasonOf } from './context.ts';
+import { updateManual } from './manual.ts';
+import { parseOptions, usageOf, type Options } from './options.ts';
+import { pageOf } from './page.ts';
+import { readReport, type Report } from './report.ts';
+import { runEvaluations } from './run-evaluations.ts';
 
-const { values, positionals } = parseArgs({
-  allowPositionals: true,
-  options: { quick: { type: 'boolean', default: false } },
-});
-for (const { name, run } of evaluations) {
-  if (positionals.length > 0 && !positionals.includes(name)) continue;
-  const context = new Context(values.quick, (text) => console.log(`  ${text}`));
+/** Saves the JSON after each evaluation. Returns `undefined` if none was finished. */
+async function measure({ chosen, quick, out }: Options): Promise<Report | undefined> {
+  const interruption = new AbortController();
+  const { signal } = interruption;
+  const stop = (exitCode: number, cause: unknown): void => {
+    if (signal.aborted) return;
+    interruption.abort();
+    process.exitCode = exitCode;
+    console.error(cause, '\nStopping the servers and removing their data …');
+  };
+  for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
+    process.on(name, () => stop(128 + constants.signals[name], '\nInterrupted.'));
+  }
+  // This also keeps requests that lose their server in the clean-up from cutting it short.
+  process.on('uncaughtException', (error) => stop(1, error));
+
+  let last: Report | undefined;
   try {
-    console.log(JSON.stringify(await run(context)));
+    for await (last of runEvaluations(chosen, { quick, signal, print: console.log })) {
+      await writeFile(`${out}.json`, `${JSON.stringify(last, undefined, 2)}\n`);
+    }
   } finally {
-    await context.end();
+    await endAllServers();
+  }
+  return last;
+}
+
+async function evaluate(options: Options): Promise<void> {
+  const { out, from, docs } = options;
+  await mkdir(dirname(out), { recursive: true });
+  const report = await (from === undefined ? measure(options) : readReport(from));
+  if (report === undefined) return;
+  await writeFile(`${out}.html`, await pageOf(report));
+  console.log();
+  for (const section of report.sections) {
+    for (const { name, reason } of section.leftOut)
+      console.log(`${section.name} left out ${name}: ${reason}`);
+    if (section.status === 'failed') {
+      console.log(`${section.name} failed: ${section.reason}`);
+      process.exitCode ??= 1;
+    }
+  }
+  console.log(`Page:    ${out}.html\nFigures: ${from ?? `${out}.json`}`);
+  if (!docs) return;
+  const folder = join(import.meta.dirname, '../../../docs');
+  console.log(`Manual:  ${await updateManual(folder, report, evaluations)}`);
+}
+
+function optionsOrExit(): Options {
+  try {
+    return parseOptions(process.argv.slice(2), process.env, evaluations);
+  } catch (error) {
+    console.error(`${reasonOf(error)}\n\n${usageOf(evaluations)}`);
+    return process.exit(2);
   }
 }
+
+const options = optionsOrExit();
+try {
+  if (options.help) console.log(usageOf(evaluations));
+  else await evaluate(options);
+} catch (error) {
+  console.error(reasonOf(error));
+  process.exitCode ??= 1;
+}
+// An interrupted evaluation may still have timers.
+process.exit();

@@ -180,6 +180,9 @@ catalogs:
     markdown-it:
       specifier: 15.0.3
       version: 15.0.3
+    memcache:
+      specifier: 1.12.1
+      version: 1.12.1
     msgpackr:
       specifier: 2.1.3
       version: 2.1.3
@@ -323,6 +326,12 @@ importers:
       knip:
         specifier: 'catalog:'
         version: 6.44.2
+      lmdb:
+        specifier: 'catalog:'
+        version: 3.5.6
+      memcache:
+        specifier: 'catalog:'
+        version: 1.12.1
       oxc-parser:
         specifier: 'catalog:'
         version: 0.159.0
@@ -344,6 +353,12 @@ importers:
       undici:
         specifier: 'catalog:'
         version: 8.12.4
+      vega:
+        specifier: 'catalog:'
+        version: 6.4.0
+      vega-lite:
+        specifier: 'catalog:'
+        version: 6.5.0(vega@6.4.0)
       vite:
         specifier: 'catalog:'
         version: 8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1)
@@ -2867,9 +2882,17 @@ packages:
     resolution: {integrity: sha512-NqADB8VjPFLM2V0VvHUewwwsw0ZWBaIdgo+ieHtK3hasLz4qeCRjYcqfB6AQrBggRKppKF8L52/VqdVsO47Dlw==}
     engines: {node: '>= 0.4'}
 
+  hashery@3.0.6:
+    resolution: {integrity: sha512-o5cIFPKDvcNbz8gjVfiguXhjnByXuEPLT3c39hsxD59sLA/6odMTRQNT2DFskAo/i8URfwLZfnqJG1xjVCBi+Q==}
+    engines: {node: '>=22.18'}
+
   hasown@2.0.4:
     resolution: {integrity: sha512-T2UbfbBEF32wiepXIsMlTW9+dDYC6wMh/t/vYA4tuOMKqWz/n3vr1NFSxQiyP+zk2mXsoMA/i/7qV6LKut1t1A==}
     engines: {node: '>= 0.4'}
+
+  hookified@3.3.1:
+    resolution: {integrity: sha512-ORUEDMQ9CkwDKKg4hAwMiCQ4famgD9kSsVzpfsDlyviBRWJ1As3M9yaJvpIH702Ru7MJGFnOLeabeHKxwqE/5A==}
+    engines: {node: '>=22.18.0'}
 
   http-errors@2.0.1:
     resolution: {integrity: sha512-4FbRdAX+bSdmo4AUFuS0WNiPz8NgFt+r8ThgNWmlrjQjt1Q7ZR9+zTlce2859x4KSXrwIsaeTqDoKQmtP8pLmQ==}
@@ -3069,6 +3092,10 @@ packages:
 
   mdurl@2.1.0:
     resolution: {integrity: sha512-1+HBaOx0zi/dQWht8rNv9MYf9qqpqL/kxI0hXImU6Y547zM6Sni8BQibt7ifgMcYtQg41ao3Ivd6cnSM86inpg==}
+
+  memcache@1.12.1:
+    resolution: {integrity: sha512-truslp8HWvqsN9t7rWqdx1syDpVkEWNh1kmgVyRikTLQ361onwqGso3CcTN93wEW8qW3tlP/ZQRmXk2lc25FTQ==}
+    engines: {node: '>=22.19.0', pnpm: '>=12'}
 
   mime@3.0.0:
     resolution: {integrity: sha512-jSCU7/VB1loIWBZe14aEYHU/+1UMEHoaO7qxCOVJOw9GgH72VAWppxNcjU+x9a2k3GSIBXNKxXQFqRvvZ7vr3A==}
@@ -5561,9 +5588,15 @@ snapshots:
     dependencies:
       has-symbols: 1.1.0
 
+  hashery@3.0.6:
+    dependencies:
+      hookified: 3.3.1
+
   hasown@2.0.4:
     dependencies:
       function-bind: 1.1.2
+
+  hookified@3.3.1: {}
 
   http-errors@2.0.1:
     dependencies:
@@ -5787,6 +5820,11 @@ snapshots:
   math-intrinsics@1.1.0: {}
 
   mdurl@2.1.0: {}
+
+  memcache@1.12.1:
+    dependencies:
+      hashery: 3.0.6
+      hookified: 3.3.1
 
   mime@3.0.0: {}
 

@@ -1,0 +1,123 @@
+/** Function composition: how long one client waits for square(increment(x)). */
+import { Client } from 'undici';
+import type { BenchRequest } from '../closed-loop.ts';
+import type { Context } from '../evaluate/context.ts';
+import { isStormglass, type Bar, type BarsPlot, type Evaluation } from '../evaluate/evaluation.ts';
+import { sources } from '../evaluate/sources.ts';
+import { compareTimes, figure, listOf } from '../evaluate/wording.ts';
+import type { Contestant } from '../measure.ts';
+import { checkedPost } from '../one-client.ts';
+import { freePort, type ContestantName } from '../server-process.ts';
+import { fillStormglass, requests } from '../workloads.ts';
+
+const IN_MEMORY = 'Results in memory';
+const ON_DISK = 'Results on disk before the answer';
+const OWN = 'Stormglass';
+const OWN_DURABLE = 'Stormglass, two puts';
+
+export async function measureCompositions(context: Context): Promise<BarsPlot> {
+  const entrants: (Contestant & { readonly group: string })[] = [];
+  const enter = (group: string, name: string, url: string, request: BenchRequest): void => {
+    const client = new Client(url);
+    context.defer(() => client.destroy());
+    entrants.push({ group, ...checkedPost(client, { name, request }) });
+  };
+  const start = async (
+    group: string,
+    name: string,
+    file: ContestantName,
+    env = {},
+  ): Promise<void> => {
+    const server = await context.contestant(name, file, env);
+    if (server) enter(group, name, server.url, requests.composition());
+  };
+
+  const { url } = await context.stormglass();
+  await fillStormglass(url);
+  await start(IN_MEMORY, 'Fastify alone', 'bare');
+  enter(IN_MEMORY, 'Stormglass, one function', url, requests.square());
+  enter(IN_MEMORY, OWN, url, requests.composition());
+  await start(IN_MEMORY, 'Fastify with Redis', 'redis', { REDIS_FSYNC: 'false' });
+  await start(IN_MEMORY, 'Dask', 'dask');
+  enter(ON_DISK, OWN_DURABLE, url, requests.storedComposition());
+  await start(ON_DISK, 'Fastify with Redis (fsync)', 'redis');
+  await start(ON_DISK, 'Durable Objects', 'durable-objects');
+  await start(ON_DISK, 'BullMQ', 'bullmq');
+  const port = await freePort();
+  if (await context.contestant('Restate', 'restate', { INGRESS_PORT: String(port) })) {
+    enter(ON_DISK, 'Restate', `http://127.0.0.1:${port}`, {
+      path: '/composition/run',
+      body: { x: 4 },
+    });
+  }
+
+  context.progress(`Timing ${entrants.length} contestants in turns`);
+  const bars = await context.latencies(
+    entrants,
+    context.quick
+      ? { rounds: 2, turnMs: 400, warmUpMs: 1_000 }
+      : { rounds: 5, turnMs: 1_000, warmUpMs: 3_000 },
+  );
+  return {
+    kind: 'bars',
+    title: 'Two chained functions, one client',
+    unit: 'ms',
+    bars: entrants.flatMap(({ name, group }) => {
+      const bar = bars.find((one) => one.name === name);
+      return bar === undefined ? [] : [{ ...bar, group }];
+    }),
+  };
+}
+
+export function compositionFinding(bars: readonly Bar[]): string {
+  const sentence = (opening: string, name: string): string => {
+    const own = bars.find((bar) => bar.name === name);
+    if (own === undefined) throw new Error(`${name} was not measured`);
+    const verdicts = bars
+      .filter((bar) => bar.group === own.group && !isStormglass(bar.name))
+      .toSorted((a, b) => a.median - b.median)
+      .map((bar) => `${compareTimes(own.median, bar.median)} ${bar.name}`);
+    return `${opening} ${figure(own.median)} ms${verdicts.length > 0 ? ': ' : ''}${listOf(verdicts)}.`;
+  };
+  return [
+    sentence('Stormglass answers in a median of', OWN),
+    sentence('With both results on disk it takes', OWN_DURABLE),
+  ].join(' ');
+}
+
+export const composition: Evaluation = {
+  name: 'composition',
+  title: 'Function composition',
+  published: {
+    text: 'On AWS, Cloudburst was 1.5 times faster than Dask, and the second function added 3 % to its median.',
+    source: sources.cloudburstPlot,
+    plot: {
+      kind: 'bars',
+      title: 'Published: two chained functions',
+      unit: 'ms',
+      bars: [
+        { name: 'Cloudburst, one function', median: 3.5, p99: 6.2 },
+        { name: 'Cloudburst', median: 3.6, p99: 6.4 },
+        { name: 'Dask', median: 5.3, p99: 12 },
+        { name: 'AWS Lambda', median: 34, p99: 92 },
+        { name: 'SAND', median: 36, p99: 55 },
+        { name: 'AWS Step Functions', median: 296, p99: 1_167 },
+      ],
+    },
+  },
+  run: async (context) => {
+    const plot = await measureCompositions(context);
+    return {
+      workload: 'One client calls square(increment(x)) over HTTP, and waits for each answer.',
+      finding: compositionFinding(plot.bars),
+      plots: [plot],
+      differences: [
+        'Stormglass runs each function in an isolate of a worker process, and traces every call. Its two puts are one commit to one storage node.',
+        'Fastify runs both functions inside its route, without isolation. With Redis it stores both results in one MSET.',
+        'Dask runs Python on two workers. Its time includes a Tornado route, which submits both tasks at once.',
+        'Durable Objects are two objects in a local workerd. Each commits its result to its own SQLite.',
+        'BullMQ (two jobs behind a Fastify route, on Redis with fsync) and Restate (two steps of one handler, one partition) do more: they also save the request, and resume it after a crash. Stormglass would need the client to repeat these calls.',
+      ],
+    };
+  },
+};

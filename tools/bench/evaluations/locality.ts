@@ -1,0 +1,165 @@
+/** Data locality: the sum of ten arrays from a cache beside the function, from storage, and from Redis. */
+import { randomBytes, randomUUID } from 'node:crypto';
+import { Redis } from 'ioredis';
+import { ApiClient } from '../api-client.ts';
+import { barOf, type Context } from '../evaluate/context.ts';
+import type { Bar, Evaluation } from '../evaluate/evaluation.ts';
+import { sources } from '../evaluate/sources.ts';
+import { compareTimes, figure, listOf } from '../evaluate/wording.ts';
+import { timeBatch } from '../measure.ts';
+import { readMetric } from '../metrics.ts';
+import { sumArrays } from '../sum-arrays.ts';
+
+const ARRAYS = 10;
+const HOT = 'Stormglass, hot';
+const COLD = 'Stormglass, cold';
+const REDIS = 'Fastify with Redis';
+const HELD = 'Fastify, arrays in its own memory';
+
+/** `coldCalls` is per turn. The first size has the long warm-up that V8 needs to optimise the servers. */
+const sizes = [
+  { label: '80 KB', bytes: 80e3, coldCalls: 40, turnMs: 700, warmUpMs: 4_000 },
+  { label: '800 KB', bytes: 800e3, coldCalls: 25, turnMs: 700, warmUpMs: 700 },
+  { label: '8 MB', bytes: 8e6, coldCalls: 5, turnMs: 1_000, warmUpMs: 1_000 },
+  { label: '80 MB', bytes: 80e6, coldCalls: 1, turnMs: 1_500, warmUpMs: 1_500 },
+];
+
+interface Input {
+  readonly arrays: ReadonlyMap<string, Buffer>;
+  readonly keys: readonly string[];
+  readonly sum: number;
+}
+
+/** Random arrays under keys that nobody has read yet. */
+function newInput(bytes: number): Input {
+  const arrays = new Map(
+    Array.from({ length: ARRAYS }, () => [randomUUID(), randomBytes(bytes / ARRAYS)]),
+  );
+  return { arrays, keys: [...arrays.keys()], sum: sumArrays([...arrays.values()]) };
+}
+
+async function store(api: ApiClient, { arrays }: Input): Promise<void> {
+  await Promise.all(
+    [...arrays].map(([key, bytes]) =>
+      api.send('PUT', `keys/${key}`, { value: { $bytes: bytes.toString('base64') } }),
+    ),
+  );
+}
+
+async function callSum(api: ApiClient, route: string, { keys, sum }: Input): Promise<void> {
+  const { result } = await api.invoke(route, { keys });
+  if (result !== sum) throw new Error(`answered ${JSON.stringify(result)} instead of ${sum}`);
+}
+
+async function timeCold(api: ApiClient, bytes: number, calls: number): Promise<number[]> {
+  const inputs = Array.from({ length: calls }, () => newInput(bytes));
+  for (const input of inputs) await store(api, input);
+  const durations: number[] = [];
+  for (const input of inputs) {
+    const start = performance.now();
+    await callSum(api, 'sum', input);
+    durations.push(performance.now() - start);
+  }
+  // Otherwise they would push the hot arrays out of the caches.
+  for (const { keys } of inputs)
+    await Promise.all(keys.map((key) => api.send('DELETE', `keys/${key}`)));
+  return durations;
+}
+
+async function startRival(context: Context): Promise<{ api: ApiClient; redis: Redis } | undefined> {
+  const server = await context.contestant(REDIS, 'redis-arrays', { REDIS_FSYNC: 'false' });
+  if (server === undefined) return undefined;
+  const api = new ApiClient(server.url);
+  const redis = new Redis({ path: `${server.dataDir}/redis.sock`, retryStrategy: null });
+  context.defer(() => api.close());
+  context.defer(() => redis.disconnect());
+  return { api, redis };
+}
+
+export function localityFinding(bars: readonly Bar[]): string {
+  const compare = (
+    opening: string,
+    name: string,
+    rival: string,
+    rivalInWords: string,
+  ): string[] => {
+    const verdicts = bars
+      .filter((bar) => bar.name === name)
+      .flatMap(({ group, median }) => {
+        const other = bars.find((bar) => bar.name === rival && bar.group === group);
+        return other ? [`${compareTimes(median, other.median)} ${rivalInWords} at ${group}`] : [];
+      });
+    return verdicts.length === 0 ? [] : [`${opening} ${listOf(verdicts)}.`];
+  };
+  const besideRedis = [
+    ...compare('With hot caches, Stormglass is', HOT, REDIS, 'Redis'),
+    ...compare('Cold, it is', COLD, REDIS, 'Redis'),
+  ];
+  return (
+    besideRedis.length > 0 ? besideRedis : compare('A hot call is', HOT, COLD, 'a cold one')
+  ).join(' ');
+}
+
+export const locality: Evaluation = {
+  name: 'locality',
+  title: 'Data locality',
+  published: {
+    text: "No figure is quoted, because none could be confirmed. The authors' benchmark sums ten arrays of 80 MB in all.",
+    source: sources.cloudburstCode,
+  },
+  run: async (context) => {
+    const { url } = await context.stormglass();
+    const own = new ApiClient(url);
+    context.defer(() => own.close());
+    // The declaration follows the export, so that V8 optimises it once, as in the Fastify route.
+    const sum = `async (keys, cloud) => sumArrays(await cloud.get(keys));\n${String(sumArrays)}`;
+    await own.register({ sum }, { memoryMb: 512 });
+    const rival = await startRival(context);
+    const [rounds, share] = context.quick ? [1, 0.4] : [5, 1];
+
+    const bars: Bar[] = [];
+    let coldReads = 0;
+    for (const { label, bytes, coldCalls, turnMs, warmUpMs } of sizes) {
+      context.progress(`Summing ${label}`);
+      const input = newInput(bytes);
+      await store(own, input);
+      await context.attempt(REDIS, async () => rival?.redis.mset(new Map(input.arrays)));
+      const hot = (name: string, api: ApiClient, route: string) => ({
+        name,
+        turn: async (round: number) => {
+          const call = (): Promise<void> => callSum(api, route, input);
+          // However long a call takes, the first one of a turn is not measured.
+          await call();
+          return timeBatch({ name, call }, share * (round === 0 ? warmUpMs : turnMs));
+        },
+      });
+      const calls = Math.ceil(share * coldCalls);
+      coldReads += (rounds + 1) * calls * ARRAYS;
+      // The cold turn leaves work behind, so it comes before Stormglass's other turn, not a rival's.
+      const contestants = [
+        { name: COLD, turn: () => timeCold(own, bytes, calls) },
+        hot(HOT, own, 'sum'),
+        ...(rival ? [hot(REDIS, rival.api, 'sum'), hot(HELD, rival.api, 'sumHeld')] : []),
+      ];
+      const turns = await context.inTurns(contestants, rounds, ({ turn }, round) => turn(round));
+      for (const [{ name }, taken] of turns)
+        bars.push({ ...barOf(name, taken.flat()), group: label });
+    }
+
+    const reads = async (outcome: string): Promise<string> =>
+      figure(await readMetric(url, `stormglass_cache_reads_total{outcome="${outcome}"}`));
+    return {
+      workload:
+        'One client calls a function that adds every byte of ten random arrays; the sizes are their totals. ' +
+        'Hot calls read the same keys again. Each cold call reads new keys, which are in the memory of storage but in no cache. ' +
+        `The run made ${figure(coldReads)} cold reads; the caches counted ${await reads('miss')} misses and ${await reads('hit')} hits.`,
+      finding: localityFinding(bars),
+      plots: [{ kind: 'bars', title: 'Sum of ten arrays, one client', unit: 'ms', bars }],
+      differences: [
+        'All run the same summing code. Stormglass runs it in an isolate and traces every call; Fastify runs it inside its route.',
+        'Fastify fetches the arrays from Redis for every call, over a Unix socket. Across a network that trip would cost more, and a cache hit would not.',
+        'Fastify with the arrays in its own memory is the lower bound: HTTP and the sum alone.',
+      ],
+    };
+  },
+};

@@ -1,0 +1,144 @@
+/** Anna's throughput under skew: puts and gets a second, as the load gathers on a few keys. */
+import type { Evaluation, LinesPlot } from '../evaluate/evaluation.ts';
+import { isStormglass } from '../evaluate/evaluation.ts';
+import { sources } from '../evaluate/sources.ts';
+import { compareRates, figure, listOf } from '../evaluate/wording.ts';
+import { quantile } from '../measure.ts';
+import { zipf } from '../zipf.ts';
+import { CheckedStore, keyOf } from './checked-store.ts';
+import {
+  openLmdb,
+  openMemcached,
+  openRedis,
+  openStormglass,
+  STORAGE_NODES,
+} from './throughput-stores.ts';
+
+const CLIENTS = 32;
+const HOT_KEYS = 8;
+const OWN = 'Stormglass';
+const REPLICATED = 'Stormglass with replicas';
+
+const plans = {
+  quick: { keys: 2_000, skews: [0.5, 2, 4], rounds: 1, turnMs: 300, warmUpMs: 150 },
+  whole: { keys: 10_000, skews: [0.5, 1, 2, 4], rounds: 3, turnMs: 500, warmUpMs: 200 },
+};
+
+/** Closed-loop clients call while `goesOn`. Returns the calls a second. */
+async function callsPerSecond(
+  goesOn: (calls: number, elapsedMs: number) => boolean,
+  call: (index: number) => Promise<void>,
+): Promise<number> {
+  const start = performance.now();
+  let calls = 0;
+  const client = async (): Promise<void> => {
+    while (goesOn(calls, performance.now() - start)) {
+      calls += 1;
+      await call(calls - 1);
+    }
+  };
+  await Promise.all(Array.from({ length: CLIENTS }, client));
+  return (calls * 1_000) / (performance.now() - start);
+}
+
+type Lines = LinesPlot['lines'];
+
+const atHighestSkew = (lines: Lines, name: string): number =>
+  lines.find((line) => line.name === name)?.points.at(-1)?.y ?? Number.NaN;
+
+function besideRivals(lines: Lines, unit: string): string {
+  const own = atHighestSkew(lines, OWN);
+  const verdicts = lines
+    .filter(({ name }) => !isStormglass(name))
+    .map(({ name }) => `${compareRates(own, atHighestSkew(lines, name))} ${name}`);
+  return `${figure(own)} ${unit} a second${verdicts.length > 0 ? ': ' : ''}${listOf(verdicts)}.`;
+}
+
+export const throughputFinding = (puts: Lines, gets: Lines): string =>
+  `At the highest skew Stormglass takes ${besideRivals(puts, 'puts')} With replicas it is ` +
+  `${compareRates(atHighestSkew(puts, REPLICATED), atHighestSkew(puts, OWN))} without. ` +
+  `It serves ${besideRivals(gets, 'gets')}`;
+
+const plotOf = (operations: string, lines: Lines): LinesPlot => ({
+  kind: 'lines',
+  title: `${operations} of 1 KB, ${CLIENTS} clients`,
+  x: { title: 'Skew (Zipf exponent)' },
+  y: { title: `${operations} a second`, scale: 'log' },
+  lines,
+});
+
+export const throughput: Evaluation = {
+  name: 'throughput',
+  title: 'Throughput under skew',
+  published: {
+    text: 'On 32 cores, with updates of a million keys of 1 KB at Zipf 4, Anna was 50 times faster than TBB or Masstree with one copy of each key, and 700 times with full replication. That gain needs a core for each replica, so a single Stormglass server cannot show it.',
+    source: sources.anna,
+  },
+  run: async (context) => {
+    const { keys, skews, rounds, turnMs, warmUpMs } = context.quick ? plans.quick : plans.whole;
+    const replicated = await openStormglass(context, REPLICATED);
+    const opened = [
+      await openStormglass(context, OWN),
+      replicated,
+      await openRedis(context, 'Redis (fsync)', { fsync: true }),
+      await context.attempt('LMDB', () => openLmdb(context, 'LMDB')),
+      await openRedis(context, 'Redis (in memory)', { fsync: false }),
+      await openMemcached(context, 'memcached'),
+    ].flatMap((store) => (store ? [new CheckedStore(store)] : []));
+    const remaining = (): CheckedStore[] => opened.filter(({ name }) => !context.isLeftOut(name));
+
+    context.progress(`Writing and reading ${figure(keys)} keys`);
+    await context.inTurns(opened, 0, async (store) => {
+      for (const operation of ['put', 'get'] as const) {
+        await callsPerSecond(
+          (calls) => calls < keys,
+          (rank) => store[operation](rank),
+        );
+      }
+      await store.checkWrites();
+    });
+    for (let rank = 0; rank < HOT_KEYS; rank += 1) await replicated.replicate(keyOf(rank));
+
+    const points: { operation: string; name: string; x: number; y: number }[] = [];
+    for (const skew of skews) {
+      context.progress(`Zipf ${skew}`);
+      const draw = zipf(keys, skew, Math.random);
+      for (const operation of ['put', 'get'] as const) {
+        const turns = await context.inTurns(remaining(), rounds, async (store, round) => {
+          const rate = await callsPerSecond(
+            (_, elapsedMs) => elapsedMs < (round === 0 ? warmUpMs : turnMs),
+            () => store[operation](draw()),
+          );
+          await store.checkWrites();
+          return rate;
+        });
+        for (const [{ name }, rates] of turns) {
+          const sorted = rates.toSorted((a, b) => a - b);
+          points.push({ operation, name, x: skew, y: quantile(sorted, 0.5) });
+        }
+      }
+    }
+
+    const linesOf = (operation: string): Lines =>
+      remaining().map(({ name }) => ({
+        name,
+        points: points
+          .filter((point) => point.name === name && point.operation === operation)
+          .map(({ x, y }) => ({ x, y })),
+      }));
+    const [puts, gets] = [linesOf('put'), linesOf('get')];
+    const ofReplicas = await replicated.writesOf('replica');
+    const writes = ofReplicas + (await replicated.writesOf('owner'));
+    return {
+      workload: `${CLIENTS} clients put or get one of ${figure(keys)} keys at a time. At Zipf 4, the hottest key gets 92 % of the requests. Every value read is checked, and after each turn of puts a sample of the keys is read back.`,
+      finding: throughputFinding(puts, gets),
+      plots: [plotOf('Puts', puts), plotOf('Gets', gets)],
+      differences: [
+        'Each put or get of Stormglass is an HTTP request that runs a function, untraced and at lww, so a get may come from a cache that lags. The others run no function.',
+        'Stormglass, Redis (fsync) and LMDB acknowledge a put when it is on disk. Redis (in memory) and memcached lose their data in a crash.',
+        'Redis and memcached are called in their own protocols, pipelined on one connection. LMDB is a library inside the client, with no server. The one Node process of the clients may limit all three.',
+        `With replicas, all ${STORAGE_NODES} storage nodes take the writes of the ${HOT_KEYS} hottest keys; replicas took ${figure(ofReplicas)} of ${figure(writes)} writes. On a single server the nodes share one thread and one disk.`,
+      ],
+    };
+  },
+};
