@@ -1,6 +1,7 @@
 /**
  * The examples install, run, and give correct results.
  */
+import { consistencyLevels } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { makeTestApp, type TestApp } from '../testkit/test-app.ts';
 
@@ -10,9 +11,8 @@ async function open(server: TestApp, id: string) {
   const installed = await server.send('POST', `/api/v1/examples/${id}/install`);
   expect(installed.statusCode, installed.body).toBe(200);
   expect(installed.json()).toEqual({ dag: example.dag });
-  return async () => {
-    const { consistency } = example;
-    const body = { arguments: example.arguments, consistency };
+  return async (changed: object = {}, consistency: string = example.consistency) => {
+    const body = { arguments: { ...example.arguments, ...changed }, consistency };
     const answer = await server.send('POST', `/api/v1/dags/${example.dag}/invocations`, body);
     expect(answer.statusCode, answer.body).toBe(200);
     const { invocation, result } = answer.json();
@@ -26,6 +26,26 @@ test('composition: f(g(4)) is 25', async () => {
   await using server = await makeTestApp();
   const run = await open(server, 'composition');
   expect((await run()).result).toBe(25);
+});
+
+test('retwis: the late reader sees the answer at once, the early one in the next run', async () => {
+  await using server = await makeTestApp();
+  const run = await open(server, 'retwis');
+  const before = ['bo: Again! (re: Fog until ten.)', 'port: Fog until ten.'];
+  const after = ['bo: From noon. (re: Is the ferry running?)', ...before];
+  expect((await run()).result).toMatchObject({ late: after, early: before });
+  await expect.poll(async () => (await run()).result.early).toContain(after[0]);
+});
+
+test('gossip: the estimates reach the mean at every level, but not in one round', async () => {
+  await using server = await makeTestApp();
+  const run = await open(server, 'gossip');
+  const agreed = '15.0  15.0  15.0  15.0';
+  for (const level of consistencyLevels) {
+    const { result } = await run({ plan: { members: 4, rounds: 20 } }, level);
+    expect(result).toMatchObject({ readings: '4.0  12.0  26.0  18.0', 'round 20': agreed });
+    expect(result['round 1']).not.toBe(agreed);
+  }
 });
 
 test('weather: November is the wettest month of Seattle; the second run hits', async () => {
@@ -139,11 +159,12 @@ test('an example that is not there', async () => {
 
 test('nodes of an example stand apart', async () => {
   await using server = await makeTestApp();
-  for (const id of ['composition', 'weather', 'timeline']) {
+  const { examples } = (await server.send('GET', '/api/v1/examples')).json();
+  for (const { id } of examples) {
     await server.send('POST', `/api/v1/examples/${id}/install`);
   }
   const { dags } = (await server.send('GET', '/api/v1/dags')).json();
-  expect(dags).toHaveLength(3);
+  expect(dags).toHaveLength(examples.length);
   for (const { nodes, layout } of dags) {
     const places = nodes.map((node: { id: string }) => layout[node.id]);
     for (const [index, a] of places.entries()) {

@@ -6,7 +6,9 @@ import { oneAtATime, type Result } from '@stormglass/core';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import { composition } from './composition/composition.ts';
 import type { ExampleDefinition } from './example-definition.ts';
+import { gossip } from './gossip/gossip.ts';
 import { installExample, type Destination } from './install-example.ts';
+import { retwis } from './retwis/retwis.ts';
 import { timeline } from './timeline/timeline.ts';
 import { weather } from './weather/weather.ts';
 
@@ -20,7 +22,7 @@ export interface ExampleCatalog {
   ) => Promise<Result<ExampleInstalled> | undefined>;
 }
 
-const definitions: readonly ExampleDefinition[] = [composition, weather, timeline];
+const definitions: readonly ExampleDefinition[] = [composition, weather, timeline, retwis, gossip];
 
 export function makeExampleCatalog(
   destination: Destination,

@@ -1,0 +1,40 @@
+/**
+ * Aggregation by gossip: functions that run at the same time, and talk by `cloud.send` and `cloud.recv`.
+ */
+import { COLUMN, type ExampleDefinition } from '../example-definition.ts';
+
+const ROW = 168;
+
+const readings = Object.entries({ north: 4, east: 12, south: 26, west: 18 });
+const stations = readings.map(([station]) => station);
+
+export const gossip: ExampleDefinition = {
+  id: 'gossip',
+  title: 'Gossip',
+  summary:
+    'Four stations find their mean temperature without a leader, by messages to random peers ' +
+    '(push-sum). Run it with 2 rounds, then with 20: the estimates close in on the mean.',
+  dag: 'gossip',
+  arguments: {
+    plan: { members: stations.length, rounds: 8 },
+    ...Object.fromEntries(readings.map(([station, value]) => [station, { value }])),
+  },
+  functionFiles: ['plan-gossip.js', 'push-sum.js', 'compare-estimates.js'],
+  body: {
+    nodes: [
+      { id: 'plan', function: 'planGossip' },
+      ...stations.map((id) => ({ id, function: 'pushSum' })),
+      { id: 'compare', function: 'compareEstimates' },
+    ],
+    edges: stations.flatMap((station) => [
+      { from: 'plan', to: station, parameter: 'plan' },
+      { from: station, to: 'compare', parameter: station },
+    ]),
+    layout: {
+      plan: { x: 0, y: 1.5 * ROW },
+      ...Object.fromEntries(stations.map((id, row) => [id, { x: 1.5 * COLUMN, y: row * ROW }])),
+      compare: { x: 3 * COLUMN, y: 1.5 * ROW },
+    },
+  },
+  entries: () => Promise.resolve([]),
+};
