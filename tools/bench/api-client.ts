@@ -58,6 +58,19 @@ export class ApiClient {
     return invoked;
   }
 
+  /** @param args node → parameter → value */
+  async resultOfDag<Result>(
+    name: string,
+    args: object,
+    options: InvokeOptions = {},
+  ): Promise<Result> {
+    const body = { arguments: args, ...options };
+    const invoked: { result: Result } = JSON.parse(
+      await this.send('POST', `dags/${name}/invocations`, body),
+    );
+    return invoked.result;
+  }
+
   /** @param functions name → the expression that its module exports */
   async register(functions: Readonly<Record<string, string>>, limits: object = {}): Promise<void> {
     for (const [name, code] of Object.entries(functions)) {

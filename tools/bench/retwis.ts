@@ -10,13 +10,15 @@
  */
 import { parseArgs } from 'node:util';
 import { Client } from 'undici';
+import { exampleSource } from './functions/examples.ts';
+import { follow, type Follows } from './functions/stateful.ts';
 import { cpuNs, descendantsOf } from './process-usage.ts';
+import { Ledger, type Tweet } from './retwis-ledger.ts';
 import { startStormglass, type ServerProcess } from './server-process.ts';
 
 const SKEW = 1.5;
 const POST_SHARE = 0.1;
 const POSTS_EACH_AT_FIRST = 5;
-const LISTED_POSTS = 10;
 const BATCH_SECONDS = 1;
 
 function readOptions(args: readonly string[]) {
@@ -46,31 +48,14 @@ function readOptions(args: readonly string[]) {
   }
   return { users, seconds, clients, quarters, levels: levels.split(','), trace, checkout };
 }
-type Options = ReturnType<typeof readOptions>;
 
-const functions = {
-  follow: `export default async (people, cloud) => {
-    await Promise.all(people.map(([user, followees]) => cloud.put('following:' + user, followees)));
-  }`,
-  writePost: `export default async (id, user, text, replyTo, cloud) => {
-    const ids = (await cloud.get('posts:' + user)) ?? [];
-    await cloud.put('post:' + id, { id, user, text, replyTo });
-    await cloud.put('posts:' + user, [...ids, id].slice(-${LISTED_POSTS}));
-    return id;
-  }`,
-  readTimeline: `export default async (user, cloud) => {
-    const followees = (await cloud.get('following:' + user)) ?? [];
-    const lists = await cloud.get(followees.map((followee) => 'posts:' + followee));
-    const newest = lists.flatMap((ids) => ids ?? []).sort((a, b) => b - a).slice(0, ${LISTED_POSTS});
-    const posts = await cloud.get(newest.map((id) => 'post:' + id));
-    const answered = posts.flatMap((post) => (post?.replyTo ? [post.replyTo] : []));
-    const originals = await cloud.get(answered.map((id) => 'post:' + id));
-    return {
-      posts: posts.filter((post) => post !== undefined),
-      hasReplyAlone: originals.includes(undefined),
-    };
-  }`,
-} as const;
+interface Workload {
+  readonly users: number;
+  readonly clients: number;
+  /** The share of the requests that write a post. */
+  readonly postShare: number;
+  readonly trace: string;
+}
 
 /** Numbers from 0 to 1, the same for the same seed (mulberry32). */
 function randomFrom(seed: number): () => number {
@@ -100,66 +85,93 @@ function zipf(size: number, skew: number, random: () => number): () => number {
   };
 }
 
-interface RetwisResponse {
-  readonly result?: { readonly posts: readonly { readonly id: number }[]; hasReplyAlone: boolean };
-  readonly session: string;
+function drawFollows(users: number, random: () => number): Follows {
+  const followeeCount = Math.min(50, users - 1);
+  const draw = zipf(users, SKEW, random);
+  return Array.from({ length: users }, (_, user) => {
+    const followees = new Set<number>();
+    for (let tries = 0; followees.size < followeeCount; tries += 1) {
+      // Fall back to uniform draws: Zipf rarely reaches the tail when nearly everybody is followed.
+      const drawn = tries < 100 * followeeCount ? draw() : Math.floor(random() * users);
+      if (drawn !== user) followees.add(drawn);
+    }
+    return [user, [...followees]] as const;
+  });
 }
 
-interface Quarter {
+interface RetwisResponse<Result = unknown> {
+  readonly result: Result;
+  /** Absent from a server without sessions. */
+  readonly session?: string;
+}
+
+export interface Quarter {
   requests: number;
   seconds: number;
   cpuNs: number;
   timelines: number;
   repliesAlone: number;
+  /** Timelines without the newest post that was acknowledged before they were asked for. */
+  stale: number;
   readonly tokenLengths: number[];
   readonly latenciesMs: number[];
 }
 
-class Network {
-  readonly #level: string;
+export class Network {
+  readonly #level: string | undefined;
   readonly #process: ServerProcess;
-  readonly #options: Options;
+  readonly #options: Workload;
   readonly #random = randomFrom(1);
   readonly #connections: readonly Client[];
   /** Session tokens by user. Only even-numbered users continue their sessions. */
-  readonly #sessions = new Map<number, string>();
+  readonly #sessions = new Map<number, string | undefined>();
   /** The newest post that each user has seen, as the target of a reply. */
-  readonly #seen = new Map<number, number>();
+  readonly #seen = new Map<number, string>();
   readonly quarters: Quarter[] = [];
-  #lastPost = 0;
+  readonly #follows: Follows;
+  readonly #ledger: Ledger;
 
-  constructor(level: string, process: ServerProcess, options: Options) {
+  /** @param level `undefined` for a server that has no levels */
+  constructor(level: string | undefined, process: ServerProcess, options: Workload) {
     this.#level = level;
     this.#process = process;
     this.#options = options;
     this.#connections = Array.from({ length: options.clients }, () => new Client(process.url));
+    this.#follows = drawFollows(options.users, this.#random);
+    this.#ledger = new Ledger(this.#follows);
+  }
+
+  async register(): Promise<void> {
+    const [client] = this.#connections;
+    if (client === undefined) return;
+    const functions = {
+      follow: `export default ${String(follow)}`,
+      postTweet: await exampleSource('postTweet'),
+      readFeed: await exampleSource('readFeed'),
+    };
+    for (const [name, source] of Object.entries(functions)) {
+      await this.#send(client, 'PUT', `/api/v1/functions/${name}`, { source });
+    }
   }
 
   async fill(): Promise<void> {
     const { users, clients } = this.#options;
-    const followeeCount = Math.min(50, users - 1);
     const [client] = this.#connections;
     if (client === undefined) return;
-    for (const [name, source] of Object.entries(functions)) {
-      await this.#send(client, 'PUT', `/api/v1/functions/${name}`, { source });
-    }
-    const draw = zipf(users, SKEW, this.#random);
-    const people = Array.from({ length: users }, (_, user) => {
-      const followees = new Set<number>();
-      for (let tries = 0; followees.size < followeeCount; tries += 1) {
-        // Fall back to uniform draws: Zipf rarely reaches the tail when nearly everybody is followed.
-        const drawn = tries < 100 * followeeCount ? draw() : Math.floor(this.#random() * users);
-        if (drawn !== user) followees.add(drawn);
-      }
-      return [user, [...followees]] as const;
-    });
     for (let at = 0; at < users; at += 100) {
-      await this.#invoke(client, 'follow', { people: people.slice(at, at + 100) });
+      await this.#invoke(client, 'follow', { people: this.#follows.slice(at, at + 100) });
     }
     const posters = this.#connections.map(async (connection, place) => {
-      for (let n = place; n < POSTS_EACH_AT_FIRST * users; n += clients) {
-        const replyTo = n % 2 === 1 && this.#lastPost > clients ? this.#lastPost - clients : null;
-        await this.#post(connection, n % users, replyTo);
+      let last: string | null = null;
+      for (let round = 0; round < POSTS_EACH_AT_FIRST; round += 1) {
+        for (let user = place; user < users; user += clients) {
+          const posted: RetwisResponse<string> = await this.#post(
+            connection,
+            user,
+            user % 2 === 1 ? last : null,
+          );
+          last = posted.result;
+        }
       }
     });
     await Promise.all(posters);
@@ -193,40 +205,56 @@ class Network {
     const user = place + clients * Math.floor(this.#random() * own);
     const start = performance.now();
     let answer: RetwisResponse;
-    if (this.#random() < POST_SHARE) {
+    if (this.#random() < this.#options.postShare) {
       const replyTo = this.#random() < 0.5 ? this.#seen.get(user) : undefined;
       answer = await this.#post(client, user, replyTo ?? null);
     } else {
-      answer = await this.#invoke(client, 'readTimeline', { user }, user);
-      const { posts = [], hasReplyAlone = false } = answer.result ?? {};
-      const newest = posts[0];
-      if (newest !== undefined) this.#seen.set(user, newest.id);
-      quarter.timelines += 1;
-      if (hasReplyAlone) quarter.repliesAlone += 1;
+      answer = await this.#readTimeline(client, user, quarter);
     }
     quarter.latenciesMs.push(performance.now() - start);
-    quarter.tokenLengths.push(answer.session.length);
+    quarter.tokenLengths.push(answer.session?.length ?? 0);
     quarter.requests += 1;
   }
 
-  #post(client: Client, user: number, replyTo: number | null): Promise<RetwisResponse> {
-    this.#lastPost += 1;
-    const id = this.#lastPost;
-    return this.#invoke(client, 'writePost', { id, user, text: `Post ${id}`, replyTo }, user);
+  async #readTimeline(client: Client, user: number, quarter: Quarter): Promise<RetwisResponse> {
+    const due = this.#ledger.newestFor(user);
+    const answer = await this.#invoke<Tweet[]>(client, 'readFeed', { user }, user);
+    this.#ledger.check(user, answer.result);
+    const newest = answer.result[0]?.id ?? '';
+    this.#seen.set(user, newest);
+    quarter.timelines += 1;
+    if (answer.result.some(({ original }) => original === null)) quarter.repliesAlone += 1;
+    const isDueShown = answer.result.some(({ id }) => id === due);
+    if (!isDueShown && answer.result.some(({ id }) => id < due)) quarter.stale += 1;
+    return answer;
   }
 
-  async #invoke(
+  async #post(
+    client: Client,
+    user: number,
+    replyTo: string | null,
+  ): Promise<RetwisResponse<string>> {
+    const tweet = this.#ledger.draft(user, replyTo);
+    const args = { user, text: tweet.text, replyTo, now: tweet.now };
+    const answer = await this.#invoke<string>(client, 'postTweet', args, user);
+    this.#ledger.acknowledge(tweet, answer.result);
+    return answer;
+  }
+
+  async #invoke<Result>(
     client: Client,
     name: string,
     args: object,
     user?: number,
-  ): Promise<RetwisResponse> {
+  ): Promise<RetwisResponse<Result>> {
     const session = user === undefined ? undefined : this.#sessions.get(user);
     const path = `/api/v1/functions/${name}/invocations`;
     const { trace } = this.#options;
     const body = { arguments: args, consistency: this.#level, trace, session };
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the server's contract
-    const answer = JSON.parse(await this.#send(client, 'POST', path, body)) as RetwisResponse;
+    const answer = JSON.parse(
+      await this.#send(client, 'POST', path, body),
+    ) as RetwisResponse<Result>;
     if (user !== undefined && user % 2 === 0) this.#sessions.set(user, answer.session);
     return answer;
   }
@@ -243,7 +271,7 @@ class Network {
   async versions(): Promise<{ readonly siblings: number[]; readonly entries: number[] }> {
     const [siblings, entries]: [number[], number[]] = [[], []];
     for (let user = 0; user < this.#options.users; user += 1) {
-      const response = await fetch(`${this.#process.url}/api/v1/keys/posts:${user}`);
+      const response = await fetch(`${this.#process.url}/api/v1/keys/tweets:${user}`);
       // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the server's contract
       const key = (await response.json()) as { siblings: unknown[]; version: object };
       siblings.push(key.siblings.length);
@@ -252,8 +280,12 @@ class Network {
     return { siblings, entries };
   }
 
-  async end(): Promise<void> {
+  async disconnect(): Promise<void> {
     await Promise.all(this.#connections.map((client) => client.destroy()));
+  }
+
+  async end(): Promise<void> {
+    await this.disconnect();
     await this.#process.end();
   }
 }
@@ -296,24 +328,26 @@ async function reportKeys(level: string, network: Network): Promise<void> {
   );
 }
 
-const emptyQuarter = (): Quarter => ({
+export const emptyQuarter = (): Quarter => ({
   requests: 0,
   seconds: 0,
   cpuNs: 0,
   timelines: 0,
   repliesAlone: 0,
+  stale: 0,
   tokenLengths: [],
   latenciesMs: [],
 });
 
 export async function measureRetwis(args: readonly string[]): Promise<void> {
-  const options = readOptions(args);
+  const options = { ...readOptions(args), postShare: POST_SHARE };
   const { levels, quarters, seconds } = options;
   const networks = new Map<string, Network>();
   try {
     for (const level of levels) {
       const network = new Network(level, await startStormglass(options.checkout), options);
       networks.set(level, network);
+      await network.register();
       await network.fill();
     }
     row('quarter', 'level', 'requests/s', 'CPU µs', 'median ms', 'p99 ms', 'token', 'largest');

@@ -7,9 +7,10 @@ import { existsSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { V8_TUNING_FLAGS } from '../../packages/node/src/processes/v8-tuning.ts';
+import { findPostgres } from '../launch/find-postgres.mjs';
 import { V8_FLAGS } from '../launch/v8-flags.mjs';
 import { environmentFor, type ProgramName } from './programs.ts';
 
@@ -101,10 +102,31 @@ export const startStormglass = async (
   env: NodeJS.ProcessEnv = {},
 ): Promise<ServerProcess> => start(process.execPath, await serverArgumentsOf(checkout), env);
 
+/** `cluster local --min 1 --max machinesMax`, on a PostgreSQL of its own. */
+export async function startLocalCluster(
+  machinesMax: number,
+  env: NodeJS.ProcessEnv,
+): Promise<ServerProcess> {
+  const main = join(projectRoot, 'apps/server/src/cluster-commands/cluster-main.ts');
+  const machine = await serverArgumentsOf(projectRoot);
+  return start(
+    process.execPath,
+    ['--disable-warning=ExperimentalWarning', main, 'local', `1-${machinesMax}`, ...machine],
+    {
+      ...env,
+      ENGINE: '',
+      NODE_COMPILE_CACHE: join(projectRoot, 'apps/server/.cache/compiled'),
+      STORMGLASS_POSTGRES: findPostgres().join(delimiter),
+    },
+  );
+}
+
 /** The baselines, named after their files in `contestants/`. */
 export const contestants = {
   bare: 'bare route',
   floor: 'floor',
+  predictor: 'one process',
+  'redis-functions': 'Fastify + Redis',
   redis: 'Fastify + Redis',
   'durable-objects': 'Durable Objects',
   bullmq: 'BullMQ',
@@ -112,6 +134,7 @@ export const contestants = {
 export type ContestantName = keyof typeof contestants;
 
 const programOf: Partial<Record<ContestantName, ProgramName>> = {
+  'redis-functions': 'Redis',
   redis: 'Redis',
   bullmq: 'Redis',
 };

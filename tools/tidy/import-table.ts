@@ -670,6 +670,9 @@ const toolZones: readonly Zone[] = [
     // The benches start their baselines with the server's flags, and a PostgreSQL of their own.
     own: [
       /^tools\//u,
+      // The evaluations share the simulator's workload, counters and policies.
+      /^packages\/simulator\/src\/(?:commands\/anomalies|elasticity)\//u,
+      /^packages\/core\/src\/base\/consistency-level\.ts$/u,
       /^packages\/node\/src\/(?:processes\/v8-tuning|stores\/local-postgres)\.ts$/u,
     ],
     outside: ['node:', 'oxc-parser', 'undici', 'ws', 'fastify', 'ioredis', 'bullmq', 'vite'],

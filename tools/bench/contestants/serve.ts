@@ -9,9 +9,9 @@ const COMPOSITION = '/api/v1/dags/composition/invocations';
 type Result = number | Promise<number>;
 
 /** `handle` receives the `arguments` of the request body. */
-export interface Route<Arguments> {
+export interface Route<Arguments, Answer = Result> {
   readonly path: string;
-  readonly handle: (args: Arguments) => Result;
+  readonly handle: (args: Arguments) => Answer;
 }
 
 const schema = {
@@ -28,6 +28,13 @@ app.get('/readyz', () => 'ready');
 export function addRoute<Arguments>({ path, handle }: Route<Arguments>): void {
   app.post<{ Body: { arguments: Arguments } }>(path, { schema }, ({ body }) =>
     answer(handle(body.arguments)),
+  );
+}
+
+/** Adds a route whose result is any JSON. */
+export function addJsonRoute<Arguments>({ path, handle }: Route<Arguments, unknown>): void {
+  app.post<{ Body: { arguments: Arguments } }>(path, ({ body }) =>
+    Promise.resolve(handle(body.arguments)).then((result) => ({ result })),
   );
 }
 

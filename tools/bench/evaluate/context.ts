@@ -2,6 +2,7 @@
  * What an evaluation runs with: servers that end with it, turns, progress, and the list of
  * contestants that were left out.
  */
+import { ApiClient } from '../api-client.ts';
 import { quantile, timeBatch, type Contestant } from '../measure.ts';
 import {
   startContestant,
@@ -45,6 +46,13 @@ export class Context {
   /** Runs `cleanUp` when the evaluation ends, fails or is interrupted; the last one given runs first. */
   defer(cleanUp: () => unknown): void {
     this.#cleanUps.push(cleanUp);
+  }
+
+  /** A client that is closed with the evaluation. */
+  clientOf({ url }: ServerProcess): ApiClient {
+    const api = new ApiClient(url);
+    this.defer(() => api.close());
+    return api;
   }
 
   /** Starts a Stormglass with an empty store. */

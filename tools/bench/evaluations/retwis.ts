@@ -1,0 +1,111 @@
+/**
+ * The social network of `npm run bench -- retwis`, beside the same functions over Redis.
+ */
+import { barOf, type Context } from '../evaluate/context.ts';
+import type { Evaluation, Result } from '../evaluate/evaluation.ts';
+import { sources } from '../evaluate/sources.ts';
+import { compareRates, figure, listOf } from '../evaluate/wording.ts';
+import { emptyQuarter, Network, type Quarter } from '../retwis.ts';
+
+const REDIS = 'Fastify + Redis';
+const LEVELS = ['lww', 'causal'];
+const WORKLOAD = { users: 1_000, clients: 8, postShare: 0.2, trace: 'full' };
+
+interface Entrant {
+  readonly name: string;
+  readonly network: Network;
+}
+
+type Figures = Quarter & { readonly name: string };
+
+const rateOf = ({ requests, seconds }: Quarter): number => requests / seconds;
+
+async function startNetworks(context: Context): Promise<Entrant[]> {
+  const entrants: Entrant[] = [];
+  for (const level of LEVELS) {
+    const network = new Network(level, await context.stormglass(), WORKLOAD);
+    context.defer(() => network.disconnect());
+    await network.register();
+    entrants.push({ name: `Stormglass, ${level}`, network });
+  }
+  const redis = await context.contestant(REDIS, 'redis-functions');
+  if (redis === undefined) return entrants;
+  const network = new Network(undefined, redis, WORKLOAD);
+  context.defer(() => network.disconnect());
+  return [...entrants, { name: REDIS, network }];
+}
+
+function findingOf(all: readonly Figures[]): string {
+  const redis = all.find(({ name }) => name === REDIS);
+  const placeOf = (at: number): string => (at < LEVELS.length ? `at ${LEVELS[at]}` : 'with Redis');
+  const rates = all.slice(0, LEVELS.length).map((own, at) => {
+    const beside = redis ? ` (${compareRates(rateOf(own), rateOf(redis))} ${REDIS})` : '';
+    return `${figure(rateOf(own))} requests a second ${placeOf(at)}${beside}`;
+  });
+  const counted = (field: 'stale' | 'repliesAlone'): string =>
+    all.every((one) => one[field] === 0)
+      ? 'no timeline'
+      : listOf(
+          all.map(
+            (one, at) => `${one[field]} of ${figure(one.timelines)} timelines ${placeOf(at)}`,
+          ),
+        );
+  return (
+    `Stormglass serves ${listOf(rates)}. The newest acknowledged tweet was missing in ${counted('stale')}. ` +
+    `A reply's original was unreadable in ${counted('repliesAlone')}.`
+  );
+}
+
+async function run(context: Context): Promise<Result> {
+  const [rounds, warmUpSeconds] = context.quick ? [3, 2] : [10, 5];
+  const turns = await context.inTurns(
+    await startNetworks(context),
+    rounds,
+    async ({ name, network }, round) => {
+      if (round > 0) return network.run(1);
+      context.progress(`Filling and warming up ${name}`);
+      await network.fill();
+      await network.run(warmUpSeconds);
+      network.quarters.push(emptyQuarter());
+      return undefined;
+    },
+  );
+  const all = [...turns.keys()].map(({ name, network }) => ({ name, ...network.quarter }));
+  const { users, clients, postShare } = WORKLOAD;
+  return {
+    workload:
+      `The functions of the studio's example Retwis. ${figure(users)} users follow 50 others each (zipf 1.5). Of the ` +
+      `requests of ${clients} clients, ${100 * postShare} % post a tweet or a reply. The others read a timeline: ` +
+      'over 60 keys, in four reads that depend on each other.',
+    finding: findingOf(all),
+    plots: [
+      {
+        kind: 'counts',
+        title: 'Throughput',
+        unit: 'requests a second',
+        counts: all.map((one) => ({ name: one.name, count: Math.round(rateOf(one)) })),
+      },
+      {
+        kind: 'bars',
+        title: 'One request',
+        unit: 'ms',
+        bars: all.map(({ name, latenciesMs }) => barOf(name, latenciesMs)),
+      },
+    ],
+    differences: [
+      "Both run the same functions behind HTTP, and sync a tweet's two writes to disk together before they answer. Redis gets one command for each read of many keys, over a Unix socket.",
+      'Redis always returns the newest value. Stormglass reads from caches, which may lag; half of its users continue their sessions.',
+      'Stormglass runs each call in an isolate, and traces every read.',
+    ],
+  };
+}
+
+export const retwis: Evaluation = {
+  name: 'retwis',
+  title: 'Retwis',
+  published: {
+    text: "No figure can be quoted. The authors' code has 1,000 users who follow 50 each, and 80 % timelines. It counts replies whose original is not in the timeline. Ours are those whose original cannot be read, so the counts cannot be compared.",
+    source: sources.cloudburstCode,
+  },
+  run,
+};

@@ -1,0 +1,127 @@
+/**
+ * A step in the load of a cluster whose machines have one worker each. Calls arrive at a fixed rate and
+ * are timed from when they were due, so a slow cluster does not slow its clients down.
+ */
+import { setTimeout as delay } from 'node:timers/promises';
+import { type ApiClient, RequestError } from './api-client.ts';
+import { quantile } from './measure.ts';
+
+export const CALL_MS = 20;
+export const OBJECTIVE_MS = 300;
+/** Calls a second: 30 % and 120 % of what one worker can compute. */
+export const RATES = { calm: 15, busy: 60 };
+/** Enough for every machine to own some. */
+const COUNTERS = 64;
+
+export interface StepTimes {
+  readonly calmSeconds: number;
+  readonly busySeconds: number;
+}
+
+/** The calls that were due in one second. */
+export interface Second {
+  /** From the step, so negative before it. */
+  readonly at: number;
+  readonly slowestMs: number;
+  /** Refused or timed out. */
+  readonly failed: number;
+  /** Those that served when the second began. */
+  readonly machines: number;
+}
+
+/** A fixed amount of work. A loop that watched the clock would do less on a shared core. */
+function churn(steps: number): number {
+  let state = 1;
+  for (let step = 0; step < steps; step += 1) state = (Math.imul(state, 1_664_525) + step) | 0;
+  return state;
+}
+
+const WORK = `async (steps, counter, cloud) => {
+  const start = performance.now();
+  const state = churn(steps);
+  const ms = performance.now() - start;
+  await cloud.merge(counter, cloud.lattice.counter(1));
+  return { state, ms };
+};
+${String(churn)}`;
+
+const work = (api: ApiClient, steps: number, counter: string) =>
+  api.resultOfDag<{ state: number; ms: number }>('work', { work: { steps, counter } });
+
+/** Warms the function up, and returns the steps that take it `CALL_MS`. */
+async function calibrate(api: ApiClient): Promise<number> {
+  const steps = 8_000_000;
+  const durations: number[] = [];
+  for (let call = 0; call < 30; call += 1) durations.push((await work(api, steps, 'warm-up')).ms);
+  return Math.round(
+    (steps * CALL_MS) /
+      quantile(
+        durations.toSorted((a, b) => a - b),
+        0.25,
+      ),
+  );
+}
+
+/** Storage nodes move to the new machine under load. A call that failed may have counted or not. */
+async function checkCounters(api: ApiClient, sent: number, failed: number): Promise<void> {
+  let sum = 0;
+  for (let counter = 0; counter < COUNTERS; counter += 1) {
+    const key: { value: number } = JSON.parse(await api.send('GET', `keys/calls:${counter}`));
+    sum += key.value;
+  }
+  if (!(sum >= sent - failed && sum <= sent))
+    throw new Error(`${sent - failed} of ${sent} calls succeeded, but the counters have ${sum}.`);
+}
+
+async function machinesOf(api: ApiClient): Promise<number> {
+  const status: { machines: number } = JSON.parse(await api.send('GET', 'cluster/scaling'));
+  return status.machines;
+}
+
+export async function runLoadStep(
+  api: ApiClient,
+  { calmSeconds, busySeconds }: StepTimes,
+): Promise<Second[]> {
+  await api.register({ work: WORK });
+  await api.send('PUT', 'dags/work', {
+    nodes: [{ id: 'work', function: 'work' }],
+    objective: { p99Ms: OBJECTIVE_MS },
+  });
+  const steps = await calibrate(api);
+  const expected = churn(steps);
+  const stepMs = performance.now() + 1_000 * calmSeconds;
+  const over = new AbortController();
+  let sent = 0;
+
+  const call = async (dueMs: number): Promise<{ ms: number; hasFailed: boolean }> => {
+    await delay(Math.max(0, dueMs - performance.now()));
+    sent += 1;
+    const answer = await work(api, steps, `calls:${sent % COUNTERS}`).catch((error: unknown) => {
+      if (error instanceof RequestError && [503, 504].includes(error.status)) return undefined;
+      throw error;
+    });
+    if (answer && answer.state !== expected)
+      throw new Error(`A call gave ${answer.state}, not ${expected}.`);
+    return { ms: performance.now() - dueMs, hasFailed: answer === undefined };
+  };
+  const play = async (at: number): Promise<Second> => {
+    const startMs = stepMs + 1_000 * at;
+    await delay(Math.max(0, startMs - performance.now()), undefined, { signal: over.signal });
+    const rate = at < 0 ? RATES.calm : RATES.busy;
+    const [machines, ...calls] = await Promise.all([
+      machinesOf(api),
+      ...Array.from({ length: rate }, (_, n) => call(startMs + (1_000 * n) / rate)),
+    ]);
+    const failed = calls.filter(({ hasFailed }) => hasFailed).length;
+    return { at, machines, failed, slowestMs: Math.max(...calls.map(({ ms }) => ms)) };
+  };
+
+  const seconds = await Promise.all(
+    Array.from({ length: calmSeconds + busySeconds }, (_, n) => play(n - calmSeconds)),
+  ).finally(() => over.abort());
+  await checkCounters(api, sent, failuresOf(seconds));
+  return seconds;
+}
+
+export const failuresOf = (seconds: readonly Second[]): number =>
+  seconds.reduce((sum, { failed }) => sum + failed, 0);
