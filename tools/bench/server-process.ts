@@ -7,11 +7,12 @@ import { existsSync, mkdtempSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
-import { basename, join } from 'node:path';
+import { basename, delimiter, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { V8_TUNING_FLAGS } from '../../packages/node/src/processes/v8-tuning.ts';
 import { signalGroup } from '../launch/child-process.mjs';
+import { findPostgres } from '../launch/find-postgres.mjs';
 import { V8_FLAGS } from '../launch/v8-flags.mjs';
 import { environmentFor, type ProgramName } from './programs.ts';
 
@@ -51,7 +52,7 @@ export async function untilListening(at: number | string): Promise<void> {
 
 const START_TIMEOUT_MS = 120_000;
 /** The launcher kills a bench 15 s after Ctrl-C, and its servers must have ended by then. */
-const STOP_TIMEOUT_MS = 5_000;
+const STOP_TIMEOUT_MS = 10_000;
 
 const running = new Set<ServerProcess['end']>();
 let isEnding = false;
@@ -143,10 +144,31 @@ export const startStormglass = async (
   env: NodeJS.ProcessEnv = {},
 ): Promise<ServerProcess> => start(process.execPath, await serverArgumentsOf(checkout), env);
 
+/** `cluster local --min 1 --max machinesMax`, on a PostgreSQL of its own. */
+export async function startLocalCluster(
+  machinesMax: number,
+  env: NodeJS.ProcessEnv,
+): Promise<ServerProcess> {
+  const main = join(projectRoot, 'apps/server/src/cluster-commands/cluster-main.ts');
+  const machine = await serverArgumentsOf(projectRoot);
+  return start(
+    process.execPath,
+    ['--disable-warning=ExperimentalWarning', main, 'local', `1-${machinesMax}`, ...machine],
+    {
+      ...env,
+      ENGINE: '',
+      NODE_COMPILE_CACHE: join(projectRoot, 'apps/server/.cache/compiled'),
+      STORMGLASS_POSTGRES: findPostgres().join(delimiter),
+    },
+  );
+}
+
 /** The baselines, named after their files in `contestants/`. */
 export const contestants = {
   bare: 'bare route',
   floor: 'floor',
+  predictor: 'one process',
+  'redis-functions': 'Fastify + Redis',
   redis: 'Fastify + Redis',
   'durable-objects': 'Durable Objects',
   bullmq: 'BullMQ',
@@ -158,6 +180,7 @@ export const contestants = {
 export type ContestantName = keyof typeof contestants;
 
 const programOf: Partial<Record<ContestantName, ProgramName>> = {
+  'redis-functions': 'Redis',
   redis: 'Redis',
   bullmq: 'Redis',
   'redis-arrays': 'Redis',

@@ -1,7 +1,21 @@
 import type { Evaluation } from '../evaluate/evaluation.ts';
+import { aggregation } from './aggregation.ts';
 import { composition } from './composition.ts';
+import { consistency } from './consistency.ts';
+import { elasticity } from './elasticity.ts';
 import { locality } from './locality.ts';
+import { prediction } from './prediction.ts';
+import { retwis } from './retwis.ts';
 import { throughput } from './throughput.ts';
 
 /** In the order of the papers. */
-export const evaluations: readonly Evaluation[] = [composition, locality, throughput];
+export const evaluations: readonly Evaluation[] = [
+  composition,
+  locality,
+  aggregation,
+  consistency,
+  prediction,
+  retwis,
+  throughput,
+  elasticity,
+];

@@ -1,7 +1,7 @@
 /** Data locality: the sum of ten arrays from a cache beside the function, from storage, and from Redis. */
 import { randomBytes, randomUUID } from 'node:crypto';
 import { Redis } from 'ioredis';
-import { ApiClient } from '../api-client.ts';
+import type { ApiClient } from '../api-client.ts';
 import { barOf, type Context } from '../evaluate/context.ts';
 import type { Bar, Evaluation } from '../evaluate/evaluation.ts';
 import { sources } from '../evaluate/sources.ts';
@@ -69,9 +69,8 @@ async function timeCold(api: ApiClient, bytes: number, calls: number): Promise<n
 async function startRival(context: Context): Promise<{ api: ApiClient; redis: Redis } | undefined> {
   const server = await context.contestant(REDIS, 'redis-arrays', { REDIS_FSYNC: 'false' });
   if (server === undefined) return undefined;
-  const api = new ApiClient(server.url);
+  const api = context.clientOf(server);
   const redis = new Redis({ path: `${server.dataDir}/redis.sock`, retryStrategy: null });
-  context.defer(() => api.close());
   context.defer(() => redis.disconnect());
   return { api, redis };
 }
@@ -108,9 +107,8 @@ export const locality: Evaluation = {
     source: sources.cloudburstCode,
   },
   run: async (context) => {
-    const { url } = await context.stormglass();
-    const own = new ApiClient(url);
-    context.defer(() => own.close());
+    const server = await context.stormglass();
+    const own = context.clientOf(server);
     // The declaration follows the export, so that V8 optimises it once, as in the Fastify route.
     const sum = `async (keys, cloud) => sumArrays(await cloud.get(keys));\n${String(sumArrays)}`;
     await own.register({ sum }, { memoryMb: 512 });
@@ -147,7 +145,7 @@ export const locality: Evaluation = {
     }
 
     const reads = async (outcome: string): Promise<string> =>
-      figure(await readMetric(url, `stormglass_cache_reads_total{outcome="${outcome}"}`));
+      figure(await readMetric(server.url, `stormglass_cache_reads_total{outcome="${outcome}"}`));
     return {
       workload:
         'One client calls a function that adds every byte of ten random arrays; the sizes are their totals. ' +

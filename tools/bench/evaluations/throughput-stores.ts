@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import { open } from 'lmdb';
 import { Memcache } from 'memcache';
-import { ApiClient } from '../api-client.ts';
 import type { Context } from '../evaluate/context.ts';
 import { readMetric } from '../metrics.ts';
 import { freePort } from '../server-process.ts';
@@ -29,9 +28,8 @@ export const STORAGE_NODES = 3;
 
 /** Reads and writes through functions, because a `PUT` over HTTP always goes to the key's owner. */
 export async function openStormglass(context: Context, name: string): Promise<StormglassStore> {
-  const { url } = await context.stormglass({ STORAGE_NODES: String(STORAGE_NODES) });
-  const api = new ApiClient(url);
-  context.defer(() => api.close());
+  const server = await context.stormglass({ STORAGE_NODES: String(STORAGE_NODES) });
+  const api = context.clientOf(server);
   await api.register({
     get: 'async (key, cloud) => await cloud.get(key)',
     put: 'async (key, value, cloud) => { await cloud.put(key, value); }',
@@ -46,7 +44,7 @@ export async function openStormglass(context: Context, name: string): Promise<St
       return stored.value;
     },
     replicate: (key) => api.send('PUT', `key-replicas/${key}`, { count: STORAGE_NODES }),
-    writesOf: (role) => readMetric(url, `stormglass_storage_merges_total{role="${role}"}`),
+    writesOf: (role) => readMetric(server.url, `stormglass_storage_merges_total{role="${role}"}`),
   };
 }
 

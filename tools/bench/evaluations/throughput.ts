@@ -1,6 +1,5 @@
 /** Anna's throughput under skew: puts and gets a second, as the load gathers on a few keys. */
-import type { Evaluation, LinesPlot } from '../evaluate/evaluation.ts';
-import { isStormglass } from '../evaluate/evaluation.ts';
+import { isStormglass, type Evaluation, type LinesPlot } from '../evaluate/evaluation.ts';
 import { sources } from '../evaluate/sources.ts';
 import { compareRates, figure, listOf } from '../evaluate/wording.ts';
 import { quantile } from '../measure.ts';
