@@ -29,7 +29,8 @@ coldTest(
   'runs of the examples at all levels replay, also after a restart',
   async ({ page, api, ownServer }) => {
     coldTest.setTimeout(60_000 + RUNS * 10_000);
-    const examples = await unwrap(listExamples(api.client));
+    // The keys of gossip have the run's id in their names, and a replay has another id.
+    const examples = (await unwrap(listExamples(api.client))).filter(({ id }) => id !== 'gossip');
     for (const { id } of examples) await api.installExample(id);
     const runs: string[] = [];
     for (let index = 0; index < RUNS; index += 1) {

@@ -58,17 +58,20 @@ export class ApiClient {
     return invoked;
   }
 
-  /** @param args node → parameter → value */
+  /**
+   * @param args node → parameter → value
+   * @returns the result of the only sink, or those of several by node
+   */
   async resultOfDag<Result>(
     name: string,
     args: object,
     options: InvokeOptions = {},
   ): Promise<Result> {
     const body = { arguments: args, ...options };
-    const invoked: { result: Result } = JSON.parse(
+    const invoked: { result: Result } | { results: Result } = JSON.parse(
       await this.send('POST', `dags/${name}/invocations`, body),
     );
-    return invoked.result;
+    return 'result' in invoked ? invoked.result : invoked.results;
   }
 
   /** @param functions name → the expression that its module exports */

@@ -122,7 +122,7 @@ async function run(context: Context): Promise<Result> {
   return {
     workload:
       `One request starts ${members.length} functions, and each learns the mean of their values. Push-sum, the ` +
-      `studio's example Gossip, sends messages until all are within ${100 * TOLERANCE} %: ` +
+      `studio's example, sends messages until all are within ${100 * TOLERANCE} %: ` +
       `${Math.min(...rounds)} to ${Math.max(...rounds)} rounds with ${SEEDS} seeds. To gather, each writes ` +
       'its value, and polls for the others every millisecond. One client.',
     finding: findingOf(bars),

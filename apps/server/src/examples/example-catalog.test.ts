@@ -31,8 +31,8 @@ test('composition: f(g(4)) is 25', async () => {
 test('retwis: the late reader sees the answer at once, the early one in the next run', async () => {
   await using server = await makeTestApp();
   const run = await open(server, 'retwis');
-  const before = ['bo: Again! (re: Fog until ten.)', 'port: Fog until ten.'];
-  const after = ['bo: From noon. (re: Is the ferry running?)', ...before];
+  const before = ['#2 bo: Again! (re: Fog until ten.)', '#1 port: Fog until ten.'];
+  const after = ['#3 bo: From noon. (re: Is the ferry running?)', ...before];
   expect((await run()).result).toMatchObject({ late: after, early: before });
   await expect.poll(async () => (await run()).result.early).toContain(after[0]);
 });
@@ -40,10 +40,10 @@ test('retwis: the late reader sees the answer at once, the early one in the next
 test('gossip: the estimates reach the mean at every level, but not in one round', async () => {
   await using server = await makeTestApp();
   const run = await open(server, 'gossip');
-  const agreed = '15.0  15.0  15.0  15.0';
+  const agreed = '15.0  15.0  15.0';
   for (const level of consistencyLevels) {
-    const { result } = await run({ plan: { members: 4, rounds: 20 } }, level);
-    expect(result).toMatchObject({ readings: '4.0  12.0  26.0  18.0', 'round 20': agreed });
+    const { result } = await run({ plan: { members: 3, rounds: 20 } }, level);
+    expect(result).toMatchObject({ reading: '10.0  12.0  23.0', 'round 20': agreed });
     expect(result['round 1']).not.toBe(agreed);
   }
 });

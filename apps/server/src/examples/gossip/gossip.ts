@@ -3,16 +3,16 @@
  */
 import { COLUMN, type ExampleDefinition } from '../example-definition.ts';
 
-const ROW = 168;
+const ROW = 248;
 
-const readings = Object.entries({ north: 4, east: 12, south: 26, west: 18 });
+const readings = Object.entries({ hill: 10, harbour: 12, town: 23 });
 const stations = readings.map(([station]) => station);
 
 export const gossip: ExampleDefinition = {
   id: 'gossip',
-  title: 'Gossip',
+  title: 'Gossip aggregation',
   summary:
-    'Four stations find their mean temperature without a leader, by messages to random peers ' +
+    'Three stations find their mean temperature without a leader, by messages to random peers ' +
     '(push-sum). Run it with 2 rounds, then with 20: the estimates close in on the mean.',
   dag: 'gossip',
   arguments: {
@@ -31,9 +31,9 @@ export const gossip: ExampleDefinition = {
       { from: station, to: 'compare', parameter: station },
     ]),
     layout: {
-      plan: { x: 0, y: 1.5 * ROW },
+      plan: { x: 0, y: ROW },
       ...Object.fromEntries(stations.map((id, row) => [id, { x: 1.5 * COLUMN, y: row * ROW }])),
-      compare: { x: 3 * COLUMN, y: 1.5 * ROW },
+      compare: { x: 3 * COLUMN, y: ROW },
     },
   },
   entries: () => Promise.resolve([]),

@@ -4,7 +4,7 @@
  */
 import { COLUMN, type ExampleDefinition } from '../example-definition.ts';
 
-const ROW = 296;
+const ROW = 328;
 
 const tweets = [
   { id: '0000001-ada', user: 'ada', text: 'Off to the island.', replyTo: null },

@@ -9,5 +9,5 @@ export default function showFeeds(late, early) {
   };
 }
 
-const lineOf = ({ user, text, replyTo, original }) =>
-  `${user}: ${text}${replyTo === null ? '' : ` (re: ${original ?? 'a missing tweet'})`}`;
+const lineOf = ({ id, user, text, replyTo, original }) =>
+  `#${Number(id.split('-')[0])} ${user}: ${text}${replyTo === null ? '' : ` (re: ${original ?? 'a missing tweet'})`}`;
