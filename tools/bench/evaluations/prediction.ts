@@ -81,6 +81,7 @@ async function run(context: Context): Promise<Result> {
     differences: [
       'Both run the same code behind HTTP, and write nothing.',
       'One process keeps the weights in a variable. Stormglass reads them from a key at every call, through its cache, and traces the run.',
+      'Stormglass lowers the priority of a worker that computes for long. If other programs keep the cores busy, it gets about half the share of the one process.',
     ],
   };
 }

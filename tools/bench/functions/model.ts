@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto';
 
 /** The first is the bytes of a patch, and the last the number of classes. */
-export const LAYER_WIDTHS = [768, 512, 512, 512, 100];
+export const LAYER_WIDTHS = [768, 384, 384, 384, 100];
 
 const seededBytes = (seed: string, outputLength: number): Buffer =>
   createHash('shake128', { outputLength }).update(seed).digest();
