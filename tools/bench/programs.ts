@@ -73,7 +73,9 @@ Dir::Log "${state}"; Debug::NoLocking "true"; Acquire::Languages "none";
 #clear APT::Update;
 `,
   );
-  await (aptUpdate ??= run('apt-get', ['-c', config, 'update']));
+  // One unreachable source fails the update, although the others may have the packages.
+  aptUpdate ??= run('apt-get', ['-c', config, 'update']).catch(() => '');
+  await aptUpdate;
   const download = ['install', '--download-only', '--yes', '--no-install-recommends'];
   await run('apt-get', ['-c', config, ...download, ...packages]);
   for (const file of await readdir(archives)) {
@@ -128,7 +130,7 @@ async function findOrInstall(name: ProgramName): Promise<NodeJS.ProcessEnv> {
     return await probed(environmentOf(program, folder));
   } catch (error) {
     const cause = error instanceof Error ? error.message : String(error);
-    const advice = from === 'apt' ? ` One that you install yourself is used.` : '';
+    const advice = from === 'apt' ? ` Install it yourself, and it takes part.` : '';
     throw new Error(`${name} could not be installed (${cause}).${advice}`, { cause: error });
   }
 }

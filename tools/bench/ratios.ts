@@ -82,6 +82,12 @@ const comparisons: readonly Comparison[] = [
     beside: besideContestant('bare', composition()),
   },
   {
+    name: 'f(g(x)), traced',
+    clients: 32,
+    request: composition(),
+    beside: besideItself('trace off', composition(untraced)),
+  },
+  {
     name: 'f(g(x)), traced, alone',
     clients: 1,
     request: composition(),

@@ -1,10 +1,10 @@
 /**
- * State beside the functions, in Redis: a route that reads a key and counts in another; and a composition
- * that keeps both results in one write, as Stormglass does.
+ * State beside the functions, in Redis: routes that get, put, or read a key and count in another; and a
+ * composition that keeps both results in one write, as Stormglass does.
  */
 import { Redis } from 'ioredis';
 import { endRedis, redisPath } from './redis-server.ts';
-import { addComposition, addRoute, listen } from './serve.ts';
+import { addComposition, addJsonRoute, addRoute, listen } from './serve.ts';
 
 // Commands of one turn of the event loop leave in one write.
 const redis = new Redis({ path: redisPath, enableAutoPipelining: true });
@@ -16,6 +16,16 @@ addRoute<{ key: string; counter: string }>({
     const [value] = await Promise.all([redis.get(key), redis.incr(counter)]);
     return Number(value);
   },
+});
+
+addJsonRoute<{ key: string }>({
+  path: '/api/v1/functions/get/invocations',
+  handle: ({ key }) => redis.get(key),
+});
+
+addJsonRoute<{ key: string; value: string }>({
+  path: '/api/v1/functions/put/invocations',
+  handle: ({ key, value }) => redis.set(key, value),
 });
 
 addComposition(async (x) => {

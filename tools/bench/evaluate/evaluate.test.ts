@@ -93,7 +93,7 @@ test('an interruption cleans up in reverse, and keeps the finished evaluations',
 
 test('the page draws each kind of plot, names what failed or is missing, and loads nothing', async () => {
   const page = await pageOf(await reportOf([bad, good]));
-  for (const text of ['1.23 / 5,679*', 'causal', 'killed', 'objective'])
+  for (const text of ['1.23 / 5,679*', 'causal', 'Redis', 'killed', 'objective'])
     expect(page).toContain(`>${text}</text>`);
   expect(page).toContain('failed:</strong> Stormglass: answered 24');
   expect(page).toContain('Dask is left out:</strong> no Python');

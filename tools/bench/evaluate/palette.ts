@@ -20,4 +20,5 @@ export const rivalColours = [
   colours.muted,
   { light: '#8a46c2', dark: '#c79bf2' },
   { light: '#9a7400', dark: '#e0c04d' },
+  { light: '#c2377f', dark: '#f783bd' },
 ];

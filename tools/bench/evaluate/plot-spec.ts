@@ -165,9 +165,6 @@ function annotationsOf({ events = [], threshold }: LinesPlot, middle: number): L
 function linesSpec(plot: LinesPlot, layout: Layout): TopLevelSpec {
   const domain = plot.lines.map(({ name }) => name);
   const isLog = plot.y.scale === 'log';
-  const values = plot.lines
-    .flatMap(({ name, points }) => points.map((point) => ({ name, ...point })))
-    .filter(({ y }) => !isLog || y > 0);
   const range = domain.map((name) => {
     const palette = isStormglass(name) ? ownColours : rivalColours;
     const place = domain
@@ -175,6 +172,11 @@ function linesSpec(plot: LinesPlot, layout: Layout): TopLevelSpec {
       .indexOf(name);
     return (palette[place % palette.length] ?? colours.own).light;
   });
+  const values = plot.lines
+    .flatMap(({ name, points }, index) =>
+      points.map((point) => ({ name, colour: range[index], ...point })),
+    )
+    .filter(({ y }) => !isLog || y > 0);
   const xs = [...new Set(values.map(({ x }) => x))];
   const isSparse = xs.length <= 8;
   const byName = { field: 'name', type: 'nominal', title: null } as const;
@@ -198,7 +200,7 @@ function linesSpec(plot: LinesPlot, layout: Layout): TopLevelSpec {
   };
   const dots: Layered['layer'][number] = {
     mark: { type: 'circle', opacity: 1 },
-    encoding: { ...position, fill: { ...byName, scale: { domain, range }, legend: null } },
+    encoding: { ...position, fill: { field: 'colour', type: 'nominal', scale: null } },
   };
   return {
     title: titleOf(plot.title, plot.y.title + (isLog ? ', logarithmic scale' : ''), layout),

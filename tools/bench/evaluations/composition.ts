@@ -56,7 +56,7 @@ export async function measureCompositions(context: Context): Promise<BarsPlot> {
     entrants,
     context.quick
       ? { rounds: 2, turnMs: 400, warmUpMs: 1_000 }
-      : { rounds: 5, turnMs: 1_000, warmUpMs: 3_000 },
+      : { rounds: 5, turnMs: 800, warmUpMs: 4_000 },
   );
   return {
     kind: 'bars',
@@ -89,19 +89,19 @@ export const composition: Evaluation = {
   name: 'composition',
   title: 'Function composition',
   published: {
-    text: 'On AWS, Cloudburst was 1.5 times faster than Dask, and the second function added 3 % to its median.',
+    text: 'On AWS, Cloudburst was 1.5 times faster than Dask, and the second function added almost nothing.',
     source: sources.cloudburstPlot,
     plot: {
       kind: 'bars',
-      title: 'Published: two chained functions',
+      title: 'Two chained functions',
       unit: 'ms',
       bars: [
-        { name: 'Cloudburst, one function', median: 3.5, p99: 6.2 },
-        { name: 'Cloudburst', median: 3.6, p99: 6.4 },
-        { name: 'Dask', median: 5.3, p99: 12 },
-        { name: 'AWS Lambda', median: 34, p99: 92 },
-        { name: 'SAND', median: 36, p99: 55 },
-        { name: 'AWS Step Functions', median: 296, p99: 1_167 },
+        { group: 'Cloudburst and Dask', name: 'Cloudburst, one function', median: 3.5, p99: 6.2 },
+        { group: 'Cloudburst and Dask', name: 'Cloudburst', median: 3.6, p99: 6.4 },
+        { group: 'Cloudburst and Dask', name: 'Dask', median: 5.3, p99: 12 },
+        { group: 'Other platforms', name: 'AWS Lambda', median: 34, p99: 92 },
+        { group: 'Other platforms', name: 'SAND', median: 36, p99: 55 },
+        { group: 'Other platforms', name: 'AWS Step Functions', median: 296, p99: 1_167 },
       ],
     },
   },

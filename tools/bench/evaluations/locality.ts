@@ -131,11 +131,16 @@ export const locality: Evaluation = {
           return timeBatch({ name, call }, share * (round === 0 ? warmUpMs : turnMs));
         },
       });
-      const calls = Math.ceil(share * coldCalls);
-      coldReads += (rounds + 1) * calls * ARRAYS;
+      const cold = (round: number): Promise<number[]> => {
+        // The smaller sizes have warmed this path up for the largest, whose writes take seconds.
+        const calls =
+          round === 0 ? Math.floor((share * coldCalls) / 2) : Math.ceil(share * coldCalls);
+        coldReads += calls * ARRAYS;
+        return timeCold(own, bytes, calls);
+      };
       // The cold turn leaves work behind, so it comes before Stormglass's other turn, not a rival's.
       const contestants = [
-        { name: COLD, turn: () => timeCold(own, bytes, calls) },
+        { name: COLD, turn: cold },
         hot(HOT, own, 'sum'),
         ...(rival ? [hot(REDIS, rival.api, 'sum'), hot(HELD, rival.api, 'sumHeld')] : []),
       ];
@@ -149,13 +154,13 @@ export const locality: Evaluation = {
     return {
       workload:
         'One client calls a function that adds every byte of ten random arrays; the sizes are their totals. ' +
-        'Hot calls read the same keys again. Each cold call reads new keys, which are in the memory of storage but in no cache. ' +
+        'Hot calls read the same keys again. Each cold call reads new keys, which were just written to storage and are in no cache. ' +
         `The run made ${figure(coldReads)} cold reads; the caches counted ${await reads('miss')} misses and ${await reads('hit')} hits.`,
       finding: localityFinding(bars),
       plots: [{ kind: 'bars', title: 'Sum of ten arrays, one client', unit: 'ms', bars }],
       differences: [
         'All run the same summing code. Stormglass runs it in an isolate and traces every call; Fastify runs it inside its route.',
-        'Fastify fetches the arrays from Redis for every call, over a Unix socket. Across a network that trip would cost more, and a cache hit would not.',
+        'Fastify fetches the arrays from Redis for every call, in one MGET over a Unix socket. Across a network that trip would cost more, and a cache hit would not.',
         'Fastify with the arrays in its own memory is the lower bound: HTTP and the sum alone.',
       ],
     };

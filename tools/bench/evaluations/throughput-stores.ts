@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import { open } from 'lmdb';
 import { Memcache } from 'memcache';
+import type { ApiClient } from '../api-client.ts';
 import type { Context } from '../evaluate/context.ts';
 import { readMetric } from '../metrics.ts';
 import { freePort } from '../server-process.ts';
@@ -26,6 +27,14 @@ interface StormglassStore extends Store {
 
 export const STORAGE_NODES = 3;
 
+const untraced = { trace: 'off' };
+
+const throughFunctions = (name: string, api: ApiClient): Store => ({
+  name,
+  put: (key, value) => api.invoke('put', { key, value }, untraced),
+  get: async (key) => (await api.invoke('get', { key }, untraced)).result,
+});
+
 /** Reads and writes through functions, because a `PUT` over HTTP always goes to the key's owner. */
 export async function openStormglass(context: Context, name: string): Promise<StormglassStore> {
   const server = await context.stormglass({ STORAGE_NODES: String(STORAGE_NODES) });
@@ -34,11 +43,8 @@ export async function openStormglass(context: Context, name: string): Promise<St
     get: 'async (key, cloud) => await cloud.get(key)',
     put: 'async (key, value, cloud) => { await cloud.put(key, value); }',
   });
-  const untraced = { trace: 'off' };
   return {
-    name,
-    put: (key, value) => api.invoke('put', { key, value }, untraced),
-    get: async (key) => (await api.invoke('get', { key }, untraced)).result,
+    ...throughFunctions(name, api),
     getNewest: async (key) => {
       const stored: { value: unknown } = JSON.parse(await api.send('GET', `keys/${key}`));
       return stored.value;
@@ -46,6 +52,11 @@ export async function openStormglass(context: Context, name: string): Promise<St
     replicate: (key) => api.send('PUT', `key-replicas/${key}`, { count: STORAGE_NODES }),
     writesOf: (role) => readMetric(server.url, `stormglass_storage_merges_total{role="${role}"}`),
   };
+}
+
+export async function openRedisRoutes(context: Context, name: string): Promise<Store | undefined> {
+  const server = await context.contestant(name, 'redis');
+  return server && throughFunctions(name, context.clientOf(server));
 }
 
 export async function openRedis(

@@ -9,6 +9,7 @@ import {
   openLmdb,
   openMemcached,
   openRedis,
+  openRedisRoutes,
   openStormglass,
   STORAGE_NODES,
 } from './throughput-stores.ts';
@@ -19,8 +20,8 @@ const OWN = 'Stormglass';
 const REPLICATED = 'Stormglass with replicas';
 
 const plans = {
-  quick: { keys: 2_000, skews: [0.5, 2, 4], rounds: 1, turnMs: 300, warmUpMs: 150 },
-  whole: { keys: 10_000, skews: [0.5, 1, 2, 4], rounds: 3, turnMs: 500, warmUpMs: 200 },
+  quick: { keys: 1_000, skews: [0.5, 2, 4], rounds: 1, turnMs: 300, warmUpMs: 150 },
+  whole: { keys: 10_000, skews: [0.5, 1, 2, 4], rounds: 3, turnMs: 400, warmUpMs: 200 },
 };
 
 /** Closed-loop clients call while `goesOn`. Returns the calls a second. */
@@ -47,9 +48,14 @@ const atHighestSkew = (lines: Lines, name: string): number =>
 
 function besideRivals(lines: Lines, unit: string): string {
   const own = atHighestSkew(lines, OWN);
-  const verdicts = lines
+  const rivals = lines
     .filter(({ name }) => !isStormglass(name))
-    .map(({ name }) => `${compareRates(own, atHighestSkew(lines, name))} ${name}`);
+    .map(({ name }) => ({ name, rate: atHighestSkew(lines, name) }))
+    .toSorted((a, b) => a.rate - b.rate);
+  // The slowest and the fastest rival; the plot has those between them.
+  const verdicts = rivals
+    .filter((_, place) => place === 0 || place === rivals.length - 1)
+    .map(({ name, rate }) => `${compareRates(own, rate)} ${name}`);
   return `${figure(own)} ${unit} a second${verdicts.length > 0 ? ': ' : ''}${listOf(verdicts)}.`;
 }
 
@@ -79,6 +85,7 @@ export const throughput: Evaluation = {
     const opened = [
       await openStormglass(context, OWN),
       replicated,
+      await openRedisRoutes(context, 'Fastify with Redis (fsync)'),
       await openRedis(context, 'Redis (fsync)', { fsync: true }),
       await context.attempt('LMDB', () => openLmdb(context, 'LMDB')),
       await openRedis(context, 'Redis (in memory)', { fsync: false }),
@@ -97,6 +104,7 @@ export const throughput: Evaluation = {
       await store.checkWrites();
     });
     for (let rank = 0; rank < HOT_KEYS; rank += 1) await replicated.replicate(keyOf(rank));
+    const preloaded = await replicated.writesOf('owner');
 
     const points: { operation: string; name: string; x: number; y: number }[] = [];
     for (const skew of skews) {
@@ -127,13 +135,13 @@ export const throughput: Evaluation = {
       }));
     const [puts, gets] = [linesOf('put'), linesOf('get')];
     const ofReplicas = await replicated.writesOf('replica');
-    const writes = ofReplicas + (await replicated.writesOf('owner'));
+    const writes = ofReplicas + (await replicated.writesOf('owner')) - preloaded;
     return {
       workload: `${CLIENTS} clients put or get one of ${figure(keys)} keys at a time. At Zipf 4, the hottest key gets 92 % of the requests. Every value read is checked, and after each turn of puts a sample of the keys is read back.`,
       finding: throughputFinding(puts, gets),
       plots: [plotOf('Puts', puts), plotOf('Gets', gets)],
       differences: [
-        'Each put or get of Stormglass is an HTTP request that runs a function, untraced and at lww, so a get may come from a cache that lags. The others run no function.',
+        'Each put or get of Stormglass is an HTTP request that runs a function, untraced and at lww, so a get may come from a cache that lags. Fastify with Redis takes the same requests, without isolation, and is the closest comparison. The others are stores alone.',
         'Stormglass, Redis (fsync) and LMDB acknowledge a put when it is on disk. Redis (in memory) and memcached lose their data in a crash.',
         'Redis and memcached are called in their own protocols, pipelined on one connection. LMDB is a library inside the client, with no server. The one Node process of the clients may limit all three.',
         `With replicas, all ${STORAGE_NODES} storage nodes take the writes of the ${HOT_KEYS} hottest keys; replicas took ${figure(ofReplicas)} of ${figure(writes)} writes. On a single server the nodes share one thread and one disk.`,
