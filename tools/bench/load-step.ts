@@ -10,6 +10,8 @@ export const CALL_MS = 20;
 export const OBJECTIVE_MS = 300;
 /** Calls a second: 30 % and 120 % of what one worker can compute. */
 export const RATES = { calm: 15, busy: 60 };
+/** Bounds the backlog, and so the run's length, on a computer that cannot keep up. */
+export const TIMEOUT_MS = 10_000;
 /** Enough for every machine to own some. */
 const COUNTERS = 64;
 
@@ -46,7 +48,11 @@ const WORK = `async (steps, counter, cloud) => {
 ${String(churn)}`;
 
 const work = (api: ApiClient, steps: number, counter: string) =>
-  api.resultOfDag<{ state: number; ms: number }>('work', { work: { steps, counter } });
+  api.resultOfDag<{ state: number; ms: number }>(
+    'work',
+    { work: { steps, counter } },
+    { timeoutMs: TIMEOUT_MS },
+  );
 
 /** Warms the function up, and returns the steps that take it `CALL_MS`. */
 async function calibrate(api: ApiClient): Promise<number> {

@@ -79,7 +79,7 @@ async function start(
       PORT: String(port),
       ENDPOINTS_PORT: '0',
       DATA_DIR: dataDir,
-      LOG_LEVEL: 'error',
+      LOG_LEVEL: env['LOG_LEVEL'] ?? 'error',
     },
     // With the channel a server notices when the bench is gone, however it ended.
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
@@ -157,6 +157,8 @@ export async function startLocalCluster(
     {
       ...env,
       ENGINE: '',
+      // Each machine would report as an error that this PostgreSQL has no standby.
+      LOG_LEVEL: 'fatal',
       NODE_COMPILE_CACHE: join(projectRoot, 'apps/server/.cache/compiled'),
       STORMGLASS_POSTGRES: findPostgres().join(delimiter),
     },

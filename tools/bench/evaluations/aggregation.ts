@@ -13,7 +13,7 @@ import type { Contestant } from '../measure.ts';
 const GOSSIP = 'Stormglass, push-sum';
 const MEETING = 'Stormglass, addresses only';
 const KEYS = 'Stormglass, through keys';
-const REDIS = 'Fastify, through Redis';
+const REDIS = 'Fastify with Redis';
 
 const TOLERANCE = 0.05;
 const SEEDS = 8;
@@ -93,8 +93,8 @@ function findingOf(bars: readonly Bar[]): string {
     `and exchanging addresses. It is ${compareTimes(ms(GOSSIP), ms(KEYS))} gathering through keys.`;
   return Number.isNaN(ms(REDIS))
     ? own
-    : `${own} Push-sum is ${compareTimes(ms(GOSSIP), ms(REDIS))} gathering through Redis, and gathering ` +
-        `through keys is ${compareTimes(ms(KEYS), ms(REDIS))} that.`;
+    : `${own} Push-sum is ${compareTimes(ms(GOSSIP), ms(REDIS))} Redis, and gathering ` +
+        `through keys is ${compareTimes(ms(KEYS), ms(REDIS))} Redis.`;
 }
 
 async function run(context: Context): Promise<Result> {

@@ -19,6 +19,7 @@ import {
   RATES,
   runLoadStep,
   type Second,
+  TIMEOUT_MS,
 } from '../load-step.ts';
 import { startLocalCluster } from '../server-process.ts';
 
@@ -74,9 +75,9 @@ async function measureMachines(context: Context): Promise<Result> {
   ];
   return {
     workload:
-      `Real: cluster local on PostgreSQL, with one worker a machine. A call computes for ${CALL_MS} ms and adds to ` +
+      `Real: cluster local on a PostgreSQL without a standby, with one worker a machine. A call computes for ${CALL_MS} ms and adds to ` +
       `a durable counter. The load steps from ${RATES.calm} to ${RATES.busy} calls a second, which is ` +
-      `${(RATES.busy * CALL_MS) / 10} % of one worker. The objective is a p99 of ${OBJECTIVE_MS} ms.`,
+      `${(RATES.busy * CALL_MS) / 10} % of one worker. The objective is a p99 of ${OBJECTIVE_MS} ms, and a call fails after ${TIMEOUT_MS / 1_000} s.`,
     finding: findingOf(scaling) + (fixed ? ` Held at one machine, ${worstOf(fixed)}.` : ''),
     plots: [
       {

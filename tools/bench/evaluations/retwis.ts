@@ -7,9 +7,15 @@ import { sources } from '../evaluate/sources.ts';
 import { compareRates, figure, listOf } from '../evaluate/wording.ts';
 import { emptyQuarter, Network, type Quarter } from '../retwis.ts';
 
-const REDIS = 'Fastify + Redis';
+const REDIS = 'Fastify with Redis';
 const LEVELS = ['lww', 'causal'];
-const WORKLOAD = { users: 1_000, clients: 8, postShare: 0.2, trace: 'full' };
+
+const workloadOf = ({ quick }: Context) => ({
+  users: quick ? 200 : 1_000,
+  clients: 8,
+  postShare: 0.2,
+  trace: 'full',
+});
 
 interface Entrant {
   readonly name: string;
@@ -23,14 +29,14 @@ const rateOf = ({ requests, seconds }: Quarter): number => requests / seconds;
 async function startNetworks(context: Context): Promise<Entrant[]> {
   const entrants: Entrant[] = [];
   for (const level of LEVELS) {
-    const network = new Network(level, await context.stormglass(), WORKLOAD);
+    const network = new Network(level, await context.stormglass(), workloadOf(context));
     context.defer(() => network.disconnect());
     await network.register();
     entrants.push({ name: `Stormglass, ${level}`, network });
   }
   const redis = await context.contestant(REDIS, 'redis-functions');
   if (redis === undefined) return entrants;
-  const network = new Network(undefined, redis, WORKLOAD);
+  const network = new Network(undefined, redis, workloadOf(context));
   context.defer(() => network.disconnect());
   return [...entrants, { name: REDIS, network }];
 }
@@ -44,20 +50,20 @@ function findingOf(all: readonly Figures[]): string {
   });
   const counted = (field: 'stale' | 'repliesAlone'): string =>
     all.every((one) => one[field] === 0)
-      ? 'no timeline'
+      ? 'No timeline'
       : listOf(
           all.map(
             (one, at) => `${one[field]} of ${figure(one.timelines)} timelines ${placeOf(at)}`,
           ),
         );
   return (
-    `Stormglass serves ${listOf(rates)}. The newest acknowledged tweet was missing in ${counted('stale')}. ` +
-    `A reply's original was unreadable in ${counted('repliesAlone')}.`
+    `Stormglass serves ${listOf(rates)}. ${counted('stale')} lacked the newest acknowledged tweet. ` +
+    `${counted('repliesAlone')} had a reply whose original could not be read.`
   );
 }
 
 async function run(context: Context): Promise<Result> {
-  const [rounds, warmUpSeconds] = context.quick ? [3, 2] : [10, 5];
+  const [rounds, warmUpSeconds] = context.quick ? [3, 2] : [8, 6];
   const turns = await context.inTurns(
     await startNetworks(context),
     rounds,
@@ -71,7 +77,7 @@ async function run(context: Context): Promise<Result> {
     },
   );
   const all = [...turns.keys()].map(({ name, network }) => ({ name, ...network.quarter }));
-  const { users, clients, postShare } = WORKLOAD;
+  const { users, clients, postShare } = workloadOf(context);
   return {
     workload:
       `The functions of the studio's example Retwis. ${figure(users)} users follow 50 others each (zipf 1.5). Of the ` +
