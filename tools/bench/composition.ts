@@ -6,13 +6,22 @@ import { writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { Context } from './evaluate/context.ts';
+import type { BarsPlot } from './evaluate/evaluation.ts';
 import { measureCompositions } from './evaluations/composition.ts';
 import { reportLatency } from './one-client.ts';
 
+async function measure(): Promise<BarsPlot> {
+  const context = new Context(false, console.log);
+  try {
+    return await measureCompositions(context);
+  } finally {
+    await context.end();
+  }
+}
+
 export async function compareCompositions(args: readonly string[]): Promise<void> {
   const { values } = parseArgs({ args: [...args], options: { 'no-chart': { type: 'boolean' } } });
-  const context = new Context(false, console.log);
-  const plot = await measureCompositions(context).finally(() => context.end());
+  const plot = await measure();
   reportLatency(
     plot.bars.map(({ name, samples = 0, median, p99 = median }) => ({
       name,
