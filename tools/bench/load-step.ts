@@ -8,8 +8,8 @@ import { quantile } from './measure.ts';
 
 export const CALL_MS = 20;
 export const OBJECTIVE_MS = 300;
-/** Calls a second: 30 % and 120 % of what one worker can compute. */
-export const RATES = { calm: 15, busy: 60 };
+/** Calls a second: 26 % and 104 % of what one worker can compute. More would not fit two cores. */
+export const RATES = { calm: 13, busy: 52 };
 /** Bounds the backlog, and so the run's length, on a computer that cannot keep up. */
 export const TIMEOUT_MS = 10_000;
 /** Enough for every machine to own some. */
@@ -25,6 +25,8 @@ export interface Second {
   /** From the step, so negative before it. */
   readonly at: number;
   readonly slowestMs: number;
+  /** The time for which each successful call computed. Above `CALL_MS`, it had to share its core. */
+  readonly computedMs: readonly number[];
   /** Refused or timed out. */
   readonly failed: number;
   /** Those that served when the second began. */
@@ -99,7 +101,7 @@ export async function runLoadStep(
   const over = new AbortController();
   let sent = 0;
 
-  const call = async (dueMs: number): Promise<{ ms: number; hasFailed: boolean }> => {
+  const call = async (dueMs: number): Promise<{ ms: number; computedMs: number | undefined }> => {
     await delay(Math.max(0, dueMs - performance.now()));
     sent += 1;
     const answer = await work(api, steps, `calls:${sent % COUNTERS}`).catch((error: unknown) => {
@@ -108,7 +110,7 @@ export async function runLoadStep(
     });
     if (answer && answer.state !== expected)
       throw new Error(`A call gave ${answer.state}, not ${expected}.`);
-    return { ms: performance.now() - dueMs, hasFailed: answer === undefined };
+    return { ms: performance.now() - dueMs, computedMs: answer?.ms };
   };
   const play = async (at: number): Promise<Second> => {
     const startMs = stepMs + 1_000 * at;
@@ -118,8 +120,9 @@ export async function runLoadStep(
       machinesOf(api),
       ...Array.from({ length: rate }, (_, n) => call(startMs + (1_000 * n) / rate)),
     ]);
-    const failed = calls.filter(({ hasFailed }) => hasFailed).length;
-    return { at, machines, failed, slowestMs: Math.max(...calls.map(({ ms }) => ms)) };
+    const computedMs = calls.flatMap((one) => one.computedMs ?? []);
+    const failed = rate - computedMs.length;
+    return { at, machines, failed, computedMs, slowestMs: Math.max(...calls.map(({ ms }) => ms)) };
   };
 
   const seconds = await Promise.all(

@@ -1,5 +1,5 @@
 /**
- * What the clients of Retwis have written, against which every timeline is checked.
+ * The tweets that the clients of Retwis have written, against which every timeline is checked.
  */
 import type { Follows } from './functions/stateful.ts';
 
@@ -48,7 +48,7 @@ export class Ledger {
     return newest;
   }
 
-  /** Throws unless the timeline has ten tweets of followees as they were written, newest first. It may be stale. */
+  /** Throws unless the timeline has ten tweets of followees as they were written, newest first. */
   check(user: number, timeline: readonly Tweet[]): void {
     const followees = this.#followees.get(user) ?? [];
     const isRight = ({ id, text, replyTo, original }: Tweet, at: number): boolean => {

@@ -1,5 +1,5 @@
 /**
- * What each level costs on a real server, and what it prevents, under the workload of `npm run anomalies`.
+ * Each level's latency on a real server, and its anomalies, under the workload of `npm run anomalies`.
  */
 import {
   type ConsistencyLevel,

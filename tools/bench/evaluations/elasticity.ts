@@ -44,7 +44,7 @@ async function measureStep(context: Context, machinesMax: number): Promise<Secon
 
 const worstOf = (seconds: readonly Second[]): string =>
   `the slowest call took ${figure(Math.max(...seconds.map(({ slowestMs }) => slowestMs)))} ms, and ` +
-  `${failuresOf(seconds) || 'none'} failed`;
+  `${figure(failuresOf(seconds))} calls failed`;
 
 const joinOf = (seconds: readonly Second[]): number | undefined =>
   seconds.find(({ machines }) => machines > 1)?.at;
@@ -65,6 +65,15 @@ function findingOf(seconds: readonly Second[]): string {
   );
 }
 
+/** A sentence if the workers got so little of the cores that the run says little about scaling. */
+function shortageOf(seconds: readonly Second[]): string {
+  const times = seconds.flatMap(({ computedMs }) => computedMs);
+  const meanMs = times.reduce((sum, ms) => sum + ms, 0) / times.length;
+  return meanMs > 1.5 * CALL_MS
+    ? ` This computer was short of cores: ${CALL_MS} ms of computing took ${figure(meanMs)} ms on average.`
+    : '';
+}
+
 async function measureMachines(context: Context): Promise<Result> {
   const scaling = await measureStep(context, 2);
   const fixed = context.quick ? undefined : await measureStep(context, 1);
@@ -78,7 +87,10 @@ async function measureMachines(context: Context): Promise<Result> {
       `Real: cluster local on a PostgreSQL without a standby, with one worker a machine. A call computes for ${CALL_MS} ms and adds to ` +
       `a durable counter. The load steps from ${RATES.calm} to ${RATES.busy} calls a second, which is ` +
       `${(RATES.busy * CALL_MS) / 10} % of one worker. The objective is a p99 of ${OBJECTIVE_MS} ms, and a call fails after ${TIMEOUT_MS / 1_000} s.`,
-    finding: findingOf(scaling) + (fixed ? ` Held at one machine, ${worstOf(fixed)}.` : ''),
+    finding:
+      findingOf(scaling) +
+      shortageOf(scaling) +
+      (fixed ? ` Held at one machine, ${worstOf(fixed)}.` : ''),
     plots: [
       {
         kind: 'lines',

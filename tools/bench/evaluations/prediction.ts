@@ -1,5 +1,5 @@
 /**
- * What the platform adds to a pipeline that computes for long and reads a large model.
+ * The platform's overhead on a pipeline that computes for long and reads a large model.
  */
 import { deepStrictEqual } from 'node:assert/strict';
 import type { ApiClient } from '../api-client.ts';

@@ -20,7 +20,7 @@ export async function follow(people: Follows, cloud: Cloud): Promise<void> {
 export interface Share {
   readonly value: number;
   readonly key: string;
-  /** Of all members, with `key` among them. */
+  /** The keys of all members, with `key` among them. */
   readonly keys: readonly string[];
 }
 

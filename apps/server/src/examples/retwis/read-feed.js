@@ -4,7 +4,7 @@
 // trips; here the worker's cache answers them once it is warm.
 // An edge into the port `after` only makes this function wait.
 export default async function readFeed(user, after = null, cloud) {
-  if (after !== null) cloud.log(`${user} reads after ${after}`);
+  if (after !== null) cloud.log(user, 'reads after', after);
   const followees = (await cloud.get(`follows:${user}`)) ?? [];
   const lists = await cloud.get(followees.map((followee) => `tweets:${followee}`));
   const newest = lists
