@@ -26,8 +26,6 @@ const STEP = `async (first = null, second = null, key = null, value = null, clou
   return [first, second].flat();
 }`;
 
-const nameOf = (level: ConsistencyLevel): string => `Stormglass, ${level}`;
-
 /** One level's clients. Its keys are its own, because a key that was written causally keeps siblings. */
 class LevelClients {
   readonly name: string;
@@ -38,7 +36,7 @@ class LevelClients {
   #valuesRead = 0;
 
   constructor(level: ConsistencyLevel, api: ApiClient) {
-    this.name = nameOf(level);
+    this.name = `Stormglass, ${level}`;
     this.#level = level;
     this.#api = api;
   }
@@ -148,7 +146,7 @@ async function run(context: Context): Promise<Result> {
         unit: `of ${figure(simulated.executions)} runs`,
         counts: consistencyLevels
           .slice(1)
-          .map((level) => ({ name: nameOf(level), count: forbidden[level] })),
+          .map((level) => ({ name: `forbidden by ${level}`, count: forbidden[level] })),
       },
     ],
     differences: [

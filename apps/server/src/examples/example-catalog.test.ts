@@ -37,14 +37,14 @@ test('retwis: the late reader sees the answer at once, the early one in the next
   await expect.poll(async () => (await run()).result.early).toContain(after[0]);
 });
 
-test('gossip: the estimates reach the mean at every level, but not in one round', async () => {
+test('gossip: the estimates reach the mean at every level, but not in two rounds', async () => {
   await using server = await makeTestApp();
   const run = await open(server, 'gossip');
   const agreed = '15.0  15.0  15.0';
   for (const level of consistencyLevels) {
     const { result } = await run({ plan: { members: 3, rounds: 20 } }, level);
     expect(result).toMatchObject({ reading: '10.0  12.0  23.0', 'round 20': agreed });
-    expect(result['round 1']).not.toBe(agreed);
+    expect(result['round 2']).not.toBe(agreed);
   }
 });
 

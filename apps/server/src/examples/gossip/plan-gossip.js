@@ -1,5 +1,5 @@
 // What all members agree on beforehand. The seed decides who tells whom in each round.
-export default function planGossip(rounds, members, seed = 1) {
+export default function planGossip(rounds, members, seed = 20) {
   for (const [name, number, least] of [
     ['members', members, 2],
     ['rounds', rounds, 0],
