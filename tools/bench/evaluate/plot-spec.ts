@@ -29,6 +29,7 @@ const DASHES = [
   [7, 3],
   [2, 2],
   [9, 3, 2, 3],
+  [4, 5],
 ];
 
 /** Breaks a text into lines, which Vega does not do. */
@@ -102,7 +103,8 @@ function panelOf(rows: readonly Row[], title: string | undefined, width: number)
 }
 
 const titleOf = (text: string, subtitle: string, layout: Layout) => ({
-  text: wrap(text, WIDTH[layout], 15),
+  // Bold letters of 15 px are as wide as plain ones of 17.
+  text: wrap(text, WIDTH[layout], 17),
   subtitle: wrap(subtitle, WIDTH[layout], 12),
 });
 
