@@ -1,5 +1,5 @@
 /**
- * What an evaluation runs with: servers that end with it, turns, progress, and the list of
+ * The context of one evaluation: servers that end with it, turns, progress, and the list of
  * contestants that were left out.
  */
 import { ApiClient } from '../api-client.ts';

@@ -104,11 +104,11 @@ test('the page draws each kind of plot, names what failed or is missing, and loa
 test("the manual takes a whole run's results in place of the old ones, and refuses a part", async () => {
   const folder = await mkdtemp(join(tmpdir(), 'stormglass-manual-'));
   onTestFinished(() => rm(folder, { recursive: true }));
-  const file = join(folder, 'evaluation.md');
+  const file = join(folder, 'page');
   await writeFile(file, 'Before\n<!-- results -->\nOutdated\n<!-- end of results -->\nAfter');
   const report = await reportOf([bad, good]);
-  await expect(updateManual(folder, report, [bad, good])).rejects.toThrow('no result for bad');
-  await updateManual(folder, report, [good]);
+  await expect(updateManual(file, report, [bad, good])).rejects.toThrow('no result for bad');
+  await updateManual(file, report, [good]);
   const page = await readFile(file, 'utf8');
   expect(page).toMatch(
     /^Before.*A quick run.*It costs \$& more.*good-3\.svg.*Dask is left out.*After$/su,

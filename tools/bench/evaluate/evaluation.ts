@@ -1,5 +1,5 @@
 /**
- * What an evaluation is, and what it returns. Results are plain JSON, and all texts are plain text.
+ * An evaluation and its result. Results are plain JSON, and all texts are plain text.
  * A name that begins with "Stormglass" is drawn in the project's colour.
  */
 import type { Context } from './context.ts';
@@ -66,9 +66,9 @@ export interface Published {
 }
 
 export interface Result {
-  /** What was run, with the sizes of this run. */
+  /** The workload, with the sizes of this run. */
   readonly workload: string;
-  /** What the plots show, computed from their figures, also where Stormglass loses. */
+  /** The conclusion, computed from the measured figures, also where Stormglass loses. */
   readonly finding: string;
   readonly plots: readonly Plot[];
   /** How the contestants' work or durability differs, one difference each. */

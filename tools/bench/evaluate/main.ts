@@ -55,8 +55,9 @@ async function evaluate(options: Options): Promise<void> {
   }
   console.log(`Page:    ${out}.html\nFigures: ${from ?? `${out}.json`}`);
   if (!docs) return;
-  const folder = join(import.meta.dirname, '../../../docs');
-  console.log(`Manual:  ${await updateManual(folder, report, evaluations)}`);
+  const manual = join(import.meta.dirname, '../../../docs/evaluation.md');
+  await updateManual(manual, report, evaluations);
+  console.log(`Manual:  ${manual}`);
 }
 
 function optionsOrExit(): Options {

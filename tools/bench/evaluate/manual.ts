@@ -1,6 +1,6 @@
-/** Puts a run's results into `evaluation.md` of the manual, between its two marks. */
+/** Puts a run's results into docs/evaluation.md, between its two marks. */
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { drawPlot } from './draw-plot.ts';
 import type { Evaluation } from './evaluation.ts';
 import { circumstancesOf, type Report } from './report.ts';
@@ -13,15 +13,13 @@ const bullets = (items: readonly string[]): string => items.map((item) => `- ${i
 
 /**
  * Changes nothing unless the report has a result for each of the `required` evaluations.
- *
- * @returns the path of the page
  */
 export async function updateManual(
-  folder: string,
+  file: string,
   report: Report,
   required: readonly Pick<Evaluation, 'name'>[],
-): Promise<string> {
-  const file = join(folder, 'evaluation.md');
+): Promise<void> {
+  const folder = dirname(file);
   const measured = report.sections.filter((section) => section.status === 'measured');
   const missing = required
     .map(({ name }) => name)
@@ -60,5 +58,4 @@ export async function updateManual(
     file,
     page.replace(RESULTS, () => `\n${blocks.filter(Boolean).join('\n\n')}\n\n`),
   );
-  return file;
 }

@@ -148,7 +148,7 @@ async function run(context: Context): Promise<Result> {
         unit: `of ${figure(simulated.executions)} runs`,
         counts: consistencyLevels
           .slice(1)
-          .map((level) => ({ name: nameOf(level), count: forbidden[level] })),
+          .map((level) => ({ name: `forbidden by ${level}`, count: forbidden[level] })),
       },
     ],
     differences: [
