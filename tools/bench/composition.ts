@@ -6,7 +6,7 @@ import { writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { Context } from './evaluate/context.ts';
-import type { BarsPlot } from './evaluate/evaluation.ts';
+import type { BarsPlot } from './evaluate/plot.ts';
 import { measureCompositions } from './evaluations/composition.ts';
 import { reportLatency } from './one-client.ts';
 

@@ -10,7 +10,7 @@ import {
   type ContestantName,
   type ServerProcess,
 } from '../server-process.ts';
-import { isStormglass, type Bar } from './evaluation.ts';
+import { isStormglass, type Bar } from './plot.ts';
 
 export interface LeftOut {
   readonly name: string;

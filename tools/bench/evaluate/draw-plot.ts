@@ -1,7 +1,7 @@
 /** Draws a plot as an SVG that follows the reader's light or dark scheme. */
 import * as vega from 'vega';
 import { compile } from 'vega-lite';
-import type { Plot } from './evaluation.ts';
+import type { Plot } from './plot.ts';
 import { colours, ownColours, rivalColours } from './palette.ts';
 import { CHARACTER_WIDTH, specOf, type Layout } from './plot-spec.ts';
 

@@ -1,6 +1,6 @@
 /** `evaluation.html`: one file, without scripts, that loads nothing. */
 import { drawPlot } from './draw-plot.ts';
-import type { Plot } from './evaluation.ts';
+import type { Plot } from './plot.ts';
 import { colours } from './palette.ts';
 import { describePlot, type Layout } from './plot-spec.ts';
 import { circumstancesOf, type Report, type Section } from './report.ts';

@@ -7,7 +7,7 @@ import {
   type CountsPlot,
   type LinesPlot,
   type Plot,
-} from './evaluation.ts';
+} from './plot.ts';
 import { colours, ownColours, rivalColours } from './palette.ts';
 import { figure } from './wording.ts';
 

@@ -3,7 +3,8 @@
  */
 import type { ApiClient } from '../api-client.ts';
 import type { Context } from '../evaluate/context.ts';
-import type { Bar, Evaluation, Result } from '../evaluate/evaluation.ts';
+import type { Evaluation, Result } from '../evaluate/evaluation.ts';
+import type { Bar } from '../evaluate/plot.ts';
 import { sources } from '../evaluate/sources.ts';
 import { compareTimes, figure } from '../evaluate/wording.ts';
 import { exampleSource } from '../functions/examples.ts';

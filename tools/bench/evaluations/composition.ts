@@ -2,7 +2,8 @@
 import { Client } from 'undici';
 import type { BenchRequest } from '../closed-loop.ts';
 import type { Context } from '../evaluate/context.ts';
-import { isStormglass, type Bar, type BarsPlot, type Evaluation } from '../evaluate/evaluation.ts';
+import type { Evaluation } from '../evaluate/evaluation.ts';
+import { isStormglass, type Bar, type BarsPlot } from '../evaluate/plot.ts';
 import { sources } from '../evaluate/sources.ts';
 import { compareTimes, figure, listOf } from '../evaluate/wording.ts';
 import type { Contestant } from '../measure.ts';

@@ -13,7 +13,8 @@ import {
 } from '../../../packages/simulator/src/commands/anomalies/published-workload.ts';
 import type { ApiClient } from '../api-client.ts';
 import { barOf, type Context } from '../evaluate/context.ts';
-import type { Bar, Evaluation, Result } from '../evaluate/evaluation.ts';
+import type { Evaluation, Result } from '../evaluate/evaluation.ts';
+import type { Bar } from '../evaluate/plot.ts';
 import { sources } from '../evaluate/sources.ts';
 import { figure, times } from '../evaluate/wording.ts';
 

@@ -1,5 +1,6 @@
 /** Anna's throughput under skew: puts and gets a second, as the load gathers on a few keys. */
-import { isStormglass, type Evaluation, type LinesPlot } from '../evaluate/evaluation.ts';
+import type { Evaluation } from '../evaluate/evaluation.ts';
+import { isStormglass, type LinesPlot } from '../evaluate/plot.ts';
 import { sources } from '../evaluate/sources.ts';
 import { compareRates, figure, listOf } from '../evaluate/wording.ts';
 import { quantile } from '../measure.ts';

@@ -2,14 +2,14 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { constants } from 'node:os';
 import { dirname, join } from 'node:path';
-import { evaluations } from '../evaluations/all.ts';
-import { endAllServers } from '../server-process.ts';
-import { reasonOf } from './context.ts';
-import { updateManual } from './manual.ts';
-import { parseOptions, usageOf, type Options } from './options.ts';
-import { pageOf } from './page.ts';
-import { readReport, type Report } from './report.ts';
-import { runEvaluations } from './run-evaluations.ts';
+import { evaluations } from './evaluations/all.ts';
+import { endAllServers } from './server-process.ts';
+import { reasonOf } from './evaluate/context.ts';
+import { updateManual } from './evaluate/manual.ts';
+import { parseOptions, usageOf, type Options } from './evaluate/options.ts';
+import { pageOf } from './evaluate/page.ts';
+import { readReport, type Report } from './evaluate/report.ts';
+import { runEvaluations } from './evaluate/run-evaluations.ts';
 
 /** Saves the JSON after each evaluation. Returns `undefined` if none was finished. */
 async function measure({ chosen, quick, out }: Options): Promise<Report | undefined> {
@@ -55,7 +55,7 @@ async function evaluate(options: Options): Promise<void> {
   }
   console.log(`Page:    ${out}.html\nFigures: ${from ?? `${out}.json`}`);
   if (!docs) return;
-  const manual = join(import.meta.dirname, '../../../docs/evaluation.md');
+  const manual = join(import.meta.dirname, '../../docs/evaluation.md');
   await updateManual(manual, report, evaluations);
   console.log(`Manual:  ${manual}`);
 }
