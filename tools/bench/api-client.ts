@@ -58,6 +58,22 @@ export class ApiClient {
     return invoked;
   }
 
+  /**
+   * @param args node → parameter → value
+   * @returns the result of the only sink, or those of several by node
+   */
+  async resultOfDag<Result>(
+    name: string,
+    args: object,
+    options: InvokeOptions = {},
+  ): Promise<Result> {
+    const body = { arguments: args, ...options };
+    const invoked: { result: Result } | { results: Result } = JSON.parse(
+      await this.send('POST', `dags/${name}/invocations`, body),
+    );
+    return 'result' in invoked ? invoked.result : invoked.results;
+  }
+
   /** @param functions name → the expression that its module exports */
   async register(functions: Readonly<Record<string, string>>, limits: object = {}): Promise<void> {
     for (const [name, code] of Object.entries(functions)) {

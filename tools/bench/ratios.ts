@@ -82,6 +82,12 @@ const comparisons: readonly Comparison[] = [
     beside: besideContestant('bare', composition()),
   },
   {
+    name: 'f(g(x)), traced',
+    clients: 32,
+    request: composition(),
+    beside: besideItself('trace off', composition(untraced)),
+  },
+  {
     name: 'f(g(x)), traced, alone',
     clients: 1,
     request: composition(),
@@ -277,7 +283,7 @@ export async function measureRatios(args: readonly string[]): Promise<void> {
         values.against === undefined
           ? beside
           : { server: 'another checkout', label: values.against, request };
-      const missing = isContestant(other.server) ? missingFor(other.server) : undefined;
+      const missing = isContestant(other.server) ? await missingFor(other.server) : undefined;
       if (missing !== undefined) {
         console.log(`${name}: ${missing}`);
         continue;

@@ -1,10 +1,10 @@
 /**
- * State beside the functions, in Redis: a route that reads a key and counts in another; and a composition
- * whose first function leaves its result in Redis, where the second one gets it.
+ * State beside the functions, in Redis: routes that get, put, or read a key and count in another; and a
+ * composition that keeps both results in one write, as Stormglass does.
  */
 import { Redis } from 'ioredis';
 import { endRedis, redisPath } from './redis-server.ts';
-import { addComposition, addRoute, listen } from './serve.ts';
+import { addComposition, addJsonRoute, addRoute, listen } from './serve.ts';
 
 // Commands of one turn of the event loop leave in one write.
 const redis = new Redis({ path: redisPath, enableAutoPipelining: true });
@@ -18,12 +18,21 @@ addRoute<{ key: string; counter: string }>({
   },
 });
 
-let last = 0;
+addJsonRoute<{ key: string }>({
+  path: '/api/v1/functions/get/invocations',
+  handle: ({ key }) => redis.get(key),
+});
+
+addJsonRoute<{ key: string; value: string }>({
+  path: '/api/v1/functions/put/invocations',
+  handle: ({ key, value }) => redis.set(key, value),
+});
+
 addComposition(async (x) => {
-  last += 1;
-  const key = `increment:${last}`;
-  await redis.set(key, x + 1);
-  return Number(await redis.getdel(key)) ** 2;
+  const next = x + 1;
+  const result = next * next;
+  await redis.mset({ first: next, second: result });
+  return result;
 });
 
 await listen(async () => {

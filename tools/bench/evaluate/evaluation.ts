@@ -1,0 +1,29 @@
+/** An evaluation and its result. Results are plain JSON, and all texts are plain text. */
+import type { Context } from './context.ts';
+import type { Plot } from './plot.ts';
+
+export interface Published {
+  /** The published figures and their setting, or that none can be quoted. */
+  readonly text: string;
+  readonly source: string;
+  readonly plot?: Plot;
+}
+
+export interface Result {
+  /** The workload, with the sizes of this run. */
+  readonly workload: string;
+  /** The conclusion, computed from the measured figures, also where Stormglass loses. */
+  readonly finding: string;
+  readonly plots: readonly Plot[];
+  /** How the contestants' work or durability differs, one difference each. */
+  readonly differences: readonly string[];
+}
+
+export interface Evaluation {
+  /** The word on the command line. */
+  readonly name: string;
+  readonly title: string;
+  readonly published: Published;
+  /** Throws if Stormglass fails or answers wrongly; the other evaluations still run. */
+  readonly run: (context: Context) => Promise<Result>;
+}
