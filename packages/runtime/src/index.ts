@@ -27,6 +27,7 @@ export {
   ATTEMPT_LEASE_MS,
   BUSY_REPORT_TTL_MS,
   BYTES_PER_TURN_MAX,
+  DECODED_LENGTH_MIN,
   ENDED_ATTEMPTS_MAX,
   ENGINE_STORE_TIMEOUT_MS,
   INVOCATION_TIMEOUT_MS_DEFAULT,
@@ -47,6 +48,7 @@ export {
   hasRoomForMail,
   PUSH_BACKLOG_BYTES_MAX,
 } from './limits.ts';
+export { stringBytesOf } from './encoding/capsule-size.ts';
 export { LinkDecoder, LinkEncoder, type LinkSide } from './link/link-codec.ts';
 export { SetsOf18 } from './link/sets-of-18.ts';
 export type { LinkLimits } from './link/link-limits.ts';
@@ -133,6 +135,7 @@ export {
 } from './ports/store.ts';
 export type { Cancel, Timers } from './ports/timers.ts';
 export type { Address, Role, Transport } from './ports/transport.ts';
+export type { DecodedValue, DecodedValues, ValueDecoder } from './ports/value-decoder.ts';
 export {
   cacheAddress,
   CLIENT,

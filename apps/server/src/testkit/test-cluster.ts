@@ -4,7 +4,7 @@
  */
 import type { WorkerStatus } from '@stormglass/contract';
 import { MAIN_SPACE, type WorkerId } from '@stormglass/core';
-import { createIsolateHost } from '@stormglass/functions';
+import { createIsolateHost, decodeForIsolates } from '@stormglass/functions';
 import {
   monotonicNs,
   nodeTimers,
@@ -126,6 +126,7 @@ export function inProcessSupervisor(
         executors: [`${worker}/e1`],
         ...setup,
         ports,
+        decodeValue: decodeForIsolates,
         createHost: (executor) =>
           createIsolateHost({ executor, placeholderOf: signedPlaceholders(placeholderKey) }),
       });

@@ -2,7 +2,12 @@
  * Starts a worker process: a cache, executors whose functions run in isolates on this thread, and a
  * watchdog that ends the process if a function cannot be stopped otherwise.
  */
-import { createIsolateHost, startGarbageWatch, startWatchdog } from '@stormglass/functions';
+import {
+  createIsolateHost,
+  decodeForIsolates,
+  startGarbageWatch,
+  startWatchdog,
+} from '@stormglass/functions';
 import {
   lineLog,
   readWorkerStart,
@@ -35,6 +40,7 @@ export async function startWorker(): Promise<void> {
       };
       const roles = createWorkerRoles({
         ...setup,
+        decodeValue: decodeForIsolates,
         createHost: (executor) =>
           guard(createIsolateHost({ executor, watch: watchdog.watch, warmLimit, placeholderOf })),
       });

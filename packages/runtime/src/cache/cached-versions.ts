@@ -18,6 +18,7 @@ import {
 } from '@stormglass/core';
 import { memoryBytesOf } from '../encoding/capsule-size.ts';
 import { KEYS_WITHOUT_VALUE_MAX } from '../limits.ts';
+import { DecodedForms } from './decoded-forms.ts';
 import { DependencyIndex } from './dependency-index.ts';
 
 export interface CacheEntry {
@@ -63,6 +64,8 @@ export class CachedVersions {
   /** Absent and deleted keys, oldest first. */
   readonly #withoutValue = new Set<Key>();
   readonly dependencies: DependencyIndex;
+  /** Of the `latest` versions. */
+  readonly decoded = new DecodedForms();
   #bytes = 0;
 
   /** @param onLeft called with a version that is replaced in the cut or evicted from it */
@@ -83,7 +86,7 @@ export class CachedVersions {
   }
 
   get bytes(): number {
-    return this.#bytes + this.dependencies.bytes;
+    return this.#bytes + this.dependencies.bytes + this.decoded.bytes;
   }
 
   /** Least recently used first. */
@@ -118,6 +121,7 @@ export class CachedVersions {
     if (entry !== undefined && latest === entry.latest) return false;
     const { causalCut, cutVersion = EMPTY_CLOCK } = entry ?? {};
     const version = versionOf(latest);
+    this.decoded.drop(key);
     if (hasValue(latest)) this.#withoutValue.delete(key);
     else this.#withoutValue.add(key);
     this.#set(key, { latest, causalCut, bytes: bytesOf(key, latest), version, cutVersion });
@@ -142,6 +146,7 @@ export class CachedVersions {
     this.#withoutValue.delete(key);
     this.#bytes -= entry.bytes;
     this.dependencies.remove(key);
+    this.decoded.drop(key);
     if (entry.causalCut !== undefined) this.#onLeft(key, entry.causalCut);
     return entry;
   }

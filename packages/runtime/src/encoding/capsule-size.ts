@@ -15,6 +15,9 @@ const beyondLatin1 = /[\u0100-\uffff]/;
 const secondBytesOf = (text: string | null): number =>
   text !== null && beyondLatin1.test(text) ? text.length : 0;
 
+/** The memory that a string's characters take. */
+export const stringBytesOf = (text: string): number => text.length + secondBytesOf(text);
+
 const secondBytesOfElements = setSum(secondBytesOf);
 const secondBytesOfFields = mapSum<MapField>(
   (name, { value }) => secondBytesOf(name) + secondBytesOf(value),

@@ -20,12 +20,19 @@ import {
   valueOf,
   type WorkerId,
 } from '@stormglass/core';
-import { BULK_BYTES_MIN, BULK_KEYS_MIN, REQUEST_RETRY_MS, WAITED_PUTS_MAX } from '../limits.ts';
+import {
+  BULK_BYTES_MIN,
+  BULK_KEYS_MIN,
+  DECODED_LENGTH_MIN,
+  REQUEST_RETRY_MS,
+  WAITED_PUTS_MAX,
+} from '../limits.ts';
 import { Requests } from '../messaging/requests.ts';
 import type { CloudReply, CloudRequest } from '../ports/function-host.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Cancel } from '../ports/timers.ts';
 import type { Address } from '../ports/transport.ts';
+import type { DecodedValueOf, DecodedValues } from '../ports/value-decoder.ts';
 import { cacheAddress, SCHEDULER } from '../protocol/address.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
 import type { WriteOperation } from '../protocol/to-cache.ts';
@@ -84,6 +91,7 @@ interface CloudApiOptions {
   readonly messenger: Messenger;
   readonly outbound: OutboundCalls;
   readonly lister: KeyLister;
+  readonly decodedValueOf: DecodedValueOf | undefined;
   readonly address: Address;
   readonly strategies: ProtocolStrategies;
   /** Restarts an attempt that cannot continue consistently. The pending request gets no reply. */
@@ -175,6 +183,16 @@ export class CloudApi {
   ): void {
     const reader = { local, isWaiting: () => !local.isCancelled, take: then };
     this.#withValues(found, (some) => this.#valuesFor(session, keys, some), reader);
+  }
+
+  /** The cache's decoded forms of values that were just read, each from the key at its index. */
+  decodedValuesOf(keys: readonly (Key | undefined)[], values: Values): DecodedValues | undefined {
+    const { decodedValueOf } = this.#options;
+    if (decodedValueOf === undefined || !values.some(isLong)) return undefined;
+    return values.map((text, index) => {
+      const key = keys[index];
+      return key !== undefined && isLong(text) ? decodedValueOf(key, text) : undefined;
+    });
   }
 
   /** Calls `then` once all writes of a returned function, awaited or not, are done, or one is refused. */
@@ -477,7 +495,7 @@ export class CloudApi {
           take: (values) => {
             const bytes = values.reduce((sum, value) => sum + (value?.length ?? 0), 0);
             this.#reportIfBulk(call, 0, bytes);
-            reply({ status: 'values', values });
+            reply({ status: 'values', values, decoded: this.decodedValuesOf(keys, values) });
           },
         });
       }
@@ -605,6 +623,9 @@ function* valuesInSteps(
   }
   return values;
 }
+
+const isLong = (text: EncodedValue | undefined): text is EncodedValue =>
+  text !== undefined && text.length >= DECODED_LENGTH_MIN;
 
 const hasEffect = (request: CloudRequest): request is EffectRequest =>
   request.type !== 'abort' && traitsOfRequest(request.type).hasEffect;

@@ -38,6 +38,7 @@ import {
 } from '../limits.ts';
 import type { CloudReply, CloudRequest, FunctionHost, Outcome } from '../ports/function-host.ts';
 import type { Ports } from '../ports/ports.ts';
+import type { DecodedValues } from '../ports/value-decoder.ts';
 import { executorAddress, SCHEDULER } from '../protocol/address.ts';
 import { withoutWork } from '../protocol/values/path-time.ts';
 import { lostReason, reasonOf, type RestartReason } from '../protocol/values/restart-reason.ts';
@@ -67,6 +68,12 @@ interface NodeRunnerOptions {
   readonly strategies: ProtocolStrategies;
   /** Called when all of the attempt's nodes on this executor have finished. */
   readonly onAttemptDone: (local: LocalAttempt) => void;
+}
+
+interface CallInput {
+  readonly values: readonly (EncodedValue | undefined)[];
+  readonly decoded?: DecodedValues | undefined;
+  readonly timer: CallTimer;
 }
 
 export class NodeRunner {
@@ -201,8 +208,11 @@ export class NodeRunner {
           'ref' in source ? found.next().value : source.value,
         );
         const absent = local.absentReference(node, sources, values);
-        if (absent === undefined) this.#call(local, node, result.session, { values, timer });
-        else this.#fail(local, node, result.session, absent);
+        if (absent === undefined) {
+          const refs = sources.map((source) => ('ref' in source ? source.ref : undefined));
+          const decoded = this.#cloud.decodedValuesOf(refs, values);
+          this.#call(local, node, result.session, { values, decoded, timer });
+        } else this.#fail(local, node, result.session, absent);
       });
     });
   }
@@ -211,7 +221,7 @@ export class NodeRunner {
     local: LocalAttempt,
     node: NodeId,
     session: Session,
-    { values, timer }: { values: readonly (EncodedValue | undefined)[]; timer: CallTimer },
+    { values, decoded, timer }: CallInput,
   ): void {
     if (local.isCancelled) return;
     const { executor, worker, ports, host, effects, messenger } = this.#options;
@@ -250,6 +260,7 @@ export class NodeRunner {
         id: call.id,
         definition: call.definition,
         arguments: values,
+        decodedArguments: decoded,
         leftMs,
         sliceMs: local.start.sliceMs,
         cpuBudget: local.cpuBudget,

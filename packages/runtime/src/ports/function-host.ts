@@ -11,6 +11,7 @@ import type {
   MergeOperand,
 } from '@stormglass/core';
 import type { FetchOutcome, FetchRequest, HmacOutcome } from '../protocol/values/outbound.ts';
+import type { DecodedValues } from './value-decoder.ts';
 
 /** The union of one request for each method, from the methods' arguments. */
 type RequestsWith<Arguments extends Record<CloudRequestType, unknown>> = {
@@ -44,7 +45,11 @@ type MethodRequest = RequestsWith<{
 
 export type CloudReply =
   /** For `get`, one value per key, `undefined` if absent. For `siblings`, every concurrent value. */
-  | { readonly status: 'values'; readonly values: readonly (EncodedValue | undefined)[] }
+  | {
+      readonly status: 'values';
+      readonly values: readonly (EncodedValue | undefined)[];
+      readonly decoded?: DecodedValues | undefined;
+    }
   | { readonly status: 'done' }
   | { readonly status: 'message'; readonly from: string; readonly message: EncodedValue }
   | { readonly status: 'signed'; readonly outcome: HmacOutcome }
@@ -80,6 +85,7 @@ export interface FunctionCall {
   readonly definition: FunctionDefinition;
   /** In the order of `definition.parameters`; `undefined` leaves a default to the function. */
   readonly arguments: readonly (EncodedValue | undefined)[];
+  readonly decodedArguments?: DecodedValues | undefined;
   /** Time until the invocation's deadline; caps the function's own time-out. */
   readonly leftMs?: number | undefined;
   /** Longest uninterrupted computation before the call is cut off. By default only the time-out applies. */

@@ -26,6 +26,8 @@ import {
 import { refusalType } from './refusal.ts';
 import { thrownText } from './thrown.ts';
 
+export { connectLeaves } from './decode.ts';
+
 /** More than V8's default of ten, because the bridge's frames are removed before users see a stack. */
 const STACK_FRAMES = 20;
 

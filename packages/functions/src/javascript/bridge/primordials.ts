@@ -17,6 +17,8 @@ export const { now } = Date;
 export const ErrorConstructor = Error;
 export const TypeErrorConstructor = TypeError;
 export const PromiseConstructor = Promise;
+export const RangeErrorConstructor = RangeError;
+const ArrayConstructor = Array;
 export const Bytes = Uint8Array;
 
 export const objectPrototype = Object.prototype;
@@ -83,8 +85,8 @@ export function asBytes(value: object): Uint8Array | undefined {
   return new Bytes(value as ArrayBuffer);
 }
 
-export function lengthOf(bytes: Uint8Array): number {
-  return typedArrayLength(bytes) as number;
+export function lengthOf(array: Uint8Array | Int32Array | Float64Array): number {
+  return typedArrayLength(array) as number;
 }
 
 const weakGet = uncurry(WeakMap.prototype.get);
@@ -107,6 +109,11 @@ export function privateTable<Value>(): {
 /** An array without a prototype, so that setters on `Array.prototype` cannot intercept writes. */
 export function list<Element>(): Element[] {
   return setPrototypeOf([] as Element[], null) as Element[];
+}
+
+/** A {@link list} with room for this many elements. */
+export function listOfLength<Element>(length: number): Element[] {
+  return setPrototypeOf(new ArrayConstructor<Element>(length), null) as Element[];
 }
 
 /** Turns a {@link list} into an ordinary array for user code. */

@@ -48,6 +48,7 @@ import {
 } from '../calls/outcomes.ts';
 import { alignedTimeoutMs } from './aligned-timeout.ts';
 import { loadBridge } from './bridge-source.ts';
+import { EnteringValues } from './decoded-value.ts';
 import { EntryLimit } from './entry-limit.ts';
 import { type FunctionInstances, InstancePool, type WarmLimit } from './instance-pool.ts';
 import { type Instance, Sandbox, type SandboxCalls } from './sandbox.ts';
@@ -156,7 +157,7 @@ class ActiveCall {
   }
 
   /**
-   * Passes a request to the listener. Returns the reply, or `ticket` if the reply is deferred. A
+   * Passes a request to the listener. Returns the reply, or `undefined` if the reply is deferred. A
    * deferred reply goes to `later` unless the call has ended.
    */
   request(
@@ -164,7 +165,7 @@ class ActiveCall {
     values: readonly unknown[],
     ticket: number,
     later: (reply: CloudReply) => void,
-  ): DirectReply {
+  ): CloudReply | undefined {
     this.#requests += 1;
     let answer: CloudReply | undefined;
     let isWaiting = false;
@@ -175,7 +176,7 @@ class ActiveCall {
       else answer = reply;
     });
     const known = answer;
-    if (known !== undefined && !this.#isLong()) return directReply(known);
+    if (known !== undefined && !this.#isLong()) return known;
     isWaiting = true;
     this.tickets.add(ticket);
     if (known !== undefined) {
@@ -183,7 +184,7 @@ class ActiveCall {
         if (!this.isOver) later(known);
       });
     }
-    return ticket;
+    return undefined;
   }
 
   /** Whether the suspended call can never go on, perhaps because it awaits what an earlier call left. */
@@ -251,6 +252,7 @@ class IsolateHost implements FunctionHost {
   readonly #hostCalls: Omit<SandboxCalls, 'placeholder'>;
   readonly #placeholderOf: PlaceholderOf;
   readonly #entryLimit = new EntryLimit();
+  readonly #entering = new EnteringValues();
   readonly #watch: EntryWatch | undefined;
   readonly #calls = new InFlightMap<number, ActiveCall>();
   readonly #slots = new Map<string, number>();
@@ -288,6 +290,10 @@ class IsolateHost implements FunctionHost {
       webService: (name, ...values) => {
         this.#entryLimit.enforce();
         return callWebService(name, ...values);
+      },
+      leaf: (value, leaf) => {
+        this.#entryLimit.enforce();
+        return this.#entering.leaf(value, leaf);
       },
       settle: (slot, tag, ...texts) => this.#settle(slot, tag, texts),
     };
@@ -343,11 +349,12 @@ class IsolateHost implements FunctionHost {
   }
 
   #call(active: ActiveCall, instance: Instance): void {
-    const { definition, id, arguments: texts } = active.call;
+    const { definition, id, arguments: values, decodedArguments } = active.call;
     active.instance = instance;
     active.deadlineMs = Math.min(active.deadlineMs, performance.now() + definition.timeoutMs);
     this.#enter(active, (timeoutMs) => {
       if (definition.isHandler) instance.announce(id, active.deadlineMs - performance.now());
+      const texts = this.#entering.texts(values, decodedArguments);
       const result = instance.start(active.slot, id, texts, timeoutMs);
       if (result === undefined) return;
       const value = result === true ? undefined : result;
@@ -446,10 +453,12 @@ class IsolateHost implements FunctionHost {
     });
   }
 
-  #deliver(active: ActiveCall, ticket: number, texts: ReturnType<typeof replyTexts>): void {
+  #deliver(active: ActiveCall, ticket: number, reply: CloudReply): void {
     const { instance } = active;
     if (active.isOver || instance === undefined || !active.tickets.delete(ticket)) return;
-    this.#enter(active, (timeoutMs) => instance.deliver(ticket, texts, timeoutMs));
+    this.#enter(active, (timeoutMs) =>
+      instance.deliver(ticket, replyTexts(this.#entering.reply(reply)), timeoutMs),
+    );
   }
 
   /** Runs one entry under the call's time limit, then reports the calls that have finished. */
@@ -492,6 +501,7 @@ class IsolateHost implements FunctionHost {
         isStarved,
       });
     } finally {
+      this.#entering.clear();
       this.#entryLimit.leave();
       this.#watch?.leave();
       if (meter !== undefined && !isLoad) meter.computedMs += performance.now() - enteredMs;
@@ -636,9 +646,10 @@ class IsolateHost implements FunctionHost {
     this.#lastTicket += 1;
     const ticket = this.#lastTicket;
     try {
-      return active.request(operation, values, ticket, (reply) =>
-        gate.advance(() => this.#deliver(active, ticket, replyTexts(reply))),
+      const known = active.request(operation, values, ticket, (reply) =>
+        gate.advance(() => this.#deliver(active, ticket, reply)),
       );
+      return known === undefined ? ticket : directReply(this.#entering.reply(known));
     } catch (error) {
       this.#bug ??= { error };
       return ['refused', 'internal', 'Stormglass failed.'];

@@ -4,6 +4,7 @@
  */
 import { type FunctionDefinition, must } from '@stormglass/core';
 import ivm from 'isolated-vm';
+import type { Leaf } from '../bridge/decode.ts';
 import type { connect, deliver, drop, install, start } from '../bridge/entries.ts';
 import type { HostCalls } from '../bridge/host.ts';
 import type { announceCall, installForm, prepareForm } from '../bridge/module-forms.ts';
@@ -19,6 +20,7 @@ import {
 import { fileNameOf } from '../calls/thrown-error.ts';
 import { CONSOLE, webModulesFor } from '../calls/web-globals.ts';
 import { BRIDGE_ENTRY, type BridgeSource } from './bridge-source.ts';
+import { LEAF_MARK } from './decoded-value.ts';
 
 /** Heap for the realms and the bridge, added to the function's own limit. */
 const PLATFORM_MB = 4;
@@ -28,6 +30,7 @@ const HEAP_SHARE_MAX = 0.5;
 /** The host's functions that the code in an isolate can call. */
 export interface SandboxCalls extends HostCalls {
   readonly webService: CallWebService;
+  readonly leaf: (value: number, leaf: number) => ivm.Copy<Leaf>;
 }
 
 export interface SandboxOptions {
@@ -121,6 +124,8 @@ interface InstanceOptions {
 /** The exports of {@link BRIDGE_ENTRY}. */
 interface Entries {
   readonly connect: typeof connect;
+  /** A copy has become its leaf when it arrives. */
+  readonly connectLeaves: (mark: string, take: SandboxCalls['leaf']) => void;
   readonly install: typeof install;
   readonly start: typeof start;
   readonly deliver: typeof deliver;
@@ -168,6 +173,7 @@ export class Instance {
     const { request, log, settle, placeholder } = calls;
     // Functions cross as plain synchronous callbacks.
     entry('connect').applySync(undefined, [slot, request, log, settle, placeholder]);
+    entry('connectLeaves').applySync(undefined, [LEAF_MARK, calls.leaf]);
     this.#install = entry('install');
     this.#start = entry('start');
     this.#deliver = entry('deliver');

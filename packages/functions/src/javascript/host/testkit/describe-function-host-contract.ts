@@ -2,7 +2,13 @@
  * The contract of every FunctionHost that runs JavaScript, as a test suite that takes a host factory.
  */
 import type { Failure, FunctionDefinition } from '@stormglass/core';
-import type { CloudReply, CloudRequest, FunctionHost, Outcome } from '@stormglass/runtime';
+import type {
+  CloudReply,
+  CloudRequest,
+  DecodedValues,
+  FunctionHost,
+  Outcome,
+} from '@stormglass/runtime';
 import { afterEach, describe, expect, test } from 'vitest';
 
 type RequestHandler = (request: CloudRequest, reply: (reply: CloudReply) => void) => void;
@@ -11,6 +17,7 @@ export interface StageCall {
   readonly id?: string;
   /** JSON texts; `undefined` leaves a default to the function. */
   readonly arguments?: readonly (string | undefined)[];
+  readonly decodedArguments?: DecodedValues;
   /** By default every request is answered synchronously with `done`. */
   readonly answer?: RequestHandler;
   readonly leftMs?: number;
@@ -40,6 +47,7 @@ export class HostStage {
           id,
           definition,
           arguments: definition.parameters.map((_, index) => args[index]),
+          decodedArguments: call.decodedArguments,
           leftMs,
           sliceMs,
         },
