@@ -23,4 +23,6 @@ test.each(['lww', 'causal'])('at %s, only a put changes a hot value', async (con
     seen.push(answer.json().result.join(''));
   }
   expect(seen).toEqual(['111', '111', '112', '222', '222']);
+  const { workers } = (await server.send('GET', '/api/v1/cluster')).json();
+  expect(workers[0].cache.bytes).toBeGreaterThan(value.$bytes.length + 10_000);
 });

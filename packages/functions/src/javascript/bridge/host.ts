@@ -1,6 +1,6 @@
 /**
  * The bridge's calls to the host: requests with their pending replies, log lines, and outcomes. Only
- * primitives and copied arrays of primitives cross in either direction.
+ * primitives and copied arrays of primitives cross in either direction, besides the leaves of decode.ts.
  */
 import type { CloudRequestType } from '@stormglass/core';
 import { decode } from './decode.ts';

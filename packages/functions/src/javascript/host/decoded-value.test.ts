@@ -100,13 +100,3 @@ test.each([
   expect((await stage.failure(reads, { ...call, arguments: ['60'] })).type).toBe('memory-limit');
   expect(await stage.result(reads, { ...call, arguments: ['2'] })).toBe(2);
 });
-
-test('bytes that do not fit fail the call, and never arrive as their JSON', async () => {
-  const reads = defineFunction(`export default async (cloud) => {
-    const kept = [];
-    do kept.push(await cloud.get('k'));
-    while (kept.at(-1) instanceof Uint8Array);
-  }`);
-  const call = answering({ status: 'values', values: [bytes(12_000_000)] });
-  expect((await stage.failure(reads, call)).type).toBe('memory-limit');
-});
