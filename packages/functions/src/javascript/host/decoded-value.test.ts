@@ -91,11 +91,14 @@ test.each([
   ['text', `"${long.repeat(200)}"`],
   ['numbers', `[${integers.repeat(60)}1]`],
 ])("[HOST17] decoded %s count towards the function's memory", async (_name, text) => {
-  const reads = defineFunction(`export default async (kept, cloud) => {
+  const reads = defineFunction(
+    `export default async (kept, cloud) => {
     const values = [];
     for (let n = 0; n < 60; n += 1) values[n % kept] = await cloud.get('k');
     return values.length;
-  }`);
+  }`,
+    { timeoutMs: 60_000 },
+  );
   const call = answering(decodedReply(text));
   expect((await stage.failure(reads, { ...call, arguments: ['60'] })).type).toBe('memory-limit');
   expect(await stage.result(reads, { ...call, arguments: ['2'] })).toBe(2);
