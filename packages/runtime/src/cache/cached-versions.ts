@@ -64,7 +64,7 @@ export class CachedVersions {
   /** Absent and deleted keys, oldest first. */
   readonly #withoutValue = new Set<Key>();
   readonly dependencies: DependencyIndex;
-  /** Of the `latest` versions. */
+  /** The decoded forms of the `latest` versions. */
   readonly decoded = new DecodedForms();
   #bytes = 0;
 

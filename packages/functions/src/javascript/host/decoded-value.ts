@@ -100,7 +100,7 @@ export class EnteringValues {
     return { status: 'values', values: this.texts(reply.values, reply.decoded) };
   }
 
-  /** The isolate allocates the copy within its own memory limit. A string is shared, and counted there too. */
+  /** The isolate allocates the copy within its memory limit. A string is shared, and counted there too. */
   leaf(valueIndex: number, leafIndex: number): ivm.Copy<Leaf> {
     const value = this.#values?.[valueIndex];
     const leaf = value instanceof OutlinedValue ? value.leaves[leafIndex] : undefined;

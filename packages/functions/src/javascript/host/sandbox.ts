@@ -5,7 +5,7 @@
 import { type FunctionDefinition, must } from '@stormglass/core';
 import ivm from 'isolated-vm';
 import type { Leaf } from '../bridge/decode.ts';
-import type { connect, deliver, drop, install, start } from '../bridge/entries.ts';
+import type { connect, connectLeaves, deliver, drop, install, start } from '../bridge/entries.ts';
 import type { HostCalls } from '../bridge/host.ts';
 import type { announceCall, installForm, prepareForm } from '../bridge/module-forms.ts';
 import type { CallWebService, connectWeb } from '../bridge/web-support.ts';
@@ -125,7 +125,10 @@ interface InstanceOptions {
 interface Entries {
   readonly connect: typeof connect;
   /** A copy has become its leaf when it arrives. */
-  readonly connectLeaves: (mark: string, take: SandboxCalls['leaf']) => void;
+  readonly connectLeaves: (
+    mark: string,
+    take: SandboxCalls['leaf'],
+  ) => ReturnType<typeof connectLeaves>;
   readonly install: typeof install;
   readonly start: typeof start;
   readonly deliver: typeof deliver;
