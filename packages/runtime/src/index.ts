@@ -48,7 +48,6 @@ export {
   hasRoomForMail,
   PUSH_BACKLOG_BYTES_MAX,
 } from './limits.ts';
-export { stringBytesOf } from './encoding/capsule-size.ts';
 export { LinkDecoder, LinkEncoder, type LinkSide } from './link/link-codec.ts';
 export { SetsOf18 } from './link/sets-of-18.ts';
 export type { LinkLimits } from './link/link-limits.ts';

@@ -1,22 +1,23 @@
 /**
  * Estimates of the room that a capsule takes, for the budgets of caches, storage nodes and scans.
  */
-import { type Capsule, encodedBytes, type MapField, mapSum, setSum } from '@stormglass/core';
+import {
+  type Capsule,
+  encodedBytes,
+  type MapField,
+  mapSum,
+  setSum,
+  stringBytesOf,
+} from '@stormglass/core';
 
 /** Overhead of one register write, counter share or map field: its object, strings and slot. */
 const PART_BYTES = 250;
 /** Overhead of one set element: the header of its string and its slot. */
 const ELEMENT_BYTES = 64;
 
-/** V8 answers at once for a string of one byte a character. */
-const beyondLatin1 = /[\u0100-\uffff]/;
-
-/** Bytes that `encodedBytes` leaves out: one character beyond Latin-1 makes every character take two. */
+/** Bytes that `encodedBytes` leaves out, since it counts one for each character. */
 const secondBytesOf = (text: string | null): number =>
-  text !== null && beyondLatin1.test(text) ? text.length : 0;
-
-/** The memory that a string's characters take. */
-export const stringBytesOf = (text: string): number => text.length + secondBytesOf(text);
+  text === null ? 0 : stringBytesOf(text) - text.length;
 
 const secondBytesOfElements = setSum(secondBytesOf);
 const secondBytesOfFields = mapSum<MapField>(

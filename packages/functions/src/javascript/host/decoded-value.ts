@@ -3,14 +3,8 @@
  * heap, and its outline, the JSON text with a mark in the place of each leaf.
  */
 import { randomUUID } from 'node:crypto';
-import { type EncodedValue, must } from '@stormglass/core';
-import {
-  type CloudReply,
-  type DecodedValue,
-  type DecodedValues,
-  stringBytesOf,
-  type ValueDecoder,
-} from '@stormglass/runtime';
+import { type EncodedValue, must, stringBytesOf } from '@stormglass/core';
+import type { CloudReply, DecodedValue, DecodedValues, ValueDecoder } from '@stormglass/runtime';
 import ivm from 'isolated-vm';
 import type { Leaf } from '../bridge/decode.ts';
 import { BYTES_END, BYTES_START, findLeaves, type LeafSpan } from './find-leaves.ts';

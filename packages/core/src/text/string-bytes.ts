@@ -1,0 +1,10 @@
+/**
+ * The memory that V8 takes for the characters of a string.
+ */
+
+/** V8 answers at once for a string of one byte a character. */
+const beyondLatin1 = /[\u0100-\uffff]/;
+
+/** One character beyond Latin-1 makes every character take two bytes. */
+export const stringBytesOf = (text: string): number =>
+  text.length * (beyondLatin1.test(text) ? 2 : 1);
