@@ -23,9 +23,10 @@ const results = {
   'the-machine-dies': { taken: 1 },
   'nobody-at-the-light': ['no', 'yes'],
   'a-causal-cut': { audience: 'family', photo: 'baby' },
+  'likes-in-any-order': 1,
 };
 
-test('every function and DAG of the twelve lessons installs and runs @long', async ({
+test('every function and DAG of the thirteen lessons installs and runs @long', async ({
   ownServer: { url },
 }) => {
   for (const [lesson, expected] of Object.entries(results)) {

@@ -189,7 +189,7 @@ test('a clicker or a finger opens the vote, reveals and goes on', async ({ page 
 test('every hand-out is one A4 page', async ({ page }) => {
   await page.goto('/learn/a-cache-hit/paper');
   for (const text of lessonTexts) {
-    // Moving within the page saves loading the simulator twelve times.
+    // Moving within the page saves loading the simulator thirteen times.
     const path = `/learn/${/^id: (.+)/mu.exec(text)![1]}/paper`;
     await page.evaluate(
       `history.pushState(null, '', '${path}'); dispatchEvent(new Event('popstate'))`,

@@ -39,7 +39,7 @@ const cutOffTexts = (page: Page) =>
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 360, height: 740 } });
 
-  test('all twelve lessons work by keyboard with the network off', async ({ page, context }) => {
+  test('all thirteen lessons work by keyboard with the network off', async ({ page, context }) => {
     test.slow();
     const engine = page.waitForEvent('requestfinished', (request) =>
       request.url().includes('engine'),
@@ -55,7 +55,7 @@ test.describe('on a phone', () => {
     }
     await context.setOffline(false);
     await page.reload();
-    await expect(page.getByRole('link', { name: /Done$/u })).toHaveCount(12);
+    await expect(page.getByRole('link', { name: /Done$/u })).toHaveCount(13);
     await expectAccessible(page, 'list');
   });
 

@@ -301,6 +301,7 @@ export { causalFutureOf, causalPastOf, chainOf } from './step/happened-before.ts
 export { heldAt, type Holding, THIS_RUN } from './step/held-at.ts';
 export { type KeyThreads, keyThreadsOf } from './step/key-threads.ts';
 export { type Staleness, stalenessOf, writesBehind } from './step/read-origin.ts';
+export { savedBy } from './step/replicas.ts';
 export type { Moment, Step } from './step/steps.ts';
 export { type Call, headOf, type Timeline, timelineOf } from './step/timeline.ts';
 export { compiledOnUse, nested } from './values/compiled-schema.ts';

@@ -8,6 +8,7 @@ import { composition } from './composition/composition.ts';
 import type { ExampleDefinition } from './example-definition.ts';
 import { gossip } from './gossip/gossip.ts';
 import { installExample, type Destination } from './install-example.ts';
+import { likes } from './likes/likes.ts';
 import { retwis } from './retwis/retwis.ts';
 import { timeline } from './timeline/timeline.ts';
 import { weather } from './weather/weather.ts';
@@ -22,7 +23,14 @@ export interface ExampleCatalog {
   ) => Promise<Result<ExampleInstalled> | undefined>;
 }
 
-const definitions: readonly ExampleDefinition[] = [composition, weather, timeline, retwis, gossip];
+const definitions: readonly ExampleDefinition[] = [
+  composition,
+  weather,
+  timeline,
+  likes,
+  retwis,
+  gossip,
+];
 
 export function makeExampleCatalog(
   destination: Destination,

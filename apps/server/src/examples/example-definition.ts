@@ -10,6 +10,8 @@ export interface ExampleDefinition extends Example {
   readonly body: DagBody;
   /** Keys that the DAG reads. */
   readonly entries: () => Promise<readonly (readonly [Key, unknown])[]>;
+  /** A counter that the DAG adds to. It gets as many of its `replicas` as the server and the space allow. */
+  readonly counter?: { readonly key: Key; readonly start: number; readonly replicas: number };
   /** The example itself writes keys with this prefix, so they never count as changed by the user. */
   readonly writtenPrefix?: string;
 }

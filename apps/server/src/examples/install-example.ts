@@ -14,6 +14,8 @@ import { type ExampleDefinition, functionName } from './example-definition.ts';
 export interface Destination {
   readonly catalog: Catalog;
   readonly gateway: SpaceGateway;
+  /** The most replicas that a key can get now, its owner included. */
+  readonly replicasMax: () => number;
 }
 
 interface DraftRegistry<Draft> {
@@ -63,7 +65,7 @@ async function register<Draft extends { readonly name: string }>(
  */
 async function installKeys(
   destination: Destination,
-  { entries, writtenPrefix }: ExampleDefinition,
+  { entries, writtenPrefix, counter }: ExampleDefinition,
   restores: boolean,
 ): Promise<Result<Key[]>> {
   const changed: Key[] = [];
@@ -82,7 +84,33 @@ async function installKeys(
     const written = await destination.gateway.write({ key, value: delivered });
     if (!written.ok) return written;
   }
-  return succeed(changed);
+  if (counter === undefined) return succeed(changed);
+  const isInPlace = await installCounter(destination, counter, restores);
+  return isInPlace.ok ? succeed(isInPlace.value ? changed : [...changed, counter.key]) : isInPlace;
+}
+
+/** A count, and a number of replicas that somebody has fixed, stay. False if a value of another kind does. */
+async function installCounter(
+  { gateway, replicasMax }: Destination,
+  { key, start, replicas }: NonNullable<ExampleDefinition['counter']>,
+  restores: boolean,
+): Promise<Result<boolean>> {
+  const capsule = await gateway.get(key);
+  const kind = capsule && valueOf(capsule) !== undefined ? capsule.kind : undefined;
+  if (kind !== undefined && kind !== 'counter') {
+    if (!restores) return succeed(false);
+    const deleted = await gateway.delete(key);
+    if (!deleted.ok) return deleted;
+  }
+  if (kind !== 'counter') {
+    const operand = { kind: 'counter', add: start } as const;
+    const written = await gateway.write({ key, value: String(start), operand });
+    if (!written.ok) return written;
+  }
+  const count = Math.min(replicas, replicasMax());
+  if (count > 1 && (await gateway.replicas(key))?.count === undefined)
+    await gateway.replicas(key, count);
+  return succeed(true);
 }
 
 export async function installExample(

@@ -3,6 +3,7 @@
  */
 import { composition } from './composition/composition.ts';
 import { exampleExperiment } from './example-experiment.ts';
+import { likesExperiment } from './likes/likes-experiment.ts';
 import { timelineExperiment } from './timeline/timeline-experiment.ts';
 import { weather } from './weather/weather.ts';
 
@@ -11,4 +12,5 @@ export const experiments = {
   composition: () => exampleExperiment(composition),
   weather: () => exampleExperiment(weather),
   timeline: timelineExperiment,
+  likes: likesExperiment,
 };

@@ -50,7 +50,7 @@ export const keyTerm = (access: 'read' | 'change', keyText: string): string =>
 /** Omits the opening quote: a search that begins with a rare character is several times faster. */
 const KEY_FIELD = 'key":';
 const keyedLine =
-  /^[^ ]+ [^ ]+ (?:(?<read>cache\.read)|cache\.|storage\.merged).*?"key":(?<key>"(?:[^"\\]|\\.)*")/su;
+  /^[^ ]+ [^ ]+ (?:(?<read>cache\.read)|cache\.|storage\.).*?"key":(?<key>"(?:[^"\\]|\\.)*")/su;
 
 /** Strings of this size are still made in the young generation. */
 const SLICE_BYTES = 64 * 1024;

@@ -1,8 +1,15 @@
 /**
- * The context of a run's trace: other runs' writes to its keys and the resulting pushes, from the oldest
- * version it read until its end, and the versions that each place held at its start.
+ * The context of a run's trace: other runs' writes to its keys and the resulting pushes and gossip, from the
+ * oldest version it read until its end, and the versions that each place held at its start.
  */
-import { coversVersion, type HeldBefore, type VersionVector } from '@stormglass/contract';
+import {
+  coversVersion,
+  type EventRecord,
+  type HeldBefore,
+  joinVersions,
+  savedBy,
+  type VersionVector,
+} from '@stormglass/contract';
 import type { Key, WorkerId } from '@stormglass/core';
 import type { BlockStore } from './block-store.ts';
 import { eventsOfKey, searchDeadline, writesBehind, type StoredEvent } from './stored-events.ts';
@@ -55,7 +62,8 @@ function changesOf(
   for (const event of eventsOfKey(store, 'change', key, { last })) {
     const isOfThisStart = event.epochMs === first.epochMs;
     if (event.timeUs > endUs) {
-      if (event.kind === 'cache.update' && isOfThisStart) late.push(event);
+      if (isOfThisStart && (event.kind === 'cache.update' || event.kind === 'storage.gossip'))
+        late.push(event);
       continue;
     }
     if (event.kind === 'cache.write' && event.invocation === first.invocation) continue;
@@ -69,17 +77,33 @@ function changesOf(
   return [...pushesOf(changes, late.slice(-EVENTS_PER_KEY_MAX)), ...changes];
 }
 
-/** Selects the pushes after the run that deliver a version stored before the run ended. */
+/** Selects the pushes and the gossip after the run that deliver a version stored before the run ended. */
 function pushesOf(
   changes: readonly StoredEvent[],
   late: readonly StoredEvent[],
 ): readonly StoredEvent[] {
-  const stored = changes.find(({ kind }) => kind === 'storage.merged')?.record();
-  if (stored?.kind !== 'storage.merged') return [];
-  return late.filter((event) => {
+  const merges = changes.filter(({ kind }) => kind === 'storage.merged');
+  // With replicas, the last merge need not include the earlier ones.
+  const stored = merges
+    .filter(({ epochMs }) => epochMs === merges[0]?.epochMs)
+    .map((event) => event.record())
+    .flatMap((record) => (record.kind === 'storage.merged' ? [record.after] : []))
+    .reduce(joinVersions, {});
+
+  const caughtUp = new Set<string>();
+  const delivering: StoredEvent[] = [];
+  for (const event of [...late, ...changes].toReversed()) {
+    if (event.epochMs !== merges[0]?.epochMs) continue;
     const record = event.record();
-    return record.kind === 'cache.update' && coversVersion(stored.after, record.version);
-  });
+    const isNeeded =
+      record.kind === 'cache.update'
+        ? coversVersion(stored, record.version)
+        : record.kind === 'storage.gossip' && !caughtUp.has(record.to);
+    if (isNeeded && late.includes(event)) delivering.push(event);
+    const saved = savedBy(record);
+    if (saved !== undefined && coversVersion(saved.version, stored)) caughtUp.add(saved.place);
+  }
+  return delivering.toReversed();
 }
 
 /** The version in a cache after the event: empty after an eviction, `undefined` if the event does not say. */
@@ -92,6 +116,19 @@ function cachedAfter(
   if (record.kind !== 'cache.read') return undefined;
   const version = record.outcome === 'miss' ? record.version : record.found;
   return version && { worker: record.worker, version };
+}
+
+function noteReplicas(held: Map<string, HeldBefore>, key: Key, record: EventRecord): void {
+  const saved = record.kind === 'storage.gossip' ? savedBy(record) : undefined;
+  if (saved !== undefined) held.set(saved.place, saved);
+  if (record.kind !== 'storage.replicated') return;
+  const {
+    replicas: [owner = '', ...others],
+    version = {},
+  } = record;
+  const ofOwner = held.get(owner);
+  const preview = coversVersion(ofOwner?.version ?? {}, version) ? ofOwner?.preview : undefined;
+  for (const place of others) held.set(place, { key, place, version, preview });
 }
 
 function heldBefore(
@@ -113,6 +150,7 @@ function heldBefore(
       const { storage: place, after, preview, invocation } = record;
       held.set(place, { key, place, version: after, preview, invocation });
     }
+    if (event.epochMs === first.epochMs) noteReplicas(held, key, record);
     const cached = event.epochMs === first.epochMs ? cachedAfter(event) : undefined;
     if (cached === undefined || event.timeUs < (cacheLostUs.get(cached.worker) ?? 0)) continue;
     held.set(cached.worker, { key, place: cached.worker, version: cached.version });
@@ -153,7 +191,8 @@ export function othersOf(store: BlockStore, own: readonly StoredEvent[], span: S
       (event) =>
         event.epochMs === epochMs &&
         event.invocation !== invocation &&
-        event.kind !== 'cache.evicted',
+        event.kind !== 'cache.evicted' &&
+        event.kind !== 'storage.replicated',
     );
     const writers = new Set(
       foreign.filter(({ kind }) => kind === 'cache.write').map((event) => event.invocation),

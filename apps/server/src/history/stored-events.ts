@@ -68,7 +68,14 @@ export function eventsWith(store: BlockStore, block: number, part: string): read
 /** The kinds in which `key` is a storage key. In other events it may be an argument of that name. */
 const keyedKinds = {
   read: new Set<EventKind>(['cache.read']),
-  change: new Set<EventKind>(['cache.write', 'cache.update', 'cache.evicted', 'storage.merged']),
+  change: new Set<EventKind>([
+    'cache.write',
+    'cache.update',
+    'cache.evicted',
+    'storage.merged',
+    'storage.gossip',
+    'storage.replicated',
+  ]),
 };
 export type Access = keyof typeof keyedKinds;
 

@@ -13,6 +13,7 @@ import { type FunctionDrafter, makeFunctionDrafter } from '../catalog/function-d
 import type { Cipher } from '../cluster/cipher.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { boundsOf } from '../cluster/space-bounds.ts';
+import { refusalDuringUpgrade } from '../cluster/upgrade.ts';
 import { type ExampleCatalog, makeExampleCatalog } from '../examples/example-catalog.ts';
 import type { HistorySettings } from '../history/history-service.ts';
 import type { HistoryThread } from '../history/history-thread.ts';
@@ -150,7 +151,12 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
     whenLogged,
     onBug,
   });
-  const examples = makeExampleCatalog({ catalog, gateway: cluster.gateway }, analyzeFunction);
+  const replicasMax = () =>
+    refusalDuringUpgrade(cluster, 'Replicas') === undefined ? cluster.ring.nodes.length : 1;
+  const examples = makeExampleCatalog(
+    { catalog, gateway: cluster.gateway, replicasMax },
+    analyzeFunction,
+  );
   const { endpoints } = deps;
   const tables = { cluster, isCopy: ofMachine !== undefined, warn: deps.warn };
   const triggers = new Triggers({ ...tables, catalog, endpoints, nowMs });

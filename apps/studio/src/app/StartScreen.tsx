@@ -1,5 +1,5 @@
 /**
- * The first screen: three examples that run at once, an empty canvas, and the DAGs on the server.
+ * The first screen: examples that run at once, an empty canvas, and the DAGs on the server.
  */
 import { listDags, listExamples } from '@stormglass/client';
 import type { DagDetail, Example, Problem } from '@stormglass/contract';

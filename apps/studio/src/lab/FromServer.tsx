@@ -12,7 +12,7 @@ import { AskForInputs } from './AskForInputs.tsx';
 import { dagExperiment, MissingInputs } from './open/dag-experiment.ts';
 import { replayRun } from './open/replay-run.ts';
 import { answerOf, messageOf, sourcesOf } from './open/sources.ts';
-import { withServerData } from './open/with-server-data.ts';
+import { withServerData, withServerReplicas } from './open/with-server-data.ts';
 import styles from '../ui/Message.module.css';
 
 async function load(
@@ -25,7 +25,8 @@ async function load(
   simulator.prepare();
   const sources = sourcesOf(backend, signal);
   if (run === undefined) {
-    const experiment = await withServerData(sources, await dagExperiment(backend, dag));
+    const withData = await withServerData(sources, await dagExperiment(backend, dag));
+    const experiment = await withServerReplicas(sources, withData);
     const view = find === 'races' ? ({ mode: 'races' } as const) : {};
     return { experiment: { ...experiment, view }, origin: { editHref: dagAddress(dag) } };
   }

@@ -2,7 +2,14 @@
  * The sentence for a step or a compared pair: the event's sentence, extended with facts from the timeline.
  * Pure.
  */
-import { type EventKind, type Moment, stalenessOf, type Timeline } from '@stormglass/contract';
+import {
+  compareVersions,
+  type EventKind,
+  heldAt,
+  type Moment,
+  stalenessOf,
+  type Timeline,
+} from '@stormglass/contract';
 import {
   capital,
   eventSentence,
@@ -52,6 +59,8 @@ export function stepSentence(
       return isOwn && step.length > 1 && (record.key !== followed || record.lattice === undefined)
         ? [`The run commits its ${step.length} writes at once`]
         : plain;
+    case 'storage.gossip':
+      return haveConverged(timeline, head) ? [...plain, ': the replicas are equal'] : plain;
     case 'cluster.changed': {
       const lost = timeline.calls.filter(({ end }) => end === head).map(({ node }) => node);
       return lost.length > 0 ? [...plain, `, with ${namesText(lost)} on it`] : plain;
@@ -59,6 +68,13 @@ export function stepSentence(
     default:
       return plain;
   }
+}
+
+function haveConverged(timeline: Timeline, { key = '', step, version = {} }: Moment): boolean {
+  const held = heldAt(timeline, key, step);
+  return (timeline.replicas.get(key) ?? []).every(
+    (node) => compareVersions(held.get(node)?.version ?? {}, version) === 'same',
+  );
 }
 
 export const delayText = (from: Moment, to: Moment): string => spanText(to.atUs - from.atUs);
@@ -83,7 +99,7 @@ export function timeText({ atUs, movedUs }: Moment): string {
 export function actorOf({ record, isOwn }: Moment): string {
   if (record.kind === 'cache.update') return record.worker;
   if (record.kind === 'cluster.changed') return record.id;
-  if (record.kind === 'function.triggered') return record.from;
+  if (record.kind === 'function.triggered' || record.kind === 'storage.gossip') return record.from;
   if (record.kind === 'storage.merged' && record.invocation === undefined)
     return record.expired === true ? 'the store' : 'a client';
   if (!isOwn) return 'another run';
@@ -96,6 +112,7 @@ const actionNames: Partial<Record<EventKind, string>> = {
   'keys.listed': 'list',
   'cache.update': 'update',
   'storage.merged': 'commit',
+  'storage.gossip': 'gossip',
   'function.started': 'start',
   'function.finished': 'end',
   'function.triggered': 'hand-over',

@@ -32,6 +32,21 @@ function spreadMs({ auth }: Backend): number {
   return isFollowing ? Math.random() * CLASS_SPREAD_MS : 0;
 }
 
+/** Gossip follows the answer, so the trace of a run that has just ended is loaded again, up to so often. */
+const GOSSIP_RELOADS_MAX = 3;
+
+function lacksGossip({ events }: InvocationTrace): boolean {
+  const commit = events.findLast(
+    (event) => event.kind === 'storage.merged' && event.of === undefined,
+  );
+  if (commit?.kind !== 'storage.merged') return false;
+  const gossip = events
+    .filter((event) => event.kind === 'storage.gossip')
+    .filter(({ key }) => key === commit.key);
+  const nodes = gossip.at(-1)?.replicas?.length ?? (commit.isReplica === true ? 2 : 1);
+  return gossip.filter(({ seq }) => seq > commit.seq).length < nodes - 1;
+}
+
 function followRun(
   backend: Backend,
   invocation: string,
@@ -40,6 +55,7 @@ function followRun(
   let run: SteppedRun | undefined;
   let isStopped = false;
   let hasUpdates = false;
+  let gossipReloads = 0;
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   const load = async () => {
@@ -55,7 +71,12 @@ function followRun(
     }
     if (isStopped) return;
     show(trace.ok ? { run } : { run, problem: trace.problem });
-    if (trace.ok ? trace.value.status !== 'running' : trace.problem.status === 404) return;
+    if (!trace.ok && trace.problem.status === 404) return;
+    if (trace.ok && trace.value.status !== 'running') {
+      if (gossipReloads === GOSSIP_RELOADS_MAX || !lacksGossip(trace.value)) return;
+      hasUpdates = gossipReloads === 0;
+      gossipReloads += 1;
+    }
     // The longer a trace takes to load, the longer the pause.
     wait(
       Math.max(PAUSE_MIN_MS, 2 * (performance.now() - startMs)) + spreadMs(backend),

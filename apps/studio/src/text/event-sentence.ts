@@ -88,11 +88,19 @@ const describers: { readonly [K in EventKind]: (record: RecordOf<K>, isOwn: bool
       const { key, invocation, lattice } = merge;
       if (merge.expired === true) return ['A value of ', { key }, ' expires'];
       const writer = invocation === undefined ? 'A client' : isOwn ? 'The run' : 'Another run';
-      return [`${writer} commits `, { key }, lattice === undefined ? '' : `, ${mergeText(merge)}`];
+      const place = merge.isReplica === true ? ` at ${merge.storage}` : '';
+      return [
+        `${writer} commits `,
+        { key },
+        lattice === undefined ? place : `${place}, ${mergeText(merge)}`,
+      ];
     },
-    'storage.gossip': ({ from, to, keys }) => [
-      `${from} tells ${to} about ${countText(keys.length, 'key')}`,
-    ],
+    'storage.gossip': ({ from, to, keys, key, isCollected }) => {
+      const subject = key === undefined ? countText(keys.length, 'key') : { key };
+      return isCollected === true
+        ? [`${to} collects `, subject, ` from ${from}`]
+        : [`${from} tells ${to} about `, subject];
+    },
     'storage.replicated': ({ key, replicas, why }) => [
       { key },
       ` is on ${replicas.join(', ')}. ${why}`,

@@ -46,6 +46,15 @@ export const storageGossip = z.object({
   versions: versionVectors.optional(),
   /** By key, the version that `from` sent. */
   sent: versionVectors.optional(),
+  /** The only one of `keys`. The fields below are about it. */
+  key: z.string().optional(),
+  /** Storage nodes, the owner first. */
+  replicas: z.array(z.string()).optional(),
+  /** The state at `to` after the join, as in `cache.read`. */
+  preview: z.string().optional(),
+  values: z.array(siblingPreview).optional(),
+  /** The owner has asked for it, for a read or a recall. */
+  isCollected: z.boolean().optional(),
 });
 
 /** A key has got replicas, or its owner has recalled them. */

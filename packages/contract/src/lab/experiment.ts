@@ -13,7 +13,7 @@ import { writeStamp } from './recording.ts';
 /** The name, and invocation id, of the run of the experiment's own DAG. It starts before the first step. */
 export const MAIN_RUN = 'main';
 export const LAB_STEPS_MAX = 5_000;
-const MACHINES_MAX = 32;
+export const LAB_MACHINES_MAX = 32;
 const RUNS_MAX = 64;
 
 const name = z.string().regex(/^[\w-]{1,64}$/u, 'expected letters, digits, "_" or "-"');
@@ -132,8 +132,15 @@ export const experiment = z.object({
    * Naming any worker fixes all caches, so `{"w1": []}` keeps them empty. Otherwise a search varies them.
    */
   caches: z.record(name, z.array(z.union([key, labEntry]))).default({}),
-  workers: z.array(name).min(1).max(MACHINES_MAX).default(['w1', 'w2']),
-  storages: z.array(name).min(1).max(MACHINES_MAX).default(['s1', 's2']),
+  workers: z.array(name).min(1).max(LAB_MACHINES_MAX).default(['w1', 'w2']),
+  storages: z.array(name).min(1).max(LAB_MACHINES_MAX).default(['s1', 's2']),
+  /**
+   * The keys that are on the first `count` of `storages` whenever they have a value. The first node owns
+   * them. The first worker writes to the first node, the second to the second, and so on in turn.
+   */
+  replicas: z
+    .array(z.object({ key, count: z.number().int().min(1).max(LAB_MACHINES_MAX) }))
+    .optional(),
   placement: placement.default({}),
   /** The placements of the main run's second and later attempts. */
   retryPlacements: z.array(placement).optional(),

@@ -6,6 +6,7 @@ export {
   type Experiment,
   type ExperimentInput,
   type Grain,
+  LAB_MACHINES_MAX,
   LAB_STEPS_MAX,
   type LabDag,
   type LabEntry,

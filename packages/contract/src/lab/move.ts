@@ -8,6 +8,7 @@
  *     main.dan@w2 return       … ends, which for the last node commits the run; `fail` if it throws
  *     main.dan@w2 call         … goes on until it ends, sleeps or waits, and its triggers arrive
  *     push k to w2             the oldest update of k reaches the cache of w2
+ *     gossip k from s2 to s1   the gossip of one replica of k reaches another
  *     notice main to w1        the cache of w1 learns that main has committed; only with `hasLateNotices`
  *     trigger main.dan>sum     the result of dan reaches sum on another worker
  *     mail main.a>main.b       the oldest message of `cloud.send` from a reaches b
@@ -55,6 +56,7 @@ export type NodeMove = z.infer<typeof nodeMove>;
 
 const messageMove = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('push'), keys, worker: z.string() }),
+  z.object({ kind: z.literal('gossip'), key: z.string(), from: z.string(), to: z.string() }),
   z.object({ kind: z.literal('notice'), run: z.string(), worker: z.string() }),
   z.object({ kind: z.literal('trigger'), run: z.string(), from: z.string(), to: z.string() }),
   /** `from` and `to` have the form `run.node`. */
@@ -76,4 +78,4 @@ export const labMove = z.discriminatedUnion('kind', [
 export type Move = z.infer<typeof labMove>;
 
 export const isMessageMove = (move: Move): move is MessageMove =>
-  move.kind === 'push' || move.kind === 'notice' || move.kind === 'trigger' || move.kind === 'mail';
+  ['push', 'gossip', 'notice', 'trigger', 'mail'].includes(move.kind);

@@ -32,6 +32,8 @@ export function formatMove(move: Move): string {
       return `${move.run}.${move.node}@${move.worker} ${move.operation} ${formatKeys(move.keys)}`.trimEnd();
     case 'push':
       return `push ${formatKeys(move.keys)} to ${move.worker}`;
+    case 'gossip':
+      return `gossip ${formatKey(move.key)} from ${move.from} to ${move.to}`;
     case 'notice':
       return `notice ${move.run} to ${move.worker}`;
     case 'trigger':
@@ -84,7 +86,7 @@ const forms: readonly Form<Move>[] = [
     to,
   })),
   ...(['hold', 'release', 'drop'] as const).map((kind) =>
-    form(`${kind} ((?:push|notice|trigger|mail) .+)`, (rest = '') => {
+    form(`${kind} ((?:push|gossip|notice|trigger|mail) .+)`, (rest = '') => {
       const message = parseMove(rest);
       return message !== undefined && isMessageMove(message) ? { kind, message } : undefined;
     }),

@@ -23,7 +23,7 @@ export type PlayOptions = z.infer<typeof playOptions>;
 export const labChoice = z.object({
   line: z.string(),
   move: labMove,
-  /** The worker on which it happens or, for a message, arrives. */
+  /** The worker on which it happens or, for a message, arrives. For gossip, a storage node. */
   worker: z.string().optional(),
   /** For a message: the machine that sent it, and the step in which it did (0: before the first). */
   from: z.string().optional(),
@@ -95,7 +95,7 @@ const observation = z.object({
   runs: z.array(labRunState),
   /** In order, over all runs and attempts. */
   accesses: z.array(labAccess),
-  /** The keys that have a value in storage. */
+  /** The keys that have a value in storage. A key with replicas has their join, as a read would. */
   keys: z.array(labKey),
   /** Whether every run has ended and every outside write is made. Updates may still be under way. */
   isOver: z.boolean(),
@@ -114,7 +114,14 @@ export const playResult = observation.extend({
   /** The line that the seed takes next; absent if there is no choice. */
   nextLine: z.string().optional(),
   /** The versions in caches and storage nodes before the first step. */
-  initial: z.array(z.object({ place: z.string(), key: z.string(), version: versionVector })),
+  initial: z.array(
+    z.object({
+      place: z.string(),
+      key: z.string(),
+      version: versionVector,
+      preview: z.string().optional(),
+    }),
+  ),
   /** The parameters of each function, for forms. */
   signatures: z.array(
     z.object({ name: z.string(), parameters: z.array(z.string()), optional: z.array(z.string()) }),

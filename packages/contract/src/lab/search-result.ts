@@ -83,6 +83,7 @@ const searchScope = z.object({
   placement: z.enum(['varied', 'partly-fixed', 'fixed']),
   workers: count,
   mayCrash: z.boolean(),
+  hasReplicas: z.boolean().optional(),
 });
 export type SearchScope = z.infer<typeof searchScope>;
 

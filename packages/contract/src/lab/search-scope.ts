@@ -19,13 +19,14 @@ export const scopeOf = (experiment: Experiment): SearchScope => ({
   placement: placementOf(experiment),
   workers: experiment.workers.length,
   mayCrash: experiment.mayCrash === true,
+  ...(experiment.replicas?.some(({ count }) => count > 1) === true && { hasReplicas: true }),
 });
 
 const CACHES = 'what each cache holds at the start';
 
 /** Up to three lines, such as `{ label: 'Varied', items: ['the order of accesses and messages', …] }`. */
 export function scopeLines({ scope, grain }: Pick<SearchResult, 'scope' | 'grain'>) {
-  const { caches, placement, workers, mayCrash } = scope;
+  const { caches, placement, workers, mayCrash, hasReplicas = false } = scope;
   const onWorkers = `on ${workers} ${workers === 1 ? 'worker' : 'workers'}`;
   const lines = {
     Varied: [
@@ -34,6 +35,7 @@ export function scopeLines({ scope, grain }: Pick<SearchResult, 'scope' | 'grain
       placement === 'varied' && `where nodes run, ${onWorkers}`,
       placement === 'partly-fixed' && `where the nodes without a placement run, ${onWorkers}`,
       'late commit notices',
+      hasReplicas && 'when gossip reaches each replica',
       mayCrash && 'one crash of a worker',
     ],
     'Fixed by the experiment': [

@@ -25,8 +25,9 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     `storage.replicated`; a gossip names its `versions`; `plan.made` has the action `replicas`
  *     and `machines`.
  *     `cluster.changed` has the change `compacted`.
+ * 16: a gossip names its `key`, its `replicas` and the value after it.
  */
-export const CONTRACT_VERSION = 15;
+export const CONTRACT_VERSION = 16;
 
 /** The oldest version still served: all its frames and fields still exist, with the same meaning. */
 export const CONTRACT_VERSION_MIN = 4;

@@ -46,6 +46,7 @@ export function parseForms<Line>(forms: readonly Form<Line>[], text: string): Li
 export type CommonLine =
   | { kind: 'push'; keys: string[]; worker: string }
   | { kind: 'evict'; keys: string[]; worker: string }
+  | { kind: 'gossip'; key: string; from: string; to: string }
   | { kind: 'erase'; key: string }
   | { kind: 'crash'; worker: string };
 
@@ -59,6 +60,12 @@ export const commonForms: readonly Form<CommonLine>[] = [
     kind: 'evict',
     worker,
     keys: parseKeys(keys),
+  })),
+  form(`gossip (${KEY}) from (${NAME}) to (${NAME})`, (key, from = '', to = '') => ({
+    kind: 'gossip',
+    key: parseKey(key),
+    from,
+    to,
   })),
   form(`erase (${KEY})`, (key) => ({ kind: 'erase', key: parseKey(key) })),
   form(`crash (${NAME})`, (worker = '') => ({ kind: 'crash', worker })),

@@ -79,6 +79,7 @@ const forms: readonly Form<ScriptedLine>[] = [
     keys: parseKeys(keys),
     worker,
   })),
+  form(`replicate (${KEY})`, (key) => ({ kind: 'replicate', key: parseKey(key) })),
   form(`late (${NAME})`, (worker = '') => ({ kind: 'late', worker })),
   form(`clock (${NAME}) ([+-]\\d{1,6})min`, (worker = '', minutes) => ({
     kind: 'clock',
@@ -143,6 +144,8 @@ const lineUsages = [
   'heal MACHINE>MACHINE',
   'wait MILLISECONDS',
   'shape RUN: FUNCTION>FUNCTION',
+  'replicate KEY',
+  'gossip KEY from NODE to NODE',
 ];
 
 const verbOf = (text: string): string => text.split(' ')[0] ?? '';

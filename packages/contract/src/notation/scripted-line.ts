@@ -19,6 +19,9 @@
  *     write k=1             a client writes k, as init does, at its place in the order
  *     erase k               a client deletes k
  *     push k to A           delivers the held updates of k to A; also `push k`, `push`
+ *     replicate k           from here on k is on s1, its owner, s2 and s3, whenever it has a value.
+ *                           The first worker writes to s1, the second to s2, and so on in turn
+ *     gossip k from s2 to s1    delivers the held gossip about k
  *     hold s>A  lose s>A  heal s>A     links: machines by name, `store` for every storage node,
  *                           `store(k)` for the one that owns k
  *     keep storage.merge to s2   messages of this type to this machine wait, and nothing else does
@@ -73,6 +76,7 @@ export type StageStep =
   | { readonly kind: 'warm'; readonly worker: WorkerId; readonly keys: readonly Key[] }
   /** No keys means every key, and no worker every worker. */
   | { readonly kind: 'push'; readonly keys: readonly Key[]; readonly worker: WorkerId | undefined }
+  | { readonly kind: 'replicate'; readonly key: Key }
   | { readonly kind: 'late'; readonly worker: WorkerId }
   | { readonly kind: 'clock'; readonly worker: WorkerId; readonly skewMinutes: number }
   | { readonly kind: 'hold' | 'lose' | 'heal'; readonly from: string; readonly to: string }

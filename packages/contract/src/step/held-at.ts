@@ -3,6 +3,7 @@
  */
 import { coversVersion, joinVersions, type VersionVector } from '../values/version-vector.ts';
 import { Multimap } from './multimap.ts';
+import { savedBy } from './replicas.ts';
 import { BEFORE_THE_RUN, type Moment } from './steps.ts';
 import type { Timeline } from './timeline.ts';
 
@@ -11,6 +12,8 @@ export const THIS_RUN = 'this run';
 
 export interface Holding {
   readonly version: VersionVector;
+  /** The value, if the place is a storage node and an event shows it. */
+  readonly preview?: string | undefined;
   /** `concurrent`: no place has a strictly newer version, but some place has a write that this one lacks. */
   readonly standing: 'newest' | 'older' | 'concurrent';
   /** The step at which a place that is behind catches up. */
@@ -21,6 +24,7 @@ interface Change {
   readonly step: number;
   /** `undefined`: the place has lost its copy. */
   readonly version: VersionVector | undefined;
+  readonly preview?: string | undefined;
 }
 
 /** The holdings by place. Places of which nothing is known yet are omitted. */
@@ -30,14 +34,14 @@ export function heldAt(
   step: number,
 ): ReadonlyMap<string, Holding> {
   const held = [...changesOf(timeline, key).byName].flatMap(([place, changes]) => {
-    const version = changes.findLast((change) => change.step <= step)?.version;
-    return version === undefined ? [] : [{ place, version, changes }];
+    const { version, preview } = changes.findLast((change) => change.step <= step) ?? {};
+    return version === undefined ? [] : [{ place, version, preview, changes }];
   });
   const all = held.map(({ version }) => version).reduce(joinVersions, {});
   return new Map(
-    held.map(({ place, version, changes }): [string, Holding] => {
+    held.map(({ place, version, preview, changes }): [string, Holding] => {
       if (coversVersion(version, all))
-        return [place, { version, standing: 'newest', untilStep: undefined }];
+        return [place, { version, preview, standing: 'newest', untilStep: undefined }];
       const isOlder = held.some(
         (other) => coversVersion(other.version, version) && !coversVersion(version, other.version),
       );
@@ -46,7 +50,7 @@ export function heldAt(
       );
       return [
         place,
-        { version, standing: isOlder ? 'older' : 'concurrent', untilStep: until?.step },
+        { version, preview, standing: isOlder ? 'older' : 'concurrent', untilStep: until?.step },
       ];
     }),
   );
@@ -60,11 +64,21 @@ function changesOf(timeline: Timeline, key: string): Multimap<Change> {
   const known = memo.get(accesses);
   if (known !== undefined) return known;
   const changes = new Multimap<Change>();
-  const moments = [...accesses, ...timeline.breaks].toSorted((a, b) => a.index - b.index);
+  const promotions = timeline.replicas.has(key)
+    ? timeline.moments.filter(
+        ({ record }) => record.kind === 'storage.replicated' && record.key === key,
+      )
+    : [];
+  const moments = [...accesses, ...promotions, ...timeline.breaks].toSorted(
+    (a, b) => a.index - b.index,
+  );
   for (const moment of moments) if (moment.step === BEFORE_THE_RUN) note(changes, moment);
-  for (const { place, version } of timeline.before.get(key) ?? [])
-    changes.add(place, { step: BEFORE_THE_RUN, version });
-  for (const moment of moments) if (moment.step !== BEFORE_THE_RUN) note(changes, moment);
+  for (const { place, version, preview } of timeline.before.get(key) ?? [])
+    changes.add(place, { step: BEFORE_THE_RUN, version, preview });
+  // A promotion before all else copies the owner's first value, which is known only now.
+  for (const moment of moments)
+    if (moment.step !== BEFORE_THE_RUN || (moment === moments[0] && moment === promotions[0]))
+      note(changes, moment);
   memo.set(accesses, changes);
   return changes;
 }
@@ -95,8 +109,17 @@ function note(changes: Multimap<Change>, { record, step, isOwn, causes }: Moment
       break;
     case 'storage.merged':
       assumeFromStart(record.storage, record.before ?? {});
-      changes.add(record.storage, { step, version: record.after });
+      changes.add(record.storage, { step, version: record.after, preview: record.preview });
       break;
+    case 'storage.gossip':
+      changes.add(record.to, { step, version: savedBy(record)?.version, preview: record.preview });
+      break;
+    case 'storage.replicated': {
+      const [owner = '', ...replicas] = record.replicas;
+      const preview = changes.get(owner).at(-1)?.preview;
+      for (const place of replicas) changes.add(place, { step, version: record.version, preview });
+      break;
+    }
     case 'invocation.started':
       changes.add(THIS_RUN, { step, version: undefined });
       break;

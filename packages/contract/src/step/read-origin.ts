@@ -3,6 +3,7 @@
  */
 import { isStaleRead } from '../events/stale-read.ts';
 import { coversVersion, type VersionVector } from '../values/version-vector.ts';
+import { savedBy } from './replicas.ts';
 import type { Moment } from './steps.ts';
 
 type MomentsByKey = ReadonlyMap<string, readonly Moment[]>;
@@ -16,13 +17,14 @@ export interface Staleness {
 }
 
 const isUnexplained = ({ version = {}, causes }: Moment): boolean =>
-  !causes.some(
-    ({ record }) => record.kind === 'storage.merged' && coversVersion(record.after, version),
-  );
+  !causes.some(({ record }) => {
+    const saved = savedBy(record);
+    return saved !== undefined && coversVersion(saved.version, version);
+  });
 
 /** `undefined` unless the moment is a read that lacks a write which storage had already merged. */
 export function stalenessOf(
-  timeline: { readonly transfers: MomentsByKey },
+  timeline: { readonly transfers: MomentsByKey; readonly replicas: ReadonlyMap<string, unknown> },
   { record: read, atUs }: Moment,
 ): Staleness | undefined {
   if (read.kind !== 'cache.read') return undefined;
@@ -35,8 +37,10 @@ export function stalenessOf(
     if (record.kind === 'cache.update' && isUnexplained(missed) && isStaleRead(read, record))
       found = { storage: record.from, missed };
     if (record.kind !== 'storage.merged') continue;
-    if (!isStaleRead(read, { ...record, version: record.after })) break;
-    found = { storage: record.storage, missed };
+    if (isStaleRead(read, { ...record, version: record.after }))
+      found = { storage: record.storage, missed };
+    // Without replicas, a merge includes all earlier ones.
+    else if (!timeline.replicas.has(read.key)) break;
   }
   if (found === undefined) return undefined;
   const { version = {} } = found.missed;

@@ -17,7 +17,7 @@ export interface Moment {
   readonly movedUs: number;
   /** False for other runs' events, pushes and crashes. */
   readonly isOwn: boolean;
-  /** Set for a read, write, push or merge. */
+  /** Set for a read, write, push, merge or gossip. */
   readonly key: string | undefined;
   readonly version: VersionVector | undefined;
   /** A read that lacks a write which storage already had. */
@@ -58,6 +58,7 @@ function trackOf({ record }: Moment): string | undefined {
     case 'cache.update':
       // A fetch shows as its read, and a commit as its merges.
       return record.via === undefined ? record.kind : undefined;
+    case 'storage.gossip':
     case 'invocation.started':
     case 'invocation.finished':
       return record.kind;
@@ -130,6 +131,7 @@ export function groupIntoSteps(moments: readonly Moment[]): readonly Step[] {
   return steps;
 }
 
-/** After the run's end, only its own events and pushes of versions stored before the end are shown. */
+/** After the run's end, only its own events are shown, and pushes and gossip of what was stored by then. */
 const isAftermath = ({ isOwn, record, causes }: Moment): boolean =>
-  (isOwn || record.kind === 'cache.update') && causes.every(({ step }) => step !== AFTER_THE_RUN);
+  (isOwn || record.kind === 'cache.update' || record.kind === 'storage.gossip') &&
+  causes.every(({ step }) => step !== AFTER_THE_RUN);

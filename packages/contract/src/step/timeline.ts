@@ -7,6 +7,7 @@ import { callOf, causesOf } from './causes.ts';
 import { type Loss, lossesOf } from './lost-writes.ts';
 import { Multimap } from './multimap.ts';
 import { stalenessOf } from './read-origin.ts';
+import { replicasIn, savedBy } from './replicas.ts';
 import { BEFORE_THE_RUN, groupIntoSteps, type Moment, type Step } from './steps.ts';
 
 /** One node in one attempt. */
@@ -31,6 +32,8 @@ export interface Timeline {
   readonly byKey: ReadonlyMap<string, readonly Moment[]>;
   /** The merges and pushes of each key. */
   readonly transfers: ReadonlyMap<string, readonly Moment[]>;
+  /** The storage nodes of each key that has replicas, the owner first. */
+  readonly replicas: ReadonlyMap<string, readonly string[]>;
   /** Starts of attempts, crashes, and the end. */
   readonly breaks: readonly Moment[];
   readonly before: ReadonlyMap<string, readonly HeldBefore[]>;
@@ -60,8 +63,9 @@ export function timelineOf(trace: Trace): Timeline {
     if (record.kind === 'storage.merged' || record.kind === 'cache.update')
       transfers.add(record.key, moment);
   }
+  const replicas = replicasIn(trace.events);
   for (const moment of moments)
-    moment.isStale = stalenessOf({ transfers: transfers.byName }, moment) !== undefined;
+    moment.isStale = stalenessOf({ transfers: transfers.byName, replicas }, moment) !== undefined;
   const before = Map.groupBy(trace.before ?? [], ({ key }) => key);
   const breaks = moments.filter(
     ({ record: { kind } }) => kind === 'cluster.changed' || kind.startsWith('invocation.'),
@@ -71,6 +75,7 @@ export function timelineOf(trace: Trace): Timeline {
     steps,
     breaks,
     ownRecords,
+    replicas,
     losses: lossesOf(moments),
     calls: callsOf(moments, breaks),
     transfers: transfers.byName,
@@ -114,10 +119,8 @@ function accessOf(record: EventRecord): Pick<Moment, 'key' | 'version'> {
     case 'cache.write':
     case 'cache.update':
       return record;
-    case 'storage.merged':
-      return { key: record.key, version: record.after };
     default:
-      return { key: undefined, version: undefined };
+      return savedBy(record) ?? { key: undefined, version: undefined };
   }
 }
 

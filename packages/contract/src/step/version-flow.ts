@@ -5,6 +5,7 @@ import type { EventRecord } from '../events/runtime-event.ts';
 import { coversVersion, type VersionVector } from '../values/version-vector.ts';
 import type { ReadRecord, RecordOf, WriteRecord } from '../views/run-view.ts';
 import { Multimap } from './multimap.ts';
+import { savedBy } from './replicas.ts';
 
 type Merge = RecordOf<'storage.merged'>;
 type Update = RecordOf<'cache.update'>;
@@ -34,6 +35,10 @@ export class VersionFlow {
   readonly #writes = new Multimap<Indexed<WriteRecord>>();
   /** By key. */
   readonly #merges = new Multimap<Indexed<Merge>>();
+  /** By key, the gossip that has reached its owner, with the version after it. */
+  readonly #gossipToOwner = new Multimap<Indexed<VersionVector>>();
+  /** The versions after merges and gossip, by storage node and key. */
+  readonly #saved = new Multimap<Indexed<VersionVector>>();
   /** Pushes, by worker and key. */
   readonly #updates = new Multimap<Indexed<Update>>();
 
@@ -43,16 +48,18 @@ export class VersionFlow {
         this.#writes.add(`${record.invocation} ${record.key}`, { index, record });
         return [];
       case 'storage.merged': {
-        const before = this.#merges.get(record.key).at(-1);
+        const before = this.#save(`${record.storage} ${record.key}`, record.after, index);
         this.#merges.add(record.key, { index, record });
-        return [...this.#writesIn(record.incoming, record.invocation, record.key), before?.index];
+        return [...this.#writesIn(record.incoming, record.invocation, record.key), before];
       }
+      case 'storage.gossip':
+        return this.#gossip(record, index);
       case 'cache.update': {
         if (record.via !== undefined) return [this.#mergeBehind(record)];
         const place = `${record.worker} ${record.key}`;
         const before = this.#updates.get(place).at(-1);
         this.#updates.add(place, { index, record });
-        return [this.#mergeBehind(record), before?.index];
+        return [this.#ownersStateBehind(record), before?.index];
       }
       case 'cluster.changed':
         if (record.change !== 'worker-crashed') return [];
@@ -64,6 +71,34 @@ export class VersionFlow {
       default:
         return [];
     }
+  }
+
+  /** Returns the index of the node's previous change of the key. */
+  #save(place: string, version: VersionVector, index: number): number | undefined {
+    const before = this.#saved.get(place).at(-1);
+    this.#saved.add(place, { index, record: version });
+    return before?.index;
+  }
+
+  #gossip(gossip: RecordOf<'storage.gossip'>, index: number): readonly (number | undefined)[] {
+    const saved = savedBy(gossip);
+    if (saved === undefined) return [];
+    const { key, place, version } = saved;
+    const [sent = version] = Object.values(gossip.sent ?? {});
+    // The sender may have changed since. A delta names only a part of the state that it stems from.
+    const states = this.#saved.get(`${gossip.from} ${key}`);
+    const source = states.find(({ record }) => coversVersion(record, sent));
+    if (place === gossip.replicas?.[0]) this.#gossipToOwner.add(key, { index, record: version });
+    return [source?.index, this.#save(`${place} ${key}`, version, index)];
+  }
+
+  /** Pushes and fetches come from the owner, which has a replica's write only by gossip. */
+  #ownersStateBehind(received: ReadRecord | Update): number | undefined {
+    const merge = this.#mergeBehind(received);
+    const gossip = this.#gossipToOwner
+      .get(received.key)
+      .findLast(({ record }) => coversVersion(received.version, record));
+    return gossip !== undefined && gossip.index > (merge ?? -1) ? gossip.index : merge;
   }
 
   /** The last write of each node that `version` covers, from the newest attempt that has any. */
@@ -86,7 +121,7 @@ export class VersionFlow {
     if (read.rule === 'session/own-write') return [];
     const early = (read.commitsAfter ?? []).flatMap((run) => this.#writesIn(version, run, key));
     const merge = this.#mergeBehind(read);
-    if (outcome === 'miss') return [...early, merge];
+    if (outcome === 'miss') return [...early, this.#ownersStateBehind(read)];
     const update = this.#updates
       .get(`${outcome === 'hit' ? read.worker : read.from} ${key}`)
       .findLast(({ record }) => coversVersion(version, record.version));

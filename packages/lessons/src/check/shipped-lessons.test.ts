@@ -7,9 +7,9 @@ import { playStory } from '../play/play-story.ts';
 import { lessonNumbered, shipped } from '../testkit/shipped.ts';
 import { checkLesson } from './check-lesson.ts';
 
-test('the twelve lessons parse', () => {
+test('the thirteen lessons parse', () => {
   expect(shipped.map(({ lesson }) => lesson.number)).toEqual([
-    1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12,
+    1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13,
   ]);
 });
 

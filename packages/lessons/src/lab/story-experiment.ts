@@ -65,6 +65,8 @@ function movesOf(
     if (line.kind === 'init' || line.kind === 'write')
       return `write ${keyText(line.key)}=${JSON.stringify(line.value)}`;
     if (line.kind === 'erase') return `erase ${keyText(line.key)}`;
+    if (line.kind === 'gossip')
+      return `gossip ${keyText(line.key)} from ${line.from} to ${line.to}`;
     if (line.kind === 'wait') return `wait ${line.durationMs}`;
     if (line.kind === 'evict') return `evict ${line.worker}:${line.keys.map(keyText).join()}`;
     const made = steps.filter((step) => lines.indexOf(step) < index);
@@ -86,6 +88,14 @@ function movesOf(
   });
 }
 
+function replicasOf(lines: readonly ScriptedLine[]): Partial<ExperimentInput> {
+  const storages = ['s1', 's2', 's3'];
+  const replicas = lines.flatMap((line) =>
+    line.kind === 'replicate' ? { key: line.key, count: storages.length } : [],
+  );
+  return replicas.length === 0 ? {} : { storages, replicas };
+}
+
 /** For the lines of a story that `fitsTheLab`. */
 export function experimentOfStory(
   { title, where }: Pick<Lesson, 'title' | 'where'>,
@@ -93,7 +103,9 @@ export function experimentOfStory(
   level: ConsistencyLevel,
 ): ExperimentInput {
   const all = readLines(texts);
-  const start = all.findIndex(({ kind }) => !['init', 'warm', 'continues'].includes(kind));
+  const start = all.findIndex(
+    ({ kind }) => !['init', 'warm', 'continues', 'replicate'].includes(kind),
+  );
   const opening = all.slice(0, start);
   const lines = withWarmingRuns(all.slice(start));
   const steps: readonly Step[] = lines.filter((line) => line.kind === 'run');
@@ -146,6 +158,7 @@ export function experimentOfStory(
     title,
     level,
     workers,
+    ...replicasOf(all),
     ...partsOf(main),
     functions: [...runs].flatMap(([run, { nodes }]) =>
       nodes.map(({ id, source }) => ({ name: `${nameOf(run)}-${id}`, source })),

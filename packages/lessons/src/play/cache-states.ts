@@ -71,6 +71,14 @@ function usesIn(story: readonly Line[]): Use[] {
   });
 }
 
+/** The owner of a key with replicas pushes a write only when it has heard of it. */
+const gossipBefore = (story: readonly Line[], use: Use): { readonly at: number }[] =>
+  story
+    .slice(0, use.at)
+    .flatMap((line, at) =>
+      line.kind === 'gossip' && line.key === use.key && line.to === 's1' ? { at } : [],
+    );
+
 /** Each list holds alternatives: at most one of its steps happens. */
 function choicesIn(story: readonly Line[], program: Program): CacheStep[][] {
   const commits = commitsIn(story, program);
@@ -89,7 +97,9 @@ function choicesIn(story: readonly Line[], program: Program): CacheStep[][] {
         before,
       });
       const earlier = commits.filter(({ at, keys }) => at < use.at && keys.includes(key));
-      const missed = earlier.filter(({ at }) => at >= (uses[index - 1]?.at ?? Infinity));
+      const missed = [...earlier, ...gossipBefore(story, use)].filter(
+        ({ at }) => at >= (uses[index - 1]?.at ?? Infinity),
+      );
       // The oldest copy is made at the start, where a reader of the story expects it.
       const warm = earlier.map(({ at }, number) =>
         stepAt('warm', number === 0 ? Math.min(at, program.opening.length) : at),

@@ -44,6 +44,7 @@ export function checkLines(lines: readonly Line[], schedule: ScriptedSchedule): 
       line,
       'has a key that is empty or too long. Use a short word.',
     );
+    if (line.kind === 'gossip') checkGossip(line, schedule);
     checkMachines(line, schedule);
     if (line.kind === 'wait') waitedMs += line.durationMs;
     demand(waitedMs <= WAIT_MS_MAX, line, `waits too long. Wait at most ${WAIT_MS_MAX} ms in all.`);
@@ -57,17 +58,30 @@ export function checkLines(lines: readonly Line[], schedule: ScriptedSchedule): 
   for (const run of schedule.runs.values()) checkRun(run);
 }
 
-function checkMachines(line: Line, { workers }: ScriptedSchedule): void {
+function checkGossip(
+  line: Extract<Line, { kind: 'gossip' }>,
+  { replicated, storages }: ScriptedSchedule,
+): void {
+  const { key, from, to } = line;
+  demand(replicated.includes(key), line, `needs replicas. Write "replicate ${key}" before it.`);
+  demand(
+    from !== to && storages.includes(from) && storages.includes(to),
+    line,
+    `needs two different replicas. Use two of: ${storages.join(', ')}.`,
+  );
+}
+
+function checkMachines(line: Line, { workers, storages }: ScriptedSchedule): void {
   for (const name of 'from' in line ? [line.from, line.to] : []) {
     demand(
-      !isWorkerName(name) || workers.includes(name),
+      !isWorkerName(name) || workers.includes(name) || storages.includes(name),
       line,
       `names ${name}, where nothing runs. Use one of: ${[...workers, 'store'].join(', ')}.`,
     );
   }
   if (!('worker' in line) || line.worker === undefined) return;
   const { worker } = line;
-  const isUsable = isWorkerName(worker)
+  const isUsable = workers.includes(worker)
     ? /^[\p{L}\d][\p{L}\d_-]*$/u.test(worker)
     : line.kind === 'crash';
   demand(isUsable, line, `cannot use ${worker} as a worker. Use a letter, such as A.`);

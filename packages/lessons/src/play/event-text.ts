@@ -63,6 +63,10 @@ export function stageText(step: StageLine): string {
       return `Worker ${step.worker} forgets ${step.keys.join(' and ')}`;
     case 'push':
       return pushText(step.keys, step.worker);
+    case 'replicate':
+      return `The store keeps ${step.key} on three replicas`;
+    case 'gossip':
+      return `${step.from} tells ${step.to} about ${step.key}`;
     case 'late':
       return `Worker ${step.worker} hears late of finished runs`;
     case 'clock':

@@ -92,3 +92,12 @@ test.each([
     message: expect.stringContaining(message),
   });
 });
+
+test.each([
+  ['init k=1; gossip k from s1 to s2', 'Write "replicate k"'],
+  ['replicate k; gossip k from s1 to s4', 'Use two of: s1, s2, s3'],
+  ['replicate k; gossip k to s2', 'gossip KEY from NODE to NODE'],
+  ['replicate k; a@s3 get k', 'cannot use s3 as a worker'],
+])('the story "%s" is told how to use replicas', async (text, remedy) => {
+  await expect(playStory(text.split('; '), 'lww')).rejects.toThrow(remedy);
+});

@@ -41,7 +41,11 @@ export async function playStory(
   return {
     level,
     lines,
-    gives: lines.map((_, index) => valueRead(byIndex.get(index), play)),
+    gives: lines.map((_, index) =>
+      byIndex.get(index)?.kind === 'gossip'
+        ? table.events.find(({ lineIndex }) => lineIndex === index)?.value
+        : valueRead(byIndex.get(index), play),
+    ),
     events: table.events,
     runs: [...schedule.runs.values()].map(storyRunOf),
     machines: schedule.workers,

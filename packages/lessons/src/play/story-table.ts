@@ -7,6 +7,7 @@ import {
   type Access,
   keysOf,
   type Line,
+  replicaOfWorker,
   type ScriptedSchedule,
   type StageLine,
   type Turn,
@@ -72,6 +73,11 @@ export class StoryTable {
       value: undefined,
       versions: [],
       copies,
+      replicas: turn.replicas.map((one) => ({
+        machine: one.storage,
+        key: one.key,
+        value: formatCopy(one.copy),
+      })),
     };
   }
 
@@ -84,6 +90,13 @@ export class StoryTable {
       text: stageText(step),
       machine,
     } as const;
+    if (step.kind === 'replicate') return row;
+    if (step.kind === 'gossip') {
+      const reached = row.replicas.find(
+        (copy) => copy.machine === step.to && copy.key === step.key,
+      );
+      return { ...row, value: reached?.value, replica: step.to };
+    }
     if ('key' in step) {
       const value = formatValue('value' in step ? step.value : null);
       const vector = toVersionVector(versionOf(turn.stored.get(step.key)));
@@ -123,7 +136,12 @@ export class StoryTable {
       case 'read':
         return { ...row, kind: 'read', ...this.#read(access, formatValue(result.value), state) };
       case 'write':
-        return { ...row, kind: 'write', ...this.#write(access, formatValue(result.value), state) };
+        return {
+          ...row,
+          kind: 'write',
+          replica: this.#replicaOf(access),
+          ...this.#write(access, formatValue(result.value), state),
+        };
       case 'conflict':
         return { ...row, kind: 'conflict', ...this.#conflict(access, result.keys) };
       case 'refused':
@@ -134,6 +152,14 @@ export class StoryTable {
       case 'skipped':
         return { ...row, kind: 'skipped' };
     }
+  }
+
+  #replicaOf({ step, worker }: Access): string | undefined {
+    const { workers, storages } = this.#schedule;
+    const hasReplicas = this.events.at(-1)?.replicas.some(({ key }) => keysOf(step).includes(key));
+    return hasReplicas === true && step.operation.kind !== 'delete'
+      ? replicaOfWorker(worker, workers, storages)
+      : undefined;
   }
 
   #attemptOf(run: string, number: number): Attempt {

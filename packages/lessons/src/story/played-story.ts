@@ -7,7 +7,10 @@ import type { ConsistencyLevel, ReadRule } from '@stormglass/core';
 export interface PlayedStory {
   readonly level: ConsistencyLevel;
   readonly lines: readonly string[];
-  /** For each line that reads: its value in the attempt that was answered, or `refused`. */
+  /**
+   * For each line that reads: its value in the attempt that was answered, or `refused`. For gossip: the
+   * value of its recipient afterwards.
+   */
   readonly gives: readonly (string | undefined)[];
   /** The rows of the table, in the order in which they happened, across all attempts. */
   readonly events: readonly StoryEvent[];
@@ -89,6 +92,10 @@ interface EventBase {
   readonly versions: readonly number[];
   /** The contents of store and caches when the turn was over. */
   readonly copies: readonly StoryCopy[];
+  /** The contents of the replicas then, with a storage node as `machine`. The store has their join. */
+  readonly replicas: readonly StoryCopy[];
+  /** The replica that gossip reaches, or to which the worker of a write sends it. */
+  readonly replica?: string | undefined;
 }
 
 interface RunEventBase extends EventBase {

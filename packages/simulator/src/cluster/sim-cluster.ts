@@ -14,16 +14,17 @@ import {
   type WorkerId,
 } from '@stormglass/core';
 import {
-  CLIENT,
-  HashRing,
-  type MessageOf,
-  type RoleMessage,
-  startEntry,
   type CacheStatistics,
+  CLIENT,
   type DiskCodecs,
   type Gateway,
+  HashRing,
+  type MessageOf,
   type Ownership,
   type Random,
+  replicaValueKeyOf,
+  type RoleMessage,
+  startEntry,
 } from '@stormglass/runtime';
 import { CONTROL_MACHINE, type Scenario, type ScenarioWorker } from '../schedule/scenario.ts';
 import type { Tracer } from '../trace/trace-step.ts';
@@ -173,6 +174,16 @@ export class SimCluster {
     return new Map(
       [...this.#disks.values()].flatMap((disk) => [...heldOnDisk(disk, value, this.#begunStart)]),
     );
+  }
+
+  /** The saved values of a key's replicas, without its owner's. */
+  replicated(key: Key): ReadonlyMap<StorageId, Capsule> {
+    const values = new Map<StorageId, Capsule>();
+    for (const [node, { entries }] of this.#disks) {
+      const bytes = entries.get(replicaValueKeyOf(key, node));
+      if (bytes !== undefined) values.set(node, this.#deps.codecs.value.decode(bytes));
+    }
+    return values;
   }
 
   /** A cache's copy of a key, if it has one. Looking changes nothing. */

@@ -35,6 +35,7 @@ export type Supervision = Pick<
 export interface Steering {
   readonly place?: PlaceAttempt;
   readonly replicaFor?: ReplicaFor | undefined;
+  readonly gossipMs?: number;
   readonly writeClocks?: WriteClocks | undefined;
   /** Replaces or wraps the host of the scenario's scripts. */
   readonly hostOf?: (lifetime: SimLifetime, scripted: FunctionHost) => FunctionHost;

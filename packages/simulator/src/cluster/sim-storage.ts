@@ -79,6 +79,7 @@ export class SimStorage {
       writesPerPartMax: scenario.writesPerPartMax,
       deltaSizes: scenario.deltaSizes,
       pace: deps.scenario.pace,
+      gossipMs: deps.steering.gossipMs,
       onStoreFailure: (cause) => {
         throw cause;
       },

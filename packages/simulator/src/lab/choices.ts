@@ -48,7 +48,7 @@ export const writeChoices = ({ writes }: Stage): LabChoice[] =>
     choiceOf({ kind: 'write', key }),
   );
 
-/** Offers to let time pass if a call waits for a reply, or if a run has no other way forward. */
+/** Offers to let time pass if a call waits for a reply, gossip is lost, or a run has no other way forward. */
 export function waitChoices(stage: Stage): LabChoice[] {
   const calls = stage.calls();
   const messages = stage.gate.choices(false).map(({ move }) => move);
@@ -57,7 +57,9 @@ export function waitChoices(stage: Stage): LabChoice[] {
     !calls.some((call) => call.run === run && call.next !== undefined) &&
     !messages.some((move) => move.kind === 'trigger' && move.run === run.name);
   const isWaiting =
-    calls.some(({ unanswered }) => unanswered.size > 0) || stage.runs.some(isStalled);
+    stage.hasLostGossip ||
+    calls.some(({ unanswered }) => unanswered.size > 0) ||
+    stage.runs.some(isStalled);
   return isWaiting ? [choiceOf({ kind: 'wait' })] : [];
 }
 

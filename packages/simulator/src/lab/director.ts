@@ -1,7 +1,7 @@
 /**
  * Plays lines on a stage, one step each, and reports the play as plain data.
  */
-import { toVersionVector } from '@stormglass/contract';
+import { toVersionVector, valuePreviewOf } from '@stormglass/contract';
 import {
   type Cue,
   type Grain,
@@ -125,8 +125,11 @@ const copyAt = (place: string, key: Key, capsule: Capsule) => ({
   version: toVersionVector(versionOf(capsule)),
 });
 
-const initialVersions = ({ data, ring }: Program): PlayResult['initial'] => [
-  ...[...data.stored].map(([key, capsule]) => copyAt(ring.ownerOf('user', key), key, capsule)),
+const initialVersions = ({ data, ring, replicas }: Program): PlayResult['initial'] => [
+  ...[...data.stored].map(([key, capsule]) => ({
+    ...copyAt(ring.ownerOf('user', key), key, capsule),
+    ...(replicas.has(key) && { preview: valuePreviewOf(capsule) }),
+  })),
   ...[...data.cached].flatMap(([worker, copies]) =>
     [...copies].flatMap(([key, copy]) => (copy === 'absent' ? [] : copyAt(worker, key, copy))),
   ),

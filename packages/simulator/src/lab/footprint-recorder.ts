@@ -71,8 +71,9 @@ export class FootprintRecorder {
       for (const key of deliveredKeys(envelope)) this.#changedKeys.add(key);
   }
 
-  /** The footprint of an update or a notice, which is known beforehand; `undefined` for other choices. */
+  /** The footprint of an update, a notice or gossip, which is known beforehand; else `undefined`. */
   ofDelivery({ move }: LabChoice): Footprint | undefined {
+    if (move.kind === 'gossip') return this.#addGossip(emptyFootprint(), move);
     if (move.kind !== 'push' && move.kind !== 'notice') return undefined;
     const footprint = emptyFootprint();
     if (move.kind === 'notice' && this.#addsNothing(move)) return footprint;
@@ -83,6 +84,7 @@ export class FootprintRecorder {
   onMove(move: Move): void {
     if (move.kind === 'push' || move.kind === 'notice')
       for (const key of this.#keysOf(move)) this.#onArrival(move.worker, key);
+    else if (move.kind === 'gossip') this.#addGossip(this.#footprint, move);
     else if (move.kind === 'write') {
       this.#footprint.add(`timestamp ${move.key}`, 'write');
       this.#onCommit([move.key]);
@@ -134,6 +136,9 @@ export class FootprintRecorder {
         this.#onArrival(from, message.key);
         if (!this.#wasWarm(from, message.key)) this.#fetchedLate.add(copyName(from, message.key));
         break;
+      case 'storage.collect':
+        this.#footprint.add(`replica ${copyName(from, message.key)}`, 'merge');
+        break;
       case 'storage.scan':
         this.#footprint.add('store', 'read');
         break;
@@ -173,6 +178,21 @@ export class FootprintRecorder {
     this.#accesses = recorder.accesses.length;
     this.#used = [];
     this.#footprint = emptyFootprint();
+    return footprint;
+  }
+
+  #addGossip(
+    footprint: Footprint,
+    { key, from, to }: Extract<Move, { kind: 'gossip' }>,
+  ): Footprint {
+    const { ring, workers } = this.#stage.program;
+    const isToOwner = to === ring.ownerOf('user', key);
+    footprint.add(`stored ${key}`, isToOwner ? 'write' : 'read');
+    footprint.add(`replica ${copyName(to, key)}`, 'merge');
+    // With the receipt, the sender passes on what it has by then.
+    footprint.add(`replica ${copyName(from, key)}`, 'read');
+    // The owner's updates do not exist before this step, so it has to race with reads in their place.
+    if (isToOwner) for (const worker of workers) addArrival(footprint, worker, key);
     return footprint;
   }
 

@@ -5,6 +5,7 @@ import { type Capsule, type Key, nextExpiryMs, type WorkerId } from '@stormglass
 import type { EventSink, RegistrationPace, RoleMessage } from '@stormglass/runtime';
 import { SimCluster } from '../cluster/sim-cluster.ts';
 import type { Steering } from '../cluster/sim-environment.ts';
+import { lacksReplicas, replicaSteering, withCollected } from '../cluster/steered-replicas.ts';
 import { CALM_SCENARIO, FIXED_DELAYS } from '../schedule/scenario.ts';
 import { seededRandom } from '../world/seeded-random.ts';
 import { EXACT_CLOCK } from '../world/sim-clock.ts';
@@ -40,7 +41,7 @@ export class LabCluster extends SimCluster {
       random: seededRandom(LAB_ADDRESS),
       ring: program.ring,
       log: { sinkOf: () => events },
-      steering: { ...options, clientName: 'api' },
+      steering: { ...options, ...replicaSteering(program.workers), clientName: 'api' },
       scenario: {
         ...CALM_SCENARIO,
         ...FIXED_DELAYS,
@@ -67,10 +68,17 @@ export class LabCluster extends SimCluster {
     this.define(program.functions.values(), program.dags.values());
   }
 
+  /** Gives the experiment's keys their replicas, as far as they can have any by now. */
+  async replicate(): Promise<void> {
+    const { program, time } = this.#options;
+    for (const [key, count] of program.replicas)
+      if (lacksReplicas(this, key)) await time.run(0, () => void this.client.replicas(key, count));
+  }
+
   /** The same map is returned until storage writes again. */
   override stored(): ReadonlyMap<Key, Capsule> {
     if (this.#stored === undefined || this.#storedUntilMs <= this.#options.time.clock.wallMs()) {
-      this.#stored = super.stored();
+      this.#stored = withCollected(this, super.stored(), this.#options.program.replicas.keys());
       this.#storedUntilMs = this.#stored
         .values()
         .reduce((first, capsule) => Math.min(first, nextExpiryMs(capsule)), Infinity);

@@ -1,6 +1,6 @@
 /**
- * Offers the messages at the network's gate as choices: updates and commit notices to caches, triggers and
- * mail.
+ * Offers the messages at the network's gate as choices: updates and commit notices to caches, triggers,
+ * mail and gossip.
  */
 import { formatMove, type LabChoice, type MessageMove } from '@stormglass/contract/lab';
 import { parseCallAddress } from '@stormglass/core';
@@ -18,7 +18,9 @@ function nameOfCall(address: string): string {
   return `${place?.invocation}.${place?.node}`;
 }
 
-function moveOf({ message, toMachine }: Envelope): MessageMove | undefined {
+function moveOf({ message, fromMachine, toMachine }: Envelope): MessageMove | undefined {
+  if (message.type === 'storage.gossip')
+    return { kind: 'gossip', key: message.key, from: fromMachine, to: toMachine };
   if (message.type === 'executor.trigger')
     return { kind: 'trigger', run: message.invocation, from: message.from, to: message.to };
   if (message.type === 'executor.deliver')
@@ -29,11 +31,13 @@ function moveOf({ message, toMachine }: Envelope): MessageMove | undefined {
   return keys.length === 0 ? undefined : { kind: 'push', keys, worker: toMachine };
 }
 
-const isSameMail = (a: RoleMessage, b: RoleMessage): boolean =>
-  a.type === 'executor.deliver' &&
-  b.type === 'executor.deliver' &&
-  a.sender === b.sender &&
-  a.request === b.request;
+const isRetry = (a: RoleMessage, b: RoleMessage): boolean =>
+  a.type === 'storage.gossip' && b.type === 'storage.gossip'
+    ? a.from === b.from && a.request === b.request
+    : a.type === 'executor.deliver' &&
+      b.type === 'executor.deliver' &&
+      a.sender === b.sender &&
+      a.request === b.request;
 
 export class MessageGate {
   /** Oldest first. */
@@ -46,11 +50,11 @@ export class MessageGate {
     this.#keepsNotices = keepsNotices;
   }
 
-  /** Returns whether the gate keeps the message. A retry of waiting mail shares the original's fate. */
+  /** Returns whether the gate keeps the message. A retry of a waiting message shares its fate. */
   keep(envelope: Envelope, sentAtStep: number): boolean {
     const move = moveOf(envelope);
     if (move === undefined || (move.kind === 'notice' && !this.#keepsNotices)) return false;
-    if (this.waiting.values().some((other) => isSameMail(other.envelope.message, envelope.message)))
+    if (this.waiting.values().some((other) => isRetry(other.envelope.message, envelope.message)))
       return true;
     const choice = {
       line: formatMove(move),

@@ -3,6 +3,7 @@
  */
 import type { MessageMove, Move } from '@stormglass/contract/lab';
 import { isKey } from '@stormglass/core';
+import { REQUEST_RETRY_MS } from '@stormglass/runtime';
 import { waitChoices } from './choices.ts';
 import type { OutsideWrite } from './initial-data.ts';
 import { type MoveOutcome, PLAYED, skipped } from './move-outcome.ts';
@@ -22,6 +23,7 @@ export async function playMove(
     case 'node':
       return playNodeMove(stage, move, later);
     case 'push':
+    case 'gossip':
     case 'notice':
     case 'trigger':
     case 'mail':
@@ -46,15 +48,17 @@ export async function playMove(
 
 function describeMessage(move: MessageMove): string {
   if (move.kind === 'push') return `update of ${move.keys.join(', ')} for ${move.worker}`;
+  if (move.kind === 'gossip') return `gossip of ${move.from} about ${move.key} for ${move.to}`;
   if (move.kind === 'notice') return `commit notice of ${move.run} for ${move.worker}`;
   return `${move.kind === 'mail' ? 'message' : 'result'} of ${move.from} for ${move.to}`;
 }
 
 function playMessage(
-  { gate }: Stage,
+  stage: Stage,
   move: MessageMove,
   action: 'deliver' | 'hold' | 'release' | 'drop',
 ): MoveOutcome {
+  const { gate } = stage;
   const found = gate.find(move);
   const isRelease = action === 'release';
   const acceptsAny = action === 'deliver' || action === 'drop';
@@ -72,6 +76,7 @@ function playMessage(
   if (action === 'deliver') gate.deliver(gated);
   else if (action === 'drop') gate.drop(gated);
   else gated.isHeld = !isRelease;
+  stage.hasLostGossip ||= action === 'drop' && move.kind === 'gossip';
   const { worker, from, sentAtStep } = gated.choice;
   return { status: 'played', worker, from, sentAtStep };
 }
@@ -125,6 +130,9 @@ async function wait(stage: Stage, durationMs: number | undefined): Promise<MoveO
   }
   if (waitChoices(stage).length === 0) return skipped('Nothing waits for time to pass.');
   const before = progressOf(stage);
-  await stage.time.pass(WAIT_MS_MAX, () => progressOf(stage) !== before);
+  // Each lost gossip is sent again within one interval, and not all at the same moment.
+  if (stage.hasLostGossip) await stage.time.pass(REQUEST_RETRY_MS);
+  else await stage.time.pass(WAIT_MS_MAX, () => progressOf(stage) !== before);
+  stage.hasLostGossip = false;
   return PLAYED;
 }

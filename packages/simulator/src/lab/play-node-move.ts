@@ -72,7 +72,7 @@ async function catchUp(
   }
   const name = `${run.name}.${node}`;
   stage.gate.deliverAll(({ choice: { move } }) => {
-    if (move.kind === 'push' || move.kind === 'notice' || isNamed(move)) return false;
+    if ((move.kind !== 'mail' && move.kind !== 'trigger') || isNamed(move)) return false;
     return move.kind === 'mail'
       ? move.to === name || move.from === name
       : move.run === run.name && move.to === node;

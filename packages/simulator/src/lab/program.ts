@@ -14,6 +14,7 @@ import {
   describeDagProblem,
   type FunctionDefinition,
   isKey,
+  type Key,
   must,
   type NodeId,
   topologicalOrder,
@@ -25,6 +26,7 @@ import {
   type ArgumentMap,
   HashRing,
   type InvocationRequest,
+  type Ownership,
 } from '@stormglass/runtime';
 import { type InitialData, initialDataOf } from './initial-data.ts';
 import type { LabCode } from './lab-session.ts';
@@ -46,7 +48,9 @@ interface Definitions {
 
 export interface Program extends Definitions {
   readonly workers: readonly WorkerId[];
-  readonly ring: HashRing;
+  readonly ring: Ownership;
+  /** Key → the number of its nodes, if that is above 1. */
+  readonly replicas: ReadonlyMap<Key, number>;
   readonly runs: readonly RunPlan[];
   readonly data: InitialData;
   readonly stamps: Experiment['stamps'];
@@ -86,8 +90,7 @@ export function programOf(experiment: Experiment, code: LabCode): Program {
   const functions = new Map(
     experiment.functions.map((source) => [source.name, definitionOf(source, code)]),
   );
-  const ring = rings.get(storages) ?? new HashRing(storages);
-  rings.set(storages, ring);
+
   const dags = new Map(
     [...experiment.dags, dag].map((one) => [one.name, checkedDag(one, functions)]),
   );
@@ -125,10 +128,31 @@ export function programOf(experiment: Experiment, code: LabCode): Program {
     stamps: experiment.stamps,
     hasLateNotices: experiment.setup?.hasLateNotices ?? false,
     splitsUpdates: experiment.setup?.splitsUpdates ?? false,
-    ring,
+    ...storageOf(experiment),
     runs: runs.map((run, index) => planRun(run, index, experiment, { functions, dags })),
     data: initialDataOf({ ...experiment, caches: cachesOf(experiment) }),
   };
+}
+
+function storageOf({
+  storages,
+  replicas: wanted = [],
+}: Experiment): Pick<Program, 'ring' | 'replicas'> {
+  const ring = rings.get(storages) ?? new HashRing(storages);
+  rings.set(storages, ring);
+  for (const { key, count } of wanted) {
+    demand(
+      count <= storages.length,
+      `${count} replicas of ${key} need ${count} storage nodes. Add to ${storages.join(', ')}.`,
+    );
+  }
+  const replicas = new Map(wanted.flatMap(({ key, count }) => (count > 1 ? [[key, count]] : [])));
+  if (replicas.size === 0) return { ring, replicas };
+  const ownerOf: Ownership['ownerOf'] = (keyspace, key) =>
+    keyspace === 'user' && replicas.has(key)
+      ? must(storages[0], 'a storage node')
+      : ring.ownerOf(keyspace, key);
+  return { ring: { nodes: storages, ownerOf }, replicas };
 }
 
 function cachesOf({ caches, setup, workers }: Experiment): Experiment['caches'] {

@@ -41,6 +41,8 @@ export class Stage {
   readonly runs: readonly Run[];
   /** The experiment's writes that are not made yet. */
   readonly writes: Set<OutsideWrite>;
+  /** Whether a step has dropped gossip, which its sender repeats once time passes. */
+  hasLostGossip = false;
   /** Sees each access as it is let through, and each message that no gate keeps. */
   watcher: { onAdvance(call: GatedCall): void; onMessage(envelope: Envelope): void } | undefined;
   readonly #functions: SessionFunctions;
@@ -80,6 +82,7 @@ export class Stage {
       return isKept;
     };
     this.recorder.isTraced = isTraced;
+    await this.cluster.replicate();
     this.start(must(this.run(MAIN_RUN), 'the main run'));
     await this.rest();
   }
@@ -150,6 +153,13 @@ export class Stage {
         updatesIn(message).every(([key, capsule]) => this.outside.isCached(to, key, capsule)),
     );
     if (hasDelivered) await this.time.settle();
+    if (this.program.replicas.size === 0) return;
+    // A recall has collected what this gossip was about.
+    this.gate.dropAll(
+      ({ message }) =>
+        message.type === 'storage.gossip' && this.cluster.replicated(message.key).size === 0,
+    );
+    await this.cluster.replicate();
   }
 
   #intercept(envelope: Envelope): boolean {

@@ -1,6 +1,7 @@
 /**
  * Scripted schedules, for lessons. This entry loads neither the checkers nor the Lab's functions.
  */
+export { replicaOfWorker } from '../cluster/steered-replicas.ts';
 export { playScripted, type ScriptedPlay } from './play-scripted.ts';
 export { seenIn } from './scripted-scenario.ts';
 export {

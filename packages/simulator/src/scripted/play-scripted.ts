@@ -5,6 +5,7 @@ import type { RunName } from '@stormglass/contract/notation';
 import type { Capsule, ConsistencyLevel, Key } from '@stormglass/core';
 import type { EventSink, InvocationAnswer, RegistrationPace } from '@stormglass/runtime';
 import { SimCluster } from '../cluster/sim-cluster.ts';
+import { replicaSteering } from '../cluster/steered-replicas.ts';
 import { dagOf, definitionOf } from '../schedule/definitions.ts';
 import { FIXED_DELAYS } from '../schedule/scenario.ts';
 import { drive } from '../world/drive.ts';
@@ -63,7 +64,7 @@ export async function playScripted(
     scenario,
     ring: ringOf(schedule),
     log: { sinkOf: () => recorder?.sink ?? NO_EVENTS },
-    steering: { place: player.place },
+    steering: { place: player.place, ...replicaSteering(schedule.workers) },
     onDelivery: recorder?.onDelivery,
   });
   const play = async (): Promise<void> => {

@@ -102,14 +102,16 @@ export class SchedulePlayer implements StepGate {
 
   /** Plays the steps in their order. Updates reach a cache only when the schedule says so. */
   async play(cluster: SimCluster, queue: EventQueue): Promise<void> {
-    const { steps } = this.#schedule;
+    const { steps, replicated } = this.#schedule;
     this.#attach(cluster, queue, (envelope) => this.#stage.keeps(envelope));
     for (const step of steps) if (step.kind === 'run') this.#upcoming.set(step, []);
     for (const step of steps) {
       await (step.kind === 'run' ? this.#playRunStep(step) : this.#playStageStep(step));
+      if (replicated.length > 0) await this.#stage.replicate();
       await this.#options.afterTurn?.(step, cluster);
     }
     await Promise.all(this.#begun.values());
+    this.#stage.releaseGossip();
     await queue.wait(SETTLE_MS);
   }
 
@@ -120,15 +122,17 @@ export class SchedulePlayer implements StepGate {
     random: Random,
     { after, optional }: Unsteered,
   ): Promise<void> {
-    const { steps, runs } = this.#schedule;
+    const { steps, runs, replicated } = this.#schedule;
     this.#attach(cluster, queue, () => false);
     for (const step of steps)
       if (step.kind !== 'run' && !optional.includes(step)) await this.#playStageStep(step);
+    if (replicated.length > 0) await this.#stage.replicate();
     const start = (name: RunName): Promise<void> =>
       this.#beginOnce(name, async (run) => {
         for (const earlier of after.get(name) ?? []) await start(earlier);
         await queue.wait(drawInteger(random, RUN_START_US) / 1_000);
         await this.#invoke(run);
+        if (replicated.length > 0) await this.#stage.replicate();
       });
     const drawn = optional.map(async (step) => {
       if (drawChance(random, 0.5)) return;

@@ -64,6 +64,7 @@ export function scenarioOf(
   );
   return {
     ...CALM_SCENARIO,
+    storages: schedule.storages,
     workers: schedule.workers.map((id) => ({
       id,
       executors: 1,

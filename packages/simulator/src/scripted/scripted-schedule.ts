@@ -15,6 +15,8 @@ import { CALM_SCENARIO, CONTROL_MACHINE } from '../schedule/scenario.ts';
 
 const QUOTED_LENGTH_MAX = 80;
 const LINE_LENGTH_MAX = 300;
+/** The nodes of a key with replicas, its owner first. */
+const REPLICAS = ['s1', 's2', 's3'] as const;
 
 export interface SourceLine {
   readonly text: string;
@@ -59,6 +61,9 @@ export interface ScriptedSchedule {
   /** In order of appearance. */
   readonly keys: readonly Key[];
   readonly owners: ReadonlyMap<Key, StorageId>;
+  /** The keys of the lines `replicate`. */
+  readonly replicated: readonly Key[];
+  readonly storages: readonly StorageId[];
 }
 
 /** Leaves out blank lines and comments. */
@@ -96,10 +101,16 @@ export function scheduleOf(lines: readonly Line[]): ScriptedSchedule {
     ({ run }) => run,
   );
   const machines = lines.flatMap((line) => ('worker' in line ? (line.worker ?? []) : []));
+  const replicated = lines.flatMap((line) => (line.kind === 'replicate' ? line.key : []));
+  const storages: readonly StorageId[] = replicated.length > 0 ? REPLICAS : CALM_SCENARIO.storages;
   return {
     steps: lines.filter(isStep),
+    replicated: [...new Set(replicated)],
+    storages,
     runs: new Map([...byRun].map(([name, steps]) => [name, runOf(name, steps, lines)])),
-    workers: [...new Set(machines)].filter(isWorkerName).toSorted(),
+    workers: [...new Set(machines)]
+      .filter((name) => isWorkerName(name) && !storages.includes(name))
+      .toSorted(),
     keys: [...new Set(lines.flatMap(keysOf))],
     owners: new Map(
       lines.flatMap((line) =>

@@ -5,23 +5,28 @@ import type { StageStep } from '@stormglass/contract/notation';
 import type { Key, WorkerId } from '@stormglass/core';
 import { HashRing, type Ownership } from '@stormglass/runtime';
 import type { SimCluster } from '../cluster/sim-cluster.ts';
+import { lacksReplicas } from '../cluster/steered-replicas.ts';
 import { CALM_SCENARIO } from '../schedule/scenario.ts';
 import type { EventQueue } from '../world/event-queue.ts';
 import { type Envelope, updatesIn } from '../world/sim-network.ts';
 import type { SimDisk } from '../world/sim-store.ts';
 import type { ScriptedSchedule } from './scripted-schedule.ts';
 
-/** Long enough for the replacement of a crashed machine to join. */
+/** Long enough for the replacement of a crashed machine, or a new replica, to join. */
 const REPLACEMENT_MS = 100;
 
 /** Shared, because building a ring costs about as much as a play. */
 const hashRing = new HashRing(CALM_SCENARIO.storages);
 
 /** Keys belong where the schedule says, all others where the hash ring puts them. */
-export const ringOf = ({ owners }: ScriptedSchedule): Ownership => ({
-  nodes: hashRing.nodes,
+export const ringOf = ({ owners, replicated, storages }: ScriptedSchedule): Ownership => ({
+  nodes: storages,
   ownerOf: (keyspace, key) =>
-    (keyspace === 'user' ? owners.get(key) : undefined) ?? hashRing.ownerOf(keyspace, key),
+    (keyspace === 'user'
+      ? replicated.includes(key)
+        ? storages[0]
+        : owners.get(key)
+      : undefined) ?? hashRing.ownerOf(keyspace, key),
 });
 
 const routeOf = ({ message, toMachine }: Envelope): string => `${message.type} to ${toMachine}`;
@@ -32,15 +37,34 @@ export class StageSteps {
   readonly #backups = new Map<string, SimDisk>();
   /** The routes held by `keep` and `late`, as {@link routeOf} names them. */
   readonly #keptRoutes = new Set<string>();
+  readonly #replicated = new Set<Key>();
+  #holdsGossip = true;
 
   constructor(cluster: SimCluster, queue: EventQueue) {
     this.cluster = cluster;
     this.queue = queue;
   }
 
-  /** Whether a message has to wait for a `push` or a `pass`. */
+  /** Whether a message has to wait for a `push`, a `gossip` or a `pass`. */
   keeps(envelope: Envelope): boolean {
+    if (envelope.message.type === 'storage.gossip') return this.#holdsGossip;
     return updatesIn(envelope.message).length > 0 || this.#keptRoutes.has(routeOf(envelope));
+  }
+
+  /** Gives keys their replicas, as far as they can have any by now. */
+  async replicate(): Promise<void> {
+    for (const key of this.#replicated) {
+      if (!lacksReplicas(this.cluster, key)) continue;
+      // Not awaited: behind a link that is down, the answer would never come.
+      this.cluster.client.replicas(key, this.cluster.ring.nodes.length).catch(() => undefined);
+      await this.queue.wait(REPLACEMENT_MS);
+    }
+  }
+
+  /** Lets all gossip arrive from now on, so that the store's last state is the one that it converges to. */
+  releaseGossip(): void {
+    this.#holdsGossip = false;
+    this.cluster.network.letPass(({ message }) => message.type === 'storage.gossip');
   }
 
   async play(step: Exclude<StageStep, { kind: 'warm' }>): Promise<unknown> {
@@ -58,6 +82,16 @@ export class StageSteps {
       case 'lose':
       case 'heal':
         return this.#setLinks(step.kind === 'lose' ? 'cut' : step.kind, step.from, step.to);
+      case 'replicate':
+        return this.#replicated.add(step.key);
+      case 'gossip':
+        return this.cluster.network.letPass(
+          ({ message, fromMachine, toMachine }) =>
+            message.type === 'storage.gossip' &&
+            message.key === step.key &&
+            fromMachine === step.from &&
+            toMachine === step.to,
+        );
       case 'late':
         return this.#setRoutes('keep', 'cache.finish', step.worker);
       case 'keep':
@@ -107,7 +141,7 @@ export class StageSteps {
 
   #crash(name: string): Promise<void> {
     for (const machine of this.#machinesOf(name)) {
-      if (CALM_SCENARIO.storages.includes(machine)) this.cluster.crashStorage(machine, 1);
+      if (this.cluster.ring.nodes.includes(machine)) this.cluster.crashStorage(machine, 1);
       else this.cluster.crashWorker(machine, 0);
     }
     return this.queue.wait(REPLACEMENT_MS);
@@ -124,7 +158,7 @@ export class StageSteps {
 
   /** `store` is every storage node, `store(k)` the one that owns k. */
   #machinesOf(name: string): readonly string[] {
-    if (name === 'store') return CALM_SCENARIO.storages;
+    if (name === 'store') return this.cluster.ring.nodes;
     const owned = /^store\((?<key>.+)\)$/u.exec(name)?.groups?.['key'];
     return [owned === undefined ? name : this.cluster.ring.ownerOf('user', owned)];
   }

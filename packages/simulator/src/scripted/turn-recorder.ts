@@ -8,10 +8,12 @@ import {
   type Key,
   must,
   parseCallAddress,
+  type StorageId,
   type WorkerId,
 } from '@stormglass/core';
 import type { EventSink, MessageOf, RoleMessage } from '@stormglass/runtime';
 import type { SimCluster } from '../cluster/sim-cluster.ts';
+import { withCollected } from '../cluster/steered-replicas.ts';
 import type { StepResult } from './scripted-scenario.ts';
 import {
   keysOf,
@@ -33,7 +35,14 @@ export interface Access {
 export interface Turn {
   readonly step: RunLine | StageLine;
   readonly accesses: readonly Access[];
+  /** A key with replicas has their join. */
   readonly stored: ReadonlyMap<Key, Capsule>;
+  /** The values of the keys that have replicas, the owner first. */
+  readonly replicas: readonly {
+    readonly storage: StorageId;
+    readonly key: Key;
+    readonly copy: Capsule | undefined;
+  }[];
   readonly cached: readonly {
     readonly worker: WorkerId;
     readonly key: Key;
@@ -82,7 +91,7 @@ export class TurnRecorder {
   };
 
   readonly afterTurn = (step: RunLine | StageLine, cluster: SimCluster): void => {
-    const { workers, keys } = this.#schedule;
+    const { workers, keys, replicated, storages } = this.#schedule;
     const cached = workers.flatMap((worker) =>
       keys.flatMap((key) => {
         const copy = cluster.cached(worker, key);
@@ -91,7 +100,19 @@ export class TurnRecorder {
     );
     const accesses = this.#accesses.slice(this.#accessesBeforeTurn);
     this.#accessesBeforeTurn = this.#accesses.length;
-    this.turns.push({ step, accesses, stored: cluster.stored(), cached });
+    const owned = cluster.stored();
+    const replicas = replicated.flatMap((key) => {
+      const copies = cluster.replicated(key);
+      return copies.size === 0
+        ? []
+        : storages.map((storage, at) => ({
+            storage,
+            key,
+            copy: at === 0 ? owned.get(key) : copies.get(storage),
+          }));
+    });
+    const stored = withCollected(cluster, owned, replicated);
+    this.turns.push({ step, accesses, stored, replicas, cached });
   };
 
   #add(step: RunLine, attempt: number, result: Access['result']): void {

@@ -82,6 +82,8 @@ export class Setups {
       ...fixed.map(({ worker }) => worker),
       ...retryPlacements.flatMap((retry) => Object.values(retry)),
       ...Object.keys(caches).filter((worker) => caches[worker]?.length !== 0),
+      // Each worker writes to a replica of its own.
+      ...((experiment.replicas ?? []).length > 0 ? workers : []),
       // After a crash, nodes move to the first live worker.
       ...(experiment.mayCrash === true && workers.length > 2 ? workers.slice(0, 2) : []),
     ]);

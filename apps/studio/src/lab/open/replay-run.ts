@@ -23,6 +23,7 @@ import { recordedSetup } from './recorded-setup.ts';
 import { answerOf, checkedExperiment, checkKeyCount, type Sources } from './sources.ts';
 import { loadWholeValues } from './whole-values.ts';
 import { withArtifact } from './with-artifact.ts';
+import { withReplicas } from './with-replicas.ts';
 import { withServerData } from './with-server-data.ts';
 import { writeStampsOf } from './write-stamps.ts';
 
@@ -94,6 +95,10 @@ async function replay(sources: Sources, program: Experiment, trace: InvocationTr
   const setup = checkedExperiment({
     ...program,
     ...recordedSetup(timeline, keys, program.workers),
+    ...withReplicas(
+      program,
+      Array.from(timeline.replicas, ([key, nodes]) => [key, nodes.length]),
+    ),
     stamps,
   });
   const unknown = new Map(keys.map((values) => [values.past.key, values.unknown]));

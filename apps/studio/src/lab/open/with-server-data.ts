@@ -2,15 +2,18 @@
  * Finds the keys that a program touches by playing it, fetches them, and repeats until no new key turns up.
  * The program chooses the keys, so this must never be called with code from a link or a file.
  */
-import { listKeys } from '@stormglass/client';
+import { getKeyReplicas, listKeys } from '@stormglass/client';
 import type { KeyState } from '@stormglass/contract';
 import type { Experiment, LabEntry } from '@stormglass/contract/lab';
 import { answerOf, checkKeyCount, entryOfState, fetchStates, type Sources } from './sources.ts';
+import { withReplicas } from './with-replicas.ts';
 
 const ROUNDS_MAX = 64;
 const DATA_MB_MAX = 8;
 /** The keys that are fetched of each prefix that a function lists. */
 const LISTED_KEYS_MAX = 200;
+/** Each key costs a request. */
+const ASKED_REPLICAS_MAX = 16;
 const STEPS_PER_ROUND = 1_200;
 /** Other orders and levels may lead the functions to other keys. */
 const VARIANTS: readonly Partial<Experiment>[] = [
@@ -82,4 +85,23 @@ export async function touchedKeys({ play }: Sources, experiment: Experiment): Pr
     ),
   );
   return [...new Set(plays.flatMap(({ accesses }) => accesses.map(({ key }) => key)))];
+}
+
+/** Gives the keys that the runs write as many replicas as they have on the server. */
+export async function withServerReplicas(
+  { client, play }: Sources,
+  experiment: Experiment,
+): Promise<Experiment> {
+  const { accesses } = await play(experiment, { furtherSteps: STEPS_PER_ROUND });
+  const written = new Set(
+    accesses.flatMap(({ operation, key }) =>
+      operation === 'put' || operation === 'merge' ? key : [],
+    ),
+  );
+  const keys = experiment.data.filter(({ key }) => written.has(key)).slice(0, ASKED_REPLICAS_MAX);
+  const answers = await Promise.all(keys.map(({ key }) => getKeyReplicas(client, key)));
+  const counts = answers.flatMap((answer) =>
+    answer.ok ? [[answer.value.key, answer.value.replicas.length] as const] : [],
+  );
+  return { ...experiment, ...withReplicas(experiment, counts) };
 }

@@ -24,6 +24,8 @@ const sharedKinds = new Set<EventRecord['kind']>([
   'cache.update',
   'fetch.finished',
   'storage.merged',
+  'storage.gossip',
+  'storage.replicated',
 ]);
 
 const isShown = (record: EventRecord, run: string): boolean =>

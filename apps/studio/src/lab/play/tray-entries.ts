@@ -36,6 +36,12 @@ export function moveSentence(move: Move): Sentence {
   if ('message' in move) {
     const { message } = move;
     const fate = fates[move.kind];
+    if (message.kind === 'gossip')
+      return [
+        `${message.from}’s gossip about `,
+        { key: message.key },
+        ` for ${message.to} ${fate}`,
+      ];
     if (message.kind === 'notice')
       return [`The commit notice of ${message.run} for ${message.worker} ${fate}`];
     return message.kind === 'push'
@@ -56,6 +62,7 @@ export function moveSentence(move: Move): Sentence {
 }
 
 export function choiceDetail({ move, worker, from, source }: LabChoice): string | undefined {
+  if (move.kind === 'gossip') return 'gossip';
   if (isMessageMove(move)) return `sent by ${from}`;
   if (move.kind === 'wait') return 'until a retry or a time-out';
   if (move.kind !== 'node') return undefined;

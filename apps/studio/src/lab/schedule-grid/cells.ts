@@ -72,6 +72,16 @@ export function cellOfMove(move: Move, worker?: string): Cell {
       const label = `${detail} ${move.keys.length > 1 ? 'reach' : 'reaches'} ${move.worker}`;
       return { lane: `to ${move.worker}`, name: 'update', detail, label, mark: 'update' };
     }
+    case 'gossip': {
+      const label = `${move.from} tells ${move.to} about ${move.key}`;
+      return {
+        lane: `to ${move.to}`,
+        name: 'gossip',
+        detail: `of ${move.from}`,
+        label,
+        mark: 'update',
+      };
+    }
     case 'notice': {
       const label = `the commit notice of ${move.run} reaches ${move.worker}`;
       const detail = `of ${move.run}`;

@@ -10,6 +10,7 @@ import { Notice } from '../../ui/Notice.tsx';
 import { Tabs } from '../../ui/Tabs.tsx';
 import { parseExperiment } from '../link/parse-experiment.ts';
 import { useSpace } from '../open/use-space.ts';
+import { ReplicasPart } from './ReplicasPart.tsx';
 import { applyChange } from './apply-change.ts';
 import { CachesPart } from './CachesPart.tsx';
 import { ClusterPart } from './ClusterPart.tsx';
@@ -114,6 +115,7 @@ export function SetupDialog({ experiment, signatures, onClose }: SetupDialogProp
               content: <WritesPart {...part} />,
             },
             { id: 'caches', title: 'Caches', content: <CachesPart {...part} /> },
+            { id: 'replicas', title: 'Replicas', content: <ReplicasPart {...part} /> },
             { id: 'cluster', title: 'Cluster', content: <ClusterPart {...part} /> },
             { id: 'json', title: 'JSON', content: <JsonPart {...part} /> },
           ]}

@@ -41,6 +41,13 @@ export const labExamples: readonly LabExample[] = [
     compared: ['chat.ann@w1 call', 'chat.ben@w1 call', 'main.inbox@w1 call', 'main.thread@w2 call'],
   },
   {
+    title: 'Likes',
+    summary:
+      'Three likes land on three replicas of one counter. Deliver, hold or drop their gossip: can you lose a like?',
+    load: () => import('virtual:lab-example/likes'),
+    modes: ['play', 'search'],
+  },
+  {
     title: 'Weather',
     summary:
       'Six functions rank four years of Seattle’s weather. Crash a worker halfway and watch the run recover.',

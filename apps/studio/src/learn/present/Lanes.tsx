@@ -9,6 +9,7 @@ import {
   layOutLanes,
   type PlacedCard,
   routesBetween,
+  senderOf,
 } from './lane-layout.ts';
 import styles from './Lanes.module.css';
 
@@ -39,6 +40,11 @@ function arrowsInto(story: PlayedStory, to: PlacedCard, cards: readonly PlacedCa
       []
     );
   });
+  const sender = senderOf(story, to.row.head);
+  const told = earlier.findLast(
+    ({ machine, row }) => machine === sender && row.head.run !== undefined,
+  );
+  if (told !== undefined) sources.push(told);
   return [...new Set([previous, ...sources])].flatMap((from) => {
     const isValue = sources.some((each) => each === from);
     const points = from && routesBetween(from, to, cards).at(isValue ? -1 : 0);
@@ -60,7 +66,7 @@ export function Lanes({ scene: { rows, event }, story, width }: LanesProps) {
       role="img"
       aria-label={sentences.join(' ')}
     >
-      {lanes.map(({ machine, people }, index) => (
+      {lanes.map(({ machine, people, isReplica }, index) => (
         <g key={machine} transform={`translate(0 ${(index + 0.5) * laneHeight})`}>
           <path className={styles['rule']} d={`M0 ${-laneHeight / 2}h${width}m0 ${laneHeight}H0`} />
           <text className={styles['person']} y={-4}>
@@ -69,7 +75,9 @@ export function Lanes({ scene: { rows, event }, story, width }: LanesProps) {
           {machine === '' ? (
             <text y={21}>at first</text>
           ) : (
-            <text y={people.length === 1 ? 21 : 7}>worker {machine}</text>
+            <text y={people.length === 1 ? 21 : 7}>
+              {isReplica ? 'replica' : 'worker'} {machine}
+            </text>
           )}
         </g>
       ))}

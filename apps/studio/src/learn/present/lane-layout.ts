@@ -38,13 +38,18 @@ const peopleOn = (story: PlayedStory, rows: readonly Row[], machine: string): st
   ),
 ];
 
+/** The replica whose gossip the cell is, also while a question masks it. */
+export const senderOf = ({ lines }: PlayedStory, { turnIndex }: Row['head']): string | undefined =>
+  /^gossip .+ from (\S+) to /u.exec(lines[turnIndex] ?? '')?.[1];
+
 /** Events without a place, such as waiting, get no card. */
 function wordsOf(story: PlayedStory, rows: readonly Row[], { head }: Row): string[] {
   const { event, key = 'flush', value, machine = '', run } = head;
   if (run !== undefined) {
-    const isShared = peopleOn(story, rows, machine).length > 1;
+    const isShared = head.replica !== undefined || peopleOn(story, rows, machine).length > 1;
     return [isShared ? `${personOf(story, run)}: ${key}` : key, value];
   }
+  if (head.replica !== undefined) return [`from ${senderOf(story, head)}`, value];
   if (event?.kind !== 'stage') return [];
   const words: Partial<Record<string, string[]>> = {
     init: [key, value],
@@ -62,7 +67,7 @@ function cardsOf(story: PlayedStory, rows: readonly Row[]): Card[] {
     if (title === undefined) return [];
     const markWidth = row.head.event?.kind === 'stage' && row.head.mark === undefined ? 0 : 22;
     const width = Math.max(title.length * 11.4 + markWidth, value.length * 15.7, 70) + 24;
-    return { row, machine: row.head.machine ?? '', title, value, width };
+    return { row, machine: row.head.replica ?? row.head.machine ?? '', title, value, width };
   });
 }
 
@@ -111,7 +116,11 @@ export function layOutLanes(
   return {
     cards: place(kept, SPREADS.find((spread) => fits(kept, spread)) ?? 0),
     laneHeight: LANES_HEIGHT / Math.max(machines.length, 2),
-    lanes: machines.map((machine) => ({ machine, people: peopleOn(story, rows, machine) })),
+    lanes: machines.map((machine) => ({
+      machine,
+      people: peopleOn(story, rows, machine),
+      isReplica: rows.some(({ head }) => head.replica === machine),
+    })),
   };
 }
 

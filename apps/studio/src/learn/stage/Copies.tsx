@@ -14,23 +14,29 @@ interface CopiesProps {
 }
 
 export function Copies({ story, events, hidesSiblings, machines, latest }: CopiesProps) {
-  const copies = events.at(-1)?.copies ?? [];
+  const { copies = [], replicas = [] } = events.at(-1) ?? {};
+  const nodes = [...new Set(replicas.map(({ machine }) => machine))];
   const stored = copies.filter(({ machine }) => machine === undefined);
+  const isAllReplicated =
+    nodes.length > 0 && stored.every(({ key }) => replicas.some((one) => one.key === key));
+  const titleOf = (machine: string) =>
+    `${nodes.includes(machine) ? 'Replica' : 'Cache on'} ${machine}`;
   const hasDied = (machine: string | undefined) =>
     events.some(
       (each) => each.kind === 'stage' && each.verb === 'crash' && each.machine === machine,
     );
   return (
     <div className={styles['copies']} role="group" aria-label="Store and caches">
-      {[undefined, ...machines].map((machine) => {
-        const held = copies.filter((copy) => copy.machine === machine);
+      {[...(isAllReplicated ? [] : [undefined]), ...nodes, ...machines].map((machine) => {
+        const held = [...copies, ...replicas].filter((copy) => copy.machine === machine);
         return (
           <div
             key={machine ?? ''}
-            data-spare={machine !== undefined && !latest.includes(machine)}
+            data-spare={machine !== undefined && ![...nodes, ...latest].includes(machine)}
+            data-store={machine === undefined || nodes.includes(machine)}
             style={{ minHeight: `${2.125 + story.facts.keys.length * 1.5}rem` }}
           >
-            <b>{machine === undefined ? 'Store' : `Cache on ${machine}`}</b>
+            <b>{machine === undefined ? 'Store' : titleOf(machine)}</b>
             {held.length === 0 && <small>{hasDied(machine) ? 'gone' : 'empty'}</small>}
             {held.map(({ key, value }) => {
               const newest = stored.find((copy) => copy.key === key)?.value ?? value;
@@ -41,7 +47,8 @@ export function Copies({ story, events, hidesSiblings, machines, latest }: Copie
                   <span className="ellipsis" title={key}>
                     {key}
                   </span>{' '}
-                  {isOld && <i>stale</i>} <b>{isMasked ? MASKED_VALUE : valueText(value)}</b>
+                  {isOld && <i>{nodes.includes(machine) ? 'behind' : 'stale'}</i>}{' '}
+                  <b>{isMasked ? MASKED_VALUE : valueText(value)}</b>
                 </p>
               );
             })}

@@ -1,8 +1,9 @@
 /** The events of a story with their values at one or two levels, and the reason for the selected read. */
+import type { StoryEvent } from '@stormglass/lessons';
 import { Fragment, useEffect, useRef } from 'react';
 import { Mark } from '../../run/marks/Mark.tsx';
 import { levelWords } from '../../text/levels.ts';
-import { isDifferent, MASKED_VALUE, reasonOf, type Row } from './rows.ts';
+import { isDifferent, MASKED_VALUE, reasonOf, type Row, valueText } from './rows.ts';
 import type { Scene } from './use-scene.ts';
 import styles from './EventTable.module.css';
 
@@ -104,7 +105,7 @@ export function EventTable({
   );
 }
 
-function EventName({ row: { number, head } }: Pick<RowProps, 'row'>) {
+function EventName({ row: { number, head, cells } }: Pick<RowProps, 'row'>) {
   return (
     <>
       <span className={styles['number']}>{number}</span>{' '}
@@ -114,9 +115,25 @@ function EventName({ row: { number, head } }: Pick<RowProps, 'row'>) {
         {head.machine !== undefined && (
           <small className={styles['where']}>worker {head.machine}</small>
         )}
+        {head.event !== undefined && cells.length === 1 && <ReplicaValues event={head.event} />}
         {head.event?.caption !== undefined && <small>{head.event.caption}</small>}
       </span>
     </>
+  );
+}
+
+/** A phone has no room for the cards of the replicas, so the rows that change one list them all. */
+function ReplicaValues({ event }: { readonly event: StoryEvent }) {
+  const copies = event.replicas.filter(({ key }) => key === event.key);
+  if (copies.length === 0 || event.kind === 'read') return null;
+  return (
+    <span className={styles['replicas']}>
+      {copies.map(({ machine, value }) => (
+        <span key={machine} data-reached={machine === event.replica}>
+          {machine} <b>{valueText(value)}</b>{' '}
+        </span>
+      ))}
+    </span>
   );
 }
 

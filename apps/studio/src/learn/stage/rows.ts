@@ -12,6 +12,8 @@ export interface Cell {
   readonly run: string | undefined;
   readonly node: string | undefined;
   readonly machine: string | undefined;
+  /** The replica that a write or gossip reaches. */
+  readonly replica?: string | undefined;
   readonly key: string | undefined;
   readonly value: string;
   readonly mark?: MarkKind | undefined;
@@ -38,12 +40,16 @@ export const personOf = (story: PlayedStory, run: string | undefined): string =>
 export const valueText = (value = ''): string => value.replaceAll('|', ' | ');
 
 function placeOf(event: StoryEvent) {
-  const { id, turnIndex, text, machine, key } = event;
+  const { id, turnIndex, text, machine, replica, key } = event;
   const inRun = event.kind === 'stage' ? undefined : event;
-  return { id, turnIndex, text, machine, key, run: inRun?.run, node: inRun?.node };
+  return { id, turnIndex, text, machine, replica, key, run: inRun?.run, node: inRun?.node };
 }
 
-const markByVerb: Readonly<Partial<Record<string, MarkKind>>> = { push: 'update', crash: 'left' };
+const markByVerb: Readonly<Partial<Record<string, MarkKind>>> = {
+  push: 'update',
+  gossip: 'update',
+  crash: 'left',
+};
 
 function resultOf(event: StoryEvent): Pick<Cell, 'value' | 'mark' | 'outcome'> {
   const value = valueText(event.value);
@@ -69,6 +75,8 @@ function resultOf(event: StoryEvent): Pick<Cell, 'value' | 'mark' | 'outcome'> {
 function maskedCell(story: PlayedStory, event: StoryEvent): Cell {
   const place = placeOf(event);
   const line = story.lines[event.lineIndex] ?? '';
+  if (event.kind === 'stage' && event.verb === 'gossip')
+    return { ...place, value: MASKED_VALUE, mark: 'update' };
   if (event.kind === 'stage' || event.key === undefined) return { ...place, value: '' };
   const [, condition] = line.split(' if ');
   const isRead = isReadLine(line);

@@ -60,3 +60,12 @@ it.each([
   const { story, rows } = await sceneAt(id, step, false, level);
   expect(cutOf(story, eventsOf(rows, 0))?.sentence).toContain(words);
 });
+
+it('shows what each replica has, but not the join that a question asks for', async () => {
+  const { rows } = await sceneAt('likes-in-any-order', 5, true);
+  expect(
+    rows
+      .slice(1)
+      .map(({ head }) => head.event?.replicas.map(({ value }) => value).join() ?? head.value),
+  ).toEqual(['10,10,10', '11,10,10', '11,11,10', '11,12,10', '11,12,11', '11,12,12', '?']);
+});

@@ -1,13 +1,14 @@
 /**
  * One event as a row of the events table: its sentence with shape, figures, key and version. Pure.
  */
-import type {
-  Conflict,
-  EventKind,
-  EventRecord,
-  NodeStatus,
-  RecordOf,
-  VersionVector,
+import {
+  type Conflict,
+  type EventKind,
+  type EventRecord,
+  type NodeStatus,
+  type RecordOf,
+  savedBy,
+  type VersionVector,
 } from '@stormglass/contract';
 import { eventSentence, sentenceText, staleSentence } from '../../text/event-sentence.ts';
 import { bytesText, countText, durationText } from '../../text/format-amount.ts';
@@ -55,6 +56,7 @@ export function eventRowOf(
 
 function valueTextOf(record: EventRecord): string | undefined {
   if (record.kind === 'cache.read' || record.kind === 'cache.write') return accessValueText(record);
+  if (record.kind === 'storage.gossip') return record.preview && shortValue(record.preview);
   if (record.kind !== 'storage.merged') return undefined;
   const { siblings = 1, preview } = record;
   return siblings > 1 ? `${siblings} values` : preview && shortValue(preview);
@@ -109,6 +111,8 @@ function particularsOf(record: EventRecord): Omit<EventRow, 'sentence'> {
       return { detail: durationText(record.durationUs) };
     case 'cache.update':
       return { detail: `from ${record.from}` };
+    case 'storage.gossip':
+      return { version: savedBy(record)?.version };
     case 'storage.merged':
       return {
         version: record.after,
@@ -135,7 +139,6 @@ const housekeeping: ReadonlySet<EventKind> = new Set<EventKind>([
   'cache.pinned',
   'cache.released',
   'cache.evicted',
-  'storage.gossip',
 ]);
 
 export const isHousekeeping = (record: EventRecord): boolean =>

@@ -60,7 +60,7 @@ export function Letters({ letters }: { readonly letters: readonly string[] }) {
 }
 
 const isOfAnotherRun = ({ record, isOwn, causes }: Moment): boolean =>
-  record.kind === 'cache.update'
+  record.kind === 'cache.update' || record.kind === 'storage.gossip'
     ? causes.slice(0, 1).some(isOfAnotherRun)
     : !isOwn && 'invocation' in record && record.invocation !== undefined;
 

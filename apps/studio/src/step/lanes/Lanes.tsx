@@ -2,7 +2,7 @@
  * The space-time diagram: a swimlane per machine, with a line at the current step. Draws only visible
  * steps.
  */
-import { heldAt, type Moment } from '@stormglass/contract';
+import { heldAt, type Holding, type Moment } from '@stormglass/contract';
 import { type MouseEvent, type ReactNode, useMemo, useState, useSyncExternalStore } from 'react';
 import { labelLength, VersionLabel } from '../../clock-glyph/VersionLabel.tsx';
 import type { Landmarks, Moves } from '../moves.ts';
@@ -169,11 +169,16 @@ export function Lanes({ scene, moves, landmarks, isPresenting, openEnd, children
 
 /** The characters that fit beside a lane's name. The panel has a longer version. */
 const HELD_LENGTH_MAX = 18;
+/** The same beside the name and the role of a replica. */
+const REPLICA_VALUE_LENGTH_MAX = 8;
 
 function Labels({ scene: { timeline, followed = '', head }, layout }: Drawing) {
   const held = heldAt(timeline, followed, head.step);
   return layout.lanes.map(({ kind, label, places, y }) => {
     const [holding] = places.flatMap((place) => held.get(place) ?? []);
+    const rank = kind === 'storage' ? (timeline.replicas.get(followed)?.indexOf(label) ?? -1) : -1;
+    if (rank >= 0)
+      return <ReplicaLabel key={y} name={label} isOwner={rank === 0} holding={holding} y={y} />;
     return (
       <g key={y}>
         <text
@@ -189,4 +194,33 @@ function Labels({ scene: { timeline, followed = '', head }, layout }: Drawing) {
       </g>
     );
   });
+}
+
+interface ReplicaLabelProps {
+  readonly name: string;
+  readonly isOwner: boolean;
+  readonly holding: Holding | undefined;
+  readonly y: number;
+}
+
+/** The versions of replicas are too long for a label, so it has a short value, or else how it stands. */
+function ReplicaLabel({ name, isOwner, holding, y }: ReplicaLabelProps) {
+  const standing = holding && (holding.standing === 'newest' ? 'newest' : 'behind');
+  const isShort = (holding?.preview?.length ?? Infinity) <= REPLICA_VALUE_LENGTH_MAX;
+  return (
+    <g data-testid="replica-lane">
+      <text x={14} y={y + 4}>
+        <tspan className={styles['machine']}>{name}</tspan>{' '}
+        <tspan className={styles['quiet']}>{isOwner ? 'owner' : 'replica'}</tspan>{' '}
+      </text>
+      <text
+        x={GUTTER - 4}
+        y={y + 4}
+        textAnchor="end"
+        className={styles[isShort ? 'machine' : 'held']}
+      >
+        {isShort ? holding?.preview : standing}
+      </text>
+    </g>
+  );
 }

@@ -32,8 +32,8 @@ const TRACKS_IN_FULL_MAX = 3;
 const sorted = (names: Iterable<string>) =>
   [...names].toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }));
 
-export function machinesOf({ moments }: Timeline) {
-  const [workers, storages] = [new Set<string>(), new Set<string>()];
+export function machinesOf({ moments, replicas }: Timeline) {
+  const [workers, storages] = [new Set<string>(), new Set([...replicas.values()].flat())];
   for (const { record, isOwn, step } of moments) {
     if ('worker' in record && (isOwn || (record.kind === 'cache.update' && step >= 0)))
       workers.add(record.worker);
@@ -68,7 +68,7 @@ export interface Machines {
   readonly calls?: readonly Call[] | undefined;
 }
 
-/** @param isLow other runs share the client's lane, and storage nodes share one */
+/** @param isLow other runs share the client's lane, and storage nodes share one unless a key has replicas */
 export function laneLayoutOf(timeline: Timeline, isLow: boolean, machines?: Machines) {
   const heights = isLow ? LOW : ROOMY;
   const lanes: Lane[] = [];
@@ -125,7 +125,8 @@ export function laneLayoutOf(timeline: Timeline, isLow: boolean, machines?: Mach
       }
     }
   }
-  if (isLow && storages.length > 1) add('storage', 'store', heights.storage, storages);
+  if (isLow && storages.length > 1 && timeline.replicas.size === 0)
+    add('storage', 'store', heights.storage, storages);
   else for (const storage of storages) add('storage', storage, heights.storage, [storage]);
 
   const outside = others ?? client;
@@ -135,6 +136,7 @@ export function laneLayoutOf(timeline: Timeline, isLow: boolean, machines?: Mach
   const laneOf = (moment: Moment): Lane => {
     const { record } = moment;
     if (record.kind === 'storage.merged') return laneAt(record.storage);
+    if (record.kind === 'storage.gossip') return laneAt(record.to);
     if (record.kind === 'cluster.changed') return laneAt(record.id);
     if ((record.kind === 'cache.write' || record.kind === 'cache.read') && isOutside(moment))
       return outside;

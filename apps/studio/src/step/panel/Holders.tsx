@@ -26,10 +26,13 @@ export function Holders({ scene, name }: { readonly scene: EventScene; readonly 
   const { workers } = useMachines(timeline);
   const held = heldAt(timeline, name, head.step);
   const owner = ownerIn(held);
+  const replicas = timeline.replicas.get(name);
   const places = [
     [THIS_RUN, THIS_RUN],
     ...workers.map((worker) => [worker, `cache ${worker}`]),
-    [owner, `store ${owner}`],
+    ...(replicas?.map((node, at) => [node, `${at === 0 ? 'owner' : 'replica'} ${node}`]) ?? [
+      [owner, `store ${owner}`],
+    ]),
   ];
   return (
     <table className={styles['holders']}>
@@ -64,7 +67,8 @@ export function KeysTable({ scene: { timeline, head, followed }, keys, onFollow 
         .slice(0, KEYS_LISTED_MAX)
         .map((key) => {
           const held = heldAt(timeline, key, step);
-          const holdings = [THIS_RUN, ...workers, ownerIn(held)].map((place) => held.get(place));
+          const owner = timeline.replicas.get(key)?.[0] ?? ownerIn(held);
+          const holdings = [THIS_RUN, ...workers, owner].map((place) => held.get(place));
           const cells = holdings.map((holding, at) => <HoldingCell key={at} holding={holding} />);
           return {
             key,

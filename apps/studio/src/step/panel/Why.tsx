@@ -139,6 +139,13 @@ function Access({
       {record.kind === 'storage.merged' && (
         <p className={styles['why']}>{capital(mergeText(record))}.</p>
       )}
+      {record.kind === 'storage.gossip' && (
+        <p className={styles['why']}>
+          {record.isCollected === true
+            ? `${record.to} owns the key and needs its whole value, so it asks and does not wait for gossip.`
+            : `This is gossip: ${record.to} joins what ${record.from} had with its own value. Order and repeats do not change the result.`}
+        </p>
+      )}
       {lattice !== undefined && <p className={styles['why']}>{latticeRules[lattice]}</p>}
       <p className={styles['links']}>
         {hasServer && (

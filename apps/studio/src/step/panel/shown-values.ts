@@ -2,6 +2,7 @@
 import {
   coversVersion,
   type Moment,
+  savedBy,
   type Timeline,
   VALUE_PREVIEW_LENGTH_MAX,
   type VersionVector,
@@ -22,10 +23,9 @@ export interface ShownValue {
   readonly preview: string | undefined;
 }
 
-/** An event's value preview. A cache update takes it from the merge that caused the update. */
+/** An event's value preview. A cache update takes it from the merge or gossip behind it. */
 export function previewOf({ record, causes: [cause] }: Moment): string | undefined {
-  if (record.kind === 'cache.update')
-    return cause?.record.kind === 'storage.merged' ? previewOf(cause) : undefined;
+  if (record.kind === 'cache.update') return cause && savedBy(cause.record)?.preview;
   if (record.kind === 'cache.write') return writtenPreview(record);
   return 'preview' in record ? record.preview : undefined;
 }

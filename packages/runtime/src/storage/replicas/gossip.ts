@@ -3,7 +3,7 @@
  * gained since its last receipt; in a new term, the whole value.
  */
 import { type Capsule, deltaSince, type Key, type StorageId, versionOf } from '@stormglass/core';
-import { toVersionVector } from '@stormglass/contract';
+import { siblingPreviewsOf, toVersionVector, valuePreviewOf } from '@stormglass/contract';
 import { GOSSIP_MS } from '../../limits.ts';
 import type { Cancel } from '../../ports/timers.ts';
 import { parseAddress } from '../../protocol/address.ts';
@@ -42,6 +42,10 @@ export class Gossip {
     this.#peers = others.map((node) => ({ node, isBehind: false, isAsked: false }));
   }
 
+  get nodes(): readonly StorageId[] {
+    return this.#options.nodes;
+  }
+
   /** Call when writes that this node has taken are durable. */
   tellAll(writes: number): void {
     this.#writes += writes;
@@ -66,7 +70,8 @@ export class Gossip {
 
   #planRound(): void {
     if (!this.#peers.some(({ isBehind }) => isBehind)) return;
-    this.#cancelRound ??= this.#context.ports.timers.after(GOSSIP_MS, () => {
+    const { ports, gossipMs = GOSSIP_MS } = this.#context;
+    this.#cancelRound ??= ports.timers.after(gossipMs, () => {
       this.#cancelRound = undefined;
       for (const peer of this.#peers) if (peer.isBehind && !peer.isAsked) this.#tell(peer);
     });
@@ -96,8 +101,10 @@ export function emitGossip(
   { id, ports }: ReplicaContext,
   { from, key, capsule }: { readonly from: string; readonly key: Key; readonly capsule: Capsule },
   after: Capsule,
+  { nodes, isCollected }: { readonly nodes: readonly StorageId[]; readonly isCollected?: boolean },
 ): void {
   if (!ports.events.isListening('storage.gossip')) return;
+  const hasPreviews = ports.events.omitsPreviews !== true;
   ports.events.emit({
     kind: 'storage.gossip',
     from: parseAddress(from).id,
@@ -105,5 +112,10 @@ export function emitGossip(
     keys: [key],
     versions: { [key]: toVersionVector(versionOf(after)) },
     sent: { [key]: toVersionVector(versionOf(capsule)) },
+    key,
+    replicas: [...nodes],
+    preview: hasPreviews ? valuePreviewOf(after) : undefined,
+    values: siblingPreviewsOf(after, hasPreviews),
+    ...(isCollected === true && { isCollected }),
   });
 }

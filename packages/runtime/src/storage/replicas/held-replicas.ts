@@ -119,7 +119,7 @@ export class HeldReplicas {
     const after = replica.join(message.capsule);
     replica.save((failure) => {
       if (failure !== undefined) return;
-      emitGossip(this.#context, message, after);
+      emitGossip(this.#context, message, after, replica.gossip);
       // Dependencies are dropped with the owner's receipt, which a replica without writes would never get.
       if (after.kind !== 'register' && dependenciesOf(after).size > 0) replica.gossip.tellOwner();
       this.#context.links.answer(message);

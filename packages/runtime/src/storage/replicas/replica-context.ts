@@ -13,6 +13,8 @@ export interface ReplicaContext {
   /** Its timers end when the node closes. */
   readonly ports: Ports;
   readonly ring: Ownership;
+  /** Default `GOSSIP_MS`. */
+  readonly gossipMs?: number | undefined;
   readonly links: ReplicaLinks;
   readonly records: ReplicaRecords;
 }

@@ -26,6 +26,7 @@ export interface ReplicationOptions extends OwnedReplicasOptions {
   readonly store: Store;
   readonly codec: Codec<StoredCapsule>;
   readonly groupCommit: GroupCommit;
+  readonly gossipMs?: number | undefined;
   readonly reserve: (bytes: number) => Failure | undefined;
 }
 
@@ -56,7 +57,7 @@ export class Replication {
     const ports = { ...options.ports, timers: { ...timers, after } };
     const links = new ReplicaLinks(ports, id, term);
     const records = new ReplicaRecords(store, codec, groupCommit);
-    this.#context = { id, term, ports, ring, links, records };
+    this.#context = { id, term, ports, ring, links, records, gossipMs: options.gossipMs };
     this.#values = options.values;
     this.owned = new OwnedReplicas(this.#context, options);
     this.held = new HeldReplicas(this.#context, options.reserve);

@@ -77,13 +77,16 @@ export class Tenure {
   }
 
   /** Saves what a replica has sent. */
-  take(from: string, value: Capsule, done: Saved): void {
-    const { key, durable, join } = this.#options;
+  take(from: string, value: Capsule, done: Saved, isCollected = false): void {
+    const { key, nodes, durable, join } = this.#options;
     if (this.stage === 'handed-in' || isApplied(durable(), value)) done();
     else {
       join(value, (failure) => {
         if (failure === undefined)
-          emitGossip(this.#context, { from, key, capsule: value }, durable() ?? value);
+          emitGossip(this.#context, { from, key, capsule: value }, durable() ?? value, {
+            nodes,
+            isCollected,
+          });
         done(failure);
       });
     }
@@ -116,7 +119,7 @@ export class Tenure {
         if (left === 0) then();
       };
       if (value === undefined) onSaved();
-      else this.take(storageAddress(node), value, onSaved);
+      else this.take(storageAddress(node), value, onSaved, true);
     };
     return replicas.map((node) => links.ask(node, question, (value) => onAnswer(node, value)));
   }

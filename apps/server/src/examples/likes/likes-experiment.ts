@@ -1,0 +1,35 @@
+/**
+ * The Likes example as an experiment for the Lab: three likes at once, each at another replica.
+ */
+import type { Experiment } from '@stormglass/contract/lab';
+import { exampleExperiment } from '../example-experiment.ts';
+import { LIKES, likes } from './likes.ts';
+
+const on = (worker: string) => ({ like: worker, total: worker });
+
+export async function likesExperiment(): Promise<Experiment> {
+  const { key, start, replicas } = LIKES;
+  const alone = await exampleExperiment(likes);
+  const another = { dag: likes.dag, arguments: alone.arguments };
+  return {
+    ...alone,
+    level: 'lww',
+    workers: ['w1', 'w2', 'w3'],
+    storages: ['s1', 's2', 's3'],
+    replicas: [{ key, count: replicas }],
+    data: [{ key, kind: 'counter', value: start }],
+    // A cold cache would make the owner collect, which leaves gossip little to tell.
+    caches: { w1: [key], w2: [key], w3: [key] },
+    placement: on('w1'),
+    runs: [
+      { ...another, name: 'ben', placement: on('w2') },
+      { ...another, name: 'cleo', placement: on('w3') },
+    ],
+    grain: 'call',
+    rule: {
+      title: 'no like is lost',
+      source: `export default ({ keys }) => keys['${key}'] === ${start + 3}\n`,
+    },
+    view: { key },
+  };
+}
