@@ -43,4 +43,23 @@ test('a dropped result makes the run start again', async ({ page }) => {
   }
   await expect(page.getByText('Result, after 2 attempts')).toBeVisible();
   await expect(page.getByText('total 12').first()).toBeVisible();
+
+  await test.step('dropped gossip leaves a replica behind until it is sent again', async () => {
+    const take = (line: string) =>
+      page.locator(`li[data-line^="${line}"]`).getByRole('button').first().click();
+    const lanes = page.getByTestId('replica-lane');
+    await page.goto('/lab');
+    await page.getByRole('button', { name: 'Play: Likes' }).click();
+    for (const line of [
+      'start ben',
+      'ben.addLike@w2 merge',
+      'ben.addLike@w2 return',
+      'gossip likes:storm from s2 to s1',
+    ])
+      await take(line);
+    await expect(lanes).toHaveText(['s1 owner 11', 's2 replica 11', 's3 replica 10']);
+    await page.getByRole('button', { name: 'Drop: s2 tells s3' }).click();
+    for (const line of ['wait', 'gossip likes:storm from s2 to s3']) await take(line);
+    await expect(lanes.last()).toHaveText('s3 replica 11');
+  });
 });

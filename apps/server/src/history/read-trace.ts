@@ -43,7 +43,7 @@ export interface TracedKeys {
 
 export function keysOfTrace(trace: Trace): TracedKeys {
   const own = trace.events.filter(({ of }) => of === undefined);
-  const keys = new Set(own.flatMap((record) => ('key' in record ? [record.key] : [])));
+  const keys = new Set(own.flatMap((record) => ('key' in record ? (record.key ?? []) : [])));
   return { keys: [...keys], length: own.length === 0 ? 0 : JSON.stringify(own).length };
 }
 

@@ -55,7 +55,7 @@ const hasSiblings = (record: EventRecord): boolean =>
   (record.kind === 'cache.read' || record.kind === 'storage.merged') && (record.siblings ?? 0) > 1;
 
 const keysOf = (records: readonly EventRecord[]): readonly Key[] =>
-  records.flatMap((record) => ('key' in record ? [record.key] : []));
+  records.flatMap((record) => ('key' in record ? (record.key ?? []) : []));
 
 const firstFew = (keys: readonly Key[]): Key[] => [...new Set(keys)].slice(0, KEYS_PER_MARK_MAX);
 

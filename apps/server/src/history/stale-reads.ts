@@ -39,7 +39,7 @@ export function staleKeysOfTrace(events: readonly EventRecord[]): readonly Key[]
   const states = new Map<Key, StoredState>();
   const stale = new Set<Key>();
   for (const record of events.toSorted((a, b) => a.at - b.at)) {
-    if (!('key' in record)) continue;
+    if (!('key' in record) || record.key === undefined) continue;
     const state = states.get(record.key) ?? new StoredState();
     states.set(record.key, state);
     state.add(record);

@@ -58,7 +58,7 @@ async function tracedKeysOf(
   await mapInSlices(cluster.log.trace(id), (event) => {
     const text = event.text();
     const record: EventRecord = JSON.parse(text);
-    if ('key' in record) keys.add(record.key);
+    if ('key' in record && record.key !== undefined) keys.add(record.key);
     length += text.length;
   });
   return { keys: [...keys], length };

@@ -25,6 +25,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   13: '3c3f87d5',
   14: 'bd4a4265',
   15: '2f17f10a',
+  16: '38ba74b6',
 };
 
 /** FNV-1a over UTF-16 code units. */

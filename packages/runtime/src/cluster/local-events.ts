@@ -29,11 +29,11 @@ export function withLocalEvents(ports: Ports): Ports {
 }
 
 function localEvent(event: EmittedEvent): EmittedEvent {
-  const isPrefixed = 'key' in event && hasSpacePrefix(event.key);
-  const space = isPrefixed ? spaceOf(event.key) : event.space;
+  const key = 'key' in event ? event.key : undefined;
+  const space = key !== undefined && hasSpacePrefix(key) ? spaceOf(key) : event.space;
   if (space === undefined) return event;
   const local = withLocalNames(
-    'key' in event ? { ...event, key: localName(event.key) } : event,
+    'key' in event && key !== undefined ? { ...event, key: localName(key) } : event,
     space,
   );
   return space === MAIN_SPACE ? local : { space, ...local };

@@ -58,6 +58,8 @@ export class FootprintRecorder {
   readonly #renewed = new Set<string>();
   /** By copy, and by worker, the calls that have used it. */
   readonly #users = new Map<string, Set<GatedCall>>();
+  /** By storage node and key, for keys with replicas. */
+  readonly #writesTaken = new Map<string, number>();
   #used: (readonly [WorkerId, Key, Run | undefined])[] = [];
   #footprint = emptyFootprint();
   #progress: string[];
@@ -144,7 +146,10 @@ export class FootprintRecorder {
         break;
       case 'storage.commit':
         this.#footprint.add(`run ${message.invocation}`, 'write');
-        this.#onCommit(message.writes.map(([key]) => key));
+        this.#onCommit(
+          message.writes.map(([key]) => key),
+          message.replicas,
+        );
         break;
       case 'cache.returned':
         for (const key of message.session.writes.keys()) this.#onArrival(to, key);
@@ -187,10 +192,15 @@ export class FootprintRecorder {
   ): Footprint {
     const { ring, workers } = this.#stage.program;
     const isToOwner = to === ring.ownerOf('user', key);
-    footprint.add(`stored ${key}`, isToOwner ? 'write' : 'read');
-    footprint.add(`replica ${copyName(to, key)}`, 'merge');
-    // With the receipt, the sender passes on what it has by then.
-    footprint.add(`replica ${copyName(from, key)}`, 'read');
+    const sender = copyName(from, key);
+    // The owner pushes each state that it goes through, so there the order matters.
+    footprint.add(`replica ${copyName(to, key)}`, isToOwner ? 'write' : 'merge');
+
+    // A sender that has taken a further write follows the receipt with all that it has by then.
+    footprint.add(
+      `replica ${sender}`,
+      (this.#writesTaken.get(sender) ?? 0) > 1 ? 'write' : 'merge',
+    );
     // The owner's updates do not exist before this step, so it has to race with reads in their place.
     if (isToOwner) for (const worker of workers) addArrival(footprint, worker, key);
     return footprint;
@@ -272,12 +282,17 @@ export class FootprintRecorder {
     this.#renewed.add(copyName(worker, key));
   }
 
-  #onCommit(keys: readonly Key[]): void {
+  #onCommit(keys: readonly Key[], takers?: ReadonlyMap<Key, string>): void {
+    const { ring, replicas } = this.#stage.program;
     // A rule may look at the store between any two commits.
     this.#footprint.add('store', 'write');
     for (const key of keys) {
       this.#footprint.add(`stored ${key}`, 'write');
       this.#changedKeys.add(key);
+      if (!replicas.has(key)) continue;
+      const taker = copyName(takers?.get(key) ?? ring.ownerOf('user', key), key);
+      this.#footprint.add(`replica ${taker}`, 'write');
+      this.#writesTaken.set(taker, (this.#writesTaken.get(taker) ?? 0) + 1);
     }
   }
 }

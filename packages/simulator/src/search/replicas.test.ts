@@ -1,6 +1,6 @@
 // Replicas in the Lab: their gossip as steps, in Step's timeline, and in a search.
 import { chainOf, heldAt, timelineOf } from '@stormglass/contract';
-import { conclusionOf, type ExperimentInput } from '@stormglass/contract/lab';
+import { conclusionOf, type ExperimentInput, type SearchResult } from '@stormglass/contract/lab';
 import { consistencyLevels } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { playExperiment } from '../lab/play-experiment.ts';
@@ -104,7 +104,18 @@ test('too few storage nodes are named as the cause', async () => {
 
 const search = (condition: string, rest: Partial<ExperimentInput> = {}) => {
   const rule = { title: '', source: `export default ({ results, keys }) => ${condition}` };
-  return searchExperiment(likes({ rule, grain: 'call', ...rest }), code, { isBrief: true });
+  return new Promise<SearchResult>((resolve, reject) => {
+    searchExperiment(
+      likes({ rule, grain: 'call', ...rest }),
+      code,
+      { isBrief: true },
+      (result, isFirstFind) => {
+        if (!isFirstFind) return;
+        resolve(result());
+        throw new Error('The stair of a find takes seconds, and is not needed here.');
+      },
+    ).then(resolve, reject);
+  });
 };
 
 test('a search finds a read that only one order of gossip allows', async () => {

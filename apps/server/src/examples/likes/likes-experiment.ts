@@ -5,12 +5,11 @@ import type { Experiment } from '@stormglass/contract/lab';
 import { exampleExperiment } from '../example-experiment.ts';
 import { LIKES, likes } from './likes.ts';
 
-const on = (worker: string) => ({ like: worker, total: worker });
-
 export async function likesExperiment(): Promise<Experiment> {
   const { key, start, replicas } = LIKES;
   const alone = await exampleExperiment(likes);
-  const another = { dag: likes.dag, arguments: alone.arguments };
+  // The others only like. With three readers a search could not try every order.
+  const another = { function: 'addLike', arguments: { addLike: { photo: 'storm' } } };
   return {
     ...alone,
     level: 'lww',
@@ -20,10 +19,10 @@ export async function likesExperiment(): Promise<Experiment> {
     data: [{ key, kind: 'counter', value: start }],
     // A cold cache would make the owner collect, which leaves gossip little to tell.
     caches: { w1: [key], w2: [key], w3: [key] },
-    placement: on('w1'),
+    placement: { like: 'w1', total: 'w1' },
     runs: [
-      { ...another, name: 'ben', placement: on('w2') },
-      { ...another, name: 'cleo', placement: on('w3') },
+      { ...another, name: 'ben', placement: { addLike: 'w2' } },
+      { ...another, name: 'cleo', placement: { addLike: 'w3' } },
     ],
     grain: 'call',
     rule: {
