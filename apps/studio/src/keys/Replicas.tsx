@@ -52,7 +52,7 @@ export function Replicas({ name }: { readonly name: Key }) {
 }
 
 function Replica({ row, tier }: { readonly row: ReplicaRow; readonly tier: KeyReplicas['tier'] }) {
-  const { storage, machine, role, version, behind, activity } = row;
+  const { storage, machine, role, version, preview, behind, activity } = row;
   const where = tier === 'memory' ? 'in memory' : 'loaded for this page';
   return (
     <li className={styles['node']} data-role={role} data-testid={`replica-${storage}`}>
@@ -64,6 +64,11 @@ function Replica({ row, tier }: { readonly row: ReplicaRow; readonly tier: KeyRe
           {role === 'owner' && `, ${where}`}
         </span>
       </p>
+      {preview !== undefined && (
+        <code className="ellipsis" title={preview}>
+          {preview}
+        </code>
+      )}
       <div>
         <ClockGlyph version={version} />
       </div>

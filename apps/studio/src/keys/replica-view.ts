@@ -12,6 +12,7 @@ import { countText } from '../text/format-amount.ts';
 /** The news of one storage node about the key, since the page was opened. */
 interface Heard {
   readonly version: VersionVector;
+  readonly preview?: string | undefined;
   readonly atMs: number;
   readonly writes: number;
   readonly gossips: number;
@@ -35,10 +36,15 @@ export function heardAfter(
     return new Map(before).set(node, { ...heard, atMs, ...change(heard) });
   };
   if (record.kind === 'storage.merged' && record.key === key)
-    return changed(record.storage, ({ writes }) => ({ version: record.after, writes: writes + 1 }));
+    return changed(record.storage, ({ writes }) => ({
+      version: record.after,
+      preview: record.preview,
+      writes: writes + 1,
+    }));
   if (record.kind === 'storage.gossip' && record.keys.includes(key))
     return changed(record.to, ({ version, gossips }) => ({
       version: record.versions?.[key] ?? version,
+      preview: record.preview,
       gossips: gossips + 1,
       from: record.from,
     }));
@@ -50,6 +56,7 @@ export interface ReplicaRow {
   readonly machine: string | undefined;
   readonly role: 'owner' | 'replica';
   readonly version: VersionVector;
+  readonly preview: string | undefined;
   /** The other nodes that have a write which this one lacks. */
   readonly behind: readonly string[];
   readonly activity: string;
@@ -73,12 +80,14 @@ export function replicaRowsOf(
   askedMs: number,
   heardByNode: HeardByNode,
 ): readonly ReplicaRow[] {
-  const rows = replicas.map(({ storage, machine, version }, index) => {
+  const rows = replicas.map(({ storage, machine, version, preview }, index) => {
     const heard = heardByNode.get(storage) ?? NOTHING;
     return {
       ...{ storage, machine, activity: activityOf(heard) },
       role: index === 0 ? ('owner' as const) : ('replica' as const),
       version: heard.atMs > askedMs ? joinVersions(version, heard.version) : version,
+      preview:
+        heard.atMs > askedMs && coversVersion(heard.version, version) ? heard.preview : preview,
     };
   });
   return rows.map((row) => ({

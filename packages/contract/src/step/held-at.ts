@@ -72,13 +72,14 @@ function changesOf(timeline: Timeline, key: string): Multimap<Change> {
   const moments = [...accesses, ...promotions, ...timeline.breaks].toSorted(
     (a, b) => a.index - b.index,
   );
+  const assume = (held: Timeline['before']) => {
+    for (const { place, ...state } of held.get(key) ?? [])
+      changes.add(place, { ...state, step: BEFORE_THE_RUN });
+  };
+  assume(timeline.initial);
   for (const moment of moments) if (moment.step === BEFORE_THE_RUN) note(changes, moment);
-  for (const { place, version, preview } of timeline.before.get(key) ?? [])
-    changes.add(place, { step: BEFORE_THE_RUN, version, preview });
-  // A promotion before all else copies the owner's first value, which is known only now.
-  for (const moment of moments)
-    if (moment.step !== BEFORE_THE_RUN || (moment === moments[0] && moment === promotions[0]))
-      note(changes, moment);
+  assume(timeline.before);
+  for (const moment of moments) if (moment.step !== BEFORE_THE_RUN) note(changes, moment);
   memo.set(accesses, changes);
   return changes;
 }

@@ -37,13 +37,17 @@ export interface Timeline {
   /** Starts of attempts, crashes, and the end. */
   readonly breaks: readonly Moment[];
   readonly before: ReadonlyMap<string, readonly HeldBefore[]>;
+  readonly initial: ReadonlyMap<string, readonly HeldBefore[]>;
 }
 
 interface Trace {
   readonly invocation: string;
   /** In the order of the log. */
   readonly events: readonly EventRecord[];
+  /** What places held when the run started. */
   readonly before?: readonly HeldBefore[] | undefined;
+  /** What they held before the first of `events`, which may be long before the run. */
+  readonly initial?: readonly HeldBefore[] | undefined;
 }
 
 export function timelineOf(trace: Trace): Timeline {
@@ -82,6 +86,7 @@ export function timelineOf(trace: Trace): Timeline {
     bySeq: new Map(moments.map((moment) => [moment.record.seq, moment])),
     byKey: byKey.byName,
     before,
+    initial: Map.groupBy(trace.initial ?? [], ({ key }) => key),
   };
 }
 

@@ -42,7 +42,7 @@ async function play(
   });
   expect(played.steps.flatMap(({ reason }) => reason ?? [])).toEqual([]);
   const events = played.records.filter(({ kind }) => kind !== 'invocation.finished');
-  const timeline = timelineOf({ invocation: 'main', events, before: played.initial });
+  const timeline = timelineOf({ invocation: 'main', events, initial: played.initial });
   const held = heldAt(timeline, 'k', timeline.steps.length);
   return { ...played, timeline, values: STORAGES.map((node) => held.get(node)?.preview).join() };
 }
@@ -82,6 +82,16 @@ test('a read follows from a write through gossip, and is stale by the write of a
     'cache.read',
   ]);
   expect([chainOf(ben!, read), read.isStale]).toEqual([undefined, true]);
+});
+
+test('a later run starts from what the earlier ones have left at the replicas', async () => {
+  const { records: events, initial } = await play([
+    'ben.add@w2 call',
+    'gossip k from s2 to s1',
+    'cleo.add@w3 call',
+  ]);
+  const held = heldAt(timelineOf({ invocation: 'cleo', events, initial }), 'k', 0);
+  expect(STORAGES.map((node) => held.get(node)?.preview)).toEqual(['11', '11', '10']);
 });
 
 test('a miss collects, without waiting for gossip', async () => {

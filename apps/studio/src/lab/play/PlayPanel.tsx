@@ -39,7 +39,9 @@ interface PlayPanelProps {
 export function PlayPanel({ played, shown, moves, children }: PlayPanelProps) {
   const { experiment, play } = played;
   const [request] = play.unanswered;
-  const hasEnded = play.runs.every(({ status }) => status !== 'running');
+  // While replicas have yet to converge, the tray matters more than the results.
+  const hasGossip = [...play.choices, ...play.held].some(({ move }) => move.kind === 'gossip');
+  const hasEnded = !hasGossip && play.runs.every(({ status }) => status !== 'running');
   return (
     <aside
       className={panelStyles['panel']}

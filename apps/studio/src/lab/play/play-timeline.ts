@@ -40,7 +40,7 @@ export function timelineOfRun(play: PlayResult, run: string): Timeline {
     timelineOf({
       invocation: run,
       events: play.records.filter((record) => isShown(record, run)),
-      before: play.initial,
+      initial: play.initial,
     });
   timelines.set(play, known.set(run, timeline));
   return timeline;

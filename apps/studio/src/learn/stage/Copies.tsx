@@ -47,8 +47,7 @@ export function Copies({ story, events, hidesSiblings, machines, latest }: Copie
                   <span className="ellipsis" title={key}>
                     {key}
                   </span>{' '}
-                  {isOld && <i>{nodes.includes(machine) ? 'behind' : 'stale'}</i>}{' '}
-                  <b>{isMasked ? MASKED_VALUE : valueText(value)}</b>
+                  {isOld && <i>stale</i>} <b>{isMasked ? MASKED_VALUE : valueText(value)}</b>
                 </p>
               );
             })}

@@ -18,11 +18,19 @@ interface FoldedTableProps {
 export function FoldedTable({ scene, onEvent }: FoldedTableProps) {
   const { rows, event, script, stories } = scene;
   const [isUnfolded, setUnfolded] = useState(false);
-  const minor = rows.filter((row) => weightOf(row, rows) < CAUSE_WEIGHT);
-  const mayFold =
-    useIsNarrow() &&
-    (script.hasQuestion === true || stories.length > 1) &&
-    minor.length >= FOLDED_ROWS_MIN;
+  // A row that lists the replicas sums up all rows before it.
+  const summary =
+    stories.length > 1
+      ? undefined
+      : rows.findLast(
+          ({ head }) => head.replica !== undefined && head.turnIndex < script.startIndex,
+        );
+  const minor = rows.filter(
+    (row) => weightOf(row, rows) < CAUSE_WEIGHT || row.number < (summary?.number ?? 0),
+  );
+  const isCrowded =
+    (script.hasQuestion === true || stories.length > 1) && minor.length >= FOLDED_ROWS_MIN;
+  const mayFold = useIsNarrow() && (isCrowded || summary !== undefined);
   const folded = mayFold && !isUnfolded ? minor.filter(({ number }) => number !== event) : [];
   return (
     <div className={styles['table']}>

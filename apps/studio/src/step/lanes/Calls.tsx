@@ -116,10 +116,18 @@ export function Breaks(drawing: Drawing) {
     ));
 }
 
-function Break({ moment, layout, scene }: Drawing & { readonly moment: Moment }) {
+/** The room that the labels of a run's start and end need between them. */
+const BOTH_LABELS_WIDTH = 200;
+
+function Break({ moment, layout, scene, view }: Drawing & { readonly moment: Moment }) {
   const { record } = moment;
   const { y, top, height, label } = layout.laneOf(moment);
   if (record.kind === 'invocation.started') {
+    const end = scene.timeline.breaks.find((one) => one.record.kind === 'invocation.finished');
+    const isNearEnd =
+      record.attempt === 1 &&
+      end !== undefined &&
+      (end.step - moment.step) * view.stepWidth < BOTH_LABELS_WIDTH;
     // The Lab's choices would cover the label at the start, and its marks on a lane shared with other runs.
     const hasRoom =
       scene.numberOf === undefined ||
@@ -130,7 +138,7 @@ function Break({ moment, layout, scene }: Drawing & { readonly moment: Moment })
           <path d={`M-11 0V${layout.height}m3 0V0`} className={styles['wire']} />
         )}
         <circle cy={y} r={5} className={styles['client']} data-filled />
-        {hasRoom && (
+        {hasRoom && !isNearEnd && (
           <text x={14} y={y + 4} className={styles['quiet']}>
             {record.attempt > 1 ? `attempt ${record.attempt}` : 'starts the run'}
           </text>

@@ -28,6 +28,8 @@ const ROOMY = { outside: 25, services: 28, call: 28, cache: 48, storage: 31 };
 const LOW = { outside: 22, services: 24, call: 25, cache: 42, storage: 24 };
 /** More calls at once on one worker get thinner bars. */
 const TRACKS_IN_FULL_MAX = 3;
+/** More storage nodes without replicas, such as a cluster's 32, share a lane. */
+const STORAGE_LANES_MAX = 8;
 
 const sorted = (names: Iterable<string>) =>
   [...names].toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }));
@@ -68,7 +70,7 @@ export interface Machines {
   readonly calls?: readonly Call[] | undefined;
 }
 
-/** @param isLow other runs share the client's lane, and storage nodes share one unless a key has replicas */
+/** @param isLow other runs share the client's lane, and storage nodes without replicas share one */
 export function laneLayoutOf(timeline: Timeline, isLow: boolean, machines?: Machines) {
   const heights = isLow ? LOW : ROOMY;
   const lanes: Lane[] = [];
@@ -125,9 +127,12 @@ export function laneLayoutOf(timeline: Timeline, isLow: boolean, machines?: Mach
       }
     }
   }
-  if (isLow && storages.length > 1 && timeline.replicas.size === 0)
-    add('storage', 'store', heights.storage, storages);
-  else for (const storage of storages) add('storage', storage, heights.storage, [storage]);
+  const replicas = new Set([...timeline.replicas.values()].flat());
+  const rest = storages.filter((storage) => !replicas.has(storage));
+  const isShared = rest.length > (isLow ? 1 : STORAGE_LANES_MAX);
+  for (const storage of storages)
+    if (!isShared || replicas.has(storage)) add('storage', storage, heights.storage, [storage]);
+  if (isShared) add('storage', 'store', heights.storage, rest);
 
   const outside = others ?? client;
   const laneAt = (place: string): Lane =>
