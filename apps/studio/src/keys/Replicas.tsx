@@ -65,9 +65,9 @@ function Replica({ row, tier }: { readonly row: ReplicaRow; readonly tier: KeyRe
         </span>
       </p>
       {preview !== undefined && (
-        <code className="ellipsis" title={preview}>
-          {preview}
-        </code>
+        <p className="ellipsis" title={preview}>
+          <span className={page['quiet']}>value</span> <code>{preview}</code>
+        </p>
       )}
       <div>
         <ClockGlyph version={version} />

@@ -92,6 +92,8 @@ export function replicaRowsOf(
   });
   return rows.map((row) => ({
     ...row,
+    // A single value is on the page already.
+    preview: rows.length > 1 ? row.preview : undefined,
     behind: rows
       .filter(({ version }) => !coversVersion(row.version, version))
       .map(({ storage }) => storage),

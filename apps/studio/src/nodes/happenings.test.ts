@@ -60,3 +60,13 @@ test('labels give way to newer ones where there is no room', () => {
   expect(texts(1_000)).toEqual(['was compacted', 'joined, took 1 storage node', 'was lost']);
   expect(texts(150)).toEqual(['was compacted']);
 });
+
+test('the words of a return do not stand over the mark of the leaving', () => {
+  const back = happeningsOf([
+    event(85, 'machine-left', 'm1'),
+    event(99, 'machine-joined', 'm1'),
+    event(99, 'storage-moved', 'm1', 's1'),
+  ]);
+  const labels = labelsOf(lanesOf(back, ['m1'], period)[0]!, { ...period, left: 0, right: 1_000 });
+  expect(labels.map(({ text }) => text)).toEqual(['joined', 'left']);
+});

@@ -132,8 +132,10 @@ export function labelsOf({ happenings }: Lane, axis: TimeAxis) {
   let end = axis.right;
   return groups.toReversed().flatMap(({ x, words }) => {
     const startOf = (text: string) => Math.min(x, end - text.length * CHARACTER_WIDTH);
-    const text = [words.join(', '), words[0] ?? ''].find((one) => startOf(one) >= axis.left);
-    if (text === undefined || x > end) return [];
+    // Words that reach back over an earlier mark would be read as that one's, so then the first has to do.
+    const earlier = groups.findLast((group) => group.x < x)?.x ?? axis.left;
+    const text = startOf(words.join(', ')) >= earlier ? words.join(', ') : (words[0] ?? '');
+    if (startOf(text) < axis.left || x > end) return [];
     const start = startOf(text);
     end = start - SAME_PLACE;
     return [{ x: start, text }];

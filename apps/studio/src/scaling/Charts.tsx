@@ -1,7 +1,15 @@
 /** Latency, calls, load and machines on one axis of time, with a mark at each decision. */
 import { type Period, ticksOf, type TimeAxis, xOf } from '../dashboard/time-axis.ts';
 import { useBox } from '../ui/use-box.ts';
-import { heightOf, marksOf, pathOf, type Plot, plotText, type Series } from './plots.ts';
+import {
+  heightOf,
+  marksOf,
+  pathOf,
+  type Plot,
+  plotText,
+  type Series,
+  withFirstInterval,
+} from './plots.ts';
 import { type DecisionRow, figureText, missedText } from './scaling-view.ts';
 import dashboard from '../dashboard/Dashboard.module.css';
 import styles from './Scaling.module.css';
@@ -115,7 +123,7 @@ function Chart({ plot, axis, width, decisions }: ChartProps) {
             </text>
           </g>
         ))}
-        {series.map((one) => (
+        {series.map(withFirstInterval).map((one) => (
           <path
             key={one.name}
             className={styles['series']}

@@ -107,6 +107,13 @@ export function heightOf({ ticks, isLogarithmic }: Plot, value: number): number 
   return Math.max(0, (scale(value) - low) / (high - low));
 }
 
+/** A sample stands for the time before it, where a missed objective is shaded, so the line begins there. */
+export function withFirstInterval(series: Series): Series {
+  const [first, second] = series.points;
+  if (first === undefined || second === undefined) return series;
+  return { ...series, points: [[2 * first[0] - second[0], first[1]], ...series.points] };
+}
+
 /** Machines and limits change in steps. A lone point is a line without length, which its caps make a dot. */
 export function pathOf(
   { look, points }: Series,

@@ -83,6 +83,7 @@ export function Lanes({ scene, moves, landmarks, isPresenting, openEnd, children
       ref={ref}
       className={styles['lanes']}
       data-region
+      data-replicas={timeline.replicas.size > 0}
       onWheel={({ deltaX, deltaY, shiftKey }) => {
         const first = scroll.first + (deltaX || (shiftKey ? deltaY : 0)) / view.stepWidth;
         setScroll({ ...scroll, first: Math.max(0, Math.min(count - view.shown, first)) });
