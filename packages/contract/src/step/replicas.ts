@@ -1,5 +1,5 @@
 /**
- * What events show of storage nodes: the states that they saved, and which of them hold one key.
+ * Storage nodes as events show them: the states that they saved, and which of them hold one key.
  */
 import type { EventRecord } from '../events/runtime-event.ts';
 

@@ -44,9 +44,9 @@ interface Trace {
   readonly invocation: string;
   /** In the order of the log. */
   readonly events: readonly EventRecord[];
-  /** What places held when the run started. */
+  /** The versions that places held when the run started. */
   readonly before?: readonly HeldBefore[] | undefined;
-  /** What they held before the first of `events`, which may be long before the run. */
+  /** The versions before the first of `events`, which may be long before the run. */
   readonly initial?: readonly HeldBefore[] | undefined;
 }
 
