@@ -5,6 +5,8 @@ import { consistencyLevels } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { playExperiment } from '../lab/play-experiment.ts';
 import { code, experimentOf } from '../testkit/lab-experiments.ts';
+import { ExperimentWalk, FootprintWalk } from './experiment-walk.ts';
+import { ReducedSearch } from './reduced-search.ts';
 import { searchExperiment } from './search-experiment.ts';
 
 const STORAGES = ['s1', 's2', 's3'];
@@ -138,4 +140,17 @@ test('a search finds a read that only one order of gossip allows', async () => {
 
 test('no order of gossip loses an addition', async () => {
   expect(conclusionOf(await search('keys.k === 13'))).toBe('holds');
+});
+
+test('without random ways, the reduced search meets every total that a cache can have', async () => {
+  const rule = { title: '', source: 'export default () => true' };
+  const experiment = { ...likes({ rule }), grain: 'call' as const };
+  const totals = new Set();
+  for (const reduced = new ReducedSearch(); !reduced.isComplete;) {
+    const walk = await ExperimentWalk.open(experiment, code, false);
+    if (await reduced.lead(await FootprintWalk.over(walk)))
+      totals.add(walk.way.end.runs[0]?.results['look']);
+    walk.close();
+  }
+  expect(totals).toEqual(new Set([10, 11, 12, 13]));
 });
