@@ -58,6 +58,8 @@ export class FootprintRecorder {
   readonly #renewed = new Set<string>();
   /** By copy, and by worker, the calls that have used it. */
   readonly #users = new Map<string, Set<GatedCall>>();
+  /** By storage node and key, for keys with replicas. */
+  readonly #writesTaken = new Map<string, number>();
   #used: (readonly [WorkerId, Key, Run | undefined])[] = [];
   #footprint = emptyFootprint();
   #progress: string[];
@@ -71,8 +73,9 @@ export class FootprintRecorder {
       for (const key of deliveredKeys(envelope)) this.#changedKeys.add(key);
   }
 
-  /** The footprint of an update or a notice, which is known beforehand; `undefined` for other choices. */
+  /** The footprint of an update, a notice or gossip, which is known beforehand; else `undefined`. */
   ofDelivery({ move }: LabChoice): Footprint | undefined {
+    if (move.kind === 'gossip') return this.#addGossip(emptyFootprint(), move);
     if (move.kind !== 'push' && move.kind !== 'notice') return undefined;
     const footprint = emptyFootprint();
     if (move.kind === 'notice' && this.#addsNothing(move)) return footprint;
@@ -83,6 +86,7 @@ export class FootprintRecorder {
   onMove(move: Move): void {
     if (move.kind === 'push' || move.kind === 'notice')
       for (const key of this.#keysOf(move)) this.#onArrival(move.worker, key);
+    else if (move.kind === 'gossip') this.#addGossip(this.#footprint, move);
     else if (move.kind === 'write') {
       this.#footprint.add(`timestamp ${move.key}`, 'write');
       this.#onCommit([move.key]);
@@ -134,12 +138,18 @@ export class FootprintRecorder {
         this.#onArrival(from, message.key);
         if (!this.#wasWarm(from, message.key)) this.#fetchedLate.add(copyName(from, message.key));
         break;
+      case 'storage.collect':
+        this.#footprint.add(`replica ${copyName(from, message.key)}`, 'merge');
+        break;
       case 'storage.scan':
         this.#footprint.add('store', 'read');
         break;
       case 'storage.commit':
         this.#footprint.add(`run ${message.invocation}`, 'write');
-        this.#onCommit(message.writes.map(([key]) => key));
+        this.#onCommit(
+          message.writes.map(([key]) => key),
+          message.replicas,
+        );
         break;
       case 'cache.returned':
         for (const key of message.session.writes.keys()) this.#onArrival(to, key);
@@ -173,6 +183,26 @@ export class FootprintRecorder {
     this.#accesses = recorder.accesses.length;
     this.#used = [];
     this.#footprint = emptyFootprint();
+    return footprint;
+  }
+
+  #addGossip(
+    footprint: Footprint,
+    { key, from, to }: Extract<Move, { kind: 'gossip' }>,
+  ): Footprint {
+    const { ring, workers } = this.#stage.program;
+    const isToOwner = to === ring.ownerOf('user', key);
+    const sender = copyName(from, key);
+    // The owner pushes each state that it goes through, so there the order matters.
+    footprint.add(`replica ${copyName(to, key)}`, isToOwner ? 'write' : 'merge');
+
+    // A sender that has taken a further write follows the receipt with all that it has by then.
+    footprint.add(
+      `replica ${sender}`,
+      (this.#writesTaken.get(sender) ?? 0) > 1 ? 'write' : 'merge',
+    );
+    // The owner's updates do not exist before this step, so it has to race with reads in their place.
+    if (isToOwner) for (const worker of workers) addArrival(footprint, worker, key);
     return footprint;
   }
 
@@ -252,12 +282,17 @@ export class FootprintRecorder {
     this.#renewed.add(copyName(worker, key));
   }
 
-  #onCommit(keys: readonly Key[]): void {
+  #onCommit(keys: readonly Key[], takers?: ReadonlyMap<Key, string>): void {
+    const { ring, replicas } = this.#stage.program;
     // A rule may look at the store between any two commits.
     this.#footprint.add('store', 'write');
     for (const key of keys) {
       this.#footprint.add(`stored ${key}`, 'write');
       this.#changedKeys.add(key);
+      if (!replicas.has(key)) continue;
+      const taker = copyName(takers?.get(key) ?? ring.ownerOf('user', key), key);
+      this.#footprint.add(`replica ${taker}`, 'write');
+      this.#writesTaken.set(taker, (this.#writesTaken.get(taker) ?? 0) + 1);
     }
   }
 }

@@ -24,6 +24,8 @@ const sharedKinds = new Set<EventRecord['kind']>([
   'cache.update',
   'fetch.finished',
   'storage.merged',
+  'storage.gossip',
+  'storage.replicated',
 ]);
 
 const isShown = (record: EventRecord, run: string): boolean =>
@@ -38,7 +40,7 @@ export function timelineOfRun(play: PlayResult, run: string): Timeline {
     timelineOf({
       invocation: run,
       events: play.records.filter((record) => isShown(record, run)),
-      before: play.initial,
+      initial: play.initial,
     });
   timelines.set(play, known.set(run, timeline));
   return timeline;

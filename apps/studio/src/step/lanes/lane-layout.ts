@@ -28,12 +28,14 @@ const ROOMY = { outside: 25, services: 28, call: 28, cache: 48, storage: 31 };
 const LOW = { outside: 22, services: 24, call: 25, cache: 42, storage: 24 };
 /** More calls at once on one worker get thinner bars. */
 const TRACKS_IN_FULL_MAX = 3;
+/** More storage nodes without replicas, such as a cluster's 32, share a lane. */
+const STORAGE_LANES_MAX = 8;
 
 const sorted = (names: Iterable<string>) =>
   [...names].toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }));
 
-export function machinesOf({ moments }: Timeline) {
-  const [workers, storages] = [new Set<string>(), new Set<string>()];
+export function machinesOf({ moments, replicas }: Timeline) {
+  const [workers, storages] = [new Set<string>(), new Set([...replicas.values()].flat())];
   for (const { record, isOwn, step } of moments) {
     if ('worker' in record && (isOwn || (record.kind === 'cache.update' && step >= 0)))
       workers.add(record.worker);
@@ -68,7 +70,7 @@ export interface Machines {
   readonly calls?: readonly Call[] | undefined;
 }
 
-/** @param isLow other runs share the client's lane, and storage nodes share one */
+/** @param isLow other runs share the client's lane, and storage nodes without replicas share one */
 export function laneLayoutOf(timeline: Timeline, isLow: boolean, machines?: Machines) {
   const heights = isLow ? LOW : ROOMY;
   const lanes: Lane[] = [];
@@ -125,8 +127,12 @@ export function laneLayoutOf(timeline: Timeline, isLow: boolean, machines?: Mach
       }
     }
   }
-  if (isLow && storages.length > 1) add('storage', 'store', heights.storage, storages);
-  else for (const storage of storages) add('storage', storage, heights.storage, [storage]);
+  const replicas = new Set([...timeline.replicas.values()].flat());
+  const rest = storages.filter((storage) => !replicas.has(storage));
+  const isShared = rest.length > (isLow ? 1 : STORAGE_LANES_MAX);
+  for (const storage of storages)
+    if (!isShared || replicas.has(storage)) add('storage', storage, heights.storage, [storage]);
+  if (isShared) add('storage', 'store', heights.storage, rest);
 
   const outside = others ?? client;
   const laneAt = (place: string): Lane =>
@@ -135,6 +141,7 @@ export function laneLayoutOf(timeline: Timeline, isLow: boolean, machines?: Mach
   const laneOf = (moment: Moment): Lane => {
     const { record } = moment;
     if (record.kind === 'storage.merged') return laneAt(record.storage);
+    if (record.kind === 'storage.gossip') return laneAt(record.to);
     if (record.kind === 'cluster.changed') return laneAt(record.id);
     if ((record.kind === 'cache.write' || record.kind === 'cache.read') && isOutside(moment))
       return outside;
