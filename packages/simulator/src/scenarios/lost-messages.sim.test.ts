@@ -236,6 +236,33 @@ describe('[SCHED4] a message of a flush is lost: it is made once, and the functi
   });
 });
 
+test.each([
+  { level: 'lww', later: [], merges: 1 },
+  { level: 'lww', later: [here], merges: 2 },
+  { level: 'lww', later: [there], merges: 2 },
+  { level: 'causal', later: [], merges: 2 },
+] as const)(
+  '[SCHED16] at $level, a flushed put and then puts of $later',
+  async ({ level, later, merges }) => {
+    function* script() {
+      yield* put(here, 'flushed');
+      yield* flush();
+      for (const key of later) yield* put(key, 'later');
+    }
+    const scenario: Scenario = {
+      ...world,
+      functions: world.functions.map((one) => (one.name === 'flushes' ? { ...one, script } : one)),
+      clients: [[...settleHomes, invoke('flushing', level)]],
+    };
+    const { history, events } = await runSimulation(1, scenario);
+    expect(
+      events.filter(({ event }) => event.kind === 'storage.merged' && event.key === here),
+    ).toHaveLength(merges);
+    expect(finalOf(history, later[0] ?? here)).toBe(later.length > 0 ? '"later"' : '"flushed"');
+    expect(checkHistory(history, scenario)).toEqual([]);
+  },
+);
+
 test('[SCHED3] an invocation moves off a worker that is cut off in either direction', async () => {
   for (const [from, to] of [
     ['control', 'w2'],

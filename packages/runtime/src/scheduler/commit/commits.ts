@@ -280,8 +280,7 @@ export class Commits {
 
   #commit(complete: Complete, pipelining: Pipelining): void {
     const { invocation, session } = complete;
-    const { identity } = invocation.request;
-    if (session.writes.size === 0 && identity === undefined) {
+    if (!needsCommit(complete)) {
       this.#options.onCommitted(invocation, session, session.writes);
       return;
     }
@@ -419,6 +418,12 @@ export class Commits {
   #unanswered(attempts: readonly AttemptId[]): string[] {
     return attempts.flatMap((id) => this.#sent.get(id)?.commit ?? []);
   }
+}
+
+/** At the causal levels, even a flushed write gains dependencies, and early readers await its commit. */
+function needsCommit({ invocation, session: { level, writes } }: Complete): boolean {
+  if (invocation.request.identity !== undefined) return true;
+  return writes.size > 0 && (isCausal(level) || !invocation.attempt.commits.areDurable(writes));
 }
 
 /** {@link writesToCommit} for a large session; yields after each part. */

@@ -2,7 +2,7 @@
  * The commits that one attempt has sent, and the outcome of its flushes. Most attempts never flush, so the
  * collections are allocated lazily.
  */
-import type { Capsule, Failure, Key, NodeId } from '@stormglass/core';
+import { type Capsule, type Failure, joinCapsules, type Key, type NodeId } from '@stormglass/core';
 import { needsParts } from '../../turns/write-parts.ts';
 
 type Flush =
@@ -77,6 +77,16 @@ export class CommitLog {
       if (flush > (ofNode.get(key)?.flush ?? 0)) ofNode.set(key, { flush, capsule });
     }
     if (needsParts(writesOf(this.#flushed), writesPerPartMax)) this.#flushed = 'many';
+  }
+
+  /** Whether flushes are known to have made all these writes durable. Only registers are compared. */
+  areDurable(writes: ReadonlyMap<Key, Capsule>): boolean {
+    if (this.#flushed === undefined) return false;
+    const durable = new Map(this.durableWrites());
+    return writes.entries().every(([key, capsule]) => {
+      const flushed = durable.get(key);
+      return flushed?.kind === 'register' && joinCapsules(flushed, capsule) === flushed;
+    });
   }
 
   /** The writes that flushes have made durable; `undefined` if a flush is pending or they are too many. */
