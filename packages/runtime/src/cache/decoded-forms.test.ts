@@ -4,7 +4,7 @@
 import { expect, test } from 'vitest';
 import { CacheStage, causal } from '../testkit/cache-stage.ts';
 
-function cacheWith(values: Record<string, string>) {
+function cacheWith(values: Record<string, string>, formBytes = 60_000) {
   const stage = new CacheStage({ bytesMax: 100_000 });
   for (const [key, value] of Object.entries(values)) {
     stage.get(stage.session('lww'), key);
@@ -15,7 +15,7 @@ function cacheWith(values: Record<string, string>) {
     stage.get(stage.session('lww'), key);
     return stage.cache.decodedValueOf(key, JSON.stringify(value), () => {
       log.push(`decode ${value}`);
-      return { bytes: 60_000, release: () => log.push(`release ${value}`) };
+      return { bytes: formBytes, release: () => log.push(`release ${value}`) };
     });
   };
   return { stage, log, read };
@@ -35,9 +35,20 @@ test('[CACHE43] a value is decoded at its second read, until a new version repla
   expect(log).toEqual(['decode old', 'release old', 'decode new']);
 });
 
-test('[CACHE43] decoded forms fill the budget, and leave with their keys', () => {
+test('[CACHE43] forms that exceed the budget evict no key, and are not made again and again', () => {
   const { stage, log, read } = cacheWith({ a: 'a', b: 'b' });
-  for (const key of ['a', 'a', 'b', 'b']) read(key, key);
+  for (const key of 'abababab') read(key, key);
   expect(log).toEqual(['decode a', 'decode b', 'release a']);
-  expect(stage.cache.statistics().keys).toBe(1);
+  expect(stage.cache.statistics().keys).toBe(2);
+  stage.cache.evict('b');
+  read('a', 'a');
+  expect(log.slice(3)).toEqual(['release b', 'decode a']);
+});
+
+test('[CACHE43] a full cache evicts keys for a quarter of its budget in forms', () => {
+  const { stage, log, read } = cacheWith({ cold: 'x'.repeat(90_000), a: 'a' }, 20_000);
+  expect(stage.cache.statistics().keys).toBe(2);
+  for (const key of 'aaa') read(key, key);
+  expect(log).toEqual(['decode a']);
+  expect(stage.cache.peek('cold')).toBeUndefined();
 });

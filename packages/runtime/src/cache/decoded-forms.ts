@@ -5,31 +5,60 @@
 import type { EncodedValue, Key } from '@stormglass/core';
 import type { DecodedValue, ValueDecoder } from '../ports/value-decoder.ts';
 
+/** The share of a cache's budget for which forms may evict keys. A miss costs far more than decoding. */
+export const DECODED_SHARE = 0.25;
+
 export class DecodedForms {
-  readonly #forms = new Map<Key, DecodedValue | 'read-once' | 'stays-text'>();
+  /** Oldest first. */
+  readonly #forms = new Map<Key, DecodedValue>();
+  /** For each value that has been read, the expected size of its form; infinite if it has none. */
+  readonly #sizes = new Map<Key, number>();
   #bytes = 0;
 
   get bytes(): number {
     return this.#bytes;
   }
 
-  /** Counts a read of the key's value, which must be the same text until {@link drop}. */
-  read(key: Key, text: EncodedValue, decode: ValueDecoder): DecodedValue | undefined {
+  /**
+   * Counts a read of the key's value, which must be the same text until {@link drop}.
+   * @param roomBytes how large a new form may be
+   */
+  read(
+    key: Key,
+    text: EncodedValue,
+    decode: ValueDecoder,
+    roomBytes: number,
+  ): DecodedValue | undefined {
     const known = this.#forms.get(key);
-    if (typeof known === 'object') return known;
-    if (known === undefined) this.#forms.set(key, 'read-once');
-    if (known !== 'read-once') return undefined;
+    if (known !== undefined) return known;
+    const size = this.#sizes.get(key);
+    if (size === undefined) this.#sizes.set(key, text.length);
+    if (size === undefined || size >= roomBytes) return undefined;
     const decoded = decode(text);
-    this.#forms.set(key, decoded ?? 'stays-text');
-    this.#bytes += decoded?.bytes ?? 0;
+    this.#sizes.set(key, decoded?.bytes ?? Infinity);
+    if (decoded === undefined) return undefined;
+    this.#forms.set(key, decoded);
+    this.#bytes += decoded.bytes;
     return decoded;
   }
 
+  /** Frees the oldest forms until the rest fit. Their values are decoded again when there is room. */
+  shrinkTo(bytesMax: number): void {
+    for (const key of this.#forms.keys()) {
+      if (this.#bytes <= bytesMax) return;
+      this.#free(key);
+    }
+  }
+
   drop(key: Key): void {
-    const known = this.#forms.get(key);
+    if (this.#sizes.delete(key)) this.#free(key);
+  }
+
+  #free(key: Key): void {
+    const form = this.#forms.get(key);
+    if (form === undefined) return;
     this.#forms.delete(key);
-    if (typeof known !== 'object') return;
-    this.#bytes -= known.bytes;
-    known.release();
+    this.#bytes -= form.bytes;
+    form.release();
   }
 }
