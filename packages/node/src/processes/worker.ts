@@ -46,7 +46,10 @@ export interface WorkerOptions {
   readonly exit: (code: number) => void;
 }
 
-/** Roughly the time until a sequential client's next invocation arrives. */
+/**
+ * Roughly the time until a sequential client's next invocation arrives. `afterSendMs` must stay 0: writes
+ * would otherwise wait beyond the next read, and two batches of events could wait for each other.
+ */
 const SPIN_TIMES = { afterSendMs: 0, afterReceiveMs: 1 };
 
 /** Time for the server to react to the outcome of a long call before the next call begins. */
