@@ -70,15 +70,30 @@ async function calibrate(api: ApiClient): Promise<number> {
   );
 }
 
-/** Storage nodes move to the new machine under load. A call that failed may have counted or not. */
-async function checkCounters(api: ApiClient, sent: number, failed: number): Promise<void> {
-  let sum = 0;
-  for (let counter = 0; counter < COUNTERS; counter += 1) {
-    const key: { value: number } = JSON.parse(await api.send('GET', `keys/calls:${counter}`));
-    sum += key.value;
+/** A counter has no key if all its calls failed. */
+async function countOf(api: ApiClient, counter: string): Promise<number> {
+  try {
+    const key: { value: number } = JSON.parse(await api.send('GET', `keys/${counter}`));
+    return key.value;
+  } catch (error) {
+    if (error instanceof RequestError && error.status === 404) return 0;
+    throw error;
   }
-  if (!(sum >= sent - failed && sum <= sent))
-    throw new Error(`${sent - failed} of ${sent} calls succeeded, but the counters have ${sum}.`);
+}
+
+interface Addition {
+  readonly counter: string;
+  readonly isAcknowledged: boolean;
+}
+
+/** Storage nodes move to the new machine under load. A call that failed may have counted or not. */
+async function checkCounters(api: ApiClient, additions: readonly Addition[]): Promise<void> {
+  for (const [counter, all] of Map.groupBy(additions, (one) => one.counter)) {
+    const least = all.filter(({ isAcknowledged }) => isAcknowledged).length;
+    const count = await countOf(api, counter);
+    if (!(count >= least && count <= all.length))
+      throw new Error(`${least} of ${all.length} calls succeeded, but ${counter} is ${count}.`);
+  }
 }
 
 async function machinesOf(api: ApiClient): Promise<number> {
@@ -99,15 +114,18 @@ export async function runLoadStep(
   const expected = churn(steps);
   const stepMs = performance.now() + 1_000 * calmSeconds;
   const over = new AbortController();
+  const additions: Addition[] = [];
   let sent = 0;
 
   const call = async (dueMs: number): Promise<{ ms: number; computedMs: number | undefined }> => {
     await delay(Math.max(0, dueMs - performance.now()));
     sent += 1;
-    const answer = await work(api, steps, `calls:${sent % COUNTERS}`).catch((error: unknown) => {
+    const counter = `calls:${sent % COUNTERS}`;
+    const answer = await work(api, steps, counter).catch((error: unknown) => {
       if (error instanceof RequestError && [503, 504].includes(error.status)) return undefined;
       throw error;
     });
+    additions.push({ counter, isAcknowledged: answer !== undefined });
     if (answer && answer.state !== expected)
       throw new Error(`A call gave ${answer.state}, not ${expected}.`);
     return { ms: performance.now() - dueMs, computedMs: answer?.ms };
@@ -128,7 +146,7 @@ export async function runLoadStep(
   const seconds = await Promise.all(
     Array.from({ length: calmSeconds + busySeconds }, (_, n) => play(n - calmSeconds)),
   ).finally(() => over.abort());
-  await checkCounters(api, sent, failuresOf(seconds));
+  await checkCounters(api, additions);
   return seconds;
 }
 
