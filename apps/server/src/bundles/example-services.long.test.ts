@@ -3,12 +3,11 @@
  */
 import { execFile } from 'node:child_process';
 import { createHmac } from 'node:crypto';
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { builderLoaderOf } from '../packages/load-builder.ts';
 import { startMockService } from '../testkit/mock-service.ts';
 import { makeTestApp, type TestApp } from '../testkit/test-app.ts';
@@ -65,14 +64,8 @@ test(
   'the signed webhook ships a valid order once, with the token',
   { timeout: 120_000 },
   async () => {
-    const scratch = mkdtempSync(join(tmpdir(), 'webhook-test-'));
-    const registry = await startTestRegistry(scratch);
-    onTestFinished(() => {
-      vi.unstubAllEnvs();
-      registry.close();
-      rmSync(scratch, { recursive: true });
-    });
-    for (const [name, value] of Object.entries(registry.environment)) vi.stubEnv(name, value);
+    const registry = await startTestRegistry();
+    const { scratch } = registry;
     registry.publishFolder(dirname(fileURLToPath(import.meta.resolve('zod/package.json'))));
     const statuses = [503, 201];
     const warehouse = await startMockService(

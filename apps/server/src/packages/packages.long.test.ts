@@ -1,10 +1,9 @@
 /**
  * Packages over HTTP, with the real npm and real build processes.
  */
-import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { makeTestClass, TOKEN } from '../testkit/test-class.ts';
 import { startTestRegistry } from '../testkit/test-registry.ts';
 import { builderLoaderOf } from './load-builder.ts';
@@ -16,15 +15,9 @@ test(
   'a package is installed once, stays with its version, and outlives the folder',
   { timeout: 120_000 },
   async () => {
-    const scratch = mkdtempSync(join(tmpdir(), 'packages-test-'));
+    const registry = await startTestRegistry();
+    const { scratch } = registry;
     const folder = join(scratch, 'packages');
-    const registry = await startTestRegistry(scratch);
-    onTestFinished(() => {
-      vi.unstubAllEnvs();
-      registry.close();
-      rmSync(scratch, { recursive: true });
-    });
-    for (const [name, value] of Object.entries(registry.environment)) vi.stubEnv(name, value);
     const scripts = { postinstall: `touch ${scratch}/ran` };
     for (const version of ['1.0.0', '2.0.0'])
       registry.publish({ name: '@acme/greet', version, scripts }, `module.exports = '${version}'`);

@@ -3,9 +3,11 @@
  */
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { onTestFinished, vi } from 'vitest';
 import { portOf } from '../startup/serve.ts';
 
 interface Release {
@@ -13,8 +15,9 @@ interface Release {
   readonly tarball: Buffer;
 }
 
-/** @param folder for temporary files, which the caller removes */
-export async function startTestRegistry(folder: string) {
+/** npm asks this registry until the current test ends. */
+export async function startTestRegistry() {
+  const folder = mkdtempSync(join(tmpdir(), 'registry-test-'));
   const releases: Release[] = [];
   /** The decoded paths that were asked for. */
   const requests: string[] = [];
@@ -42,14 +45,22 @@ export async function startTestRegistry(folder: string) {
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const url = `http://127.0.0.1:${portOf(server)}/`;
+  vi.stubEnv('npm_config_registry', url);
+  vi.stubEnv('npm_config_cache', join(folder, 'npm-cache'));
+  vi.stubEnv('npm_config_noproxy', '127.0.0.1');
+  const close = (): void => {
+    server.close();
+    server.closeAllConnections();
+  };
+  onTestFinished(() => {
+    vi.unstubAllEnvs();
+    close();
+    rmSync(folder, { recursive: true });
+  });
   return {
     requests,
-    /** The variables that point npm here. */
-    environment: {
-      npm_config_registry: url,
-      npm_config_cache: join(folder, 'npm-cache'),
-      npm_config_noproxy: '127.0.0.1',
-    },
+    /** A temporary folder that the test may use too. */
+    scratch: folder,
     publish: (manifest: Release['manifest'] & Record<string, unknown>, code: string): void => {
       const work = mkdtempSync(join(folder, 'release-'));
       mkdirSync(join(work, 'package'));
@@ -66,9 +77,6 @@ export async function startTestRegistry(folder: string) {
       const tarball = execFileSync('tar', ['-cz', 'package'], { cwd: work, maxBuffer: 2 ** 26 });
       releases.push({ manifest, tarball });
     },
-    close: (): void => {
-      server.close();
-      server.closeAllConnections();
-    },
+    close,
   };
 }
