@@ -30,11 +30,14 @@ interface Subject {
   readonly latencies: Latencies;
 }
 
-export type Answer = Pick<MessageOf<'invoked'>, 'attempts' | 'durationUs' | 'failure' | 'time'>;
+export type Answer = Pick<
+  MessageOf<'invoked'>,
+  'attempts' | 'durationUs' | 'failure' | 'time' | 'nodeTimes'
+>;
 
 const UNMEASURED = [0, 0, 0, 0, 0, '', 0] as const;
 
-function timesOf({ time, durationUs }: Answer): CallTimes {
+function timesOf({ time, durationUs }: Pick<Answer, 'time' | 'durationUs'>): CallTimes {
   const path = time?.path ?? UNMEASURED;
   return {
     calls: 1,
@@ -87,6 +90,10 @@ export class LoadMeter {
     const times = timesOf(answer);
     this.subject(CLUSTER).latencies.add(times);
     if (of !== undefined) this.subject(of).latencies.add(times);
+    for (const { function: name, elapsedUs, path } of answer.nodeTimes ?? []) {
+      const node = timesOf({ time: { elapsedUs, commitUs: 0, path }, durationUs: elapsedUs });
+      this.subject(`functions/${name}`).latencies.add(node);
+    }
   }
 
   subject(of: string): Subject {

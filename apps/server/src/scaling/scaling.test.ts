@@ -125,6 +125,38 @@ test('real calls are measured at once, and the function that no machine makes qu
   expect(metrics).toContain('stormglass_objective_met{of="dags/d"} 0\n');
 });
 
+test("a function's objective counts each of its calls in a DAG once, without the time of other nodes", async () => {
+  await using server = await start();
+  await server.put({ p99Ms: 600_000 });
+  await server.send('PUT', '/api/v1/functions/nap', {
+    source: 'export default (x) => new Promise((wake) => setTimeout(wake, 30, x))',
+  });
+  await server.send('PUT', '/api/v1/functions/last', {
+    source: 'export default (x, y) => { throw new Error() }',
+    objective: { p99Ms: 0.001 },
+  });
+  await server.send('PUT', '/api/v1/dags/d', {
+    nodes: Object.entries({ a: 'f', b: 'nap', c: 'nap', d: 'last' }).map(([id, name]) => ({
+      id,
+      function: name,
+    })),
+    edges: ['abx', 'acx', 'bdx', 'cdy'].map(([from, to, parameter]) => ({ from, to, parameter })),
+    objective: { p99Ms: 600_000 },
+  });
+  const invoke = () => server.send('POST', '/api/v1/dags/d/invocations', { trace: 'off' });
+  await invoke();
+  const [dag, first, last] = (await server.status()).objectives;
+  expect(first?.time?.computingMs).toBeGreaterThan(0);
+  expect(last).toMatchObject({ isMet: false, cause: expect.stringContaining('`last` computes') });
+  expect(dag!.nowMs - first!.nowMs - last!.nowMs).toBeGreaterThan(25);
+
+  await server.send('PUT', '/api/v1/functions/last', { source: 'export default (x, y) => 1' });
+  const answers: Promise<MessageOf<'invoked'>>[] = [];
+  server.cluster.client.observeCalls((_, answered) => answers.push(answered));
+  await invoke();
+  expect((await answers[0])?.nodeTimes).toMatchObject([{ function: 'f' }]);
+});
+
 test('C17: a load of four times is answered in one period, and its end without flapping', async () => {
   await using server = await start();
   const call = { elapsedMs: 100, computingMs: 100 };

@@ -1,8 +1,10 @@
 /**
  * Splits the time of one call into computing and the kinds of waiting, for objectives (docs/scaling.md).
  */
+import type { FunctionDefinition } from '@stormglass/core';
 import type { Clock } from '../ports/clock.ts';
 import type { CloudRequest } from '../ports/function-host.ts';
+import type { NodeTimes } from '../protocol/values/node-times.ts';
 import { joinPaths, type PathTime } from '../protocol/values/path-time.ts';
 import type { Trigger } from './trigger-inbox.ts';
 
@@ -27,13 +29,22 @@ export class CallTimer {
   computedMs = 0;
   readonly #clock: Clock;
   readonly #before: PathTime | undefined;
+  readonly #nodesBefore: NodeTimes | undefined;
+  /** When the node could have begun; `undefined` unless the run's nodes are timed. */
+  readonly #readyUs: number | undefined;
   readonly #waitedUs = { reading: 0, storing: 0, outside: 0 };
   #awaited = 0;
   #sinceUs = 0;
 
-  constructor(clock: Clock, triggers: Iterable<Trigger>) {
+  constructor(clock: Clock, triggers: Iterable<Trigger>, arrivedUs: number | undefined) {
     this.#clock = clock;
-    for (const { time } of triggers) this.#before = joinPaths(this.#before, time);
+    this.#readyUs = arrivedUs;
+    for (const { time, sentUs, nodeTimes } of triggers) {
+      this.#before = joinPaths(this.#before, time);
+      if (this.#readyUs === undefined) continue;
+      this.#readyUs = Math.max(this.#readyUs, sentUs ?? clock.nowUs());
+      if (nodeTimes !== undefined) this.#nodesBefore = [...(this.#nodesBefore ?? []), ...nodeTimes];
+    }
   }
 
   begin(): void {
@@ -51,8 +62,19 @@ export class CallTimer {
 
   /** The path up to the end of this call; `undefined` with a host that measures nothing. */
   path(name: string): PathTime | undefined {
-    if (this.computedMs === 0) return undefined;
-    const before = this.#before ?? NO_PATH;
+    return this.computedMs === 0 ? undefined : this.#after(this.#before ?? NO_PATH, name);
+  }
+
+  /** Those that the triggers have brought, and this call's if its function has an objective. */
+  nodeTimes({ name, objective }: FunctionDefinition): NodeTimes | undefined {
+    if (this.#readyUs === undefined || objective === undefined) return this.#nodesBefore;
+    const path = this.#after(NO_PATH, name);
+    // `#readyUs` may be by another machine's clock.
+    const elapsedUs = Math.max(this.#clock.nowUs() - this.#readyUs, path[0]);
+    return [...(this.#nodesBefore ?? []), { function: name, elapsedUs, path }];
+  }
+
+  #after(before: PathTime, name: string): PathTime {
     const { reading, storing, outside } = this.#waitedUs;
     const computedUs = Math.round(this.computedMs * 1_000);
     return [

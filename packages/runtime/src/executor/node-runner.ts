@@ -177,7 +177,11 @@ export class NodeRunner {
     triggers: ReadonlyMap<NodeId, Trigger>,
   ): void {
     const sources = local.argumentSources(node, triggers);
-    const timer = new CallTimer(this.#options.ports.clock, triggers.values());
+    const timer = new CallTimer(
+      this.#options.ports.clock,
+      triggers.values(),
+      local.start.arrivedUs,
+    );
     const keys = sources.flatMap((source) => ('ref' in source ? [source.ref] : []));
     if (keys.length === 0) {
       const values = sources.map((source) => ('ref' in source ? undefined : source.value));
@@ -351,6 +355,7 @@ export class NodeRunner {
     const { local, node } = call;
     const { invocation, attempt } = local;
     const time = call.timer.path(call.definition.name);
+    const nodeTimes = call.timer.nodeTimes(call.definition);
     const isAlone = local.hasOneSink && whole.reportedBy === undefined;
     const end = (session: Session): void =>
       ports.transport.send(SCHEDULER, {
@@ -360,6 +365,7 @@ export class NodeRunner {
         node,
         value,
         time,
+        nodeTimes,
         ...(isAlone ? summaryOf(session, local) : { session }),
       });
     if (isAlone && reportsAllReads(whole)) this.#cloud.compactSession(whole, end);
@@ -394,6 +400,8 @@ export class NodeRunner {
       for (const { target, session } of targets) emitTriggered(ports, call, target, session, value);
     }
     let time = call.timer.path(call.definition.name);
+    let nodeTimes = call.timer.nodeTimes(call.definition);
+    const sentUs = local.start.arrivedUs === undefined ? undefined : ports.clock.nowUs();
     for (const { target, executor, session } of targets) {
       ports.transport.send(executorAddress(executor), {
         type: 'executor.trigger',
@@ -404,8 +412,11 @@ export class NodeRunner {
         value,
         session,
         time,
+        sentUs,
+        nodeTimes,
       });
       time &&= withoutWork(time);
+      nodeTimes = undefined;
     }
   }
 
@@ -431,6 +442,7 @@ export class NodeRunner {
       node,
       failure: { ...failure, node, function: local.definitionOf(node).name },
       time: call?.timer.path(call.definition.name),
+      nodeTimes: call?.timer.nodeTimes(call.definition),
       participants: [...session.participants],
       commitsAfter: session.commitsAfter && [...session.commitsAfter],
     });

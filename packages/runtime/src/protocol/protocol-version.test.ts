@@ -21,9 +21,12 @@ const fingerprints: Readonly<Record<number, string>> = {
   19: '1f45ab61',
 };
 
+/** Versions that have since gained optional fields, which a released peer both ignores and may leave out. */
+const extended: Readonly<Record<number, string>> = { 19: '8de69def' };
+
 test('the schemas between processes are those of this protocol version', () => {
   const fingerprint = fingerprintOf([wireFrame, threadReport]);
-  expect(fingerprint).toBe(fingerprints[PROTOCOL_VERSION]);
+  expect(fingerprint).toBe(extended[PROTOCOL_VERSION] ?? fingerprints[PROTOCOL_VERSION]);
   expect(Math.max(...Object.keys(fingerprints).map(Number))).toBe(PROTOCOL_VERSION);
 });
 

@@ -29,6 +29,7 @@
  *     Replicas of keys, and their gossip; a commit may name replicas.
  *     A definition may need labels. Machines lend workers, with the frames `lent`, `thread` and `exit`.
  *     After a compaction, writes and pushes between machines name its generation.
+ *     Added later, and ignored by the first release of 19: the times of a DAG's nodes.
  */
 export const PROTOCOL_VERSION = 19;
 

@@ -7,6 +7,7 @@ import { dagEdge, dagNode, functionDefinition, schedule } from './values/dag.ts'
 import { failure } from './values/failure.ts';
 import { fetchOutcome, hmacOutcome } from './values/outbound.ts';
 import { restartReason } from './values/restart-reason.ts';
+import { nodeTimes } from './values/node-times.ts';
 import { pathTime } from './values/path-time.ts';
 import { session } from './values/session.ts';
 
@@ -51,6 +52,8 @@ const executorStart = z.object({
   sliceMs: z.number().optional(),
   /** One of the functions has never succeeded, so its duration is unknown. Such calls queue last. */
   isUntried: z.boolean().optional(),
+  /** When the run arrived. Present if its nodes are timed, because a function has an objective. */
+  arrivedUs: z.number().optional(),
   /** The key that the only sink's value is also written to. */
   store: z.string().optional(),
   trace: z.boolean(),
@@ -70,6 +73,10 @@ const executorTrigger = z.object({
   value: z.string().optional(),
   session,
   time: pathTime.optional(),
+  /** With `arrivedUs` in the start: when the upstream node ended. */
+  sentUs: z.number().optional(),
+  /** Only one successor of a node gets them, so that each counts once. */
+  nodeTimes: nodeTimes.optional(),
 });
 
 /** The attempt is over: stop what still runs, forget the rest. */

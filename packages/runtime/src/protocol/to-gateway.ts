@@ -5,6 +5,7 @@ import * as z from 'zod';
 import { cachedKey, versionVector } from '@stormglass/contract';
 import { failure } from './values/failure.ts';
 import { outboundAsk } from './values/outbound.ts';
+import { nodeTimes } from './values/node-times.ts';
 import { pathTime } from './values/path-time.ts';
 import { registryChange } from './values/registry-change.ts';
 import { invocationAnswer } from './values/request-identity.ts';
@@ -53,6 +54,7 @@ const invoked = z.object({
   isReadOnly: z.boolean().optional(),
   /** Present if the last attempt's executors have measured it. `elapsedUs` always includes the commit. */
   time: z.object({ elapsedUs: z.number(), commitUs: z.number(), path: pathTime }).optional(),
+  nodeTimes: nodeTimes.optional(),
 });
 
 /** Answers `cache.peek`. */

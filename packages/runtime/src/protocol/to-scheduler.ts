@@ -4,6 +4,7 @@
 import * as z from 'zod';
 import { consistencyLevels } from '@stormglass/core';
 import { failure } from './values/failure.ts';
+import { nodeTimes } from './values/node-times.ts';
 import { outboundAsk } from './values/outbound.ts';
 import { pathTime } from './values/path-time.ts';
 import { registryChange } from './values/registry-change.ts';
@@ -23,6 +24,7 @@ const schedulerSink = z.object({
   value: z.string().optional(),
   session,
   time: pathTime.optional(),
+  nodeTimes: nodeTimes.optional(),
 });
 
 /**
@@ -50,6 +52,7 @@ const schedulerFailed = z.object({
   ...ofAttempt,
   failure,
   time: pathTime.optional(),
+  nodeTimes: nodeTimes.optional(),
   participants: z.array(z.string()),
   /** Attempts whose uncommitted writes this attempt has read. */
   commitsAfter: z.array(z.string()).optional(),

@@ -85,6 +85,7 @@ export class Answers {
       ...answer,
       durationUs,
       time: path && { elapsedUs, commitUs: nowUs - committingUs, path },
+      nodeTimes: attempt.nodeTimes,
       ...(this.#options.hasEngine && {
         isReadOnly: request.identity === undefined && !attempt.commits.hasCommitted,
       }),

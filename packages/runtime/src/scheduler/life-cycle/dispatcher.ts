@@ -111,6 +111,7 @@ export class Dispatcher {
         timeoutMs,
         sliceMs,
         isUntried: isUntried ? true : undefined,
+        arrivedUs: plan.hasTimedNodes ? invocation.startedUs : undefined,
         store: request.store,
         trace: request.trace,
       };

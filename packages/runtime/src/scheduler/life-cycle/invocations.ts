@@ -32,7 +32,7 @@ import type { Ownership } from '../../ports/ownership.ts';
 import type { Ports } from '../../ports/ports.ts';
 import type { StorageReply } from '../../protocol/from-storage.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
-import { joinPaths, type PathTime } from '../../protocol/values/path-time.ts';
+import { joinPaths } from '../../protocol/values/path-time.ts';
 import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
 import { lostReason, reasonOf, type RestartReason } from '../../protocol/values/restart-reason.ts';
 import { Pieces } from '../../turns/pieces.ts';
@@ -429,14 +429,18 @@ export class Invocations {
   onSink(message: MessageOf<'scheduler.sink'>): void {
     const invocation = this.current(message);
     if (invocation === undefined || invocation.attempt.results.has(message.node)) return;
-    this.#noteTime(invocation, message.time);
+    this.#noteTime(invocation, message);
     const failure = invocation.attempt.results.addSink(message, this.#merging);
     if (failure === undefined) this.#commitIfComplete(invocation);
     else this.#fail(invocation, failure);
   }
 
-  #noteTime({ attempt }: Owned, time: PathTime | undefined): void {
+  #noteTime(
+    { attempt }: Owned,
+    { time, nodeTimes }: MessageOf<'scheduler.sink' | 'scheduler.failed'>,
+  ): void {
     attempt.time = joinPaths(attempt.time, time);
+    if (nodeTimes !== undefined) attempt.nodeTimes = [...(attempt.nodeTimes ?? []), ...nodeTimes];
   }
 
   onSession(message: MessageOf<'scheduler.session'>): void {
@@ -614,7 +618,7 @@ export class Invocations {
     const invocation: Owned | undefined = this.current(message);
     if (invocation === undefined) return;
     invocation.attempt.stoppedBy = message.node;
-    this.#noteTime(invocation, message.time);
+    this.#noteTime(invocation, message);
     // The failure may stem from an uncommitted write. If that write is lost, the attempt restarts instead.
     this.#commits.whenCommitted(invocation, message, () => this.#fail(invocation, message.failure));
   }

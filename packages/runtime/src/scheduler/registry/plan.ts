@@ -36,6 +36,8 @@ export interface Plan {
   readonly artifactBytes: number;
   /** The nodes whose functions need labels, in topological order. Absent if there are none. */
   readonly needs: ReadonlyMap<NodeId, Labels> | undefined;
+  /** It is a DAG of `main`, and one of its functions has an objective. */
+  readonly hasTimedNodes: boolean;
   readonly sinks: readonly NodeId[];
   /** The nodes in topological order. */
   readonly order: readonly NodeId[];
@@ -115,6 +117,10 @@ export function makePlan(target: Target, registry: Registry, space?: SpaceId): R
     versionIds,
     artifactBytes,
     needs: needsOf(order, (node) => planned.value.get(node)?.definition),
+    hasTimedNodes:
+      'dag' in target &&
+      space === undefined &&
+      definitions.values().some(({ objective }) => objective !== undefined),
     sinks,
     order,
     start,

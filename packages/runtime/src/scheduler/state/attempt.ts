@@ -6,6 +6,7 @@
  * A restart or a failure ends it from any state.
  */
 import type { NodeId, Schedule } from '@stormglass/core';
+import type { NodeTimes } from '../../protocol/values/node-times.ts';
 import type { PathTime } from '../../protocol/values/path-time.ts';
 import type { Plan } from '../registry/plan.ts';
 import { CommitLog } from './commit-log.ts';
@@ -36,6 +37,7 @@ export interface Attempt {
   readonly hasEffects: boolean;
   /** The time of the nodes that have reported, if their executors measure it. */
   readonly time: PathTime | undefined;
+  readonly nodeTimes: NodeTimes | undefined;
   /** When its last commit began. */
   readonly committingUs: number | undefined;
   readonly results: SinkResults;
@@ -57,6 +59,7 @@ const newAttempt = (
   stoppedBy: undefined,
   hasEffects: false,
   time: undefined,
+  nodeTimes: undefined,
   committingUs: undefined,
   results: new SinkResults(plan.sinks),
   commits,
