@@ -4,9 +4,11 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { expect, test } from '@playwright/test';
+import { CONTRACT_VERSION } from '@stormglass/contract';
 import { reportWait, shareCluster } from '../cluster-fixture.ts';
 import { CountingLoad } from '../cluster/counting-load.ts';
 import { RoamingClient } from '../cluster/roaming-client.ts';
+import { RawStream } from '../raw-stream.ts';
 import { ServerProcess } from '../server-process.ts';
 
 const REPLACEMENTS = 20;
@@ -49,6 +51,23 @@ test("C11: machines are replaced one by one without an error, and a hot counter'
   expect(writers.at(-1)! - writers[REPLACEMENTS / 2 - 1]!, String(writers)).toBeLessThan(
     REPLACEMENTS / 2,
   );
+});
+
+test('a machine that is stopped while it starts hands over what it has been given @long', async () => {
+  const { cluster } = shared();
+  using stream = await RawStream.open((await cluster.controller()).url);
+  stream.subscribe({ since: stream.helloSeq, protocol: CONTRACT_VERSION });
+  const changes = () =>
+    stream.events.map(({ change }) => String(change)).filter((one) => one.startsWith('machine-'));
+  const machine = await ServerProcess.create({ env: cluster.env });
+  const started = machine.start().catch(() => undefined);
+  try {
+    await expect.poll(changes, { timeout: 30_000, intervals: [5] }).toEqual(['machine-joined']);
+  } finally {
+    await Promise.all([machine.dispose(), started]);
+  }
+  await expect.poll(changes).toEqual(['machine-joined', 'machine-left']);
+  expect(machine.exitCode).toBe(0);
 });
 
 test('a machine with bad settings is refused with the remedy, and the cluster goes on @long', async () => {

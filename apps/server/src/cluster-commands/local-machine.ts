@@ -68,8 +68,6 @@ export class LocalMachine {
     this.#isWanted = isWanted;
     this.#wake?.();
     if (isWanted || this.#isRetired) return;
-    // One that starts may hold storage nodes already, and cannot hand them over yet. `start` stops it.
-    if (this.state === 'starting' && !this.#options.stopping.aborted) return;
     this.#isRetired = true;
     this.state = 'down';
     this.#child?.kill('SIGTERM');
@@ -111,7 +109,6 @@ export class LocalMachine {
     if (hasStarted !== true) return false;
     await this.#check(child);
     void this.#watch(child);
-    this.want(this.#isWanted);
     return true;
   }
 

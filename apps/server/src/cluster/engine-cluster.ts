@@ -68,6 +68,8 @@ export interface EngineClusterOptions {
   readonly settings: EngineConfig;
   readonly logger: Logger;
   readonly meter: EngineMeter & { readonly saveMs: () => number };
+  /** The engine is reached. From now on this machine may be a member, and hold storage nodes. */
+  readonly onJoining: () => void;
   /** Somebody has asked this machine to stop in order. */
   readonly onStop: () => void;
   /** This machine is no member any more, and its process has to end. */
@@ -286,5 +288,6 @@ export async function startEngineCluster(options: EngineClusterOptions): Promise
   refuseEmbeddedData(config.dataDir);
   const conditions = new Conditions(logger);
   const connections = await connectMachine(settings, conditions, logger);
+  options.onJoining();
   return startOn(connections, conditions, options);
 }

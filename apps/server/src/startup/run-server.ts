@@ -3,6 +3,7 @@
  *
  * The process ends on Ctrl-C or SIGTERM, and when its launcher is gone, so that it is never orphaned.
  */
+import { setTimeout as delay } from 'node:timers/promises';
 import { tuneV8 } from '@stormglass/node';
 import { StoreRefusal } from '@stormglass/runtime';
 import { makeFunctionAnalyzer } from '../catalog/function-analyzer.ts';
@@ -19,6 +20,8 @@ import { importedTokenOf } from './imported-token.ts';
 import { serveEmbedded } from './serve-embedded.ts';
 import { serve, type RunningServer, type ServeOptions } from './serve.ts';
 
+/** How long a stop waits for the start of a machine that is joining, which can hand over only afterwards. */
+const JOIN_MS_MAX = 10_000;
 /** How long closing may take before the process ends anyway; workers notice that and end, too. */
 const CLOSE_MS_MAX = 8_000;
 /** A shorter limit after a bug. Acknowledged writes are on disk already. */
@@ -92,7 +95,17 @@ function announce(lines: readonly string[]): void {
 
 type End = (reason: string, exitCode: number) => void;
 
-async function close(server: RunningServer | undefined, exitCode: number): Promise<void> {
+/** How far the start has come. */
+interface Progress {
+  /** Set when a machine begins to join its cluster. Resolves when it serves. */
+  joining?: PromiseWithResolvers<void>;
+  server?: RunningServer;
+}
+
+async function close(progress: Progress, exitCode: number): Promise<void> {
+  if (exitCode === 0 && progress.joining !== undefined)
+    await Promise.race([progress.joining.promise, delay(JOIN_MS_MAX)]);
+  const { server } = progress;
   // `finish` has a limit of its own.
   if (exitCode === 0) await server?.finish();
   const closeMs = exitCode === 0 ? CLOSE_MS_MAX : CLOSE_AFTER_BUG_MS_MAX;
@@ -101,13 +114,13 @@ async function close(server: RunningServer | undefined, exitCode: number): Promi
 }
 
 /** Installed before anything starts, so that an early Ctrl-C leaves nothing behind either. */
-function installShutdownHandlers(logger: Logger, running: () => RunningServer | undefined): End {
+function installShutdownHandlers(logger: Logger, progress: Progress): End {
   let isEnding = false;
   const end: End = (reason, exitCode) => {
     if (isEnding) return;
     isEnding = true;
     logger.info({ reason }, 'ending');
-    close(running(), exitCode).then(
+    close(progress, exitCode).then(
       () => process.exit(exitCode),
       (error: unknown) => {
         logger.error({ err: error }, 'could not close');
@@ -133,7 +146,7 @@ function installShutdownHandlers(logger: Logger, running: () => RunningServer | 
   return end;
 }
 
-function start(options: ServeOptions, end: End): Promise<RunningServer> {
+function start(options: ServeOptions, progress: Progress, end: End): Promise<RunningServer> {
   const { config, logger } = options;
   const { engine: settings } = config;
   if (settings === undefined)
@@ -143,6 +156,7 @@ function start(options: ServeOptions, end: End): Promise<RunningServer> {
     return serveMachine(server, {
       ...options,
       settings,
+      onJoining: () => (progress.joining = Promise.withResolvers()),
       onStop: () => end('asked to stop', 0),
       onEnd: ({ reason, detail }) => {
         if (reason === 'left') return;
@@ -161,15 +175,17 @@ export async function runServer(variables: NodeJS.ProcessEnv): Promise<void> {
   const { config } = read;
   process.umask(OWNER_ONLY_UMASK);
   const logger = makeLogger(config);
-  let server: RunningServer | undefined;
-  const end = installShutdownHandlers(logger, () => server);
+  const progress: Progress = {};
+  const end = installShutdownHandlers(logger, progress);
   try {
     const forClass = config.isClass
       ? prepareClass(config, await importedTokenOf(config, logger))
       : undefined;
     const analyzeFunction = makeFunctionAnalyzer();
-    server = await start({ config: forClass?.config ?? config, logger, analyzeFunction }, end);
-    const { url, cluster } = server;
+    const options = { config: forClass?.config ?? config, logger, analyzeFunction };
+    progress.server = await start(options, progress, end);
+    progress.joining?.resolve();
+    const { url, cluster } = progress.server;
     // Only the controller knows the secret of its own link.
     const hasOwnerLink = cluster.machines?.controller() === cluster.machines?.self;
     const banner = (hasOwnerLink ? forClass?.bannerOf(url) : undefined) ?? usualBanner(url, config);
@@ -187,5 +203,5 @@ export async function runServer(variables: NodeJS.ProcessEnv): Promise<void> {
   }
   tuneV8();
   process.send?.('ready');
-  logger.info({ url: server.url }, 'ready');
+  logger.info({ url: progress.server.url }, 'ready');
 }
