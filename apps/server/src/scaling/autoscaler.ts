@@ -81,6 +81,7 @@ export class Autoscaler {
   /** Those of the periods within the window of the peak, oldest first. */
   #loads: (Load & { readonly atMs: number })[] = [];
   #startedAtMs = 0;
+  #epoch: number | undefined;
   #last = new Period(0);
   #open = new Period(0);
   #decided: number | undefined;
@@ -161,6 +162,9 @@ export class Autoscaler {
       this.#machines.set(machine, { threads: report.threads, pool: report.pool });
       if (report.spanMs <= SPAN_MS_MAX) this.#open.add(machine, report, weight);
     });
+    const epoch = this.#deps.cluster.machines?.view().epoch;
+    this.#open.hasMoves ||= epoch !== this.#epoch;
+    this.#epoch = epoch;
     const { ids } = this.#peers;
     for (const id of this.#machines.keys()) if (!ids.includes(id)) this.#machines.delete(id);
   }
@@ -216,6 +220,8 @@ export class Autoscaler {
     const { client, machines } = this.#deps.cluster;
     const circumstances = {
       isCrowded:
+        this.#last.hasMoves ||
+        this.#open.hasMoves ||
         Math.max(load.workers / this.#threads(), load.storage) > CROWDED * this.#peers.serving,
       saveMs: machines?.engine().saveMs,
     };

@@ -42,7 +42,7 @@ export const msOf = (us: number): number => Math.round(us) / 1_000;
 const figure = (us: number): number => Number((us / 1_000).toFixed(us < 10_000 ? 1 : 0));
 
 export interface Circumstances {
-  /** Reads and saves then stand in queues, which more machines shorten. */
+  /** Reads and saves then stand in queues, which more machines shorten or which end with a move. */
   readonly isCrowded: boolean;
   /** The median time of a save in the engine; absent without one. */
   readonly saveMs: number | undefined;

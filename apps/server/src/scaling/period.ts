@@ -13,6 +13,8 @@ interface Subject {
 
 export class Period {
   readonly fromMs: number;
+  /** The membership has changed in this period, so calls may have waited for storage nodes that moved. */
+  hasMoves = false;
   calls = 0;
   workMs = 0;
   storageMs = 0;

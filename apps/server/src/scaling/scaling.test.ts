@@ -259,6 +259,21 @@ test('the controller judges the calls of all machines, and each refuses above it
   expect((await first.send('GET', SCALING)).json()).toMatchObject({ machines: 2, wanted: 2 });
 });
 
+test('after a change of machines, waiting for storage is not named as beyond any machine', async () => {
+  const [first, second] = await startTestMachines(2, { hasHistory: false });
+  const { send, cluster } = must(first, 'it starts');
+  await cluster.supervisor.addWorker();
+  await send('PUT', '/api/v1/functions/f', {
+    source: `export default async (cloud) => { for (let at = 0; at < 30; at += 1) await cloud.get('k' + at) }`,
+    objective: { p99Ms: 0.001 },
+  });
+  await second?.end();
+  await send('POST', '/api/v1/functions/f/invocations', {});
+  const [judged] = (await send('GET', SCALING)).json<ScalingStatus>().objectives;
+  expect(judged?.time?.readingMs).toBeGreaterThan(0);
+  expect(judged?.cause).toMatch(/^`f` computes/u);
+});
+
 test('during an upgrade no objective is saved, and no other machine is asked', async () => {
   const [first] = await startTestMachines(2, { hasHistory: false });
   const { send, cluster } = must(first, 'it starts');

@@ -186,7 +186,7 @@ function unmetOf(
     if (!isMendable(objective)) return `${objective.floorCause}. No machine mends that`;
     if (wanted > machines) return `${counted(wanted - machines)} more should mend that`;
     if (shortage.length > 0) return undefined;
-    return 'calls wait although the machines have room on average, as after a burst or an uneven spread';
+    return 'calls wait although the machines have room on average, as after a burst, a change of machines or an uneven spread';
   };
   return [
     ...shortage,
