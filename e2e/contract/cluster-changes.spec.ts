@@ -11,7 +11,8 @@ import { RoamingClient } from '../cluster/roaming-client.ts';
 import { RawStream } from '../raw-stream.ts';
 import { ServerProcess } from '../server-process.ts';
 
-const REPLACEMENTS = 20;
+/** Each machine twice. The simulator's C11 has twenty rounds. */
+const REPLACEMENTS = 6;
 
 const shared = shareCluster();
 
@@ -22,7 +23,6 @@ test("C11: machines are replaced one by one without an error, and a hot counter'
   const ready = new Set(cluster.machines.map(({ url }) => url));
   const client = new RoamingClient(() => [...ready]);
   const load = await CountingLoad.start(client);
-  const writers: number[] = [];
   for (let count = 0; count < REPLACEMENTS; count += 1) {
     const machine = cluster.machine(count);
     const stopped = machine.stop();
@@ -42,15 +42,14 @@ test("C11: machines are replaced one by one without an error, and a hot counter'
     ready.add(machine.url);
     await load.progress();
     expect(client.errors).toEqual([]);
-    writers.push(Object.keys((await cluster.api().key(load.counters[0]!)).version).length);
   }
   await load.finish();
   reportWait('longest wait', client.longestWaitMs);
   expect(client.errors).toEqual([]);
-  // With new writer ids for each process the second half would add at least one entry for each.
-  expect(writers.at(-1)! - writers[REPLACEMENTS / 2 - 1]!, String(writers)).toBeLessThan(
-    REPLACEMENTS / 2,
-  );
+  // With new writer ids, each process would have left a family of its own. Its slots depend on the timing.
+  const writers = Object.keys((await cluster.api().key(load.counters[0]!)).version);
+  const families = new Set(writers.map((writer) => writer.replace(/-\d+$/u, '')));
+  expect(families.size, String(writers)).toBeLessThan(cluster.machines.length + REPLACEMENTS);
 });
 
 test('a machine that is stopped while it starts hands over what it has been given @long', async () => {
