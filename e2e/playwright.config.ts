@@ -2,8 +2,12 @@
  * Three projects over the real server: `contract` speaks the public API and needs no browser, `studio`
  * drives Chromium, and `firefox` the system's Firefox.
  */
+import { join } from 'node:path';
 import { defineConfig } from '@playwright/test';
 import { chromiumLaunchOptions } from '../tools/test/browsers.mjs';
+
+// Or every command that a test starts from its sources would strip the same types again.
+process.env['NODE_COMPILE_CACHE'] ??= join(import.meta.dirname, '../.cache/compiled');
 
 export default defineConfig({
   outputDir: 'test-results',

@@ -56,11 +56,12 @@ export class TestEngine {
     return new TestEngine(folder, primary, await Promise.all(others));
   }
 
-  /** Returns the `ENGINE` of an empty database, which names all servers. */
-  async newDatabase(): Promise<string> {
+  /** Returns the `ENGINE` of a new database, which names all servers. It is empty, or a copy of an unused one. */
+  async newDatabase(original?: string): Promise<string> {
     this.#databases += 1;
     const name = `cluster_${this.#databases}`;
-    await this.primary.query(`CREATE DATABASE ${name}`);
+    const template = original?.match(/cluster_\d+/u)?.[0] ?? 'DEFAULT';
+    await this.primary.query(`CREATE DATABASE ${name} TEMPLATE ${template}`);
     return this.primary.url(name, this.servers.map(({ port }) => `127.0.0.1:${port}`).join(','));
   }
 

@@ -11,7 +11,8 @@ const MAIN = join(import.meta.dirname, '../../apps/server/src/cluster-commands/c
 export async function transfer(
   verb: 'import' | 'export',
   folder: string,
-  env: Readonly<Record<string, string>>,
+  settings: Readonly<Record<string, string>>,
 ): Promise<string> {
+  const env = { NODE_COMPILE_CACHE: process.env['NODE_COMPILE_CACHE'], ...settings };
   return (await promisify(execFile)(process.execPath, [MAIN, verb, folder], { env })).stdout;
 }

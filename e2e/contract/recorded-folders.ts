@@ -31,15 +31,14 @@ let engine: TestEngine | undefined;
 
 async function withCluster(format: Format, use: Use): Promise<void> {
   engine ??= await TestEngine.start();
-  const [served, exported] = [await engine.newDatabase(), await engine.newDatabase()];
+  const served = await engine.newDatabase();
   const source = await ServerProcess.create({ dataArchive: archiveOf(format) });
   const machine = await ServerProcess.create({ env: { ENGINE: served, CLUSTER_PORT: '0' } });
   const single = await ServerProcess.create();
   try {
-    // The expectations change the data, so the export has an import of its own.
     await transfer('import', source.dataDir, { ENGINE: served });
-    await transfer('import', source.dataDir, { ENGINE: exported });
-    await transfer('export', single.dataDir, { ENGINE: exported });
+    // From a copy, so that the machine finds just what the import has left.
+    await transfer('export', single.dataDir, { ENGINE: await engine.newDatabase(served) });
     for (const server of [machine, single]) {
       for (const name of NOTES.filter((one) => existsSync(join(source.dataDir, one))))
         copyFileSync(join(source.dataDir, name), join(server.dataDir, name));
