@@ -57,8 +57,13 @@ const needsOf = ({ stage, parts }) =>
     : [];
 
 endTogether();
-// apt mostly waits for the network and the disk, so it runs beside the first stages.
-const systemPrograms = installSystemPrograms(plan.stages.flatMap(needsOf));
+// apt mostly waits for the network and the disk, so it runs beside the first stages. `unit` is one of those,
+// and does not wait for the browsers and tools of the later ones.
+const unit = plan.stages.filter(({ stage }) => stage.name === 'unit');
+const programsOfUnit = installSystemPrograms(unit.flatMap(needsOf));
+const systemPrograms = programsOfUnit.then(() =>
+  installSystemPrograms(plan.stages.flatMap(needsOf)),
+);
 await ensureToolchain();
 await ensureInstalled();
 rmSync(REPORTS_FOLDER, { recursive: true, force: true });
@@ -71,7 +76,7 @@ mkdirSync(REPORTS_FOLDER, { recursive: true });
  */
 async function runAndStamp(planned, whole) {
   const { stage, parts, unchanged } = planned;
-  if (needsOf(planned).length > 0) await systemPrograms;
+  if (needsOf(planned).length > 0) await (unit.includes(planned) ? programsOfUnit : systemPrograms);
   const stageStartedMs = performance.now();
   if (parts.length > 0) console.log(`\n== ${stage.heading} (${stage.name})`);
   const settings = { STORMGLASS_SUITE: suite, STORMGLASS_SEED: seed };
