@@ -4,12 +4,15 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { expect, test } from '@playwright/test';
+import { CONTRACT_VERSION } from '@stormglass/contract';
 import { reportWait, shareCluster } from '../cluster-fixture.ts';
 import { CountingLoad } from '../cluster/counting-load.ts';
 import { RoamingClient } from '../cluster/roaming-client.ts';
+import { RawStream } from '../raw-stream.ts';
 import { ServerProcess } from '../server-process.ts';
 
-const REPLACEMENTS = 20;
+/** Each machine twice. The simulator's C11 has twenty rounds. */
+const REPLACEMENTS = 6;
 
 const shared = shareCluster();
 
@@ -20,7 +23,6 @@ test("C11: machines are replaced one by one without an error, and a hot counter'
   const ready = new Set(cluster.machines.map(({ url }) => url));
   const client = new RoamingClient(() => [...ready]);
   const load = await CountingLoad.start(client);
-  const writers: number[] = [];
   for (let count = 0; count < REPLACEMENTS; count += 1) {
     const machine = cluster.machine(count);
     const stopped = machine.stop();
@@ -40,15 +42,31 @@ test("C11: machines are replaced one by one without an error, and a hot counter'
     ready.add(machine.url);
     await load.progress();
     expect(client.errors).toEqual([]);
-    writers.push(Object.keys((await cluster.api().key(load.counters[0]!)).version).length);
   }
   await load.finish();
   reportWait('longest wait', client.longestWaitMs);
   expect(client.errors).toEqual([]);
-  // With new writer ids for each process the second half would add at least one entry for each.
-  expect(writers.at(-1)! - writers[REPLACEMENTS / 2 - 1]!, String(writers)).toBeLessThan(
-    REPLACEMENTS / 2,
-  );
+  // With new writer ids, each process would have left a family of its own. Its slots depend on the timing.
+  const writers = Object.keys((await cluster.api().key(load.counters[0]!)).version);
+  const families = new Set(writers.map((writer) => writer.replace(/-\d+$/u, '')));
+  expect(families.size, String(writers)).toBeLessThan(cluster.machines.length + REPLACEMENTS);
+});
+
+test('a machine that is stopped while it starts hands over what it has been given @long', async () => {
+  const { cluster } = shared();
+  using stream = await RawStream.open((await cluster.controller()).url);
+  stream.subscribe({ since: stream.helloSeq, protocol: CONTRACT_VERSION });
+  const changes = () =>
+    stream.events.map(({ change }) => String(change)).filter((one) => one.startsWith('machine-'));
+  const machine = await ServerProcess.create({ env: cluster.env });
+  const started = machine.start().catch(() => undefined);
+  try {
+    await expect.poll(changes, { timeout: 30_000, intervals: [5] }).toEqual(['machine-joined']);
+  } finally {
+    await Promise.all([machine.dispose(), started]);
+  }
+  await expect.poll(changes).toEqual(['machine-joined', 'machine-left']);
+  expect(machine.exitCode).toBe(0);
 });
 
 test('a machine with bad settings is refused with the remedy, and the cluster goes on @long', async () => {

@@ -125,6 +125,38 @@ test('real calls are measured at once, and the function that no machine makes qu
   expect(metrics).toContain('stormglass_objective_met{of="dags/d"} 0\n');
 });
 
+test("a function's objective counts each of its calls in a DAG once, without the time of other nodes", async () => {
+  await using server = await start();
+  await server.put({ p99Ms: 600_000 });
+  await server.send('PUT', '/api/v1/functions/nap', {
+    source: 'export default (x) => new Promise((wake) => setTimeout(wake, 30, x))',
+  });
+  await server.send('PUT', '/api/v1/functions/last', {
+    source: 'export default (x, y) => { throw new Error() }',
+    objective: { p99Ms: 0.001 },
+  });
+  await server.send('PUT', '/api/v1/dags/d', {
+    nodes: Object.entries({ a: 'f', b: 'nap', c: 'nap', d: 'last' }).map(([id, name]) => ({
+      id,
+      function: name,
+    })),
+    edges: ['abx', 'acx', 'bdx', 'cdy'].map(([from, to, parameter]) => ({ from, to, parameter })),
+    objective: { p99Ms: 600_000 },
+  });
+  const invoke = () => server.send('POST', '/api/v1/dags/d/invocations', { trace: 'off' });
+  await invoke();
+  const [dag, first, last] = (await server.status()).objectives;
+  expect(first?.time?.computingMs).toBeGreaterThan(0);
+  expect(last).toMatchObject({ isMet: false, cause: expect.stringContaining('`last` computes') });
+  expect(dag!.nowMs - first!.nowMs - last!.nowMs).toBeGreaterThan(25);
+
+  await server.send('PUT', '/api/v1/functions/last', { source: 'export default (x, y) => 1' });
+  const answers: Promise<MessageOf<'invoked'>>[] = [];
+  server.cluster.client.observeCalls((_, answered) => answers.push(answered));
+  await invoke();
+  expect((await answers[0])?.nodeTimes).toMatchObject([{ function: 'f' }]);
+});
+
 test('C17: a load of four times is answered in one period, and its end without flapping', async () => {
   await using server = await start();
   const call = { elapsedMs: 100, computingMs: 100 };
@@ -225,6 +257,21 @@ test('the controller judges the calls of all machines, and each refuses above it
   await expect.poll(isMissed).toBe(true);
   await expect.poll(invoke).toBe(503);
   expect((await first.send('GET', SCALING)).json()).toMatchObject({ machines: 2, wanted: 2 });
+});
+
+test('after a change of machines, waiting for storage is not named as beyond any machine', async () => {
+  const [first, second] = await startTestMachines(2, { hasHistory: false });
+  const { send, cluster } = must(first, 'it starts');
+  await cluster.supervisor.addWorker();
+  await send('PUT', '/api/v1/functions/f', {
+    source: `export default async (cloud) => { for (let at = 0; at < 30; at += 1) await cloud.get('k' + at) }`,
+    objective: { p99Ms: 0.001 },
+  });
+  await second?.end();
+  await send('POST', '/api/v1/functions/f/invocations', {});
+  const [judged] = (await send('GET', SCALING)).json<ScalingStatus>().objectives;
+  expect(judged?.time?.readingMs).toBeGreaterThan(0);
+  expect(judged?.cause).toMatch(/^`f` computes/u);
 });
 
 test('during an upgrade no objective is saved, and no other machine is asked', async () => {
