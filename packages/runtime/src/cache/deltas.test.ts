@@ -1,7 +1,7 @@
 // The deltas that a cache makes and gets.
 import { type Capsule, clockOf, NO_DEPENDENCIES, type Session, valueOf } from '@stormglass/core';
 import { expect, test } from 'vitest';
-import { REGISTRATION_PACE } from '../limits.ts';
+import { REGISTRATION_PACE, WRITERS_TOGETHER_MAX } from '../limits.ts';
 import { CacheStage } from '../testkit/cache-stage.ts';
 
 /** The set after the merges 1 to `to` of another writer, or the delta from `from` to there. */
@@ -9,6 +9,12 @@ const numbers = (to: number, from = 0): Capsule => ({
   ...{ kind: 'set', epoch: 0, clock: clockOf([['other', to]]), dependencies: NO_DEPENDENCIES },
   ...(from > 0 && { base: clockOf([['other', from]]) }),
   elements: new Set(Array.from({ length: to - from }, (_, index) => `${from + index + 1}`)),
+});
+
+const counted = (up: number): Capsule => ({
+  ...{ kind: 'counter', epoch: 0, dependencies: NO_DEPENDENCIES },
+  clock: clockOf([['w1.7', up]]),
+  shares: new Map([['w1.7', { up, down: 0 }]]),
 });
 
 function holding(found: Capsule, stage = new CacheStage({ registration: 1 })): CacheStage {
@@ -97,11 +103,6 @@ test('[CACHE41] a merge does not build on a late push that has brought an evicte
 });
 
 test('[CACHE41] a renewal does not let a merge build on a push that lacks what a replica has', () => {
-  const counted = (up: number): Capsule => ({
-    ...{ kind: 'counter', epoch: 0, dependencies: NO_DEPENDENCIES },
-    clock: clockOf([['w1.7', up]]),
-    shares: new Map([['w1.7', { up, down: 0 }]]),
-  });
   const stage = holding(counted(10));
   stage.cache.evict('k');
   // The reply to this fetch waits for the replica that has the tenth merge.
@@ -125,4 +126,21 @@ test('[CACHE41] nor does a causal put, whose writer’s last put may still be at
   expect(stage.take('cache.write-result')).toEqual([]);
   stage.store('k', older);
   expect(stage.take('cache.write-result')).toHaveLength(1);
+});
+
+test('[CACHE41] nor does a merge whose key was evicted and pushed while it waited for its turn', () => {
+  const stage = new CacheStage({ registration: 1 });
+  const merge = { type: 'merge', operand: { kind: 'counter', add: 1 } } as const;
+  // One call more than the key's queue admits beside the first writer.
+  for (let call = 0; call <= WRITERS_TOGETHER_MAX + 1; call += 1)
+    stage.sendWrite(stage.session('causal', `i${call}`), 'k', merge);
+  stage.store('k', counted(9));
+  const tenth = stage.take('cache.write-result')[0]!.session.writes.get('k')!;
+  stage.finish('i0', [['k', tenth]]);
+  stage.cache.evict('k');
+  stage.get(stage.session('lww', 'reader'), 'k');
+  stage.push('k', counted(9));
+  stage.finish('i1');
+  stage.store('k', tenth);
+  expect(valueOf(stage.take('cache.write-result')[0]!.session.writes.get('k')!)).toBe('11');
 });
