@@ -81,7 +81,7 @@ export class RecordedDeletes {
     reader?: string,
   ): string[] {
     const { tombstones, writes } = capsule;
-    if (tombstones === undefined) return writes.map(nameOf);
+    if (tombstones === undefined) return this.#withoutOutlasted(key, writes.map(nameOf));
     const names = new Set(writes.map(nameOf));
     // Two deletes can start the same epoch, so the tombstone's clock must have the delete's dot too.
     const hasTombstone = (gone: Noted): boolean =>
@@ -139,6 +139,24 @@ export class RecordedDeletes {
       }
     }
     return names;
+  }
+
+  /**
+   * An LWW write leaves a dotted tombstone in its register. In the record it covers that one all the same, if
+   * it is later than a merged value's delete that had seen it, even one that was refused or has not arrived.
+   */
+  #withoutOutlasted(key: Key, names: string[]): string[] {
+    if (names.length < 2) return names;
+    const there = this.#at(key).writes.filter(({ write }) => names.includes(write.value));
+    const stamped = there.find(({ write }) => write.stamp !== undefined);
+    if (stamped === undefined) return names;
+    const outlasted = there.filter(
+      (one) =>
+        one.write.effect.kind === 'delete' &&
+        one.write.stamp === undefined &&
+        isIn(stamped.context, one),
+    );
+    return names.filter((name) => outlasted.every(({ write }) => write.value !== name));
   }
 
   #at(key: Key): OfKey {

@@ -15,6 +15,7 @@ import {
   type Argument,
   type ArgumentMap,
   canonicalText,
+  ignoreRefusal,
   INVOCATION_TIMEOUT_MS_DEFAULT,
   type InvocationAnswer,
   type Gateway,
@@ -258,8 +259,9 @@ export class ClientScripts {
         await this.#race(client, step);
         break;
       case 'replicate':
+        // A full engine refuses to save the number.
         await this.#request({ client, key: step.key }, (role) =>
-          role.replicas(step.key, step.count),
+          role.replicas(step.key, step.count).catch(ignoreRefusal),
         );
         break;
       case 'get':

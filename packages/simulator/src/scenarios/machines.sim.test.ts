@@ -290,3 +290,17 @@ describe('a commit is interrupted after its keys were promised', () => {
     ]);
   });
 });
+
+test('a client goes on when a full engine refuses its request for replicas', async () => {
+  const steps: readonly ClientStep[] = [
+    calling('a0', 'lww', [{ add: COUNTER }]),
+    { do: 'wait', durationMs: PAUSE_MS },
+    { do: 'replicate', key: COUNTER, count: 3 },
+  ];
+  const full: MachineFault = {
+    ...{ id: 'full', host: 'h1', atMs: PAUSE_MS / 2, durationMs: PAUSE_MS },
+    ...{ kind: 'engine', manner: 'full', hitsAll: true, share: 1, lateMs: 0 },
+  };
+  const { history } = await play(scenarioOf([steps], [full]));
+  expect(history.find((entry) => entry.kind === 'replicas')?.holders).toHaveLength(1);
+});
