@@ -198,7 +198,7 @@ export class MachineRoles {
     const { generation } = this.#state;
     const [founding] = await Promise.all([
       machine.found(this.#openController(), generation),
-      startStorageAnew(nodes, generation),
+      startStorageAnew(nodes, generation, { hasEngine: true }),
     ]);
     this.#founding = founding;
     hurry();

@@ -107,6 +107,11 @@ export class OwnedReplicas {
     return this.#keys.has(key);
   }
 
+  /** The keys of which a replica may have a write that the owner lacks. */
+  replicatedKeys(): readonly Key[] {
+    return [...this.#keys.values()].flatMap(({ key, tenure }) => (tenure === undefined ? [] : key));
+  }
+
   /** Calls back when the owner has every write that is acknowledged by now; at once without replicas. */
   collect(key: Key, then: () => void): void {
     const tenure = this.#keys.get(key)?.tenure;

@@ -29,6 +29,8 @@ export interface FoundReplicas {
     readonly key: Key;
     readonly node: StorageId;
     readonly value: Capsule;
+    /** The cluster start in which it was saved. */
+    readonly start: number | undefined;
   }[];
 }
 
@@ -49,9 +51,8 @@ export class ReplicaRecords {
     const range = { prefix: REPLICA_PREFIX, limit: Number.MAX_SAFE_INTEGER };
     for (const entry of await this.#store.scan(range)) {
       const { key, node } = parseReplicaKey(entry.key);
-      // Every start recalls first, so no replica's value is of an earlier one.
-      const { start: _, ...value } = this.#codec.decode(entry.bytes);
-      if (node !== undefined) values.push({ key, node, value });
+      const { start, ...value } = this.#codec.decode(entry.bytes);
+      if (node !== undefined) values.push({ key, node, value, start });
       else lists.set(key, replicaList.parse(JSON.parse(valueOf(value) ?? 'null')));
     }
     return { lists, values };

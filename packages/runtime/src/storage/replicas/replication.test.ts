@@ -8,6 +8,7 @@ import type { Store } from '../../ports/store.ts';
 import type { RoleMessage } from '../../protocol/role-message.ts';
 import { RoleStage } from '../../testkit/role-stage.ts';
 import { HashRing } from '../hash-ring.ts';
+import { REPLICA_PREFIX, replicaListKeyOf, replicaValueKeyOf } from '../records/store-key.ts';
 import { respreadRecords } from '../respread.ts';
 import { nodesForReplicas } from './place-replicas.ts';
 
@@ -82,13 +83,18 @@ async function startNodes({
     await send(owner.id, { type: 'storage.replicas', ...envelope(), key: KEY, count });
     return stage.take('storage.replicas-result')[0]!.nodes;
   };
+  const scan = async () => {
+    const range = { keyspace: 'user', prefix: '', limit: 10 } as const;
+    await send(owner.id, { type: 'storage.scan', ...envelope(), ...range });
+    return stage.take('storage.scan-result')[0]!.entries.map(([, value]) => valueOf(value));
+  };
   const pass = (ms: number): Promise<void> => {
     stage.advance(ms);
     return settle();
   };
   await Promise.all([startStorageAnew(nodes, incarnation), settle()]);
   await settle();
-  return { stage, stores, nodes, owner, settle, write, read, replicas, pass };
+  return { stage, stores, nodes, owner, settle, write, read, scan, replicas, pass };
 }
 
 /** The owner has counted 1. Its replicas have counted 10 and 100, and told nobody yet. */
@@ -117,6 +123,59 @@ test('[STO40] replicas take writes alone, are equal after one gossip, and count 
 test('[STO41] a get collects', async () => {
   const { owner, read } = await startDiverged();
   expect(await read(owner.id)).toBe('111');
+});
+
+test('[STO41] a scan collects', async () => {
+  const { scan } = await startDiverged();
+  expect(await scan()).toEqual(['111']);
+});
+
+/** The store as it scans when this record fails its checksum. */
+const withDamage = (store: Store, damaged: string): Store => ({
+  ...store,
+  scan: async (range) => (await store.scan(range)).filter(({ key }) => key !== damaged),
+});
+
+test.each([
+  ['the owner', [0]],
+  ['a replica', [1]],
+  ['all holders', [0, 1, 2]],
+])('[STO44] a damaged list at %s loses no write, and leaves no record', async (_, places) => {
+  const { stores, holders } = await startDiverged();
+  for (const node of places.map((place) => holders[place]!))
+    stores.set(node, withDamage(stores.get(node)!, replicaListKeyOf(KEY)));
+  const { owner, read, replicas } = await startNodes({ stores, incarnation: 2 });
+  expect(await read(owner.id)).toBe('111');
+  await replicas(null);
+  for (const store of stores.values()) expect(await store.count(REPLICA_PREFIX)).toBe(0);
+});
+
+test('[STO44] a damaged replica loses only what it had not gossiped', async () => {
+  const { stores, holders, pass, write } = await startDiverged();
+  const node = holders[1]!;
+  await pass(100);
+  await write(node, counted('b', 20));
+  stores.set(node, withDamage(stores.get(node)!, replicaValueKeyOf(KEY, node)));
+  const { owner, read, replicas } = await startNodes({ stores, incarnation: 2 });
+  expect([await read(owner.id), await replicas()]).toEqual(['111', holders]);
+});
+
+test('[STO44] replicas are recalled although their owner has lost its whole store', async () => {
+  const { stores, holders } = await startDiverged();
+  stores.set(holders[0]!, memoryStore());
+  const { owner, read } = await startNodes({ stores, incarnation: 2 });
+  expect(await read(owner.id)).toBe('111');
+  for (const store of stores.values()) expect(await store.count(REPLICA_PREFIX)).toBe(0);
+});
+
+test('[STO44] a replica that is left from an earlier start does not count twice', async () => {
+  const { stores, holders } = await startDiverged();
+  const store = stores.get(holders[1]!)!;
+  const left = await store.scan({ prefix: REPLICA_PREFIX, limit: 2 });
+  await (await startNodes({ stores, incarnation: 2 })).replicas(null);
+  await store.save(left);
+  const { owner, read } = await startNodes({ stores, incarnation: 3 });
+  expect([await read(owner.id), await store.count(REPLICA_PREFIX)]).toEqual(['111', 0]);
 });
 
 test('[STO42] [STO43] a start recalls first, and gives the fixed number back', async () => {

@@ -1,0 +1,43 @@
+/**
+ * Makes up for lists of replicas that were damaged, or lost with their store. When all nodes start together,
+ * the replicas' values show who holds a key, and the usual recall does the rest.
+ */
+import { must, type StorageId } from '@stormglass/core';
+import type { Ownership } from '../../ports/ownership.ts';
+import type { FoundReplicas } from './replica-records.ts';
+
+export interface ReplicasOfNode extends FoundReplicas {
+  readonly id: StorageId;
+  /** The last cluster start that the node has served; `undefined` for an empty store. */
+  readonly start: number | undefined;
+}
+
+const LOST_TENURE = 'lost';
+
+/** The records of the node `id`, with lists by which each owner knows every replica of its keys. */
+export function withRepairedLists(
+  id: StorageId,
+  all: readonly ReplicasOfNode[],
+  ring: Ownership,
+): FoundReplicas {
+  const byId = new Map(all.map((found) => [found.id, found]));
+  const own = must(byId.get(id), 'all nodes start together');
+  const lists = new Map(own.lists);
+  for (const holder of all) {
+    for (const { key, start } of holder.values) {
+      const owner = must(byId.get(ring.ownerOf('user', key)), 'all nodes start together');
+      const tenure = owner.lists.get(key)?.tenure ?? LOST_TENURE;
+      if (holder === owner) continue;
+      if (own === owner) {
+        const list = lists.get(key);
+        const nodes = [...new Set([id, ...(list?.nodes ?? []), holder.id])];
+        lists.set(key, { ...list, tenure, nodes });
+      } else if (own === holder && lists.get(key)?.tenure !== tenure) {
+        // A value of another start would count twice in a compacted counter. Without a list it is only removed.
+        if (start !== (owner.start ?? start)) lists.delete(key);
+        else lists.set(key, { tenure, nodes: [owner.id, id], isRecalled: true });
+      }
+    }
+  }
+  return { lists, values: own.values };
+}
