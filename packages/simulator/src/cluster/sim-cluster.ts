@@ -375,7 +375,7 @@ export class SimCluster {
     const start = this.#clusterStart + this.#compactions;
     // Storage may have recovered already, if only the control machine died since.
     this.#options.queue.notePromise();
-    await Promise.all(storages.flatMap((one) => [one.holdReplicas(), one.recovered]));
+    await Promise.all(storages.flatMap((one) => [one.settle(), one.recovered]));
     // In production storage nodes share a process, so no message between them arrives after recovery.
     while (!this.#isQuietAmong(storages)) await this.#options.queue.wait(QUIET_POLL_US / 1000);
     if (!control.isWaiting || storages.some(({ lifetime }) => !lifetime.isAlive)) return;

@@ -107,13 +107,13 @@ export class SimStorage {
   /** Call when the cluster's start is complete. */
   startExpiring(): void {
     if (!this.lifetime.isAlive) return;
-    this.#node.allowReplicas();
+    this.#node.resume();
     this.#node.startExpiring();
   }
 
-  /** A node that took over during a cluster's start has promoted its keys, which in production none can. */
-  holdReplicas(): Promise<void> {
-    return this.#node.holdReplicas();
+  /** A node that took over during a cluster's start promotes and expires its keys. In production none does. */
+  settle(): Promise<void> {
+    return this.#node.settle();
   }
 
   /** Returns how many values left the memory. */

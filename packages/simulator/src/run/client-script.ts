@@ -239,6 +239,8 @@ export class ClientScripts {
       silence.promise,
     ]);
     cancel();
+    // The gateway's promises may have used up this turn's hops, and no later turn need settle any.
+    queue.notePromise();
     if (typeof outcome === 'object') return outcome.answer;
     record({ kind: 'unanswered', atUs: queue.nowUs, ...subject, why: outcome });
     return UNANSWERED;
