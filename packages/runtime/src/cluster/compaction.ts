@@ -47,10 +47,17 @@ export interface CallPauseOptions {
 
 export class CallPause {
   readonly #options: CallPauseOptions;
-  #current: { readonly sinceUs: number; readonly rest: Promise<void> } | undefined;
+  #current:
+    | { readonly sinceUs: number; readonly rest: Promise<void>; isRenewing?: true }
+    | undefined;
 
   constructor(options: CallPauseOptions) {
     this.#options = options;
+  }
+
+  /** True from the end of the old workers to the end of the pause. */
+  get hasEmptyCaches(): boolean {
+    return this.#current?.isRenewing === true;
   }
 
   /** Resolves when this server holds no version and has no write under way. A second call joins the first. */
@@ -77,6 +84,7 @@ export class CallPause {
     await scheduler.pause.begin();
     // First, because a commit passes its writes on to the caches, and would reach the new ones.
     await scheduler.pause.whenCommitted();
+    if (this.#current !== undefined) this.#current.isRenewing = true;
     await Promise.all([written, renewWorkers()]);
   }
 }

@@ -88,3 +88,25 @@ test('[MEMBER21] a late copy of a put does not bring back a key after a compacti
   await stage.advance(100);
   expect(await remembered(stage, a)).toBe(0);
 });
+
+test('[MEMBER21] new workers get no push until the compaction has ended', async () => {
+  const { stage, a, b, renew } = await withTombstones();
+  const capsule = (await stage.result(a.ready.client.get('k0')))!;
+  const isPassedOn = (generation: number): boolean => {
+    const push = {
+      type: 'cache.update',
+      from: 'storage/s1',
+      key: 'k0',
+      capsule,
+      generation,
+    } as const;
+    a.link!.listener.onMessage(b.ready.id, 'cache/w1', push);
+    return a.sent.some(({ message }) => message === push);
+  };
+  const compacted = a.ready.compactor.compact();
+  await stage.advance(1_000);
+  expect(isPassedOn(1)).toBe(false);
+  renew();
+  await stage.result(compacted);
+  expect(isPassedOn(2)).toBe(true);
+});

@@ -16,7 +16,7 @@ import {
 } from '../membership/cluster-state.ts';
 import { viewOf } from '../membership/cluster-view.ts';
 import { EngineStores } from '../membership/engine-stores.ts';
-import { inGeneration, isFromBefore } from '../membership/generation-fence.ts';
+import { hasVersions, inGeneration, isFromBefore } from '../membership/generation-fence.ts';
 import type { MachineEnd } from '../membership/machine-end.ts';
 import type { Intent } from '../membership/membership.ts';
 import { localAddressOf, machineOf, sentFrom } from '../membership/routes.ts';
@@ -154,7 +154,11 @@ export class MachineRoles {
   receive(from: MachineId, to: Address, message: RoleMessage): void {
     if (this.#phase === 'closed' || isOutdatedRefusal(message, this.#state)) return;
     if (isFromBefore(message, this.#state)) return;
-    if (parseAddress(to).role === 'storage') this.#nodes.inbox.receive(to, message, from);
+    const { role } = parseAddress(to);
+    // The push was meant for an old worker, and could reach the new one when that has the compacted value.
+    if (role === 'cache' && this.#calls?.pause.hasEmptyCaches === true && hasVersions(message))
+      return;
+    if (role === 'storage') this.#nodes.inbox.receive(to, message, from);
     else if (machineOf(to, this.#state) === this.#options.self.id)
       this.#ports.transport.send(localAddressOf(to), message);
   }
