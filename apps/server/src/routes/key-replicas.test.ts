@@ -39,6 +39,9 @@ test('C15, C16: replicas count exactly while a machine leaves, and a delete brin
       }),
     );
   await likeOn(machines, 'all');
+  expect((await send('GET', '/api/v1/bundle?data=true')).json()).toMatchObject({
+    data: [{ key: 'likes', value: 61 }],
+  });
   const atOwners = machines.reduce((sum, { cluster }) => sum + cluster.merges.owner, 0);
   expect(atOwners).toBeLessThanOrEqual(30);
   await Promise.all([likeOn(machines.slice(0, 2), 'two'), machines[2]!.end()]);

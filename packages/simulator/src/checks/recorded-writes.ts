@@ -30,6 +30,8 @@ export class RecordedWrites {
   readonly #deletes: RecordedDeletes;
   /** The names of the writes recovered at this start. */
   readonly #found = new Set<string>();
+  /** The clients' writes that were first sent since this start. */
+  readonly #sent = new Set<string>();
   /** Memo: a write is named again by every read that returns it. */
   readonly #names = new Map<RegisterWrite, string>();
   readonly #start: number;
@@ -123,10 +125,17 @@ export class RecordedWrites {
         // Its tombstone is seen again in every copy of the key.
         if (this.#dots.has(this.nameOf(made, key))) return [];
         this.#dots.add(this.nameOf(made, key));
-      }
+      } else if (this.#isLateCopy(`sent ${plainNameOf(made, key)}`)) return [];
       const write = this.#registerWrite(key, made);
       return this.#deletes.note(key, { attempt: write.value, capsule, part: capsule }, write);
     });
+  }
+
+  /** Whether the write was sent before this start. Storage must not take it now, so it is no new write. */
+  #isLateCopy(name: string): boolean {
+    if (!this.#dots.has(name)) this.#sent.add(name);
+    this.#dots.add(name);
+    return !this.#sent.has(name);
   }
 
   /** An LWW write replaces every smaller one, and nothing else. */

@@ -113,7 +113,9 @@ export class SimStorage {
 
   /** A node that took over during a cluster's start promotes and expires its keys. In production none does. */
   settle(): Promise<void> {
-    return this.#node.settle();
+    // Its whole chain of promises is longer than a turn lets run, and `recovered` waits for the commits.
+    void this.#node.settle();
+    return this.#node.holdReplicas();
   }
 
   /** Returns how many values left the memory. */
