@@ -111,7 +111,7 @@ export class SimStorage {
     this.#node.startExpiring();
   }
 
-  /** A node that took over during a cluster's start promotes and expires its keys. In production none does. */
+  /** A node that took over during a start promotes and expires its keys. In production none does. */
   settle(): Promise<void> {
     // Its whole chain of promises is longer than a turn lets run, and `recovered` waits for the commits.
     void this.#node.settle();

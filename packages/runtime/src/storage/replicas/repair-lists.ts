@@ -33,7 +33,7 @@ export function withRepairedLists(
         const nodes = [...new Set([id, ...(list?.nodes ?? []), holder.id])];
         lists.set(key, { ...list, tenure, nodes });
       } else if (own === holder && lists.get(key)?.tenure !== tenure) {
-        // A value of another start would count twice in a compacted counter. Without a list it is only removed.
+        // A counter of another start would count twice. Without a list it is only removed.
         if (start !== (owner.start ?? start)) lists.delete(key);
         else lists.set(key, { tenure, nodes: [owner.id, id], isRecalled: true });
       }
