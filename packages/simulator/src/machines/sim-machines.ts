@@ -291,8 +291,14 @@ export class SimMachines {
     };
     this.#watchOver(this.stored(before).then(fill));
     const isFounded = this.#world.founded.has(start);
-    for (const { workers, recorder } of this.live)
-      recorder.isMuted ||= isFounded && workers !== undefined;
+    const started = this.live.filter(({ workers }) => workers !== undefined);
+    const [newest] = started
+      .map(({ machine }) => machine.view())
+      .toSorted((a, b) => b.epoch - a.epoch);
+    // A compaction does not wait for a machine that was ended, whose workers run until it learns of that.
+    for (const { host, recorder } of started)
+      recorder.isMuted ||=
+        isFounded || newest?.machines.some(({ address }) => address === host) === false;
     faults.count(isFounded ? 'new generation' : 'compaction');
     record({ kind: 'start', atUs: queue.nowUs, start, held });
   }
