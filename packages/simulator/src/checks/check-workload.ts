@@ -30,12 +30,16 @@ const timeouts = (history: SimHistory): readonly Violation[] =>
  */
 function checkCounter(history: SimHistory, scenario: Scenario): readonly string[] {
   const answered = new Map<InvocationId, boolean>();
+  // An answer's name does not tell: a later try may join the first one's run, and get its answer.
+  const retried = new Set<InvocationId>();
   for (const entry of history) {
+    if (entry.kind === 'unanswered' && entry.invocation !== undefined)
+      retried.add(stepOfTry(entry.invocation));
     if (entry.kind !== 'answer') continue;
     const step = stepOfTry(entry.invocation);
     // These failures are not recorded, so an earlier try on another machine may yet take effect.
     const isUnrecorded = entry.failure === 'storage-full' || entry.failure === 'unavailable';
-    if (isUnrecorded && entry.invocation !== step && scenario.machines !== undefined) continue;
+    if (isUnrecorded && retried.has(step) && scenario.machines !== undefined) continue;
     answered.set(step, entry.failure === undefined || answered.get(step) === true);
   }
   let possible = new Set([0]);

@@ -10,6 +10,7 @@ test.each([
   ['an ended machine gets a copy of a put after a compaction', 'multi-key-causal', '4487'],
   ['a get is answered during a compaction', 'multi-key-causal', '4511'],
   ['the workers of an ended machine run on after a compaction', 'lww', '18751'],
+  ['a third try gets the 503 of the first, and the second commits', 'causal', '19255'],
 ] as const)('no false alarm when %s', async (_, level, seed) => {
   const schedule = { seed, scenario: drawSweptScenario(seed, level, undefined, true) };
   expect(await violationsOf(schedule, { isStrict: false, keepsEvents: false })).toEqual([]);
