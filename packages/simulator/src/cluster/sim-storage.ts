@@ -107,12 +107,14 @@ export class SimStorage {
   /** Call when the cluster's start is complete. */
   startExpiring(): void {
     if (!this.lifetime.isAlive) return;
-    this.#node.allowReplicas();
+    this.#node.resume();
     this.#node.startExpiring();
   }
 
-  /** A node that took over during a cluster's start has promoted its keys, which in production none can. */
-  holdReplicas(): Promise<void> {
+  /** A node that took over during a start promotes and expires its keys. In production none does. */
+  settle(): Promise<void> {
+    // Its whole chain of promises is longer than a turn lets run, and `recovered` waits for the commits.
+    void this.#node.settle();
     return this.#node.holdReplicas();
   }
 

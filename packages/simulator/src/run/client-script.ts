@@ -15,6 +15,7 @@ import {
   type Argument,
   type ArgumentMap,
   canonicalText,
+  ignoreRefusal,
   INVOCATION_TIMEOUT_MS_DEFAULT,
   type InvocationAnswer,
   type Gateway,
@@ -238,6 +239,8 @@ export class ClientScripts {
       silence.promise,
     ]);
     cancel();
+    // The gateway's promises may have used up this turn's hops, and no later turn need settle any.
+    queue.notePromise();
     if (typeof outcome === 'object') return outcome.answer;
     record({ kind: 'unanswered', atUs: queue.nowUs, ...subject, why: outcome });
     return UNANSWERED;
@@ -258,8 +261,9 @@ export class ClientScripts {
         await this.#race(client, step);
         break;
       case 'replicate':
+        // A full engine refuses to save the number.
         await this.#request({ client, key: step.key }, (role) =>
-          role.replicas(step.key, step.count),
+          role.replicas(step.key, step.count).catch(ignoreRefusal),
         );
         break;
       case 'get':
