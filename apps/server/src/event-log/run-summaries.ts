@@ -1,5 +1,5 @@
 /**
- * What the log knows of each run without parsing an event. Each event refers to its run's summary, so
+ * A summary of each run in the log, made without parsing. Each event refers to its run's summary, so
  * that an eviction looks nothing up.
  */
 import type { LogEntry } from '@stormglass/contract';

@@ -60,7 +60,7 @@ export interface Attachment {
   /** Characters of the worker's events that have been processed, and that have been acknowledged. */
   processedLength: number;
   ackedLength: number;
-  /** The causes that the worker's frames have carried since its last events. Its next events wait for them. */
+  /** The causes that frames have carried since the worker's last batch; its next batch waits for them. */
   causes: Map<Source, number>;
 }
 
