@@ -55,9 +55,12 @@ export function accessValueText(access: ReadRecord | WriteRecord): string | unde
   if (access.kind === 'cache.read') {
     if (access.siblings !== 1) return access.siblings === 0 ? 'none' : `${access.siblings} values`;
   } else if (access.operation === 'delete') return 'deleted';
-  const preview = access.kind === 'cache.read' ? access.preview : writtenPreview(access);
+  const preview = accessPreview(access);
   return preview === undefined ? undefined : shortValue(preview);
 }
+
+export const accessPreview = (access: ReadRecord | WriteRecord): string | undefined =>
+  access.kind === 'cache.read' ? access.preview : writtenPreview(access);
 
 /** A merge shows its operand, as `+1`: the key's value is known only when the store has joined it. */
 export function writtenPreview({

@@ -6,7 +6,7 @@ import { KeyLink } from '../marks/KeyLink.tsx';
 import { inputText } from '../../text/run-texts.ts';
 import { countText } from '../../text/format-amount.ts';
 import { Mark } from '../marks/Mark.tsx';
-import { markOfRead, markOfWrite } from '../marks/read-outcome.ts';
+import { accessPreview, markOfRead, markOfWrite } from '../marks/read-outcome.ts';
 import { useRun } from '../../backend/run-store.ts';
 import styles from './RunOverview.module.css';
 
@@ -31,8 +31,8 @@ function UsedKeys() {
         {accesses.slice(0, KEYS_SHOWN_MAX).map((access) => (
           <li key={access.key}>
             <Mark kind={access.kind === 'cache.read' ? markOfRead(access) : markOfWrite(access)} />{' '}
-            <code title={`${access.key} ${access.preview ?? ''}`}>
-              <KeyLink access={access} /> {access.preview}
+            <code title={`${access.key} ${accessPreview(access) ?? ''}`}>
+              <KeyLink access={access} /> {accessPreview(access)}
             </code>
           </li>
         ))}
