@@ -267,11 +267,14 @@ export class Moves {
   /** Moves the attempts that a blocking call on this worker holds up. */
   #moveFrom({ id }: WorkerState, call: ComputingCall): void {
     const nowUs = this.#options.clock.nowUs();
+    const isHeldUp = nowUs - call.sinceUs > HELD_UP_MS * 1_000;
+    // The attempts would only come back, and the worker may run them twice before it reads their cancels.
+    if (!isHeldUp && this.#fleet.workers().length === 1 && !this.#options.placer.mayGrow) return;
     const culprit = this.#invocations.get(call.invocation);
     for (const { invocation, placement, workers } of this.#movable()) {
       if (!workers.includes(id) || this.#isComputing(invocation)) continue;
       const hadBegun = call.sinceUs - placement.placedUs > LONG_CALL_MS * 1_000;
-      if (hadBegun && nowUs - call.sinceUs <= HELD_UP_MS * 1_000) continue;
+      if (hadBegun && !isHeldUp) continue;
       const name = isSameSpace(invocation, culprit) ? call.function : UNNAMED;
       const reason = lostReason(`${name} computes on ${id}, and nothing else runs there.`);
       this.#invocations.move(invocation, { reason });

@@ -5,7 +5,10 @@ import { SLICE_MS } from '../../limits.ts';
 import { startScheduler } from '../../testkit/scheduler-stage.ts';
 
 function poolOfTwo(workersMax = 6) {
-  const { scheduler, stage, started, askToSend } = startScheduler(2, workersMax);
+  const { scheduler, stage, started, askToSend } = startScheduler(
+    Math.min(2, workersMax),
+    workersMax,
+  );
   const registry = scheduler.registryOf('main');
   for (const name of ['work', 'loop', 'sending']) {
     const parameters = [{ name: 'ms', required: true }];
@@ -101,6 +104,13 @@ test('[POOL3] a short call leaves a worker as soon as a long one begins to compu
   const moved = computes('second', 'loop', worker);
   expect(moved.map(({ invocation }) => invocation)).toEqual(beside.map((one) => one.invocation));
   expect(moved.flatMap(({ workers }) => workers)).not.toContain(worker);
+});
+
+test('[POOL3] calls stay in line behind a computing call if there can be no other worker', () => {
+  const { call, computes, succeed } = poolOfTwo(1);
+  expect(['a', 'b', 'c'].flatMap((id) => call(id, 'work'))).toHaveLength(3);
+  computes('a', 'work', 'w1');
+  expect(succeed('a', 'work')).toEqual([]);
 });
 
 test('[POOL9] a quick call does not let the long calls that wait all begin at once', () => {
