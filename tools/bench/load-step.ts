@@ -101,16 +101,25 @@ async function machinesOf(api: ApiClient): Promise<number> {
   return status.machines;
 }
 
+export interface LoadStep {
+  readonly seconds: Second[];
+  /** The amount of work in each call. */
+  readonly steps: number;
+}
+
+/** @param earlier a run to compare with, whose amount of work is taken over */
 export async function runLoadStep(
   api: ApiClient,
   { calmSeconds, busySeconds }: StepTimes,
-): Promise<Second[]> {
+  earlier?: LoadStep,
+): Promise<LoadStep> {
   await api.register({ work: WORK });
   await api.send('PUT', 'dags/work', {
     nodes: [{ id: 'work', function: 'work' }],
     objective: { p99Ms: OBJECTIVE_MS },
   });
-  const steps = await calibrate(api);
+  const calibrated = await calibrate(api);
+  const steps = earlier?.steps ?? calibrated;
   const expected = churn(steps);
   const stepMs = performance.now() + 1_000 * calmSeconds;
   const over = new AbortController();
@@ -147,7 +156,7 @@ export async function runLoadStep(
     Array.from({ length: calmSeconds + busySeconds }, (_, n) => play(n - calmSeconds)),
   ).finally(() => over.abort());
   await checkCounters(api, additions);
-  return seconds;
+  return { seconds, steps };
 }
 
 export const failuresOf = (seconds: readonly Second[]): number =>

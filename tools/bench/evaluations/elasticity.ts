@@ -15,6 +15,7 @@ import { figure, listOf } from '../evaluate/wording.ts';
 import {
   CALL_MS,
   failuresOf,
+  type LoadStep,
   OBJECTIVE_MS,
   RATES,
   runLoadStep,
@@ -28,7 +29,11 @@ const FIXED = 'held at 1 machine';
 /** Fewer good seconds at the end of a run may be chance. */
 const RECOVERED_SECONDS = 3;
 
-async function measureStep(context: Context, machinesMax: number): Promise<Second[]> {
+async function measureStep(
+  context: Context,
+  machinesMax: number,
+  earlier?: LoadStep,
+): Promise<LoadStep> {
   const times = context.quick
     ? { calmSeconds: 4, busySeconds: 36 }
     : { calmSeconds: 10, busySeconds: 50 };
@@ -37,9 +42,9 @@ async function measureStep(context: Context, machinesMax: number): Promise<Secon
   );
   const cluster = await startLocalCluster(machinesMax, { WORKERS: '1', WORKERS_MAX: '1' });
   context.defer(cluster.end);
-  const seconds = await runLoadStep(context.clientOf(cluster), times);
+  const step = await runLoadStep(context.clientOf(cluster), times, earlier);
   await context.end();
-  return seconds;
+  return step;
 }
 
 const worstOf = (seconds: readonly Second[]): string =>
@@ -75,8 +80,9 @@ function shortageOf(seconds: readonly Second[]): string {
 }
 
 async function measureMachines(context: Context): Promise<Result> {
-  const scaling = await measureStep(context, 2);
-  const fixed = context.quick ? undefined : await measureStep(context, 1);
+  const first = await measureStep(context, 2);
+  const scaling = first.seconds;
+  const fixed = context.quick ? undefined : (await measureStep(context, 1, first)).seconds;
   const joined = joinOf(scaling);
   const runs = [
     { name: SCALING, seconds: scaling },
@@ -112,7 +118,7 @@ async function measureMachines(context: Context): Promise<Result> {
       `The machines, PostgreSQL and the client share this computer's ${availableParallelism()} cores. A second machine helps only because the first is kept to one worker. That shows the reaction and the hand-over of keys under load, and not how far a cluster scales.`,
       'The cluster plans every 15 s, so its reaction depends on when the step falls. It gives a machine back only after ten minutes, which is longer than this run.',
       fixed
-        ? 'The two clusters run one after the other, since a step cannot be cut into turns.'
+        ? 'The two clusters run one after the other, since a step cannot be cut into turns. Their calls do the same work, but a drift in the speed of the computer decides whether one worker keeps up.'
         : 'A quick run has no cluster that is held at one machine to compare with.',
     ],
   };
