@@ -10,6 +10,10 @@ test('a timeline as it was written passes', () => {
   expect(() => ledger.check(0, [reply, post])).not.toThrow();
 });
 
+test('a missing tweet is counted where the level allows a fractured read', () => {
+  expect(ledger.check(0, [reply], true)).toBe('fractured');
+});
+
 test.each([
   ['too few tweets', [reply]],
   ['the oldest tweet first', [post, reply]],

@@ -48,8 +48,11 @@ export class Ledger {
     return newest;
   }
 
-  /** Throws unless the timeline has ten tweets of followees as they were written, newest first. */
-  check(user: number, timeline: readonly Tweet[]): void {
+  /**
+   * Throws unless the timeline has ten tweets of followees as they were written, newest first.
+   * @param mayBeFractured whether the level lets a reader find a tweet's id before the tweet itself
+   */
+  check(user: number, timeline: readonly Tweet[], mayBeFractured = false): 'whole' | 'fractured' {
     const followees = this.#followees.get(user) ?? [];
     const isRight = ({ id, text, replyTo, original }: Tweet, at: number): boolean => {
       const written = this.#tweets.get(id);
@@ -58,7 +61,9 @@ export class Ledger {
       if (!followees.includes(written.user) || id <= (timeline[at + 1]?.id ?? '')) return false;
       return replyTo === null || original === null || original === this.#tweets.get(replyTo)?.text;
     };
-    if (timeline.length < Math.min(TIMELINE_LENGTH, followees.length) || !timeline.every(isRight))
+    const isWhole = timeline.length >= Math.min(TIMELINE_LENGTH, followees.length);
+    if (!(isWhole || (mayBeFractured && timeline.length > 0)) || !timeline.every(isRight))
       throw new Error(`The timeline of user ${user} is wrong: ${JSON.stringify(timeline)}`);
+    return isWhole ? 'whole' : 'fractured';
   }
 }

@@ -18,6 +18,8 @@ import { startStormglass, type ServerProcess } from './server-process.ts';
 import { zipf } from './zipf.ts';
 
 const SKEW = 1.5;
+/** These levels do not order the writes of different keys. */
+const UNORDERED_LEVELS = new Set(['lww', 'repeatable-read', 'single-key-causal']);
 const POST_SHARE = 0.1;
 const POSTS_EACH_AT_FIRST = 5;
 const BATCH_SECONDS = 1;
@@ -95,6 +97,8 @@ export interface Quarter {
   cpuNs: number;
   timelines: number;
   repliesAlone: number;
+  /** Timelines that found a tweet's id, but not yet the tweet. */
+  fractured: number;
   /** Timelines without the newest post that was acknowledged before they were asked for. */
   stale: number;
   readonly tokenLengths: number[];
@@ -203,7 +207,9 @@ export class Network {
   async #readTimeline(client: Client, user: number, quarter: Quarter): Promise<RetwisResponse> {
     const due = this.#ledger.newestFor(user);
     const answer = await this.#invoke<Tweet[]>(client, 'readFeed', { user }, user);
-    this.#ledger.check(user, answer.result);
+    const mayBeFractured = UNORDERED_LEVELS.has(this.#level ?? '');
+    if (this.#ledger.check(user, answer.result, mayBeFractured) === 'fractured')
+      quarter.fractured += 1;
     const newest = answer.result[0]?.id ?? '';
     this.#seen.set(user, newest);
     quarter.timelines += 1;
@@ -318,6 +324,7 @@ export const emptyQuarter = (): Quarter => ({
   cpuNs: 0,
   timelines: 0,
   repliesAlone: 0,
+  fractured: 0,
   stale: 0,
   tokenLengths: [],
   latenciesMs: [],

@@ -48,7 +48,7 @@ function findingOf(all: readonly Figures[]): string {
     const beside = redis ? ` (${compareRates(rateOf(own), rateOf(redis))} ${REDIS})` : '';
     return `${figure(rateOf(own))} requests a second ${placeOf(at)}${beside}`;
   });
-  const counted = (field: 'stale' | 'repliesAlone'): string =>
+  const counted = (field: 'stale' | 'fractured' | 'repliesAlone'): string =>
     all.every((one) => one[field] === 0)
       ? 'No timeline'
       : listOf(
@@ -58,6 +58,7 @@ function findingOf(all: readonly Figures[]): string {
         );
   return (
     `Stormglass serves ${listOf(rates)}. ${counted('stale')} lacked the newest acknowledged tweet. ` +
+    `${counted('fractured')} found a tweet's id before the tweet. ` +
     `${counted('repliesAlone')} had a reply whose original could not be read.`
   );
 }
