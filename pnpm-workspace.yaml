@@ -45,16 +45,16 @@ catalog:
   events: 3.3.0
   fast-check: 4.10.2
   fastest-levenshtein: 1.0.16
-  fastify: 5.12.8
+  fastify: 5.12.10
   ioredis: 6.2.0
   ipaddr.js: 2.5.0
-  isolated-vm: 7.0.1
+  isolated-vm: 7.0.2
   knip: 6.44.2
   koffi: 3.3.6
-  lmdb: 3.5.6
+  lmdb: 3.5.9
   lucide-react: 1.75.0
   memcache: 1.12.1
-  msgpackr: 2.1.3
+  msgpackr: 2.1.4
   murmurhash: 2.0.1
   oxc-parser: 0.159.0
   oxfmt: 0.79.0
@@ -81,12 +81,11 @@ catalog:
   url: 0.11.4
   util: 0.12.5
   vega: 6.4.0
-  vega-datasets: 3.2.1
   vega-lite: 6.5.0
   vite: 8.3.8
   vitest: 5.1.1
   wouter: 3.13.0
-  ws: 8.23.0
+  ws: 8.23.4
   zod: 4.6.7
   zustand: 5.1.0
   birpc: ^4.2.0

@@ -568,7 +568,6 @@ const serverZone: Zone = {
     '@stormglass/lessons',
     '@stormglass/lessons/',
     'node:',
-    'vega-datasets',
     ...serverPackages,
   ],
 };

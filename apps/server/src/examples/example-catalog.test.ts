@@ -68,7 +68,7 @@ test('weather: November is the wettest month of Seattle; the second run hits', a
 /** Computed another way, straight from the file. */
 async function expectedSentence(): Promise<string> {
   const { readFile } = await import('node:fs/promises');
-  const file = new URL('../data/seattle-weather.csv', import.meta.resolve('vega-datasets'));
+  const file = new URL('weather/seattle-weather.csv', import.meta.url);
   const days = (await readFile(file, 'utf8')).trim().split(/\r?\n/u).slice(1);
   const month = (name: string, number: number) => {
     const rows = days

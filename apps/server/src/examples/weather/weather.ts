@@ -1,6 +1,7 @@
 /**
- * Four years of Seattle's weather, from the CSV file that the package `vega-datasets` ships (NOAA
- * data). The file is put into keys by year, with an index that says which years there are.
+ * Four years of Seattle's weather. The CSV file is put into keys by year, with an index that says which
+ * years there are. Its data are from NOAA's National Climatic Data Center (a work of the U.S. Government),
+ * as prepared for https://github.com/vega/vega-datasets, version 3.2.1.
  */
 import { readFile } from 'node:fs/promises';
 import { COLUMN, type ExampleDefinition } from '../example-definition.ts';
@@ -8,11 +9,10 @@ import { COLUMN, type ExampleDefinition } from '../example-definition.ts';
 const ROW = 184;
 const CITY = 'seattle';
 
-const csvFile = (): URL =>
-  new URL('../data/seattle-weather.csv', import.meta.resolve('vega-datasets'));
+const CSV_FILE = new URL('seattle-weather.csv', import.meta.url);
 
 async function entries(): Promise<readonly (readonly [string, unknown])[]> {
-  const [header = '', ...lines] = (await readFile(csvFile(), 'utf8')).trim().split(/\r?\n/u);
+  const [header = '', ...lines] = (await readFile(CSV_FILE, 'utf8')).trim().split(/\r?\n/u);
   const byYear = Map.groupBy(lines, (line) => line.slice(0, 'yyyy'.length));
   const index = { columns: header.split(','), years: [...byYear.keys()], days: lines.length };
   return [
