@@ -22,6 +22,7 @@ import {
   type Report,
   type Reports,
   reportsOf,
+  type StateReading,
 } from './cluster-state.ts';
 import { withCompaction } from './compaction-steps.ts';
 import { endedAfter, type MachineEnd, refused, WRITES_LOST } from './machine-end.ts';
@@ -81,6 +82,7 @@ export class Membership {
   #state: ClusterState | undefined;
   #reports: Reports = new Map();
   #lastBeat = -1;
+  #lastRead: { readonly view: EngineView; readonly reading: StateReading } | undefined;
   /** `undefined` while a round is under way. */
   #cancelRound: Cancel | undefined;
   /** The engine went back to before this machine joined, and another has its id and incarnation now. */
@@ -210,7 +212,7 @@ export class Membership {
 
   /** A beat is an acknowledged write, so what it shows to be missing is lost. */
   #stateIn(view: EngineView): ClusterState | MachineEnd {
-    const reading = readClusterState(view);
+    const reading = this.#read(view);
     if (reading.status === 'unreadable') return refused(reading.detail);
     this.#isSupplanted = reading.status === 'empty' || !this.#isMemberOf(reading.state);
     if (reading.status === 'empty' || this.#isSupplanted) return WRITES_LOST;
@@ -222,6 +224,14 @@ export class Membership {
     const isReported = [...this.#reports.values()].some((one) => one.hasFoundLoss === true);
     if (isReported && isServing(this.#selfIn(reading.state))) return WRITES_LOST;
     return view.epoch === this.#state?.epoch ? this.#state : reading.state;
+  }
+
+  /** Nearly every beat brings the state of the one before, which is not parsed again. */
+  #read(view: EngineView): StateReading {
+    const last = this.#lastRead;
+    if (last?.view.epoch === view.epoch && last.view.state === view.state) return last.reading;
+    this.#lastRead = { view, reading: readClusterState(view) };
+    return this.#lastRead.reading;
   }
 
   #adopt(state: ClusterState): void {

@@ -51,7 +51,7 @@ export class HashRing implements Ownership {
     this.#points = nodes
       .flatMap((node) =>
         Array.from({ length: POINTS_PER_NODE }, (_, index) => ({
-          position: murmurhash.v3(`${node}#${index}`),
+          position: positionOf(`${node}#${index}`),
           node,
         })),
       )
