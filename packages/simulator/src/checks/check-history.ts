@@ -7,10 +7,12 @@ import { versionText } from '@stormglass/core';
 import type { SimHistory } from '../history/history.ts';
 import type { Scenario } from '../schedule/scenario.ts';
 import { checkCacheReads } from './check-cache-reads.ts';
+import { checkClientReads } from './check-client-reads.ts';
+import { checkClientValues } from './check-client-values.ts';
 import { checkConditions } from './check-conditions.ts';
-import { checkClientReads, checkStoredValues } from './check-key-progress.ts';
 import { checkMembers } from './check-members.ts';
 import { checkReplicas } from './check-replicas.ts';
+import { checkStoredValues } from './check-stored-values.ts';
 import { recordedHistory } from './recorded-history.ts';
 import { keyOfName } from './starts-in-history.ts';
 import type { Violation } from './violation.ts';
@@ -20,19 +22,37 @@ export const checkHistory = (history: SimHistory, scenario: Scenario): readonly 
   findViolations(history, scenario).map(({ sentence }) => sentence);
 
 /** The product pins reads at causal-cut, so the stronger `isCutPinned` rules apply. */
-export const findViolations = (history: SimHistory, scenario: Scenario): readonly Violation[] => [
-  ...silences(history),
-  ...checkRecorded(recordedHistory(history, scenario), {
-    isCutPinned: true,
-    showVersion: (version) => versionText(Object.fromEntries(version)),
-  }).map(({ class: kind, key, sentence }) => ({ kind, key: key && keyOfName(key), sentence })),
-  ...checkCacheReads(history, scenario),
-  ...checkClientReads(history),
-  ...checkStoredValues(history),
-  ...checkConditions(history),
-  ...checkMembers(history),
-  ...checkReplicas(history),
-];
+export function findViolations(history: SimHistory, scenario: Scenario): readonly Violation[] {
+  const recorded = recordedHistory(history, scenario);
+  return [
+    ...silences(history),
+    ...answersOfLeftOut(history),
+    ...checkRecorded(recorded, {
+      isCutPinned: true,
+      showVersion: (version) => versionText(Object.fromEntries(version)),
+    }).map(({ class: kind, key, sentence }) => ({ kind, key: key && keyOfName(key), sentence })),
+    ...checkCacheReads(history, scenario),
+    ...checkClientReads(history),
+    ...checkClientValues(history, recorded),
+    ...checkStoredValues(history),
+    ...checkConditions(history),
+    ...checkMembers(history),
+    ...checkReplicas(history),
+  ];
+}
+
+/** No rule judges what an ended machine does in a later generation, so no client may get its results. */
+function answersOfLeftOut(history: SimHistory): readonly Violation[] {
+  const leftOut = history.filter((entry) => entry.kind === 'left-out');
+  return history.flatMap((entry) => {
+    if (entry.kind !== 'answer' || entry.failure !== undefined) return [];
+    const { invocation, attempts } = entry;
+    const ran = leftOut.find((one) => one.invocation === invocation && one.attempt === attempts);
+    if (ran === undefined) return [];
+    const sentence = `${invocation} succeeded on ${ran.machine}, a machine of an earlier generation`;
+    return [{ kind: 'answer-after-end', sentence }];
+  });
+}
 
 /** Every request must be answered unless the server died meanwhile. */
 const silences = (history: SimHistory): readonly Violation[] =>
@@ -40,7 +60,7 @@ const silences = (history: SimHistory): readonly Violation[] =>
     .filter((entry) => entry.kind === 'unanswered')
     .flatMap((entry): readonly Violation[] => {
       if (entry.why === 'server-lost') return [];
-      const what = entry.invocation ?? `a request for ${entry.key}`;
+      const what = entry.invocation ?? `a request for ${entry.key ?? 'all keys'}`;
       const sentence = `Client ${entry.client} waited for the answer to ${what} in vain`;
       return [{ kind: 'answers', key: entry.key, sentence }];
     });

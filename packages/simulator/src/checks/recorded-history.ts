@@ -26,12 +26,12 @@ import type {
   AttemptEntry,
   FlushEntry,
   SimHistory,
-  PutEntry,
 } from '../history/history.ts';
 import { expiryIn } from '../history/expiry-in.ts';
 import { type Scenario, dagEdges, nodeAndAncestors } from '../schedule/scenario.ts';
+import { ClientWrites } from './client-writes.ts';
 import { RecordedDeletes, withLastWrites, withoutAbsorbed } from './recorded-deletes.ts';
-import { invocationsOf } from './recorded-invocations.ts';
+import { abandonedAttempts, invocationsOf } from './recorded-invocations.ts';
 import { RecordedWrites } from './recorded-writes.ts';
 import { ReturnedValues, sessionName, type OpenRead } from './returned-values.ts';
 import { nameIn, startsIn, type StartHistory } from './starts-in-history.ts';
@@ -39,8 +39,9 @@ import { nameIn, startsIn, type StartHistory } from './starts-in-history.ts';
 export function recordedHistory(history: SimHistory, scenario: Scenario): RecordedHistory {
   const dots = new Set<string>();
   const invocations = invocationsOf(history, scenario);
+  const whole = { history, scenario, invocations, dots, answered: new ClientWrites(history) };
   const starts = startsIn(history).map((start, index, all) =>
-    recordStart(start, { history, scenario, invocations, dots, before: all[index - 1]?.start }),
+    recordStart(start, { ...whole, before: all[index - 1]?.start }),
   );
   const clients = starts.flatMap(({ clientWrites }) => clientWrites);
   return {
@@ -75,21 +76,21 @@ interface StartContext {
   readonly invocations: readonly Invocation[];
   /** The dots of all writes so far. */
   readonly dots: Set<string>;
+  readonly answered: ClientWrites;
   /** The start before this one. */
   readonly before: number | undefined;
 }
 
 function recordStart(
   { start, found, entries }: StartHistory,
-  { history, scenario, invocations, dots, before }: StartContext,
+  { history, scenario, invocations, dots, answered, before }: StartContext,
 ): RecordedStart {
   const deletes = new RecordedDeletes();
-  const writes = new RecordedWrites(start, dots, deletes);
+  const writes = new RecordedWrites(start, dots, deletes, answered);
   const returned = new ReturnedValues(scenario, writes.nameOf);
   const sessions = new Map<string, OpenSession>();
   const clientWrites = new Map<string, RecordedWrite>();
   const places = new Map<string, KeyState[]>();
-  const puts: PutEntry[] = [];
   const foundWrites = Array.from(found, ([key, capsule]) => ({
     key,
     found: capsule === 'absent' ? [] : writes.find(key, capsule),
@@ -140,9 +141,6 @@ function recordStart(
       case 'sent':
         for (const write of writes.sent(entry)) clientWrites.set(write.value, write);
         break;
-      case 'put':
-        puts.push(entry);
-        break;
       case 'held': {
         const capsule = expiryIn(entry.capsule);
         for (const write of capsule ? writes.sent({ key: entry.key, capsule }) : [])
@@ -171,10 +169,7 @@ function recordStart(
       const whole = withoutReads(session, undelivered);
       return before === undefined ? whole : { ...whole, operations: whole.operations.map(named) };
     }),
-    clientWrites: Array.from(clientWrites.values(), (write) => ({
-      ...named(write),
-      status: isAcknowledged(write, puts) ? ('ok' as const) : ('unknown' as const),
-    })),
+    clientWrites: Array.from(clientWrites.values(), named),
     atRest: Array.from(places, ([place, held]) => ({ place, held })),
   };
 }
@@ -184,13 +179,7 @@ function discardedWrites(
   sessions: readonly FunctionSession[],
   invocations: readonly Invocation[],
 ): ReadonlySet<string> {
-  const abandoned = new Set(
-    invocations.flatMap(({ id, attempts }) =>
-      attempts
-        .filter(({ status }) => status === 'abandoned')
-        .map(({ number }) => `${id}.${number}`),
-    ),
-  );
+  const abandoned = abandonedAttempts(invocations);
   return new Set(
     sessions
       .filter(({ invocation, attempt }) => abandoned.has(`${invocation}.${attempt}`))
@@ -250,17 +239,6 @@ function shown(
   if (capsule.kind === 'register') return { values: standing(capsule), version, isPick: false };
   const state = Number(valueOf(capsule) ?? 0);
   return Number.isFinite(state) ? { state, version, isPick: false } : { version, isPick: false };
-}
-
-/** Whether a client was answered with a version that covers the write. */
-function isAcknowledged({ key, dot }: RecordedWrite, puts: readonly PutEntry[]): boolean {
-  return puts.some(
-    (put) =>
-      put.key === key &&
-      put.failure === undefined &&
-      dot !== undefined &&
-      (put.version[dot.writer] ?? 0) >= dot.count,
-  );
 }
 
 /** Writes before a flush may be visible once it is requested, and must be once it is done. */

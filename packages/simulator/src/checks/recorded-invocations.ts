@@ -111,3 +111,13 @@ function attemptsOf(
 
 const edgesOf = (scenario: Scenario, dag: string): Invocation['edges'] =>
   dagEdges(scenario, dag).map(({ from, to }) => [from, to] as const);
+
+/** As `invocation.attempt`. */
+export const abandonedAttempts = (invocations: readonly Invocation[]): ReadonlySet<string> =>
+  new Set(
+    invocations.flatMap(({ id, attempts }) =>
+      attempts
+        .filter(({ status }) => status === 'abandoned')
+        .map(({ number }) => `${id}.${number}`),
+    ),
+  );

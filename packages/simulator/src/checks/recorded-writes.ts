@@ -17,6 +17,7 @@ import {
   type WriterId,
 } from '@stormglass/core';
 import type { SentEntry, WriteResultEntry } from '../history/history.ts';
+import type { ClientWrites } from './client-writes.ts';
 import type { RecordedDeletes } from './recorded-deletes.ts';
 
 /** The writer under which versions count merges from before the cluster start. */
@@ -28,6 +29,7 @@ export class RecordedWrites {
   /** The dots of all writes so far, including earlier starts. */
   readonly #dots: Set<string>;
   readonly #deletes: RecordedDeletes;
+  readonly #answered: ClientWrites;
   /** The names of the writes recovered at this start. */
   readonly #found = new Set<string>();
   /** The clients' writes that were first sent since this start. */
@@ -36,10 +38,11 @@ export class RecordedWrites {
   readonly #names = new Map<RegisterWrite, string>();
   readonly #start: number;
 
-  constructor(start: number, dots: Set<string>, deletes: RecordedDeletes) {
+  constructor(start: number, dots: Set<string>, deletes: RecordedDeletes, answered: ClientWrites) {
     this.#start = start;
     this.#dots = dots;
     this.#deletes = deletes;
+    this.#answered = answered;
   }
 
   /** A unique name. A recovered write counts as a new write made at the start. */
@@ -126,12 +129,15 @@ export class RecordedWrites {
         if (this.#dots.has(this.nameOf(made, key))) return [];
         this.#dots.add(this.nameOf(made, key));
       } else if (this.#isLateCopy(`sent ${plainNameOf(made, key)}`)) return [];
-      const write = this.#registerWrite(key, made);
+      const write = { ...this.#registerWrite(key, made), status: this.#answered.statusOf(key, made) };
       return this.#deletes.note(key, { attempt: write.value, capsule, part: capsule }, write);
     });
   }
 
-  /** Whether the write was sent before this start. Storage must not take it now, so it is no new write. */
+  /**
+   * Whether the write was sent before this start. Storage must not take it now, so it is no new write. If it is
+   * acknowledged, however late, storage must have held it at the start.
+   */
   #isLateCopy(name: string): boolean {
     if (!this.#dots.has(name)) this.#sent.add(name);
     this.#dots.add(name);

@@ -6,6 +6,7 @@ import { machineDefects } from './machine-defects.ts';
 import { putDefects } from './put-defects.ts';
 import { readDefects } from './read-defects.ts';
 import { replicaDefects } from './replica-defects.ts';
+import { requestDefects } from './request-defects.ts';
 import { sessionDefects } from './session-defects.ts';
 import { startDefects } from './start-defects.ts';
 import { storeDefects } from './store-defects.ts';
@@ -22,4 +23,5 @@ export const allDefects: readonly Defect[] = [
   ...putDefects,
   ...machineDefects,
   ...replicaDefects,
+  ...requestDefects,
 ];

@@ -25,6 +25,8 @@ export interface Defect {
   readonly hasReplicas?: boolean | undefined;
   /** Whether only schedules with a compaction can show it. */
   readonly hasCompactions?: boolean | undefined;
+  /** Whether only the gets, scans and writes that a sweep adds for clients can show it. */
+  readonly hasRequests?: boolean | undefined;
   /** Whether finding it takes more schedules than the test suite runs. */
   readonly isRare?: boolean | undefined;
 }

@@ -7,6 +7,7 @@ import type { Scenario, SeededSchedule } from '../schedule/scenario.ts';
 import { shrinkSchedule, type ShrunkSchedule } from '../shrink/shrink-schedule.ts';
 import { withCompactions } from '../workload/draw-compactions.ts';
 import { withReplicas } from '../workload/with-replicas.ts';
+import { withRequests } from '../workload/with-requests.ts';
 import { drawMachinesScenario } from '../workload/machines-workload.ts';
 import { drawScenario } from '../workload/workload.ts';
 import type { Defect } from './defect.ts';
@@ -28,7 +29,8 @@ function scenarioFor(defect: Defect, seed: string): Scenario {
   const drawn =
     hasMachines === true ? drawMachinesScenario(seed, level) : drawScenario(seed, level);
   const scenario = hasReplicas === true ? withReplicas(seed, level, drawn) : drawn;
-  return hasCompactions === true ? withCompactions(seed, scenario) : scenario;
+  const whole = hasCompactions === true ? withCompactions(seed, scenario) : scenario;
+  return defect.hasRequests === true ? withRequests(seed, whole) : whole;
 }
 
 /**

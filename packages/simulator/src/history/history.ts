@@ -12,6 +12,7 @@ import type {
   Capsule,
   CapsuleOrAbsent,
   ConsistencyLevel,
+  EncodedValue,
   FunctionName,
   InvocationId,
   Key,
@@ -90,10 +91,41 @@ export interface AnswerEntry {
   readonly failure?: string | undefined;
 }
 
+/** A client sends a get, a scan, a put or a delete. */
+export interface AskedEntry {
+  readonly kind: 'asked';
+  readonly atUs: number;
+  /** Unique in the history. The answer names it. */
+  readonly request: number;
+  /** Set for a put, and with the value `null` for a delete. */
+  readonly write?: { readonly key: Key; readonly value: EncodedValue | null } | undefined;
+}
+
+/** The answer to a client's get or scan. */
+export interface FoundEntry {
+  readonly kind: 'found';
+  readonly atUs: number;
+  readonly request: number;
+  readonly client: number;
+  /** The key of a get. A scan asks for all keys, and leaves out those without a value. */
+  readonly key?: Key | undefined;
+  readonly capsules: ReadonlyMap<Key, Capsule>;
+}
+
+/** A machine of an earlier generation has worked on this attempt, and the history lacks what it did. */
+interface LeftOutEntry {
+  readonly kind: 'left-out';
+  readonly atUs: number;
+  readonly machine: string;
+  readonly invocation: InvocationId;
+  readonly attempt: number;
+}
+
 /** The answer to a client's put or delete. */
 export interface PutEntry {
   readonly kind: 'put';
   readonly atUs: number;
+  readonly request: number;
   readonly client: number;
   readonly key: Key;
   /** The version after the write. */
@@ -118,8 +150,6 @@ export interface UnansweredEntry {
 export interface GetEntry {
   readonly kind: 'get' | 'final';
   readonly atUs: number;
-  /** When the client asked; recorded only with several machines. */
-  readonly sinceUs?: number;
   readonly client: number;
   readonly key: Key;
   readonly version: VersionVector;
@@ -233,6 +263,9 @@ export type HistoryEntry =
   | SeenEntry
   | CalledEntry
   | AnswerEntry
+  | AskedEntry
+  | FoundEntry
+  | LeftOutEntry
   | PutEntry
   | UnansweredEntry
   | GetEntry
@@ -252,6 +285,7 @@ export type SimHistory = readonly HistoryEntry[];
 
 /** Kinds left out of the hash, because other entries carry the same information. */
 const repeating: ReadonlySet<HistoryEntry['kind']> = new Set([
+  'found',
   'get-result',
   'write-result',
   'sent',

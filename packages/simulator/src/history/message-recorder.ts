@@ -52,6 +52,9 @@ export class MessageRecorder {
         if (parseAddress(message.from).role === CLIENT && message.keyspace === 'user')
           this.#onSent(message.writes);
         break;
+      case 'storage.commit':
+        if (parseAddress(message.from).role === CLIENT) this.#onSent(message.writes);
+        break;
       case 'scheduler.flush':
       case 'executor.flushed': {
         const { invocation, attempt, node } = message;

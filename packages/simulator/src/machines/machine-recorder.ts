@@ -33,6 +33,7 @@ export class MachineRecorder {
 
   readonly record = (entry: HistoryEntry): void => {
     if (!this.isMuted) this.#record(this.#asTry(entry));
+    else this.#noteLeftOut(entry);
   };
 
   sinkOf(sink: EventSink): EventSink {
@@ -74,6 +75,14 @@ export class MachineRecorder {
       pinnedFunctions: () => host.pinnedFunctions(),
       close: () => host.close(),
     };
+  }
+
+  #noteLeftOut(entry: HistoryEntry): void {
+    const isAccess = entry.kind === 'get-result' || entry.kind === 'write-result';
+    const site = entry.kind === 'called' ? parseCallAddress(entry.call) : isAccess && entry;
+    if (!site) return;
+    const { invocation, attempt } = this.#asTry(site);
+    this.#record({ kind: 'left-out', atUs: entry.atUs, machine: this.#name, invocation, attempt });
   }
 
   #asTry<Named extends object>(named: Named): Named {

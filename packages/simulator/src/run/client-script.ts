@@ -5,9 +5,12 @@ import { toVersionVector } from '@stormglass/contract';
 import {
   assert,
   type Capsule,
+  type CapsuleOrAbsent,
+  type EncodedValue,
   etagOfValue,
   type InvocationId,
   type Key,
+  type Precondition,
   valueOf,
   versionOf,
 } from '@stormglass/core';
@@ -22,8 +25,8 @@ import {
   type RegistryChange,
 } from '@stormglass/runtime';
 import type { SimCluster } from '../cluster/sim-cluster.ts';
-import type { AnswerEntry, GetEntry, SimHistory, HistoryEntry } from '../history/history.ts';
-import type { ClientStep, InvokeStep, Scenario, ScenarioArgument } from '../schedule/scenario.ts';
+import type { AnswerEntry, AskedEntry, GetEntry, SimHistory, HistoryEntry } from '../history/history.ts';
+import type { ClientStep, InvokeStep, Scenario, ScenarioArgument, WriteStep } from '../schedule/scenario.ts';
 import { dagOf, definitionOf } from '../schedule/definitions.ts';
 import { tryOf } from '../schedule/tries.ts';
 import type { EventQueue } from '../world/event-queue.ts';
@@ -38,7 +41,7 @@ export interface RequestSubject {
 
 export type ClientGateway = Pick<
   Gateway,
-  'register' | 'get' | 'put' | 'delete' | 'write' | 'replicas' | 'invoke' | 'invokeOnce'
+  'register' | 'get' | 'scan' | 'put' | 'delete' | 'write' | 'replicas' | 'invoke' | 'invokeOnce'
 >;
 
 /** The part of a cluster that clients need, with or without machines. */
@@ -75,6 +78,7 @@ const isUnanswered = (answer: unknown): answer is typeof UNANSWERED => answer ==
 export class ClientScripts {
   readonly #options: ClientScriptsOptions;
   #startedUs = 0;
+  #lastRequest = 0;
 
   constructor(options: ClientScriptsOptions) {
     this.#options = options;
@@ -109,25 +113,6 @@ export class ClientScripts {
     await Promise.all(scenario.clients.map((steps, client) => this.#runClient(client, steps)));
   }
 
-  async read(kind: GetEntry['kind'], client: number, key: Key): Promise<void> {
-    const { queue, record, scenario } = this.#options;
-    const sinceUs = queue.nowUs;
-    const capsule = await this.#request({ client, key }, (role) => role.get(key));
-    if (isUnanswered(capsule)) return;
-    record({
-      kind,
-      atUs: queue.nowUs,
-      ...(scenario.machines && { sinceUs }),
-      client,
-      key,
-      version: capsule === undefined ? {} : toVersionVector(versionOf(capsule)),
-      value: capsule === undefined ? undefined : valueOf(capsule),
-    });
-    if (kind === 'get') return;
-    const held = { place: 'storage', key, capsule: capsule ?? 'absent' } as const;
-    record({ kind: 'held', atUs: queue.nowUs, ...held });
-  }
-
   /** Records each worker's leftovers, and the state of these keys in storage and in every cache. */
   async recordRest(keys: readonly Key[]): Promise<void> {
     const { cluster, queue, record } = this.#options;
@@ -136,7 +121,8 @@ export class ClientScripts {
     await this.#recordReplicas();
     const inEngine = cluster.inEngine && (await cluster.inEngine());
     for (const key of keys) {
-      await this.read('final', 0, key);
+      const stored = await this.#get('final', 0, key);
+      if (stored) record({ kind: 'held', atUs: queue.nowUs, place: 'storage', key, capsule: stored });
       const capsule = inEngine && (inEngine.get(key) ?? 'absent');
       if (capsule) record({ kind: 'held', atUs: queue.nowUs, place: 'the engine', key, capsule });
       for (const { worker } of leftovers) {
@@ -250,12 +236,10 @@ export class ClientScripts {
     const { network } = this.#options.cluster;
     switch (step.do) {
       case 'put':
-        await this.#write(client, step.key, (role) =>
-          role.put(step.key, JSON.stringify(step.value)),
-        );
+        await this.#write(client, step, JSON.stringify(step.value));
         break;
       case 'delete':
-        await this.#write(client, step.key, (role) => role.delete(step.key));
+        await this.#write(client, step, null);
         break;
       case 'race':
         await this.#race(client, step);
@@ -267,7 +251,10 @@ export class ClientScripts {
         );
         break;
       case 'get':
-        await this.read('get', client, step.key);
+        await this.#get('get', client, step.key);
+        break;
+      case 'scan':
+        await this.#scan(client, step.limit);
         break;
       case 'wait':
         await this.wait(step.durationMs - (step.isFromStart === true ? this.#playedMs() : 0));
@@ -293,33 +280,84 @@ export class ClientScripts {
     }
   }
 
-  async #race(client: number, { key, values }: Extract<ClientStep, { do: 'race' }>): Promise<void> {
-    const held = await this.#request({ client, key }, (role) => role.get(key));
-    if (isUnanswered(held)) return;
-    const tag = etagOfValue(held);
-    const precondition = tag === undefined ? { ifNoneMatch: '*' as const } : { ifMatch: [tag] };
-    const put = (value: unknown): Promise<void> =>
-      this.#write(
-        client,
-        key,
-        (role) => role.write({ key, value: JSON.stringify(value), precondition }),
-        tag ?? '',
-      );
-    await Promise.all(values.map(put));
+  /** Sends a request for keys, and records the moment at which a server gets it. */
+  async #ask<Result>(
+    subject: RequestSubject,
+    send: (role: ClientGateway, request: number) => Promise<Result>,
+    write?: AskedEntry['write'],
+  ): Promise<{ readonly request: number; readonly answer: Result } | undefined> {
+    const { queue, record } = this.#options;
+    this.#lastRequest += 1;
+    const request = this.#lastRequest;
+    const answer = await this.#request(subject, (role) => {
+      record({ kind: 'asked', atUs: queue.nowUs, request, write });
+      return send(role, request);
+    });
+    return isUnanswered(answer) ? undefined : { request, answer };
   }
 
-  async #write(
+  /** Resolves with `undefined` if no answer comes. */
+  async #get(
+    kind: GetEntry['kind'],
     client: number,
     key: Key,
-    write: (role: ClientGateway) => ReturnType<Gateway['write']>,
+  ): Promise<CapsuleOrAbsent | undefined> {
+    const { queue, record } = this.#options;
+    const asked = await this.#ask({ client, key }, (role) => role.get(key));
+    if (asked === undefined) return undefined;
+    const { request, answer: capsule } = asked;
+    const common = { atUs: queue.nowUs, client, key };
+    const version = toVersionVector(versionOf(capsule));
+    record({ kind, ...common, version, value: capsule && valueOf(capsule) });
+    record({ kind: 'found', ...common, request, capsules: new Map(capsule && [[key, capsule]]) });
+    return capsule ?? 'absent';
+  }
+
+  async #scan(client: number, limit: number): Promise<void> {
+    const { queue, record } = this.#options;
+    const asked = await this.#ask({ client }, async (role) => {
+      const found: (readonly [Key, Capsule])[] = [];
+      for (;;) {
+        const { entries, complete } = await role.scan({ prefix: '', after: found.at(-1)?.[0], limit });
+        found.push(...entries);
+        if (complete) return new Map(found);
+      }
+    });
+    if (asked === undefined) return;
+    const { request, answer: capsules } = asked;
+    record({ kind: 'found', atUs: queue.nowUs, request, client, capsules });
+  }
+
+  async #race(client: number, step: Extract<ClientStep, { do: 'race' }>): Promise<void> {
+    const held = await this.#get('get', client, step.key);
+    if (held === undefined) return;
+    const ifTag = etagOfValue(held === 'absent' ? undefined : held) ?? '';
+    await Promise.all(
+      step.values.map((value) => this.#write(client, step, JSON.stringify(value), ifTag)),
+    );
+  }
+
+  /** @param ifTag the tag that the key must have; empty if it must be absent */
+  async #write(
+    client: number,
+    { key, isIdempotent = false }: WriteStep,
+    value: EncodedValue | null,
     ifTag?: string,
   ): Promise<void> {
     const { queue, record } = this.#options;
-    const written = await this.#request({ client, key }, write);
-    if (isUnanswered(written)) return;
+    const write = { key, value, precondition: preconditionOf(ifTag) };
+    const asked = await this.#ask(
+      { client, key },
+      (role, request) =>
+        role.write(write, isIdempotent ? identityOf(`write ${request}`) : undefined),
+      { key, value },
+    );
+    if (asked === undefined) return;
+    const { request, answer: written } = asked;
     record({
       kind: 'put',
       atUs: queue.nowUs,
+      request,
       client,
       key,
       version: written.ok ? written.value.version : {},
@@ -341,6 +379,13 @@ export class ClientScripts {
   }
 }
 
+function preconditionOf(ifTag: string | undefined): Precondition | undefined {
+  if (ifTag === undefined) return undefined;
+  return ifTag === '' ? { ifNoneMatch: '*' } : { ifMatch: [ifTag] };
+}
+
+const identityOf = (key: string, step = key) => ({ key, digests: new Map([['step', step]]) });
+
 async function invokeAs(
   role: ClientGateway,
   request: {
@@ -360,7 +405,7 @@ async function invokeAs(
     trace: true,
   };
   if (key === undefined) return role.invoke(whole);
-  const identity = { key, digests: new Map([['step', step.invocation]]) };
+  const identity = identityOf(key, step.invocation);
   const answer = await role.invokeOnce({ ...whole, identity });
   assert(answer.ok, `The key ${key} belongs to one step`);
   return answer.value;

@@ -101,9 +101,10 @@ export class MachineClients implements ClientCluster {
     const client: ClientGateway = {
       register: (change) => request.ask((gateway) => gateway.register(change)),
       get: (key) => request.ask((gateway) => gateway.get(key)),
+      scan: (range) => request.ask((gateway) => gateway.scan(range)),
       put: (key, value) => request.ask((gateway) => gateway.put(key, value)),
       delete: (key) => request.ask((gateway) => gateway.delete(key)),
-      write: (write) => request.ask((gateway) => gateway.write(write)),
+      write: (write, identity) => request.ask((gateway) => gateway.write(write, identity)),
       replicas: (key, count) => request.ask((gateway) => gateway.replicas(key, count)),
       invoke: async (asked) =>
         this.#noted(await request.ask((gateway) => gateway.invoke(asked)), asked.invocation),

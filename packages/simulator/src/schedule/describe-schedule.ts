@@ -77,6 +77,8 @@ function stepLines(step: ClientStep): readonly string[] {
     case 'get':
     case 'delete':
       return [`${step.do}s ${step.key}`];
+    case 'scan':
+      return [`scans all keys, ${step.limit} a page`];
     case 'wait':
       return [`waits ${step.isFromStart === true ? 'until ' : ''}${step.durationMs} ms`];
     case 'await-event':

@@ -69,16 +69,24 @@ export interface InvokeStep {
   readonly isAccepted?: boolean | undefined;
 }
 
+export interface WriteStep {
+  readonly key: Key;
+  /** Whether each write has an idempotency key, so that storage takes it as a commit. None is sent again. */
+  readonly isIdempotent?: boolean | undefined;
+}
+
 /** One client does its steps one after the other, each when the one before is answered. */
 export type ClientStep =
   | InvokeStep
-  | { readonly do: 'put'; readonly key: Key; readonly value: unknown }
-  | { readonly do: 'delete'; readonly key: Key }
+  | ({ readonly do: 'put'; readonly value: unknown } & WriteStep)
+  | ({ readonly do: 'delete' } & WriteStep)
   /** Reads the key's tag, and puts all values at once on the condition that it still has that tag. */
-  | { readonly do: 'race'; readonly key: Key; readonly values: readonly unknown[] }
+  | ({ readonly do: 'race'; readonly values: readonly unknown[] } & WriteStep)
   /** Fixes the number of the key's replicas; `null` leaves it to the policy. */
   | { readonly do: 'replicate'; readonly key: Key; readonly count: number | null }
   | { readonly do: 'get'; readonly key: Key }
+  /** Reads all keys with their values, in pages of `limit` keys. */
+  | { readonly do: 'scan'; readonly limit: number }
   /** With `isFromStart`, the time counts from the client's first step. */
   | { readonly do: 'wait'; readonly durationMs: number; readonly isFromStart?: true }
   /** Waits for the next event of this kind, from `node` if set. */

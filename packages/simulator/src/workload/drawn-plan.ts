@@ -3,7 +3,7 @@
  */
 import { type Key, type MergeOperand, parseCallAddress } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
-import type { ScenarioFunction } from '../schedule/scenario.ts';
+import type { ClientStep, ScenarioFunction } from '../schedule/scenario.ts';
 import { stepOfTry } from '../schedule/tries.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 import {
@@ -46,7 +46,7 @@ interface Member {
 type Reuse = Extract<Action, { reuse: Key }>;
 
 /** A key that alternates between text and a counter, or in some scenarios a set or a map. */
-const REUSED: Key = 'reused';
+export const REUSED: Key = 'reused';
 
 /** The counter of all `add` actions. */
 export const COUNTER: Key = 'added';
@@ -55,6 +55,13 @@ const isAction = (value: unknown): value is Action => typeof value === 'object' 
 
 const actionsIn = (plan: unknown): readonly Action[] =>
   Array.isArray(plan) ? plan.filter(isAction) : [];
+
+/** The plans of an invocation's nodes; none for any other step. */
+export const plansOf = (step: ClientStep): readonly unknown[] =>
+  (step.do === 'invoke' ? [...(step.arguments?.values() ?? [])] : []).flatMap((args) => {
+    const plan = args.get('plan');
+    return plan !== undefined && 'value' in plan ? [plan.value] : [];
+  });
 
 export const keysWrittenBy = (plan: unknown): readonly Key[] =>
   actionsIn(plan).flatMap((action) => {

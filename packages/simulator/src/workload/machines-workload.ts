@@ -12,6 +12,7 @@ import { drawMachineFaults, drawStrandedCommits } from './draw-machine-faults.ts
 import { COUNTER, drawExpires, drawKeys } from './drawn-plan.ts';
 import { homeOf } from './home-keys.ts';
 import { withReplicas } from './with-replicas.ts';
+import { withRequests } from './with-requests.ts';
 import { NARROW } from './workload-shapes.ts';
 import { CROWD_DAG, drawClient, drawCrowd, drawScenario, mergedKindsOf } from './workload.ts';
 
@@ -32,7 +33,7 @@ export function drawSweptScenario(
   const isSingle = machines === undefined ? Number(seed) % MACHINES_EVERY !== 7 : machines === 0;
   const drawn = isSingle ? drawScenario(seed, level) : drawMachinesScenario(seed, level, machines);
   const scenario = hasReplicas ? withReplicas(seed, level, drawn) : drawn;
-  return hasCompactions(seed) ? withCompactions(seed, scenario) : scenario;
+  return withRequests(seed, hasCompactions(seed) ? withCompactions(seed, scenario) : scenario);
 }
 
 /** Equal arguments give equal scenarios. */

@@ -7,21 +7,12 @@ import type { ClientStep, InvokeStep, Scenario } from '../schedule/scenario.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 import { seededRandom } from '../world/seeded-random.ts';
 import { drawTakeOvers } from './draw-faults.ts';
-import { COUNTER, keysWrittenBy } from './drawn-plan.ts';
+import { COUNTER, keysWrittenBy, plansOf } from './drawn-plan.ts';
 import { CROWD_DAG } from './workload.ts';
 
 const STORAGES_MIN = ['s1', 's2', 's3'];
 /** Gets conditional puts beside those of functions. */
 const TAGGED: Key = 'raced';
-
-const plansOf = ({ clients }: Scenario): readonly unknown[] =>
-  clients
-    .flat()
-    .flatMap((step) => (step.do === 'invoke' ? [...(step.arguments?.values() ?? [])] : []))
-    .flatMap((args) => {
-      const plan = args.get('plan');
-      return plan !== undefined && 'value' in plan ? [plan.value] : [];
-    });
 
 const pause = (random: Random, max: number): ClientStep => ({
   do: 'wait',
@@ -31,7 +22,8 @@ const pause = (random: Random, max: number): ClientStep => ({
 /** Draws from a stream of its own, so the rest of the scenario is that of the seed without replicas. */
 export function withReplicas(seed: string, level: ConsistencyLevel, scenario: Scenario): Scenario {
   const random = seededRandom(`${seed}/replicas`);
-  const keys = [...new Set([COUNTER, TAGGED, ...plansOf(scenario).flatMap(keysWrittenBy)])];
+  const written = scenario.clients.flat().flatMap(plansOf).flatMap(keysWrittenBy);
+  const keys = [...new Set([COUNTER, TAGGED, ...written])];
   const storages =
     scenario.storages.length < STORAGES_MIN.length ? STORAGES_MIN : scenario.storages;
   // The faults of machines take seconds, those of a single server a tenth of that.
@@ -71,11 +63,10 @@ export function withReplicas(seed: string, level: ConsistencyLevel, scenario: Sc
       return [invoke(name, plan), pause(random, pauseMsMax)];
     }).flat(),
   );
-  // Only one race: the history would take a refused put for acknowledged once a later one covers its dot.
-  const racer: readonly ClientStep[] = [
-    pause(random, 6 * pauseMsMax),
-    { do: 'race', key: TAGGED, values: ['left of replicas', 'right of replicas'] },
-  ];
+  const racer = [1, 2, 3].flatMap((round): readonly ClientStep[] => [
+    pause(random, 3 * pauseMsMax),
+    { do: 'race', key: TAGGED, values: ['left', 'right'].map((side) => `${side} ${round} of replicas`) },
+  ]);
   const targets = { workers: scenario.workers.map(({ id }) => id), storages, keys };
   const mayTakeOver = storages !== scenario.storages && drawChance(random, 0.4);
   return {

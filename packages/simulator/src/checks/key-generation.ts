@@ -1,0 +1,110 @@
+/**
+ * What clients may expect of one key between two cluster starts. Versions can be compared only within such a
+ * generation, so each begins with the value that storage held at its start.
+ */
+import { toVersionVector } from '@stormglass/contract';
+import {
+  afterRestart,
+  type Capsule,
+  clocksEqual,
+  covers,
+  isDeleted,
+  type Key,
+  siblingsOf,
+  type VectorClock,
+  versionOf,
+  versionText,
+} from '@stormglass/core';
+import { idOfWrite } from './client-writes.ts';
+
+/** A version that every read which begins later must cover. */
+interface Told {
+  /** The place in the history from which it binds. */
+  readonly index: number;
+  readonly version: VectorClock;
+  readonly isLasting: boolean;
+  /** Begins a sentence, such as "c1-2 had committed". */
+  readonly by: string;
+}
+
+export const describeClock = (clock: VectorClock): string => versionText(toVersionVector(clock));
+
+/** Whether the capsule has a value that does not expire. */
+export const isLasting = (capsule: Capsule): boolean =>
+  capsule.kind === 'register'
+    ? siblingsOf(capsule).some(({ expiresAtMs }) => expiresAtMs === undefined)
+    : !isDeleted(capsule);
+
+export class KeyGeneration {
+  readonly #key: Key;
+  readonly #start: number;
+  /** The value at the start, in its form before and after. */
+  readonly #held: Capsule | undefined;
+  readonly #first: Capsule | undefined;
+  readonly #told: Told[] = [];
+  /** The versions of the deletes and expiring writes that were made, whatever became of them. */
+  readonly #removals: VectorClock[] = [];
+  /** The ids of the writes of this generation and of all earlier ones. */
+  readonly #made: Set<string>;
+  /** The ids of the earlier writes that the start has not kept. */
+  readonly #gone: ReadonlySet<string>;
+
+  constructor(key: Key, start: number, held?: Capsule, before?: KeyGeneration) {
+    this.#key = key;
+    this.#start = start;
+    this.#held = held;
+    this.#first = held === undefined || isDeleted(held) ? undefined : afterRestart(held, start);
+    this.#made = new Set(before && before.#made);
+    this.#gone = this.#made.difference(new Set(this.#idsOf(this.#first)));
+    if (this.#first === undefined) return;
+    this.noteMade(this.#first);
+    this.tell(-1, `start ${start} had found`, this.#first);
+  }
+
+  noteMade(capsule: Capsule): void {
+    for (const id of this.#idsOf(capsule)) this.#made.add(id);
+    if (!isLasting(capsule)) this.#removals.push(versionOf(capsule));
+  }
+
+  tell(index: number, by: string, capsule: Capsule, version = versionOf(capsule)): void {
+    this.#told.push({ index, version, isLasting: isLasting(capsule), by });
+  }
+
+  /** During a compaction a node serves a value in its former form, until that node has started anew. */
+  formOf(found: Capsule | undefined): Capsule | undefined {
+    const isHeld =
+      found !== undefined &&
+      this.#held !== undefined &&
+      clocksEqual(versionOf(found), versionOf(this.#held)) &&
+      this.#idsOf(found).join() === this.#idsOf(this.#held).join();
+    return isHeld ? this.#first : found;
+  }
+
+  /** Why a read that began at this place of the history must not return `found`; `undefined` if it may. */
+  whyStale(found: Capsule | undefined, since: number): string | undefined {
+    if (this.#idsOf(found).some((id) => this.#gone.has(id)))
+      return `start ${this.#start} had found a later version`;
+    const version = versionOf(found);
+    return reasonOf(this.#told.find((one) => one.index < since && !covers(version, one.version)));
+  }
+
+  /** A scan may leave the key out only if a delete or an expiry can have come after all that was told. */
+  whyListed(since: number): string | undefined {
+    const lasting = this.#told.filter((one) => one.index < since && one.isLasting);
+    const mayBeRemoved = this.#removals.some((removal) =>
+      lasting.every(({ version }) => !covers(version, removal)),
+    );
+    return mayBeRemoved ? undefined : reasonOf(lasting.at(-1));
+  }
+
+  /** The writes of a register, or the last merge of each writer. */
+  #idsOf(capsule: Capsule | undefined): readonly string[] {
+    if (capsule === undefined) return [];
+    return capsule.kind === 'register'
+      ? capsule.writes.map((write) => idOfWrite(this.#key, write))
+      : Array.from(capsule.clock, ([writer, count]) => `${writer} ${count}`).toSorted();
+  }
+}
+
+const reasonOf = (told: Told | undefined): string | undefined =>
+  told && `${told.by} ${describeClock(told.version)}`;
