@@ -315,7 +315,7 @@ export class ClientScripts {
 
   async #scan(client: number, limit: number): Promise<void> {
     const { queue, record } = this.#options;
-    const asked = await this.#ask({ client }, async (role) => {
+    const scanning = this.#ask({ client }, async (role) => {
       const found: (readonly [Key, Capsule])[] = [];
       for (;;) {
         const { entries, complete } = await role.scan({ prefix: '', after: found.at(-1)?.[0], limit });
@@ -323,6 +323,7 @@ export class ClientScripts {
         if (complete) return new Map(found);
       }
     });
+    const asked = await queue.settleDuring(scanning);
     if (asked === undefined) return;
     const { request, answer: capsules } = asked;
     record({ kind: 'found', atUs: queue.nowUs, request, client, capsules });

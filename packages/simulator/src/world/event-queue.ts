@@ -19,6 +19,7 @@ export class EventQueue {
   #nowUs = 0;
   #order = 0;
   #hasPromise = false;
+  #settlingWork = 0;
 
   /** Microseconds of virtual time since the simulation started. */
   get nowUs(): number {
@@ -65,7 +66,16 @@ export class EventQueue {
   takePromise(): boolean {
     const hadPromise = this.#hasPromise;
     this.#hasPromise = false;
-    return hadPromise;
+    return hadPromise || this.#settlingWork > 0;
+  }
+
+  /** For work whose roles settle promises in turns of their own, which nobody notes. */
+  async settleDuring<Result>(work: Promise<Result>): Promise<Result> {
+    this.#settlingWork += 1;
+    const result = await work;
+    this.#settlingWork -= 1;
+    this.notePromise();
+    return result;
   }
 
   /** Runs the next turn; false when there is none. */
