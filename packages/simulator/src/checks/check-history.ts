@@ -11,6 +11,7 @@ import { checkClientReads } from './check-client-reads.ts';
 import { checkClientValues } from './check-client-values.ts';
 import { checkConditions } from './check-conditions.ts';
 import { checkMembers } from './check-members.ts';
+import { checkOwnMerges } from './check-own-merges.ts';
 import { checkReplicas } from './check-replicas.ts';
 import { checkStoredValues } from './check-stored-values.ts';
 import { recordedHistory } from './recorded-history.ts';
@@ -37,6 +38,7 @@ export function findViolations(history: SimHistory, scenario: Scenario): readonl
     ...checkStoredValues(history),
     ...checkConditions(history),
     ...checkMembers(history),
+    ...checkOwnMerges(history, scenario),
     ...checkReplicas(history),
   ];
 }

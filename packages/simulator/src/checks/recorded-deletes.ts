@@ -43,6 +43,12 @@ interface OfKey {
 
 export class RecordedDeletes {
   readonly #keys = new Map<Key, OfKey>();
+  readonly #refused: ReadonlySet<string>;
+
+  /** @param refused the attempts of which nothing has taken effect */
+  constructor(refused: ReadonlySet<string>) {
+    this.#refused = refused;
+  }
 
   /**
    * Records a write, which is in `part` of `capsule`. Returns it with a context that covers all it
@@ -60,8 +66,8 @@ export class RecordedDeletes {
     const { writes } = this.#at(key);
     const deletes = writes.filter(isMergedDelete);
     for (const one of writes) {
-      if (isMergedDelete(noted) && isLater(one, noted)) add(one, noted);
-      if (!replaces(noted, one)) continue;
+      if (isMergedDelete(noted) && isLater(one, noted) && this.#canMeet(one, noted)) add(one, noted);
+      if (!replaces(noted, one) || !this.#canMeet(noted, one)) continue;
       if (isMergedDelete(one)) add(noted, one);
       for (const gone of deletes) if (isIn(one.context, gone)) add(noted, gone);
     }
@@ -81,7 +87,7 @@ export class RecordedDeletes {
     reader?: string,
   ): string[] {
     const { tombstones, writes } = capsule;
-    if (tombstones === undefined) return this.#withoutOutlasted(key, writes.map(nameOf));
+    if (tombstones === undefined) return writes.map(nameOf);
     const names = new Set(writes.map(nameOf));
     // Two deletes can start the same epoch, so the tombstone's clock must have the delete's dot too.
     const hasTombstone = (gone: Noted): boolean =>
@@ -141,22 +147,10 @@ export class RecordedDeletes {
     return names;
   }
 
-  /**
-   * An LWW write leaves a dotted tombstone in its register. In the record it covers that one all the same, if
-   * it is later than a merged value's delete that had seen it, even one that was refused or has not arrived.
-   */
-  #withoutOutlasted(key: Key, names: string[]): string[] {
-    if (names.length < 2) return names;
-    const there = this.#at(key).writes.filter(({ write }) => names.includes(write.value));
-    const stamped = there.find(({ write }) => write.stamp !== undefined);
-    if (stamped === undefined) return names;
-    const outlasted = there.filter(
-      (one) =>
-        one.write.effect.kind === 'delete' &&
-        one.write.stamp === undefined &&
-        isIn(stamped.context, one),
-    );
-    return names.filter((name) => outlasted.every(({ write }) => write.value !== name));
+  /** No other attempt's write replaces a refused delete, nor through it what that had seen. */
+  #canMeet(later: Noted, earlier: Noted): boolean {
+    const isRefused = isMergedDelete(earlier) && this.#refused.has(earlier.attempt);
+    return !isRefused || later.attempt === earlier.attempt;
   }
 
   #at(key: Key): OfKey {
@@ -192,68 +186,6 @@ const isIn = (version: Version, { write: { dot } }: Pick<Noted, 'write'>): boole
 
 const placeOf = ({ invocation, attempt }: FunctionSession, { key }: Operation): string =>
   `${invocation}.${attempt} ${key}`;
-
-/**
- * Marks reads at which the session's own deletes hide nothing: its last write was a merge, or a delete
- * of a merged value, that is no longer visible. If several functions of an attempt wrote the key and a
- * merge followed a register write, or was concurrent with a register's delete, the returned value is not
- * judged.
- */
-export function withLastWrites(sessions: readonly FunctionSession[]): readonly FunctionSession[] {
-  const writes = new Map<string, OwnWrites>();
-  const note = (place: string, author: string, write: WriteOperation): void => {
-    const before = writes.get(place) ?? NOTHING_WRITTEN;
-    const isMerge = write.effect.kind !== 'put' && write.effect.kind !== 'delete';
-    // A merge has a rank only for a map field, and a delete of a merged value has none.
-    const isRegister = !isMerge && write.rank !== undefined;
-    // Downstream of a merge, a delete would be that of a merged value. At the fan-in the merge wins.
-    const isBesideMerge = write.effect.kind === 'delete' && (before.merger ?? author) !== author;
-    writes.set(place, {
-      authors: new Set([...before.authors, author]),
-      hasWritten: before.hasWritten || isRegister,
-      hasMerged: isRegister ? isBesideMerge : isMerge ? before.hasWritten : before.hasMerged,
-      merger: isMerge ? author : isRegister ? before.merger : undefined,
-      last: isRegister ? undefined : write.value,
-    });
-  };
-  return sessions.map((session) => ({
-    ...session,
-    operations: session.operations.map((one): Operation => {
-      const place = placeOf(session, one);
-      if (one.kind === 'write') {
-        note(place, session.id, one);
-        return one;
-      }
-      const own = writes.get(place);
-      if (own === undefined || one.values === undefined || one.given === undefined) return one;
-      if (own.authors.size > 1) return own.hasMerged ? { ...one, given: undefined } : one;
-      const isTakenAlong = own.last !== undefined && !one.values.includes(own.last);
-      return isTakenAlong ? { ...one, isBesideOwnDelete: false } : one;
-    }),
-  }));
-}
-
-/** A summary of one attempt's writes to one key. */
-interface OwnWrites {
-  /** The functions that wrote it. */
-  readonly authors: ReadonlySet<string>;
-  /** Whether any write went to a register. */
-  readonly hasWritten: boolean;
-  /** Whether a merge followed the last register write, or was concurrent with it. */
-  readonly hasMerged: boolean;
-  /** The function that made the last merge, unless the attempt has deleted that. */
-  readonly merger: string | undefined;
-  /** The name of the last write, unless it went to a register. */
-  readonly last: string | undefined;
-}
-
-const NOTHING_WRITTEN: OwnWrites = {
-  authors: new Set(),
-  hasWritten: false,
-  hasMerged: false,
-  merger: undefined,
-  last: undefined,
-};
 
 /**
  * Removes absorbed merges and deletes, and their own attempts' reads of the merged state: no other

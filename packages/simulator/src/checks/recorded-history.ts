@@ -26,11 +26,13 @@ import type {
   AttemptEntry,
   FlushEntry,
   SimHistory,
+  WriteResultEntry,
 } from '../history/history.ts';
 import { expiryIn } from '../history/expiry-in.ts';
 import { type Scenario, dagEdges, nodeAndAncestors } from '../schedule/scenario.ts';
 import { ClientWrites } from './client-writes.ts';
-import { RecordedDeletes, withLastWrites, withoutAbsorbed } from './recorded-deletes.ts';
+import { decidingWrite, OwnWrites } from './own-writes.ts';
+import { RecordedDeletes, withoutAbsorbed } from './recorded-deletes.ts';
 import { abandonedAttempts, invocationsOf } from './recorded-invocations.ts';
 import { RecordedWrites } from './recorded-writes.ts';
 import { ReturnedValues, sessionName, type OpenRead } from './returned-values.ts';
@@ -85,7 +87,9 @@ function recordStart(
   { start, found, entries }: StartHistory,
   { history, scenario, invocations, dots, answered, before }: StartContext,
 ): RecordedStart {
-  const deletes = new RecordedDeletes();
+  const deletes = new RecordedDeletes(refusedAttempts(entries, invocations));
+  const own = new OwnWrites(history, scenario);
+  const names = new Map<WriteResultEntry, string>();
   const writes = new RecordedWrites(start, dots, deletes, answered);
   const returned = new ReturnedValues(scenario, writes.nameOf);
   const sessions = new Map<string, OpenSession>();
@@ -116,6 +120,8 @@ function recordStart(
           version,
           isPick,
         };
+        if (values !== undefined && hidesNothing(own.before(entry, key), values, names))
+          read.isBesideOwnDelete = false;
         operations.push(read);
         returned.onAnswer(id, read);
         returned.noteNames(capsule);
@@ -131,7 +137,10 @@ function recordStart(
         break;
       case 'write-result': {
         const { id, operations } = sessionAt(sessions, entry);
-        operations.push(writes.recordWrite(entry, `${id}[${operations.length}]`));
+        const write = writes.recordWrite(entry, `${id}[${operations.length}]`);
+        operations.push(write);
+        own.note(entry);
+        names.set(entry, write.value);
         returned.noteNames(entry.capsule);
         break;
       }
@@ -165,13 +174,38 @@ function recordStart(
       of: nameIn(before ?? start, key),
       found: written.map(named),
     })),
-    sessions: withoutAbsorbed(withLastWrites([...sessions.values()]), absorbed).map((session) => {
+    sessions: withoutAbsorbed([...sessions.values()], absorbed).map((session) => {
       const whole = withoutReads(session, undelivered);
       return before === undefined ? whole : { ...whole, operations: whole.operations.map(named) };
     }),
     clientWrites: Array.from(clientWrites.values(), named),
     atRest: Array.from(places, ([place, held]) => ({ place, held })),
   };
+}
+
+/**
+ * Whether the session's deletes hide no value from a read that shows these writes of a register: it has merged
+ * into the key since, or its delete of a merged value has given way to a later one.
+ */
+function hidesNothing(
+  own: readonly WriteResultEntry[],
+  shown: readonly string[],
+  names: ReadonlyMap<WriteResultEntry, string>,
+): boolean {
+  const deciding = decidingWrite(own);
+  if (deciding === undefined || deciding.capsule.kind === 'register') return false;
+  return !shown.includes(names.get(deciding) ?? '');
+}
+
+/** The abandoned attempts that have flushed nothing. */
+function refusedAttempts(
+  entries: SimHistory,
+  invocations: readonly Invocation[],
+): ReadonlySet<string> {
+  const flushed = entries.flatMap((entry) =>
+    entry.kind === 'flush' ? [`${entry.invocation}.${entry.attempt}`] : [],
+  );
+  return abandonedAttempts(invocations).difference(new Set(flushed));
 }
 
 /** The names of the writes of abandoned attempts, except those that were flushed. */
