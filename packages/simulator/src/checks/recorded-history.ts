@@ -26,12 +26,14 @@ import type {
   AttemptEntry,
   FlushEntry,
   SimHistory,
-  PutEntry,
+  WriteResultEntry,
 } from '../history/history.ts';
 import { expiryIn } from '../history/expiry-in.ts';
 import { type Scenario, dagEdges, nodeAndAncestors } from '../schedule/scenario.ts';
-import { RecordedDeletes, withLastWrites, withoutAbsorbed } from './recorded-deletes.ts';
-import { invocationsOf } from './recorded-invocations.ts';
+import { ClientWrites } from './client-writes.ts';
+import { decidingWrite, OwnWrites } from './own-writes.ts';
+import { RecordedDeletes, withoutAbsorbed } from './recorded-deletes.ts';
+import { abandonedAttempts, invocationsOf } from './recorded-invocations.ts';
 import { RecordedWrites } from './recorded-writes.ts';
 import { ReturnedValues, sessionName, type OpenRead } from './returned-values.ts';
 import { nameIn, startsIn, type StartHistory } from './starts-in-history.ts';
@@ -39,8 +41,9 @@ import { nameIn, startsIn, type StartHistory } from './starts-in-history.ts';
 export function recordedHistory(history: SimHistory, scenario: Scenario): RecordedHistory {
   const dots = new Set<string>();
   const invocations = invocationsOf(history, scenario);
+  const whole = { history, scenario, invocations, dots, answered: new ClientWrites(history) };
   const starts = startsIn(history).map((start, index, all) =>
-    recordStart(start, { history, scenario, invocations, dots, before: all[index - 1]?.start }),
+    recordStart(start, { ...whole, before: all[index - 1]?.start }),
   );
   const clients = starts.flatMap(({ clientWrites }) => clientWrites);
   return {
@@ -75,21 +78,23 @@ interface StartContext {
   readonly invocations: readonly Invocation[];
   /** The dots of all writes so far. */
   readonly dots: Set<string>;
+  readonly answered: ClientWrites;
   /** The start before this one. */
   readonly before: number | undefined;
 }
 
 function recordStart(
   { start, found, entries }: StartHistory,
-  { history, scenario, invocations, dots, before }: StartContext,
+  { history, scenario, invocations, dots, answered, before }: StartContext,
 ): RecordedStart {
-  const deletes = new RecordedDeletes();
-  const writes = new RecordedWrites(start, dots, deletes);
+  const deletes = new RecordedDeletes(refusedAttempts(entries, invocations));
+  const own = new OwnWrites(history, scenario);
+  const names = new Map<WriteResultEntry, string>();
+  const writes = new RecordedWrites(start, dots, deletes, answered);
   const returned = new ReturnedValues(scenario, writes.nameOf);
   const sessions = new Map<string, OpenSession>();
   const clientWrites = new Map<string, RecordedWrite>();
   const places = new Map<string, KeyState[]>();
-  const puts: PutEntry[] = [];
   const foundWrites = Array.from(found, ([key, capsule]) => ({
     key,
     found: capsule === 'absent' ? [] : writes.find(key, capsule),
@@ -115,6 +120,8 @@ function recordStart(
           version,
           isPick,
         };
+        if (values !== undefined && hidesNothing(own.before(entry, key), values, names))
+          read.isBesideOwnDelete = false;
         operations.push(read);
         returned.onAnswer(id, read);
         returned.noteNames(capsule);
@@ -130,7 +137,10 @@ function recordStart(
         break;
       case 'write-result': {
         const { id, operations } = sessionAt(sessions, entry);
-        operations.push(writes.recordWrite(entry, `${id}[${operations.length}]`));
+        const write = writes.recordWrite(entry, `${id}[${operations.length}]`);
+        operations.push(write);
+        own.note(entry);
+        names.set(entry, write.value);
         returned.noteNames(entry.capsule);
         break;
       }
@@ -139,9 +149,6 @@ function recordStart(
         break;
       case 'sent':
         for (const write of writes.sent(entry)) clientWrites.set(write.value, write);
-        break;
-      case 'put':
-        puts.push(entry);
         break;
       case 'held': {
         const capsule = expiryIn(entry.capsule);
@@ -167,16 +174,38 @@ function recordStart(
       of: nameIn(before ?? start, key),
       found: written.map(named),
     })),
-    sessions: withoutAbsorbed(withLastWrites([...sessions.values()]), absorbed).map((session) => {
+    sessions: withoutAbsorbed([...sessions.values()], absorbed).map((session) => {
       const whole = withoutReads(session, undelivered);
       return before === undefined ? whole : { ...whole, operations: whole.operations.map(named) };
     }),
-    clientWrites: Array.from(clientWrites.values(), (write) => ({
-      ...named(write),
-      status: isAcknowledged(write, puts) ? ('ok' as const) : ('unknown' as const),
-    })),
+    clientWrites: Array.from(clientWrites.values(), named),
     atRest: Array.from(places, ([place, held]) => ({ place, held })),
   };
+}
+
+/**
+ * Whether the session's deletes hide no value from a read that shows these writes of a register: it has merged
+ * into the key since, or its delete of a merged value has given way to a later one.
+ */
+function hidesNothing(
+  own: readonly WriteResultEntry[],
+  shown: readonly string[],
+  names: ReadonlyMap<WriteResultEntry, string>,
+): boolean {
+  const deciding = decidingWrite(own);
+  if (deciding === undefined || deciding.capsule.kind === 'register') return false;
+  return !shown.includes(names.get(deciding) ?? '');
+}
+
+/** The abandoned attempts that have flushed nothing. */
+function refusedAttempts(
+  entries: SimHistory,
+  invocations: readonly Invocation[],
+): ReadonlySet<string> {
+  const flushed = entries.flatMap((entry) =>
+    entry.kind === 'flush' ? [`${entry.invocation}.${entry.attempt}`] : [],
+  );
+  return abandonedAttempts(invocations).difference(new Set(flushed));
 }
 
 /** The names of the writes of abandoned attempts, except those that were flushed. */
@@ -184,13 +213,7 @@ function discardedWrites(
   sessions: readonly FunctionSession[],
   invocations: readonly Invocation[],
 ): ReadonlySet<string> {
-  const abandoned = new Set(
-    invocations.flatMap(({ id, attempts }) =>
-      attempts
-        .filter(({ status }) => status === 'abandoned')
-        .map(({ number }) => `${id}.${number}`),
-    ),
-  );
+  const abandoned = abandonedAttempts(invocations);
   return new Set(
     sessions
       .filter(({ invocation, attempt }) => abandoned.has(`${invocation}.${attempt}`))
@@ -250,17 +273,6 @@ function shown(
   if (capsule.kind === 'register') return { values: standing(capsule), version, isPick: false };
   const state = Number(valueOf(capsule) ?? 0);
   return Number.isFinite(state) ? { state, version, isPick: false } : { version, isPick: false };
-}
-
-/** Whether a client was answered with a version that covers the write. */
-function isAcknowledged({ key, dot }: RecordedWrite, puts: readonly PutEntry[]): boolean {
-  return puts.some(
-    (put) =>
-      put.key === key &&
-      put.failure === undefined &&
-      dot !== undefined &&
-      (put.version[dot.writer] ?? 0) >= dot.count,
-  );
 }
 
 /** Writes before a flush may be visible once it is requested, and must be once it is done. */
