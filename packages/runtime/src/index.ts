@@ -28,6 +28,7 @@ export {
   BUSY_REPORT_TTL_MS,
   BYTES_PER_TURN_MAX,
   DECODED_LENGTH_MIN,
+  ATTEMPTS_MAX,
   ENDED_ATTEMPTS_MAX,
   ENGINE_STORE_TIMEOUT_MS,
   INVOCATION_TIMEOUT_MS_DEFAULT,
@@ -48,6 +49,7 @@ export {
   COMPACTION_GRACE_MS,
   hasRoomForMail,
   PUSH_BACKLOG_BYTES_MAX,
+  STORE_TIMEOUT_MS,
 } from './limits.ts';
 export { LinkDecoder, LinkEncoder, type LinkSide } from './link/link-codec.ts';
 export { SetsOf18 } from './link/sets-of-18.ts';

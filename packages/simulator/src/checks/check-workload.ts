@@ -1,55 +1,42 @@
 /**
- * The checks for drawn scenarios: the general invariants, the workload's counter and expiries, and liveness.
+ * The checks for drawn scenarios: the general invariants, liveness, and those that know the workload.
  */
-import type { InvocationId } from '@stormglass/core';
 import type { SimHistory } from '../history/history.ts';
 import type { Scenario, InvokeStep } from '../schedule/scenario.ts';
-import { stepOfTry } from '../schedule/tries.ts';
 import { additionsIn, COUNTER } from '../workload/drawn-plan.ts';
 import { checkExpiries } from './check-expiries.ts';
+import { checkFetches } from './check-fetches.ts';
 import { findViolations } from './check-history.ts';
+import { checkLists } from './check-lists.ts';
+import { checkLiveness } from './check-liveness.ts';
+import { checkSpace } from './check-space.ts';
+import { outcomesOf } from './outcomes.ts';
 import type { Violation } from './violation.ts';
 
 export const violationsIn = (history: SimHistory, scenario: Scenario): readonly Violation[] => [
   ...findViolations(history, scenario),
   ...checkCounter(history, scenario).map((sentence) => ({ kind: 'counter' as const, sentence })),
   ...checkExpiries(history, scenario),
-  ...timeouts(history),
+  ...checkLiveness(history, scenario),
+  ...checkLists(history),
+  ...checkFetches(history),
+  ...checkSpace(history, scenario),
 ];
 
-/** No fault lasts as long as an invocation's time-out, so a time-out is a liveness bug. */
-const timeouts = (history: SimHistory): readonly Violation[] =>
-  history
-    .filter((entry) => entry.kind === 'answer')
-    .filter(({ failure }) => failure === 'timeout')
-    .map(({ invocation }) => ({ kind: 'timeout', sentence: `${invocation} did not end in time` }));
-
 /**
- * The counter must include all additions of successful invocations and none of failed ones. An
- * unanswered invocation counts fully or not at all.
+ * The counter must include all additions of successful invocations and none of failed ones. One
+ * whose outcome is unknown counts fully or not at all.
  */
 function checkCounter(history: SimHistory, scenario: Scenario): readonly string[] {
-  const answered = new Map<InvocationId, boolean>();
-  // An answer's name does not tell: a later try may join the first one's run, and get its answer.
-  const retried = new Set<InvocationId>();
-  for (const entry of history) {
-    if (entry.kind === 'unanswered' && entry.invocation !== undefined)
-      retried.add(stepOfTry(entry.invocation));
-    if (entry.kind !== 'answer') continue;
-    const step = stepOfTry(entry.invocation);
-    // These failures are not recorded, so an earlier try on another machine may yet take effect.
-    const isUnrecorded = entry.failure === 'storage-full' || entry.failure === 'unavailable';
-    if (isUnrecorded && retried.has(step) && scenario.machines !== undefined) continue;
-    answered.set(step, entry.failure === undefined || answered.get(step) === true);
-  }
+  const outcomes = outcomesOf(history, scenario);
   let possible = new Set([0]);
   for (const step of scenario.clients.flat()) {
     if (step.do !== 'invoke') continue;
     const additions = additionsOf(step);
-    const succeeded = answered.get(step.invocation);
-    if (additions === 0 || succeeded === false) continue;
+    const outcome = outcomes.get(step.invocation);
+    if (additions === 0 || outcome === 'failed') continue;
     const more = [...possible].map((sum) => sum + additions);
-    possible = new Set(succeeded === true ? more : [...possible, ...more]);
+    possible = new Set(outcome === 'ok' ? more : [...possible, ...more]);
   }
   const final = history.find((entry) => entry.kind === 'final' && entry.key === COUNTER);
   const counted = final?.kind === 'final' ? Number(final.value ?? 0) : 0;

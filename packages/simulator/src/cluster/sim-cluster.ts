@@ -148,6 +148,11 @@ export class SimCluster {
     return this.#control;
   }
 
+  /** The ways into the cluster: a single server has one. */
+  entrances(): readonly { readonly name: string; readonly client: Gateway }[] {
+    return [{ name: 'the server', client: this.client }];
+  }
+
   get isWhole(): boolean {
     const workers = this.#workers.values().filter((worker) => !this.#unreplaced.has(worker));
     const lifetimes = [...workers, ...this.#storages.values(), this.#control];

@@ -61,6 +61,8 @@ export class SimControl {
       incarnation,
       writer: `${deps.steering.clientName ?? 'client'}.${incarnation}`,
     });
+    const { fetchService } = deps.steering;
+    if (fetchService !== undefined) this.client.outbound.connect(fetchService);
     network.attach(this.#scheduler, this.lifetime);
     network.attach(this.client, this.lifetime);
   }

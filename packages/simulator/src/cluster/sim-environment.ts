@@ -3,6 +3,7 @@
  */
 import {
   type Clock,
+  type FetchService,
   type FunctionHost,
   type Timers,
   type WriteClocks,
@@ -43,6 +44,8 @@ export interface Steering {
   readonly supervision?: Supervision;
   /** Replaces the clocks and timers of all machines. */
   readonly time?: { readonly clock: Clock; timersOf(lifetime: SimLifetime): Timers };
+  /** Sends the requests of functions. */
+  readonly fetchService?: FetchService;
   /** The gateway's name in versions; default `client`. */
   readonly clientName?: string;
 }

@@ -6,6 +6,7 @@ import {
   afterRestart,
   type Capsule,
   type CapsuleOrAbsent,
+  hasSpacePrefix,
   isDeleted,
   type Key,
 } from '@stormglass/core';
@@ -51,6 +52,7 @@ export class SimStorage {
   readonly recovered: Promise<void>;
   readonly #store: SimStore;
   readonly #node: StorageNode;
+  readonly #hasSpace: boolean;
 
   constructor(deps: SimEnvironment, id: StorageId, start: StorageStart) {
     const { disk, incarnation } = start;
@@ -79,6 +81,7 @@ export class SimStorage {
       writesPerPartMax: scenario.writesPerPartMax,
       deltaSizes: scenario.deltaSizes,
       pace: deps.scenario.pace,
+      hotKeyWrites: scenario.hotKeyWrites,
       gossipMs: deps.steering.gossipMs,
       onStoreFailure: (cause) => {
         throw cause;
@@ -89,6 +92,7 @@ export class SimStorage {
       this.lifetime,
     );
     this.#node = node;
+    this.#hasSpace = scenario.space !== undefined;
     node.setSchedulers([SCHEDULER]);
     this.recovered = (start.isAlone ? node.takeOver() : node.recover()).then(() => node.whenIdle());
     if (incarnation === 1) node.startExpiring();
@@ -96,7 +100,8 @@ export class SimStorage {
 
   /** Call after every node has recovered and before any other role starts. */
   startAnew(clusterStart: number): Promise<void> {
-    return this.#node.startAnew(clusterStart);
+    const started = this.#node.startAnew(clusterStart);
+    return this.#hasSpace ? started.then(() => this.#node.measureSpaces()) : started;
   }
 
   /** The node's part of a compaction. */
@@ -131,7 +136,7 @@ export class SimStorage {
 }
 
 /**
- * The user keys on a storage node's disk, which after recovery is all that the node holds.
+ * The user keys of `main` on a storage node's disk, which after recovery is all that the node holds.
  * @param start the last cluster start that the node served; values are returned in that start's form
  */
 export function heldOnDisk(
@@ -143,6 +148,7 @@ export function heldOnDisk(
   for (const [place, bytes] of entries) {
     const storeKey = place.startsWith(DELETED_PREFIX) ? place.slice(DELETED_PREFIX.length) : place;
     if (!storeKey.startsWith(USER_PREFIX)) continue;
+    if (hasSpacePrefix(parseStoreKey(storeKey).key)) continue;
     const record = codec.decode(bytes);
     // One batch may stand in for the disk, if only versions matter. It lacks the older layers.
     const layers = layerKeysOf(storeKey, record)

@@ -2,61 +2,69 @@
  * `npm run simulate -- --seed S --schedules N --level L`: draws N scenarios from the seeds S, S+1,
  * …, runs each on the simulated cluster, and says which seeds break a rule. The first seed of a
  * level that does is shrunk and kept in a file; `--replay FILE` runs such a file. `--trace SEED` prints
- * what happens in one schedule.
+ * what happens in one schedule. `--minutes N` sweeps new seeds for that long.
  */
-import { type ConsistencyLevel, must } from '@stormglass/core';
-import { drawSweptScenario } from '../workload/machines-workload.ts';
+import { must } from '@stormglass/core';
+import { drawSweptScenario } from '../workload/swept-scenario.ts';
 import { ProgressLine } from './simulate/progress-line.ts';
 import { printTrace, shrinkAndReport } from './simulate/schedule-reports.ts';
 import { sweepOptionsFrom, type SweepOptions } from './simulate/sweep-options.ts';
 import { brokenSeedText, levelSummary, SHOWN_SEEDS_MAX } from './simulate/sweep-summary.ts';
 import { SweepThreads } from './simulate/sweep-threads.ts';
+import { addTally, emptyTally } from './simulate/tally.ts';
 
-/** Whether no seed broke a rule. */
+/** Prints each failing seed when it is found, since a long sweep may be interrupted. */
 async function sweepLevel(
-  level: ConsistencyLevel,
+  part: Parameters<SweepThreads['run']>[0],
   options: SweepOptions,
   threads: SweepThreads,
-): Promise<boolean> {
+): ReturnType<SweepThreads['run']> {
+  const { level, untilMs } = part;
+  const { machines, hasReplicas } = options;
   const startedMs = performance.now();
   const line = new ProgressLine(process.stderr, startedMs);
   const secondsSince = (): number => (performance.now() - startedMs) / 1_000;
-  const tally = await threads.run(level, ({ schedules, broken }) =>
-    line.show(
-      {
-        label: level,
-        done: schedules,
-        total: options.schedules,
-        perSecond: schedules / secondsSince(),
-        broken: broken.length,
-      },
-      performance.now(),
-    ),
-  );
+  let shown = 0;
+  const swept = await threads.run(part, ({ schedules: done, broken }) => {
+    for (const one of broken.slice(shown, SHOWN_SEEDS_MAX)) {
+      line.clear();
+      process.stdout.write(brokenSeedText(level, one, machines, hasReplicas));
+    }
+    shown = broken.length;
+    const perSecond = done / secondsSince();
+    const inTime = done + Math.round((perSecond * Math.max(0, untilMs - Date.now())) / 1_000);
+    const total = Math.min(options.schedules, inTime);
+    line.show({ label: level, done, total, perSecond, broken: shown }, performance.now());
+  });
   line.clear();
-  for (const broken of tally.broken.slice(0, SHOWN_SEEDS_MAX)) {
-    process.stdout.write(brokenSeedText(level, broken, options.machines, options.hasReplicas));
-  }
-  process.stdout.write(levelSummary(level, tally, secondsSince()));
-  const [first] = tally.broken;
+  process.stdout.write(levelSummary(level, swept.tally, secondsSince()));
+  const [first] = swept.tally.broken;
   if (options.isShrunk && first !== undefined) {
     const seed = `${first.seed}`;
-    await shrinkAndReport(`${level}-${seed}`, {
-      seed,
-      scenario: drawSweptScenario(seed, level, options.machines, options.hasReplicas),
-    });
+    const scenario = drawSweptScenario(seed, level, machines, hasReplicas);
+    await shrinkAndReport(`${level}-${seed}`, { seed, scenario });
   }
-  return tally.broken.length === 0;
+  return swept;
 }
 
+/** Whether no seed broke a rule. */
 async function sweep(options: SweepOptions): Promise<boolean> {
+  const { levels, minutes = Infinity } = options;
   const threads = new SweepThreads(options);
-  let isClean = true;
-  for (const level of options.levels) {
-    isClean = (await sweepLevel(level, options, threads)) && isClean;
+  const startedMs = Date.now();
+  const sum = emptyTally();
+  let { firstSeed } = options;
+  for (const [index, level] of levels.entries()) {
+    const untilMs = startedMs + (minutes * 60_000 * (index + 1)) / levels.length;
+    const { tally, nextSeed } = await sweepLevel({ level, firstSeed, untilMs }, options, threads);
+    addTally(sum, tally);
+    if (options.minutes !== undefined) firstSeed = nextSeed;
   }
   await threads.close();
-  return isClean;
+  process.stdout.write(
+    `${sum.schedules} schedules from seed ${options.firstSeed} on; ${sum.broken.length} broke a rule\n`,
+  );
+  return sum.broken.length === 0;
 }
 
 /** Whether no rule was broken. */

@@ -2,6 +2,7 @@
  * Every defect that the simulation has to find.
  */
 import type { Defect } from './defect.ts';
+import { livenessDefects } from './liveness-defects.ts';
 import { machineDefects } from './machine-defects.ts';
 import { putDefects } from './put-defects.ts';
 import { readDefects } from './read-defects.ts';
@@ -22,6 +23,7 @@ export const allDefects: readonly Defect[] = [
   ...valueDefects,
   ...putDefects,
   ...machineDefects,
+  ...livenessDefects,
   ...replicaDefects,
   ...requestDefects,
 ];

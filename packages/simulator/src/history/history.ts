@@ -21,6 +21,7 @@ import type {
 } from '@stormglass/core';
 import type { WriteOperation } from '@stormglass/runtime';
 import { hashOfPlainData } from './plain-data-hash.ts';
+import type { ServiceEntry } from './service-entries.ts';
 
 interface OfNode {
   readonly atUs: number;
@@ -279,7 +280,8 @@ export type HistoryEntry =
   | HeldEntry
   | ReplicasEntry
   | FaultEntry
-  | StartEntry;
+  | StartEntry
+  | ServiceEntry;
 
 export type SimHistory = readonly HistoryEntry[];
 
@@ -292,6 +294,8 @@ const repeating: ReadonlySet<HistoryEntry['kind']> = new Set([
   'stored',
   'held',
   'start',
+  'disturbance',
+  'waited',
 ]);
 
 /** 16 hexadecimal digits; equal histories have equal hashes on every machine. */

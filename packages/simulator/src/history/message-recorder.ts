@@ -160,8 +160,19 @@ export const observerOf = (record: (entry: HistoryEntry) => void, nowUs: () => n
   called: ({ id: call, definition, arguments: values }: FunctionCall): void =>
     record({ kind: 'called', atUs: nowUs(), call, function: definition.name, values }),
   replied: (call: string, request: CloudRequest, reply: CloudReply): void => {
-    if (reply.status !== 'values' || request.type === 'list') return;
+    if (reply.status === 'fetched' && request.type === 'fetch') {
+      const { outcome } = reply;
+      const body = outcome.type === 'error' ? outcome.message : outcome.body;
+      record({ kind: 'fetched', atUs: nowUs(), call, url: request.request.url, body });
+    }
+    if (reply.status !== 'values') return;
     const { values } = reply;
+    if (request.type === 'list') {
+      const { prefix, after, limit } = request;
+      const keys = values.map((text) => String(JSON.parse(text ?? 'null')));
+      record({ kind: 'listed', atUs: nowUs(), call, prefix, after, limit, keys });
+      return;
+    }
     const keys = keysOf(request);
     record({ kind: 'seen', atUs: nowUs(), call, operation: request.type, keys, values });
   },

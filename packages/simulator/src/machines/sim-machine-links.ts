@@ -123,6 +123,14 @@ export class SimMachineLinks {
     for (const socket of this.#sockets()) this.#receive(socket);
   }
 
+  /** The state of the link from one host's machine to the other's. */
+  stateOf(from: Host, to: Host): 'open' | 'stalled' | 'closed' {
+    const sockets = this.#endpoints.get(from)?.sockets.values();
+    const socket = sockets?.find(({ other, remote }) => other.host === to && remote !== undefined);
+    if (socket === undefined) return 'closed';
+    return this.#has('hold', socket) ? 'stalled' : 'open';
+  }
+
   /** No message is slow any more. */
   calm(): void {
     this.#slowShare = 0;

@@ -1,11 +1,12 @@
 /**
  * One life of a machine on a simulated host: the production `Machine` in its server, and its workers.
  */
-import { machineOfWorker, must } from '@stormglass/core';
+import { assert, machineOfWorker, must } from '@stormglass/core';
 import {
   type Address,
   createMachine,
   failureOfRefusal,
+  type FunctionHost,
   type Machine,
   type MachineEnd,
   type MachineOptions,
@@ -25,12 +26,14 @@ import type { EventQueue } from '../world/event-queue.ts';
 import type { FaultCounter } from '../world/fault-counter.ts';
 import { EXACT_CLOCK, simClock, simTimers, WallClock } from '../world/sim-clock.ts';
 import type { SimEventLog } from '../world/sim-event-sink.ts';
+import { simFetchService } from '../world/sim-fetch-service.ts';
 import { SimLifetime } from '../world/sim-lifetime.ts';
 import type { MessageCodec } from '../world/sim-network.ts';
 import { HubNetwork } from './hub-network.ts';
 import { MachineRecorder } from './machine-recorder.ts';
 import { MachineWorkers, workersOn } from './machine-workers.ts';
 import type { SimEngine } from './sim-engine.ts';
+import { labelsOf, SimLoans } from './sim-loans.ts';
 import type { SimMachineLinks } from './sim-machine-links.ts';
 
 const SERVER: Address = 'server';
@@ -54,6 +57,7 @@ export interface MachineWorld {
   readonly record: (entry: HistoryEntry) => void;
   /** Sees each message just before a role gets it. It may crash the machine. */
   readonly onDelivery: (host: Host, to: Address, message: RoleMessage) => void;
+  readonly machineOn: (host: Host) => SimMachine | undefined;
   readonly onEnd: (machine: SimMachine, end: MachineEnd) => void;
 }
 
@@ -72,6 +76,7 @@ export class SimMachine {
   readonly machine: Machine;
   readonly recorder: MachineRecorder;
   readonly network: HubNetwork;
+  readonly loans: SimLoans;
   /** Resolves when the server dies. */
   readonly lost: Promise<'lost'>;
   /** Set once the workers have started. */
@@ -114,6 +119,7 @@ export class SimMachine {
         if (lifetime !== this.lifetime) this.#beforeDelivery(to, message);
       },
     });
+    this.loans = new SimLoans(world, this);
     const options = this.#optionsOf();
     this.machine = planted.machine?.(options, createMachine) ?? createMachine(options);
   }
@@ -130,6 +136,12 @@ export class SimMachine {
       atUs: this.#world.queue.nowUs,
       text: `${this.name} is ready as ${started.id}.${started.incarnation}`,
     });
+    const { queue, random } = this.#world;
+    started.client.outbound.connect(
+      simFetchService(queue, random.fork(`web of ${this.name}`), (sent) =>
+        this.recorder.record({ kind: 'outbound', atUs: queue.nowUs, ...sent }),
+      ),
+    );
     this.workers = new MachineWorkers({
       environment: this.#environmentOf(started),
       server: this.lifetime,
@@ -143,7 +155,8 @@ export class SimMachine {
   /** Workers exit with their server. */
   kill({ isSilent }: { readonly isSilent: boolean }): void {
     this.lifetime.end();
-    for (const worker of this.workers?.live ?? []) worker.lifetime.end();
+    const { live = [], lent = [] } = this.workers ?? {};
+    for (const worker of [...live, ...lent]) worker.lifetime.end();
     this.#world.links.close(this.host, { isSilent });
     this.#recordCrash(this.name);
     this.#lose('lost');
@@ -190,6 +203,9 @@ export class SimMachine {
       newLinkKey: '00',
       codecOf,
       storageMemoryBytesMax: plan.storageBytesMax,
+      hotKeyWrites: scenario.hotKeyWrites,
+      labels: labelsOf(plan, host),
+      loans: this.loans,
       tuning: {
         pace: scenario.pace,
         writesPerPartMax: scenario.writesPerPartMax,
@@ -209,7 +225,7 @@ export class SimMachine {
       onChange: () => undefined,
       onController: () => undefined,
       onCondition: () => undefined,
-      onDrained: () => undefined,
+      onDrained: (worker) => this.workers?.endLent(worker, { isDrained: true }),
     };
   }
 
@@ -225,10 +241,25 @@ export class SimMachine {
       faults,
       planted,
       observe: observerOf(recorder.record, () => queue.nowUs),
-      steering: { hostOf: (_, scripted) => recorder.hostOf(scripted) },
+      steering: { hostOf: ({ machine }, scripted) => this.#guarded(machine, recorder.hostOf(scripted)) },
       network: this.network,
       codecs: undefined,
     });
+  }
+
+  /** Stops the run if a function starts on a host that lacks its label. */
+  #guarded(worker: string, inner: FunctionHost): FunctionHost {
+    const { scenario, plan } = this.#world;
+    const start: FunctionHost['start'] = (call, listener) => {
+      const { needs } = scenario.functions.find(({ name }) => name === call.definition.name) ?? {};
+      const host = this.loans.hostOf(worker);
+      assert(
+        needs === undefined || labelsOf(plan, host) !== undefined,
+        () => `${call.id} runs on ${host}, which lacks its label`,
+      );
+      inner.start(call, listener);
+    };
+    return { ...inner, start };
   }
 
   #isOnWorker(to: Address): boolean {

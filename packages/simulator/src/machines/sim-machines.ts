@@ -2,7 +2,7 @@
  * A cluster of simulated machines on one engine. Each host has a launcher, which starts a new machine
  * when the last one has ended.
  */
-import { type Capsule, joinCopies, type Key } from '@stormglass/core';
+import { assert, type Capsule, joinCopies, type Key } from '@stormglass/core';
 import {
   type Address,
   type Batch,
@@ -29,11 +29,13 @@ const RELAUNCH_MS = 100;
 const POLL_MS = 20;
 /** How long a draining machine lets its runs finish. */
 const DRAIN_MS = 25_000;
+/** A drain, the longest wait for a restart, and the leases of the machines that it waits for. */
+const WHOLE_MS_MAX = 45_000;
 const START_KEY = startEntry(0).key;
 
 export interface SimMachinesOptions extends Omit<
   MachineWorld,
-  'engine' | 'links' | 'founded' | 'codecOf' | 'onDelivery' | 'onEnd'
+  'engine' | 'links' | 'founded' | 'codecOf' | 'onDelivery' | 'onEnd' | 'machineOn'
 > {
   readonly onDelivery: ((to: Address, message: RoleMessage) => void) | undefined;
   readonly onStatement: SimEngineOptions['onStatement'];
@@ -90,6 +92,7 @@ export class SimMachines {
         this.#watch(host);
         options.onDelivery?.(to, message);
       },
+      machineOn: (host) => this.on(host),
       onEnd: (machine, end) => this.#onEnd(machine, end),
     };
   }
@@ -137,7 +140,10 @@ export class SimMachines {
   }
 
   async whenWhole(): Promise<void> {
-    while (!this.isWhole) await this.#world.queue.wait(POLL_MS);
+    for (let waitedMs = 0; !this.isWhole; waitedMs += POLL_MS) {
+      assert(waitedMs < WHOLE_MS_MAX, `The cluster was not whole ${WHOLE_MS_MAX} ms after its last fault`);
+      await this.#world.queue.wait(POLL_MS);
+    }
   }
 
   launch(host: Host): void {
@@ -229,7 +235,9 @@ export class SimMachines {
     const { queue } = this.#world;
     const { machine, lifetime } = one;
     await machine.drain();
-    for (let waitedMs = 0; one.requests > 0 && waitedMs < DRAIN_MS; waitedMs += POLL_MS)
+    const isNeeded = (): boolean =>
+      one.requests > 0 || this.live.some(({ loans }) => loans.hasWorkerOf(one));
+    for (let waitedMs = 0; isNeeded() && waitedMs < DRAIN_MS; waitedMs += POLL_MS)
       await queue.wait(POLL_MS);
     await new Promise<void>((resolve) => lifetime.run(queue, resolve));
     one.relaunchMs = restartAfterMs;

@@ -8,9 +8,11 @@ import {
   type CapsuleOrAbsent,
   type EncodedValue,
   etagOfValue,
+  type Failure,
   type InvocationId,
   type Key,
   type Precondition,
+  type SpaceId,
   valueOf,
   versionOf,
 } from '@stormglass/core';
@@ -23,14 +25,17 @@ import {
   type InvocationAnswer,
   type Gateway,
   type RegistryChange,
+  type SpaceGateway,
 } from '@stormglass/runtime';
 import type { SimCluster } from '../cluster/sim-cluster.ts';
 import type { AnswerEntry, AskedEntry, GetEntry, SimHistory, HistoryEntry } from '../history/history.ts';
 import type { ClientStep, InvokeStep, Scenario, ScenarioArgument, WriteStep } from '../schedule/scenario.ts';
+import type { WaitedEntry } from '../history/service-entries.ts';
 import { dagOf, definitionOf } from '../schedule/definitions.ts';
 import { tryOf } from '../schedule/tries.ts';
 import type { EventQueue } from '../world/event-queue.ts';
 import type { SimEventLog } from '../world/sim-event-sink.ts';
+import { invokeInSpace, readSpace, registerSpace } from './space-client.ts';
 
 /** Who asks, and for what. */
 export interface RequestSubject {
@@ -42,7 +47,8 @@ export interface RequestSubject {
 export type ClientGateway = Pick<
   Gateway,
   'register' | 'get' | 'scan' | 'put' | 'delete' | 'write' | 'replicas' | 'invoke' | 'invokeOnce'
->;
+  | 'ownerOf' | 'usageOf' | 'whenRegistryIsCurrent'
+> & { readonly in: (space: SpaceId) => Pick<SpaceGateway, 'register' | 'invokeOnce' | 'scan'> };
 
 /** The part of a cluster that clients need, with or without machines. */
 export interface ClientCluster extends Pick<SimCluster, 'leftovers' | 'probeCache'> {
@@ -52,6 +58,8 @@ export interface ClientCluster extends Pick<SimCluster, 'leftovers' | 'probeCach
   readonly connect: (
     subject?: RequestSubject,
   ) => Promise<{ readonly client: ClientGateway; readonly lost: Promise<'lost'> }>;
+  /** A client of each machine that serves. */
+  readonly entrances: () => readonly { readonly name: string; readonly client: ClientGateway }[];
   /** The user keys in the engine, if there is one. */
   readonly inEngine?: () => Promise<ReadonlyMap<Key, Capsule>>;
   readonly network: Pick<SimCluster['network'], 'hold' | 'cut' | 'heal'>;
@@ -104,6 +112,7 @@ export class ClientScripts {
       const { failure } = await client.register(change);
       assert(failure === undefined, `Refused: ${failure?.detail}`);
     }
+    if (scenario.space !== undefined) await registerSpace((await cluster.connect()).client, scenario);
   }
 
   /** Resolves when every client has done its last step. */
@@ -118,7 +127,8 @@ export class ClientScripts {
     const { cluster, queue, record } = this.#options;
     const leftovers = cluster.leftovers();
     for (const leftover of leftovers) record({ kind: 'leftover', atUs: queue.nowUs, ...leftover });
-    await this.#recordReplicas();
+    await this.#recordReplicas(keys);
+    await this.#recordSpace();
     const inEngine = cluster.inEngine && (await cluster.inEngine());
     for (const key of keys) {
       const stored = await this.#get('final', 0, key);
@@ -139,16 +149,24 @@ export class ClientScripts {
   }
 
   /** Comes before the last reads, which collect. */
-  async #recordReplicas(): Promise<void> {
+  async #recordReplicas(written: readonly Key[]): Promise<void> {
     const { scenario, queue, record } = this.#options;
     const keys = scenario.clients
       .flat()
       .flatMap((step) => (step.do === 'replicate' ? [step.key] : []));
-    for (const key of new Set(keys)) {
+    for (const key of new Set(scenario.hotKeyWrites === undefined ? keys : [...keys, ...written])) {
       const found = await this.#request({ client: 0, key }, (role) => role.replicas(key));
       if (found !== undefined && !isUnanswered(found))
         record({ kind: 'replicas', atUs: queue.nowUs, key, holders: found.holders });
     }
+  }
+
+  async #recordSpace(): Promise<void> {
+    const { scenario, queue, record } = this.#options;
+    if (scenario.space === undefined) return;
+    const { client } = await this.#options.cluster.connect();
+    const found = await queue.settleDuring(readSpace(client));
+    record({ kind: 'space', atUs: queue.nowUs, ...found });
   }
 
   #playedMs(): number {
@@ -213,6 +231,7 @@ export class ClientScripts {
     send: (client: ClientGateway) => Promise<Result>,
   ): Promise<Result | typeof UNANSWERED> {
     const { cluster, queue, record } = this.#options;
+    const sinceUs = queue.nowUs;
     const { client, lost } = await cluster.connect(subject);
     const silence = Promise.withResolvers<'silence'>();
     const cancel = queue.after(CLIENT_TIMEOUT_MS * 1000, () => {
@@ -227,7 +246,10 @@ export class ClientScripts {
     cancel();
     // The gateway's promises may have used up this turn's hops, and no later turn need settle any.
     queue.notePromise();
-    if (typeof outcome === 'object') return outcome.answer;
+    const isAnswered = typeof outcome === 'object';
+    const ending = isAnswered ? endingOf(outcome.answer) : {};
+    record({ kind: 'waited', atUs: queue.nowUs, sinceUs, ...subject, isAnswered, ...ending });
+    if (isAnswered) return outcome.answer;
     record({ kind: 'unanswered', atUs: queue.nowUs, ...subject, why: outcome });
     return UNANSWERED;
   }
@@ -240,6 +262,13 @@ export class ClientScripts {
         break;
       case 'delete':
         await this.#write(client, step, null);
+        break;
+      case 'invoke-in-space':
+        for (let number = 1; number <= TRIES_MAX; number += 1) {
+          const invocation = tryOf(step.invocation, number);
+          const send = (role: ClientGateway) => invokeInSpace(role, step, invocation);
+          if (!isUnanswered(await this.#request({ client, invocation }, send))) break;
+        }
         break;
       case 'race':
         await this.#race(client, step);
@@ -387,12 +416,27 @@ function preconditionOf(ifTag: string | undefined): Precondition | undefined {
 
 const identityOf = (key: string, step = key) => ({ key, digests: new Map([['step', step]]) });
 
-async function invokeAs(
+/** The failure in the answer to any request. */
+export function failureIn(answer: unknown): Failure | undefined {
+  const isFailed = (value: unknown): value is { readonly failure: Failure | undefined } =>
+    typeof value === 'object' && value !== null && 'failure' in value;
+  return isFailed(answer) ? answer.failure : undefined;
+}
+
+const isOfRun = (answer: unknown): answer is InvocationAnswer =>
+  typeof answer === 'object' && answer !== null && 'attempts' in answer;
+
+const endingOf = (answer: unknown): Pick<WaitedEntry, 'failure' | 'run'> => ({
+  failure: failureIn(answer),
+  run: isOfRun(answer) ? { invocation: answer.invocation, attempts: answer.attempts } : undefined,
+});
+
+export async function invokeAs(
   role: ClientGateway,
   request: {
     readonly invocation: InvocationId;
     readonly step: InvokeStep;
-    readonly sessionToken: string | undefined;
+    readonly sessionToken?: string | undefined;
   },
 ): Promise<InvocationAnswer> {
   const { invocation, step, sessionToken } = request;

@@ -5,6 +5,7 @@
 import { must } from '@stormglass/core';
 import type { Cancel } from '@stormglass/runtime';
 import type { SimCluster } from '../cluster/sim-cluster.ts';
+import type { DisturbanceEntry } from '../history/service-entries.ts';
 import type { FaultOf, PlannedFault } from '../schedule/planned-fault.ts';
 import { CONTROL_MACHINE, SERVER_MACHINE, type Scenario } from '../schedule/scenario.ts';
 import type { Tracer } from '../trace/trace-step.ts';
@@ -17,9 +18,13 @@ export interface FaultDriverOptions {
   readonly scenario: Scenario;
   readonly faults: FaultCounter;
   readonly trace: Tracer | undefined;
+  readonly record: (entry: DisturbanceEntry) => void;
 }
 
 type Crash = FaultOf<'crash'>;
+
+/** These faults excuse neither a wait nor a failure. */
+const HARMLESS: ReadonlySet<PlannedFault['kind']> = new Set(['clock-jump', 'storage-evictions']);
 
 /** The crashes at the n-th message that a machine would have got. */
 const crashesAtDelivery = ({ faults }: Scenario) =>
@@ -77,8 +82,9 @@ export class FaultDriver {
     }
   }
 
-  #crash({ machine, restartAfterMs }: Crash): void {
+  #crash({ id, machine, restartAfterMs }: Crash): void {
     const { cluster, scenario } = this.#options;
+    this.#record(id, restartAfterMs);
     if (machine === SERVER_MACHINE || machine === CONTROL_MACHINE) {
       cluster.crashServer(restartAfterMs, { withStorage: machine === SERVER_MACHINE });
     } else if (isWorker(scenario, machine)) cluster.crashWorker(machine, restartAfterMs);
@@ -89,6 +95,7 @@ export class FaultDriver {
     const { cluster } = this.#options;
     const { id, ...measures } = fault;
     this.#trace(`${id} begins: ${JSON.stringify(measures)}`);
+    if (!HARMLESS.has(fault.kind)) this.#record(id, 'durationMs' in fault ? fault.durationMs : 0);
     switch (fault.kind) {
       case 'partition':
         this.#partition(fault);
@@ -183,6 +190,11 @@ export class FaultDriver {
 
   #later(afterMs: number, turn: () => void): void {
     this.#timers.push(this.#options.queue.after(afterMs * 1000, turn));
+  }
+
+  #record(fault: string, durationMs: number): void {
+    const atUs = this.#options.queue.nowUs;
+    this.#options.record({ kind: 'disturbance', atUs, untilUs: atUs + durationMs * 1000, fault });
   }
 
   #trace(text: string): void {

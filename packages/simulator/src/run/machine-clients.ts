@@ -13,6 +13,7 @@ import {
 import { CONTROLLER, type Gateway, type InvocationAnswer } from '@stormglass/runtime';
 import type { SimWorker } from '../cluster/sim-worker.ts';
 import type { HistoryEntry } from '../history/history.ts';
+import { isSpaceRun } from '../history/space-entries.ts';
 import type { SimMachine } from '../machines/sim-machine.ts';
 import type { SimMachines } from '../machines/sim-machines.ts';
 import type { InvokeStep, Scenario } from '../schedule/scenario.ts';
@@ -78,11 +79,17 @@ export class MachineClients implements ClientCluster {
     return must(this.#workers().get(worker), `There is no worker ${worker}`).probeCache(key);
   }
 
-  /** Without a subject, to the controller. */
+  entrances(): ReturnType<ClientCluster['entrances']> {
+    const { serving } = this.#options.machines;
+    return serving.map((machine) => ({ name: machine.name, client: this.connectTo(machine).client }));
+  }
+
+  /** Without a subject, or for a run of the limited space, to the controller. */
   async connect(subject?: RequestSubject): Promise<Connection> {
     const { machines, queue } = this.#options;
     for (;;) {
-      const machine = subject === undefined ? machines.holderOf(CONTROLLER) : this.#next(subject);
+      const isForController = subject === undefined || isSpaceRun(subject.invocation);
+      const machine = isForController ? machines.holderOf(CONTROLLER) : this.#next(subject);
       if (machine !== undefined) return this.connectTo(machine, subject?.invocation);
       await queue.wait(POLL_MS);
     }
@@ -106,6 +113,14 @@ export class MachineClients implements ClientCluster {
       delete: (key) => request.ask((gateway) => gateway.delete(key)),
       write: (write, identity) => request.ask((gateway) => gateway.write(write, identity)),
       replicas: (key, count) => request.ask((gateway) => gateway.replicas(key, count)),
+      ownerOf: (key) => must(machine.serving, 'The machine serves').client.ownerOf(key),
+      usageOf: (space) => request.ask((gateway) => gateway.usageOf(space)),
+      whenRegistryIsCurrent: () => request.ask((gateway) => gateway.whenRegistryIsCurrent()),
+      in: (space) => ({
+        register: (change) => request.ask((gateway) => gateway.in(space).register(change)),
+        invokeOnce: (asked) => request.ask((gateway) => gateway.in(space).invokeOnce(asked)),
+        scan: (range) => request.ask((gateway) => gateway.in(space).scan(range)),
+      }),
       invoke: async (asked) =>
         this.#noted(await request.ask((gateway) => gateway.invoke(asked)), asked.invocation),
       invokeOnce: async (asked) => {

@@ -3,6 +3,7 @@
  * everything heals.
  */
 import type { Cancel } from '@stormglass/runtime';
+import type { DisturbanceEntry } from '../history/service-entries.ts';
 import type { SimMachines } from '../machines/sim-machines.ts';
 import type { Host, MachineFault } from '../schedule/machines-plan.ts';
 import type { Tracer } from '../trace/trace-step.ts';
@@ -14,6 +15,14 @@ export interface MachineFaultDriverOptions {
   readonly machines: SimMachines;
   readonly faults: FaultCounter;
   readonly trace: Tracer | undefined;
+  readonly record: (entry: DisturbanceEntry) => void;
+}
+
+/** Until a process is started again, or the last statement that the fault has hit takes effect. */
+function durationOf(fault: MachineFault): number {
+  if ('restartAfterMs' in fault) return fault.restartAfterMs;
+  if (fault.kind !== 'engine') return 'durationMs' in fault ? fault.durationMs : 0;
+  return fault.durationMs + (['slow', 'late', 'deposed'].includes(fault.manner) ? fault.lateMs : 0);
 }
 
 export class MachineFaultDriver {
@@ -62,10 +71,14 @@ export class MachineFaultDriver {
   }
 
   #begin(fault: MachineFault): void {
-    const { machines, faults } = this.#options;
+    const { machines, faults, queue, record } = this.#options;
     const { id, ...measures } = fault;
     const { host } = fault;
     this.#trace(`${id} begins: ${JSON.stringify(measures)}`);
+    const atUs = queue.nowUs;
+    const untilUs = atUs + durationOf(fault) * 1000;
+    const isFull = fault.kind === 'engine' && fault.manner === 'full';
+    record({ kind: 'disturbance', atUs, untilUs, fault: id, isFull });
     switch (fault.kind) {
       case 'crash':
         machines.crash(host, fault.restartAfterMs, fault);

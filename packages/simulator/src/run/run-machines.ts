@@ -56,7 +56,7 @@ export function runMachines(
       onLinkMessage,
     });
     const clients = new MachineClients({ queue, machines, scenario, record });
-    const driver = new MachineFaultDriver({ queue, machines, faults, trace });
+    const driver = new MachineFaultDriver({ queue, machines, faults, trace, record });
     const play = async (scripts: ClientScripts): Promise<void> => {
       await machines.start();
       await scripts.register();

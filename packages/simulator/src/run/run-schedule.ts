@@ -21,8 +21,9 @@ export interface ScheduleOptions extends SimulationOptions {
 /** Never rejects: a failed assertion or a deadlock becomes a violation of kind `crash`. */
 export async function runSchedule(
   { seed, scenario }: SeededSchedule,
-  options: ScheduleOptions = {},
+  given: ScheduleOptions = {},
 ): Promise<ScheduleRun> {
+  const options = { probes: true, ...given };
   const run = scenario.machines === undefined ? runSimulation : runMachines;
   try {
     const simulation = await run(seed, scenario, options);

@@ -24,6 +24,7 @@ import {
   type HistoryEntry,
 } from '../history/history.ts';
 import { MessageRecorder, observerOf } from '../history/message-recorder.ts';
+import { entryBesideSpace } from '../history/space-entries.ts';
 import type { Scenario } from '../schedule/scenario.ts';
 import type { Tracer } from '../trace/trace-step.ts';
 import { drive } from '../world/drive.ts';
@@ -31,9 +32,11 @@ import { EventQueue } from '../world/event-queue.ts';
 import { FaultCounter, type FaultKind } from '../world/fault-counter.ts';
 import { seededRandom } from '../world/seeded-random.ts';
 import { SimEventLog } from '../world/sim-event-sink.ts';
+import { simFetchService } from '../world/sim-fetch-service.ts';
 import { StrictLinks } from '../world/strict-links.ts';
 import { type ClientCluster, ClientScripts } from './client-script.ts';
 import { FaultDriver } from './fault-driver.ts';
+import { probe } from './probes.ts';
 
 export interface Simulation {
   readonly history: SimHistory;
@@ -78,6 +81,8 @@ export interface SimulationOptions {
   readonly turnsMax?: number | undefined;
   /** Whether everything comes to rest and is read at the end; default true. */
   readonly recordsRest?: boolean | undefined;
+  /** Whether new requests then go through every machine; default false. */
+  readonly probes?: boolean | undefined;
   /** Receives every message between machines, event, answer and fault. */
   readonly trace?: Tracer | undefined;
   /** Sees every message, also within a machine, just before its recipient does. */
@@ -121,9 +126,9 @@ export function runSimulation(
   options: SimulationOptions = {},
 ): Promise<Simulation> {
   return simulate(scenario, options, new EventQueue(), (recording) => {
-    const { queue, faults } = recording;
+    const { queue, faults, record } = recording;
     const cluster = clusterOf(seed, scenario, recording, options);
-    const driver = new FaultDriver({ queue, cluster, scenario, faults, trace: options.trace });
+    const driver = new FaultDriver({ queue, cluster, scenario, faults, record, trace: options.trace });
     const play = (scripts: ClientScripts): Promise<void> =>
       playClients(scripts, cluster, driver, () =>
         options.steer?.({ queue, cluster, wait: (durationMs) => scripts.wait(durationMs) }),
@@ -141,14 +146,18 @@ export async function simulate(
   const { trace } = options;
   const history: HistoryEntry[] = [];
   const log = new SimEventLog(queue, neededEventKinds(scenario, options));
+  // The probes change keys whose final state is recorded already.
+  let isProbing = false;
   log.watch((event) => {
-    const entry = entryOfEvent(queue.nowUs, event);
+    const entry = isProbing ? undefined : entryOfEvent(queue.nowUs, event);
     if (entry !== undefined) history.push(entry);
     // The public form words every read decision, so it is built only for a listener.
     options.onEvent?.(publicEventOf(event));
     trace?.({ kind: 'event', atUs: queue.nowUs, event: publicEventOf(event) });
   });
-  const record = (entry: HistoryEntry): void => {
+  const record = (made: HistoryEntry): void => {
+    const entry = scenario.space === undefined ? made : entryBesideSpace(made);
+    if (entry === undefined || isProbing) return;
     history.push(entry);
     trace?.({ kind: 'entry', atUs: queue.nowUs, entry });
   };
@@ -160,6 +169,8 @@ export async function simulate(
   const play = async (): Promise<void> => {
     await played.play(scripts);
     if (options.recordsRest ?? true) await recordRest(scripts, { played, scenario, history });
+    isProbing = options.probes === true;
+    if (isProbing) history.push(...(await probe({ queue, cluster, scenario, history })));
   };
   const turns = await drive(queue, play(), options.turnsMax ?? TURNS_MAX_DEFAULT);
   const virtualMs = queue.nowUs / 1000;
@@ -216,11 +227,14 @@ function clusterOf(
 ): SimCluster {
   const { queue, record } = recording;
   const messages = new MessageRecorder(record, () => queue.nowUs);
+  const fetchService = simFetchService(queue, seededRandom(`${seed}/web`), (sent) =>
+    record({ kind: 'outbound', atUs: queue.nowUs, ...sent }),
+  );
   return new SimCluster({
     ...recording,
     ring,
     trace,
-    steering,
+    steering: { fetchService, ...steering },
     schemas: isStrict
       ? { messages: new StrictLinks(onWireFrame), codecs: diskCodecs() }
       : undefined,

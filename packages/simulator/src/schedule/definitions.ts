@@ -11,6 +11,7 @@ export const definitionOf = ({
   name,
   parameters,
   usesCloud = true,
+  needs,
 }: ScenarioFunction): FunctionDefinition => ({
   name,
   version: 0,
@@ -19,6 +20,7 @@ export const definitionOf = ({
   javascript: '',
   parameters: parameters.map((parameter) => ({ name: parameter, required: false })),
   ...(usesCloud ? { cloudPosition: parameters.length } : {}),
+  ...(needs && { needs }),
   timeoutMs: FUNCTION_TIMEOUT_MS,
   memoryMb: FUNCTION_MEMORY_MB,
 });

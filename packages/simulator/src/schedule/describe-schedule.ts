@@ -121,6 +121,9 @@ function describeSettings(scenario: Scenario): readonly string[] {
     pace,
     writesPerPartMax: scenario.writesPerPartMax,
     deltaSizes: scenario.deltaSizes,
+    hotKeyWrites: scenario.hotKeyWrites,
+    space: scenario.space,
+    upgradeEndsAtMs: scenario.upgradeEndsAtMs,
     machines: scenario.machines && { ...scenario.machines, faults: undefined, homes: undefined },
     storages: scenario.machines && scenario.storages,
   };

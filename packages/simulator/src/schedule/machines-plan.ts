@@ -105,4 +105,6 @@ export interface MachinesPlan {
    * placement.
    */
   readonly homes?: readonly Key[] | undefined;
+  /** The hosts that have a label, and lend workers to the others. */
+  readonly labelled?: readonly Host[] | undefined;
 }

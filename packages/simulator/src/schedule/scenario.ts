@@ -38,6 +38,8 @@ export interface ScenarioFunction {
   readonly parameters: readonly string[];
   /** Default true. If false, the script must not make `cloud` requests. */
   readonly usesCloud?: boolean | undefined;
+  /** The labels that its machine must have. */
+  readonly needs?: readonly string[] | undefined;
   readonly script: Script;
 }
 
@@ -75,9 +77,20 @@ export interface WriteStep {
   readonly isIdempotent?: boolean | undefined;
 }
 
+/** A run in the scenario's limited space, with an idempotency key. */
+export interface SpaceStep {
+  readonly do: 'invoke-in-space';
+  /** Unique in the scenario. */
+  readonly invocation: InvocationId;
+  readonly level: ConsistencyLevel;
+  /** How long its function takes. */
+  readonly workMs: number;
+}
+
 /** One client does its steps one after the other, each when the one before is answered. */
 export type ClientStep =
   | InvokeStep
+  | SpaceStep
   | ({ readonly do: 'put'; readonly value: unknown } & WriteStep)
   | ({ readonly do: 'delete' } & WriteStep)
   /** Reads the key's tag, and puts all values at once on the condition that it still has that tag. */
@@ -121,14 +134,21 @@ export interface Scenario {
   readonly writesPerPartMax?: number | undefined;
   /** Defaults to the production values. With small ones, a few members are pushed and saved as deltas. */
   readonly deltaSizes?: DeltaSizes | undefined;
-  /** Until then the roles of a single server behave as during a rolling upgrade. Never drawn. */
+  /** Until then the roles of a single server behave as during a rolling upgrade. */
   readonly upgradeEndsAtMs?: number | undefined;
+  /** `HOT_KEY_WRITES`; by default no key is hot. */
+  readonly hotKeyWrites?: number | undefined;
+  /** Gives it a limited space. With `roomBytes`, only so much of its quota is left for keys. */
+  readonly space?: { readonly roomBytes?: number | undefined } | undefined;
   /**
    * Makes it a cluster on an engine. Each machine then has `workers`, they share `storages`, `diskUs` is the
    * time of a statement, and `faults` is empty.
    */
   readonly machines?: MachinesPlan | undefined;
 }
+
+/** The label of a scenario's labelled hosts. */
+export const LABEL = 'gpu';
 
 /** The machine of the scheduler and the gateway. */
 export const CONTROL_MACHINE = 'control';

@@ -3,13 +3,15 @@
  */
 import { type Key, type MergeOperand, parseCallAddress } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
-import type { ClientStep, ScenarioFunction } from '../schedule/scenario.ts';
+import { type ClientStep, LABEL, type ScenarioFunction } from '../schedule/scenario.ts';
 import { stepOfTry } from '../schedule/tries.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 import {
   callId,
+  fetchUrl,
   get,
   getAll,
+  list,
   merge,
   put,
   RefusedRequest,
@@ -33,6 +35,8 @@ type Action =
       readonly ttlMs?: number;
       readonly member?: Member;
     }
+  | { readonly list: string; readonly limit: number; readonly after?: Key }
+  | { readonly fetch: string; readonly method: string }
   | { readonly workMs: number };
 
 /** The member that a merge adds to a set, a map or a maximum. */
@@ -86,11 +90,19 @@ export const perform: ScenarioFunction = {
       else if ('reuse' in action) yield* reuse(action, again);
       else if ('add' in action) yield* merge(action.add, { kind: 'counter', add: 1 });
       else if ('merge' in action) yield* merge(action.merge, operandOf(action.member, again));
+      else if ('list' in action) yield* list(action.list, action.limit, action.after);
+      else if ('fetch' in action) yield* fetchUrl(performed, action.method, action.fetch);
       else yield* work(action.workMs);
       performed += 1;
     }
     return performed;
   },
+};
+
+export const performOnLabelled: ScenarioFunction = {
+  ...perform,
+  name: 'performOnLabelled',
+  needs: [LABEL],
 };
 
 function operandOf(member: Member | undefined, again: string): MergeOperand {

@@ -7,34 +7,13 @@ import type { Random } from '@stormglass/runtime';
 import type { ClientStep, Scenario } from '../schedule/scenario.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 import { seededRandom } from '../world/seeded-random.ts';
-import { hasCompactions, withCompactions } from './draw-compactions.ts';
 import { drawMachineFaults, drawStrandedCommits } from './draw-machine-faults.ts';
 import { COUNTER, drawExpires, drawKeys } from './drawn-plan.ts';
 import { homeOf } from './home-keys.ts';
-import { withReplicas } from './with-replicas.ts';
-import { withRequests } from './with-requests.ts';
 import { NARROW } from './workload-shapes.ts';
 import { CROWD_DAG, drawClient, drawCrowd, drawScenario, mergedKindsOf } from './workload.ts';
 
-/** One seed in this many runs several machines. */
-const MACHINES_EVERY = 8;
 const LEASE_MS = 4_000;
-
-/**
- * The scenario of a seed in a sweep.
- * @param machines their number, or 0 for a single server; by default the seed decides
- */
-export function drawSweptScenario(
-  seed: string,
-  level: ConsistencyLevel,
-  machines?: number,
-  hasReplicas = false,
-): Scenario {
-  const isSingle = machines === undefined ? Number(seed) % MACHINES_EVERY !== 7 : machines === 0;
-  const drawn = isSingle ? drawScenario(seed, level) : drawMachinesScenario(seed, level, machines);
-  const scenario = hasReplicas ? withReplicas(seed, level, drawn) : drawn;
-  return withRequests(seed, hasCompactions(seed) ? withCompactions(seed, scenario) : scenario);
-}
 
 /** Equal arguments give equal scenarios. */
 export function drawMachinesScenario(

@@ -22,6 +22,7 @@ import {
   drawPlan,
   drawTurn,
   perform,
+  performOnLabelled,
   type PlanStyle,
 } from './drawn-plan.ts';
 import { homeOf, settleHomesOn, stayHome, stayHomeDagOn } from './home-keys.ts';
@@ -53,7 +54,7 @@ export function mergedKindsOf(seed: string): PlanStyle['mergedKinds'] {
 }
 
 /** The functions of drawn scenarios, needed to load a schedule file. */
-export const workloadFunctions: readonly ScenarioFunction[] = [stayHome, perform];
+export const workloadFunctions: readonly ScenarioFunction[] = [stayHome, perform, performOnLabelled];
 
 /** Equal seeds and levels give equal scenarios. */
 export function drawScenario(
@@ -99,7 +100,7 @@ export function drawScenario(
       },
     })),
     storages,
-    functions: workloadFunctions,
+    functions: [stayHome, perform],
     dags: [stayHomeDagOn(workers), ...dags, CROWD_DAG],
     clients: [
       [...settleHomesOn(workers), ...first],

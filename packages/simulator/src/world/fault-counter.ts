@@ -33,6 +33,8 @@ export type FaultKind =
   | 'new generation'
   /** One that has raised the generation. */
   | 'compaction'
+  /** No fault, but it meets them. */
+  | 'lent worker'
   /** A statement that such a fault has hit. */
   | `engine ${'outage' | 'lost answer' | 'late' | 'deposed' | 'full' | 'slow'}`;
 

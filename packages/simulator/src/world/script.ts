@@ -87,6 +87,12 @@ export function* merge(key: Key, operand: MergeOperand): ScriptRun<void> {
   yield { type: 'merge', key, operand };
 }
 
+/** Sends a request without a body. The function ignores the response, which the history records. */
+export function* fetchUrl(id: number, method: string, url: string): ScriptRun<void> {
+  const request = { method, url, headers: [], isBase64Encoded: false, redirect: 'follow' as const };
+  yield { type: 'fetch', id, request };
+}
+
 /** Commits what the session has written so far. */
 export function* flush(): ScriptRun<void> {
   yield { type: 'flush' };

@@ -281,7 +281,8 @@ export class SimNetwork {
   #sendOut(delivery: Delivery): void {
     const { message, sender, recipient } = delivery;
     const { machine } = recipient.lifetime;
-    if (this.#partitions.loses(sender.machine, machine)) {
+    const mayLose = !neverLost.has(message.type);
+    if (mayLose && this.#partitions.loses(sender.machine, machine)) {
       this.#codec?.disconnect(delivery);
       this.#lose(delivery);
       return;
@@ -289,7 +290,7 @@ export class SimNetwork {
     if (this.#isKept(delivery)) return;
     const link = this.#linkOf(delivery);
     const { lossShare = 0, duplicateShare } = this.#options;
-    if (link.happens('loss', lossShare)) {
+    if (mayLose && link.happens('loss', lossShare)) {
       this.#codec?.drop(delivery);
       this.#lose(delivery);
       return;
@@ -412,7 +413,7 @@ export class SimNetwork {
   }
 }
 
-/** Message types whose recipients must tolerate duplicates and reordering. Any type may be lost. */
+/** Message types whose recipients must tolerate duplicates and reordering. */
 const repeatable: ReadonlySet<RoleMessage['type']> = new Set([
   'executor.trigger',
   'scheduler.session',
@@ -432,6 +433,12 @@ const repeatable: ReadonlySet<RoleMessage['type']> = new Set([
   'storage.dismiss',
   'storage.replica-reply',
   'scheduler.replicas',
+]);
+
+/** Sent once, since a worker's link loses nothing (docs/protocol.md#requests-of-functions). */
+const neverLost: ReadonlySet<RoleMessage['type']> = new Set([
+  'scheduler.outbound',
+  'executor.fetched',
 ]);
 
 const mayRepeat = ({ type }: RoleMessage): boolean => repeatable.has(type);

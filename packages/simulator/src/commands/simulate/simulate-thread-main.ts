@@ -4,7 +4,7 @@
 import { parentPort } from 'node:worker_threads';
 import { must } from '@stormglass/core';
 import { runSchedule } from '../../run/run-schedule.ts';
-import { drawSweptScenario } from '../../workload/machines-workload.ts';
+import { drawSweptScenario } from '../../workload/swept-scenario.ts';
 import type { SeedRange } from './sweep-threads.ts';
 import { countSchedule, emptyTally, type Tally } from './tally.ts';
 
@@ -25,6 +25,7 @@ async function runRange(range: SeedRange): Promise<Tally> {
     };
     const options = { isTwice, isStrict, keepsEvents: false };
     countSchedule(tally, seed, await runSchedule(schedule, options));
+    if (Date.now() >= range.untilMs) break;
   }
   return tally;
 }

@@ -1,6 +1,7 @@
 /**
  * The command line of `npm run simulate`.
  */
+import { randomInt } from 'node:crypto';
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import type { Grain } from '@stormglass/contract/lab';
@@ -8,13 +9,16 @@ import { type ConsistencyLevel, consistencyLevels, MACHINES_MAX } from '@stormgl
 
 export interface SweepOptions {
   readonly firstSeed: number;
+  /** For each level; `Infinity` if only the time limits the sweep. */
   readonly schedules: number;
+  /** The time for all levels together. Each then gets seeds of its own. */
+  readonly minutes: number | undefined;
   readonly levels: readonly ConsistencyLevel[];
   readonly threads: number;
   /** The machines of every schedule, or 0 for a single server; by default each seed decides. */
   readonly machines: number | undefined;
-  /** Whether every schedule promotes and recalls its keys. */
-  readonly hasReplicas: boolean;
+  /** Whether every schedule promotes and recalls its keys, or none; by default each seed decides. */
+  readonly hasReplicas: boolean | undefined;
   readonly isTwice: boolean;
   /** Whether every message of every schedule is parsed with its schema. */
   readonly isStrict: boolean;
@@ -35,12 +39,14 @@ export interface SweepOptions {
 }
 
 const USAGE = `Usage: npm run simulate -- [options]
-  --seed 1            the first seed
-  --schedules 200     how many, one a seed
+  --seed 1            the first seed; with --minutes, default a new one
+  --schedules 200     how many at each level, one a seed
+  --minutes N         sweep for this long instead, and shrink nothing
   --level L           may be repeated; default all: ${consistencyLevels.join(', ')}
   --machines N        every schedule has N machines on an engine (1 to ${MACHINES_MAX - 2}),
                       or with 0 a single server; default: every eighth seed has two to four
   --replicas          every schedule gives its keys replicas, and recalls them
+  --no-replicas       no key gets replicas; default: the seed decides
   --threads N         default one a core
   --twice             run each seed twice and compare the histories
   --strict            parse each message of each schedule with its schema; otherwise of every 64th
@@ -53,6 +59,8 @@ const USAGE = `Usage: npm run simulate -- [options]
   --policy            compare the scaling policy with the published one, and write policy.svg
 `;
 
+const NEW_SEEDS_MAX = 1e12;
+
 const isLevel = (text: string): text is ConsistencyLevel =>
   consistencyLevels.some((level) => level === text);
 
@@ -61,12 +69,14 @@ export function sweepOptionsFrom(commandLine: readonly string[]): SweepOptions |
   const { values } = parseArgs({
     args: [...commandLine],
     options: {
-      seed: { type: 'string', default: '1' },
-      schedules: { type: 'string', default: '200' },
+      seed: { type: 'string' },
+      schedules: { type: 'string' },
+      minutes: { type: 'string' },
       level: { type: 'string', multiple: true },
       threads: { type: 'string', default: `${availableParallelism()}` },
       machines: { type: 'string' },
       replicas: { type: 'boolean', default: false },
+      'no-replicas': { type: 'boolean', default: false },
       twice: { type: 'boolean', default: false },
       strict: { type: 'boolean', default: false },
       'no-shrink': { type: 'boolean', default: false },
@@ -78,9 +88,12 @@ export function sweepOptionsFrom(commandLine: readonly string[]): SweepOptions |
       policy: { type: 'boolean', default: false },
     },
   });
-  const [firstSeed, schedules, threads] = [values.seed, values.schedules, values.threads].map(
-    countOf,
-  );
+  const minutes = values.minutes === undefined ? undefined : Number(values.minutes);
+  const isTimed = minutes !== undefined;
+  const firstSeed = countOf(values.seed ?? `${isTimed ? randomInt(NEW_SEEDS_MAX) : 1}`);
+  const schedules =
+    isTimed && values.schedules === undefined ? Infinity : countOf(values.schedules ?? '200');
+  const threads = countOf(values.threads);
   const machines =
     values.machines === undefined ? undefined : (countOf(values.machines) ?? Infinity);
   const { level: names = [...consistencyLevels] } = values;
@@ -95,6 +108,8 @@ export function sweepOptionsFrom(commandLine: readonly string[]): SweepOptions |
     schedules === undefined ||
     threads === undefined ||
     threads === 0 ||
+    (isTimed && !(Number.isFinite(minutes) && minutes > 0)) ||
+    (values.replicas && values['no-replicas']) ||
     // Two more may join.
     (machines ?? 0) > MACHINES_MAX - 2 ||
     !isLevels ||
@@ -107,13 +122,14 @@ export function sweepOptionsFrom(commandLine: readonly string[]): SweepOptions |
   return {
     firstSeed,
     schedules,
+    minutes,
     levels,
     threads,
     machines,
-    hasReplicas: values.replicas,
+    hasReplicas: values.replicas || values['no-replicas'] ? values.replicas : undefined,
     isTwice: values.twice,
     isStrict: values.strict,
-    isShrunk: !values['no-shrink'],
+    isShrunk: !values['no-shrink'] && !isTimed,
     tracedSeed: values.trace,
     replay: values.replay,
     isSearch: values.search,

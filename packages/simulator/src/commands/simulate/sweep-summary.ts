@@ -18,7 +18,7 @@ const listOf = (counts: ReadonlyMap<string, number>): string =>
         .join(', ');
 
 export function levelSummary(level: ConsistencyLevel, tally: Tally, seconds: number): string {
-  const { schedules, operations, turns, virtualMs, faults, answers, broken } = tally;
+  const { schedules, operations, turns, virtualMs, faults, answers, features, broken } = tally;
   const shown = broken
     .slice(0, SHOWN_SEEDS_MAX)
     .map(({ seed }) => seed)
@@ -28,6 +28,7 @@ export function levelSummary(level: ConsistencyLevel, tally: Tally, seconds: num
     `  ${operations} operations checked, ${turns} turns, ${Math.round(virtualMs / 1000)} s of virtual time`,
     `  faults injected: ${listOf(faults)}`,
     `  invocations: ${listOf(answers)}`,
+    `  also checked: ${listOf(features)}`,
     `  violations: ${broken.length === 0 ? 'none' : `${broken.length} seeds, first ${shown}`}`,
     '',
   ].join('\n');
@@ -37,9 +38,10 @@ export function brokenSeedText(
   level: ConsistencyLevel,
   { seed, violations }: BrokenSeed,
   machines: number | undefined,
-  hasReplicas = false,
+  hasReplicas: boolean | undefined,
 ): string {
-  const command = `npm run simulate -- --level ${level}${machines === undefined ? '' : ` --machines ${machines}`}${hasReplicas ? ' --replicas' : ''}`;
+  const replicas = hasReplicas === undefined ? '' : ` --${hasReplicas ? '' : 'no-'}replicas`;
+  const command = `npm run simulate -- --level ${level}${machines === undefined ? '' : ` --machines ${machines}`}${replicas}`;
   const shown = violations.slice(0, SHOWN_VIOLATIONS_MAX);
   const more = violations.length - SHOWN_VIOLATIONS_MAX;
   return [

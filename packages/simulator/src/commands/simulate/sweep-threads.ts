@@ -40,18 +40,22 @@ export class SweepThreads {
     );
   }
 
-  /** Runs all schedules of one level, calling `onProgress` after each range. */
-  async run(level: ConsistencyLevel, onProgress: (tally: Tally) => void): Promise<Tally> {
-    const { firstSeed, schedules, isTwice, isStrict, machines, hasReplicas } = this.#options;
+  /** Runs the schedules of one level, calling `onProgress` after each range. */
+  async run(
+    { level, firstSeed, untilMs }: Pick<SeedRange, 'level' | 'firstSeed' | 'untilMs'>,
+    onProgress: (tally: Tally) => void,
+  ): Promise<{ readonly tally: Tally; readonly nextSeed: number }> {
+    const { schedules, isTwice, isStrict, machines, hasReplicas } = this.#options;
     const sum = emptyTally();
     let next = firstSeed;
     const end = firstSeed + schedules;
     const work = async (worker: Worker): Promise<void> => {
-      while (next < end) {
+      while (next < end && (next === firstSeed || Date.now() < untilMs)) {
         const range: SeedRange = {
           level,
           firstSeed: next,
           schedules: Math.min(RANGE, end - next),
+          untilMs,
           isTwice,
           isStrict,
           machines,
@@ -64,7 +68,7 @@ export class SweepThreads {
     };
     await Promise.all(this.#workers.map(work));
     sum.broken.sort((a, b) => a.seed - b.seed);
-    return sum;
+    return { tally: sum, nextSeed: next };
   }
 
   async close(): Promise<void> {
@@ -84,8 +88,10 @@ export interface SeedRange {
   readonly level: ConsistencyLevel;
   readonly firstSeed: number;
   readonly schedules: number;
+  /** At this time, by `Date.now()`, the thread leaves out the rest of the range. */
+  readonly untilMs: number;
   readonly isTwice: boolean;
   readonly isStrict: boolean;
   readonly machines: number | undefined;
-  readonly hasReplicas: boolean;
+  readonly hasReplicas: boolean | undefined;
 }

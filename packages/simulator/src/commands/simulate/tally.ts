@@ -19,6 +19,8 @@ export interface Tally {
   readonly faults: Map<string, number>;
   /** `ok`, `ok again` after more than one attempt, or the problem's slug. */
   readonly answers: Map<string, number>;
+  /** What was checked beside reads and writes, such as lists. */
+  readonly features: Map<string, number>;
   readonly broken: BrokenSeed[];
 }
 
@@ -29,6 +31,7 @@ export const emptyTally = (): Tally => ({
   virtualMs: 0,
   faults: new Map(),
   answers: new Map(),
+  features: new Map(),
   broken: [],
 });
 
@@ -58,6 +61,21 @@ function countHistory(tally: Tally, history: SimHistory): void {
       case 'answer':
         add(tally.answers, entry.failure ?? (entry.attempts > 1 ? 'ok again' : 'ok'), 1);
         break;
+      case 'listed':
+        add(tally.features, 'lists', 1);
+        break;
+      case 'fetched':
+        add(tally.features, 'fetches', 1);
+        break;
+      case 'space':
+        add(tally.features, 'limited spaces', 1);
+        break;
+      case 'replicas':
+        if (entry.holders.length > 1) add(tally.features, 'keys with replicas at rest', 1);
+        break;
+      case 'probe':
+        add(tally.features, 'requests after healing', 1);
+        break;
       default:
         break;
     }
@@ -71,6 +89,7 @@ export function addTally(sum: Tally, more: Tally): void {
   sum.virtualMs += more.virtualMs;
   for (const [kind, times] of more.faults) add(sum.faults, kind, times);
   for (const [outcome, times] of more.answers) add(sum.answers, outcome, times);
+  for (const [name, times] of more.features) add(sum.features, name, times);
   sum.broken.push(...more.broken);
 }
 

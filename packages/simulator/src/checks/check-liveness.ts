@@ -1,0 +1,129 @@
+/**
+ * Liveness: only a fault may hold a request up or make it fail, and only until the cluster has had the time
+ * to recover (docs/protocol.md#progress).
+ */
+import type { ProblemType } from '@stormglass/core';
+import { ATTEMPTS_MAX, STORE_TIMEOUT_MS } from '@stormglass/runtime';
+import type { SimHistory } from '../history/history.ts';
+import type { DisturbanceEntry, WaitedEntry } from '../history/service-entries.ts';
+import { isSpaceRun } from '../history/space-entries.ts';
+import type { Scenario } from '../schedule/scenario.ts';
+import type { Violation } from './violation.ts';
+
+/**
+ * After the end of a fault, a single server may need the time-out of an attempt and then that of a request to
+ * storage. Machines may first need a lease to end a member, and as long again for its take-over.
+ */
+const RECOVERY_MS = { single: 8_000, machines: 12_000 };
+/** A request to a cluster at rest meets only the delays of the network and the disks. */
+const PROBE_MS_MAX = 2_000;
+
+/** The refusals that clients of drawn workloads bring about themselves. */
+const OWN_DOING: ReadonlySet<ProblemType> = new Set([
+  'lattice-mismatch',
+  'key-deleted',
+  'version-conflict',
+  'invalid-session',
+  'space-full',
+]);
+/** The problems that are answered with 503. */
+const NOT_NOW: ReadonlySet<ProblemType> = new Set(['unavailable', 'overloaded', 'no-placement']);
+
+type Span = Pick<DisturbanceEntry, 'atUs' | 'untilUs' | 'isFull'>;
+
+interface Faults {
+  /** Ordered by their beginnings. */
+  readonly spans: readonly Span[];
+  readonly recoveryUs: number;
+  /** Until then features of the new release are refused. */
+  readonly upgradeEndUs: number;
+}
+
+export function checkLiveness(history: SimHistory, scenario: Scenario): readonly Violation[] {
+  const isLossy = (scenario.network.lossShare ?? 0) > 0;
+  const upgradeEndUs = (scenario.upgradeEndsAtMs ?? 0) * 1000;
+  const faults: Faults = {
+    spans: [
+      // Messages are lost at random for as long as the clients play.
+      ...(isLossy ? [{ atUs: 0, untilUs: Infinity }] : []),
+      ...(upgradeEndUs > 0 ? [{ atUs: 0, untilUs: upgradeEndUs }] : []),
+      ...history.filter((entry) => entry.kind === 'disturbance'),
+    ],
+    recoveryUs: RECOVERY_MS[scenario.machines === undefined ? 'single' : 'machines'] * 1000,
+    upgradeEndUs,
+  };
+  return history.flatMap((entry): readonly Violation[] => {
+    switch (entry.kind) {
+      case 'waited':
+        return [...hang(entry, faults), ...unexcusedFailure(entry, faults)];
+      case 'crash': {
+        if (isShortlyAfter(entry.atUs, faults)) return [];
+        const sentence = `${entry.machine} ended at ${seconds(entry.atUs)}, when no fault was near`;
+        return [{ kind: 'needless-end', sentence }];
+      }
+      case 'probe': {
+        const tookUs = entry.atUs - entry.sinceUs;
+        if (entry.problem === undefined && tookUs <= PROBE_MS_MAX * 1000) return [];
+        const outcome = entry.problem ?? `it took ${seconds(tookUs)}`;
+        return [{ kind: 'not-healed', sentence: `${entry.what} after all had healed: ${outcome}` }];
+      }
+      default:
+        return [];
+    }
+  });
+}
+
+/** The request was open for longer than a recovery takes, while no fault lasted. */
+function hang(request: WaitedEntry, { spans, recoveryUs }: Faults): readonly Violation[] {
+  let calmSinceUs = request.sinceUs;
+  let longestUs = 0;
+  for (const { atUs, untilUs } of [...spans, { atUs: Infinity, untilUs: Infinity }]) {
+    if (calmSinceUs >= request.atUs) break;
+    longestUs = Math.max(longestUs, Math.min(atUs, request.atUs) - calmSinceUs);
+    calmSinceUs = Math.max(calmSinceUs, untilUs);
+  }
+  if (longestUs <= recoveryUs) return [];
+  return [{ kind: 'hang', sentence: `${nameOf(request)} waited for ${seconds(longestUs)} without any fault` }];
+}
+
+function unexcusedFailure(request: WaitedEntry, faults: Faults): readonly Violation[] {
+  const { failure, atUs } = request;
+  if (failure === undefined || OWN_DOING.has(failure.type)) return [];
+  const alarm = (kind: string, why: string): readonly Violation[] => [
+    { kind, sentence: `${nameOf(request)} got ${failure.type} ${why}: ${failure.detail}` },
+  ];
+  const full = { ...faults, spans: faults.spans.filter(({ isFull }) => isFull === true) };
+  const wasFull = full.spans.some(
+    (span) => span.atUs <= atUs && request.sinceUs <= span.untilUs + faults.recoveryUs,
+  );
+  if (failure.type === 'storage-full')
+    return wasFull ? [] : alarm('needless-failure', 'although the engine had room');
+  // A run of a limited space has only two seconds. No fault lasts as long as any other run may.
+  const isShortRun = failure.type === 'timeout' && isSpaceRun(request.invocation);
+  if (failure.type === 'timeout' && !isShortRun) return alarm('timeout', `at ${seconds(atUs)}`);
+  if (!isShortRun && !NOT_NOW.has(failure.type))
+    return alarm('needless-failure', 'which no fault explains');
+  if (!isShortlyAfter(atUs, faults))
+    return alarm('needless-failure', `at ${seconds(atUs)}, when no fault was near`);
+  const isRefused = wasFull || request.sinceUs < faults.upgradeEndUs;
+  return isShortRun || isRefused || hasPersisted(request)
+    ? []
+    : alarm('gave-up', `after ${seconds(atUs - request.sinceUs)} and ${request.run?.attempts} attempts`);
+}
+
+/** Whether a run had used up its attempts, or had waited for storage as long as it must. */
+function hasPersisted({ run, invocation, failure, atUs, sinceUs }: WaitedEntry): boolean {
+  // A write is refused at once if its outcome is unknown, and a run if no machine has its labels.
+  if (run === undefined || failure?.type === 'no-placement') return true;
+  // A later try that joins a run has seen only the end of it.
+  if (run.invocation !== invocation) return true;
+  return run.attempts >= ATTEMPTS_MAX || atUs - sinceUs >= STORE_TIMEOUT_MS * 1000;
+}
+
+const isShortlyAfter = (nowUs: number, { spans, recoveryUs }: Faults): boolean =>
+  spans.some(({ atUs, untilUs }) => atUs <= nowUs && nowUs <= untilUs + recoveryUs);
+
+const nameOf = ({ invocation, client, key = 'all keys' }: WaitedEntry): string =>
+  invocation ?? `The request of client ${client} for ${key}`;
+
+const seconds = (durationUs: number): string => `${(durationUs / 1e6).toFixed(1)} s`;

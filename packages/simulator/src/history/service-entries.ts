@@ -1,0 +1,104 @@
+/**
+ * The entries of a history that concern the service rather than versions: how long faults and requests
+ * lasted, and what lists, `fetch` and a limited space gave.
+ */
+import type { Failure, InvocationId, Key } from '@stormglass/core';
+
+/** A planned fault has begun. */
+export interface DisturbanceEntry {
+  readonly kind: 'disturbance';
+  readonly atUs: number;
+  /** When it ends; for a crash, when the process is started again. */
+  readonly untilUs: number;
+  /** The id of the fault. */
+  readonly fault: string;
+  /** The engine refuses writes for lack of room. */
+  readonly isFull?: boolean | undefined;
+}
+
+/** A client's request has ended, with or without an answer. */
+export interface WaitedEntry {
+  readonly kind: 'waited';
+  readonly atUs: number;
+  /** When the client began to look for a server. */
+  readonly sinceUs: number;
+  readonly client: number;
+  readonly invocation?: InvocationId | undefined;
+  readonly key?: Key | undefined;
+  readonly isAnswered: boolean;
+  readonly failure?: Pick<Failure, 'type' | 'detail'> | undefined;
+  /** Set for the answer of an invocation: the try whose run it was, and the number of its attempts. */
+  readonly run?: { readonly invocation: InvocationId; readonly attempts: number } | undefined;
+}
+
+/** A request that was made through one machine when all else was over. */
+export interface ProbeEntry {
+  readonly kind: 'probe';
+  readonly atUs: number;
+  readonly sinceUs: number;
+  /** The request and its machine, in words. */
+  readonly what: string;
+  /** Absent if it succeeded. */
+  readonly problem?: string | undefined;
+}
+
+/** `cloud.list` has returned. */
+export interface ListedEntry {
+  readonly kind: 'listed';
+  readonly atUs: number;
+  /** `cloud.id` of the call. */
+  readonly call: string;
+  readonly prefix: string;
+  readonly after?: Key | undefined;
+  readonly limit: number;
+  readonly keys: readonly Key[];
+}
+
+/** A function's request has left the platform. */
+export interface OutboundEntry {
+  readonly kind: 'outbound';
+  readonly atUs: number;
+  readonly invocation: InvocationId;
+  readonly url: string;
+  /** The body of its response, which no other request gets. */
+  readonly body: string;
+}
+
+/** `fetch` has returned. */
+export interface FetchedEntry {
+  readonly kind: 'fetched';
+  readonly atUs: number;
+  /** `cloud.id` of the call. */
+  readonly call: string;
+  readonly url: string;
+  /** The body of the response, or the message of the error. */
+  readonly body: string;
+}
+
+/** A function of the limited space was called, or has read a key. */
+export interface SpaceCallEntry {
+  readonly kind: 'space-call';
+  readonly atUs: number;
+  readonly invocation: InvocationId;
+  readonly attempt: number;
+}
+
+/** The contents of the limited space at rest. */
+export interface SpaceEntry {
+  readonly kind: 'space';
+  readonly atUs: number;
+  /** Key → its value, as JSON. */
+  readonly values: readonly (readonly [Key, string])[];
+  /** What the platform reports as the usage of the space. */
+  readonly usage: { readonly keys: number; readonly bytes: number };
+}
+
+export type ServiceEntry =
+  | DisturbanceEntry
+  | WaitedEntry
+  | ProbeEntry
+  | ListedEntry
+  | OutboundEntry
+  | FetchedEntry
+  | SpaceCallEntry
+  | SpaceEntry;

@@ -1,0 +1,21 @@
+/**
+ * Keeps the runs of the limited space out of the history of `main`. They have a check of their own.
+ */
+import { type InvocationId, parseCallAddress } from '@stormglass/core';
+import type { HistoryEntry } from './history.ts';
+
+/** The name of each invocation in the limited space begins with this. */
+export const SPACE_RUN = 'space-';
+
+export const isSpaceRun = (invocation: InvocationId | undefined): boolean =>
+  invocation?.startsWith(SPACE_RUN) === true;
+
+/** The entry as the history takes it; `undefined` if it is left out. */
+export function entryBesideSpace(entry: HistoryEntry): HistoryEntry | undefined {
+  if (entry.kind === 'waited') return entry;
+  if ('invocation' in entry) return isSpaceRun(entry.invocation) ? undefined : entry;
+  const place = 'call' in entry ? parseCallAddress(entry.call) : undefined;
+  if (place === undefined || !isSpaceRun(place.invocation)) return entry;
+  const { invocation, attempt } = place;
+  return { kind: 'space-call', atUs: entry.atUs, invocation, attempt };
+}

@@ -1,0 +1,69 @@
+/**
+ * The scenario of a seed in a sweep. The seed decides about machines, replicas and each further feature.
+ */
+import type { ConsistencyLevel } from '@stormglass/core';
+import type { Scenario } from '../schedule/scenario.ts';
+import { drawChance } from '../world/draws.ts';
+import { seededRandom } from '../world/seeded-random.ts';
+import { hasCompactions, withCompactions } from './draw-compactions.ts';
+import { drawMachinesScenario } from './machines-workload.ts';
+import {
+  type Feature,
+  withFetches,
+  withHotKeys,
+  withLentWorkers,
+  withLists,
+  withSpace,
+} from './with-features.ts';
+import { withReplicas } from './with-replicas.ts';
+import { withRequests } from './with-requests.ts';
+import { NARROW, WIDE } from './workload-shapes.ts';
+import { drawScenario } from './workload.ts';
+
+/** One seed in this many runs several machines. Those take half of a sweep's time. */
+const MACHINES_EVERY = 8;
+const UPGRADE_ENDS_AT_MS = 200;
+
+/** The share of the seeds that have each feature, on a single server and with machines. */
+const SHARES = {
+  'wide DAGs': [0.15, 0],
+  upgrade: [0.05, 0],
+  replicas: [0.2, 0.4],
+  'hot keys': [0.08, 0.15],
+  'lent workers': [0, 0.25],
+  space: [0.1, 0.15],
+  fetch: [0.15, 0.15],
+  lists: [0.1, 0.15],
+} as const;
+
+/**
+ * @param machines their number, or 0 for a single server; by default the seed decides
+ * @param hasReplicas whether clients promote and recall the keys; by default the seed decides. With `false`
+ *   no key becomes hot either.
+ */
+export function drawSweptScenario(
+  seed: string,
+  level: ConsistencyLevel,
+  machines?: number,
+  hasReplicas?: boolean,
+): Scenario {
+  const isSingle = machines === undefined ? Number(seed) % MACHINES_EVERY !== 7 : machines === 0;
+  const random = seededRandom(`${seed}/features`);
+  const has = (name: keyof typeof SHARES): boolean =>
+    drawChance(random.fork(`has ${name}`), SHARES[name][isSingle ? 0 : 1]);
+  let scenario = isSingle
+    ? drawScenario(seed, level, has('wide DAGs') ? WIDE : NARROW)
+    : drawMachinesScenario(seed, level, machines);
+  const add = (name: keyof typeof SHARES, feature: Feature): void => {
+    if (has(name)) scenario = feature(random.fork(name), level, scenario);
+  };
+  // During an upgrade `fetch` is refused.
+  if (has('upgrade')) scenario = { ...scenario, upgradeEndsAtMs: UPGRADE_ENDS_AT_MS };
+  else add('fetch', withFetches);
+  add('lists', withLists);
+  add('space', withSpace);
+  add('lent workers', withLentWorkers);
+  if (hasReplicas !== false) add('hot keys', withHotKeys);
+  if (hasReplicas ?? has('replicas')) scenario = withReplicas(seed, level, scenario);
+  return withRequests(seed, hasCompactions(seed) ? withCompactions(seed, scenario) : scenario);
+}
