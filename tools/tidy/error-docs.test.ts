@@ -16,8 +16,9 @@ test('docs/errors.md and the problem types of the code are the same list', () =>
 });
 
 test('a missing heading, a missing part and a heading nobody uses are found', () => {
-  const page = '# Errors\n## timeout\n**Cause** a **What the user sees** b\n## old\n**Cause** c';
+  const page = '# Errors\n## timeout\nToo slow.\n## old\n**400** c';
   expect(errorDocProblems(page, ['timeout', 'dag-cycle'])).toEqual([
+    'docs/errors.md: timeout does not begin with its status, such as **404**',
     'docs/errors.md: timeout lacks **What to do**',
     'docs/errors.md has no heading for dag-cycle',
     'docs/errors.md explains old, which no code uses',

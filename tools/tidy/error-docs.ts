@@ -1,6 +1,7 @@
-// docs/errors.md has one heading for each problem slug, and says of each the same three things.
+// docs/errors.md has one heading for each problem slug, with its status and cause, and then what to do.
 
-const sections = ['Cause', 'What the user sees', 'What to do'];
+const STATUS = /^\s*\*\*\d{3}\*\* \S/u;
+const REMEDY = '**What to do**';
 
 /** Headings `## slug` of the page with the text below each. */
 function documentedProblems(page: string): Map<string, string> {
@@ -20,8 +21,9 @@ export function errorDocProblems(page: string, slugs: readonly string[]): string
     const body = documented.get(slug);
     if (body === undefined) problems.push(`docs/errors.md has no heading for ${slug}`);
     else {
-      const missing = sections.filter((name) => !body.includes(`**${name}**`));
-      for (const name of missing) problems.push(`docs/errors.md: ${slug} lacks **${name}**`);
+      if (!STATUS.test(body))
+        problems.push(`docs/errors.md: ${slug} does not begin with its status, such as **404**`);
+      if (!body.includes(REMEDY)) problems.push(`docs/errors.md: ${slug} lacks ${REMEDY}`);
     }
   }
   for (const slug of documented.keys()) {

@@ -27,7 +27,7 @@ test.each([
   ['docs/http.md', '[x](errors.md)', 'errors'],
   ['docs/http.md', '[x](errors.md#timeout)', 'timeout'],
   ['docs/http.md', '[x](#bodies)', 'bodies'],
-  ['README.md', '<img src="docs/images/policy.svg">', 'policy'],
+  ['README.md', '<img src="docs/images/run-light.png">', 'light'],
   ['README.md', 'See `tools/tidy`.', 'tidy'],
   ['apps/server/src/main.ts', '// As in (docs/protocol.md).', 'protocol'],
   ['apps/server/src/main.ts', '// docs/protocol.md#read-rules', 'rules'],

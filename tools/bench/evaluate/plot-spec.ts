@@ -58,12 +58,25 @@ function rowsOf(plot: BarsPlot | CountsPlot): Row[] {
 }
 
 /** Each name stands above its bar, so that long names fit a phone. */
-function panelOf(rows: readonly Row[], title: string | undefined, width: number): Layered {
+function panelOf(
+  rows: readonly Row[],
+  title: string | undefined,
+  width: number,
+  isLog: boolean,
+): Layered {
   const longest = Math.max(...rows.map(({ value, p99 }) => p99 ?? value)) || 1;
+  // A logarithmic axis has no zero, so its bars start at the power of ten below the shortest.
+  const shortest = Math.min(...rows.map(({ value }) => value));
+  const origin = isLog ? 10 ** (Math.ceil(Math.log10(shortest)) - 1) : 0;
   const x = (field: keyof Row) => ({
     field,
     type: 'quantitative' as const,
-    scale: { domain: [0, longest], range: [0, width - FIGURES_WIDTH], nice: false },
+    scale: {
+      ...(isLog && { type: 'log' as const }),
+      domain: [origin, longest],
+      range: [0, width - FIGURES_WIDTH],
+      nice: false,
+    },
     axis: { title: null, grid: false, tickCount: Math.round(width / 100), format: ',~r' },
   });
   const values = rows.map((row, index) => ({
@@ -87,7 +100,11 @@ function panelOf(rows: readonly Row[], title: string | undefined, width: number)
     layer: [
       {
         mark: { type: 'bar', height: 12, yOffset: 7 },
-        encoding: { x: x('value'), color: { field: 'colour', type: 'nominal', scale: null } },
+        encoding: {
+          x: x('value'),
+          ...(isLog && { x2: { datum: origin } }),
+          color: { field: 'colour', type: 'nominal', scale: null },
+        },
       },
       { transform: [{ filter: 'isValid(datum.p99)' }], layer: whiskers },
       {
@@ -113,11 +130,13 @@ function barsSpec(plot: BarsPlot | CountsPlot, layout: Layout): TopLevelSpec {
   const groups = [...Map.groupBy(rows, ({ group }) => group)];
   const columns = layout === 'wide' && groups.length > 1 ? 2 : 1;
   const width = (WIDTH[layout] - GAP * (columns - 1)) / columns;
+  const isLog = plot.kind === 'bars' && plot.scale === 'log';
   const measures = rows.some(({ p99 }) => p99 !== undefined)
     ? 'Median (bar) / p99 (line)'
     : 'Median';
   const notes = [
     plot.kind === 'counts' ? plot.unit : `${measures}, in ${plot.unit}`,
+    ...(isLog ? ['Logarithmic scale'] : []),
     ...(groups.length > 1 ? ['Each panel has its own scale'] : []),
     ...(rows.some(({ label }) => label.endsWith('*'))
       ? [`*The slowest of under ${P99_SAMPLES_MIN} calls`]
@@ -127,7 +146,7 @@ function barsSpec(plot: BarsPlot | CountsPlot, layout: Layout): TopLevelSpec {
     title: titleOf(plot.title, notes.join('. '), layout),
     columns,
     spacing: { row: 20, column: GAP },
-    concat: groups.map(([group, some]) => panelOf(some, group, width)),
+    concat: groups.map(([group, some]) => panelOf(some, group, width, isLog)),
   };
 }
 

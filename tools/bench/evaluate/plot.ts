@@ -15,6 +15,8 @@ export interface BarsPlot {
   readonly kind: 'bars';
   readonly title: string;
   readonly unit: string;
+  /** Take `log` where one slow contestant would hide the differences between the others. */
+  readonly scale?: Axis['scale'];
   readonly bars: readonly Bar[];
 }
 

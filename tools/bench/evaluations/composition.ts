@@ -63,6 +63,7 @@ export async function measureCompositions(context: Context): Promise<BarsPlot> {
     kind: 'bars',
     title: 'Two chained functions, one client',
     unit: 'ms',
+    scale: 'log',
     bars: entrants.flatMap(({ name, group }) => {
       const bar = bars.find((one) => one.name === name);
       return bar === undefined ? [] : [{ ...bar, group }];

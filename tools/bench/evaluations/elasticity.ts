@@ -56,10 +56,9 @@ const joinOf = (seconds: readonly Second[]): number | undefined =>
 
 function findingOf(seconds: readonly Second[]): string {
   const joined = joinOf(seconds);
-  const scaled =
-    joined === undefined
-      ? 'No second machine came in time.'
-      : `A second machine served ${Math.abs(joined)} s ${joined < 0 ? 'before' : 'after'} the step.`;
+  if (joined === undefined)
+    return `No second machine came, so this run shows nothing of scaling; ${worstOf(seconds)}.`;
+  const scaled = `A second machine served ${Math.abs(joined)} s ${joined < 0 ? 'before' : 'after'} the step.`;
   const missed = seconds.filter(({ slowestMs, failed }) => slowestMs > OBJECTIVE_MS || failed > 0);
   const last = missed.at(-1)?.at;
   if (last === undefined) return `${scaled} The objective held throughout: ${worstOf(seconds)}.`;
@@ -90,9 +89,9 @@ async function measureMachines(context: Context): Promise<Result> {
   ];
   return {
     workload:
-      `Real: cluster local on a PostgreSQL without a standby, with one worker a machine. A call computes for ${CALL_MS} ms and adds to ` +
-      `a durable counter. The load steps from ${RATES.calm} to ${RATES.busy} calls a second, which is ` +
-      `${(RATES.busy * CALL_MS) / 10} % of one worker. The objective is a p99 of ${OBJECTIVE_MS} ms, and a call fails after ${TIMEOUT_MS / 1_000} s.`,
+      `Real: cluster local on a PostgreSQL without a standby, with one worker a machine. A call is sized to compute for ${CALL_MS} ms, and adds to ` +
+      `a durable counter. The load steps from ${RATES.calm} to ${RATES.busy} calls a second. ` +
+      `The objective is a p99 of ${OBJECTIVE_MS} ms, and a call fails after ${TIMEOUT_MS / 1_000} s.`,
     finding:
       findingOf(scaling) +
       shortageOf(scaling) +
@@ -163,6 +162,7 @@ function simulatePolicies(): Result {
     ],
     differences: [
       "The simulation runs Stormglass's own policy, and our adaptation of the papers' rules, on a queueing model with assumed costs. Trust the order of the policies, and do not compare their figures with Anna's.",
+      "Simulated machines start in 90 s, at which the papers' rules overshoot. With 5 s or 300 s the gap in machine hours is much smaller.",
     ],
   };
 }

@@ -44,26 +44,42 @@ async function callsPerSecond(
 
 type Lines = LinesPlot['lines'];
 
-const atHighestSkew = (lines: Lines, name: string): number =>
-  lines.find((line) => line.name === name)?.points.at(-1)?.y ?? Number.NaN;
+const pointsOf = (lines: Lines, name: string): Lines[number]['points'] =>
+  lines.find((line) => line.name === name)?.points ?? [];
 
-function besideRivals(lines: Lines, unit: string): string {
-  const own = atHighestSkew(lines, OWN);
-  const rivals = lines
-    .filter(({ name }) => !isStormglass(name))
-    .map(({ name }) => ({ name, rate: atHighestSkew(lines, name) }))
-    .toSorted((a, b) => a.rate - b.rate);
-  // The slowest and the fastest rival; the plot has those between them.
+const rateAt = (lines: Lines, name: string, skew: number | undefined): number =>
+  pointsOf(lines, name).find(({ x }) => x === skew)?.y ?? Number.NaN;
+
+/** Compares with the slowest and the fastest rival, at the skew that is worst beside the slowest. */
+function besideRivals(lines: Lines, verb: string, unit: string): string {
+  const [worst] = pointsOf(lines, OWN)
+    .map(({ x: skew, y: own }) => {
+      const rivals = lines
+        .filter(({ name }) => !isStormglass(name))
+        .map(({ name }) => ({ name, rate: rateAt(lines, name, skew) }))
+        .toSorted((a, b) => a.rate - b.rate);
+      return { skew, own, rivals, share: own / (rivals[0]?.rate ?? 1) };
+    })
+    .toSorted((a, b) => a.share - b.share);
+  if (worst === undefined) throw new Error(`${OWN} was not measured`);
+  const { skew, own, rivals } = worst;
   const verdicts = rivals
     .filter((_, place) => place === 0 || place === rivals.length - 1)
     .map(({ name, rate }) => `${compareRates(own, rate)} ${name}`);
-  return `${figure(own)} ${unit} a second${verdicts.length > 0 ? ': ' : ''}${listOf(verdicts)}.`;
+  return (
+    `At its worst, Zipf ${skew}, Stormglass ${verb} ${figure(own)} ${unit} a second` +
+    `${verdicts.length > 0 ? ': ' : ''}${listOf(verdicts)}.`
+  );
 }
 
-export const throughputFinding = (puts: Lines, gets: Lines): string =>
-  `At the highest skew Stormglass takes ${besideRivals(puts, 'puts')} With replicas it is ` +
-  `${compareRates(atHighestSkew(puts, REPLICATED), atHighestSkew(puts, OWN))} without. ` +
-  `It serves ${besideRivals(gets, 'gets')}`;
+export function throughputFinding(puts: Lines, gets: Lines): string {
+  const highest = pointsOf(puts, OWN).at(-1)?.x;
+  const replicated = compareRates(rateAt(puts, REPLICATED, highest), rateAt(puts, OWN, highest));
+  return (
+    `${besideRivals(puts, 'takes', 'puts')} ${besideRivals(gets, 'serves', 'gets')} ` +
+    `At the highest skew, puts with replicas are ${replicated} without.`
+  );
+}
 
 const plotOf = (operations: string, lines: Lines): LinesPlot => ({
   kind: 'lines',

@@ -5,12 +5,12 @@ import { throughputFinding } from './throughput.ts';
 
 const barsOf = (group: string, medians: Record<string, number>) =>
   Object.entries(medians).map(([name, median]) => ({ name, group, median }));
-const linesOf = (rates: Record<string, number>) =>
-  Object.entries(rates).map(([name, y]) => ({
+const linesOf = (rates: Record<string, number[]>) =>
+  Object.entries(rates).map(([name, [low, high]]) => ({
     name,
     points: [
-      { x: 1, y: 1 },
-      { x: 4, y },
+      { x: 1, y: low },
+      { x: 4, y: high },
     ],
   }));
 
@@ -32,9 +32,16 @@ test('locality compares with Redis, and without it hot with cold', () => {
   expect(localityFinding(own)).toBe('A hot call is 6 times faster than a cold one at 8 MB.');
 });
 
-test('a lower throughput is a loss', () => {
-  const puts = linesOf({ Stormglass: 100, 'Stormglass with replicas': 50, Redis: 1_000 });
-  expect(throughputFinding(puts, linesOf({ Stormglass: 300, Redis: 100 }))).toMatch(
-    /100 puts a second: 10 times slower than Redis\. With replicas it is 2 times slower.* 3 times faster/u,
+test('throughput is quoted at the skew where Stormglass fares worst', () => {
+  const puts = linesOf({
+    Stormglass: [200, 100],
+    'Stormglass with replicas': [200, 50],
+    Redis: [1_600, 400],
+  });
+  const gets = linesOf({ Stormglass: [200, 300], Redis: [40, 100] });
+  expect(throughputFinding(puts, gets)).toBe(
+    'At its worst, Zipf 1, Stormglass takes 200 puts a second: 8 times slower than Redis. ' +
+      'At its worst, Zipf 4, Stormglass serves 300 gets a second: 3 times faster than Redis. ' +
+      'At the highest skew, puts with replicas are 2 times slower than without.',
   );
 });

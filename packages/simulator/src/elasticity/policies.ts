@@ -76,7 +76,8 @@ const STORAGE_OBJECTIVE_MS = 1.5;
 
 /**
  * Cloudburst's rule for workers and Anna's for storage and hot keys. Both have pools of their own, so here
- * either adds machines, and both must agree to remove one.
+ * either adds machines, and both must agree to remove one. The papers (VLDB 2020 and 2019) have some
+ * absolute steps; here all steps are shares of the pool, so this is an adaptation.
  */
 export const publishedPolicy: Policy = (now, _past, wanted) => {
   const { machines, accesses } = now;
