@@ -560,6 +560,7 @@ const serverZone: Zone = {
     '@stormglass/core',
     '@stormglass/contract',
     '@stormglass/runtime',
+    '@stormglass/runtime/limits',
     '@stormglass/node',
     '@stormglass/node/thread',
     '@stormglass/contract/lab',

@@ -1,4 +1,5 @@
 // Every way through the history finds the same runs, and takes the cheaper one.
+import { REGISTRATION_PACE } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import { fillHistory, type PlannedRun } from '../testkit/test-history.ts';
 import type { BlockStore } from './block-store.ts';
@@ -53,6 +54,14 @@ test('each pair of filters finds the runs that meet both, in order, and counts t
     expect(allPages(store, filter, 7), JSON.stringify(filter)).toEqual(expected.toReversed());
     expect(countRuns(store, filter, []).runs).toBe(expected.length);
   }
+});
+
+test('a read is stale also if its cache missed the write for a whole lease', () => {
+  // A block lasts 100 ms, and has one run.
+  const idle = Array.from({ length: 400 }, () => ({ dag: 'd', arguments: {}, reads: [] }));
+  const staleFor = REGISTRATION_PACE.leaseMs / 100;
+  const late = { dag: 'd', arguments: {}, reads: ['k'], isStale: true, staleFor };
+  expect(allPages(fillHistory([...idle, late], 1)(), { stale: true })).toEqual([401]);
 });
 
 test('the newest run of a DAG is the one that began last, whenever it ended', () => {

@@ -3,6 +3,12 @@
  */
 import { type EventKind, eventKinds, type EventRecord, encodedEntry } from '@stormglass/contract';
 import type { InvocationId, Key } from '@stormglass/core';
+// The history's thread loads only the limits, and none of the roles.
+import {
+  ATTEMPT_TIMEOUT_MS_DEFAULT,
+  REGISTRATION_PACE,
+  SILENT_ATTEMPT_TIMEOUTS,
+} from '@stormglass/runtime/limits';
 import { recordOf } from '../event-log/event-log.ts';
 import type { BlockStore, EndedRun } from './block-store.ts';
 import { keyTerm, type Block } from './block.ts';
@@ -86,8 +92,12 @@ const keyValue = /"key":(?<key>"(?:[^"\\]|\\.)*")/su;
 /** The key of an event about one, as JSON text, without parsing the event. */
 export const keyTextOf = ({ text }: StoredEvent): string => keyValue.exec(text)?.[1] ?? '';
 
-/** How long a cache may go on serving a version that storage has replaced. Longer than its lease. */
-export const STALE_MS_MAX = 15_000;
+/**
+ * How long a cache may go on serving a version that storage has replaced: its lease, and the grace that
+ * storage adds to it at the default time-out of attempts.
+ */
+export const STALE_MS_MAX =
+  REGISTRATION_PACE.leaseMs + SILENT_ATTEMPT_TIMEOUTS * ATTEMPT_TIMEOUT_MS_DEFAULT;
 
 export const eventsOfKeyIn = (
   store: BlockStore,

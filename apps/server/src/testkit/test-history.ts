@@ -14,6 +14,8 @@ export interface PlannedRun {
   readonly reads: readonly string[];
   readonly writes?: readonly string[];
   readonly isStale?: boolean;
+  /** How many blocks before its start storage had replaced the version that a stale run reads. */
+  readonly staleFor?: number;
   readonly hasSiblings?: boolean;
   readonly attempts?: number;
   readonly status?: string;
@@ -92,7 +94,7 @@ export function fillHistory(runs: readonly PlannedRun[], runsPerBlock: number) {
     blockAt(first).addStart(id);
     emit(first, { kind: 'invocation.started', invocation: id, attempt: 1 });
     for (const key of reads) {
-      if (run.isStale) merge(first, key);
+      if (run.isStale) merge(first - (run.staleFor ?? 0), key);
       emit(first + readsAfter, {
         ...{ kind: 'cache.read', invocation: id, attempt: 1, worker: 'w1', key, outcome: 'hit' },
         ...{ version: { w1: run.isStale ? 1 : 2 }, rule: 'lww/local', because: '', held: [] },

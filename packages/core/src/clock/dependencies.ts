@@ -48,7 +48,10 @@ export function joinDependencies(a: Dependencies, b: Dependencies, inPlace = fal
   return join;
 }
 
-/** A set keeps its join alive, and that one the next. So the memo is dropped after this many large ones. */
+/**
+ * Each memoised join is the key of the next entry, so one live set retains the whole chain. The memo is
+ * therefore dropped after this many large joins.
+ */
 const LARGE_JOINS_MAX = 256;
 let largeJoins = 0;
 let lastJoins = new WeakMap<
