@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isTest, repositoryFiles } from './repository.ts';
+import { fileText, isTest, repositoryFiles } from './repository.ts';
 import {
   scenarioHomes,
   scenarioNumbers,
@@ -31,8 +31,9 @@ test('a number without a test and a test in another file are found', () => {
 });
 
 test('docs/scenarios.md describes every number and links its test file', () => {
-  const page = repositoryFiles().find(({ path }) => path === 'docs/scenarios.md');
-  expect(scenarioPageProblems(page?.text ?? '', scenarioHomes)).toEqual([]);
+  // The page's last section has its rows in the matrix.
+  const page = fileText('docs/scenarios.md') + fileText('docs/anomaly-matrix.md');
+  expect(scenarioPageProblems(page, scenarioHomes)).toEqual([]);
 });
 
 test('a missing row and a missing link are found', () => {

@@ -1,5 +1,5 @@
 /**
- * The anomaly schedules S1 to S17 (docs/scenarios.md). Each verdict is derived from the outcome alone,
+ * The anomaly schedules S1 to S17 (docs/anomaly-matrix.md). Each verdict is derived from the outcome alone,
  * without knowing what a level promises.
  */
 import { keptBoth, lastSeen, ofRun, saw, type Anomaly } from './anomaly.ts';
@@ -8,7 +8,7 @@ import { committedTo, joinInOrder, orders } from './write-orders.ts';
 export const anomalies: readonly Anomaly[] = [
   {
     number: 'S1',
-    name: 'lost update (one increment silently gone)',
+    name: 'Lost update: two runs increment n, and one increment vanishes',
     modelled: ['x', 'x', 'both kept', 'both kept'],
     schedule: `
       init n=10
@@ -21,11 +21,12 @@ export const anomalies: readonly Anomaly[] = [
   },
   {
     number: 'S2',
-    name: 'non-repeatable read, forward (1 then 2)',
+    name: 'Non-repeatable read: f reads 1, then g reads 2',
     modelled: ['x', 'ok', 'x', 'x'],
     differs:
       'Here causal-cut returns one version of each key in one run: two versions of a key would leave open which of them the cut is about.',
-    note: 'B is warmed first. A cold cache asks the upstream caches of the session before it asks storage, and would show 1 again at the causal levels.',
+    // B is warmed first. A cold cache asks the upstream caches of the session before it asks storage,
+    // and would show 1 again at the causal levels.
     schedule: `
       init k=1
       d.f@A get k
@@ -37,7 +38,7 @@ export const anomalies: readonly Anomaly[] = [
   },
   {
     number: 'S3',
-    name: 'going backwards (2 then 1)',
+    name: 'Going backwards: f reads 2, then g reads 1',
     modelled: ['x', 'ok', 'ok', 'ok'],
     schedule: `
       init k=1
@@ -50,7 +51,7 @@ export const anomalies: readonly Anomaly[] = [
   },
   {
     number: 'S4a',
-    name: 'photo/ACL, photo read first',
+    name: 'An access list is restricted, then a photo added. A run reads the new photo, then the old list',
     modelled: ['x', 'x', 'ok', 'ok'],
     schedule: `
       init acl=public
@@ -67,7 +68,7 @@ export const anomalies: readonly Anomaly[] = [
   },
   {
     number: 'S4b',
-    name: 'photo/ACL, ACL read first',
+    name: 'The same, but it reads the old list first',
     modelled: ['x', 'x', 'x', 'ok (restart)'],
     schedule: `
       init acl=public
@@ -83,7 +84,7 @@ export const anomalies: readonly Anomaly[] = [
   },
   {
     number: 'S5',
-    name: 'reply without its comment',
+    name: 'A run sees a reply, but not the post that it answers',
     modelled: ['x', 'x', 'ok', 'ok'],
     schedule: `
       warm A:post
@@ -97,7 +98,7 @@ export const anomalies: readonly Anomaly[] = [
   },
   {
     number: 'S6a',
-    name: 'fractured read, second key first',
+    name: 'Fractured read: a run sees a commit’s second write, and misses its first',
     modelled: ['x', 'x', 'ok', 'ok'],
     schedule: `
       init x=0
@@ -113,7 +114,7 @@ export const anomalies: readonly Anomaly[] = [
   },
   {
     number: 'S6b',
-    name: 'fractured read, first key first',
+    name: 'The same, with the writes swapped',
     modelled: ['x', 'x', 'x', 'x'],
     differs:
       'All writes of an invocation depend on each other, so a causal cut has both or neither.',
@@ -131,7 +132,7 @@ export const anomalies: readonly Anomaly[] = [
   },
   {
     number: 'S7',
-    name: 'write skew',
+    name: 'Write skew: two runs read a and b, and each clears one',
     modelled: ['x', 'x', 'x', 'x'],
     schedule: `
       init a=1
@@ -148,7 +149,7 @@ export const anomalies: readonly Anomaly[] = [
   },
   {
     number: 'S8',
-    name: 'own write invisible on the next executor',
+    name: 'g misses f’s write on another executor',
     modelled: ['x', 'ok', 'ok', 'ok'],
     differs:
       'What an invocation has written travels with its triggers at every level, so LWW reads its own write too.',
@@ -162,9 +163,9 @@ export const anomalies: readonly Anomaly[] = [
   },
   {
     number: 'S9a',
-    name: 'stale read after fail-over, same run',
+    name: 'Storage rolls back, and g reads an older version than f did',
     modelled: ['x', 'ok', 'ok', 'ok'],
-    note: 'A key has one owner and no replicas, so fail-over is modelled by restoring its disk as it was before the write.',
+    // The rollback restores the disk of the key's owner as it was before the write.
     schedule: `
       init x=1
       backup store(x)
@@ -177,7 +178,7 @@ export const anomalies: readonly Anomaly[] = [
   },
   {
     number: 'S9b',
-    name: 'same, next run *with* session token',
+    name: 'The same, but the next run reads, with the session token',
     modelled: ['x', 'x', 'UNAV', 'UNAV'],
     schedule: `
       init x=1
@@ -192,7 +193,7 @@ export const anomalies: readonly Anomaly[] = [
   },
   {
     number: 'S9c',
-    name: 'same, next run without token',
+    name: 'The same, without the token',
     modelled: ['x', 'x', 'x', 'x'],
     schedule: `
       init x=1
@@ -206,7 +207,7 @@ export const anomalies: readonly Anomaly[] = [
   },
   {
     number: 'S9d',
-    name: 'same run, but the upstream cache died too',
+    name: 'As S9a, and f’s cache crashes too',
     modelled: ['x', 'ok (restart)', 'UNAV', 'UNAV'],
     differs:
       'Where the version that was read is lost everywhere the DAG runs again, and both functions read the old version. The model refuses at the causal levels.',
@@ -223,7 +224,7 @@ export const anomalies: readonly Anomaly[] = [
   },
   {
     number: 'S10',
-    name: 'concurrent writes: one vanishes',
+    name: 'One of two concurrent puts vanishes',
     modelled: ['x', 'x', 'both kept', 'both kept'],
     schedule: `
       init k=0
@@ -236,7 +237,7 @@ export const anomalies: readonly Anomaly[] = [
   },
   {
     number: 'S11',
-    name: 'clock skew: the *later, dependent* write loses',
+    name: 'Clock skew makes a write lose to the version that it had read',
     modelled: ['x', 'x', 'ok', 'ok'],
     differs:
       'Timestamps are hybrid: a writer stamps above everything it has read, whatever its wall clock shows.',
@@ -250,7 +251,7 @@ export const anomalies: readonly Anomaly[] = [
   },
   {
     number: 'S12',
-    name: 'long fork (two readers disagree on independent writes)',
+    name: 'Long fork: two readers see independent writes in opposite orders',
     modelled: ['x', 'x', 'x', 'x'],
     schedule: `
       init x=0
@@ -269,7 +270,7 @@ export const anomalies: readonly Anomaly[] = [
   },
   {
     number: 'S13',
-    name: 'transitive violation through a key the reader never reads',
+    name: 'z depends on y, and y on x. A run reads z, then the old x',
     modelled: ['x', 'x', 'ok', 'ok'],
     schedule: `
       init x=0
@@ -286,7 +287,7 @@ export const anomalies: readonly Anomaly[] = [
   },
   {
     number: 'S14',
-    name: 'diamond: branches read different versions, join reads again',
+    name: 'Two branches read different versions, and their join reads the older',
     modelled: ['x', 'ok (restart)', 'ok', 'ok'],
     differs:
       'Here causal-cut returns one version of each key in one run, so the branches conflict as at repeatable-read; the second run returns the newer version to all three.',
@@ -304,7 +305,7 @@ export const anomalies: readonly Anomaly[] = [
   },
   {
     number: 'S15',
-    name: 'retried function counted twice',
+    name: 'A retried increment counts twice',
     modelled: ['x', 'x', 'x', 'x'],
     differs:
       'An invocation commits once, after its last function, and only one of its attempts does. In the model functions write as they go.',
@@ -326,7 +327,7 @@ export const anomalies: readonly Anomaly[] = [
   },
   {
     number: 'S16',
-    name: 'missed push: a cache stale for ever',
+    name: 'A lost push leaves a cache stale for ever',
     modelled: ['x', 'x', 'x', 'x'],
     differs:
       'In the model the index learns too late that A holds k. Here reading from storage and subscribing are one step, so the push itself is lost; a cache tells storage what it holds each time it renews its registration, and is sent what it has missed.',
@@ -345,7 +346,7 @@ export const anomalies: readonly Anomaly[] = [
   },
   {
     number: 'S17',
-    name: 'replicas swap values for ever (merge not associative)',
+    name: 'Replicas diverge, because merging depends on its order',
     modelled: ['none', 'none', 'x', 'x'],
     differs:
       'A register is an antichain of dotted writes, whose join is associative; the model’s merge, with one clock for a set of values, is not.',

@@ -60,42 +60,22 @@ export async function anomalyMatrix(): Promise<string> {
     ...rows.map(({ anomaly, verdicts }) => [anomaly.number, anomaly.name, ...verdicts.values()]),
   ].map((cells) => `| ${cells.join(' | ')} |`);
   const different = rows.filter((row) => differences(row).length > 0);
-  return [HEAD, ...table, BETWEEN, ...different.map(sayDifference), '', schedulesOf(rows)].join(
-    '\n',
-  );
+  return [HEAD, ...table, BETWEEN, ...different.map(sayDifference), ''].join('\n');
 }
 
 const sayDifference = (row: AnomalyRow): string =>
   `- **${row.anomaly.number}** (in the model, ${differences(row).join(', ')}). ${row.anomaly.differs ?? ''}`;
 
-const schedulesOf = (rows: readonly AnomalyRow[]): string =>
-  rows
-    .map(({ anomaly }) => {
-      const lines = anomaly.schedule.trim().split('\n');
-      return [
-        `### ${anomaly.number} ${anomaly.name}`,
-        '',
-        ...(anomaly.note === undefined ? [] : [anomaly.note, '']),
-        ...lines.map((line) => `    ${line.trim()}`),
-        '',
-      ].join('\n');
-    })
-    .join('\n');
-
 const HEAD = `# Which anomaly occurs at which level
 
 Use this table to choose a consistency level: find the anomaly that your application cannot accept,
-and take a level whose column prevents it. Each anomaly's schedule is at the end of the page.
+and take a level whose column prevents it. f and g are consecutive functions of one run.
 
-\`npm run matrix\` writes this page. It plays each schedule on the simulated cluster at every
-level and looks at what the readers saw. All runs of a schedule have the level of the column. A test
-fails when this page is not what playing them gives.
+\`npm run matrix\` writes this page, by playing the schedules of
+\`packages/simulator/src/scenarios/anomalies.ts\` on the simulated cluster at every level.
 
 **x**: the anomaly occurs. **ok**: it does not. **ok (restart)**: it does not, because the DAG was run
 again. **both kept**: nothing is lost, the values stand side by side. **UNAV**: the read is refused.
-
-The levels do not form a single order from weak to strong. Repeatable read constrains each key by
-itself. The causal levels order writes, but do not promise the newest value. No level prevents write skew.
 
 A row judges one schedule, and another order or placement may show the same anomaly. S4a, S5, S6 and S13
 read on one worker, which multi-key-causal needs. And if a commit falls between the two reads of S6b,

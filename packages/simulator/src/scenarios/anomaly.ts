@@ -15,7 +15,7 @@ export type Verdict = 'x' | 'ok' | 'both kept' | 'UNAV' | 'ok (restart)';
 export type ModelVerdict = Verdict | 'none';
 
 export interface Anomaly {
-  /** The number in docs/scenarios.md, such as `S4b`. */
+  /** The number in docs/anomaly-matrix.md, such as `S4b`. */
   readonly number: string;
   readonly name: string;
   /**
@@ -25,8 +25,6 @@ export interface Anomaly {
   readonly modelled: readonly [ModelVerdict, ModelVerdict, ModelVerdict, ModelVerdict];
   /** Why our verdicts differ, if they do. */
   readonly differs?: string | undefined;
-  /** A remark on the schedule, printed above it. */
-  readonly note?: string | undefined;
   /** In the notation of `schedule.ts`. */
   readonly schedule: string;
   readonly clocks?: Readonly<Record<WorkerId, Partial<ClockError>>> | undefined;
