@@ -1,9 +1,11 @@
 /**
  * The tweets that the clients of Retwis have written, against which every timeline is checked.
  */
+import { isDeepStrictEqual } from 'node:util';
 import type { Follows } from './functions/stateful.ts';
 
 const TIMELINE_LENGTH = 10;
+const READ_BACK_KEYS = 500;
 
 export interface Tweet {
   readonly id: string;
@@ -17,6 +19,7 @@ export interface Tweet {
 export class Ledger {
   readonly #followees: ReadonlyMap<number, readonly number[]>;
   readonly #tweets = new Map<string, Tweet>();
+  readonly #acknowledged = new Set<string>();
   /** User → the id of their last acknowledged tweet. */
   readonly #newest = new Map<number, string>();
 
@@ -36,6 +39,25 @@ export class Ledger {
   acknowledge({ id, user }: Tweet, answer: unknown): void {
     if (answer !== id) throw new Error(`The tweet ${id} was saved as ${String(answer)}.`);
     this.#newest.set(user, id);
+    this.#acknowledged.add(id);
+  }
+
+  /**
+   * Throws unless the store has every acknowledged tweet as it was written. Resolves with the number of tweets.
+   * @param read returns the values of keys, in their order
+   */
+  async readBack(read: (keys: readonly string[]) => Promise<readonly unknown[]>): Promise<number> {
+    const tweets = [...this.#tweets.values()].filter(({ id }) => this.#acknowledged.has(id));
+    for (let at = 0; at < tweets.length; at += READ_BACK_KEYS) {
+      const page = tweets.slice(at, at + READ_BACK_KEYS);
+      const values = await read(page.map(({ id }) => `tweet:${id}`));
+      for (const [index, { id, user, text, replyTo }] of page.entries()) {
+        if (isDeepStrictEqual(values[index], { id, user, text, replyTo })) continue;
+        const found = JSON.stringify(values[index] ?? null);
+        throw new Error(`The tweet ${id} was acknowledged, but the store has ${found}.`);
+      }
+    }
+    return tweets.length;
   }
 
   /** The id of the newest acknowledged tweet that belongs in the user's timeline. */

@@ -257,6 +257,24 @@ export class Network {
     return text;
   }
 
+  /** Throws unless the store has every acknowledged tweet. Resolves with their number. */
+  readBack(): Promise<number> {
+    return this.#ledger.readBack(async (keys) => {
+      const client = this.#connections[0];
+      if (client === undefined) return [];
+      if (this.#level === undefined)
+        return (await this.#invoke<unknown[]>(client, 'readKeys', { keys })).result;
+      // A function could get from its cache what storage has lost.
+      const values: unknown[] = [];
+      for (const key of keys) {
+        const { body } = await client.request({ method: 'GET', path: `/api/v1/keys/${key}` });
+        const answer: { value?: unknown } = JSON.parse(await body.text());
+        values.push(answer.value);
+      }
+      return values;
+    });
+  }
+
   /** The numbers of siblings and clock entries of each user's list of posts, the most rewritten keys. */
   async versions(): Promise<{ readonly siblings: number[]; readonly entries: number[] }> {
     const [siblings, entries]: [number[], number[]] = [[], []];
@@ -308,13 +326,14 @@ function reportQuarter(number: number, quarters: ReadonlyMap<string, Quarter>): 
 
 async function reportKeys(level: string, network: Network): Promise<void> {
   const { siblings, entries } = await network.versions();
+  const tweets = await network.readBack();
   const sumOf = (count: (quarter: Quarter) => number): number =>
     network.quarters.reduce((sum, quarter) => sum + count(quarter), 0);
   console.log(
     `${level}: lists of posts have ${quantile(siblings, 0.5)} siblings (at most ${quantile(siblings, 1)}) ` +
       `and ${quantile(entries, 0.5)} clock entries (at most ${quantile(entries, 1)}); ` +
       `${sumOf(({ repliesAlone }) => repliesAlone)} of ${sumOf(({ timelines }) => timelines)} ` +
-      'timelines showed a reply without its original.',
+      `timelines showed a reply without its original. All ${tweets} tweets were read back.`,
   );
 }
 

@@ -55,6 +55,11 @@ addJsonRoute<{ people: Follows }>({
   handle: ({ people }) => invoke((cloud) => follow(people, cloud)),
 });
 
+addJsonRoute<{ keys: readonly string[] }>({
+  path: '/api/v1/functions/readKeys/invocations',
+  handle: ({ keys }) => get(keys),
+});
+
 addJsonRoute<Record<string, { share: Share }>>({
   path: '/api/v1/dags/gather/invocations',
   handle: async (members) => {

@@ -59,7 +59,8 @@ function findingOf(all: readonly Figures[]): string {
   return (
     `Stormglass serves ${listOf(rates)}. ${counted('stale')} lacked the newest acknowledged tweet. ` +
     `${counted('fractured')} found a tweet's id before the tweet. ` +
-    `${counted('repliesAlone')} had a reply whose original could not be read.`
+    `${counted('repliesAlone')} had a reply whose original could not be read. ` +
+    'After the load, every acknowledged tweet was read back from the store.'
   );
 }
 
@@ -77,6 +78,7 @@ async function run(context: Context): Promise<Result> {
       return undefined;
     },
   );
+  for (const { network } of turns.keys()) await network.readBack();
   const all = [...turns.keys()].map(({ name, network }) => ({ name, ...network.quarter }));
   const { users, clients, postShare } = workloadOf(context);
   return {

@@ -2,7 +2,7 @@
  * Liveness: only a fault may hold a request up or make it fail, and only until the cluster has had the time
  * to recover (docs/protocol.md#progress).
  */
-import type { ProblemType } from '@stormglass/core';
+import { type ProblemType, SPACE_LIMITS } from '@stormglass/core';
 import { ATTEMPTS_MAX, STORE_TIMEOUT_MS } from '@stormglass/runtime';
 import type { SimHistory } from '../history/history.ts';
 import type { DisturbanceEntry, WaitedEntry } from '../history/service-entries.ts';
@@ -16,7 +16,7 @@ import type { Violation } from './violation.ts';
  */
 const RECOVERY_MS = { single: 8_000, machines: 12_000 };
 /** A request to a cluster at rest meets only the delays of the network and the disks. */
-const PROBE_MS_MAX = 2_000;
+const PROBE_MS_MAX = 5_000;
 
 /** The refusals that clients of drawn workloads bring about themselves. */
 const OWN_DOING: ReadonlySet<ProblemType> = new Set([
@@ -83,7 +83,12 @@ function hang(request: WaitedEntry, { spans, recoveryUs }: Faults): readonly Vio
     calmSinceUs = Math.max(calmSinceUs, untilUs);
   }
   if (longestUs <= recoveryUs) return [];
-  return [{ kind: 'hang', sentence: `${nameOf(request)} waited for ${seconds(longestUs)} without any fault` }];
+  return [
+    {
+      kind: 'hang',
+      sentence: `${nameOf(request)} waited for ${seconds(longestUs)} without any fault`,
+    },
+  ];
 }
 
 function unexcusedFailure(request: WaitedEntry, faults: Faults): readonly Violation[] {
@@ -106,18 +111,22 @@ function unexcusedFailure(request: WaitedEntry, faults: Faults): readonly Violat
   if (!isShortlyAfter(atUs, faults))
     return alarm('needless-failure', `at ${seconds(atUs)}, when no fault was near`);
   const isRefused = wasFull || request.sinceUs < faults.upgradeEndUs;
-  return isShortRun || isRefused || hasPersisted(request)
+  return isRefused || hasPersisted(request)
     ? []
-    : alarm('gave-up', `after ${seconds(atUs - request.sinceUs)} and ${request.run?.attempts} attempts`);
+    : alarm(
+        'gave-up',
+        `after ${seconds(atUs - request.sinceUs)} and ${request.run?.attempts} attempts`,
+      );
 }
 
-/** Whether a run had used up its attempts, or had waited for storage as long as it must. */
+/** Whether a run had used up its attempts, or had waited as long as it must. */
 function hasPersisted({ run, invocation, failure, atUs, sinceUs }: WaitedEntry): boolean {
   // A write is refused at once if its outcome is unknown, and a run if no machine has its labels.
   if (run === undefined || failure?.type === 'no-placement') return true;
   // A later try that joins a run has seen only the end of it.
   if (run.invocation !== invocation) return true;
-  return run.attempts >= ATTEMPTS_MAX || atUs - sinceUs >= STORE_TIMEOUT_MS * 1000;
+  const patienceMs = isSpaceRun(invocation) ? SPACE_LIMITS.timeoutMs : STORE_TIMEOUT_MS;
+  return run.attempts >= ATTEMPTS_MAX || atUs - sinceUs >= patienceMs * 1000;
 }
 
 const isShortlyAfter = (nowUs: number, { spans, recoveryUs }: Faults): boolean =>

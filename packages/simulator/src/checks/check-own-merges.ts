@@ -2,8 +2,21 @@
  * Checks the reads that follow a session's merges and its deletes of merged values, also in joined branches.
  * The checkers compute no merged value of a key that was ever deleted, and the record lacks absorbed merges.
  */
-import { type Capsule, epochOf, hasValue, type Key, parseCallAddress, partOf, valueOf } from '@stormglass/core';
-import type { GetResultEntry, SeenEntry, SimHistory, WriteResultEntry } from '../history/history.ts';
+import {
+  type Capsule,
+  epochOf,
+  hasValue,
+  type Key,
+  parseCallAddress,
+  partOf,
+  valueOf,
+} from '@stormglass/core';
+import type {
+  GetResultEntry,
+  SeenEntry,
+  SimHistory,
+  WriteResultEntry,
+} from '../history/history.ts';
 import type { Scenario } from '../schedule/scenario.ts';
 import { OwnWrites, standingMerge } from './own-writes.ts';
 import { sessionName } from './returned-values.ts';

@@ -59,7 +59,9 @@ function wrongUsage(
     ...(bytes > roomBytes ? [`The space holds ${bytes} bytes, and has room for ${roomBytes}`] : []),
     ...(reported === bytes && usage.keys === values.length
       ? []
-      : [`The space holds ${values.length} keys of ${bytes} bytes, and reports ${usage.keys} of ${reported}`]),
+      : [
+          `The space holds ${values.length} keys of ${bytes} bytes, and reports ${usage.keys} of ${reported}`,
+        ]),
     ...refused.map(({ invocation }) => `${invocation} was refused, although the space had room`),
   ];
 }
@@ -70,7 +72,9 @@ function overlaps(history: SimHistory, requests: readonly WaitedEntry[]): readon
   const spans = requests
     .flatMap(({ run, invocation, failure }) => {
       if (run === undefined || run.invocation !== invocation || failure !== undefined) return [];
-      const own = calls.filter((one) => one.invocation === invocation && one.attempt === run.attempts);
+      const own = calls.filter(
+        (one) => one.invocation === invocation && one.attempt === run.attempts,
+      );
       const times = own.map(({ atUs }) => atUs);
       return { step: stepOfTry(invocation), fromUs: Math.min(...times), toUs: Math.max(...times) };
     })

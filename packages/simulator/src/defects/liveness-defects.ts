@@ -28,7 +28,8 @@ const forgetsRunsOfOutages: Planted['machine'] = (options, create) => {
     if (detail !== undefined) for (const invocation of begun) forgotten.add(invocation);
     options.onCondition(condition, detail);
   };
-  const add = (role: Role): void => options.roles.add(role.address === SCHEDULER ? deaf(role) : role);
+  const add = (role: Role): void =>
+    options.roles.add(role.address === SCHEDULER ? deaf(role) : role);
   return create({ ...options, onCondition, roles: { ...options.roles, add } });
 };
 

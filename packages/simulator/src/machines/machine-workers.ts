@@ -131,8 +131,7 @@ export class MachineWorkers {
     const isAnyLeft = (): boolean =>
       ended.some(([index, worker]) => this.#workers.get(index) === worker) ||
       lent.some((worker) => this.#lent.get(worker.declared.id) === worker);
-    while (server.isAlive && isAnyLeft())
-      await environment.queue.wait(QUIET_POLL_US / 1000);
+    while (server.isAlive && isAnyLeft()) await environment.queue.wait(QUIET_POLL_US / 1000);
     await new Promise<void>((resolve) => server.run(environment.queue, resolve));
   }
 
@@ -176,7 +175,11 @@ export class MachineWorkers {
     return next;
   }
 
-  #report(worker: ScenarioWorker, status: WorkerReport['status'], lender?: WorkerReport['lender']): void {
+  #report(
+    worker: ScenarioWorker,
+    status: WorkerReport['status'],
+    lender?: WorkerReport['lender'],
+  ): void {
     const { environment, server } = this.#options;
     environment.network.transportOf(SUPERVISOR, server).send(SCHEDULER, {
       type: 'scheduler.worker',

@@ -241,7 +241,9 @@ export class SimMachine {
       faults,
       planted,
       observe: observerOf(recorder.record, () => queue.nowUs),
-      steering: { hostOf: ({ machine }, scripted) => this.#guarded(machine, recorder.hostOf(scripted)) },
+      steering: {
+        hostOf: ({ machine }, scripted) => this.#guarded(machine, recorder.hostOf(scripted)),
+      },
       network: this.network,
       codecs: undefined,
     });

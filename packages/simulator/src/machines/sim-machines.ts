@@ -141,7 +141,10 @@ export class SimMachines {
 
   async whenWhole(): Promise<void> {
     for (let waitedMs = 0; !this.isWhole; waitedMs += POLL_MS) {
-      assert(waitedMs < WHOLE_MS_MAX, `The cluster was not whole ${WHOLE_MS_MAX} ms after its last fault`);
+      assert(
+        waitedMs < WHOLE_MS_MAX,
+        `The cluster was not whole ${WHOLE_MS_MAX} ms after its last fault`,
+      );
       await this.#world.queue.wait(POLL_MS);
     }
   }

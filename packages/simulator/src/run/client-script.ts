@@ -28,8 +28,20 @@ import {
   type SpaceGateway,
 } from '@stormglass/runtime';
 import type { SimCluster } from '../cluster/sim-cluster.ts';
-import type { AnswerEntry, AskedEntry, GetEntry, SimHistory, HistoryEntry } from '../history/history.ts';
-import type { ClientStep, InvokeStep, Scenario, ScenarioArgument, WriteStep } from '../schedule/scenario.ts';
+import type {
+  AnswerEntry,
+  AskedEntry,
+  GetEntry,
+  SimHistory,
+  HistoryEntry,
+} from '../history/history.ts';
+import type {
+  ClientStep,
+  InvokeStep,
+  Scenario,
+  ScenarioArgument,
+  WriteStep,
+} from '../schedule/scenario.ts';
 import type { WaitedEntry } from '../history/service-entries.ts';
 import { dagOf, definitionOf } from '../schedule/definitions.ts';
 import { tryOf } from '../schedule/tries.ts';
@@ -46,8 +58,18 @@ export interface RequestSubject {
 
 export type ClientGateway = Pick<
   Gateway,
-  'register' | 'get' | 'scan' | 'put' | 'delete' | 'write' | 'replicas' | 'invoke' | 'invokeOnce'
-  | 'ownerOf' | 'usageOf' | 'whenRegistryIsCurrent'
+  | 'register'
+  | 'get'
+  | 'scan'
+  | 'put'
+  | 'delete'
+  | 'write'
+  | 'replicas'
+  | 'invoke'
+  | 'invokeOnce'
+  | 'ownerOf'
+  | 'usageOf'
+  | 'whenRegistryIsCurrent'
 > & { readonly in: (space: SpaceId) => Pick<SpaceGateway, 'register' | 'invokeOnce' | 'scan'> };
 
 /** The part of a cluster that clients need, with or without machines. */
@@ -112,7 +134,8 @@ export class ClientScripts {
       const { failure } = await client.register(change);
       assert(failure === undefined, `Refused: ${failure?.detail}`);
     }
-    if (scenario.space !== undefined) await registerSpace((await cluster.connect()).client, scenario);
+    if (scenario.space !== undefined)
+      await registerSpace((await cluster.connect()).client, scenario);
   }
 
   /** Resolves when every client has done its last step. */
@@ -132,7 +155,8 @@ export class ClientScripts {
     const inEngine = cluster.inEngine && (await cluster.inEngine());
     for (const key of keys) {
       const stored = await this.#get('final', 0, key);
-      if (stored) record({ kind: 'held', atUs: queue.nowUs, place: 'storage', key, capsule: stored });
+      if (stored)
+        record({ kind: 'held', atUs: queue.nowUs, place: 'storage', key, capsule: stored });
       const capsule = inEngine && (inEngine.get(key) ?? 'absent');
       if (capsule) record({ kind: 'held', atUs: queue.nowUs, place: 'the engine', key, capsule });
       for (const { worker } of leftovers) {
@@ -347,7 +371,11 @@ export class ClientScripts {
     const scanning = this.#ask({ client }, async (role) => {
       const found: (readonly [Key, Capsule])[] = [];
       for (;;) {
-        const { entries, complete } = await role.scan({ prefix: '', after: found.at(-1)?.[0], limit });
+        const { entries, complete } = await role.scan({
+          prefix: '',
+          after: found.at(-1)?.[0],
+          limit,
+        });
         found.push(...entries);
         if (complete) return new Map(found);
       }

@@ -81,7 +81,10 @@ export class MachineClients implements ClientCluster {
 
   entrances(): ReturnType<ClientCluster['entrances']> {
     const { serving } = this.#options.machines;
-    return serving.map((machine) => ({ name: machine.name, client: this.connectTo(machine).client }));
+    return serving.map((machine) => ({
+      name: machine.name,
+      client: this.connectTo(machine).client,
+    }));
   }
 
   /** Without a subject, or for a run of the limited space, to the controller. */

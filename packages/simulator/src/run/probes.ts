@@ -67,7 +67,9 @@ function planOf(
   client: ClientGateway,
   value: string,
 ): readonly unknown[] {
-  const held = history.flatMap((one) => (one.kind === 'held' && one.place === 'storage' ? one : []));
+  const held = history.flatMap((one) =>
+    one.kind === 'held' && one.place === 'storage' ? one : [],
+  );
   const ofNodes = new Map<string, Key>();
   for (let number = 1; ofNodes.size < scenario.storages.length; number += 1)
     ofNodes.set(client.ownerOf(`probe ${number}`), `probe ${number}`);

@@ -128,7 +128,14 @@ export function runSimulation(
   return simulate(scenario, options, new EventQueue(), (recording) => {
     const { queue, faults, record } = recording;
     const cluster = clusterOf(seed, scenario, recording, options);
-    const driver = new FaultDriver({ queue, cluster, scenario, faults, record, trace: options.trace });
+    const driver = new FaultDriver({
+      queue,
+      cluster,
+      scenario,
+      faults,
+      record,
+      trace: options.trace,
+    });
     const play = (scripts: ClientScripts): Promise<void> =>
       playClients(scripts, cluster, driver, () =>
         options.steer?.({ queue, cluster, wait: (durationMs) => scripts.wait(durationMs) }),

@@ -51,7 +51,9 @@ export async function invokeInSpace(
   return answer.value;
 }
 
-export async function readSpace(role: ClientGateway): Promise<Pick<SpaceEntry, 'values' | 'usage'>> {
+export async function readSpace(
+  role: ClientGateway,
+): Promise<Pick<SpaceEntry, 'values' | 'usage'>> {
   const { entries } = await role.in(SPACE).scan({ prefix: '', limit: SPACE_LIMITS.keys });
   const { keys, bytes } = await role.usageOf(SPACE);
   const values = entries.map(

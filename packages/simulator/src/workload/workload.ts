@@ -54,7 +54,11 @@ export function mergedKindsOf(seed: string): PlanStyle['mergedKinds'] {
 }
 
 /** The functions of drawn scenarios, needed to load a schedule file. */
-export const workloadFunctions: readonly ScenarioFunction[] = [stayHome, perform, performOnLabelled];
+export const workloadFunctions: readonly ScenarioFunction[] = [
+  stayHome,
+  perform,
+  performOnLabelled,
+];
 
 /** Equal seeds and levels give equal scenarios. */
 export function drawScenario(

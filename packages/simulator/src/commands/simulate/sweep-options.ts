@@ -48,7 +48,7 @@ const USAGE = `Usage: npm run simulate -- [options]
   --replicas          every schedule gives its keys replicas, and recalls them
   --no-replicas       no key gets replicas; default: the seed decides
   --threads N         default one a core
-  --twice             run each seed twice and compare the histories
+  --twice             run each seed twice and compare the histories; otherwise every 64th
   --strict            parse each message of each schedule with its schema; otherwise of every 64th
   --no-shrink         leave the first schedule that breaks a rule as long as it is
   --trace SEED        print what happens in the schedule of one seed, at the first level

@@ -1,0 +1,182 @@
+// Liveness, lists, `fetch` and limited spaces on histories written by hand: each accepted one beside its
+// nearest neighbour that is refused.
+import { describe, expect, test } from 'vitest';
+import { CALM_SCENARIO } from '../schedule/scenario.ts';
+import { checkFetches } from './check-fetches.ts';
+import { checkLists } from './check-lists.ts';
+import { checkLiveness } from './check-liveness.ts';
+import { checkSpace } from './check-space.ts';
+import { outcomesOf } from './outcomes.ts';
+
+const CLUSTER = { ...CALM_SCENARIO, machines: { count: 3, leaseMs: 4_000, faults: [] } };
+
+const kindsOf = (violations) => violations.map(({ kind }) => kind);
+const fault = (fromS, untilS, more = {}) => ({
+  kind: 'disturbance',
+  atUs: fromS * 1e6,
+  untilUs: untilS * 1e6,
+  ...more,
+});
+const waited = (fromS, untilS, type?, { attempts = 1, invocation = 'i' } = {}) => ({
+  kind: 'waited',
+  sinceUs: fromS * 1e6,
+  atUs: untilS * 1e6,
+  invocation,
+  isAnswered: true,
+  failure: type && { type, detail: '' },
+  run: { invocation, attempts },
+});
+const probe = (tookS, problem?) => ({ kind: 'probe', sinceUs: 0, atUs: tookS * 1e6, problem });
+const FULL = { isFull: true };
+
+test.each([
+  ['a wait through a fault and its recovery', [fault(1, 20), waited(0, 30)], []],
+  ['a wait that outlasts the recovery', [fault(1, 9), waited(0, 30)], ['hang']],
+  ['a wait that only a later fault ends', [fault(20, 21), waited(0, 21)], ['hang']],
+  ['a 503 shortly after a fault', [fault(1, 9), waited(1, 16, 'unavailable')], []],
+  [
+    'a 503 long after a fault',
+    [fault(1, 9), waited(25, 26, 'unavailable', { attempts: 6 })],
+    ['needless-failure'],
+  ],
+  ['a 503 before a fault', [fault(9, 10), waited(0, 6, 'overloaded')], ['needless-failure']],
+  [
+    'a quick 503 of the last attempt',
+    [fault(1, 9), waited(2, 3, 'unavailable', { attempts: 6 })],
+    [],
+  ],
+  ['a quick 503 of the first attempt', [fault(1, 9), waited(2, 3, 'unavailable')], ['gave-up']],
+  ['a quick 503 from a full engine', [fault(1, 9, FULL), waited(2, 3, 'unavailable')], []],
+  ['a 507 from a full engine', [fault(1, 9, FULL), waited(2, 3, 'storage-full')], []],
+  ['a 507 in another fault', [fault(1, 9), waited(2, 3, 'storage-full')], ['needless-failure']],
+  ['a failure that no fault causes', [fault(1, 9), waited(2, 3, 'internal')], ['needless-failure']],
+  [
+    "a time-out of a limited space's run",
+    [fault(1, 9), waited(2, 4, 'timeout', { invocation: 'space-1' })],
+    [],
+  ],
+  ['a time-out of any other run', [fault(1, 30), waited(0, 30, 'timeout')], ['timeout']],
+  ['an end in a fault', [fault(1, 9), { kind: 'crash', atUs: 10e6 }], []],
+  ['an end long after it', [fault(1, 9), { kind: 'crash', atUs: 30e6 }], ['needless-end']],
+  ['a call after healing', [probe(0.1)], []],
+  ['a failed call after healing', [fault(0, 9), probe(0.1, 'unavailable')], ['not-healed']],
+  ['a slow call after healing', [fault(0, 9), probe(6)], ['not-healed']],
+])('liveness: %s', (_, history, kinds) => {
+  expect(kindsOf(checkLiveness(history, CLUSTER))).toEqual(kinds);
+});
+
+describe('a try that is refused for lack of room', () => {
+  const refused = waited(1, 2, 'storage-full', { invocation: 'i~2' });
+  const unanswered = { ...waited(0, 1), isAnswered: false, run: undefined };
+
+  test('says nothing of an unanswered try through another machine', () => {
+    expect(outcomesOf([unanswered, refused], CLUSTER).has('i')).toBe(false);
+  });
+
+  test.each([
+    ['without such a try', [refused], CLUSTER],
+    ['on a single server', [unanswered, refused], CALM_SCENARIO],
+    [
+      'if its failure is recorded',
+      [unanswered, waited(1, 2, 'timeout', { invocation: 'i~2' })],
+      CLUSTER,
+    ],
+  ])('is final %s', (_, history, scenario) => {
+    expect(outcomesOf(history, scenario).get('i')).toBe('failed');
+  });
+});
+
+describe('lists', () => {
+  const call = 'w1/e1#lister.1.n1';
+  const called = { kind: 'called', call };
+  const wrote = (invocation, key, type = 'put') => ({
+    kind: 'write-result',
+    invocation,
+    attempt: 1,
+    key,
+    write: { type },
+  });
+  const committed = (key) => [wrote(key, key), { kind: 'answer', invocation: key }];
+  const deleted = (key) => [
+    { kind: 'asked', write: { key, value: null } },
+    { kind: 'put', key },
+  ];
+  const listed = (keys, limit = 10) => ({ kind: 'listed', call, prefix: 'k', limit, keys });
+
+  test.each([
+    ['a committed key', [...committed('k1'), called], ['k1'], []],
+    ['a deleted key', [...committed('k1'), ...deleted('k1'), called], [], ['k1']],
+    ["the call's own put", [called, wrote('lister', 'k1')], ['k1'], []],
+    [
+      "the call's own delete",
+      [...committed('k1'), called, wrote('lister', 'k1', 'delete')],
+      [],
+      ['k1'],
+    ],
+    ['a key that nobody has put', [called], [], ['k1']],
+    ['the order', [...committed('k1'), ...committed('k2'), called], ['k1', 'k2'], ['k2', 'k1']],
+  ])('%s', (_, before, right, wrong) => {
+    expect(checkLists([...before, listed(right)])).toEqual([]);
+    expect(kindsOf(checkLists([...before, listed(wrong)]))).toEqual(['wrong-list']);
+  });
+
+  test('a commit under way may show or not, and a full page ends the list', () => {
+    const before = [...committed('k2'), called, ...committed('k1')];
+    expect(checkLists([...before, listed(['k2'])])).toEqual([]);
+    expect(checkLists([...before, listed(['k1'], 1)])).toEqual([]);
+    expect(checkLists([...before, listed(['k1'], 2)])).not.toEqual([]);
+  });
+});
+
+test('a run sends a request once, and every attempt gets its response', () => {
+  const sent = (invocation, body) => ({ kind: 'outbound', invocation, url: 'u', body });
+  const got = (attempt, body) => ({ kind: 'fetched', call: `e#i.${attempt}.n1`, url: 'u', body });
+  const first = [sent('i', 'one'), got(1, 'one')];
+  expect(checkFetches([...first, sent('i~2', 'two'), got(2, 'one')])).toEqual([]);
+  expect(kindsOf(checkFetches([...first, sent('i', 'two'), got(2, 'two')]))).toEqual([
+    'sent-twice',
+    'wrong-response',
+  ]);
+});
+
+describe('a limited space', () => {
+  const run = (invocation, fromS, untilS, failure?) => [
+    ...[fromS, untilS].map((atS) => ({
+      kind: 'space-call',
+      atUs: atS * 1e6,
+      invocation,
+      attempt: 1,
+    })),
+    waited(0, untilS, failure, { invocation }),
+  ];
+  const holds = (keys, counted = keys.length, reported = 6 + 8 * keys.length) => ({
+    kind: 'space',
+    values: [['added', `${counted}`], ...keys.map((key) => [key, '1'])],
+    usage: { keys: keys.length + 1, bytes: reported },
+  });
+  const first = run('space-1', 0, 2);
+  const both = ['space-1', 'space-2'];
+  const sentencesOf = (history, space = {}) =>
+    checkSpace(history, { ...CALM_SCENARIO, space }).map(({ sentence }) => sentence);
+
+  test('runs in turn, each counted once, pass', () => {
+    expect(sentencesOf([...first, ...run('space-2', 2, 3), holds(both)])).toEqual([]);
+  });
+
+  test.each([
+    [[...first, ...run('space-2', 1, 3), holds(both)], 'ran beside'],
+    [[...first, holds([])], 'its key is missing'],
+    [[...first, ...run('space-2', 2, 3, 'timeout'), holds(both)], 'no run has committed'],
+    [[...first, holds(['space-1'], 2)], 'counted to 2'],
+    [[...first, holds(['space-1'], 1, 6)], 'reports 2 of 6'],
+    [[...first, ...run('space-2', 2, 3, 'space-full'), holds(['space-1'])], 'had room'],
+  ])('history %# is refused', (history, sentence) => {
+    expect(sentencesOf(history)).toEqual([expect.stringContaining(sentence)]);
+  });
+
+  test('more bytes than its room are refused', () => {
+    expect(sentencesOf([...first, holds(['space-1'])], { roomBytes: 13 })[0]).toContain(
+      'has room for 13',
+    );
+  });
+});

@@ -1,0 +1,23 @@
+// Three minutes of `npm run simulate`, on seeds that follow from the sources. An alarm prints its replay command.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { expect, inject, test } from 'vitest';
+
+const MAIN = join(import.meta.dirname, '../commands/simulate-main.ts');
+/** Neighbouring seeds of the suite get different schedules. */
+const SEEDS_APART = 100_000;
+
+test('new seeds break no rule', { timeout: 300_000 }, async ({ signal }) => {
+  const seed = Math.abs(inject('seed')) * SEEDS_APART;
+  const options = ['--minutes', '3', '--threads', '1', '--seed', `${seed}`];
+  const sweep = spawn(process.execPath, [MAIN, ...options], { signal });
+  const [output, errors, [status]] = await Promise.all([
+    text(sweep.stdout),
+    text(sweep.stderr),
+    once(sweep, 'close'),
+  ]);
+  expect(output).toMatch(/^[1-9]\d* schedules from seed \d+ on; 0 broke a rule$/mu);
+  expect({ status, errors }).toMatchObject({ status: 0 });
+});
