@@ -12,9 +12,11 @@ import { checkClientValues } from './check-client-values.ts';
 import { checkConditions } from './check-conditions.ts';
 import { checkMembers } from './check-members.ts';
 import { checkOwnMerges } from './check-own-merges.ts';
+import { checkRefusedDeletes } from './check-refused-deletes.ts';
 import { checkReplicas } from './check-replicas.ts';
 import { checkStoredValues } from './check-stored-values.ts';
 import { recordedHistory } from './recorded-history.ts';
+import { refusedAttempts } from './recorded-invocations.ts';
 import { keyOfName } from './starts-in-history.ts';
 import type { Violation } from './violation.ts';
 
@@ -39,6 +41,7 @@ export function findViolations(history: SimHistory, scenario: Scenario): readonl
     ...checkConditions(history),
     ...checkMembers(history),
     ...checkOwnMerges(history, scenario),
+    ...checkRefusedDeletes(history, refusedAttempts(history, recorded.invocations)),
     ...checkReplicas(history),
   ];
 }

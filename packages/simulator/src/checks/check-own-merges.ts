@@ -2,15 +2,13 @@
  * Checks the reads that follow a session's merges and its deletes of merged values, also in joined branches.
  * The checkers compute no merged value of a key that was ever deleted, and the record lacks absorbed merges.
  */
-import { type Capsule, epochOf, hasValue, type Key, parseCallAddress, partOf, valueOf } from '@stormglass/core';
+import { epochOf, hasValue, parseCallAddress, partOf, valueOf } from '@stormglass/core';
 import type { GetResultEntry, SeenEntry, SimHistory, WriteResultEntry } from '../history/history.ts';
 import type { Scenario } from '../schedule/scenario.ts';
+import { epochName } from './check-refused-deletes.ts';
 import { OwnWrites, standingMerge } from './own-writes.ts';
 import { sessionName } from './returned-values.ts';
 import type { Violation } from './violation.ts';
-
-const epochName = (key: Key, capsule: Capsule): string =>
-  `${key} ${capsule.kind} ${epochOf(capsule)}`;
 
 export function checkOwnMerges(history: SimHistory, scenario: Scenario): readonly Violation[] {
   const own = new OwnWrites(history, scenario);

@@ -33,7 +33,7 @@ import { type Scenario, dagEdges, nodeAndAncestors } from '../schedule/scenario.
 import { ClientWrites } from './client-writes.ts';
 import { decidingWrite, OwnWrites } from './own-writes.ts';
 import { RecordedDeletes, withoutAbsorbed } from './recorded-deletes.ts';
-import { abandonedAttempts, invocationsOf } from './recorded-invocations.ts';
+import { abandonedAttempts, invocationsOf, refusedAttempts } from './recorded-invocations.ts';
 import { RecordedWrites } from './recorded-writes.ts';
 import { ReturnedValues, sessionName, type OpenRead } from './returned-values.ts';
 import { nameIn, startsIn, type StartHistory } from './starts-in-history.ts';
@@ -195,17 +195,6 @@ function hidesNothing(
   const deciding = decidingWrite(own);
   if (deciding === undefined || deciding.capsule.kind === 'register') return false;
   return !shown.includes(names.get(deciding) ?? '');
-}
-
-/** The abandoned attempts that have flushed nothing. */
-function refusedAttempts(
-  entries: SimHistory,
-  invocations: readonly Invocation[],
-): ReadonlySet<string> {
-  const flushed = entries.flatMap((entry) =>
-    entry.kind === 'flush' ? [`${entry.invocation}.${entry.attempt}`] : [],
-  );
-  return abandonedAttempts(invocations).difference(new Set(flushed));
 }
 
 /** The names of the writes of abandoned attempts, except those that were flushed. */

@@ -121,3 +121,14 @@ export const abandonedAttempts = (invocations: readonly Invocation[]): ReadonlyS
         .map(({ number }) => `${id}.${number}`),
     ),
   );
+
+/** The abandoned attempts that have flushed nothing. */
+export function refusedAttempts(
+  entries: SimHistory,
+  invocations: readonly Invocation[],
+): ReadonlySet<string> {
+  const flushed = entries.flatMap((entry) =>
+    entry.kind === 'flush' ? [`${entry.invocation}.${entry.attempt}`] : [],
+  );
+  return abandonedAttempts(invocations).difference(new Set(flushed));
+}

@@ -1,0 +1,161 @@
+// Each exception of the simulator's checks: the history that it accepts, and the nearest one that is refused.
+import { expect, test } from 'vitest';
+import {
+  acknowledged, alarmsIn, answered, arrives, asks, begins, commits, counter, dotted, gets, got, joined, puts, reads, restarts, rests, scans, served, stamped, writes,
+} from '../testkit/small-history.ts';
+
+const atUs = 0;
+const [one, two] = [stamped('"one"', 1), stamped('"two"', 2)];
+const [once, twice] = [counter({ a: 1 }, { a: 1 }), counter({ a: 2 }, { a: 2 })];
+const compacted = counter({ former: 2 }, { former: 2 });
+const addedTwice = [commits('i', once), commits('j', twice)];
+const machines = { count: 3, leaseMs: 4_000, faults: [] };
+
+const invoke = (invocation, more = {}) => ({ do: 'invoke', invocation, dag: 'fan-in', level: 'causal', ...more });
+const unanswered = (invocation, why = 'server-lost') => ({ kind: 'unanswered', atUs, client: 0, invocation, why });
+
+test('[SIM1] after a start a get may have the former clock of just the value that storage held', () => {
+  expect(alarmsIn([addedTwice, restarts(twice), gets(1, twice)])).toEqual([]);
+  expect(alarmsIn([addedTwice, restarts(twice), gets(1, once)])).toEqual(['stale-get']);
+  const third = commits('k', counter({ former: 2, b: 1 }, { former: 2, b: 1 }));
+  expect(alarmsIn([addedTwice, restarts(twice), third, gets(1, twice)])).toEqual(['stale-get']);
+});
+
+test('[SIM2] a get that a start overtakes covers what was told before it, in either form', () => {
+  const overtaken = (found) => [commits('i', once), asks(1), commits('j', twice), restarts(twice), got(1, found)];
+  expect(alarmsIn(overtaken(once))).toEqual([]);
+  expect(alarmsIn(overtaken(compacted))).toEqual([]);
+  expect(alarmsIn(overtaken(undefined))).toEqual(['stale-get']);
+  expect(alarmsIn([addedTwice, asks(1), restarts(twice), got(1, once)])).toEqual(['stale-get']);
+});
+
+test('[SIM3] a scan leaves out a key only if a delete or an expiry may be its last write', () => {
+  const deleting = (timestamp) => [asks(9, stamped(null, timestamp)), arrives(stamped(null, timestamp))];
+  expect(alarmsIn([puts(1, two), deleting(3), scans(2)])).toEqual([]);
+  expect(alarmsIn([puts(1, two), deleting(1), scans(2)])).toEqual(['stale-get']);
+  expect(alarmsIn([commits('i', dotted('"x"', 'a 1', {}, { expiresAtMs: 5 })), scans(1)])).toEqual([]);
+  expect(alarmsIn([commits('i', dotted('"x"', 'a 1')), scans(1)])).toEqual(['stale-get']);
+});
+
+test('[SIM4] a put without an answer, or with 503, may take effect or not', () => {
+  for (const open of [[asks(1, one), arrives(one)], puts(1, one, { failure: 'unavailable' })]) {
+    expect(alarmsIn([open, gets(2, one), rests(one)])).toEqual([]);
+    expect(alarmsIn([open, rests('absent')])).toEqual([]);
+    expect(alarmsIn([open, gets(2, one), gets(3)])).toEqual(['stale-get']);
+  }
+  expect(alarmsIn([puts(1, one), rests('absent')])).toEqual(['lost-write']);
+  expect(alarmsIn([puts(1, one, { failure: 'storage-full' }), rests(one)])).toEqual(['resurrected']);
+});
+
+test('[SIM5] the copy of a put after a start is no new write, if the put is stored or not acknowledged', () => {
+  const sent = [asks(1, one), arrives(one)];
+  const answer = acknowledged(1, one);
+  expect(alarmsIn([sent, restarts(one), arrives(one), answer, rests(one)])).toEqual([]);
+  expect(alarmsIn([sent, restarts(), arrives(one), rests('absent')])).toEqual([]);
+  expect(alarmsIn([sent, restarts(), arrives(one), answer, rests('absent')])).toEqual(['lost-write']);
+  expect(alarmsIn([sent, restarts(), arrives(one), rests(one)])).toEqual(['resurrected']);
+});
+
+test('[SIM6] two puts on the condition of absence succeed only with a delete between them', () => {
+  const [first, second] = [puts(1, one, { ifTag: '' }), puts(3, stamped('"three"', 3), { ifTag: '' })];
+  expect(alarmsIn([first, puts(2, stamped(null, 2)), second])).toEqual([]);
+  expect(alarmsIn([first, puts(2, two), second])).toEqual(['two-with-one-tag']);
+});
+
+test('[SIM7] what an ended machine runs is left out, unless it succeeds', () => {
+  const run = [begins('i'), restarts(), { kind: 'left-out', atUs, machine: 'h1.1', invocation: 'i', attempt: 1 }];
+  expect(alarmsIn([run, unanswered('i')])).toEqual([]);
+  expect(alarmsIn([run, answered('i')])).toEqual(['answer-after-end']);
+});
+
+test('[SIM8] only a server that is lost owes no answer', () => {
+  const scenario = { clients: [[invoke('i')]] };
+  expect(alarmsIn([begins('i'), unanswered('i')], scenario)).toEqual([]);
+  expect(alarmsIn([begins('i'), unanswered('i', 'silence')], scenario)).toEqual(['answers']);
+});
+
+test('[SIM8] a session does not continue from an answer that its client has missed', () => {
+  const scenario = { clients: [[invoke('i'), invoke('j', { continuesSession: true })]] };
+  const [first, blind] = [commits('i', dotted('"x"', 'a 1')), [begins('j'), reads('j', 'absent'), answered('j')]];
+  expect(alarmsIn([first, unanswered('i'), blind], scenario)).toEqual([]);
+  expect(alarmsIn([first, blind], scenario)).toContain('read-your-writes');
+});
+
+test("[SIM9] a cache's answer that no function receives is no read", () => {
+  const put = dotted('"x"', 'a 1');
+  const before = [commits('i', put), begins('j'), reads('j', put, '"x"')];
+  expect(alarmsIn([before, served('j', 'absent')])).toEqual([]);
+  expect(alarmsIn([before, reads('j', 'absent')])).toContain('monotonic-reads');
+});
+
+test('[SIM10] a delete absorbs a merge that it has not seen, unless it is refused', () => {
+  const [gone, merge] = [counter({}, { a: 1, c: 1 }, 5), counter({ a: 1, b: 1 }, { a: 1, b: 1 })];
+  const both = (failure) => [commits('i', once), commits('j', merge), commits('k', gone, failure)];
+  expect(alarmsIn([both(), rests(joined(merge, gone))])).toEqual([]);
+  expect(alarmsIn([both('function-error'), rests(joined(merge, gone))])).toEqual(['resurrected']);
+});
+
+test('[SIM10] a refused delete absorbs nothing, although the state at rest covers its dot and its epoch', () => {
+  const [first, refused] = [counter({}, { a: 1, b: 1 }, 5), counter({}, { a: 1, c: 1 }, 6)];
+  const last = counter({}, { a: 1, b: 1, c: 2 }, 7);
+  const reading = (found, given) => [
+    [commits('i', once), commits('first', first), commits('refused', refused, 'function-error')],
+    [begins('j'), reads('j', first), reads('j', found, given), answered('j')],
+    [commits('last', last), rests(last)],
+  ];
+  expect(alarmsIn(reading(first))).toEqual([]);
+  expect(alarmsIn(reading(once, '1'))).not.toEqual([]);
+});
+
+test('[SIM10] an LWW put replaces nothing through a refused delete', () => {
+  const [tombstone, put] = [dotted(null, 'a 1'), stamped('"new"', 9)];
+  const gone = joined(counter({}, { b: 2 }, 5), tombstone);
+  const beside = (failure) => [
+    [commits('i', tombstone), commits('j', gone, failure), puts(1, put)],
+    [begins('k'), reads('k', joined(put, tombstone), '"new"'), answered('k')],
+  ];
+  expect(alarmsIn(beside('lattice-mismatch'))).toEqual([]);
+  expect(alarmsIn(beside())).toEqual(['sibling-growth']);
+});
+
+test("[SIM11] a cache's cut may go back only by its crash, and has no own or early read", () => {
+  const level = 'multi-key-causal';
+  const access = { atUs, attempt: 1, node: 'f', worker: 'w1', key: 'k', outcome: 'hit', rule: 'cut' };
+  const newer = { kind: 'read', ...access, invocation: 'i', version: { a: 2 } };
+  const thenOlder = (...before) => [begins('i', level), begins('j', level), before, { ...newer, invocation: 'j', version: { a: 1 } }];
+  expect(alarmsIn(thenOlder(newer))).toEqual(['causal-read']);
+  expect(alarmsIn(thenOlder(newer, { kind: 'crash', atUs, machine: 'w1' }))).toEqual([]);
+  expect(alarmsIn(thenOlder(newer, { kind: 'crash', atUs, machine: 'w2' }))).toEqual(['causal-read']);
+  expect(alarmsIn(thenOlder({ ...newer, isEarly: true }))).toEqual([]);
+  expect(alarmsIn(thenOlder({ ...newer, kind: 'write', dependencies: {} }, newer))).toEqual([]);
+});
+
+test('[SIM12] a value outlives its time only if a wall clock has jumped', () => {
+  const put = dotted('"x"', 'a 1', {}, { expiresAtMs: 5 });
+  const jump = { id: 'jump', kind: 'clock-jump', machine: 'w1', atMs: 0, byMs: 3_600_000 };
+  expect(alarmsIn([commits('i', put), rests(put)], { faults: [jump] })).toEqual([]);
+  expect(alarmsIn([commits('i', put), rests(put)])).toEqual(['not-expired']);
+});
+
+test('[SIM13] a version in the engine shrinks only at a start', () => {
+  const stored = (capsule) => ({ kind: 'stored', atUs, key: 'k', capsule });
+  expect(alarmsIn([addedTwice, stored(twice), restarts(twice), stored(compacted)])).toEqual([]);
+  expect(alarmsIn([addedTwice, stored(twice), stored(compacted)])).toEqual(['overwritten']);
+});
+
+test('[SIM13] a set lacks members of a version that it covers only after a delete', () => {
+  const set = (element, count, epoch = 0) => ({ ...counter({}, { a: count }, epoch), kind: 'set', elements: new Set([element]) });
+  const first = [begins('i'), served('i', set('1', 1))];
+  expect(alarmsIn([first, rests(set('2', 3, 5))])).toEqual([]);
+  expect(alarmsIn([first, rests(set('2', 3))])).toEqual(['wrong-value']);
+});
+
+test("[SIM14] a retried invocation's 503 leaves its outcome open, and no other failure does", () => {
+  const plan = new Map([['f', new Map([['plan', { value: [{ add: 'added' }] }]])]]);
+  const scenario = { clients: [[invoke('i', { arguments: plan, idempotencyKey: 'i' })]], machines };
+  const final = { kind: 'final', atUs, client: 0, key: 'added', version: {}, value: '1' };
+  const retried = (failure) => [begins('i'), unanswered('i'), begins('i~2'), answered('i~2', failure), final];
+  expect(alarmsIn(retried('unavailable'), scenario)).not.toContain('counter');
+  expect(alarmsIn(retried('function-error'), scenario)).toContain('counter');
+  expect(alarmsIn([begins('i'), answered('i', 'unavailable'), final], scenario)).toContain('counter');
+});

@@ -1,0 +1,303 @@
+/**
+ * The situation that each schedule in `regressions/` is kept for. Any new draw or message changes what a
+ * schedule does, so its test demands that the situation still occurs.
+ */
+import type { RuntimeEvent } from '@stormglass/contract';
+import {
+  covers,
+  dependenciesOf,
+  epochOf,
+  hasValue,
+  newestTimestamp,
+  partOf,
+  versionOf,
+  wallMsOf,
+} from '@stormglass/core';
+import type { RoleMessage } from '@stormglass/runtime';
+import { OwnWrites, standingMerge } from '../checks/own-writes.ts';
+import { sessionName } from '../checks/returned-values.ts';
+import { expiryIn } from '../history/expiry-in.ts';
+import type {
+  CallSite,
+  GetResultEntry,
+  HistoryEntry,
+  SimHistory,
+  WriteResultEntry,
+} from '../history/history.ts';
+import type { Scenario } from '../schedule/scenario.ts';
+
+/** A message as it is delivered or lost, or an event. */
+export type Happening = { readonly atUs: number } & (
+  | { readonly to: string; readonly message: RoleMessage; readonly isLost?: boolean }
+  | { readonly event: RuntimeEvent }
+);
+
+export interface Played {
+  readonly scenario: Scenario;
+  readonly history: SimHistory;
+  readonly happenings: readonly Happening[];
+}
+
+type Kind = HistoryEntry['kind'];
+
+const entriesOf = <Wanted extends Kind>({ history }: Played, kind: Wanted) =>
+  history.filter((entry): entry is HistoryEntry & { kind: Wanted } => entry.kind === kind);
+
+const messagesOf = <Type extends RoleMessage['type']>({ happenings }: Played, type: Type) =>
+  happenings.filter(
+    (one): one is Happening & { to: string; message: { type: Type }; isLost?: boolean } =>
+      'message' in one && one.message.type === type,
+  );
+
+const isOneAttempt = (a: CallSite, b: CallSite): boolean =>
+  a.invocation === b.invocation && a.attempt === b.attempt;
+
+const answerOf = (played: Played, { invocation, attempt }: CallSite) =>
+  entriesOf(played, 'answer').find(
+    (one) => one.invocation === invocation && one.attempts === attempt && !one.failure,
+  );
+
+const isText = ({ capsule }: GetResultEntry): boolean =>
+  capsule !== 'absent' && capsule.kind === 'register' && hasValue(capsule);
+
+const isMergedDelete = ({ write, capsule }: WriteResultEntry): boolean =>
+  write.type === 'delete' && capsule.kind !== 'register';
+
+const mergedDeletes = (played: Played) => entriesOf(played, 'write-result').filter(isMergedDelete);
+
+/** Whether the read has a later delete of the write's kind than the write knew. */
+const isOvertaken = ({ capsule }: GetResultEntry, write: WriteResultEntry): boolean =>
+  capsule !== 'absent' && epochOf(partOf(capsule, write.capsule.kind)) > epochOf(write.capsule);
+
+/** @param isMet gets a read and the writes of its key that precede it in its session */
+const someRead =
+  (isMet: (read: GetResultEntry, own: readonly WriteResultEntry[], played: Played) => boolean) =>
+  (played: Played): boolean => {
+    const own = new OwnWrites(played.history, played.scenario);
+    return played.history.some((entry) => {
+      if (entry.kind === 'write-result') own.note(entry);
+      return entry.kind === 'get-result' && isMet(entry, own.before(entry, entry.key), played);
+    });
+  };
+
+/** A cache gets the key from storage twice while one write of it waits. */
+const fetchesTwiceFor =
+  (type: 'put' | 'delete') =>
+  (played: Played): boolean =>
+    messagesOf(played, 'cache.write').some(({ atUs, to: cache, message }) => {
+      const done = messagesOf(played, 'cache.write-result').find(
+        (one) => one.to === message.from && one.message.request === message.request,
+      );
+      const fetched = messagesOf(played, 'storage.get-result').filter(
+        (one) =>
+          one.to === cache &&
+          one.isLost !== true &&
+          one.message.key === message.key &&
+          one.atUs >= atUs &&
+          one.atUs <= (done?.atUs ?? 0),
+      );
+      const fetches = new Set(fetched.map((one) => one.message.request));
+      return message.write.type === type && fetches.size > 1;
+    });
+
+/** @param isMet gets the epochs of the key's committed deletes, less that of a refused one */
+const someRefusedDelete =
+  (isMet: (differences: readonly number[]) => boolean) =>
+  (played: Played): boolean => {
+    const deletes = mergedDeletes(played);
+    const committed = deletes.filter((one) => answerOf(played, one));
+    return deletes.some(
+      (refused) =>
+        !committed.includes(refused) &&
+        isMet(committed.map(({ capsule }) => epochOf(capsule) - epochOf(refused.capsule))),
+    );
+  };
+
+const startWithDependencies = (played: Played) =>
+  entriesOf(played, 'start').find(({ atUs, held }) =>
+    entriesOf(played, 'write-result').some(
+      (one) =>
+        one.atUs < atUs &&
+        dependenciesOf(one.capsule).size > 0 &&
+        covers(versionOf(held.get(one.key)), versionOf(one.capsule)),
+    ),
+  );
+
+/** The server dies in the turn in which it starts this worker. */
+const diesOfStarting =
+  (worker: string) =>
+  ({ history }: Played): boolean =>
+    history.some((entry, index) => {
+      const before = history[index - 1];
+      const isCrash = entry.kind === 'crash' && entry.machine === 'control';
+      return isCrash && before?.kind === 'restart' && before.machine === worker && before.atUs === entry.atUs;
+    });
+
+const HALF_AN_HOUR_MS = 1_800_000;
+
+export const keptCases: Readonly<Record<string, (played: Played) => boolean>> = {
+  'answered-after-it-was-cancelled': someRead(
+    (read, _, played) =>
+      !entriesOf(played, 'seen').some(
+        ({ atUs, call }) => atUs >= read.atUs && call.endsWith(sessionName(read)),
+      ),
+  ),
+  'answered-from-an-earlier-try': (played) =>
+    entriesOf(played, 'answer').some(({ invocation }) =>
+      entriesOf(played, 'write-result').some((one) => one.invocation === `${invocation}~2`),
+    ),
+  'clock-behind-what-was-written': (played) => {
+    const [first] = entriesOf(played, 'sent');
+    const aheadMs = wallMsOf(first ? newestTimestamp(first.capsule) : 0) + HALF_AN_HOUR_MS;
+    return entriesOf(played, 'start').some(({ atUs, held }) =>
+      entriesOf(played, 'write-result').some((write) => {
+        const found = write.atUs > atUs ? held.get(write.key) : undefined;
+        return found !== undefined && wallMsOf(newestTimestamp(found)) > aheadMs;
+      }),
+    );
+  },
+  'deletes-a-counter-with-dependencies': (played) =>
+    mergedDeletes(played).some((gone) =>
+      entriesOf(played, 'write-result').some(
+        ({ write, capsule }) =>
+          write.type === 'merge' &&
+          dependenciesOf(capsule).size > 0 &&
+          covers(versionOf(gone.capsule), versionOf(capsule)),
+      ),
+    ),
+  'deletes-a-merge-beside-text': someRead(
+    (read, _, played) =>
+      isText(read) &&
+      entriesOf(played, 'write-result').some(
+        (one) => isOneAttempt(one, read) && one.key === read.key && one.write.type === 'merge',
+      ),
+  ),
+  'deletes-after-an-older-fetch': fetchesTwiceFor('delete'),
+  'deletes-what-is-deleted-later': someRead((read, own) =>
+    own.some((one) => isMergedDelete(one) && isOvertaken(read, one)),
+  ),
+  'deletes-what-is-from-later': someRead((read, own) => isText(read) && own.some(isMergedDelete)),
+  'evicts-a-key-between-its-fetch-and-a-put': fetchesTwiceFor('put'),
+  'kept-beside-what-is-known': (played) =>
+    messagesOf(played, 'storage.commit').some(({ message }) =>
+      message.writes.some(([key, capsule]) => dependenciesOf(capsule).has(key)),
+    ),
+  'loses-the-restart-of-an-expired-lease': (played) =>
+    messagesOf(played, 'scheduler.restart').some(({ isLost }) => isLost === true),
+  'merges-beside-a-branch-that-deletes': someRead((_, own) => {
+    const merge = standingMerge(own);
+    return own.some((one) => one.write.type === 'delete' && merge && one.node !== merge.node);
+  }),
+  'needs-what-an-earlier-start-needed': (played) => {
+    const { atUs = Infinity } = startWithDependencies(played) ?? {};
+    return messagesOf(played, 'storage.reopen').some((one) => one.atUs > atUs);
+  },
+  'overtaken-client-write': (played) =>
+    entriesOf(played, 'sent').some((late, index, all) =>
+      all
+        .slice(0, index)
+        .some(
+          ({ key, capsule }) =>
+            key === late.key && newestTimestamp(capsule) > newestTimestamp(late.capsule),
+        ),
+    ),
+  'promises-on-a-delete-that-is-not-durable': (played) =>
+    entriesOf(played, 'write-result').some(
+      (gone) =>
+        gone.write.type === 'delete' &&
+        entriesOf(played, 'crash').some(
+          (crash) =>
+            crash.atUs < (answerOf(played, gone)?.atUs ?? Infinity) &&
+            messagesOf(played, 'storage.prepare').some(
+              ({ atUs, to, message }) =>
+                to === `storage/${crash.machine}` &&
+                atUs > gone.atUs &&
+                atUs < crash.atUs &&
+                message.offers.some(({ key, kind }) => key === gone.key && kind !== gone.capsule.kind),
+            ),
+        ),
+    ),
+  'puts-after-an-expiry-and-a-refused-delete': (played) =>
+    mergedDeletes(played).some((gone) => !answerOf(played, gone)) &&
+    entriesOf(played, 'held').some(({ capsule }) => expiryIn(capsule) && hasValue(capsule)),
+  'puts-over-two-deleted-kinds': (played) =>
+    entriesOf(played, 'write-result').some(
+      ({ write, capsule, key }, index, all) =>
+        write.type === 'put' &&
+        capsule.tombstones !== undefined &&
+        all
+          .slice(0, index)
+          .some((one) => one.key === key && one.write.type === 'delete' && !isMergedDelete(one)),
+    ),
+  'reads-after-an-absorbed-merge': someRead((read, own, played) =>
+    own.some(
+      ({ write, capsule }) =>
+        write.type === 'merge' &&
+        read.capsule !== 'absent' &&
+        mergedDeletes(played).some(
+          (gone) =>
+            epochOf(gone.capsule) > epochOf(capsule) &&
+            !covers(versionOf(gone.capsule), versionOf(capsule)),
+        ),
+    ),
+  ),
+  'reads-beside-a-branch-that-deletes': someRead(
+    (read, own, played) =>
+      own.some(isMergedDelete) &&
+      entriesOf(played, 'write-result').some(
+        (one) => isOneAttempt(one, read) && one.key === read.key && !own.includes(one),
+      ),
+  ),
+  'reads-text-where-it-had-counted': someRead(
+    (read, own) => isText(read) && standingMerge(own) !== undefined,
+  ),
+  'refused-delete-absorbs-nothing': someRefusedDelete((epochs) => epochs.some((one) => one < 0)),
+  'refused-delete-before-a-later-epoch': someRefusedDelete(
+    (epochs) => epochs.some((one) => one < 0) && epochs.some((one) => one > 0),
+  ),
+  'renewed-before-eviction': (played) =>
+    messagesOf(played, 'storage.register').some(({ atUs, message: renewal }) => {
+      const reply = messagesOf(played, 'cache.registered').find(
+        (one) => one.to === renewal.from && one.atUs > atUs && one.message.round === renewal.round,
+      );
+      return played.happenings.some(
+        (one) =>
+          'event' in one &&
+          one.event.kind === 'cache.evicted' &&
+          renewal.from.endsWith(one.event.worker) &&
+          one.atUs > atUs &&
+          one.atUs < (reply?.atUs ?? 0),
+      );
+    }),
+  'server-dies-of-the-last-hello': diesOfStarting('w2'),
+  'server-dies-while-it-starts': diesOfStarting('w1'),
+  'stands-still-past-its-lease': (played) =>
+    entriesOf(played, 'read').some((first, _, all) =>
+      all.some(
+        (later) =>
+          isOneAttempt(first, later) &&
+          later.worker !== first.worker &&
+          later.atUs - first.atUs > 1000 * (played.scenario.pace?.leaseMs ?? Infinity),
+      ),
+    ),
+  'takes-a-key-that-was-deleted-unseen': someRead((read, _, played) => {
+    const writes = entriesOf(played, 'write-result').filter(({ key }) => key === read.key);
+    const put = writes.find((one) => one.write.type === 'put' && isOneAttempt(one, read));
+    return writes.some(
+      (gone) =>
+        gone.write.type === 'delete' &&
+        !isOneAttempt(gone, read) &&
+        !covers(versionOf(read.capsule), versionOf(gone.capsule)) &&
+        covers(versionOf(put?.capsule), versionOf(gone.capsule)),
+    );
+  }),
+  'takes-its-turn-twice': (played) => entriesOf(played, 'read').filter(({ isEarly }) => isEarly).length > 1,
+  'two-deletes-start-one-epoch': (played) =>
+    mergedDeletes(played).some((one, _, all) =>
+      all.some((other) => !isOneAttempt(one, other) && epochOf(other.capsule) === epochOf(one.capsule)),
+    ),
+  'waits-for-what-an-earlier-start-had': (played) => {
+    const { atUs = Infinity } = startWithDependencies(played) ?? {};
+    return entriesOf(played, 'read').some((one) => one.atUs > atUs);
+  },
+};
