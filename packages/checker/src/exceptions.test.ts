@@ -9,7 +9,11 @@ const alarmsIn = (runs, rest = {}, options = {}) => [
 const run = (id, own, more = {}) => ({ id, level: 'causal', nodes: { f: own }, ...more });
 const clock = (entries) => new Map(Object.entries(entries));
 
-const dotted = (write, writer, context = {}) => ({ ...write, dot: { writer, count: 1 }, context: clock(context) });
+const dotted = (write, writer, context = {}) => ({
+  ...write,
+  dot: { writer, count: 1 },
+  context: clock(context),
+});
 const stamped = (text, time, context = {}) => ({
   ...operation(text),
   dot: { writer: 'lww', count: time },
@@ -17,14 +21,24 @@ const stamped = (text, time, context = {}) => ({
   stamp: { time, writer: 'w' },
 });
 /** A read of all siblings and tombstones of x. */
-const read = (values, version) => ({ kind: 'read', key: 'x', values, isPick: false, version: clock(version) });
-const atRest = (...values) => ({ atRest: [{ place: 'storage', held: [{ key: 'x', values, isPick: false }] }] });
+const read = (values, version) => ({
+  kind: 'read',
+  key: 'x',
+  values,
+  isPick: false,
+  version: clock(version),
+});
+const atRest = (...values) => ({
+  atRest: [{ place: 'storage', held: [{ key: 'x', values, isPick: false }] }],
+});
 
 test('[EX1] a stamped put stands beside the tombstone of an expiry that it has read, and of no delete', () => {
   const after = (writer, time) => [
     run('old', [stamped('w x1', 5)], { level: 'lww' }),
     run('gone', [dotted(remove('x', 'gone'), writer, { lww: 5 })]),
-    run('new', [read(['gone'], { lww: 5, [writer]: 1 }), stamped('w x2', time)], { level: 'repeatable-read' }),
+    run('new', [read(['gone'], { lww: 5, [writer]: 1 }), stamped('w x2', time)], {
+      level: 'repeatable-read',
+    }),
   ];
   expect(alarmsIn(after('expiry', 9))).toEqual([]);
   expect(alarmsIn(after('a', 9))).toEqual(['sibling-growth']);
@@ -42,7 +56,8 @@ test('[EX1] that tombstone is read beside a stamped put whose context has it', (
   expect(alarmsIn(beside('a'))).toEqual(['sibling-growth']);
 });
 
-const putAfterAbsence = (context) => run('put', [read([], {}), dotted(operation('w x2'), 'c', context)]);
+const putAfterAbsence = (context) =>
+  run('put', [read([], {}), dotted(operation('w x2'), 'c', context)]);
 
 test("[EX2] a put's context may have an unseen value that a write of unknown outcome in it has replaced", () => {
   const after = (status, context) => [
@@ -66,8 +81,12 @@ test('[EX3] a put that has read its key removes an unseen delete, or a value tha
 test('[EX4] a delete, and a put that has not read its key, replace an unseen value', () => {
   const old = run('old', operations('w x1'));
   expect(alarmsIn([old, run('put', operations('w x2'))], atRest('x2'))).toEqual([]);
-  expect(alarmsIn([old, run('gone', [operation('r x0'), remove('x', 'gone')])], atRest())).toEqual([]);
-  expect(alarmsIn([old, run('put', operations('r x0, w x2'))], atRest('x2'))).toEqual(['lost-update']);
+  expect(alarmsIn([old, run('gone', [operation('r x0'), remove('x', 'gone')])], atRest())).toEqual(
+    [],
+  );
+  expect(alarmsIn([old, run('put', operations('r x0, w x2'))], atRest('x2'))).toEqual([
+    'lost-update',
+  ]);
 });
 
 test('[EX5] an attempt reads an uncommitted write only if it takes no effect itself', () => {
@@ -78,7 +97,8 @@ test('[EX5] an attempt reads an uncommitted write only if it takes no effect its
 });
 
 test('[EX6] a put is visible without its commit only if it was flushed', () => {
-  const failing = (more) => run('writer', [{ ...operation('w x1'), ...more }], { status: 'abandoned' });
+  const failing = (more) =>
+    run('writer', [{ ...operation('w x1'), ...more }], { status: 'abandoned' });
   expect(alarmsIn([failing({ status: 'ok' })], atRest('x1'))).toEqual([]);
   expect(alarmsIn([failing({})], atRest('x1'))).toEqual(['resurrected']);
 });
@@ -96,18 +116,29 @@ test("[EX8] only at lww does another session's later put or delete hide an own p
     run('other', [other], { level }),
     run('own', operations(`w x1, r ${found}`), { level }),
   ];
-  for (const [other, found] of [[operation('w x2'), 'x2'], [remove('x', 'gone'), 'x0']]) {
+  for (const [other, found] of [
+    [operation('w x2'), 'x2'],
+    [remove('x', 'gone'), 'x0'],
+  ]) {
     expect(alarmsIn(hidden('lww', other, found))).toEqual([]);
   }
-  expect(alarmsIn(hidden('repeatable-read', remove('x', 'gone'), 'x0'))).toEqual(['own-write-lost']);
+  expect(alarmsIn(hidden('repeatable-read', remove('x', 'gone'), 'x0'))).toEqual([
+    'own-write-lost',
+  ]);
   const complete = [operation('w x1'), { ...operation('r x2'), isPick: false }];
-  const beside = (level) => [run('other', operations('w x2'), { level }), run('own', complete, { level })];
+  const beside = (level) => [
+    run('other', operations('w x2'), { level }),
+    run('own', complete, { level }),
+  ];
   expect(alarmsIn(beside('lww'))).toEqual([]);
   expect(alarmsIn(beside('repeatable-read'))).toEqual(['own-write-lost']);
 });
 
 test("[EX9] only at lww may a stamp be below that of an upstream function's read", () => {
-  const below = (level, nodes) => [run('old', [stamped('w x1', 5)], { level }), { id: 'new', level, nodes }];
+  const below = (level, nodes) => [
+    run('old', [stamped('w x1', 5)], { level }),
+    { id: 'new', level, nodes },
+  ];
   const [seen, put] = [operation('r x1'), stamped('w x2', 3)];
   expect(alarmsIn(below('lww', { f: [seen], g: [put] }))).toEqual([]);
   expect(alarmsIn(below('lww', { f: [seen, put] }))).toEqual(['clock-inversion']);
@@ -119,7 +150,11 @@ test.each(['repeatable-read', 'causal-cut'])(
   (level) => {
     const nodes = { f: operations('r x0'), g: operations('r x1') };
     const alarms = (more) =>
-      alarmsIn([run('put', operations('w x1')), { id: 'both', level, nodes, ...more }], {}, { isCutPinned: true });
+      alarmsIn(
+        [run('put', operations('w x1')), { id: 'both', level, nodes, ...more }],
+        {},
+        { isCutPinned: true },
+      );
     expect(alarms({ edges: [], status: 'abandoned' })).toEqual([]);
     expect(alarms({ edges: [], status: 'committed' })).toContain('join-conflict');
     expect(alarms({ status: 'abandoned' })).toContain('non-repeatable-read');
@@ -134,7 +169,10 @@ test('[EX11] a plain get shows one sibling, and a get of siblings all', () => {
 });
 
 test('[EX12] a write at lww brings no dependencies', () => {
-  const after = (level) => [run('writer', operations('w x1, w y1'), { level }), run('reader', operations('r y1, r x0'))];
+  const after = (level) => [
+    run('writer', operations('w x1, w y1'), { level }),
+    run('reader', operations('r y1, r x0')),
+  ];
   expect(alarmsIn(after('lww'))).toEqual([]);
   expect(alarmsIn(after('causal'))).toEqual(['monotonic-writes']);
 });

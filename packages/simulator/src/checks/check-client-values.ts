@@ -32,7 +32,10 @@ export function checkClientValues(
 }
 
 /** Key and value → whether any write of it may have taken effect. */
-function outcomesOfValues({ invocations, sessions }: RecordedHistory): ReadonlyMap<string, boolean> {
+function outcomesOfValues({
+  invocations,
+  sessions,
+}: RecordedHistory): ReadonlyMap<string, boolean> {
   const abandoned = abandonedAttempts(invocations);
   const outcomes = new Map<string, boolean>();
   for (const session of sessions) {

@@ -3,7 +3,12 @@
  * The checkers compute no merged value of a key that was ever deleted, and the record lacks absorbed merges.
  */
 import { epochOf, hasValue, parseCallAddress, partOf, valueOf } from '@stormglass/core';
-import type { GetResultEntry, SeenEntry, SimHistory, WriteResultEntry } from '../history/history.ts';
+import type {
+  GetResultEntry,
+  SeenEntry,
+  SimHistory,
+  WriteResultEntry,
+} from '../history/history.ts';
 import type { Scenario } from '../schedule/scenario.ts';
 import { epochName } from './check-refused-deletes.ts';
 import { OwnWrites, standingMerge } from './own-writes.ts';

@@ -23,7 +23,9 @@ export function checkRefusedDeletes(
     if (entry.kind !== 'held' || entry.capsule === 'absent') return [];
     const { place, key, capsule } = entry;
     return partsOf(capsule).flatMap((part) => {
-      const attempts = byEpoch.get(epochName(key, part))?.map((one) => `${one.invocation}.${one.attempt}`);
+      const attempts = byEpoch
+        .get(epochName(key, part))
+        ?.map((one) => `${one.invocation}.${one.attempt}`);
       if (attempts?.every((attempt) => refused.has(attempt)) !== true) return [];
       const sentence = `In the end ${place} has the delete of ${key} by ${attempts[0]}, which did not commit`;
       return [{ kind: 'resurrected', key, sentence }];

@@ -1,18 +1,37 @@
 // The rules for clients' gets, scans and writes, each with a history that keeps it and one that breaks it.
 import { expect, test } from 'vitest';
 import {
-  acknowledged, alarmsIn, answered, arrives, asks, begins, commits, counter, dotted, gets, got, puts, restarts, rests, scans, stamped, writes,
+  acknowledged,
+  alarmsIn,
+  answered,
+  arrives,
+  asks,
+  begins,
+  commits,
+  counter,
+  dotted,
+  gets,
+  got,
+  puts,
+  restarts,
+  rests,
+  scans,
+  stamped,
+  writes,
 } from '../testkit/small-history.ts';
 
 const [one, two] = [stamped('"one"', 1), stamped('"two"', 2)];
 const [once, twice] = [counter({ a: 1 }, { a: 1 }), counter({ a: 1, b: 1 }, { a: 1, b: 1 })];
 
-test.each([gets, scans])('[REQ1] a read includes each commit that was answered before it', (reads) => {
-  const added = [commits('i', once), commits('j', counter({ b: 1 }, { b: 1 }))];
-  expect(alarmsIn([added, reads(1, twice)])).toEqual([]);
-  expect(alarmsIn([added, reads(1, once)])).toEqual(['stale-get']);
-  expect(alarmsIn([added, reads(1)])).toEqual(['stale-get']);
-});
+test.each([gets, scans])(
+  '[REQ1] a read includes each commit that was answered before it',
+  (reads) => {
+    const added = [commits('i', once), commits('j', counter({ b: 1 }, { b: 1 }))];
+    expect(alarmsIn([added, reads(1, twice)])).toEqual([]);
+    expect(alarmsIn([added, reads(1, once)])).toEqual(['stale-get']);
+    expect(alarmsIn([added, reads(1)])).toEqual(['stale-get']);
+  },
+);
 
 test('[REQ1] a read need not include a commit that is answered while it is under way', () => {
   const running = [begins('i'), writes('i', once)];

@@ -1,7 +1,26 @@
 // Each exception of the simulator's checks: the history that it accepts, and the nearest one that is refused.
 import { expect, test } from 'vitest';
 import {
-  acknowledged, alarmsIn, answered, arrives, asks, begins, commits, counter, dotted, gets, got, joined, puts, reads, restarts, rests, scans, served, stamped, writes,
+  acknowledged,
+  alarmsIn,
+  answered,
+  arrives,
+  asks,
+  begins,
+  commits,
+  counter,
+  dotted,
+  gets,
+  got,
+  joined,
+  puts,
+  reads,
+  restarts,
+  rests,
+  scans,
+  served,
+  stamped,
+  writes,
 } from '../testkit/small-history.ts';
 
 const atUs = 0;
@@ -11,8 +30,20 @@ const compacted = counter({ former: 2 }, { former: 2 });
 const addedTwice = [commits('i', once), commits('j', twice)];
 const machines = { count: 3, leaseMs: 4_000, faults: [] };
 
-const invoke = (invocation, more = {}) => ({ do: 'invoke', invocation, dag: 'fan-in', level: 'causal', ...more });
-const unanswered = (invocation, why = 'server-lost') => ({ kind: 'unanswered', atUs, client: 0, invocation, why });
+const invoke = (invocation, more = {}) => ({
+  do: 'invoke',
+  invocation,
+  dag: 'fan-in',
+  level: 'causal',
+  ...more,
+});
+const unanswered = (invocation, why = 'server-lost') => ({
+  kind: 'unanswered',
+  atUs,
+  client: 0,
+  invocation,
+  why,
+});
 
 test('[SIM1] after a start a get may have the former clock of just the value that storage held', () => {
   expect(alarmsIn([addedTwice, restarts(twice), gets(1, twice)])).toEqual([]);
@@ -22,7 +53,13 @@ test('[SIM1] after a start a get may have the former clock of just the value tha
 });
 
 test('[SIM2] a get that a start overtakes covers what was told before it, in either form', () => {
-  const overtaken = (found) => [commits('i', once), asks(1), commits('j', twice), restarts(twice), got(1, found)];
+  const overtaken = (found) => [
+    commits('i', once),
+    asks(1),
+    commits('j', twice),
+    restarts(twice),
+    got(1, found),
+  ];
   expect(alarmsIn(overtaken(once))).toEqual([]);
   expect(alarmsIn(overtaken(compacted))).toEqual([]);
   expect(alarmsIn(overtaken(undefined))).toEqual(['stale-get']);
@@ -30,10 +67,15 @@ test('[SIM2] a get that a start overtakes covers what was told before it, in eit
 });
 
 test('[SIM3] a scan leaves out a key only if a delete or an expiry may be its last write', () => {
-  const deleting = (timestamp) => [asks(9, stamped(null, timestamp)), arrives(stamped(null, timestamp))];
+  const deleting = (timestamp) => [
+    asks(9, stamped(null, timestamp)),
+    arrives(stamped(null, timestamp)),
+  ];
   expect(alarmsIn([puts(1, two), deleting(3), scans(2)])).toEqual([]);
   expect(alarmsIn([puts(1, two), deleting(1), scans(2)])).toEqual(['stale-get']);
-  expect(alarmsIn([commits('i', dotted('"x"', 'a 1', {}, { expiresAtMs: 5 })), scans(1)])).toEqual([]);
+  expect(alarmsIn([commits('i', dotted('"x"', 'a 1', {}, { expiresAtMs: 5 })), scans(1)])).toEqual(
+    [],
+  );
   expect(alarmsIn([commits('i', dotted('"x"', 'a 1')), scans(1)])).toEqual(['stale-get']);
 });
 
@@ -44,7 +86,9 @@ test('[SIM4] a put without an answer, or with 503, may take effect or not', () =
     expect(alarmsIn([open, gets(2, one), gets(3)])).toEqual(['stale-get']);
   }
   expect(alarmsIn([puts(1, one), rests('absent')])).toEqual(['lost-write']);
-  expect(alarmsIn([puts(1, one, { failure: 'storage-full' }), rests(one)])).toEqual(['resurrected']);
+  expect(alarmsIn([puts(1, one, { failure: 'storage-full' }), rests(one)])).toEqual([
+    'resurrected',
+  ]);
 });
 
 test('[SIM5] the copy of a put after a start is no new write, if the put is stored or not acknowledged', () => {
@@ -52,18 +96,27 @@ test('[SIM5] the copy of a put after a start is no new write, if the put is stor
   const answer = acknowledged(1, one);
   expect(alarmsIn([sent, restarts(one), arrives(one), answer, rests(one)])).toEqual([]);
   expect(alarmsIn([sent, restarts(), arrives(one), rests('absent')])).toEqual([]);
-  expect(alarmsIn([sent, restarts(), arrives(one), answer, rests('absent')])).toEqual(['lost-write']);
+  expect(alarmsIn([sent, restarts(), arrives(one), answer, rests('absent')])).toEqual([
+    'lost-write',
+  ]);
   expect(alarmsIn([sent, restarts(), arrives(one), rests(one)])).toEqual(['resurrected']);
 });
 
 test('[SIM6] two puts on the condition of absence succeed only with a delete between them', () => {
-  const [first, second] = [puts(1, one, { ifTag: '' }), puts(3, stamped('"three"', 3), { ifTag: '' })];
+  const [first, second] = [
+    puts(1, one, { ifTag: '' }),
+    puts(3, stamped('"three"', 3), { ifTag: '' }),
+  ];
   expect(alarmsIn([first, puts(2, stamped(null, 2)), second])).toEqual([]);
   expect(alarmsIn([first, puts(2, two), second])).toEqual(['two-with-one-tag']);
 });
 
 test('[SIM7] what an ended machine runs is left out, unless it succeeds', () => {
-  const run = [begins('i'), restarts(), { kind: 'left-out', atUs, machine: 'h1.1', invocation: 'i', attempt: 1 }];
+  const run = [
+    begins('i'),
+    restarts(),
+    { kind: 'left-out', atUs, machine: 'h1.1', invocation: 'i', attempt: 1 },
+  ];
   expect(alarmsIn([run, unanswered('i')])).toEqual([]);
   expect(alarmsIn([run, answered('i')])).toEqual(['answer-after-end']);
 });
@@ -76,7 +129,10 @@ test('[SIM8] only a server that is lost owes no answer', () => {
 
 test('[SIM8] a session does not continue from an answer that its client has missed', () => {
   const scenario = { clients: [[invoke('i'), invoke('j', { continuesSession: true })]] };
-  const [first, blind] = [commits('i', dotted('"x"', 'a 1')), [begins('j'), reads('j', 'absent'), answered('j')]];
+  const [first, blind] = [
+    commits('i', dotted('"x"', 'a 1')),
+    [begins('j'), reads('j', 'absent'), answered('j')],
+  ];
   expect(alarmsIn([first, unanswered('i'), blind], scenario)).toEqual([]);
   expect(alarmsIn([first, blind], scenario)).toContain('read-your-writes');
 });
@@ -120,12 +176,27 @@ test('[SIM10] an LWW put replaces nothing through a refused delete', () => {
 
 test("[SIM11] a cache's cut may go back only by its crash, and has no own or early read", () => {
   const level = 'multi-key-causal';
-  const access = { atUs, attempt: 1, node: 'f', worker: 'w1', key: 'k', outcome: 'hit', rule: 'cut' };
+  const access = {
+    atUs,
+    attempt: 1,
+    node: 'f',
+    worker: 'w1',
+    key: 'k',
+    outcome: 'hit',
+    rule: 'cut',
+  };
   const newer = { kind: 'read', ...access, invocation: 'i', version: { a: 2 } };
-  const thenOlder = (...before) => [begins('i', level), begins('j', level), before, { ...newer, invocation: 'j', version: { a: 1 } }];
+  const thenOlder = (...before) => [
+    begins('i', level),
+    begins('j', level),
+    before,
+    { ...newer, invocation: 'j', version: { a: 1 } },
+  ];
   expect(alarmsIn(thenOlder(newer))).toEqual(['causal-read']);
   expect(alarmsIn(thenOlder(newer, { kind: 'crash', atUs, machine: 'w1' }))).toEqual([]);
-  expect(alarmsIn(thenOlder(newer, { kind: 'crash', atUs, machine: 'w2' }))).toEqual(['causal-read']);
+  expect(alarmsIn(thenOlder(newer, { kind: 'crash', atUs, machine: 'w2' }))).toEqual([
+    'causal-read',
+  ]);
   expect(alarmsIn(thenOlder({ ...newer, isEarly: true }))).toEqual([]);
   expect(alarmsIn(thenOlder({ ...newer, kind: 'write', dependencies: {} }, newer))).toEqual([]);
 });
@@ -144,7 +215,11 @@ test('[SIM13] a version in the engine shrinks only at a start', () => {
 });
 
 test('[SIM13] a set lacks members of a version that it covers only after a delete', () => {
-  const set = (element, count, epoch = 0) => ({ ...counter({}, { a: count }, epoch), kind: 'set', elements: new Set([element]) });
+  const set = (element, count, epoch = 0) => ({
+    ...counter({}, { a: count }, epoch),
+    kind: 'set',
+    elements: new Set([element]),
+  });
   const first = [begins('i'), served('i', set('1', 1))];
   expect(alarmsIn([first, rests(set('2', 3, 5))])).toEqual([]);
   expect(alarmsIn([first, rests(set('2', 3))])).toEqual(['wrong-value']);
@@ -154,8 +229,27 @@ test("[SIM14] a retried invocation's 503 leaves its outcome open, and no other f
   const plan = new Map([['f', new Map([['plan', { value: [{ add: 'added' }] }]])]]);
   const scenario = { clients: [[invoke('i', { arguments: plan, idempotencyKey: 'i' })]], machines };
   const final = { kind: 'final', atUs, client: 0, key: 'added', version: {}, value: '1' };
-  const retried = (failure) => [begins('i'), unanswered('i'), begins('i~2'), answered('i~2', failure), final];
+  const retried = (failure) => [
+    begins('i'),
+    unanswered('i'),
+    begins('i~2'),
+    answered('i~2', failure),
+    final,
+  ];
   expect(alarmsIn(retried('unavailable'), scenario)).not.toContain('counter');
   expect(alarmsIn(retried('function-error'), scenario)).toContain('counter');
-  expect(alarmsIn([begins('i'), answered('i', 'unavailable'), final], scenario)).toContain('counter');
+  expect(alarmsIn([begins('i'), answered('i', 'unavailable'), final], scenario)).toContain(
+    'counter',
+  );
+});
+
+test('[SIM10] of two deletes that begin one epoch, a read shows the one whose dot it has', () => {
+  const [kept, refused] = [counter({}, { a: 1, b: 1 }, 5), counter({}, { a: 1, c: 1 }, 5)];
+  const put = dotted('"x"', 'd 1');
+  const reading = (gone) => [
+    [commits('i', once), commits('kept', kept), commits('refused', refused, 'function-error')],
+    [commits('put', put), begins('j'), reads('j', joined(put, gone), '"x"'), answered('j')],
+  ];
+  expect(alarmsIn(reading(kept))).toEqual([]);
+  expect(alarmsIn(reading(refused))).toEqual(['dirty-read']);
 });

@@ -1,6 +1,17 @@
 // What the node after two branches reads of a key that both have written.
 import { expect, test } from 'vitest';
-import { alarmsIn, answered, begins, commits, counter, dotted, joined, reads, rests, writes } from '../testkit/small-history.ts';
+import {
+  alarmsIn,
+  answered,
+  begins,
+  commits,
+  counter,
+  dotted,
+  joined,
+  reads,
+  rests,
+  writes,
+} from '../testkit/small-history.ts';
 
 const after = (left, right, read, before = []) =>
   alarmsIn([before, begins('i'), writes('i.f', left), writes('i.g', right), read, answered('i')]);
@@ -22,7 +33,7 @@ test('[FAN1] a delete of a merged value wins over a merge into it', () => {
   expect(after(merge, gone, reads('i.h', revived, '2'), before)).toEqual(['own-write-lost']);
 });
 
-test("[FAN1] the losing delete hides no text that others have put since they deleted the merge", () => {
+test('[FAN1] the losing delete hides no text that others have put since they deleted the merge', () => {
   const [merge, gone] = [counter({ a: 1 }, { a: 1 }), dotted(null, 'b 1')];
   const reset = counter({}, { c: 1 }, 5);
   const text = joined(dotted('"text"', 'd 1', { c: 1 }), reset);
@@ -40,7 +51,11 @@ test('[FAN1] two merges are joined', () => {
 });
 
 test('[FAN1] of two puts the later is returned, and a put rather than a later delete', () => {
-  const [early, late, gone] = [dotted('"early"', 'a 1'), dotted('"late"', 'b 2'), dotted(null, 'b 2')];
+  const [early, late, gone] = [
+    dotted('"early"', 'a 1'),
+    dotted('"late"', 'b 2'),
+    dotted(null, 'b 2'),
+  ];
   expect(after(early, late, reads('i.h', joined(early, late), '"late"'))).toEqual([]);
   expect(after(early, late, reads('i.h', joined(early, late), '"early"'))).toEqual(['wrong-value']);
   expect(after(early, gone, reads('i.h', joined(early, gone), '"early"'))).toEqual([]);

@@ -2,7 +2,16 @@
  * What a session holds of a key by its own writes, also where branches have joined
  * (docs/protocol.md#sessions).
  */
-import { type Capsule, covers, epochOf, type Key, newestTimestamp, partOf, type VectorClock, versionOf } from '@stormglass/core';
+import {
+  type Capsule,
+  covers,
+  epochOf,
+  type Key,
+  newestTimestamp,
+  partOf,
+  type VectorClock,
+  versionOf,
+} from '@stormglass/core';
 import type { CallSite, SimHistory, WriteResultEntry } from '../history/history.ts';
 import { dagEdges, nodeAndAncestors, type Scenario } from '../schedule/scenario.ts';
 
@@ -56,7 +65,8 @@ export function decidingWrite(own: readonly WriteResultEntry[]): WriteResultEntr
     .toSorted((a, b) => newestTimestamp(b.capsule) - newestTimestamp(a.capsule));
   const isStanding = (put: WriteResultEntry): boolean =>
     latestFirst.every(
-      (other) => other.write.type === 'put' || !covers(registerClockOf(other), registerClockOf(put)),
+      (other) =>
+        other.write.type === 'put' || !covers(registerClockOf(other), registerClockOf(put)),
     );
   const put = latestFirst.find((one) => one.write.type === 'put' && isStanding(one));
   return standingMerge(own) ?? put ?? latestFirst.find(({ write }) => write.type === 'delete');

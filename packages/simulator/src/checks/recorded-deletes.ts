@@ -66,7 +66,8 @@ export class RecordedDeletes {
     const { writes } = this.#at(key);
     const deletes = writes.filter(isMergedDelete);
     for (const one of writes) {
-      if (isMergedDelete(noted) && isLater(one, noted) && this.#canMeet(one, noted)) add(one, noted);
+      if (isMergedDelete(noted) && isLater(one, noted) && this.#canMeet(one, noted))
+        add(one, noted);
       if (!replaces(noted, one) || !this.#canMeet(noted, one)) continue;
       if (isMergedDelete(one)) add(noted, one);
       for (const gone of deletes) if (isIn(one.context, gone)) add(noted, gone);

@@ -129,7 +129,10 @@ export class RecordedWrites {
         if (this.#dots.has(this.nameOf(made, key))) return [];
         this.#dots.add(this.nameOf(made, key));
       } else if (this.#isLateCopy(`sent ${plainNameOf(made, key)}`)) return [];
-      const write = { ...this.#registerWrite(key, made), status: this.#answered.statusOf(key, made) };
+      const write = {
+        ...this.#registerWrite(key, made),
+        status: this.#answered.statusOf(key, made),
+      };
       return this.#deletes.note(key, { attempt: write.value, capsule, part: capsule }, write);
     });
   }

@@ -1,5 +1,5 @@
-// Shrunk schedules that once broke a rule. Those in this folder must pass; those in `planted` must
-// still expose the defect that they are named after.
+// Shrunk schedules that once broke a rule. Those in this folder must pass, and still meet the case that they
+// are kept for. Those in `planted` must still expose the defect that they are named after.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { must } from '@stormglass/core';
@@ -8,6 +8,7 @@ import { allDefects } from '../defects/all-defects.ts';
 import { withOldBatches } from '../defects/machine-defects.ts';
 import { violationsOf } from '../run/run-schedule.ts';
 import { parseScheduleText } from '../schedule/schedule-text.ts';
+import { keptCases, playKept } from '../testkit/kept-cases.ts';
 import { workloadFunctions } from '../workload/workload.ts';
 
 const schedulesIn = (folder: string) =>
@@ -18,24 +19,44 @@ const schedulesIn = (folder: string) =>
       schedule: parseScheduleText(readFileSync(join(folder, file), 'utf8'), workloadFunctions),
     }));
 
+const kept = schedulesIn(import.meta.dirname);
 const planted = schedulesIn(join(import.meta.dirname, 'planted'));
 
 /** Any new draw in the code shifts all later draws, so several seeds are tried. */
-const seedsFrom = (seed: string): readonly string[] => [
+const seedsFrom = (seed: string, count = 16): readonly string[] => [
   seed,
-  ...Array.from({ length: 15 }, (_, index) => `${seed}+${index + 1}`),
+  ...Array.from({ length: count - 1 }, (_, index) => `${seed}+${index + 1}`),
 ];
 
 test('there are schedules of planted defects', () => {
   expect(planted.length).toBeGreaterThan(0);
 });
 
-test.each([...schedulesIn(import.meta.dirname), ...planted])(
-  '$name breaks no rule',
-  async ({ schedule }) => {
-    expect(await violationsOf(schedule)).toEqual([]);
-  },
-);
+test('each kept schedule has its case', () => {
+  expect(kept.map(({ name }) => name).toSorted()).toEqual(Object.keys(keptCases).toSorted());
+});
+
+/** The rarest case occurs with about one seed in twenty. */
+const KEPT_SEEDS_MAX = 200;
+
+test.each(kept)('$name meets its case, and breaks no rule', async ({ name, schedule }) => {
+  let hasMet = false;
+  for (const seed of seedsFrom(schedule.seed, KEPT_SEEDS_MAX)) {
+    const { violations, isMet } = await playKept(
+      name,
+      { ...schedule, seed },
+      seed === schedule.seed,
+    );
+    expect([seed, violations]).toEqual([seed, []]);
+    hasMet = isMet;
+    if (hasMet) break;
+  }
+  expect(hasMet).toBe(true);
+});
+
+test.each(planted)('$name breaks no rule', async ({ schedule }) => {
+  expect(await violationsOf(schedule)).toEqual([]);
+});
 
 test.each(planted)('$name breaks a rule with the defect', async ({ name, schedule }) => {
   const defect = must(

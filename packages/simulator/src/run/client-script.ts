@@ -25,8 +25,20 @@ import {
   type RegistryChange,
 } from '@stormglass/runtime';
 import type { SimCluster } from '../cluster/sim-cluster.ts';
-import type { AnswerEntry, AskedEntry, GetEntry, SimHistory, HistoryEntry } from '../history/history.ts';
-import type { ClientStep, InvokeStep, Scenario, ScenarioArgument, WriteStep } from '../schedule/scenario.ts';
+import type {
+  AnswerEntry,
+  AskedEntry,
+  GetEntry,
+  SimHistory,
+  HistoryEntry,
+} from '../history/history.ts';
+import type {
+  ClientStep,
+  InvokeStep,
+  Scenario,
+  ScenarioArgument,
+  WriteStep,
+} from '../schedule/scenario.ts';
 import { dagOf, definitionOf } from '../schedule/definitions.ts';
 import { tryOf } from '../schedule/tries.ts';
 import type { EventQueue } from '../world/event-queue.ts';
@@ -122,7 +134,8 @@ export class ClientScripts {
     const inEngine = cluster.inEngine && (await cluster.inEngine());
     for (const key of keys) {
       const stored = await this.#get('final', 0, key);
-      if (stored) record({ kind: 'held', atUs: queue.nowUs, place: 'storage', key, capsule: stored });
+      if (stored)
+        record({ kind: 'held', atUs: queue.nowUs, place: 'storage', key, capsule: stored });
       const capsule = inEngine && (inEngine.get(key) ?? 'absent');
       if (capsule) record({ kind: 'held', atUs: queue.nowUs, place: 'the engine', key, capsule });
       for (const { worker } of leftovers) {
@@ -318,7 +331,11 @@ export class ClientScripts {
     const scanning = this.#ask({ client }, async (role) => {
       const found: (readonly [Key, Capsule])[] = [];
       for (;;) {
-        const { entries, complete } = await role.scan({ prefix: '', after: found.at(-1)?.[0], limit });
+        const { entries, complete } = await role.scan({
+          prefix: '',
+          after: found.at(-1)?.[0],
+          limit,
+        });
         found.push(...entries);
         if (complete) return new Map(found);
       }

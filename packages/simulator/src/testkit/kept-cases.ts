@@ -24,15 +24,16 @@ import type {
   SimHistory,
   WriteResultEntry,
 } from '../history/history.ts';
-import type { Scenario } from '../schedule/scenario.ts';
+import { runSchedule } from '../run/run-schedule.ts';
+import type { Scenario, SeededSchedule } from '../schedule/scenario.ts';
 
 /** A message as it is delivered or lost, or an event. */
-export type Happening = { readonly atUs: number } & (
+type Happening = { readonly atUs: number } & (
   | { readonly to: string; readonly message: RoleMessage; readonly isLost?: boolean }
   | { readonly event: RuntimeEvent }
 );
 
-export interface Played {
+interface Played {
   readonly scenario: Scenario;
   readonly history: SimHistory;
   readonly happenings: readonly Happening[];
@@ -80,38 +81,23 @@ const someRead =
     });
   };
 
-/** A cache gets the key from storage twice while one write of it waits. */
-const fetchesTwiceFor =
-  (type: 'put' | 'delete') =>
-  (played: Played): boolean =>
-    messagesOf(played, 'cache.write').some(({ atUs, to: cache, message }) => {
-      const done = messagesOf(played, 'cache.write-result').find(
-        (one) => one.to === message.from && one.message.request === message.request,
-      );
-      const fetched = messagesOf(played, 'storage.get-result').filter(
-        (one) =>
-          one.to === cache &&
-          one.isLost !== true &&
-          one.message.key === message.key &&
-          one.atUs >= atUs &&
-          one.atUs <= (done?.atUs ?? 0),
-      );
-      const fetches = new Set(fetched.map((one) => one.message.request));
-      return message.write.type === type && fetches.size > 1;
-    });
-
-/** @param isMet gets the epochs of the key's committed deletes, less that of a refused one */
-const someRefusedDelete =
-  (isMet: (differences: readonly number[]) => boolean) =>
-  (played: Played): boolean => {
-    const deletes = mergedDeletes(played);
-    const committed = deletes.filter((one) => answerOf(played, one));
-    return deletes.some(
-      (refused) =>
-        !committed.includes(refused) &&
-        isMet(committed.map(({ capsule }) => epochOf(capsule) - epochOf(refused.capsule))),
+/** A cache gets the key from storage twice while one put of it waits. */
+const fetchesTwiceForPut = (played: Played): boolean =>
+  messagesOf(played, 'cache.write').some(({ atUs, to: cache, message }) => {
+    const done = messagesOf(played, 'cache.write-result').find(
+      (one) => one.to === message.from && one.message.request === message.request,
     );
-  };
+    const fetched = messagesOf(played, 'storage.get-result').filter(
+      (one) =>
+        one.to === cache &&
+        one.isLost !== true &&
+        one.message.key === message.key &&
+        one.atUs >= atUs &&
+        one.atUs <= (done?.atUs ?? 0),
+    );
+    const fetches = new Set(fetched.map((one) => one.message.request));
+    return message.write.type === 'put' && fetches.size > 1;
+  });
 
 const startWithDependencies = (played: Played) =>
   entriesOf(played, 'start').find(({ atUs, held }) =>
@@ -130,7 +116,12 @@ const diesOfStarting =
     history.some((entry, index) => {
       const before = history[index - 1];
       const isCrash = entry.kind === 'crash' && entry.machine === 'control';
-      return isCrash && before?.kind === 'restart' && before.machine === worker && before.atUs === entry.atUs;
+      return (
+        isCrash &&
+        before?.kind === 'restart' &&
+        before.machine === worker &&
+        before.atUs === entry.atUs
+      );
     });
 
 const HALF_AN_HOUR_MS = 1_800_000;
@@ -172,12 +163,11 @@ export const keptCases: Readonly<Record<string, (played: Played) => boolean>> = 
         (one) => isOneAttempt(one, read) && one.key === read.key && one.write.type === 'merge',
       ),
   ),
-  'deletes-after-an-older-fetch': fetchesTwiceFor('delete'),
   'deletes-what-is-deleted-later': someRead((read, own) =>
     own.some((one) => isMergedDelete(one) && isOvertaken(read, one)),
   ),
   'deletes-what-is-from-later': someRead((read, own) => isText(read) && own.some(isMergedDelete)),
-  'evicts-a-key-between-its-fetch-and-a-put': fetchesTwiceFor('put'),
+  'evicts-a-key-between-its-fetch-and-a-put': fetchesTwiceForPut,
   'kept-beside-what-is-known': (played) =>
     messagesOf(played, 'storage.commit').some(({ message }) =>
       message.writes.some(([key, capsule]) => dependenciesOf(capsule).has(key)),
@@ -213,7 +203,9 @@ export const keptCases: Readonly<Record<string, (played: Played) => boolean>> = 
                 to === `storage/${crash.machine}` &&
                 atUs > gone.atUs &&
                 atUs < crash.atUs &&
-                message.offers.some(({ key, kind }) => key === gone.key && kind !== gone.capsule.kind),
+                message.offers.some(
+                  ({ key, kind }) => key === gone.key && kind !== gone.capsule.kind,
+                ),
             ),
         ),
     ),
@@ -251,10 +243,12 @@ export const keptCases: Readonly<Record<string, (played: Played) => boolean>> = 
   'reads-text-where-it-had-counted': someRead(
     (read, own) => isText(read) && standingMerge(own) !== undefined,
   ),
-  'refused-delete-absorbs-nothing': someRefusedDelete((epochs) => epochs.some((one) => one < 0)),
-  'refused-delete-before-a-later-epoch': someRefusedDelete(
-    (epochs) => epochs.some((one) => one < 0) && epochs.some((one) => one > 0),
-  ),
+  'refused-delete-absorbs-nothing': (played) =>
+    mergedDeletes(played).some(
+      (refused, _, all) =>
+        !answerOf(played, refused) &&
+        all.some((one) => answerOf(played, one) && epochOf(one.capsule) < epochOf(refused.capsule)),
+    ),
   'renewed-before-eviction': (played) =>
     messagesOf(played, 'storage.register').some(({ atUs, message: renewal }) => {
       const reply = messagesOf(played, 'cache.registered').find(
@@ -280,24 +274,26 @@ export const keptCases: Readonly<Record<string, (played: Played) => boolean>> = 
           later.atUs - first.atUs > 1000 * (played.scenario.pace?.leaseMs ?? Infinity),
       ),
     ),
-  'takes-a-key-that-was-deleted-unseen': someRead((read, _, played) => {
-    const writes = entriesOf(played, 'write-result').filter(({ key }) => key === read.key);
-    const put = writes.find((one) => one.write.type === 'put' && isOneAttempt(one, read));
-    return writes.some(
-      (gone) =>
-        gone.write.type === 'delete' &&
-        !isOneAttempt(gone, read) &&
-        !covers(versionOf(read.capsule), versionOf(gone.capsule)) &&
-        covers(versionOf(put?.capsule), versionOf(gone.capsule)),
-    );
-  }),
-  'takes-its-turn-twice': (played) => entriesOf(played, 'read').filter(({ isEarly }) => isEarly).length > 1,
-  'two-deletes-start-one-epoch': (played) =>
-    mergedDeletes(played).some((one, _, all) =>
-      all.some((other) => !isOneAttempt(one, other) && epochOf(other.capsule) === epochOf(one.capsule)),
-    ),
   'waits-for-what-an-earlier-start-had': (played) => {
     const { atUs = Infinity } = startWithDependencies(played) ?? {};
     return entriesOf(played, 'read').some((one) => one.atUs > atUs);
   },
 };
+
+/** Plays the schedule, and tells what it has broken and whether it has met the named case. */
+export async function playKept(name: string, schedule: SeededSchedule, isStrict: boolean) {
+  const happenings: Happening[] = [];
+  let atUs = 0;
+  const { simulation, violations } = await runSchedule(schedule, {
+    isStrict,
+    trace: (step) => {
+      ({ atUs } = step);
+      if (step.kind === 'event') happenings.push(step);
+      else if (step.kind === 'message' && step.outcome === 'lost')
+        happenings.push({ ...step, isLost: true });
+    },
+    onDelivery: (to, message) => happenings.push({ atUs, to, message }),
+  });
+  const played = { scenario: schedule.scenario, history: simulation?.history ?? [], happenings };
+  return { violations, isMet: keptCases[name]?.(played) === true };
+}

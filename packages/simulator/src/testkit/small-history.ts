@@ -149,11 +149,11 @@ export const acknowledged = (
 });
 
 /** A client's whole put or delete. */
-export const puts: (...answer: Parameters<typeof acknowledged>) => Entries = (request, capsule, more) => [
-  asks(request, capsule),
-  arrives(capsule),
-  acknowledged(request, capsule, more),
-];
+export const puts: (...answer: Parameters<typeof acknowledged>) => Entries = (
+  request,
+  capsule,
+  more,
+) => [asks(request, capsule), arrives(capsule), acknowledged(request, capsule, more)];
 
 /** The answer to a client's get. */
 export const got = (request: number, capsule?: Capsule): HistoryEntry => ({

@@ -65,7 +65,11 @@ export function withReplicas(seed: string, level: ConsistencyLevel, scenario: Sc
   );
   const racer = [1, 2, 3].flatMap((round): readonly ClientStep[] => [
     pause(random, 3 * pauseMsMax),
-    { do: 'race', key: TAGGED, values: ['left', 'right'].map((side) => `${side} ${round} of replicas`) },
+    {
+      do: 'race',
+      key: TAGGED,
+      values: ['left', 'right'].map((side) => `${side} ${round} of replicas`),
+    },
   ]);
   const targets = { workers: scenario.workers.map(({ id }) => id), storages, keys };
   const mayTakeOver = storages !== scenario.storages && drawChance(random, 0.4);

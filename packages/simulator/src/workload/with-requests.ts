@@ -23,7 +23,8 @@ export function withRequests(seed: string, scenario: Scenario): Scenario {
   const random = seededRandom(`${seed}/requests`);
   const moments = faultsOf(scenario).flatMap((fault) => {
     const when = 'when' in fault ? fault.when : fault;
-    const isStart = fault.kind === 'compaction' || ('machine' in fault && fault.machine === SERVER_MACHINE);
+    const isStart =
+      fault.kind === 'compaction' || ('machine' in fault && fault.machine === SERVER_MACHINE);
     return 'atMs' in when ? [{ atMs: when.atMs, isStart }] : [];
   });
   const starts = moments.filter(({ isStart }) => isStart);
@@ -75,7 +76,10 @@ function drawVisitor(random: Random, label: string, atMs: number): readonly Clie
   const pauseMsMax = drawOne(random, [2, 6, 20]);
   const rounds = Array.from({ length: isReader ? 12 : 4 }, (_, round): readonly ClientStep[] => {
     const key = drawOne(random, [...OWN, ...SHARED]);
-    const pause = { do: 'wait', durationMs: drawInteger(random, { min: 1, max: pauseMsMax }) } as const;
+    const pause = {
+      do: 'wait',
+      durationMs: drawInteger(random, { min: 1, max: pauseMsMax }),
+    } as const;
     if (isReader) return [drawRead(random, drawOne(random, [key, COUNTER])), pause];
     const [value, isIdempotent] = [`${label}.${round}`, drawChance(random, 0.3)];
     const write = drawOne<ClientStep>(random, [
