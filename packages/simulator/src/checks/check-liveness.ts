@@ -56,9 +56,9 @@ export function checkLiveness(history: SimHistory, scenario: Scenario): readonly
     switch (entry.kind) {
       case 'waited':
         return [...hang(entry, faults), ...unexcusedFailure(entry, faults)];
-      case 'crash': {
+      case 'machine-end': {
         if (isShortlyAfter(entry.atUs, faults)) return [];
-        const sentence = `${entry.machine} ended at ${seconds(entry.atUs)}, when no fault was near`;
+        const sentence = `${entry.machine} ended at ${seconds(entry.atUs)}, when no fault was near: ${entry.detail}`;
         return [{ kind: 'needless-end', sentence }];
       }
       case 'probe': {

@@ -225,7 +225,7 @@ test('[SIM13] a set lacks members of a version that it covers only after a delet
   expect(alarmsIn([first, rests(set('2', 3))])).toEqual(['wrong-value']);
 });
 
-test("[SIM14] a retried invocation's 503 leaves its outcome open, and no other failure does", () => {
+test("[SIM14] a retried invocation's 503 or 507 leaves its outcome open, and no other failure does", () => {
   const plan = new Map([['f', new Map([['plan', { value: [{ add: 'added' }] }]])]]);
   const scenario = { clients: [[invoke('i', { arguments: plan, idempotencyKey: 'i' })]], machines };
   const final = { kind: 'final', atUs, client: 0, key: 'added', version: {}, value: '1' };
@@ -237,6 +237,10 @@ test("[SIM14] a retried invocation's 503 leaves its outcome open, and no other f
     final,
   ];
   expect(alarmsIn(retried('unavailable'), scenario)).not.toContain('counter');
+  expect(alarmsIn(retried('storage-full'), scenario)).not.toContain('counter');
+  expect(alarmsIn([begins('i'), answered('i', 'storage-full'), final], scenario)).toContain(
+    'counter',
+  );
   expect(alarmsIn(retried('function-error'), scenario)).toContain('counter');
   expect(alarmsIn([begins('i'), answered('i', 'unavailable'), final], scenario)).toContain(
     'counter',

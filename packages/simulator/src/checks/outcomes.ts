@@ -2,12 +2,13 @@
  * What the clients know of each invocation in the end, over all its tries.
  */
 import type { InvocationId, ProblemType } from '@stormglass/core';
-import type { SimHistory } from '../history/history.ts';
+import type { HistoryEntry, SimHistory } from '../history/history.ts';
+import { isSpaceRun } from '../history/space-entries.ts';
 import type { Scenario } from '../schedule/scenario.ts';
 import { stepOfTry } from '../schedule/tries.ts';
 
 /** These failures are not recorded under the idempotency key, so they speak only for their own try. */
-const UNRECORDED: ReadonlySet<ProblemType> = new Set([
+const UNRECORDED: ReadonlySet<string> = new Set<ProblemType>([
   'unavailable',
   'overloaded',
   'no-placement',
@@ -25,14 +26,28 @@ export function outcomesOf(
 ): ReadonlyMap<InvocationId, 'ok' | 'failed'> {
   const outcomes = new Map<InvocationId, 'ok' | 'failed'>();
   const unanswered = new Set<InvocationId>();
-  for (const entry of history) {
-    if (entry.kind !== 'waited' || entry.invocation === undefined) continue;
-    const step = stepOfTry(entry.invocation);
-    const { isAnswered, failure } = entry;
+  for (const { invocation, isAnswered, failure } of history.flatMap(endsOfTries)) {
+    const step = stepOfTry(invocation);
     if (!isAnswered) unanswered.add(step);
     else if (failure === undefined) outcomes.set(step, 'ok');
-    else if (machines === undefined || !unanswered.has(step) || !UNRECORDED.has(failure.type))
-      outcomes.set(step, 'failed');
+    else if (machines !== undefined && unanswered.has(step) && UNRECORDED.has(failure)) continue;
+    else if (!outcomes.has(step)) outcomes.set(step, 'failed');
   }
   return outcomes;
+}
+
+interface EndOfTry {
+  readonly invocation: InvocationId;
+  readonly isAnswered: boolean;
+  readonly failure?: string | undefined;
+}
+
+/** Of the runs of the limited space, the history has only their clients' requests. */
+function endsOfTries(entry: HistoryEntry): readonly EndOfTry[] {
+  if (!('invocation' in entry) || entry.invocation === undefined) return [];
+  const { invocation } = entry;
+  if (entry.kind === 'answer') return [{ invocation, isAnswered: true, failure: entry.failure }];
+  if (entry.kind === 'unanswered') return [{ invocation, isAnswered: false }];
+  if (entry.kind !== 'waited' || !isSpaceRun(invocation)) return [];
+  return [{ invocation, isAnswered: entry.isAnswered, failure: entry.failure?.type }];
 }

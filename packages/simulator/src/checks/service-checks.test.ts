@@ -6,7 +6,6 @@ import { checkFetches } from './check-fetches.ts';
 import { checkLists } from './check-lists.ts';
 import { checkLiveness } from './check-liveness.ts';
 import { checkSpace } from './check-space.ts';
-import { outcomesOf } from './outcomes.ts';
 
 const CLUSTER = { ...CALM_SCENARIO, machines: { count: 3, leaseMs: 4_000, faults: [] } };
 
@@ -56,34 +55,20 @@ test.each([
     [],
   ],
   ['a time-out of any other run', [fault(1, 30), waited(0, 30, 'timeout')], ['timeout']],
-  ['an end in a fault', [fault(1, 9), { kind: 'crash', atUs: 10e6 }], []],
-  ['an end long after it', [fault(1, 9), { kind: 'crash', atUs: 30e6 }], ['needless-end']],
+  ['an end in a fault', [fault(1, 9), { kind: 'machine-end', atUs: 10e6 }], []],
+  ['an end long after it', [fault(1, 9), { kind: 'machine-end', atUs: 30e6 }], ['needless-end']],
   ['a call after healing', [probe(0.1)], []],
   ['a failed call after healing', [fault(0, 9), probe(0.1, 'unavailable')], ['not-healed']],
   ['a slow call after healing', [fault(0, 9), probe(6)], ['not-healed']],
-])('liveness: %s', (_, history, kinds) => {
+])('[LIV1] [LIV2] [LIV3] [SIM15] liveness: %s', (_, history, kinds) => {
   expect(kindsOf(checkLiveness(history, CLUSTER))).toEqual(kinds);
 });
 
-describe('a try that is refused for lack of room', () => {
-  const refused = waited(1, 2, 'storage-full', { invocation: 'i~2' });
-  const unanswered = { ...waited(0, 1), isAnswered: false, run: undefined };
-
-  test('says nothing of an unanswered try through another machine', () => {
-    expect(outcomesOf([unanswered, refused], CLUSTER).has('i')).toBe(false);
-  });
-
-  test.each([
-    ['without such a try', [refused], CLUSTER],
-    ['on a single server', [unanswered, refused], CALM_SCENARIO],
-    [
-      'if its failure is recorded',
-      [unanswered, waited(1, 2, 'timeout', { invocation: 'i~2' })],
-      CLUSTER,
-    ],
-  ])('is final %s', (_, history, scenario) => {
-    expect(outcomesOf(history, scenario).get('i')).toBe('failed');
-  });
+test('[SIM16] the random loss of messages excuses a wait, but no time-out', () => {
+  const lossy = { ...CLUSTER, network: { ...CLUSTER.network, lossShare: 0.1 } };
+  expect(checkLiveness([waited(0, 20)], lossy)).toEqual([]);
+  expect(kindsOf(checkLiveness([waited(0, 20)], CLUSTER))).toEqual(['hang']);
+  expect(kindsOf(checkLiveness([waited(0, 30, 'timeout')], lossy))).toEqual(['timeout']);
 });
 
 describe('lists', () => {
@@ -115,7 +100,7 @@ describe('lists', () => {
     ],
     ['a key that nobody has put', [called], [], ['k1']],
     ['the order', [...committed('k1'), ...committed('k2'), called], ['k1', 'k2'], ['k2', 'k1']],
-  ])('%s', (_, before, right, wrong) => {
+  ])('[LST1] %s', (_, before, right, wrong) => {
     expect(checkLists([...before, listed(right)])).toEqual([]);
     expect(kindsOf(checkLists([...before, listed(wrong)]))).toEqual(['wrong-list']);
   });
@@ -128,7 +113,7 @@ describe('lists', () => {
   });
 });
 
-test('a run sends a request once, and every attempt gets its response', () => {
+test('[OUT1] a run sends a request once, and every attempt gets its response', () => {
   const sent = (invocation, body) => ({ kind: 'outbound', invocation, url: 'u', body });
   const got = (attempt, body) => ({ kind: 'fetched', call: `e#i.${attempt}.n1`, url: 'u', body });
   const first = [sent('i', 'one'), got(1, 'one')];
@@ -159,7 +144,7 @@ describe('a limited space', () => {
   const sentencesOf = (history, space = {}) =>
     checkSpace(history, { ...CALM_SCENARIO, space }).map(({ sentence }) => sentence);
 
-  test('runs in turn, each counted once, pass', () => {
+  test('[QUO1] runs in turn, each counted once, pass', () => {
     expect(sentencesOf([...first, ...run('space-2', 2, 3), holds(both)])).toEqual([]);
   });
 

@@ -295,6 +295,7 @@ const repeating: ReadonlySet<HistoryEntry['kind']> = new Set([
   'held',
   'start',
   'disturbance',
+  'machine-end',
   'waited',
 ]);
 

@@ -16,6 +16,14 @@ export interface DisturbanceEntry {
   readonly isFull?: boolean | undefined;
 }
 
+/** A machine has given up, or the others have ended it. */
+interface MachineEndEntry {
+  readonly kind: 'machine-end';
+  readonly atUs: number;
+  readonly machine: string;
+  readonly detail: string;
+}
+
 /** A client's request has ended, with or without an answer. */
 export interface WaitedEntry {
   readonly kind: 'waited';
@@ -55,7 +63,7 @@ export interface ListedEntry {
 }
 
 /** A function's request has left the platform. */
-export interface OutboundEntry {
+interface OutboundEntry {
   readonly kind: 'outbound';
   readonly atUs: number;
   readonly invocation: InvocationId;
@@ -65,7 +73,7 @@ export interface OutboundEntry {
 }
 
 /** `fetch` has returned. */
-export interface FetchedEntry {
+interface FetchedEntry {
   readonly kind: 'fetched';
   readonly atUs: number;
   /** `cloud.id` of the call. */
@@ -76,7 +84,7 @@ export interface FetchedEntry {
 }
 
 /** A function of the limited space was called, or has read a key. */
-export interface SpaceCallEntry {
+interface SpaceCallEntry {
   readonly kind: 'space-call';
   readonly atUs: number;
   readonly invocation: InvocationId;
@@ -95,6 +103,7 @@ export interface SpaceEntry {
 
 export type ServiceEntry =
   | DisturbanceEntry
+  | MachineEndEntry
   | WaitedEntry
   | ProbeEntry
   | ListedEntry

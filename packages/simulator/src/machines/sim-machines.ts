@@ -249,7 +249,7 @@ export class SimMachines {
   }
 
   #onEnd(machine: SimMachine, end: MachineEnd): void {
-    const { queue, faults, trace } = this.#world;
+    const { queue, faults, trace, record } = this.#world;
     if (!machine.lifetime.isAlive) return;
     trace?.({ kind: 'fault', atUs: queue.nowUs, text: `${machine.name} ends: ${end.detail}` });
     // The simulated engine keeps all that it has acknowledged.
@@ -257,6 +257,7 @@ export class SimMachines {
     if (end.reason !== 'left') {
       faults.count('machine ended');
       this.ends.push(end);
+      record({ kind: 'machine-end', atUs: queue.nowUs, machine: machine.name, detail: end.detail });
     }
     this.#replace(machine, machine.relaunchMs ?? RELAUNCH_MS, false);
   }
