@@ -84,11 +84,11 @@ export class FaultDriver {
 
   #crash({ id, machine, restartAfterMs }: Crash): void {
     const { cluster, scenario } = this.#options;
-    this.#record(id, restartAfterMs);
     if (machine === SERVER_MACHINE || machine === CONTROL_MACHINE) {
       cluster.crashServer(restartAfterMs, { withStorage: machine === SERVER_MACHINE });
     } else if (isWorker(scenario, machine)) cluster.crashWorker(machine, restartAfterMs);
     else cluster.crashStorage(machine, restartAfterMs);
+    this.#record(id, restartAfterMs);
   }
 
   #begin(fault: Exclude<PlannedFault, Crash>): void {

@@ -62,6 +62,9 @@ export function runMachines(
       await scripts.register();
       driver.plan(plan.faults);
       const handle = { queue, machines, clients, driver };
+      // A script injects faults of its own, at any time.
+      if (options.steerMachines !== undefined)
+        record({ kind: 'disturbance', atUs: queue.nowUs, untilUs: Infinity, fault: 'the script' });
       await Promise.all([scripts.runAll(), options.steerMachines?.(handle)]);
       driver.stop();
       machines.calm();
