@@ -1,11 +1,17 @@
 /**
- * The released client of contract 11 refuses kinds, frames and values that it does not know. Its schemas
- * are those of the OpenAPI document that its server published, which is recorded and never made anew.
+ * The released clients of contracts 11 and 16 refuse values that they do not know. Their schemas are those of the
+ * OpenAPI documents that their servers published, which are recorded and never made anew.
  */
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { listExamples, unwrap } from '@stormglass/client';
-import { CONTRACT_VERSION_UNNAMED, isMachineChange, versionOfKind } from '@stormglass/contract';
+import {
+  condition,
+  invocationStatus,
+  isMachineChange,
+  releasedValues,
+  versionOfKind,
+} from '@stormglass/contract';
 import { consistencyLevels } from '@stormglass/core';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { ApiDriver } from '../api-driver.ts';
@@ -14,6 +20,7 @@ import { RawStream } from '../raw-stream.ts';
 import { type JsonSchema, misfits } from './schema-misfits.ts';
 
 interface Operation {
+  parameters?: { name: string }[];
   responses: Record<string, { content?: Record<string, { schema: JsonSchema }> }>;
   'x-websocket'?: { down: JsonSchema };
 }
@@ -23,7 +30,6 @@ interface Document {
 }
 
 const FRAMES = 'frames of the live stream';
-const recording = new URL('recorded-data/openapi-contract-11.json.gz', import.meta.url);
 
 /** The schema of everything that a server sends, by name. */
 function answersOf(text: string, isLeftOut = (_value: unknown) => false): Map<string, JsonSchema> {
@@ -45,43 +51,67 @@ function answersOf(text: string, isLeftOut = (_value: unknown) => false): Map<st
   return answers;
 }
 
-const released = answersOf(String(gunzipSync(readFileSync(recording))));
+function recorded(contract: number) {
+  const file = new URL(`recorded-data/openapi-contract-${contract}.json.gz`, import.meta.url);
+  return answersOf(String(gunzipSync(readFileSync(file))));
+}
 
-const newerKinds = new Set<unknown>(
-  Object.entries(versionOfKind).flatMap(([kind, version]) =>
-    version > CONTRACT_VERSION_UNNAMED ? [kind] : [],
-  ),
-);
+const contract11 = recorded(11);
+const contract16 = recorded(16);
 
-/**
- * The values that only a cluster on an engine sends. Its stream withholds the changes from older viewers. Its
- * conditions are not withheld, so a released client refuses a status that has one (docs/events.md#versions).
- */
-const needsEngine = (value: unknown): boolean =>
-  isMachineChange(String(value)) ||
-  // A single server sends this one too, and withholds it likewise.
-  value === 'compacted' ||
-  ['engine-unreachable', 'engine-not-replicated', 'machine-unreachable'].includes(String(value));
+/** The values that lists and the status leave out for a request that names no version. */
+const newerValues = new Set<unknown>([
+  ...invocationStatus.shape.status.options,
+  ...consistencyLevels,
+  ...condition.shape.type.options,
+]).difference(new Set(Object.values(releasedValues).flat()));
 
-test('whatever a single server may send fits the released schemas, except events of newer kinds', async ({
-  server,
-}) => {
-  const current = answersOf(await (await fetch(`${server.url}/openapi.json`)).text(), needsEngine);
-  // The stream also withholds a plan with one of the newer actions.
-  const isNewerEvent = ({ properties }: JsonSchema) =>
-    newerKinds.has(properties?.['kind']?.const) ||
-    ['replicas', 'machines'].includes(String(properties?.['type']?.const));
-  expect(released.size).toBeGreaterThan(50);
-  expect(
-    [...released].flatMap(([name, schema]) => {
-      const now = current.get(name);
-      return now === undefined ? [`${name} is gone`] : misfits(now, schema, name, isNewerEvent);
-    }),
-  ).toEqual([]);
-});
+/** An answer about one run, DAG or trigger is always whole: only who uses a feature meets its values there. */
+const ABOUT_ONE = /\/(?:(?:dags|functions|triggers)\/\{name\}|invocations\/\{id\})/u;
+
+function mayHaveNewerValues({ paths }: Document, answer: string): boolean {
+  const [method = '', path = ''] = answer.split(' ');
+  const { parameters = [] } = paths[path]?.[method] ?? {};
+  return ABOUT_ONE.test(path) || parameters.some(({ name }) => name === 'Stormglass-Contract');
+}
+
+/** Contract 16 promised these to everybody, so a client of 11 refuses a status that has one (docs/events.md#versions). */
+const ENGINE_CONDITIONS = ['engine-unreachable', 'engine-not-replicated', 'machine-unreachable'];
+
+/** The stream withholds these changes from a viewer of 11. */
+const isWithheldFrom11 = (value: unknown) =>
+  isMachineChange(String(value)) || value === 'compacted';
+
+for (const { contract, released, exceptions } of [
+  { contract: 11, released: contract11, exceptions: ENGINE_CONDITIONS },
+  { contract: 16, released: contract16, exceptions: [] },
+]) {
+  test(`whatever the server may send to a client of contract ${contract} fits its schemas`, async ({
+    server,
+  }) => {
+    const text = await (await fetch(`${server.url}/openapi.json`)).text();
+    const document = JSON.parse(text);
+    const isExcepted = (value: unknown) =>
+      exceptions.includes(String(value)) || (contract === 11 && isWithheldFrom11(value));
+    const whole = answersOf(text, isExcepted);
+    const filtered = answersOf(text, (value) => isExcepted(value) || newerValues.has(value));
+    const isNewerEvent = ({ properties }: JsonSchema) =>
+      Object.entries(versionOfKind).some(
+        ([kind, version]) => version > contract && properties?.['kind']?.const === kind,
+      ) ||
+      (contract === 11 && ['replicas', 'machines'].includes(String(properties?.['type']?.const)));
+    expect(released.size).toBeGreaterThan(50);
+    expect(
+      [...released].flatMap(([name, schema]) => {
+        const now = (mayHaveNewerValues(document, name) ? filtered : whole).get(name);
+        return now === undefined ? [`${name} is gone`] : misfits(now, schema, name, isNewerEvent);
+      }),
+    ).toEqual([]);
+  });
+}
 
 test('the comparison of schemas sees a new value, kind or type, and a field that may be missing', () => {
-  const frames = released.get(FRAMES)!;
+  const frames = contract11.get(FRAMES)!;
   const changed = (from: string, to: string) =>
     misfits(JSON.parse(JSON.stringify(frames).replace(from, to)), frames, '', () => false);
   expect(changed('"worker-joined"', '"worker-joined","machine-joined"')).toHaveLength(1);
@@ -91,32 +121,48 @@ test('the comparison of schemas sees a new value, kind or type, and a field that
   expect(changed('"oldest":{', '"added":{"type":"string"},"oldest":{')).toEqual([]);
 });
 
-test('the examples at every level give only released frames and traces', async ({ ownServer }) => {
+test('the examples at every level give only released frames, traces and lists', async ({
+  ownServer,
+}) => {
   const api = new ApiDriver(ownServer.url);
   const ajv = new Ajv2020({ strict: false });
-  const refused = (name: string, bodies: readonly unknown[]) => {
-    const fits = ajv.compile(released.get(name)!);
-    return bodies.filter((body) => !fits(body));
-  };
+  const fits = (released: Map<string, JsonSchema>, name: string, body: unknown) =>
+    ajv.validate(released.get(name)!, body);
   using stream = await RawStream.open(api.url);
   stream.subscribe({ since: 0 });
-  const traces = [];
+  const TRACE = 'get /api/v1/invocations/{id}/trace 200';
+  const refusedBy11 = new Set();
   let last = '';
   for (const example of await unwrap(listExamples(api.client))) {
     const { dag } = await api.installExample(example.id);
-    for (const consistency of consistencyLevels) {
+    for (const consistency of releasedValues.consistency) {
       last = (await api.invokeDag(dag, example.arguments, { consistency })).invocation;
-      // Gossip calls `cloud.list`, which came after that client, and a trace is never filtered.
       const { body } = await api.http.get(`/api/v1/invocations/${last}/trace?with=keys`);
-      traces.push({ ...body, events: body.events.filter(({ kind }) => kind !== 'keys.listed') });
+      expect(fits(contract16, TRACE, body), `the trace of ${dag}`).toBe(true);
+      if (!fits(contract11, TRACE, body)) refusedBy11.add(example.id);
     }
   }
+  // Gossip itself calls `cloud.list`, which came after that client, and an answer about one run is whole.
+  expect([...refusedBy11]).toEqual(['gossip']);
   await stream.untilEvent(
     'the end of the last run',
     ({ kind, invocation }) => kind === 'invocation.finished' && invocation === last,
   );
   stream.subscribe({ image: true });
   await stream.until('the image', ({ frames }) => frames.some(({ type }) => type === 'image'));
-  expect(refused(FRAMES, stream.frames)).toEqual([]);
-  expect(refused('get /api/v1/invocations/{id}/trace 200', traces)).toEqual([]);
+  expect(stream.frames.filter((frame) => !fits(contract11, FRAMES, frame))).toEqual([]);
+  const lists = [
+    'invocations',
+    'invocations/latest',
+    'dags',
+    'functions',
+    'keys',
+    'examples',
+    'cluster',
+  ];
+  for (const path of [...lists.map((list) => `/api/v1/${list}`), '/readyz']) {
+    const body = await (await fetch(api.url + path)).json();
+    for (const released of [contract11, contract16])
+      expect(fits(released, `get ${path} 200`, body), path).toBe(true);
+  }
 });

@@ -1,12 +1,16 @@
+import { CONTRACT_VERSION } from '@stormglass/contract';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import {
   addWorker,
   createClient,
   deleteDag,
   getHealth,
+  getReadiness,
+  getScalingHistory,
   getKey,
   getTrace,
   invokeFunction,
+  listInvocations,
   orAbsent,
   ProblemError,
   putKey,
@@ -47,6 +51,7 @@ test('the token and options become headers, and the key is escaped', async () =>
   expect(Object.fromEntries(requests[0]!.headers)).toMatchObject({
     authorization: 'Bearer secret',
     'if-match': '"tag"',
+    'stormglass-contract': String(CONTRACT_VERSION),
     'idempotency-key': 'once',
   });
 });
@@ -91,8 +96,33 @@ test.each([
   );
 });
 
+const run = {
+  invocation: 'i',
+  status: 'suspended',
+  consistency: 'serializable',
+  startedAt: '',
+  attempts: 1,
+};
+
+test.each([
+  ['a run', listInvocations, { invocations: [run] }],
+  ['a condition', getReadiness, { status: 'tired', conditions: [{ type: 'eclipse', detail: '' }] }],
+  ['a variant', getScalingHistory, { samples: [], decisions: [{ type: 'zones' }] }],
+])('%s with values of a later version is passed on as it came', async (_case, get, body) => {
+  stubFetch(Response.json(body));
+  expect(await get(client)).toEqual({ ok: true, value: body });
+});
+
+test.each([{ status: undefined }, { status: 7 }, { attempts: 'one' }])(
+  'an unknown value does not excuse %o',
+  async (misfit) => {
+    stubFetch(Response.json({ invocations: [{ ...run, ...misfit }] }));
+    expect(await listInvocations(client)).toMatchObject({ problem: { type: 'unexpected-answer' } });
+  },
+);
+
 test('a trace leaves out events of a later version, but refuses a malformed one', async () => {
-  const head = { invocation: 'i', consistency: 'lww', status: 'succeeded', nodes: [], edges: [] };
+  const head = { invocation: 'i', consistency: 'lww', status: 'suspended', nodes: [], edges: [] };
   const known = { seq: 2, at: 1, kind: 'cluster.changed', change: 'worker-joined', id: 'w1' };
   const trace = (other: object) => Response.json({ ...head, events: [other, known] });
   stubFetch(trace({ seq: 1, at: 1, kind: 'flow.rested' }), trace({ ...known, id: 7 }));

@@ -284,6 +284,7 @@ export {
   versionList,
   type VersionList,
 } from './http/versions.ts';
+export { CONTRACT_HEADER, releasedValues } from './http/released-values.ts';
 export {
   CONTRACT_VERSION,
   CONTRACT_VERSION_MIN,

@@ -28,6 +28,7 @@ import {
 import { type HttpAnswer, json, refuseFailure } from '../http/answer.ts';
 import { endpoint, type Endpoint, queryEndpoint } from '../http/endpoint.ts';
 import { cursorOf, keyOf, keyPageQuery } from '../http/key-page-query.ts';
+import { contractHeader, withReadableConditions } from '../http/released-clients.ts';
 import { clusterStatusIn } from '../spaces/cluster-status.ts';
 import type { ServerContext } from './server-context.ts';
 
@@ -153,9 +154,11 @@ export const clusterStatusRoute = (context: ServerContext): Endpoint =>
     path: '/api/v1/cluster',
     tag,
     summary: 'Machines, workers, storage nodes and schedulers',
+    headers: [contractHeader],
     answers: { 200: { description: 'The cluster now.', schema: clusterStatus } },
     problems: ['unavailable'],
-    handle: async () => json(200, await clusterStatusIn(context, context.spaces)),
+    handle: async ({ headers }) =>
+      json(200, withReadableConditions(headers, await clusterStatusIn(context, context.spaces))),
   });
 
 export const cachedKeysRoute = ({ cluster }: ServerContext): Endpoint =>

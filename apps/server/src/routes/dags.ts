@@ -18,6 +18,7 @@ import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
 import { mapInSlices } from '../http/map-in-slices.ts';
 import { preconditionHeaders, tagged } from '../http/preconditions.ts';
 import { problemFor } from '../http/problem-document.ts';
+import { contractHeader, readableRows } from '../http/released-clients.ts';
 import type { ServerContext } from './server-context.ts';
 import { draftOf } from '../catalog/drafts.ts';
 import { definitionRoutes, refuseWrite, targetOfPut, type Resource } from './definitions.ts';
@@ -125,11 +126,14 @@ export function dagRoutes(context: ServerContext): readonly Endpoint[] {
       path: '/api/v1/dags',
       tag,
       summary: 'List the DAGs',
+      headers: [contractHeader],
       isCompressed: true,
       answers: { 200: { description: 'All of them, by name.', schema: dagList } },
       problems: [],
-      handle: async () =>
-        jsonWithList(200, {}, 'dags', await mapInSlices(catalog.dags.all(), dagDetailOf)),
+      handle: async ({ headers }) => {
+        const details = await mapInSlices(catalog.dags.all(), dagDetailOf);
+        return jsonWithList(200, {}, 'dags', readableRows(headers, details));
+      },
     }),
     ...definitionRoutes(context, resource),
     ...versionRoutes(context, resource),

@@ -5,6 +5,7 @@ import { exampleInstallBody, exampleInstalled, exampleList } from '@stormglass/c
 import { answerResult, json, refuse } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
 import { problemFor } from '../http/problem-document.ts';
+import { contractHeader, readableRows } from '../http/released-clients.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Examples';
@@ -16,9 +17,10 @@ export function exampleRoutes({ examples }: ServerContext): readonly Endpoint[] 
       path: '/api/v1/examples',
       tag,
       summary: 'The examples that come with the server',
+      headers: [contractHeader],
       answers: { 200: { description: 'All of them, easiest first.', schema: exampleList } },
       problems: [],
-      handle: () => json(200, { examples: examples.list }),
+      handle: ({ headers }) => json(200, { examples: readableRows(headers, examples.list) }),
     }),
     bodyEndpoint({
       method: 'POST',

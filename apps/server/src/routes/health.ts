@@ -10,6 +10,7 @@ import type { Machines } from '../cluster/machines.ts';
 import { json, refuse } from '../http/answer.ts';
 import { endpoint, type Endpoint } from '../http/endpoint.ts';
 import { problemFor } from '../http/problem-document.ts';
+import { contractHeader, withReadableConditions } from '../http/released-clients.ts';
 import { METRICS_TYPE } from '../metrics/metrics.ts';
 import type { MachineContext } from './server-context.ts';
 
@@ -43,6 +44,7 @@ export function healthRoutes(
       needs: 'nothing',
       tag,
       summary: 'At least one worker takes work, and the data folder is in place',
+      headers: [contractHeader],
       answers: {
         200: {
           description: 'Ready; `degraded` with the `conditions` that need attention.',
@@ -60,7 +62,8 @@ export function healthRoutes(
                 detail: `${type}: ask with the token, or see the log.`,
               }))
             : found;
-        const degradation = conditions && { conditions, damagedRecords };
+        const degradation =
+          conditions && withReadableConditions(headers, { conditions, damagedRecords });
         const absence = cluster.machines && whyAbsent(cluster.machines);
         if (absence !== undefined) return refuse(problemFor('unavailable', absence, degradation));
         const missing = conditions?.find(({ type }) => type === 'data-missing');

@@ -11,6 +11,7 @@ import { LISTED_LENGTH_MAX } from '../history/run-record.ts';
 import { jsonText } from '../http/answer.ts';
 import { queryEndpoint, type Endpoint } from '../http/endpoint.ts';
 import { cursorText, pageQuery } from '../http/page-query.ts';
+import { contractHeader, readableValues } from '../http/released-clients.ts';
 import { statusText } from '../invocations/run-text.ts';
 import type { ServerContext } from './server-context.ts';
 
@@ -62,12 +63,14 @@ const mark = (description: string) =>
     .optional()
     .describe(description);
 
+const statuses = invocationStatus.shape.status.options;
+
 const listQuery = pageQuery.extend({
   cursor: cursorText(/^\d{1,15}$/u),
   dag: z.string().optional(),
   function: z.string().optional(),
   trigger: several((value) => value !== '', 'the name of a trigger').optional(),
-  status: oneOf(invocationStatus.shape.status.options),
+  status: oneOf(statuses),
   consistency: oneOf(consistencyLevels),
   worker: several((value) => value !== '', 'a worker such as w1').optional(),
   version: several((value) => /^\d{1,9}$/u.test(value), 'a whole number')
@@ -123,17 +126,27 @@ export function invocationListRoute(context: ServerContext): Endpoint {
       'without quotes and escapes. `result` also looks in errors. Arguments and results of ' +
       'more than 2,000 characters are left out; ask for their invocation. There is more as long as a ' +
       '`cursor` comes, also after a page that is not full.',
+    headers: [contractHeader],
     query: listQuery,
     hasFilters: true,
     isCompressed: true,
     answers: { 200: { description: 'One page.', schema: invocationList } },
     problems: [],
-    handle: async (_input, { cursor, limit, dag, function: name, with: extras = [], ...rest }) => {
+    handle: async (
+      { headers },
+      { cursor, limit, dag, function: name, with: extras = [], ...rest },
+    ) => {
       const targets = [
         ...(await targetFilter(context, 'dag', dag)),
         ...(await targetFilter(context, 'function', name)),
       ];
-      const filter = { ...rest, targets, before: cursor };
+      const filter = {
+        ...rest,
+        status: rest.status ?? readableValues(headers, 'status', statuses),
+        consistency: rest.consistency ?? readableValues(headers, 'consistency', consistencyLevels),
+        targets,
+        before: cursor,
+      };
       const [page, status, total] = await Promise.all([
         runs.list(filter, limit),
         history.status(),

@@ -6,6 +6,7 @@ import * as z from 'zod';
 import { idOf } from '../catalog/definitions.ts';
 import { json } from '../http/answer.ts';
 import { type Endpoint, queryEndpoint } from '../http/endpoint.ts';
+import { contractHeader, readableRows } from '../http/released-clients.ts';
 import type { ServerContext } from './server-context.ts';
 
 const latestQuery = z.object({
@@ -23,12 +24,13 @@ export function latestInvocationsRoute({ catalog, history, runs }: ServerContext
     tag: 'Invocations',
     summary: 'The newest invocation of each DAG',
     description: 'Without arguments and results. A DAG that has no kept invocation is left out.',
+    headers: [contractHeader],
     query: latestQuery,
     hasFilters: true,
     isCompressed: true,
     answers: { 200: { description: 'One entry for each DAG.', schema: latestInvocations } },
     problems: [],
-    handle: async (_input, { dag: names }) => {
+    handle: async ({ headers }, { dag: names }) => {
       const dags = new Set(
         names?.flatMap((name) => catalog.dags.find(name) ?? []) ?? catalog.dags.all(),
       );
@@ -47,7 +49,7 @@ export function latestInvocationsRoute({ catalog, history, runs }: ServerContext
           durationMs: run.status === 'running' ? undefined : run.durationUs / 1_000,
         };
       });
-      return json(200, { invocations, history: status });
+      return json(200, { invocations: readableRows(headers, invocations), history: status });
     },
   });
 }

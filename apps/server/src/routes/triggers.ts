@@ -17,6 +17,7 @@ import {
 } from '../http/preconditions.ts';
 import { isRecord } from '../triggers/check-trigger.ts';
 import { triggerNotFound, type Triggers } from '../triggers/triggers.ts';
+import { contractHeader, readableRows } from '../http/released-clients.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Triggers';
@@ -95,12 +96,13 @@ export const triggerRoutes = ({ triggers }: ServerContext): readonly Endpoint[] 
     path: '/api/v1/triggers',
     tag,
     summary: 'List the triggers',
+    headers: [contractHeader],
     isCompressed: true,
     answers: { 200: { description: 'All of them, by name.', schema: triggerList } },
     problems: [],
     handle: async ({ headers }) => {
       const details = await mapInSlices(triggers.all(), (one) => triggers.detailOf(one, headers));
-      return jsonWithList(200, {}, 'triggers', details);
+      return jsonWithList(200, {}, 'triggers', readableRows(headers, details));
     },
   }),
   endpoint({

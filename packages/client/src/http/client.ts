@@ -1,7 +1,13 @@
 /**
  * Sends one HTTP request. Responses are validated against the contract, and failures are values.
  */
-import { type Problem, problem as problemSchema } from '@stormglass/contract';
+import {
+  CONTRACT_HEADER,
+  CONTRACT_VERSION,
+  type Problem,
+  problem as problemSchema,
+} from '@stormglass/contract';
+import { parseWithUnknownValues, type Schema } from '../unknown-values.ts';
 import { proxyProblem } from './proxy-problem.ts';
 
 /**
@@ -11,11 +17,6 @@ import { proxyProblem } from './proxy-problem.ts';
 export type ApiResult<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly problem: Problem };
-
-/** The part of a zod schema that the client uses. */
-interface Schema<T> {
-  safeParse(input: unknown): { success: true; data: T } | { success: false; error: Error };
-}
 
 export interface RequestOptions {
   /** Stops waiting, with the problem `aborted`. Does not undo what the server has begun. */
@@ -129,6 +130,7 @@ function headersOf(request: ApiRequest<unknown>, { url, token }: ClientOptions):
   const { body, ifMatch, ifAbsent, idempotencyKey } = request;
   return new Headers({
     accept: 'application/json',
+    [CONTRACT_HEADER]: String(CONTRACT_VERSION),
     ...(body !== undefined && { 'content-type': 'application/json' }),
     ...(token !== undefined && { authorization: `Bearer ${token}` }),
     // The server needs it for the cookie's path and for links, and not every proxy sends it.
@@ -147,7 +149,7 @@ function resultOf<T>(response: Response, body: unknown, schema: Schema<T>): ApiR
   if (ok && headers.get('content-type')?.startsWith('text/html'))
     return { ok: false, problem: proxyProblem(status) };
   if (ok) {
-    const parsed = schema.safeParse(body);
+    const parsed = parseWithUnknownValues(schema, body);
     return parsed.success ? { ok, value: parsed.data } : unexpected(status, parsed.error.message);
   }
   const parsed = problemSchema.safeParse(body);

@@ -170,6 +170,23 @@ test('a frame that is not the protocol is not delivered', () => {
   expect(stream.connection.getState().reason).toMatch(/does not know/u);
 });
 
+test('an image with a status of a later version is passed on', () => {
+  const { network, received } = start();
+  const run = {
+    invocation: 'i',
+    dag: 'd',
+    consistency: 'lww',
+    status: 'suspended',
+    attempt: 1,
+    startedAt: 1,
+    nodes: {},
+  };
+  const image = { type: 'image', seq: 6, view: { workers: {}, storages: {}, invocations: [run] } };
+  network.say(hello(6));
+  network.socket().receive(JSON.stringify(image));
+  expect(received.at(-1)).toEqual(image);
+});
+
 test('frames, kinds and values of a later version are skipped, and the stream goes on', () => {
   const { network, received, receivedSeqs, status } = start();
   const sayEvents = (...list: object[]) =>

@@ -13,7 +13,7 @@ import {
 import { retryDelayMs } from '../backoff.ts';
 import { type ClientOptions, parseJsonOrText, urlOf } from '../http/client.ts';
 import { queryText } from '../http/query.ts';
-import { rawEventsOf, skippingUnknownEvents } from '../known-events.ts';
+import { fieldOf, rawEventsOf, skippingUnknownEvents } from '../unknown-values.ts';
 import {
   type Connection,
   type ConnectionInput,
@@ -64,9 +64,6 @@ const FIRST_REPLAY_EVENTS_MAX = 100;
 const REPLAY_MARGIN = 0.1;
 
 const frameSchema = skippingUnknownEvents(down);
-
-const fieldOf = (value: unknown, name: string): unknown =>
-  typeof value === 'object' && value !== null ? Reflect.get(value, name) : undefined;
 
 function isFrameOfLaterVersion(frame: unknown): boolean {
   const type = fieldOf(frame, 'type');

@@ -27,7 +27,7 @@ import {
   segmentOf,
 } from '../http/client.ts';
 import { type PageQuery, queryText } from '../http/query.ts';
-import { skippingUnknownEvents } from '../known-events.ts';
+import { skippingUnknownEvents } from '../unknown-values.ts';
 
 const path = (id: string) => `/api/v1/invocations/${segmentOf(id)}`;
 

@@ -109,6 +109,8 @@ export class Server {
       this.#url.protocol === 'https:' ? await import('node:https') : await import('node:http');
     const headers = {
       accept: 'application/json',
+      // The commands pass on values that they do not know, so the server may list everything.
+      'stormglass-contract': '16',
       ...(body !== undefined && { 'content-type': 'application/json' }),
       ...(this.#token !== undefined && { authorization: `Bearer ${this.#token}` }),
       ...more,

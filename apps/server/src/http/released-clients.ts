@@ -1,0 +1,65 @@
+/**
+ * What a list or a status holds for a request that names no contract version (docs/events.md#versions).
+ */
+import type { IncomingHttpHeaders } from 'node:http';
+import { CONTRACT_HEADER, releasedValues } from '@stormglass/contract';
+
+/** An operation that uses this file lists the header, which also puts it into `Vary`. */
+export const contractHeader = {
+  name: 'Stormglass-Contract',
+  description:
+    "The client's contract version. Without it, rows with a value that is newer than version 16 are left out.",
+};
+
+type Enumeration = keyof typeof releasedValues;
+
+const isReadable = (
+  headers: IncomingHttpHeaders,
+  enumeration: Enumeration,
+  value: string | undefined,
+): boolean =>
+  value === undefined ||
+  headers[CONTRACT_HEADER] !== undefined ||
+  releasedValues[enumeration].some((released) => released === value);
+
+interface Row {
+  readonly status?: string | undefined;
+  readonly consistency?: string | undefined;
+}
+
+export const readableRows = <T extends Row>(
+  headers: IncomingHttpHeaders,
+  rows: readonly T[],
+): T[] =>
+  rows.filter(
+    ({ status, consistency }) =>
+      isReadable(headers, 'status', status) && isReadable(headers, 'consistency', consistency),
+  );
+
+/**
+ * The filter of a paged list whose request has none for this field, so that pages and totals stay right.
+ * `undefined` if the client can read all of `values`.
+ */
+export function readableValues(
+  headers: IncomingHttpHeaders,
+  enumeration: Enumeration,
+  values: readonly string[],
+): readonly string[] | undefined {
+  const readable = values.filter((value) => isReadable(headers, enumeration, value));
+  return readable.length < values.length ? readable : undefined;
+}
+
+interface WithConditions {
+  readonly conditions?: readonly { readonly type: string }[] | undefined;
+}
+
+/** Moves the conditions that the client would refuse to `newerConditions`, where a person with curl still sees them. */
+export function withReadableConditions<Status extends WithConditions>(
+  headers: IncomingHttpHeaders,
+  status: Status,
+): Omit<Status, 'conditions'> & Readonly<Record<'conditions' | 'newerConditions', unknown>> {
+  const { readable, newer } = Object.groupBy(status.conditions ?? [], ({ type }) =>
+    isReadable(headers, 'condition', type) ? 'readable' : 'newer',
+  );
+  return { ...status, conditions: readable, newerConditions: newer };
+}
