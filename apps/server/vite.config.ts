@@ -62,8 +62,7 @@ const builtinsLoadLazily: Plugin = {
 };
 
 interface BridgeModule {
-  readonly BRIDGE_ENTRY: string;
-  readonly loadBridge: () => ReadonlyMap<string, string>;
+  readonly loadBridge: () => ReadonlyMap<string, unknown>;
 }
 
 /** Strips the types of the isolates' code at build time; that would dominate a worker's start-up. */
@@ -72,10 +71,9 @@ const bridgeIsReady: Plugin = {
   enforce: 'pre',
   async load(id) {
     if (!id.endsWith('/host/bridge-source.ts')) return null;
-    const { BRIDGE_ENTRY, loadBridge }: BridgeModule = await import(id);
+    const { loadBridge }: BridgeModule = await import(id);
     return [
       `const bridge = new Map(${JSON.stringify([...loadBridge()])});`,
-      `export const BRIDGE_ENTRY = ${JSON.stringify(BRIDGE_ENTRY)};`,
       'export const loadBridge = () => bridge;',
     ].join('\n');
   },

@@ -49,6 +49,7 @@ export interface Cluster extends Pick<ServerRoles, 'client' | 'ring' | 'compacto
     | 'workers'
     | 'spares'
     | 'failedStarts'
+    | 'coldStarts'
     | 'refresh'
     | 'addWorker'
     | 'drainWorker'

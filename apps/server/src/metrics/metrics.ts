@@ -86,7 +86,7 @@ export class Metrics {
   async read(
     status: ClusterStatus,
     acceptedWaiting: number,
-    merges: Cluster['merges'],
+    { merges, supervisor }: Pick<Cluster, 'merges' | 'supervisor'>,
   ): Promise<string> {
     const { ended, durations } = this.#all;
     return [
@@ -118,6 +118,11 @@ export class Metrics {
         'stormglass_worker_crashes_total',
         'Workers that ended unasked, or were killed.',
         this.#crashes,
+      ),
+      counter(
+        'stormglass_cold_starts_total',
+        'Calls for which a worker had to open an instance of their function.',
+        supervisor.coldStarts(),
       ),
       counter(
         'stormglass_forwarded_requests_total',

@@ -91,7 +91,7 @@ export function healthRoutes(
         const text = await metrics.read(
           await statusOfMachine(cluster, cluster.space),
           invocations.queued,
-          cluster.merges,
+          cluster,
         );
         return { kind: 'text', status: 200, text, type: METRICS_TYPE };
       },

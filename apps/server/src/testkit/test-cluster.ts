@@ -115,6 +115,7 @@ export function inProcessSupervisor(
       })),
     spares: () => [],
     failedStarts: () => undefined,
+    coldStarts: () => 0,
     refresh: async () => undefined,
     addWorker: async () => {
       lastNumber += 1;
@@ -127,8 +128,7 @@ export function inProcessSupervisor(
         ...setup,
         ports,
         decodeValue: decodeForIsolates,
-        createHost: (executor) =>
-          createIsolateHost({ executor, placeholderOf: signedPlaceholders(placeholderKey) }),
+        createHost: () => createIsolateHost({ placeholderOf: signedPlaceholders(placeholderKey) }),
       });
       workers.set(worker, roles);
       for (const role of roles.all) transport.add(role);

@@ -19,10 +19,6 @@ import {
 import { createWorkerRoles } from '@stormglass/runtime';
 import { warmUp } from './warm-up.ts';
 
-/** The memory that idle functions keep in a large worker. With the cache, less than the watchdog allows. */
-const WARM_BYTES_MAX = 384 * 2 ** 20;
-const LARGE_WORKER_BYTES = 512 * 2 ** 20;
-
 /** Resolves when the process is ready to become a worker. */
 export async function startWorker(): Promise<void> {
   const watchdog = startWatchdog({ reportFd: WATCHDOG_FD });
@@ -34,15 +30,11 @@ export async function startWorker(): Promise<void> {
     createRoles: ({ placeholderKey, ...setup }, guard) => {
       const placeholderOf =
         placeholderKey === undefined ? undefined : signedPlaceholders(placeholderKey);
-      const warmLimit = {
-        bytesMax: WARM_BYTES_MAX / setup.executors.length,
-        fromRssBytes: LARGE_WORKER_BYTES,
-      };
+      const host = createIsolateHost({ watch: watchdog.watch, placeholderOf });
       const roles = createWorkerRoles({
         ...setup,
         decodeValue: decodeForIsolates,
-        createHost: (executor) =>
-          guard(createIsolateHost({ executor, watch: watchdog.watch, warmLimit, placeholderOf })),
+        createHost: () => guard(host),
       });
       return {
         all: roles.all,
@@ -58,6 +50,7 @@ export async function startWorker(): Promise<void> {
             };
           }),
           cache: roles.cache.statistics(),
+          coldStarts: host.coldStarts,
         }),
       };
     },

@@ -55,7 +55,7 @@ export async function warmUp(): Promise<void> {
     executors: [EXECUTOR],
     storages: ['s1'],
     ports,
-    createHost: (executor) => createIsolateHost({ executor }),
+    createHost: () => createIsolateHost(),
   });
   send(executorAddress(EXECUTOR), {
     type: 'executor.start',

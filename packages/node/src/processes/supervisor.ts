@@ -110,6 +110,7 @@ export class Supervisor {
   readonly #ids: WorkerIds;
   #listener: WorkerListener | undefined;
   #isClosed = false;
+  #coldStarts = 0;
 
   private constructor(
     options: SupervisorOptions,
@@ -264,6 +265,11 @@ export class Supervisor {
     return this.#processes.failedStarts();
   }
 
+  /** The instances that all workers, also former ones, have reported to have opened for a call. */
+  coldStarts(): number {
+    return this.#coldStarts;
+  }
+
   /** Updates the statistics of all workers that reply promptly. */
   refresh(): Promise<void> {
     return this.#heartbeat.refresh();
@@ -411,6 +417,7 @@ export class Supervisor {
       socket.close(`A worker must not say ${frame.type} here`);
       return;
     }
+    this.#coldStarts += (frame.stats.coldStarts ?? 0) - (worker.stats?.coldStarts ?? 0);
     this.#heartbeat.notePong(worker, frame);
     this.#options.report({
       type: 'scheduler.utilisation',

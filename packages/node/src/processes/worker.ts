@@ -31,7 +31,7 @@ import type { WorkerStart } from './worker-start.ts';
 
 export interface HostedRoles {
   readonly all: readonly Role[];
-  readonly stats: () => Pick<WorkerStats, 'executors' | 'cache'>;
+  readonly stats: () => Pick<WorkerStats, 'executors' | 'cache' | 'coldStarts'>;
 }
 
 export interface WorkerOptions {

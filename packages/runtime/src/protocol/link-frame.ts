@@ -54,6 +54,8 @@ export const workerStats = z.object({
   executors: z.array(executorStats),
   cache: cacheStats,
   rssBytes: z.number(),
+  /** Instances that were opened for a call, since the start. */
+  coldStarts: z.number().optional(),
   /** Messages that had no recipient, since the start. */
   dropped: z.number(),
 });

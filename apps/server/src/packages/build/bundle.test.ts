@@ -11,7 +11,7 @@ import { CODE_PATHS } from '../../cluster/code-paths.ts';
 import { bundle } from './bundle.ts';
 
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'bundle-test-')));
-const host = createIsolateHost({ executor: 'w1/e1' });
+const host = createIsolateHost();
 afterAll(() => {
   host.close();
   rmSync(folder, { recursive: true });

@@ -42,10 +42,12 @@ export function stalledFailure(definition: FunctionDefinition): Failure {
 
 /** The failure of a call that timed out waiting for a free instance. */
 export function busyFailure({ name }: FunctionDefinition, instances: number): Failure {
-  const all = instances === 1 ? 'The only instance' : `All ${instances} instances`;
-  const detail =
-    `${all} of the function ${name} that an executor has room for stayed busy. ` +
-    'Call it again later, or with fewer callers at once.';
+  const cause =
+    instances === 0
+      ? `Calls of other functions kept the memory of a worker, so it had no room for the function ${name}.`
+      : `${instances === 1 ? 'The only instance' : `All ${instances} instances`} of the function ${name} ` +
+        'that a worker has room for stayed busy.';
+  const detail = `${cause} Call it again later, or with fewer callers at once.`;
   return { type: 'overloaded', detail, function: name };
 }
 

@@ -4,7 +4,7 @@ import { createIsolateHost } from './isolate-host.ts';
 import { defineFunction } from './testkit/define-function.ts';
 import { HostStage } from './testkit/describe-function-host-contract.ts';
 
-const stage = new HostStage(createIsolateHost({ executor: 'w1/e1' }));
+const stage = new HostStage(createIsolateHost());
 afterAll(() => stage.host.close());
 
 const OK = {

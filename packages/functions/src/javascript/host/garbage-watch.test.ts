@@ -9,7 +9,7 @@ import { HostStage } from './testkit/describe-function-host-contract.ts';
 const externalMb = () => getHeapStatistics().external_memory / 2 ** 20;
 
 test('[HOST12] large results that nobody holds any more are collected', async () => {
-  const stage = new HostStage(createIsolateHost({ executor: 'w1/e1' }));
+  const stage = new HostStage(createIsolateHost());
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
   const stop = startGarbageWatch();
   onTestFinished(() => {

@@ -14,7 +14,7 @@ import { callWebService } from './web-services.ts';
 
 const stages: HostStage[] = [];
 const openStage = (): HostStage => {
-  const stage = new HostStage(createIsolateHost({ executor: 'w1/e1' }));
+  const stage = new HostStage(createIsolateHost());
   stages.push(stage);
   return stage;
 };
@@ -500,10 +500,14 @@ describe('memory', () => {
 
 describe('eviction of isolates', () => {
   test('idle isolates beyond the limit are disposed of, least recently used first', async () => {
-    const stage = new HostStage(createIsolateHost({ executor: 'w1/e1', maxIsolates: 2 }));
+    const stage = new HostStage(createIsolateHost({ memoryLimit: { rssMbMax: 0, keptMb: 30 } }));
     stages.push(stage);
     const [a, b, c] = ['a', 'b', 'c'].map((name) =>
-      defineFunction('export default () => 1', { name }),
+      defineFunction(
+        `const table = new Uint8Array(10 * 2 ** 20)
+        export default () => { for (const end = Date.now() + 25; Date.now() < end; ); return table[0] }`,
+        { name },
+      ),
     );
     for (const definition of [a, b, a, c]) {
       if (definition !== undefined) await stage.run(definition);
@@ -511,16 +515,21 @@ describe('eviction of isolates', () => {
     expect([...stage.host.pinnedFunctions()].toSorted()).toEqual(['a', 'c']);
   });
 
-  test('a busy isolate is not evicted', async () => {
-    const stage = new HostStage(createIsolateHost({ executor: 'w1/e1', maxIsolates: 1 }));
+  test('a busy isolate is not evicted, and a call that finds no room waits for it', async () => {
+    const stage = new HostStage(createIsolateHost({ memoryLimit: { rssMbMax: 0, keptMb: 0 } }));
     stages.push(stage);
     const replies = new PendingReplies();
     const busy = stage.result(
       defineFunction('export default async (cloud) => await cloud.get("k")', { name: 'busy' }),
       { answer: replies.answer },
     );
-    expect(await stage.result(defineFunction('export default () => 1', { name: 'other' }))).toBe(1);
+    const other = defineFunction('export default () => 1', { name: 'other' });
+    expect(await stage.failure(other, { leftMs: 50 })).toMatchObject({
+      type: 'overloaded',
+      detail: expect.stringContaining('Calls of other functions'),
+    });
+    const waiting = stage.result(other);
     replies.next({ status: 'values', values: ['5'] });
-    expect(await busy).toBe(5);
+    expect(await Promise.all([busy, waiting])).toEqual([5, 1]);
   });
 });

@@ -9,12 +9,12 @@ import {
 } from './testkit/describe-function-host-contract.ts';
 
 describeFunctionHostContract('isolated-vm', {
-  makeHost: () => createIsolateHost({ executor: 'w1/e1' }),
+  makeHost: () => createIsolateHost(),
   define: defineFunction,
 });
 
 test('a function whose requests are all answered synchronously still yields to the event loop', async () => {
-  const stage = new HostStage(createIsolateHost({ executor: 'w1/e1' }));
+  const stage = new HostStage(createIsolateHost());
   let turns = 0;
   const turn = (): void => {
     turns += 1;
@@ -32,7 +32,7 @@ test('a function whose requests are all answered synchronously still yields to t
 });
 
 test('a chain of calls that start each other yields to the event loop', async () => {
-  const host = createIsolateHost({ executor: 'w1/e1' });
+  const host = createIsolateHost();
   const definition = defineFunction(
     'export default () => { const end = Date.now() + 30; while (Date.now() < end); }',
   );
@@ -52,7 +52,7 @@ test('a chain of calls that start each other yields to the event loop', async ()
 });
 
 test('calls that wait for a later turn can all be cancelled before one of them runs', async () => {
-  const host = createIsolateHost({ executor: 'w1/e1' });
+  const host = createIsolateHost();
   const definition = defineFunction(
     'export default () => { const end = Date.now() + 60; while (Date.now() < end); }',
   );
@@ -77,7 +77,7 @@ const LATER = { timeout: 15_000 };
 describe('instances', () => {
   const stages: HostStage[] = [];
   const openStage = (options: Partial<IsolateHostOptions> = {}): HostStage => {
-    const stage = new HostStage(createIsolateHost({ executor: 'w1/e1', ...options }));
+    const stage = new HostStage(createIsolateHost({ ...options }));
     stages.push(stage);
     return stage;
   };
@@ -92,8 +92,8 @@ describe('instances', () => {
   test.each([
     ['make way in a large process', 0, 1],
     ['stay warm in a small process', Infinity, 2],
-  ])('[HOST8] functions that keep much memory %s', async (_name, fromRssBytes, callsOfOldest) => {
-    const stage = openStage({ warmLimit: { bytesMax: 50 * 2 ** 20, fromRssBytes } });
+  ])('[HOST8] functions that keep much memory %s', async (_name, rssMbMax, callsOfOldest) => {
+    const stage = openStage({ memoryLimit: { rssMbMax, keptMb: 80 } });
     const keeping = (name: string, megabytes: number) => ({
       ...defineFunction(`const table = new Uint8Array(${megabytes} * 2 ** 20)
         export default () => {
@@ -108,7 +108,42 @@ describe('instances', () => {
     const calls = [];
     for (const definition of [...large.toReversed(), small])
       calls.push(await stage.result(definition));
-    expect(calls).toEqual([2, 2, 2, callsOfOldest, 2]);
+    expect(calls).toEqual([2, 2, 2, callsOfOldest, callsOfOldest]);
+  });
+
+  test('[HOST8] instances are bounded by memory, not by number', async () => {
+    const host = createIsolateHost();
+    const stage = new HostStage(host);
+    stages.push(stage);
+    const small = Array.from({ length: 70 }, (_, n) =>
+      defineFunction('export default () => 1', { name: `f${n}` }),
+    );
+    for (const definition of [...small, ...small]) await stage.run(definition);
+    expect(host.coldStarts).toBe(70);
+    await startWaiting(
+      stage,
+      defineFunction(waitsOrLoops, { memoryMb: 256, timeoutMs: 60_000 }),
+      150,
+    );
+    expect(stage.outcomes.size).toBe(140);
+  });
+
+  test('[HOST4] a call is not blamed for the heap that idle instances hold', async () => {
+    const stage = openStage({ memoryLimit: { heapsMbMax: 64 } });
+    const replies = new PendingReplies();
+    const takes = defineFunction(
+      'export default async (mb, cloud) => { await cloud.get("k"); return Array.from({ length: mb }, () => new Array(131072).fill(1.5)).length }',
+      { memoryMb: 32, timeoutMs: 60_000 },
+    );
+    const burst = Array.from({ length: 40 }, () =>
+      stage.run(takes, { arguments: ['0'], answer: replies.answer }),
+    );
+    await expect.poll(() => replies.pending.length, LATER).toBe(40);
+    while (replies.pending.length > 0) replies.next({ status: 'none' });
+    await Promise.all(burst);
+    const tooMuch = { arguments: ['64'] };
+    expect(await stage.failure(takes, tooMuch)).toMatchObject({ type: 'unavailable' });
+    expect(await stage.failure(takes, tooMuch)).toMatchObject({ type: 'memory-limit' });
   });
 
   test('[HOST1] forty callers at once get their own names', async () => {
@@ -194,12 +229,18 @@ describe('instances', () => {
     return ids;
   }
 
+  /** Three instances of it fill the share of a heap that instances may have. */
+  const heavy = defineFunction(
+    `const table = new Array(2 ** 20).fill(0)
+    export default async (cloud) => { await cloud.recv(); return table.length }`,
+    { memoryMb: 32, timeoutMs: 60_000 },
+  );
+
   test('[HOST9] cancelled calls do not lower the limit of instances', async () => {
-    const stage = openStage();
-    const definition = defineFunction(waitsOrLoops, { memoryMb: 512, timeoutMs: 60_000 });
+    const stage = openStage({ memoryLimit: { heapsMbMax: 63 } });
     let survivors: string[] = [];
     for (let round = 0; round < 3; round += 1) {
-      const ids = await startWaiting(stage, definition, 16);
+      const ids = await startWaiting(stage, heavy, 3);
       for (const id of [...survivors, ...ids.slice(1)]) stage.host.cancel(id);
       survivors = ids.slice(0, 1);
     }
@@ -207,22 +248,13 @@ describe('instances', () => {
   });
 
   test('[HOST9] an isolate that holds much memory is not replaced while a call runs in it', async () => {
-    const stage = openStage({ instanceWaitMs: 2_000 });
-    const definition = defineFunction(
-      `let table
-      export default async (megabytes = 0, cloud) => {
-        table = new Uint8Array(megabytes * 2 ** 20)
-        await cloud.recv()
-      }`,
-      { memoryMb: 512, timeoutMs: 60_000 },
-    );
-    const { answer } = new PendingReplies();
-    void stage.run(definition, { id: 'heavy', arguments: ['300'], answer });
-    // The cancelled calls use up the isolate's places, so the next call needs another isolate.
-    for (const id of await startWaiting(stage, definition, 15)) stage.host.cancel(id);
-    expect(await stage.run(definition)).toMatchObject({ failure: { type: 'overloaded' } });
-    stage.host.cancel('heavy');
-    await startWaiting(stage, definition, 1);
+    const stage = openStage({ instanceWaitMs: 500, memoryLimit: { heapsMbMax: 40 } });
+    const [survivor = '', ...others] = await startWaiting(stage, heavy, 3);
+    // The cancelled calls use up the isolate's heap, so the next call needs another isolate.
+    for (const id of others) stage.host.cancel(id);
+    expect(await stage.run(heavy)).toMatchObject({ failure: { type: 'overloaded' } });
+    stage.host.cancel(survivor);
+    await startWaiting(stage, heavy, 1);
   });
 
   test('[HOST9] a broken isolate lowers the limit of instances for ten seconds', async () => {
@@ -233,14 +265,14 @@ describe('instances', () => {
     const definition = defineFunction(source, { memoryMb: 64, timeoutMs: 60_000 });
     await startWaiting(stage, definition, 1);
     await stage.failure(definition, { arguments: ['true'] });
-    await startWaiting(stage, definition, 12);
+    await startWaiting(stage, definition, 16);
     expect(await stage.failure(definition)).toMatchObject({ type: 'overloaded' });
     vi.advanceTimersByTime(10_000);
     await startWaiting(stage, definition, 20);
     // The calls that got an isolate of their own keep it to themselves.
     const endedBefore = stage.outcomes.size;
     await stage.failure(definition, { arguments: ['true'] });
-    expect(stage.outcomes.size - endedBefore).toBe(5);
+    expect(stage.outcomes.size - endedBefore).toBe(21);
   });
 
   test('[HOST9] only a repeated cut-off gives calls their own isolates', async () => {
@@ -257,26 +289,22 @@ describe('instances', () => {
   });
 
   test('[HOST3] at the instance limit a call waits, up to a time-out', async () => {
-    const stage = openStage({ instanceWaitMs: 1_500 });
+    const stage = openStage({ instanceWaitMs: 1_500, memoryLimit: { heapsMbMax: 32 } });
     const replies = new PendingReplies();
-    // The memory of the executor has room for sixteen, all in one isolate.
-    const definition = defineFunction(remembers, { memoryMb: 512 });
-    const first = Array.from({ length: 16 }, () =>
-      stage.run(definition, { arguments: ['1'], answer: replies.answer }),
-    );
-    await expect.poll(() => replies.pending.length, LATER).toBe(16);
-    expect(await stage.failure(definition, { arguments: ['2'] })).toEqual({
+    const first = Array.from({ length: 3 }, () => stage.run(heavy, { answer: replies.answer }));
+    await expect.poll(() => replies.pending.length, LATER).toBe(3);
+    const refusal = {
       type: 'overloaded',
       detail:
-        'All 16 instances of the function f that an executor has room for stayed busy. ' +
+        'All 3 instances of the function f that a worker has room for stayed busy. ' +
         'Call it again later, or with fewer callers at once.',
       function: 'f',
-    });
-    const hurried = await stage.failure(definition, { arguments: ['2'], leftMs: 100 });
-    expect(hurried).toMatchObject({ type: 'timeout', detail: expect.stringContaining('busy') });
-    const next = stage.result(definition, { arguments: ['3'] });
+    };
+    expect(await stage.failure(heavy)).toEqual(refusal);
+    expect(await stage.failure(heavy, { leftMs: 100 })).toEqual(refusal);
+    const next = stage.result(heavy, { answer: (_request, reply) => reply({ status: 'none' }) });
     replies.next({ status: 'none' });
-    expect(await next).toBe(3);
+    expect(await next).toBe(2 ** 20);
     while (replies.pending.length > 0) replies.next({ status: 'none' });
     await Promise.all(first);
   });
@@ -316,7 +344,7 @@ describe('instances', () => {
 });
 
 test('[POOL4] a call is cut off when it computes for longer than its time slice, not when it waits', async () => {
-  const stage = new HostStage(createIsolateHost({ executor: 'w1/e1' }));
+  const stage = new HostStage(createIsolateHost());
   const outcomeOf = (source: string): Promise<string> =>
     new Promise((resolve) => {
       const definition = defineFunction(source);
@@ -340,7 +368,7 @@ test('[POOL4] the watchdog gives a call with a time slice as long as its functio
     enter: (_call: string, budgetMs: number) => void budgetsMs.push(budgetMs),
     leave: () => undefined,
   };
-  const host = createIsolateHost({ executor: 'w1/e1', watch });
+  const host = createIsolateHost({ watch });
   const definition = defineFunction('export default () => { for (;;); }', { timeoutMs: 5_000 });
   const status = await new Promise((resolve) => {
     host.start(
@@ -361,7 +389,7 @@ test.each([
   ['at the top level', 'for (;;); export default () => 1;'],
   ['that yields', "export default async (cloud) => { for (;;) await cloud.get('k'); }"],
 ])('[SPACE5] in a limited space, a loop %s is cut off too', async (_name, source) => {
-  const host = createIsolateHost({ executor: 'w1/e1' });
+  const host = createIsolateHost();
   const definition = { ...defineFunction(source), space: 'a' };
   const status = await new Promise((resolve) => {
     host.start(
@@ -378,7 +406,7 @@ test.each([
 });
 
 test('[SPACE5] short calls are cut off once they have used up their shared CPU budget', () => {
-  const host = createIsolateHost({ executor: 'w1/e1' });
+  const host = createIsolateHost();
   const source = 'export default () => { for (let n = 0; n < 2e5; n++) Math.random(); }';
   const definition = { ...defineFunction(source), space: 'a' };
   const cpuBudget = { leftMs: 30 };

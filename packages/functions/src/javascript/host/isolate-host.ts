@@ -17,7 +17,6 @@
 import { setFlagsFromString } from 'node:v8';
 import {
   assert,
-  type ExecutorId,
   type Failure,
   type FunctionDefinition,
   InFlightMap,
@@ -47,10 +46,10 @@ import {
   timeoutFailure,
 } from '../calls/outcomes.ts';
 import { alignedTimeoutMs } from './aligned-timeout.ts';
-import { loadBridge } from './bridge-source.ts';
 import { EnteringValues } from './decoded-value.ts';
 import { EntryLimit } from './entry-limit.ts';
-import { type FunctionInstances, InstancePool, type WarmLimit } from './instance-pool.ts';
+import type { FunctionInstances } from './function-instances.ts';
+import { InstancePool, type MemoryLimit } from './instance-pool.ts';
 import { type Instance, Sandbox, type SandboxCalls } from './sandbox.ts';
 import type { EntryWatch } from './watched-entry.ts';
 import { callWebService } from './web-services.ts';
@@ -65,7 +64,8 @@ import { callWebService } from './web-services.ts';
  * - V8 13.6 has `Uint8Array.fromBase64` only behind a flag.
  */
 const V8_FLAGS = ['--stack-size=480', '--no-turboshaft-loop-unrolling', '--js-base-64'];
-const ISOLATES_MAX_DEFAULT = 64;
+/** `rssMbMax` is a little less than the watchdog allows a worker. */
+const MEMORY_LIMIT_DEFAULT: MemoryLimit = { rssMbMax: 960, keptMb: 384, heapsMbMax: 1_024 };
 /** Stands in the watchdog's reports for a function that other spaces must not hear of. */
 const UNNAMED = 'A function';
 /** Time limit of entries that run no user code. */
@@ -86,14 +86,8 @@ const gate = new Lane(turns);
 const deferred = new Lane(turns);
 
 export interface IsolateHostOptions {
-  readonly executor: ExecutorId;
-  /**
-   * How many isolates stay warm. Idle ones beyond that are evicted, least recently used first. Default
-   * 64.
-   */
-  readonly maxIsolates?: number | undefined;
-  /** Without it, idle isolates are limited only by their number. */
-  readonly warmLimit?: WarmLimit | undefined;
+  /** Beyond this, idle isolates are evicted, and calls wait for an instance. */
+  readonly memoryLimit?: Partial<MemoryLimit> | undefined;
   /** How long a call waits for a free instance before it fails as `overloaded`. Default 10,000. */
   readonly instanceWaitMs?: number | undefined;
   /** Connects the watchdog. Without it, an entry that V8 cannot interrupt blocks the thread indefinitely. */
@@ -194,7 +188,7 @@ class ActiveCall {
 
   takeIdleInstance(): Instance | undefined {
     // Instances that were only skipped could fill the function's limit of instances.
-    if (this.isRerun) this.instances.discardIdleWithDropped();
+    if (this.isRerun) this.instances.discardIdle(({ hasDropped }) => hasDropped);
     return this.instances.takeIdle();
   }
 
@@ -244,11 +238,12 @@ interface EntryTime {
 }
 
 class IsolateHost implements FunctionHost {
+  /** The instances that were opened for a call. */
+  coldStarts = 0;
   readonly #pool: InstancePool<ActiveCall>;
   readonly #instanceWaitMs: number;
-  /** Functions that wait for an isolate because other functions' calls fill the pool. */
+  /** Functions that wait for an instance because other functions' calls fill the pool. */
   readonly #starved = new Set<FunctionInstances<ActiveCall>>();
-  readonly #bridge = loadBridge();
   readonly #hostCalls: Omit<SandboxCalls, 'placeholder'>;
   readonly #placeholderOf: PlaceholderOf;
   readonly #entryLimit = new EntryLimit();
@@ -265,16 +260,13 @@ class IsolateHost implements FunctionHost {
   #isClosed = false;
 
   constructor({
-    executor,
-    maxIsolates = ISOLATES_MAX_DEFAULT,
-    warmLimit,
+    memoryLimit,
     instanceWaitMs = INSTANCE_WAIT_MS_DEFAULT,
     watch,
     placeholderOf = unsignedPlaceholderOf,
   }: IsolateHostOptions) {
-    assert(maxIsolates >= 1, `executor ${executor} needs at least one isolate`);
     for (const flag of V8_FLAGS) setFlagsFromString(flag);
-    this.#pool = new InstancePool<ActiveCall>(maxIsolates, warmLimit);
+    this.#pool = new InstancePool<ActiveCall>({ ...MEMORY_LIMIT_DEFAULT, ...memoryLimit });
     this.#instanceWaitMs = instanceWaitMs;
     this.#watch = watch;
     this.#placeholderOf = placeholderOf;
@@ -309,6 +301,7 @@ class IsolateHost implements FunctionHost {
     );
     this.#lastSlot += 1;
     const instances = this.#pool.of(definition);
+    instances.calls += 1;
     const active = new ActiveCall(this.#lastSlot, { call, listener, instances });
     this.#calls.set(active.slot, active);
     this.#slots.set(id, active.slot);
@@ -341,6 +334,7 @@ class IsolateHost implements FunctionHost {
     const { instances, call } = active;
     const nowMs = performance.now();
     if (!active.isRerun) active.deadlineMs = nowMs + (call.leftMs ?? Number.POSITIVE_INFINITY);
+    this.#pool.trim(instances);
     const idle = active.takeIdleInstance();
     const isFirst = instances.isEmpty && instances.waiting.size === 0;
     const instance = idle ?? (isFirst ? this.#open(active) : undefined);
@@ -378,10 +372,7 @@ class IsolateHost implements FunctionHost {
     instances.waiting.add(active);
     active.wakeAfter(Math.min(waitMs, this.#instanceWaitMs), () =>
       gate.advance(() => {
-        const busy = busyFailure(call.definition, instances.size);
-        // A client repeats an `overloaded` call by itself, but not one whose time is up.
-        const failure: Failure =
-          waitMs < this.#instanceWaitMs ? { ...busy, type: 'timeout' } : busy;
+        const failure = busyFailure(call.definition, instances.size);
         this.#decide(active, { status: 'failed', failure });
         this.#reportDecided();
       }),
@@ -418,12 +409,13 @@ class IsolateHost implements FunctionHost {
     const { instances, call } = active;
     const room = instances.roomFor();
     if (room === undefined) return undefined;
-    if (room === 'new' && !this.#pool.makeRoom(instances)) {
+    if (!this.#pool.makeRoom(instances)) {
       this.#starved.add(instances);
       return undefined;
     }
     const sandbox = room === 'new' ? this.#makeSandbox(call.definition) : room;
     const instance = sandbox.open(active.slot);
+    this.coldStarts += 1;
     active.instance = instance;
     this.#enter(active, (timeoutMs) => instance.load(timeoutMs), { isLoad: true });
     if (active.isOver) {
@@ -434,13 +426,13 @@ class IsolateHost implements FunctionHost {
     }
     instance.isBusy = true;
     instances.keep(instance);
+    instances.measure();
     return instance;
   }
 
   #makeSandbox(definition: FunctionDefinition): Sandbox {
     return new Sandbox({
       definition,
-      bridge: this.#bridge,
       calls: {
         ...this.#hostCalls,
         placeholder: (name) => {
@@ -539,12 +531,13 @@ class IsolateHost implements FunctionHost {
   }
 
   /**
-   * In a shared isolate, another call may have used up the memory. The failure then becomes retryable,
+   * In a shared isolate, other calls or idle realms may have used up the memory. The failure then becomes retryable,
    * and the function's new instances get their own isolates.
    */
   #blame(active: ActiveCall, failure: Failure): Failure {
     if (failure.type !== 'memory-limit') return failure;
-    const isShared = this.#callsIn(active.instance?.sandbox).length > 1;
+    const sandbox = active.instance?.sandbox;
+    const isShared = sandbox?.isCrowded === true || this.#callsIn(sandbox).length > 1;
     if (isShared) active.instances.separate();
     return isShared ? lostFailure(active.call.definition) : failure;
   }
@@ -607,6 +600,7 @@ class IsolateHost implements FunctionHost {
 
   #forget(active: ActiveCall): void {
     active.end();
+    active.instances.calls -= 1;
     active.instances.waiting.delete(active);
     this.#calls.delete(active.slot);
     this.#slots.delete(active.call.id);
@@ -620,7 +614,7 @@ class IsolateHost implements FunctionHost {
     this.#dropTickets(active, instance);
     if (end === 'interrupted' || instance.sandbox.isRetired) instances.discard(instance);
     instance.isBusy = false;
-    this.#pool.onCallEnded(instances);
+    this.#pool.trim(instances);
     if (instances.waiting.size > 0) gate.advance(() => this.#grow(instances));
     if (this.#starved.size === 0) return;
     for (const starved of this.#starved) this.#growLater(starved);
@@ -668,7 +662,9 @@ class IsolateHost implements FunctionHost {
   }
 }
 
-/** Create one host per executor. The hosts of a thread run one entry at a time. */
-export function createIsolateHost(options: IsolateHostOptions): FunctionHost {
+/** The executors of a worker share one host. The hosts of a thread run one entry at a time. */
+export function createIsolateHost(
+  options: IsolateHostOptions = {},
+): FunctionHost & { readonly coldStarts: number } {
   return new IsolateHost(options);
 }

@@ -22,7 +22,7 @@ function plan(source: string, more: More = {}) {
   return planned.ok ? planned.value : planned.failure;
 }
 
-const isolates = new HostStage(createIsolateHost({ executor: 'w1/e1' }));
+const isolates = new HostStage(createIsolateHost());
 afterAll(() => isolates.host.close());
 
 /** A page's host that runs by itself, and lets the time of a `sleep` pass at once. */

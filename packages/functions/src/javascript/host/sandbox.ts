@@ -2,7 +2,7 @@
  * The binding to isolated-vm. A sandbox is one V8 isolate for one function version. Its instances are
  * separate realms that share the heap and its limit, and that end together with the isolate.
  */
-import { type FunctionDefinition, must } from '@stormglass/core';
+import type { FunctionDefinition } from '@stormglass/core';
 import ivm from 'isolated-vm';
 import type { Leaf } from '../bridge/decode.ts';
 import type { connect, connectLeaves, deliver, drop, install, start } from '../bridge/entries.ts';
@@ -19,12 +19,19 @@ import {
 } from '../calls/form-settings.ts';
 import { fileNameOf } from '../calls/thrown-error.ts';
 import { CONSOLE, webModulesFor } from '../calls/web-globals.ts';
-import { BRIDGE_ENTRY, type BridgeSource } from './bridge-source.ts';
+import { compileBridge, type LoadModule } from './bridge-script.ts';
 import { LEAF_MARK } from './decoded-value.ts';
 
-/** Heap for the realms and the bridge, added to the function's own limit. */
+const ENTRIES = './entries.ts';
+const FORMS = './module-forms.ts';
+const WEB_SUPPORT = './web-support.ts';
+
+/** The reserve: heap for the bridge and for so many realms, added to the function's own limit. */
 const PLATFORM_MB = 4;
-/** Beyond this share of the heap another instance gets an isolate of its own. */
+const RESERVED_INSTANCES = 16;
+/** What an isolate holds outside its heap, as measured by the growth of a process. */
+const OUTSIDE_HEAP_BYTES = 400 * 1024;
+/** Beyond this share of its heap an isolate takes no further instance. */
 const HEAP_SHARE_MAX = 0.5;
 
 /** The host's functions that the code in an isolate can call. */
@@ -35,7 +42,6 @@ export interface SandboxCalls extends HostCalls {
 
 export interface SandboxOptions {
   readonly definition: FunctionDefinition;
-  readonly bridge: BridgeSource;
   readonly calls: SandboxCalls;
   /**
    * Called when V8 gives up on the isolate; the thread never returns. Without a handler the process
@@ -46,8 +52,6 @@ export interface SandboxOptions {
 
 export class Sandbox {
   readonly definition: FunctionDefinition;
-  /** Whether a call has used the sandbox since the last sweep. */
-  isUsed = true;
   /** The sandbox was opened for one instance and gets no other. */
   isSeparate = false;
   /** The sandbox takes no further calls, and is disposed of when those in it have ended. */
@@ -56,6 +60,7 @@ export class Sandbox {
   readonly webModules: readonly string[];
   readonly #isolate: ivm.Isolate;
   readonly #options: SandboxOptions;
+  readonly #bridge: ivm.Script;
   #instances = 0;
   #script: ivm.Script | undefined;
 
@@ -68,11 +73,22 @@ export class Sandbox {
       memoryLimit: options.definition.memoryMb + PLATFORM_MB,
       ...(onCatastrophe === undefined ? {} : { onCatastrophicError: onCatastrophe }),
     });
+    const forms = isPlain(options.definition) ? [] : [FORMS];
+    this.#bridge = compileBridge(this.#isolate, [ENTRIES, ...forms, ...this.webModules]);
   }
 
   /** How many instances were ever opened. Discarded ones still count, because V8 frees realms late. */
   get instances(): number {
     return this.#instances;
+  }
+
+  get hasReserveLeft(): boolean {
+    return this.#instances < RESERVED_INSTANCES;
+  }
+
+  /** Whether realms may hold a part of the heap that the function's `memoryMb` promises to its call. */
+  get isCrowded(): boolean {
+    return this.#instances > RESERVED_INSTANCES;
   }
 
   get isDisposed(): boolean {
@@ -84,11 +100,13 @@ export class Sandbox {
     return used < limit * HEAP_SHARE_MAX;
   }
 
-  /** The memory that the isolate holds, garbage and array buffers included. */
+  /** The memory that the isolate holds or will touch without growing, garbage and array buffers included. */
   get memoryBytes(): number {
     if (this.#isolate.isDisposed) return 0;
     const statistics = this.#isolate.getHeapStatisticsSync();
-    return statistics.used_heap_size + statistics.externally_allocated_size;
+    return (
+      OUTSIDE_HEAP_BYTES + statistics.total_physical_size + statistics.externally_allocated_size
+    );
   }
 
   /** The CommonJS script as a function. It is compiled once for all instances, since it may be large. */
@@ -104,8 +122,14 @@ export class Sandbox {
   /** Creates a realm with only the bridge, for the call in `slot`. {@link Instance.load} adds the function. */
   open(slot: number): Instance {
     this.#instances += 1;
-    const { bridge, calls } = this.#options;
-    return new Instance({ sandbox: this, isolate: this.#isolate, bridge, calls, slot });
+    const { calls } = this.#options;
+    return new Instance({
+      sandbox: this,
+      isolate: this.#isolate,
+      bridge: this.#bridge,
+      calls,
+      slot,
+    });
   }
 
   dispose(): void {
@@ -116,12 +140,12 @@ export class Sandbox {
 interface InstanceOptions {
   readonly sandbox: Sandbox;
   readonly isolate: ivm.Isolate;
-  readonly bridge: BridgeSource;
+  readonly bridge: ivm.Script;
   readonly calls: SandboxCalls;
   readonly slot: number;
 }
 
-/** The exports of {@link BRIDGE_ENTRY}. */
+/** The exports of `entries.ts`. */
 interface Entries {
   readonly connect: typeof connect;
   /** A copy has become its leaf when it arrives. */
@@ -153,12 +177,15 @@ export class Instance {
   readonly sandbox: Sandbox;
   /** A call is running or suspended in this instance. */
   isBusy = false;
+  /** Whether a call has taken the instance since the last sweep. */
+  isUsed = true;
   /** An earlier call left requests unanswered, so a module variable may hold a promise that never settles. */
   hasDropped = false;
   readonly #isolate: ivm.Isolate;
   readonly #context: ivm.Context;
-  readonly #bridge: BridgeSource;
-  readonly #modules = new Map<string, ivm.Module>();
+  readonly #loadModule: ivm.Reference<LoadModule>;
+  /** Each of these keeps the realm alive until it is released. */
+  readonly #handles: { release(): void }[] = [];
   readonly #install: Entry<'install'>;
   readonly #start: Entry<'start'>;
   readonly #deliver: Entry<'deliver'>;
@@ -169,10 +196,8 @@ export class Instance {
     this.sandbox = sandbox;
     this.#isolate = isolate;
     this.#context = isolate.createContextSync();
-    this.#bridge = bridge;
-    const namespace: ivm.Reference<Entries> = this.#loadBridge(BRIDGE_ENTRY).namespace;
-    const entry = <Name extends keyof Entries>(name: Name): Entry<Name> =>
-      namespace.getSync(name, { reference: true });
+    this.#loadModule = this.#own(bridge.runSync(this.#context, { reference: true }));
+    const entry = this.#exportsOf<Entries>(ENTRIES);
     const { request, log, settle, placeholder } = calls;
     // Functions cross as plain synchronous callbacks.
     entry('connect').applySync(undefined, [slot, request, log, settle, placeholder]);
@@ -184,23 +209,19 @@ export class Instance {
     this.#loadWebGlobals(calls.webService);
   }
 
-  /** Compiles and evaluates a bridge module and its imports, each at most once. */
-  #loadBridge(specifier: string): ivm.Module {
-    const module = this.#compile(specifier);
-    module.instantiateSync(this.#context, (imported) => this.#compile(imported));
-    module.evaluateSync();
-    return module;
+  #own<Handle extends { release(): void }>(handle: Handle): Handle {
+    this.#handles.push(handle);
+    return handle;
   }
 
-  #compile(specifier: string): ivm.Module {
-    const known = this.#modules.get(specifier);
-    if (known !== undefined) return known;
-    const code = must(this.#bridge.get(specifier), `there is a bridge module ${specifier}`);
-    const filename = `stormglass:${specifier.slice(2)}`;
-    const module = this.#isolate.compileModuleSync(code, { filename });
-    this.#modules.set(specifier, module);
-    for (const imported of module.dependencySpecifiers) this.#compile(imported);
-    return module;
+  /** Runs a bridge module, and returns the way to its exports. */
+  #exportsOf<Exports>(
+    specifier: string,
+  ): <Name extends keyof Exports>(name: Name) => ivm.Reference<Exports[Name]> {
+    const exports: ivm.Reference = this.#own(
+      this.#loadModule.applySync(undefined, [specifier], { result: { reference: true } }),
+    );
+    return (name) => this.#own(exports.getSync(name, { reference: true }));
   }
 
   /** Must run before the function's module, which may use the globals at its top level. */
@@ -208,13 +229,10 @@ export class Instance {
     const { webModules } = this.sandbox;
     if (webModules.length === 0) return;
     if (webModules.some((specifier) => specifier !== CONSOLE)) {
-      const { namespace } = this.#loadBridge('./web-support.ts');
-      const connectServices: ivm.Reference<typeof connectWeb> = namespace.getSync('connectWeb', {
-        reference: true,
-      });
-      connectServices.applySync(undefined, [callWebService]);
+      const support = this.#exportsOf<{ connectWeb: typeof connectWeb }>(WEB_SUPPORT);
+      support('connectWeb').applySync(undefined, [callWebService]);
     }
-    for (const specifier of webModules) this.#loadBridge(specifier);
+    for (const specifier of webModules) this.#exportsOf(specifier);
   }
 
   /** Evaluates the user's module. Throws a SyntaxError, the user's own error, or a time-out. */
@@ -222,13 +240,14 @@ export class Instance {
     const { definition } = this.sandbox;
     if (isPlain(definition)) {
       const entry = this.#evaluateModule(timeoutMs);
-      this.#install.applySync(undefined, [entry.derefInto(), definition.cloudPosition ?? -1]);
+      this.#install.applySync(undefined, [
+        entry.derefInto({ release: true }),
+        definition.cloudPosition ?? -1,
+      ]);
       return;
     }
     const settings = formSettingsOf(definition);
-    const forms: ivm.Reference<Forms> = this.#loadBridge('./module-forms.ts').namespace;
-    const form = <Name extends keyof Forms>(name: Name): ivm.Reference<Forms[Name]> =>
-      forms.getSync(name, { reference: true });
+    const form = this.#exportsOf<Forms>(FORMS);
     form('prepareForm').applySync(undefined, [JSON.stringify(settings)]);
     this.#announce = form('announceCall');
     const loaded = settings.isScript
@@ -242,12 +261,14 @@ export class Instance {
   #evaluateModule(timeoutMs: number): ivm.Reference<Parameters<typeof install>[0]> {
     const { definition } = this.sandbox;
     const filename = fileNameOf(definition);
-    const module = this.#isolate.compileModuleSync(definition.javascript, { filename });
+    const module = this.#own(this.#isolate.compileModuleSync(definition.javascript, { filename }));
     module.instantiateSync(this.#context, (specifier) => {
       throw new Error(`A function that imports ${specifier} must be built.`);
     });
     module.evaluateSync({ timeout: timeoutMs });
-    return module.namespace.getSync(definition.entry?.exportName ?? 'default', { reference: true });
+    return this.#own(module.namespace).getSync(definition.entry?.exportName ?? 'default', {
+      reference: true,
+    });
   }
 
   /** Call before a handler starts. */
@@ -280,8 +301,7 @@ export class Instance {
   /** Frees the realm. The instance must not be entered afterwards. */
   release(): void {
     if (this.sandbox.isDisposed) return;
-    for (const entry of [this.#install, this.#start, this.#deliver, this.#drop]) entry.release();
-    this.#announce?.release();
+    for (const handle of this.#handles.splice(0)) handle.release();
     this.#context.release();
   }
 }

@@ -10,7 +10,7 @@ import {
 
 const stages: HostStage[] = [];
 const openStage = (): HostStage => {
-  const stage = new HostStage(createIsolateHost({ executor: 'w1/e1' }));
+  const stage = new HostStage(createIsolateHost());
   stages.push(stage);
   return stage;
 };

@@ -44,10 +44,24 @@ test('[SCHED1] branches spread over workers', () => {
   );
 });
 
-test('[SCHED1] a warm executor is taken before a cold one that is equal otherwise', () => {
+test('[SCHED1] a warm worker is taken before a cold one that is equal otherwise', () => {
   const fleet = fleetOf('w1', 'w2');
   fleet.executor('w2/e2')!.warm.add('a');
-  expect(executors(dag([], ['a']), fleet)).toEqual(['w2/e2']);
+  expect(executors(dag([], ['a']), fleet)).toEqual(['w2/e1']);
+});
+
+test('[SCHED1] many functions are shared out, and each returns to its worker although another is idle', () => {
+  const fleet = fleetOf('w1', 'w2');
+  const place = (name: string) => {
+    const executor = fleet.executor(executors(dag([], [name]), fleet)[0]!)!;
+    fleet.warm(executor, name);
+    return executor.worker;
+  };
+  const names = Array.from({ length: 128 }, (_, n) => `f${n}`);
+  const homes = names.map(place);
+  expect(homes.filter((worker) => worker === 'w1')).toHaveLength(64);
+  for (const id of ['w1/e1', 'w1/e2']) fleet.executor(id)!.load = 1;
+  expect(names.map(place)).toEqual(homes);
 });
 
 test('[SCHED2] a node goes where the keys of its arguments are cached', () => {

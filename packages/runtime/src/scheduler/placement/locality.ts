@@ -36,11 +36,17 @@ export interface PlacementRequest {
 
 /** With this many nodes an executor is full, and its cached keys no longer attract more. */
 const BUSY_LOAD = 4;
+/**
+ * A worker's memory keeps a few hundred functions warm. From this many on, a call goes where its function is warm
+ * before it goes to an idle executor, and a cold function goes to the worker that has the fewest, counted in such steps.
+ */
+const WARM_STEP = 32;
 
 /**
  * Returns `undefined` if no executor is available (docs/protocol.md#scheduling).
  *
- * Executors are ranked by: preferred worker; not busy; most argument keys cached; lowest load; known
+ * Executors are ranked by: preferred worker; not busy; most argument keys cached; memory ({@link WARM_STEP});
+ * lowest load; known
  * utilisation; lowest load of the worker, whose executors share a thread; nearness to the upstream result;
  * warm isolate. The first of equals wins, so a repeated DAG lands on the same caches.
  *
@@ -61,7 +67,7 @@ export const placeByLocality = (request: PlacementRequest, fleet: Fleet): Schedu
     const upstream = edgesInto.get(node)?.find(({ from }) => !continued.has(from))?.from;
     const placed = upstream === undefined ? undefined : schedule.get(upstream);
     const keys = request.keysOf(node);
-    const name = must(functions.get(node), `${node} is a node of the DAG`);
+    const name = qualify(request.space, must(functions.get(node), `${node} is a node of the DAG`));
     let chosenAt = 0;
     for (let at = 0; at < candidates.length; at += 1) {
       const candidate = must(candidates[at], 'a candidate');
@@ -74,12 +80,15 @@ export const placeByLocality = (request: PlacementRequest, fleet: Fleet): Schedu
       rank[0] = !isFull && request.preferred?.has(candidate.worker) === true ? 1 : 0;
       rank[1] = isFull || (utilisation ?? 0) > UTILISATION_MAX ? 0 : 1;
       rank[2] = isFull || keys.length === 0 ? 0 : cachedKeys(candidate, keys, fleet);
-      rank[3] = -ahead;
-      rank[4] = utilisation === undefined ? 0 : 1;
-      rank[5] = -workerLoad(candidates, loads, candidate.worker, placed?.executor);
-      rank[6] = isInherited ? 1 : 0;
-      rank[7] = placed?.worker === candidate.worker ? 1 : 0;
-      rank[8] = candidate.warm.has(qualify(request.space, name)) ? 1 : 0;
+      const isWarm = candidate.warm.has(name);
+      // Later nodes follow the first, or spread out to run in parallel.
+      rank[3] = isWarm || schedule.size > 0 ? 0 : -Math.floor(candidate.warm.size / WARM_STEP);
+      rank[4] = -ahead;
+      rank[5] = utilisation === undefined ? 0 : 1;
+      rank[6] = -workerLoad(candidates, loads, candidate.worker, placed?.executor);
+      rank[7] = isInherited ? 1 : 0;
+      rank[8] = placed?.worker === candidate.worker ? 1 : 0;
+      rank[9] = isWarm ? 1 : 0;
       if (at > 0 && !isHigher(rank, highest)) continue;
       chosenAt = at;
       [rank, highest] = [highest, rank];

@@ -29,7 +29,7 @@ export interface ExecutorState {
   report: UtilisationReport | undefined;
   /** `name@version` of the definitions that were sent there. */
   readonly definitions: Set<string>;
-  /** Names of functions that ran there, so their isolates are warm. */
+  /** Names of functions that ran on its worker, whose executors share the isolates and this set. */
   readonly warm: Set<string>;
 }
 
@@ -113,13 +113,14 @@ export class Fleet {
 
   join(worker: WorkerId, executors: readonly ExecutorId[], isExtra = false, lender?: Lender): void {
     this.leave(worker);
+    const warm = new Set<string>();
     const states = executors.map((id) => ({
       id,
       worker,
       load: 0,
       report: undefined,
       definitions: new Set<string>(),
-      warm: new Set<string>(),
+      warm,
     }));
     const joined: WorkerState = {
       id: worker,

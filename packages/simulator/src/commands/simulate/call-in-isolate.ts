@@ -70,7 +70,7 @@ export async function callInIsolate(
     timeoutMs: TIMEOUT_MS,
     memoryMb: MEMORY_MB,
   };
-  const host = createIsolateHost({ executor: 'replay' });
+  const host = createIsolateHost();
   let running = 'simulator';
   const outcome = await new Promise<Outcome>((finished) => {
     host.start(

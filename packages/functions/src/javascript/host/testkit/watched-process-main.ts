@@ -18,7 +18,7 @@ await watchdog.started;
 writeSync(1, 'ready\n');
 if (source === undefined) setInterval(() => {}, 1_000);
 else {
-  const host = createIsolateHost({ executor: 'w1/e1', watch: watchdog.watch });
+  const host = createIsolateHost({ watch: watchdog.watch });
   const analyzed = analyzeFunction({
     name: 'f',
     source,

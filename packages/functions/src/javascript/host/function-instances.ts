@@ -1,0 +1,180 @@
+/**
+ * The instances of one function version on one worker, and the calls that wait for an instance.
+ *
+ * Instances share isolates, which makes an additional one several times cheaper. If a call breaks a shared
+ * isolate (endless loop, out of memory), the other calls in it are retried, and for a while each new
+ * instance of the function gets its own isolate.
+ */
+import type { FunctionDefinition } from '@stormglass/core';
+import type { Instance, Sandbox } from './sandbox.ts';
+
+/** Retired isolates that hold little memory may exceed the sum of heap limits by this factor until their calls end. */
+const RETIRED_FACTOR_MAX = 2;
+/** How long new instances get their own isolates after a shared one broke. */
+const SEPARATE_MS = 10_000;
+
+export class FunctionInstances<Call> {
+  readonly definition: FunctionDefinition;
+  /** Calls between their start and their end, with or without an instance. */
+  calls = 0;
+  /** In arrival order. */
+  readonly waiting = new Set<Call>();
+  /** The pool's use counter at this function's last use, for LRU eviction. */
+  lastUse = 0;
+  /** The memory of its isolates at the last {@link measure}. */
+  bytes = 0;
+  /** An attempt to open another instance is scheduled for the next turn. */
+  isGrowing = false;
+  /** The instances of each isolate, oldest first. Calls take the first idle one, so the newest fall out of use. */
+  readonly #sandboxes = new Map<Sandbox, Set<Instance>>();
+  readonly #heapsMbMax: number;
+  #separateUntilMs = Number.NEGATIVE_INFINITY;
+  #cutOffMs = Number.NEGATIVE_INFINITY;
+
+  /** @param heapsMbMax the limit on the sum of its isolates' heap limits */
+  constructor(definition: FunctionDefinition, heapsMbMax: number) {
+    this.#heapsMbMax = heapsMbMax;
+    this.definition = definition;
+  }
+
+  get isEmpty(): boolean {
+    return this.#sandboxes.size === 0;
+  }
+
+  get size(): number {
+    let size = 0;
+    for (const instances of this.#sandboxes.values()) size += instances.size;
+    return size;
+  }
+
+  takeIdle(): Instance | undefined {
+    for (const instances of this.#sandboxes.values()) {
+      for (const instance of instances) {
+        if (instance.isBusy) continue;
+        instance.isBusy = true;
+        instance.isUsed = true;
+        return instance;
+      }
+    }
+    return undefined;
+  }
+
+  get #isSeparate(): boolean {
+    return performance.now() < this.#separateUntilMs;
+  }
+
+  /**
+   * The sandbox for another instance: an existing one, `new`, or `undefined` at the limit. All instances
+   * must be busy. Isolates fill beyond their reserve only when no other may be opened, and then evenly,
+   * because a call that breaks one takes all its calls down.
+   */
+  roomFor(): Sandbox | 'new' | undefined {
+    const { size } = this.#sandboxes;
+    const heapsMax = Math.max(1, Math.floor(this.#heapsMbMax / this.definition.memoryMb));
+    if (this.#isSeparate) return size < heapsMax ? 'new' : undefined;
+    const emptiest = [...this.#sandboxes.keys()]
+      .filter(({ isSeparate, isRetired }) => !isSeparate && !isRetired)
+      .toSorted((a, b) => a.instances - b.instances)
+      .find(({ hasHeapLeft }) => hasHeapLeft);
+    if (emptiest?.hasReserveLeft === true) return emptiest;
+    if (size < heapsMax) return 'new';
+    if (emptiest !== undefined) return emptiest;
+    const serving = size - this.#retireUnderused();
+    if (serving >= heapsMax || size >= heapsMax * RETIRED_FACTOR_MAX) return undefined;
+    return this.#claimedMb() + this.definition.memoryMb <= this.#heapsMbMax ? 'new' : undefined;
+  }
+
+  /** The heap limits of the serving sandboxes plus the measured memory of the retired ones. */
+  #claimedMb(): number {
+    const { memoryMb } = this.definition;
+    let claimedMb = 0;
+    for (const sandbox of this.#sandboxes.keys()) {
+      claimedMb += sandbox.isRetired ? Math.min(memoryMb, sandbox.memoryBytes / 2 ** 20) : memoryMb;
+    }
+    return claimedMb;
+  }
+
+  /**
+   * Retires the sandboxes that would hold more instances if they were opened anew.
+   *
+   * @returns how many sandboxes are retired
+   */
+  #retireUnderused(): number {
+    let retired = 0;
+    for (const [sandbox, kept] of this.#sandboxes) {
+      sandbox.isRetired ||= sandbox.isSeparate || kept.size < sandbox.instances;
+      if (sandbox.isRetired) retired += 1;
+    }
+    return retired;
+  }
+
+  keep(instance: Instance): void {
+    const { sandbox } = instance;
+    const known = this.#sandboxes.get(sandbox);
+    if (known === undefined) sandbox.isSeparate = this.#isSeparate;
+    this.#sandboxes.set(sandbox, (known ?? new Set<Instance>()).add(instance));
+  }
+
+  /** Drops an instance that must not be used again, and with the last one its sandbox. */
+  discard(instance: Instance): void {
+    const kept = this.#sandboxes.get(instance.sandbox);
+    kept?.delete(instance);
+    instance.release();
+    if (kept === undefined || kept.size === 0) this.dispose(instance.sandbox);
+  }
+
+  /** Discards the idle instances that `isUnfit` names. */
+  discardIdle(isUnfit: (instance: Instance) => boolean): void {
+    for (const instances of this.#sandboxes.values()) {
+      for (const instance of instances)
+        if (!instance.isBusy && isUnfit(instance)) this.discard(instance);
+    }
+  }
+
+  /** Discards the instances that no call has taken since the last time, but not the first, which is used most. */
+  discardUnused(): void {
+    const [first, ...others] = [...this.#sandboxes.values()].flatMap((kept) => [...kept]);
+    this.discardIdle((instance) => instance !== first && !instance.isUsed);
+    for (const instance of others) instance.isUsed = false;
+  }
+
+  #isBusy(sandbox: Sandbox): boolean {
+    for (const { isBusy } of this.#sandboxes.get(sandbox) ?? []) if (isBusy) return true;
+    return false;
+  }
+
+  measure(): void {
+    this.bytes = 0;
+    for (const { memoryBytes } of this.#sandboxes.keys()) this.bytes += memoryBytes;
+  }
+
+  dispose(sandbox: Sandbox): void {
+    this.#sandboxes.delete(sandbox);
+    sandbox.dispose();
+  }
+
+  disposeIdle(): void {
+    for (const sandbox of this.#sandboxes.keys()) if (!this.#isBusy(sandbox)) this.dispose(sandbox);
+  }
+
+  disposeAll(): void {
+    for (const sandbox of this.#sandboxes.keys()) this.dispose(sandbox);
+  }
+
+  /** Gives each further call an isolate of its own, so that the call that broke one cannot break the next. */
+  separate(): void {
+    this.#separateUntilMs = performance.now() + SEPARATE_MS;
+    for (const sandbox of this.#sandboxes.keys()) sandbox.isRetired ||= sandbox.instances > 1;
+    this.discardIdle(({ sandbox }) => sandbox.isRetired);
+  }
+
+  /**
+   * Notes that a cut-off broke a shared isolate. The call that was cut off moves to another worker, so one
+   * is no reason to separate. A series would use up the attempts of the other calls.
+   */
+  noteCutOff(): void {
+    const nowMs = performance.now();
+    if (nowMs - this.#cutOffMs < SEPARATE_MS) this.separate();
+    this.#cutOffMs = nowMs;
+  }
+}
