@@ -11,6 +11,8 @@ process.env['NODE_COMPILE_CACHE'] ??= join(import.meta.dirname, '../.cache/compi
 
 export default defineConfig({
   outputDir: 'test-results',
+  // Node strips the types itself, in a fraction of the time that Playwright's Babel takes.
+  build: { external: ['**/*.ts', '**/*.mjs'] },
   workers: 2,
   // Or the longest file would run alone at the end.
   fullyParallel: true,

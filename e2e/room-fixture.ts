@@ -1,7 +1,7 @@
 /** Fixtures of a lecture room: a server for a class over plain HTTP, Eva's page, and phones. */
 import type { BrowserContext, Page } from '@playwright/test';
 import { ServerProcess } from './server-process.ts';
-import { coldTest, expect } from './studio-fixture.ts';
+import { coldTest, expect } from './cold-fixture.ts';
 
 interface Room {
   /** The teacher's page, just after she has come in by the link that the server printed. */

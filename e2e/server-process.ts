@@ -237,6 +237,10 @@ export class ServerProcess {
     }
   }
 
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.dispose();
+  }
+
   async #isReady(child: ChildProcess): Promise<boolean> {
     if (child.exitCode !== null || child.signalCode !== null) {
       throw new Error(`the server ended with exit code ${child.exitCode}`);

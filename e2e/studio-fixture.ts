@@ -1,8 +1,7 @@
 /**
- * Fixtures of the stories: a studio driver in a new page, on the shared server or on a cold one.
+ * Fixtures of the stories: a studio driver in a new page, on the shared server.
  */
-import { ApiDriver } from './api-driver.ts';
-import { test as contract } from './contract-fixture.ts';
+import { test as shared } from './shared-server-fixture.ts';
 import { StudioDriver } from './studio-driver.ts';
 
 export interface PerStory {
@@ -11,7 +10,7 @@ export interface PerStory {
   readonly pageErrors: string[];
 }
 
-export const test = contract.extend<PerStory>({
+export const test = shared.extend<PerStory>({
   baseURL: async ({ server }, use) => {
     await use(server.url);
   },
@@ -22,22 +21,12 @@ export const test = contract.extend<PerStory>({
         errors.push(`${error.name}: ${error.message}\n${error.stack}`),
       );
       await use(errors);
-      contract.expect(errors, 'errors in the page').toEqual([]);
+      shared.expect(errors, 'errors in the page').toEqual([]);
     },
     { auto: true },
   ],
   studio: async ({ page }, use) => {
     await use(new StudioDriver(page));
-  },
-});
-
-/** Gives the story its own server, so the first read of every key misses. */
-export const coldTest = test.extend({
-  baseURL: async ({ ownServer }, use) => {
-    await use(ownServer.url);
-  },
-  api: async ({ ownServer }, use) => {
-    await use(new ApiDriver(ownServer.url));
   },
 });
 

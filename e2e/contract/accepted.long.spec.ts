@@ -29,7 +29,7 @@ const accept = async (
 const stateOf = async (api: ApiDriver, id: string, waitMs = 0): Promise<InvocationStatus> =>
   (await api.http.get<InvocationStatus>(`/api/v1/invocations/${id}?wait=${waitMs}`)).body;
 
-test('an invocation interrupted by a crash runs again, and takes effect once @long', async ({
+test('an invocation interrupted by a crash runs again, and takes effect once', async ({
   ownServer,
 }) => {
   const api = new ApiDriver(ownServer.url);
@@ -49,7 +49,7 @@ test('an invocation interrupted by a crash runs again, and takes effect once @lo
   expect((await api.key('count')).value).toBe(11);
 });
 
-test('the outcome of an accepted invocation survives restarts @long', async ({ ownServer }) => {
+test('the outcome of an accepted invocation survives restarts', async ({ ownServer }) => {
   const api = new ApiDriver(ownServer.url);
   await api.putFunction('add', ADD);
   const ids = [
@@ -74,7 +74,7 @@ test('the outcome of an accepted invocation survives restarts @long', async ({ o
   expect((await api.key('count')).value).toBe(2);
 });
 
-test('after a crash under load every accepted invocation takes effect once @long', async ({
+test('after a crash under load every accepted invocation takes effect once', async ({
   ownServer,
 }) => {
   const api = new ApiDriver(ownServer.url);

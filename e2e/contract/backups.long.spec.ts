@@ -99,7 +99,7 @@ async function copyStopped(server: ServerProcess, from: string, to: string) {
   await server.start();
 }
 
-test('after a copied folder is put back, no dot or tag comes twice, and lost tokens are refused @long', async ({
+test('after a copied folder is put back, no dot or tag comes twice, and lost tokens are refused', async ({
   ownServer: server,
   folder,
 }) => {
@@ -143,7 +143,7 @@ test('after a copied folder is put back, no dot or tag comes twice, and lost tok
   }
 });
 
-test('a copy put over the folder of a killed server has its own history @long', async ({
+test('a copy put over the folder of a killed server has its own history', async ({
   ownServer: server,
   folder,
 }) => {
@@ -164,7 +164,7 @@ const ADD = `export default async (keys, cloud) => {
   for (const key of keys) await cloud.merge(key, cloud.lattice.counter(1));
 }`;
 
-test('in backups under load every commit is whole, and every request counts once @long', async ({
+test('in backups under load every commit is whole, and every request counts once', async ({
   ownServer: server,
   folder,
   run,
@@ -214,7 +214,7 @@ test('in backups under load every commit is whole, and every request counts once
   }
 });
 
-test('a backup has the spaces and the class, whether the server runs or was killed @long', async ({
+test('a backup has the spaces and the class, whether the server runs or was killed', async ({
   ownServer: server,
   run,
 }) => {
@@ -258,7 +258,7 @@ test('a backup has the spaces and the class, whether the server runs or was kill
   }
 });
 
-test('a wrong file or folder is refused, and nothing changes @long', async ({
+test('a wrong file or folder is refused, and nothing changes', async ({
   ownServer: server,
   folder,
   run,

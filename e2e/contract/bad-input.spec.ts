@@ -2,8 +2,8 @@
  * Bad input gets a problem document, changes nothing, and leaves the cluster healthy.
  */
 import type { Problem } from '@stormglass/client';
-import type { ApiDriver } from '../api-driver.ts';
-import { expect, test } from '../contract-fixture.ts';
+import { expect, test } from '../shared-server-fixture.ts';
+import { expectHealthy } from './expect-healthy.ts';
 
 const JSON_TYPE = { 'content-type': 'application/json' };
 const MEGABYTE = 1024 * 1024;
@@ -21,14 +21,6 @@ function expectProblem(
   expect(answer.status).toBe(status);
   expect(problem.detail.length).toBeGreaterThan(15);
   return problem;
-}
-
-async function expectHealthy(api: ApiDriver, unique: (prefix: string) => string): Promise<void> {
-  const name = unique('well');
-  await api.putFunction(name, 'export default (x) => x + 1');
-  const answer = await api.http.invokeFunction(name, { x: 41 });
-  expect(answer.status).toBe(200);
-  expect(answer.body.result).toBe(42);
 }
 
 test('malformed JSON', async ({ api, unique }) => {
@@ -262,37 +254,6 @@ test('a result that cannot be sent is refused, not lost', async ({ api, unique }
   await expectHealthy(api, unique);
 });
 
-test('a function may write ten thousand keys and more, again and again, and go on with its session @long', async ({
-  api,
-  unique,
-}) => {
-  // Six calls, each with a time limit of its own.
-  test.setTimeout(400_000);
-  const name = unique('write');
-  await api.putFunction(
-    name,
-    `export default async (prefix, n, cloud) => {
-      for (let i = 0; i < n; i += 1) await cloud.put(prefix + i, i)
-    }`,
-    { timeoutMs: 60_000 },
-  );
-  for (const [consistency, n] of [
-    ['causal', 10_000],
-    ['lww', 20_000],
-  ] as const) {
-    const prefix = unique(consistency);
-    const write = (session?: string) =>
-      api.http.invokeFunction(name, { prefix, n }, { consistency, session, timeoutMs: 60_000 });
-    const written = await write();
-    expect(written.status).toBe(200);
-    expect((await write()).status).toBe(200);
-    expect(await api.key(`${prefix}${n - 1}`)).toMatchObject({ value: n - 1, siblings: [{}] });
-    // The session token covers all these keys, and is still accepted.
-    expect((await write(written.body.session)).status).toBe(200);
-  }
-  await expectHealthy(api, unique);
-});
-
 test('a counter that would overflow is refused before it is written', async ({ api, unique }) => {
   const [name, key] = [unique('add'), unique('count')];
   await api.putFunction(
@@ -323,34 +284,6 @@ test('writes that are too large together are refused at once', async ({ api, uni
   expect(expectProblem(answer, 413, 'value-too-large').detail).toContain('64 MB');
   expect((await api.http.get(`/api/v1/keys/${key}0`)).status).toBe(404);
   await expectHealthy(api, unique);
-});
-
-test('very many requests that are not awaited do not keep others waiting @long', async ({
-  api,
-  unique,
-}) => {
-  const [get, put, key] = [unique('get'), unique('put'), unique('flood')];
-  const flood = (act: string, after: string): string => `export default async (key, cloud) => {
-    const all = Array.from({ length: 20_000 }, (_, i) => ${act})
-    ${after}
-    return all.length
-  }`;
-  await api.putFunction(get, flood('cloud.get(key + i)', ''), {
-    memoryMb: 256,
-    timeoutMs: 40_000,
-  });
-  await api.putFunction(put, flood('cloud.put(key + i, i)', 'await Promise.all(all)'), {
-    memoryMb: 256,
-    timeoutMs: 40_000,
-  });
-  for (const [name, consistency] of [
-    [get, 'causal'],
-    [put, 'lww'],
-  ] as const) {
-    const answer = await api.http.invokeFunction(name, { key }, { consistency, timeoutMs: 40_000 });
-    expect(answer.body).toMatchObject({ result: 20_000 });
-    await expectHealthy(api, unique);
-  }
 });
 
 test('invalid cursors, encodings, keys and paths are refused', async ({ api }) => {

@@ -4,7 +4,7 @@
 import type { DagBody } from '@stormglass/client';
 import type { VersionVector } from '@stormglass/contract';
 import type { StreamEvent } from '../raw-http.ts';
-import { expect } from '../contract-fixture.ts';
+import { expect } from '@playwright/test';
 
 type Matches = (event: StreamEvent) => boolean;
 

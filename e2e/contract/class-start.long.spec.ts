@@ -5,7 +5,7 @@ import * as sdk from '@stormglass/client';
 import { expect, test } from '../contract-fixture.ts';
 import { ServerProcess } from '../server-process.ts';
 
-test('a class gets a token and a link for its owner, and survives a kill @long', async () => {
+test('a class gets a token and a link for its owner, and survives a kill', async () => {
   const server = await ServerProcess.start({ env: { STORMGLASS_CLASS: 'yes', HOST: '127.0.0.1' } });
   try {
     const ownerLink = () =>

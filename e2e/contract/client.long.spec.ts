@@ -184,7 +184,7 @@ test('with a token the client reaches every published operation and the stream',
   }
 });
 
-test('an invocation whose response is lost in a crash is retried and takes effect once @long', async ({
+test('an invocation whose response is lost in a crash is retried and takes effect once', async ({
   ownServer,
 }) => {
   const client = sdk.createClient({ url: ownServer.url });

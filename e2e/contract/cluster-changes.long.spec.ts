@@ -16,7 +16,7 @@ const REPLACEMENTS = 6;
 
 const shared = shareCluster();
 
-test("C11: machines are replaced one by one without an error, and a hot counter's clock stops growing @long", async () => {
+test("C11: machines are replaced one by one without an error, and a hot counter's clock stops growing", async () => {
   test.slow();
   const { cluster } = shared();
   // Like a load balancer, the client heeds /readyz: TCP resets a connection made just as a port closes.
@@ -54,7 +54,7 @@ test("C11: machines are replaced one by one without an error, and a hot counter'
   );
 });
 
-test('a machine that is stopped while it starts hands over what it has been given @long', async () => {
+test('a machine that is stopped while it starts hands over what it has been given', async () => {
   const { cluster } = shared();
   using stream = await RawStream.open((await cluster.controller()).url);
   stream.subscribe({ since: stream.helloSeq, protocol: CONTRACT_VERSION });
@@ -71,7 +71,7 @@ test('a machine that is stopped while it starts hands over what it has been give
   expect(machine.exitCode).toBe(0);
 });
 
-test('a machine with bad settings is refused with the remedy, and the cluster goes on @long', async () => {
+test('a machine with bad settings is refused with the remedy, and the cluster goes on', async () => {
   const { cluster, engine } = shared();
   const { password } = engine.primary;
   const wall = createServer((socket) => socket.destroy())

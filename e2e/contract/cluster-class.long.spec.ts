@@ -8,7 +8,7 @@ import { shareCluster } from '../cluster-fixture.ts';
 const token = 'the-token-of-this-class';
 const shared = shareCluster({ machines: 2, env: { STORMGLASS_TOKEN: token, LEASE_MS: '2000' } });
 
-test('C12: a cookie and the class go on after the controller died @long', async () => {
+test('C12: a cookie and the class go on after the controller died', async () => {
   const { cluster } = shared();
   const controller = await cluster.controller();
   const { url, http } = cluster.api(cluster.machine(0) === controller ? 1 : 0);

@@ -77,7 +77,7 @@ async function startTicking(http: RawHttp): Promise<() => Promise<void>> {
   };
 }
 
-test('C7: accepted invocations and due times take effect once and are found, although the controller dies @long', async () => {
+test('C7: accepted invocations and due times take effect once and are found, although the controller dies', async () => {
   const { cluster } = shared();
   const http = cluster.roaming();
   await http.putFunction('count', COUNT);
@@ -104,7 +104,7 @@ test('C7: accepted invocations and due times take effect once and are found, alt
   reportWait('longest request', http.longestWaitMs);
 });
 
-test('C8: no machine runs a function that was replaced, renamed or deleted @long', async () => {
+test('C8: no machine runs a function that was replaced, renamed or deleted', async () => {
   const { cluster } = shared();
   const http = cluster.roaming();
   const everywhere = (name: string) =>
@@ -135,7 +135,7 @@ test('C8: no machine runs a function that was replaced, renamed or deleted @long
   }
 });
 
-test('an idempotency key gives one effect and one answer through all machines at once @long', async () => {
+test('an idempotency key gives one effect and one answer through all machines at once', async () => {
   const { cluster } = shared();
   await cluster.roaming().putFunction('count', COUNT);
   const all = cluster.machines.map((_, index) => cluster.api(index).http);
@@ -155,7 +155,7 @@ test('an idempotency key gives one effect and one answer through all machines at
   expect(await valueOf(cluster.roaming(), 'once')).toBe(100);
 });
 
-test('a space and all endpoints come back on the next controller, with functions, keys, runs and limits @long', async () => {
+test('a space and all endpoints come back on the next controller, with functions, keys, runs and limits', async () => {
   const { cluster } = shared();
   const http = cluster.roaming();
   const root = '/api/v1/spaces/terns';
@@ -207,7 +207,7 @@ test('a space and all endpoints come back on the next controller, with functions
   expect((await http.get(root)).status).toBe(404);
 });
 
-test('every machine answers Lambda Invoke, and none after the API key is revoked @long', async () => {
+test('every machine answers Lambda Invoke, and none after the API key is revoked', async () => {
   const { cluster } = shared();
   const { client } = cluster.api();
   await cluster.api().putFunction('greet', `export default () => console.log('hello')`);

@@ -62,7 +62,7 @@ async function answersOf(api: ApiDriver, pinned: string) {
   };
 }
 
-test('C12, C13: a folder is imported, worked on through the loss of its controller, and exported @long', async () => {
+test('C12, C13: a folder is imported, worked on through the loss of its controller, and exported', async () => {
   const source = disposed(await ServerProcess.start());
   const cluster = disposed(await TestCluster.create(await engine.newDatabase(), OPTIONS));
   const single = disposed(await ServerProcess.create());
@@ -123,7 +123,7 @@ function runProgram(name: string, ...args: string[]): void {
   execFileSync(join(folder, name), args);
 }
 
-test('after a restore of the engine, no dot or tag comes again and later tokens are refused @long', async () => {
+test('after a restore of the engine, no dot or tag comes again and later tokens are refused', async () => {
   const [url, restoredUrl] = [await engine.newDatabase(), await engine.newDatabase()];
   const cluster = disposed(await TestCluster.create(url, OPTIONS));
   await cluster.startAll();
@@ -168,7 +168,7 @@ test('after a restore of the engine, no dot or tag comes again and later tokens 
   expect(newWriters.map((writer) => writer in lostKey.version)).toEqual([false]);
 });
 
-test('deleting a space removes its history from the engine @long', async () => {
+test('deleting a space removes its history from the engine', async () => {
   const url = await engine.newDatabase();
   const cluster = disposed(await TestCluster.create(url, { machines: 1 }));
   await cluster.startAll();

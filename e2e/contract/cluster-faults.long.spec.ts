@@ -42,7 +42,7 @@ async function dependenciesAreDropped(cluster: TestCluster): Promise<number> {
   return performance.now() - startedMs;
 }
 
-test('C1, C6: each machine is killed in turn; commits stay whole, and every level keeps its promises @long', async () => {
+test('C1, C6: each machine is killed in turn; commits stay whole, and every level keeps its promises', async () => {
   const { cluster } = shared();
   const client = cluster.roaming();
   const load = await CountingLoad.start(client);
@@ -70,7 +70,7 @@ test('C1, C6: each machine is killed in turn; commits stay whole, and every leve
   reportWait('dependencies dropped after', await dependenciesAreDropped(cluster));
 });
 
-test('C2: a machine that was paused past its lease answers nothing old, saves nothing, and exits @long', async () => {
+test('C2: a machine that was paused past its lease answers nothing old, saves nothing, and exits', async () => {
   const { cluster } = shared();
   const paused = await cluster.controller();
   const index = cluster.machines.indexOf(paused);
@@ -110,7 +110,7 @@ test('C2: a machine that was paused past its lease answers nothing old, saves no
   for (const key of keys) expect((await elsewhere.key(key)).value).toBe('new');
 });
 
-test('C3, C4: a machine dies amid commits that race with puts of another kind; none is torn, and no key stays bound @long', async () => {
+test('C3, C4: a machine dies amid commits that race with puts of another kind; none is torn, and no key stays bound', async () => {
   const { cluster } = shared();
   const client = cluster.roaming();
   const source = `export default async (keys, cloud) => {
@@ -154,7 +154,7 @@ test('C3, C4: a machine dies amid commits that race with puts of another kind; n
   reportWait('longest wait', client.longestWaitMs);
 });
 
-test('C5: of two writes with one tag, through two machines, one succeeds @long', async () => {
+test('C5: of two writes with one tag, through two machines, one succeeds', async () => {
   const { cluster } = shared();
   let longestWaitMs = 0;
   const race = async (key: string) => {
@@ -183,7 +183,7 @@ test('C5: of two writes with one tag, through two machines, one succeeds @long',
   reportWait('longest wait', longestWaitMs);
 });
 
-test('C15, C16: a replica dies under load; the count is exact, and a delete brings nothing back @long', async () => {
+test('C15, C16: a replica dies under load; the count is exact, and a delete brings nothing back', async () => {
   const { cluster } = shared();
   const client = cluster.roaming();
   const path = '/api/v1/key-replicas/likes';
@@ -236,7 +236,7 @@ test('C15, C16: a replica dies under load; the count is exact, and a delete brin
   expect(await value()).toBe('text');
 });
 
-test('C9: the primary dies and a standby is promoted 25 s later; no machine ends, nothing is lost @long', async () => {
+test('C9: the primary dies and a standby is promoted 25 s later; no machine ends, nothing is lost', async () => {
   const { cluster, engine } = shared();
   const before = await cluster.status();
   expect(before.engine?.standbys).toBe(2);

@@ -40,7 +40,7 @@ test.afterEach(async () => {
   await engine?.dispose();
 });
 
-test('C18: a node runs only where its label is; when that machine dies, on another or nowhere @long', async () => {
+test('C18: a node runs only where its label is; when that machine dies, on another or nowhere', async () => {
   const { http } = cluster.api(0);
   for (const [name, body] of Object.entries(FUNCTIONS))
     expect((await http.send('PUT', `/api/v1/functions/${name}`, body)).status).toBe(201);

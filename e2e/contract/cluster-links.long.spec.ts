@@ -85,7 +85,7 @@ async function workersInImage({ url }: ServerProcess): Promise<readonly string[]
 
 const outlineOf = (events: readonly StreamEvent[]) => events.map(({ kind, key }) => [kind, key]);
 
-test('C10: somebody without the key is refused, and the cluster goes on @long', async () => {
+test('C10: somebody without the key is refused, and the cluster goes on', async () => {
   const { cluster } = shared();
   const before = await cluster.status();
   expect(before.machines).toHaveLength(3);
@@ -103,7 +103,7 @@ test('C10: somebody without the key is refused, and the cluster goes on @long', 
   expect((await cluster.status()).epoch).toBe(before.epoch);
 });
 
-test('a commit whose writes all depend on each other crosses the links @long', async () => {
+test('a commit whose writes all depend on each other crosses the links', async () => {
   const { cluster } = shared();
   await cluster.api().putFunction('write', WRITE, { timeoutMs: 60_000 });
   const large = { prefix: 'large:', count: 4_000, value: 7 };
@@ -111,7 +111,7 @@ test('a commit whose writes all depend on each other crosses the links @long', a
   expect((await cluster.api(2).key('large:3999')).value).toBe(7);
 });
 
-test('a long value that another machine has replaced is found at once @long', async () => {
+test('a long value that another machine has replaced is found at once', async () => {
   const api = shared().cluster.api(1);
   for (let at = 0; at < 6; at += 1) {
     const { key, etag } = await api.putKey(`long:${at}`, 'a'.repeat(500));
@@ -121,7 +121,7 @@ test('a long value that another machine has replaced is found at once @long', as
   }
 });
 
-test('functions on two machines exchange messages, until one machine dies @long', async () => {
+test('functions on two machines exchange messages, until one machine dies', async () => {
   const [controller, second, third] = await machinesInOrder();
   const [talker, listener] = [new ApiDriver(second.url), new ApiDriver(third.url)];
   await talker.putFunction('listen', LISTEN, { timeoutMs: 60_000 });
@@ -149,7 +149,7 @@ test('functions on two machines exchange messages, until one machine dies @long'
     .toEqual(workers.map(({ id }) => id).toSorted());
 });
 
-test('C12: a run over all machines is one trace in causal order, also after the controller died @long', async () => {
+test('C12: a run over all machines is one trace in causal order, also after the controller died', async () => {
   const { cluster } = shared();
   const [controller, second, third] = await machinesInOrder();
   const api = new ApiDriver(second.url);

@@ -36,7 +36,7 @@ const test = base.extend<{ stage: { cluster: TestCluster; network: TestNetwork }
 });
 test.skip(...withoutPostgres);
 
-test('C10: when a link is cut one of its machines leaves; one that is cut off from all answers nothing old @long', async ({
+test('C10: when a link is cut one of its machines leaves; one that is cut off from all answers nothing old', async ({
   stage: { cluster, network },
 }) => {
   const client = cluster.roaming();

@@ -68,7 +68,7 @@ async function compactUnderLoad(url: string): Promise<void> {
   await expect.poll(tombstones).toBe(0);
 }
 
-test('a stopped machine is replaced, a killed command leaves no process, and the data stays @long', async ({
+test('a stopped machine is replaced, a killed command leaves no process, and the data stays', async ({
   command,
 }) => {
   await command.start(['--machines=2']);

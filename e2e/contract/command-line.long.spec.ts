@@ -69,7 +69,7 @@ test('a folder is deployed, run, exported and imported', async ({ server, api, u
   ]);
 });
 
-test('deploy --watch and logs -f outlast mistakes and a restart @long', async ({ ownServer }) => {
+test('deploy --watch and logs -f outlast mistakes and a restart', async ({ ownServer }) => {
   const api = new ApiDriver(ownServer.url);
   const env = { STORMGLASS_URL: ownServer.url };
   const folder = test.info().outputPath('folder');

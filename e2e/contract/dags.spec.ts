@@ -3,7 +3,7 @@
  */
 import type { DagBody, DagDetail } from '@stormglass/client';
 import type { ApiDriver } from '../api-driver.ts';
-import { expect, test } from '../contract-fixture.ts';
+import { expect, test } from '../shared-server-fixture.ts';
 
 /** Registers `double(x)` and `add(a, b)` under unique names. */
 async function functionsFor(api: ApiDriver, unique: (prefix: string) => string) {

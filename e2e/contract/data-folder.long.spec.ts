@@ -32,7 +32,7 @@ function clockMovedBy(days: number) {
   return { env: { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(source)}` } };
 }
 
-test('what is written after the clock was set back wins, and comes later @long', async ({
+test('what is written after the clock was set back wins, and comes later', async ({
   ownServer: server,
 }) => {
   const api = new ApiDriver(server.url);
@@ -64,7 +64,7 @@ test('what is written after the clock was set back wins, and comes later @long',
   expect((await api.http.putKey('k', 'beyond the range of timestamps')).status).toBe(200);
 });
 
-test('a damaged record fails alone, is counted, and can be replaced @long', async ({
+test('a damaged record fails alone, is counted, and can be replaced', async ({
   ownServer: server,
 }) => {
   const api = new ApiDriver(server.url);
@@ -122,7 +122,7 @@ test('a damaged record fails alone, is counted, and can be replaced @long', asyn
   expect((await api.cluster()).storage.reduce((sum, { keys }) => sum + keys, 0)).toBe(3);
 });
 
-test('an emptied store keeps the server from starting; a damaged history does not @long', async ({
+test('an emptied store keeps the server from starting; a damaged history does not', async ({
   ownServer: server,
 }) => {
   const api = new ApiDriver(server.url);
@@ -140,7 +140,7 @@ test('an emptied store keeps the server from starting; a damaged history does no
   expect((await api.cluster()).conditions?.[0]?.detail).toContain('was missing or empty');
 });
 
-test('while the folder or one of its stores is gone, writes are refused and reads go on @long', async ({
+test('while the folder or one of its stores is gone, writes are refused and reads go on', async ({
   ownServer: server,
 }) => {
   const api = new ApiDriver(server.url);
@@ -178,7 +178,7 @@ test('while the folder or one of its stores is gone, writes are refused and read
   expect((await api.http.putKey('k', 3)).status).toBe(200);
 });
 
-test('without room writes are refused whole; reads, deletes and a start work, and then writes again @long', async ({
+test('without room writes are refused whole; reads, deletes and a start work, and then writes again', async ({
   ownServer: server,
 }) => {
   test.skip(spawnSync('prlimit').status !== 0, 'The size of files is limited with prlimit.');
@@ -227,7 +227,7 @@ test('only the owner can read a data folder, also one that an earlier release ma
   expect(modes).toEqual(new Set(['40700', '100600']));
 });
 
-test('merges that would make a key too large to read are refused @long', async ({
+test('merges that would make a key too large to read are refused', async ({
   ownServer: server,
 }) => {
   const api = new ApiDriver(server.url);
@@ -251,9 +251,7 @@ test('merges that would make a key too large to read are refused @long', async (
   expect((await api.http.invokeFunction('size')).body).toMatchObject({ result: 6 });
 });
 
-test('without the token /readyz does not name damaged records @long', async ({
-  ownServer: server,
-}) => {
+test('without the token /readyz does not name damaged records', async ({ ownServer: server }) => {
   const api = new ApiDriver(server.url);
   const token = 'correct-horse-battery-staple-0123456789';
   await api.putKey('private-name', 'to be damaged');

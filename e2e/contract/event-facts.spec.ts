@@ -1,35 +1,8 @@
 /**
  * The fields of a trace that describe values and reads: previews, siblings, candidates, groups, order.
  */
-import { ApiDriver } from '../api-driver.ts';
-import type { StreamEvent } from '../raw-http.ts';
-import { expect, test } from '../contract-fixture.ts';
-import { ServerProcess } from '../server-process.ts';
-
-const READ = 'export default async (key, a, b, cloud) => { await cloud.get(key) }';
-const WRITE =
-  'export default async (key, value, cloud) => { await cloud.put(key, `secret ${value}`); return 1 }';
-
-const ofKind = (events: readonly StreamEvent[], kind: string) =>
-  events.filter((event) => event.kind === kind);
-
-/** Two branches write `name` side by side, and a third node reads both values. */
-async function traceOfConflict(api: ApiDriver, name: string): Promise<readonly StreamEvent[]> {
-  await api.putFunction(`${name}_write`, WRITE);
-  await api.putFunction(`${name}_read`, READ);
-  await api.putDag(name, {
-    nodes: [
-      { id: 'a', function: `${name}_write` },
-      { id: 'b', function: `${name}_write` },
-      { id: 'end', function: `${name}_read` },
-    ],
-    edges: ['a', 'b'].map((from) => ({ from, to: 'end', parameter: from })),
-  });
-  const args = { a: { key: name, value: 'a' }, b: { key: name, value: 'b' }, end: { key: name } };
-  const answer = await api.http.invokeDag(name, args, { consistency: 'causal' });
-  expect(answer.status).toBe(200);
-  return api.http.trace(answer.body.invocation);
-}
+import { expect, test } from '../shared-server-fixture.ts';
+import { ofKind, traceOfConflict } from './conflict-trace.ts';
 
 test('writes, triggers, reads and merges show both values of a conflict', async ({
   api,
@@ -52,19 +25,6 @@ test('writes, triggers, reads and merges show both values of a conflict', async 
   expect(ofKind(events, 'storage.merged')).toMatchObject([
     { values, etag: String(read?.['etag']) },
   ]);
-});
-
-test('PREVIEWS=off keeps stored values out of events', async () => {
-  const server = await ServerProcess.start({ env: { PREVIEWS: 'off' } });
-  try {
-    const events = await traceOfConflict(new ApiDriver(server.url), 'conflict');
-    expect(JSON.stringify(events)).not.toMatch(/secret|preview/u);
-    for (const kind of ['cache.read', 'storage.merged']) {
-      expect(ofKind(events, kind)).toMatchObject([{ values: [{ bytes: 10 }, { bytes: 10 }] }]);
-    }
-  } finally {
-    await server.dispose();
-  }
 });
 
 test('reads that were asked for together share a number, as misses and as hits', async ({

@@ -23,7 +23,7 @@ async function withReadySpare(api: ApiDriver) {
   return api.cluster();
 }
 
-test('a function that computes for seconds, or reads in a tight loop, runs once @long', async ({
+test('a function that computes for seconds, or reads in a tight loop, runs once', async ({
   ownServer,
 }) => {
   const api = new ApiDriver(ownServer.url);
@@ -89,7 +89,7 @@ test('a worker is killed in the middle of a DAG: it runs again, and takes effect
   expect((await api.cluster()).workers.map((entry) => entry.pid)).not.toContain(pid);
 });
 
-test('a worker killed from outside is noticed and replaced @long', async ({ ownServer }) => {
+test('a worker killed from outside is noticed and replaced', async ({ ownServer }) => {
   const api = new ApiDriver(ownServer.url);
   await api.putFunction('id', 'export default (x) => x');
   const [victim] = (await api.cluster()).workers;
@@ -105,7 +105,7 @@ test('a worker killed from outside is noticed and replaced @long', async ({ ownS
   expect(answers.map(({ body }) => body.result)).toEqual([0, 1, 2, 3, 4, 5, 6, 7]);
 });
 
-test('where no worker can be started, the cluster says why and tries again @long', async () => {
+test('where no worker can be started, the cluster says why and tries again', async () => {
   const server = await ServerProcess.start({ openFilesMax: 80 });
   try {
     const api = new ApiDriver(server.url);
@@ -146,7 +146,7 @@ test('where no worker can be started, the cluster says why and tries again @long
   }
 });
 
-test('a worker is added and drained @long', async ({ ownServer }) => {
+test('a worker is added and drained', async ({ ownServer }) => {
   const api = new ApiDriver(ownServer.url);
   const added = await api.http.send<{ readonly id: string }>('POST', '/api/v1/cluster/workers');
   expect(added.status).toBe(201);
@@ -208,7 +208,7 @@ test('what was acknowledged survives the death of every process', async ({ ownSe
   expect(await api.key('causal')).toMatchObject({ value: 'again', siblings: [{ value: 'again' }] });
 });
 
-test('no worker outlives the server @long', async ({ ownServer }) => {
+test('no worker outlives the server', async ({ ownServer }) => {
   const api = new ApiDriver(ownServer.url);
   await api.putFunction('busy', 'export default () => { for (;;) {} }', { timeoutMs: 60_000 });
   await withReadySpare(api);
@@ -221,7 +221,7 @@ test('no worker outlives the server @long', async ({ ownServer }) => {
   expect(pids.filter(isAlive)).toEqual([]);
 });
 
-test('SIGINT ends the server and all its processes @long', async ({ ownServer }) => {
+test('SIGINT ends the server and all its processes', async ({ ownServer }) => {
   const api = new ApiDriver(ownServer.url);
   await api.putKey('k', 1);
   const pids = ownServer.processes();

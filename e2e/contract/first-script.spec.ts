@@ -25,7 +25,7 @@ function closureOf(chunks: readonly string[]): ReadonlySet<string> {
   return found;
 }
 
-test('the first script of a direct link is within its budget @bytes @quick', () => {
+test('the first script of a direct link is within its budget @bytes', () => {
   const page = readFileSync(`${DIST}index.html`, 'utf8');
   const entries = [...page.matchAll(/assets\/[\w.-]+\.js/gu)].map(([path]) => basename(path));
   const [editor] = readdirSync(`${DIST}assets`).filter((name) =>

@@ -4,9 +4,7 @@
 import { expect, test } from '../contract-fixture.ts';
 import { fuzz } from '../fuzz/fuzz.ts';
 
-test('odd requests get answers that fit their schemas, and stall nobody @long', async ({
-  ownServer,
-}) => {
+test('odd requests get answers that fit their schemas, and stall nobody', async ({ ownServer }) => {
   test.slow();
   const findings: string[] = [];
   const report = await fuzz(ownServer, {

@@ -48,68 +48,7 @@ test('after kill -9, edits and renames a run opens as it was', async ({ ownServe
   });
 });
 
-test('each filter finds its runs, page by page', async ({ api, unique }) => {
-  const [name, key] = [unique('visit'), unique('ann@example')];
-  const source = `export default async (who, act, cloud) => {
-    if (act === 'put') await cloud.put('${key}', who)
-    if (act === 'get') return cloud.get('${key}')
-    if (act === 'wait') await cloud.sleep(300)
-    if (act === 'throw') throw new Error('no')
-  }`;
-  await api.putFunction(name, source);
-  const run = async (who: string, act: string, options = {}) =>
-    (await api.http.invokeFunction(name, { who, act }, options)).body.invocation;
-  const put = await run('Zoë', 'put');
-  const get = await run('ben', 'get', { consistency: 'causal' });
-  const { etag } = await read(api, `keys/${key}`);
-  await api.putFunction(name, `${source} // changed`);
-  const wait = await run('cleo', 'wait', { trace: 'off' });
-  const failed = await run('dan', 'throw');
-  const again = await run('eva', 'put');
-  const { startedAt, workers, durationMs } = await read(api, `invocations/${wait}`);
-  const cases: [Record<string, string>, string[]][] = [
-    [{}, [again, failed, wait, get, put]],
-    [{ status: 'failed,cancelled' }, [failed]],
-    [{ consistency: 'causal' }, [get]],
-    [{ version: '1' }, [get, put]],
-    [{ from: startedAt }, [again, failed, wait]],
-    [{ to: startedAt }, [wait, get, put]],
-    [{ minMs: durationMs, maxMs: durationMs, worker: workers[0] }, [wait]],
-    [{ worker: 'w99' }, []],
-    [{ argument: 'ZOË' }, [put]],
-    [{ result: 'zoë' }, [get]],
-    [{ read: key }, [get]],
-    [{ read: `${key}@${etag}` }, [get]],
-    [{ wrote: key }, [again, put]],
-    [{ wrote: `${key}@${etag}` }, [put]],
-    [{ wrote: key, read: key }, []],
-  ];
-  for (const [filter, expected] of cases) {
-    expect(
-      await findRuns(api, { function: name, limit: '1', ...filter }),
-      JSON.stringify(filter),
-    ).toEqual(expected);
-  }
-  expect((await read(api, `functions/${name}/versions`)).versions).toMatchObject([
-    { version: 2, runs: 3 },
-    { version: 1, runs: 2 },
-  ]);
-  expect((await api.http.get('/api/v1/invocations?from=yesterday')).body.detail).toContain(
-    'expected a time',
-  );
-});
-
-test('a run that ends late keeps its place in the list, and its pin', async ({ api, unique }) => {
-  const key = unique('key');
-  const slow = await startPaused(api, unique('slow'), key);
-  await api.http.send('PATCH', `/api/v1/invocations/${slow.id}`, { pinned: true });
-  const { startedAt: from } = await read(api, `invocations/${slow.id}`);
-  const waker = await slow.resume();
-  expect(await findRuns(api, { from, limit: '1' })).toEqual([waker, slow.id]);
-  await expect.poll(() => findRuns(api, { from, pinned: 'true' })).toEqual([slow.id]);
-});
-
-test('a trace has the crash that hit its run @long', async ({ ownServer }) => {
+test('a trace has the crash that hit its run', async ({ ownServer }) => {
   const api = new ApiDriver(ownServer.url);
   const { id } = await startPaused(api, 'slow', 'k');
   const worker = (await api.trace(id)).find(({ kind }) => kind === 'function.started')?.worker;
@@ -121,7 +60,7 @@ test('a trace has the crash that hit its run @long', async ({ ownServer }) => {
     .toMatchObject([{ attempt: 1 }, { change: 'worker-crashed', id: worker }, { attempt: 2 }]);
 });
 
-test('a full history forgets whole old runs, pinned ones last, and says so @long', async () => {
+test('a full history forgets whole old runs, pinned ones last, and says so', async () => {
   const server = await ServerProcess.start({ env: { HISTORY_MB: '1' } });
   try {
     const api = new ApiDriver(server.url);
@@ -163,7 +102,7 @@ test('a full history forgets whole old runs, pinned ones last, and says so @long
   }
 });
 
-test('accepted runs keep their places and pins over kill -9 @long', async ({ ownServer }) => {
+test('accepted runs keep their places and pins over kill -9', async ({ ownServer }) => {
   const api = new ApiDriver(ownServer.url);
   await api.putFunction('wait', 'export default (ms, cloud) => cloud.sleep(ms)');
   const ids = await Promise.all(
@@ -180,7 +119,7 @@ test('accepted runs keep their places and pins over kill -9 @long', async ({ own
   expect(await findRuns(api, { pinned: 'true' })).toEqual([ids[0]]);
 });
 
-test('a run with large values is listed at once, and opens whole after kill -9 @long', async ({
+test('a run with large values is listed at once, and opens whole after kill -9', async ({
   ownServer,
 }) => {
   const api = new ApiDriver(ownServer.url);

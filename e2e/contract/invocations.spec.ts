@@ -3,7 +3,7 @@
  */
 import type { InvocationResult, InvocationStatus } from '@stormglass/client';
 import { consistencyLevels } from '@stormglass/core';
-import { expect, test } from '../contract-fixture.ts';
+import { expect, test } from '../shared-server-fixture.ts';
 
 const BUMP = `export default async (key, cloud) => {
   const next = ((await cloud.get(key)) ?? 0) + 1

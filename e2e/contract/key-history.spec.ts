@@ -1,9 +1,8 @@
 /**
  * The history of a key: versions, writers, reads, and the writes of other invocations in a trace.
  */
-import { ApiDriver } from '../api-driver.ts';
 import type { StreamEvent } from '../raw-http.ts';
-import { expect, test } from '../contract-fixture.ts';
+import { expect, test } from '../shared-server-fixture.ts';
 import { read, startPaused } from './history-requests.ts';
 
 const PUT = 'export default (key, value, cloud) => cloud.put(key, value)';
@@ -90,26 +89,6 @@ test('siblings, untraced writes and deletes are versions', async ({ api, unique 
     { value: 'a' },
     { value: 'unseen', unrecorded: true, reads: [{ invocation }] },
   ]);
-});
-
-test('a read after a restart belongs to the version from before it @long', async ({
-  ownServer,
-}) => {
-  const api = new ApiDriver(ownServer.url);
-  await api.putFunction(
-    'add',
-    'export default (cloud) => cloud.merge("n", cloud.lattice.counter(2))',
-  );
-  await api.putFunction('get', 'export default (cloud) => cloud.get("n")');
-  const writer = (await api.invokeFunction('add')).invocation;
-  await ownServer.stop();
-  await ownServer.start();
-  const { invocation } = await api.invokeFunction('get');
-  expect((await read(api, 'keys/n/history')).versions).toMatchObject([
-    { value: 2, invocation: writer, reads: [{ invocation, stale: false }] },
-  ]);
-  const { before } = await read(api, `invocations/${invocation}/trace?with=keys`);
-  expect(before).toMatchObject([{ invocation: writer, version: (await api.key('n')).version }]);
 });
 
 test('a key that ends in /history is still read, and keys are found by a part of their name', async ({

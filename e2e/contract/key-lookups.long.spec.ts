@@ -4,29 +4,29 @@ import { lookUpKeys, unwrap } from '@stormglass/client';
 import { ApiDriver } from '../api-driver.ts';
 import { expect, test } from '../contract-fixture.ts';
 import { ServerProcess } from '../server-process.ts';
+import { ofKind, traceOfConflict } from './conflict-trace.ts';
 
 /** Writes five values of 20 KB to one key, and returns the indexes of those that can be looked up. */
-async function keptWith(env: Record<string, string>): Promise<number[]> {
-  const server = await ServerProcess.start({ env });
-  try {
-    const api = new ApiDriver(server.url);
-    const values: unknown[] = Array.from({ length: 5 }, () =>
-      randomBytes(20_000).toString('base64'),
-    );
-    const lookups = [];
-    for (const value of values)
-      lookups.push({ key: 'k', etag: (await api.putKey('k', value)).etag });
-    const { states } = await unwrap(lookUpKeys(api.client, [...lookups, { key: 'absent' }]));
-    return states.map(({ siblings }) => values.indexOf(siblings?.[0]?.value));
-  } finally {
-    await server.dispose();
-  }
+async function keptBy(api: ApiDriver): Promise<number[]> {
+  const values: unknown[] = Array.from({ length: 5 }, () => randomBytes(20_000).toString('base64'));
+  const lookups = [];
+  for (const value of values) lookups.push({ key: 'k', etag: (await api.putKey('k', value)).etag });
+  const { states } = await unwrap(lookUpKeys(api.client, [...lookups, { key: 'absent' }]));
+  return states.map(({ siblings }) => values.indexOf(siblings?.[0]?.value));
 }
 
-test('the oldest replaced values go when their share of the history is full @long', async () => {
-  expect(await keptWith({ HISTORY_MB: '1' })).toEqual([2, 3, 4]);
+test('the oldest replaced values go when their share of the history is full', async () => {
+  await using server = await ServerProcess.start({ env: { HISTORY_MB: '1' } });
+  expect(await keptBy(new ApiDriver(server.url))).toEqual([2, 3, 4]);
 });
 
-test('with PREVIEWS=off only the current value is known', async () => {
-  expect(await keptWith({ PREVIEWS: 'off' })).toEqual([4]);
+test('with PREVIEWS=off only the current value is known, and events hold no stored value', async () => {
+  await using server = await ServerProcess.start({ env: { PREVIEWS: 'off' } });
+  const api = new ApiDriver(server.url);
+  expect(await keptBy(api)).toEqual([4]);
+  const events = await traceOfConflict(api, 'conflict');
+  expect(JSON.stringify(events)).not.toMatch(/secret|preview/u);
+  for (const kind of ['cache.read', 'storage.merged']) {
+    expect(ofKind(events, kind)).toMatchObject([{ values: [{ bytes: 10 }, { bytes: 10 }] }]);
+  }
 });

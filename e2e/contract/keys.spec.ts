@@ -4,7 +4,7 @@
  */
 import type { KeyPage, KeyWritten } from '@stormglass/client';
 import { keyPath } from '../raw-http.ts';
-import { expect, test } from '../contract-fixture.ts';
+import { expect, test } from '../shared-server-fixture.ts';
 import { isNewer } from './causal-order.ts';
 
 test('a key is written, read, overwritten and deleted', async ({ api, unique }) => {

@@ -4,7 +4,7 @@
 import type { LambdaClient } from '@aws-sdk/client-lambda';
 import * as sdk from '@stormglass/client';
 import { ApiDriver } from '../api-driver.ts';
-import { expect, test } from '../contract-fixture.ts';
+import { expect, test } from '../shared-server-fixture.ts';
 import { invoke, lambdaClientOf } from '../lambda-client.ts';
 
 const HANDLER = `exports.handler = async (event, context) => {

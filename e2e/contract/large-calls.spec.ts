@@ -1,7 +1,7 @@
 /**
  * Calls that touch thousands of keys: their puts are pipelined, and their commits are made in parts.
  */
-import { expect, test } from '../contract-fixture.ts';
+import { expect, test } from '../shared-server-fixture.ts';
 
 const LIMITS = { timeoutMs: 60_000 };
 

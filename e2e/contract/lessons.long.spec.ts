@@ -26,7 +26,7 @@ const results = {
   'likes-in-any-order': 1,
 };
 
-test('every function and DAG of the thirteen lessons installs and runs @long', async ({
+test('every function and DAG of the thirteen lessons installs and runs', async ({
   ownServer: { url },
 }) => {
   for (const [lesson, expected] of Object.entries(results)) {
@@ -47,7 +47,7 @@ test('every function and DAG of the thirteen lessons installs and runs @long', a
   }
 });
 
-test('a lesson and its solutions survive a crash, and the command regrades them @long', async ({
+test('a lesson and its solutions survive a crash, and the command regrades them', async ({
   ownServer,
 }) => {
   const client = sdk.createClient({ url: ownServer.url });

@@ -1,17 +1,9 @@
 /**
  * `ETag`, `If-Match` and `If-None-Match`: when two clients replace the same version, one gets a conflict.
  */
-import { ApiDriver } from '../api-driver.ts';
 import { keyPath } from '../raw-http.ts';
-import { expect, test } from '../contract-fixture.ts';
-
-const bodies = {
-  functions: (n: number) => ({ source: `export default () => ${n}` }),
-  dags: (n: number) => ({ nodes: [{ id: `n${n}`, function: 'tagged' }] }),
-  keys: (n: number) => ({ value: n }),
-};
-const ifMatch = ({ headers }: { headers: Headers }) => ({ 'if-match': headers.get('etag') ?? '' });
-const IF_NEW = { 'if-none-match': '*' };
+import { expect, test } from '../shared-server-fixture.ts';
+import { bodies, IF_NEW, ifMatch } from './conditional-requests.ts';
 
 test.beforeEach(({ api }) => api.putFunction('tagged', 'export default () => 1'));
 
@@ -69,25 +61,6 @@ for (const [collection, bodyOf] of Object.entries(bodies)) {
     ).toBe(200);
   });
 }
-
-test('tags outlast a restart, and an idempotent write is replayed @long', async ({ ownServer }) => {
-  const api = new ApiDriver(ownServer.url);
-  const idempotent = () =>
-    api.http.send('PUT', keyPath('named'), { value: 1 }, { ...IF_NEW, 'idempotency-key': 'k' });
-  const first = await idempotent();
-  const saved = [];
-  for (const [collection, bodyOf] of Object.entries(bodies)) {
-    const path = `/api/v1/${collection}/tagged`;
-    saved.push({ path, next: bodyOf(2), answer: await api.http.send('PUT', path, bodyOf(1)) });
-  }
-  await ownServer.killEverything();
-  await ownServer.start();
-  for (const { path, next, answer } of saved) {
-    expect((await api.http.send('PUT', path, next, ifMatch(answer))).status).toBe(200);
-  }
-  expect((await idempotent()).body).toEqual(first.body);
-  expect(ifMatch(await api.http.get(keyPath('named')))).toEqual(ifMatch(first));
-});
 
 test('what a function writes changes the tag, and a wide value is taken back as it came', async ({
   api,

@@ -196,7 +196,7 @@ async function goOnFromFormat6(api: ApiDriver, { dataDir }: ServerProcess) {
 
 testRecorded('format 6: a token with an era and the tags go on', 6, goOnFromFormat6);
 
-test('format 6: they also go on from a backup @long', () =>
+test('format 6: they also go on from a backup', () =>
   withFolder(6, async (api, server) => {
     const { dataDir } = server;
     await goOnFromFormat6(api, server);

@@ -56,7 +56,7 @@ async function withCluster(format: Format, use: Use): Promise<void> {
 /** Call {@link stopEngine} after all tests of the file. */
 export function testRecorded(title: string, format: Format, use: Use): void {
   test(title, () => withFolder(format, use));
-  test(`C13: ${title}, imported and exported @long`, () => {
+  test(`C13: ${title}, imported and exported`, () => {
     test.skip(...withoutPostgres);
     return withCluster(format, use);
   });

@@ -21,9 +21,7 @@ async function marksOf(api: ApiDriver) {
 const totalOf = async (api: ApiDriver, filter: Record<string, string>) =>
   (await read(api, `invocations?with=total&limit=1&${new URLSearchParams(filter)}`)).total;
 
-test('each mark finds its runs, also after a restart of the server @long', async ({
-  ownServer,
-}) => {
+test('each mark finds its runs, also after a restart of the server', async ({ ownServer }) => {
   test.slow();
   const api = new ApiDriver(ownServer.url);
   await api.putFunction('put', PUT);
@@ -102,37 +100,7 @@ test('each mark finds its runs, also after a restart of the server @long', async
   expect((await api.http.get('/api/v1/invocations?stale=false')).status).toBe(400);
 });
 
-test('racing reads are stale in the list exactly if they are in the history of their key', async ({
-  api,
-  unique,
-}) => {
-  const [put, get, key] = [unique('put'), unique('get'), unique('key')];
-  await api.putFunction(put, PUT);
-  await api.putFunction(
-    get,
-    'export default async (key, ms, cloud) => { await cloud.get(key); await cloud.sleep(ms); return cloud.get(key) }',
-  );
-  await api.putKey(key, 0);
-  const reader = await startPaused(api, unique('slow'), key);
-  for (let value = 1; value <= 30; value++) {
-    const consistency = value % 2 === 0 ? 'lww' : 'repeatable-read';
-    await Promise.all([
-      ...[0, 1, 8].map((ms) => api.invokeFunction(get, { key, ms }, { consistency })),
-      api.invokeFunction(put, { key, value }),
-    ]);
-  }
-  await reader.resume();
-  const { versions } = await read(api, `keys/${key}/history?limit=200`);
-  const stale = versions.flatMap(({ reads }) => reads).filter((one) => one.stale);
-  const expected = new Set(stale.map(({ invocation }) => invocation));
-  expect(expected).toContain(reader.id);
-  expect(new Set(await findRuns(api, { stale: 'true', read: key, limit: '3' }))).toEqual(expected);
-  const { invocations } = await read(api, `invocations?read=${key}&with=marks&limit=200`);
-  const marked = invocations.filter(({ marks }) => marks.stale.length > 0);
-  expect(new Set(marked.map(({ invocation }) => invocation))).toEqual(expected);
-});
-
-test('a pinned run keeps its mark when its blocks are forgotten @long', async () => {
+test('a pinned run keeps its mark when its blocks are forgotten', async () => {
   const server = await ServerProcess.start({ env: { HISTORY_MB: '1' } });
   try {
     const api = new ApiDriver(server.url);

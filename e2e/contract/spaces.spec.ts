@@ -1,42 +1,17 @@
-// Spaces on a real cluster: nothing of one is reachable from another, also after a crash.
-import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
+// Spaces on a real cluster: nothing of one is reachable from another.
 import * as sdk from '@stormglass/client';
 import { CONTRACT_VERSION } from '@stormglass/contract';
 import { ApiDriver } from '../api-driver.ts';
-import { expect, test } from '../contract-fixture.ts';
+import { expect, test } from '../shared-server-fixture.ts';
 import { publishedOperations } from '../published-api.ts';
 import { RawStream } from '../raw-stream.ts';
+import { fill, newSpace } from './space-requests.ts';
 
-const SWAP = `export default async (cloud, key, value) => {
-  const before = await cloud.get(key);
-  await cloud.put(key, value);
-  return before;
-}`;
 /** The import gives it an artifact. The host is not listed, so its run has a refusal as its response. */
 const ASKING_SWAP = `import swap from './swap';
 export default (cloud, key, value) => fetch('http://127.0.0.1:1').catch(() => swap(cloud, key, value));`;
 /** The mark of the runtime's qualified names, which users must never see. */
 const QUALIFIER = '\uFDD0';
-
-async function newSpace(url: string, space: string): Promise<ApiDriver> {
-  const api = new ApiDriver(url, space);
-  await sdk.unwrap(sdk.putSpace(api.client, space));
-  return api;
-}
-
-/** Gives the space one of each thing, called `name`, and returns a run that swaps the key. */
-async function fill(api: ApiDriver, name: string, value: string, source = SWAP) {
-  await api.putFunction(name, `${source} // ${value}`, { files: { 'swap.js': SWAP } });
-  await api.putDag(name, { nodes: [{ id: 'n', function: name }] });
-  await sdk.unwrap(
-    sdk.putTrigger(api.client, name, { dag: name, http: { method: 'GET', path: `/${name}` } }),
-  );
-  await sdk.unwrap(sdk.putOutboundHosts(api.client, [`${value}.example`]));
-  await sdk.unwrap(sdk.putSecret(api.client, name, { value, hosts: [] }));
-  await api.putKey(name, `old ${value}`);
-  return api.invokeDag(name, { n: { key: name, value } }, { consistency: 'causal' });
-}
 
 /** Calls each published operation of a space that addresses something that exists, with these names. */
 async function walk(url: string, space: string, name: string, id: string, methods: RegExp) {
@@ -149,42 +124,6 @@ test("the client's stream follows a space, also after it was emptied", async ({ 
   } finally {
     stream.close();
   }
-});
-
-test('200 spaces with the same names never meet, outlast a crash, and go with the class @long', async ({
-  ownServer,
-}) => {
-  test.slow();
-  const { url } = ownServer;
-  const main = new ApiDriver(url);
-  await fill(main, 'same', 'main');
-  const spaces = await Promise.all(
-    Array.from({ length: 200 }, async (_none, index) => {
-      const name = `s${index}`;
-      const api = await newSpace(url, name);
-      const { result, invocation } = await fill(api, 'same', name);
-      expect(result).toBe(`old ${name}`);
-      // Reading the run waits until the history has written it.
-      await api.awaitInvocation(invocation);
-      return { name, api, invocation };
-    }),
-  );
-  await ownServer.killEverything();
-  await ownServer.start();
-  await Promise.all(
-    spaces.map(async ({ name, api, invocation }) => {
-      expect((await api.key('same')).value).toBe(name);
-      const { invocations } = await sdk.unwrap(sdk.listInvocations(api.client));
-      expect(invocations).toMatchObject([{ invocation, dag: 'same', result: `old ${name}` }]);
-    }),
-  );
-
-  expect((await fetch(`${url}/api/v1/class`, { method: 'DELETE' })).ok).toBe(true);
-  expect(await sdk.unwrap(sdk.listSpaces(main.client))).toMatchObject([
-    { space: 'main', functions: 1, dags: 1, keys: 1 },
-    { space: 'class', functions: 0 },
-  ]);
-  expect(readdirSync(join(ownServer.dataDir, 'history', 'spaces'))).toEqual([]);
 });
 
 test('a space pins 20 runs', async ({ server }) => {

@@ -4,8 +4,7 @@
  */
 import { getKeyHistory, putKey, unwrap } from '@stormglass/client';
 import { keyPath } from '../raw-http.ts';
-import { expect, test } from '../contract-fixture.ts';
-import { waitUntil } from '../server-process.ts';
+import { expect, test } from '../shared-server-fixture.ts';
 
 const WRITE = 'export default async (key, value, cloud) => { await cloud.put(key, value) }';
 const READ = 'export default async (key, cloud) => cloud.get(key)';
@@ -169,9 +168,9 @@ for (const [consistency, siblings] of [
       ['a', 'b'].map((mine) => api.startFunction(name, { key, mine }, { consistency })),
     );
     for (const id of started) {
-      await waitUntil('it has written', 10_000, async () =>
-        (await api.trace(id)).some(({ kind }) => kind === 'cache.write'),
-      );
+      await expect
+        .poll(async () => (await api.trace(id)).map(({ kind }) => kind))
+        .toContain('cache.write');
     }
     await api.putKey(`${key}:gate`, true);
     const [a, b] = await Promise.all(started.map((id) => api.awaitInvocation(id)));

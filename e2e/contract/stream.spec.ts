@@ -3,7 +3,7 @@
  */
 import { CONTRACT_VERSION } from '@stormglass/contract';
 import type { DagBody } from '@stormglass/client';
-import { expect, test } from '../contract-fixture.ts';
+import { expect, test } from '../shared-server-fixture.ts';
 import { RawStream } from '../raw-stream.ts';
 import { expectCausalOrder } from './causal-order.ts';
 

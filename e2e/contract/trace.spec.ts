@@ -3,7 +3,7 @@
  */
 import type { DagBody } from '@stormglass/client';
 import type { StreamEvent } from '../raw-http.ts';
-import { expect, test } from '../contract-fixture.ts';
+import { expect, test } from '../shared-server-fixture.ts';
 import { expectCausalOrder, isNewer } from './causal-order.ts';
 
 const TOUCH = `export default async (key, input = [], cloud) => {
@@ -117,22 +117,43 @@ for (const consistency of ['lww', 'repeatable-read', 'causal'] as const) {
 }
 
 test('a reference is a read like any other, and a hint where to run', async ({ api, unique }) => {
-  const [name, key] = [unique('size'), unique('ref')];
-  await api.putFunction(name, 'export default (value) => value.length');
-  await api.putKey(key, 'x'.repeat(1_000));
-  const reads: StreamEvent[] = [];
-  for (let run = 0; run < 3; run += 1) {
-    const answer = await api.invokeFunction(name, { value: { $ref: key } });
-    expect(answer.result).toBe(1_000);
-    const events = await api.http.trace(answer.invocation);
-    reads.push(...events.filter((event) => event.kind === 'cache.read' && event.key === key));
-  }
-  // A cache reports its keys at intervals, so a call that follows at once may go to another worker.
-  const workers = reads.map(({ worker }) => worker);
-  expect(reads.map(({ outcome }) => outcome)).toEqual(
-    workers.map((worker, run) => (workers.indexOf(worker) === run ? 'miss' : 'hit')),
-  );
-  expect(reads.map(({ outcome }) => outcome)).toContain('hit');
+  const [size, load] = [unique('size'), unique('load')];
+  await api.putFunction(size, 'export default (value) => value.length');
+  await api.putFunction(load, 'export default (keys, cloud) => cloud.get(keys)');
+  await api.putDag(load, { nodes: ['a', 'b'].map((id) => ({ id, function: load })) });
+  const newKeys = async (length: number) => {
+    const keys = Array.from({ length }, () => unique('ref'));
+    await Promise.all(keys.map((key) => api.putKey(key, 'x'.repeat(1_000))));
+    return keys;
+  };
+  const readsOf = async ({ invocation }: { invocation: string }) =>
+    (await api.trace(invocation)).filter(({ kind }) => kind === 'cache.read');
+  const outcomesOf = async (keys: readonly string[]) => {
+    const reads: StreamEvent[] = [];
+    for (const key of keys) {
+      const answer = await api.invokeFunction(size, { value: { $ref: key } });
+      expect(answer.result).toBe(1_000);
+      reads.push(...(await readsOf(answer)));
+    }
+    return reads.map(({ outcome }) => outcome);
+  };
+  expect(await outcomesOf(await newKeys(1))).toEqual(['miss']);
+
+  // Two nodes side by side go to two workers, unless one is still restarting after an earlier test.
+  const keys = { a: [] as string[], b: [] as string[] };
+  await expect
+    .poll(async () => {
+      [keys.a, keys.b] = [await newKeys(32), await newKeys(32)];
+      const loaded = await api.invokeDag(load, { a: { keys: keys.a }, b: { keys: keys.b } });
+      return new Set((await readsOf(loaded)).map(({ worker }) => worker)).size;
+    })
+    .toBe(2);
+  // Each key is used once, because a miss would bring it to the other worker too. Neither staying on one
+  // worker nor taking turns gives four hits.
+  const nextFour = () => outcomesOf([...keys.a.splice(0, 2), ...keys.b.splice(0, 2)]);
+  const hits = ['hit', 'hit', 'hit', 'hit'];
+  await expect.poll(nextFour, { message: 'the caches have reported their keys' }).toEqual(hits);
+  expect(await nextFour()).toEqual(hits);
 });
 
 test('the session travels with the trigger', async ({ api, unique }) => {
@@ -186,32 +207,4 @@ test('a read says what the cache held when it was asked', async ({ api, unique }
       isRepeated ? { outcome: 'hit', found: version } : { outcome: 'miss', found: undefined },
     );
   }
-});
-
-test('a function that reads without end is answered, and its trace says what it leaves out @long', async ({
-  api,
-  unique,
-}) => {
-  const name = unique('ask');
-  await api.putFunction(
-    name,
-    `export default async (n, cloud) => {
-      for (let i = 0; i < n; i += 1) await cloud.get('k' + (i % 10))
-      return n
-    }`,
-    { timeoutMs: 60_000 },
-  );
-  const n = 300_000;
-  const answer = await api.http.invokeFunction(
-    name,
-    { n },
-    { consistency: 'causal', timeoutMs: 60_000 },
-  );
-  expect(answer.body).toMatchObject({ result: n, attempts: 1 });
-  const events = await api.http.trace(answer.body.invocation);
-  const reads = events.filter(({ kind }) => kind === 'cache.read').length;
-  const omitted = events.filter(({ kind }) => kind === 'events.omitted');
-  expect(reads).toBeGreaterThan(1_000);
-  expect(omitted.at(-1)).toMatchObject({ node: name, reads: n - reads, writes: 0, messages: 0 });
-  expect(events.map(({ kind }) => kind)).toContain('invocation.finished');
 });

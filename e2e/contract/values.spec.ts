@@ -4,7 +4,7 @@
 import type { KeyDetail } from '@stormglass/client';
 import type { ApiDriver } from '../api-driver.ts';
 import { keyPath } from '../raw-http.ts';
-import { expect, test } from '../contract-fixture.ts';
+import { expect, test } from '../shared-server-fixture.ts';
 
 const as = (type: string, body: string | Buffer) => ({
   headers: { 'content-type': type },

@@ -1,7 +1,8 @@
 /**
  * axe finds no violation on any screen in either theme, and the studio works without a mouse.
  */
-import { coldTest, expect, test } from '../studio-fixture.ts';
+import { coldTest } from '../cold-fixture.ts';
+import { expect, test } from '../studio-fixture.ts';
 import { expectAccessible } from '../accessibility.ts';
 
 for (const colorScheme of ['light', 'dark'] as const) {
@@ -66,34 +67,31 @@ coldTest(
   },
 );
 
-coldTest(
-  'nodes are added and linked with the keyboard alone @quick',
-  async ({ api, studio, unique }) => {
-    const [source, target] = [unique('five'), unique('plus')];
-    await api.putFunction(source, 'export default () => 5');
-    await api.putFunction(target, 'export default (x) => x + 1');
-    await studio.open();
-    await studio.tabTo('start-empty');
-    await studio.press('Enter');
-    await studio.tabTo('add-first');
-    await studio.press('Enter');
-    await studio.expectKeyboardAt('quick-add');
-    await studio.type(source);
-    await studio.press('Enter');
-    await studio.expectNodes(source);
-    await studio.expectKeyboardAt(`node-${source}`);
-    await studio.press('n');
-    await studio.expectKeyboardAt('quick-add');
-    await studio.type(target);
-    await studio.press('Enter');
-    await studio.expectNodes(source, target);
-    await studio.expectKeyboardAt(`node-${target}`);
-    await studio.press('ArrowLeft');
-    await studio.expectKeyboardAt(`node-${source}`);
-    await studio.press('c', 'Enter');
-    await studio.expectLinks(1);
-    await studio.press('ControlOrMeta+Enter');
-    await studio.expectSucceeded(source, target);
-    await studio.expectResult(6);
-  },
-);
+coldTest('nodes are added and linked with the keyboard alone', async ({ api, studio, unique }) => {
+  const [source, target] = [unique('five'), unique('plus')];
+  await api.putFunction(source, 'export default () => 5');
+  await api.putFunction(target, 'export default (x) => x + 1');
+  await studio.open();
+  await studio.tabTo('start-empty');
+  await studio.press('Enter');
+  await studio.tabTo('add-first');
+  await studio.press('Enter');
+  await studio.expectKeyboardAt('quick-add');
+  await studio.type(source);
+  await studio.press('Enter');
+  await studio.expectNodes(source);
+  await studio.expectKeyboardAt(`node-${source}`);
+  await studio.press('n');
+  await studio.expectKeyboardAt('quick-add');
+  await studio.type(target);
+  await studio.press('Enter');
+  await studio.expectNodes(source, target);
+  await studio.expectKeyboardAt(`node-${target}`);
+  await studio.press('ArrowLeft');
+  await studio.expectKeyboardAt(`node-${source}`);
+  await studio.press('c', 'Enter');
+  await studio.expectLinks(1);
+  await studio.press('ControlOrMeta+Enter');
+  await studio.expectSucceeded(source, target);
+  await studio.expectResult(6);
+});

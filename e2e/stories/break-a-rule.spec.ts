@@ -33,9 +33,7 @@ async function searchFor(page: Page, rule: string): Promise<void> {
   await page.keyboard.press('ControlOrMeta+Enter');
 }
 
-test('a lost update hides among whole calls, and is found among accesses @quick', async ({
-  page,
-}) => {
+test('a lost update hides among whole calls, and is found among accesses', async ({ page }) => {
   const sentence = page.getByTestId('step-sentence');
   await openCounter(page, ['other'], 'call');
   await button(page, 'No write is lost').press('Enter');

@@ -2,10 +2,10 @@
  * The main job: draw the weather DAG with the mouse, run it on the real cluster, and see misses,
  * then hits, and versions that grow.
  */
+import type { ApiDriver } from '../api-driver.ts';
 import { isNewer } from '../contract/causal-order.ts';
-import { StreamSwitch } from '../stream-switch.ts';
 import type { StudioDriver } from '../studio-driver.ts';
-import { coldTest as test, expect } from '../studio-fixture.ts';
+import { expect, test } from '../studio-fixture.ts';
 
 const WEATHER_FUNCTIONS = [
   'loadWeather',
@@ -16,9 +16,13 @@ const WEATHER_FUNCTIONS = [
   'rankMonths',
 ] as const;
 
-const WEATHER_KEYS = ['index', '2012', '2013', '2014', '2015'].map(
-  (part) => `weather:seattle:${part}`,
-);
+/** Copies the example's data to the keys of another city, which no cache holds. Returns those keys. */
+async function copySeattle(api: ApiDriver, city: string): Promise<string[]> {
+  const parts = ['index', '2012', '2013', '2014', '2015'];
+  for (const part of parts)
+    await api.putKey(`weather:${city}:${part}`, (await api.key(`weather:seattle:${part}`)).value);
+  return parts.map((part) => `weather:${city}:${part}`);
+}
 
 async function drawWeather(studio: StudioDriver): Promise<void> {
   await studio.dragToCanvas('loadWeather', 0, 0);
@@ -35,17 +39,28 @@ async function drawWeather(studio: StudioDriver): Promise<void> {
   await studio.link('summariseWarmth', 'rankMonths', 'warmth');
 }
 
-test('draw the weather DAG, run it twice: misses, then hits, and newer versions @quick', async ({
+test('draw the weather DAG, run it twice: misses, then hits, and newer versions', async ({
   studio,
   api,
+  unique,
 }) => {
+  const [dag, city] = [unique('drawn'), unique('city')];
   await api.installExample('weather');
+  const weatherKeys = await copySeattle(api, city);
   await studio.open();
   await studio.startEmpty();
-  await studio.renameDag('my-weather');
+  await studio.renameDag(dag);
   await drawWeather(studio);
   await studio.expectLinks(6);
-  await studio.setArgument('loadWeather', 'city', 'seattle');
+  await studio.save();
+  await studio.expectSaved();
+  const saved = (await api.http.get(`/api/v1/dags/${dag}`)).body;
+  expect(saved).toMatchObject({ sources: ['loadWeather'], sinks: ['rankMonths'] });
+  const edges = saved['edges'] as readonly unknown[];
+  expect(edges).toHaveLength(6);
+  expect(edges).toContainEqual({ from: 'summariseWarmth', to: 'rankMonths', parameter: 'warmth' });
+
+  await studio.setArgument('loadWeather', 'city', city);
   await studio.chooseLevel('causal');
 
   const first = await studio.run();
@@ -54,12 +69,12 @@ test('draw the weather DAG, run it twice: misses, then hits, and newer versions 
   await studio.expectEveryReadIs('loadWeather', 'miss');
   await studio.expectEveryReadIs('rankMonths', 'miss');
   const [ranking] = await studio.writes('rankMonths');
-  expect(ranking).toMatchObject({ key: 'weather:seattle:ranking' });
+  expect(ranking).toMatchObject({ key: `weather:${city}:ranking` });
   const coldReads = await studio.reads('loadWeather');
   // A node has room for three rows.
   expect(coldReads).toHaveLength(3);
   for (const { key, version } of coldReads) {
-    expect(WEATHER_KEYS).toContain(key);
+    expect(weatherKeys).toContain(key);
     expect((await api.key(key)).version).toEqual(version);
   }
 
@@ -75,7 +90,7 @@ test('draw the weather DAG, run it twice: misses, then hits, and newer versions 
   const [written] = await studio.writes('rankMonths');
   expect(read?.version).toEqual(ranking?.version);
   expect(isNewer(written!.version, ranking!.version)).toBe(true);
-  expect((await api.key('weather:seattle:ranking')).version).toEqual(written?.version);
+  expect((await api.key(`weather:${city}:ranking`)).version).toEqual(written?.version);
 
   const answer = (await api.awaitInvocation(second)).result as {
     readonly sentence: string;
@@ -88,44 +103,4 @@ test('draw the weather DAG, run it twice: misses, then hits, and newer versions 
   await studio.showRun(first);
   await studio.expectEveryReadIs('loadWeather', 'miss');
   expect(await studio.writes('rankMonths')).toEqual([ranking]);
-});
-
-test('what was drawn is on the server as it was drawn', async ({ studio, api }) => {
-  await api.installExample('weather');
-  await studio.open();
-  await studio.startEmpty();
-  await studio.renameDag('drawn');
-  await drawWeather(studio);
-  await studio.save();
-  await studio.expectSaved();
-  const saved = (await api.http.get('/api/v1/dags/drawn')).body;
-  expect(saved).toMatchObject({ sources: ['loadWeather'], sinks: ['rankMonths'] });
-  const edges = saved['edges'] as readonly unknown[];
-  expect(edges).toHaveLength(6);
-  expect(edges).toContainEqual({ from: 'summariseWarmth', to: 'rankMonths', parameter: 'warmth' });
-});
-
-test('with the stream cut nothing lights up; when it is back, everything is there', async ({
-  page,
-  studio,
-  api,
-}) => {
-  const wire = await StreamSwitch.install(page);
-  await studio.open();
-  await studio.openExample('weather');
-  await studio.expectConnection('live');
-  await wire.turnOff();
-  await studio.expectConnection('reconnecting');
-
-  // Somebody else runs what is on the screen.
-  const ran = await api.http.invokeDag('weather', { load: { city: 'seattle' } });
-  expect(ran.status).toBe(200);
-  await studio.expectConnection('reconnecting');
-  await studio.expectNoMarks();
-
-  wire.turnOn();
-  await studio.expectConnection('live');
-  await studio.expectSucceeded('load', 'parse', 'group', 'rain', 'warmth', 'rank');
-  await studio.expectEveryReadIs('load', 'miss');
-  expect(await studio.writes('rank')).toHaveLength(1);
 });

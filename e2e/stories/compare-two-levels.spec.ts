@@ -14,7 +14,7 @@ async function press(page: Page, ...names: string[]): Promise<void> {
   for (const name of names) await button(page, name).press('Enter');
 }
 
-test('a newcomer loses an update, and sees a level that keeps it @quick', async ({ page }) => {
+test('a newcomer loses an update, and sees a level that keeps it', async ({ page }) => {
   await page.goto('/');
   await page.getByRole('link', { name: 'break one in the Lab' }).click();
   await press(page, 'Ann reads', 'Ann writes', 'Ben reads', 'Ben writes');

@@ -2,7 +2,7 @@
  * Versions of a DAG and of a function are compared and restored, and go along with a new name.
  */
 import { expectAccessible } from '../accessibility.ts';
-import { coldTest as test, expect } from '../studio-fixture.ts';
+import { coldTest as test, expect } from '../cold-fixture.ts';
 
 const chain = (first: string, second: string) => ({
   nodes: [

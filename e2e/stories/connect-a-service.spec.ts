@@ -3,7 +3,7 @@
  */
 import { expectAccessible } from '../accessibility.ts';
 import { expectLegible } from '../legibility.ts';
-import { coldTest as test, expect } from '../studio-fixture.ts';
+import { coldTest as test, expect } from '../cold-fixture.ts';
 
 test('hosts, secrets and API keys are added and removed', async ({ api, page, studio }) => {
   await api.putFunction('sign', "export default (cloud) => cloud.hmac('HOOK', '')");

@@ -3,15 +3,11 @@
  */
 import { expectAccessible } from '../accessibility.ts';
 import { keyPath } from '../raw-http.ts';
-import { coldTest as test, expect } from '../studio-fixture.ts';
+import { coldTest as test, expect } from '../cold-fixture.ts';
 
 const KEY = 'Größe/100% %2F?#<b>🌧/history';
 
-test('a key with special characters is edited by keyboard @quick', async ({
-  api,
-  page,
-  studio,
-}) => {
+test('a key with special characters is edited by keyboard', async ({ api, page, studio }) => {
   await api.installExample('timeline');
   const now = page.getByRole('region', { name: 'Value now' });
   const save = async (text: string) => {

@@ -57,7 +57,7 @@ test('the second to save a function sees both, also on Run after a reload', asyn
   await other.expectSource(returning('late'));
 });
 
-test('of two saves of a DAG at the same moment, one shows a conflict @quick', async ({
+test('of two saves of a DAG at the same moment, one shows a conflict', async ({
   other,
   page,
   saved,

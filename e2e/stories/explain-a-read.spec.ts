@@ -3,13 +3,9 @@
  */
 import { eventRecord, explainRead } from '@stormglass/contract';
 import { versionText } from '@stormglass/core';
-import { coldTest as test, expect } from '../studio-fixture.ts';
+import { coldTest as test, expect } from '../cold-fixture.ts';
 
-test('the Why panel tells where a read came from, and why @quick', async ({
-  api,
-  page,
-  studio,
-}) => {
+test('the Why panel tells where a read came from, and why', async ({ api, page, studio }) => {
   await studio.open();
   await studio.openExample('weather');
   const key = 'weather:seattle:index';

@@ -4,7 +4,7 @@
 import { expectAccessible } from '../accessibility.ts';
 import type { ApiDriver } from '../api-driver.ts';
 import { keyPath } from '../raw-http.ts';
-import { coldTest as test, expect } from '../studio-fixture.ts';
+import { coldTest as test, expect } from '../cold-fixture.ts';
 
 const timeZone = 'Asia/Kolkata';
 test.use({ timezoneId: timeZone });

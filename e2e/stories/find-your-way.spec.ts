@@ -4,7 +4,8 @@ import { promisify } from 'node:util';
 import type { Page } from '@playwright/test';
 import { expectAccessible } from '../accessibility.ts';
 import { ServerProcess } from '../server-process.ts';
-import { coldTest, expect, test } from '../studio-fixture.ts';
+import { coldTest } from '../cold-fixture.ts';
+import { expect, test } from '../studio-fixture.ts';
 
 const link = (page: Page, name: string) => page.getByRole('link', { name, exact: true });
 const sections = (page: Page) =>

@@ -6,7 +6,7 @@ import { callAs, joinClass, test } from '../room-fixture.ts';
 import { expect } from '../studio-fixture.ts';
 import { expectWithinBudget } from '../byte-budgets.ts';
 
-test('an old phone loads little, votes twice and hands in @bytes @quick', async ({
+test('an old phone loads little, votes twice and hands in @bytes', async ({
   eva,
   newPhone,
   ownServer,

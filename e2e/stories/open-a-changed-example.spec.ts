@@ -2,7 +2,7 @@
  * An example's card opens the original example, even after somebody has changed it.
  */
 import { expectAccessible } from '../accessibility.ts';
-import { coldTest as test, expect } from '../studio-fixture.ts';
+import { coldTest as test, expect } from '../cold-fixture.ts';
 
 test('a changed DAG is copied, and changed data can be restored', async ({ page, studio, api }) => {
   await api.installExample('composition');

@@ -1,7 +1,8 @@
 /**
  * Each example that comes with the server: opened from the start screen, run at once.
  */
-import { coldTest, expect, test } from '../studio-fixture.ts';
+import { coldTest } from '../cold-fixture.ts';
+import { expect, test } from '../studio-fixture.ts';
 
 // React Aria looks up its own texts in the browser's language.
 test.use({ locale: 'de-DE' });

@@ -4,7 +4,7 @@
 import { expectAccessible } from '../accessibility.ts';
 import { getDag, getFunction, listExamples, unwrap } from '@stormglass/client';
 import type { ApiDriver } from '../api-driver.ts';
-import { coldTest as test, expect } from '../studio-fixture.ts';
+import { coldTest as test, expect } from '../cold-fixture.ts';
 
 async function runExample(api: ApiDriver, name: string) {
   const examples = await unwrap(listExamples(api.client));
@@ -80,12 +80,7 @@ test('a run opens after a crash, edits and a deletion', async ({
   await expectAccessible(page, 'key with siblings');
 });
 
-test('a read leads to its writer across a restart @quick', async ({
-  api,
-  ownServer,
-  page,
-  studio,
-}) => {
+test('a read leads to its writer across a restart', async ({ api, ownServer, page, studio }) => {
   test.slow();
   const writer = await runExample(api, 'timeline');
   await ownServer.stop();

@@ -7,7 +7,8 @@ import { listExamples, unwrap } from '@stormglass/client';
 import { consistencyLevels, must } from '@stormglass/core';
 import { expectAccessible } from '../accessibility.ts';
 import type { ApiDriver } from '../api-driver.ts';
-import { coldTest, expect, test } from '../studio-fixture.ts';
+import { coldTest } from '../cold-fixture.ts';
+import { expect, test } from '../studio-fixture.ts';
 
 const RUNS = Number(process.env['REPLAY_RUNS'] ?? 18);
 

@@ -1,65 +1,10 @@
 /**
  * Play: choosing what comes next, taking it back, and changing the experiment.
  */
-import { deflateSync } from 'node:zlib';
-import type { Page } from '@playwright/test';
 import { expectAccessible } from '../accessibility.ts';
 import { expect, test } from '../studio-fixture.ts';
-
-const shop = {
-  stormglass: 1,
-  dag: { name: 'shop', nodes: [{ id: 'quote', function: 'quote' }], edges: [] },
-  functions: [
-    {
-      name: 'quote',
-      source: 'export default async (cloud, count) => count * await cloud.get("price")',
-    },
-  ],
-  arguments: { quote: { count: 2 } },
-  data: [{ key: 'price', value: 100 }],
-  caches: { w1: ['price'] },
-  writes: [{ key: 'price', value: 150 }],
-  rule: {
-    title: 'The price is new',
-    source: 'export default ({ read }) => read.quote.price === 150',
-  },
-};
-
-const panel = (page: Page) => page.getByTestId('step-panel');
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
-
-async function open(page: Page, experiment: object): Promise<void> {
-  await page.goto(`/lab#x=${deflateSync(JSON.stringify(experiment)).toString('base64url')}`);
-  await button(page, 'Start').press('Enter');
-  await expect(page.getByTestId('step-number')).toHaveText('Step 0');
-}
-
-async function expectAfter(page: Page, keys: string, sentence: string): Promise<void> {
-  for (const key of keys.split(' ')) await page.keyboard.press(key);
-  await expect(page.getByTestId('step-sentence')).toContainText(sentence);
-}
-
-test('a held update breaks the rule, and a second way keeps it @quick', async ({ page }) => {
-  await open(page, shop);
-  await expectAfter(page, '2 h Enter', 'quote reads a stale price');
-  await expect(page.getByRole('list', { name: 'Held back' })).toContainText('price reaches w1');
-  await expect(panel(page)).toContainText('has had a newer one');
-  await expect(panel(page).getByRole('link')).toHaveCount(0);
-  await button(page, 'Compare with the write that it missed').click();
-  await expect(panel(page)).toContainText('Neither knows the other');
-  await expectAfter(page, 'Escape End', 'The client has the answer');
-  await expect(page.getByTestId('verdict')).toHaveText('The rule is broken after step 3.');
-
-  await expectAfter(page, 'ArrowLeft Backspace ArrowLeft 2', 'price reaches w1');
-  await expectAccessible(page, 'Play with two ways');
-  await expectAfter(page, 'Space', 'The client has the answer');
-  await expect(page.getByTestId('verdict')).toHaveText('The rule holds.');
-  await expect(panel(page).locator('pre')).toHaveText('300');
-
-  await page.reload();
-  await button(page, 'Way 1').press('Enter');
-  await expect(panel(page).locator('pre')).toHaveText('200');
-});
+import { button, expectAfter, open, shop } from '../play-driver.ts';
+import { panel } from '../step-driver.ts';
 
 test('a crash empties the cache that a dropped update left stale', async ({ page }) => {
   await open(page, shop);

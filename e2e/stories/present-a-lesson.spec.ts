@@ -47,7 +47,7 @@ async function expectReadable(page: Page): Promise<void> {
 }
 
 inRoom(
-  'an hour in small: invite, lead, vote twice, reveal, wall @quick',
+  'an hour in small: invite, lead, vote twice, reveal, wall',
   async ({ eva, newPhone }, info) => {
     await eva.setViewportSize(PROJECTOR);
     await eva.goto('/learn/a-causal-cut?step=4');

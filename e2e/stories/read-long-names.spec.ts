@@ -2,7 +2,8 @@
 import type { Page } from '@playwright/test';
 import type { ApiDriver } from '../api-driver.ts';
 import { expectLegible, illegibleTexts } from '../legibility.ts';
-import { coldTest, expect, test } from '../studio-fixture.ts';
+import { coldTest } from '../cold-fixture.ts';
+import { expect, test } from '../studio-fixture.ts';
 
 const SIZES = [
   { width: 1440, height: 900 },

@@ -2,9 +2,10 @@
  * The page shows that its connection is lost, marks its data as stale, and catches up afterwards.
  */
 import { StreamSwitch } from '../stream-switch.ts';
-import { coldTest, expect, test } from '../studio-fixture.ts';
+import { coldTest } from '../cold-fixture.ts';
+import { expect, test } from '../studio-fixture.ts';
 
-test('the stream is cut in the middle of a run, and resumes where it was @quick', async ({
+test('the stream is cut in the middle of a run, and resumes where it was', async ({
   page,
   api,
   studio,
@@ -76,3 +77,27 @@ coldTest('the server dies and comes back', async ({ ownServer, page, studio }) =
   await studio.expectSucceeded('increment', 'square');
   await studio.expectResult(9);
 });
+
+coldTest(
+  'with the stream cut nothing lights up; when it is back, everything is there',
+  async ({ page, studio, api }) => {
+    const wire = await StreamSwitch.install(page);
+    await studio.open();
+    await studio.openExample('weather');
+    await studio.expectConnection('live');
+    await wire.turnOff();
+    await studio.expectConnection('reconnecting');
+
+    // Somebody else runs what is on the screen.
+    const ran = await api.http.invokeDag('weather', { load: { city: 'seattle' } });
+    expect(ran.status).toBe(200);
+    await studio.expectConnection('reconnecting');
+    await studio.expectNoMarks();
+
+    wire.turnOn();
+    await studio.expectConnection('live');
+    await studio.expectSucceeded('load', 'parse', 'group', 'rain', 'warmth', 'rank');
+    await studio.expectEveryReadIs('load', 'miss');
+    expect(await studio.writes('rank')).toHaveLength(1);
+  },
+);

@@ -146,7 +146,7 @@ test('linked code does not get out of the static build on a disk', async ({ page
   await expectClosed(page, pathToFileURL(join(folder, 'index.html')).href, server.url);
 });
 
-test('a forged reply is refused @quick', async ({ page }) => {
+test('a forged reply is refused', async ({ page }) => {
   await openLink(
     page,
     '/lab',

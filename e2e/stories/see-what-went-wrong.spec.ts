@@ -2,41 +2,8 @@
  * A run that cannot start or that fails says why, where it happened, in the user's own source.
  */
 import { expectAccessible } from '../accessibility.ts';
-import { coldTest, expect, test } from '../studio-fixture.ts';
-
-test("a function that throws: the node, the words, the user's own line @quick", async ({
-  api,
-  studio,
-  unique,
-}) => {
-  const [thrower, dag] = [unique('thrower'), unique('throwing')];
-  await api.putFunction(
-    thrower,
-    [
-      'export default (photo) => {',
-      '  const first = photo.tags',
-      '  return first.length // there are none',
-      '}',
-    ].join('\n'),
-  );
-  const after = unique('after');
-  await api.putFunction(after, 'export default (x) => x');
-  await api.putDag(dag, {
-    nodes: [
-      { id: 'count', function: thrower },
-      { id: 'then', function: after },
-    ],
-    edges: [{ from: 'count', to: 'then', parameter: 'x' }],
-  });
-  await studio.openDag(dag);
-  await studio.setArgument('count', 'photo', '{}');
-  await studio.run();
-  await studio.expectStatus('count', 'failed');
-  await studio.expectRunProblem('function-failed', /TypeError: .*line 3/su);
-  await studio.expectFailingLine(3, 'return first.length // there are none');
-  await studio.selectNode('count');
-  await studio.expectSourceProblem({ line: 3, column: 16 });
-});
+import { coldTest } from '../cold-fixture.ts';
+import { expect, test } from '../studio-fixture.ts';
 
 // Each case sets only its own limit: on a busy machine V8 takes seconds to give up at 16 MB.
 for (const [what, source, limits, type] of [

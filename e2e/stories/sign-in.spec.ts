@@ -9,7 +9,7 @@ import type { Page } from '@playwright/test';
 import { expectAccessible } from '../accessibility.ts';
 import { servePageWithClient } from '../client-in-page.ts';
 import { ServerProcess } from '../server-process.ts';
-import { coldTest, expect } from '../studio-fixture.ts';
+import { coldTest, expect } from '../cold-fixture.ts';
 import { expectWithinBudget } from '../byte-budgets.ts';
 
 const TOKEN = 'correct-horse-battery';
@@ -46,7 +46,7 @@ async function signIn(page: Page, secret = TOKEN): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
-test('a deep link leads through sign-in to its target @quick', async ({ page, studio, api }) => {
+test('a deep link leads through sign-in to its target', async ({ page, studio, api }) => {
   await api.http.send('POST', '/api/v1/examples/composition/install', {}, BEARER);
   await page.goto('/d/composition');
   expect(await page.evaluate(() => isSecureContext)).toBe(false);
@@ -98,7 +98,7 @@ test('a sign-in that ends in the middle of work loses none of it', async ({ page
   await studio.expectResult(27);
 });
 
-test('a DAG page of a server in use is within its budget @bytes @quick', async ({
+test('a DAG page of a server in use is within its budget @bytes', async ({
   page,
   studio,
   api,

@@ -1,36 +1,12 @@
 /**
  * Step: the state of caches and storage at any moment of a run, and the causal order of two events.
  */
-import type { Page } from '@playwright/test';
 import { callAddress } from '@stormglass/core';
 import { expectAccessible } from '../accessibility.ts';
-import type { ConsistencyLevel } from '@stormglass/core';
 import type { ApiDriver } from '../api-driver.ts';
-import type { StudioDriver } from '../studio-driver.ts';
-import { coldTest, expect, test } from '../studio-fixture.ts';
-
-const sentence = (page: Page) => page.getByTestId('step-sentence');
-const panel = (page: Page) => page.getByTestId('step-panel');
-const CONFLICT = 'compare reads posts:ann: two values, and neither knows the other';
-
-async function expectAfter(page: Page, key: string, text: string | RegExp): Promise<void> {
-  await page.keyboard.press(key);
-  await expect(sentence(page)).toHaveText(text);
-}
-
-async function stepIntoTimeline(
-  page: Page,
-  studio: StudioDriver,
-  level: ConsistencyLevel = 'causal',
-): Promise<void> {
-  await studio.open();
-  await studio.openExample('timeline');
-  await studio.chooseLevel(level);
-  await studio.run();
-  await studio.expectSucceeded('compare');
-  await page.getByRole('link', { name: 'Step', exact: true }).press('Enter');
-  await expect(sentence(page)).toHaveText(/^The client has the answer after/u);
-}
+import { coldTest } from '../cold-fixture.ts';
+import { expect, test } from '../studio-fixture.ts';
+import { expectAfter, panel, sentence, stepIntoTimeline } from '../step-driver.ts';
 
 /** A run that reads a key, waits for mail, and reads it again. */
 async function startWaiting(api: ApiDriver) {
@@ -61,43 +37,6 @@ async function startWaiting(api: ApiDriver) {
   };
   return { address: `/f/quote/r/${invocation}?t=live`, lastRead, wake };
 }
-
-coldTest(
-  'by keyboard from the start to a conflict, and a link opens the same moment @quick',
-  async ({ page, studio, context }) => {
-    await stepIntoTimeline(page, studio);
-    await expectAfter(page, 'Home', /^The run starts: 6 nodes/u);
-    await expect(page.getByTestId('step-node-compare')).toContainText('waits for cleo and dan');
-    await expectAfter(page, 'ArrowRight', /^(?:phone|laptop) starts on w/u);
-    await expectAfter(page, 'c', CONFLICT);
-    await expect(page.getByTestId('step-node-compare')).toContainText('2 values');
-    await expect(panel(page)).toContainText(/store s\d.*older until step/u);
-    await studio.press('y');
-    await expect(
-      page.getByText(/(?:phone and laptop|laptop and phone) wrote concurrently/u),
-    ).toBeFocused();
-
-    await studio.press('k');
-    await page
-      .getByRole('dialog', { name: 'Follow' })
-      .getByRole('textbox')
-      .pressSequentially('following:dan');
-    await expect(page.getByRole('menuitem')).toHaveAttribute('data-focused');
-    await studio.press('Enter');
-    await expect(page.getByRole('dialog')).toBeHidden();
-    await expectAfter(page, 'Shift+ArrowLeft', /^dan reads following:dan/u);
-
-    await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-    await page.getByRole('button', { name: 'Copy link' }).press('Enter');
-    await expect(page.getByRole('button', { name: 'Copied' })).toBeVisible();
-    const link = await page.evaluate(() => navigator.clipboard.readText());
-    await expect(page).toHaveURL(link);
-    const other = await context.newPage();
-    await other.goto(link);
-    await expect(sentence(other)).toHaveText(/^dan reads following:dan/u);
-    await expect(other.getByRole('button', { name: 'Follow: following:dan' })).toBeVisible();
-  },
-);
 
 coldTest('two events: one came before, or neither knows the other', async ({ page, studio }) => {
   await stepIntoTimeline(page, studio);

@@ -3,7 +3,8 @@
  */
 import { expectAccessible } from '../accessibility.ts';
 import { StudioDriver } from '../studio-driver.ts';
-import { coldTest, expect, test } from '../studio-fixture.ts';
+import { coldTest } from '../cold-fixture.ts';
+import { expect, test } from '../studio-fixture.ts';
 
 const DATE_AND_TIME = /[A-Z][a-z]{2} \d+, \d\d:\d\d:\d\d/u;
 const WAITS = 'export default () => new Promise((done) => setTimeout(done, 500_000))';

@@ -3,9 +3,9 @@
  */
 import { sectionsOf } from '../manual-page.ts';
 import { playTutorial } from '../play-tutorial.ts';
-import { coldTest as test, expect } from '../studio-fixture.ts';
+import { coldTest as test, expect } from '../cold-fixture.ts';
 
-test('the tutorial goes as its page says', { tag: '@quick' }, async ({ studio }) => {
+test('the tutorial goes as its page says', async ({ studio }) => {
   const renewable: string[] = [];
   await playTutorial(studio, async (name) => void renewable.push(`tutorial-${name}.png`));
   const shown = sectionsOf('tutorial').flatMap(({ text }) => text.match(/[\w-]+\.png/gu) ?? []);

@@ -4,7 +4,7 @@ import { findNginx } from '../../tools/test/browsers.mjs';
 import { sectionOf } from '../manual-page.ts';
 import { startNginx } from '../nginx-process.ts';
 import { freePort, ServerProcess } from '../server-process.ts';
-import { coldTest, expect } from '../studio-fixture.ts';
+import { coldTest, expect } from '../cold-fixture.ts';
 
 const TOKEN = 'correct-horse-battery';
 const KEYS = ['page:https://a.test/x', '..', 'a/../b', '100%2F', '/', 'a+b &c/history'];

@@ -6,7 +6,7 @@ import type { Method } from '@stormglass/client';
 import { expectAccessible } from '../accessibility.ts';
 import type { ApiDriver } from '../api-driver.ts';
 import { ServerProcess } from '../server-process.ts';
-import { coldTest, expect } from '../studio-fixture.ts';
+import { coldTest, expect } from '../cold-fixture.ts';
 
 const TOKEN = 'correct-horse-battery';
 
@@ -73,7 +73,7 @@ async function takeCopyWithData(page: Page): Promise<void> {
   await page.getByRole('dialog').getByRole('button', { name: 'Take a copy' }).press('Enter');
 }
 
-test('a copy goes to the class, to a student, and is shared @quick', async ({
+test('a copy goes to the class, to a student, and is shared', async ({
   page,
   api,
   studio,

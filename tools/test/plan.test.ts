@@ -16,7 +16,9 @@ const SWEEP = 'packages/runtime/src/sweep.test.ts';
 const LONG = 'packages/runtime/src/load.long.test.ts';
 const STUDIO = 'apps/studio/src/view.test.tsx';
 const CONTRACT = 'e2e/contract/keys.spec.ts';
-const STORY = 'e2e/stories/rename.spec.ts';
+const STORY = 'e2e/stories/write-a-function.spec.ts';
+const LONG_CONTRACT = 'e2e/contract/crash.long.spec.ts';
+const LONG_STORY = 'e2e/stories/rename.spec.ts';
 const FILES = {
   'pnpm-lock.yaml': '',
   'README.md': '',
@@ -33,6 +35,8 @@ const FILES = {
   [STUDIO]: '',
   [CONTRACT]: '',
   [STORY]: '',
+  [LONG_CONTRACT]: '',
+  [LONG_STORY]: '',
 };
 
 function smallCheckout() {
@@ -101,12 +105,17 @@ test.each([
 test('what passed in one suite has not passed in the other', () => {
   const { root } = smallCheckout();
   const stamps = new Map(partsOf(root, []).map(({ id, digest }) => [id, digest]));
-  expect(namesOf(partsOf(root, ['--long', '--changed', 'e2e'], stamps))).toEqual([CONTRACT, STORY]);
+  expect(namesOf(partsOf(root, ['--long', '--changed', 'unit', 'e2e'], stamps))).toEqual([
+    LONG,
+    SWEEP,
+    LONG_CONTRACT,
+    LONG_STORY,
+  ]);
 });
 
 test('a filter finds its file in any stage or suite, and one that finds none is refused', () => {
   const { root } = smallCheckout();
-  expect(namesOf(partsOf(root, ['e2e', 'rename']))).toEqual([STORY]);
+  expect(namesOf(partsOf(root, ['e2e', 'rename']))).toEqual([LONG_STORY]);
   expect(namesOf(partsOf(root, [`./${STORY}:38`]))).toEqual([`${STORY}:38`]);
   expect(namesOf(partsOf(root, ['load']))).toEqual([LONG]);
   expect(() => partsOf(root, ['unit', 'rename'])).toThrow('no test file of unit');

@@ -66,6 +66,27 @@ function isUnitFile(file, suite, checkout) {
 /** End-to-end tests run the server and the commands of its packages. */
 const SERVER_SIDE = ['e2e', 'apps/server', 'tools/launch'];
 
+/** The stories of `npm test`: one for each main flow, each alone in its file. */
+export const QUICK_STORIES = [
+  'build-the-weather-dag',
+  'write-a-function',
+  'see-a-failure',
+  'step-to-a-conflict',
+  'hold-an-update',
+  'solve-a-lesson',
+].map((name) => `e2e/stories/${name}.spec.ts`);
+
+/**
+ * The suite of an end-to-end file. A house rule keeps the quick ones on the shared server.
+ *
+ * @param {string} file
+ * @returns {Suite}
+ */
+export function suiteOfSpec(file) {
+  if (file.startsWith('e2e/contract/')) return file.endsWith('.long.spec.ts') ? 'long' : 'quick';
+  return QUICK_STORIES.includes(file) ? 'quick' : 'long';
+}
+
 /** @type {readonly Stage[]} */
 export const stages = [
   {
@@ -144,10 +165,10 @@ export const stages = [
     budgetS: { quick: 110, long: 530 },
     kind: 'playwright',
     project: 'contract',
-    tags: { quick: ['--grep-invert=@long'], long: ['--grep=@long'] },
-    needs: ['bubblewrap', 'postgres'],
-    has: (file) => file.startsWith('e2e/contract/'),
-    folders: () => SERVER_SIDE,
+    needs: ['bubblewrap'],
+    needsInLong: ['postgres'],
+    has: (file, suite) => file.startsWith('e2e/contract/') && suiteOfSpec(file) === suite,
+    folders: (file) => [...SERVER_SIDE, ...(file.includes('first-script') ? ['apps/studio'] : [])],
   },
   {
     name: 'stories',
@@ -155,10 +176,9 @@ export const stages = [
     budgetS: { quick: 160, long: 600 },
     kind: 'playwright',
     project: 'studio',
-    tags: { quick: ['--grep=@quick'], long: ['--grep-invert=@quick'] },
     needs: ['bubblewrap', 'chromium'],
-    needsInLong: ['nginx'],
-    has: (file) => file.startsWith('e2e/stories/'),
+    needsInLong: ['nginx', 'postgres'],
+    has: (file, suite) => file.startsWith('e2e/stories/') && suiteOfSpec(file) === suite,
     folders: () => [...SERVER_SIDE, 'apps/studio'],
   },
   {

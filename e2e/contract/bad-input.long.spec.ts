@@ -1,0 +1,64 @@
+/**
+ * Functions that make tens of thousands of requests leave the cluster healthy.
+ */
+import { expect, test } from '../contract-fixture.ts';
+import { expectHealthy } from './expect-healthy.ts';
+
+test('a function may write ten thousand keys and more, again and again, and go on with its session', async ({
+  api,
+  unique,
+}) => {
+  // Six calls, each with a time limit of its own.
+  test.setTimeout(400_000);
+  const name = unique('write');
+  await api.putFunction(
+    name,
+    `export default async (prefix, n, cloud) => {
+      for (let i = 0; i < n; i += 1) await cloud.put(prefix + i, i)
+    }`,
+    { timeoutMs: 60_000 },
+  );
+  for (const [consistency, n] of [
+    ['causal', 10_000],
+    ['lww', 20_000],
+  ] as const) {
+    const prefix = unique(consistency);
+    const write = (session?: string) =>
+      api.http.invokeFunction(name, { prefix, n }, { consistency, session, timeoutMs: 60_000 });
+    const written = await write();
+    expect(written.status).toBe(200);
+    expect((await write()).status).toBe(200);
+    expect(await api.key(`${prefix}${n - 1}`)).toMatchObject({ value: n - 1, siblings: [{}] });
+    // The session token covers all these keys, and is still accepted.
+    expect((await write(written.body.session)).status).toBe(200);
+  }
+  await expectHealthy(api, unique);
+});
+
+test('very many requests that are not awaited do not keep others waiting', async ({
+  api,
+  unique,
+}) => {
+  const [get, put, key] = [unique('get'), unique('put'), unique('flood')];
+  const flood = (act: string, after: string): string => `export default async (key, cloud) => {
+    const all = Array.from({ length: 20_000 }, (_, i) => ${act})
+    ${after}
+    return all.length
+  }`;
+  await api.putFunction(get, flood('cloud.get(key + i)', ''), {
+    memoryMb: 256,
+    timeoutMs: 40_000,
+  });
+  await api.putFunction(put, flood('cloud.put(key + i, i)', 'await Promise.all(all)'), {
+    memoryMb: 256,
+    timeoutMs: 40_000,
+  });
+  for (const [name, consistency] of [
+    [get, 'causal'],
+    [put, 'lww'],
+  ] as const) {
+    const answer = await api.http.invokeFunction(name, { key }, { consistency, timeoutMs: 40_000 });
+    expect(answer.body).toMatchObject({ result: 20_000 });
+    await expectHealthy(api, unique);
+  }
+});

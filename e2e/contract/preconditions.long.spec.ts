@@ -1,0 +1,26 @@
+/**
+ * Tags stay valid over a restart.
+ */
+import { ApiDriver } from '../api-driver.ts';
+import { keyPath } from '../raw-http.ts';
+import { expect, test } from '../contract-fixture.ts';
+import { bodies, IF_NEW, ifMatch } from './conditional-requests.ts';
+
+test('tags outlast a restart, and an idempotent write is replayed', async ({ ownServer }) => {
+  const api = new ApiDriver(ownServer.url);
+  const idempotent = () =>
+    api.http.send('PUT', keyPath('named'), { value: 1 }, { ...IF_NEW, 'idempotency-key': 'k' });
+  const first = await idempotent();
+  const saved = [];
+  for (const [collection, bodyOf] of Object.entries(bodies)) {
+    const path = `/api/v1/${collection}/tagged`;
+    saved.push({ path, next: bodyOf(2), answer: await api.http.send('PUT', path, bodyOf(1)) });
+  }
+  await ownServer.killEverything();
+  await ownServer.start();
+  for (const { path, next, answer } of saved) {
+    expect((await api.http.send('PUT', path, next, ifMatch(answer))).status).toBe(200);
+  }
+  expect((await idempotent()).body).toEqual(first.body);
+  expect(ifMatch(await api.http.get(keyPath('named')))).toEqual(ifMatch(first));
+});

@@ -1,0 +1,45 @@
+/**
+ * Step leads from the start of a run to its conflict, and a link opens the same moment.
+ */
+import { expect, test } from '../studio-fixture.ts';
+import { expectAfter, panel, sentence, stepIntoTimeline } from '../step-driver.ts';
+
+const CONFLICT = 'compare reads posts:ann: two values, and neither knows the other';
+
+test('by keyboard from the start to a conflict, and a link opens the same moment', async ({
+  page,
+  studio,
+  context,
+}) => {
+  await stepIntoTimeline(page, studio);
+  await expectAfter(page, 'Home', /^The run starts: 6 nodes/u);
+  await expect(page.getByTestId('step-node-compare')).toContainText('waits for cleo and dan');
+  await expectAfter(page, 'ArrowRight', /^(?:phone|laptop) starts on w/u);
+  await expectAfter(page, 'c', CONFLICT);
+  await expect(page.getByTestId('step-node-compare')).toContainText('2 values');
+  await expect(panel(page)).toContainText(/store s\d.*older until step/u);
+  await studio.press('y');
+  await expect(
+    page.getByText(/(?:phone and laptop|laptop and phone) wrote concurrently/u),
+  ).toBeFocused();
+
+  await studio.press('k');
+  await page
+    .getByRole('dialog', { name: 'Follow' })
+    .getByRole('textbox')
+    .pressSequentially('following:dan');
+  await expect(page.getByRole('menuitem')).toHaveAttribute('data-focused');
+  await studio.press('Enter');
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await expectAfter(page, 'Shift+ArrowLeft', /^dan reads following:dan/u);
+
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.getByRole('button', { name: 'Copy link' }).press('Enter');
+  await expect(page.getByRole('button', { name: 'Copied' })).toBeVisible();
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+  await expect(page).toHaveURL(link);
+  const other = await context.newPage();
+  await other.goto(link);
+  await expect(sentence(other)).toHaveText(/^dan reads following:dan/u);
+  await expect(other.getByRole('button', { name: 'Follow: following:dan' })).toBeVisible();
+});
