@@ -60,7 +60,7 @@ test('draw the weather DAG, run it twice: misses, then hits, and newer versions'
   expect(edges).toHaveLength(6);
   expect(edges).toContainEqual({ from: 'summariseWarmth', to: 'rankMonths', parameter: 'warmth' });
 
-  await studio.setArgument('loadWeather', 'city', city);
+  for (const node of ['loadWeather', 'rankMonths']) await studio.setArgument(node, 'city', city);
   await studio.chooseLevel('causal');
 
   const first = await studio.run();
