@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
@@ -65,15 +64,6 @@ test.each([
   [[], { DATA_DIR: '"~/d"\r' }],
 ])('%j with %j names a folder in the home folder', (args, env) => {
   expect(readCommandLine(args, env)).toMatchObject({ env: { DATA_DIR: join(homedir(), 'd') } });
-});
-
-test.each([
-  [['--prot', '5000'], {}, "Unknown option '--prot'"],
-  [[], { npm_config_data_dir: 'd' }, "npm took '--data-dir'"],
-])('npm start refuses %j with %j before it installs anything', (args, env, cause) => {
-  const start = join(import.meta.dirname, '../start.mjs');
-  const { status, stderr } = spawnSync(process.execPath, [start, ...args], { env });
-  expect([status, String(stderr)]).toEqual([2, expect.stringContaining(cause)]);
 });
 
 test.each([

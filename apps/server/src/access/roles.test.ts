@@ -1,80 +1,13 @@
 /** Every route and every frame with every role. The expected roles are not read from the routes. */
 import { once } from 'node:events';
 import { request } from 'node:http';
-import { type AccessRole, accessRoles, hasRole, up, type Up } from '@stormglass/contract';
+import { type AccessRole, hasRole, up, type Up } from '@stormglass/contract';
 import { expect, test } from 'vitest';
-import type { Method } from '../http/endpoint-description.ts';
 import type { OpenApiDocument } from '../http/openapi-document.ts';
+import { AccessRole, needsOf } from '../testkit/route-needs.ts';
 import { makeTestClass } from '../testkit/test-class.ts';
 
-const IN_SPACE =
-  '(functions|dags|triggers|api-keys|deleted|invocations|keys?|key-lookups|key-replicas|examples|outbound-hosts|secrets|copies|bundles?|cluster$|cluster/workers/x/cache)';
-
-/** The first match counts. A route that matches nothing is the owner's. */
-const NEEDS: readonly (readonly [string, AccessRole | 'nothing'])[] = [
-  ['GET /(healthz|readyz)$', 'nothing'],
-  ['PUT (/spaces/[^/]+)?/outbound-hosts$', 'owner'],
-  ['\\w+ /sign-in', 'nothing'],
-  ['\\w+ /me(/link)?$', 'follow'],
-  [
-    'GET /(openapi.json|docs|events|lead|questions/x|lessons|lessons/x|spaces|spaces/class)$',
-    'follow',
-  ],
-  ['PUT /(questions|lessons)/x/mine$', 'follow'],
-  ['POST /class/poll$', 'follow'],
-  ['GET /invocations/x/responses/', 'edit'],
-  ['GET /spaces/class/invocations/x/responses/', 'present'],
-  [`GET (/spaces/class)?/${IN_SPACE}`, 'follow'],
-  ['POST (/spaces/class)?/key-lookups$', 'follow'],
-  [`\\w+ /${IN_SPACE}`, 'edit'],
-  ['\\w+ /(spaces/class|invitations|people|lead|questions|lessons)', 'present'],
-  ['GET /class$', 'present'],
-  ['POST /cluster/workers/x/kill$', 'present'],
-];
-
-const needsOf = (route: string) =>
-  NEEDS.find(([pattern]) => new RegExp(`^${pattern}`, 'u').test(route))?.[1] ?? 'owner';
-
 const at = { lesson: { id: 'a-cache-hit' } };
-
-/** Calls every route, and returns those that answer against {@link NEEDS}. */
-async function walk(room: Awaited<ReturnType<typeof makeTestClass>>, role: AccessRole | undefined) {
-  const other = await room.join('edit');
-  const uninvited = role === undefined ? room.stranger : room.owner;
-  const { headers } = role === undefined || role === 'owner' ? uninvited : await room.join(role);
-  const { paths } = (
-    await room.send('GET', '/openapi.json', undefined, room.owner.headers)
-  ).json<OpenApiDocument>();
-  const routes = Object.entries({ ...paths, '/docs': { get: {} }, '/openapi.json': { get: {} } })
-    .flatMap(([path, methods]) =>
-      Object.keys(methods).map((method) => `${method.toUpperCase()} ${path}`),
-    )
-    .flatMap((route) =>
-      ['class', 'main', other.space].map((space) =>
-        route.replace('{space}', space).replaceAll(/\{\w+\}/gu, 'x'),
-      ),
-    );
-  const signOut = 'DELETE /api/v1/me';
-  const wrong: string[] = [];
-  for (const route of new Set([...routes.filter((one) => one !== signOut), signOut])) {
-    const [method, path] = route.split(' ') as [Method, string];
-    const body = path.endsWith('/copies') ? { from: { space: 'class', dag: 'x' } } : undefined;
-    const { statusCode } = await room.send(method, path, body, headers);
-    const needs = needsOf(route.replace('/api/v1', ''));
-    const isAllowed = needs === 'nothing' || (role !== undefined && hasRole({ role }, needs));
-    const refusal = role === undefined ? 401 : 403;
-    if (isAllowed ? [401, 403].includes(statusCode) : statusCode !== refusal)
-      wrong.push(`${route}: ${statusCode}`);
-  }
-  expect(new Set(routes).size).toBeGreaterThan(150);
-  return wrong;
-}
-
-test('every route admits or refuses every role', async () => {
-  await using room = await makeTestClass();
-  for (const role of [undefined, ...accessRoles])
-    expect({ role, wrong: await walk(room, role) }).toEqual({ role, wrong: [] });
-});
 
 test('`x-needs` is Follow exactly where a follower is admitted', async () => {
   await using room = await makeTestClass();

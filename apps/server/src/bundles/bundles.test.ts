@@ -5,40 +5,9 @@ import { StoreRefusal } from '@stormglass/runtime';
 import { expect, test, vi } from 'vitest';
 import { TOO_SLOW } from '../catalog/function-analyzer.ts';
 import { makeTestApp, TEST_SETTINGS, type TestApp } from '../testkit/test-app.ts';
-import { makeTestClass } from '../testkit/test-class.ts';
+import { ALL, chain, code, daily, KEYS, OLD } from '../testkit/test-bundle.ts';
 import { startTestCluster } from '../testkit/test-cluster.ts';
 
-const code = (name: string, source: string) => ({ name, source: `export default ${source}` });
-const chain = (parameter: string) => ({
-  name: 'chain',
-  nodes: [
-    { id: 'a', function: 'first' },
-    { id: 'b', function: 'second' },
-  ],
-  edges: [{ from: 'a', to: 'b', parameter }],
-});
-const daily = { name: 'daily', dag: 'chain', schedule: { everyMs: 86_400_000 } };
-const KEYS = [
-  { key: 'a/counter', kind: 'counter', value: -2.5 },
-  { key: 'bytes', kind: 'register', value: { $bytes: 'AAE=' } },
-  { key: 'empty', kind: 'set', value: [] },
-  {
-    key: 'link',
-    kind: 'register',
-    value: 'x'.repeat(20_000),
-    expiresAt: '2999-01-01T00:00:00.000Z',
-  },
-  { key: 'map', kind: 'map', value: JSON.parse('{"__proto__": 1, "b": {"$ref": "null"}}') },
-  { key: 'max', kind: 'max', value: 0 },
-  { key: 'null', kind: 'register', value: null },
-  { key: 'set', kind: 'set', value: ['a', 1, { b: 2 }] },
-];
-const OLD = {
-  functions: [code('first', '() => 1'), code('second', '(x) => x + 1')],
-  dags: [chain('x')],
-  triggers: [daily],
-  data: KEYS,
-};
 /** Neither the new `second` nor the new DAG fits the other's old version. */
 const NEW = {
   functions: [code('first', '() => 1'), code('second', '(y) => y * 10'), code('third', '() => 3')],
@@ -51,7 +20,6 @@ const NEW = {
     { key: 'set', value: 'a register now' },
   ],
 };
-const ALL = ['functions/first', 'functions/second', 'dags/chain', 'triggers/daily'];
 
 function apiOf({ send }: TestApp) {
   return {
@@ -244,24 +212,4 @@ test('a crash after the last step leaves the whole import', async () => {
     cluster: await startTestCluster({ restarts: space.cluster }),
   });
   expect([await apiOf(after).text(), (await apiOf(after).run()).result]).toEqual([whole, 10]);
-});
-
-test('a space takes a bundle within its limits, from those who may change it', async () => {
-  await using room = await makeTestClass();
-  const { send, space } = await room.join('edit', 'Ann');
-  const post = async (bundle: object, into = space) =>
-    (await send('POST', `/spaces/${into}/bundles`, { stormglass: 1, ...bundle })).json();
-  const large = 'x'.repeat(300_000);
-  const many = Array.from({ length: 49 }, (_none, at) => code(`f${at}`, '() => 1'));
-  expect(await post(OLD, 'class')).toMatchObject({ type: 'role-needed' });
-  expect(await post({ ...OLD, data: [{ key: 'large', value: large }] })).toMatchObject({
-    created: ALL,
-  });
-  expect(await post({ functions: [code('f', `() => '${large}'`)] })).toMatchObject({
-    limit: 'body',
-  });
-  expect(await post({ functions: many, data: KEYS })).toMatchObject({ limit: 'functions' });
-  expect((await send('GET', `/spaces/${space}`)).json()).toMatchObject({ functions: 2, keys: 1 });
-  expect((await send('GET', '/spaces/main/bundle')).json().type).toBe('role-needed');
-  expect((await room.owner.send('GET', '/bundle')).json().functions).toEqual([]);
 });

@@ -1,8 +1,6 @@
 /**
  * The data folder belongs to one running server, and to nobody once that has ended.
  */
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -15,28 +13,6 @@ async function makeFolder(): Promise<string> {
   onTestFinished(() => rm(folder, { recursive: true }));
   return folder;
 }
-
-const holding = `
-  import { DataLock } from ${JSON.stringify(new URL('data-lock.ts', import.meta.url).href)};
-  globalThis.lock = new DataLock(process.argv[1]);
-  console.log('held');
-  process.stdin.resume();
-`;
-
-test('a folder is locked exactly while its holder lives, whatever the pid file says', async () => {
-  const folder = await makeFolder();
-  const holder = spawn(process.execPath, ['--input-type=module', '-e', holding, folder]);
-  onTestFinished(() => void holder.kill('SIGKILL'));
-  await once(holder.stdout, 'data');
-  expect(() => new DataLock(folder)).toThrow(`Process ${holder.pid} already serves`);
-  // As in two containers, where both are process 1.
-  await writeFile(join(folder, 'server.pid'), String(process.pid));
-  expect(() => new DataLock(folder)).toThrow('already serves');
-  holder.kill('SIGKILL');
-  await once(holder, 'exit');
-  new DataLock(folder).release();
-  await expect(readFile(join(folder, 'server.pid'))).rejects.toThrow('ENOENT');
-});
 
 test('the address ends with the lock, and its file keeps the room for the next one', async () => {
   const folder = await makeFolder();

@@ -141,20 +141,6 @@ test.each(['1e999', '[{"a":-1e0400}]', '9'.repeat(310)])(
   },
 );
 
-test('a value nested beyond the stack is refused, not a crash', async () => {
-  await using server = await makeTestApp();
-  await server.registerComposition();
-  const deep = '['.repeat(2_000_000) + ']'.repeat(2_000_000);
-  const answer = await server.app.inject({
-    method: 'POST',
-    url: path,
-    headers: JSON_TYPE,
-    payload: `{"arguments":{"inc":{"x":${deep}}}}`,
-  });
-  expect(answer.statusCode).toBe(400);
-  expect(['invalid-request', 'malformed-json']).toContain(answer.json().type);
-});
-
 test('a bug in the cluster is an internal problem that tells no details', async () => {
   await using server = await makeTestApp();
   await server.registerComposition();

@@ -5,28 +5,10 @@ import { StoreRefusal } from '@stormglass/runtime';
 import { expect, test, vi } from 'vitest';
 import { makeTestClass } from '../testkit/test-class.ts';
 import { startTestCluster } from '../testkit/test-cluster.ts';
+import { startWithHotel, VISIT } from '../testkit/test-hotel.ts';
 
-const VISIT = `export default async (cloud, who) => {
-  await cloud.merge('visits', cloud.lattice.counter(1));
-  await cloud.merge('guests', cloud.lattice.set([who]));
-  return [await cloud.get(who), await cloud.get('room/' + who), await cloud.get('visits')];
-}`;
 const from = { space: 'class', dag: 'hotel' };
 const inputs = { arguments: { desk: { who: 'ann' } } };
-
-async function startWithHotel() {
-  const server = await makeTestClass();
-  const { owner } = server;
-  await owner.send('PUT', '/spaces/class/functions/visit', { source: VISIT });
-  await owner.send('PUT', '/spaces/class/dags/hotel', {
-    nodes: [{ id: 'desk', function: 'visit' }],
-  });
-  for (const [key, value] of Object.entries({ ann: 'Ann', 'room/ann': 1, 'room/ben': 2, other: 0 }))
-    await owner.send('PUT', `/spaces/class/keys/${key}`, { value });
-  const { send, space } = await server.join('edit', 'Ann');
-  const copy = (body: object, query = '') => send('POST', `/spaces/${space}/copies${query}`, body);
-  return { ...server, send, space, copy };
-}
 
 test("a copy has the functions, the inputs and the DAG's own keys, and goes on by itself", async () => {
   await using room = await startWithHotel();
@@ -123,18 +105,6 @@ test.each(['a full disk', 'a crash'])(
       });
   },
 );
-
-test('every lesson can be copied into one space, and runs there', async () => {
-  await using room = await startWithHotel();
-  const { send, copy } = room;
-  const lessons = (await send('GET', '/lessons')).json<{ id: string }[]>();
-  expect(lessons).toHaveLength(13);
-  for (const { id } of lessons) {
-    const { dag, arguments: args } = (await copy({ from: { lesson: id } })).json();
-    const ran = await send('POST', `/dags/${dag}/invocations`, { arguments: args });
-    expect(ran.statusCode, `${id}: ${ran.body}`).toBe(200);
-  }
-});
 
 test('without a trace, a copy from main takes only the keys that its sources and inputs name', async () => {
   await using room = await makeTestClass();

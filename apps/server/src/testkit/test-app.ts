@@ -1,9 +1,10 @@
 /**
  * The app over a test cluster, with shorthands for requests.
  */
+import { planFunction } from '@stormglass/functions/source';
 import type { FastifyInstance, LightMyRequestResponse } from 'fastify';
 import { pino } from 'pino';
-import { makeFunctionAnalyzer } from '../catalog/function-analyzer.ts';
+import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import { type AppDependencies, buildApp } from '../compose.ts';
 import { builderLoaderOf } from '../packages/load-builder.ts';
 import { startTestCluster, type TestCluster } from './test-cluster.ts';
@@ -29,8 +30,8 @@ const LOOPBACK_ONLY = {
   token: undefined,
 } as const;
 
-/** Shared by all apps of a test file, because its threads are slow to start. */
-const analyzeFunction = makeFunctionAnalyzer();
+/** The server analyses on threads, which a quick test may not start. */
+const analyzeFunction: FunctionAnalyzer = async (input) => planFunction(input);
 
 const NO_STUDIO = '/nonexistent/studio';
 

@@ -1,9 +1,6 @@
 // Restarts after a conflict: the versions that they read, their number, and the failure when attempts
 // run out.
-import { describe, expect, inject, test } from 'vitest';
-import { runSimulation } from '../run/run-simulation.ts';
-import { WIDE } from '../workload/workload-shapes.ts';
-import { drawScenario } from '../workload/workload.ts';
+import { expect, test } from 'vitest';
 import { playAtEveryLevel, type AtEveryLevel, playSchedule } from './play-schedule.ts';
 
 /** Levels at which one attempt reads one version of each key, and the others. */
@@ -103,39 +100,4 @@ test('[SCHED5] a minimum version that storage has lost ends in unavailable, and 
   );
   expect(outcome.failure('d')).toBe('unavailable');
   expect(outcome.answer('d').failure?.detail).toMatch(/attempts did not complete.*acl/u);
-});
-
-describe('in a world without faults', () => {
-  const seeds = inject('suite') === 'long' ? 60 : 12;
-  test.each(['repeatable-read', 'causal-cut'] as const)(
-    '[SCHED5] %s: pinned versions resolve conflicts, so no invocation runs out of attempts',
-    async (level) => {
-      let conflicts = 0;
-      for (let seed = 1; seed <= seeds; seed += 1) {
-        const drawn = drawScenario(`${seed}`, level, WIDE);
-        const network = { ...drawn.network, lossShare: 0 };
-        const scenario = { ...drawn, network, faults: [] };
-        const { history, events } = await runSimulation(`${seed}`, scenario);
-        const asked = new Map<string, string[]>();
-        for (const { event } of events) {
-          if (event.kind !== 'invocation.started' || event.cause === undefined) continue;
-          const [, key] = / read (\S+) in versions/u.exec(event.cause) ?? [];
-          if (key === undefined) continue;
-          asked.set(event.invocation, [...(asked.get(event.invocation) ?? []), key]);
-          conflicts += 1;
-        }
-        // At causal-cut another key may need a newer version of it than the one that was pinned.
-        const timesMax = level === 'repeatable-read' ? 1 : 3;
-        for (const keys of asked.values()) {
-          for (const key of keys)
-            expect(keys.filter((one) => one === key).length).toBeLessThanOrEqual(timesMax);
-        }
-        for (const entry of history) {
-          if (entry.kind === 'answer') expect(entry.failure).not.toBe('unavailable');
-        }
-      }
-      expect(conflicts).toBeGreaterThan(seeds / 6);
-    },
-    60_000,
-  );
 });

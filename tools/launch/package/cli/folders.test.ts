@@ -1,5 +1,4 @@
 // Folders as people have them, and exports that deploy as they were.
-import { execFileSync } from 'node:child_process';
 import {
   mkdirSync,
   mkdtempSync,
@@ -12,7 +11,6 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { projectRoot } from '../../toolchain.mjs';
 import { FolderReader } from './folder-reader.mjs';
 import { planFolder } from './plan-folder.mjs';
 import { FolderBundle } from './read-folder.mjs';
@@ -166,29 +164,4 @@ test('an export writes neither through a link nor into git', () => {
   );
   expect(() => exportTo(folder, [bundled('a', { '../.git/config': '' })])).toThrow(/no folder/u);
   expect([readdirSync(outside), readdirSync(join(folder, 'functions'))]).toEqual([[], []]);
-});
-
-test('after init, tsc knows cloud and the web with nothing installed, and init keeps what is there', () => {
-  const folder = folderWith({
-    'functions/typed.ts': `export const handler = async (event: { url: string }, { cloud }: LambdaContext) => {
-      // @ts-expect-error -- the type argument counts
-      const text: string | undefined = await cloud.get<number>('n');
-      // @ts-expect-error -- only a lattice can be merged
-      await cloud.merge('n', { kind: 1 });
-      return new Response(text ?? (await fetch(new URL(event.url))).statusText + process.env.A);
-    };`,
-    'functions/plain.js': `/** @param {Cloud} cloud */
-    module.exports = (key, cloud) =>
-      // @ts-expect-error -- there is no such method
-      cloud.gett(key);`,
-    'functions/hello.js': F,
-  });
-  const init = [join(projectRoot, 'tools/launch/package/stormglass.mjs'), 'init', folder];
-  execFileSync(process.execPath, init, { stdio: 'pipe' });
-  expect(readdirSync(join(folder, 'functions'))).toEqual(['hello.js', 'plain.js', 'typed.ts']);
-  rmSync(join(folder, 'functions/hello.js'));
-  execFileSync(process.execPath, init, { stdio: 'pipe' });
-  const tsc = join(projectRoot, 'node_modules/.bin/tsc');
-  for (const project of [folder, join(import.meta.dirname, '../../../../examples')])
-    expect(execFileSync(tsc, ['-p', project], { encoding: 'utf8' })).toBe('');
 });

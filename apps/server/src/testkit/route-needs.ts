@@ -1,0 +1,32 @@
+/**
+ * The role that each route needs, written down apart from the routes.
+ */
+import type { AccessRole } from '@stormglass/contract';
+
+const IN_SPACE =
+  '(functions|dags|triggers|api-keys|deleted|invocations|keys?|key-lookups|key-replicas|examples|outbound-hosts|secrets|copies|bundles?|cluster$|cluster/workers/x/cache)';
+
+/** The first match counts. A route that matches nothing is the owner's. */
+export const NEEDS: readonly (readonly [string, AccessRole | 'nothing'])[] = [
+  ['GET /(healthz|readyz)$', 'nothing'],
+  ['PUT (/spaces/[^/]+)?/outbound-hosts$', 'owner'],
+  ['\\w+ /sign-in', 'nothing'],
+  ['\\w+ /me(/link)?$', 'follow'],
+  [
+    'GET /(openapi.json|docs|events|lead|questions/x|lessons|lessons/x|spaces|spaces/class)$',
+    'follow',
+  ],
+  ['PUT /(questions|lessons)/x/mine$', 'follow'],
+  ['POST /class/poll$', 'follow'],
+  ['GET /invocations/x/responses/', 'edit'],
+  ['GET /spaces/class/invocations/x/responses/', 'present'],
+  [`GET (/spaces/class)?/${IN_SPACE}`, 'follow'],
+  ['POST (/spaces/class)?/key-lookups$', 'follow'],
+  [`\\w+ /${IN_SPACE}`, 'edit'],
+  ['\\w+ /(spaces/class|invitations|people|lead|questions|lessons)', 'present'],
+  ['GET /class$', 'present'],
+  ['POST /cluster/workers/x/kill$', 'present'],
+];
+
+export const needsOf = (route: string) =>
+  NEEDS.find(([pattern]) => new RegExp(`^${pattern}`, 'u').test(route))?.[1] ?? 'owner';
