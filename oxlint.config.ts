@@ -57,11 +57,19 @@ const purePaths = ['packages/{core,contract,checker,runtime,simulator,lessons}/s
 const impurePaths = ['packages/{checker,simulator,lessons}/src/commands/**'];
 const testFiles = ['**/*.test.ts', '**/*.test.tsx', '**/testkit/**', 'e2e/**', 'tools/tidy/**'];
 
+/** Loading the types takes most of the time, so `npm test` leaves their rules to `npm run test:long`. */
+const hasTypes = process.env['STORMGLASS_SUITE'] !== 'quick';
+
 export default defineConfig({
   plugins: ['eslint', 'typescript', 'unicorn', 'oxc', 'import', 'react', 'vitest'],
   jsPlugins: ['./tools/lint/house.js'],
   categories: { correctness: 'error', suspicious: 'error' },
-  options: { typeAware: true, reportUnusedDisableDirectives: 'error', denyWarnings: true },
+  options: {
+    typeAware: hasTypes,
+    // Without types, the directives for their rules would look unused.
+    reportUnusedDisableDirectives: hasTypes ? 'error' : 'off',
+    denyWarnings: true,
+  },
   env: { builtin: true, es2024: true },
   ignorePatterns: [
     '**/node_modules/**',

@@ -11,8 +11,10 @@ const ignored = ['**/node_modules/**', '**/dist/**', '**/.cache/**', '**/.toolch
 const pageTests = '**/*.page.test.ts';
 /** Tests that install from the registry. */
 const installTests = '**/*.install.test.ts';
+/** Tests that start, wait, sweep or search. */
+const longTests = '**/*.long.test.ts';
 /** These start processes and threads, or keep state in modules. The files of the others share a process. */
-const ISOLATED = new Set(['tools', 'packages/functions', 'packages/node', 'packages/client']);
+const ISOLATED = new Set(['tools', 'install', 'functions', 'node', 'client']);
 
 const launchOptions = chromiumLaunchOptions();
 const seeded = {
@@ -23,13 +25,22 @@ const seeded = {
   },
 };
 
+const setupInNode = [
+  ...seeded.setupFiles,
+  join(import.meta.dirname, 'tools/test/guard-quick-tests.ts'),
+  ...(process.env['STORMGLASS_COST_NOTES']
+    ? [join(import.meta.dirname, 'tools/test/record-cost.ts')]
+    : []),
+];
+
 function project(name: string, root: string, include: readonly string[]) {
   return {
     test: {
       ...seeded,
+      setupFiles: setupInNode,
       name,
       root,
-      isolate: ISOLATED.has(root),
+      isolate: ISOLATED.has(name),
       include: [...include],
       exclude: [...ignored, pageTests],
       environment: 'node',
@@ -64,7 +75,8 @@ function inChromium(name: string, root: string, include: readonly string[], setu
 export default defineConfig({
   test: {
     projects: [
-      project('tidy', 'tools', ['**/*.test.ts', `!${installTests}`]),
+      project('tidy', 'tools', ['**/*.test.ts', `!${installTests}`, `!${longTests}`]),
+      project('tools', 'tools', [longTests]),
       project('install', 'tools', [installTests]),
       ...UNIT_FOLDERS.map((folder) =>
         project(basename(folder), folder, ['src/**/*.test.{ts,tsx}']),

@@ -82,7 +82,7 @@ export function planRun(args, checkout, stamps) {
 
   /** @param {Stage} stage @returns {Part[]} */
   const partsOf = (stage) => {
-    const whole = { id: stage.name, file: '', line: '' };
+    const whole = { id: `${suite} ${stage.name}`, file: '', line: '' };
     if (stage.kind === 'build') return isFiltered ? [] : [{ ...whole, digest: '' }];
     if (stage.kind === 'check') {
       const inputs = checkout.files.filter((file) => stage.inputs.test(file));
@@ -143,19 +143,24 @@ export function greenParts(parts, results) {
 
 /**
  * The order of a run: phases, one after the other, each with lanes that run side by side. Checks and builds
- * leave a core idle much of the time, so they get company. The builds wait for the unit tests, some of which
- * start a server that serves whatever is built. End-to-end tests get the whole machine.
+ * leave a core idle much of the time, and installing mostly waits, so they get company. In the long suite
+ * the builds wait for the unit tests, some of which start a server that serves whatever is built. End-to-end
+ * tests get the whole machine.
  *
- * @param {readonly PlannedStage[]} planned
+ * @param {Plan} plan
  * @returns {PlannedStage[][][]}
  */
-export function phasesOf(planned) {
+export function phasesOf({ suite, stages: planned }) {
   /** @param {readonly string[]} names */
   const named = (...names) => planned.filter(({ stage }) => names.includes(stage.name));
   const checks = planned.filter(({ stage }) => stage.kind === 'check');
+  const builds = named('studio');
   const shared = [
-    [checks, named('tidy', 'unit')],
-    [named('page'), named('studio')],
+    [
+      [...checks, ...(suite === 'quick' ? builds : []), ...named('sweep', 'install')],
+      named('tidy', 'unit'),
+    ],
+    [named('page'), suite === 'long' ? builds : []],
   ];
   return [...shared, [planned.filter((one) => !shared.flat(2).includes(one))]];
 }

@@ -53,20 +53,39 @@ function partsOf(root: string, args: string[], stamps = new Map<string, string>(
 }
 
 const namesOf = (parts: ReturnType<typeof partsOf>) =>
-  parts.map(({ id, file, line }) => (file === '' ? id : file + line));
+  parts.map(({ id, file, line }) => (file === '' ? id.replace(/^\w+ /u, '') : file + line));
 
-test('every planned stage runs once, and the builds neither beside unit nor end-to-end tests', () => {
-  const plan = planRun([], new Checkout(smallCheckout().root), new Map());
-  if (typeof plan === 'string') throw new Error(plan);
-  const phases = phasesOf(plan.stages).map((lanes) => lanes.flat().map(({ stage }) => stage.name));
-  expect(phases.flat().toSorted()).toEqual(plan.stages.map(({ stage }) => stage.name).toSorted());
-  expect(phases.slice(1)).toEqual([['studio'], ['contract', 'stories']]);
-});
+test.each([
+  [[], [[], ['contract', 'stories']]],
+  [
+    ['--long'],
+    [
+      ['page', 'studio'],
+      ['contract', 'stories'],
+    ],
+  ],
+])(
+  'with %j every stage runs once, and the builds beside no test that starts a server',
+  (args, laterPhases) => {
+    const plan = planRun(args, new Checkout(smallCheckout().root), new Map());
+    if (typeof plan === 'string') throw new Error(plan);
+    const phases = phasesOf(plan).map((lanes) => lanes.flat().map(({ stage }) => stage.name));
+    expect(phases.flat().toSorted()).toEqual(plan.stages.map(({ stage }) => stage.name).toSorted());
+    expect(phases.slice(1)).toEqual(laterPhases);
+  },
+);
 
-test('a long file runs in the long suite only, and a sweep in both', () => {
+test('a long file runs in the long suite only, and a quick one that draws its inputs in both', () => {
   const { root } = smallCheckout();
   expect(namesOf(partsOf(root, ['unit']))).toEqual([STUDIO, CORE, SWEEP]);
   expect(namesOf(partsOf(root, ['--long', 'unit']))).toEqual([LONG, SWEEP]);
+});
+
+test('a stage of the long suite alone runs in the quick one only where it is named', () => {
+  const { root } = smallCheckout();
+  const pageParts = (args) => partsOf(root, args).filter(({ id }) => id.includes(' page '));
+  expect(pageParts([])).toEqual([]);
+  expect(namesOf(pageParts(['page']))).toEqual([CORE]);
 });
 
 test('every test file of this repository is in one of the suites', () => {
@@ -102,6 +121,7 @@ test('what passed in one suite has not passed in the other', () => {
   const { root } = smallCheckout();
   const stamps = new Map(partsOf(root, []).map(({ id, digest }) => [id, digest]));
   expect(namesOf(partsOf(root, ['--long', '--changed', 'e2e'], stamps))).toEqual([CONTRACT, STORY]);
+  expect(namesOf(partsOf(root, ['--long', '--changed', 'lint'], stamps))).toEqual(['lint']);
 });
 
 test('a filter finds its file in any stage or suite, and one that finds none is refused', () => {

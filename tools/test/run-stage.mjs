@@ -24,13 +24,14 @@ function runTool([tool = '', ...args], env, cwd = projectRoot) {
  * Prints the output whole at the end, because unit tests print meanwhile.
  *
  * @param {readonly string[]} commandLine
+ * @param {NodeJS.ProcessEnv} settings
  * @returns {Promise<TestResult[]>}
  */
-async function runCheck([tool = '', ...args]) {
+async function runCheck([tool = '', ...args], settings) {
   const child = startProcess(join(projectRoot, 'node_modules/.bin', tool), args, {
     cwd: projectRoot,
     // The type checker is a Go program, and takes a quarter less time if it collects garbage less often.
-    env: { GOGC: '400', GOMEMLIMIT: '2GiB', ...toolchainEnvironment() },
+    env: { GOGC: '400', GOMEMLIMIT: '2GiB', ...toolchainEnvironment(), ...settings },
     stdio: ['ignore', 'pipe', 'pipe'],
   });
   let output = '';
@@ -60,7 +61,7 @@ async function buildApps() {
  */
 export async function runStage({ stage, parts }, { suite, isFiltered }, settings) {
   if (stage.kind === 'build') return buildApps();
-  if (stage.kind === 'check') return runCheck(stage.command);
+  if (stage.kind === 'check') return runCheck(stage.command, settings);
   const tools = stage.needs?.includes('chromium')
     ? await chromiumEnvironment()
     : toolchainEnvironment();

@@ -50,10 +50,12 @@ if (typeof plan === 'string') {
 const { suite } = plan;
 const seed = process.env['STORMGLASS_SEED'] || seedOf(suite, checkout);
 
+const hasLongTests = suite === 'long' || plan.isFiltered;
+
 /** @param {import('./plan.mjs').PlannedStage} planned */
 const needsOf = ({ stage, parts }) =>
-  parts.length > 0 && 'needs' in stage
-    ? [...(stage.needs ?? []), ...(suite === 'long' ? (stage.needsInLong ?? []) : [])]
+  parts.length > 0 && 'has' in stage
+    ? [...(stage.needs ?? []), ...(hasLongTests ? (stage.needsInLong ?? []) : [])]
     : [];
 
 endTogether();
@@ -107,7 +109,7 @@ async function runAndStamp(planned, whole) {
 
 /** @type {Map<import('./plan.mjs').PlannedStage, import('./summary.mjs').StageResult>} */
 const resultOf = new Map();
-for (const lanes of phasesOf(plan.stages)) {
+for (const lanes of phasesOf(plan)) {
   await Promise.all(
     lanes.map(async (lane) => {
       for (const planned of lane) resultOf.set(planned, await runAndStamp(planned, plan));

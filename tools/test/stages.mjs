@@ -1,4 +1,5 @@
 // What `npm test` (the quick suite) and `npm run test:long` consist of.
+import { isTestFile } from './inputs.mjs';
 
 /** @typedef {'quick' | 'long'} Suite */
 /** @typedef {import('./inputs.mjs').Checkout} Checkout */
@@ -27,7 +28,7 @@
  */
 
 /** @type {Record<Suite, number>} */
-export const SUITE_BUDGET_S = { quick: 10 * 60, long: 25 * 60 };
+export const SUITE_BUDGET_S = { quick: 5 * 60, long: 25 * 60 };
 
 /** The Vitest projects that run in Node, each named after its folder. */
 export const UNIT_FOLDERS = [
@@ -51,16 +52,27 @@ const NO_PAGES = /(?<!\.(?:md|png|svg))$/u;
 const packageOf = (file) => file.split('/').slice(0, 2).join('/');
 
 /**
- * A sweep is a test file that does more in the long suite: it asks which suite runs, or draws its inputs
- * with fast-check, which has another seed there.
+ * Whether a file of Vitest runs in the long suite only, and so may start, wait for and search anything.
+ *
+ * @param {string} file
  */
-const SWEEP = /inject\('suite'\)|from 'fast-check'/u;
+export const isLongFile = (file) => /\.(?:long|page|install)\.test\.tsx?$/u.test(file);
+
+/**
+ * A quick file runs in the long suite too if it meets other inputs there: fast-check has another seed, and
+ * a test that asks which suite runs takes more cases.
+ */
+const DRAWS_INPUTS = /inject\('suite'\)|from 'fast-check'/u;
+
+/** The sweep of new seeds takes a fixed time, so it is a stage that starts early. */
+const NEW_SEEDS = 'packages/simulator/src/run/new-seeds.long.test.ts';
 
 /** @type {Tests['has']} */
 function isUnitFile(file, suite, checkout) {
-  if (!UNIT_FOLDERS.includes(packageOf(file)) || file.endsWith('.page.test.ts')) return false;
+  if (file === NEW_SEEDS) return false;
   if (/\.long\.test\.tsx?$/u.test(file)) return suite === 'long';
-  return suite === 'quick' || SWEEP.test(String(checkout.read(file)));
+  if (!UNIT_FOLDERS.includes(packageOf(file)) || isLongFile(file)) return false;
+  return suite === 'quick' || DRAWS_INPUTS.test(String(checkout.read(file)));
 }
 
 /** End-to-end tests run the server and the commands of its packages. */
@@ -78,8 +90,8 @@ export const stages = [
   },
   {
     name: 'lint',
-    heading: 'Lint',
-    budgetS: { quick: 80 },
+    heading: 'Lint, in the long suite with types',
+    budgetS: { quick: 15, long: 65 },
     kind: 'check',
     command: ['oxlint'],
     inputs: NO_PAGES,
@@ -90,7 +102,7 @@ export const stages = [
     budgetS: { quick: 25 },
     kind: 'vitest',
     projects: ['tidy'],
-    has: (file) => file.startsWith('tools/') && !file.endsWith('.install.test.ts'),
+    has: (file) => file.startsWith('tools/') && !isLongFile(file),
     folders: () => ['.'],
   },
   {
@@ -112,24 +124,30 @@ export const stages = [
   {
     name: 'unit',
     heading: 'Unit and property tests',
-    budgetS: { quick: 300, long: 200 },
+    budgetS: { quick: 130, long: 370 },
     kind: 'vitest',
-    projects: UNIT_FOLDERS.map((folder) => folder.replace(/.*\//u, '')),
-    needs: ['bubblewrap', 'postgres'],
+    projects: [...UNIT_FOLDERS.map((folder) => folder.replace(/.*\//u, '')), 'tools'],
+    needsInLong: ['bubblewrap', 'postgres'],
     has: isUnitFile,
+    folders: (file) => [file.startsWith('tools/') ? '.' : packageOf(file)],
+  },
+  {
+    name: 'sweep',
+    heading: 'New seeds in the simulator',
+    budgetS: { long: 190 },
+    kind: 'vitest',
+    projects: ['simulator'],
+    has: (file) => file === NEW_SEEDS,
     folders: (file) => [packageOf(file)],
   },
   {
     name: 'page',
-    heading: 'The simulator, and in the long suite core and contract, in Chromium',
-    budgetS: { quick: 30, long: 30 },
+    heading: 'Core, contract and the simulator in Chromium',
+    budgetS: { long: 50 },
     kind: 'vitest',
     projects: ['core-in-chromium', 'simulator-in-chromium'],
     needs: ['chromium'],
-    has: (file, suite) =>
-      suite === 'quick'
-        ? file.endsWith('.page.test.ts')
-        : /^packages\/(?:core|contract)\//u.test(file),
+    has: (file) => /^packages\/(?:core|contract)\/|\.page\.test\.ts$/u.test(file),
     folders: (file) => [packageOf(file)],
   },
   {
@@ -182,6 +200,20 @@ export const stages = [
     folders: () => ['tools/launch', 'tools/client-package', 'apps/server', 'apps/studio', 'deploy'],
   },
 ];
+
+/**
+ * The stages of `npm test` that run test files, each with its files.
+ *
+ * @param {Checkout} checkout
+ */
+export const quickTestStages = (checkout) =>
+  stages.flatMap((stage) => {
+    if (!('has' in stage) || stage.budgetS.quick === undefined) return [];
+    const files = checkout.files.filter(
+      (file) => isTestFile(file) && stage.has(file, 'quick', checkout),
+    );
+    return [{ ...stage, files }];
+  });
 
 /** @type {ReadonlyMap<string, readonly string[]>} */
 export const stageGroups = new Map([['e2e', ['contract', 'stories', 'firefox']]]);

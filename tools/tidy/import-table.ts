@@ -660,8 +660,8 @@ const toolZones: readonly Zone[] = [
   {
     name: 'set-up of tests',
     pattern: /^tools\/test\//u,
-    own: [],
-    outside: ['vitest', 'fast-check'],
+    own: [/^tools\/test\/stages\.mjs$/u],
+    outside: ['node:', 'vitest', 'fast-check'],
   },
   {
     name: 'tools',
