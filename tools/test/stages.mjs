@@ -64,6 +64,8 @@ export const isLongFile = (file) => /\.(?:long|page|install)\.test\.tsx?$/u.test
  */
 const DRAWS_INPUTS = /inject\('suite'\)|from 'fast-check'/u;
 
+const IN_PAGE = /^packages\/(?:core|contract)\/|\.page\.test\.ts$/u;
+
 /** The sweep of new seeds takes a fixed time, so it is a stage that starts early. */
 const NEW_SEEDS = 'packages/simulator/src/run/new-seeds.long.test.ts';
 
@@ -72,7 +74,9 @@ function isUnitFile(file, suite, checkout) {
   if (file === NEW_SEEDS) return false;
   if (/\.long\.test\.tsx?$/u.test(file)) return suite === 'long';
   if (!UNIT_FOLDERS.includes(packageOf(file)) || isLongFile(file)) return false;
-  return suite === 'quick' || DRAWS_INPUTS.test(String(checkout.read(file)));
+  if (suite === 'quick') return true;
+  // The stage `page` meets the other inputs already.
+  return !IN_PAGE.test(file) && DRAWS_INPUTS.test(String(checkout.read(file)));
 }
 
 /** End-to-end tests run the server and the commands of its packages. */
@@ -147,7 +151,7 @@ export const stages = [
     kind: 'vitest',
     projects: ['core-in-chromium', 'simulator-in-chromium'],
     needs: ['chromium'],
-    has: (file) => /^packages\/(?:core|contract)\/|\.page\.test\.ts$/u.test(file),
+    has: (file) => IN_PAGE.test(file),
     folders: (file) => [packageOf(file)],
   },
   {

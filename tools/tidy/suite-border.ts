@@ -31,6 +31,7 @@ const FOR_LONG_TESTS: readonly { module: RegExp; name?: RegExp; does: string }[]
     does: 'draws scenarios for a sweep',
   },
   { module: /^packages\/simulator\/src\/search\/search-experiment\.ts$/u, does: 'searches' },
+  { module: /^packages\/lessons\/src\/play\/search-program\.ts$/u, does: 'searches' },
 ];
 
 /**

@@ -1,78 +1,12 @@
 // Spaces below the routes: the real roles and isolates, called through the gateway.
-import { type Failure, qualify, type Result, SPACE_LIMITS, valueOf } from '@stormglass/core';
-import { analyzeFunction } from '@stormglass/functions/source';
-import type { InvocationRequest, SpaceGateway } from '@stormglass/runtime';
+import { qualify, SPACE_LIMITS } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { EventLog } from '../event-log/event-log.ts';
+import { contentsOf, define, failureOf, refTo, requestOf, run } from '../testkit/space-calls.ts';
 import { startTestCluster } from '../testkit/test-cluster.ts';
 
 const MARK = qualify('a', '').charAt(0);
-
-async function define(space: SpaceGateway, name: string, code: string, id?: string) {
-  const source = `let calls = 0; export default async (cloud, x = 0) => { ${code} }`;
-  const analysed = analyzeFunction({
-    name,
-    version: 0,
-    source,
-    language: 'javascript',
-    timeoutMs: 9_000,
-    memoryMb: 64,
-  });
-  if (!analysed.ok) throw new Error(analysed.failure.detail);
-  return space.register({ type: 'put-function', definition: { ...analysed.value, id } });
-}
-
-let requests = 0;
-
-function requestOf(name: string, more: Partial<InvocationRequest> = {}): InvocationRequest {
-  requests += 1;
-  const target = { function: name };
-  return {
-    invocation: `i${requests}`,
-    target,
-    arguments: new Map(),
-    trace: true,
-    consistency: 'causal',
-    ...more,
-  };
-}
-
-async function run(space: SpaceGateway, code: string, more?: Partial<InvocationRequest>) {
-  await define(space, 'f', code);
-  const answer = await space.invoke(requestOf('f', more));
-  return { ...answer, result: JSON.parse(answer.results.get('f') ?? 'null') };
-}
-
-const refTo = (ref: string) => ({ arguments: new Map([['f', new Map([['x', { ref }]])]]) });
-const failureOf = (result: Result<unknown>): Failure | undefined =>
-  result.ok ? undefined : result.failure;
 const fill = (count: number) => `for (let n = 0; n < ${count}; n++) await cloud.put('k' + n, 1);`;
-
-async function contentsOf(space: SpaceGateway) {
-  const { entries } = await space.scan({ prefix: '', limit: 2_000 });
-  return Object.fromEntries(entries.map(([key, capsule]) => [key, valueOf(capsule)]));
-}
-
-test('[SPACE1] 200 spaces and main use the same names and never meet, also after a restart', async () => {
-  const first = await startTestCluster();
-  const ids = ['main', ...Array.from({ length: 200 }, (_, index) => `s${index}`)];
-  const identity = { key: 'once', digests: new Map() };
-  for (const id of ids) {
-    const space = first.client.in(id);
-    await space.put('in', `"${id}"`);
-    await define(space, 'f', `return ['${id}', x, await cloud.get('in'), ++calls].join();`);
-    await space.invokeOnce({ ...requestOf('f', { ...refTo('in'), store: 'out' }), identity });
-  }
-  const { client } = await startTestCluster({ restarts: first });
-  for (const id of ids) {
-    expect(await contentsOf(client.in(id))).toEqual({
-      in: `"${id}"`,
-      out: `"${id},${id},${id},1"`,
-    });
-    expect(client.in(id).registry.function('f')?.source).toContain(`'${id}'`);
-    expect(await client.usageOf(id)).toMatchObject({ functions: 1, keys: 2 });
-  }
-}, 60_000);
 
 test.each(['main', 'b'])(
   '[SPACE1] in %s a key that is spelt like one of another space is its own',
@@ -179,30 +113,6 @@ test('[SPACE3] 16 MB count in UTF-8, and a smaller value frees room', async () =
   await space.put('a', '1');
   expect((await space.put('b', value)).ok).toBe(true);
 });
-
-test('[SPACE3] deleted keys are bounded too, and their names stay usable', async () => {
-  const first = await startTestCluster();
-  const space = first.client.in('a');
-  const keyOf = (number: number) => `${number}${'€'.repeat(1_000)}`;
-  await space.put('kept', '1');
-  let deleted = 0;
-  let failure: Failure | undefined;
-  for (; failure === undefined && deleted < 6_000; deleted += 100) {
-    const keys = Array.from({ length: 100 }, (_, index) => keyOf(deleted + index));
-    const puts = await Promise.all(keys.map((key) => space.put(key, '1')));
-    failure = puts.map(failureOf).find((one) => one !== undefined);
-    await Promise.all(keys.map((key) => space.delete(key)));
-  }
-  expect(failure).toMatchObject({ type: 'space-full', limit: 'deleted' });
-  expect(deleted).toBeGreaterThan(5_000);
-  expect((await run(space, `await cloud.delete('absent');`)).failure?.limit).toBe('deleted');
-  expect((await space.put(keyOf(0), '2')).ok).toBe(true);
-  expect((await space.delete('kept')).ok).toBe(true);
-  expect((await first.client.in('b').put('new', '1')).ok).toBe(true);
-
-  const { client } = await startTestCluster({ restarts: first });
-  expect((await client.in('a').put('new', '1')).ok).toBe(true);
-}, 60_000);
 
 test('[SPACE3] a space has 50 functions, with capped time and memory', async () => {
   const { client } = await startTestCluster();

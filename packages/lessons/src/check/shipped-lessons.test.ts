@@ -1,31 +1,15 @@
-import { analyzeFunction } from '@stormglass/functions/source';
 import { consistencyLevels } from '@stormglass/core';
-import { expect, inject, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { isTrue } from '../format/claim.ts';
 import { storiesOf } from '../format/stories.ts';
 import { playStory } from '../play/play-story.ts';
 import { lessonNumbered, shipped } from '../testkit/shipped.ts';
-import { checkLesson } from './check-lesson.ts';
 
 test('the thirteen lessons parse', () => {
   expect(shipped.map(({ lesson }) => lesson.number)).toEqual([
     1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13,
   ]);
 });
-
-const ordinaryRuns = inject('suite') === 'long' ? 1_000 : 50;
-
-test.each(shipped)(
-  `$lesson.id is true, also in ${ordinaryRuns} ordinary runs`,
-  { timeout: 180_000 },
-  async ({ text }) => {
-    const { problems, tries } = await checkLesson(text, { analyzeFunction, ordinaryRuns });
-    expect(problems).toEqual([]);
-    for (const { isRight, result, brokenRuns } of tries) {
-      expect([result.verdict, brokenRuns]).toEqual(isRight ? ['holds', 0] : ['broken', undefined]);
-    }
-  },
-);
 
 test.each([
   [2, 'Without it, at all six.', 0, consistencyLevels],

@@ -5,7 +5,6 @@ import {
   expectSolved,
   grade,
   honestSolutions,
-  isQuick,
   played,
   taskOf,
   tricks,
@@ -14,13 +13,13 @@ import { assumptionsOf } from './task-scope.ts';
 
 const TIMEOUT_MS = 60_000;
 
-test.each(honestSolutions.filter((row) => !isQuick(row)))(
+test.each(honestSolutions)(
   'lesson %i is solved by %j',
   (number, solution) => expectSolved(number, solution),
   TIMEOUT_MS,
 );
 
-test.each(tricks.filter((row) => !isQuick(row)))(
+test.each(tricks)(
   'lesson %i is not solved by %j: %s',
   (number, solution, cause) => expectBroken(number, solution, cause),
   TIMEOUT_MS,

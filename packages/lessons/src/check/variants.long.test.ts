@@ -3,26 +3,9 @@ import { assert, expect, test } from 'vitest';
 import { parseLesson } from '../read/parse-lesson.ts';
 import { isSolved } from '../solution/grade.ts';
 import { edited, lessonNumbered } from '../testkit/shipped.ts';
-import {
-  expectBroken,
-  expectSolved,
-  grade,
-  honestSolutions,
-  isQuick,
-  taskOf,
-  textOf,
-  tricks,
-} from '../testkit/solutions.ts';
+import { grade, honestSolutions, taskOf, textOf } from '../testkit/solutions.ts';
 import { checkLesson } from './check-lesson.ts';
 import { gradeSolution } from './grade-solution.ts';
-
-test.each(honestSolutions.filter(isQuick))('lesson %i is solved by %j', (number, solution) =>
-  expectSolved(number, solution),
-);
-
-test.each(tricks.filter(isQuick))('lesson %i is not solved by %j: %s', (number, solution, cause) =>
-  expectBroken(number, solution, cause),
-);
 
 const withoutVariants = (number: number) =>
   lessonNumbered(number).text.replace(/## Variants\n[^]*?(?=## Tries)/u, '');
@@ -64,7 +47,10 @@ test.each([
   expect(isSolved(result)).toBe(false);
 });
 
-test.each(honestSolutions.filter(isQuick))(
+/** The lessons whose searches are short. */
+const SHORT = new Set([1, 2, 4, 5, 6, 11]);
+
+test.each(honestSolutions.filter(([number]) => SHORT.has(number)))(
   'without variants, lesson %i is still solved by %j',
   async (number, solution) => {
     const result = await grade({ ...taskOf(number), variants: [] }, solution);

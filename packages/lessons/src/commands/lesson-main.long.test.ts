@@ -3,13 +3,9 @@ import { hash } from 'node:crypto';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { afterAll, expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { formatSolutionList } from '../solution/solution-list.ts';
 import { edited, lessonNumbered } from '../testkit/shipped.ts';
-
-/** Saves each start after the first from stripping the types of the whole simulator. */
-const compiled = mkdtempSync(join(tmpdir(), 'compiled-'));
-afterAll(() => rmSync(compiled, { recursive: true }));
 
 /** Runs the command as npm does for a user who stands in a folder with these files. */
 function run(command: string, files: Record<string, string | Buffer> = {}) {
@@ -22,7 +18,7 @@ function run(command: string, files: Record<string, string | Buffer> = {}) {
   const args = [join(import.meta.dirname, 'lesson-main.ts'), ...command.split(' ')];
   return spawnSync(process.execPath, args, {
     encoding: 'utf8',
-    env: { ...process.env, INIT_CWD: folder, NODE_COMPILE_CACHE: compiled },
+    env: { ...process.env, INIT_CWD: folder },
   });
 }
 

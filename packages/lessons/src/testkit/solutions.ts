@@ -125,10 +125,6 @@ export const tricks = [
   ],
 ] as const;
 
-/** The lessons whose searches are short enough for the quick suite. */
-export const isQuick = ([number]: readonly [number, ...string[]]) =>
-  [1, 2, 4, 5, 6, 11].includes(number);
-
 export async function expectSolved(number: number, solution: string) {
   const result = await grade(taskOf(number), solution);
   expect(result).toMatchObject({ verdict: 'holds', scope: expect.stringContaining('Not tried') });
