@@ -3,7 +3,7 @@ import { type AccessRole, accessRoles, hasRole } from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import type { Method } from '../http/endpoint-description.ts';
 import type { OpenApiDocument } from '../http/openapi-document.ts';
-import { AccessRole, needsOf } from '../testkit/route-needs.ts';
+import { needsOf } from '../testkit/route-needs.ts';
 import { makeTestClass } from '../testkit/test-class.ts';
 
 /** Calls every route, and returns those that answer against {@link NEEDS}. */

@@ -4,7 +4,7 @@ import { request } from 'node:http';
 import { type AccessRole, hasRole, up, type Up } from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import type { OpenApiDocument } from '../http/openapi-document.ts';
-import { AccessRole, needsOf } from '../testkit/route-needs.ts';
+import { needsOf } from '../testkit/route-needs.ts';
 import { makeTestClass } from '../testkit/test-class.ts';
 
 const at = { lesson: { id: 'a-cache-hit' } };

@@ -7,7 +7,7 @@ const IN_SPACE =
   '(functions|dags|triggers|api-keys|deleted|invocations|keys?|key-lookups|key-replicas|examples|outbound-hosts|secrets|copies|bundles?|cluster$|cluster/workers/x/cache)';
 
 /** The first match counts. A route that matches nothing is the owner's. */
-export const NEEDS: readonly (readonly [string, AccessRole | 'nothing'])[] = [
+const NEEDS: readonly (readonly [string, AccessRole | 'nothing'])[] = [
   ['GET /(healthz|readyz)$', 'nothing'],
   ['PUT (/spaces/[^/]+)?/outbound-hosts$', 'owner'],
   ['\\w+ /sign-in', 'nothing'],
