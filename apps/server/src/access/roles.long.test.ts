@@ -6,7 +6,7 @@ import type { OpenApiDocument } from '../http/openapi-document.ts';
 import { needsOf } from '../testkit/route-needs.ts';
 import { makeTestClass } from '../testkit/test-class.ts';
 
-/** Calls every route, and returns those that answer against {@link NEEDS}. */
+/** Calls every route, and returns those that answer against {@link needsOf}. */
 async function walk(room: Awaited<ReturnType<typeof makeTestClass>>, role: AccessRole | undefined) {
   const other = await room.join('edit');
   const uninvited = role === undefined ? room.stranger : room.owner;
