@@ -14,7 +14,7 @@ import { quickTestStages } from './stages.mjs';
 const USAGE = `Usage: npm run test:costs -- [STAGE…] [FILTER…]
 
   STAGE   tidy unit contract stories
-  FILTER  a part of a test file's path; contract and stories are measured whole`;
+  FILTER  a part of a test file's path; a file measured alone also bears the start that files share`;
 
 const folder = mkdtempSync(join(tmpdir(), 'stormglass-costs-'));
 process.on('exit', () => rmSync(folder, { recursive: true }));
@@ -52,11 +52,11 @@ async function measureVitest(stage, files) {
   return new Map([...costs].map(([path, costS]) => [relative(projectRoot, path), costS]));
 }
 
-/** @param {string} stage */
-async function measurePlaywright(stage) {
+/** @param {string} stage @param {readonly string[]} files */
+async function measurePlaywright(stage, files) {
   // The builds are no cost of a test.
   await runTests(['studio']);
-  const usedS = await runTests([stage]);
+  const usedS = await runTests([stage, ...files]);
   const report = JSON.parse(readFileSync(join(REPORTS_FOLDER, `${stage}.json`), 'utf8'));
   return shareByDuration(usedS, playwrightResults(report));
 }
@@ -79,9 +79,7 @@ const table = new Map(Object.entries(JSON.parse(readFileSync(tablePath, 'utf8'))
 for (const { name, kind, files } of named.length > 0 ? named : quickStages) {
   const chosen = files.filter((file) => filters.some((filter) => file.includes(filter)));
   if (filters.length > 0 && chosen.length === 0) continue;
-  const costs = await (kind === 'vitest' ? measureVitest(name, chosen) : measurePlaywright(name));
-  // An end-to-end file whose tests are all long costs nothing.
-  if (kind === 'playwright') for (const file of files) table.set(file, 0);
+  const costs = await (kind === 'vitest' ? measureVitest : measurePlaywright)(name, chosen);
   for (const [file, costS] of costs) table.set(file, Number(costS.toFixed(1)));
   const rows = quickFiles
     .toSorted()

@@ -25,7 +25,7 @@ export const USAGE = `Usage: npm test -- [--changed] [STAGE…] [FILTER…]
        npm run test:long -- [--changed] [STAGE…] [FILTER…]
 
   STAGE      ${stageNames.join(' ')}
-  FILTER     a part of a test file's path, perhaps with :LINE; the file runs whole, quick and long
+  FILTER     a part of a test file's path, perhaps with :LINE; the file runs in whichever suite it is
   --changed  leaves out what has passed with the same inputs`;
 
 /** Lockfile, configuration and this runner: every result depends on them. @param {Checkout} checkout */

@@ -82,7 +82,7 @@ async function runAndStamp(planned, whole) {
   const stageStartedMs = performance.now();
   if (parts.length > 0) console.log(`\n== ${stage.heading} (${stage.name})`);
   const settings = { STORMGLASS_SUITE: suite, STORMGLASS_SEED: seed };
-  const results = parts.length > 0 ? await runStage(planned, whole, settings) : [];
+  const results = parts.length > 0 ? await runStage(planned, settings) : [];
   if (endingSignal() !== undefined) process.exit(130);
 
   // A filtered run mixes the suites, or runs one line: it can take a stamp away, but gives none.

@@ -1,0 +1,25 @@
+/**
+ * A short run of `npm run fuzz`, which also validates responses against the OpenAPI document.
+ */
+import { expect, test } from '../contract-fixture.ts';
+import { fuzz } from '../fuzz/fuzz.ts';
+
+test('odd requests get answers that fit their schemas, and stall nobody', async ({ ownServer }) => {
+  test.slow();
+  const findings: string[] = [];
+  const report = await fuzz(ownServer, {
+    seed: 1,
+    requests: 400,
+    onFinding: (one) => findings.push(one),
+  });
+  expect(findings).toEqual([]);
+  // Nobody can join a server without a token, and a single server refuses to stop.
+  expect([...report.unreached]).toEqual([
+    'DELETE /api/v1/cluster/machines/{id}',
+    'GET /api/v1/events',
+    'PUT /api/v1/me/link',
+    'PATCH /api/v1/people/{id}',
+    'DELETE /api/v1/people/{id}',
+  ]);
+  expect([...report.statuses.keys()]).toEqual(expect.arrayContaining([200, 400, 404, 413]));
+});
