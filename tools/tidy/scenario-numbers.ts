@@ -21,7 +21,7 @@ export const scenarioHomes: ReadonlyMap<string, readonly string[]> = new Map([
   [`${scenarios}/durability.sim.test.ts`, ['X6']],
   [`${scenarios}/messaging.sim.test.ts`, ['X7']],
   [
-    `${scenarios}/anomaly-matrix.test.ts`,
+    `${scenarios}/anomaly-matrix.long.test.ts`,
     Array.from({ length: 17 }, (_, index) => `S${index + 1}`),
   ],
 ]);
