@@ -52,15 +52,14 @@ function wrongUsage(
   roomBytes: number = SPACE_LIMITS.bytes,
 ): readonly string[] {
   const bytes = values.reduce((sum, [key, value]) => sum + key.length + value.length, 0);
-  const reported = usage.bytes - (SPACE_LIMITS.bytes - roomBytes);
   const hasRoom = bytes + REFUSED_KEYS_MAX * KEY_BYTES_MAX <= roomBytes;
   const refused = requests.filter(({ failure }) => hasRoom && failure?.type === 'space-full');
   return [
     ...(bytes > roomBytes ? [`The space holds ${bytes} bytes, and has room for ${roomBytes}`] : []),
-    ...(reported === bytes && usage.keys === values.length
+    ...(usage.bytes === bytes && usage.keys === values.length
       ? []
       : [
-          `The space holds ${values.length} keys of ${bytes} bytes, and reports ${usage.keys} of ${reported}`,
+          `The space holds ${values.length} keys of ${bytes} bytes, and reports ${usage.keys} of ${usage.bytes}`,
         ]),
     ...refused.map(({ invocation }) => `${invocation} was refused, although the space had room`),
   ];

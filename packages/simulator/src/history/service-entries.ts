@@ -97,7 +97,7 @@ export interface SpaceEntry {
   readonly atUs: number;
   /** Key → its value, as JSON. */
   readonly values: readonly (readonly [Key, string])[];
-  /** What the platform reports as the usage of the space. */
+  /** What storage reports as the usage of its keys. */
   readonly usage: { readonly keys: number; readonly bytes: number };
 }
 

@@ -68,7 +68,7 @@ export type ClientGateway = Pick<
   | 'invoke'
   | 'invokeOnce'
   | 'ownerOf'
-  | 'usageOf'
+  | 'usageByNode'
   | 'whenRegistryIsCurrent'
 > & { readonly in: (space: SpaceId) => Pick<SpaceGateway, 'register' | 'invokeOnce' | 'scan'> };
 

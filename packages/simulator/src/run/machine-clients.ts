@@ -117,7 +117,7 @@ export class MachineClients implements ClientCluster {
       write: (write, identity) => request.ask((gateway) => gateway.write(write, identity)),
       replicas: (key, count) => request.ask((gateway) => gateway.replicas(key, count)),
       ownerOf: (key) => must(machine.serving, 'The machine serves').client.ownerOf(key),
-      usageOf: (space) => request.ask((gateway) => gateway.usageOf(space)),
+      usageByNode: (space) => request.ask((gateway) => gateway.usageByNode(space)),
       whenRegistryIsCurrent: () => request.ask((gateway) => gateway.whenRegistryIsCurrent()),
       in: (space) => ({
         register: (change) => request.ask((gateway) => gateway.in(space).register(change)),

@@ -55,9 +55,11 @@ export async function readSpace(
   role: ClientGateway,
 ): Promise<Pick<SpaceEntry, 'values' | 'usage'>> {
   const { entries } = await role.in(SPACE).scan({ prefix: '', limit: SPACE_LIMITS.keys });
-  const { keys, bytes } = await role.usageOf(SPACE);
+  const nodes = await role.usageByNode(SPACE);
+  const sumOf = (field: 'keys' | 'bytes'): number =>
+    nodes.reduce((sum, one) => sum + one[field], 0);
   const values = entries.map(
     ([key, capsule]) => [key, must(valueOf(capsule), 'a scan has no deleted key')] as const,
   );
-  return { values, usage: { keys, bytes } };
+  return { values, usage: { keys: sumOf('keys'), bytes: sumOf('bytes') } };
 }
