@@ -121,8 +121,9 @@ function unexcusedFailure(request: WaitedEntry, faults: Faults): readonly Violat
 
 /** Whether a run had used up its attempts, or had waited as long as it must. */
 function hasPersisted({ run, invocation, failure, atUs, sinceUs }: WaitedEntry): boolean {
-  // A write is refused at once if its outcome is unknown, and a run if no machine has its labels.
-  if (run === undefined || failure?.type === 'no-placement') return true;
+  // A write is refused at once if its outcome is unknown, and a run if it lacks a machine or a place in the queue.
+  if (run === undefined || failure?.type === 'no-placement' || failure?.type === 'overloaded')
+    return true;
   // A later try that joins a run has seen only the end of it.
   if (run.invocation !== invocation) return true;
   const patienceMs = isSpaceRun(invocation) ? SPACE_LIMITS.timeoutMs : STORE_TIMEOUT_MS;
