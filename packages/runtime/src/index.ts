@@ -5,7 +5,13 @@ export { Cache, type CacheStatistics } from './cache/cache.ts';
 export type { WriteClocks } from './cache/writer.ts';
 export { compactedEvent, compactServer, type ServerCompaction } from './cluster/compaction.ts';
 export { createMachine } from './cluster/create-machine.ts';
-export type { Founding, Machine, MachineOptions, ReadyMachine } from './cluster/machine.ts';
+export type {
+  Founding,
+  Machine,
+  MachineOptions,
+  MachineWaits,
+  ReadyMachine,
+} from './cluster/machine.ts';
 export {
   createServerRoles,
   type ServerRoles,

@@ -39,6 +39,8 @@ export class TablePublisher {
   readonly #table: string;
   readonly #term: number;
   readonly #stopServing: () => void;
+  /** The machines that have asked for the table in this term. */
+  readonly #fetchers = new Set<string>();
   #count = 0;
   #isClosed = false;
 
@@ -47,7 +49,10 @@ export class TablePublisher {
     this.#machines = machines;
     this.#table = table;
     this.#term = must(machines.view().holders.get(CONTROLLER), 'this is the controller').term;
-    this.#stopServing = machines.peers.serve(fetchTopicOf(table), () => this.#updateOf(whole()));
+    this.#stopServing = machines.peers.serve(fetchTopicOf(table), (_body, from) => {
+      this.#fetchers.add(this.#lifeOf(from));
+      return this.#updateOf(whole());
+    });
   }
 
   /** Resolves when each machine has applied the changes, or has ended. Publish one at a time. */
@@ -55,12 +60,23 @@ export class TablePublisher {
     if (!knowsTables(this.#machines)) return;
     this.#count += 1;
     const body = this.#updateOf(changes);
-    await Promise.all(this.#machines.view().machines.map((member) => this.#deliver(member, body)));
+    // One that joins may lack a link for long, and gets these changes with its first copy.
+    const followers = this.#machines
+      .view()
+      .machines.filter(
+        ({ id, state }) => state !== 'joining' || this.#fetchers.has(this.#lifeOf(id)),
+      );
+    await Promise.all(followers.map((member) => this.#deliver(member, body)));
   }
 
   close(): void {
     this.#isClosed = true;
     this.#stopServing();
+  }
+
+  #lifeOf(machine: MachineId): string {
+    const member = this.#machines.view().machines.find(({ id }) => id === machine);
+    return `${machine}.${member?.incarnation}`;
   }
 
   #updateOf(changes: StoredChanges): object {

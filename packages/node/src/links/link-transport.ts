@@ -33,6 +33,7 @@ export interface LinkTransportOptions {
 }
 
 export class LinkTransport implements Transport {
+  readonly isLossless = true;
   readonly backlogBytes: (to: Address) => number;
   readonly isTransferring: () => boolean;
   readonly #sendOut: SendOut;

@@ -21,6 +21,7 @@ export class MachineLink extends Connection<MachineFrame> {
   /** The last mark that was sent. */
   mark = 0;
   readonly #socket: Socket;
+  #silentPings = 0;
 
   /**
    * The silence is counted in pings: a process that was busy for long sends
@@ -35,15 +36,20 @@ export class MachineLink extends Connection<MachineFrame> {
     });
     this.#socket = socket;
     let bytesRead = socket.bytesRead;
-    let silentPings = 0;
     let number = 0;
     const timer = setInterval(() => {
-      silentPings = socket.bytesRead > bytesRead || this.hasUnread ? 0 : silentPings + 1;
+      this.#silentPings =
+        socket.bytesRead > bytesRead || this.hasUnread ? 0 : this.#silentPings + 1;
       bytesRead = socket.bytesRead;
-      if (silentPings >= SILENT_PINGS_MAX) this.close(`Nothing came for ${silenceMs} ms`);
+      if (this.#silentPings >= SILENT_PINGS_MAX) this.close(`Nothing came for ${silenceMs} ms`);
       else this.send({ type: 'ping', number: (number += 1) });
     }, silenceMs / SILENT_PINGS_MAX).unref();
     socket.once('close', () => clearInterval(timer));
+  }
+
+  /** Whether half of the silence that breaks the link has passed. */
+  get isQuiet(): boolean {
+    return this.#silentPings >= SILENT_PINGS_MAX / 2;
   }
 
   /** Sends the buffered frames and closes, also if the other end does not read them. */

@@ -131,6 +131,9 @@ export class MachineLinks implements MachineNetwork, Peers {
   readonly backlogBytes = (machine: MachineId): number =>
     this.#members.get(machine)?.link?.backlogBytes ?? 0;
 
+  readonly isQuiet = (machine: MachineId): boolean =>
+    this.#members.get(machine)?.link?.isQuiet === true;
+
   readonly call = (machine: MachineId, topic: string, body: unknown): Promise<unknown> => {
     const route = this.#routeTo(machine);
     if (route !== undefined) return this.#calls.call(route, topic, body);

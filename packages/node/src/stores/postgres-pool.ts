@@ -28,6 +28,8 @@ const PATIENCE_MAX = 8;
 
 /** Serialization failure, deadlock, lock timeout, cancelled by an administrator. */
 const WITHOUT_EFFECT = new Set(['40001', '40P01', '55P03', '57014']);
+/** An SQLSTATE about the statement, and not about its connection (08) or a server that stops (57P). */
+const ABOUT_STATEMENT = /^(?!08|57P)[\dPX][\dA-Z]{4}$/u;
 const DISK_FULL = '53100';
 const TOO_MANY_CONNECTIONS = '53300';
 
@@ -107,12 +109,13 @@ export class PostgresPool {
       if (connection === undefined) throw cause;
       const { code, message } = postgresErrorOf(cause);
       const text = `The engine at ${session.host.name} failed: ${message}.`;
-      if (WITHOUT_EFFECT.has(code)) throw new EngineFailure('no-effect', text);
+      const isAnswer = ABOUT_STATEMENT.test(code);
+      if (WITHOUT_EFFECT.has(code)) throw new EngineFailure('no-effect', text, { isAnswer });
       // A full disk under the log ends the server instead, perhaps in the middle of the commit.
       if (code === DISK_FULL && (await answers(connection))) throw new EngineFailure('full', text);
       if (code === 'deadline') lane.patience = Math.min(2 * lane.patience, PATIENCE_MAX);
       this.#doubt(session, message);
-      throw new EngineFailure('unknown', text);
+      throw new EngineFailure('unknown', text, { isAnswer });
     } finally {
       if (connection !== undefined) this.#giveBack(session, connection);
       lane.leave();

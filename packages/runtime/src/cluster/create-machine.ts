@@ -11,6 +11,7 @@ import {
   memberOf,
 } from '../membership/cluster-state.ts';
 import { type ClusterView, viewOf } from '../membership/cluster-view.ts';
+import { describeStall } from '../membership/engine-stalls.ts';
 import { join } from '../membership/join.ts';
 import { Lease } from '../membership/lease.ts';
 import { LEFT, type MachineEnd } from '../membership/machine-end.ts';
@@ -20,7 +21,7 @@ import type { Cancel } from '../ports/timers.ts';
 import type { Address } from '../ports/transport.ts';
 import type { RoleMessage } from '../protocol/role-message.ts';
 import { MachineRoles } from './machine-roles.ts';
-import type { Machine, MachineOptions, ReadyMachine } from './machine.ts';
+import type { Machine, MachineOptions, MachineWaits, ReadyMachine } from './machine.ts';
 
 type Condition = Parameters<MachineOptions['onCondition']>[0];
 
@@ -72,6 +73,14 @@ class ClusterMachine implements Machine {
 
   readonly hasLease = (): boolean => this.#lease.isHeld();
 
+  readonly waits = (): MachineWaits => {
+    const unleasedMs = this.hasLease() ? 0 : this.#options.monotonicMs() - this.#engineTime.atMs;
+    const engineMs = Math.max(unleasedMs, this.#roles?.stall()?.lastedMs ?? 0);
+    return { engineMs, storageMs: this.#roles?.storageWaitMs() ?? 0 };
+  };
+
+  readonly isIsolated = (): boolean => this.#membership?.isIsolated(this.hasLease()) ?? false;
+
   readonly drain = async (): Promise<void> => {
     if (this.#starting !== undefined) return;
     this.#draining ??= Promise.withResolvers();
@@ -121,6 +130,8 @@ class ClusterMachine implements Machine {
         ...(this.#roles?.report() ?? { running: 0, busy: 0, settledEpoch: 0 }),
         labels: this.#options.labels,
       }),
+      stall: () => this.#roles?.stall(),
+      trySave: () => roles().trySave(),
       intent: () => ({ ...roles().intent(), isDraining: this.#draining !== undefined }),
       onMessage: (from, to, message) => this.#roles?.receive(from, to, message),
       onLink: (machine, isUp) => this.#roles?.onLink(machine, isUp),
@@ -191,7 +202,8 @@ class ClusterMachine implements Machine {
       hasBrokenLink(this.#state?.members ?? [], this.#membership?.reports ?? new Map());
     this.#lease.renew(sentMs);
     if (!this.#lease.isHeld()) return;
-    this.#setCondition('engine-unreachable', undefined);
+    const stall = this.#roles?.stall();
+    this.#setCondition('engine-unreachable', stall && describeStall(stall));
     this.#roles?.resume(hadOutage);
   }
 

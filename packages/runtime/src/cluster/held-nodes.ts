@@ -141,6 +141,7 @@ export class HeldNodes {
         if (held.status !== 'closed') ports.transport.send(to, message);
       },
       backlogBytes: (to) => ports.transport.backlogBytes?.(to) ?? 0,
+      isLossless: ports.transport.isLossless,
     };
     const node = createStorageNode(machine, {
       ...machine.tuning,

@@ -2,7 +2,13 @@
  * The roles and stores of a machine that is a member. They follow the cluster's state: the machine founds a
  * generation or joins one, opens and closes storage nodes, and may become the controller.
  */
-import { firstNumberOf, type MachineId, NUMBERS_PER_MACHINE } from '@stormglass/core';
+import {
+  firstNumberOf,
+  type MachineId,
+  must,
+  NUMBERS_PER_MACHINE,
+  type StorageId,
+} from '@stormglass/core';
 import { HAND_OVER_FLUSH_MS_MAX } from '../limits.ts';
 import {
   type ClusterState,
@@ -15,18 +21,20 @@ import {
   tenureOf,
 } from '../membership/cluster-state.ts';
 import { viewOf } from '../membership/cluster-view.ts';
+import type { Stall } from '../membership/engine-stalls.ts';
 import { EngineStores } from '../membership/engine-stores.ts';
 import { hasVersions, inGeneration, isFromBefore } from '../membership/generation-fence.ts';
 import type { MachineEnd } from '../membership/machine-end.ts';
 import type { Intent } from '../membership/membership.ts';
 import { localAddressOf, machineOf, sentFrom } from '../membership/routes.ts';
+import { StrayReplies } from '../membership/stray-replies.ts';
 import { forTerm, isOutdatedRefusal } from '../membership/terms.ts';
 import { CONTROLLER, type StoreName } from '../ports/engine.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Store } from '../ports/store.ts';
 import type { Cancel } from '../ports/timers.ts';
 import type { Address } from '../ports/transport.ts';
-import { cacheAddress, parseAddress } from '../protocol/address.ts';
+import { cacheAddress, MEMBERSHIP, parseAddress } from '../protocol/address.ts';
 import { PROTOCOL_VERSION } from '../protocol/protocol-version.ts';
 import type { RoleMessage } from '../protocol/role-message.ts';
 import { HashRing } from '../storage/hash-ring.ts';
@@ -52,6 +60,9 @@ interface MachineRolesOptions {
   readonly onEnd: (end: MachineEnd) => void;
 }
 
+/** No record has this key, so a save that removes it changes nothing. */
+const TRIAL_KEY = 'trial';
+
 export class MachineRoles {
   readonly #options: MachineRolesOptions;
   readonly #ports: Ports;
@@ -59,12 +70,14 @@ export class MachineRoles {
   readonly #stores: EngineStores;
   readonly #nodes: HeldNodes;
   readonly #compaction: MachineCompaction;
+  readonly #strayReplies = new StrayReplies();
   readonly #timers = new Set<Cancel>();
   #state: ClusterState;
   #calls: CallRoles | undefined;
   /** Set when this machine has founded its generation. */
   #founding: Founding | undefined;
   #controllerStore: Store | undefined;
+  #ownStore: Store | undefined;
   #phase: 'starting' | 'ready' | 'controlling' | 'closed' = 'starting';
   #settledEpoch = 0;
 
@@ -104,6 +117,21 @@ export class MachineRoles {
     return this.#nodes.size > 0;
   }
 
+  stall(): Stall | undefined {
+    return this.#stores.stall();
+  }
+
+  /** How long the oldest unanswered request of the scheduler or the gateway to a storage node has waited. */
+  storageWaitMs(): number {
+    const { scheduler, client } = this.#calls ?? {};
+    return Math.max(scheduler?.storageWaitMs() ?? 0, client?.storageWaitMs() ?? 0);
+  }
+
+  /** Resolves when the engine has acknowledged a save. Call only once the machine serves. */
+  trySave(): Promise<void> {
+    return must(this.#ownStore, 'the machine serves').save([], [TRIAL_KEY]);
+  }
+
   report(): Omit<Report, 'unlinked'> {
     const scheduler = this.#calls?.scheduler;
     return {
@@ -137,12 +165,15 @@ export class MachineRoles {
     this.#offerController();
     this.#nodes.inbox.flush();
     this.#resendTo((node) => tenureOf(state, node).term !== before?.stores[node]?.term);
+    this.#announceLosses();
+    this.#strayReplies.follow(state, (to, message) => this.sendOut(to, message));
     if (Object.keys(state.settling).length > 0) this.#reportWhenSettled(state.epoch);
   }
 
   /** Delivers what has waited for the lease. */
   resume(hadOutage: boolean): void {
     this.#nodes.inbox.flush();
+    this.#announceLosses();
     this.#calls?.resume(hadOutage);
   }
 
@@ -154,12 +185,18 @@ export class MachineRoles {
   receive(from: MachineId, to: Address, message: RoleMessage): void {
     if (this.#phase === 'closed' || isOutdatedRefusal(message, this.#state)) return;
     if (isFromBefore(message, this.#state)) return;
+    if (to === MEMBERSHIP) {
+      if (message.type === 'storage.moved') this.#resendTo((node) => message.nodes.includes(node));
+      return;
+    }
     const { role } = parseAddress(to);
     // The push was meant for an old worker, and could reach the new one when that has the compacted value.
     if (role === 'cache' && this.#calls?.pause.hasEmptyCaches === true && hasVersions(message))
       return;
-    if (role === 'storage') this.#nodes.inbox.receive(to, message, from);
-    else if (machineOf(to, this.#state) === this.#options.self.id)
+    if (role === 'storage') {
+      this.#strayReplies.note(from, to, message, this.#state);
+      this.#nodes.inbox.receive(to, message, from);
+    } else if (machineOf(to, this.#state) === this.#options.self.id)
       this.#ports.transport.send(localAddressOf(to), message);
   }
 
@@ -221,6 +258,7 @@ export class MachineRoles {
     const calls = new CallRoles({ machine, self, ports, ring, generation, era, hasLease, isNear });
     this.#calls = calls;
     const ownStore = this.#open(id, incarnation);
+    this.#ownStore = ownStore;
     const { client, scheduler } = calls;
     const compactor: Compactor = {
       compact: () => this.#compaction.request(),
@@ -261,6 +299,27 @@ export class MachineRoles {
       const cache = cacheAddress(`w${firstNumberOf(ended.id) + offset}`);
       this.#nodes.tellAll({ type: 'storage.forget', cache });
     }
+  }
+
+  /** Has the requests repeated whose messages the inbox has dropped, for the nodes that can receive now. */
+  #announceLosses(): void {
+    const { machine, hasLease } = this.#options;
+    if (!hasLease()) return;
+    const lost = new Map<MachineId | undefined, StorageId[]>();
+    for (const { id, address } of this.#nodes.open()) {
+      for (const from of this.#nodes.inbox.takeLosses(address) ?? [])
+        lost.set(from, [...(lost.get(from) ?? []), id]);
+    }
+    if (lost.size === 0) return;
+    for (const [from, nodes] of lost)
+      if (from !== undefined)
+        machine.network.send(from, MEMBERSHIP, { type: 'storage.moved', nodes });
+    // The dropped messages may also be replies to this machine's nodes, from any node of the sender.
+    const { self } = this.#options;
+    this.#resendTo((node) => {
+      const holder = tenureOf(this.#state, node).machine;
+      return lost.has(holder === self.id ? undefined : holder);
+    });
   }
 
   #resendTo(isAffected: (node: StoreName) => boolean): void {

@@ -4,6 +4,16 @@ import { memberlessState, readClusterState, stateText } from '../membership/clus
 import { CONTROLLER } from '../ports/engine.ts';
 import { MachineStage, type StagedMachine } from '../testkit/machine-stage.ts';
 
+const CODE = { language: 'javascript', source: '', javascript: '' } as const;
+const FUNCTION = {
+  name: 'f',
+  version: 0,
+  parameters: [],
+  ...CODE,
+  timeoutMs: 60_000,
+  memoryMb: 32,
+};
+
 async function threeMachines() {
   const stage = new MachineStage();
   const [a, b, c] = [await stage.start(), await stage.start(), await stage.start()];
@@ -143,14 +153,20 @@ describe('joining', () => {
     expect(membersOf(await stage.start())).toEqual(['m1.2']);
   });
 
-  test('[MEMBER3] a machine that a member cannot reach is refused, and the members stay', async () => {
+  test('[MEMBER1] a machine that a member cannot reach waits, says why, and holds up no change', async () => {
     const { stage, a, b } = await threeMachines();
     stage.isCut = (one, other) => one === b && other.link?.self.id === 'm4';
-    expect((await stage.start()).started).toEqual({
-      reason: 'refused',
-      detail: expect.stringMatching(/host4:4700.*m2 at host2:4700.*CLUSTER_ADDRESS.*CLUSTER_PORT/u),
-    });
-    expect(membersOf(a)).toEqual(['m1.1', 'm2.1', 'm3.1']);
+    const joiner = stage.launch();
+    await stage.advance(40_000);
+    expect(joiner.started).toBeUndefined();
+    expect(joiner.conditions.get('machine-unreachable')).toMatch(
+      /host4:4700.*m2 at host2:4700.*CLUSTER_ADDRESS.*CLUSTER_PORT/u,
+    );
+    await stage.result(a.ready.client.register({ type: 'put-function', definition: FUNCTION }));
+    stage.isCut = () => false;
+    await stage.until(() => joiner.started !== undefined);
+    expect(membersOf(joiner)).toEqual(['m1.1', 'm2.1', 'm3.1', 'm4.1']);
+    expect(joiner.ready.client.registry.functions()).toMatchObject([{ name: 'f' }]);
   });
 
   test('[MEMBER2] the first machine after an import goes on from its generation and terms', async () => {
@@ -224,10 +240,7 @@ describe('failures', () => {
     const only = await stage.start({ attemptTimeoutMs: 60_000 });
     if (what === 'link') await stage.start();
     const { client } = only.ready;
-    const code = { language: 'javascript', source: '', javascript: '' } as const;
-    const limits = { timeoutMs: 60_000, memoryMb: 32 };
-    const definition = { name: 'f', version: 0, parameters: [], ...code, ...limits };
-    await stage.result(client.register({ type: 'put-function', definition }));
+    await stage.result(client.register({ type: 'put-function', definition: FUNCTION }));
     const worker = { worker: 'w1', executors: ['w1/e1'], status: 'joined' } as const;
     only.send('scheduler', { type: 'scheduler.worker', ...worker });
     const call = { target: { function: 'f' }, arguments: new Map(), trace: false };
@@ -270,11 +283,21 @@ describe('failures', () => {
     expect(a.conditions.get('machine-unreachable')).toBeUndefined();
   });
 
-  test('[MEMBER7] the member with more broken links leaves, even the oldest', async () => {
+  test('[MEMBER15] a member that reaches no other says so and leaves early, even the oldest', async () => {
     const { stage, a, b, c } = await threeMachines();
     stage.isCut = (one) => one === a;
+    await stage.advance(1_000);
+    expect([a, b, c].map(({ machine }) => machine.isIsolated())).toEqual([true, false, false]);
+    expect(await stage.until(() => a.end !== undefined)).toBeLessThanOrEqual(1_500);
     await stage.advance(30_000);
     expect([a.end?.reason, b.end, c.end]).toEqual(['cut-off', undefined, undefined]);
+  });
+
+  test('[MEMBER15] a member is not isolated by the death of all others', async () => {
+    const { stage, a, b, c } = await threeMachines();
+    for (const one of [a, b]) one.kill();
+    await stage.until(() => c.machine.isIsolated() || c.nodes.length === 6);
+    expect([c.nodes.length, c.end]).toEqual([6, undefined]);
   });
 
   test('[MEMBER7] of two halves that cannot reach each other one stays whole', async () => {
@@ -303,6 +326,72 @@ describe('failures', () => {
     await stage.advance(1_000);
     expect([a, b, c].map(({ end }) => end?.reason)).toEqual(Array(3).fill('writes-lost'));
     expect((await stage.start()).ready.founding.era).toBe('era2');
+  });
+});
+
+const countOf = ({ sent }: StagedMachine, type: string): number =>
+  sent.filter(({ message }) => message.type === type).length;
+
+describe('saves and reads that do not get through', () => {
+  test('[MEMBER16] a lock is a condition with its reason, ends nobody, and repeats no request', async () => {
+    const { stage, a, b, c } = await threeMachines();
+    for (const one of [a, b, c]) one.isSavingBlocked = true;
+    const written = a.ready.client.put(keyAt(b), '1');
+    await stage.advance(9_000);
+    expect(countOf(a, 'storage.merge')).toBe(1);
+    await stage.advance(18_000);
+    // The idle machines know it from their trial saves.
+    for (const { conditions } of [a, b, c])
+      expect(conditions.get('engine-unreachable')).toContain('saves (Lock time-out)');
+    expect(a.machine.waits().storageMs).toBe(27_000);
+    expect(b.machine.waits().engineMs).toBeCloseTo(27_000, -1);
+    for (const one of [a, b, c]) one.isSavingBlocked = false;
+    expect(await stage.result(written)).toMatchObject({ ok: true });
+    await stage.advance(10_000);
+    for (const { conditions, end, machine } of [a, b, c]) {
+      expect([conditions.get('engine-unreachable'), end]).toEqual([undefined, undefined]);
+      expect(machine.waits()).toEqual({ engineMs: 0, storageMs: 0 });
+    }
+  });
+
+  test.each(['save', 'read'])('[MEMBER17] a machine leaves that alone cannot %s', async (kind) => {
+    const { stage, a, b, c } = await threeMachines();
+    const key = keyAt(b);
+    if (kind === 'save') await put(stage, a, key, '1');
+    b.areRecordsUnreachable = true;
+    const sinceMs = stage.nowMs;
+    expect(await put(stage, a, key, '2')).toMatchObject({ ok: true });
+    expect(stage.nowMs - sinceMs).toBeLessThan(10_000);
+    expect(b.end).toEqual({
+      reason: 'cut-off',
+      detail: expect.stringContaining(`${kind}s (No answer)`),
+    });
+    expect([a.end, c.end]).toEqual([undefined, undefined]);
+  });
+
+  test('[MEMBER17] none leaves if no other does better, or if the engine itself says no', async () => {
+    const { stage, a, b, c } = await threeMachines();
+    for (const one of [a, b, c]) one.areRecordsUnreachable = true;
+    const written = a.ready.client.put(keyAt(b), '1');
+    await stage.advance(20_000);
+    b.isSavingBlocked = true;
+    for (const one of [a, b, c]) one.areRecordsUnreachable = false;
+    await stage.advance(20_000);
+    b.isSavingBlocked = false;
+    await stage.result(written);
+    expect([a.end, b.end, c.end]).toEqual([undefined, undefined, undefined]);
+  });
+
+  test('[MEMBER18] requests that a suspended machine has dropped are repeated when it resumes', async () => {
+    const { stage, a, b, c } = await threeMachines();
+    for (const one of [a, b, c]) one.engineFault = 'unreachable';
+    await stage.advance(4_000);
+    const written = [a, b].map(({ ready }) => ready.client.put(keyAt(b), '1'));
+    await stage.advance(3_000);
+    for (const one of [a, b, c]) one.engineFault = undefined;
+    const sinceMs = stage.nowMs;
+    await stage.result(Promise.all(written));
+    expect(stage.nowMs - sinceMs).toBeLessThan(1_000);
   });
 });
 

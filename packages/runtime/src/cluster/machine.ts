@@ -91,6 +91,14 @@ export interface ReadyMachine {
   readonly ownStore: Store;
 }
 
+/** How long this machine's work has been held up, in milliseconds. Each is 0 while all goes well. */
+export interface MachineWaits {
+  /** Without a lease, the time since the last acknowledged beat; otherwise that of a stalled save or read. */
+  readonly engineMs: number;
+  /** The age of the oldest write or request of the gateway that a storage node has not answered. */
+  readonly storageMs: number;
+}
+
 export interface Machine {
   /** Resolves when the machine is ready and `client` has the registry, or with the reason why not. */
   readonly start: () => Promise<ReadyMachine | MachineEnd>;
@@ -100,6 +108,9 @@ export interface Machine {
   /** Available once `start` has resolved. */
   readonly view: () => ClusterView;
   readonly hasLease: () => boolean;
+  readonly waits: () => MachineWaits;
+  /** Whether it reaches none of the other machines, which go on without it. */
+  readonly isIsolated: () => boolean;
   /** Resolves when this machine's storage nodes have moved to others. The last machine keeps them. */
   readonly drain: () => Promise<void>;
   /** Gives up the membership, and with it the controller, without making the others wait for the lease. */

@@ -2,7 +2,7 @@
 import { type Result, valueOf } from '@stormglass/core';
 import { describe, expect, test } from 'vitest';
 import type { KeyWrite } from '../gateway/key-writer.ts';
-import { REQUEST_RETRY_MS } from '../limits.ts';
+import { LOSSLESS_RETRY_MS } from '../limits.ts';
 import { EngineFailure } from '../ports/engine.ts';
 import type { RoleMessage } from '../protocol/role-message.ts';
 import type { RequestIdentity } from '../protocol/values/request-identity.ts';
@@ -89,7 +89,7 @@ describe('promises', () => {
     expect(outcomeOf(await write(c, { key, value: '"text"' }))).toBe('lattice-mismatch');
     b.loses = () => false;
     b.roles.set(owner.address, owner);
-    await stage.advance(REQUEST_RETRY_MS);
+    await stage.advance(LOSSLESS_RETRY_MS);
     expect(await read(c, key)).toBe('1');
     expect(outcomeOf(await write(c, { key, value: null }))).toBe('ok');
   });

@@ -95,6 +95,10 @@ export class KeyLister {
     return cancel;
   }
 
+  resend(nodes: readonly StorageId[]): void {
+    this.#requests.resend(nodes);
+  }
+
   onScanResult(message: ScanResult): void {
     this.#requests.onReply(message.request, message);
   }

@@ -164,6 +164,10 @@ export class ClusterCalls {
     }
   }
 
+  storageWaitMs(): number {
+    return this.#requests.longestWaitMs();
+  }
+
   get unansweredInvocations(): number {
     return this.#unanswered;
   }

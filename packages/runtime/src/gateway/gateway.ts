@@ -59,6 +59,11 @@ export class Gateway extends SpaceGateway implements Role {
     return this.#calls.unansweredInvocations;
   }
 
+  /** How long the oldest unanswered request to a storage node has waited. */
+  storageWaitMs(): number {
+    return this.#calls.storageWaitMs();
+  }
+
   /** The one observer of the invocations of all spaces. */
   observeCalls(observer: CallObserver): void {
     this.#calls.observer = observer;

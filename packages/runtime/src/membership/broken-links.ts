@@ -1,8 +1,8 @@
 /**
  * Decides which of two members has to leave when both reach the engine but not each other. Both judge by
- * the same reports, so they come to the same result.
+ * the same reports, so they come to the same result. A joining member stays, and goes on trying.
  */
-import { LINK_DOWN_MS_MAX, LINK_DOWN_MS_REPORTED } from '../limits.ts';
+import { ISOLATED_MS_MAX, LINK_DOWN_MS_MAX, LINK_DOWN_MS_REPORTED } from '../limits.ts';
 import type { MemberId } from '../ports/engine.ts';
 import {
   type ClusterState,
@@ -18,10 +18,17 @@ export class BrokenLinks {
   #sinceMs = new Map<MemberId, number>();
   /** The detail of the condition `machine-unreachable`. */
   condition: string | undefined;
+  /** Since when this machine and all others have reported each other as unreachable, if it is to leave. */
+  #isolatedSinceMs: number | undefined;
+
+  get isIsolated(): boolean {
+    return this.#isolatedSinceMs !== undefined;
+  }
 
   /** After a gap in its beats a machine cannot tell for how long a link has been broken. */
   reset(): void {
     this.#sinceMs.clear();
+    this.#isolatedSinceMs = undefined;
   }
 
   /** Call after each beat. Returns why `self` has to leave, if it does. */
@@ -49,12 +56,22 @@ export class BrokenLinks {
       broken.filter((one) => nowMs - (this.#sinceMs.get(memberIdOf(one)) ?? nowMs) >= ms);
     const reported = brokenFor(LINK_DOWN_MS_REPORTED).filter(isBeating);
     this.condition = reported.length === 0 ? undefined : describe(self, reported);
-    const overdue = brokenFor(LINK_DOWN_MS_MAX).filter(isBeating);
-    if (overdue.length === 0) return undefined;
-    const kept = keptOf(state.members.filter(isServing), brokenOf);
+    if (broken.length === 0 || !isServing(self)) {
+      this.#isolatedSinceMs = undefined;
+      return undefined;
+    }
+    const serving = state.members.filter(isServing);
+    const kept = keptOf(serving, brokenOf);
+    // A dead member does not report its side of the link, so nobody is isolated by the death of others.
+    const isIsolated =
+      !kept.has(self) &&
+      serving.every((other) => other === self || (lacks(self, other) && lacks(other, self)));
+    this.#isolatedSinceMs = isIsolated ? (this.#isolatedSinceMs ?? nowMs) : undefined;
+    const isDue = nowMs - (this.#isolatedSinceMs ?? nowMs) >= ISOLATED_MS_MAX;
+    const overdue = (isDue ? broken : brokenFor(LINK_DOWN_MS_MAX)).filter(isBeating);
     const staying = overdue.filter((other) => kept.has(other));
     if (staying.length === 0) return undefined;
-    return { reason: isServing(self) ? 'cut-off' : 'refused', detail: describe(self, staying) };
+    return { reason: 'cut-off', detail: describe(self, staying) };
   }
 }
 

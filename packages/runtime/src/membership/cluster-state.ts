@@ -187,6 +187,10 @@ const report = z.object({
   compactedEpoch: z.number().optional(),
   /** The members to which it has no link. */
   unlinked: z.array(z.string()),
+  /** Its saves or reads fail or hang, although it beats. */
+  isStalled: z.boolean().optional(),
+  /** It has just tried a save, because another member is stalled, and the engine has taken it. */
+  canSave: z.boolean().optional(),
   /** In its last beat: it has found that the engine lost writes, which ends the whole generation. */
   hasFoundLoss: z.boolean().optional(),
   /** The newest protocol version that it speaks. Absent up to 18. */

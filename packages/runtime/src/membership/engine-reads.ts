@@ -6,6 +6,7 @@ import { must } from '@stormglass/core';
 import { type Engine, EngineFailure, type StorePosition } from '../ports/engine.ts';
 import type { Timers } from '../ports/timers.ts';
 import type { EngineRetries } from './engine-retries.ts';
+import type { EngineStalls } from './engine-stalls.ts';
 import type { HeldStore } from './held-store.ts';
 
 const STATEMENTS_MAX = 2;
@@ -15,6 +16,7 @@ export interface EngineReadsOptions {
   readonly engine: Engine;
   readonly timers: Timers;
   readonly retries: EngineRetries;
+  readonly stalls: EngineStalls;
   /** Called for each statement of loads, with the number of its keys. */
   readonly onLoad: (count: number) => void;
 }
@@ -45,11 +47,16 @@ export class EngineReads {
     return new Promise((resolve) => this.#add({ store, key, resolve }));
   }
 
-  /** Repeats a statement that reads many keys of one store until its answer counts. */
+  /**
+   * Repeats a statement that reads many keys of one store until its answer counts.
+   * @param allowedMs how much longer than a small statement it may take
+   */
   read<Answer extends StorePosition>(
     store: HeldStore,
     ask: () => Promise<Answer>,
+    allowedMs = 0,
   ): Promise<Answer> {
+    this.#options.stalls.onSent(ask, 'read', store, allowedMs);
     return new Promise((resolve, reject) => void this.#read(store, ask, resolve).catch(reject));
   }
 
@@ -58,12 +65,13 @@ export class EngineReads {
     ask: () => Promise<Answer>,
     resolve: (answer: Answer) => void,
   ): Promise<void> {
-    const { retries } = this.#options;
+    const { retries, stalls } = this.#options;
     for (let failures = 1; !store.isClosed; failures += 1) {
       const atLeast = store.acknowledged;
-      const answer = await ask().catch(ignoreFailure);
+      const answer = await ask().catch((error: unknown) => this.#onFailed([ask], error));
       if (store.isClosed) return;
       if (answer !== undefined && store.explains(answer, atLeast)) {
+        stalls.onDone(ask);
         store.whenDurable(answer, undefined, () => resolve(answer));
         return;
       }
@@ -90,12 +98,13 @@ export class EngineReads {
   }
 
   async #send(loads: readonly Load[]): Promise<void> {
-    const { engine, retries, onLoad } = this.#options;
+    const { engine, retries, stalls, onLoad } = this.#options;
     const atLeast = loads.map(({ store }) => store.acknowledged);
     this.#statements += 1;
     onLoad(loads.length);
+    for (const load of loads) stalls.onSent(load, 'read', load.store);
     const keys = loads.map(({ store, key }) => ({ store: store.name, key }));
-    const answers = await engine.load(keys).catch(ignoreFailure);
+    const answers = await engine.load(keys).catch((error: unknown) => this.#onFailed(loads, error));
     if (answers === undefined) {
       this.#failures += 1;
       this.#keysMax = Math.ceil(this.#keysMax / 2);
@@ -108,9 +117,10 @@ export class EngineReads {
         const { store, key, resolve } = load;
         const answer = must(answers[index], 'The engine answers every key');
         if (store.isClosed) continue;
-        if (store.explains(answer, must(atLeast[index], 'Every load has a position')))
+        if (store.explains(answer, must(atLeast[index], 'Every load has a position'))) {
+          stalls.onDone(load);
           store.whenDurable(answer, key, () => resolve(answer.bytes));
-        else void this.#loadAgain(load);
+        } else void this.#loadAgain(load);
       }
     }
     this.#statements -= 1;
@@ -122,9 +132,10 @@ export class EngineReads {
     await this.#options.retries.pause(1);
     this.#add(load);
   }
-}
 
-function ignoreFailure(error: unknown): undefined {
-  if (error instanceof EngineFailure) return undefined;
-  throw error;
+  #onFailed(reads: readonly object[], error: unknown): undefined {
+    if (!(error instanceof EngineFailure)) throw error;
+    for (const read of reads) this.#options.stalls.onFailed(read, error);
+    return undefined;
+  }
 }

@@ -7,6 +7,7 @@ import { type Batch, type Engine, EngineFailure } from '../ports/engine.ts';
 import { StoreRefusal } from '../ports/store.ts';
 import type { Timers } from '../ports/timers.ts';
 import type { EngineRetries } from './engine-retries.ts';
+import type { EngineStalls } from './engine-stalls.ts';
 import type { HeldStore, OpenBatch, Save } from './held-store.ts';
 
 const STATEMENTS_MAX = 2;
@@ -16,11 +17,14 @@ const STATEMENT_BYTES_MAX = 64 * 1024 * 1024;
 const REMOVAL_DELAY_MS = 20;
 /** How long new writes are refused without a try after the engine was full. */
 const SHORTAGE_MS = 1_000;
+/** A large batch counts as stalled only if the engine takes it more slowly than this. */
+const BYTES_PER_MS_MIN = 4 * 1024;
 
 export interface EngineSavesOptions {
   readonly engine: Engine;
   readonly timers: Timers;
   readonly retries: EngineRetries;
+  readonly stalls: EngineStalls;
   readonly nowMs: () => number;
   /** Called for each answered statement. */
   readonly onAnswered: (durationMs: number) => void;
@@ -104,8 +108,10 @@ export class EngineSaves {
   }
 
   async #send(statement: Statement): Promise<void> {
-    const { engine, nowMs, onAnswered } = this.#options;
+    const { engine, stalls, nowMs, onAnswered } = this.#options;
     const sentAtMs = nowMs();
+    const allowedMs = statement.reduce((sum, [, { bytes }]) => sum + bytes, 0) / BYTES_PER_MS_MIN;
+    for (const [store, open] of statement) stalls.onSent(open, 'save', store, allowedMs);
     this.#statements += 1;
     await engine.save(statement.map(([, { batch }]) => batch)).then(
       (counted) => {
@@ -123,6 +129,7 @@ export class EngineSaves {
   }
 
   #onCounted(store: HeldStore, open: OpenBatch): void {
+    this.#options.stalls.onDone(open);
     if (!store.isClosed) {
       store.acknowledge(open);
       this.#options.onSaved(store, open.batch);
@@ -143,7 +150,9 @@ export class EngineSaves {
     const refusal = error.outcome === 'full' ? this.#noteShortage(error) : undefined;
     const repeated = statement.filter(([store, open]) => {
       open.isInDoubt ||= error.outcome === 'unknown';
+      this.#options.stalls.onFailed(open, error);
       if (refusal === undefined || open.isInDoubt) return true;
+      this.#options.stalls.onDone(open);
       if (!store.isClosed) store.refuse(open, refusal);
       this.#release(store);
       return false;

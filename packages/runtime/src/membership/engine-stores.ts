@@ -9,11 +9,15 @@ import type { Timers } from '../ports/timers.ts';
 import { EngineReads } from './engine-reads.ts';
 import { EngineRetries } from './engine-retries.ts';
 import { EngineSaves } from './engine-saves.ts';
+import { EngineStalls, type Stall } from './engine-stalls.ts';
 import { HeldStore } from './held-store.ts';
 import { StoreSize } from './store-size.ts';
 
 /** A longer scan takes several statements, so that each meets its deadline. */
 const SCAN_PAGE = { limit: 10_000, bytesMax: 4 * 1024 * 1024 };
+
+/** A count reads every row of a store, so it is slow without being stalled. */
+const COUNT_ALLOWED_MS = 30_000;
 
 export interface EngineMeter {
   /** A statement of batches has been answered. */
@@ -38,6 +42,7 @@ export class EngineStores {
   readonly #retries: EngineRetries;
   readonly #saves: EngineSaves;
   readonly #reads: EngineReads;
+  readonly #stalls: EngineStalls;
 
   constructor(options: EngineStoresOptions) {
     const { engine, timers, nowMs, meter } = options;
@@ -48,11 +53,15 @@ export class EngineStores {
     const retries = new EngineRetries({ engine, timers, onWritesLost });
     this.#options = options;
     this.#retries = retries;
-    this.#reads = new EngineReads({ engine, timers, retries, onLoad: (n) => meter?.onLoad(n) });
+    const stalls = new EngineStalls(nowMs);
+    this.#stalls = stalls;
+    const onLoad = (count: number): void => meter?.onLoad(count);
+    this.#reads = new EngineReads({ engine, timers, retries, stalls, onLoad });
     this.#saves = new EngineSaves({
       engine,
       timers,
       retries,
+      stalls,
       nowMs,
       onAnswered: (durationMs) => meter?.onSave(durationMs),
       onSaved: (store, batch) => this.#held.get(store)?.note(batch),
@@ -69,7 +78,8 @@ export class EngineStores {
       this.#held.delete(store);
       onFenced();
     });
-    const count = (prefix: string) => this.#reads.read(store, () => engine.count(name, prefix));
+    const count = (prefix: string) =>
+      this.#reads.read(store, () => engine.count(name, prefix), COUNT_ALLOWED_MS);
     const size = new StoreSize({
       measure: async () => (await count('')).bytes,
       after: (delayMs, wake) => this.#retries.after(delayMs, wake),
@@ -89,6 +99,10 @@ export class EngineStores {
         store.close();
       },
     };
+  }
+
+  stall(): Stall | undefined {
+    return this.#stalls.longest();
   }
 
   /** Resolves when the store has nothing left to save, or is closed. */

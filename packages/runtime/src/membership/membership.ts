@@ -26,6 +26,7 @@ import {
 import { withCompaction } from './compaction-steps.ts';
 import { endedAfter, type MachineEnd, refused, WRITES_LOST } from './machine-end.ts';
 import { Silence } from './silence.ts';
+import { StalledMembers, type StalledMembersOptions } from './stalled-members.ts';
 import {
   withAssigned,
   withEnded,
@@ -46,12 +47,11 @@ export interface Intent {
   readonly released: ReadonlySet<StorageId>;
 }
 
-export interface MembershipOptions {
+export interface MembershipOptions extends StalledMembersOptions {
   readonly self: Member;
   readonly engine: Engine;
   readonly network: MachineNetwork;
   readonly timers: Timers;
-  readonly monotonicMs: () => number;
   readonly report: () => Omit<Report, 'unlinked'>;
   readonly intent: () => Intent;
   /** A message for another role of this machine has arrived. */
@@ -76,6 +76,7 @@ export class Membership {
   readonly #options: MembershipOptions;
   readonly #silence: Silence;
   readonly #brokenLinks = new BrokenLinks();
+  readonly #stalledMembers: StalledMembers;
   readonly #linked = new Set<MachineId>();
   /** `undefined` until the first beat is acknowledged. */
   #state: ClusterState | undefined;
@@ -91,10 +92,25 @@ export class Membership {
   constructor(options: MembershipOptions) {
     this.#options = options;
     this.#silence = new Silence(options.self.leaseMs);
+    this.#stalledMembers = new StalledMembers(options);
   }
 
   get reports(): Reports {
     return this.#reports;
+  }
+
+  /**
+   * Whether this machine reaches no other, although they live.
+   * @param hasLease without one it cannot know whether they do, and they may have ended it
+   */
+  isIsolated(hasLease: boolean): boolean {
+    const others = this.#others().filter(isServing);
+    if (!hasLease) return others.length > 0 && others.every((one) => !this.#hears(one));
+    // Sooner than the links break. Of two machines one stays, and only the reports tell which.
+    const isUnheard = (one: Member): boolean =>
+      this.#options.network.isQuiet?.(one.id) === true &&
+      this.#silence.isBeating(one, one.leaseMs / 4);
+    return this.#brokenLinks.isIsolated || (others.length > 1 && others.every(isUnheard));
   }
 
   start(): void {
@@ -187,25 +203,41 @@ export class Membership {
     const unlinked = this.#others()
       .filter(({ id }) => !this.#linked.has(id))
       .map(memberIdOf);
-    const report: Report = { ...this.#options.report(), unlinked, protocol: PROTOCOL_VERSION };
+    const own = { ...this.#options.report(), ...this.#stalledMembers.report() };
+    const report: Report = { ...own, unlinked, protocol: PROTOCOL_VERSION };
     const view = await engine.beat(memberIdOf(self), JSON.stringify(report));
     if (this.#isClosed) return undefined;
     const state = view === undefined ? endedAfter(self.leaseMs) : this.#stateIn(view);
     if ('reason' in state) this.#options.onEnd(state);
     if ('reason' in state || view === undefined) return undefined;
     const nowMs = monotonicMs();
-    if (!this.#silence.observe(view.members, nowMs)) this.#brokenLinks.reset();
+    if (!this.#silence.observe(view.members, nowMs)) {
+      this.#brokenLinks.reset();
+      this.#stalledMembers.reset();
+    }
     this.#options.onEngineTime(view.nowMs);
     this.#adopt(state);
     if (this.#isClosed) return undefined;
     this.#options.onBeat(sentMs);
-    const isBeating = (member: Member): boolean => this.#silence.isBeating(member);
-    const seen = { state, reports: this.#reports, nowMs, isBeating };
-    const end = this.#brokenLinks.judge(this.#selfIn(state), seen);
-    this.#options.onUnreachable(this.#brokenLinks.condition);
+    const end = this.#judge(state, nowMs);
     if (end === undefined) return view;
     this.#options.onMustLeave(end);
     return undefined;
+  }
+
+  /** Returns why this machine has to leave, if it does. */
+  #judge(state: ClusterState, nowMs: number): MachineEnd | undefined {
+    const [self, reports] = [this.#selfIn(state), this.#reports];
+    const isBeating = (member: Member): boolean => this.#silence.isBeating(member);
+    const cutOff = this.#brokenLinks.judge(self, { state, reports, nowMs, isBeating });
+    this.#options.onUnreachable(this.#brokenLinks.condition);
+    if (cutOff !== undefined || !isServing(self)) return cutOff;
+    const ready = this.#others().filter((other) => other.state === 'ready' && isBeating(other));
+    return this.#stalledMembers.judge(ready, reports);
+  }
+
+  #hears({ id }: Member): boolean {
+    return this.#linked.has(id) && this.#options.network.isQuiet?.(id) !== true;
   }
 
   /** A beat is an acknowledged write, so what it shows to be missing is lost. */
@@ -239,9 +271,8 @@ export class Membership {
     return {
       onMessage: (from, to, message) => {
         if (this.#isClosed) return;
-        if (to !== MEMBERSHIP) this.#options.onMessage(from, to, message);
-        else if (message.type === 'machine.changed' && message.epoch > (this.#state?.epoch ?? 0))
-          this.hurry();
+        if (message.type !== 'machine.changed') this.#options.onMessage(from, to, message);
+        else if (message.epoch > (this.#state?.epoch ?? 0)) this.hurry();
       },
       onLink: (machine, isUp) => {
         if (this.#isClosed) return;

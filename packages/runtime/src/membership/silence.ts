@@ -45,9 +45,9 @@ export class Silence {
     return this.deadlineOf(member) <= this.#nowMs;
   }
 
-  /** Whether the member was seen to beat a moment ago. */
-  isBeating(member: Member): boolean {
+  /** Whether the member was seen to beat a moment ago: by default, within half of its lease. */
+  isBeating(member: Member, withinMs = member.leaseMs / 2): boolean {
     const sighting = this.#sightings.get(memberIdOf(member));
-    return sighting?.hasMoved === true && this.#nowMs - sighting.sinceMs < member.leaseMs / 2;
+    return sighting?.hasMoved === true && this.#nowMs - sighting.sinceMs < withinMs;
   }
 }

@@ -1,7 +1,7 @@
 /**
  * Holds the messages for storage nodes that cannot receive yet: the machine is suspended, or has not
- * learnt that the node is its own. A message expires when its sender repeats it anyway, which bounds the
- * memory and spares the node duplicates.
+ * learnt that the node is its own. A message expires after a moment, which bounds the memory. Its sender is
+ * told so when the node can receive, and repeats what it still needs.
  */
 import type { MachineId } from '@stormglass/core';
 import { REQUEST_RETRY_MS } from '../limits.ts';
@@ -22,6 +22,8 @@ export class StorageInbox {
   readonly #deliver: (to: Address, message: RoleMessage) => boolean;
   /** Oldest first. */
   readonly #held = new Set<Held>();
+  /** Node → the senders of the messages for it that have expired or found no room. */
+  readonly #losses = new Map<Address, Set<Held['from']>>();
   #isFlushing = false;
 
   /** @param deliver returns false if the node cannot receive */
@@ -37,6 +39,7 @@ export class StorageInbox {
     const atMs = this.#monotonicMs();
     this.#expire(atMs);
     if (this.#held.size < HELD_MAX) this.#held.add({ from, to, message, atMs });
+    else this.#noteLoss(to, from);
   }
 
   /** Call when the lease or a node has come. */
@@ -50,6 +53,13 @@ export class StorageInbox {
     } finally {
       this.#isFlushing = false;
     }
+  }
+
+  /** Returns the senders that have lost messages to the node since the last call. */
+  takeLosses(node: Address): ReadonlySet<Held['from']> | undefined {
+    const senders = this.#losses.get(node);
+    this.#losses.delete(node);
+    return senders;
   }
 
   /** No node may take anything from a machine that has ended. */
@@ -72,6 +82,11 @@ export class StorageInbox {
     for (const held of this.#held) {
       if (nowMs - held.atMs <= REQUEST_RETRY_MS) return;
       this.#held.delete(held);
+      this.#noteLoss(held.to, held.from);
     }
+  }
+
+  #noteLoss(to: Address, from: Held['from']): void {
+    this.#losses.set(to, (this.#losses.get(to) ?? new Set<Held['from']>()).add(from));
   }
 }

@@ -31,6 +31,34 @@ test('a request is retried under the same number until its reply arrives', () =>
   expect(stage.take('cache.peek')).toEqual([message, message, message]);
 });
 
+test('[MEMBER18] over a lossless transport a request waits for word of a loss, or ever longer', () => {
+  const { stage, request, message, onReply } = setUp();
+  const transport = { send: stage.ports.transport.send, isLossless: true };
+  const requests = new Requests<string>({ ...stage.ports, transport }, 1);
+  const triesAfter = (ms: number): number => {
+    stage.advance(ms);
+    return stage.take('cache.peek').length;
+  };
+  requests.send('storage/s1', { ...message, request }, onReply, { retryMs: 10 });
+  expect([0, 9_999, 1, 19_999, 1].map(triesAfter)).toEqual([1, 0, 1, 0, 1]);
+  requests.resend(['s1']);
+  expect([0, 9_999, 1].map(triesAfter)).toEqual([1, 0, 1]);
+});
+
+test('[MEMBER18] no timer repeats a request while its link has a backlog', () => {
+  const { stage, message, onReply } = setUp();
+  let backlog = 1_000_000;
+  const transport = { send: stage.ports.transport.send, backlogBytes: () => backlog };
+  new Requests<string>({ ...stage.ports, transport }).send('cache/w1', message, onReply, {
+    retryMs: 10,
+  });
+  stage.advance(10);
+  expect(stage.take('cache.peek')).toHaveLength(1);
+  backlog = 0;
+  stage.advance(10);
+  expect(stage.take('cache.peek')).toHaveLength(1);
+});
+
 test.each([{ timeoutMs: 15 }, { triesMax: 2 }])(
   'after %o retries stop and a reply is late',
   (limit) => {

@@ -4,17 +4,26 @@
  *
  * A request ends exactly once: by its first reply, by its time-out, or by `cancel` or `close`. A request
  * without `retryMs` and `timeoutMs` sets no timer.
+ *
+ * A slow answer is no sign of loss, and copies would only slow it further. So over a lossless transport a
+ * request is repeated by {@link Requests.resend}, and its timer is a last resort.
  */
 import { InFlightMap, type StorageId } from '@stormglass/core';
-import { firstRequest } from '../limits.ts';
+import { firstRequest, LOSSLESS_RETRY_MS, RETRY_BACKLOG_BYTES_MAX } from '../limits.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { Cancel } from '../ports/timers.ts';
 import { type Address, storageAddress } from '../protocol/address.ts';
 import type { RoleMessage } from '../protocol/role-message.ts';
 
+type RequestPorts = Pick<Ports, 'clock' | 'timers' | 'transport'>;
+
+const DOUBLINGS_MAX = 3;
+
 interface RequestOptions {
   /** Sends the request again at this interval, under the same number. It must be idempotent. */
   readonly retryMs?: number;
+  /** Nobody announces the loss of this request, so `retryMs` holds on every transport, as with `triesMax`. */
+  readonly isLostSilently?: boolean;
   /** With `retryMs`: the recipient of every try, for {@link Requests.resend}. `send` knows it anyway. */
   readonly to?: Address;
   /** With `retryMs`: times out one interval after this many tries. Unlimited by default. */
@@ -30,17 +39,19 @@ interface PendingRequest<Reply> {
   readonly to: Address | undefined;
   /** Sends the next try; absent if the request is not repeated. */
   retry: (() => void) | undefined;
+  /** The time of the first try, if the request is repeated. */
+  sinceUs: number | undefined;
   cancelRetry: Cancel | undefined;
   cancelTimeout: Cancel | undefined;
 }
 
 export class Requests<Reply> {
-  readonly #ports: Pick<Ports, 'timers' | 'transport'>;
+  readonly #ports: RequestPorts;
   readonly #pending = new InFlightMap<number, PendingRequest<Reply>>();
   #lastNumber: number;
 
   /** Each incarnation of a role has its own range of numbers, so it ignores replies to its predecessors. */
-  constructor(ports: Pick<Ports, 'timers' | 'transport'>, incarnation = 0) {
+  constructor(ports: RequestPorts, incarnation = 0) {
     this.#ports = ports;
     this.#lastNumber = firstRequest(incarnation);
   }
@@ -75,24 +86,36 @@ export class Requests<Reply> {
     request: number,
     transmit: (tries: number) => void,
     onReply: (reply: Reply) => void,
-    { to, retryMs, triesMax = Infinity, timeoutMs, onTimeout }: RequestOptions = {},
+    { to, retryMs, isLostSilently, triesMax = Infinity, timeoutMs, onTimeout }: RequestOptions = {},
   ): void {
-    const { timers } = this.#ports;
+    const { clock, timers, transport } = this.#ports;
     const pending = this.#add(request, onReply, to);
     const timeOut = (): void => {
       this.cancel(request);
       onTimeout?.();
     };
+    const isUnlimited = triesMax === Infinity;
+    const isAnnounced = transport.isLossless === true && isUnlimited && isLostSilently !== true;
     let tries = 0;
+    const wait = (doublings: number): void => {
+      if (retryMs === undefined) return;
+      const delayMs = isAnnounced ? LOSSLESS_RETRY_MS * 2 ** doublings : retryMs;
+      pending.cancelRetry = timers.after(delayMs, () => {
+        if (tries >= triesMax) timeOut();
+        else if (isUnlimited && this.#isBacklogged(to)) wait(doublings);
+        else tryOnce(Math.min(doublings + 1, DOUBLINGS_MAX));
+      });
+    };
     // Timers are set first, because the reply that cancels them may arrive inside `transmit`.
-    const tryOnce = (): void => {
+    const tryOnce = (doublings = 0): void => {
       tries += 1;
-      if (retryMs !== undefined) {
-        pending.cancelRetry = timers.after(retryMs, tries < triesMax ? tryOnce : timeOut);
-      }
+      wait(doublings);
       transmit(tries);
     };
-    if (retryMs !== undefined && triesMax === Infinity) pending.retry = tryOnce;
+    if (retryMs !== undefined && isUnlimited) {
+      pending.retry = tryOnce;
+      pending.sinceUs = clock.nowUs();
+    }
     if (timeoutMs !== undefined) pending.cancelTimeout = timers.after(timeoutMs, timeOut);
     tryOnce();
   }
@@ -106,6 +129,13 @@ export class Requests<Reply> {
       pending.cancelRetry?.();
       pending.retry();
     }
+  }
+
+  /** How long the oldest request has waited, of those that are repeated until they are answered. */
+  longestWaitMs(): number {
+    for (const { sinceUs } of this.#pending.values())
+      if (sinceUs !== undefined) return (this.#ports.clock.nowUs() - sinceUs) / 1_000;
+    return 0;
   }
 
   /** Ends the request and runs its `onReply`. Returns false for a late, repeated or unknown reply. */
@@ -134,11 +164,17 @@ export class Requests<Reply> {
     for (const request of this.#pending.keys()) this.#remove(request);
   }
 
+  #isBacklogged(to: Address | undefined): boolean {
+    const { backlogBytes } = this.#ports.transport;
+    return to !== undefined && (backlogBytes?.(to) ?? 0) > RETRY_BACKLOG_BYTES_MAX;
+  }
+
   #add(request: number, onReply: (reply: Reply) => void, to?: Address): PendingRequest<Reply> {
     const pending = {
       onReply,
       to,
       retry: undefined,
+      sinceUs: undefined,
       cancelRetry: undefined,
       cancelTimeout: undefined,
     };

@@ -20,10 +20,13 @@ export type EngineOutcome = 'unknown' | 'no-effect' | 'full';
 export class EngineFailure extends Error {
   override readonly name = 'EngineFailure';
   readonly outcome: EngineOutcome;
+  /** Whether the engine itself has rejected the statement, as it would from any machine: a lock, say. */
+  readonly isAnswer: boolean;
 
-  constructor(outcome: EngineOutcome, message: string) {
+  constructor(outcome: EngineOutcome, message: string, { isAnswer = outcome === 'full' } = {}) {
     super(message);
     this.outcome = outcome;
+    this.isAnswer = isAnswer;
   }
 }
 

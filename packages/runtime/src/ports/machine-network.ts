@@ -32,4 +32,6 @@ export interface MachineNetwork {
   /** Returns false if the link is down. */
   readonly send: (machine: MachineId, to: Address, message: RoleMessage) => boolean;
   readonly backlogBytes: (machine: MachineId) => number;
+  /** Whether a link that is up has been silent for half the time that breaks it. */
+  readonly isQuiet?: (machine: MachineId) => boolean;
 }

@@ -15,6 +15,11 @@ export interface Transport {
   readonly backlogBytes?: (to: Address) => number;
   /** Whether this worker is in the middle of a large transfer to another. Absent where nothing queues. */
   readonly isTransferring?: () => boolean;
+  /**
+   * Whether messages get lost only with a link, a process or the term of a storage node. `storage.moved`
+   * announces such a loss, so requests need not be repeated on suspicion.
+   */
+  readonly isLossless?: boolean | undefined;
 }
 
 /** A synchronous state machine that receives the messages sent to its address. */

@@ -165,6 +165,11 @@ export class CommitCoordinator {
     this.#restore(this.promisedBy(owner), done);
   }
 
+  /** Repeats the requests to nodes that may have lost them. */
+  resend(nodes: readonly StorageId[]): void {
+    this.#requests.resend(nodes);
+  }
+
   /** Looks up an idempotency record, after any commit in progress for the same idempotency key. */
   recall(message: MessageOf<'storage.recall'>): void {
     const { idempotency, address, ports } = this.#options;

@@ -4,7 +4,7 @@
  * recorded. The other drops the rest of its promises to that node, ignores that node's earlier terms, repeats
  * the prepares that those terms had granted, and then answers.
  */
-import { InFlightMap } from '@stormglass/core';
+import { InFlightMap, type StorageId } from '@stormglass/core';
 import { REOPEN_RETRY_MS } from '../limits.ts';
 import { Requests } from '../messaging/requests.ts';
 import type { Ports } from '../ports/ports.ts';
@@ -125,6 +125,11 @@ export class Reopening {
     if (this.isOutdated(message)) return;
     this.#terms.set(message.from, message.term);
     this.#requests.onReply(message.request, undefined);
+  }
+
+  /** Repeats the requests to nodes that may have lost them. */
+  resend(nodes: readonly StorageId[]): void {
+    this.#requests.resend(nodes);
   }
 
   close(): void {

@@ -17,7 +17,7 @@ import type { RoleMessage } from '../protocol/role-message.ts';
 
 const WALL_MS = 1_767_225_600_000;
 
-/** One process. A test sets the first four fields, and reads the others. */
+/** One process. A test sets the first five fields, and reads the others. */
 export class StagedMachine {
   /** Its timers and incoming messages wait. */
   isPaused = false;
@@ -27,6 +27,8 @@ export class StagedMachine {
   loses: (to: Address, message: RoleMessage) => boolean = () => false;
   /** Its saves fail without effect, while its beats get through. */
   isSavingBlocked = false;
+  /** Its saves and loads get no answer within two seconds, while its beats get through. */
+  areRecordsUnreachable = false;
   machine!: Machine;
   started: ReadyMachine | MachineEnd | undefined;
   end: MachineEnd | undefined;
@@ -173,7 +175,7 @@ export class MachineStage {
         atTurnEnd: (step) => void Promise.resolve().then(step),
       },
       random,
-      transport: { send: staged.send },
+      transport: { send: staged.send, isLossless: true },
       events: { emit: () => undefined, isListening: () => false },
     };
   }
@@ -184,15 +186,21 @@ export class MachineStage {
       if (staged.engineFault !== undefined) throw new EngineFailure('unknown', 'No primary');
       return must(result, 'the statement has run');
     };
+    const onRecords = <T>(statement: (engine: Engine) => Promise<T>): Promise<T> =>
+      staged.areRecordsUnreachable
+        ? new Promise((_resolve, reject) => {
+            this.#after(staged, 2_000, () => reject(new EngineFailure('unknown', 'No answer')));
+          })
+        : run(statement);
     return {
       view: () => run((engine) => engine.view()),
       beat: (member, report) => run((engine) => engine.beat(member, report)),
       change: (change) => run((engine) => engine.change(change)),
       save: (batches) =>
         staged.isSavingBlocked
-          ? Promise.reject(new EngineFailure('no-effect', 'Lock time-out'))
-          : run((engine) => engine.save(batches)),
-      load: (keys) => run((engine) => engine.load(keys)),
+          ? Promise.reject(new EngineFailure('no-effect', 'Lock time-out', { isAnswer: true }))
+          : onRecords((engine) => engine.save(batches)),
+      load: (keys) => onRecords((engine) => engine.load(keys)),
       scan: (store, range) => run((engine) => engine.scan(store, range)),
       count: (store, prefix) => run((engine) => engine.count(store, prefix)),
       confirm: (store) => run((engine) => engine.confirm(store)),

@@ -15,15 +15,20 @@ export interface Hub {
 export class HubNetwork extends SimNetwork {
   readonly #hub: Hub;
   readonly #known = new Set<Address>();
+  /** As the links of production are, unless the scenario loses or reorders single messages. */
+  readonly #isLossless: boolean;
 
   constructor(hub: Hub, options: ConstructorParameters<typeof SimNetwork>[0]) {
     super(options);
     this.#hub = hub;
+    const { lossShare = 0, reorderShare = 0 } = options.network;
+    this.#isLossless = lossShare + reorderShare === 0;
   }
 
   override transportOf(from: Address, lifetime: SimLifetime): Transport {
     const { send } = super.transportOf(from, lifetime);
     return {
+      isLossless: this.#isLossless,
       send: (to, message) => {
         if (!this.#known.has(to)) this.#meet(to);
         send(to, message);

@@ -22,13 +22,13 @@ export interface Member {
 type Update = Pick<MessageOf<'scheduler.follow'>, 'changes' | 'copy' | 'lastVersions'>;
 
 interface Follower {
-  member: Member;
+  readonly member: Member;
   /** The first is under way. */
   readonly updates: Update[];
   request: number;
 }
 
-/** Short, because the first try often comes before the link to a machine that joins. */
+/** Short, because the first try can come before the scheduler of a machine that has just become ready. */
 const RETRY_MS = 200;
 /** The size of a definition's record beside its code. */
 const DEFINITION_BYTES = 500;
@@ -60,7 +60,7 @@ export class RegistryFollowers {
   readonly #registry: Registry;
   readonly #term: number;
   readonly #followers = new Map<MachineId, Follower>();
-  #waiter: { readonly awaits: (member: Member) => boolean; readonly wake: () => void } | undefined;
+  #waiter: (() => void) | undefined;
 
   constructor(requests: Requests<undefined>, registry: Registry, term: number) {
     this.#requests = requests;
@@ -68,20 +68,23 @@ export class RegistryFollowers {
     this.#term = term;
   }
 
-  /** @param members all machines but this one */
-  set(members: readonly Member[]): void {
+  /**
+   * A machine that joins is no follower yet, and so holds up no change however long it lacks a link. It serves
+   * only with a copy, and that has all earlier changes.
+   * @param others all machines but this one
+   */
+  set(others: readonly Member[]): void {
+    const members = others.filter(({ state }) => state !== 'joining');
     for (const [id, { member, request }] of this.#followers) {
       if (members.some((one) => one.id === id && one.incarnation === member.incarnation)) continue;
       this.#requests.cancel(request);
       this.#followers.delete(id);
     }
     for (const member of members) {
-      const known = this.#followers.get(member.id);
-      if (known === undefined) {
-        const follower = { member, updates: copyOf(this.#registry), request: 0 };
-        this.#followers.set(member.id, follower);
-        this.#send(follower);
-      } else known.member = member;
+      if (this.#followers.has(member.id)) continue;
+      const follower = { member, updates: copyOf(this.#registry), request: 0 };
+      this.#followers.set(member.id, follower);
+      this.#send(follower);
     }
     this.#wake();
   }
@@ -91,14 +94,12 @@ export class RegistryFollowers {
     for (const follower of this.#followers.values()) {
       if (follower.updates.push({ changes }) === 1) this.#send(follower);
     }
-    // This machine may not know yet that one which is joining has begun to serve.
-    this.#waiter = { awaits: () => true, wake: then };
-    this.#wake();
+    this.whenCopied(then);
   }
 
-  /** `then` runs when the machines that serve have their copy. One that joins may be waiting for this one. */
+  /** `then` runs when the machines that serve have all that was sent to them. */
   whenCopied(then: () => void): void {
-    this.#waiter = { awaits: ({ state }) => state !== 'joining', wake: then };
+    this.#waiter = then;
     this.#wake();
   }
 
@@ -115,16 +116,15 @@ export class RegistryFollowers {
         this.#send(follower);
         this.#wake();
       },
-      { retryMs: RETRY_MS },
+      { retryMs: RETRY_MS, isLostSilently: true },
     );
   }
 
   #wake(): void {
     const waiter = this.#waiter;
     if (waiter === undefined) return;
-    for (const { member, updates } of this.#followers.values())
-      if (updates.length > 0 && waiter.awaits(member)) return;
+    for (const { updates } of this.#followers.values()) if (updates.length > 0) return;
     this.#waiter = undefined;
-    waiter.wake();
+    waiter();
   }
 }
