@@ -6,8 +6,10 @@ import { endingSignal, exitCode } from './child-process.mjs';
 const CANNOT_START = 1;
 /** The exit code of a machine that is no longer part of its cluster. A new process joins as a new member. */
 const LEFT_CLUSTER = 75;
-const firstDelayMs = 1_000;
+const usualFirstDelayMs = 1_000;
 const delayMsMax = 30_000;
+/** A cluster is a machine short meanwhile, and what ends machines is rarely their own fault. */
+const machineDelayMsMax = 4_000;
 /** After this much uptime the restart back-off is reset. */
 const longLifeMs = 60_000;
 
@@ -42,11 +44,13 @@ const describe = (code) =>
  *
  * @param {(settings: NodeJS.ProcessEnv) => import('node:child_process').ChildProcess} start a server,
  * with these further variables, that sends `ready` once it answers
- * @param {{ firstDelayMs: number }} backoff
+ * @param {{ firstDelayMs?: number, isMachine?: boolean }} options `isMachine`: it has an engine, for which
+ * its start may wait for any time
  * @returns {Promise<number>}
  */
-export async function keepRunning(start, backoff = { firstDelayMs }) {
-  let delayMs = backoff.firstDelayMs;
+export async function keepRunning(start, options = {}) {
+  const { firstDelayMs = usualFirstDelayMs, isMachine = false } = options;
+  let delayMs = firstDelayMs;
   let hasEverAnswered = false;
   let hasCrashed = false;
   for (;;) {
@@ -59,13 +63,16 @@ export async function keepRunning(start, backoff = { firstDelayMs }) {
     });
     const code = await exitCode(server);
     if (code === 0 || code === CANNOT_START || endingSignal() !== undefined) return code;
-    if (!hasEverAnswered && code !== LEFT_CLUSTER) {
+    const isPassing =
+      code === LEFT_CLUSTER || (isMachine && code === 128 + constants.signals.SIGKILL);
+    if (!hasEverAnswered && !isPassing) {
       console.error(`The server did not start: it ended with ${describe(code)}.`);
       return code;
     }
     if (readyAtMs !== undefined && performance.now() - readyAtMs > longLifeMs) {
-      delayMs = backoff.firstDelayMs;
+      delayMs = firstDelayMs;
     }
+    if (isPassing) delayMs = Math.min(delayMs, machineDelayMsMax);
     console.error(
       `The server ended by itself with ${describe(code)}. ` +
         `It starts again in ${delayMs / 1_000} s.`,

@@ -14,7 +14,7 @@ const launcher = `
   const stdio = ['ignore', 'inherit', 'inherit', 'ipc'];
   const start = (env) =>
     startProcess(process.execPath, ['-e', process.env.SERVER], { stdio, env }, 'program');
-  process.exit(await keepRunning(start, { firstDelayMs: Number(process.env.DELAY_MS) }));
+  process.exit(await keepRunning(start, { firstDelayMs: Number(process.env.DELAY_MS), isMachine: true }));
 `;
 
 const started: ChildProcess[] = [];
@@ -74,6 +74,12 @@ test('a machine that lost its place in the cluster is started again, even if it 
   const { lines } = launch('process.exit(75)');
   await expect.poll(() => lines.length, { timeout: 10_000 }).toBeGreaterThan(1);
   expect(lines[1]).toMatch(/lost its place in the cluster.*starts again/u);
+});
+
+test('so is one that was killed while it waited for its engine', async () => {
+  const { lines } = launch(`process.kill(process.pid, 'SIGKILL')`);
+  await expect.poll(() => lines.length, { timeout: 10_000 }).toBeGreaterThan(1);
+  expect(lines[1]).toMatch(/somebody killed it.*starts again/u);
 });
 
 test.each([

@@ -15,12 +15,14 @@ import { V8_FLAGS } from './v8-flags.mjs';
  * @returns {Promise<number>} the exit code for the launcher
  */
 export function launchServer(root, args, env) {
-  return keepRunning((settings) =>
-    startProcess(
-      join(root, NODE_BINARY),
-      [...V8_FLAGS, ...args],
-      { cwd: root, env: { ...env, ...settings }, stdio: ['ignore', 'inherit', 'inherit', 'ipc'] },
-      'program',
-    ),
+  return keepRunning(
+    (settings) =>
+      startProcess(
+        join(root, NODE_BINARY),
+        [...V8_FLAGS, ...args],
+        { cwd: root, env: { ...env, ...settings }, stdio: ['ignore', 'inherit', 'inherit', 'ipc'] },
+        'program',
+      ),
+    { isMachine: Boolean(env['ENGINE']?.trim()) },
   );
 }

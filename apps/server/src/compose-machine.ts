@@ -1,12 +1,14 @@
 /**
  * The app that every machine of a cluster has: synchronous invocations, HTTP endpoints and keys of `main`,
- * health, metrics and the studio's files. The controller's app, of `compose.ts`, answers the rest.
+ * the cluster's status, health, metrics and the studio's files. The controller's app, of `compose.ts`, answers
+ * the rest.
  */
 import { MAIN_SPACE } from '@stormglass/core';
 import { memoryStore } from '@stormglass/runtime';
 import type { FastifyInstance } from 'fastify';
 import { SignIns } from './access/sign-ins.ts';
 import { Cipher } from './cluster/cipher.ts';
+import { statusOfCluster } from './cluster/joint-status.ts';
 import type { AppDependencies } from './compose.ts';
 import { addEndpointsApp, ownEndpointsPort } from './endpoints/add-endpoints.ts';
 import type { IsForMachine } from './forwarding/destination.ts';
@@ -16,6 +18,7 @@ import type { Metrics } from './metrics/metrics.ts';
 import { connectOutbound } from './outbound/connect-outbound.ts';
 import { ServerOutbound } from './outbound/server-outbound.ts';
 import { addSecurity } from './plugins/security.ts';
+import { clusterStatusRoute } from './routes/cluster.ts';
 import { healthRoutes } from './routes/health.ts';
 import { invokeRoutes } from './routes/invoke.ts';
 import { keyRoutes } from './routes/keys.ts';
@@ -72,6 +75,7 @@ export async function buildMachineApp(
   const endpoints = [
     ...invokeRoutes(context),
     ...keyRoutes(context),
+    clusterStatusRoute(() => statusOfCluster(services.cluster, services.cluster)),
     ...healthRoutes(context, signIns),
   ];
   for (const endpoint of endpoints) addEndpoint(app, endpoint, codec);

@@ -66,6 +66,7 @@ import { triggerRoutes } from './routes/triggers.ts';
 import { Autoscaler } from './scaling/autoscaler.ts';
 import { MachineScaling } from './scaling/machine-scaling.ts';
 import type { ScalingClock } from './scaling/scaling-clock.ts';
+import { clusterStatusIn } from './spaces/cluster-status.ts';
 import { outboundSettingsOf } from './spaces/outbound-settings.ts';
 import { SpaceDirectory } from './spaces/space-directory.ts';
 import type { EndpointsAccess } from './triggers/endpoints-access.ts';
@@ -228,7 +229,7 @@ const routesOfSpace = (context: ServerContext): readonly Endpoint[] => [
   ...exampleRoutes(context),
   ...outboundHostRoutes(context),
   ...secretRoutes(context),
-  clusterStatusRoute(context),
+  clusterStatusRoute(() => clusterStatusIn(context, context.spaces)),
   cachedKeysRoute(context),
 ];
 

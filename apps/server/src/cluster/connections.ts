@@ -29,6 +29,23 @@ export interface MachineConnections {
   readonly close: () => Promise<void>;
 }
 
+/** Waits for a primary for any time. Throws {@link CannotStart} for what waiting cannot mend. */
+export async function awaitEngine(
+  url: string,
+  conditions: Conditions,
+  log: Logger,
+): Promise<PostgresEngine> {
+  const onWaiting = (finding: string): void =>
+    conditions.set('engine-unreachable', `${finding} This machine goes on trying.`);
+  try {
+    const engine = await openPostgresEngine(url, { log, waitMs: Infinity, onWaiting });
+    conditions.set('engine-unreachable', undefined);
+    return engine;
+  } catch (error) {
+    throw error instanceof EngineRefused ? new CannotStart(error.message) : error;
+  }
+}
+
 /** Throws {@link CannotStart} with the remedy. */
 export async function connectMachine(
   settings: EngineConfig,
@@ -36,9 +53,7 @@ export async function connectMachine(
   logger: Logger,
 ): Promise<MachineConnections> {
   const log = logger.child({ part: 'cluster' });
-  const engine = await openPostgresEngine(settings.url, { log }).catch((error: unknown) => {
-    throw error instanceof EngineRefused ? new CannotStart(error.message) : error;
-  });
+  const engine = await awaitEngine(settings.url, conditions, log);
   const { host = engine.localAddress(), port } = settings;
   const links = await MachineLinks.listen({ host, port, log, silenceMs: settings.leaseMs }).catch(
     (error: unknown) => {

@@ -20,7 +20,7 @@ import {
 import type { Logger } from 'pino';
 import { CannotStart } from '../config/cannot-start.ts';
 import type { Config, EngineConfig } from '../config/config.ts';
-import { Conditions } from '../data/conditions.ts';
+import type { Conditions } from '../data/conditions.ts';
 import { makeScratchFolder, refuseEmbeddedData } from '../data/scratch-folder.ts';
 import { createLogWithImages } from '../event-log/cluster-image.ts';
 import { EventRouter } from '../event-log/event-router.ts';
@@ -67,6 +67,8 @@ export interface EngineClusterOptions {
   readonly config: Config;
   readonly settings: EngineConfig;
   readonly logger: Logger;
+  /** While the machine starts, they say what it waits for. */
+  readonly conditions: Conditions;
   readonly meter: EngineMeter & { readonly saveMs: () => number };
   /** The engine is reached. From now on this machine may be a member, and hold storage nodes. */
   readonly onJoining: () => void;
@@ -154,10 +156,9 @@ function controlOf(cluster: Cluster, ownStore: Store, jointLog: JointLog, config
 
 async function startOn(
   connections: MachineConnections,
-  conditions: Conditions,
   options: EngineClusterOptions,
 ): Promise<EngineCluster> {
-  const { config, logger } = options;
+  const { config, conditions, logger } = options;
   const scratch = makeScratchFolder(config.dataDir);
   const clock = new EngineClock();
   const { log, images } = createLogWithImages();
@@ -227,6 +228,10 @@ async function startOn(
     },
     controller: () => machine.view().holders.get(CONTROLLER)?.machine,
     hasLease: machine.hasLease,
+    waits: machine.waits,
+    isIsolated: machine.isIsolated,
+    backlogBytes: () =>
+      machine.view().machines.reduce((sum, one) => sum + connections.links.backlogBytes(one.id), 0),
     peers: connections.links,
     engine: () => ({ ...connections.engineStatus(), saveMs: options.meter.saveMs() }),
     isStopping: () => isStopping,
@@ -284,10 +289,9 @@ async function startOn(
  * the remedy, or {@link MachineEnded}.
  */
 export async function startEngineCluster(options: EngineClusterOptions): Promise<EngineCluster> {
-  const { config, settings, logger } = options;
+  const { config, settings, conditions, logger } = options;
   refuseEmbeddedData(config.dataDir);
-  const conditions = new Conditions(logger);
   const connections = await connectMachine(settings, conditions, logger);
   options.onJoining();
-  return startOn(connections, conditions, options);
+  return startOn(connections, options);
 }

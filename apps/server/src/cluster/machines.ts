@@ -3,7 +3,7 @@
  */
 import type { MachineId } from '@stormglass/core';
 import { type Peers, PeerUnreachable } from '@stormglass/node';
-import type { ClusterView } from '@stormglass/runtime';
+import type { ClusterView, MachineWaits } from '@stormglass/runtime';
 
 export interface EngineStatus {
   readonly kind: 'postgres';
@@ -23,6 +23,11 @@ export interface Machines {
   /** `undefined` while nobody holds the controller. */
   readonly controller: () => MachineId | undefined;
   readonly hasLease: () => boolean;
+  readonly waits: () => MachineWaits;
+  /** Whether this machine reaches none of the others. */
+  readonly isIsolated: () => boolean;
+  /** The bytes that wait on this machine's links to all others. */
+  readonly backlogBytes: () => number;
   readonly peers: Peers;
   readonly engine: () => EngineStatus;
   readonly isStopping: () => boolean;

@@ -30,7 +30,7 @@ const isMachineStore = (store: StoreName): boolean => /^m\d+$/u.test(store);
 const RETRY_MS = 250;
 
 /** Waits for the engine as long as the machine's other reads do. */
-async function untilAnswered<T>(read: () => Promise<T>): Promise<T> {
+export async function untilAnswered<T>(read: () => Promise<T>): Promise<T> {
   for (;;) {
     try {
       return await read();

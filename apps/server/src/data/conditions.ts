@@ -5,6 +5,10 @@
 import type { Condition } from '@stormglass/contract';
 import type { Logger } from 'pino';
 
+/** For callers who may not see the details, which contain keys, paths and addresses. */
+export const withoutDetails = (conditions: readonly Condition[]): Condition[] =>
+  conditions.map(({ type }) => ({ type, detail: `${type}: ask with the token, or see the log.` }));
+
 export class Conditions {
   readonly #logger: Logger;
   readonly #details = new Map<Condition['type'], string>();

@@ -5,7 +5,7 @@ import type { IncomingMessage } from 'node:http';
 import { readCookie } from '../access/sign-in-cookie.ts';
 
 export interface Destination {
-  /** `controller-if-here` is for what each machine reports of itself, and the controller knows more of. */
+  /** `controller-if-here` is for what each machine can report, and the controller knows more of. */
   readonly by: 'machine' | 'controller' | 'controller-if-here';
   /**
    * Without a lease, what a machine knows may be outdated. Only files and reports on its state do
@@ -54,6 +54,7 @@ export function destinationOf(
   if (isForMachine(request)) return isSignedIn ? CONTROLLER : MACHINE;
   const [path = ''] = url.split('?', 1);
   if (/^\/(?:healthz|readyz|metrics)\/?$/u.test(path)) return OWN_REPORT;
-  if (method === 'GET' && path === '/api/v1/cluster') return CLUSTER_REPORT;
+  if (method === 'GET' && path === '/api/v1/cluster')
+    return isSignedIn ? CLUSTER_REPORT : OWN_REPORT;
   return NO_FILE.test(path) ? CONTROLLER : FILE;
 }

@@ -36,6 +36,7 @@ async function startMachine(id, cluster) {
       peers: links,
       view: () => ({ machines: cluster.peers, holders: new Map([['controller', cluster.holder]]) }),
       hasLease: () => state.hasLease,
+      waits: () => ({ engineMs: 0, storageMs: 0 }),
       isStopping: () => false,
     },
   });
@@ -83,14 +84,16 @@ test('a machine answers what it can, and passes the rest to the controller', asy
     m2.ask('/api/v1/keys/k', { headers: { cookie: 'balancer=7' } }),
     m2.ask('/assets/main.js', { headers: signedIn }),
     m2.ask('/readyz', { headers: signedIn }),
+    m2.ask('/api/v1/cluster'),
+    m2.ask('/api/v1/cluster', { headers: signedIn }),
     m2.ask('/api/v1/keys/k', { headers: signedIn }),
     m2.ask('/%61pi/v1/dags'),
     m2.ask('/openapi.json'),
     m2.ask('/api/v1/dags/d', { method: 'PUT', body: 'é'.repeat(200_000) }),
   ]);
   expect(answers).toEqual([
-    ...Array.from({ length: 4 }, () => 'app of m2'),
-    ...Array.from({ length: 3 }, () => 'controller of m1'),
+    ...Array.from({ length: 5 }, () => 'app of m2'),
+    ...Array.from({ length: 4 }, () => 'controller of m1'),
     `controller of m1: ${'é'.repeat(200_000)}`,
   ]);
   expect((await fetch(`${m2.url}/api/v1/dags`)).headers.get('stormglass-machine')).toBe('m2');

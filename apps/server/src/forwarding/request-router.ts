@@ -100,7 +100,11 @@ export class RequestRouter {
     const { server, machines } = options;
     this.#options = options;
     this.#forwarder = new Forwarder(machines.peers);
-    this.#stalled = new StalledRequests(machines.hasLease, ENGINE_STORE_TIMEOUT_MS);
+    const heldUpMs = (): number => {
+      const { engineMs, storageMs } = machines.waits();
+      return Math.max(engineMs, storageMs);
+    };
+    this.#stalled = new StalledRequests(heldUpMs, ENGINE_STORE_TIMEOUT_MS);
     machines.peers.onTunnel((tunnel) => {
       this.#tunnels.add(tunnel);
       server.emit('connection', tunnel);

@@ -5,10 +5,10 @@ import { privateJson, sendAnswer } from '../http/answer.ts';
 import { BodyCodec } from '../http/body-codec.ts';
 import { StalledRequests } from './stalled-requests.ts';
 
-test('a request under way gets 503 once the lease is gone, and its late answer harms nothing', async () => {
-  let hasLease = true;
+test('a request under way gets 503 once storage holds the machine up, and its late answer harms nothing', async () => {
+  let heldUpMs = 59;
   let looks = 0;
-  const stalled = new StalledRequests(() => (looks += 1) > 0 && hasLease, 60);
+  const stalled = new StalledRequests(() => ((looks += 1), heldUpMs), 60);
   const work = Promise.withResolvers<string>();
   const warnings: string[] = [];
   const stream = { write: (line: string) => warnings.push(line) };
@@ -31,10 +31,10 @@ test('a request under way gets 503 once the lease is gone, and its late answer h
   looks = 0;
   await expect.poll(() => looks).toBeGreaterThan(90);
   expect(status).toBeUndefined();
-  hasLease = false;
+  heldUpMs = 60;
   expect(await (await answered).text()).toContain('may still take effect');
   expect(status).toBe(503);
-  hasLease = true;
+  heldUpMs = 0;
   work.resolve('done');
   expect(await (await fetch(url)).json()).toBe('done');
   expect(warnings).toEqual([]);

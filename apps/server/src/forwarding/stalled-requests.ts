@@ -1,30 +1,26 @@
 /**
- * Answers the requests that were under way when the engine went away. Their work goes on when it is back,
- * so an idempotency key stays locked until the outcome is known.
+ * Answers the requests that are under way while storage holds this machine up for too long. Their work goes on
+ * when storage answers, so an idempotency key stays locked until the outcome is known.
  */
 import type { ServerResponse } from 'node:http';
 import { writeProblem } from '../http/answer.ts';
 import { problemFor } from '../http/problem-document.ts';
 
 const LOOKS_PER_WAIT = 60;
-/** The rest of the wait has passed while the lease ran out. */
-const SHARE_WITHOUT_LEASE = 0.8;
 
 const IN_DOUBT =
-  'This machine lost the engine while it had this request, which may still take effect. Try again in a ' +
-  'moment, with the same Idempotency-Key.';
+  'Storage has not answered this machine in time, and this request may still take effect. GET /readyz ' +
+  'names the cause. Try again in a moment, with the same Idempotency-Key.';
 
 export class StalledRequests {
   /** When each request came, on the `performance.now` clock. */
   readonly #sinceMs = new Map<ServerResponse, number>();
   readonly #timer: NodeJS.Timeout;
 
-  constructor(hasLease: () => boolean, waitMs: number) {
-    let leasedMs = performance.now();
+  /** @param heldUpMs for how long the engine or a storage node has left this machine without an answer */
+  constructor(heldUpMs: () => number, waitMs: number) {
     this.#timer = setInterval(() => {
-      const nowMs = performance.now();
-      if (hasLease()) leasedMs = nowMs;
-      else if (nowMs - leasedMs >= SHARE_WITHOUT_LEASE * waitMs) this.#answer(nowMs - waitMs);
+      if (heldUpMs() >= waitMs) this.#answer(performance.now() - waitMs);
     }, waitMs / LOOKS_PER_WAIT).unref();
   }
 

@@ -51,6 +51,7 @@ export class MachineMetrics implements EngineMeter {
     const machines = this.#machines;
     if (machines === undefined) return '';
     const view = machines.view();
+    const { engineMs, storageMs } = machines.waits();
     return [
       gauge(
         'stormglass_machines',
@@ -73,6 +74,21 @@ export class MachineMetrics implements EngineMeter {
         this.#saves.samples(),
       ),
       counter('stormglass_engine_loads_total', 'Records asked of the engine.', this.#loads),
+      gauge(
+        'stormglass_engine_stall_seconds',
+        'For how long the engine has not acknowledged a beat, a save or a read; 0 in the first seconds.',
+        engineMs / 1_000,
+      ),
+      gauge(
+        'stormglass_storage_wait_seconds',
+        'The age of the oldest request that a storage node has not answered.',
+        storageMs / 1_000,
+      ),
+      gauge(
+        'stormglass_link_backlog_bytes',
+        'Bytes that wait on the links to other machines.',
+        machines.backlogBytes(),
+      ),
     ].join('');
   }
 }

@@ -3,6 +3,7 @@
  */
 import {
   cachedKeyList,
+  type ClusterStatus,
   clusterStatus,
   compaction,
   droppedRecords,
@@ -28,7 +29,6 @@ import {
 import { type HttpAnswer, json, refuseFailure } from '../http/answer.ts';
 import { endpoint, type Endpoint, queryEndpoint } from '../http/endpoint.ts';
 import { cursorOf, keyOf, keyPageQuery } from '../http/key-page-query.ts';
-import { clusterStatusIn } from '../spaces/cluster-status.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Cluster';
@@ -147,7 +147,7 @@ export const compactionRoute = (compactions: Compactions): Endpoint =>
     },
   });
 
-export const clusterStatusRoute = (context: ServerContext): Endpoint =>
+export const clusterStatusRoute = (status: () => Promise<ClusterStatus>): Endpoint =>
   endpoint({
     method: 'GET',
     path: '/api/v1/cluster',
@@ -155,7 +155,7 @@ export const clusterStatusRoute = (context: ServerContext): Endpoint =>
     summary: 'Machines, workers, storage nodes and schedulers',
     answers: { 200: { description: 'The cluster now.', schema: clusterStatus } },
     problems: ['unavailable'],
-    handle: async () => json(200, await clusterStatusIn(context, context.spaces)),
+    handle: async () => json(200, await status()),
   });
 
 export const cachedKeysRoute = ({ cluster }: ServerContext): Endpoint =>

@@ -6,7 +6,8 @@ import * as z from 'zod';
 import type { SignIns } from '../access/sign-ins.ts';
 import { healthOfCluster } from '../cluster/cluster.ts';
 import { statusOfMachine } from '../cluster/machine-calls.ts';
-import type { Machines } from '../cluster/machines.ts';
+import { whyAbsent } from '../cluster/readiness.ts';
+import { withoutDetails } from '../data/conditions.ts';
 import { json, refuse } from '../http/answer.ts';
 import { endpoint, type Endpoint } from '../http/endpoint.ts';
 import { problemFor } from '../http/problem-document.ts';
@@ -15,12 +16,6 @@ import type { MachineContext } from './server-context.ts';
 
 const tag = 'Health';
 const alive = z.object({ status: z.literal('ok') });
-
-/** Why a load balancer should pass this machine over, whatever its workers do. */
-function whyAbsent({ isStopping, hasLease }: Machines): string | undefined {
-  if (isStopping()) return 'This machine is stopping. Ask another.';
-  return hasLease() ? undefined : 'This machine cannot reach the engine. Try again in a moment.';
-}
 
 export function healthRoutes(
   { invocations, cluster, metrics }: MachineContext,
@@ -52,14 +47,9 @@ export function healthRoutes(
       problems: ['unavailable'],
       handle: async ({ headers }) => {
         const { workers, conditions: found, damagedRecords } = await healthOfCluster(cluster);
-        // This route needs no token, and the details contain keys and paths.
-        const conditions =
-          signIns.personOf(headers)?.role !== 'owner'
-            ? found?.map(({ type }) => ({
-                type,
-                detail: `${type}: ask with the token, or see the log.`,
-              }))
-            : found;
+        // This route needs no token.
+        const isOwner = signIns.personOf(headers)?.role === 'owner';
+        const conditions = isOwner ? found : found && withoutDetails(found);
         const degradation = conditions && { conditions, damagedRecords };
         const absence = cluster.machines && whyAbsent(cluster.machines);
         if (absence !== undefined) return refuse(problemFor('unavailable', absence, degradation));

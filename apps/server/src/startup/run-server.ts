@@ -3,7 +3,7 @@
  *
  * The process ends on Ctrl-C or SIGTERM, and when its launcher is gone, so that it is never orphaned.
  */
-import { setTimeout as delay } from 'node:timers/promises';
+import type { Server } from 'node:http';
 import { tuneV8 } from '@stormglass/node';
 import { StoreRefusal } from '@stormglass/runtime';
 import { makeFunctionAnalyzer } from '../catalog/function-analyzer.ts';
@@ -14,11 +14,14 @@ import { startEmbeddedCluster } from '../cluster/embedded-cluster.ts';
 import { MachineEnded } from '../cluster/machines.ts';
 import { CannotStart } from '../config/cannot-start.ts';
 import { readConfig, type Config } from '../config/config.ts';
+import { Conditions } from '../data/conditions.ts';
 import { StoreFailed } from '../data/store-failed.ts';
+import { until } from '../forwarding/request-router.ts';
 import { prepareClass } from './class-start.ts';
 import { importedTokenOf } from './imported-token.ts';
 import { serveEmbedded } from './serve-embedded.ts';
-import { serve, type RunningServer, type ServeOptions } from './serve.ts';
+import { serve, type RunningServer, type ServeOptions, type Service } from './serve.ts';
+import { answersWhileStarting, obstaclesIn } from './starting-answers.ts';
 
 /** How long a stop waits for the start of a machine that is joining, which can hand over only afterwards. */
 const JOIN_MS_MAX = 10_000;
@@ -97,14 +100,18 @@ type End = (reason: string, exitCode: number) => void;
 
 /** How far the start has come. */
 interface Progress {
-  /** Set when a machine begins to join its cluster. Resolves when it serves. */
-  joining?: PromiseWithResolvers<void>;
+  /** Set when a machine begins to join its cluster. Tells whether a fault holds it up. */
+  isJoinHeldUp?: () => boolean;
+  forClass?: ReturnType<typeof prepareClass>;
   server?: RunningServer;
 }
 
 async function close(progress: Progress, exitCode: number): Promise<void> {
-  if (exitCode === 0 && progress.joining !== undefined)
-    await Promise.race([progress.joining.promise, delay(JOIN_MS_MAX)]);
+  const { isJoinHeldUp } = progress;
+  if (exitCode === 0 && isJoinHeldUp !== undefined) {
+    const isOver = (): boolean => progress.server !== undefined || isJoinHeldUp();
+    await until(isOver, performance.now() + JOIN_MS_MAX);
+  }
   const { server } = progress;
   // `finish` has a limit of its own.
   if (exitCode === 0) await server?.finish();
@@ -149,14 +156,23 @@ function installShutdownHandlers(logger: Logger, progress: Progress): End {
 function start(options: ServeOptions, progress: Progress, end: End): Promise<RunningServer> {
   const { config, logger } = options;
   const { engine: settings } = config;
-  if (settings === undefined)
-    return serveEmbedded({ ...options, startCluster: () => startEmbeddedCluster(config, logger) });
-  return serve(options, async (server) => {
+  const prepared = (importedToken?: Uint8Array): ServeOptions => {
+    if (config.isClass) progress.forClass = prepareClass(config, importedToken);
+    return { ...options, config: progress.forClass?.config ?? config };
+  };
+  if (settings === undefined) {
+    const own = prepared();
+    return serveEmbedded({ ...own, startCluster: () => startEmbeddedCluster(own.config, logger) });
+  }
+  const conditions = new Conditions(logger);
+  const startMachine = async (server: Server): Promise<Service> => {
     const { serveMachine } = await import('./serve-machine.ts');
+    const token = config.isClass ? await importedTokenOf(config, conditions, logger) : undefined;
     return serveMachine(server, {
-      ...options,
+      ...prepared(token),
       settings,
-      onJoining: () => (progress.joining = Promise.withResolvers()),
+      conditions,
+      onJoining: () => (progress.isJoinHeldUp = () => obstaclesIn(conditions).length > 0),
       onStop: () => end('asked to stop', 0),
       onEnd: ({ reason, detail }) => {
         if (reason === 'left') return;
@@ -165,7 +181,23 @@ function start(options: ServeOptions, progress: Progress, end: End): Promise<Run
         process.exit(EXIT_ENDED);
       },
     });
-  });
+  };
+  return serve(options, startMachine, answersWhileStarting(config, conditions));
+}
+
+/** With an engine, a start can fail for a reason that passes, and its launcher then tries again. */
+function failStart(error: unknown, config: Config, logger: Logger): never {
+  const hasEngine = config.engine !== undefined;
+  if (error instanceof CannotStart) fail(error.message);
+  if (error instanceof MachineEnded) fail(error.message, EXIT_ENDED);
+  if (error instanceof StoreRefusal && hasEngine) fail(error.failure.detail, EXIT_ENDED);
+  if (error instanceof StoreRefusal && error.failure.type === 'storage-full')
+    fail(`The disk of ${config.dataDir} is too full to start. Free some MB on it and start again.`);
+  logger.fatal({ err: error }, 'could not start');
+  fail(
+    `Stormglass could not start: ${error instanceof Error ? error.message : String(error)}`,
+    hasEngine ? EXIT_BUG : EXIT_CANNOT_START,
+  );
 }
 
 /** Resolves when the server answers. Ends the process when it cannot start. */
@@ -178,28 +210,16 @@ export async function runServer(variables: NodeJS.ProcessEnv): Promise<void> {
   const progress: Progress = {};
   const end = installShutdownHandlers(logger, progress);
   try {
-    const forClass = config.isClass
-      ? prepareClass(config, await importedTokenOf(config, logger))
-      : undefined;
     const analyzeFunction = makeFunctionAnalyzer();
-    const options = { config: forClass?.config ?? config, logger, analyzeFunction };
-    progress.server = await start(options, progress, end);
-    progress.joining?.resolve();
+    progress.server = await start({ config, logger, analyzeFunction }, progress, end);
+    const { forClass } = progress;
     const { url, cluster } = progress.server;
     // Only the controller knows the secret of its own link.
     const hasOwnerLink = cluster.machines?.controller() === cluster.machines?.self;
     const banner = (hasOwnerLink ? forClass?.bannerOf(url) : undefined) ?? usualBanner(url, config);
     announce([...banner, ...describeCluster(cluster, config)]);
   } catch (error) {
-    if (error instanceof CannotStart) fail(error.message);
-    if (error instanceof MachineEnded) fail(error.message, EXIT_ENDED);
-    if (error instanceof StoreRefusal && error.failure.type === 'storage-full') {
-      fail(
-        `The disk of ${config.dataDir} is too full to start. Free some MB on it and start again.`,
-      );
-    }
-    logger.fatal({ err: error }, 'could not start');
-    fail(`Stormglass could not start: ${error instanceof Error ? error.message : String(error)}`);
+    failStart(error, config, logger);
   }
   tuneV8();
   process.send?.('ready');

@@ -7,6 +7,7 @@ import { isIPv6, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { Duplex } from 'node:stream';
 import { fileURLToPath } from 'node:url';
+import { ENGINE_STORE_TIMEOUT_MS } from '@stormglass/runtime';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import type { Logger } from 'pino';
 import { CannotStart } from '../config/cannot-start.ts';
@@ -17,8 +18,11 @@ import { historyFileOf, PACKAGES_FOLDER } from '../data/folder-layout.ts';
 import { createServer, KEEP_ALIVE_MS } from '../http/node-http.ts';
 import { builderLoaderOf } from '../packages/load-builder.ts';
 import type { SecurityConfig } from '../plugins/security.ts';
+import type { EarlyAnswer } from './starting-answers.ts';
 
 const STUDIO_FOLDER = fileURLToPath(new URL('../../../studio/dist', import.meta.url));
+/** How often a waiting request is offered to its {@link EarlyAnswer}. */
+const LOOK_MS = 100;
 
 /** The host and port cannot be bound. */
 export class CannotListen extends CannotStart {
@@ -103,12 +107,19 @@ interface WaitingRequests {
 }
 
 /** Buffers requests and WebSocket upgrades until the app is ready. */
-function holdRequests(server: Server, logger: Logger): WaitingRequests {
-  const requests: Parameters<RequestListener>[] = [];
-  const upgrades: Parameters<UpgradeListener>[] = [];
+function holdRequests(server: Server, logger: Logger, answer?: EarlyAnswer): WaitingRequests {
+  /** When each came, on the `performance.now` clock. */
+  const requests = new Map<Parameters<RequestListener>, number>();
+  const look = (): void => {
+    for (const [held, sinceMs] of requests)
+      if (answer?.(...held, performance.now() - sinceMs) === true) requests.delete(held);
+  };
+  const looking = answer && setInterval(look, LOOK_MS).unref();
+  const upgrades = new Set<Parameters<UpgradeListener>>();
   const hold: RequestListener = (request, response) => {
+    if (answer?.(request, response, 0) === true) return;
     logger.debug({ url: request.url }, 'a request waits until the cluster runs');
-    requests.push([request, response]);
+    requests.set([request, response], performance.now());
   };
   const holdUpgrade: UpgradeListener = (request, socket, head) => {
     // The live stream attaches its listener shortly before the app is ready, and handles this upgrade.
@@ -116,17 +127,24 @@ function holdRequests(server: Server, logger: Logger): WaitingRequests {
     // Without a listener, a client that gives up would end the process.
     socket.on('error', () => socket.destroy());
     logger.debug({ url: request.url }, 'a request waits until the cluster runs');
-    upgrades.push([request, socket, head]);
+    const held: Parameters<UpgradeListener> = [request, socket, head];
+    upgrades.add(held);
+    if (answer === undefined) return;
+    const giveUp = (): void => void (upgrades.delete(held) && socket.destroy());
+    setTimeout(giveUp, ENGINE_STORE_TIMEOUT_MS).unref();
   };
   server.on('request', hold).on('upgrade', holdUpgrade);
   return {
     passOn: ({ route, upgrade: onUpgrade }) => {
       server.off('request', hold).off('upgrade', holdUpgrade).on('request', route);
       if (onUpgrade !== undefined) server.on('upgrade', onUpgrade);
-      for (const request of requests) route(...request);
+      clearInterval(looking);
+      for (const request of requests.keys()) route(...request);
       for (const upgrade of upgrades) server.emit('upgrade', ...upgrade);
+      upgrades.clear();
     },
     drop: () => {
+      clearInterval(looking);
       for (const [, socket] of upgrades) socket.destroy();
     },
   };
@@ -183,9 +201,10 @@ export function appSettingsOf(
 export async function serve(
   { config, logger }: ServeOptions,
   start: (server: Server) => Promise<Service>,
+  answerEarly?: EarlyAnswer,
 ): Promise<RunningServer> {
   const server = await listen(config);
-  const held = holdRequests(server, logger);
+  const held = holdRequests(server, logger, answerEarly);
   try {
     const service = await start(server);
     held.passOn(service);

@@ -116,7 +116,7 @@ const engineStatus = z.object({
   version: z.string(),
   /** The standbys that a commit may wait for. */
   standbys: z.number(),
-  /** The median duration of the controller's recent saves. */
+  /** The median duration of the answering machine's recent saves. */
   saveMs: z.number(),
 });
 

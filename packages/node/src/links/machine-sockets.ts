@@ -7,6 +7,7 @@ import { once } from 'node:events';
 import type { Socket } from 'node:net';
 import { connect, createServer, type Server, type TLSSocket } from 'node:tls';
 import { helloAnswer, type MachineHello, machineHello } from '@stormglass/runtime';
+import { keptLookup } from '../kept-lookup.ts';
 import type { Log } from '../log.ts';
 
 /** OpenSSL ties a pre-shared key to the suites with SHA-256. */
@@ -128,6 +129,7 @@ export class MachineSockets {
       ...TLS,
       host: address.slice(0, colon).replace(/^\[(.*)\]$/u, '$1'),
       port: Number(address.slice(colon + 1)),
+      lookup: keptLookup,
       pskCallback: () => ({ psk, identity: IDENTITY }),
       // Called only if the other end shows a certificate instead of knowing the key.
       checkServerIdentity: () => new Error('The other end is no machine of this cluster'),

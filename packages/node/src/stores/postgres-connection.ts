@@ -5,6 +5,7 @@
 import { Socket } from 'node:net';
 import type { ConnectionOptions } from 'node:tls';
 import type { Client, QueryResultRow } from 'pg';
+import { keptLookup } from '../kept-lookup.ts';
 import { SESSION_SETTINGS, type Statement } from './postgres-sql.ts';
 import type { PostgresHost, PostgresTarget } from './postgres-url.ts';
 
@@ -28,7 +29,11 @@ export function postgresErrorOf(cause: unknown): PostgresError {
   if (cause instanceof PostgresError) return cause;
   if (!(cause instanceof Error)) return new PostgresError('', String(cause));
   const code = 'code' in cause ? String(cause.code) : '';
-  const isTls = !('severity' in cause) && /SSL|TLS|CERT|SIGNATURE/iu.test(code + cause.message);
+  // A server that stops during the handshake is no wrong setting.
+  const isTls =
+    !('severity' in cause) &&
+    code !== 'ECONNRESET' &&
+    /SSL|TLS|CERT|SIGNATURE/iu.test(code + cause.message);
   return new PostgresError(isTls ? 'tls' : code, cause.message.trim() || code);
 }
 
@@ -36,8 +41,18 @@ export function postgresErrorOf(cause: unknown): PostgresError {
 const invitesOtherTransport = ({ code }: PostgresError): boolean =>
   code === 'tls' || code === '28000';
 
+/** `pg` calls `connect` with a port and a host, or with a path, and has no option for the lookup. */
+function socketForPg(): Socket {
+  const socket = new Socket();
+  const connect = socket.connect.bind(socket);
+  return Object.assign(socket, {
+    connect: (port: number | string, host = '') =>
+      typeof port === 'string' ? connect(port) : connect({ port, host, lookup: keptLookup }),
+  });
+}
+
 export class PostgresConnection {
-  readonly #socket = new Socket();
+  readonly #socket = socketForPg();
   readonly #client: Client;
   #hasSkippedStandby = false;
 

@@ -34,6 +34,8 @@ export interface PostgresEngineOptions {
   readonly log: Log;
   /** How long the start waits for a primary. */
   readonly waitMs?: number;
+  /** Receives the finding of each search that is followed by another. */
+  readonly onWaiting?: (finding: string) => void;
 }
 
 const WAIT_MS = 3000;
@@ -140,13 +142,17 @@ const readsOn = (pool: PostgresPool): Pick<Engine, 'load' | 'scan' | 'count'> =>
     ),
 });
 
-async function awaitPrimary(target: PostgresTarget, waitMs: number): Promise<Primary> {
+async function awaitPrimary(
+  target: PostgresTarget,
+  { waitMs = WAIT_MS, onWaiting }: PostgresEngineOptions,
+): Promise<Primary> {
   const endMs = performance.now() + waitMs;
   for (;;) {
     try {
       return await findPrimary(target, true);
     } catch (error) {
       if (!(error instanceof NoPrimary) || performance.now() >= endMs) throw error;
+      onWaiting?.(error.message);
       await delay(RETRY_MS);
     }
   }
@@ -155,10 +161,10 @@ async function awaitPrimary(target: PostgresTarget, waitMs: number): Promise<Pri
 /** Creates the tables in an empty database. Rejects with `EngineRefused`. */
 export async function openPostgresEngine(
   url: string,
-  { log, waitMs = WAIT_MS }: PostgresEngineOptions,
+  options: PostgresEngineOptions,
 ): Promise<PostgresEngine> {
   const target = parsePostgresUrl(url);
-  const pool = new PostgresPool(target, await awaitPrimary(target, waitMs), log);
+  const pool = new PostgresPool(target, await awaitPrimary(target, options), options.log);
   return {
     ...membershipOn(pool),
     ...readsOn(pool),

@@ -1,0 +1,19 @@
+/**
+ * When a load balancer should pass a machine over, whatever its workers do.
+ */
+import { ENGINE_STORE_TIMEOUT_MS } from '@stormglass/runtime';
+import type { Machines } from './machines.ts';
+
+/**
+ * All machines lose the engine together, and requests outlast a short outage. So a machine stays ready for as
+ * long as a request would wait: without a ready one, the balancer would refuse them.
+ */
+export function whyAbsent(
+  machines: Pick<Machines, 'isStopping' | 'isIsolated' | 'waits'>,
+): string | undefined {
+  if (machines.isStopping()) return 'This machine is stopping. Ask another.';
+  if (machines.isIsolated()) return 'This machine reaches none of the others. Ask another.';
+  return machines.waits().engineMs < ENGINE_STORE_TIMEOUT_MS
+    ? undefined
+    : 'This machine cannot use the engine. Try again in a moment.';
+}
