@@ -104,6 +104,8 @@ interface StartOptions {
   readonly env?: ServerOptions['env'];
   /** A command that execs the server, such as `prlimit` with its options. */
   readonly wrapper?: readonly string[];
+  /** For a machine that has to outlast a fault first. */
+  readonly readyMsMax?: number;
 }
 
 export class ServerProcess {
@@ -170,7 +172,11 @@ export class ServerProcess {
   }
 
   /** Starts or restarts the server on the same port and data. Resolves when it is ready. */
-  async start({ env, wrapper = [] }: StartOptions = {}): Promise<void> {
+  async start({
+    env,
+    wrapper = [],
+    readyMsMax = READY_TIMEOUT_MS,
+  }: StartOptions = {}): Promise<void> {
     const [command = '', ...rest] = [...wrapper, ...this.#command];
     const child = spawn(command, rest, {
       cwd: PROJECT,
@@ -195,7 +201,7 @@ export class ServerProcess {
     child.stdout?.on('data', keep);
     child.stderr?.on('data', keep);
     try {
-      await waitUntil('the server is ready', READY_TIMEOUT_MS, () => this.#isReady(child));
+      await waitUntil('the server is ready', readyMsMax, () => this.#isReady(child));
     } catch (error) {
       this.signal('SIGKILL');
       throw new Error(`${String(error)}\nIt said:\n${this.#output}`, { cause: error });

@@ -9,6 +9,7 @@ import { reportWait, shareCluster } from '../cluster-fixture.ts';
 import { CountingLoad } from '../cluster/counting-load.ts';
 import { RoamingClient } from '../cluster/roaming-client.ts';
 import { RawStream } from '../raw-stream.ts';
+import { RawHttp } from '../raw-http.ts';
 import { ServerProcess } from '../server-process.ts';
 
 /** Each machine twice. The simulator's C11 has twenty rounds. */
@@ -86,7 +87,6 @@ test('a machine with bad settings is refused with the remedy, and the cluster go
     ],
     [{ STORMGLASS_TOKEN: 'another-token-than-the-cluster-has' }, /STORMGLASS_TOKEN/u],
     [{ STORAGE_NODES: '5' }, /STORAGE_NODES/u],
-    [{ CLUSTER_ADDRESS: `127.0.0.1:${(wall.address() as AddressInfo).port}` }, /CLUSTER_ADDRESS/u],
   ] as const;
   await Promise.all(
     cases.map(async ([env, remedy]) => {
@@ -102,6 +102,25 @@ test('a machine with bad settings is refused with the remedy, and the cluster go
       }
     }),
   );
+  await test.step('one that the others cannot reach waits, holds up no change, and stops in order', async () => {
+    const CLUSTER_ADDRESS = `127.0.0.1:${(wall.address() as AddressInfo).port}`;
+    const machine = await ServerProcess.create({ env: { ...cluster.env, CLUSTER_ADDRESS } });
+    try {
+      const ended = expect(machine.start()).rejects.toThrow('exit code 0');
+      await expect.poll(() => machine.output, { timeout: 25_000 }).toContain('CLUSTER_ADDRESS');
+      const http = new RawHttp(machine.url);
+      expect((await http.get('/healthz')).status).toBe(200);
+      expect(await http.get('/readyz')).toMatchObject({
+        status: 503,
+        body: { conditions: [{ type: 'machine-unreachable' }] },
+      });
+      expect((await cluster.roaming().putFunction('meanwhile', '() => 1')).status).toBe(201);
+      await machine.stop();
+      await ended;
+    } finally {
+      await machine.dispose();
+    }
+  });
   wall.close();
   await load.finish();
   expect(cluster.running).toHaveLength(3);

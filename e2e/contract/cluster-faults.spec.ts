@@ -12,7 +12,8 @@ import { CountingLoad } from '../cluster/counting-load.ts';
 import type { TestCluster } from '../cluster/test-cluster.ts';
 import { historyOf } from '../faults/history-of.ts';
 import { recordDuring } from '../faults/record-run.ts';
-import { keyPath } from '../raw-http.ts';
+import { keyPath, RawHttp } from '../raw-http.ts';
+import { ServerProcess } from '../server-process.ts';
 
 /** As long as Patroni takes, and longer than every request waits. */
 const FAILOVER_MS = 25_000;
@@ -244,20 +245,50 @@ test('C9: the primary dies and a standby is promoted 25 s later; no machine ends
   const client = cluster.roaming();
   const load = await CountingLoad.start(client);
 
+  const { http } = cluster.api();
+  const readiness = async () => {
+    const { status, body } = await http.get('/readyz');
+    return `${status} ${JSON.stringify(body)}`;
+  };
+
+  await test.step('before that, a lock on the records is a condition', async () => {
+    const database = /cluster_\d+/u.exec(cluster.env['ENGINE']!)![0];
+    const locked = engine.primary.query('BEGIN; LOCK sg_records; SELECT pg_sleep(25)', database);
+    await expect.poll(readiness, { timeout: 20_000 }).toMatch(/^200 .*degraded.*lock timeout/u);
+    await Promise.allSettled([
+      locked,
+      engine.primary.query(
+        "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE wait_event = 'PgSleep'",
+      ),
+    ]);
+    await load.progress();
+    await expect.poll(async () => (await cluster.status()).conditions).toBeUndefined();
+  });
+
   await engine.primary.stop('SIGKILL');
   const outage = delay(FAILOVER_MS);
-  const { http } = cluster.api();
-  await expect.poll(async () => (await http.get('/readyz')).status).toBe(503);
-  expect((await http.get('/healthz')).status).toBe(200);
-  const refused = await http.putKey('during-the-outage', 1);
-  expect([refused.status, refused.headers.has('retry-after')]).toEqual([503, true]);
-  await outage;
-  await engine.promote();
+  await expect.poll(readiness, { intervals: [100] }).toMatch(/^200 .*engine-unreachable/u);
+  const late = await ServerProcess.create({ env: cluster.env });
+  try {
+    const lateStart = late.start({ readyMsMax: 3 * FAILOVER_MS });
+    const refused = await http.putKey('during-the-outage', 1);
+    expect([refused.status, refused.headers.has('retry-after')]).toEqual([503, true]);
+    await expect.poll(() => late.output, { timeout: 20_000 }).toContain('No host of ENGINE');
+    for (const asked of [http, new RawHttp(late.url)]) {
+      await expect.poll(async () => (await asked.get('/readyz')).status).toBe(503);
+      expect((await asked.get('/healthz')).status).toBe(200);
+    }
+    await outage;
+    await engine.promote();
+    await lateStart;
+    expect(late.output.match(/This machine goes on trying/gu)).toHaveLength(1);
+  } finally {
+    await late.dispose();
+  }
 
   await load.finish();
   reportWait('longest wait', client.longestWaitMs);
   expect(cluster.running).toHaveLength(3);
   await expect.poll(async () => (await cluster.status()).engine?.standbys).toBe(1);
-  expect((await cluster.status()).epoch).toBe(before.epoch);
   expect(cluster.output).not.toContain(engine.primary.password);
 });

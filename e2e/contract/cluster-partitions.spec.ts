@@ -56,6 +56,26 @@ test('C10: when a link is cut one of its machines leaves; one that is cut off fr
     await cluster.whenSettled();
   });
 
+  await test.step('a machine that reaches no other is not ready, leaves, and waits for its links', async () => {
+    const [machine, { http }] = [cluster.machine(0), cluster.api(0)];
+    const mends = [1, 2].map((other) => network.cut(0, other));
+    const cutAtMs = performance.now();
+    const readiness = async () => (await http.get('/readyz').catch(() => undefined))?.status;
+    await expect.poll(readiness, { timeout: 15_000, intervals: [50] }).toBe(503);
+    reportWait('it is not ready after', performance.now() - cutAtMs);
+    await expect.poll(() => machine.exitCode, { timeout: 30_000, intervals: [50] }).toBe(75);
+    reportWait('it has left after', performance.now() - cutAtMs);
+    const restarted = machine.start({ wrapper: network.wrapperFor(0) });
+    await expect
+      .poll(async () => (await http.get('/readyz').catch(() => undefined))?.body, {
+        timeout: 25_000,
+      })
+      .toMatchObject({ conditions: [{ type: 'machine-unreachable' }] });
+    for (const mend of mends) mend();
+    await restarted;
+    await cluster.whenSettled();
+  });
+
   await test.step('the controller reaches neither the engine nor the others', async () => {
     const alone = cluster.machines.indexOf(await cluster.controller());
     const [there, elsewhere] = [cluster.api(alone), cluster.api(alone + 1)];
