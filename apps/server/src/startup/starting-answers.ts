@@ -13,8 +13,8 @@ import { writeProblem } from '../http/answer.ts';
 import { problemFor } from '../http/problem-document.ts';
 import { hostName } from '../plugins/security.ts';
 
-/** Until a start has lasted this long, probes wait for its end like other requests. */
-const PROBE_WAIT_MS = 3_000;
+/** Until a start has met an obstacle or has lasted this long, probes wait for its end like other requests. */
+const PROBE_WAIT_MS = 10_000;
 
 const NOT_JOINED =
   'This machine has not joined its cluster yet, and goes on trying. Nothing of this request has taken ' +

@@ -54,13 +54,15 @@ export class HeldNodes {
 
   constructor(options: HeldNodesOptions) {
     this.#options = options;
-    this.inbox = new StorageInbox(options.machine.monotonicMs, (to, message) => {
+    this.inbox = new StorageInbox(options.machine.monotonicMs, (to, message, from) => {
       const held = this.#held.get(to);
       // Nobody repeats `storage.forget`, and it has no answer that could be out of date.
       const mayReceive = options.hasLease() || message.type === 'storage.forget';
       if (held?.status !== 'open' || !mayReceive) return false;
       if (this.#state === undefined || !isWriteWhileSettling(message, this.#state))
         held.node.receive(message);
+      // Its sender may have learnt first that the compaction was given up.
+      else this.inbox.noteLoss(to, from);
       return true;
     });
   }

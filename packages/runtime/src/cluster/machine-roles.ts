@@ -304,7 +304,7 @@ export class MachineRoles {
   /** Has the requests repeated whose messages the inbox has dropped, for the nodes that can receive now. */
   #announceLosses(): void {
     const { machine, hasLease } = this.#options;
-    if (!hasLease()) return;
+    if (!hasLease() || this.#state.compaction?.step === 'settling') return;
     const lost = new Map<MachineId | undefined, StorageId[]>();
     for (const { id, address } of this.#nodes.open()) {
       for (const from of this.#nodes.inbox.takeLosses(address) ?? [])

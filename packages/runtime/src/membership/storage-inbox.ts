@@ -17,17 +17,19 @@ interface Held {
   readonly atMs: number;
 }
 
+/** Returns false if the node cannot receive. */
+type Deliver = (to: Address, message: RoleMessage, from: Held['from']) => boolean;
+
 export class StorageInbox {
   readonly #monotonicMs: () => number;
-  readonly #deliver: (to: Address, message: RoleMessage) => boolean;
+  readonly #deliver: Deliver;
   /** Oldest first. */
   readonly #held = new Set<Held>();
-  /** Node → the senders of the messages for it that have expired or found no room. */
+  /** Node → the senders of the messages for it that were dropped. */
   readonly #losses = new Map<Address, Set<Held['from']>>();
   #isFlushing = false;
 
-  /** @param deliver returns false if the node cannot receive */
-  constructor(monotonicMs: () => number, deliver: (to: Address, message: RoleMessage) => boolean) {
+  constructor(monotonicMs: () => number, deliver: Deliver) {
     this.#monotonicMs = monotonicMs;
     this.#deliver = deliver;
   }
@@ -35,11 +37,11 @@ export class StorageInbox {
   /** @param from absent for this machine's own roles and workers */
   receive(to: Address, message: RoleMessage, from?: MachineId): void {
     // During a flush a new message must not overtake those that are held.
-    if (!this.#isFlushing && this.#deliver(to, message)) return;
+    if (!this.#isFlushing && this.#deliver(to, message, from)) return;
     const atMs = this.#monotonicMs();
     this.#expire(atMs);
     if (this.#held.size < HELD_MAX) this.#held.add({ from, to, message, atMs });
-    else this.#noteLoss(to, from);
+    else this.noteLoss(to, from);
   }
 
   /** Call when the lease or a node has come. */
@@ -48,11 +50,15 @@ export class StorageInbox {
     this.#isFlushing = true;
     try {
       for (const held of this.#held) {
-        if (this.#deliver(held.to, held.message)) this.#held.delete(held);
+        if (this.#deliver(held.to, held.message, held.from)) this.#held.delete(held);
       }
     } finally {
       this.#isFlushing = false;
     }
+  }
+
+  noteLoss(to: Address, from: Held['from']): void {
+    this.#losses.set(to, (this.#losses.get(to) ?? new Set<Held['from']>()).add(from));
   }
 
   /** Returns the senders that have lost messages to the node since the last call. */
@@ -82,11 +88,7 @@ export class StorageInbox {
     for (const held of this.#held) {
       if (nowMs - held.atMs <= REQUEST_RETRY_MS) return;
       this.#held.delete(held);
-      this.#noteLoss(held.to, held.from);
+      this.noteLoss(held.to, held.from);
     }
-  }
-
-  #noteLoss(to: Address, from: Held['from']): void {
-    this.#losses.set(to, (this.#losses.get(to) ?? new Set<Held['from']>()).add(from));
   }
 }

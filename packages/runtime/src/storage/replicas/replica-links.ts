@@ -1,5 +1,6 @@
 /**
- * The requests between the holders of a key. All are idempotent, and repeated until they are answered.
+ * The requests between the holders of a key. All are idempotent, and repeated until they are answered. A
+ * holder leaves a request unanswered while it lacks the key or the room, so the timer repeats it on any link.
  */
 import type { Capsule, StorageId } from '@stormglass/core';
 import { REQUEST_RETRY_MS } from '../../limits.ts';
@@ -30,7 +31,10 @@ export class ReplicaLinks {
   ask(node: StorageId, question: Question, then: (value: Capsule | undefined) => void): Cancel {
     const request = this.#requests.nextNumber();
     const message = { ...question, request, from: this.#address };
-    this.#requests.send(storageAddress(node), message, then, { retryMs: REQUEST_RETRY_MS });
+    this.#requests.send(storageAddress(node), message, then, {
+      retryMs: REQUEST_RETRY_MS,
+      isLostSilently: true,
+    });
     return () => this.#requests.cancel(request);
   }
 
