@@ -11,6 +11,7 @@ import { withoutDetails } from '../data/conditions.ts';
 import { json, refuse } from '../http/answer.ts';
 import { endpoint, type Endpoint } from '../http/endpoint.ts';
 import { problemFor } from '../http/problem-document.ts';
+import { contractHeader, withReadableConditions } from '../http/released-clients.ts';
 import { METRICS_TYPE } from '../metrics/metrics.ts';
 import type { MachineContext } from './server-context.ts';
 
@@ -38,6 +39,7 @@ export function healthRoutes(
       needs: 'nothing',
       tag,
       summary: 'At least one worker takes work, and the data folder is in place',
+      headers: [contractHeader],
       answers: {
         200: {
           description: 'Ready; `degraded` with the `conditions` that need attention.',
@@ -50,7 +52,8 @@ export function healthRoutes(
         // This route needs no token.
         const isOwner = signIns.personOf(headers)?.role === 'owner';
         const conditions = isOwner ? found : found && withoutDetails(found);
-        const degradation = conditions && { conditions, damagedRecords };
+        const degradation =
+          conditions && withReadableConditions(headers, { conditions, damagedRecords });
         const absence = cluster.machines && whyAbsent(cluster.machines);
         if (absence !== undefined) return refuse(problemFor('unavailable', absence, degradation));
         const missing = conditions?.find(({ type }) => type === 'data-missing');
@@ -78,7 +81,7 @@ export function healthRoutes(
         const text = await metrics.read(
           await statusOfMachine(cluster, cluster.space),
           invocations.queued,
-          cluster.merges,
+          cluster,
         );
         return { kind: 'text', status: 200, text, type: METRICS_TYPE };
       },
