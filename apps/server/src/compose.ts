@@ -16,6 +16,7 @@ import type { Cluster } from './cluster/cluster.ts';
 import { addEndpointsApp, ownEndpointsPort } from './endpoints/add-endpoints.ts';
 import type { TelemetrySettings } from './config/telemetry-settings.ts';
 import type { HistorySettings } from './history/history-service.ts';
+import type { HistoryThread } from './history/history-thread.ts';
 import { addEndpoint, type Endpoint } from './http/endpoint.ts';
 import { LessonStore } from './lessons/lesson-store.ts';
 import { Solutions } from './lessons/solutions.ts';
@@ -94,6 +95,8 @@ export interface AppDependencies {
   readonly telemetry?: TelemetrySettings | undefined;
   /** If absent, no history is recorded. */
   readonly history?: HistorySettings | undefined;
+  /** For the history of `main`; by default a new one. */
+  readonly historyThread?: HistoryThread;
   /** Milliseconds since 1970; by default the system's time. */
   readonly nowMs?: () => number;
   /** Wakes the schedules; by default Node's timers. */
@@ -156,6 +159,7 @@ function makeContext(dependencies: AppDependencies, endpoints: EndpointsAccess) 
       analyzeFunction,
       loadBuilder,
       history,
+      ...(dependencies.historyThread && { historyThread: dependencies.historyThread }),
       endpoints,
       cipher,
       metrics,

@@ -25,6 +25,7 @@ import { makeScratchFolder, refuseEmbeddedData } from '../data/scratch-folder.ts
 import { createLogWithImages } from '../event-log/cluster-image.ts';
 import { EventRouter } from '../event-log/event-router.ts';
 import { JointLog } from '../event-log/joint-log.ts';
+import { watchBacklog } from './backlog.ts';
 import { announceIn, type Cluster, type ValueChanges } from './cluster.ts';
 import { connectMachine, type MachineConnections } from './connections.ts';
 import { foundGeneration, readFounding } from './founding.ts';
@@ -238,6 +239,7 @@ async function startOn(
     stop: options.onStop,
     kill: () => setTimeout(() => process.kill(process.pid, 'SIGKILL'), KILL_DELAY_MS),
   };
+  const stopWatching = watchBacklog(machines, conditions);
   const cluster: EngineCluster['cluster'] = {
     eras,
     signer,
@@ -260,6 +262,7 @@ async function startOn(
     whenWorkersJoined: () => joined,
     close: async () => {
       stopTrimming();
+      stopWatching();
       lending.close();
       await supervisor.close();
       await jointLog.close();

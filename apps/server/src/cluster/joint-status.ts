@@ -1,7 +1,12 @@
 /**
  * The status of the whole cluster, joined from those of its machines.
  */
-import type { ClusterStatus, Condition, MachineStatus } from '@stormglass/contract';
+import {
+  type ClusterStatus,
+  type Condition,
+  condition,
+  type MachineStatus,
+} from '@stormglass/contract';
 import type { MachineId, StorageId } from '@stormglass/core';
 import { CONTROLLER } from '@stormglass/runtime';
 import type { Cluster } from './cluster.ts';
@@ -23,8 +28,10 @@ const lastUsage = new WeakMap<Cluster, Map<StorageId, NodeStatus>>();
 
 /** One condition of each type. It names its machines, unless all have it. */
 function conditionsOf(parts: ReadonlyMap<MachineId, OwnStatus>): Condition[] {
-  const all = [...parts].flatMap(([machine, { conditions = [] }]) =>
-    conditions.map((condition) => ({ machine, ...condition })),
+  const all = [...parts].flatMap(([machine, { conditions = [], newerConditions = [] }]) =>
+    [...conditions, ...newerConditions]
+      .flatMap((one) => condition.safeParse(one).data ?? [])
+      .map((one) => ({ machine, ...one })),
   );
   return Array.from(
     Map.groupBy(all, ({ type }) => type),

@@ -3,7 +3,7 @@
  * server without an engine is the machine `m1`, and asks itself in the same way.
  */
 import { setTimeout as delay } from 'node:timers/promises';
-import { clusterStatus } from '@stormglass/contract';
+import { clusterStatus, releasedValues } from '@stormglass/contract';
 import {
   type Failure,
   fail,
@@ -94,13 +94,21 @@ export async function statusOfMachine(cluster: Cluster, space: SpaceId): Promise
   };
 }
 
+/** A machine of an earlier release refuses a status with a condition that it does not know. */
+function forAnyRelease({ conditions = [], ...status }: OwnStatus): OwnStatus {
+  const { released = [], newer = [] } = Object.groupBy(conditions, ({ type }) =>
+    releasedValues.condition.some((known) => known === type) ? 'released' : 'newer',
+  );
+  return { ...status, conditions: released, newerConditions: newer };
+}
+
 /** Answers `null` while the machine starts. */
 export const GET_STATUS = machineCall<SpaceId, OwnStatus | null>({
   topic: 'machine.status',
   request: z.string(),
   answer: ownStatus.nullable(),
   waitMs: STATUS_WAIT_MS,
-  handle: statusOfMachine,
+  handle: async (cluster, space) => forAnyRelease(await statusOfMachine(cluster, space)),
 });
 
 export const LIST_WORKERS = machineCall({

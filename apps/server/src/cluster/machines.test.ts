@@ -111,6 +111,14 @@ test('the status has the workers, schedulers, storage nodes and conditions of al
     storage: [{ id: 's1', machine: 'm2', term: 3, keys: 1 }],
     conditions: [{ detail: 'Add one.' }, { detail: 'm2: No memory.' }],
   });
+
+  // A machine of an earlier release may ask, and would refuse a newer type among `conditions`.
+  two.m2.conditions.set('storage-backlog', 'Write less.');
+  const told = await two.m1.machines.peers.call('m2', 'machine.status', 'main');
+  expect(told.conditions).toHaveLength(2);
+  expect((await two.status()).newerConditions).toEqual([
+    { type: 'storage-backlog', detail: 'm2: Write less.' },
+  ]);
 });
 
 test.each(['broken', 'hanging'] as const)(

@@ -8,6 +8,11 @@ export class HistoryThread {
   #worker: Worker | undefined;
   readonly #crashListeners = new Map<MessagePort, (error: unknown) => void>();
 
+  /** Starts the thread ahead of its first file, since loading its code takes longer than opening one. */
+  prepare(): void {
+    this.#worker ??= this.#start();
+  }
+
   /** Opens the file, and returns the port on which its `HistoryService` answers. */
   connect(settings: HistorySettings, onCrash: (error: unknown) => void): MessagePort {
     const { port1: near, port2: far } = new MessageChannel();

@@ -12,6 +12,7 @@ import { buildApp, countEvents } from '../compose.ts';
 import { followController, MachinePorts } from '../endpoints/machine-ports.ts';
 import { isForEndpoint } from '../forwarding/destination.ts';
 import { RequestRouter, until } from '../forwarding/request-router.ts';
+import { HistoryThread } from '../history/history-thread.ts';
 import { Metrics } from '../metrics/metrics.ts';
 import { endpointsPortOf } from './endpoints-port-of.ts';
 import { appSettingsOf, portOf, type ServeOptions, type Service } from './serve.ts';
@@ -54,9 +55,15 @@ export async function serveMachine(
   const following = followController(machines, endpoints, portOf(server));
   let ports: MachinePorts | undefined;
   let controllerApp: Promise<FastifyInstance> | undefined;
+  const historyThread = new HistoryThread();
   const whenControlling = whenController.then(async (control) => {
     ports = new MachinePorts(machines, endpoints);
-    controllerApp = buildApp({ ...settings, cluster: control.cluster, endpoints: ports });
+    controllerApp = buildApp({
+      ...settings,
+      cluster: control.cluster,
+      endpoints: ports,
+      historyThread,
+    });
     const built = await controllerApp;
     await built.ready();
     await control.openLog();
@@ -72,6 +79,8 @@ export async function serveMachine(
   });
   endpoints.serve(router.routeAsMarked);
   const stopFollowing = await following;
+  // Any machine may be the next controller, and starting this thread is most of that one's work.
+  if (settings.history !== undefined) historyThread.prepare();
   // A later failure is unhandled, and ends the process: another machine then becomes the controller.
   if (machines.controller() === machines.self) await whenControlling;
 

@@ -131,6 +131,7 @@ export const condition = z.object({
     'engine-unreachable',
     'engine-not-replicated',
     'machine-unreachable',
+    'storage-backlog',
   ]),
   /** The problem and its remedy. */
   detail: z.string(),
