@@ -3,6 +3,7 @@
  */
 import {
   cachedKeyList,
+  type ClusterStatus,
   clusterStatus,
   compaction,
   droppedRecords,
@@ -29,7 +30,6 @@ import { type HttpAnswer, json, refuseFailure } from '../http/answer.ts';
 import { endpoint, type Endpoint, queryEndpoint } from '../http/endpoint.ts';
 import { cursorOf, keyOf, keyPageQuery } from '../http/key-page-query.ts';
 import { contractHeader, withReadableConditions } from '../http/released-clients.ts';
-import { clusterStatusIn } from '../spaces/cluster-status.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Cluster';
@@ -148,7 +148,7 @@ export const compactionRoute = (compactions: Compactions): Endpoint =>
     },
   });
 
-export const clusterStatusRoute = (context: ServerContext): Endpoint =>
+export const clusterStatusRoute = (status: () => Promise<ClusterStatus>): Endpoint =>
   endpoint({
     method: 'GET',
     path: '/api/v1/cluster',
@@ -157,8 +157,7 @@ export const clusterStatusRoute = (context: ServerContext): Endpoint =>
     headers: [contractHeader],
     answers: { 200: { description: 'The cluster now.', schema: clusterStatus } },
     problems: ['unavailable'],
-    handle: async ({ headers }) =>
-      json(200, withReadableConditions(headers, await clusterStatusIn(context, context.spaces))),
+    handle: async ({ headers }) => json(200, withReadableConditions(headers, await status())),
   });
 
 export const cachedKeysRoute = ({ cluster }: ServerContext): Endpoint =>
