@@ -1,11 +1,14 @@
 # One image for a single server and for the machines of a cluster (docs/containers.md).
-FROM node:24-bookworm-slim AS build
+# The server runs on this base's Node. Name a digest here to build the same image again.
+ARG BASE=node:24-bookworm-slim
+
+FROM ${BASE} AS build
 WORKDIR /opt/stormglass
 COPY . .
-RUN node tools/launch/package/build-copy.mjs
+RUN node tools/launch/package/build-copy.mjs --this-node
 
 # This base has npm, with which the server installs the packages that functions import.
-FROM node:24-bookworm-slim
+FROM ${BASE}
 RUN apt-get update \
  && apt-get install -y --no-install-recommends bubblewrap ca-certificates tini \
  && rm -rf /var/lib/apt/lists/*

@@ -53,3 +53,73 @@ tests:
           - { labels: '{alertname="StormglassObjectiveMissed"}', value: 1 }
           - { labels: '{alertname="StormglassMachinesMissing"}', value: 1 }
           - { labels: '{alertname="StormglassEngineSlow"}', value: 1 }
+
+  # Requests are refused before any run exists.
+  - interval: 1m
+    input_series:
+      - { series: 'up{job="stormglass", instance="a"}', values: '1x40' }
+      - series: 'stormglass_http_responses_total{job="stormglass", instance="a", interface="api", status="200"}'
+        values: '0+100x40'
+      - series: 'stormglass_http_responses_total{job="stormglass", instance="a", interface="api", status="503"}'
+        values: '0x20 10+10x20'
+    promql_expr_test: &refused
+      - { expr: 'count_over_time(ALERTS[20m])', eval_time: 19m, exp_samples: [] }
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 39m
+        exp_samples: [{ labels: '{alertname="StormglassCallsRefused"}', value: 1 }]
+
+  # Lambda's word for `overloaded` is 429.
+  - interval: 1m
+    input_series:
+      - { series: 'up{job="stormglass", instance="a"}', values: '1x40' }
+      - series: 'stormglass_http_responses_total{job="stormglass", instance="a", interface="lambda", status="429"}'
+        values: '0x20 10+10x20'
+    promql_expr_test: *refused
+
+  # Many reads of keys do not hide that all calls are refused.
+  - interval: 1m
+    input_series:
+      - { series: 'up{job="stormglass", instance="a"}', values: '1x40' }
+      - series: 'stormglass_http_responses_total{job="stormglass", instance="a", interface="api", status="200"}'
+        values: '0+10000x40'
+      - series: 'stormglass_http_responses_total{job="stormglass", instance="a", interface="api", status="503"}'
+        values: '0x20 10+10x20'
+      - series: 'stormglass_invocations_total{job="stormglass", instance="a", status="succeeded"}'
+        values: '0x40'
+      - series: 'stormglass_invocations_refused_total{job="stormglass", instance="a", reason="queue"}'
+        values: '0x20 10+10x20'
+    promql_expr_test: *refused
+
+  # Scheduled runs find no machine.
+  - interval: 1m
+    input_series:
+      - { series: 'up{job="stormglass", instance="a"}', values: '1x40' }
+      - series: 'stormglass_invocations_total{job="stormglass", instance="a", status="failed"}'
+        values: '0+100x40'
+      - series: 'stormglass_invocation_failures_total{job="stormglass", instance="a", type="no-placement"}'
+        values: '0x20 10+10x20'
+    promql_expr_test: *refused
+
+  # The mistakes of callers and functions alert nobody.
+  - interval: 1m
+    input_series:
+      - { series: 'up{job="stormglass", instance="a"}', values: '1x40' }
+      - series: 'stormglass_http_responses_total{job="stormglass", instance="a", interface="api", status="429"}'
+        values: '0+100x40'
+      - series: 'stormglass_http_responses_total{job="stormglass", instance="a", interface="endpoint", status="500"}'
+        values: '0+100x40'
+      - series: 'stormglass_http_responses_total{job="stormglass", instance="a", interface="api", status="503"}'
+        values: '0x40'
+    promql_expr_test:
+      - { expr: 'count_over_time(ALERTS[40m])', eval_time: 39m, exp_samples: [] }
+
+  # The last pod goes.
+  - interval: 1m
+    input_series:
+      - { series: 'up{job="stormglass", instance="a"}', values: '1x20 stale' }
+      - { series: 'up{job="other", instance="x"}', values: '1x40' }
+    promql_expr_test:
+      - { expr: 'count_over_time(ALERTS[20m])', eval_time: 19m, exp_samples: [] }
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 24m
+        exp_samples: [{ labels: '{alertname="StormglassAbsent"}', value: 1 }]

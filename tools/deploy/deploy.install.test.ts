@@ -63,7 +63,34 @@ describe.skipIf(helm === undefined)('the chart', () => {
     expect(objects[scaler].spec.scaleTargetRef.name).toBe(objects.Deployment.metadata.name);
   });
 
+  test('asks for no tolerance where Kubernetes has that field', () => {
+    const tolerancesOf = (version, values) => {
+      const { stdout } = run(helm, ['template', CHART, '--kube-version', version, '--set', values]);
+      return stdout.match(/^ +tolerance: '0'$/gmu)?.length;
+    };
+    expect(tolerancesOf('1.34.0', 'autoscaling.kind=hpa')).toBeUndefined();
+    expect(tolerancesOf('1.34.0', 'autoscaling.kind=hpa,autoscaling.hasTolerance=true')).toBe(2);
+    expect(tolerancesOf('1.35.1-eks', 'autoscaling.kind=keda')).toBe(2);
+  });
+
+  test('gives the jail what it needs', () => {
+    const { spec } = objectsWith(
+      'jail=required,hostUsers=false,procMount=Unmasked,appArmorProfile.type=Unconfined',
+      'seccompProfile.type=Localhost,seccompProfile.localhostProfile=stormglass.json',
+    ).Deployment.spec.template;
+    expect(spec).toMatchObject({
+      hostUsers: false,
+      securityContext: {
+        appArmorProfile: { type: 'Unconfined' },
+        seccompProfile: { type: 'Localhost', localhostProfile: 'stormglass.json' },
+      },
+      containers: [{ securityContext: { procMount: 'Unmasked' } }],
+    });
+    expect(spec.containers[0].env).toContainEqual({ name: 'JAIL', value: 'required' });
+  });
+
   test.each([
+    ['procMount=Unmasked', 'hostUsers'],
     ['engine.url=postgres://db/shop', 'Set token'],
     ['autoscaling.kind=kida', 'keda'],
     ['autoscaling.kind=hpa,autoscaling.min=9', 'above autoscaling.max'],

@@ -1,6 +1,14 @@
 // Installs the toolchain into a temporary project, from the real registry.
 import { execFile } from 'node:child_process';
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -14,8 +22,8 @@ function newProject(): string {
   return root;
 }
 
-function ensureToolchainIn(cwd: string, before = '') {
-  const program = `${before}; import('./tools/launch/toolchain.mjs').then((it) => it.ensureToolchain())`;
+function ensureToolchainIn(cwd: string, before = '', options = '') {
+  const program = `${before}; import('./tools/launch/toolchain.mjs').then((it) => it.ensureToolchain(${options}))`;
   return promisify(execFile)(process.execPath, ['-e', program], { cwd });
 }
 
@@ -28,6 +36,19 @@ test('another platform is refused in one line, before anything is installed', as
   const stderr = expect.stringMatching(/^Stormglass does not run on .*\n$/u);
   await expect(refused).rejects.toMatchObject({ code: 1, stderr });
   expect(readdirSync(root)).toEqual(['tools']);
+});
+
+test('an image keeps its own Node, unless that is too old', { timeout: 600_000 }, async () => {
+  const root = newProject();
+  const options = '{ usesThisNode: true }';
+  const old = `Object.defineProperty(process.versions, 'node', { value: '24.9.0' })`;
+  const stderr = expect.stringContaining('This is Node 24.9.0');
+  await expect(ensureToolchainIn(root, old, options)).rejects.toMatchObject({ code: 1, stderr });
+  await ensureToolchainIn(root, '', options);
+  expect(realpathSync(join(root, '.toolchain/bin/node'))).toBe(process.execPath);
+  expect(readdirSync(join(root, '.toolchain/node_modules'))).not.toContain(
+    requirePlatform().nodePackage,
+  );
 });
 
 test('Node is kept until it is older than the lowest version', { timeout: 600_000 }, async () => {

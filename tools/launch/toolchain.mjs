@@ -18,7 +18,7 @@ const stampFile = join(toolchainFolder, 'stamp');
 const nodePath = join(projectRoot, NODE_BINARY);
 export const pnpmPath = join(binFolder, 'pnpm');
 
-const PNPM_MAJOR = 12;
+const PNPM_VERSION = '12.31.0';
 
 /** The environment in which `node` and `pnpm` are the project's own. */
 export function toolchainEnvironment() {
@@ -46,12 +46,30 @@ function installedVersion(name) {
   return JSON.parse(readFileSync(join(packagesFolder, name, 'package.json'), 'utf8')).version;
 }
 
-/** Installs the newest releases of both majors when they are not there yet, or Node has become too old. */
-export async function ensureToolchain() {
+/** @param {string} nodeMin */
+function requireThisNode(nodeMin) {
+  const { node } = process.versions;
+  const major = Number.parseInt(nodeMin, 10);
+  if (Number.parseInt(node, 10) === major && !isOlder(node, nodeMin)) return;
+  console.error(
+    `This is Node ${node}, and Stormglass needs Node ${major} with the security fixes of ${nodeMin}. ` +
+      'Build on a newer base image: docker build --pull.',
+  );
+  process.exit(1);
+}
+
+/**
+ * Installs pnpm and the newest Node of its major when they are not there yet, or Node has become too old.
+ *
+ * @param {{ usesThisNode?: boolean }} [options] `usesThisNode` links the running Node, as the image does
+ */
+export async function ensureToolchain({ usesThisNode = false } = {}) {
   const { nodePackage, nodeMin, pnpmPackage } = requirePlatform();
   const nodeMajor = Number.parseInt(nodeMin, 10);
-  const stamp = `${nodePackage}@${nodeMajor} ${pnpmPackage}@${PNPM_MAJOR}`;
-  if (isInstalled(stamp)) {
+  const pnpm = `${pnpmPackage}@${PNPM_VERSION}`;
+  const stamp = `${usesThisNode ? process.execPath : `${nodePackage}@${nodeMajor}`} ${pnpm}`;
+  if (usesThisNode) requireThisNode(nodeMin);
+  else if (isInstalled(stamp)) {
     const version = installedVersion(nodePackage);
     if (!isOlder(version, nodeMin)) return;
     console.log(`  Node ${version} in .toolchain lacks the security fixes of ${nodeMin}.`);
@@ -63,14 +81,17 @@ export async function ensureToolchain() {
   mkdirSync(binFolder, { recursive: true });
   writeFileSync(join(toolchainFolder, 'package.json'), '{ "private": true }\n');
   const quiet = ['--no-save', '--no-audit', '--no-fund', '--no-package-lock', '--ignore-scripts'];
-  const packages = [`${nodePackage}@^${nodeMin}`, `${pnpmPackage}@${PNPM_MAJOR}`];
+  const packages = usesThisNode ? [pnpm] : [`${nodePackage}@^${nodeMin}`, pnpm];
   await step(
-    `Installing Node ${nodeMajor} and pnpm ${PNPM_MAJOR} into .toolchain (once)`,
+    `Installing ${usesThisNode ? '' : `Node ${nodeMajor} and `}pnpm ${PNPM_VERSION} into .toolchain (once)`,
     'npm',
     ['install', '--prefix', toolchainFolder, ...quiet, ...packages],
     process.env,
   );
-  symlinkSync(`../node_modules/${nodePackage}/bin/node`, nodePath);
+  symlinkSync(
+    usesThisNode ? process.execPath : `../node_modules/${nodePackage}/bin/node`,
+    nodePath,
+  );
   symlinkSync(`../node_modules/${pnpmPackage}/pnpm`, pnpmPath);
   writeFileSync(stampFile, stamp);
 }

@@ -21,6 +21,7 @@ import { addEndpoint, type Endpoint } from './http/endpoint.ts';
 import { LessonStore } from './lessons/lesson-store.ts';
 import { Solutions } from './lessons/solutions.ts';
 import { addLiveStream } from './live/socket.ts';
+import type { AnswerCounts } from './metrics/answer-counts.ts';
 import { Metrics } from './metrics/metrics.ts';
 import { Compactions } from './cluster/compactions.ts';
 import { connectOutbound } from './outbound/connect-outbound.ts';
@@ -107,6 +108,8 @@ export interface AppDependencies {
   readonly scalingClock?: ScalingClock | undefined;
   /** Given if the caller lets it count the events; see {@link countEvents}. */
   readonly metrics?: Metrics;
+  /** The answers of the caller's ports, for an app that makes its own metrics. */
+  readonly answers?: AnswerCounts;
 }
 
 const after = (delayMs: number, wake: () => void): (() => void) => {
@@ -134,7 +137,7 @@ export const countEvents = ({ router }: Cluster, metrics: Metrics, logger: Logge
 /** Creates the services behind the routes, and subscribes the metrics to the events. */
 function makeContext(dependencies: AppDependencies, endpoints: EndpointsAccess) {
   const { cluster, analyzeFunction, loadBuilder, logger, security, history } = dependencies;
-  const { metrics = new Metrics(), nowMs = () => Date.now() } = dependencies;
+  const { metrics = new Metrics(dependencies.answers), nowMs = () => Date.now() } = dependencies;
   const onBug = (err: unknown): void => {
     logger.error({ err }, 'bug');
   };

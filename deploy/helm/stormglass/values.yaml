@@ -26,6 +26,9 @@ autoscaling:
   kind: none
   min: 2
   max: 8
+  # Kubernetes before 1.35 ignores a change of up to a tenth, such as from 10 machines to 11. Set this to true
+  # if your 1.33 or 1.34 has the feature gate HPAConfigurableTolerance.
+  hasTolerance: false
 
 # The labels of these machines, for functions that need them, such as [gpu].
 machineLabels: []
@@ -61,9 +64,19 @@ resources:
 # Scratch space: the controller's copy of the history (HISTORY_MB), and installed packages.
 scratchSize: 4Gi
 
-# RuntimeDefault forbids user namespaces, so workers run without their jail. Unconfined allows it.
+# With `required`, a machine does not start without the jail for its workers. The jail needs the next two values.
+jail: optional
+# RuntimeDefault forbids user namespaces. Copy deploy/seccomp.json to /var/lib/kubelet/seccomp/stormglass.json on
+# each node, and set { type: Localhost, localhostProfile: stormglass.json }.
 seccompProfile:
   type: RuntimeDefault
+# Where nodes have AppArmor, its default profile forbids the jail's mounts. Set { type: Unconfined }, or a profile
+# of your own (Kubernetes 1.30).
+appArmorProfile: {}
+# With `hostUsers: false` and `procMount: Unmasked`, the jail also hides the list of the pod's processes
+# (Kubernetes 1.33).
+hostUsers: true
+procMount: Default
 
 podAnnotations: {}
 nodeSelector: {}

@@ -10,7 +10,7 @@ const server = ['--filter', '@stormglass/server...'];
 const studio = ['--filter', '@stormglass/studio...'];
 
 endTogether();
-await ensureToolchain();
+await ensureToolchain({ usesThisNode: process.argv.includes('--this-node') });
 await step('Installing the dependencies', ...installCommand(...server, ...studio));
 await step('Building the studio', ...buildCommand('studio'));
 await step('Building the server', ...buildCommand('server'));

@@ -2,17 +2,17 @@
  * The engine of a `cluster` command: `ENGINE`, or else a PostgreSQL of its own in the data folder.
  */
 import { mkdirSync } from 'node:fs';
-import { join } from 'node:path';
 import { LocalPostgres } from '@stormglass/node';
 import { CommandFailed } from '../commands/command-failed.ts';
 import type { Config } from '../config/config.ts';
 import { DataLock } from '../data/data-lock.ts';
+import { localClusterFolderOf, localPostgresFolderOf } from '../data/local-cluster-folder.ts';
 
 /** Seven for each of 32 machines, and for the processes that replace them. */
 const CONNECTIONS_MAX = '300';
 
 /** Apart from the data of a single machine, which the same DATA_DIR may hold. */
-export const clusterFolderOf = ({ dataDir }: Config): string => join(dataDir, 'local-cluster');
+export const clusterFolderOf = ({ dataDir }: Config): string => localClusterFolderOf(dataDir);
 
 export interface CommandEngine {
   /** Has the password. */
@@ -43,7 +43,7 @@ export async function withEngine(
   const held = lock(clusterFolderOf(config));
   let own: LocalPostgres | undefined;
   try {
-    const folder = join(clusterFolderOf(config), 'postgres');
+    const folder = localPostgresFolderOf(config.dataDir);
     console.log(`  Starting PostgreSQL in ${folder}`);
     own = await LocalPostgres.start({
       folder,

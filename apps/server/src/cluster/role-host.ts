@@ -116,7 +116,7 @@ export class RoleHost {
       ...options,
       hub,
       entry: WORKER_ENTRY,
-      jail: { codePaths: CODE_PATHS },
+      jail: { codePaths: CODE_PATHS, isRequired: this.#config.isJailRequired },
       onFailedStarts: (failed) =>
         this.#conditions.set('worker-start-failed', failed && describeFailedStarts(failed)),
       report: (message) => hub.transport.send(SCHEDULER, message),

@@ -10,11 +10,12 @@ import type { Config } from '../config/config.ts';
 import { canHoldFile } from '../data/backup-file.ts';
 import { FolderInUse } from '../data/data-lock.ts';
 import { orUndefined } from '../data/files.ts';
-import { HISTORY_FOLDER } from '../data/folder-layout.ts';
+import { folderOfStore, HISTORY_FOLDER } from '../data/folder-layout.ts';
+import { hasLocalCluster, localClusterNotice } from '../data/local-cluster-folder.ts';
 import { Purge } from '../data/purge.ts';
 import { INSTANCE_HEADER, readAddress } from '../data/server-address.ts';
 import { Snapshot } from '../data/snapshot.ts';
-import { ownStoreOf } from '../data/store-marks.ts';
+import { OWN_STORE, ownStoreOf } from '../data/store-marks.ts';
 import { TOKEN_FILE } from '../data/token-file.ts';
 import { CommandFailed } from './command-failed.ts';
 import { openStoppedFolder } from './stopped-folder.ts';
@@ -83,6 +84,8 @@ async function* fromServer({ dataDir, token }: Config, holder: string): AsyncGen
 
 export async function* backupBytesOf(config: Config): AsyncGenerator<Buffer> {
   const { dataDir } = config;
+  if (hasLocalCluster(dataDir) && !existsSync(folderOfStore(dataDir, OWN_STORE)))
+    throw new CommandFailed(localClusterNotice(dataDir).join(' '));
   const remedy = "Name the server's data folder with --data-dir or DATA_DIR.";
   await using folder = await openStoppedFolder(dataDir, remedy).catch((error: unknown) => {
     if (!(error instanceof FolderInUse)) throw error;

@@ -130,6 +130,8 @@ const environment = z.object({
   PREVIEWS: z.enum(['on', 'off']).default('on'),
   /** `offline` uses the installed npm packages only, and never asks a registry. Default `online`. */
   PACKAGES: z.enum(['online', 'offline']).default('online'),
+  /** `required` refuses to run functions and builds without their jail. Default `optional`. */
+  JAIL: z.enum(['optional', 'required']).default('optional'),
   /** When set, every API request needs `Authorization: Bearer <token>` or the cookie of a sign-in. */
   STORMGLASS_TOKEN: z.string().trim().optional(),
   /**
@@ -206,6 +208,7 @@ export interface Config {
   readonly logLevel: string | undefined;
   readonly hasPreviews: boolean;
   readonly arePackagesOffline: boolean;
+  readonly isJailRequired: boolean;
   readonly token: string | undefined;
   readonly secretsKey: string | undefined;
   /** `undefined` allows any host name, because a token is required anyway. */
@@ -317,6 +320,7 @@ export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
     logLevel: values.LOG_LEVEL,
     hasPreviews: values.PREVIEWS === 'on',
     arePackagesOffline: values.PACKAGES === 'offline',
+    isJailRequired: values.JAIL === 'required',
     token,
     secretsKey: values.SECRETS_KEY,
     allowedHosts: isLoopback(host) ? [...new Set(names)] : undefined,

@@ -8,6 +8,7 @@ import type { DefinitionKind } from '../catalog/program.ts';
 import { statusOf, type InvocationRecord } from '../invocations/invocation-record.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { MachineScaling } from '../scaling/machine-scaling.ts';
+import { AnswerCounts } from './answer-counts.ts';
 import { clusterMetrics } from './cluster-metrics.ts';
 import { counter, Counts, Durations, histogram } from './exposition.ts';
 import { MachineMetrics } from './machine-metrics.ts';
@@ -45,11 +46,19 @@ export class Metrics {
     'timeout',
     'overloaded',
     'unavailable',
+    'no-placement',
+    'storage-full',
+    'internal',
   ]);
   readonly #reads = new Counts('outcome', ['hit', 'miss', 'upstream']);
   #attempts = 0;
   #crashes = 0;
   #forwarded = 0;
+  readonly #answers: AnswerCounts;
+
+  constructor(answers = new AnswerCounts()) {
+    this.#answers = answers;
+  }
 
   /** Only `main` has metrics by name: in other spaces the same name means something else. */
   countInvocation(record: InvocationRecord, isInMain: boolean): void {
@@ -134,6 +143,7 @@ export class Metrics {
         'Writes of keys that storage nodes here have taken, as the owner or as a replica.',
         Object.entries(merges).map(([role, count]) => [{ role }, count]),
       ),
+      this.#answers.read(),
       clusterMetrics(status, acceptedWaiting),
       this.machine.read(),
       scalingMetrics(this.scaling?.verdict()),

@@ -49,6 +49,8 @@ interface Waiting extends Job {
   readonly settle: (built: Result<Artifact> | undefined) => void;
 }
 
+const JAIL_OPTIONS = { codePaths: CODE_PATHS, log: SILENT_LOG };
+
 export class BuildProcesses {
   readonly #inTurn = fewAtATime(BUILDS_AT_ONCE);
   readonly #waiting: Waiting[] = [];
@@ -57,7 +59,12 @@ export class BuildProcesses {
     sizeCalculation: ({ code, map }) => code.length + map.length,
   });
   /** The workers' supervisor has said already if there is no jail. */
-  readonly #jail: Promise<Jail | undefined> = openJail({ codePaths: CODE_PATHS, log: SILENT_LOG });
+  #jail: Promise<Jail | undefined> = openJail(JAIL_OPTIONS);
+  readonly #isJailRequired: boolean;
+
+  constructor(isJailRequired = false) {
+    this.#isJailRequired = isJailRequired;
+  }
 
   /** Fails with `syntax-error`, `unsupported-module` or `unavailable`. */
   async build(task: Omit<BuildTask, 'codePaths'>): Promise<Result<Artifact>> {
@@ -100,7 +107,14 @@ export class BuildProcesses {
       `--max-old-space-size=${BUILD_MEMORY_MB_MAX}`,
       ENTRY,
     ];
-    const command = (await this.#jail)?.wrap(node, { environment: ENVIRONMENT, readPaths }) ?? node;
+    const jail = await this.#jail;
+    if (jail === undefined && this.#isJailRequired) {
+      // The server had a jail at its start, so the next probe may well succeed.
+      this.#jail = openJail(JAIL_OPTIONS);
+      const detail = 'The jail for the build did not start, and JAIL=required. Try again.';
+      return fail({ type: 'unavailable', detail });
+    }
+    const command = jail?.wrap(node, { environment: ENVIRONMENT, readPaths }) ?? node;
     const end = await runProgram(command, {
       input: `[${jobs.map(({ input }) => input).join(',')}]`,
       environment: ENVIRONMENT,

@@ -20,10 +20,11 @@ export interface Built {
 
 export class FunctionBuilder {
   readonly #store: PackageStore;
-  readonly #processes = new BuildProcesses();
+  readonly #processes: BuildProcesses;
 
   constructor(settings: PackageSettings) {
     this.#store = new PackageStore(settings);
+    this.#processes = new BuildProcesses(settings.isJailRequired);
   }
 
   /** A failure has the place of the import that it is about. */

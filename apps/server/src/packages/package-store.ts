@@ -32,6 +32,8 @@ export interface PackageSettings {
   readonly folder: string;
   /** The registry is never asked. */
   readonly isOffline: boolean;
+  /** No build runs without its jail. */
+  readonly isJailRequired?: boolean;
 }
 
 export interface WantedPackage {

@@ -4,7 +4,7 @@
  * The process ends on Ctrl-C or SIGTERM, and when its launcher is gone, so that it is never orphaned.
  */
 import type { Server } from 'node:http';
-import { tuneV8 } from '@stormglass/node';
+import { openJail, SILENT_LOG, tuneV8 } from '@stormglass/node';
 import { StoreRefusal } from '@stormglass/runtime';
 import { makeFunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import { pino, type Logger } from 'pino';
@@ -15,8 +15,10 @@ import { MachineEnded } from '../cluster/machines.ts';
 import { CannotStart } from '../config/cannot-start.ts';
 import { readConfig, type Config } from '../config/config.ts';
 import { Conditions } from '../data/conditions.ts';
+import { hasLocalCluster, localClusterNotice } from '../data/local-cluster-folder.ts';
 import { StoreFailed } from '../data/store-failed.ts';
 import { until } from '../forwarding/request-router.ts';
+import type { AnswerCounts } from '../metrics/answer-counts.ts';
 import { prepareClass } from './class-start.ts';
 import { importedTokenOf } from './imported-token.ts';
 import { serveEmbedded } from './serve-embedded.ts';
@@ -82,7 +84,10 @@ function usualBanner(url: string, { host }: Config): readonly string[] {
 function describeCluster({ machines, ring }: Cluster, config: Config): readonly string[] {
   const parts = [count(config.workers, 'worker'), count(ring.nodes.length, 'storage node')];
   if (machines === undefined)
-    return [`${parts.join(', ')}, data in ${config.dataDir}. Ctrl-C stops everything.`];
+    return [
+      `${parts.join(', ')}, data in ${config.dataDir}. Ctrl-C stops everything.`,
+      ...(hasLocalCluster(config.dataDir) ? localClusterNotice(config.dataDir) : []),
+    ];
   return [
     `This is machine ${machines.self}, with ${parts[0]}. The cluster has ` +
       `${count(machines.view().machines.length, 'machine')} and ${parts[1]}.`,
@@ -165,11 +170,12 @@ function start(options: ServeOptions, progress: Progress, end: End): Promise<Run
     return serveEmbedded({ ...own, startCluster: () => startEmbeddedCluster(own.config, logger) });
   }
   const conditions = new Conditions(logger);
-  const startMachine = async (server: Server): Promise<Service> => {
+  const startMachine = async (server: Server, answers: AnswerCounts): Promise<Service> => {
     const { serveMachine } = await import('./serve-machine.ts');
     const token = config.isClass ? await importedTokenOf(config, conditions, logger) : undefined;
     return serveMachine(server, {
       ...prepared(token),
+      answers,
       settings,
       conditions,
       onJoining: () => (progress.isJoinHeldUp = () => obstaclesIn(conditions).length > 0),
@@ -183,6 +189,16 @@ function start(options: ServeOptions, progress: Progress, end: End): Promise<Run
     });
   };
   return serve(options, startMachine, answersWhileStarting(config, conditions));
+}
+
+/** Runs before the start, so that a machine does not join its cluster only to leave it again. */
+async function requireJail(): Promise<void> {
+  await openJail({ codePaths: [], isRequired: true, log: SILENT_LOG }).catch((error: unknown) => {
+    throw new CannotStart(
+      `JAIL=required, but ${error instanceof Error ? error.message : String(error)}. ` +
+        'The remedies are in docs/access.md, under "Without a jail".',
+    );
+  });
 }
 
 /** With an engine, a start can fail for a reason that passes, and its launcher then tries again. */
@@ -210,6 +226,7 @@ export async function runServer(variables: NodeJS.ProcessEnv): Promise<void> {
   const progress: Progress = {};
   const end = installShutdownHandlers(logger, progress);
   try {
+    if (config.isJailRequired) await requireJail();
     const analyzeFunction = makeFunctionAnalyzer();
     progress.server = await start({ config, logger, analyzeFunction }, progress, end);
     const { forClass } = progress;

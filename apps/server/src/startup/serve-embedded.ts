@@ -5,6 +5,7 @@ import type { Server } from 'node:http';
 import { isWildcard } from '../access/network-addresses.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { EndpointsPort } from '../endpoints/endpoints-port.ts';
+import type { AnswerCounts } from '../metrics/answer-counts.ts';
 import {
   appSettingsOf,
   type RunningServer,
@@ -18,7 +19,11 @@ export interface EmbeddedOptions extends ServeOptions {
   readonly startCluster: () => Promise<Cluster>;
 }
 
-async function startService(server: Server, options: EmbeddedOptions): Promise<Service> {
+async function startService(
+  server: Server,
+  answers: AnswerCounts,
+  options: EmbeddedOptions,
+): Promise<Service> {
   const { config } = options;
   const cluster = await options.startCluster();
   let endpoints: EndpointsPort | undefined;
@@ -30,11 +35,13 @@ async function startService(server: Server, options: EmbeddedOptions): Promise<S
       import('./endpoints-port-of.ts'),
     ]);
     endpoints = endpointsPortOf(options);
+    answers.watchEndpoints(endpoints.server);
     const app = await buildApp({
       ...appSettingsOf(options, config.dataDir),
       cluster,
       server,
       endpoints,
+      answers,
     });
     await app.ready();
     endpoints.serve(app.endpoints.route);
@@ -54,4 +61,4 @@ async function startService(server: Server, options: EmbeddedOptions): Promise<S
 }
 
 export const serveEmbedded = (options: EmbeddedOptions): Promise<RunningServer> =>
-  serve(options, (server) => startService(server, options));
+  serve(options, (server, answers) => startService(server, answers, options));

@@ -13,6 +13,7 @@ import { followController, MachinePorts } from '../endpoints/machine-ports.ts';
 import { isForEndpoint } from '../forwarding/destination.ts';
 import { RequestRouter, until } from '../forwarding/request-router.ts';
 import { HistoryThread } from '../history/history-thread.ts';
+import type { AnswerCounts } from '../metrics/answer-counts.ts';
 import { Metrics } from '../metrics/metrics.ts';
 import { endpointsPortOf } from './endpoints-port-of.ts';
 import { appSettingsOf, portOf, type ServeOptions, type Service } from './serve.ts';
@@ -33,9 +34,9 @@ const listenerOf =
 
 export async function serveMachine(
   server: Server,
-  options: ServeOptions & Omit<EngineClusterOptions, 'meter'>,
+  options: ServeOptions & Omit<EngineClusterOptions, 'meter'> & { readonly answers: AnswerCounts },
 ): Promise<Service> {
-  const metrics = new Metrics();
+  const metrics = new Metrics(options.answers);
   const { cluster, whenController, scratchFolder, nowMs, drain } = await startEngineCluster({
     ...options,
     meter: metrics.machine,
@@ -52,6 +53,7 @@ export async function serveMachine(
   countEvents(cluster, metrics, logger);
   const settings = { ...appSettingsOf(options, scratchFolder), server, nowMs, metrics };
   const endpoints = endpointsPortOf(options);
+  options.answers.watchEndpoints(endpoints.server);
   const following = followController(machines, endpoints, portOf(server));
   let ports: MachinePorts | undefined;
   let controllerApp: Promise<FastifyInstance> | undefined;

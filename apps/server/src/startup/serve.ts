@@ -16,6 +16,7 @@ import type { AppDependencies } from '../compose.ts';
 import type { Config } from '../config/config.ts';
 import { historyFileOf, PACKAGES_FOLDER } from '../data/folder-layout.ts';
 import { createServer, KEEP_ALIVE_MS } from '../http/node-http.ts';
+import { AnswerCounts } from '../metrics/answer-counts.ts';
 import { builderLoaderOf } from '../packages/load-builder.ts';
 import type { SecurityConfig } from '../plugins/security.ts';
 import type { EarlyAnswer } from './starting-answers.ts';
@@ -186,6 +187,7 @@ export function appSettingsOf(
     loadBuilder: builderLoaderOf({
       folder: join(config.dataDir, PACKAGES_FOLDER),
       isOffline: config.arePackagesOffline,
+      isJailRequired: config.isJailRequired,
     }),
     security: config,
     workers: config.workers,
@@ -200,13 +202,15 @@ export function appSettingsOf(
 /** Throws {@link CannotListen} if the address cannot be bound; nothing else has started then. */
 export async function serve(
   { config, logger }: ServeOptions,
-  start: (server: Server) => Promise<Service>,
+  start: (server: Server, answers: AnswerCounts) => Promise<Service>,
   answerEarly?: EarlyAnswer,
 ): Promise<RunningServer> {
   const server = await listen(config);
+  const answers = new AnswerCounts();
+  answers.watchApi(server);
   const held = holdRequests(server, logger, answerEarly);
   try {
-    const service = await start(server);
+    const service = await start(server, answers);
     held.passOn(service);
     return {
       url: urlOf(server, config.host),

@@ -9,6 +9,14 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} does not answer, or refuses the token of the scraper.'
 
+      # Without a pod there is no target, and so no `up` that could be 0.
+      - alert: StormglassAbsent
+        expr: absent(up{job=~".*stormglass.*"})
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: 'Prometheus finds no machine of Stormglass to scrape.'
+
       - alert: StormglassNotServing
         expr: stormglass_condition{type=~"engine-unreachable|storage-full|data-missing"} == 1
         # Longer than a failover of the engine.
@@ -37,17 +45,29 @@ groups:
         annotations:
           summary: 'More than five workers of {{ $labels.instance }} have crashed in 15 minutes.'
 
-      # What a function throws is its author's matter, so only the platform's own failures count.
+      # What a function throws is its author's matter, so only the platform's own failures count. A refused
+      # call leaves no run, and a run without a caller has no answer, so each has a share of its own.
       - alert: StormglassCallsRefused
         expr: |
+          sum without (instance, pod, interface, status) (
+            rate(stormglass_http_responses_total{status=~"503|507"}[5m])
+            or rate(stormglass_http_responses_total{interface="lambda", status=~"429|500"}[5m])
+          )
+          / sum without (instance, pod, interface, status) (rate(stormglass_http_responses_total[5m])) > 0.01
+          or
+          sum without (instance, pod, reason) (rate(stormglass_invocations_refused_total[5m]))
+          / sum without (instance, pod, reason, status) (
+            rate(stormglass_invocations_refused_total[5m]) or rate(stormglass_invocations_total[5m])
+          ) > 0.01
+          or
           sum without (instance, pod, type) (
-            rate(stormglass_invocation_failures_total{type=~"overloaded|unavailable|internal"}[5m])
+            rate(stormglass_invocation_failures_total{type=~"overloaded|unavailable|no-placement|storage-full|internal"}[5m])
           )
           / sum without (instance, pod, status) (rate(stormglass_invocations_total[5m])) > 0.01
         for: 5m
         labels: { severity: critical }
         annotations:
-          summary: '{{ $value | humanizePercentage }} of the invocations fail for lack of capacity or storage.'
+          summary: '{{ $value | humanizePercentage }} of the calls are refused, or fail for lack of capacity or storage.'
 
       - alert: StormglassObjectiveMissed
         expr: min without (instance, pod) (stormglass_objective_met) == 0

@@ -36,12 +36,20 @@ labels:
 {{- define "stormglass.scalingBehavior" -}}
 {{- if gt (int .Values.autoscaling.min) (int .Values.autoscaling.max) }}
 {{- fail "autoscaling.min is above autoscaling.max." }}
-{{- end -}}
+{{- end }}
+{{- /* By default Kubernetes ignores a change of up to a tenth. From 1.35 on, each autoscaler may say otherwise. */}}
+{{- $exact := or .Values.autoscaling.hasTolerance (semverCompare ">=1.35.0-0" .Capabilities.KubeVersion.Version) -}}
 scaleUp:
+  {{- if $exact }}
+  tolerance: '0'
+  {{- end }}
   stabilizationWindowSeconds: 0
   policies:
     - { type: Pods, value: 32, periodSeconds: 15 }
 scaleDown:
+  {{- if $exact }}
+  tolerance: '0'
+  {{- end }}
   stabilizationWindowSeconds: 0
   policies:
     - { type: Pods, value: 1, periodSeconds: 60 }

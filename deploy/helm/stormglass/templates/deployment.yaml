@@ -30,6 +30,11 @@ spec:
       enableServiceLinks: false
       # 5 s for the Service to drop the pod, 25 s for its runs, and 8 s for closing.
       terminationGracePeriodSeconds: 50
+      {{- if eq (toString .Values.hostUsers) "false" }}
+      hostUsers: false
+      {{- else if eq (toString .Values.procMount) "Unmasked" }}
+      {{- fail "procMount: Unmasked needs hostUsers: false." }}
+      {{- end }}
       securityContext:
         runAsNonRoot: true
         runAsUser: 1000
@@ -37,6 +42,10 @@ spec:
         fsGroup: 1000
         seccompProfile:
           {{- toYaml .Values.seccompProfile | nindent 10 }}
+        {{- with .Values.appArmorProfile }}
+        appArmorProfile:
+          {{- toYaml . | nindent 10 }}
+        {{- end }}
       {{- with .Values.image.pullSecrets }}
       imagePullSecrets:
         {{- range . }}
@@ -78,6 +87,9 @@ spec:
             - name: CLUSTER_HOST
               valueFrom:
                 fieldRef: { fieldPath: status.podIP }
+            {{- if eq (toString .Values.jail) "required" }}
+            - { name: JAIL, value: required }
+            {{- end }}
             {{- with .Values.machineLabels }}
             - name: LABELS
               value: {{ join "," . | quote }}
@@ -117,6 +129,9 @@ spec:
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
+            {{- if eq (toString .Values.procMount) "Unmasked" }}
+            procMount: Unmasked
+            {{- end }}
             capabilities:
               drop: [ALL]
           volumeMounts:

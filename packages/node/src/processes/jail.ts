@@ -28,6 +28,8 @@ export interface JailOptions {
   readonly socketDirectory?: string;
   /** Absolute paths of the code that workers load, besides Node itself. Mounted read-only. */
   readonly codePaths: readonly string[];
+  /** Nothing may run without the jail. */
+  readonly isRequired?: boolean | undefined;
   readonly log: Log;
 }
 
@@ -37,6 +39,37 @@ const LIBRARY_PATHS = ['/lib', '/lib64', '/usr/lib', '/usr/lib64', '/etc/ld.so.c
 const ISOLATION = ['--unshare-all', '--die-with-parent', '--clearenv', '--cap-drop', 'ALL'];
 /** Runs as `nobody`. Requires a user namespace, which not every machine allows. */
 const UNPRIVILEGED = ['--unshare-user', '--uid', '65534', '--gid', '65534'];
+
+interface Variant {
+  readonly user: readonly string[];
+  /** How the jail gets its /proc, from which a process's memory guards read. */
+  readonly proc: readonly string[];
+  /** Node's arguments, with which it prints its version if the jail is good. */
+  readonly probe: readonly string[];
+}
+
+const OWN_PROC = { proc: ['--proc', '/proc'], probe: ['--version'] };
+
+/**
+ * Linux refuses a new /proc where parts of the present one are masked, as in containers. The present one
+ * then serves, read-only. It lists other processes, but Linux keeps their environments, memory and files from
+ * a process in a user namespace of its own. The probe makes sure of that.
+ */
+const OUTER_PROC = {
+  proc: ['--ro-bind', '/proc', '/proc'],
+  probe: [
+    '--print',
+    `process.memoryUsage.rss(); fs.existsSync('/proc/${process.pid}/root/') ? ` +
+      `"that it sees the server's files" : process.version`,
+  ],
+};
+
+/** The strictest comes first. */
+const VARIANTS: readonly Variant[] = [
+  { user: UNPRIVILEGED, ...OWN_PROC },
+  { user: [], ...OWN_PROC },
+  { user: UNPRIVILEGED, ...OUTER_PROC },
+];
 
 function findBubblewrap(): string | undefined {
   for (const directory of (process.env['PATH'] ?? '').split(delimiter)) {
@@ -51,11 +84,12 @@ function findBubblewrap(): string | undefined {
   return undefined;
 }
 
-function jailWith(bubblewrap: string, user: readonly string[], options: JailOptions): Jail {
+function jailWith(bubblewrap: string, { user, proc }: Variant, options: JailOptions): Jail {
   const { socketDirectory, codePaths } = options;
   const binds = [
     ...LIBRARY_PATHS.flatMap((path) => ['--ro-bind-try', path, path]),
-    ...['--proc', '/proc', '--dev', '/dev', '--tmpfs', '/tmp'],
+    ...proc,
+    ...['--dev', '/dev', '--tmpfs', '/tmp'],
     ...[process.execPath, ...codePaths].flatMap((path) => ['--ro-bind', path, path]),
     ...(socketDirectory === undefined ? [] : ['--bind', socketDirectory, socketDirectory]),
     ...['--chdir', '/'],
@@ -76,8 +110,9 @@ function jailWith(bubblewrap: string, user: readonly string[], options: JailOpti
 }
 
 /** Starts Node in the jail. Returns the reason for a failure, or `undefined` on success. */
-async function probe(jail: Jail): Promise<string | undefined> {
-  const [command = '', ...rest] = jail.wrap([process.execPath, '--version'], { environment: {} });
+async function probe(jail: Jail, nodeArguments: readonly string[]): Promise<string | undefined> {
+  const node = [process.execPath, ...nodeArguments];
+  const [command = '', ...rest] = jail.wrap(node, { environment: {} });
   try {
     const { stdout } = await promisify(execFile)(command, rest, { timeout: PROBE_TIMEOUT_MS });
     return stdout.trim() === process.version ? undefined : `it printed ${stdout}`;
@@ -86,23 +121,31 @@ async function probe(jail: Jail): Promise<string | undefined> {
   }
 }
 
-/** Returns the strictest jail that works on this machine. If none does, warns and returns `undefined`. */
-export async function openJail(options: JailOptions): Promise<Jail | undefined> {
-  const { log } = options;
-  const bubblewrap = process.platform === 'linux' ? findBubblewrap() : undefined;
-  if (bubblewrap === undefined) {
-    log.warn({}, 'bubblewrap is not installed: workers run without a jail');
-    return undefined;
+function withoutJail(options: JailOptions, cause: string, reasons: readonly string[]): undefined {
+  if (options.isRequired === true) {
+    // The last line of a reason is bubblewrap's own, and the first repeats the command.
+    const said = new Set(reasons.map((reason) => reason.trim().split('\n').at(-1)));
+    throw new Error(said.size === 0 ? cause : `${cause} (${[...said].join('; ')})`);
   }
+  options.log.warn(reasons.length === 0 ? {} : { reasons }, `${cause}: workers run without a jail`);
+  return undefined;
+}
+
+/**
+ * Returns the strictest jail that works on this machine. If none does, it warns and returns `undefined`, or
+ * rejects with the cause if the jail is required.
+ */
+export async function openJail(options: JailOptions): Promise<Jail | undefined> {
+  const bubblewrap = process.platform === 'linux' ? findBubblewrap() : undefined;
+  if (bubblewrap === undefined) return withoutJail(options, 'bubblewrap is not installed', []);
   const reasons: string[] = [];
-  for (const user of [UNPRIVILEGED, []]) {
-    const jail = jailWith(bubblewrap, user, options);
-    const reason = await probe(jail);
+  for (const variant of VARIANTS) {
+    const jail = jailWith(bubblewrap, variant, options);
+    const reason = await probe(jail, variant.probe);
     if (reason === undefined) return jail;
     reasons.push(reason);
   }
-  log.warn({ reasons }, 'bubblewrap does not work here: workers run without a jail');
-  return undefined;
+  return withoutJail(options, 'bubblewrap does not work here', reasons);
 }
 
 const childPid = /"child-pid": (?<pid>\d+)/u;

@@ -39,6 +39,8 @@ export interface ProcessPoolOptions {
   readonly entry: string;
   readonly directory: SocketDirectory;
   readonly jail: Jail | undefined;
+  /** Otherwise the pool gives up a jail in which no worker has ever started. */
+  readonly isJailRequired?: boolean | undefined;
   /** How many processes stand by. */
   readonly spares: number;
   readonly log: Log;
@@ -288,7 +290,7 @@ export class ProcessPool {
 
   #onFailed(reason: string, hadJail: boolean): void {
     let count = this.#failedStarts?.count ?? 0;
-    if (hadJail && !this.#hasJailWorked) {
+    if (hadJail && !this.#hasJailWorked && this.#options.isJailRequired !== true) {
       if (this.#jail !== undefined) {
         this.#options.log.warn(
           { reason },

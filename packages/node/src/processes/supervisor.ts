@@ -96,7 +96,7 @@ export interface SupervisorOptions {
   /** A worker is killed if its watchdog is silent for this many milliseconds. Default 15,000. */
   readonly heartbeatTimeoutMs?: number | undefined;
   /** The code that a jailed worker may read, or `false` to start workers without a jail. */
-  readonly jail: Pick<JailOptions, 'codePaths'> | false;
+  readonly jail: Pick<JailOptions, 'codePaths' | 'isRequired'> | false;
 }
 
 export class Supervisor {
@@ -141,7 +141,9 @@ export class Supervisor {
       options.jail === false
         ? undefined
         : await openJail({ ...options.jail, socketDirectory: directory.path, log });
-    const processes = new ProcessPool({ entry, directory, jail, spares, log, onFailedStarts });
+    const isJailRequired = options.jail !== false && options.jail.isRequired;
+    const pool = { entry, directory, jail, isJailRequired, spares, log, onFailedStarts };
+    const processes = new ProcessPool(pool);
     const supervisor = new Supervisor(options, directory, processes);
     supervisor.#listener = await WorkerListener.open({
       path: directory.socketPath(SERVER_SOCKET),

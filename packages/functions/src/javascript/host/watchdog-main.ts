@@ -1,7 +1,7 @@
 /**
  * The watchdog's thread; start-watchdog.ts says what it ends and why.
  */
-import { readdirSync, readFileSync, writeSync } from 'node:fs';
+import { readdirSync, readFileSync, readlinkSync, writeSync } from 'node:fs';
 import { parentPort, workerData } from 'node:worker_threads';
 import type { ThreadReport } from '@stormglass/runtime';
 import type { WatchdogReport, WatchdogThreadData } from './start-watchdog.ts';
@@ -173,6 +173,17 @@ function die(): void {
   process.kill(process.pid, 'SIGKILL');
 }
 
+/** In a jail with its container's /proc, the main thread has another id there than `process.pid`. */
+function mainThreadId(): number | string {
+  try {
+    return readlinkSync('/proc/self');
+  } catch {
+    return process.pid;
+  }
+}
+
+const MAIN_THREAD = mainThreadId();
+
 /** A thread's /proc stat line, from the state field on. `undefined` outside Linux. */
 function threadStat(thread: number | string): string | undefined {
   try {
@@ -185,7 +196,7 @@ function threadStat(thread: number | string): string | undefined {
 
 /** Known on Linux only; elsewhere a parked thread is ended at its deadline. */
 function mainThreadState(): 'asleep' | 'awake' | 'unknown' {
-  const stat = threadStat(process.pid);
+  const stat = threadStat(MAIN_THREAD);
   if (stat === undefined) return 'unknown';
   return stat.startsWith('S') ? 'asleep' : 'awake';
 }
@@ -212,7 +223,7 @@ const [USER_FIELD, SYSTEM_FIELD] = [11, 12];
  * process's.
  */
 function mainThreadCpuMs(): number {
-  const fields = threadStat(process.pid)?.split(' ');
+  const fields = threadStat(MAIN_THREAD)?.split(' ');
   if (fields === undefined) return cpuMs();
   return (Number(fields[USER_FIELD]) + Number(fields[SYSTEM_FIELD])) * MS_PER_TICK;
 }
