@@ -4,6 +4,7 @@
 import { execFile } from 'node:child_process';
 import {
   cpSync,
+  mkdirSync,
   mkdtempSync,
   readdirSync,
   readFileSync,
@@ -270,6 +271,8 @@ test('a wrong file or folder is refused, and nothing changes', async ({
   expect(await run(['backup', '.'])).toEqual(refused('is a folder'));
   expect(await run(['backup', 'absent/b'])).toEqual(refused('does not exist'));
   expect(await run(['backup', 'b', '--data-dir', 'typo'])).toEqual(refused('has no data'));
+  mkdirSync(join(folder, 'local/local-cluster/postgres'), { recursive: true });
+  expect(await run(['backup', 'b', '--data-dir', 'local'])).toEqual(refused('cluster export'));
   expect(await run(['backup', 'b'])).toMatchObject({ code: 0 });
   expect(await run(['backup', 'b'])).toMatchObject({ code: 0 });
   await api.putKey('k', 'after');

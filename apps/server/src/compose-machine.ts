@@ -25,6 +25,7 @@ import { keyRoutes } from './routes/keys.ts';
 import { isForMachine } from './routes/machine-requests.ts';
 import { MachineScaling } from './scaling/machine-scaling.ts';
 import { manageMachineServices } from './spaces/machine-services.ts';
+import type { MachineTracing } from './telemetry/machine-tracing.ts';
 
 export async function buildMachineApp(
   dependencies: AppDependencies & { readonly metrics: Metrics; readonly nowMs: () => number },
@@ -59,7 +60,12 @@ export async function buildMachineApp(
         : undefined,
     onBug,
   });
-  connectOutbound(dependencies.cluster, outbound);
+  let tracing: MachineTracing | undefined;
+  connectOutbound(dependencies.cluster, outbound, (run) => tracing?.traceparentOf(run));
+  if (dependencies.telemetry !== undefined) {
+    const { traceOnMachine } = await import('./telemetry/machine-tracing.ts');
+    tracing = traceOnMachine(dependencies.telemetry, dependencies.cluster);
+  }
   await cipher.load();
   app.addHook('onClose', close);
   app.addHook('onClose', async () => {
@@ -70,7 +76,13 @@ export async function buildMachineApp(
   // It knows the token and nobody's cookie, since requests with one go to the controller.
   const signIns = new SignIns({ store: memoryStore(), warn: onBug, token: security.token, nowMs });
   addSecurity(app, security, signIns);
-  addEndpointsApp(app, { spaces: { main: services }, codec, token: security.token, nowMs });
+  addEndpointsApp(app, {
+    spaces: { main: services },
+    codec,
+    token: security.token,
+    nowMs,
+    tracing,
+  });
   const context = { ...services, metrics, nowMs };
   const endpoints = [
     ...invokeRoutes(context),

@@ -302,13 +302,29 @@ function watchTombstones(
   return compactions;
 }
 
+async function startTraceExport(
+  { cluster, spaces }: ServerContext,
+  telemetry: TelemetrySettings,
+  logger: Logger,
+) {
+  const { exportTraces } = await import('./telemetry/export-traces.ts');
+  return exportTraces(telemetry, cluster, logger, (space, invocation) => {
+    const services = spaces.findById(space)?.openedServices;
+    const trigger = services?.invocations.find(invocation)?.trigger;
+    return trigger !== undefined && services?.triggers.get(trigger)?.schedule !== undefined;
+  });
+}
+
 export async function buildApp(dependencies: AppDependencies): Promise<FastifyInstance> {
   const { app, codec, addLastRoutes } = makeApp(dependencies);
   const { context, close } = makeContext(
     dependencies,
     dependencies.endpoints ?? ownEndpointsPort(app),
   );
+  const { telemetry, logger } = dependencies;
+  const traces = telemetry && (await startTraceExport(context, telemetry, logger));
   addEndpointsApp(app, {
+    tracing: traces?.tracing,
     spaces: { main: context.spaces.main.services, find: (name) => context.spaces.find(name) },
     codec,
     token: dependencies.security.token,
@@ -320,7 +336,7 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
     settingsOf: (space) => outboundSettingsOf(context.spaces, space),
     onBug: (err) => dependencies.logger.error({ err }, 'bug'),
   });
-  connectOutbound(context.cluster, outbound);
+  connectOutbound(context.cluster, outbound, traces?.tracing?.traceparentOf);
   app.addHook('onClose', async () => {
     context.cluster.client.outbound.close();
     await Promise.all([context.spaces.close(), context.lessons.close(), context.solutions.close()]);
@@ -328,13 +344,7 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
     context.cipher.close();
     close?.();
   });
-  if (dependencies.telemetry !== undefined) {
-    const { exportTraces } = await import('./telemetry/export-traces.ts');
-    app.addHook(
-      'onClose',
-      exportTraces(dependencies.telemetry, context.cluster, dependencies.logger),
-    );
-  }
+  if (traces !== undefined) app.addHook('onClose', traces.close);
   const autoscaler = addAutoscaler(app, context, dependencies);
   const { signIns } = context;
   await Promise.all([

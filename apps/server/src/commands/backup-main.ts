@@ -8,6 +8,7 @@ import { CannotStart } from '../config/cannot-start.ts';
 import { readConfig } from '../config/config.ts';
 import { UnreadableBackup } from '../data/backup-file.ts';
 import { BACK_UP_THE_ENGINE, RESTORE_THE_ENGINE } from '../data/cluster-backups.ts';
+import { hasLocalCluster, localClusterNotice } from '../data/local-cluster-folder.ts';
 import { backUp } from './backup.ts';
 import { CommandFailed } from './command-failed.ts';
 import { restore } from './restore.ts';
@@ -48,6 +49,8 @@ try {
       `ENGINE is set. ${verb === 'restore' ? RESTORE_THE_ENGINE : BACK_UP_THE_ENGINE}`,
     );
   await (verb === 'restore' ? restore : backUp)(read.config, file);
+  const { dataDir } = read.config;
+  if (hasLocalCluster(dataDir)) console.error(localClusterNotice(dataDir).join(' '));
 } catch (error) {
   console.error(messageOf(error));
   process.exit(1);

@@ -8,7 +8,6 @@ import { text } from 'node:stream/consumers';
 import type { Config } from '../config/config.ts';
 import { BACKUP_BEGINNING, checkBackup } from '../data/backup-file.ts';
 import { flushToDisk, sizeOf } from '../data/files.ts';
-import { hasLocalCluster, localClusterNotice } from '../data/local-cluster-folder.ts';
 import { backupBytesOf } from './backup-sources.ts';
 import { CommandFailed } from './command-failed.ts';
 import { withProgress } from './progress-line.ts';
@@ -51,7 +50,6 @@ export async function backUp(config: Config, file: string): Promise<void> {
   renameSync(partial, file);
   flushToDisk(dirname(file));
   for (const omission of omissions) console.error(omission);
-  if (hasLocalCluster(config.dataDir)) console.error(localClusterNotice(config.dataDir).join(' '));
   console.log(
     `The backup is in ${file} (${sizeText(sizeOf(file))}). Keep it private: it has the server's secrets.`,
   );

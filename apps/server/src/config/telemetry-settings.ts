@@ -10,6 +10,9 @@ export interface TelemetrySettings {
   readonly sampler: string;
   readonly samplerArgument: string | undefined;
   readonly delayMs: string | undefined;
+  readonly batchSpansMax: string | undefined;
+  readonly queueSpansMax: string | undefined;
+  readonly exportTimeoutMs: string | undefined;
 }
 
 /** `undefined` if no traces are to be exported. A wrong value stops no start, as OpenTelemetry asks. */
@@ -27,5 +30,8 @@ export function readTelemetrySettings(variables: NodeJS.ProcessEnv): TelemetrySe
     sampler: of('TRACES_SAMPLER') ?? 'parentbased_always_on',
     samplerArgument: of('TRACES_SAMPLER_ARG'),
     delayMs: of('BSP_SCHEDULE_DELAY'),
+    batchSpansMax: of('BSP_MAX_EXPORT_BATCH_SIZE'),
+    queueSpansMax: of('BSP_MAX_QUEUE_SIZE'),
+    exportTimeoutMs: of('BSP_EXPORT_TIMEOUT'),
   };
 }

@@ -7,7 +7,9 @@ import { identifyRequest, type RequestIdentity } from '@stormglass/runtime';
 import { ENDPOINT_HEADER } from '../forwarding/destination.ts';
 import type { BodyCodec } from '../http/body-codec.ts';
 import { type Content, type ContentToRead, keyOf } from '../http/read-content.ts';
+import { traceparentOf } from '../http/traceparent.ts';
 import { inTraceOf } from '../invocations/invocation-service.ts';
+import type { MachineTracing } from '../telemetry/machine-tracing.ts';
 import { fillPorts, type Port, type PortValues } from '../triggers/ports.ts';
 import { headersForFunction } from './credentials.ts';
 import { type Address, NOTHING_HERE } from './endpoint-address.ts';
@@ -28,6 +30,7 @@ export interface CallDependencies {
   /** Whether a text is an API key's secret or the server's token. */
   readonly isCredential: (text: string) => boolean;
   readonly nowMs: () => number;
+  readonly tracing?: MachineTracing | undefined;
 }
 
 const WHOLE_REQUEST = 'request';
@@ -146,6 +149,18 @@ export async function callEndpoint(
     ? await address.use(() => invocations.submit(bound, identity.value, false))
     : fail(identity.failure);
   if (!submitted.ok) refuseRequest(response, submitted.failure);
-  else if ('answer' in submitted.value)
-    respondWithRun(response, route, submitted.value.answer, submitted.value.status === 'replayed');
+  else if ('answer' in submitted.value) {
+    const { answer, status } = submitted.value;
+    respondWithRun(response, route, answer, status === 'replayed');
+    if (status === 'replayed') return;
+    deps.tracing?.onAnswered(
+      {
+        invocation: answer.invocation,
+        method: parts.method,
+        route: route.http.path,
+        status: response.statusCode,
+      },
+      traceparentOf(headers['traceparent']),
+    );
+  }
 }

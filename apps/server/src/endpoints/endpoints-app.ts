@@ -26,6 +26,7 @@ export interface EndpointsAppOptions {
   readonly codec: BodyCodec;
   readonly token: string | undefined;
   readonly nowMs: () => number;
+  readonly tracing?: CallDependencies['tracing'];
   readonly onBug: (error: unknown) => void;
 }
 
@@ -67,11 +68,11 @@ export class EndpointsApp {
   readonly #calls: CallDependencies;
 
   constructor(options: EndpointsAppOptions) {
-    const { codec, nowMs, token } = options;
+    const { codec, nowMs, token, tracing } = options;
     this.#options = options;
     const isCredential = (text: string): boolean =>
       isApiKeySecret(text) || (token !== undefined && isSameSecret(text, token));
-    this.#calls = { codec, nowMs, isCredential };
+    this.#calls = { codec, nowMs, isCredential, tracing };
   }
 
   readonly route = (request: IncomingMessage, response: ServerResponse): void => {

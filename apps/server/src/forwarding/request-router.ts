@@ -76,6 +76,8 @@ export interface RequestRouterOptions {
   readonly machines: Machines;
   readonly hasToken: boolean;
   readonly onForwarded: () => void;
+  /** Another machine has opened a tunnel for its clients' requests. */
+  readonly onTunnel?: (tunnel: Duplex) => void;
 }
 
 export interface MachineApp {
@@ -107,6 +109,7 @@ export class RequestRouter {
     this.#stalled = new StalledRequests(heldUpMs, ENGINE_STORE_TIMEOUT_MS);
     machines.peers.onTunnel((tunnel) => {
       this.#tunnels.add(tunnel);
+      options.onTunnel?.(tunnel);
       server.emit('connection', tunnel);
     });
     machines.peers.serve(CLOSING, async (body) => {

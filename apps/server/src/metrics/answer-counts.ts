@@ -2,7 +2,7 @@
  * Counts the answers that leave this machine's ports, whoever wrote them: an app, the router, or the start-up.
  */
 import type { IncomingMessage, Server } from 'node:http';
-import { Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
 import { counter, Counts } from './exposition.ts';
 
 /** The statuses that alerts read exist from the start. */
@@ -18,10 +18,16 @@ export class AnswerCounts {
     lambda: new Counts('status', KNOWN),
   };
 
-  /** A request that came through a tunnel is counted by the machine that its client reached. */
+  readonly #tunnels = new WeakSet<Duplex>();
+
+  /** A request that comes through a tunnel is counted by the machine that its client reached. */
+  leaveOut(tunnel: Duplex): void {
+    this.#tunnels.add(tunnel);
+  }
+
   watchApi(server: Server): void {
     this.#watch(server, ({ url = '', socket }) =>
-      socket instanceof Socket && !REPORT.test(url) ? this.#of.api : undefined,
+      this.#tunnels.has(socket) || REPORT.test(url) ? undefined : this.#of.api,
     );
   }
 

@@ -4,6 +4,7 @@
  */
 import { isUtf8 } from 'node:buffer';
 import { createHash } from 'node:crypto';
+import type { InvocationId } from '@stormglass/core';
 import type {
   FetchOutcome,
   FetchRequest,
@@ -37,15 +38,32 @@ const digest = ({ method, url, headers, redirect, isBase64Encoded, body }: Fetch
     .update(body ?? '')
     .digest('base64url');
 
+/** A function that sends a `traceparent` of its own keeps it. */
+const inTrace = (
+  headers: FetchRequest['headers'],
+  traceparent: string | undefined,
+): FetchRequest['headers'] =>
+  traceparent === undefined || headers.some(([name]) => name.toLowerCase() === 'traceparent')
+    ? headers
+    : [...headers, ['traceparent', traceparent]];
+
 /** Call it before any run starts in this process. A later call replaces an earlier one. */
-export function connectOutbound({ client }: Pick<Cluster, 'client'>, outbound: Outbound): void {
+export function connectOutbound(
+  { client }: Pick<Cluster, 'client'>,
+  outbound: Outbound,
+  traceparentOf?: (invocation: InvocationId) => string | undefined,
+): void {
   client.outbound.connect({
     digest,
-    send: ({ space }, { body, isBase64Encoded, ...head }, limits) => {
+    send: ({ space, invocation }, { body, isBase64Encoded, ...head }, limits) => {
       const aborter = new AbortController();
       const sent = outbound.send(
         space,
-        { ...head, body: isBase64Encoded ? Buffer.from(body ?? '', 'base64') : body },
+        {
+          ...head,
+          headers: inTrace(head.headers, traceparentOf?.(invocation)),
+          body: isBase64Encoded ? Buffer.from(body ?? '', 'base64') : body,
+        },
         { ...limits, signal: aborter.signal },
       );
       return { outcome: sent.then(outcomeOf), abort: () => aborter.abort() };

@@ -49,6 +49,7 @@ export async function serveMachine(
     machines,
     hasToken: config.token !== undefined,
     onForwarded: () => metrics.countForwarded(),
+    onTunnel: (tunnel) => options.answers.leaveOut(tunnel),
   });
   countEvents(cluster, metrics, logger);
   const settings = { ...appSettingsOf(options, scratchFolder), server, nowMs, metrics };

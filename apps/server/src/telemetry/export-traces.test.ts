@@ -1,7 +1,8 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { readTelemetrySettings } from '../config/telemetry-settings.ts';
 import { startMockService } from '../testkit/mock-service.ts';
 import { makeTestApp } from '../testkit/test-app.ts';
+import { call, endpointsOf } from '../testkit/test-endpoints.ts';
 
 const TRACE = '4bf92f3577b34da6a3ce929d0e0e4736';
 const PARENT = '00f067aa0ba902b7';
@@ -23,9 +24,11 @@ async function spansAfter(work, variables = {}) {
     await work(server.send);
   }
   for (const { url } of collector.received) expect(url).toBe('/v1/traces');
-  return collector.received
-    .flatMap(({ body }) => JSON.parse(body).resourceSpans)
-    .flatMap(({ scopeSpans }) => scopeSpans.flatMap(({ spans }) => spans));
+  return collector.received.flatMap(({ body }, batch) =>
+    JSON.parse(body).resourceSpans.flatMap(({ resource, scopeSpans }) =>
+      scopeSpans.flatMap(({ spans }) => spans.map((span) => ({ ...span, resource, batch }))),
+    ),
+  );
 }
 
 const runComposition = (send, headers = {}) =>
@@ -82,4 +85,49 @@ test('the sampler and the caller decide which runs are exported; a bad header is
     { OTEL_TRACES_SAMPLER: 'parentbased_traceidratio', OTEL_TRACES_SAMPLER_ARG: '0' },
   );
   expect(spans.map(({ traceId }) => traceId)).toEqual([TRACE, TRACE, TRACE]);
+});
+
+test('an endpoint’s span has the request’s facts, and a fetch continues its trace', async () => {
+  const service = await startMockService();
+  const spans = await spansAfter(async (send) => {
+    await send('PUT', '/api/v1/outbound-hosts', { hosts: [service.host] });
+    const source = `async () => (await fetch('${service.url}')).status`;
+    const base = await endpointsOf(send).serve('f', source, { path: '/orders/{id}' });
+    for (const headers of [{}, { traceparent: `00-${TRACE}-${PARENT}-01` }])
+      await call(`${base}/orders/7`, { method: 'POST', headers });
+  });
+  const runs = spans.filter(({ name }) => name === 'run f');
+  expect(runs.map(({ traceId }) => traceId)).toContain(TRACE);
+  expect(service.received.map(({ headers }) => headers.traceparent).toSorted()).toEqual(
+    runs.map(({ traceId, spanId }) => `00-${traceId}-${spanId}-01`).toSorted(),
+  );
+  expect(attributesOf(runs[0])).toMatchObject({
+    'faas.trigger': 'http',
+    'http.request.method': 'POST',
+    'http.route': '/orders/{id}',
+    'http.response.status_code': 200,
+  });
+  expect(attributesOf(runs[0].resource)).toMatchObject({
+    'service.version': expect.stringMatching(/^\d+\.\d+/u),
+    'service.instance.id': expect.stringContaining(String(process.pid)),
+  });
+});
+
+test('a schedule’s span serves no request, and batches have the size that is asked for', async () => {
+  const INTERNAL = 1;
+  const spans = await spansAfter(
+    async (send) => {
+      const source = `export default (cloud) => cloud.put('ran', true)`;
+      await send('PUT', '/api/v1/functions/f', { source });
+      const schedule = { at: new Date(Date.now() + 50).toISOString() };
+      await send('PUT', '/api/v1/triggers/t', { function: 'f', schedule });
+      const hasEnded = async () =>
+        (await send('GET', '/api/v1/invocations')).body.includes('"succeeded"');
+      await vi.waitUntil(hasEnded, { timeout: 10_000 });
+    },
+    { OTEL_BSP_MAX_EXPORT_BATCH_SIZE: '1' },
+  );
+  const run = spans.find(({ name }) => name === 'run f');
+  expect([run.kind, attributesOf(run)['faas.trigger']]).toEqual([INTERNAL, 'timer']);
+  expect(spans.map(({ batch }) => batch)).toEqual([0, 1]);
 });

@@ -1,6 +1,7 @@
 /**
  * Sends the spans of runs to an OpenTelemetry collector. This module is loaded only if one is named.
  */
+import { hostname } from 'node:os';
 import { ExportResultCode } from '@opentelemetry/core';
 import { OTLPTraceExporter as JsonExporter } from '@opentelemetry/exporter-trace-otlp-http';
 import { OTLPTraceExporter as ProtobufExporter } from '@opentelemetry/exporter-trace-otlp-proto';
@@ -10,21 +11,19 @@ import {
   envDetector,
   resourceFromAttributes,
 } from '@opentelemetry/resources';
-import {
-  BatchSpanProcessor,
-  ParentBasedSampler,
-  type Sampler,
-  type SpanExporter,
-  TraceIdRatioBasedSampler,
-  TracerProvider,
-} from '@opentelemetry/sdk-trace';
+import { BatchSpanProcessor, type SpanExporter, TracerProvider } from '@opentelemetry/sdk-trace';
 import type { Logger } from 'pino';
 import type { Cluster } from '../cluster/cluster.ts';
+import { releaseOf } from '../cluster/release.ts';
 import type { TelemetrySettings } from '../config/telemetry-settings.ts';
-import { RunSpans } from './run-spans.ts';
+import { ANSWERED, answered, type MachineTracing, traceOnMachine } from './machine-tracing.ts';
+import { RunIds, samplerOf } from './run-context.ts';
+import { type IsScheduled, RunSpans } from './run-spans.ts';
 
 /** Spans that wait for the collector. Further ones are dropped, so that no run waits. */
-const QUEUE_SPANS_MAX = 20_000;
+const QUEUE_SPANS_DEFAULT = 20_000;
+const BATCH_SPANS_DEFAULT = 512;
+const EXPORT_TIMEOUT_MS_DEFAULT = 30_000;
 const DELAY_MS_DEFAULT = 1_000;
 /** A collector that hangs must not hold up the server's stop. */
 const CLOSE_MS_MAX = 2_000;
@@ -33,17 +32,8 @@ const EXPORTERS = new Map([
   ['http/json', JsonExporter],
 ]);
 
-function samplerOf({ sampler, samplerArgument = '1' }: TelemetrySettings): Sampler | undefined {
-  const name = sampler.replace(/^parentbased_/u, '');
-  const ratio = new Map([
-    ['always_on', 1],
-    ['always_off', 0],
-    ['traceidratio', Number(samplerArgument)],
-  ]).get(name);
-  if (ratio === undefined || !(ratio >= 0 && ratio <= 1)) return undefined;
-  const root = new TraceIdRatioBasedSampler(ratio);
-  return name === sampler ? root : new ParentBasedSampler({ root });
-}
+const countOf = (text: string | undefined, otherwise: number): number =>
+  Number.isSafeInteger(Number(text)) && Number(text) > 0 ? Number(text) : otherwise;
 
 /** Logs when exports begin to fail, and not each failure. */
 function warningOnce(exporter: SpanExporter, logger: Logger): SpanExporter {
@@ -64,7 +54,12 @@ function warningOnce(exporter: SpanExporter, logger: Logger): SpanExporter {
   };
 }
 
-function makeProvider(settings: TelemetrySettings, logger: Logger): TracerProvider | string {
+function makeProvider(
+  settings: TelemetrySettings,
+  logger: Logger,
+  idGenerator: RunIds,
+  machine: string | undefined,
+): TracerProvider | string {
   const { url, protocol } = settings;
   const Exporter = EXPORTERS.get(protocol);
   const sampler = samplerOf(settings);
@@ -74,36 +69,62 @@ function makeProvider(settings: TelemetrySettings, logger: Logger): TracerProvid
     return `OTEL_EXPORTER_OTLP_PROTOCOL is ${protocol}, and not http/protobuf or http/json`;
   if (sampler === undefined)
     return 'OTEL_TRACES_SAMPLER is no standard sampler, or OTEL_TRACES_SAMPLER_ARG no number from 0 to 1';
+  const maxQueueSize = countOf(settings.queueSpansMax, QUEUE_SPANS_DEFAULT);
   const processor = new BatchSpanProcessor({
     exporter: warningOnce(new Exporter({ url }), logger),
-    maxQueueSize: QUEUE_SPANS_MAX,
+    maxQueueSize,
+    maxExportBatchSize: Math.min(
+      maxQueueSize,
+      countOf(settings.batchSpansMax, BATCH_SPANS_DEFAULT),
+    ),
+    exportTimeoutMillis: countOf(settings.exportTimeoutMs, EXPORT_TIMEOUT_MS_DEFAULT),
     scheduledDelayMillis: Number(settings.delayMs) || DELAY_MS_DEFAULT,
   });
+  const service = {
+    'service.name': 'stormglass',
+    'service.version': releaseOf(),
+    'service.instance.id': `${hostname()}/${machine ?? process.pid}`,
+  };
   const resource = defaultResource()
-    .merge(resourceFromAttributes({ 'service.name': 'stormglass' }))
+    .merge(resourceFromAttributes(service))
     .merge(detectResources({ detectors: [envDetector] }));
-  return new TracerProvider({ resource, sampler, spanProcessors: [processor] });
+  return new TracerProvider({ resource, sampler, idGenerator, spanProcessors: [processor] });
 }
 
-/** Exports the runs of all spaces until the returned function is called, which sends the last spans. */
+export interface TraceExport {
+  readonly tracing: MachineTracing | undefined;
+  /** Sends the last spans. */
+  readonly close: () => Promise<void>;
+}
+
+/** Exports the runs of all spaces. */
 export function exportTraces(
   settings: TelemetrySettings,
-  { router, startedAtMs, whenLogged }: Cluster,
+  cluster: Cluster,
   logger: Logger,
-): () => Promise<void> {
-  const provider = makeProvider(settings, logger);
+  isScheduled: IsScheduled,
+): TraceExport {
+  const { router, startedAtMs, whenLogged, machines } = cluster;
+  const ids = new RunIds();
+  const provider = makeProvider(settings, logger, ids, machines?.self);
   if (typeof provider === 'string') {
     logger.error(`${provider}, so no traces are exported`);
-    return () => Promise.resolve();
+    return { tracing: undefined, close: () => Promise.resolve() };
   }
-  const spans = new RunSpans(provider.getTracer('stormglass'), startedAtMs);
+  const spans = new RunSpans(provider.getTracer('stormglass'), startedAtMs, ids, isScheduled);
   const stopListening = router.onAppend(spans.add);
-  return async () => {
+  const stopServing = machines?.peers.serve(ANSWERED, async (body) => {
+    spans.addAnswer(answered.parse(body));
+    return null;
+  });
+  const close = async (): Promise<void> => {
     await whenLogged();
     stopListening();
+    stopServing?.();
     spans.close();
     const timeUp = new Promise((resolve) => void setTimeout(resolve, CLOSE_MS_MAX).unref());
     // The exporter has logged a failure already.
     await Promise.race([provider.shutdown().catch(() => undefined), timeUp]);
   };
+  return { tracing: traceOnMachine(settings, cluster, spans.addAnswer), close };
 }

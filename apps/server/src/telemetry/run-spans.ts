@@ -4,7 +4,6 @@
  */
 import {
   type Attributes,
-  defaultTextMapGetter,
   type HrTime,
   ROOT_CONTEXT,
   type Span,
@@ -13,10 +12,14 @@ import {
   trace,
   type Tracer,
 } from '@opentelemetry/api';
-import { W3CTraceContextPropagator } from '@opentelemetry/core';
 import type { LogEntry, RuntimeEvent } from '@stormglass/contract';
-import { type InvocationId, MAIN_SPACE } from '@stormglass/core';
+import { type InvocationId, MAIN_SPACE, type SpaceId } from '@stormglass/core';
 import { LRUCache } from 'lru-cache';
+import type { Answered } from './machine-tracing.ts';
+import { callerOf, type RunIds } from './run-context.ts';
+
+/** Whether a schedule has started a run that is under way. */
+export type IsScheduled = (space: SpaceId, invocation: InvocationId) => boolean;
 
 type EventOf<Kind> = Extract<RuntimeEvent, { kind: Kind }>;
 
@@ -46,14 +49,19 @@ function markFailed(span: Span, type: string, message: string): void {
 export class RunSpans {
   readonly #tracer: Tracer;
   readonly #startedAtMs: number;
-  readonly #propagator = new W3CTraceContextPropagator();
+  readonly #ids: RunIds;
+  readonly #isScheduled: IsScheduled;
+  /** An answer may overtake the events of its run, so it waits here for the span's end. */
+  readonly #answers = new LRUCache<InvocationId, Answered>({ max: RUNS_MAX });
   readonly #runs = new LRUCache<InvocationId, Run>({
     max: RUNS_MAX,
-    dispose: (run) => this.#end(run),
+    dispose: (run, invocation) => this.#end(run, invocation),
   });
 
   /** @param startedAtMs the wall time from which `at` of events counts */
-  constructor(tracer: Tracer, startedAtMs: number) {
+  constructor(tracer: Tracer, startedAtMs: number, ids: RunIds, isScheduled: IsScheduled) {
+    this.#ids = ids;
+    this.#isScheduled = isScheduled;
     this.#tracer = tracer;
     this.#startedAtMs = startedAtMs;
   }
@@ -73,6 +81,10 @@ export class RunSpans {
     this.#follow(run, entry.event(), at);
   };
 
+  readonly addAnswer = (answer: Answered): void => {
+    this.#answers.set(answer.invocation, answer);
+  };
+
   /** Ends the spans of all runs, also of those under way. */
   close(): void {
     this.#runs.clear();
@@ -82,16 +94,18 @@ export class RunSpans {
     const { dag, invocation, traceparent } = event;
     const isFunction = dag.startsWith(FUNCTION_LABEL);
     const name = isFunction ? dag.slice(FUNCTION_LABEL.length) : dag;
+    const isScheduled = this.#isScheduled(space ?? MAIN_SPACE, invocation);
     const attributes = {
       'faas.invocation_id': invocation,
+      'faas.trigger': isScheduled ? 'timer' : 'other',
       [isFunction ? 'stormglass.function' : 'stormglass.dag']: name,
       'stormglass.consistency': event.consistency,
       'stormglass.space': space ?? MAIN_SPACE,
     };
-    const span = this.#tracer.startSpan(
-      `run ${name}`,
-      { kind: SpanKind.SERVER, startTime: this.#timeOf(at), attributes },
-      this.#propagator.extract(ROOT_CONTEXT, { traceparent }, defaultTextMapGetter),
+    const kind = isScheduled ? SpanKind.INTERNAL : SpanKind.SERVER;
+    const options = { kind, startTime: this.#timeOf(at), attributes };
+    const span = this.#ids.forRun(invocation, () =>
+      this.#tracer.startSpan(`run ${name}`, options, callerOf(traceparent)),
     );
     if (span.isRecording())
       this.#runs.set(invocation, { span, calls: new Map(), lastAt: at, endedAt: undefined });
@@ -186,7 +200,16 @@ export class RunSpans {
     setTimeout(() => this.#runs.delete(invocation), LINGER_MS).unref();
   }
 
-  #end({ span, calls, endedAt, lastAt }: Run): void {
+  #end({ span, calls, endedAt, lastAt }: Run, invocation: InvocationId): void {
+    const answer = this.#answers.get(invocation);
+    this.#answers.delete(invocation);
+    if (answer !== undefined)
+      span.setAttributes({
+        'faas.trigger': 'http',
+        'http.request.method': answer.method,
+        'http.route': answer.route,
+        'http.response.status_code': answer.status,
+      });
     const endTime = this.#timeOf(endedAt ?? lastAt);
     for (const call of calls.values()) call.setAttribute('stormglass.status', 'lost').end(endTime);
     if (endedAt === undefined) span.setAttribute('stormglass.status', 'lost');

@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { chmod, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -57,4 +58,36 @@ test('the strictest jail that works is taken', async () => {
   expect(command.slice(-2)).toEqual(['--', 'node']);
   expect(command.join(' ')).toContain('--setenv TZ UTC --info-fd 4');
   expect([...strict.warnings, ...weaker.warnings]).toEqual([]);
+});
+
+test('a jail that is required fails with bubblewrap’s words', async () => {
+  await usePath('#!/bin/sh\necho "bwrap: no namespaces" >&2; exit 1\n');
+  await expect(openJail({ codePaths: [], isRequired: true, log: SILENT_LOG })).rejects.toThrow(
+    'bubblewrap does not work here (bwrap: no namespaces)',
+  );
+});
+
+/** Bubblewrap's arguments for a container: user 1000, and a /proc of which a part is masked. */
+const CONTAINER =
+  '--unshare-all --uid 1000 --ro-bind / / --dev /dev --proc /proc --tmpfs /proc/fs'.split(' ');
+
+test('under a masked /proc a jailed process knows its memory, and not the server’s secrets', ({
+  skip,
+}) => {
+  skip(spawnSync('bwrap', [...CONTAINER, 'true']).status !== 0, 'needs bubblewrap');
+  const server = `
+    const { openJail } = await import(${JSON.stringify(import.meta.resolve('./jail.ts'))});
+    const jail = await openJail({ codePaths: [], isRequired: true });
+    const inside = \`
+      const codeOf = (read) => { try { read(); } catch (error) { return error.code; } };
+      [
+        process.memoryUsage.rss() > 0,
+        codeOf(() => fs.readFileSync('/proc/\${process.pid}/environ')),
+        codeOf(() => fs.readdirSync('/proc/\${process.pid}/root')),
+      ].join()\`;
+    const [command, ...rest] = jail.wrap([process.execPath, '--print', inside], { environment: {} });
+    child_process.spawnSync(command, rest, { stdio: 'inherit' });`;
+  const node = [process.execPath, '--input-type=module', '--eval', server];
+  const { stdout, stderr } = spawnSync('bwrap', [...CONTAINER, ...node], { encoding: 'utf8' });
+  expect(stdout, stderr).toBe('true,EACCES,EACCES\n');
 });

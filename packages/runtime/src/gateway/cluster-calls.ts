@@ -4,6 +4,7 @@
 import {
   artifactBytesOf,
   type Capsule,
+  InFlightMap,
   type InvocationId,
   isDeleted,
   type Key,
@@ -94,6 +95,8 @@ const UNTIL_ANSWERED = { retryMs: REQUEST_RETRY_MS };
 
 export class ClusterCalls {
   readonly idempotency = new IdempotencyLocks((key) => this.recall(key));
+  /** The invocations that are not answered yet. */
+  readonly invoking = new InFlightMap<InvocationId, MessageOf<'scheduler.invoke'>>();
   readonly #ports: Ports;
   readonly ring: Ownership;
   readonly #requests: Requests<GatewayReply>;
@@ -151,6 +154,8 @@ export class ClusterCalls {
         this.#requests.onReply(message.request, message);
         break;
       case 'invoked':
+        if (this.invoking.get(message.invocation)?.request === message.request)
+          this.invoking.delete(message.invocation);
         if (this.#requests.onReply(message.request, message)) this.#unanswered -= 1;
         break;
       case 'storage.moved':
@@ -174,6 +179,7 @@ export class ClusterCalls {
 
   invoke(message: MessageOf<'scheduler.invoke'>): Promise<MessageOf<'invoked'>> {
     this.#unanswered += 1;
+    this.invoking.set(message.invocation, message);
     const invoked = this.request('invoked', SCHEDULER, message);
     this.observer?.(message, invoked);
     return invoked;

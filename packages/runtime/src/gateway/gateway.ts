@@ -5,6 +5,7 @@
 import {
   artifactBytesOf,
   assert,
+  type InvocationId,
   isSpaceId,
   MAIN_SPACE,
   type SpaceId,
@@ -57,6 +58,13 @@ export class Gateway extends SpaceGateway implements Role {
    */
   get unansweredInvocations(): number {
     return this.#calls.unansweredInvocations;
+  }
+
+  /** How an invocation is traced, while it is under way on this machine. */
+  tracingOf(
+    invocation: InvocationId,
+  ): Pick<MessageOf<'scheduler.invoke'>, 'trace' | 'traceparent'> | undefined {
+    return this.#calls.invoking.get(invocation);
   }
 
   /** How long the oldest unanswered request to a storage node has waited. */

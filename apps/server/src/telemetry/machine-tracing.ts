@@ -1,0 +1,55 @@
+/**
+ * What each machine adds to the traces of its runs: the header of their `fetch`, and the facts of the HTTP
+ * request, which are in no event. This module is loaded only if a collector is named.
+ */
+import type { InvocationId } from '@stormglass/core';
+import * as z from 'zod';
+import type { Cluster } from '../cluster/cluster.ts';
+import type { TelemetrySettings } from '../config/telemetry-settings.ts';
+import { contextOfRun, samplerOf } from './run-context.ts';
+
+/** A notice to the controller. One of an earlier release ignores it. */
+export const ANSWERED = 'telemetry.answered';
+export const answered = z.object({
+  invocation: z.string(),
+  method: z.string(),
+  route: z.string(),
+  status: z.number(),
+});
+export type Answered = z.infer<typeof answered>;
+
+export interface MachineTracing {
+  /** The header for a `fetch` of a run that is under way on this machine. */
+  readonly traceparentOf: (invocation: InvocationId) => string | undefined;
+  /** An HTTP endpoint has answered with the result of a run. `traceparent` is the caller's. */
+  readonly onAnswered: (facts: Answered, traceparent: string | undefined) => void;
+}
+
+/**
+ * `undefined` if the sampler is unusable, which the exporter logs.
+ * @param toExporter given where the exporter is in the same app
+ */
+export function traceOnMachine(
+  settings: TelemetrySettings,
+  { client, machines }: Pick<Cluster, 'client' | 'machines'>,
+  toExporter?: (facts: Answered) => void,
+): MachineTracing | undefined {
+  const sampler = samplerOf(settings);
+  if (sampler === undefined) return undefined;
+  const toController = (facts: Answered): void => {
+    const controller = machines?.controller();
+    if (controller !== undefined) machines?.peers.notify(controller, ANSWERED, facts);
+  };
+  return {
+    traceparentOf: (invocation) => {
+      const run = client.tracingOf(invocation);
+      // A run without events has no span, so its requests continue the caller's.
+      if (run?.trace !== true) return run?.traceparent;
+      return contextOfRun(sampler, invocation, run.traceparent).traceparent;
+    },
+    onAnswered: (facts, traceparent) => {
+      if (contextOfRun(sampler, facts.invocation, traceparent).isSampled)
+        (toExporter ?? toController)(facts);
+    },
+  };
+}
