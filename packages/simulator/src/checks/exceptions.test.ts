@@ -154,13 +154,15 @@ test('[SIM10] a delete absorbs a merge that it has not seen, unless it is refuse
 test('[SIM10] a refused delete absorbs nothing, although the state at rest covers its dot and its epoch', () => {
   const [first, refused] = [counter({}, { a: 1, b: 1 }, 5), counter({}, { a: 1, c: 1 }, 6)];
   const last = counter({}, { a: 1, b: 1, c: 2 }, 7);
-  const reading = (found, given) => [
+  const tombstone = dotted(null, 'd 9');
+  const reading = (found) => [
     [commits('i', once), commits('first', first), commits('refused', refused, 'function-error')],
-    [begins('j'), reads('j', first), reads('j', found, given), answered('j')],
-    [commits('last', last), rests(last)],
+    commits('other', tombstone),
+    [begins('j'), reads('j', once, '1'), reads('j', found), answered('j')],
+    [commits('last', last), rests(joined(last, tombstone))],
   ];
-  expect(alarmsIn(reading(first))).toEqual([]);
-  expect(alarmsIn(reading(once, '1'))).not.toEqual([]);
+  expect(alarmsIn(reading(joined(first, tombstone)))).toEqual([]);
+  expect(alarmsIn(reading(tombstone))).toContain('below-dependency');
 });
 
 test('[SIM10] an LWW put replaces nothing through a refused delete', () => {
@@ -252,4 +254,29 @@ test('[SIM10] of two deletes that begin one epoch, a read shows the one whose do
   ];
   expect(alarmsIn(reading(kept))).toEqual([]);
   expect(alarmsIn(reading(refused))).toEqual(['dirty-read']);
+});
+
+test('[SIM15] a later dot of its writer is no proof of an unanswered write that the engine never took', () => {
+  const lost = dotted(
+    '"lost"',
+    'a 2',
+    {},
+    { dependencies: new Map([['other', new Map([['a', 1]])]]) },
+  );
+  const later = dotted('"later"', 'a 3', { a: 2 });
+  const [servedOther, seenOther] = reads('reader', 'absent');
+  const after = (...stored) => [
+    [
+      begins('i'),
+      { ...writes('i', dotted('"cause"', 'a 1')), key: 'other' },
+      writes('i', lost),
+      unanswered('i'),
+    ],
+    stored.map((capsule) => ({ kind: 'stored', atUs, key: 'k', capsule })),
+    [commits('j', later), begins('reader'), reads('reader', later, '"later"')],
+    [{ ...servedOther, key: 'other' }, { ...seenOther, keys: ['other'] }, answered('reader')],
+  ];
+  const scenario = { clients: [[invoke('i')]], machines };
+  expect(alarmsIn(after(), scenario)).toEqual([]);
+  expect(alarmsIn(after(lost), scenario)).toEqual(['below-dependency']);
 });

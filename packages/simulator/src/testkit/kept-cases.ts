@@ -9,6 +9,7 @@ import {
   epochOf,
   hasValue,
   newestTimestamp,
+  nextExpiryMs,
   partOf,
   versionOf,
   wallMsOf,
@@ -167,6 +168,8 @@ export const keptCases: Readonly<Record<string, (played: Played) => boolean>> = 
     own.some((one) => isMergedDelete(one) && isOvertaken(read, one)),
   ),
   'deletes-what-is-from-later': someRead((read, own) => isText(read) && own.some(isMergedDelete)),
+  'ends-with-a-long-chain-of-promises': (played) =>
+    entriesOf(played, 'put').at(-1)?.failure === 'version-conflict',
   'evicts-a-key-between-its-fetch-and-a-put': fetchesTwiceForPut,
   'kept-beside-what-is-known': (played) =>
     messagesOf(played, 'storage.commit').some(({ message }) =>
@@ -265,6 +268,11 @@ export const keptCases: Readonly<Record<string, (played: Played) => boolean>> = 
     }),
   'server-dies-of-the-last-hello': diesOfStarting('w2'),
   'server-dies-while-it-starts': diesOfStarting('w1'),
+  'starts-while-nothing-else-happens': (played) => {
+    const [start] = entriesOf(played, 'start');
+    const restarts = entriesOf(played, 'restart').filter(({ machine }) => machine === 'control');
+    return restarts.length === 2 && restarts[1]?.atUs === start?.atUs;
+  },
   'stands-still-past-its-lease': (played) =>
     entriesOf(played, 'read').some((first, _, all) =>
       all.some(
@@ -273,6 +281,17 @@ export const keptCases: Readonly<Record<string, (played: Played) => boolean>> = 
           later.worker !== first.worker &&
           later.atUs - first.atUs > 1000 * (played.scenario.pace?.leaseMs ?? Infinity),
       ),
+    ),
+  'takes-over-during-a-start': (played) =>
+    entriesOf(played, 'start').some(
+      ({ atUs, held }) =>
+        entriesOf(played, 'crash').some(
+          (crash) =>
+            crash.atUs > atUs &&
+            entriesOf(played, 'restart').some(
+              (one) => one.machine === 'w1' && one.atUs > crash.atUs,
+            ),
+        ) && held.values().some((capsule) => nextExpiryMs(capsule) < Infinity),
     ),
   'waits-for-what-an-earlier-start-had': (played) => {
     const { atUs = Infinity } = startWithDependencies(played) ?? {};

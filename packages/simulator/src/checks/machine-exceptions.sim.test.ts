@@ -1,0 +1,64 @@
+// The exceptions that only running machines meet: each schedule asserts that it does.
+import { expect, test } from 'vitest';
+import { runSchedule } from '../run/run-schedule.ts';
+import { CALM_SCENARIO } from '../schedule/scenario.ts';
+import { perform } from '../workload/drawn-plan.ts';
+
+const ALONE = { name: 'alone', nodes: [{ id: 'n1', function: 'perform' }], edges: [] };
+const ENGINE_FAULT = { id: 'engine', kind: 'engine', host: 'h1', share: 1, lateMs: 0 };
+
+const play = (count, clients, faults, options = {}) => {
+  const machines = { count, leaseMs: 4_000, faults };
+  const scenario = { ...CALM_SCENARIO, functions: [perform], dags: [ALONE], clients, machines };
+  return runSchedule({ seed: '1', scenario }, { isStrict: false, keepsEvents: false, ...options });
+};
+
+test('[SIM7] the workers of an ended machine run on after a compaction, and their attempt is left out', async () => {
+  const plan = [{ get: 'k' }, { workMs: 8_000 }, { get: 'k' }, { put: 'k', value: 'too late' }];
+  const args = new Map([['n1', new Map([['plan', { value: plan }]])]]);
+  const client = [
+    { do: 'put', key: 'k', value: 'old' },
+    { do: 'invoke', invocation: 'i', dag: 'alone', level: 'causal', arguments: args },
+  ];
+  // The client's second request goes to the second machine.
+  const pause = {
+    id: 'pause',
+    kind: 'pause',
+    host: 'h2',
+    hasWorkers: false,
+    atMs: 200,
+    durationMs: 10_000,
+  };
+  const compaction = { id: 'compaction', kind: 'compaction', host: 'h1', atMs: 6_000 };
+  const { simulation, violations } = await play(2, [client], [pause, compaction]);
+  expect(violations).toEqual([]);
+  expect(simulation.history).toContainEqual(
+    expect.objectContaining({ kind: 'left-out', invocation: 'i' }),
+  );
+});
+
+test('[SIM16] a full engine refuses a request for replicas, but the request must be answered', async () => {
+  const client = [
+    { do: 'put', key: 'k', value: 1 },
+    { do: 'wait', durationMs: 200 },
+    { do: 'replicate', key: 'k', count: 2 },
+  ];
+  const full = { ...ENGINE_FAULT, manner: 'full', hitsAll: true, atMs: 100, durationMs: 1_000 };
+  const refusals = [];
+  const onDelivery = (_, { type, failure }) => {
+    if (type === 'storage.replicas-result' && failure) refusals.push(failure.type);
+  };
+  expect((await play(1, [client], [full], { onDelivery })).violations).toEqual([]);
+  expect(refusals).toEqual(['storage-full']);
+  const withoutRefusals = (options, create) => {
+    const send = (to, message) => {
+      if (message.type !== 'storage.replicas-result' || !message.failure)
+        options.ports.transport.send(to, message);
+    };
+    return create({ ...options, ports: { ...options.ports, transport: { send } } });
+  };
+  const silent = await play(1, [client], [{ ...full, durationMs: 61_000 }], {
+    plant: () => ({ machine: withoutRefusals }),
+  });
+  expect(silent.violations.map(({ kind }) => kind)).toContain('answers');
+});
