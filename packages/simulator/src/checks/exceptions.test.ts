@@ -156,7 +156,7 @@ test('[SIM10] a refused delete absorbs nothing, although the state at rest cover
   const last = counter({}, { a: 1, b: 1, c: 2 }, 7);
   const tombstone = dotted(null, 'd 9');
   const reading = (found) => [
-    [commits('i', once), commits('first', first), commits('refused', refused, 'function-error')],
+    [commits('i', once), commits('refused', refused, 'function-error'), commits('first', first)],
     commits('other', tombstone),
     [begins('j'), reads('j', once, '1'), reads('j', found), answered('j')],
     [commits('last', last), rests(joined(last, tombstone))],
@@ -227,7 +227,7 @@ test('[SIM13] a set lacks members of a version that it covers only after a delet
   expect(alarmsIn([first, rests(set('2', 3))])).toEqual(['wrong-value']);
 });
 
-test("[SIM14] a retried invocation's 503 leaves its outcome open, and no other failure does", () => {
+test("[SIM14] a retried invocation's 503 or 507 leaves its outcome open, and no other failure does", () => {
   const plan = new Map([['f', new Map([['plan', { value: [{ add: 'added' }] }]])]]);
   const scenario = { clients: [[invoke('i', { arguments: plan, idempotencyKey: 'i' })]], machines };
   const final = { kind: 'final', atUs, client: 0, key: 'added', version: {}, value: '1' };
@@ -239,6 +239,10 @@ test("[SIM14] a retried invocation's 503 leaves its outcome open, and no other f
     final,
   ];
   expect(alarmsIn(retried('unavailable'), scenario)).not.toContain('counter');
+  expect(alarmsIn(retried('storage-full'), scenario)).not.toContain('counter');
+  expect(alarmsIn([begins('i'), answered('i', 'storage-full'), final], scenario)).toContain(
+    'counter',
+  );
   expect(alarmsIn(retried('function-error'), scenario)).toContain('counter');
   expect(alarmsIn([begins('i'), answered('i', 'unavailable'), final], scenario)).toContain(
     'counter',
@@ -256,7 +260,7 @@ test('[SIM10] of two deletes that begin one epoch, a read shows the one whose do
   expect(alarmsIn(reading(refused))).toEqual(['dirty-read']);
 });
 
-test('[SIM15] a later dot of its writer is no proof of an unanswered write that the engine never took', () => {
+test('[SIM17] a later dot of its writer is no proof of an unanswered write that the engine never took', () => {
   const lost = dotted(
     '"lost"',
     'a 2',

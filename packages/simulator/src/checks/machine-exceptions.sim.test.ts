@@ -37,7 +37,7 @@ test('[SIM7] the workers of an ended machine run on after a compaction, and thei
   );
 });
 
-test('[SIM16] a full engine refuses a request for replicas, but the request must be answered', async () => {
+test('[SIM18] a full engine refuses a request for replicas, but the request must be answered', async () => {
   const client = [
     { do: 'put', key: 'k', value: 1 },
     { do: 'wait', durationMs: 200 },

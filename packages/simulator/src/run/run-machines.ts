@@ -56,12 +56,15 @@ export function runMachines(
       onLinkMessage,
     });
     const clients = new MachineClients({ queue, machines, scenario, record });
-    const driver = new MachineFaultDriver({ queue, machines, faults, trace });
+    const driver = new MachineFaultDriver({ queue, machines, faults, trace, record });
     const play = async (scripts: ClientScripts): Promise<void> => {
       await machines.start();
       await scripts.register();
       driver.plan(plan.faults);
       const handle = { queue, machines, clients, driver };
+      // A script injects faults of its own, at any time.
+      if (options.steerMachines !== undefined)
+        record({ kind: 'disturbance', atUs: queue.nowUs, untilUs: Infinity, fault: 'the script' });
       await Promise.all([scripts.runAll(), options.steerMachines?.(handle)]);
       driver.stop();
       machines.calm();

@@ -1,0 +1,108 @@
+/**
+ * Machines leave in order, join, or are refused, while a cluster is under load.
+ */
+import { once } from 'node:events';
+import { type AddressInfo, createServer } from 'node:net';
+import { expect, test } from '@playwright/test';
+import { CONTRACT_VERSION } from '@stormglass/contract';
+import { reportWait, shareCluster } from '../cluster-fixture.ts';
+import { CountingLoad } from '../cluster/counting-load.ts';
+import { RoamingClient } from '../cluster/roaming-client.ts';
+import { RawStream } from '../raw-stream.ts';
+import { ServerProcess } from '../server-process.ts';
+
+/** Each machine twice. The simulator's C11 has twenty rounds. */
+const REPLACEMENTS = 6;
+
+const shared = shareCluster();
+
+test("C11: machines are replaced one by one without an error, and a hot counter's clock stops growing", async () => {
+  test.slow();
+  const { cluster } = shared();
+  // Like a load balancer, the client heeds /readyz: TCP resets a connection made just as a port closes.
+  const ready = new Set(cluster.machines.map(({ url }) => url));
+  const client = new RoamingClient(() => [...ready]);
+  const load = await CountingLoad.start(client);
+  for (let count = 0; count < REPLACEMENTS; count += 1) {
+    const machine = cluster.machine(count);
+    const stopped = machine.stop();
+    const isReady = () =>
+      cluster
+        .api(count)
+        .http.get('/readyz')
+        .then(
+          ({ status }) => status === 200,
+          () => false,
+        );
+    await expect.poll(isReady, { intervals: [25] }).toBe(false);
+    ready.delete(machine.url);
+    await stopped;
+    expect(machine.exitCode).toBe(0);
+    await cluster.startAll();
+    ready.add(machine.url);
+    await load.progress();
+    expect(client.errors).toEqual([]);
+  }
+  await load.finish();
+  reportWait('longest wait', client.longestWaitMs);
+  expect(client.errors).toEqual([]);
+  // With new writer ids, each process would have left a family of its own. Its slots depend on the timing.
+  const writers = Object.keys((await cluster.api().key(load.counters[0]!)).version);
+  const families = new Set(writers.map((writer) => writer.replace(/-\d+$/u, '')));
+  expect(families.size, String(writers)).toBeLessThanOrEqual(
+    cluster.machines.length * Number(cluster.env['WORKERS_MAX']),
+  );
+});
+
+test('a machine that is stopped while it starts hands over what it has been given', async () => {
+  const { cluster } = shared();
+  using stream = await RawStream.open((await cluster.controller()).url);
+  stream.subscribe({ since: stream.helloSeq, protocol: CONTRACT_VERSION });
+  const changes = () =>
+    stream.events.map(({ change }) => String(change)).filter((one) => one.startsWith('machine-'));
+  const machine = await ServerProcess.create({ env: cluster.env });
+  const started = machine.start().catch(() => undefined);
+  try {
+    await expect.poll(changes, { timeout: 30_000, intervals: [5] }).toEqual(['machine-joined']);
+  } finally {
+    await Promise.all([machine.dispose(), started]);
+  }
+  await expect.poll(changes).toEqual(['machine-joined', 'machine-left']);
+  expect(machine.exitCode).toBe(0);
+});
+
+test('a machine with bad settings is refused with the remedy, and the cluster goes on', async () => {
+  const { cluster, engine } = shared();
+  const { password } = engine.primary;
+  const wall = createServer((socket) => socket.destroy())
+    .listen(0, '127.0.0.1')
+    .unref();
+  await once(wall, 'listening');
+  const load = await CountingLoad.start(cluster.roaming());
+  const cases = [
+    [
+      { ENGINE: cluster.env['ENGINE']!.replace(password, `${password}x`) },
+      /Correct the user and the password/u,
+    ],
+    [{ STORMGLASS_TOKEN: 'another-token-than-the-cluster-has' }, /STORMGLASS_TOKEN/u],
+    [{ STORAGE_NODES: '5' }, /STORAGE_NODES/u],
+    [{ CLUSTER_ADDRESS: `127.0.0.1:${(wall.address() as AddressInfo).port}` }, /CLUSTER_ADDRESS/u],
+  ] as const;
+  await Promise.all(
+    cases.map(async ([env, remedy]) => {
+      const machine = await ServerProcess.create({
+        env: { ...cluster.env, LOG_LEVEL: 'debug', ...env },
+      });
+      try {
+        await expect(machine.start()).rejects.toThrow('exit code 1');
+        await expect.poll(() => machine.output.trim().split('\n').at(-1)).toMatch(remedy);
+        expect(machine.output).not.toContain(password);
+      } finally {
+        await machine.dispose();
+      }
+    }),
+  );
+  wall.close();
+  await load.finish();
+  expect(cluster.running).toHaveLength(3);
+});
