@@ -59,7 +59,7 @@ function lostMerge(
   return ahead > 0 || (ahead === 0 && isThere) ? undefined : merge;
 }
 
-/** After a delete of a merged value, only merges that have seen such a delete give the key that kind again. */
+/** After a delete of a merged value, only a merge that has seen such a delete brings that kind back. */
 function lostDelete(
   read: GetResultEntry,
   writes: readonly WriteResultEntry[],

@@ -158,11 +158,12 @@ test('[SIM10] a refused delete absorbs nothing, although the state at rest cover
   const reading = (found) => [
     [commits('i', once), commits('refused', refused, 'function-error'), commits('first', first)],
     commits('other', tombstone),
-    [begins('j'), reads('j', once, '1'), reads('j', found), answered('j')],
+    [begins('j'), reads('j', found), answered('j')],
     [commits('last', last), rests(joined(last, tombstone))],
   ];
-  expect(alarmsIn(reading(joined(first, tombstone)))).toEqual([]);
-  expect(alarmsIn(reading(tombstone))).toContain('below-dependency');
+  const scenario = { clients: [[invoke('i'), invoke('j', { continuesSession: true })]] };
+  expect(alarmsIn(reading(joined(first, tombstone)), scenario)).toEqual([]);
+  expect(alarmsIn(reading(tombstone), scenario)).toContain('read-your-writes');
 });
 
 test('[SIM10] an LWW put replaces nothing through a refused delete', () => {

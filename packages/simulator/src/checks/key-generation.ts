@@ -1,6 +1,6 @@
 /**
- * What clients may expect of one key between two cluster starts. Versions can be compared only within such a
- * generation, so each begins with the value that storage held at its start.
+ * One key between two cluster starts, with what clients may expect of it. Versions can be compared only
+ * within such a generation, so each begins with the value that storage held at its start.
  */
 import { toVersionVector } from '@stormglass/contract';
 import {

@@ -1,5 +1,5 @@
 /**
- * What a session holds of a key by its own writes, also where branches have joined
+ * The writes of a key that a session has made, also where branches have joined
  * (docs/protocol.md#sessions).
  */
 import {

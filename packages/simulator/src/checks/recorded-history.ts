@@ -184,8 +184,8 @@ function recordStart(
 }
 
 /**
- * Whether the session's deletes hide no value from a read that shows these writes of a register: it has merged
- * into the key since, or its delete of a merged value has given way to a later one.
+ * Whether the session's deletes hide no value from a read that shows these writes of a register: it has
+ * merged into the key since, or its delete of a merged value has given way to a later one.
  */
 function hidesNothing(
   own: readonly WriteResultEntry[],

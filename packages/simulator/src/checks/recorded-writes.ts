@@ -138,8 +138,8 @@ export class RecordedWrites {
   }
 
   /**
-   * Whether the write was sent before this start. Storage must not take it now, so it is no new write. If it is
-   * acknowledged, however late, storage must have held it at the start.
+   * Whether the write was sent before this start. Storage must not take it now, so it is no new write. If
+   * it is acknowledged, however late, storage must have held it at the start.
    */
   #isLateCopy(name: string): boolean {
     if (!this.#dots.has(name)) this.#sent.add(name);

@@ -53,7 +53,7 @@ const drawRead = (random: Random, key: Key): ClientStep =>
     ? { do: 'scan', limit: drawOne(random, [3, 100, 100]) }
     : { do: 'get', key };
 
-/** A race comes at once after a write of its key, when other clients' commits of that key are under way too. */
+/** A race follows a write of its key, since other clients' commits of that key are then under way too. */
 function withNeighbours(random: Random, step: ClientStep, label: string): readonly ClientStep[] {
   const keys = keysOf(step);
   if (keys.length === 0 || !drawChance(random, step.do === 'race' ? 1 : 0.5)) return [step];
