@@ -86,4 +86,6 @@ for (const { name, kind, files } of named.length > 0 ? named : quickStages) {
     .flatMap((file) => (table.has(file) ? [[file, table.get(file)]] : []));
   writeFileSync(tablePath, `${JSON.stringify(Object.fromEntries(rows), undefined, 2)}\n`);
 }
-console.log(`\n${COSTS_FILE}: ${sumOf(quickFiles, table).toFixed(0)} of ${SUM_MAX_S} CPU seconds`);
+const sumS = sumOf(quickFiles, table);
+console.log(`\n${COSTS_FILE}: ${sumS.toFixed(0)} of ${SUM_MAX_S} CPU seconds`);
+process.exitCode = sumS < SUM_MAX_S ? 0 : 1;

@@ -16,7 +16,10 @@ test('no quick test reaches what only a long test may use', () => {
   expect(STARTS_ON_DEMAND.filter((path) => !texts.has(path))).toEqual([]);
 });
 
-test('the quick tests cost less than their fixed sum', () => {
+// A table that fails must not keep `npm run test:costs` from rewriting it.
+const isMeasuring = process.env['STORMGLASS_COST_NOTES'] !== undefined;
+
+test.skipIf(isMeasuring)('the quick tests cost less than their fixed sum', () => {
   const table = new Map(Object.entries(JSON.parse(fileText(COSTS_FILE))));
   expect(costProblems(quickFiles, table)).toEqual([]);
 });
