@@ -1,0 +1,53 @@
+/**
+ * What the clients know of each invocation in the end, over all its tries.
+ */
+import type { InvocationId, ProblemType } from '@stormglass/core';
+import type { HistoryEntry, SimHistory } from '../history/history.ts';
+import { isSpaceRun } from '../history/space-entries.ts';
+import type { Scenario } from '../schedule/scenario.ts';
+import { stepOfTry } from '../schedule/tries.ts';
+
+/** These failures are not recorded under the idempotency key, so they speak only for their own try. */
+const UNRECORDED: ReadonlySet<string> = new Set<ProblemType>([
+  'unavailable',
+  'overloaded',
+  'no-placement',
+  'storage-full',
+  'space-full',
+]);
+
+/**
+ * A step is absent if its outcome is unknown: no try was answered, or in a cluster an unanswered try may have
+ * taken effect after a later one was refused (docs/protocol.md#the-controller, "Once").
+ */
+export function outcomesOf(
+  history: SimHistory,
+  { machines }: Scenario,
+): ReadonlyMap<InvocationId, 'ok' | 'failed'> {
+  const outcomes = new Map<InvocationId, 'ok' | 'failed'>();
+  const unanswered = new Set<InvocationId>();
+  for (const { invocation, isAnswered, failure } of history.flatMap(endsOfTries)) {
+    const step = stepOfTry(invocation);
+    if (!isAnswered) unanswered.add(step);
+    else if (failure === undefined) outcomes.set(step, 'ok');
+    else if (machines !== undefined && unanswered.has(step) && UNRECORDED.has(failure)) continue;
+    else if (!outcomes.has(step)) outcomes.set(step, 'failed');
+  }
+  return outcomes;
+}
+
+interface EndOfTry {
+  readonly invocation: InvocationId;
+  readonly isAnswered: boolean;
+  readonly failure?: string | undefined;
+}
+
+/** Of the runs of the limited space, the history has only their clients' requests. */
+function endsOfTries(entry: HistoryEntry): readonly EndOfTry[] {
+  if (!('invocation' in entry) || entry.invocation === undefined) return [];
+  const { invocation } = entry;
+  if (entry.kind === 'answer') return [{ invocation, isAnswered: true, failure: entry.failure }];
+  if (entry.kind === 'unanswered') return [{ invocation, isAnswered: false }];
+  if (entry.kind !== 'waited' || !isSpaceRun(invocation)) return [];
+  return [{ invocation, isAnswered: entry.isAnswered, failure: entry.failure?.type }];
+}
