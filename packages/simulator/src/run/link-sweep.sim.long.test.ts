@@ -1,9 +1,9 @@
 // The link's codec in drawn scenarios with all faults.
-import { expect, inject, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { drawScenario } from '../workload/workload.ts';
 import { runSchedule } from './run-schedule.ts';
 
-const SCHEDULES = inject('suite') === 'long' ? 40 : 6;
+const SCHEDULES = 40;
 
 const encodings = {
   'a new plan': (wire) => wire.plan !== undefined,

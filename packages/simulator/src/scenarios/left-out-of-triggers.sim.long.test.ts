@@ -1,6 +1,6 @@
 // Sessions that are left out of triggers, in drawn scenarios.
 import { consistencyLevels } from '@stormglass/core';
-import { describe, expect, inject, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { runSchedule } from '../run/run-schedule.ts';
 import type { SimulationHandle } from '../run/run-simulation.ts';
 import type {
@@ -82,7 +82,7 @@ const keysIn = (plan: ScenarioArgument | undefined): readonly string[] => [
   ),
 ];
 
-const SCHEDULES = inject('suite') === 'long' ? 25 : 5;
+const SCHEDULES = 25;
 
 describe('drawn scenarios with functions that only read arguments', () => {
   test.each(consistencyLevels)(

@@ -6,7 +6,7 @@ import {
   valueOf,
   versionOf,
 } from '@stormglass/core';
-import { describe, expect, inject, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { violationsIn } from '../checks/check-workload.ts';
 import { type MachinesHandle, type MachinesOptions, runMachines } from '../run/run-machines.ts';
 import { definitionOf } from '../schedule/definitions.ts';
@@ -98,15 +98,16 @@ const crashOf = (host: string, atMs: number): MachineFault => ({
 const crashesInTurn = HOSTS.map((host, index) => crashOf(host, 990 + index * 8_000));
 
 describe('a machine dies', () => {
-  const levels = inject('suite') === 'long' ? consistencyLevels : (['causal-cut'] as const);
-
-  test.each(levels)('C1, C6: each in turn, and sessions at %s go on within 7 s', async (level) => {
-    const played = await play(scenarioOf(loadOf(16, level), crashesInTurn));
-    expect(played.faults).toMatchObject({ 'machine crash': 3 });
-    expect([played.failures, valueOf(played.counter!)]).toEqual([[], '32']);
-    expect(played.waitMsMax).toBeGreaterThan(2_000);
-    expect(played.waitMsMax).toBeLessThan(WAIT_MS_MAX);
-  });
+  test.each(consistencyLevels)(
+    'C1, C6: each in turn, and sessions at %s go on within 7 s',
+    async (level) => {
+      const played = await play(scenarioOf(loadOf(16, level), crashesInTurn));
+      expect(played.faults).toMatchObject({ 'machine crash': 3 });
+      expect([played.failures, valueOf(played.counter!)]).toEqual([[], '32']);
+      expect(played.waitMsMax).toBeGreaterThan(2_000);
+      expect(played.waitMsMax).toBeLessThan(WAIT_MS_MAX);
+    },
+  );
 
   test('C7: an accepted invocation that runs on several machines takes effect once', async () => {
     const scenario = scenarioOf(loadOf(8, 'causal', true), crashesInTurn.slice(0, 1));

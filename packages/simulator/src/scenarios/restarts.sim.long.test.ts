@@ -1,11 +1,11 @@
 // Restarts of attempts, in drawn scenarios.
-import { describe, expect, inject, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { runSimulation } from '../run/run-simulation.ts';
 import { WIDE } from '../workload/workload-shapes.ts';
 import { drawScenario } from '../workload/workload.ts';
 
 describe('in a world without faults', () => {
-  const seeds = inject('suite') === 'long' ? 60 : 12;
+  const seeds = 60;
   test.each(['repeatable-read', 'causal-cut'] as const)(
     '[SCHED5] %s: pinned versions resolve conflicts, so no invocation runs out of attempts',
     async (level) => {

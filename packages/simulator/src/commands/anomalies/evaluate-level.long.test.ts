@@ -8,7 +8,7 @@ import {
   type ProtocolStrategies,
   registerWrite,
 } from '@stormglass/core';
-import { describe, expect, inject, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { evaluateLevel, type AnomalyCounts } from './evaluate-level.ts';
 import { PUBLISHED_WORKLOAD, type WorkloadOptions } from './published-workload.ts';
 
@@ -41,7 +41,7 @@ describe('the published workload', () => {
   for (const shape of ['linear', 'v'] as const) {
     for (const level of consistencyLevels) {
       test(`under ${level} has none that it forbids (${shape})`, async () => {
-        const executions = inject('suite') === 'long' ? short.executions : short.executions / 5;
+        const executions = short.executions;
         const { counts, failed } = await evaluateLevel({ ...short, shape, executions }, level);
         expect(counts.strict.forbidden[level]).toBe(0);
         expect(failed).toBe(0);

@@ -9,7 +9,7 @@ import {
   type RuntimeEvent,
 } from '@stormglass/contract';
 import { consistencyLevels, type ConsistencyLevel } from '@stormglass/core';
-import { expect, inject, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { HashRing } from '@stormglass/runtime';
 import { runSimulation } from '../../run/run-simulation.ts';
 import { CALM_SCENARIO } from '../../schedule/scenario.ts';
@@ -17,7 +17,7 @@ import { GroundTruth, type Observation } from './ground-truth.ts';
 import { WITNESSED_KEYS, witnessScenario } from './witness-scenario.ts';
 
 /** Seeds per level. Each is a simulation of four runs. */
-const SEEDS = inject('suite') === 'long' ? 167 : 34;
+const SEEDS = 167;
 const ring = new HashRing(CALM_SCENARIO.storages);
 
 /** Leaves out the set-up, and the bookkeeping that is no step. */
