@@ -37,3 +37,12 @@ export async function expectAccessible(page: Page, where: string): Promise<void>
   );
   expect(faults, where).toEqual([]);
 }
+
+/** For a page that follows the system's theme, and has reduced motion, so that colours change at once. */
+export async function expectAccessibleInBothThemes(page: Page, where: string): Promise<void> {
+  for (const colorScheme of ['dark', 'light'] as const) {
+    await page.emulateMedia({ colorScheme });
+    await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);
+    await expectAccessible(page, `${where}, ${colorScheme}`);
+  }
+}

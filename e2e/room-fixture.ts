@@ -1,6 +1,5 @@
 /** Fixtures of a lecture room: a server for a class over plain HTTP, Eva's page, and phones. */
 import type { BrowserContext, Page } from '@playwright/test';
-import { ServerProcess } from './server-process.ts';
 import { coldTest, expect } from './cold-fixture.ts';
 
 interface Room {
@@ -11,17 +10,11 @@ interface Room {
 
 export const test = coldTest.extend<Room>({
   viewport: { width: 1440, height: 900 },
-  // oxlint-disable-next-line no-empty-pattern -- Playwright reads this pattern
-  ownServer: async ({}, use) => {
-    const env = {
-      STORMGLASS_CLASS: 'yes',
-      HOST: '127.0.0.1',
-      ALLOWED_HOSTS: 'classroom.test',
-      WORKERS: '1',
-    };
-    const server = await ServerProcess.start({ env });
-    await use(server);
-    await server.dispose();
+  serverEnv: {
+    STORMGLASS_CLASS: 'yes',
+    HOST: '127.0.0.1',
+    ALLOWED_HOSTS: 'classroom.test',
+    WORKERS: '1',
   },
   baseURL: async ({ ownServer }, use) => {
     await use(`http://classroom.test:${ownServer.port}`);

@@ -11,16 +11,16 @@ export async function expectAfter(page: Page, key: string, text: string | RegExp
   await expect(sentence(page)).toHaveText(text);
 }
 
-export async function stepIntoTimeline(
-  page: Page,
-  studio: StudioDriver,
-  level: ConsistencyLevel = 'causal',
-): Promise<void> {
+export async function runTimeline(studio: StudioDriver, level: ConsistencyLevel): Promise<void> {
   await studio.open();
   await studio.openExample('timeline');
   await studio.chooseLevel(level);
   await studio.run();
   await studio.expectSucceeded('compare');
+}
+
+/** Goes from the run that Edit shows to its last step. */
+export async function openStep(page: Page): Promise<void> {
   await page.getByRole('link', { name: 'Step', exact: true }).press('Enter');
   await expect(sentence(page)).toHaveText(/^The client has the answer after/u);
 }

@@ -4,6 +4,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { ConsistencyLevel } from '@stormglass/core';
 import type { VersionVector } from '@stormglass/contract';
+import { switchTo } from './switch-to.ts';
 
 /** A mark on a node: one key that it read or wrote, and the version. */
 export interface Mark {
@@ -42,10 +43,10 @@ export class StudioDriver {
     this.page = page;
   }
 
-  // Navigation
+  // Navigation. Addresses are relative, because the base URL may name a space.
 
   async open(): Promise<void> {
-    await this.page.goto('/');
+    await this.page.goto('./');
     await this.expectConnection('live');
   }
 
@@ -60,7 +61,14 @@ export class StudioDriver {
   }
 
   async openDag(name: string): Promise<void> {
-    await this.page.goto(`/d/${name}`);
+    await this.page.goto(`d/${name}`);
+    await this.#canvasIsReady();
+    await this.expectConnection('live');
+  }
+
+  /** Like {@link openDag}, for a later step of a story: the page is not loaded again. */
+  async switchToDag(name: string): Promise<void> {
+    await switchTo(this.page, `/d/${name}`);
     await this.#canvasIsReady();
     await this.expectConnection('live');
   }

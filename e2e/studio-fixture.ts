@@ -1,6 +1,8 @@
 /**
  * Fixtures of the stories: a studio driver in a new page, on the shared server.
  */
+import { putSpace, unwrap } from '@stormglass/client';
+import { ApiDriver } from './api-driver.ts';
 import { test as shared } from './shared-server-fixture.ts';
 import { StudioDriver } from './studio-driver.ts';
 
@@ -27,6 +29,24 @@ export const test = shared.extend<PerStory>({
   ],
   studio: async ({ page }, use) => {
     await use(new StudioDriver(page));
+  },
+});
+
+/**
+ * Gives the story a new space of the shared server: an empty library, and no keys or runs. The story's
+ * addresses must be relative. A first run may restart there, so hits and misses need `coldTest`.
+ */
+export const spaceTest = test.extend<{ readonly space: string }>({
+  space: async ({ server, unique }, use) => {
+    const space = unique('story');
+    await unwrap(putSpace(new ApiDriver(server.url).client, space));
+    await use(space);
+  },
+  baseURL: async ({ server, space }, use) => {
+    await use(`${server.url}/s/${space}/`);
+  },
+  api: async ({ server, space }, use) => {
+    await use(new ApiDriver(server.url, space));
   },
 });
 

@@ -6,6 +6,7 @@ import { deflateSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { expectAccessible } from '../accessibility.ts';
 import { expect, test } from '../studio-fixture.ts';
+import { switchTo } from '../switch-to.ts';
 
 const source = `export default async (cloud) => cloud.put('n', (await cloud.get('n')) + 1)`;
 
@@ -24,7 +25,7 @@ async function openCounter(page: Page, otherRuns: readonly string[], grain: stri
     grain,
     view: { mode: 'search' },
   };
-  await page.goto(`/lab#x=${deflateSync(JSON.stringify(experiment)).toString('base64url')}`);
+  await switchTo(page, `/lab#x=${deflateSync(JSON.stringify(experiment)).toString('base64url')}`);
   await button(page, 'Start').press('Enter');
 }
 
@@ -33,58 +34,60 @@ async function searchFor(page: Page, rule: string): Promise<void> {
   await page.keyboard.press('ControlOrMeta+Enter');
 }
 
-test('a lost update hides among whole calls, and is found among accesses', async ({ page }) => {
-  const sentence = page.getByTestId('step-sentence');
-  await openCounter(page, ['other'], 'call');
-  await button(page, 'No write is lost').press('Enter');
-  await expect(sentence).toHaveText('No way breaks the rule. All 2 were tried.');
-  await expect(page.getByTestId('scope')).toContainText('Not varied: races inside a call');
-  await button(page, 'Try each access').press('Enter');
-  await expect(sentence).toContainText('nothing could save it');
-  await expect(button(page, 'Causal cut holds')).toBeVisible({ timeout: 60_000 });
-  await expectAccessible(page, 'a find');
+test('a rule is searched, and the verdict says what it covers', async ({ page }) => {
+  await test.step('a lost update hides among whole calls, and is found among accesses', async () => {
+    const sentence = page.getByTestId('step-sentence');
+    await openCounter(page, ['other'], 'call');
+    await button(page, 'No write is lost').press('Enter');
+    await expect(sentence).toHaveText('No way breaks the rule. All 2 were tried.');
+    await expect(page.getByTestId('scope')).toContainText('Not varied: races inside a call');
+    await button(page, 'Try each access').press('Enter');
+    await expect(sentence).toContainText('nothing could save it');
+    await expect(button(page, 'Causal cut holds')).toBeVisible({ timeout: 60_000 });
+    await expectAccessible(page, 'a find');
 
-  const download = page.waitForEvent('download');
-  await button(page, 'Save as a test').press('Enter');
-  expect(JSON.parse(await readFile(await (await download).path(), 'utf8'))).toMatchObject({
-    rule: { title: 'No write is lost' },
-    schedule: expect.stringContaining('put n'),
+    const download = page.waitForEvent('download');
+    await button(page, 'Save as a test').press('Enter');
+    expect(JSON.parse(await readFile(await (await download).path(), 'utf8'))).toMatchObject({
+      rule: { title: 'No write is lost' },
+      schedule: expect.stringContaining('put n'),
+    });
+    await button(page, 'Play it').press('Enter');
+    await expect(page.getByTestId('step-number')).toContainText('7');
   });
-  await button(page, 'Play it').press('Enter');
-  await expect(page.getByTestId('step-number')).toContainText('7');
-});
 
-test('a run alone gets no verdict, and a misspelt key no tick', async ({ page }) => {
-  const sentence = page.getByTestId('step-sentence');
-  await openCounter(page, [], 'access');
-  await button(page, 'No write is lost').press('Enter');
-  await expect(button(page, 'Causal cut no verdict')).toBeVisible();
-  await expect(sentence).toHaveText('No verdict: nothing ran side by side.');
-  await expect(page.getByTestId('tick')).toHaveCount(0);
+  await test.step('a run alone gets no verdict, and a misspelt key no tick', async () => {
+    const sentence = page.getByTestId('step-sentence');
+    await openCounter(page, [], 'access');
+    await button(page, 'No write is lost').press('Enter');
+    await expect(button(page, 'Causal cut no verdict')).toBeVisible();
+    await expect(sentence).toHaveText('No verdict: nothing ran side by side.');
+    await expect(page.getByTestId('tick')).toHaveCount(0);
 
-  await button(page, 'Code and data').click();
-  await page.getByRole('tab', { name: 'Outside writes' }).click();
-  await button(page, 'Add a write').click();
-  await page.getByLabel('Key', { exact: true }).fill('n');
-  await page.getByLabel('Value', { exact: true }).fill('7');
-  await button(page, 'Apply').click();
-  await expect(page.getByRole('region', { name: 'Schedule' })).toContainText('n → 0');
+    await button(page, 'Code and data').click();
+    await page.getByRole('tab', { name: 'Outside writes' }).click();
+    await button(page, 'Add a write').click();
+    await page.getByLabel('Key', { exact: true }).fill('n');
+    await page.getByLabel('Value', { exact: true }).fill('7');
+    await button(page, 'Apply').click();
+    await expect(page.getByRole('region', { name: 'Schedule' })).toContainText('n → 0');
 
-  await searchFor(page, `({ keys }) => !(keys['m'] < 0)`);
-  await expect(page.getByText('No way ever had a key m. The store had n.')).toBeVisible();
-  await expect(page.getByTestId('tick')).toHaveCount(0);
-});
+    await searchFor(page, `({ keys }) => !(keys['m'] < 0)`);
+    await expect(page.getByText('No way ever had a key m. The store had n.')).toBeVisible();
+    await expect(page.getByTestId('tick')).toHaveCount(0);
+  });
 
-test('a faulty rule is explained, and a long search can be stopped', async ({ page }) => {
-  const sentence = page.getByTestId('step-sentence');
-  await openCounter(page, ['b', 'c', 'd'], 'access');
-  await searchFor(page, '({ read }) => read.dan.n === 0');
-  await expect(sentence).toContainText('read.dan is undefined.');
-  await searchFor(page, '() => 1 +');
-  await expect(page.getByRole('alert')).toContainText('The rule cannot be read');
-  await searchFor(page, '({ keys }) => keys.n >= 0');
-  await expect(sentence).toContainText('None breaks it so far.');
-  await button(page, 'Stop').press('Enter');
-  await expect(sentence).toHaveText(/^Stopped\. \d+ ways? tried/u);
-  await expectAccessible(page, 'a stopped search');
+  await test.step('a faulty rule is explained, and a long search can be stopped', async () => {
+    const sentence = page.getByTestId('step-sentence');
+    await openCounter(page, ['b', 'c', 'd'], 'access');
+    await searchFor(page, '({ read }) => read.dan.n === 0');
+    await expect(sentence).toContainText('read.dan is undefined.');
+    await searchFor(page, '() => 1 +');
+    await expect(page.getByRole('alert')).toContainText('The rule cannot be read');
+    await searchFor(page, '({ keys }) => keys.n >= 0');
+    await expect(sentence).toContainText('None breaks it so far.');
+    await button(page, 'Stop').press('Enter');
+    await expect(sentence).toHaveText(/^Stopped\. \d+ ways? tried/u);
+    await expectAccessible(page, 'a stopped search');
+  });
 });

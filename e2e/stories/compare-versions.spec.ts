@@ -1,8 +1,9 @@
 /**
  * Versions of a DAG and of a function are compared and restored, and go along with a new name.
  */
+import { deleteFunction, unwrap } from '@stormglass/client';
 import { expectAccessible } from '../accessibility.ts';
-import { coldTest as test, expect } from '../cold-fixture.ts';
+import { expect, spaceTest as test } from '../studio-fixture.ts';
 
 const chain = (first: string, second: string) => ({
   nodes: [
@@ -42,14 +43,14 @@ test('versions of a DAG are compared and restored', async ({ api, page, studio }
   await studio.expectResult(2);
 
   await api.putDag('total', chain('one', 'b'));
-  await page.goto(api.url);
+  await page.goto('./');
   await page.getByRole('button', { name: 'Delete total' }).click();
   await expect(page.getByRole('dialog')).toContainText('you can restore it');
   await page.getByRole('button', { name: 'Delete DAG' }).click();
   await page.getByRole('link', { name: 'Restore a deleted DAG' }).click();
   await page.getByRole('link', { name: 'total' }).click();
   await expect(page.getByRole('row', { name: 'v4–5' })).toContainText('1 run');
-  await api.http.send('DELETE', '/api/v1/functions/five');
+  await unwrap(deleteFunction(api.client, 'five'));
   await page.getByTestId('restore-3').click();
   await page.getByRole('dialog').getByRole('button', { name: 'Restore' }).click();
   await expect(page.getByRole('dialog')).toContainText('five, which is not registered');

@@ -3,12 +3,12 @@
  */
 import { expectAccessible } from '../accessibility.ts';
 import { expectLegible } from '../legibility.ts';
-import { coldTest as test, expect } from '../cold-fixture.ts';
+import { expect, spaceTest as test } from '../studio-fixture.ts';
 
 test('hosts, secrets and API keys are added and removed', async ({ api, page, studio }) => {
   await api.putFunction('sign', "export default (cloud) => cloud.hmac('HOOK', '')");
   const rowsOf = (name: string) => page.getByRole('region', { name }).getByRole('listitem');
-  await page.goto('/');
+  await page.goto('./');
   await page.getByRole('link', { name: 'Settings' }).click();
 
   await page.getByLabel('Host to add').fill('*');

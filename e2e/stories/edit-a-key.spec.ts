@@ -2,8 +2,7 @@
  * A key is created, found, edited and deleted with the keyboard, and keeps its history.
  */
 import { expectAccessible } from '../accessibility.ts';
-import { keyPath } from '../raw-http.ts';
-import { coldTest as test, expect } from '../cold-fixture.ts';
+import { expect, spaceTest as test } from '../studio-fixture.ts';
 
 const KEY = 'Größe/100% %2F?#<b>🌧/history';
 
@@ -14,7 +13,7 @@ test('a key with special characters is edited by keyboard', async ({ api, page, 
     await page.getByLabel('Value, as JSON').fill(text);
     await studio.press('Tab', 'Tab', 'Enter');
   };
-  await page.goto('/keys');
+  await page.goto('keys');
   await expect(page.getByRole('link', { name: 'posts:ann' })).toBeVisible();
   await expectAccessible(page, 'keys');
   await studio.tabTo('new-key');
@@ -56,7 +55,7 @@ test('a key with special characters is edited by keyboard', async ({ api, page, 
   await studio.expectSideBySide('huge', 'large');
   await studio.answer('Delete key anyway');
   await expect(now).toContainText('absent');
-  expect((await api.http.get(keyPath(KEY))).body).not.toHaveProperty('value');
+  expect(await api.findKey(KEY)).toBeUndefined();
   await expect(page.getByTestId('key-version')).toHaveText([
     /deleted/u,
     /huge/u,

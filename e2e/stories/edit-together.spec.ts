@@ -3,6 +3,7 @@ import type { Page } from '@playwright/test';
 import { expectAccessible } from '../accessibility.ts';
 import { PAIR_SOURCE, expect, graphOf, test } from '../editing-fixture.ts';
 import { StudioDriver } from '../studio-driver.ts';
+import { switchTo } from '../switch-to.ts';
 
 const returning = (text: string) => `export default () => '${text}'`;
 
@@ -15,138 +16,128 @@ async function beforeNextPut(page: Page, name: string, interfere: () => Promise<
   });
 }
 
-test('the second to save a function sees both, also on Run after a reload', async ({
+test('two people save the same DAG and the same function', async ({
   api,
   other,
   page,
   saved,
   studio,
 }) => {
-  for (const person of [studio, other]) {
-    await person.openDag(saved.dag);
-    await person.selectNode('a');
-    await person.expectSource('export default () => 1');
-  }
-  await other.typeSource(returning('theirs'));
-  await other.saveFunction();
-  await expect(page.getByTestId('newer-code')).toBeVisible();
-  await studio.typeSource(returning('mine'));
-  await studio.saveFunction();
-  await studio.expectSideBySide('theirs', 'mine');
-  await expect(page.getByTestId('save-state')).toHaveText('Unsaved changes');
-  await expectAccessible(page, 'function conflict');
-  await studio.press('Escape');
-  await studio.expectKeyboardAt('save-function');
-  await expectAccessible(page, 'newer code');
-  await studio.reload();
-  await studio.pressRun();
-  await studio.expectSideBySide('theirs', 'mine');
-  expect((await api.http.get(`/api/v1/functions/${saved.one}`)).body).toMatchObject({
-    source: returning('theirs'),
+  await test.step('of two saves of a DAG at the same moment, one shows a conflict', async () => {
+    await studio.openDag(saved.dag);
+    await other.openDag(saved.dag);
+    await studio.renameNode('a', 'mine');
+    await other.renameNode('a', 'theirs');
+    await beforeNextPut(page, saved.dag, async () => {
+      await other.save();
+      await other.expectSaved();
+    });
+    await studio.save();
+    await studio.expectSideBySide('node theirs', 'node mine');
+    await expectAccessible(page, 'DAG conflict');
+    await studio.answer('Keep mine');
+    await studio.expectSaved();
+    await other.page.getByRole('button', { name: 'Take the server’s' }).click();
+    await other.expectNodes('mine', 'b');
   });
-  await other.typeSource(returning('late'));
-  await studio.answer('Keep mine');
-  await studio.expectResult(['mine', 0]);
 
-  await other.press('ControlOrMeta+s');
-  await other.answer('Take the server’s');
-  await other.expectSource(returning('mine'));
-  await other.expectFunctionSaved();
-  await other.expectKeyboardAt('code-editor');
-  await other.press('ControlOrMeta+z');
-  await other.expectSource(returning('late'));
+  await test.step('the second to save a function sees both, also on Run after a reload', async () => {
+    for (const person of [studio, other]) {
+      await person.selectNode('mine');
+      await person.expectSource('export default () => 1');
+    }
+    await other.typeSource(returning('theirs'));
+    await other.saveFunction();
+    await expect(page.getByTestId('newer-code')).toBeVisible();
+    await studio.typeSource(returning('mine'));
+    await studio.saveFunction();
+    await studio.expectSideBySide('theirs', 'mine');
+    await expect(page.getByTestId('save-state')).toHaveText('Unsaved changes');
+    await expectAccessible(page, 'function conflict');
+    await studio.press('Escape');
+    await studio.expectKeyboardAt('save-function');
+    await expectAccessible(page, 'newer code');
+    await studio.reload();
+    await studio.pressRun();
+    await studio.expectSideBySide('theirs', 'mine');
+    expect((await api.http.get(`/api/v1/functions/${saved.one}`)).body).toMatchObject({
+      source: returning('theirs'),
+    });
+    await other.typeSource(returning('late'));
+    await studio.answer('Keep mine');
+    await studio.expectResult(['mine', 0]);
+
+    await other.press('ControlOrMeta+s');
+    await other.answer('Take the server’s');
+    await other.expectSource(returning('mine'));
+    await other.expectFunctionSaved();
+    await other.expectKeyboardAt('code-editor');
+    await other.press('ControlOrMeta+z');
+    await other.expectSource(returning('late'));
+  });
 });
 
-test('of two saves of a DAG at the same moment, one shows a conflict', async ({
-  other,
-  page,
-  saved,
-  studio,
-}) => {
-  await studio.openDag(saved.dag);
-  await other.openDag(saved.dag);
-  await studio.renameNode('a', 'mine');
-  await other.renameNode('a', 'theirs');
-  await beforeNextPut(page, saved.dag, async () => {
-    await other.save();
-    await other.expectSaved();
-  });
-  await studio.save();
-  await studio.expectSideBySide('node theirs', 'node mine');
-  await expectAccessible(page, 'DAG conflict');
-  await studio.answer('Keep mine');
-  await studio.expectSaved();
-  await other.page.getByRole('button', { name: 'Take the server’s' }).click();
-  await other.expectNodes('mine', 'b');
-});
-
-test('a function saved or created at the last moment is not replaced', async ({
+test('what is saved or deleted elsewhere is never lost unseen', async ({
   api,
+  openSaved,
   page,
-  saved,
   studio,
   unique,
 }) => {
-  const created = unique('fresh');
-  for (const name of [created, saved.one])
-    await beforeNextPut(page, name, () => api.putFunction(name, returning('theirs')));
-  await studio.openDag(saved.dag);
-  await studio.press('n');
-  await page.getByTestId('quick-add').fill(created);
-  await studio.press('Enter');
-  await expect(page.getByRole('alert')).toHaveText(`There is already a ${created}.`);
-  await studio.openFunction(saved.one);
-  await studio.typeSource(returning('mine'));
-  await studio.saveFunction();
-  await studio.expectSideBySide('theirs', 'mine');
-});
+  await test.step('a DAG that was deleted elsewhere comes back only when asked to', async () => {
+    const saved = await openSaved();
+    await studio.renameNode('a', 'mine');
+    await api.http.send('DELETE', `/api/v1/dags/${saved.dag}`);
+    await studio.pressRun();
+    await expect(page.getByRole('dialog')).toContainText('has deleted');
+    await studio.answer('Keep mine');
+    await studio.expectResult([1, 0]);
+  });
 
-test('restoring and deleting show what was saved meanwhile', async ({
-  api,
-  page,
-  saved,
-  studio,
-}) => {
-  await api.putFunction(saved.one, returning('second'));
-  await page.goto(`/f/${saved.one}/versions`);
-  await page.getByTestId('restore-1').click();
-  await beforeNextPut(page, saved.one, () => api.putFunction(saved.one, returning('third')));
-  await studio.answer('Restore');
-  await studio.expectSideBySide('third', '=> 1');
-  await studio.answer('Restore anyway');
-  await expect(page.getByRole('row', { name: 'current' })).toContainText('v4');
+  await test.step('a function saved or created at the last moment is not replaced', async () => {
+    const saved = await openSaved();
+    const created = unique('fresh');
+    for (const name of [created, saved.one])
+      await beforeNextPut(page, name, () => api.putFunction(name, returning('theirs')));
+    await studio.press('n');
+    await page.getByTestId('quick-add').fill(created);
+    await studio.press('Enter');
+    await expect(page.getByRole('alert')).toHaveText(`There is already a ${created}.`);
+    await studio.openFunction(saved.one);
+    await studio.typeSource(returning('mine'));
+    await studio.saveFunction();
+    await studio.expectSideBySide('theirs', 'mine');
+    await studio.press('Escape');
+  });
 
-  await studio.open();
-  await page.getByRole('button', { name: `Delete ${saved.dag}`, exact: true }).click();
-  await api.putDag(saved.dag, { ...graphOf(saved), consistency: 'causal' });
-  await studio.answer('Delete DAG');
-  await studio.expectSideBySide('level causal', 'node a');
-  await studio.answer('Delete DAG anyway');
-  await expect(page.getByTestId(`dag-${saved.dag}`)).toHaveCount(0);
+  await test.step('restoring and deleting show what was saved meanwhile', async () => {
+    const saved = await openSaved();
+    await api.putFunction(saved.one, returning('second'));
+    await switchTo(page, `/f/${saved.one}/versions`);
+    await page.getByTestId('restore-1').click();
+    await beforeNextPut(page, saved.one, () => api.putFunction(saved.one, returning('third')));
+    await studio.answer('Restore');
+    await studio.expectSideBySide('third', '=> 1');
+    await studio.answer('Restore anyway');
+    await expect(page.getByRole('row', { name: 'current' })).toContainText('v4');
 
-  await studio.startEmpty();
-  await studio.openFunction(saved.pair);
-  await page.getByRole('button', { name: `Delete ${saved.pair}`, exact: true }).click();
-  await api.putFunction(saved.pair, returning('new'));
-  await studio.answer('Delete function');
-  await studio.expectSideBySide('new', PAIR_SOURCE);
-  await studio.answer('Delete function anyway');
-  await expect(page.getByTestId(`library-item-${saved.pair}`)).toHaveCount(0);
-});
+    await switchTo(page, '/');
+    await page.getByRole('button', { name: `Delete ${saved.dag}`, exact: true }).click();
+    await api.putDag(saved.dag, { ...graphOf(saved), consistency: 'causal' });
+    await studio.answer('Delete DAG');
+    await studio.expectSideBySide('level causal', 'node a');
+    await studio.answer('Delete DAG anyway');
+    await expect(page.getByTestId(`dag-${saved.dag}`)).toHaveCount(0);
 
-test('a DAG that was deleted elsewhere comes back only when asked to', async ({
-  api,
-  page,
-  saved,
-  studio,
-}) => {
-  await studio.openDag(saved.dag);
-  await studio.renameNode('a', 'mine');
-  await api.http.send('DELETE', `/api/v1/dags/${saved.dag}`);
-  await studio.pressRun();
-  await expect(page.getByRole('dialog')).toContainText('has deleted');
-  await studio.answer('Keep mine');
-  await studio.expectResult([1, 0]);
+    await studio.startEmpty();
+    await studio.openFunction(saved.pair);
+    await page.getByRole('button', { name: `Delete ${saved.pair}`, exact: true }).click();
+    await api.putFunction(saved.pair, returning('new'));
+    await studio.answer('Delete function');
+    await studio.expectSideBySide('new', PAIR_SOURCE);
+    await studio.answer('Delete function anyway');
+    await expect(page.getByTestId(`library-item-${saved.pair}`)).toHaveCount(0);
+  });
 });
 
 test('each tab keeps its own drafts and arguments', async ({ context, saved, studio }) => {
@@ -190,13 +181,18 @@ const storageFaults = {
   },
 };
 
-for (const [fault, cause] of Object.entries(storageFaults)) {
-  test(`storage that is ${fault} is reported, and leaving asks until all is saved`, async ({
-    page,
-    saved,
-    studio,
-    unique,
-  }) => {
+test('storage that is full or forbidden is reported, and leaving asks until all is saved', async ({
+  browser,
+  pageErrors,
+  saved,
+  unique,
+}) => {
+  for (const [fault, cause] of Object.entries(storageFaults)) {
+    await using context = await browser.newContext();
+    const page = (await context.newPage()).on('pageerror', (error) =>
+      pageErrors.push(String(error.stack)),
+    );
+    const studio = new StudioDriver(page);
     await page.addInitScript(cause);
     await studio.open();
     await studio.startEmpty();
@@ -213,5 +209,5 @@ for (const [fault, cause] of Object.entries(storageFaults)) {
     page.on('dialog', (dialog) => void dialog.dismiss());
     await page.close({ runBeforeUnload: true });
     await closed;
-  });
-}
+  }
+});

@@ -4,43 +4,75 @@
 import { eventRecord, explainRead } from '@stormglass/contract';
 import { versionText } from '@stormglass/core';
 import { coldTest as test, expect } from '../cold-fixture.ts';
+import { switchTo } from '../switch-to.ts';
 
-test('the Why panel tells where a read came from, and why', async ({ api, page, studio }) => {
-  await studio.open();
-  await studio.openExample('weather');
-  const key = 'weather:seattle:index';
-  for (const outcome of ['miss', 'hit'] as const) {
-    const invocation = await studio.run();
-    await studio.expectSucceeded('load', 'rank');
-    await studio.expectEveryReadIs('load', outcome);
-    // The canvas shows the last attempt; an earlier attempt may also have read the key.
-    const recorded = eventRecord.parse(
-      (await api.trace(invocation)).findLast(
-        (event) => event.kind === 'cache.read' && event.key === key,
-      ),
+test('a read is explained by its cache, and a merge by its counter', async ({
+  api,
+  page,
+  studio,
+}) => {
+  await test.step('the Why panel tells where a read came from, and why', async () => {
+    await studio.open();
+    await studio.openExample('weather');
+    const key = 'weather:seattle:index';
+    for (const outcome of ['miss', 'hit'] as const) {
+      const invocation = await studio.run();
+      await studio.expectSucceeded('load', 'parse', 'group', 'rain', 'warmth', 'rank');
+      await studio.expectEveryReadIs('load', outcome);
+      if (outcome === 'hit') await studio.expectEveryReadIs('rank', 'hit');
+      // The canvas shows the last attempt; an earlier attempt may also have read the key.
+      const recorded = eventRecord.parse(
+        (await api.trace(invocation)).findLast(
+          (event) => event.kind === 'cache.read' && event.key === key,
+        ),
+      );
+      if (recorded.kind !== 'cache.read') throw new Error('The run did not read the key.');
+      const because = explainRead(recorded);
+      const version = versionText(recorded.version);
+      expect(recorded.because).toContain(version);
+      await studio.explain('load', key);
+      await studio.expectWhy([
+        key,
+        because,
+        version,
+        recorded.rule,
+        '2012',
+        `cache ${recorded.worker}`,
+      ]);
+      if (outcome === 'miss') await studio.expectWhy([String(recorded.from)]);
+      const details = await studio.hoverRead('load', key);
+      expect(details).toContain(because);
+      for (const writer of Object.keys(recorded.version)) expect(details).toContain(writer);
+      if (outcome === 'miss') continue;
+      await page.getByRole('link', { name: 'Show this read in Step' }).click();
+      await expect(page.getByTestId('step-panel')).toContainText(because);
+      await expect(page.getByTestId('step-panel')).toContainText(version);
+    }
+  });
+
+  await test.step('a counter adds, and concurrent merges into it are no conflict', async () => {
+    await api.putFunction(
+      'view',
+      `export default (cloud, by) => cloud.merge('views', cloud.lattice.counter(by))`,
     );
-    if (recorded.kind !== 'cache.read') throw new Error('The run did not read the key.');
-    const because = explainRead(recorded);
-    const version = versionText(recorded.version);
-    expect(recorded.because).toContain(version);
-    await studio.explain('load', key);
-    await studio.expectWhy([
-      key,
-      because,
-      version,
-      recorded.rule,
-      '2012',
-      `cache ${recorded.worker}`,
-    ]);
-    if (outcome === 'miss') await studio.expectWhy([String(recorded.from)]);
-    const details = await studio.hoverRead('load', key);
-    expect(details).toContain(because);
-    for (const writer of Object.keys(recorded.version)) expect(details).toContain(writer);
-    if (outcome === 'miss') continue;
-    await page.getByRole('link', { name: 'Show this read in Step' }).click();
-    await expect(page.getByTestId('step-panel')).toContainText(because);
-    await expect(page.getByTestId('step-panel')).toContainText(version);
-  }
+    await api.putDag('views', { nodes: [{ id: 'view', function: 'view' }], edges: [] });
+    await api.invokeDag('views', { view: { by: 100 } });
+    const runs = await Promise.all(
+      [1, 2, 3].map(() => api.invokeDag('views', { view: { by: 1 } })),
+    );
+    const totals: string[] = [];
+    for (const { invocation } of runs) {
+      await switchTo(page, `/d/views/r/${invocation}`);
+      await expect(page.getByTestId('write-chip')).toContainText('← +1');
+      const commit = (await api.trace(invocation)).find(({ kind }) => kind === 'storage.merged');
+      await switchTo(page, `/d/views/r/${invocation}?t=${commit?.seq}&key=views`);
+      const sentence = page.getByTestId('step-sentence');
+      await expect(sentence).toContainText('The run commits views, added: ');
+      await expect(page.getByTestId('step-panel')).toContainText('A counter adds up');
+      totals.push(/\d+ → \d+/u.exec(await sentence.innerText())?.[0] ?? '');
+    }
+    expect(totals.toSorted()).toEqual(['100 → 101', '101 → 102', '102 → 103']);
+  });
 });
 
 test('the canvas says which writes were concurrent, and Why shows each value', async ({
@@ -89,42 +121,4 @@ test('the canvas says which writes were concurrent, and Why shows each value', a
   await expect(
     page.getByTestId('node-compare-status').getByRole('img', { name: 'concurrent values' }),
   ).toBeInViewport({ ratio: 0.9 });
-});
-
-test('in a small window no sentence of the Why panel is cut off', async ({ page, studio }) => {
-  await page.setViewportSize({ width: 1_024, height: 700 });
-  await studio.open();
-  await studio.openExample('timeline');
-  await studio.run();
-  await studio.expectSucceeded('compare');
-  await studio.explain('compare', 'posts:ann');
-  const panel = page.getByRole('tabpanel');
-  expect(await panel.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
-  await panel.getByText('Details').click();
-  await expect(panel.getByRole('group', { name: 'Writer by writer' })).toContainText(
-    'logical time',
-  );
-  expect(await panel.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
-});
-
-test('a counter adds, and concurrent merges into it are no conflict', async ({ api, page }) => {
-  await api.putFunction(
-    'view',
-    `export default (cloud, by) => cloud.merge('views', cloud.lattice.counter(by))`,
-  );
-  await api.putDag('views', { nodes: [{ id: 'view', function: 'view' }], edges: [] });
-  await api.invokeDag('views', { view: { by: 100 } });
-  const runs = await Promise.all([1, 2, 3].map(() => api.invokeDag('views', { view: { by: 1 } })));
-  const totals: string[] = [];
-  for (const { invocation } of runs) {
-    await page.goto(`/d/views/r/${invocation}`);
-    await expect(page.getByTestId('write-chip')).toContainText('← +1');
-    const commit = (await api.trace(invocation)).find(({ kind }) => kind === 'storage.merged');
-    await page.goto(`/d/views/r/${invocation}?t=${commit?.seq}&key=views`);
-    const sentence = page.getByTestId('step-sentence');
-    await expect(sentence).toContainText('The run commits views, added: ');
-    await expect(page.getByTestId('step-panel')).toContainText('A counter adds up');
-    totals.push(/\d+ → \d+/u.exec(await sentence.innerText())?.[0] ?? '');
-  }
-  expect(totals.toSorted()).toEqual(['100 → 101', '101 → 102', '102 → 103']);
 });

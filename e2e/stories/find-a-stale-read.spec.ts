@@ -5,6 +5,7 @@ import { expectAccessible } from '../accessibility.ts';
 import type { ApiDriver } from '../api-driver.ts';
 import { keyPath } from '../raw-http.ts';
 import { coldTest as test, expect } from '../cold-fixture.ts';
+import { spaceTest } from '../studio-fixture.ts';
 
 const timeZone = 'Asia/Kolkata';
 test.use({ timezoneId: timeZone });
@@ -114,42 +115,41 @@ test('a stale read is found among 400 runs', async ({ api, page, studio }) => {
   await expect(page).toHaveURL(/\/keys\/price/u);
 });
 
-test('the list pages, holds still, keeps a pin, and the palette finds runs', async ({
-  api,
-  page,
-  studio,
-}) => {
-  await openShop(api);
-  await page.goto('/runs');
-  await expect(page.getByText('Nothing has run yet')).toBeVisible();
-  await expectAccessible(page, 'no runs');
-  const { invocation } = await api.invokeDag('checkout', { quote: { user: 'ann' } });
-  const rows = page.getByRole('row', { name: 'checkout' });
-  await studio.tabTo(`run-${invocation}`);
-  await studio.press('Tab', 'Tab', 'Enter');
-  await checkOut(api, 1, 55);
-  const newer = page.getByRole('button', { name: '50+ new runs' });
-  await expect(newer).toBeVisible();
-  await expect(rows).toHaveCount(1);
-  await newer.press('Enter');
-  await expect(rows).toHaveCount(50);
-  await page.getByRole('button', { name: 'Older runs' }).press('Enter');
-  await expect(rows).toHaveCount(56);
-  await expect(rows.filter({ has: page.getByRole('button', { pressed: true }) })).toContainText(
-    'ann',
-  );
+spaceTest(
+  'the list pages, holds still, keeps a pin, and the palette finds runs',
+  async ({ api, page, studio }) => {
+    await openShop(api);
+    await page.goto('runs');
+    await expect(page.getByText('Nothing has run yet')).toBeVisible();
+    await expectAccessible(page, 'no runs');
+    const { invocation } = await api.invokeDag('checkout', { quote: { user: 'ann' } });
+    const rows = page.getByRole('row', { name: 'checkout' });
+    await studio.tabTo(`run-${invocation}`);
+    await studio.press('Tab', 'Tab', 'Enter');
+    await checkOut(api, 1, 55);
+    const newer = page.getByRole('button', { name: '50+ new runs' });
+    await expect(newer).toBeVisible();
+    await expect(rows).toHaveCount(1);
+    await newer.press('Enter');
+    await expect(rows).toHaveCount(50);
+    await page.getByRole('button', { name: 'Older runs' }).press('Enter');
+    await expect(rows).toHaveCount(56);
+    await expect(rows.filter({ has: page.getByRole('button', { pressed: true }) })).toContainText(
+      'ann',
+    );
 
-  const heightOfRow = async () => (await rows.first().boundingBox())?.height ?? 0;
-  const usual = await heightOfRow();
-  await studio.press('Shift+P');
-  await expect.poll(heightOfRow).toBeGreaterThan(usual * 1.3);
-  await expectAccessible(page, 'runs on a projector');
-  await rows.first().getByRole('link', { name: 'Step' }).click();
-  await expect(page).toHaveURL(/\/r\/.*present=1/u);
+    const heightOfRow = async () => (await rows.first().boundingBox())?.height ?? 0;
+    const usual = await heightOfRow();
+    await studio.press('Shift+P');
+    await expect.poll(heightOfRow).toBeGreaterThan(usual * 1.3);
+    await expectAccessible(page, 'runs on a projector');
+    await rows.first().getByRole('link', { name: 'Step' }).click();
+    await expect(page).toHaveURL(/\/r\/.*present=1/u);
 
-  for (const text of ['user: ann', invocation]) {
-    await studio.open();
-    await studio.find(text, 'user: "ann"');
-    await expect(page).toHaveURL(`/d/checkout/r/${invocation}`);
-  }
-});
+    for (const text of ['user: ann', invocation]) {
+      await studio.open();
+      await studio.find(text, 'user: "ann"');
+      await expect(page).toHaveURL(`d/checkout/r/${invocation}`);
+    }
+  },
+);

@@ -5,6 +5,7 @@ import type { Page } from '@playwright/test';
 import { expectAccessible } from '../accessibility.ts';
 import { expectLegible } from '../legibility.ts';
 import { expect, test } from '../studio-fixture.ts';
+import { switchTo } from '../switch-to.ts';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const chain = (from: string, to: string, parameter: string) => ({
@@ -12,125 +13,121 @@ const chain = (from: string, to: string, parameter: string) => ({
   edges: [{ from, to, parameter }],
 });
 
-test('a seat that is sold already is sold twice, in a browser that has never run the DAG', async ({
-  page,
+test('races are found against the DAG itself, and against the writers of its keys', async ({
   api,
+  page,
   studio,
 }) => {
-  await api.putKey('seats:LH42', 1);
-  await api.putFunction(
-    'checkSeats',
-    `export default async (flight, cloud) => ({ flight, left: await cloud.get('seats:' + flight) })`,
-  );
-  await api.putFunction(
-    'reserveSeat',
-    `export default async (found, cloud) => {
+  await test.step('a seat that is sold already is sold twice, in a browser that has never run the DAG', async () => {
+    await api.putKey('seats:LH42', 1);
+    await api.putFunction(
+      'checkSeats',
+      `export default async (flight, cloud) => ({ flight, left: await cloud.get('seats:' + flight) })`,
+    );
+    await api.putFunction(
+      'reserveSeat',
+      `export default async (found, cloud) => {
       if (found.left < 1) return 'sold out';
       await cloud.put('seats:' + found.flight, found.left - 1);
       return 'booked';
     }`,
-  );
-  await api.putDag('booking', {
-    ...chain('checkSeats', 'reserveSeat', 'found'),
-    consistency: 'causal',
-  });
-  await api.invokeDag('booking', { checkSeats: { flight: 'LH42' } });
-  await studio.openDag('booking');
-  await page.getByRole('link', { name: 'Find races' }).click();
-
-  const race = page.getByRole('article', { name: 'Lost update against a second run of itself' });
-  await expect(race).toContainText(
-    'Two runs of booking both read seats:LH42 = 1, and both write seats:LH42 = 0.',
-  );
-  await expect(race.getByRole('cell', { name: 'returns "booked"' })).toHaveCount(2);
-  await expect(race).toContainText('No level prevents it.');
-  await expectAccessible(page, 'a race');
-  await expectLegible(page, 'a race');
-
-  await button(page, 'Play it').click();
-  await expect(page.getByTestId('verdict')).toContainText('The rule is broken');
-  await expect(page.getByTestId('step-lanes')).toContainText('run2.checkSeats');
-  const shownRun = page
-    .getByRole('group', { name: 'Shown run' })
-    .getByRole('button', { pressed: true });
-  await page.keyboard.press('Home');
-  await expect(shownRun).toHaveText('main');
-  await page.keyboard.press('ArrowRight');
-  await expect(shownRun).toHaveText('run2');
-});
-
-test('a DAG that never ran asks for its inputs, and meets the writer of its key', async ({
-  page,
-  api,
-}) => {
-  await api.putKey('tier:gold', 'pro');
-  await api.putKey('tier:none', 'free');
-  await api.putFunction(
-    'setPlan',
-    `export default async (user, tier, cloud) => cloud.put('plan:' + user, await cloud.get('tier:' + tier))`,
-  );
-  for (const tier of ['none', 'gold']) await api.invokeFunction('setPlan', { user: 7, tier });
-  await api.putFunction(
-    'pageHead',
-    `export default async (user, cloud) => { await cloud.get('plan:' + user); return user }`,
-  );
-  await api.putFunction('pageBody', `export default (user, cloud) => cloud.get('plan:' + user)`);
-  await api.putDag('planPage', chain('pageHead', 'pageBody', 'user'));
-  await page.goto('/lab?dag=planPage&find=races');
-  await page.getByLabel('pageHead.user').fill('7');
-  await page.keyboard.press('Enter');
-
-  const race = page.getByRole('article', { name: 'Non-repeatable read against setPlan' });
-  await expect(race.getByRole('heading', { level: 3 })).toContainText('plan:7 = "free"');
-  await expect(race.getByRole('heading', { level: 3 })).toContainText('plan:7 = "pro"');
-  await expect(race).toContainText('Repeatable read and Causal cut prevent it.');
-
-  await button(page, 'Add a run').click();
-  await expect(page.getByLabel('setPlan.tier')).toHaveValue('gold');
-  await page.getByLabel('setPlan.tier').fill('none');
-  await button(page, 'Add').click();
-  await expect
-    .poll(() => page.evaluate('history.state?.lab?.experiment'))
-    .toMatchObject({
-      runs: [{ dag: 'planPage' }, { function: 'setPlan' }],
-      data: [{ key: 'plan:7' }, { key: 'tier:none', siblings: [{ value: 'free' }] }],
-      caches: {},
-      placement: {},
+    );
+    await api.putDag('booking', {
+      ...chain('checkSeats', 'reserveSeat', 'found'),
+      consistency: 'causal',
     });
-});
+    await api.invokeDag('booking', { checkSeats: { flight: 'LH42' } });
+    await studio.openDag('booking');
+    await page.getByRole('link', { name: 'Find races' }).click();
 
-test('the inputs of earlier runs show a write skew, and a race on a key written long ago', async ({
-  page,
-  api,
-}) => {
-  for (const doctor of ['ann', 'ben']) await api.putKey(`on-call:${doctor}`, true);
-  await api.putFunction(
-    'signOff',
-    `export default async (me, cloud) => {
+    const race = page.getByRole('article', { name: 'Lost update against a second run of itself' });
+    await expect(race).toContainText(
+      'Two runs of booking both read seats:LH42 = 1, and both write seats:LH42 = 0.',
+    );
+    await expect(race.getByRole('cell', { name: 'returns "booked"' })).toHaveCount(2);
+    await expect(race).toContainText('No level prevents it.');
+    await expectAccessible(page, 'a race');
+    await expectLegible(page, 'a race');
+
+    await button(page, 'Play it').click();
+    await expect(page.getByTestId('verdict')).toContainText('The rule is broken');
+    await expect(page.getByTestId('step-lanes')).toContainText('run2.checkSeats');
+    const shownRun = page
+      .getByRole('group', { name: 'Shown run' })
+      .getByRole('button', { pressed: true });
+    await page.keyboard.press('Home');
+    await expect(shownRun).toHaveText('main');
+    await page.keyboard.press('ArrowRight');
+    await expect(shownRun).toHaveText('run2');
+  });
+
+  await test.step('a DAG that never ran asks for its inputs, and meets the writer of its key', async () => {
+    await api.putKey('tier:gold', 'pro');
+    await api.putKey('tier:none', 'free');
+    await api.putFunction(
+      'setPlan',
+      `export default async (user, tier, cloud) => cloud.put('plan:' + user, await cloud.get('tier:' + tier))`,
+    );
+    for (const tier of ['none', 'gold']) await api.invokeFunction('setPlan', { user: 7, tier });
+    await api.putFunction(
+      'pageHead',
+      `export default async (user, cloud) => { await cloud.get('plan:' + user); return user }`,
+    );
+    await api.putFunction('pageBody', `export default (user, cloud) => cloud.get('plan:' + user)`);
+    await api.putDag('planPage', chain('pageHead', 'pageBody', 'user'));
+    await switchTo(page, '/lab?dag=planPage&find=races');
+    await page.getByLabel('pageHead.user').fill('7');
+    await page.keyboard.press('Enter');
+
+    const race = page.getByRole('article', { name: 'Non-repeatable read against setPlan' });
+    await expect(race.getByRole('heading', { level: 3 })).toContainText('plan:7 = "free"');
+    await expect(race.getByRole('heading', { level: 3 })).toContainText('plan:7 = "pro"');
+    await expect(race).toContainText('Repeatable read and Causal cut prevent it.');
+
+    await button(page, 'Add a run').click();
+    await expect(page.getByLabel('setPlan.tier')).toHaveValue('gold');
+    await page.getByLabel('setPlan.tier').fill('none');
+    await button(page, 'Add').click();
+    await expect
+      .poll(() => page.evaluate('history.state?.lab?.experiment'))
+      .toMatchObject({
+        runs: [{ dag: 'planPage' }, { function: 'setPlan' }],
+        data: [{ key: 'plan:7' }, { key: 'tier:none', siblings: [{ value: 'free' }] }],
+        caches: {},
+        placement: {},
+      });
+  });
+
+  await test.step('the inputs of earlier runs show a write skew, and a race on a key written long ago', async () => {
+    for (const doctor of ['ann', 'ben']) await api.putKey(`on-call:${doctor}`, true);
+    await api.putFunction(
+      'signOff',
+      `export default async (me, cloud) => {
       const other = await cloud.get('on-call:' + (me === 'ann' ? 'ben' : 'ann'));
       if (other && (await cloud.get('on-call:' + me))) await cloud.put('on-call:' + me, false);
     }`,
-  );
-  await api.putDag('rota', { nodes: [{ id: 'signOff', function: 'signOff' }], edges: [] });
-  for (const me of ['ann', 'ben']) await api.invokeDag('rota', { signOff: { me } });
-  await page.goto('/lab?dag=rota&find=races');
-  const skew = page.getByRole('article', { name: 'Write skew against itself with other inputs' });
-  await expect(skew).toContainText('on-call:ann = false');
-  await expect(skew).toContainText('on-call:ben = false');
+    );
+    await api.putDag('rota', { nodes: [{ id: 'signOff', function: 'signOff' }], edges: [] });
+    for (const me of ['ann', 'ben']) await api.invokeDag('rota', { signOff: { me } });
+    await switchTo(page, '/lab?dag=rota&find=races');
+    const skew = page.getByRole('article', { name: 'Write skew against itself with other inputs' });
+    await expect(skew).toContainText('on-call:ann = false');
+    await expect(skew).toContainText('on-call:ben = false');
 
-  await api.putFunction(
-    'setFare',
-    `export default (line, fare, cloud) => cloud.put('fare:' + line, fare)`,
-  );
-  for (const line of ['bus', 'tram']) await api.invokeFunction('setFare', { line, fare: 3 });
-  await api.putFunction(
-    'quoteFares',
-    `export default async (cloud) =>
+    await api.putFunction(
+      'setFare',
+      `export default (line, fare, cloud) => cloud.put('fare:' + line, fare)`,
+    );
+    for (const line of ['bus', 'tram']) await api.invokeFunction('setFare', { line, fare: 3 });
+    await api.putFunction(
+      'quoteFares',
+      `export default async (cloud) =>
       [await cloud.get('fare:tram'), await cloud.get('fare:bus'), await cloud.get('fare:bus')]`,
-  );
-  await api.putDag('fares', { nodes: [{ id: 'quote', function: 'quoteFares' }], edges: [] });
-  await page.goto('/lab?dag=fares&find=races');
-  await expect(
-    page.getByRole('article', { name: 'Non-repeatable read in one node against setFare' }),
-  ).toContainText('fare:bus = 3');
+    );
+    await api.putDag('fares', { nodes: [{ id: 'quote', function: 'quoteFares' }], edges: [] });
+    await switchTo(page, '/lab?dag=fares&find=races');
+    await expect(
+      page.getByRole('article', { name: 'Non-repeatable read in one node against setFare' }),
+    ).toContainText('fare:bus = 3');
+  });
 });

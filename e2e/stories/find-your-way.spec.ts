@@ -3,7 +3,6 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import type { Page } from '@playwright/test';
 import { expectAccessible } from '../accessibility.ts';
-import { ServerProcess } from '../server-process.ts';
 import { coldTest } from '../cold-fixture.ts';
 import { expect, test } from '../studio-fixture.ts';
 
@@ -81,14 +80,7 @@ test('a race leads to its lesson, and the Lab back to the DAG', async ({
 
 const TOKEN = 'correct-horse-battery';
 
-const withToken = coldTest.extend({
-  // oxlint-disable-next-line no-empty-pattern -- Playwright reads this pattern
-  ownServer: async ({}, use) => {
-    const server = await ServerProcess.start({ env: { STORMGLASS_TOKEN: TOKEN, WORKERS: '1' } });
-    await use(server);
-    await server.dispose();
-  },
-});
+const withToken = coldTest.extend({ serverEnv: { STORMGLASS_TOKEN: TOKEN, WORKERS: '1' } });
 
 withToken(
   'the curl line runs in a shell, in a space and with a token',

@@ -357,55 +357,54 @@ test('pages renew the cookie, close a replaced question, and drop leavers from t
   await expect(eva.getByRole('heading', { name: 'What you could try' })).toBeVisible();
 });
 
-test('a lesson that was uploaded under another id opens', async ({ eva }) => {
-  const text = await readFile(
-    new URL('../../lessons/04-the-lost-passenger.md', import.meta.url),
-    'utf8',
-  );
-  await callAs(eva, 'PUT', '/lessons/own', { text: text.replace('Two gangways', 'Two doors') });
-  await eva.goto('/learn/own');
-  await expect(eva.getByRole('main')).toContainText('Two doors');
-});
+test('codes are typed late or again, and an uploaded lesson opens', async ({ eva, newPhone }) => {
+  await test.step('a follower types a code for Edit, and stays the same person', async () => {
+    const phone = await joinClass(await newPhone(), eva);
+    await phone.waitForURL('/learn');
+    const { person, name } = await callAs<{ person: string; name: string }>(phone, 'GET', '/me');
+    await expect(notice(phone)).toContainText('You are in.');
+    await button(eva, 'Invite').click();
+    await eva.getByRole('radio', { name: 'Edit' }).check();
+    await button(eva, 'Show it big').click();
+    await expect(eva.getByRole('dialog')).toContainText('This code gives Edit');
+    const code = await eva.getByText(/^[A-Z]{4}-\d{4}$/u).innerText();
+    await button(phone, name).click();
+    await button(phone, 'Type a new code').click();
+    await phone.getByLabel('The code on the wall').fill(code.toLowerCase().replace('-', ' '));
+    await phone.keyboard.press('Enter');
+    await expect(phone.getByText('Your class sees this name.')).toBeVisible();
+    await button(phone, 'Join').click();
+    await phone.waitForURL('/learn');
+    expect(await callAs(phone, 'GET', '/me')).toMatchObject({ person, name, role: 'edit' });
+    await expect(notice(phone)).toContainText('You are in.');
+  });
 
-test('a follower types a code for Edit, and stays the same person', async ({ eva, newPhone }) => {
-  const phone = await joinClass(await newPhone(), eva);
-  await phone.waitForURL('/learn');
-  const { person, name } = await callAs<{ person: string; name: string }>(phone, 'GET', '/me');
-  await expect(notice(phone)).toContainText('You are in.');
-  await button(eva, 'Invite').click();
-  await eva.getByRole('radio', { name: 'Edit' }).check();
-  await button(eva, 'Show it big').click();
-  await expect(eva.getByRole('dialog')).toContainText('This code gives Edit');
-  const code = await eva.getByText(/^[A-Z]{4}-\d{4}$/u).innerText();
-  await button(phone, name).click();
-  await button(phone, 'Type a new code').click();
-  await phone.getByLabel('The code on the wall').fill(code.toLowerCase().replace('-', ' '));
-  await phone.keyboard.press('Enter');
-  await expect(phone.getByText('Your class sees this name.')).toBeVisible();
-  await button(phone, 'Join').click();
-  await phone.waitForURL('/learn');
-  expect(await callAs(phone, 'GET', '/me')).toMatchObject({ person, name, role: 'edit' });
-  await expect(notice(phone)).toContainText('You are in.');
-});
+  await test.step('a code that ends while the name is typed leads back to the field for a code', async () => {
+    type Invitation = { id: string; code: string };
+    const invite = () => callAs<Invitation>(eva, 'POST', '/invitations', { role: 'edit' });
+    const first = await invite();
+    const phone = await newPhone();
+    await phone.goto(`/join#${first.code}`);
+    await expect(phone.getByLabel('What shall we call you?')).toBeVisible();
+    await callAs(eva, 'PATCH', `/invitations/${first.id}`, { until: new Date(0).toISOString() });
+    await button(phone, 'Join').click();
+    const field = phone.getByLabel('Code or token');
+    await expect(field).toHaveAccessibleDescription(/Ask for a new code/u);
+    await field.fill((await invite()).code);
+    await field.press('Enter');
+    await button(phone, 'Join').click();
+    await expect(phone).not.toHaveURL(/join/u);
+  });
 
-test('a code that ends while the name is typed leads back to the field for a code', async ({
-  eva,
-  newPhone,
-}) => {
-  type Invitation = { id: string; code: string };
-  const invite = () => callAs<Invitation>(eva, 'POST', '/invitations', { role: 'edit' });
-  const first = await invite();
-  const phone = await newPhone();
-  await phone.goto(`/join#${first.code}`);
-  await expect(phone.getByLabel('What shall we call you?')).toBeVisible();
-  await callAs(eva, 'PATCH', `/invitations/${first.id}`, { until: new Date(0).toISOString() });
-  await button(phone, 'Join').click();
-  const field = phone.getByLabel('Code or token');
-  await expect(field).toHaveAccessibleDescription(/Ask for a new code/u);
-  await field.fill((await invite()).code);
-  await field.press('Enter');
-  await button(phone, 'Join').click();
-  await expect(phone).not.toHaveURL(/join/u);
+  await test.step('a lesson that was uploaded under another id opens', async () => {
+    const text = await readFile(
+      new URL('../../lessons/04-the-lost-passenger.md', import.meta.url),
+      'utf8',
+    );
+    await callAs(eva, 'PUT', '/lessons/own', { text: text.replace('Two gangways', 'Two doors') });
+    await eva.goto('/learn/own');
+    await expect(eva.getByRole('main')).toContainText('Two doors');
+  });
 });
 
 test('a phone without WebSockets follows and votes, gets more time, and comes back at another address', async ({

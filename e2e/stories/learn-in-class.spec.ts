@@ -180,47 +180,43 @@ test('Esc releases the class, and the tab that led never pulls it back', async (
   wifi.close();
 });
 
-test('work done before the class is found arrives, also after a reload', async ({
-  eva,
-  newPhone,
-}) => {
+test('pages whose first requests fail still find the class', async ({ eva, newPhone }) => {
   const phone = await joinClass(await newPhone(), eva);
-  await expect(phone).toHaveURL(/learn/u);
-  await phone.route('**/me', (route) => route.abort());
-  await phone.goto('/learn/a-causal-cut?step=5');
-  const { id } = await callAs<{ id: string }>(eva, 'POST', '/questions', {
-    lesson: 'a-causal-cut',
-    step: 5,
-  });
-  await phone.getByRole('radio').nth(1).click();
-  for (const name of [
-    'Next',
-    'Next',
-    'On to your turn',
-    'Use the level Causal',
-    'Use the level Causal cut',
-  ])
-    await phone.getByRole('button', { name, exact: true }).click();
-  await expect(phone.getByRole('button', { name: 'tried, holds' })).toBeVisible();
-  await phone.getByRole('button', { name: 'tried, fails' }).click();
-  await expect(phone.getByRole('table', { name: 'Events' })).toBeVisible();
-  await phone.reload();
-  await phone.unroute('**/me');
-  await expect.poll(() => callAs(phone, 'GET', `/questions/${id}`)).toMatchObject({ mine: 1 });
-  await expect
-    .poll(() => callAs(eva, 'GET', '/lessons/a-causal-cut/solutions'))
-    .toMatchObject([{ solution: 'level causal-cut', firstSolution: 'level causal' }]);
-});
 
-test('a presenter whose first requests fail still finds the class, and opens the vote', async ({
-  eva,
-  newPhone,
-}) => {
-  const phone = await joinClass(await newPhone(), eva);
-  await eva.route('**/me', (route) => route.abort());
-  await eva.goto('/learn/a-cache-hit?step=5&present=1');
-  await expect(eva.getByRole('img', { name: 'Cleo reads ferry: ?' })).toBeVisible();
-  await eva.keyboard.press('q');
-  await eva.unrouteAll();
-  await expect(phone.getByRole('main')).toContainText('0 of 1 answers');
+  await test.step('work done before the class is found arrives, also after a reload', async () => {
+    await expect(phone).toHaveURL(/learn/u);
+    await phone.route('**/me', (route) => route.abort());
+    await phone.goto('/learn/a-causal-cut?step=5');
+    const { id } = await callAs<{ id: string }>(eva, 'POST', '/questions', {
+      lesson: 'a-causal-cut',
+      step: 5,
+    });
+    await phone.getByRole('radio').nth(1).click();
+    for (const name of [
+      'Next',
+      'Next',
+      'On to your turn',
+      'Use the level Causal',
+      'Use the level Causal cut',
+    ])
+      await phone.getByRole('button', { name, exact: true }).click();
+    await expect(phone.getByRole('button', { name: 'tried, holds' })).toBeVisible();
+    await phone.getByRole('button', { name: 'tried, fails' }).click();
+    await expect(phone.getByRole('table', { name: 'Events' })).toBeVisible();
+    await phone.reload();
+    await phone.unroute('**/me');
+    await expect.poll(() => callAs(phone, 'GET', `/questions/${id}`)).toMatchObject({ mine: 1 });
+    await expect
+      .poll(() => callAs(eva, 'GET', '/lessons/a-causal-cut/solutions'))
+      .toMatchObject([{ solution: 'level causal-cut', firstSolution: 'level causal' }]);
+  });
+
+  await test.step('a presenter whose first requests fail still finds the class, and opens the vote', async () => {
+    await eva.route('**/me', (route) => route.abort());
+    await eva.goto('/learn/a-cache-hit?step=5&present=1');
+    await expect(eva.getByRole('img', { name: 'Cleo reads ferry: ?' })).toBeVisible();
+    await eva.keyboard.press('q');
+    await eva.unrouteAll();
+    await expect(phone.getByRole('main')).toContainText('0 of 1 answers');
+  });
 });

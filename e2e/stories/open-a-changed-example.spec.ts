@@ -2,7 +2,7 @@
  * An example's card opens the original example, even after somebody has changed it.
  */
 import { expectAccessible } from '../accessibility.ts';
-import { coldTest as test, expect } from '../cold-fixture.ts';
+import { expect, spaceTest as test } from '../studio-fixture.ts';
 
 test('a changed DAG is copied, and changed data can be restored', async ({ page, studio, api }) => {
   await api.installExample('composition');
@@ -19,6 +19,6 @@ test('a changed DAG is copied, and changed data can be restored', async ({ page,
   await expect(page.getByRole('dialog')).toContainText('user:ann');
   await expectAccessible(page, 'restore');
   await page.getByRole('button', { name: 'Restore' }).click();
-  await expect(page).toHaveURL('/d/timeline');
+  await expect(page).toHaveURL('d/timeline');
   expect((await api.key('user:ann')).value).toEqual({ name: 'Ann' });
 });

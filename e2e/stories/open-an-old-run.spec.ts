@@ -2,9 +2,10 @@
  * A run opens as it was, whatever has happened to the server, its DAG and its functions since.
  */
 import { expectAccessible } from '../accessibility.ts';
-import { getDag, getFunction, listExamples, unwrap } from '@stormglass/client';
+import { getDag, getFunction, invokeFunction, listExamples, unwrap } from '@stormglass/client';
 import type { ApiDriver } from '../api-driver.ts';
 import { coldTest as test, expect } from '../cold-fixture.ts';
+import { spaceTest } from '../studio-fixture.ts';
 
 async function runExample(api: ApiDriver, name: string) {
   const examples = await unwrap(listExamples(api.client));
@@ -96,43 +97,47 @@ test('a read leads to its writer across a restart', async ({ api, ownServer, pag
   expect(page.url()).toContain(writer.invocation);
 });
 
-test('editing goes on under one’s own run, and an old run leaves the draft alone', async ({
-  api,
-  page,
-  studio,
-}) => {
-  const old = await runExample(api, 'composition');
-  await studio.openDag('composition');
-  await studio.setArgument('increment', 'x', '2');
-  await studio.run();
-  await studio.expectResult(9);
-  await studio.deleteNode('square');
-  await studio.reload();
-  await studio.expectNodes('increment');
+spaceTest(
+  'an old run shows its own graph and source, and leaves the draft alone',
+  async ({ api, page, studio }) => {
+    await spaceTest.step(
+      'editing goes on under one’s own run, and an old run leaves the draft alone',
+      async () => {
+        const old = await runExample(api, 'composition');
+        await studio.openDag('composition');
+        await studio.setArgument('increment', 'x', '2');
+        await studio.run();
+        await studio.expectResult(9);
+        await studio.deleteNode('square');
+        await studio.reload();
+        await studio.expectNodes('increment');
 
-  await page.getByTestId(`invocation-${old.invocation}`).click();
-  await studio.expectNodes('increment', 'square');
-  await studio.selectNode('increment');
-  await studio.press('Delete');
-  await page.goBack();
-  await studio.expectNodes('increment');
-  await studio.save();
-  await studio.expectSaved();
-  await expectAccessible(page, 'editor ahead of its run');
-  await page.getByRole('link', { name: '1 version behind: show changes' }).click();
-  await expect(page.getByTestId('change-square')).toContainText('removed');
-});
+        await page.getByTestId(`invocation-${old.invocation}`).click();
+        await studio.expectNodes('increment', 'square');
+        await studio.selectNode('increment');
+        await studio.press('Delete');
+        await page.goBack();
+        await studio.expectNodes('increment');
+        await studio.save();
+        await studio.expectSaved();
+        await expectAccessible(page, 'editor ahead of its run');
+        await page.getByRole('link', { name: '1 version behind: show changes' }).click();
+        await expect(page.getByTestId('change-square')).toContainText('removed');
+      },
+    );
 
-test('a function that failed alone shows the source as it ran', async ({ api, page, studio }) => {
-  await api.putFunction('check', `export default (x) => { throw new Error('too early') }`);
-  await api.http.invokeFunction('check', { x: 1 });
-  await api.putFunction('check', 'export default (x) => x');
-  await api.invokeFunction('check', { x: 2 });
-  await page.goto('/runs?status=failed');
-  await expect(page.getByRole('row', { name: 'check' })).toHaveCount(1);
-  await page.getByRole('cell', { name: /^Error: too early/u }).click();
-  await expect(page).toHaveURL(/\/f\/check\/r\//u);
-  await studio.expectStatus('check', 'failed');
-  await studio.expectFailingLine(1, 'too early');
-  await expectAccessible(page, 'run of a function');
-});
+    await spaceTest.step('a function that failed alone shows the source as it ran', async () => {
+      await api.putFunction('check', `export default (x) => { throw new Error('too early') }`);
+      await invokeFunction(api.client, 'check', { arguments: { x: 1 } });
+      await api.putFunction('check', 'export default (x) => x');
+      await api.invokeFunction('check', { x: 2 });
+      await page.goto('runs?status=failed');
+      await expect(page.getByRole('row', { name: 'check' })).toHaveCount(1);
+      await page.getByRole('cell', { name: /^Error: too early/u }).click();
+      await expect(page).toHaveURL(/\/f\/check\/r\//u);
+      await studio.expectStatus('check', 'failed');
+      await studio.expectFailingLine(1, 'too early');
+      await expectAccessible(page, 'run of a function');
+    });
+  },
+);

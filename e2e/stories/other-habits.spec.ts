@@ -3,6 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { expectAccessible } from '../accessibility.ts';
 import { PAIR_SOURCE, expect, graphOf, test } from '../editing-fixture.ts';
+import { switchTo } from '../switch-to.ts';
 
 /** Pastes now, or on the next `trigger` event: Firefox pastes when the middle button is released. */
 const paste = (page: Page, text: string, trigger?: string) =>
@@ -36,167 +37,170 @@ async function drop(page: Page, testId: string, bytes: Buffer) {
   }
 }
 
-test.beforeEach(({ saved, studio }) => studio.openDag(saved.dag));
-
-test('shortcuts use the physical key on non-Latin layouts', async ({ page, studio }) => {
-  const press = (key: string, code: string, ctrlKey = true) =>
-    page.locator('body').dispatchEvent('keydown', { key, code, ctrlKey });
-  await studio.deleteNode('a');
-  await press('я', 'KeyZ');
-  await studio.expectNodes('a', 'b');
-  // On a German keyboard this key is Y, which means redo.
-  await press('y', 'KeyZ');
-  await studio.expectNodes('b');
-  await press('ы', 'KeyS');
-  await studio.expectSaved();
-  await press('Dead', 'KeyN', false);
-  await expect(page.getByTestId('quick-add')).toBeFocused();
-  await press('л', 'KeyK');
-  await expect(page.getByTestId('palette-input')).toBeFocused();
-});
-
-test('Enter and Esc of an input method only concern its text', async ({
-  context,
-  page,
-  studio,
-}) => {
-  const browser = await context.newCDPSession(page);
-  for (const key of ['n', 'ControlOrMeta+k', 'F2']) {
-    await studio.selectNode('a');
-    await studio.press(key);
-    const field = page.locator('input:focus');
-    await expect(field).toBeVisible();
-    await browser.send('Input.imeSetComposition', {
-      text: 'run',
-      selectionStart: 3,
-      selectionEnd: 3,
-    });
-    await studio.press('Enter', 'Escape');
-    await browser.send('Input.insertText', { text: 'run' });
-    await field.dispatchEvent('keydown', { key: 'Enter', code: 'Enter', keyCode: 229 });
-    await expect(field).toHaveValue('run');
-    await studio.press('Escape');
-  }
-  await studio.expectNodes('a', 'b');
-});
-
-test('the line under the code says how to leave it', async ({ page, studio }) => {
-  await studio.selectNode('b');
-  const code = page.getByRole('textbox', { name: 'Source of' });
-  await expect(code).toHaveAccessibleDescription(/Esc, then Tab/u);
-  await code.press('ControlOrMeta+a');
-  await studio.press('Escape', 'Tab');
-  await expect(code).not.toBeFocused();
-  await studio.expectFunctionSaved();
-});
-
-test('a move with the middle button does not paste, a pinch does not zoom the page', async ({
-  page,
-  saved,
-  studio,
-}) => {
-  const { x, y } = await studio.placeOf('a');
-  await page.mouse.move(x, y + 200);
-  await page.mouse.down({ button: 'middle' });
-  await page.mouse.move(x + 50, y + 200);
-  await paste(page, JSON.stringify(graphOf(saved)), 'pointerup');
-  await page.mouse.up({ button: 'middle' });
-  await studio.press('Control');
-  await paste(page, JSON.stringify({ nodes: [{ id: 'meant', function: saved.one }] }));
-  await studio.expectNodes('a', 'b', 'meant');
-
-  await studio.press('n');
-  const isLeftToBrowser = (ctrlKey: boolean) =>
-    page
-      .getByRole('listbox')
-      .evaluate((list, init) => list.dispatchEvent(new WheelEvent('wheel', init)), {
-        ctrlKey,
-        deltaY: -5,
-        bubbles: true,
-        cancelable: true,
+test('other keyboards and pointers work', async ({ context, openSaved, page, studio }) => {
+  await test.step('Enter and Esc of an input method only concern its text', async () => {
+    await openSaved();
+    const browser = await context.newCDPSession(page);
+    for (const key of ['n', 'ControlOrMeta+k', 'F2']) {
+      await studio.selectNode('a');
+      await studio.press(key);
+      const field = page.locator('input:focus');
+      await expect(field).toBeVisible();
+      await browser.send('Input.imeSetComposition', {
+        text: 'run',
+        selectionStart: 3,
+        selectionEnd: 3,
       });
-  expect([await isLeftToBrowser(true), await isLeftToBrowser(false)]).toEqual([false, true]);
-});
-
-test('the body of a GET can be pasted unchanged', async ({ api, page, saved, studio, unique }) => {
-  const { body: dag } = await api.http.putDag(saved.dag, {
-    ...graphOf(saved),
-    consistency: 'causal',
+      await studio.press('Enter', 'Escape');
+      await browser.send('Input.insertText', { text: 'run' });
+      await field.dispatchEvent('keydown', { key: 'Enter', code: 'Enter', keyCode: 229 });
+      await expect(field).toHaveValue('run');
+      await studio.press('Escape');
+    }
+    await studio.expectNodes('a', 'b');
   });
-  const { body: pair } = await api.http.get(`/api/v1/functions/${saved.pair}`);
-  const name = unique('copy');
-  await studio.open();
-  await studio.startEmpty();
-  await paste(page, `\uFEFF${JSON.stringify(dag)}`);
-  await studio.expectLinks(1);
-  await studio.reload();
-  await expect(page.getByTestId('level')).toHaveAttribute('data-level', 'causal');
-  await paste(page, JSON.stringify({ ...pair, name }));
-  await studio.expectSource(PAIR_SOURCE);
-  await paste(page, JSON.stringify({ ...pair, name, source: 'export default () => 7' }));
-  await studio.expectSource('export default () => 7');
-  await studio.saveFunction();
-  await studio.expectSideBySide(PAIR_SOURCE, '=> 7');
+
+  await test.step('the line under the code says how to leave it', async () => {
+    await studio.selectNode('b');
+    const code = page.getByRole('textbox', { name: 'Source of' });
+    await expect(code).toHaveAccessibleDescription(/Esc, then Tab/u);
+    await code.press('ControlOrMeta+a');
+    await studio.press('Escape', 'Tab');
+    await expect(code).not.toBeFocused();
+    await studio.expectFunctionSaved();
+  });
+
+  await test.step('a move with the middle button does not paste, a pinch does not zoom the page', async () => {
+    const saved = await openSaved();
+    const { x, y } = await studio.placeOf('a');
+    await page.mouse.move(x, y + 200);
+    await page.mouse.down({ button: 'middle' });
+    await page.mouse.move(x + 50, y + 200);
+    await paste(page, JSON.stringify(graphOf(saved)), 'pointerup');
+    await page.mouse.up({ button: 'middle' });
+    await studio.press('Control');
+    await paste(page, JSON.stringify({ nodes: [{ id: 'meant', function: saved.one }] }));
+    await studio.expectNodes('a', 'b', 'meant');
+
+    await studio.press('n');
+    const isLeftToBrowser = (ctrlKey: boolean) =>
+      page
+        .getByRole('listbox')
+        .evaluate((list, init) => list.dispatchEvent(new WheelEvent('wheel', init)), {
+          ctrlKey,
+          deltaY: -5,
+          bubbles: true,
+          cancelable: true,
+        });
+    expect([await isLeftToBrowser(true), await isLeftToBrowser(false)]).toEqual([false, true]);
+    await studio.press('Escape');
+  });
+
+  await test.step('shortcuts use the physical key on non-Latin layouts', async () => {
+    await openSaved();
+    const press = (key: string, code: string, ctrlKey = true) =>
+      page.locator('body').dispatchEvent('keydown', { key, code, ctrlKey });
+    await studio.deleteNode('a');
+    await press('я', 'KeyZ');
+    await studio.expectNodes('a', 'b');
+    // On a German keyboard this key is Y, which means redo.
+    await press('y', 'KeyZ');
+    await studio.expectNodes('b');
+    await press('ы', 'KeyS');
+    await studio.expectSaved();
+    await press('Dead', 'KeyN', false);
+    await expect(page.getByTestId('quick-add')).toBeFocused();
+    await press('л', 'KeyK');
+    await expect(page.getByTestId('palette-input')).toBeFocused();
+  });
 });
 
-test('a dropped file is pasted, or refused with a reason', async ({ page, saved, studio }) => {
-  const problem = page.getByTestId('paste-problem');
-  await drop(page, 'canvas', Buffer.from('{"Köln": 1}', 'latin1'));
-  await expect(problem).toContainText(/flow.json is not a DAG.*UTF-8/u);
-  await paste(page, '{\n"nodes": [],}');
-  await expect(problem).toContainText(/line 2.*"edges"/isu);
-  await expectAccessible(page, 'no DAG');
-  await drop(page, 'canvas', Buffer.from(`\uFEFF${JSON.stringify(graphOf(saved))}`, 'utf16le'));
-  await studio.expectNodes('a', 'b', 'a2', 'b2');
-  await expect(problem).toHaveCount(0);
-
-  await studio.openFunction(saved.pair);
-  await drop(page, 'code-editor', Buffer.from('// Köln', 'latin1'));
-  await studio.expectNote(/UTF-8/u);
-  await drop(page, 'code-editor', Buffer.from('\uFEFF// Köln'));
-  await studio.expectSource(`${PAIR_SOURCE}// Köln`);
-
-  const bundle = {
-    stormglass: 1,
-    functions: [{ name: saved.pair, source: 'export default (n) => n' }],
-    dag: { name: `${saved.pair}_dag`, nodes: [{ id: 'n', function: saved.pair }] },
-    arguments: { n: { n: 42 } },
-    onConflict: 'replace',
-  };
-  await drop(page, 'code-editor', Buffer.from(JSON.stringify(bundle)));
-  const dialog = page.getByRole('dialog', { name: 'Import flow.json' });
-  await expect(dialog.getByRole('listitem').first()).toHaveText(/Function .* differs, left out/u);
-  await dialog.getByRole('radio', { name: 'Keep both' }).check();
-  await expect(dialog.getByRole('listitem').first()).toContainText(`added as ${saved.pair}-2`);
-  await expectAccessible(page, 'the import of a bundle');
-  await dialog.getByRole('button', { name: 'Import' }).click();
-  await studio.expectNodes('n');
-  await studio.run();
-  await expect(page.getByTestId('result')).toHaveText('42');
-});
-
-test('a number that would not arrive as typed is refused at its field', async ({
+test('numbers, pasted texts and dropped files arrive as they are, or are refused', async ({
+  api,
+  openSaved,
   page,
   studio,
+  unique,
 }) => {
-  for (const text of ['1e400', '{"a": [-1e400]}', '7615917337495251231']) {
-    await studio.setArgument('b', 'y', text);
-    await studio.pressRun();
-    await studio.expectArgumentError('b', 'y', /as text/u);
-  }
-  await expectAccessible(page, 'refused number');
-  await studio.setArgument('b', 'y', '"7615917337495251231"');
-  await studio.run();
-  await studio.expectResult([1, '7615917337495251231']);
-});
+  await test.step('the page tries nothing that its security policy forbids', async () => {
+    const blocked: string[] = [];
+    await page.exposeFunction('reportBlocked', (what: string) => blocked.push(what));
+    await page.addInitScript(
+      "addEventListener('securitypolicyviolation', (event) => reportBlocked(event.blockedURI))",
+    );
+    await openSaved();
+    await studio.run();
+    expect(blocked).toEqual([]);
+  });
 
-test('the page tries nothing that its security policy forbids', async ({ page, studio }) => {
-  const blocked: string[] = [];
-  await page.exposeFunction('reportBlocked', (what: string) => blocked.push(what));
-  await page.addInitScript(
-    "addEventListener('securitypolicyviolation', (event) => reportBlocked(event.blockedURI))",
-  );
-  await studio.reload();
-  await studio.run();
-  expect(blocked).toEqual([]);
+  await test.step('a number that would not arrive as typed is refused at its field', async () => {
+    for (const text of ['1e400', '{"a": [-1e400]}', '7615917337495251231']) {
+      await studio.setArgument('b', 'y', text);
+      await studio.pressRun();
+      await studio.expectArgumentError('b', 'y', /as text/u);
+    }
+    await expectAccessible(page, 'refused number');
+    await studio.setArgument('b', 'y', '"7615917337495251231"');
+    await studio.run();
+    await studio.expectResult([1, '7615917337495251231']);
+  });
+
+  await test.step('a dropped file is pasted, or refused with a reason', async () => {
+    const saved = await openSaved();
+    const problem = page.getByTestId('paste-problem');
+    await drop(page, 'canvas', Buffer.from('{"Köln": 1}', 'latin1'));
+    await expect(problem).toContainText(/flow.json is not a DAG.*UTF-8/u);
+    await paste(page, '{\n"nodes": [],}');
+    await expect(problem).toContainText(/line 2.*"edges"/isu);
+    await expectAccessible(page, 'no DAG');
+    await drop(page, 'canvas', Buffer.from(`\uFEFF${JSON.stringify(graphOf(saved))}`, 'utf16le'));
+    await studio.expectNodes('a', 'b', 'a2', 'b2');
+    await expect(problem).toHaveCount(0);
+
+    await studio.openFunction(saved.pair);
+    await drop(page, 'code-editor', Buffer.from('// Köln', 'latin1'));
+    await studio.expectNote(/UTF-8/u);
+    await drop(page, 'code-editor', Buffer.from('\uFEFF// Köln'));
+    await studio.expectSource(`${PAIR_SOURCE}// Köln`);
+
+    const bundle = {
+      stormglass: 1,
+      functions: [{ name: saved.pair, source: 'export default (n) => n' }],
+      dag: { name: `${saved.pair}_dag`, nodes: [{ id: 'n', function: saved.pair }] },
+      arguments: { n: { n: 42 } },
+      onConflict: 'replace',
+    };
+    await drop(page, 'code-editor', Buffer.from(JSON.stringify(bundle)));
+    const dialog = page.getByRole('dialog', { name: 'Import flow.json' });
+    await expect(dialog.getByRole('listitem').first()).toHaveText(/Function .* differs, left out/u);
+    await dialog.getByRole('radio', { name: 'Keep both' }).check();
+    await expect(dialog.getByRole('listitem').first()).toContainText(`added as ${saved.pair}-2`);
+    await expectAccessible(page, 'the import of a bundle');
+    await dialog.getByRole('button', { name: 'Import' }).click();
+    await studio.expectNodes('n');
+    await studio.run();
+    await expect(page.getByTestId('result')).toHaveText('42');
+  });
+
+  await test.step('the body of a GET can be pasted unchanged', async () => {
+    const saved = await openSaved();
+    const { body: dag } = await api.http.putDag(saved.dag, {
+      ...graphOf(saved),
+      consistency: 'causal',
+    });
+    const { body: pair } = await api.http.get(`/api/v1/functions/${saved.pair}`);
+    const name = unique('copy');
+    await switchTo(page, '/');
+    await studio.startEmpty();
+    await paste(page, `\uFEFF${JSON.stringify(dag)}`);
+    await studio.expectLinks(1);
+    await studio.reload();
+    await expect(page.getByTestId('level')).toHaveAttribute('data-level', 'causal');
+    await paste(page, JSON.stringify({ ...pair, name }));
+    await studio.expectSource(PAIR_SOURCE);
+    await paste(page, JSON.stringify({ ...pair, name, source: 'export default () => 7' }));
+    await studio.expectSource('export default () => 7');
+    await studio.saveFunction();
+    await studio.expectSideBySide(PAIR_SOURCE, '=> 7');
+  });
 });

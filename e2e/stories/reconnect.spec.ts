@@ -3,101 +3,119 @@
  */
 import { StreamSwitch } from '../stream-switch.ts';
 import { coldTest } from '../cold-fixture.ts';
-import { expect, test } from '../studio-fixture.ts';
+import { expect } from '../studio-fixture.ts';
 
-test('the stream is cut in the middle of a run, and resumes where it was', async ({
-  page,
-  api,
-  studio,
-  unique,
-}) => {
+coldTest(
+  'the page notices a server that dies or stands still',
+  async ({ ownServer, page, studio }) => {
+    await coldTest.step('the server dies and comes back', async () => {
+      await studio.open();
+      await studio.openExample('composition');
+      const invocation = await studio.run();
+      await studio.expectResult(25);
+      await ownServer.killEverything();
+      await studio.expectConnection('reconnecting');
+      // The page keeps showing the DAG and the run.
+      await studio.expectNodes('increment', 'square');
+      await studio.expectShownRun(invocation);
+      await studio.pressRun();
+      const runBar = page.getByRole('region', { name: 'Run', exact: true });
+      await expect(runBar.getByTestId('problem')).toContainText('does not answer');
+
+      await ownServer.start();
+      await studio.expectConnection('live');
+      await expect(page.getByTestId('problem')).toHaveCount(0);
+      await studio.expectCluster(['w1', 'w2'], ['s1', 's2']);
+      await studio.setArgument('increment', 'x', '2');
+      await studio.run();
+      await studio.expectSucceeded('increment', 'square');
+      await studio.expectResult(9);
+    });
+
+    await coldTest.step(
+      'a server that stands still is noticed, though its socket stays open',
+      async () => {
+        ownServer.signal('SIGSTOP');
+        try {
+          await studio.expectConnection('reconnecting');
+        } finally {
+          ownServer.signal('SIGCONT');
+        }
+        await studio.expectConnection('live');
+      },
+    );
+  },
+);
+
+coldTest('the page catches up after its stream was cut', async ({ api, page, studio, unique }) => {
   const wire = await StreamSwitch.install(page);
-  const [slow, dag] = [unique('slow'), unique('interrupted')];
-  await api.putFunction(
-    slow,
-    `export default async (key, ms, before = 0, cloud) => {
+
+  await coldTest.step(
+    'with the stream cut nothing lights up; when it is back, everything is there',
+    async () => {
+      await studio.open();
+      await studio.openExample('weather');
+      await studio.expectConnection('live');
+      await wire.turnOff();
+      await studio.expectConnection('reconnecting');
+
+      // Somebody else runs what is on the screen.
+      const ran = await api.http.invokeDag('weather', { load: { city: 'seattle' } });
+      expect(ran.status).toBe(200);
+      await studio.expectConnection('reconnecting');
+      await studio.expectNoMarks();
+
+      wire.turnOn();
+      await studio.expectConnection('live');
+      await studio.expectSucceeded('load', 'parse', 'group', 'rain', 'warmth', 'rank');
+      await studio.expectEveryReadIs('load', 'miss');
+      expect(await studio.writes('rank')).toHaveLength(1);
+    },
+  );
+
+  await coldTest.step(
+    'the stream is cut in the middle of a run, and resumes where it was',
+    async () => {
+      const [slow, dag] = [unique('slow'), unique('interrupted')];
+      await api.putFunction(
+        slow,
+        `export default async (key, ms, before = 0, cloud) => {
       await cloud.get(key)
       await cloud.recv({ timeoutMs: ms })
       await cloud.put(key, ms)
       return before + ms
     }`,
+      );
+      await api.putDag(dag, {
+        nodes: ['a', 'b'].map((id) => ({ id, function: slow })),
+        edges: [{ from: 'a', to: 'b', parameter: 'before' }],
+      });
+      await studio.switchToDag(dag);
+      // Node `a` must still be running when the stream is cut, even on a busy machine.
+      for (const [node, ms] of [
+        ['a', '3000'],
+        ['b', '400'],
+      ] as const) {
+        await studio.setArgument(node, 'key', `${dag}:${node}`);
+        await studio.setArgument(node, 'ms', ms);
+      }
+      const invocation = await studio.run();
+      await studio.expectStatus('a', 'running');
+      await wire.turnOff();
+      await studio.expectConnection('reconnecting');
+      await studio.expectProvenance(/^LAST KNOWN STATE$/u);
+      const end = await api.awaitInvocation(invocation);
+      expect(end.status).toBe('succeeded');
+      await studio.expectStatus('a', 'running');
+
+      const before = wire.subscriptions.length;
+      wire.turnOn();
+      await studio.expectConnection('live');
+      await studio.expectSucceeded('a', 'b');
+      await studio.expectReads('a', { [`${dag}:a`]: 'miss' });
+      await studio.expectResult(3_400);
+      // The page resumed after its last event instead of replaying everything.
+      expect(wire.subscriptions[before]).toBeGreaterThan(0);
+    },
   );
-  await api.putDag(dag, {
-    nodes: ['a', 'b'].map((id) => ({ id, function: slow })),
-    edges: [{ from: 'a', to: 'b', parameter: 'before' }],
-  });
-  await studio.openDag(dag);
-  // Node `a` must still be running when the stream is cut, even on a busy machine.
-  for (const [node, ms] of [
-    ['a', '3000'],
-    ['b', '400'],
-  ] as const) {
-    await studio.setArgument(node, 'key', `${dag}:${node}`);
-    await studio.setArgument(node, 'ms', ms);
-  }
-  const invocation = await studio.run();
-  await studio.expectStatus('a', 'running');
-  await wire.turnOff();
-  await studio.expectConnection('reconnecting');
-  await studio.expectProvenance(/^LAST KNOWN STATE$/u);
-  const end = await api.awaitInvocation(invocation);
-  expect(end.status).toBe('succeeded');
-  await studio.expectStatus('a', 'running');
-
-  const before = wire.subscriptions.length;
-  wire.turnOn();
-  await studio.expectConnection('live');
-  await studio.expectSucceeded('a', 'b');
-  await studio.expectReads('a', { [`${dag}:a`]: 'miss' });
-  await studio.expectResult(3_400);
-  // The page resumed after its last event instead of replaying everything.
-  expect(wire.subscriptions[before]).toBeGreaterThan(0);
 });
-
-coldTest('the server dies and comes back', async ({ ownServer, page, studio }) => {
-  await studio.open();
-  await studio.openExample('composition');
-  const invocation = await studio.run();
-  await studio.expectResult(25);
-  await ownServer.killEverything();
-  await studio.expectConnection('reconnecting');
-  // The page keeps showing the DAG and the run.
-  await studio.expectNodes('increment', 'square');
-  await studio.expectShownRun(invocation);
-  await studio.pressRun();
-  const runBar = page.getByRole('region', { name: 'Run', exact: true });
-  await expect(runBar.getByTestId('problem')).toContainText('does not answer');
-
-  await ownServer.start();
-  await studio.expectConnection('live');
-  await expect(page.getByTestId('problem')).toHaveCount(0);
-  await studio.expectCluster(['w1', 'w2'], ['s1', 's2']);
-  await studio.setArgument('increment', 'x', '2');
-  await studio.run();
-  await studio.expectSucceeded('increment', 'square');
-  await studio.expectResult(9);
-});
-
-coldTest(
-  'with the stream cut nothing lights up; when it is back, everything is there',
-  async ({ page, studio, api }) => {
-    const wire = await StreamSwitch.install(page);
-    await studio.open();
-    await studio.openExample('weather');
-    await studio.expectConnection('live');
-    await wire.turnOff();
-    await studio.expectConnection('reconnecting');
-
-    // Somebody else runs what is on the screen.
-    const ran = await api.http.invokeDag('weather', { load: { city: 'seattle' } });
-    expect(ran.status).toBe(200);
-    await studio.expectConnection('reconnecting');
-    await studio.expectNoMarks();
-
-    wire.turnOn();
-    await studio.expectConnection('live');
-    await studio.expectSucceeded('load', 'parse', 'group', 'rain', 'warmth', 'rank');
-    await studio.expectEveryReadIs('load', 'miss');
-    expect(await studio.writes('rank')).toHaveLength(1);
-  },
-);

@@ -4,10 +4,9 @@
  */
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { tmpdir } from 'node:os';
 import { basename, extname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
@@ -21,17 +20,15 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.css': 'text/css',
 };
 
-let folder = '';
-
-test.beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'static lab '));
+/** Builds the static Lab in the story's own folder, whose name has a space. */
+async function buildStaticLab(): Promise<string> {
+  const folder = test.info().outputPath('static lab');
   const options = ['--config', 'apps/studio/static-lab.config.ts', '--outDir', folder];
   await promisify(execFile)(join(ROOT, 'node_modules/.bin/vite'), ['build', ...options], {
     cwd: ROOT,
   });
-});
-
-test.afterAll(() => rm(folder, { recursive: true }));
+  return folder;
+}
 
 async function listen(answer: RequestListener) {
   const paths: string[] = [];
@@ -48,13 +45,15 @@ async function listen(answer: RequestListener) {
 }
 
 const answerNothing: RequestListener = (_request, response) => response.end();
-const answerFiles: RequestListener = ({ url = '' }, response) => {
-  const name = url.startsWith('/some/path/') ? basename(url.replace(/\/$/u, '/index.html')) : '';
-  readFile(join(folder, name)).then(
-    (bytes) => response.end(bytes),
-    () => response.writeHead(404).end(),
-  );
-};
+const answerFilesOf =
+  (folder: string): RequestListener =>
+  ({ url = '' }, response) => {
+    const name = url.startsWith('/some/path/') ? basename(url.replace(/\/$/u, '/index.html')) : '';
+    readFile(join(folder, name)).then(
+      (bytes) => response.end(bytes),
+      () => response.writeHead(404).end(),
+    );
+  };
 
 /** The source of an object of attempts. `Function` reaches the real globals and hides `import` from analysis. */
 const attemptsAt = (url: string, apiUrl: string): string =>
@@ -119,70 +118,75 @@ async function expectClosed(page: Page, address: string, apiUrl: string): Promis
   expect(listener.paths).toEqual([]);
 }
 
-test('outside the frame, the attempts get out', async ({ page }) => {
-  using listener = await listen(answerNothing);
-  await page.goto(listener.url);
-  const succeeding = await succeedingIn(page.mainFrame(), attemptsAt(listener.url, listener.url));
-  expect(succeeding).toEqual(
-    expect.arrayContaining(['worker', 'indexedDB', 'caches', 'files', 'api']),
-  );
-  const paths = 'fetch xhr socket events font import.js script.js nested'.split(' ');
-  expect(listener.paths).toEqual(expect.arrayContaining(paths.map((path) => `/${path}`)));
+test('linked code stays in its frame in the studio', async ({ page, server }) => {
+  await test.step('outside the frame, the attempts get out', async () => {
+    using listener = await listen(answerNothing);
+    await page.goto(listener.url);
+    const succeeding = await succeedingIn(page.mainFrame(), attemptsAt(listener.url, listener.url));
+    expect(succeeding).toEqual(
+      expect.arrayContaining(['worker', 'indexedDB', 'caches', 'files', 'api']),
+    );
+    const paths = 'fetch xhr socket events font import.js script.js nested'.split(' ');
+    expect(listener.paths).toEqual(expect.arrayContaining(paths.map((path) => `/${path}`)));
+  });
+
+  await test.step('linked code does not get out of the studio', async () => {
+    await expectClosed(page, '/lab', server.url);
+  });
+
+  await test.step('an endless loop is stopped and named, and the next link plays', async () => {
+    await openLink(page, '/lab', 'for (;;) await 0');
+    await expect(page.getByText('The function stranger computed for 4 s').first()).toBeVisible();
+    await openLink(page, '/lab', 'await cloud.put("harmless", 1)');
+    await expect(choiceWith(page, 'harmless')).toBeVisible();
+  });
+
+  await test.step('a forged reply is refused', async () => {
+    await openLink(
+      page,
+      '/lab',
+      `Object.prototype.toJSON = function () {
+       return this.type === 'done' ? { type: 'done', value: { steps: '<img>' } } : this }`,
+    );
+    await expect(page.getByText('The simulator’s answer is not valid.').first()).toBeVisible();
+  });
 });
 
-test('linked code does not get out of the studio', async ({ page, server }) => {
-  await expectClosed(page, '/lab', server.url);
-});
-
-test('linked code does not get out of the static build on a web server', async ({
+test('the static build keeps linked code in its frame, and needs no network', async ({
+  browser,
   page,
   server,
 }) => {
-  using files = await listen(answerFiles);
-  await expectClosed(page, `${files.url}/some/path/`, server.url);
-});
+  test.slow();
+  const folder = await buildStaticLab();
 
-test('linked code does not get out of the static build on a disk', async ({ page, server }) => {
-  await expectClosed(page, pathToFileURL(join(folder, 'index.html')).href, server.url);
-});
+  await test.step('linked code does not get out of the static build on a web server', async () => {
+    using files = await listen(answerFilesOf(folder));
+    await expectClosed(page, `${files.url}/some/path/`, server.url);
+  });
 
-test('a forged reply is refused', async ({ page }) => {
-  await openLink(
-    page,
-    '/lab',
-    `Object.prototype.toJSON = function () {
-       return this.type === 'done' ? { type: 'done', value: { steps: '<img>' } } : this }`,
-  );
-  await expect(page.getByText('The simulator’s answer is not valid.').first()).toBeVisible();
-});
+  await test.step('linked code does not get out of the static build on a disk', async () => {
+    await expectClosed(page, pathToFileURL(join(folder, 'index.html')).href, server.url);
+  });
 
-test('an endless loop is stopped and named, and the next link plays', async ({ page }) => {
-  await openLink(page, '/lab', 'for (;;) await 0');
-  await expect(page.getByText('The function stranger computed for 4 s').first()).toBeVisible();
-  await openLink(page, '/lab', 'await cloud.put("harmless", 1)');
-  await expect(choiceWith(page, 'harmless')).toBeVisible();
-});
+  await test.step('from a disk and offline, an example is searched and its link opens in another profile', async () => {
+    const start = pathToFileURL(join(folder, 'index.html')).href;
+    await page.context().setOffline(true);
+    await page.goto(start);
+    await page.getByRole('button', { name: /^Break it: Missing question/u }).click();
+    await expect(page.getByText(/^Broken in \d+ steps/u).first()).toBeVisible();
+    await expect(page).toHaveURL(/#x=/u);
+    const link = page.url();
+    await expect(page.getByRole('link')).toHaveText(['Stormglass', 'Lab']);
+    await page.getByRole('link', { name: 'Stormglass' }).click();
+    await expect(page.getByRole('heading', { name: 'More to break' })).toBeVisible();
+    await expect(page).toHaveURL(start);
 
-test('from a disk and offline, an example is searched and its link opens in another profile', async ({
-  page,
-  browser,
-}) => {
-  const start = pathToFileURL(join(folder, 'index.html')).href;
-  await page.context().setOffline(true);
-  await page.goto(start);
-  await page.getByRole('button', { name: /^Break it: Missing question/u }).click();
-  await expect(page.getByText(/^Broken in \d+ steps/u).first()).toBeVisible();
-  await expect(page).toHaveURL(/#x=/u);
-  const link = page.url();
-  await expect(page.getByRole('link')).toHaveText(['Stormglass', 'Lab']);
-  await page.getByRole('link', { name: 'Stormglass' }).click();
-  await expect(page.getByRole('heading', { name: 'More to break' })).toBeVisible();
-  await expect(page).toHaveURL(start);
-
-  await using profile = await browser.newContext({ offline: true });
-  const other = await profile.newPage();
-  await other.goto(link);
-  await other.getByRole('button', { name: 'Start', exact: true }).click();
-  await other.getByRole('button', { name: 'Play', exact: true }).click();
-  await expect(other.getByText('What comes next').first()).toBeVisible();
+    await using profile = await browser.newContext({ offline: true });
+    const other = await profile.newPage();
+    await other.goto(link);
+    await other.getByRole('button', { name: 'Start', exact: true }).click();
+    await other.getByRole('button', { name: 'Play', exact: true }).click();
+    await expect(other.getByText('What comes next').first()).toBeVisible();
+  });
 });

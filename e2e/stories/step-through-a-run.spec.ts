@@ -2,11 +2,12 @@
  * Step: the state of caches and storage at any moment of a run, and the causal order of two events.
  */
 import { callAddress } from '@stormglass/core';
-import { expectAccessible } from '../accessibility.ts';
+import { expectAccessible, expectAccessibleInBothThemes } from '../accessibility.ts';
 import type { ApiDriver } from '../api-driver.ts';
 import { coldTest } from '../cold-fixture.ts';
 import { expect, test } from '../studio-fixture.ts';
-import { expectAfter, panel, sentence, stepIntoTimeline } from '../step-driver.ts';
+import { expectAfter, panel, sentence, openStep, runTimeline } from '../step-driver.ts';
+import { switchTo } from '../switch-to.ts';
 
 /** A run that reads a key, waits for mail, and reads it again. */
 async function startWaiting(api: ApiDriver) {
@@ -38,152 +39,205 @@ async function startWaiting(api: ApiDriver) {
   return { address: `/f/quote/r/${invocation}?t=live`, lastRead, wake };
 }
 
-coldTest('two events: one came before, or neither knows the other', async ({ page, studio }) => {
-  await stepIntoTimeline(page, studio);
-  await studio.press('Home', 'c', 'Shift+Enter');
-  await expectAfter(
-    page,
-    'Shift+ArrowLeft',
-    /^(?:cleo|dan)’s posts:ann came before compare’s read$/u,
-  );
-  await expect(panel(page).getByRole('listitem')).toHaveText([
-    /reads posts:ann/u,
-    /hands its result to compare/u,
-    /compare reads/u,
-  ]);
+coldTest('two concurrent writes are seen in Edit and in Step', async ({ page, studio }) => {
+  coldTest.slow();
+  await runTimeline(studio, 'causal');
 
-  await page.getByTestId('step-node-phone').click();
-  await expect(page).not.toHaveURL(/a=/u);
-  await page.getByTestId('step-node-laptop').click({ modifiers: ['Shift'] });
-  await expect(panel(page)).toContainText(
-    /Neither knows the other.*each has a write that the other lacks/u,
-  );
-  await expect(page).toHaveURL(/a=\d+&b=\d+/u);
-  await page.reload();
-  await expect(sentence(page)).toHaveText(/write: neither knows the other$/u);
-  await studio.press('ControlOrMeta+j');
-  await expect(page.locator('tr[aria-current]')).toContainText('beside A');
-  await expectAfter(page, 'Escape', /^(?:phone|laptop) writes posts:ann$/u);
-});
+  await coldTest.step('timeline: two workers, two versions of one key', async () => {
+    await studio.expectSucceeded('phone', 'laptop', 'reply', 'cleo', 'dan', 'compare');
+    const workerOf = async (node: string) => (await studio.executorOf(node)).split('/')[0];
+    expect(await workerOf('phone')).not.toBe(await workerOf('laptop'));
+    const versionAt = async (node: string) =>
+      (await studio.writes(node)).find(({ key }) => key === 'posts:ann')?.version;
+    const [phone, laptop] = [await versionAt('phone'), await versionAt('laptop')];
+    expect(phone).toBeDefined();
+    expect(laptop).toBeDefined();
+    expect(phone).not.toEqual(laptop);
+  });
 
-coldTest('where the last writer wins, the lost write is the conflict', async ({ page, studio }) => {
-  await stepIntoTimeline(page, studio, 'lww');
-  await expectAfter(page, 'c', /^compare reads posts:ann: what (?:phone|laptop) wrote is lost$/u);
-  await page.getByRole('button', { name: 'Compare the two writes' }).click();
-  await expect(panel(page)).toContainText('Neither knows the other');
-});
+  await coldTest.step('concurrent values are all shown, with writer and time', async () => {
+    await studio.selectNode('compare');
+    await page.getByTestId('tab-reads').click();
+    const read = page.getByTestId('access').filter({ hasText: '2 concurrent values' }).first();
+    await read.getByRole('button', { name: 'Value' }).click();
+    const sibling = /^written by w\S+ at .*\d\d:\d\d:\d\d\.\d{3}\[/u;
+    await expect(read.getByTestId('sibling')).toHaveText([sibling, sibling]);
+    await expectAccessible(page, 'siblings');
+  });
 
-coldTest('a live run reads a stale value, which leads to its writer', async ({ page, api }) => {
-  const { address, wake } = await startWaiting(api);
-  await page.goto(address);
-  await expect(sentence(page)).toHaveText(/^quote reads price/u);
-  await expect(page.getByTestId('step-provenance')).toHaveText('LIVE');
-  await expectAfter(page, 'Home', /^The run starts/u);
-  await page.getByRole('button', { name: 'Back to live' }).click();
-  await api.invokeFunction('post', { price: 2_222 });
-  await wake();
-  await expect(sentence(page)).toHaveText(/^The client has the answer/u);
-  await expect(page.getByTestId('step-provenance')).toHaveText('RECORDED');
+  await openStep(page);
+  const lastStep = page.url();
 
-  await expectAfter(page, 'c', /^quote reads a stale price/u);
-  await page.getByRole('button', { name: 'Compare with the write that it missed' }).click();
-  await expect(panel(page)).toContainText(/What quote got.*1111.*2222/u);
-  await page.keyboard.press('Escape');
-  await expect(page.getByRole('link', { name: 'Who else got this version' })).toHaveAttribute(
-    'href',
-    /^\/keys\/price\?version=\w+/u,
-  );
-  await page.getByRole('link', { name: 'The run that wrote it' }).click();
-  await expect(sentence(page)).toHaveText('post writes price');
-  await expect(panel(page)).toContainText('1111');
-  await page.goBack();
-  await expect(sentence(page)).toHaveText(/^quote reads a stale price/u);
-});
+  await coldTest.step('two events: one came before, or neither knows the other', async () => {
+    await studio.press('Home', 'c', 'Shift+Enter');
+    await expectAfter(
+      page,
+      'Shift+ArrowLeft',
+      /^(?:cleo|dan)’s posts:ann came before compare’s read$/u,
+    );
+    await expect(panel(page).getByRole('listitem')).toHaveText([
+      /reads posts:ann/u,
+      /hands its result to compare/u,
+      /compare reads/u,
+    ]);
 
-coldTest(
-  'a crash and the second attempt, also when the server is gone',
-  async ({ page, api, ownServer }) => {
-    const { address, lastRead, wake } = await startWaiting(api);
-    await page.goto(address);
-    await expect(sentence(page)).toHaveText(/^quote reads price/u);
-    const read = await lastRead();
-    await api.http.send('POST', `/api/v1/cluster/workers/${read?.worker}/kill`);
-    await expect
-      .poll(async () => (await lastRead())?.attempt)
-      .toBeGreaterThan(Number(read?.attempt));
-    await wake();
-    await expect(sentence(page)).toHaveText(/^The client has the answer/u);
-    await expectAfter(page, 'x', `${read?.worker} crashes, with quote on it`);
-    await expect(page.getByTestId('step-node-quote')).toContainText('lost in the crash');
-    await ownServer.stop();
-    await expect(page.getByTestId('step-provenance')).toHaveText('LAST KNOWN STATE');
-    await expectAfter(page, 'ArrowRight', `The run restarts: The worker ${read?.worker} was lost.`);
-    await expectAccessible(page, 'second attempt');
-  },
-);
-
-test('a failed run opens where it failed, plays, and can be presented', async ({
-  page,
-  api,
-  studio,
-  unique,
-}) => {
-  const name = unique('reserve');
-  await api.putFunction(name, 'export default () => { throw new Error("<b>sold out</b>") }');
-  const invocation = await api.startFunction(name);
-  await api.awaitInvocation(invocation);
-  await page.goto(`/f/${name}/r/${invocation}?t=live`);
-  await expect(sentence(page)).toHaveText(`${name} fails: <b>sold out</b>`);
-  await expect(panel(page)).toContainText('This run touched no key.');
-  await studio.press('Home', '.', '.');
-  await expectAfter(page, 'Space', /^The run fails after/u);
-
-  await studio.press('Home', 'Shift+P');
-  await expect(page).toHaveURL(/present=1/u);
-  await page.reload();
-  await expect(sentence(page)).toHaveCSS('font-size', '32px');
-  await expect(page.getByRole('banner')).toBeHidden();
-  await studio.press('Space');
-  await expect(page.getByRole('slider')).toHaveAttribute(
-    'aria-valuetext',
-    /^step 2 of .* starts on/u,
-  );
-  await studio.press('Escape');
-  await expect(page.getByRole('banner')).toBeVisible();
-});
-
-test('where there are no steps it says why', async ({ page, api, unique }) => {
-  const name = unique('quiet');
-  await api.putFunction(name, 'export default () => 1');
-  const { body } = await api.http.invokeFunction(name, {}, { trace: 'off' });
-  const neverRun = unique('new');
-  await api.putFunction(neverRun, 'export default () => 1');
-  for (const [path, words] of [
-    [`${name}/r/${body.invocation}`, 'no events of this run'],
-    [`${name}/r/unknown`, 'does not have this run'],
-    [neverRun, 'Nothing to step through yet'],
-  ] as const) {
-    await page.goto(`/f/${path}?t=0`);
-    await expect(page.getByRole('main')).toContainText(words);
-  }
-});
-
-for (const colorScheme of ['light', 'dark'] as const) {
-  coldTest(`Step is accessible in the ${colorScheme} theme`, async ({ page, studio }) => {
-    coldTest.slow();
-    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
-    await stepIntoTimeline(page, studio);
-    // Reload to clear the Run button's live-region announcement, which stays for some seconds.
+    await page.getByTestId('step-node-phone').click();
+    await expect(page).not.toHaveURL(/a=/u);
+    await page.getByTestId('step-node-laptop').click({ modifiers: ['Shift'] });
+    await expect(panel(page)).toContainText(
+      /Neither knows the other.*each has a write that the other lacks/u,
+    );
+    await expect(page).toHaveURL(/a=\d+&b=\d+/u);
     await page.reload();
+    await expect(sentence(page)).toHaveText(/write: neither knows the other$/u);
+    await studio.press('ControlOrMeta+j');
+    await expect(page.locator('tr[aria-current]')).toContainText('beside A');
+    await expectAfter(page, 'Escape', /^(?:phone|laptop) writes posts:ann$/u);
+    await studio.press('ControlOrMeta+j');
+  });
+
+  await coldTest.step('Step is accessible in both themes', async () => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    // A new page has no live-region announcement, which would stay for some seconds.
+    await page.goto(lastStep);
     await page.getByRole('slider').press('c');
     for (const name of ['Keys', 'Run', 'Why']) {
       await page.getByRole('tab', { name }).click();
-      await expectAccessible(page, name);
+      await expectAccessibleInBothThemes(page, name);
     }
     await studio.press('y', 'Shift+Enter', 'Shift+W', 'ControlOrMeta+j');
     await expect(panel(page)).toContainText('A came before B');
-    await expectAccessible(page, 'two events, with the table');
+    await expectAccessibleInBothThemes(page, 'two events, with the table');
     await studio.press('Escape', 'ControlOrMeta+j', 'Shift+P', 'k');
-    await expectAccessible(page, 'presenting, with the list of keys');
+    await expectAccessibleInBothThemes(page, 'presenting, with the list of keys');
   });
-}
+});
+
+coldTest('a lost write is explained, also in a small window', async ({ page, studio }) => {
+  await coldTest.step('in a small window no sentence of the Why panel is cut off', async () => {
+    await page.setViewportSize({ width: 1_024, height: 700 });
+    await runTimeline(studio, 'lww');
+    await studio.explain('compare', 'posts:ann');
+    const why = page.getByRole('tabpanel');
+    expect(await why.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
+    await why.getByText('Details').click();
+    await expect(why.getByRole('group', { name: 'Writer by writer' })).toContainText(
+      'logical time',
+    );
+    expect(await why.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
+  });
+
+  await coldTest.step('where the last writer wins, the lost write is the conflict', async () => {
+    await page.setViewportSize({ width: 1_440, height: 900 });
+    await openStep(page);
+    await expectAfter(page, 'c', /^compare reads posts:ann: what (?:phone|laptop) wrote is lost$/u);
+    await page.getByRole('button', { name: 'Compare the two writes' }).click();
+    await expect(panel(page)).toContainText('Neither knows the other');
+  });
+});
+
+coldTest(
+  'Step follows a live run through a stale read and a crash',
+  async ({ api, ownServer, page }) => {
+    await coldTest.step('a live run reads a stale value, which leads to its writer', async () => {
+      const { address, wake } = await startWaiting(api);
+      await page.goto(address);
+      await expect(sentence(page)).toHaveText(/^quote reads price/u);
+      await expect(page.getByTestId('step-provenance')).toHaveText('LIVE');
+      await expectAfter(page, 'Home', /^The run starts/u);
+      await page.getByRole('button', { name: 'Back to live' }).click();
+      await api.invokeFunction('post', { price: 2_222 });
+      await wake();
+      await expect(sentence(page)).toHaveText(/^The client has the answer/u);
+      await expect(page.getByTestId('step-provenance')).toHaveText('RECORDED');
+
+      await expectAfter(page, 'c', /^quote reads a stale price/u);
+      await page.getByRole('button', { name: 'Compare with the write that it missed' }).click();
+      await expect(panel(page)).toContainText(/What quote got.*1111.*2222/u);
+      await page.keyboard.press('Escape');
+      await expect(page.getByRole('link', { name: 'Who else got this version' })).toHaveAttribute(
+        'href',
+        /^\/keys\/price\?version=\w+/u,
+      );
+      await page.getByRole('link', { name: 'The run that wrote it' }).click();
+      await expect(sentence(page)).toHaveText('post writes price');
+      await expect(panel(page)).toContainText('1111');
+      await page.goBack();
+      await expect(sentence(page)).toHaveText(/^quote reads a stale price/u);
+    });
+
+    await coldTest.step(
+      'a crash and the second attempt, also when the server is gone',
+      async () => {
+        const { address, lastRead, wake } = await startWaiting(api);
+        await switchTo(page, address);
+        await expect(sentence(page)).toHaveText(/^quote reads price/u);
+        const read = await lastRead();
+        await api.http.send('POST', `/api/v1/cluster/workers/${read?.worker}/kill`);
+        await expect
+          .poll(async () => (await lastRead())?.attempt)
+          .toBeGreaterThan(Number(read?.attempt));
+        await wake();
+        await expect(sentence(page)).toHaveText(/^The client has the answer/u);
+        await expectAfter(page, 'x', `${read?.worker} crashes, with quote on it`);
+        await expect(page.getByTestId('step-node-quote')).toContainText('lost in the crash');
+        await ownServer.stop();
+        await expect(page.getByTestId('step-provenance')).toHaveText('LAST KNOWN STATE');
+        await expectAfter(
+          page,
+          'ArrowRight',
+          `The run restarts: The worker ${read?.worker} was lost.`,
+        );
+        await expectAccessible(page, 'second attempt');
+      },
+    );
+  },
+);
+
+test('Step shows a failed run, and says why others have no steps', async ({
+  api,
+  page,
+  studio,
+  unique,
+}) => {
+  await test.step('a failed run opens where it failed, plays, and can be presented', async () => {
+    const name = unique('reserve');
+    await api.putFunction(name, 'export default () => { throw new Error("<b>sold out</b>") }');
+    const invocation = await api.startFunction(name);
+    await api.awaitInvocation(invocation);
+    await page.goto(`/f/${name}/r/${invocation}?t=live`);
+    await expect(sentence(page)).toHaveText(`${name} fails: <b>sold out</b>`);
+    await expect(panel(page)).toContainText('This run touched no key.');
+    await studio.press('Home', '.', '.');
+    await expectAfter(page, 'Space', /^The run fails after/u);
+
+    await studio.press('Home', 'Shift+P');
+    await expect(page).toHaveURL(/present=1/u);
+    await page.reload();
+    await expect(sentence(page)).toHaveCSS('font-size', '32px');
+    await expect(page.getByRole('banner')).toBeHidden();
+    await studio.press('Space');
+    await expect(page.getByRole('slider')).toHaveAttribute(
+      'aria-valuetext',
+      /^step 2 of .* starts on/u,
+    );
+    await studio.press('Escape');
+    await expect(page.getByRole('banner')).toBeVisible();
+  });
+
+  await test.step('where there are no steps it says why', async () => {
+    const name = unique('quiet');
+    await api.putFunction(name, 'export default () => 1');
+    const { body } = await api.http.invokeFunction(name, {}, { trace: 'off' });
+    const neverRun = unique('new');
+    await api.putFunction(neverRun, 'export default () => 1');
+    for (const [path, words] of [
+      [`${name}/r/${body.invocation}`, 'no events of this run'],
+      [`${name}/r/unknown`, 'does not have this run'],
+      [neverRun, 'Nothing to step through yet'],
+    ] as const) {
+      await switchTo(page, `/f/${path}?t=0`);
+      await expect(page.getByRole('main')).toContainText(words);
+    }
+  });
+});

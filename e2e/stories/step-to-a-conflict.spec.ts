@@ -2,7 +2,7 @@
  * Step leads from the start of a run to its conflict, and a link opens the same moment.
  */
 import { expect, test } from '../studio-fixture.ts';
-import { expectAfter, panel, sentence, stepIntoTimeline } from '../step-driver.ts';
+import { expectAfter, panel, sentence, openStep, runTimeline } from '../step-driver.ts';
 
 const CONFLICT = 'compare reads posts:ann: two values, and neither knows the other';
 
@@ -11,7 +11,8 @@ test('by keyboard from the start to a conflict, and a link opens the same moment
   studio,
   context,
 }) => {
-  await stepIntoTimeline(page, studio);
+  await runTimeline(studio, 'causal');
+  await openStep(page);
   await expectAfter(page, 'Home', /^The run starts: 6 nodes/u);
   await expect(page.getByTestId('step-node-compare')).toContainText('waits for cleo and dan');
   await expectAfter(page, 'ArrowRight', /^(?:phone|laptop) starts on w/u);

@@ -36,39 +36,39 @@ const cutOffTexts = (page: Page) =>
       .slice(-3),
   );
 
-test.describe('on a phone', () => {
-  test.use({ viewport: { width: 360, height: 740 } });
+test('all thirteen lessons work on a phone, by keyboard and with the network off', async ({
+  page,
+  context,
+}) => {
+  test.slow();
+  await page.setViewportSize({ width: 360, height: 740 });
+  const engine = page.waitForEvent('requestfinished', (request) =>
+    request.url().includes('engine'),
+  );
+  await page.goto('/learn');
+  await page.getByRole('button', { name: 'Invite' }).waitFor();
+  await engine;
+  await context.setOffline(true);
+  await pressByKeyboard(page.getByRole('link', { name: 'A cache hit' }));
+  for (const text of lessonTexts) {
+    await test.step(titleOf(text), () => takeLesson(page, text));
+    await pressByKeyboard(page.getByRole('button', { name: /Next lesson|All lessons/u }));
+  }
+  await context.setOffline(false);
+  await page.reload();
+  await expect(page.getByRole('link', { name: /Done$/u })).toHaveCount(13);
+  await expectAccessible(page, 'list');
+});
 
-  test('all thirteen lessons work by keyboard with the network off', async ({ page, context }) => {
-    test.slow();
-    const engine = page.waitForEvent('requestfinished', (request) =>
-      request.url().includes('engine'),
-    );
-    await page.goto('/learn');
-    await page.getByRole('button', { name: 'Invite' }).waitFor();
-    await engine;
-    await context.setOffline(true);
-    await pressByKeyboard(page.getByRole('link', { name: 'A cache hit' }));
-    for (const text of lessonTexts) {
-      await test.step(titleOf(text), () => takeLesson(page, text));
-      await pressByKeyboard(page.getByRole('button', { name: /Next lesson|All lessons/u }));
-    }
-    await context.setOffline(false);
-    await page.reload();
-    await expect(page.getByRole('link', { name: /Done$/u })).toHaveCount(13);
-    await expectAccessible(page, 'list');
-  });
-
-  test('320 px with text at 200 % loses nothing', async ({ page, context }) => {
-    await page.setViewportSize({ width: 320, height: 640 });
-    const devTools = await context.newCDPSession(page);
-    await devTools.send('Page.setFontSizes', { fontSizes: { standard: 32 } });
-    await page.goto('/learn/a-causal-cut');
-    await expect(page.getByText("Ann's page shows a photo.")).toHaveCSS('font-size', '32px');
-    await takeLesson(page, lessonTexts[11]!, async (screen) => {
-      expect.soft(await cutOffTexts(page), screen).toEqual([]);
-      if (screen !== 'story') await expectAccessible(page, screen);
-    });
+test('320 px with text at 200 % loses nothing', async ({ page, context }) => {
+  await page.setViewportSize({ width: 320, height: 640 });
+  const devTools = await context.newCDPSession(page);
+  await devTools.send('Page.setFontSizes', { fontSizes: { standard: 32 } });
+  await page.goto('/learn/a-causal-cut');
+  await expect(page.getByText("Ann's page shows a photo.")).toHaveCSS('font-size', '32px');
+  await takeLesson(page, lessonTexts[11]!, async (screen) => {
+    expect.soft(await cutOffTexts(page), screen).toEqual([]);
+    if (screen !== 'story') await expectAccessible(page, screen);
   });
 });
 

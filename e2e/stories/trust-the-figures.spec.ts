@@ -1,9 +1,7 @@
 /**
  * Times, durations and counts in the studio are those of the server, wherever they stand.
  */
-import { expectAccessible } from '../accessibility.ts';
 import { StudioDriver } from '../studio-driver.ts';
-import { coldTest } from '../cold-fixture.ts';
 import { expect, test } from '../studio-fixture.ts';
 
 const DATE_AND_TIME = /[A-Z][a-z]{2} \d+, \d\d:\d\d:\d\d/u;
@@ -57,69 +55,56 @@ test('a page that comes late shows how long a run has run', async ({
   await api.http.send('DELETE', `/api/v1/invocations/${id}`);
 });
 
-test('a run has one duration, and a badge counts what it names', async ({
+test('the inspector counts and explains the reads that were recorded', async ({
+  api,
   page,
   studio,
-  api,
   unique,
 }) => {
-  const name = unique('count');
-  await api.putFunction(
-    name,
-    `export default async (cloud) => { await cloud.get('${name}'); await cloud.put('${name}', 1) }`,
-  );
-  await api.putDag(name, alone(name));
-  await studio.openDag(name);
-  const id = await studio.run();
-  const { durationMs } = await api.awaitInvocation(id);
-  const finished = (await api.trace(id)).find(({ kind }) => kind === 'invocation.finished');
-  expect(Number(finished?.['durationUs']) / 1_000).toBe(durationMs);
-  await studio.selectNode('a');
-  await page.getByTestId('tab-reads').click();
-  await expect(page.getByTestId('tab-reads')).toHaveText('Reads1');
-  await expect(page.getByRole('tabpanel')).toContainText('1 read, 1 write');
-});
+  await test.step('a run has one duration, and a badge counts what it names', async () => {
+    const name = unique('count');
+    await api.putFunction(
+      name,
+      `export default async (cloud) => { await cloud.get('${name}'); await cloud.put('${name}', 1) }`,
+    );
+    await api.putDag(name, alone(name));
+    await studio.openDag(name);
+    const id = await studio.run();
+    const { durationMs } = await api.awaitInvocation(id);
+    const finished = (await api.trace(id)).find(({ kind }) => kind === 'invocation.finished');
+    expect(Number(finished?.['durationUs']) / 1_000).toBe(durationMs);
+    await studio.selectNode('a');
+    await page.getByTestId('tab-reads').click();
+    await expect(page.getByTestId('tab-reads')).toHaveText('Reads1');
+    await expect(page.getByRole('tabpanel')).toContainText('1 read, 1 write');
+  });
 
-coldTest('concurrent values are all shown, with writer and time', async ({ page, studio }) => {
-  await studio.open();
-  await studio.openExample('timeline');
-  await studio.chooseLevel('causal');
-  await studio.run();
-  await studio.expectSucceeded('compare');
-  await studio.selectNode('compare');
-  await page.getByTestId('tab-reads').click();
-  const read = page.getByTestId('access').filter({ hasText: '2 concurrent values' }).first();
-  await read.getByRole('button', { name: 'Value' }).click();
-  const sibling = /^written by w\S+ at .*\d\d:\d\d:\d\d\.\d{3}\[/u;
-  await expect(read.getByTestId('sibling')).toHaveText([sibling, sibling]);
-  await expectAccessible(page, 'siblings');
-});
-
-test('a pinned read is explained by its pin throughout', async ({ page, studio, api, unique }) => {
-  const name = unique('pinned');
-  await api.putKey(name, 'old');
-  await api.putFunction(
-    name,
-    `export default async (cloud) => {
+  await test.step('a pinned read is explained by its pin throughout', async () => {
+    const name = unique('pinned');
+    await api.putKey(name, 'old');
+    await api.putFunction(
+      name,
+      `export default async (cloud) => {
     await cloud.get('${name}');
     for (let n = 0; !(await cloud.get('${name}:' + n)); n += 1) await new Promise((done) => setTimeout(done, 50));
     return cloud.get('${name}');
   }`,
-  );
-  await api.putDag(name, alone(name));
-  const id = await api.startDag(name, {}, { consistency: 'repeatable-read' });
-  const reads = async () => (await api.trace(id)).filter(({ kind }) => kind === 'cache.read');
-  await expect.poll(reads).not.toEqual([]);
-  await api.putKey(name, 'new');
-  // Repeatable read pins absent keys too, so signal through a key that the run has not read yet.
-  while ((await api.awaitInvocation(id, 300)).status === 'running')
-    await api.putKey(`${name}:${(await reads()).length + 2}`, true);
-  await studio.openDag(`${name}/r/${id}`);
-  await studio.selectNode('a');
-  await page.getByTestId('tab-reads').click();
-  await page.getByRole('button', { name: 'Why?' }).last().click();
-  await studio.expectWhy(['repeatable-read/pinned', '"old"']);
-  await studio.expectWhy(['has kept the version that this run read before']);
+    );
+    await api.putDag(name, alone(name));
+    const id = await api.startDag(name, {}, { consistency: 'repeatable-read' });
+    const reads = async () => (await api.trace(id)).filter(({ kind }) => kind === 'cache.read');
+    await expect.poll(reads).not.toEqual([]);
+    await api.putKey(name, 'new');
+    // Repeatable read pins absent keys too, so signal through a key that the run has not read yet.
+    while ((await api.awaitInvocation(id, 300)).status === 'running')
+      await api.putKey(`${name}:${(await reads()).length + 2}`, true);
+    await studio.switchToDag(`${name}/r/${id}`);
+    await studio.selectNode('a');
+    await page.getByTestId('tab-reads').click();
+    await page.getByRole('button', { name: 'Why?' }).last().click();
+    await studio.expectWhy(['repeatable-read/pinned', '"old"']);
+    await studio.expectWhy(['has kept the version that this run read before']);
+  });
 });
 
 test('seven tabs wait for a run without a trace, and hold no request for it', async ({
@@ -148,17 +133,3 @@ test('seven tabs wait for a run without a trace, and hold no request for it', as
     await expect(page.getByTestId('provenance')).toContainText('cancelled');
   expect(held).toEqual([]);
 });
-
-coldTest(
-  'a server that stands still is noticed, though its socket stays open',
-  async ({ studio, ownServer }) => {
-    await studio.open();
-    ownServer.signal('SIGSTOP');
-    try {
-      await studio.expectConnection('reconnecting');
-    } finally {
-      ownServer.signal('SIGCONT');
-    }
-    await studio.expectConnection('live');
-  },
-);

@@ -3,23 +3,6 @@
  */
 import { expect, test } from '../studio-fixture.ts';
 
-test('a run saves first, and does not start over a syntax error', async ({ studio, unique }) => {
-  const name = unique('broken');
-  await studio.open();
-  await studio.startEmpty();
-  await studio.newFunction(name);
-  await studio.typeSource('export default (x) => x');
-  await studio.saveFunction();
-  await studio.expectFunctionSaved();
-  await studio.dragToCanvas(name, 0, 0);
-  await studio.setArgument(name, 'x', '1');
-  await studio.openFunction(name);
-  await studio.typeSource('export default (x) => {');
-  await studio.pressRun();
-  await studio.expectSourceProblem({ line: 1, column: 24 });
-  await studio.expectNoMarks();
-});
-
 test('the editor knows cloud, is wide, and marks mistakes while typing', async ({
   page,
   studio,
@@ -60,14 +43,32 @@ test('the editor knows cloud, is wide, and marks mistakes while typing', async (
   expect(offered.join(' ')).toMatch(/siblings/u);
 });
 
-test('the completion of put shows its rule', async ({ page, studio, unique }) => {
-  await studio.open();
-  await studio.startEmpty();
-  await studio.newFunction(unique('stateful'));
-  await studio.typeSource('export default async (key, cloud) => {\n}\n');
-  await studio.completionsOf('cloud.put');
-  const explanation = page.locator('.cm-completionInfo');
-  await expect(explanation).toContainText('kept beside it');
-  await expect(explanation).toContainText("await cloud.put('user:ann'");
-  await expect(explanation).toBeInViewport({ ratio: 0.99 });
+test('the editor helps while typing, and guards a run', async ({ page, studio, unique }) => {
+  await test.step('the completion of put shows its rule', async () => {
+    await studio.open();
+    await studio.startEmpty();
+    await studio.newFunction(unique('stateful'));
+    await studio.typeSource('export default async (key, cloud) => {\n}\n');
+    await studio.completionsOf('cloud.put');
+    const explanation = page.locator('.cm-completionInfo');
+    await expect(explanation).toContainText('kept beside it');
+    await expect(explanation).toContainText("await cloud.put('user:ann'");
+    await expect(explanation).toBeInViewport({ ratio: 0.99 });
+    await studio.press('Escape');
+  });
+
+  await test.step('a run saves first, and does not start over a syntax error', async () => {
+    const name = unique('broken');
+    await studio.newFunction(name);
+    await studio.typeSource('export default (x) => x');
+    await studio.saveFunction();
+    await studio.expectFunctionSaved();
+    await studio.dragToCanvas(name, 0, 0);
+    await studio.setArgument(name, 'x', '1');
+    await studio.openFunction(name);
+    await studio.typeSource('export default (x) => {');
+    await studio.pressRun();
+    await studio.expectSourceProblem({ line: 1, column: 24 });
+    await studio.expectNoMarks();
+  });
 });

@@ -3,23 +3,17 @@ import * as sdk from '@stormglass/client';
 import { findNginx } from '../../tools/test/browsers.mjs';
 import { sectionOf } from '../manual-page.ts';
 import { startNginx } from '../nginx-process.ts';
-import { freePort, ServerProcess } from '../server-process.ts';
-import { coldTest, expect } from '../cold-fixture.ts';
+import { freePort } from '../server-process.ts';
+import { coldTest as test, expect } from '../cold-fixture.ts';
 
 const TOKEN = 'correct-horse-battery';
 const KEYS = ['page:https://a.test/x', '..', 'a/../b', '100%2F', '/', 'a+b &c/history'];
 const nginx = findNginx();
 
-const test = coldTest.extend({
-  // oxlint-disable-next-line no-empty-pattern -- Playwright reads this pattern
-  ownServer: async ({}, use) => {
-    const env = { STORMGLASS_TOKEN: TOKEN, ALLOWED_HOSTS: 'classroom.test', WORKERS: '1' };
-    const server = await ServerProcess.start({ env });
-    await use(server);
-    await server.dispose();
-  },
+test.use({
+  serverEnv: { STORMGLASS_TOKEN: TOKEN, ALLOWED_HOSTS: 'classroom.test', WORKERS: '1' },
+  ignoreHTTPSErrors: true,
 });
-test.use({ ignoreHTTPSErrors: true });
 test.skip(nginx === undefined, 'nginx is not installed.');
 
 /** The manual's server block, with both of its locations. */

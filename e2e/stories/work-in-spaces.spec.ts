@@ -5,18 +5,12 @@ import type { Page } from '@playwright/test';
 import type { Method } from '@stormglass/client';
 import { expectAccessible } from '../accessibility.ts';
 import type { ApiDriver } from '../api-driver.ts';
-import { ServerProcess } from '../server-process.ts';
 import { coldTest, expect } from '../cold-fixture.ts';
 
 const TOKEN = 'correct-horse-battery';
 
 const test = coldTest.extend<{ readonly refused: string[] }>({
-  // oxlint-disable-next-line no-empty-pattern -- Playwright reads this pattern
-  ownServer: async ({}, use) => {
-    const server = await ServerProcess.start({ env: { STORMGLASS_TOKEN: TOKEN } });
-    await use(server);
-    await server.dispose();
-  },
+  serverEnv: { STORMGLASS_TOKEN: TOKEN },
   refused: async ({ page }, use) => {
     const refused: string[] = [];
     page.on('response', (response) => {
@@ -126,87 +120,89 @@ test('a copy goes to the class, to a student, and is shared', async ({
   expect(refused).toEqual([]);
 });
 
-test('a follower reads the class space, and is offered no change', async ({
-  page,
+test('a follower reads the class space, and a student is told what cannot be copied or stored', async ({
   api,
-  studio,
+  page,
   refused,
-}) => {
-  await prepare(api, 'class');
-  await signIn(page, (await asOwner(api, 'POST', 'invitations', { role: 'follow' })).code, 'Gull');
-  const changes = page.getByRole('button', {
-    name: /^(?:Run|Save$|Start|Delete|Edit|New|Restore|Pin|Kill|Take a copy)\b/u,
-  });
-  async function open(link: string | RegExp, text: string | RegExp) {
-    await page.getByRole('link', { name: link, exact: true }).first().click();
-    await expect(page.getByText(text).first()).toBeVisible();
-    await expect(page).toHaveURL(/\/s\/class\//u);
-    await expect(changes).toHaveCount(0);
-  }
-  await page.goto('/s/class');
-  await open('Keys', '1 key');
-  await open('price', 'Runs that read it');
-  await open('DAGs', '2 nodes');
-  await expectAccessible(page, 'start');
-  await open(/^trip/u, 'Read-only.');
-  await studio.selectNode('bill');
-  await asOwner(api, 'PUT', 'spaces/class/functions/bill', {
-    source: 'export default (sum) => sum + 2;',
-  });
-  await expect(page.getByLabel('Source of bill')).toContainText('sum + 2');
-  await open('Versions', '1 run');
-  await open('1 run', '37');
-  await open('Step', 'Copy link');
-  await open('View', 'As it ran at');
-  await expectAccessible(page, 'run');
-  await open('Replay in the Lab', 'Compare');
-  expect(refused).toEqual([]);
-  await page.goto('/s/main/d/trip');
-  await expect(page.getByRole('heading', { name: 'This space is not open to you' })).toBeVisible();
-  await page.goto('/s/class/learn');
-  await expect(page).toHaveURL('/learn');
-});
-
-test('the studio says why data is not copied, and why a run did not fit', async ({
-  page,
-  api,
   studio,
 }) => {
-  await prepare(api, 'class');
-  await signIn(page, TOKEN, 'Eva');
-  await signIn(page, (await asOwner(api, 'POST', 'invitations', { role: 'edit' })).code, 'Sam');
-  await page.request.put('/api/v1/keys/price', { data: { value: 13 } });
-  await page.goto('/s/class/d/trip');
-  await page.getByRole('button', { name: 'Take a copy' }).click();
-  await expect(page.getByRole('dialog')).toContainText('that space has its 1 key already');
-  await expect(page.getByLabel('with its data')).toBeHidden();
-
-  const source = `export default (cloud, from = 900) =>
-    Promise.all(Array.from({ length: 100 }, (_, index) => cloud.put('k' + (from + index), 0)));`;
-  await page.request.put('/api/v1/functions/fill', { data: { source } });
-  await page.request.put('/api/v1/dags/fill', {
-    data: { nodes: [{ id: 'fill', function: 'fill' }] },
-  });
-  for (let from = 0; from < 900; from += 100)
-    await page.request.post('/api/v1/functions/fill/invocations', {
-      data: { arguments: { from }, trace: 'off' },
+  await test.step('a follower reads the class space, and is offered no change', async () => {
+    await prepare(api, 'class');
+    await signIn(
+      page,
+      (await asOwner(api, 'POST', 'invitations', { role: 'follow' })).code,
+      'Gull',
+    );
+    const changes = page.getByRole('button', {
+      name: /^(?:Run|Save$|Start|Delete|Edit|New|Restore|Pin|Kill|Take a copy)\b/u,
     });
-  await studio.openDag('fill');
-  await studio.run();
-  await expect(page.getByTestId('problem')).toContainText(
-    "1,000 keys. Delete some, or ask Eva.This run's writes did not fit",
-  );
-  await page.getByRole('link', { name: 'Open the keys' }).click();
-  await expect(page).toHaveURL('/keys');
-  await page.getByRole('button', { name: 'Space: Your space' }).click();
-  await expect(page.getByRole('dialog')).toContainText('901 of 1,000');
-});
+    async function open(link: string | RegExp, text: string | RegExp) {
+      await page.getByRole('link', { name: link, exact: true }).first().click();
+      await expect(page.getByText(text).first()).toBeVisible();
+      await expect(page).toHaveURL(/\/s\/class\//u);
+      await expect(changes).toHaveCount(0);
+    }
+    await page.goto('/s/class');
+    await open('Keys', '1 key');
+    await open('price', 'Runs that read it');
+    await open('DAGs', '2 nodes');
+    await expectAccessible(page, 'start');
+    await open(/^trip/u, 'Read-only.');
+    await studio.selectNode('bill');
+    await asOwner(api, 'PUT', 'spaces/class/functions/bill', {
+      source: 'export default (sum) => sum + 2;',
+    });
+    await expect(page.getByLabel('Source of bill')).toContainText('sum + 2');
+    await open('Versions', '1 run');
+    await open('1 run', '37');
+    await open('Step', 'Copy link');
+    await open('View', 'As it ran at');
+    await expectAccessible(page, 'run');
+    await open('Replay in the Lab', 'Compare');
+    expect(refused).toEqual([]);
+    await page.goto('/s/main/d/trip');
+    await expect(
+      page.getByRole('heading', { name: 'This space is not open to you' }),
+    ).toBeVisible();
+    await page.goto('/s/class/learn');
+    await expect(page).toHaveURL('/learn');
+  });
 
-test('a DAG without keys offers no data to copy', async ({ page, api }) => {
-  await asOwner(api, 'POST', 'spaces/class/examples/composition/install', {});
-  await signIn(page, (await asOwner(api, 'POST', 'invitations', { role: 'edit' })).code, 'Sam');
-  await page.goto('/s/class/d/composition');
-  await page.getByRole('button', { name: 'Take a copy' }).click();
-  await expect(page.getByRole('dialog')).toContainText('There are no keys to copy.');
-  await expect(page.getByLabel('with its data')).toBeHidden();
+  await test.step('the studio says why data is not copied, and why a run did not fit', async () => {
+    await signIn(page, TOKEN, 'Eva');
+    await signIn(page, (await asOwner(api, 'POST', 'invitations', { role: 'edit' })).code, 'Sam');
+    await page.request.put('/api/v1/keys/price', { data: { value: 13 } });
+    await page.goto('/s/class/d/trip');
+    await page.getByRole('button', { name: 'Take a copy' }).click();
+    await expect(page.getByRole('dialog')).toContainText('that space has its 1 key already');
+    await expect(page.getByLabel('with its data')).toBeHidden();
+
+    const source = `export default (cloud, from = 900) =>
+    Promise.all(Array.from({ length: 100 }, (_, index) => cloud.put('k' + (from + index), 0)));`;
+    await page.request.put('/api/v1/functions/fill', { data: { source } });
+    await page.request.put('/api/v1/dags/fill', {
+      data: { nodes: [{ id: 'fill', function: 'fill' }] },
+    });
+    for (let from = 0; from < 900; from += 100)
+      await page.request.post('/api/v1/functions/fill/invocations', {
+        data: { arguments: { from }, trace: 'off' },
+      });
+    await studio.openDag('fill');
+    await studio.run();
+    await expect(page.getByTestId('problem')).toContainText(
+      "1,000 keys. Delete some, or ask Eva.This run's writes did not fit",
+    );
+    await page.getByRole('link', { name: 'Open the keys' }).click();
+    await expect(page).toHaveURL('/keys');
+    await page.getByRole('button', { name: 'Space: Your space' }).click();
+    await expect(page.getByRole('dialog')).toContainText('901 of 1,000');
+  });
+
+  await test.step('a DAG without keys offers no data to copy', async () => {
+    await asOwner(api, 'POST', 'spaces/class/examples/composition/install', {});
+    await page.goto('/s/class/d/composition');
+    await page.getByRole('button', { name: 'Take a copy' }).click();
+    await expect(page.getByRole('dialog')).toContainText('There are no keys to copy.');
+    await expect(page.getByLabel('with its data')).toBeHidden();
+  });
 });

@@ -1,0 +1,21 @@
+import { expect, type Page } from '@playwright/test';
+
+const pushAddress = (page: Page, address: string) =>
+  page.evaluate((to) => {
+    history.pushState(null, '', to);
+    dispatchEvent(new PopStateEvent('popstate'));
+  }, address);
+
+/**
+ * Goes to a screen of the studio or the Lab as Back and Forward do, which costs a fraction of loading the
+ * page again. It passes an empty screen, so that no assertion is satisfied by the screen before.
+ */
+export async function switchTo(page: Page, address: string): Promise<void> {
+  if (page.url() === 'about:blank') {
+    await page.goto(address);
+    return;
+  }
+  await pushAddress(page, '/nowhere');
+  await expect(page.getByText('There is nothing at this address')).toBeVisible();
+  await pushAddress(page, address);
+}
