@@ -13,13 +13,13 @@ export default defineConfig({
   outputDir: 'test-results',
   // Node strips the types itself, in a fraction of the time that Playwright's Babel takes.
   build: { external: ['**/*.ts', '**/*.mjs'] },
-  workers: 2,
+  workers: 3,
   // Or the longest file would run alone at the end.
   fullyParallel: true,
   retries: 0,
   forbidOnly: process.env['CI'] !== undefined,
   // The longest stories take over a minute on two slow cores.
-  timeout: 180_000,
+  timeout: 240_000,
   expect: { timeout: 10_000 },
   reporter: 'list',
   use: {
@@ -30,8 +30,10 @@ export default defineConfig({
     launchOptions: chromiumLaunchOptions(['--host-resolver-rules=MAP classroom.test 127.0.0.1']),
   },
   projects: [
+    // Many contract tests wait for leases and time-outs, so two cores carry three of them.
+    // A story keeps a core busy.
     { name: 'contract', testDir: 'contract' },
-    { name: 'studio', testDir: 'stories' },
+    { name: 'studio', testDir: 'stories', workers: 2 },
     { name: 'firefox', testDir: 'firefox' },
   ],
 });

@@ -31,10 +31,11 @@ const disposed = <T extends (typeof disposables)[number]>(one: T): T => {
 };
 
 test.skip(...withoutPostgres);
-test.describe.configure({ timeout: 180_000 });
-test.beforeEach(async () => {
-  engine = disposed(await TestEngine.start());
+test.describe.configure({ mode: 'default', timeout: 180_000 });
+test.beforeAll(async () => {
+  engine = await TestEngine.start();
 });
+test.afterAll(() => engine.dispose());
 test.afterEach(async () => {
   for (const one of disposables.splice(0).toReversed()) await one.dispose();
 });

@@ -24,9 +24,8 @@ async function withReadySpare(api: ApiDriver) {
 }
 
 test('a function that computes for seconds, or reads in a tight loop, runs once', async ({
-  ownServer,
+  api,
 }) => {
-  const api = new ApiDriver(ownServer.url);
   const until = (act: string): string => `export default async (ms, cloud) => {
     const end = Date.now() + ms
     while (Date.now() < end) ${act}
@@ -44,65 +43,97 @@ test('a function that computes for seconds, or reads in a tight loop, runs once'
   }
 });
 
-test('a worker is killed in the middle of a DAG: it runs again, and takes effect once', async ({
-  ownServer,
-}) => {
+test('workers are killed, added and drained, and end with the server', async ({ ownServer }) => {
   const api = new ApiDriver(ownServer.url);
-  await api.putFunction('slow', SLOW);
-  await api.putDag('chain', {
-    nodes: [
-      { id: 'a', function: 'slow' },
-      { id: 'b', function: 'slow' },
-    ],
-    edges: [{ from: 'a', to: 'b', parameter: 'before' }],
-  });
-  const args = { a: { key: 'count', ms: 10 }, b: { key: 'count', ms: 1_500 } };
-  const invocation = await api.startDag('chain', args, { consistency: 'causal' });
 
-  let running: StreamEvent | undefined;
-  await waitUntil('b runs', 10_000, async () => {
-    running = (await api.trace(invocation)).find(
-      ({ kind, node }) => kind === 'function.started' && node === 'b',
+  await test.step('a worker is killed in the middle of a DAG: it runs again, and takes effect once', async () => {
+    await api.putFunction('slow', SLOW);
+    await api.putDag('chain', {
+      nodes: [
+        { id: 'a', function: 'slow' },
+        { id: 'b', function: 'slow' },
+      ],
+      edges: [{ from: 'a', to: 'b', parameter: 'before' }],
+    });
+    const args = { a: { key: 'count', ms: 10 }, b: { key: 'count', ms: 1_500 } };
+    const invocation = await api.startDag('chain', args, { consistency: 'causal' });
+
+    let running: StreamEvent | undefined;
+    await waitUntil('b runs', 10_000, async () => {
+      running = (await api.trace(invocation)).find(
+        ({ kind, node }) => kind === 'function.started' && node === 'b',
+      );
+      return running !== undefined;
+    });
+    const worker = running?.worker ?? '';
+    const pid = (await api.cluster()).workers.find(({ id }) => id === worker)!.pid;
+    const killed = await api.http.send('POST', `/api/v1/cluster/workers/${worker}/kill`);
+    expect(killed.status).toBe(202);
+
+    const end = await api.awaitInvocation(invocation);
+    expect(end).toMatchObject({ status: 'succeeded', result: 2 });
+    expect(end.attempts).toBeGreaterThanOrEqual(2);
+    expect(isAlive(pid)).toBe(false);
+    expect((await api.key('count')).value).toBe(2);
+
+    const events = await api.trace(invocation);
+    const starts = events.filter(({ kind }) => kind === 'invocation.started');
+    expect(starts.map(({ attempt }) => attempt)).toEqual(starts.map((_, index) => index + 1));
+    expect(events.filter(({ kind }) => kind === 'invocation.finished')).toHaveLength(1);
+
+    await waitUntil('the worker is replaced', 15_000, async () => {
+      const { workers } = await api.cluster();
+      return workers.filter(({ state }) => state === 'running').length === 2;
+    });
+    expect((await api.cluster()).workers.map((entry) => entry.pid)).not.toContain(pid);
+  });
+
+  await test.step('a worker killed from outside is noticed and replaced', async () => {
+    await api.putFunction('id', 'export default (x) => x');
+    const [victim] = (await api.cluster()).workers;
+    process.kill(victim!.pid, 'SIGKILL');
+    await waitUntil('the worker is replaced', 15_000, async () => {
+      const { workers } = await api.cluster();
+      const running = workers.filter(({ state }) => state === 'running');
+      return running.length === 2 && running.every(({ pid }) => pid !== victim!.pid);
+    });
+    const answers = await Promise.all(
+      Array.from({ length: 8 }, (_, x) => api.http.invokeFunction('id', { x })),
     );
-    return running !== undefined;
+    expect(answers.map(({ body }) => body.result)).toEqual([0, 1, 2, 3, 4, 5, 6, 7]);
   });
-  const worker = running?.worker ?? '';
-  const pid = (await api.cluster()).workers.find(({ id }) => id === worker)!.pid;
-  const killed = await api.http.send('POST', `/api/v1/cluster/workers/${worker}/kill`);
-  expect(killed.status).toBe(202);
 
-  const end = await api.awaitInvocation(invocation);
-  expect(end).toMatchObject({ status: 'succeeded', result: 2 });
-  expect(end.attempts).toBeGreaterThanOrEqual(2);
-  expect(isAlive(pid)).toBe(false);
-  expect((await api.key('count')).value).toBe(2);
-
-  const events = await api.trace(invocation);
-  const starts = events.filter(({ kind }) => kind === 'invocation.started');
-  expect(starts.map(({ attempt }) => attempt)).toEqual(starts.map((_, index) => index + 1));
-  expect(events.filter(({ kind }) => kind === 'invocation.finished')).toHaveLength(1);
-
-  await waitUntil('the worker is replaced', 15_000, async () => {
-    const { workers } = await api.cluster();
-    return workers.filter(({ state }) => state === 'running').length === 2;
+  await test.step('a worker is added and drained', async () => {
+    const added = await api.http.send<{ readonly id: string }>('POST', '/api/v1/cluster/workers');
+    expect(added.status).toBe(201);
+    const { id } = added.body;
+    const stateOf = async () =>
+      (await api.cluster()).workers.find((entry) => entry.id === id)?.state;
+    await expect.poll(stateOf, { timeout: 15_000 }).toBe('running');
+    expect((await api.http.send('DELETE', `/api/v1/cluster/workers/${id}`)).status).toBe(202);
+    await expect.poll(stateOf, { timeout: 15_000 }).toBeUndefined();
   });
-  expect((await api.cluster()).workers.map((entry) => entry.pid)).not.toContain(pid);
-});
 
-test('a worker killed from outside is noticed and replaced', async ({ ownServer }) => {
-  const api = new ApiDriver(ownServer.url);
-  await api.putFunction('id', 'export default (x) => x');
-  const [victim] = (await api.cluster()).workers;
-  process.kill(victim!.pid, 'SIGKILL');
-  await waitUntil('the worker is replaced', 15_000, async () => {
-    const { workers } = await api.cluster();
-    const running = workers.filter(({ state }) => state === 'running');
-    return running.length === 2 && running.every(({ pid }) => pid !== victim!.pid);
+  await test.step('SIGINT ends the server and all its processes', async () => {
+    await api.putKey('k', 1);
+    const pids = ownServer.processes();
+    ownServer.signal('SIGINT');
+    await waitUntil('every process has ended', 10_000, () => !pids.some(isAlive));
+    await ownServer.start();
+    expect((await api.key('k')).value).toBe(1);
   });
-  const answers = await Promise.all(
-    Array.from({ length: 8 }, (_, x) => api.http.invokeFunction('id', { x })),
-  );
-  expect(answers.map(({ body }) => body.result)).toEqual([0, 1, 2, 3, 4, 5, 6, 7]);
+
+  await test.step('no worker outlives the server', async () => {
+    await api.putFunction('busy', 'export default () => { for (;;) {} }', { timeoutMs: 60_000 });
+    await withReadySpare(api);
+    await api.startFunction('busy', {}, { timeoutMs: 60_000 });
+    const reported = (await api.cluster()).workers.map(({ pid }) => pid);
+    expect(reported).toHaveLength(2);
+    const pids = [...new Set([...reported, ...ownServer.processes()])];
+    ownServer.signal('SIGKILL');
+    await waitUntil('every process has ended', 10_000, () => !pids.some(isAlive));
+    expect(pids.filter(isAlive)).toEqual([]);
+  });
 });
 
 test('where no worker can be started, the cluster says why and tries again', async () => {
@@ -144,17 +175,6 @@ test('where no worker can be started, the cluster says why and tries again', asy
   } finally {
     await server.dispose();
   }
-});
-
-test('a worker is added and drained', async ({ ownServer }) => {
-  const api = new ApiDriver(ownServer.url);
-  const added = await api.http.send<{ readonly id: string }>('POST', '/api/v1/cluster/workers');
-  expect(added.status).toBe(201);
-  const { id } = added.body;
-  const stateOf = async () => (await api.cluster()).workers.find((entry) => entry.id === id)?.state;
-  await expect.poll(stateOf, { timeout: 15_000 }).toBe('running');
-  expect((await api.http.send('DELETE', `/api/v1/cluster/workers/${id}`)).status).toBe(202);
-  await expect.poll(stateOf, { timeout: 15_000 }).toBeUndefined();
 });
 
 test('what was acknowledged survives the death of every process', async ({ ownServer }) => {
@@ -206,27 +226,4 @@ test('what was acknowledged survives the death of every process', async ({ ownSe
   const answer = await api.invokeDag('keeper', args, { consistency: 'causal', session });
   expect(answer.result).toBe('again');
   expect(await api.key('causal')).toMatchObject({ value: 'again', siblings: [{ value: 'again' }] });
-});
-
-test('no worker outlives the server', async ({ ownServer }) => {
-  const api = new ApiDriver(ownServer.url);
-  await api.putFunction('busy', 'export default () => { for (;;) {} }', { timeoutMs: 60_000 });
-  await withReadySpare(api);
-  await api.startFunction('busy', {}, { timeoutMs: 60_000 });
-  const reported = (await api.cluster()).workers.map(({ pid }) => pid);
-  expect(reported).toHaveLength(2);
-  const pids = [...new Set([...reported, ...ownServer.processes()])];
-  ownServer.signal('SIGKILL');
-  await waitUntil('every process has ended', 10_000, () => !pids.some(isAlive));
-  expect(pids.filter(isAlive)).toEqual([]);
-});
-
-test('SIGINT ends the server and all its processes', async ({ ownServer }) => {
-  const api = new ApiDriver(ownServer.url);
-  await api.putKey('k', 1);
-  const pids = ownServer.processes();
-  ownServer.signal('SIGINT');
-  await waitUntil('every process has ended', 10_000, () => !pids.some(isAlive));
-  await ownServer.start();
-  expect((await api.key('k')).value).toBe(1);
 });

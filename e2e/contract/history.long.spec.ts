@@ -9,42 +9,76 @@ import { findRuns, read, startPaused } from './history-requests.ts';
 
 const oneNode = (name: string) => ({ nodes: [{ id: 'n', function: name }], edges: [] });
 
-test('after kill -9, edits and renames a run opens as it was', async ({ ownServer }) => {
+test('runs are kept over crashes', async ({ ownServer }) => {
   const api = new ApiDriver(ownServer.url);
-  const source = 'export default async (x, cloud) => { await cloud.put("k", x); return [x] }';
-  await api.putFunction('keep', source);
-  await api.putDag('first', { ...oneNode('keep'), layout: { n: { x: 3, y: 4 } } });
-  const x = 'line\nbreak \u001E \u2028 "key":"k" 🌧';
-  const { invocation } = await api.invokeDag('first', { n: { x } });
-  const path = `invocations/${invocation}`;
-  const [record, trace] = [await read(api, path), await read(api, `${path}/trace`)];
-  expect(record).toMatchObject({
-    arguments: { n: { x } },
-    result: [x],
-    dagVersion: 1,
-    functionVersions: { keep: 1 },
-    behind: 0,
-    pinned: false,
+
+  await test.step('after kill -9, edits and renames a run opens as it was', async () => {
+    const source = 'export default async (x, cloud) => { await cloud.put("k", x); return [x] }';
+    await api.putFunction('keep', source);
+    await api.putDag('first', { ...oneNode('keep'), layout: { n: { x: 3, y: 4 } } });
+    const x = 'line\nbreak \u001E \u2028 "key":"k" 🌧';
+    const { invocation } = await api.invokeDag('first', { n: { x } });
+    const path = `invocations/${invocation}`;
+    const [record, trace] = [await read(api, path), await read(api, `${path}/trace`)];
+    expect(record).toMatchObject({
+      arguments: { n: { x } },
+      result: [x],
+      dagVersion: 1,
+      functionVersions: { keep: 1 },
+      behind: 0,
+      pinned: false,
+    });
+    expect(trace.missing).toBeUndefined();
+
+    await ownServer.killEverything();
+    await ownServer.start();
+    expect(await read(api, path)).toEqual(record);
+    expect(await read(api, `${path}/trace`)).toEqual(trace);
+
+    await api.putFunction('keep', 'export default (x) => 0');
+    await api.http.send('PATCH', '/api/v1/functions/keep', { name: 'drop' });
+    await api.http.send('PATCH', '/api/v1/dags/first', { name: 'second' });
+    await api.putDag('first', oneNode('drop'));
+    const later = (await api.invokeDag('second', { n: { x: 1 } })).invocation;
+    expect(await read(api, path)).toEqual({ ...record, dag: 'second', ranAs: 'first', behind: 1 });
+    expect(await findRuns(api, { dag: 'second' })).toEqual([later, invocation]);
+    expect(await findRuns(api, { dag: 'first' })).toEqual([]);
+    await api.http.send('DELETE', '/api/v1/dags/second');
+    expect(await read(api, `${path}/program`)).toMatchObject({
+      dag: { ...oneNode('keep'), layout: { n: { x: 3, y: 4 } } },
+      functions: [{ name: 'keep', source, current: { name: 'drop', version: 2 } }],
+    });
   });
-  expect(trace.missing).toBeUndefined();
 
-  await ownServer.killEverything();
-  await ownServer.start();
-  expect(await read(api, path)).toEqual(record);
-  expect(await read(api, `${path}/trace`)).toEqual(trace);
+  await test.step('a run with large values is listed at once, and opens whole after kill -9', async () => {
+    await api.putFunction('echo', 'export default (x) => x');
+    // Characters of two code units, so that some slice ends inside one.
+    const x = '🌧🌧a'.repeat(900_000);
+    const large = (await api.invokeFunction('echo', { x })).invocation;
+    const small = (await api.invokeFunction('echo', { x: 1 })).invocation;
+    expect(await findRuns(api, { function: 'echo' })).toEqual([small, large]);
 
-  await api.putFunction('keep', 'export default (x) => 0');
-  await api.http.send('PATCH', '/api/v1/functions/keep', { name: 'drop' });
-  await api.http.send('PATCH', '/api/v1/dags/first', { name: 'second' });
-  await api.putDag('first', oneNode('drop'));
-  const later = (await api.invokeDag('second', { n: { x: 1 } })).invocation;
-  expect(await read(api, path)).toEqual({ ...record, dag: 'second', ranAs: 'first', behind: 1 });
-  expect(await findRuns(api, { dag: 'second' })).toEqual([later, invocation]);
-  expect(await findRuns(api, { dag: 'first' })).toEqual([]);
-  await api.http.send('DELETE', '/api/v1/dags/second');
-  expect(await read(api, `${path}/program`)).toMatchObject({
-    dag: { ...oneNode('keep'), layout: { n: { x: 3, y: 4 } } },
-    functions: [{ name: 'keep', source, current: { name: 'drop', version: 2 } }],
+    await ownServer.killEverything();
+    await ownServer.start();
+    const { result } = await read(api, `invocations/${large}`);
+    expect(result === x).toBe(true);
+    expect(await read(api, `invocations/${small}`)).toMatchObject({ result: 1 });
+  });
+
+  await test.step('accepted runs keep their places and pins over kill -9', async () => {
+    await api.putFunction('wait', 'export default (ms, cloud) => cloud.sleep(ms)');
+    const ids = await Promise.all(
+      Array.from({ length: 20 }, (_, n) =>
+        api.startFunction('wait', { ms: n % 2 === 0 ? 9_000 : 0 }),
+      ),
+    );
+    await api.http.send('PATCH', `/api/v1/invocations/${ids[0]}`, { pinned: true });
+    await api.awaitInvocation(ids.at(-1)!);
+    const before = await findRuns(api, {});
+    await ownServer.killEverything();
+    await ownServer.start();
+    expect(await findRuns(api, { limit: '1' })).toEqual(before);
+    expect(await findRuns(api, { pinned: 'true' })).toEqual([ids[0]]);
   });
 });
 
@@ -100,39 +134,4 @@ test('a full history forgets whole old runs, pinned ones last, and says so', asy
   } finally {
     await server.dispose();
   }
-});
-
-test('accepted runs keep their places and pins over kill -9', async ({ ownServer }) => {
-  const api = new ApiDriver(ownServer.url);
-  await api.putFunction('wait', 'export default (ms, cloud) => cloud.sleep(ms)');
-  const ids = await Promise.all(
-    Array.from({ length: 20 }, (_, n) =>
-      api.startFunction('wait', { ms: n % 2 === 0 ? 9_000 : 0 }),
-    ),
-  );
-  await api.http.send('PATCH', `/api/v1/invocations/${ids[0]}`, { pinned: true });
-  await api.awaitInvocation(ids.at(-1)!);
-  const before = await findRuns(api, {});
-  await ownServer.killEverything();
-  await ownServer.start();
-  expect(await findRuns(api, { limit: '1' })).toEqual(before);
-  expect(await findRuns(api, { pinned: 'true' })).toEqual([ids[0]]);
-});
-
-test('a run with large values is listed at once, and opens whole after kill -9', async ({
-  ownServer,
-}) => {
-  const api = new ApiDriver(ownServer.url);
-  await api.putFunction('echo', 'export default (x) => x');
-  // Characters of two code units, so that some slice ends inside one.
-  const x = '🌧🌧a'.repeat(900_000);
-  const large = (await api.invokeFunction('echo', { x })).invocation;
-  const small = (await api.invokeFunction('echo', { x: 1 })).invocation;
-  expect(await findRuns(api, { function: 'echo' })).toEqual([small, large]);
-
-  await ownServer.killEverything();
-  await ownServer.start();
-  const { result } = await read(api, `invocations/${large}`);
-  expect(result === x).toBe(true);
-  expect(await read(api, `invocations/${small}`)).toMatchObject({ result: 1 });
 });

@@ -27,7 +27,7 @@ const results = {
 };
 
 test('every function and DAG of the thirteen lessons installs and runs', async ({
-  ownServer: { url },
+  server: { url },
 }) => {
   for (const [lesson, expected] of Object.entries(results)) {
     const client = sdk.createClient({ url, space: lesson });

@@ -3,6 +3,9 @@ import { QUICK_STORIES, suiteOfSpec } from '../test/stages.mjs';
 import { countStories, wayToProcess } from './e2e-suites.ts';
 import { fileText, repositoryFiles } from './repository.ts';
 
+/** Nobody raises this number: each story loads the studio, which costs seconds. */
+const STORIES_MAX = 98;
+
 const specs = repositoryFiles().filter(({ path }) => /^e2e\/.*\.spec\.ts$/u.test(path));
 
 test('a quick end-to-end test starts no server, cluster, command or PostgreSQL', () => {
@@ -30,6 +33,18 @@ test.each([
 test('npm test has six stories', () => {
   const counts = QUICK_STORIES.map((path) => countStories({ path, text: fileText(path) }));
   expect(counts).toEqual([1, 1, 1, 1, 1, 1]);
+});
+
+test('the number of stories is fixed', () => {
+  const stories = specs.filter(({ path }) => path.startsWith('e2e/stories/'));
+  expect(
+    stories.filter((file) => countStories(file) === Infinity).map(({ path }) => path),
+    'Declare stories at the top level, and loop inside them',
+  ).toEqual([]);
+  expect(
+    stories.reduce((sum, file) => sum + countStories(file), 0),
+    'Make the new story a step of an old one, or replace an old one',
+  ).toBeLessThanOrEqual(STORIES_MAX);
 });
 
 test.each([
