@@ -67,21 +67,6 @@ test('keys with a prefix come in order, in pages, each once', async ({ api, uniq
   expect(sizes).toEqual([10, 10, 4]);
 });
 
-test('a page of keys is full and in order, however large some values are', async ({
-  api,
-  unique,
-}) => {
-  const prefix = `${unique('heavy')}/`;
-  const keys = Array.from({ length: 40 }, (_, n) => `${prefix}${String(n).padStart(2, '0')}`);
-  for (const [n, key] of keys.entries()) await api.putKey(key, n % 15 === 3 ? 'v'.repeat(9e6) : n);
-  for (const limit of [35, 100]) {
-    const path = `/api/v1/keys?prefix=${encodeURIComponent(prefix)}&limit=${limit}`;
-    const page = (await api.http.get<KeyPage>(path)).body;
-    expect(page.keys.map(({ key }) => key)).toEqual(keys.slice(0, limit));
-    expect(page.cursor === undefined).toBe(limit > keys.length);
-  }
-});
-
 for (const key of [
   '__proto__',
   'constructor',

@@ -1,6 +1,7 @@
 /**
- * Calls that touch thousands of keys: their puts are pipelined, and their commits are made in parts.
+ * Calls that touch thousands of keys or many megabytes. Puts are pipelined, and commits are made in parts.
  */
+import type { KeyPage } from '@stormglass/client';
 import { expect, test } from '../shared-server-fixture.ts';
 
 const LIMITS = { timeoutMs: 60_000 };
@@ -80,3 +81,41 @@ for (const consistency of ['lww', 'causal'] as const) {
     }
   });
 }
+
+for (const consistency of ['lww', 'single-key-causal', 'causal'] as const) {
+  test(`at ${consistency} a token of 1,000 keys shrinks in calls that touch none`, async ({
+    api,
+    unique,
+  }) => {
+    const [fill, square, prefix] = [unique('fill'), unique('square'), unique('many')];
+    await api.putFunction(
+      fill,
+      `export default (prefix, cloud) =>
+        Promise.all(Array.from({ length: 1000 }, (_, n) => cloud.put(prefix + n, n))).then(() => 0)`,
+    );
+    await api.putFunction(square, 'export default (x) => x * x');
+    let { session } = await api.invokeFunction(fill, { prefix }, { consistency });
+    expect(session.length).toBeGreaterThan(20_000);
+    await expect
+      .poll(async () => {
+        ({ session } = await api.invokeFunction(square, { x: 2 }, { consistency, session }));
+        return session.length;
+      })
+      .toBeLessThan(3_000);
+  });
+}
+
+test('a page of keys is full and in order, however large some values are', async ({
+  api,
+  unique,
+}) => {
+  const prefix = `${unique('heavy')}/`;
+  const keys = Array.from({ length: 40 }, (_, n) => `${prefix}${String(n).padStart(2, '0')}`);
+  for (const [n, key] of keys.entries()) await api.putKey(key, n % 15 === 3 ? 'v'.repeat(9e6) : n);
+  for (const limit of [35, 100]) {
+    const path = `/api/v1/keys?prefix=${encodeURIComponent(prefix)}&limit=${limit}`;
+    const page = (await api.http.get<KeyPage>(path)).body;
+    expect(page.keys.map(({ key }) => key)).toEqual(keys.slice(0, limit));
+    expect(page.cursor === undefined).toBe(limit > keys.length);
+  }
+});

@@ -1,5 +1,5 @@
 /**
- * Tags stay valid over a restart.
+ * Tags stay valid over a restart, and hold in a long race.
  */
 import { ApiDriver } from '../api-driver.ts';
 import { keyPath } from '../raw-http.ts';
@@ -23,4 +23,27 @@ test('tags outlast a restart, and an idempotent write is replayed', async ({ own
   }
   expect((await idempotent()).body).toEqual(first.body);
   expect(ifMatch(await api.http.get(keyPath('named')))).toEqual(ifMatch(first));
+});
+
+test('a delete with a tag never removes a merge that its sender has not read', async ({
+  api,
+  unique,
+}) => {
+  const key = unique('drained');
+  await api.putFunction(
+    key,
+    'export default (key, cloud) => cloud.merge(key, cloud.lattice.counter(1))',
+  );
+  let drained = 0;
+  const drain = async () => {
+    const read = await api.http.get<{ value: number }>(keyPath(key));
+    if (read.status !== 200) return;
+    if ((await api.http.send('DELETE', keyPath(key), undefined, ifMatch(read))).status === 200)
+      drained += read.body.value;
+  };
+  for (let merges = 0; merges < 200; merges += 1) {
+    await Promise.all([api.http.invokeFunction(key, { key }, { consistency: 'causal' }), drain()]);
+  }
+  await drain();
+  expect(drained).toBe(200);
 });

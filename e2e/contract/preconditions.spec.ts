@@ -116,26 +116,3 @@ test('replacing a function names the DAGs that break', async ({ api, unique }) =
   expect((await api.http.invokeDag(dag)).status).toBe(400);
   expect(await breaks('x', '')).toBeUndefined();
 });
-
-test('a delete with a tag never removes a merge that its sender has not read', async ({
-  api,
-  unique,
-}) => {
-  const key = unique('drained');
-  await api.putFunction(
-    key,
-    'export default (key, cloud) => cloud.merge(key, cloud.lattice.counter(1))',
-  );
-  let drained = 0;
-  const drain = async () => {
-    const read = await api.http.get<{ value: number }>(keyPath(key));
-    if (read.status !== 200) return;
-    if ((await api.http.send('DELETE', keyPath(key), undefined, ifMatch(read))).status === 200)
-      drained += read.body.value;
-  };
-  for (let merges = 0; merges < 200; merges += 1) {
-    await Promise.all([api.http.invokeFunction(key, { key }, { consistency: 'causal' }), drain()]);
-  }
-  await drain();
-  expect(drained).toBe(200);
-});

@@ -266,29 +266,6 @@ test('flush commits what was written so far', async ({ api, unique }) => {
   expect((await api.http.get(keyPath(`${key}:late`))).status).toBe(404);
 });
 
-for (const consistency of ['lww', 'single-key-causal', 'causal'] as const) {
-  test(`at ${consistency} a token of 1,000 keys shrinks in calls that touch none`, async ({
-    api,
-    unique,
-  }) => {
-    const [fill, square, prefix] = [unique('fill'), unique('square'), unique('many')];
-    await api.putFunction(
-      fill,
-      `export default (prefix, cloud) =>
-        Promise.all(Array.from({ length: 1000 }, (_, n) => cloud.put(prefix + n, n))).then(() => 0)`,
-    );
-    await api.putFunction(square, 'export default (x) => x * x');
-    let { session } = await api.invokeFunction(fill, { prefix }, { consistency });
-    expect(session.length).toBeGreaterThan(20_000);
-    await expect
-      .poll(async () => {
-        ({ session } = await api.invokeFunction(square, { x: 2 }, { consistency, session }));
-        return session.length;
-      })
-      .toBeLessThan(3_000);
-  });
-}
-
 test('calls that fail after a flush and a further write do not lengthen the version', async ({
   api,
   unique,

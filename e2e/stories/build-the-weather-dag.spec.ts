@@ -19,8 +19,10 @@ const WEATHER_FUNCTIONS = [
 /** Copies the example's data to the keys of another city, which no cache holds. Returns those keys. */
 async function copySeattle(api: ApiDriver, city: string): Promise<string[]> {
   const parts = ['index', '2012', '2013', '2014', '2015'];
-  for (const part of parts)
-    await api.putKey(`weather:${city}:${part}`, (await api.key(`weather:seattle:${part}`)).value);
+  for (const part of parts) {
+    const { value } = await api.key(`weather:seattle:${part}`);
+    await api.putKey(`weather:${city}:${part}`, part === 'index' ? { ...value, city } : value);
+  }
   return parts.map((part) => `weather:${city}:${part}`);
 }
 
