@@ -19,10 +19,8 @@ const WEATHER_FUNCTIONS = [
 /** Copies the example's data to the keys of another city, which no cache holds. Returns those keys. */
 async function copySeattle(api: ApiDriver, city: string): Promise<string[]> {
   const parts = ['index', '2012', '2013', '2014', '2015'];
-  for (const part of parts) {
-    const { value } = await api.key(`weather:seattle:${part}`);
-    await api.putKey(`weather:${city}:${part}`, part === 'index' ? { ...value, city } : value);
-  }
+  for (const part of parts)
+    await api.putKey(`weather:${city}:${part}`, (await api.key(`weather:seattle:${part}`)).value);
   return parts.map((part) => `weather:${city}:${part}`);
 }
 
@@ -62,7 +60,7 @@ test('draw the weather DAG, run it twice: misses, then hits, and newer versions'
   expect(edges).toHaveLength(6);
   expect(edges).toContainEqual({ from: 'summariseWarmth', to: 'rankMonths', parameter: 'warmth' });
 
-  await studio.setArgument('loadWeather', 'city', city);
+  for (const node of ['loadWeather', 'rankMonths']) await studio.setArgument(node, 'city', city);
   await studio.chooseLevel('causal');
 
   const first = await studio.run();
