@@ -68,7 +68,11 @@ export class StudioDriver {
 
   /** Like {@link openDag}, for a later step of a story: the page is not loaded again. */
   async switchToDag(name: string): Promise<void> {
-    await switchTo(this.page, `/d/${name}`);
+    // The editor asks for the functions anew, and the step's own may be missing until it has them.
+    await Promise.all([
+      this.page.waitForResponse(/\/functions(?:\?|$)/u),
+      switchTo(this.page, `/d/${name}`),
+    ]);
     await this.#canvasIsReady();
     await this.expectConnection('live');
   }
