@@ -13,6 +13,10 @@ coldTest(
       await studio.openExample('composition');
       const invocation = await studio.run();
       await studio.expectResult(25);
+      // These parts of the page are loaded on their own, which needs the server.
+      await expect(page.getByTestId('run-options')).toBeVisible();
+      await studio.expectCluster(['w1', 'w2'], ['s1', 's2']);
+      await studio.eventKinds();
       await ownServer.killEverything();
       await studio.expectConnection('reconnecting');
       // The page keeps showing the DAG and the run.
