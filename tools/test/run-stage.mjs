@@ -24,13 +24,14 @@ function runTool([tool = '', ...args], env, cwd = projectRoot) {
  * Prints the output whole at the end, because unit tests print meanwhile.
  *
  * @param {readonly string[]} commandLine
+ * @param {NodeJS.ProcessEnv} settings
  * @returns {Promise<TestResult[]>}
  */
-async function runCheck([tool = '', ...args]) {
+async function runCheck([tool = '', ...args], settings) {
   const child = startProcess(join(projectRoot, 'node_modules/.bin', tool), args, {
     cwd: projectRoot,
     // The type checker is a Go program, and takes a quarter less time if it collects garbage less often.
-    env: { GOGC: '400', GOMEMLIMIT: '2GiB', ...toolchainEnvironment() },
+    env: { GOGC: '400', GOMEMLIMIT: '2GiB', ...toolchainEnvironment(), ...settings },
     stdio: ['ignore', 'pipe', 'pipe'],
   });
   let output = '';
@@ -54,13 +55,12 @@ async function buildApps() {
 
 /**
  * @param {import('./plan.mjs').PlannedStage} planned
- * @param {import('./plan.mjs').Plan} plan
  * @param {NodeJS.ProcessEnv} settings variables for the tests
  * @returns {Promise<TestResult[]>}
  */
-export async function runStage({ stage, parts }, { suite, isFiltered }, settings) {
+export async function runStage({ stage, parts }, settings) {
   if (stage.kind === 'build') return buildApps();
-  if (stage.kind === 'check') return runCheck(stage.command);
+  if (stage.kind === 'check') return runCheck(stage.command, settings);
   const tools = stage.needs?.includes('chromium')
     ? await chromiumEnvironment()
     : toolchainEnvironment();
@@ -78,19 +78,12 @@ export async function runStage({ stage, parts }, { suite, isFiltered }, settings
 
   const buildFailures = await buildApps();
   if (buildFailures.length > 0) return buildFailures;
-  const tags = isFiltered ? [] : (stage.tags?.[suite] ?? []);
-  // With `--changed`, the files that are left may have all their tests in the other suite.
-  const options = [
-    `--project=${stage.project}`,
-    ...tags,
-    ...(isFiltered ? [] : ['--pass-with-no-tests']),
-  ];
   const code = await runTool(
     [
       'playwright',
       'test',
       '--reporter=list,json',
-      ...options,
+      `--project=${stage.project}`,
       ...parts.map(({ file, line }) => file + line),
     ],
     { ...env, PLAYWRIGHT_JSON_OUTPUT_FILE: report, STORMGLASS_E2E_SERVER: BUILT_SERVER },

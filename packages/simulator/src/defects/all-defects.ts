@@ -2,10 +2,12 @@
  * Every defect that the simulation has to find.
  */
 import type { Defect } from './defect.ts';
+import { livenessDefects } from './liveness-defects.ts';
 import { machineDefects } from './machine-defects.ts';
 import { putDefects } from './put-defects.ts';
 import { readDefects } from './read-defects.ts';
 import { replicaDefects } from './replica-defects.ts';
+import { requestDefects } from './request-defects.ts';
 import { sessionDefects } from './session-defects.ts';
 import { startDefects } from './start-defects.ts';
 import { storeDefects } from './store-defects.ts';
@@ -21,5 +23,7 @@ export const allDefects: readonly Defect[] = [
   ...valueDefects,
   ...putDefects,
   ...machineDefects,
+  ...livenessDefects,
   ...replicaDefects,
+  ...requestDefects,
 ];

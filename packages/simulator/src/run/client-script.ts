@@ -5,9 +5,14 @@ import { toVersionVector } from '@stormglass/contract';
 import {
   assert,
   type Capsule,
+  type CapsuleOrAbsent,
+  type EncodedValue,
   etagOfValue,
+  type Failure,
   type InvocationId,
   type Key,
+  type Precondition,
+  type SpaceId,
   valueOf,
   versionOf,
 } from '@stormglass/core';
@@ -20,14 +25,29 @@ import {
   type InvocationAnswer,
   type Gateway,
   type RegistryChange,
+  type SpaceGateway,
 } from '@stormglass/runtime';
 import type { SimCluster } from '../cluster/sim-cluster.ts';
-import type { AnswerEntry, GetEntry, SimHistory, HistoryEntry } from '../history/history.ts';
-import type { ClientStep, InvokeStep, Scenario, ScenarioArgument } from '../schedule/scenario.ts';
+import type {
+  AnswerEntry,
+  AskedEntry,
+  GetEntry,
+  SimHistory,
+  HistoryEntry,
+} from '../history/history.ts';
+import type {
+  ClientStep,
+  InvokeStep,
+  Scenario,
+  ScenarioArgument,
+  WriteStep,
+} from '../schedule/scenario.ts';
+import type { WaitedEntry } from '../history/service-entries.ts';
 import { dagOf, definitionOf } from '../schedule/definitions.ts';
 import { tryOf } from '../schedule/tries.ts';
 import type { EventQueue } from '../world/event-queue.ts';
 import type { SimEventLog } from '../world/sim-event-sink.ts';
+import { invokeInSpace, readSpace, registerSpace } from './space-client.ts';
 
 /** Who asks, and for what. */
 export interface RequestSubject {
@@ -38,8 +58,19 @@ export interface RequestSubject {
 
 export type ClientGateway = Pick<
   Gateway,
-  'register' | 'get' | 'put' | 'delete' | 'write' | 'replicas' | 'invoke' | 'invokeOnce'
->;
+  | 'register'
+  | 'get'
+  | 'scan'
+  | 'put'
+  | 'delete'
+  | 'write'
+  | 'replicas'
+  | 'invoke'
+  | 'invokeOnce'
+  | 'ownerOf'
+  | 'usageByNode'
+  | 'whenRegistryIsCurrent'
+> & { readonly in: (space: SpaceId) => Pick<SpaceGateway, 'register' | 'invokeOnce' | 'scan'> };
 
 /** The part of a cluster that clients need, with or without machines. */
 export interface ClientCluster extends Pick<SimCluster, 'leftovers' | 'probeCache'> {
@@ -49,6 +80,8 @@ export interface ClientCluster extends Pick<SimCluster, 'leftovers' | 'probeCach
   readonly connect: (
     subject?: RequestSubject,
   ) => Promise<{ readonly client: ClientGateway; readonly lost: Promise<'lost'> }>;
+  /** A client of each machine that serves. */
+  readonly entrances: () => readonly { readonly name: string; readonly client: ClientGateway }[];
   /** The user keys in the engine, if there is one. */
   readonly inEngine?: () => Promise<ReadonlyMap<Key, Capsule>>;
   readonly network: Pick<SimCluster['network'], 'hold' | 'cut' | 'heal'>;
@@ -75,6 +108,7 @@ const isUnanswered = (answer: unknown): answer is typeof UNANSWERED => answer ==
 export class ClientScripts {
   readonly #options: ClientScriptsOptions;
   #startedUs = 0;
+  #lastRequest = 0;
 
   constructor(options: ClientScriptsOptions) {
     this.#options = options;
@@ -100,6 +134,8 @@ export class ClientScripts {
       const { failure } = await client.register(change);
       assert(failure === undefined, `Refused: ${failure?.detail}`);
     }
+    if (scenario.space !== undefined)
+      await registerSpace((await cluster.connect()).client, scenario);
   }
 
   /** Resolves when every client has done its last step. */
@@ -109,34 +145,18 @@ export class ClientScripts {
     await Promise.all(scenario.clients.map((steps, client) => this.#runClient(client, steps)));
   }
 
-  async read(kind: GetEntry['kind'], client: number, key: Key): Promise<void> {
-    const { queue, record, scenario } = this.#options;
-    const sinceUs = queue.nowUs;
-    const capsule = await this.#request({ client, key }, (role) => role.get(key));
-    if (isUnanswered(capsule)) return;
-    record({
-      kind,
-      atUs: queue.nowUs,
-      ...(scenario.machines && { sinceUs }),
-      client,
-      key,
-      version: capsule === undefined ? {} : toVersionVector(versionOf(capsule)),
-      value: capsule === undefined ? undefined : valueOf(capsule),
-    });
-    if (kind === 'get') return;
-    const held = { place: 'storage', key, capsule: capsule ?? 'absent' } as const;
-    record({ kind: 'held', atUs: queue.nowUs, ...held });
-  }
-
   /** Records each worker's leftovers, and the state of these keys in storage and in every cache. */
   async recordRest(keys: readonly Key[]): Promise<void> {
     const { cluster, queue, record } = this.#options;
     const leftovers = cluster.leftovers();
     for (const leftover of leftovers) record({ kind: 'leftover', atUs: queue.nowUs, ...leftover });
-    await this.#recordReplicas();
+    await this.#recordReplicas(keys);
+    await this.#recordSpace();
     const inEngine = cluster.inEngine && (await cluster.inEngine());
     for (const key of keys) {
-      await this.read('final', 0, key);
+      const stored = await this.#get('final', 0, key);
+      if (stored)
+        record({ kind: 'held', atUs: queue.nowUs, place: 'storage', key, capsule: stored });
       const capsule = inEngine && (inEngine.get(key) ?? 'absent');
       if (capsule) record({ kind: 'held', atUs: queue.nowUs, place: 'the engine', key, capsule });
       for (const { worker } of leftovers) {
@@ -153,16 +173,24 @@ export class ClientScripts {
   }
 
   /** Comes before the last reads, which collect. */
-  async #recordReplicas(): Promise<void> {
+  async #recordReplicas(written: readonly Key[]): Promise<void> {
     const { scenario, queue, record } = this.#options;
     const keys = scenario.clients
       .flat()
       .flatMap((step) => (step.do === 'replicate' ? [step.key] : []));
-    for (const key of new Set(keys)) {
+    for (const key of new Set(scenario.hotKeyWrites === undefined ? keys : [...keys, ...written])) {
       const found = await this.#request({ client: 0, key }, (role) => role.replicas(key));
       if (found !== undefined && !isUnanswered(found))
         record({ kind: 'replicas', atUs: queue.nowUs, key, holders: found.holders });
     }
+  }
+
+  async #recordSpace(): Promise<void> {
+    const { scenario, queue, record } = this.#options;
+    if (scenario.space === undefined) return;
+    const { client } = await this.#options.cluster.connect();
+    const found = await queue.settleDuring(readSpace(client));
+    record({ kind: 'space', atUs: queue.nowUs, ...found });
   }
 
   #playedMs(): number {
@@ -227,6 +255,7 @@ export class ClientScripts {
     send: (client: ClientGateway) => Promise<Result>,
   ): Promise<Result | typeof UNANSWERED> {
     const { cluster, queue, record } = this.#options;
+    const sinceUs = queue.nowUs;
     const { client, lost } = await cluster.connect(subject);
     const silence = Promise.withResolvers<'silence'>();
     const cancel = queue.after(CLIENT_TIMEOUT_MS * 1000, () => {
@@ -241,7 +270,10 @@ export class ClientScripts {
     cancel();
     // The gateway's promises may have used up this turn's hops, and no later turn need settle any.
     queue.notePromise();
-    if (typeof outcome === 'object') return outcome.answer;
+    const isAnswered = typeof outcome === 'object';
+    const ending = isAnswered ? endingOf(outcome.answer) : {};
+    record({ kind: 'waited', atUs: queue.nowUs, sinceUs, ...subject, isAnswered, ...ending });
+    if (isAnswered) return outcome.answer;
     record({ kind: 'unanswered', atUs: queue.nowUs, ...subject, why: outcome });
     return UNANSWERED;
   }
@@ -250,12 +282,17 @@ export class ClientScripts {
     const { network } = this.#options.cluster;
     switch (step.do) {
       case 'put':
-        await this.#write(client, step.key, (role) =>
-          role.put(step.key, JSON.stringify(step.value)),
-        );
+        await this.#write(client, step, JSON.stringify(step.value));
         break;
       case 'delete':
-        await this.#write(client, step.key, (role) => role.delete(step.key));
+        await this.#write(client, step, null);
+        break;
+      case 'invoke-in-space':
+        for (let number = 1; number <= TRIES_MAX; number += 1) {
+          const invocation = tryOf(step.invocation, number);
+          const send = (role: ClientGateway) => invokeInSpace(role, step, invocation);
+          if (!isUnanswered(await this.#request({ client, invocation }, send))) break;
+        }
         break;
       case 'race':
         await this.#race(client, step);
@@ -267,7 +304,10 @@ export class ClientScripts {
         );
         break;
       case 'get':
-        await this.read('get', client, step.key);
+        await this.#get('get', client, step.key);
+        break;
+      case 'scan':
+        await this.#scan(client, step.limit);
         break;
       case 'wait':
         await this.wait(step.durationMs - (step.isFromStart === true ? this.#playedMs() : 0));
@@ -293,33 +333,89 @@ export class ClientScripts {
     }
   }
 
-  async #race(client: number, { key, values }: Extract<ClientStep, { do: 'race' }>): Promise<void> {
-    const held = await this.#request({ client, key }, (role) => role.get(key));
-    if (isUnanswered(held)) return;
-    const tag = etagOfValue(held);
-    const precondition = tag === undefined ? { ifNoneMatch: '*' as const } : { ifMatch: [tag] };
-    const put = (value: unknown): Promise<void> =>
-      this.#write(
-        client,
-        key,
-        (role) => role.write({ key, value: JSON.stringify(value), precondition }),
-        tag ?? '',
-      );
-    await Promise.all(values.map(put));
+  /** Sends a request for keys, and records the moment at which a server gets it. */
+  async #ask<Result>(
+    subject: RequestSubject,
+    send: (role: ClientGateway, request: number) => Promise<Result>,
+    write?: AskedEntry['write'],
+  ): Promise<{ readonly request: number; readonly answer: Result } | undefined> {
+    const { queue, record } = this.#options;
+    this.#lastRequest += 1;
+    const request = this.#lastRequest;
+    const answer = await this.#request(subject, (role) => {
+      record({ kind: 'asked', atUs: queue.nowUs, request, write });
+      return send(role, request);
+    });
+    return isUnanswered(answer) ? undefined : { request, answer };
   }
 
-  async #write(
+  /** Resolves with `undefined` if no answer comes. */
+  async #get(
+    kind: GetEntry['kind'],
     client: number,
     key: Key,
-    write: (role: ClientGateway) => ReturnType<Gateway['write']>,
+  ): Promise<CapsuleOrAbsent | undefined> {
+    const { queue, record } = this.#options;
+    const asked = await this.#ask({ client, key }, (role) => role.get(key));
+    if (asked === undefined) return undefined;
+    const { request, answer: capsule } = asked;
+    const common = { atUs: queue.nowUs, client, key };
+    const version = toVersionVector(versionOf(capsule));
+    record({ kind, ...common, version, value: capsule && valueOf(capsule) });
+    record({ kind: 'found', ...common, request, capsules: new Map(capsule && [[key, capsule]]) });
+    return capsule ?? 'absent';
+  }
+
+  async #scan(client: number, limit: number): Promise<void> {
+    const { queue, record } = this.#options;
+    const scanning = this.#ask({ client }, async (role) => {
+      const found: (readonly [Key, Capsule])[] = [];
+      for (;;) {
+        const { entries, complete } = await role.scan({
+          prefix: '',
+          after: found.at(-1)?.[0],
+          limit,
+        });
+        found.push(...entries);
+        if (complete) return new Map(found);
+      }
+    });
+    const asked = await queue.settleDuring(scanning);
+    if (asked === undefined) return;
+    const { request, answer: capsules } = asked;
+    record({ kind: 'found', atUs: queue.nowUs, request, client, capsules });
+  }
+
+  async #race(client: number, step: Extract<ClientStep, { do: 'race' }>): Promise<void> {
+    const held = await this.#get('get', client, step.key);
+    if (held === undefined) return;
+    const ifTag = etagOfValue(held === 'absent' ? undefined : held) ?? '';
+    await Promise.all(
+      step.values.map((value) => this.#write(client, step, JSON.stringify(value), ifTag)),
+    );
+  }
+
+  /** @param ifTag the tag that the key must have; empty if it must be absent */
+  async #write(
+    client: number,
+    { key, isIdempotent = false }: WriteStep,
+    value: EncodedValue | null,
     ifTag?: string,
   ): Promise<void> {
     const { queue, record } = this.#options;
-    const written = await this.#request({ client, key }, write);
-    if (isUnanswered(written)) return;
+    const write = { key, value, precondition: preconditionOf(ifTag) };
+    const asked = await this.#ask(
+      { client, key },
+      (role, request) =>
+        role.write(write, isIdempotent ? identityOf(`write ${request}`) : undefined),
+      { key, value },
+    );
+    if (asked === undefined) return;
+    const { request, answer: written } = asked;
     record({
       kind: 'put',
       atUs: queue.nowUs,
+      request,
       client,
       key,
       version: written.ok ? written.value.version : {},
@@ -341,12 +437,34 @@ export class ClientScripts {
   }
 }
 
-async function invokeAs(
+function preconditionOf(ifTag: string | undefined): Precondition | undefined {
+  if (ifTag === undefined) return undefined;
+  return ifTag === '' ? { ifNoneMatch: '*' } : { ifMatch: [ifTag] };
+}
+
+const identityOf = (key: string, step = key) => ({ key, digests: new Map([['step', step]]) });
+
+/** The failure in the answer to any request. */
+export function failureIn(answer: unknown): Failure | undefined {
+  const isFailed = (value: unknown): value is { readonly failure: Failure | undefined } =>
+    typeof value === 'object' && value !== null && 'failure' in value;
+  return isFailed(answer) ? answer.failure : undefined;
+}
+
+const isOfRun = (answer: unknown): answer is InvocationAnswer =>
+  typeof answer === 'object' && answer !== null && 'attempts' in answer;
+
+const endingOf = (answer: unknown): Pick<WaitedEntry, 'failure' | 'run'> => ({
+  failure: failureIn(answer),
+  run: isOfRun(answer) ? { invocation: answer.invocation, attempts: answer.attempts } : undefined,
+});
+
+export async function invokeAs(
   role: ClientGateway,
   request: {
     readonly invocation: InvocationId;
     readonly step: InvokeStep;
-    readonly sessionToken: string | undefined;
+    readonly sessionToken?: string | undefined;
   },
 ): Promise<InvocationAnswer> {
   const { invocation, step, sessionToken } = request;
@@ -360,7 +478,7 @@ async function invokeAs(
     trace: true,
   };
   if (key === undefined) return role.invoke(whole);
-  const identity = { key, digests: new Map([['step', step.invocation]]) };
+  const identity = identityOf(key, step.invocation);
   const answer = await role.invokeOnce({ ...whole, identity });
   assert(answer.ok, `The key ${key} belongs to one step`);
   return answer.value;

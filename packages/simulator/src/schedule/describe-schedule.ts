@@ -77,6 +77,8 @@ function stepLines(step: ClientStep): readonly string[] {
     case 'get':
     case 'delete':
       return [`${step.do}s ${step.key}`];
+    case 'scan':
+      return [`scans all keys, ${step.limit} a page`];
     case 'wait':
       return [`waits ${step.isFromStart === true ? 'until ' : ''}${step.durationMs} ms`];
     case 'await-event':
@@ -119,6 +121,9 @@ function describeSettings(scenario: Scenario): readonly string[] {
     pace,
     writesPerPartMax: scenario.writesPerPartMax,
     deltaSizes: scenario.deltaSizes,
+    hotKeyWrites: scenario.hotKeyWrites,
+    space: scenario.space,
+    upgradeEndsAtMs: scenario.upgradeEndsAtMs,
     machines: scenario.machines && { ...scenario.machines, faults: undefined, homes: undefined },
     storages: scenario.machines && scenario.storages,
   };

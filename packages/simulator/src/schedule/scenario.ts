@@ -38,6 +38,8 @@ export interface ScenarioFunction {
   readonly parameters: readonly string[];
   /** Default true. If false, the script must not make `cloud` requests. */
   readonly usesCloud?: boolean | undefined;
+  /** The labels that its machine must have. */
+  readonly needs?: readonly string[] | undefined;
   readonly script: Script;
 }
 
@@ -69,16 +71,35 @@ export interface InvokeStep {
   readonly isAccepted?: boolean | undefined;
 }
 
+export interface WriteStep {
+  readonly key: Key;
+  /** Whether each write has an idempotency key, so that storage takes it as a commit. None is sent again. */
+  readonly isIdempotent?: boolean | undefined;
+}
+
+/** A run in the scenario's limited space, with an idempotency key. */
+export interface SpaceStep {
+  readonly do: 'invoke-in-space';
+  /** Unique in the scenario. */
+  readonly invocation: InvocationId;
+  readonly level: ConsistencyLevel;
+  /** How long its function takes. */
+  readonly workMs: number;
+}
+
 /** One client does its steps one after the other, each when the one before is answered. */
 export type ClientStep =
   | InvokeStep
-  | { readonly do: 'put'; readonly key: Key; readonly value: unknown }
-  | { readonly do: 'delete'; readonly key: Key }
+  | SpaceStep
+  | ({ readonly do: 'put'; readonly value: unknown } & WriteStep)
+  | ({ readonly do: 'delete' } & WriteStep)
   /** Reads the key's tag, and puts all values at once on the condition that it still has that tag. */
-  | { readonly do: 'race'; readonly key: Key; readonly values: readonly unknown[] }
+  | ({ readonly do: 'race'; readonly values: readonly unknown[] } & WriteStep)
   /** Fixes the number of the key's replicas; `null` leaves it to the policy. */
   | { readonly do: 'replicate'; readonly key: Key; readonly count: number | null }
   | { readonly do: 'get'; readonly key: Key }
+  /** Reads all keys with their values, in pages of `limit` keys. */
+  | { readonly do: 'scan'; readonly limit: number }
   /** With `isFromStart`, the time counts from the client's first step. */
   | { readonly do: 'wait'; readonly durationMs: number; readonly isFromStart?: true }
   /** Waits for the next event of this kind, from `node` if set. */
@@ -113,14 +134,21 @@ export interface Scenario {
   readonly writesPerPartMax?: number | undefined;
   /** Defaults to the production values. With small ones, a few members are pushed and saved as deltas. */
   readonly deltaSizes?: DeltaSizes | undefined;
-  /** Until then the roles of a single server behave as during a rolling upgrade. Never drawn. */
+  /** Until then the roles of a single server behave as during a rolling upgrade. */
   readonly upgradeEndsAtMs?: number | undefined;
+  /** `HOT_KEY_WRITES`; by default no key is hot. */
+  readonly hotKeyWrites?: number | undefined;
+  /** Gives it a limited space. With `roomBytes`, only so much of its quota is left for keys. */
+  readonly space?: { readonly roomBytes?: number | undefined } | undefined;
   /**
    * Makes it a cluster on an engine. Each machine then has `workers`, they share `storages`, `diskUs` is the
    * time of a statement, and `faults` is empty.
    */
   readonly machines?: MachinesPlan | undefined;
 }
+
+/** The label of a scenario's labelled hosts. */
+export const LABEL = 'gpu';
 
 /** The machine of the scheduler and the gateway. */
 export const CONTROL_MACHINE = 'control';

@@ -3,13 +3,15 @@
  */
 import { type Key, type MergeOperand, parseCallAddress } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
-import type { ScenarioFunction } from '../schedule/scenario.ts';
+import { type ClientStep, LABEL, type ScenarioFunction } from '../schedule/scenario.ts';
 import { stepOfTry } from '../schedule/tries.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 import {
   callId,
+  fetchUrl,
   get,
   getAll,
+  list,
   merge,
   put,
   RefusedRequest,
@@ -33,6 +35,8 @@ type Action =
       readonly ttlMs?: number;
       readonly member?: Member;
     }
+  | { readonly list: string; readonly limit: number; readonly after?: Key }
+  | { readonly fetch: string; readonly method: string }
   | { readonly workMs: number };
 
 /** The member that a merge adds to a set, a map or a maximum. */
@@ -46,7 +50,7 @@ interface Member {
 type Reuse = Extract<Action, { reuse: Key }>;
 
 /** A key that alternates between text and a counter, or in some scenarios a set or a map. */
-const REUSED: Key = 'reused';
+export const REUSED: Key = 'reused';
 
 /** The counter of all `add` actions. */
 export const COUNTER: Key = 'added';
@@ -55,6 +59,13 @@ const isAction = (value: unknown): value is Action => typeof value === 'object' 
 
 const actionsIn = (plan: unknown): readonly Action[] =>
   Array.isArray(plan) ? plan.filter(isAction) : [];
+
+/** The plans of an invocation's nodes; none for any other step. */
+export const plansOf = (step: ClientStep): readonly unknown[] =>
+  (step.do === 'invoke' ? [...(step.arguments?.values() ?? [])] : []).flatMap((args) => {
+    const plan = args.get('plan');
+    return plan !== undefined && 'value' in plan ? [plan.value] : [];
+  });
 
 export const keysWrittenBy = (plan: unknown): readonly Key[] =>
   actionsIn(plan).flatMap((action) => {
@@ -79,11 +90,19 @@ export const perform: ScenarioFunction = {
       else if ('reuse' in action) yield* reuse(action, again);
       else if ('add' in action) yield* merge(action.add, { kind: 'counter', add: 1 });
       else if ('merge' in action) yield* merge(action.merge, operandOf(action.member, again));
+      else if ('list' in action) yield* list(action.list, action.limit, action.after);
+      else if ('fetch' in action) yield* fetchUrl(performed, action.method, action.fetch);
       else yield* work(action.workMs);
       performed += 1;
     }
     return performed;
   },
+};
+
+export const performOnLabelled: ScenarioFunction = {
+  ...perform,
+  name: 'performOnLabelled',
+  needs: [LABEL],
 };
 
 function operandOf(member: Member | undefined, again: string): MergeOperand {
