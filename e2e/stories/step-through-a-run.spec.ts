@@ -9,8 +9,7 @@ import { expect, test } from '../studio-fixture.ts';
 import { expectAfter, panel, sentence, openStep, runTimeline } from '../step-driver.ts';
 import { switchTo } from '../switch-to.ts';
 
-/** A run that reads a key, waits for mail, and reads it again. */
-async function startWaiting(api: ApiDriver) {
+async function openShop(api: ApiDriver) {
   await api.putFunction('post', 'export default (cloud, price) => cloud.put("price", price)');
   await api.putFunction('wake', 'export default (cloud, to) => cloud.send(to, "go")');
   await api.putFunction(
@@ -19,6 +18,10 @@ async function startWaiting(api: ApiDriver) {
     { timeoutMs: 120_000 },
   );
   await api.invokeFunction('post', { price: 1_111 });
+}
+
+/** A run that reads the shop's price, waits for mail, and reads it again. */
+async function startWaiting(api: ApiDriver) {
   const invocation = await api.startFunction(
     'quote',
     {},
@@ -139,6 +142,8 @@ coldTest('a lost write is explained, also in a small window', async ({ page, stu
 coldTest(
   'Step follows a live run through a stale read and a crash',
   async ({ api, ownServer, page }) => {
+    await openShop(api);
+
     await coldTest.step('a live run reads a stale value, which leads to its writer', async () => {
       const { address, wake } = await startWaiting(api);
       await page.goto(address);

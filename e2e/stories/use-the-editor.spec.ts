@@ -55,6 +55,9 @@ test('the editor helps while typing, and guards a run', async ({ page, studio, u
     await expect(explanation).toContainText("await cloud.put('user:ann'");
     await expect(explanation).toBeInViewport({ ratio: 0.99 });
     await studio.press('Escape');
+    await studio.typeSource('export default () => 1');
+    await studio.saveFunction();
+    await studio.expectFunctionSaved();
   });
 
   await test.step('a run saves first, and does not start over a syntax error', async () => {

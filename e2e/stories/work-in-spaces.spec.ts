@@ -126,7 +126,17 @@ test('a follower reads the class space, and a student is told what cannot be cop
   refused,
   studio,
 }) => {
+  await test.step('a DAG without keys offers no data to copy', async () => {
+    await asOwner(api, 'POST', 'spaces/class/examples/composition/install', {});
+    await signIn(page, (await asOwner(api, 'POST', 'invitations', { role: 'edit' })).code, 'Kim');
+    await page.goto('/s/class/d/composition');
+    await page.getByRole('button', { name: 'Take a copy' }).click();
+    await expect(page.getByRole('dialog')).toContainText('There are no keys to copy.');
+    await expect(page.getByLabel('with its data')).toBeHidden();
+  });
+
   await test.step('a follower reads the class space, and is offered no change', async () => {
+    refused.length = 0;
     await prepare(api, 'class');
     await signIn(
       page,
@@ -196,13 +206,5 @@ test('a follower reads the class space, and a student is told what cannot be cop
     await expect(page).toHaveURL('/keys');
     await page.getByRole('button', { name: 'Space: Your space' }).click();
     await expect(page.getByRole('dialog')).toContainText('901 of 1,000');
-  });
-
-  await test.step('a DAG without keys offers no data to copy', async () => {
-    await asOwner(api, 'POST', 'spaces/class/examples/composition/install', {});
-    await page.goto('/s/class/d/composition');
-    await page.getByRole('button', { name: 'Take a copy' }).click();
-    await expect(page.getByRole('dialog')).toContainText('There are no keys to copy.');
-    await expect(page.getByLabel('with its data')).toBeHidden();
   });
 });

@@ -184,7 +184,7 @@ export const stages = [
   {
     name: 'contract',
     heading: 'The API of a real server',
-    budgetS: { quick: 110, long: 530 },
+    budgetS: { quick: 50, long: 530 },
     kind: 'playwright',
     project: 'contract',
     needs: ['bubblewrap'],
@@ -195,7 +195,7 @@ export const stages = [
   {
     name: 'stories',
     heading: 'Stories in a browser',
-    budgetS: { quick: 160, long: 600 },
+    budgetS: { quick: 50, long: 600 },
     kind: 'playwright',
     project: 'studio',
     needs: ['bubblewrap', 'chromium'],

@@ -1,18 +1,27 @@
 import { expect, test } from 'vitest';
 import { QUICK_STORIES, suiteOfSpec } from '../test/stages.mjs';
-import { countStories, wayToProcess } from './e2e-suites.ts';
+import { countStories } from './count-stories.ts';
 import { fileText, repositoryFiles } from './repository.ts';
+import { borderProblems } from './suite-border.ts';
 
 /** Nobody raises this number: each story loads the studio, which costs seconds. */
 const STORIES_MAX = 98;
 
+const ALLOWED = [
+  // It starts the shared server, and gives out no way to stop it.
+  'e2e/shared-server-fixture.ts',
+  // Its timer only ends a wait that has failed.
+  'e2e/raw-stream.ts',
+];
+
+const texts = new Map(repositoryFiles().map(({ path, text }) => [path, text]));
 const specs = repositoryFiles().filter(({ path }) => /^e2e\/.*\.spec\.ts$/u.test(path));
 
 test('a quick end-to-end test starts no server, cluster, command or PostgreSQL', () => {
-  const quick = specs.filter(({ path }) => suiteOfSpec(path) === 'quick');
+  const quick = specs.map(({ path }) => path).filter((path) => suiteOfSpec(path) === 'quick');
   expect(quick.length).toBeGreaterThan(QUICK_STORIES.length);
   expect(
-    quick.flatMap(({ path }) => wayToProcess(path, repositoryFiles()) ?? []),
+    borderProblems(quick, texts, ALLOWED),
     'Use e2e/shared-server-fixture.ts, or move the test to a *.long.spec.ts or a long story',
   ).toEqual([]);
 });
@@ -27,7 +36,7 @@ test.each([
   "const { spawn } = await import('node:child_process');",
 ])('a way to a process is found: %s', (text) => {
   const path = 'e2e/contract/planted.spec.ts';
-  expect(wayToProcess(path, [...repositoryFiles(), { path, text }])).toMatch(/child_process$/u);
+  expect(borderProblems([path], new Map(texts).set(path, text), ALLOWED)).toHaveLength(1);
 });
 
 test('npm test has six stories', () => {

@@ -162,7 +162,7 @@ export function borderProblems(
       for (const id of seen) harmless.add(id);
       return [];
     }
-    const longName = posix.basename(path).replace('.test.', '.long.test.');
+    const longName = posix.basename(path).replace(/\.(?=(?:test|spec)\.)/u, '.long.');
     return [`${found}. A quick test may not: move the tests that need this to ${longName}.`];
   });
 }
