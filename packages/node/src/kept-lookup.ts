@@ -1,6 +1,6 @@
 /**
- * Resolves the names of the engine and of other machines, and keeps their last addresses. The system's resolver
- * takes only two names at a time for the whole process, so any slow name would otherwise cut a machine off.
+ * Resolves the names of the engine and of other machines, and keeps their last addresses. The system's
+ * resolver takes only two names at a time for the whole process, so any slow name could cut a machine off.
  */
 import { type LookupAddress, lookup } from 'node:dns';
 import type { LookupFunction } from 'node:net';

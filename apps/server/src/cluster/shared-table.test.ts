@@ -74,6 +74,27 @@ test('copies have a change when it is answered, over a broken link and a new con
   await expect.poll(() => copies[2]!.all()).toEqual({ b: 2, c: 3 });
 });
 
+test('a change does not wait for a joining machine, unless that has fetched the table', async () => {
+  const [called, handlers] = [[], []];
+  const machines = {
+    view: () => ({
+      protocol: 19,
+      holders: new Map([[CONTROLLER, { term: 1 }]]),
+      machines: [{ id: 'm2', incarnation: 1, state: 'joining' }],
+    }),
+    peers: {
+      serve: (_topic, handler) => (handlers.push(handler), () => undefined),
+      call: async (machine) => called.push(machine) > 0,
+    },
+  };
+  const { set } = await open(memoryStore(), machines);
+  await set({ a: 1 });
+  expect(called).toEqual([]);
+  handlers[0](null, 'm2');
+  await set({ a: 2 });
+  expect(called).toEqual(['m2']);
+});
+
 test('during an upgrade nothing changes, and no other machine is called', async () => {
   const view = () => ({ protocol: 18, holders: new Map([[CONTROLLER, { term: 1 }]]) });
   const machines = { view, peers: { serve: () => () => undefined } } as unknown as Machines;

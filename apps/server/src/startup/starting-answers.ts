@@ -1,6 +1,6 @@
 /**
- * What a machine answers before it has an app. It may wait for the engine or for other machines for any time,
- * and its supervisor must not take that for a hang.
+ * The answers of a machine that has no app yet. It may wait for the engine or for other machines for any
+ * time, and its supervisor must not take that for a hang.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Condition } from '@stormglass/contract';

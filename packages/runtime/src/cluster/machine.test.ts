@@ -293,6 +293,16 @@ describe('failures', () => {
     expect([a.end?.reason, b.end, c.end]).toEqual(['cut-off', undefined, undefined]);
   });
 
+  test('[MEMBER15] quiet links isolate a member before they break, but only while the others beat', async () => {
+    const { stage, a, b, c } = await threeMachines();
+    await stage.advance(1_000);
+    a.areLinksQuiet = true;
+    expect(a.machine.isIsolated()).toBe(true);
+    for (const one of [b, c]) one.isPaused = true;
+    await stage.advance(2_000);
+    expect(a.machine.isIsolated()).toBe(false);
+  });
+
   test('[MEMBER15] a member is not isolated by the death of all others', async () => {
     const { stage, a, b, c } = await threeMachines();
     for (const one of [a, b]) one.kill();

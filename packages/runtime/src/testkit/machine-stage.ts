@@ -17,7 +17,7 @@ import type { RoleMessage } from '../protocol/role-message.ts';
 
 const WALL_MS = 1_767_225_600_000;
 
-/** One process. A test sets the first five fields, and reads the others. */
+/** One process. A test sets the first six fields, and reads the others. */
 export class StagedMachine {
   /** Its timers and incoming messages wait. */
   isPaused = false;
@@ -29,6 +29,8 @@ export class StagedMachine {
   isSavingBlocked = false;
   /** Its saves and loads get no answer within two seconds, while its beats get through. */
   areRecordsUnreachable = false;
+  /** Nothing has come over its links for a while, and they have not broken yet. */
+  areLinksQuiet = false;
   machine!: Machine;
   started: ReadyMachine | MachineEnd | undefined;
   end: MachineEnd | undefined;
@@ -229,6 +231,7 @@ export class MachineStage {
         return true;
       },
       backlogBytes: () => 0,
+      isQuiet: () => staged.areLinksQuiet,
     };
   }
 

@@ -69,8 +69,8 @@ export class RegistryFollowers {
   }
 
   /**
-   * A machine that joins is no follower yet, and so holds up no change however long it lacks a link. It serves
-   * only with a copy, and that has all earlier changes.
+   * A machine that joins is no follower yet, and so holds up no change however long it lacks a link. It
+   * serves only with a copy, and that has all earlier changes.
    * @param others all machines but this one
    */
   set(others: readonly Member[]): void {
