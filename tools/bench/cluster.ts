@@ -9,6 +9,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { must } from '../../packages/core/src/index.ts';
 import { LocalPostgres } from '../../packages/node/src/stores/local-postgres.ts';
 import { findPostgres, POSTGRES_ADVICE } from '../launch/find-postgres.mjs';
 import { type BenchRequest, drive, put } from './closed-loop.ts';
@@ -22,6 +23,7 @@ const CLIENTS = 32;
 const WARM_UP = { clients: CLIENTS, calls: 20_000, seconds: 30 };
 /** Enough for every storage node to own some. */
 const PROBED_KEYS = 200;
+const SNAPSHOT_SECONDS = 20;
 
 const calls: readonly (readonly [name: string, request: BenchRequest])[] = [
   ['f(g(x)), traced', requests.composition()],
@@ -129,6 +131,27 @@ async function measureKill([first, , last]: readonly ServerProcess[]): Promise<v
   console.log(`After kill -9 of a machine, the last of ${PROBED_KEYS} puts took ${seconds} s.`);
 }
 
+/** `pg_dump` holds one snapshot for its whole length, so PostgreSQL keeps every version of the rows that are saved. */
+async function measureSnapshot(
+  postgres: LocalPostgres,
+  setup: Setup,
+  enginePid: number,
+  seconds: number,
+): Promise<void> {
+  const round = (): Promise<Round> =>
+    measureRound(setup, enginePid, requests.storedComposition(), seconds);
+  const before = await round();
+  const holding = `SELECT pg_sleep(${SNAPSHOT_SECONDS + 2 * seconds})`;
+  const held = postgres.query(holding, 'machines_1');
+  await measureRound(setup, enginePid, requests.storedComposition(), SNAPSHOT_SECONDS);
+  const beside = await round();
+  await held;
+  console.log(
+    `After ${SNAPSHOT_SECONDS} s of writes beside an open snapshot, as during pg_dump, a call costs PostgreSQL ` +
+      `${(beside.engineCpuUs / before.engineCpuUs).toFixed(2)} times the CPU.`,
+  );
+}
+
 async function startSetups(postgres: LocalPostgres, started: ServerProcess[]): Promise<Setup[]> {
   const setups: Setup[] = [];
   for (const [name, machines] of [
@@ -181,6 +204,7 @@ export async function measureCluster(args: readonly string[]): Promise<void> {
       console.log(name);
       report(taken);
     }
+    await measureSnapshot(postgres, must(setups[1], 'one machine'), Number(pid), seconds);
     await measureKill(setups.at(-1)?.servers ?? []);
   } finally {
     await Promise.all(started.map((server) => server.end()));

@@ -118,9 +118,9 @@ const after = (delayMs: number, wake: () => void): (() => void) => {
 
 function logClusterChange(logger: Logger, event: RuntimeEvent): void {
   if (event.kind !== 'cluster.changed') return;
-  const { change, id, detail } = event;
+  const { change, id, machine, detail } = event;
   const level = change === 'worker-crashed' ? 'warn' : 'info';
-  logger[level]({ change, id, detail }, 'cluster changed');
+  logger[level]({ change, id, machine, detail }, 'cluster changed');
 }
 
 /** Counts the events of `cluster` and logs its changes, until the returned function is called. */

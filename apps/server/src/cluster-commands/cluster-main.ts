@@ -41,7 +41,10 @@ function explained(error: unknown): never {
 
 const transfer = (config: Config): Promise<void> =>
   withEngine(config, programs, async ({ url }) => {
-    const engine = await openPostgresEngine(url, { log: pino({ level: 'warn' }) });
+    const engine = await openPostgresEngine(url, {
+      log: pino({ level: 'warn' }),
+      isDurable: config.engine?.isDurable,
+    });
     const options = { engine, dataDir: argument, report: consoleReport };
     const storageNodes = process.env['STORAGE_NODES']?.trim() ? config.storageNodes : undefined;
     const work =

@@ -18,7 +18,7 @@ import type { EngineStatus } from './machines.ts';
 const WATCH_MS = 1_000;
 const NOT_REPLICATED =
   'PostgreSQL has no synchronous standby, so a failover may lose acknowledged writes. ' +
-  'Set synchronous_standby_names on the primary, unless your provider replicates below PostgreSQL.';
+  'Set synchronous_standby_names on the primary, or ENGINE_DURABLE=yes if your provider replicates below PostgreSQL.';
 
 export interface MachineConnections {
   readonly engine: PostgresEngine;
@@ -31,14 +31,14 @@ export interface MachineConnections {
 
 /** Waits for a primary for any time. Throws {@link CannotStart} for what waiting cannot mend. */
 export async function awaitEngine(
-  url: string,
+  { url, isDurable }: EngineConfig,
   conditions: Conditions,
   log: Logger,
 ): Promise<PostgresEngine> {
   const onWaiting = (finding: string): void =>
     conditions.set('engine-unreachable', `${finding} This machine goes on trying.`);
   try {
-    const engine = await openPostgresEngine(url, { log, waitMs: Infinity, onWaiting });
+    const engine = await openPostgresEngine(url, { log, isDurable, waitMs: Infinity, onWaiting });
     conditions.set('engine-unreachable', undefined);
     return engine;
   } catch (error) {
@@ -53,7 +53,7 @@ export async function connectMachine(
   logger: Logger,
 ): Promise<MachineConnections> {
   const log = logger.child({ part: 'cluster' });
-  const engine = await awaitEngine(settings.url, conditions, log);
+  const engine = await awaitEngine(settings, conditions, log);
   const { host = engine.localAddress(), port } = settings;
   const links = await MachineLinks.listen({ host, port, log, silenceMs: settings.leaseMs }).catch(
     (error: unknown) => {
@@ -64,7 +64,7 @@ export async function connectMachine(
   const watch = (): void =>
     conditions.set(
       'engine-not-replicated',
-      engine.status().isReplicated ? undefined : NOT_REPLICATED,
+      settings.isDurable || engine.status().isReplicated ? undefined : NOT_REPLICATED,
     );
   watch();
   const watching = setInterval(watch, WATCH_MS).unref();

@@ -4,7 +4,7 @@
  */
 import { hash, randomBytes } from 'node:crypto';
 import { EventEmitter } from 'node:events';
-import { MAIN_SPACE } from '@stormglass/core';
+import { type MachineId, MAIN_SPACE } from '@stormglass/core';
 import { EngineClock, Lending, startMemoryTrimmer } from '@stormglass/node';
 import {
   type ClusterView,
@@ -33,6 +33,7 @@ import { Incarnations } from './incarnations.ts';
 import { loansOf } from './loans.ts';
 import { serveMachineCalls, serveWhileStarting } from './machine-calls.ts';
 import { emitMachineChanges } from './machine-events.ts';
+import { logLosses } from './machine-losses.ts';
 import { MachineEnded, type Machines } from './machines.ts';
 import { releaseOf } from './release.ts';
 import { addWorkers, RoleHost } from './role-host.ts';
@@ -73,6 +74,7 @@ export interface EngineClusterOptions {
   readonly meter: EngineMeter & { readonly saveMs: () => number };
   /** The engine is reached. From now on this machine may be a member, and hold storage nodes. */
   readonly onJoining: () => void;
+  readonly onJoined: (id: MachineId) => void;
   /** Somebody has asked this machine to stop in order. */
   readonly onStop: () => void;
   /** This machine is no member any more, and its process has to end. */
@@ -182,6 +184,10 @@ async function startOn(
   const changes: MembershipChanges = new EventEmitter();
   // Each space of the controller listens.
   changes.setMaxListeners(0);
+  changes.on(
+    'change',
+    logLosses(logger, () => performance.now()),
+  );
   const controller = Promise.withResolvers<Store>();
   const onController = controller.resolve;
   const machine = makeMachine(options, {
@@ -195,6 +201,7 @@ async function startOn(
   });
   const endStarting = serveWhileStarting(connections.links);
   const { id, incarnation, founding, client, ring, compactor, ownStore } = await join(machine);
+  options.onJoined(id);
   const { generation, originMs } = machine.view();
   const { eras, signer, watermarkMs } = await readFounding(founding, generation);
   clock.goOnFrom(watermarkMs - WATERMARK_AHEAD_MS);

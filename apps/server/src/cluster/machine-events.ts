@@ -21,6 +21,10 @@ const without = (some: readonly MachineView[], others: readonly MachineView[]): 
     others.every((other) => other.id !== id || other.incarnation !== incarnation),
   );
 
+/** The machines that have gone without having been asked to stop. */
+export const lostBetween = (before: ClusterView, view: ClusterView): readonly MachineView[] =>
+  without(membersOf(before), view.machines).filter(({ state }) => state !== 'draining');
+
 function changesBetween(before: ClusterView, view: ClusterView): Change[] {
   const change = (what: Change['change'], id: string, machine: string): Change => ({
     kind: 'cluster.changed',

@@ -152,6 +152,11 @@ const environment = z.object({
    * Default none: one machine, with its data in `DATA_DIR`.
    */
   ENGINE: z.string().optional(),
+  /**
+   * `yes` vouches that the engine's provider keeps every commit by its own means. `fsync=off` is then taken,
+   * and no synchronous standby is asked for. Default `no`.
+   */
+  ENGINE_DURABLE: z.enum(['yes', 'no']).default('no'),
   /** Address on which to listen for other machines. Default: the one that reaches the engine. */
   CLUSTER_HOST: hostName.optional(),
   /** Port on which to listen for other machines. Default 4700; 0 takes any free port. */
@@ -177,6 +182,7 @@ const environment = z.object({
 export interface EngineConfig {
   /** Has the password, so it goes into no log or message. */
   readonly url: string;
+  readonly isDurable: boolean;
   /** `undefined` leaves the number to the cluster. */
   readonly storageNodes: number | undefined;
   readonly host: string | undefined;
@@ -241,6 +247,7 @@ function engineOf(values: z.infer<typeof environment>): EngineConfig | undefined
   if (values.ENGINE === undefined) return undefined;
   return {
     url: values.ENGINE,
+    isDurable: values.ENGINE_DURABLE === 'yes',
     storageNodes: values.STORAGE_NODES,
     host: values.CLUSTER_HOST,
     port: values.CLUSTER_PORT,

@@ -16,7 +16,7 @@ export async function importedTokenOf(
   log: Logger,
 ): Promise<Uint8Array | undefined> {
   if (config.engine === undefined || config.token !== undefined) return undefined;
-  const engine = await awaitEngine(config.engine.url, conditions, log);
+  const engine = await awaitEngine(config.engine, conditions, log);
   try {
     const [found] = await untilAnswered(() => engine.load([{ store: CONTROLLER, key: TOKEN_KEY }]));
     return found?.bytes;

@@ -42,7 +42,8 @@ const LOG_BACKLOG_BYTES_MAX = 1024 * 1024;
 /** Files are made 0600, folders 0700. */
 const OWNER_ONLY_UMASK = 0o077;
 
-function makeLogger({ logLevel }: Config): Logger {
+/** Each line names this machine as `self`, once it has joined a cluster. */
+function makeLogger({ logLevel }: Config, progress: Progress): Logger {
   // On a terminal the start-up banner is enough, so only warnings and errors are logged.
   const level = logLevel ?? (process.stderr.isTTY ? 'warn' : 'info');
   const destination = pino.destination({
@@ -53,7 +54,10 @@ function makeLogger({ logLevel }: Config): Logger {
   // The log may lie on the disk that is full.
   destination.on('error', () => undefined);
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
-  return pino({ name: 'stormglass', level }, destination);
+  return pino(
+    { name: 'stormglass', level, mixin: () => ({ self: progress.machine }) },
+    destination,
+  );
 }
 
 const say = (text: string): void => {
@@ -100,6 +104,7 @@ type End = (reason: string, exitCode: number) => void;
 
 /** How far the start has come. */
 interface Progress {
+  machine?: string;
   /** Set when a machine begins to join its cluster. Tells whether a fault holds it up. */
   isJoinHeldUp?: () => boolean;
   forClass?: ReturnType<typeof prepareClass>;
@@ -173,6 +178,7 @@ function start(options: ServeOptions, progress: Progress, end: End): Promise<Run
       settings,
       conditions,
       onJoining: () => (progress.isJoinHeldUp = () => obstaclesIn(conditions).length > 0),
+      onJoined: (id) => (progress.machine = id),
       onStop: () => end('asked to stop', 0),
       onEnd: ({ reason, detail }) => {
         if (reason === 'left') return;
@@ -206,8 +212,8 @@ export async function runServer(variables: NodeJS.ProcessEnv): Promise<void> {
   if (!read.ok) fail(read.message);
   const { config } = read;
   process.umask(OWNER_ONLY_UMASK);
-  const logger = makeLogger(config);
   const progress: Progress = {};
+  const logger = makeLogger(config, progress);
   const end = installShutdownHandlers(logger, progress);
   try {
     const analyzeFunction = makeFunctionAnalyzer();

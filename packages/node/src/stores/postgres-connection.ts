@@ -6,8 +6,9 @@ import { Socket } from 'node:net';
 import type { ConnectionOptions } from 'node:tls';
 import type { Client, QueryResultRow } from 'pg';
 import { keptLookup } from '../kept-lookup.ts';
+import { EngineRefused } from './engine-refused.ts';
 import { SESSION_SETTINGS, type Statement } from './postgres-sql.ts';
-import type { PostgresHost, PostgresTarget } from './postgres-url.ts';
+import { isSocket, type PostgresHost, type PostgresTarget } from './postgres-url.ts';
 
 /** How long a server may be silent about a small statement. */
 export const DEADLINE_MS = 2000;
@@ -16,7 +17,10 @@ const CONNECT_DEADLINE_MS = 4000;
 /** Holds only text and code of its cause, whose other properties may quote what was sent. */
 export class PostgresError extends Error {
   override readonly name = 'PostgresError';
-  /** An SQLSTATE, a code of Node, or one of `deadline`, `no-password`, `not-replicated` and `tls`. */
+  /**
+   * An SQLSTATE, a code of Node, or one of `deadline`, `no-password`, `not-replicated`, `read-only`, `refused`,
+   * `tls` and `unbound`.
+   */
   readonly code: string;
 
   constructor(code: string, message: string) {
@@ -27,6 +31,7 @@ export class PostgresError extends Error {
 
 export function postgresErrorOf(cause: unknown): PostgresError {
   if (cause instanceof PostgresError) return cause;
+  if (cause instanceof EngineRefused) return new PostgresError('refused', cause.message);
   if (!(cause instanceof Error)) return new PostgresError('', String(cause));
   const code = 'code' in cause ? String(cause.code) : '';
   // A server that stops during the handshake is no wrong setting.
@@ -39,7 +44,7 @@ export function postgresErrorOf(cause: unknown): PostgresError {
 
 /** The server rejects this way of connecting (28000: by pg_hba.conf), so another may work. */
 const invitesOtherTransport = ({ code }: PostgresError): boolean =>
-  code === 'tls' || code === '28000';
+  code === 'tls' || code === '28000' || code === 'unbound';
 
 /** `pg` calls `connect` with a port and a host, or with a path, and has no option for the lookup. */
 function socketForPg(): Socket {
@@ -51,14 +56,26 @@ function socketForPg(): Socket {
   });
 }
 
+const unbound = (): PostgresError =>
+  new PostgresError('unbound', 'it does not bind the password to its TLS connection');
+
 export class PostgresConnection {
   readonly #socket = socketForPg();
   readonly #client: Client;
   #hasSkippedStandby = false;
+  /** How far the server has come with SCRAM's channel binding, which `pg` prefers but cannot require. */
+  #binding: 'none' | 'offered' | 'done' = 'none';
 
   private constructor(create: (socket: Socket) => Client) {
     this.#client = create(this.#socket);
     this.#client.on('error', () => this.destroy());
+    this.#client.connection
+      .on('authenticationSASL', ({ mechanisms }: { mechanisms: readonly string[] }) => {
+        if (mechanisms.includes('SCRAM-SHA-256-PLUS')) this.#binding = 'offered';
+      })
+      .on('authenticationSASLFinal', () => {
+        if (this.#binding === 'offered') this.#binding = 'done';
+      });
     this.#client.on('notice', ({ file }) => {
       // The source file identifies the warning in every language.
       if (file === 'syncrep.c') this.#hasSkippedStandby = true;
@@ -67,7 +84,7 @@ export class PostgresConnection {
 
   /** Rejects with a {@link PostgresError}. */
   static async open(target: PostgresTarget, host: PostgresHost): Promise<PostgresConnection> {
-    const [first = false, second] = target.transports();
+    const [first = false, second] = isSocket(host) ? [] : target.transports();
     try {
       return await PostgresConnection.#openBy(first, target, host);
     } catch (cause) {
@@ -82,17 +99,25 @@ export class PostgresConnection {
   static async #openBy(
     ssl: ConnectionOptions | false,
     target: PostgresTarget,
-    { host, port }: PostgresHost,
+    address: PostgresHost,
   ): Promise<PostgresConnection> {
     const { default: pg } = await import('pg');
+    const { user, database, options, applicationName, channelBinding, keepAliveMs } = target;
+    const mustBind = channelBinding === 'require';
+    if (mustBind && ssl === false) throw unbound();
     const password = (): string => {
-      const given = target.password();
+      if (mustBind && connection.#binding === 'none') throw unbound();
+      const given = target.password(address);
       if (given === undefined) throw new PostgresError('no-password', 'it asks for a password');
       return given;
     };
-    const { user, database, options, applicationName } = target;
-    const settings = { host, port, user, database, password, options, keepAlive: true };
-    const connection = new PostgresConnection(
+    const settings = {
+      ...{ host: address.host, port: address.port, user, database, password, options },
+      keepAlive: keepAliveMs !== undefined,
+      keepAliveInitialDelayMillis: keepAliveMs ?? 0,
+      enableChannelBinding: ssl !== false && channelBinding !== 'disable',
+    };
+    const connection: PostgresConnection = new PostgresConnection(
       (socket) =>
         new pg.Client({
           ...settings,
@@ -103,6 +128,7 @@ export class PostgresConnection {
     );
     try {
       await connection.#within(CONNECT_DEADLINE_MS, connection.#client.connect());
+      if (mustBind && connection.#binding !== 'done') throw unbound();
       await connection.query(SESSION_SETTINGS);
       return connection;
     } catch (error) {
@@ -115,8 +141,9 @@ export class PostgresConnection {
     return !this.#socket.destroyed;
   }
 
+  /** A Unix socket has no address, and counts as the loopback. */
   get localAddress(): string {
-    return this.#socket.localAddress ?? '';
+    return this.#socket.localAddress ?? '127.0.0.1';
   }
 
   /** One at a time. Rejects with a {@link PostgresError}. */

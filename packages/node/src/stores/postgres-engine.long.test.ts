@@ -82,10 +82,12 @@ describe.skipIf(programs.length === 0)('on PostgreSQL', () => {
   });
 
   test('machines that start together make the tables once', async () => {
-    const { url } = await emptyEngine();
+    const { url, schema } = await emptyEngine();
     const engines = await Promise.all([url, url, url, url].map(open));
     for (const engine of engines) expect(await engine.view()).toMatchObject({ epoch: 0 });
     expect(engines[0]?.localAddress()).toBe('127.0.0.1');
+    const tuned = `SELECT FROM pg_class WHERE relnamespace = '${schema}'::regnamespace AND reloptions::text LIKE '%autovacuum%'`;
+    expect(await postgres.query(tuned)).toHaveLength(4);
   });
 
   test('keys that differ only beyond an index entry are scanned in order, page by page', async () => {
@@ -144,6 +146,29 @@ describe.skipIf(programs.length === 0)('on PostgreSQL', () => {
       await configure(postgres, setting, 'off');
       onTestFinished(() => configure(postgres, setting, 'on'));
       expect(await refusalOf(postgres.url())).toContain(`Set ${setting}=on`);
+      await (
+        await openPostgresEngine(postgres.url(), { log: SILENT_LOG, isDurable: true })
+      ).close();
+    });
+
+    test('for a database that has been made read-only, which a running machine names too', async () => {
+      const { url } = await emptyEngine();
+      const engine = await openInTerm(url);
+      await configure(postgres, 'default_transaction_read_only', 'on');
+      onTestFinished(() => configure(postgres, 'default_transaction_read_only', 'off'));
+      const cause = /it is read-only.*make room/u;
+      expect(await refusalOf(url)).toMatch(cause);
+      await expect.poll(() => engine.confirm('s1').catch(String), SOON).toMatch(cause);
+    });
+
+    test.each([
+      ['serves all connections', '1'],
+      ['changes with each statement', "nextval(''pids'')::int"],
+    ])('for a pooler whose backend %s', async (_case, pid) => {
+      const { url, schema } = await emptyEngine();
+      await postgres.query(`CREATE SEQUENCE ${schema}.pids;
+        CREATE FUNCTION ${schema}.pg_backend_pid() RETURNS int LANGUAGE plpgsql AS 'BEGIN RETURN ${pid}; END'`);
+      expect(await refusalOf(`${url},pg_catalog`)).toContain('pooler in transaction mode');
     });
 
     test("for a newer release's tables", async () => {
@@ -197,6 +222,7 @@ describe.skipIf(programs.length === 0)('on PostgreSQL', () => {
 
     expect(await isEncrypted('sslmode=prefer')).toBe(false);
     expect(await refusalOf(urlOf('sslmode=require'))).toContain('ssl=on');
+    expect(await refusalOf(urlOf('channel_binding=require'))).toContain('needs TLS');
     for (const name of ['server.key', 'server.crt'])
       await install(name, readFileSync(join(folder, name), 'utf8'));
     await configure(postgres, 'ssl', 'on');
@@ -204,7 +230,12 @@ describe.skipIf(programs.length === 0)('on PostgreSQL', () => {
 
     for (const mode of ['disable', 'allow'])
       expect(await isEncrypted(`sslmode=${mode}`)).toBe(false);
-    for (const query of ['', 'sslmode=require', `sslmode=verify-ca&sslrootcert=${own}`])
+    for (const query of [
+      '',
+      'sslmode=require',
+      'channel_binding=require',
+      `sslmode=verify-ca&sslrootcert=${own}`,
+    ])
       expect(await isEncrypted(query), query).toBe(true);
     expect(await isEncrypted(`sslmode=verify-full&sslrootcert=${own}`, 'localhost')).toBe(true);
     for (const query of [

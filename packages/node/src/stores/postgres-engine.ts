@@ -34,6 +34,7 @@ export interface PostgresEngineOptions {
   readonly log: Log;
   /** How long the start waits for a primary. */
   readonly waitMs?: number;
+  readonly isDurable?: PostgresTarget['isDurable'];
   /** Receives the finding of each search that is followed by another. */
   readonly onWaiting?: (finding: string) => void;
 }
@@ -163,7 +164,7 @@ export async function openPostgresEngine(
   url: string,
   options: PostgresEngineOptions,
 ): Promise<PostgresEngine> {
-  const target = parsePostgresUrl(url);
+  const target = { ...parsePostgresUrl(url), isDurable: options.isDurable };
   const pool = new PostgresPool(target, await awaitPrimary(target, options), options.log);
   return {
     ...membershipOn(pool),

@@ -6,12 +6,14 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { EngineRefused } from './engine-refused.ts';
 import { PostgresConnection, PostgresError, postgresErrorOf } from './postgres-connection.ts';
 import {
+  BACKEND,
   CONFIRM,
   CREATE_SCHEMA,
   INSPECT,
   READ_SCHEMA,
   SCHEMA_VERSION,
   TRY_RIGHTS,
+  TUNE_VACUUM,
 } from './postgres-sql.ts';
 import type { PostgresHost, PostgresTarget } from './postgres-url.ts';
 
@@ -39,6 +41,7 @@ export interface Inspection {
   readonly is_replicated: boolean;
   readonly standbys: number;
   readonly is_standby: boolean;
+  readonly is_read_only: boolean;
   readonly started_at: string;
   readonly has_schema: boolean;
 }
@@ -58,17 +61,47 @@ export interface Primary {
 /** No host commits at the moment, which a failover may change. */
 export class NoPrimary extends EngineRefused {}
 
-function refuseUnsafe({ name }: PostgresHost, found: Inspection): void {
+function refuseUnsafe(
+  { isDurable }: PostgresTarget,
+  { name }: PostgresHost,
+  found: Inspection,
+): void {
   if (found.version_number < VERSION_MIN * 10_000)
     throw new EngineRefused(
       `The engine at ${name} is PostgreSQL ${found.version}. Upgrade it to ${VERSION_MIN} or newer.`,
     );
   for (const setting of ['fsync', 'full_page_writes'] as const)
-    if (!found[setting])
+    if (!found[setting] && isDurable !== true)
       throw new EngineRefused(
         `The engine at ${name} runs with ${setting}=off, so a power cut can destroy acknowledged writes. ` +
-          `Set ${setting}=on in its postgresql.conf and reload it.`,
+          `Set ${setting}=on in its postgresql.conf and reload it, or ENGINE_DURABLE=yes if your ` +
+          'provider keeps commits by other means.',
       );
+}
+
+/**
+ * Behind a pooler in transaction mode, `synchronous_commit` would be set on another connection than the one that
+ * saves. Such a pooler either serves two connections by one backend, or one connection by several.
+ */
+async function refusePooler(
+  target: PostgresTarget,
+  host: PostgresHost,
+  first: PostgresConnection,
+): Promise<void> {
+  const second = await PostgresConnection.open(target, host);
+  const pids: unknown[] = [];
+  try {
+    for (const connection of [first, first, second, second, first, second])
+      pids.push((await connection.query<{ pid: number }>(BACKEND))[0]?.pid);
+  } finally {
+    second.close();
+  }
+  const [own, , other] = pids;
+  if (own !== other && pids.join() === [own, own, other, other, own, other].join()) return;
+  throw new EngineRefused(
+    `The engine at ${host.name} is behind a pooler in transaction mode, which does not keep a connection's settings. ` +
+      "Give ENGINE the database's direct address, or that of a pooler in session mode.",
+  );
 }
 
 async function refuseNewer(connection: PostgresConnection): Promise<void> {
@@ -83,7 +116,14 @@ async function refuseNewer(connection: PostgresConnection): Promise<void> {
 function remedyOf({ code }: PostgresError, { user, database }: PostgresTarget): string | undefined {
   const remedies = new Map([
     ['28P01', 'Correct the user and the password in ENGINE; percent-encode special characters.'],
-    ['no-password', 'Add it to ENGINE: postgres://user:password@host/database.'],
+    [
+      'no-password',
+      'Give it in ENGINE (postgres://user:password@host/database), in PGPASSWORD, or in the file that passfile names.',
+    ],
+    [
+      'unbound',
+      'channel_binding=require needs TLS, and a user whose password is checked by SCRAM.',
+    ],
     ['28000', 'Check the user and sslmode in ENGINE, and that pg_hba.conf admits this machine.'],
     ['3D000', `Correct its name in ENGINE, or run: CREATE DATABASE "${database}" OWNER "${user}".`],
     [
@@ -112,6 +152,12 @@ async function commitOn(connection: PostgresConnection): Promise<void> {
   }
 }
 
+/** A full disk must not keep a machine from starting, and a later start tries again. */
+const tuneVacuum = (connection: PostgresConnection): Promise<unknown> =>
+  connection.query(TUNE_VACUUM, [], CREATE_DEADLINE_MS).catch((cause: unknown) => {
+    if (postgresErrorOf(cause).code !== '53100') throw cause;
+  });
+
 async function probe(
   target: PostgresTarget,
   host: PostgresHost,
@@ -121,13 +167,16 @@ async function probe(
   try {
     const [inspection] = await connection.query<Inspection>(INSPECT);
     if (inspection?.is_standby !== false) throw new PostgresError('25006', 'it is a standby');
-    refuseUnsafe(host, inspection);
+    if (inspection.is_read_only) throw new PostgresError('read-only', 'it is read-only');
+    refuseUnsafe(target, host, inspection);
+    if (isStart) await refusePooler(target, host, connection);
     // Tables that vanish under a running cluster are not made again: that would hide the loss.
     if (isStart && !inspection.has_schema)
       await connection.query(CREATE_SCHEMA, [], CREATE_DEADLINE_MS);
     await refuseNewer(connection);
     if (isStart) await connection.query(TRY_RIGHTS);
     await commitOn(connection);
+    if (isStart) await tuneVacuum(connection);
     return { host, connection, inspection };
   } catch (error) {
     connection.close();
@@ -137,18 +186,23 @@ async function probe(
 
 function refusalOf(target: PostgresTarget, causes: readonly unknown[]): EngineRefused {
   const findings: string[] = [];
+  let advice =
+    'Start PostgreSQL and its standby, or promote a standby, and list all its servers in ENGINE.';
   for (const [index, { name }] of target.hosts.entries()) {
     const cause = causes[index];
     if (cause instanceof EngineRefused) return cause;
     const error = postgresErrorOf(cause);
+    if (error.code === 'refused') return new EngineRefused(error.message);
+    if (error.code === 'read-only')
+      advice =
+        'Some providers set default_transaction_read_only when a disk is nearly full: make room, and turn it off.';
     const remedy = remedyOf(error, target);
     if (remedy !== undefined)
       return new EngineRefused(`The engine at ${name} cannot be used: ${error.message}. ${remedy}`);
     findings.push(`${name}: ${error.message}`);
   }
   return new NoPrimary(
-    `No host of ENGINE is a primary that commits (${findings.join('; ')}). ` +
-      'Start PostgreSQL and its standby, or promote a standby, and list all its servers in ENGINE.',
+    `No host of ENGINE is a primary that commits (${findings.join('; ')}). ${advice}`,
   );
 }
 

@@ -49,6 +49,23 @@ export const CREATE_SCHEMA = `
     INSERT INTO sg_cluster VALUES (1, ${SCHEMA_VERSION}, 0, '');
   END IF; END $$`;
 
+/**
+ * Every save and beat leaves a dead row, and the defaults wait for a fifth of a table to be dead. Truncating locks
+ * a table. Settings that an operator has made stay; a user who does not own the tables goes without.
+ */
+export const TUNE_VACUUM = `
+  DO $$ DECLARE one regclass; BEGIN
+    FOR one IN SELECT oid FROM pg_class
+      WHERE oid IN ('sg_cluster'::regclass, 'sg_machines'::regclass, 'sg_stores'::regclass, 'sg_records'::regclass)
+        AND coalesce(reloptions::text, '') NOT LIKE '%vacuum%' ORDER BY oid
+    LOOP
+      EXECUTE format('ALTER TABLE %s SET (autovacuum_vacuum_scale_factor = 0.02, vacuum_truncate = false,
+        autovacuum_vacuum_cost_limit = 1000, toast.autovacuum_vacuum_scale_factor = 0.02)', one);
+    END LOOP;
+  EXCEPTION WHEN insufficient_privilege OR lock_not_available THEN NULL; END $$`;
+
+export const BACKEND = 'SELECT pg_backend_pid() AS pid';
+
 export const READ_SCHEMA = 'SELECT schema_version FROM sg_cluster';
 
 /** Fails without the rights that the statements below need, and changes nothing. */
@@ -68,6 +85,7 @@ export const INSPECT = `
     current_setting('synchronous_standby_names') <> '' AS is_replicated,
     (SELECT count(*)::int FROM pg_stat_replication WHERE state IS DISTINCT FROM 'backup') AS standbys,
     pg_is_in_recovery() AS is_standby,
+    current_setting('transaction_read_only')::bool AS is_read_only,
     pg_postmaster_start_time()::text AS started_at,
     to_regclass('sg_cluster') IS NOT NULL AS has_schema`;
 

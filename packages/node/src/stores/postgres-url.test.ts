@@ -1,5 +1,8 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { inspect } from 'node:util';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { EngineRefused } from './engine-refused.ts';
 import { parsePostgresUrl } from './postgres-url.ts';
 
@@ -16,20 +19,51 @@ test('a URL names several hosts, and its parts may be percent-encoded', () => {
       { host: '10.0.0.2', port: 5 },
     ],
   });
-  expect(target.password()).toBe('p/w:%');
+  expect(target.password(target.hosts[0])).toBe('p/w:%');
   expect(inspect(target, { depth: null, showHidden: true })).not.toContain('p/w');
 });
 
 test.each([
   ['postgres://u:se@cr:et#@db', 'se@cr:et#'],
   ['postgres://u@db?password=a+b=c', 'a+b=c'],
-  ['postgres://u@db', undefined],
+  ['postgres://u@db', 'of the variable'],
 ])('the password of %s', (url, password) => {
-  const target = parsePostgresUrl(url);
-  expect([target.user, target.password(), target.database]).toEqual(['u', password, 'u']);
+  const target = parsePostgresUrl(url, { PGPASSWORD: 'of the variable' });
+  expect([target.user, target.password(target.hosts[0]), target.database]).toEqual([
+    'u',
+    password,
+    'u',
+  ]);
 });
 
 test.each([
+  ['postgres://u@/x?host=/cloudsql/shop:europe-west1:db', ['/cloudsql/shop:europe-west1:db:5432']],
+  ['postgres://u@%2Frun%2Fpostgresql:5433/x', ['/run/postgresql:5433']],
+  ['postgres:///x?host=a,::1&port=6000', ['a:6000', '[::1]:6000']],
+  [
+    'postgres://u@db/x?sslmode=require&channel_binding=require&keepalives=1&keepalives_count=3',
+    ['db:5432'],
+  ],
+])('the hosts of %s', (url, names) => {
+  expect(parsePostgresUrl(url).hosts.map(({ name }) => name)).toEqual(names);
+});
+
+test("a password file has libpq's entries or the password alone, and is read each time", () => {
+  const folder = mkdtempSync(join(tmpdir(), 'stormglass-passfile-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const path = join(folder, 'passwords');
+  const { password, hosts } = parsePostgresUrl(`postgres://u@a,b/x?passfile=${path}`, {});
+  expect(() => password(hosts[0])).toThrow(`${path} cannot be read`);
+  writeFileSync(path, '# ours\r\na:*:x:other:no\r\na:5432:*:u:with\\:colon\r\n*:*:*:*:any\r\n');
+  expect(hosts.map(password)).toEqual(['with:colon', 'any']);
+  writeFileSync(path, 'only:this\n');
+  expect(hosts.map(password)).toEqual(['only:this', 'only:this']);
+});
+
+test.each([
+  ['postgres://u:secret@db/x?pgbouncer=true', 'the unknown parameter pgbouncer'],
+  ['postgres://u@db/x?password=a&secret=b', 'an unknown parameter'],
+  ['postgres://u:secret@db/x?gssencmode=require', 'gssencmode that cannot be used'],
   ['mysql://u:secret@db/x', 'not a PostgreSQL URL'],
   ['postgres://u:secret/secret@db/x', '%2F for /'],
   ['postgres://u:12?secret@db/x', '%3F for ?'],

@@ -14,6 +14,9 @@ export interface MachineView extends MachinePeer {
   /** The share of its workers' time that went into calls, 0 to 1, by its last beat. */
   readonly busy: number;
   readonly labels?: Labels | undefined;
+  readonly leaseMs: number;
+  /** What it has reported in its last beat that can cost it its membership. */
+  readonly trouble?: 'stalled' | 'unlinked' | undefined;
 }
 
 export interface Holder {
@@ -40,9 +43,28 @@ export interface ClusterView {
 
 export function viewOf(state: ClusterState, reports: Reports): ClusterView {
   const machines = state.members.map((member): MachineView => {
-    const { id, incarnation, address, release } = member;
-    const { running = 0, busy = 0, labels } = reports.get(memberIdOf(member)) ?? {};
-    return { id, incarnation, address, state: member.state, release, running, busy, labels };
+    const { id, incarnation, address, release, leaseMs } = member;
+    const {
+      running = 0,
+      busy = 0,
+      labels,
+      isStalled,
+      unlinked = [],
+    } = reports.get(memberIdOf(member)) ?? {};
+    const linkTrouble = unlinked.length > 0 ? 'unlinked' : undefined;
+    const trouble = isStalled === true ? 'stalled' : linkTrouble;
+    return {
+      id,
+      incarnation,
+      address,
+      state: member.state,
+      release,
+      running,
+      busy,
+      labels,
+      leaseMs,
+      trouble,
+    };
   });
   const holders = new Map<StoreName, Holder>();
   for (const [store, { machine, term }] of Object.entries(state.stores)) {
