@@ -97,7 +97,7 @@ const roleZones: readonly Zone[] = roles.map((role) => ({
 /** The scheduler's parts, lowest first. Each may import those before it, and what any role may. */
 const schedulerZones: readonly Zone[] = layersOf(
   'runtime',
-  ['registry', 'state', 'workers', 'placement', 'commit', 'life-cycle'].map(
+  ['registry', 'state', 'workers', 'queue', 'placement', 'commit', 'life-cycle'].map(
     (part) => `scheduler/${part}`,
   ),
   ['@stormglass/core', '@stormglass/contract'],

@@ -82,6 +82,7 @@ export class RoleHost {
       },
       labels: config.labels,
       attemptTimeoutMs: config.attemptTimeoutMs,
+      queueMs: config.queueMs,
       onStoreFailure: (storage, cause) => {
         // A store that fails may have lost bytes; nothing may be acknowledged any more.
         throw new StoreFailed(storage, cause);

@@ -34,13 +34,14 @@ const WORKERS_LIMIT = 64;
 const EXTRA_WORKERS = 8;
 const EXECUTORS_MAX = 64;
 const HISTORY_MB_MAX = 1024 * 1024;
-export const STORAGE_NODES_DEFAULT = 2;
+export const QUEUE_MS_DEFAULT, STORAGE_NODES_DEFAULT = 2;
 const HOT_KEY_WRITES_DEFAULT = 500;
 const STORAGE_NODES_MAX = 64;
 const STORAGE_MEMORY_MB_MIN = 16;
 const STORAGE_MEMORY_MB_MAX = 1024 * 1024;
 const ATTEMPT_TIMEOUT_MS_MIN = 100;
 const ATTEMPT_TIMEOUT_MS_MAX = 600_000;
+const QUEUE_MS_MAX = 86_400_000;
 const SECRETS_KEY_LENGTH_MIN = 32;
 const LEASE_MS_MIN = 1_000;
 const LEASE_MS_MAX = 600_000;
@@ -118,6 +119,11 @@ const environment = z.object({
     .min(ATTEMPT_TIMEOUT_MS_MIN)
     .max(ATTEMPT_TIMEOUT_MS_MAX)
     .default(2_000),
+  /**
+   * Milliseconds that a call may expect to wait for a worker while an overload lasts. Further calls get 503.
+   * Default 1,000.
+   */
+  QUEUE_MS: z.coerce.number().int().min(1).max(QUEUE_MS_MAX).default(QUEUE_MS_DEFAULT),
   /**
    * How much the structured log on standard error says. Default `warn` on a terminal, else `info`.
    */
@@ -203,6 +209,7 @@ export interface Config {
   readonly storageMemoryMb: number;
   readonly hotKeyWrites: number;
   readonly attemptTimeoutMs: number;
+  readonly queueMs: number;
   readonly logLevel: string | undefined;
   readonly hasPreviews: boolean;
   readonly arePackagesOffline: boolean;
@@ -314,6 +321,7 @@ export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
     storageMemoryMb: values.STORAGE_MEMORY_MB,
     hotKeyWrites: values.HOT_KEY_WRITES ?? (engine === undefined ? 0 : HOT_KEY_WRITES_DEFAULT),
     attemptTimeoutMs: values.ATTEMPT_TIMEOUT_MS,
+    queueMs: values.QUEUE_MS,
     logLevel: values.LOG_LEVEL,
     hasPreviews: values.PREVIEWS === 'on',
     arePackagesOffline: values.PACKAGES === 'offline',

@@ -56,6 +56,7 @@ export class CallRoles {
       isNear: options.isNear,
       hadOutageSince: (sinceUs) => !options.hasLease() || sinceUs < this.#outageAtUs,
       attemptTimeoutMs: machine.attemptTimeoutMs,
+      queueMs: machine.queueMs,
       writesPerPartMax: machine.tuning?.writesPerPartMax,
       onDrained: machine.onDrained,
       labels: machine.labels,

@@ -32,6 +32,7 @@ export interface MachineOptions extends Pick<
   | 'codecOf'
   | 'storageMemoryBytesMax'
   | 'attemptTimeoutMs'
+  | 'queueMs'
   | 'hotKeyWrites'
   | 'onMerges'
   | 'onStoreFailure'

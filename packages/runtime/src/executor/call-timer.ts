@@ -2,6 +2,7 @@
  * Splits the time of one call into computing and the kinds of waiting, for objectives (docs/scaling.md).
  */
 import type { FunctionDefinition } from '@stormglass/core';
+import { STALL_MS } from '../limits.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { CloudRequest } from '../ports/function-host.ts';
 import type { NodeTimes } from '../protocol/values/node-times.ts';
@@ -34,6 +35,8 @@ export class CallTimer {
   readonly #readyUs: number | undefined;
   readonly #waitedUs = { reading: 0, storing: 0, outside: 0 };
   #awaited = 0;
+  #awaitedOutside = 0;
+  #stalledUs = 0;
   #sinceUs = 0;
 
   constructor(clock: Clock, triggers: Iterable<Trigger>, arrivedUs: number | undefined) {
@@ -47,17 +50,35 @@ export class CallTimer {
     }
   }
 
-  begin(): void {
+  begin(wait: Wait): void {
     if (this.#awaited === 0) this.#sinceUs = this.#clock.nowUs();
     this.#awaited += 1;
+    if (wait === 'outside') this.#awaitedOutside += 1;
   }
 
   /** Waits that overlap count once: each moment goes to the one that ends next. */
   end(wait: Wait): void {
     const nowUs = this.#clock.nowUs();
     this.#waitedUs[wait] += nowUs - this.#sinceUs;
+    this.#stalledUs += this.#stallUntil(nowUs);
     this.#sinceUs = nowUs;
     this.#awaited -= 1;
+    if (wait === 'outside') this.#awaitedOutside -= 1;
+  }
+
+  /**
+   * How long the call has done nothing but wait for storage, in long waits. Many short ones are the function's
+   * own doing, as in a loop of reads.
+   */
+  stalledUs(): number {
+    const stalledUs = this.#stalledUs + this.#stallUntil(this.#clock.nowUs());
+    return Math.max(0, stalledUs - this.computedMs * 1_000);
+  }
+
+  #stallUntil(nowUs: number): number {
+    const waitUs = nowUs - this.#sinceUs;
+    const isForStorage = this.#awaited > this.#awaitedOutside;
+    return isForStorage && waitUs >= STALL_MS * 1_000 ? waitUs : 0;
   }
 
   /** The path up to the end of this call; `undefined` with a host that measures nothing. */

@@ -195,7 +195,7 @@ export class NodeRunner {
       this.#call(local, node, session, { values, timer });
       return;
     }
-    timer.begin();
+    timer.begin('reading');
     this.#cloud.readArguments(local, node, session, keys, (result) => {
       timer.end('reading');
       if (result.restart !== undefined) {
@@ -292,7 +292,7 @@ export class NodeRunner {
       reply(answer);
     });
     isAwaited = !isAnswered;
-    if (isAwaited) call.timer.begin();
+    if (isAwaited) call.timer.begin(waitOf(request));
   }
 
   #onFinished(call: Call, outcome: Outcome): void {
@@ -311,9 +311,9 @@ export class NodeRunner {
       return;
     }
     if (outcome.status === 'failed') {
-      this.#emitFinished(call, outcome);
+      const failure = this.#excuse(call, outcome.failure);
+      this.#emitFinished(call, { status: 'failed', failure });
       this.#close(call);
-      const { failure } = outcome;
       if (isLost(outcome)) this.restart(local, node, call.session, lostReason(failure.detail));
       else this.#fail(local, node, call.session, failure, call);
       this.#stopOthers(local);
@@ -323,6 +323,15 @@ export class NodeRunner {
       if (refused === undefined) this.#onReturned(call, outcome.value);
       else this.#succeed(call, outcome.value, refused);
     });
+  }
+
+  /** A time-out is not the function's if storage has stalled the call for most of its time. */
+  #excuse({ timer, startedUs, definition }: Call, failure: Failure): Failure {
+    if (failure.type !== 'timeout') return failure;
+    const stalledUs = timer.stalledUs();
+    if (stalledUs <= (this.#options.ports.clock.nowUs() - startedUs) / 2) return failure;
+    const waited = `${definition.name} waited ${Math.round(stalledUs / 1_000)} ms for storage`;
+    return { type: 'unavailable', detail: `${waited}, and its time ran out. Try again.` };
   }
 
   /** Without this, each parallel loop of a limited space would get its turn before the cancel is read. */

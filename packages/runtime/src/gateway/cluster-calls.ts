@@ -179,6 +179,14 @@ export class ClusterCalls {
     this.#ports.transport.send(SCHEDULER, { type: 'scheduler.cancel', invocation });
   }
 
+  abandon(invocation: InvocationId): void {
+    this.#ports.transport.send(SCHEDULER, {
+      type: 'scheduler.cancel',
+      invocation,
+      isAbandoned: true,
+    });
+  }
+
   /**
    * Reads from storage, tombstones included. Rejects with a {@link StoreRefusal} if the record is damaged.
    * @param holder asks for what this node has, without the writes that it has not heard of

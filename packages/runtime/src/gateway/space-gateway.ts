@@ -54,6 +54,8 @@ export interface InvocationRequest {
   readonly timeoutMs?: number | undefined;
   readonly trace: boolean;
   readonly traceparent?: string | undefined;
+  /** No caller waits for the run. The queue never refuses it, and its time-out does not count its wait there. */
+  readonly isAccepted?: boolean | undefined;
 }
 
 /** Keys that `clear` deletes together. Definitions go one by one, since all spaces share the registrar. */
@@ -120,6 +122,7 @@ export class SpaceGateway {
       timeoutMs: invocation.timeoutMs,
       trace: invocation.trace,
       traceparent: invocation.traceparent,
+      isAccepted: invocation.isAccepted,
     });
   }
 
@@ -143,6 +146,11 @@ export class SpaceGateway {
 
   cancel(invocation: InvocationId): void {
     this.#calls.cancel(invocation);
+  }
+
+  /** The caller has hung up. The invocation is dropped unless it has begun. */
+  abandon(invocation: InvocationId): void {
+    this.#calls.abandon(invocation);
   }
 
   /** Lets storage drop the answer under an idempotency key that will never be used again. */

@@ -29,7 +29,8 @@
  *     Replicas of keys, and their gossip; a commit may name replicas.
  *     A definition may need labels. Machines lend workers, with the frames `lent`, `thread` and `exit`.
  *     After a compaction, writes and pushes between machines name its generation.
- *     Added later, and ignored by the first release of 19: the times of a DAG's nodes.
+ *     Added later, and ignored by the first release of 19: the times of a DAG's nodes; the fields of the run
+ *     queue (`isAccepted`, `isAbandoned`, `reportsStart`, `stalledUs`, `refusal`).
  */
 export const PROTOCOL_VERSION = 19;
 

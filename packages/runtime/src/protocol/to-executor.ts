@@ -52,6 +52,8 @@ const executorStart = z.object({
   sliceMs: z.number().optional(),
   /** One of the functions has never succeeded, so its duration is unknown. Such calls queue last. */
   isUntried: z.boolean().optional(),
+  /** The attempt has filled the worker's window, so the scheduler waits for `scheduler.started`. */
+  reportsStart: z.boolean().optional(),
   /** When the run arrived. Present if its nodes are timed, because a function has an objective. */
   arrivedUs: z.number().optional(),
   /** The key that the only sink's value is also written to. */

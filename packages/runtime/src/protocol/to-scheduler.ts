@@ -105,7 +105,7 @@ const schedulerOutbound = z.object({
   commitsAfter: z.array(z.string()).optional(),
 });
 
-/** An executor has handled the `executor.start` of an attempt in a limited space. */
+/** An executor has handled an `executor.start` that asked for this report. */
 const schedulerStarted = z.object({
   type: z.literal('scheduler.started'),
   invocation: z.string(),
@@ -123,6 +123,8 @@ const schedulerProgress = z.object({
   isBusy: z.boolean(),
   /** Functions of the attempt that have finished here. */
   finished: z.number(),
+  /** The longest that storage has stalled one of the attempt's running calls. */
+  stalledUs: z.number().optional(),
 });
 
 /** Keys that a cache has added and removed since its last report. Only a hint for placement. */
@@ -254,12 +256,16 @@ const schedulerInvoke = z.object({
   arguments: argumentMap,
   /** If present, the answer becomes durable with the invocation's writes, as an idempotency record. */
   identity: requestIdentity.optional(),
+  /** No caller waits for the run. The queue never refuses it, and its time-out does not count its wait there. */
+  isAccepted: z.boolean().optional(),
   ...invokeOptions,
 });
 
 const schedulerCancel = z.object({
   type: z.literal('scheduler.cancel'),
   invocation: z.string(),
+  /** The caller has hung up. That ends the invocation only if no attempt of it has begun. */
+  isAbandoned: z.boolean().optional(),
 });
 
 /**

@@ -2,6 +2,7 @@
  * A scheduler with a pool of workers, on a clock that the test advances.
  */
 import { MAIN_SPACE } from '@stormglass/core';
+import type { MessageOf } from '../protocol/role-message.ts';
 import { lostReason } from '../protocol/values/restart-reason.ts';
 import { Scheduler, type SchedulerOptions } from '../scheduler/scheduler.ts';
 import { HashRing } from '../storage/hash-ring.ts';
@@ -10,7 +11,10 @@ import { RoleStage } from './role-stage.ts';
 export function startScheduler(
   workers: number,
   workersMax = 6,
-  options?: Pick<SchedulerOptions, 'labels' | 'loans'>,
+  options?: Pick<SchedulerOptions, 'labels' | 'loans' | 'queueMs'> & {
+    /** The executors do not report that they have got to an attempt. */
+    readonly isSilent?: boolean;
+  },
 ) {
   const stage = new RoleStage();
   const added: unknown[] = [];
@@ -51,10 +55,21 @@ export function startScheduler(
       status: 'joined',
     });
   for (let number = 1; number <= workers; number += 1) join(`w${number}`);
+  /** Each executor says at once that it has got to an attempt, if it is asked, as if the call had to wait. */
+  function takeStarts(): MessageOf<'executor.start'>[] {
+    const starts = stage.take('executor.start');
+    if (starts.length === 0 || options?.isSilent === true) return starts;
+    for (const { reportsStart, schedule, session } of starts) {
+      const { invocation, attempt } = session;
+      for (const { executor } of reportsStart === true ? schedule.values() : [])
+        scheduler.receive({ type: 'scheduler.started', invocation, attempt, executor });
+    }
+    return [...starts, ...takeStarts()];
+  }
   /** The attempts that were started since the last call. */
   const started = () => [
     ...new Map(
-      stage.take('executor.start').map(({ session: { invocation }, schedule, sliceMs }) => [
+      takeStarts().map(({ session: { invocation }, schedule, sliceMs }) => [
         invocation,
         {
           invocation,

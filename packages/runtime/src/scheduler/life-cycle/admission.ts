@@ -10,27 +10,30 @@ import {
   succeed,
   unreadableToken,
 } from '@stormglass/core';
-import { INVOCATION_TIMEOUT_MS_DEFAULT, INVOCATIONS_MAX } from '../../limits.ts';
+import { INVOCATIONS_MAX, INVOCATIONS_RESERVED } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import type { Plan } from '../registry/plan.ts';
 import type { InvocationTerms } from '../state/invocation.ts';
 
-/**
- * Decides whether to accept an invocation, and resolves its level and time-out.
- * @param underWay the number of invocations in progress
- */
+/** A function or DAG with fewer invocations under way may use the reserve. */
+const FEW_INVOCATIONS = 50;
+
+export const overloaded = ({ target }: MessageOf<'scheduler.invoke'>, cause: string): Failure => ({
+  type: 'overloaded',
+  detail: `${cause} Try again in a moment.`,
+  ...target,
+});
+
+/** Whether the scheduler has room for another invocation of a target that has `ofTarget` under way. */
+export const isWithinLimit = (underWay: number, ofTarget: number): boolean =>
+  underWay < INVOCATIONS_MAX + (ofTarget < FEW_INVOCATIONS ? INVOCATIONS_RESERVED : 0);
+
+/** Checks that the request fits its plan, and resolves its level and time-out. */
 export const admit = (
   request: MessageOf<'scheduler.invoke'>,
   plan: Plan,
-  underWay: number,
 ): Result<InvocationTerms> => {
-  if (underWay >= INVOCATIONS_MAX) {
-    return fail({
-      type: 'overloaded',
-      detail: `${INVOCATIONS_MAX} invocations are under way. Try again in a moment.`,
-    });
-  }
   // Only a quick check. The worker decodes the token, since a long one would block the server's thread.
   if (request.sessionToken !== undefined && !mayBeSessionToken(request.sessionToken)) {
     return fail(unreadableToken(request.sessionToken));
@@ -44,7 +47,7 @@ export const admit = (
   return succeed({
     plan,
     level: invocationLevel(request.consistency, plan.dag),
-    timeoutMs: request.timeoutMs ?? plan.dag.timeoutMs ?? INVOCATION_TIMEOUT_MS_DEFAULT,
+    timeoutMs: request.timeoutMs ?? plan.timeoutMs,
   });
 };
 
@@ -53,6 +56,7 @@ export const refuse = (
   request: MessageOf<'scheduler.invoke'>,
   failure: Failure,
   ports: Ports,
+  refusal?: MessageOf<'invoked'>['refusal'],
 ): void =>
   ports.transport.send(request.from, {
     type: 'invoked',
@@ -64,4 +68,5 @@ export const refuse = (
     results: new Map(),
     sessionToken: '',
     failure,
+    refusal,
   });

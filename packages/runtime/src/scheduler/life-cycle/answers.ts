@@ -13,7 +13,7 @@ import type { Ports } from '../../ports/ports.ts';
 import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
 import type { Pieces } from '../../turns/pieces.ts';
 import { reportingNodes } from '../state/attempt.ts';
-import { deadlineUsOf, type Invocation, requestedDeadlineUs } from '../state/invocation.ts';
+import type { Invocation } from '../state/invocation.ts';
 
 export interface AnswersOptions {
   readonly ports: Ports;
@@ -86,6 +86,9 @@ export class Answers {
       durationUs,
       time: path && { elapsedUs, commitUs: nowUs - committingUs, path },
       nodeTimes: attempt.nodeTimes,
+      ...(failure?.type === 'overloaded' && {
+        refusal: failure.node === undefined ? 'queue' : 'instances',
+      }),
       ...(this.#options.hasEngine && {
         isReadOnly: request.identity === undefined && !attempt.commits.hasCommitted,
       }),
@@ -114,16 +117,3 @@ const statusOf = (failure: Failure | undefined): 'succeeded' | 'failed' | 'cance
   if (failure === undefined) return 'succeeded';
   return failure.type === 'cancelled' ? 'cancelled' : 'failed';
 };
-
-/** Says what the invocation was waiting for at its deadline. */
-export function timeoutDetail(invocation: Invocation): string {
-  const { timeoutMs, plan } = invocation;
-  const { state, results } = invocation.attempt;
-  if (state.status === 'waiting') return `No worker was free for it within ${timeoutMs} ms.`;
-  const awaited =
-    state.status === 'merging' ? 'Merging what its sinks had seen' : results.awaited().join(', ');
-  const late = `${awaited} did not finish within`;
-  return deadlineUsOf(invocation) < requestedDeadlineUs(invocation)
-    ? `${late} ${plan.limits.runningMs} ms, the limit in this space. Look for a loop that does not end.`
-    : `${late} ${timeoutMs} ms. Raise "timeoutMs", or look for a function that waits.`;
-}

@@ -25,7 +25,7 @@ import {
   type SpaceId,
   type WorkerId,
 } from '@stormglass/core';
-import { ATTEMPTS_MAX, CONFLICTS_MAX, ENDED_ATTEMPTS_MAX } from '../../limits.ts';
+import { ATTEMPTS_MAX, CONFLICTS_MAX, ENDED_ATTEMPTS_MAX, INVOCATIONS_MAX } from '../../limits.ts';
 import { RecentSet } from '../../messaging/recent-set.ts';
 import type { Requests } from '../../messaging/requests.ts';
 import type { Ownership } from '../../ports/ownership.ts';
@@ -40,6 +40,8 @@ import { Commits } from '../commit/commits.ts';
 import type { ReplicaRoutes } from '../commit/replica-routes.ts';
 import type { FunctionHistory } from '../placement/function-history.ts';
 import type { Placer } from '../placement/placer.ts';
+import type { Line } from '../queue/line.ts';
+import { RunQueue } from '../queue/run-queue.ts';
 import type { Registries } from '../registry/registry.ts';
 import {
   type Attempt,
@@ -52,6 +54,7 @@ import {
 } from '../state/attempt.ts';
 import {
   deadlineUsOf,
+  hasBegun,
   type Invocation,
   type InvocationTerms,
   openInvocation,
@@ -59,10 +62,12 @@ import {
 import { type Placement, workersOf } from '../state/placement.ts';
 import type { Merging } from '../state/sink-results.ts';
 import type { Fleet } from '../workers/fleet.ts';
+import { isWithinLimit, overloaded, refuse } from './admission.ts';
 import { remainderWithout, sendLost } from './after-loss.ts';
-import { Answers, timeoutDetail } from './answers.ts';
+import { Answers } from './answers.ts';
 import { AttemptWatch } from './attempt-watch.ts';
 import { Dispatcher } from './dispatcher.ts';
+import { platformFailureOf, timeoutDetail } from './late-runs.ts';
 import { RetiredVersions } from './retired-versions.ts';
 import { SpaceTurns } from './space-turns.ts';
 
@@ -85,12 +90,6 @@ const transientFailures: ReadonlySet<ProblemType> = new Set([
   'damaged-record',
 ]);
 
-/** Unlike `timeout` it is not recorded, so a retry with the same idempotency key runs again. */
-const TIMED_OUT_IN_OUTAGE: Failure = {
-  type: 'unavailable',
-  detail: "The run's time ran out while the engine or a machine could not be reached. Try again.",
-};
-
 export interface InvocationsOptions {
   readonly ports: Ports;
   readonly fleet: Fleet;
@@ -107,6 +106,7 @@ export interface InvocationsOptions {
   readonly hadOutageSince?: ((sinceUs: number) => boolean) | undefined;
   /** Milliseconds without a sign of progress after which an attempt is given up. */
   readonly attemptTimeoutMs: number;
+  readonly queueMs: number;
   readonly writesPerPartMax: number | undefined;
   /** An invocation waits for a worker. */
   readonly onWaiting: () => void;
@@ -124,6 +124,8 @@ export interface Move {
 }
 
 export class Invocations {
+  /** The invocations that wait for a worker. Call its `dispatch` when a worker has joined or become free. */
+  readonly queue: RunQueue;
   readonly #ports: Ports;
   readonly #fleet: Fleet;
   readonly #placer: Placer;
@@ -139,8 +141,6 @@ export class Invocations {
   readonly #retired: RetiredVersions;
   readonly #turns = new SpaceTurns();
   readonly #inFlight = new InFlightMap<InvocationId, Owned>();
-  /** Invocations that wait for a worker, oldest first. */
-  readonly #waiting = new Set<Invocation>();
   /** Recently ended invocations, to ignore duplicate requests. */
   readonly #ended = new RecentSet(ENDED_ATTEMPTS_MAX);
   /** During a pause: the invocations that wait for its end, each with the time since when. */
@@ -156,6 +156,13 @@ export class Invocations {
     this.#history = options.history;
     this.#onWaiting = options.onWaiting;
     this.#merging = { mergeSessions: options.strategies.mergeSessions, pieces };
+    this.queue = new RunQueue({
+      ports,
+      queueMs: options.queueMs,
+      hasRoom: () => fleet.hasRoom || fleet.total > fleet.size,
+      rankOf: (invocation) => options.placer.rankOf(invocation),
+      begin: (invocation) => this.#begin(invocation),
+    });
     this.#dispatcher = new Dispatcher(options);
     this.#answers = new Answers({
       ports,
@@ -196,6 +203,7 @@ export class Invocations {
   }
 
   close(): void {
+    this.queue.close();
     this.#watch.close();
     this.#merging.pieces.close();
   }
@@ -209,11 +217,6 @@ export class Invocations {
 
   get completed(): number {
     return this.#completed;
-  }
-
-  /** The invocations that wait for a worker. */
-  get waiting(): ReadonlySet<Invocation> {
-    return this.#waiting;
   }
 
   inFlight(): readonly Invocation[] {
@@ -257,31 +260,45 @@ export class Invocations {
 
   // From waiting to running.
 
+  /** Begins the invocation or lets it wait, unless there is no room for it. */
   take(request: MessageOf<'scheduler.invoke'>, terms: InvocationTerms): void {
-    const invocation = openInvocation(request, terms, this.#ports.clock.nowUs());
+    const nowUs = this.#ports.clock.nowUs();
+    const line = this.queue.lineOf({ plan: terms.plan, request });
+    const { backlog } = line;
+    if (!isWithinLimit(this.running, line.underWay)) {
+      const cause = `${INVOCATIONS_MAX} invocations are under way.`;
+      refuse(request, overloaded(request, cause), this.#ports, 'limit');
+      return;
+    }
+    if (backlog !== undefined && !line.isAccepted && !backlog.offer(nowUs / 1_000)) {
+      const failure = overloaded(request, causeOfBacklog(line, nowUs));
+      refuse(request, failure, this.#ports, 'queue');
+      this.#failWaiting(backlog.excess(nowUs / 1_000), () => failure);
+      return;
+    }
+    const invocation = openInvocation(request, terms, nowUs);
     this.#inFlight.set(invocation.id, invocation);
+    line.underWay += 1;
     this.#watch.begin(invocation);
     if (this.#turns.enter(invocation)) this.#begin(invocation);
   }
 
-  /** Places waiting invocations. Call when a worker has joined or become free. */
-  beginWaiting(): void {
-    for (const invocation of this.#placer.inOrder(this.#waiting)) {
-      const isFull = this.#fleet.freeWorkers().length === 0;
-      if (isFull && !this.#placer.remote.has(invocation.plan)) continue;
-      if (this.#waiting.has(invocation)) this.#begin(invocation);
-    }
-  }
-
   /** Fails the waiting invocations that need labels which no machine has any more. */
   failUnplaceable(): void {
-    const refused = [...this.#waiting].flatMap((invocation) => {
-      const refusal = this.#placer.remote.refusalOf(invocation.plan);
-      return refusal === undefined ? [] : [{ invocation, refusal }];
+    this.#failWaiting(this.queue.calls(), ({ plan }) => this.#placer.remote.refusalOf(plan));
+  }
+
+  #failWaiting(
+    invocations: readonly Invocation[],
+    failureOf: (invocation: Invocation) => Failure | undefined,
+  ): void {
+    const failing = invocations.flatMap((invocation) => {
+      const failure = failureOf(invocation);
+      return failure === undefined ? [] : [{ invocation, failure }];
     });
     // All leave first, since each end tries to place those that wait.
-    for (const { invocation } of refused) this.#waiting.delete(invocation);
-    for (const { invocation, refusal } of refused) this.#fail(invocation, refusal);
+    for (const { invocation } of failing) this.queue.delete(invocation);
+    for (const { invocation, failure } of failing) this.#fail(invocation, failure);
   }
 
   /** Places the attempt and starts it; without a worker it goes on waiting. */
@@ -290,21 +307,25 @@ export class Invocations {
       this.#park(invocation, this.#ports.clock.nowUs());
       return;
     }
-    const isWaiting = this.#waiting.has(invocation);
-    const placement = this.#placer.place(invocation, isWaiting);
+    const line = this.queue.lineOf(invocation);
+    const isWaiting = this.queue.has(invocation);
+    const isDue = isWaiting || this.queue.mayPass(line);
+    const placement = isDue ? this.#placer.place(invocation, isWaiting, line.workMs) : undefined;
     if (placement === undefined) {
       if (!isWaiting) this.#wait(invocation);
       return;
     }
     const { attempt, plan, conflictKeys } = invocation;
-    const { schedule, sliceMs } = placement;
-    this.#waiting.delete(invocation);
+    const { schedule, sliceMs, placedUs } = placement;
+    line.onBegun(attempt, placedUs / 1_000, this.#fleet.total);
+    this.queue.delete(invocation);
+    invocation.waitedUs += placedUs - invocation.waitingSinceUs;
     attempt.state = { status: conflictKeys.size > 0 ? 'pinning' : 'running', placement };
     invocation.isSliced = sliceMs !== undefined;
     invocation.workers =
       attempt.number === 1 ? workersOf(schedule) : cachesOf(schedule, invocation.workers);
     // The running time counts from here, which brings the deadline forward.
-    if (Number.isFinite(plan.limits.runningMs)) this.#watch.begin(invocation);
+    if (Number.isFinite(plan.limits.runningMs) || line.isAccepted) this.#watch.begin(invocation);
     this.#dispatcher.announce(invocation, placement);
     if (conflictKeys.size > 0) this.#dispatcher.pin(invocation, placement);
     else this.#dispatcher.start(invocation, placement);
@@ -314,7 +335,7 @@ export class Invocations {
     const refusal = this.#placer.remote.refusalOf(invocation.plan);
     if (refusal !== undefined) this.#fail(invocation, refusal);
     else {
-      this.#waiting.add(invocation);
+      this.queue.add(invocation);
       this.#onWaiting();
     }
   }
@@ -360,7 +381,9 @@ export class Invocations {
     );
     this.#parked = undefined;
     for (const [invocation, sinceUs] of parked) {
-      invocation.pausedUs += this.#ports.clock.nowUs() - sinceUs;
+      const nowUs = this.#ports.clock.nowUs();
+      invocation.pausedUs += nowUs - sinceUs;
+      invocation.waitingSinceUs = Math.min(nowUs, invocation.waitingSinceUs + nowUs - sinceUs);
       // No compacted value covers a clock from before, and every one is as new as that.
       invocation.minimumVersions = NO_DEPENDENCIES;
       this.#watch.begin(invocation);
@@ -373,7 +396,7 @@ export class Invocations {
   }
 
   #park(invocation: Owned, sinceUs: number): void {
-    this.#waiting.delete(invocation);
+    this.queue.delete(invocation);
     this.#watch.end(invocation);
     if (this.#parked?.has(invocation) === false) this.#parked.set(invocation, sinceUs);
   }
@@ -381,16 +404,24 @@ export class Invocations {
   // While it runs.
 
   onStarted(message: MessageOf<'scheduler.started'>): void {
-    const invocation = this.#inFlight.get(message.invocation);
-    if (invocation?.attempt.number === message.attempt)
-      this.#placer.shares.onStarted(invocation, message.executor);
-    // Also for an attempt that has been replaced meanwhile, which has made room too.
-    this.beginWaiting();
+    const invocation = this.current(message);
+    if (invocation === undefined) return;
+    this.queue.lineOf(invocation).onSuspended();
+    this.#fleet.executor(message.executor)?.window.acknowledge(invocation.attempt);
+    this.queue.dispatch();
   }
 
   onProgress(message: MessageOf<'scheduler.progress'>): void {
-    const invocation = this.current(message);
-    if (invocation !== undefined) this.#watch.onProgress(invocation, message);
+    const invocation: Owned | undefined = this.current(message);
+    if (invocation === undefined) return;
+    const { attempt } = invocation;
+    const { executor, stalledUs = 0 } = message;
+    attempt.stalledUs = Math.max(attempt.stalledUs, stalledUs);
+    if (stalledUs === 0) this.queue.lineOf(invocation).leaveStorage(attempt);
+    // The report of its start may have been lost.
+    this.#fleet.executor(executor)?.window.acknowledge(attempt);
+    this.#watch.onProgress(invocation, message);
+    this.queue.dispatch();
   }
 
   onFlush(message: MessageOf<'scheduler.flush'>): void {
@@ -415,13 +446,15 @@ export class Invocations {
   }
 
   /** A call of the invocation has blocked a worker's thread. */
-  noteComputed(invocation: Owned): void {
+  noteComputed(invocation: Owned, forMs: number): void {
+    this.queue.lineOf(invocation).onComputing(forMs);
     invocation.hasComputed = true;
   }
 
   /** From now on, a move would repeat something that the attempt has done. */
   noteEffect(invocation: Owned): void {
     invocation.attempt.hasEffects = true;
+    invocation.hasHadEffects = true;
   }
 
   // From running to committing.
@@ -429,16 +462,19 @@ export class Invocations {
   onSink(message: MessageOf<'scheduler.sink'>): void {
     const invocation = this.current(message);
     if (invocation === undefined || invocation.attempt.results.has(message.node)) return;
-    this.#noteTime(invocation, message);
+    this.#noteResult(invocation, message);
     const failure = invocation.attempt.results.addSink(message, this.#merging);
     if (failure === undefined) this.#commitIfComplete(invocation);
     else this.#fail(invocation, failure);
+    this.queue.dispatch();
   }
 
-  #noteTime(
+  #noteResult(
     { attempt }: Owned,
-    { time, nodeTimes }: MessageOf<'scheduler.sink' | 'scheduler.failed'>,
+    { node, time, nodeTimes }: MessageOf<'scheduler.sink' | 'scheduler.failed'>,
   ): void {
+    const worker = scheduleOf(attempt).get(node)?.worker;
+    if (worker !== undefined) this.#fleet.worker(worker)?.window.acknowledge(attempt);
     attempt.time = joinPaths(attempt.time, time);
     if (nodeTimes !== undefined) attempt.nodeTimes = [...(attempt.nodeTimes ?? []), ...nodeTimes];
   }
@@ -478,9 +514,15 @@ export class Invocations {
         detail: `Two branches wrote ${mismatched} as lattices of different kinds.`,
       });
     } else {
-      invocation.attempt.state = { status: 'committing', placement };
-      if (session.writes.size > 0 || invocation.request.identity !== undefined)
-        invocation.attempt.committingUs = this.#ports.clock.nowUs();
+      const { attempt, request } = invocation;
+      const line = this.queue.lineOf(invocation);
+      const commits = session.writes.size > 0 || request.identity !== undefined;
+      attempt.state = { status: 'committing', placement };
+      line.onResult(attempt.time, commits);
+      if (commits) {
+        attempt.committingUs = this.#ports.clock.nowUs();
+        line.enterStorage(attempt);
+      }
       this.#commits.take(invocation, session);
     }
   }
@@ -511,6 +553,7 @@ export class Invocations {
       if (this.#replaceAttempt(invocation, reason, [])) replaced.push(invocation);
     }
     for (const invocation of replaced) this.#begin(invocation);
+    this.queue.dispatch();
   }
 
   onWorkerLost({ worker, failedCall }: MessageOf<'scheduler.worker'>): void {
@@ -547,6 +590,7 @@ export class Invocations {
 
   #restart(invocation: Owned, reason: RestartReason, participants: readonly CacheId[]): void {
     if (this.#replaceAttempt(invocation, reason, participants)) this.#begin(invocation);
+    this.queue.dispatch();
   }
 
   /** @returns whether there is a new attempt; at the attempt limit the invocation fails instead */
@@ -568,6 +612,7 @@ export class Invocations {
       return false;
     }
     invocation.attempt = attemptAfter(attempt, plan, cause);
+    invocation.waitingSinceUs = this.#ports.clock.nowUs();
     return true;
   }
 
@@ -587,8 +632,12 @@ export class Invocations {
   #endAttempt(invocation: Owned): void {
     const { state } = invocation.attempt;
     invocation.attempt.state = ENDED;
-    this.#waiting.delete(invocation);
-    if ('placement' in state) this.#placer.release(invocation, state.placement);
+    this.queue.delete(invocation);
+    if (!('placement' in state)) return;
+    this.queue
+      .lineOf(invocation)
+      .leaveStorage(invocation.attempt, this.#ports.clock.nowUs() / 1_000);
+    this.#placer.release(invocation, state.placement);
   }
 
   // The end.
@@ -618,7 +667,8 @@ export class Invocations {
     const invocation: Owned | undefined = this.current(message);
     if (invocation === undefined) return;
     invocation.attempt.stoppedBy = message.node;
-    this.#noteTime(invocation, message);
+    this.#noteResult(invocation, message);
+    if (message.time !== undefined) this.queue.lineOf(invocation).onResult(message.time, false);
     // The failure may stem from an uncommitted write. If that write is lost, the attempt restarts instead.
     this.#commits.whenCommitted(invocation, message, () => this.#fail(invocation, message.failure));
   }
@@ -627,6 +677,14 @@ export class Invocations {
     const invocation = this.#inFlight.get(id);
     if (invocation === undefined || isDecided(invocation.attempt)) return;
     this.#fail(invocation, { type: 'cancelled', detail: 'The invocation was cancelled.' });
+  }
+
+  /** Drops an invocation whose caller has hung up, unless it has begun. Its idempotency key stays unused. */
+  abandon(id: InvocationId): void {
+    const invocation = this.#inFlight.get(id);
+    if (invocation === undefined || hasBegun(invocation) || isDecided(invocation.attempt)) return;
+    const cause = 'Its caller hung up while it waited for a worker.';
+    this.#fail(invocation, overloaded(invocation.request, cause));
   }
 
   /** Cancels the space's invocations, the waiting ones first. Forgets the space before `then` runs. */
@@ -649,11 +707,21 @@ export class Invocations {
       this.#repeat(invocation, failure.detail);
       return;
     }
-    const isOutage = failure.type === 'timeout' && this.#hadOutageSince?.(invocation.startedUs);
-    const cause = isOutage === true ? TIMED_OUT_IN_OUTAGE : failure;
+    const cause = (failure.type === 'timeout' && this.#excuse(invocation)) || failure;
     this.#placer.shares.onOutcome(invocation, cause);
     this.#stop(invocation, []);
     this.#answerFailure(invocation, cause);
+  }
+
+  #excuse(invocation: Invocation): Failure | undefined {
+    const { request, plan, startedUs, waitedUs } = invocation;
+    // An outage during the wait of an accepted invocation has cost it no time.
+    const sinceUs = startedUs + (request.isAccepted === true ? waitedUs : 0);
+    return platformFailureOf(invocation, {
+      nowUs: this.#ports.clock.nowUs(),
+      hadOutage: this.#hadOutageSince?.(sinceUs) === true,
+      isTried: !this.#history.isUntried(plan),
+    });
   }
 
   /** With an idempotency key, a permanent failure becomes durable before the reply. */
@@ -667,7 +735,10 @@ export class Invocations {
   #close(invocation: Invocation, answer: InvocationAnswer): void {
     const { id, plan } = invocation;
     this.#watch.end(invocation);
-    if (this.#inFlight.delete(id)) this.#retired.onEnded(plan);
+    if (this.#inFlight.delete(id)) {
+      this.#retired.onEnded(plan);
+      this.queue.lineOf(invocation).underWay -= 1;
+    }
     this.#ended.add(id);
     this.#completed += 1;
     this.#endAttempt(invocation);
@@ -678,10 +749,15 @@ export class Invocations {
       this.#ports.transport.send(invocation.request.from, end);
     }
     this.#answers.send(invocation, answer);
-    if (this.#waiting.size > 0) this.beginWaiting();
+    this.queue.dispatch();
     if (next?.attempt.state.status === 'waiting') this.#begin(next);
   }
 }
+
+const causeOfBacklog = (line: Line, nowUs: number): string =>
+  line.isHeldByStorage(nowUs / 1_000)
+    ? 'Its calls come faster than their reads and writes can be served.'
+    : 'Its calls come faster than the workers can run them.';
 
 /** Whether no flush can have taken effect, and the deadline leaves time for an equally long attempt. */
 function mayRepeat(invocation: Invocation, nowUs: number): boolean {

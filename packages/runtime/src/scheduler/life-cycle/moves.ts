@@ -4,7 +4,7 @@
  *
  * - it has exceeded its time slice, or its function has just done so in another attempt;
  * - it is about to have an effect, and a cut-off could still end it;
- * - a long or a bulk call beside it holds it up.
+ * - a long or a bulk call beside it holds it up, and another worker is free.
  *
  * An attempt that has had an effect is never moved.
  */
@@ -15,6 +15,7 @@ import {
   LONG_CALL_MS,
   OVERTIME_MS,
   SLICE_MS,
+  WINDOW_MS,
 } from '../../limits.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
@@ -110,9 +111,18 @@ export class Moves {
     if (computing !== undefined) this.#onComputing(state, computing);
     else if (state.computing !== undefined) {
       this.#fleet.noteComputing(state, undefined);
-      this.#invocations.beginWaiting();
-      this.#options.onChange();
+      this.onWorkerFree();
     }
+  }
+
+  /** A worker has joined or become free. Attempts that had nowhere better to go may move now. */
+  onWorkerFree(): void {
+    for (const worker of this.#fleet.isTaken ? this.#fleet.workers() : []) {
+      if (worker.computing !== undefined) this.#moveFrom(worker, worker.computing);
+    }
+    this.#invocations.queue.dispatch();
+    // Invocations that are still waiting may need another worker.
+    this.#options.onChange();
   }
 
   /** Small attempts that were placed on the worker just before the report go to one without bulk work. */
@@ -194,7 +204,7 @@ export class Moves {
     }
     if (!this.#cutOffIfLast(worker, call)) this.#moveFrom(worker, call);
     // A waiting invocation may have become due for a trial.
-    this.#invocations.beginWaiting();
+    this.#invocations.queue.dispatch();
     onChange();
   }
 
@@ -220,7 +230,7 @@ export class Moves {
     const definition = definitionAt(invocation.plan, node);
     if (definition !== undefined)
       this.#options.history.noteLong(invocation, functionVersionId(definition), forMs);
-    this.#invocations.noteComputed(invocation);
+    this.#invocations.noteComputed(invocation, forMs);
   }
 
   /**
@@ -264,17 +274,21 @@ export class Moves {
     }
   }
 
-  /** Moves the attempts that a blocking call on this worker holds up. */
-  #moveFrom({ id }: WorkerState, call: ComputingCall): void {
-    const nowUs = this.#options.clock.nowUs();
-    const isHeldUp = nowUs - call.sinceUs > HELD_UP_MS * 1_000;
-    // The attempts would only come back, and the worker may run them twice before it reads their cancels.
-    if (!isHeldUp && this.#fleet.workers().length === 1 && !this.#options.placer.mayGrow) return;
+  /** Moves the attempts that a blocking call on this worker holds up, if another worker is free. */
+  #moveFrom({ id, window, lender }: WorkerState, call: ComputingCall): void {
+    const { clock } = this.#options;
+    const isHeldUp = clock.nowUs() - call.sinceUs > HELD_UP_MS * 1_000;
+    // Only a waiting invocation makes the scheduler borrow another worker.
+    if (lender === undefined && this.#fleet.untaken === 0) return;
     const culprit = this.#invocations.get(call.invocation);
     for (const { invocation, placement, workers } of this.#movable()) {
       if (!workers.includes(id) || this.#isComputing(invocation)) continue;
-      const hadBegun = call.sinceUs - placement.placedUs > LONG_CALL_MS * 1_000;
-      if (hadBegun && !isHeldUp) continue;
+      // A move would throw away much waiting, or much work.
+      const hasMuchToLose =
+        call.sinceUs - placement.placedUs > LONG_CALL_MS * 1_000 ||
+        (this.#invocations.queue.lineOf(invocation).workMs >= WINDOW_MS &&
+          !window.has(invocation.attempt));
+      if (hasMuchToLose && !isHeldUp) continue;
       const name = isSameSpace(invocation, culprit) ? call.function : UNNAMED;
       const reason = lostReason(`${name} computes on ${id}, and nothing else runs there.`);
       this.#invocations.move(invocation, { reason });

@@ -14,7 +14,7 @@ import {
   type WorkerId,
 } from '@stormglass/core';
 import { UTILISATION_MAX, UTILISATION_PERIOD_MS } from '../../limits.ts';
-import type { ExecutorState, Fleet } from '../workers/fleet.ts';
+import { type ExecutorState, type Fleet, hasRoom } from '../workers/fleet.ts';
 
 export interface PlacementRequest {
   readonly space?: SpaceId | undefined;
@@ -30,7 +30,7 @@ export interface PlacementRequest {
   readonly preferred?: ReadonlySet<WorkerId> | undefined;
   /** A worker to exclude. */
   readonly spared?: WorkerId | undefined;
-  /** The candidates; by default the free executors of this machine. */
+  /** The candidates; by default the free executors of this machine. Those with a full window are left out. */
   readonly among?: readonly ExecutorState[] | undefined;
 }
 
@@ -94,7 +94,8 @@ export const placeByLocality = (request: PlacementRequest, fleet: Fleet): Schedu
 
 function candidatesOf({ among, spared }: PlacementRequest, fleet: Fleet): readonly ExecutorState[] {
   const all = among ?? fleet.candidates();
-  return spared === undefined ? all : all.filter(({ worker }) => worker !== spared);
+  if (spared === undefined && all.every(hasRoom)) return all;
+  return all.filter((executor) => executor.worker !== spared && hasRoom(executor));
 }
 
 /** `undefined` without a recent report: the executor then counts as neither busy nor idle. */

@@ -82,8 +82,9 @@ export class Placer {
   /**
    * Chooses the attempt's executors and takes them until {@link release}. `undefined` if it has to wait.
    * @param isWaiting whether the attempt has been refused before
+   * @param workMs how long it is expected to hold the workers' threads
    */
-  place(invocation: Invocation, isWaiting: boolean): Placement | undefined {
+  place(invocation: Invocation, isWaiting: boolean, workMs: number): Placement | undefined {
     const needs = this.#needsOf(invocation, isWaiting);
     const placed = this.#choose(invocation, needs);
     if (placed === undefined) return undefined;
@@ -91,7 +92,16 @@ export class Placer {
     const { isAlone, isUntried } = needs;
     const placedUs = this.#options.ports.clock.nowUs();
     const { slicedStops } = this.#fleet;
-    const placement = { schedule, sliceMs, placedUs, isAlone, isUntried, slicedStops };
+    const reportsStart = this.#addToWindows(invocation, schedule, workMs);
+    const placement = {
+      schedule,
+      sliceMs,
+      placedUs,
+      isAlone,
+      isUntried,
+      reportsStart,
+      slicedStops,
+    };
     this.#occupy(invocation, placement, needs);
     return placement;
   }
@@ -100,7 +110,10 @@ export class Placer {
     const { id } = invocation;
     this.bulk.onEnded(invocation);
     this.shares.onEnded(invocation);
-    for (const { executor } of schedule.values()) this.#addLoad(executor, -1);
+    for (const { executor, worker } of schedule.values()) {
+      this.#fleet.worker(worker)?.window.remove(invocation.attempt);
+      this.#addLoad(executor, -1);
+    }
     if (sliceMs !== undefined) return;
     for (const worker of workersOf(schedule)) {
       this.#fleet.addUnsliced(worker, -1);
@@ -108,11 +121,9 @@ export class Placer {
     }
   }
 
-  /** The order in which waiting invocations get workers. */
-  inOrder(waiting: Iterable<Invocation>): readonly Invocation[] {
-    const rankOf = (one: Invocation): number =>
-      this.shares.rankOf(one, this.#options.history.isUntried(one.plan));
-    return [...waiting].toSorted((a, b) => rankOf(a) - rankOf(b));
+  /** Among the limited spaces, waiting invocations of a lower rank get a worker first. */
+  rankOf(invocation: Invocation): number {
+    return this.shares.rankOf(invocation, this.#options.history.isUntried(invocation.plan));
   }
 
   /** The limits that placement follows. Without room for a second worker, there is no pool to ration. */
@@ -148,7 +159,8 @@ export class Placer {
   #choose(invocation: Invocation, needs: Needs): Placed | undefined {
     const { place } = this.#options;
     if (place !== undefined) return place(invocation.id, invocation.attempt.number);
-    if (!this.#isWithinShares(invocation, needs)) return undefined;
+    if (needs.limits.isLimited && needs.isAlone && !this.shares.askToReserve(invocation))
+      return undefined;
     const { plan, request } = invocation;
     const schedule = this.remote.has(plan)
       ? this.remote.place(plan, {
@@ -158,11 +170,6 @@ export class Placer {
       : this.#onThisMachine(plan, request, needs);
     if (schedule === undefined) return undefined;
     return { schedule, sliceMs: this.#sliceFor(schedule, needs) };
-  }
-
-  #isWithinShares(invocation: Invocation, { limits, isAlone }: Needs): boolean {
-    if (!limits.isLimited) return true;
-    return isAlone ? this.shares.askToReserve(invocation) : this.shares.mayStart;
   }
 
   #onThisMachine(plan: Plan, request: Invocation['request'], needs: Needs): Schedule | undefined {
@@ -277,12 +284,25 @@ export class Placer {
     return least && (fleet.isIdle(least.id) || !this.mayGrow) ? least : undefined;
   }
 
+  /** Returns whether a window is full now. Fixed placements heed no windows. */
+  #addToWindows({ attempt }: Invocation, schedule: Schedule, workMs: number): boolean {
+    if (this.#options.place !== undefined) return false;
+    const workers = workersOf(schedule);
+    let isFull = false;
+    for (const worker of workers) {
+      const window = this.#fleet.worker(worker)?.window;
+      window?.add(attempt, workMs / workers.length);
+      isFull ||= window?.hasRoom === false;
+    }
+    return isFull;
+  }
+
   #occupy(invocation: Invocation, placement: Placement, needs: Needs): void {
     const { schedule, sliceMs, placedUs } = placement;
     const { limits, isAlone } = needs;
     for (const { executor } of schedule.values()) this.#addLoad(executor, 1);
     if (needs.isBulk) this.bulk.onPlaced(invocation, schedule);
-    if (limits.isLimited) this.shares.onPlaced(invocation, schedule, isAlone);
+    if (limits.isLimited && isAlone) this.shares.onReserved(invocation);
     if (sliceMs !== undefined) return;
     const workers = workersOf(schedule);
     for (const worker of workers) this.#fleet.addUnsliced(worker, 1);

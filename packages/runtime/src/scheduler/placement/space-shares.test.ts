@@ -66,12 +66,9 @@ test('[SPACE3] a deadline whose timer fires early does not give the attempt anot
 });
 
 test('[SPACE5] a crowd waits in the scheduler until the workers have got to the attempts before', () => {
-  const { scheduler, invoke, started, added } = startScheduler(2);
+  const { scheduler, invoke, started, added } = startScheduler(2, 6, { isSilent: true });
   expect(['a', 'b', 'c', 'd', 'e', 'f'].flatMap((space) => invoke(space))).toHaveLength(4);
-  for (const executor of ['w1/e1', 'w2/e1']) {
-    expect(started()).toEqual([]);
-    scheduler.receive({ type: 'scheduler.started', invocation: 'a', attempt: 1, executor });
-  }
+  scheduler.receive({ type: 'scheduler.started', invocation: 'a', attempt: 1, executor: 'w1/e1' });
   expect(started()).toMatchObject([{ invocation: 'e' }]);
   expect(added).toEqual([]);
 });

@@ -2,21 +2,14 @@
  * Bounds how much of the pool the limited spaces take together, and says who is served first. Each space
  * runs one invocation at a time, but there may be hundreds of spaces.
  */
-import type { ExecutorId, Failure, Schedule, SpaceId } from '@stormglass/core';
+import type { Failure, SpaceId } from '@stormglass/core';
 import type { Attempt } from '../state/attempt.ts';
 import type { Invocation } from '../state/invocation.ts';
-import { executorsOf } from '../state/placement.ts';
 
 /** Workers that limited spaces cannot reserve: one for short calls, one for a long call of `main`. */
 const UNRESERVED_WORKERS = 2;
 /** Workers for all the spaces together whose last invocation ran out of time. */
 const RUNAWAY_WORKERS_MAX = 2;
-
-/**
- * Attempts that may queue at the workers. Further ones wait in the scheduler, where they use up no running
- * time and stand in nobody's way.
- */
-const STARTING_MAX = 4;
 
 export class SpaceShares {
   readonly #workersMax: number;
@@ -24,18 +17,11 @@ export class SpaceShares {
   readonly #reserving = new Set<Invocation>();
   /** The attempts that have asked for one. */
   readonly #asking = new WeakSet<Attempt>();
-  /** Invocation → the executors that have not yet got to its time-sliced attempt. */
-  readonly #starting = new Map<Invocation, Set<ExecutorId>>();
   readonly #runaways = new Set<SpaceId | undefined>();
 
   /** @param workersMax the limit of the worker pool */
   constructor(workersMax: number) {
     this.#workersMax = workersMax;
-  }
-
-  /** Whether there is room for one more attempt that shares workers. */
-  get mayStart(): boolean {
-    return this.#starting.size < STARTING_MAX;
   }
 
   /** Whether there is room for a worker of the attempt's own. */
@@ -49,19 +35,11 @@ export class SpaceShares {
     return this.#asking.has(invocation.attempt) && this.#mayReserve(invocation);
   }
 
-  onPlaced(invocation: Invocation, schedule: Schedule, isAlone: boolean): void {
-    if (isAlone) this.#reserving.add(invocation);
-    else this.#starting.set(invocation, new Set(executorsOf(schedule)));
-  }
-
-  onStarted(invocation: Invocation, executor: ExecutorId): void {
-    const executors = this.#starting.get(invocation);
-    executors?.delete(executor);
-    if (executors?.size === 0) this.#starting.delete(invocation);
+  onReserved(invocation: Invocation): void {
+    this.#reserving.add(invocation);
   }
 
   onEnded(invocation: Invocation): void {
-    this.#starting.delete(invocation);
     this.#reserving.delete(invocation);
   }
 

@@ -18,7 +18,12 @@ import {
   succeed,
   topologicalOrder,
 } from '@stormglass/core';
-import { type RunLimits, runLimitsOf } from '../../limits.ts';
+import {
+  INVOCATION_TIMEOUT_MS_DEFAULT,
+  INVOCATION_TIMEOUT_MS_MAX,
+  type RunLimits,
+  runLimitsOf,
+} from '../../limits.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import type { Registries, Registry } from './registry.ts';
 
@@ -38,6 +43,8 @@ export interface Plan {
   readonly needs: ReadonlyMap<NodeId, Labels> | undefined;
   /** It is a DAG of `main`, and one of its functions has an objective. */
   readonly hasTimedNodes: boolean;
+  /** The time-out of an invocation that sets none. */
+  readonly timeoutMs: number;
   readonly sinks: readonly NodeId[];
   /** The nodes in topological order. */
   readonly order: readonly NodeId[];
@@ -121,10 +128,31 @@ export function makePlan(target: Target, registry: Registry, space?: SpaceId): R
       'dag' in target &&
       space === undefined &&
       definitions.values().some(({ objective }) => objective !== undefined),
+    timeoutMs:
+      dag.timeoutMs ?? timeNeeded(dag, order, (node) => planned.value.get(node)?.definition),
     sinks,
     order,
     start,
   });
+}
+
+/** What a run needs beside its functions' time, so that a function's own time-out comes first. */
+const TIMEOUT_MARGIN_MS = 5_000;
+
+/** The time in which every function on the longest path can use all of its own `timeoutMs`. */
+function timeNeeded(
+  { edges }: Dag,
+  order: readonly NodeId[],
+  definitionOf: (node: NodeId) => FunctionDefinition | undefined,
+): number {
+  const edgesInto = Map.groupBy(edges, ({ to }) => to);
+  const endsMs = new Map<NodeId, number>();
+  for (const node of order) {
+    const before = (edgesInto.get(node) ?? []).map(({ from }) => endsMs.get(from) ?? 0);
+    endsMs.set(node, Math.max(0, ...before) + (definitionOf(node)?.timeoutMs ?? 0));
+  }
+  const neededMs = Math.max(0, ...endsMs.values()) + TIMEOUT_MARGIN_MS;
+  return Math.min(Math.max(INVOCATION_TIMEOUT_MS_DEFAULT, neededMs), INVOCATION_TIMEOUT_MS_MAX);
 }
 
 function needsOf(

@@ -38,6 +38,8 @@ export interface Attempt {
   /** The time of the nodes that have reported, if their executors measure it. */
   readonly time: PathTime | undefined;
   readonly nodeTimes: NodeTimes | undefined;
+  /** The longest that storage has stalled one of its calls, by the replies to probes. */
+  readonly stalledUs: number;
   /** When its last commit began. */
   readonly committingUs: number | undefined;
   readonly results: SinkResults;
@@ -60,6 +62,7 @@ const newAttempt = (
   hasEffects: false,
   time: undefined,
   nodeTimes: undefined,
+  stalledUs: 0,
   committingUs: undefined,
   results: new SinkResults(plan.sinks),
   commits,

@@ -27,6 +27,9 @@ export interface Invocation extends InvocationTerms {
   readonly startedUs: number;
   /** The time that compactions have cost it, which its time-out does not count. */
   readonly pausedUs: number;
+  /** How long its attempts have waited before they were placed, and since when the current one has. */
+  readonly waitedUs: number;
+  readonly waitingSinceUs: number;
   /** A restart replaces it with a new object. */
   readonly attempt: Attempt;
   /** Restarts that do not count against the attempt limit, such as moves off a blocked worker. */
@@ -39,6 +42,8 @@ export interface Invocation extends InvocationTerms {
   readonly wasCutOff: boolean;
   /** A call of one of its attempts has blocked a worker's thread. */
   readonly hasComputed: boolean;
+  /** One of its attempts has been allowed a flush, a message or a request that may change something. */
+  readonly hasHadEffects: boolean;
   /** The gateway has had a `fetch` or `cloud.hmac` of it, and must hear of its end. */
   readonly hasOutbound: boolean;
   /** Keys that earlier attempts read in conflicting versions. */
@@ -63,19 +68,30 @@ export const openInvocation = (
   request,
   startedUs,
   pausedUs: 0,
+  waitedUs: 0,
+  waitingSinceUs: startedUs,
   attempt: firstAttempt(terms.plan),
   moves: 0,
   workers: NO_WORKERS,
   isSliced: false,
   wasCutOff: false,
   hasComputed: false,
+  hasHadEffects: false,
   hasOutbound: false,
   conflictKeys: NO_KEYS,
   minimumVersions: NO_DEPENDENCIES,
 });
 
-export const requestedDeadlineUs = ({ startedUs, pausedUs, timeoutMs }: Invocation): number =>
-  startedUs + pausedUs + timeoutMs * 1_000;
+/** Whether any of its attempts has been sent to a worker. */
+export const hasBegun = ({ workers }: Invocation): boolean => workers.length > 0;
+
+/** The time of an accepted invocation stands still while it waits. */
+export function requestedDeadlineUs(invocation: Invocation): number {
+  const { request, attempt, startedUs, pausedUs, waitedUs, timeoutMs } = invocation;
+  const deadlineUs = startedUs + pausedUs + timeoutMs * 1_000;
+  if (request.isAccepted !== true) return deadlineUs;
+  return attempt.state.status === 'waiting' ? Infinity : deadlineUs + waitedUs;
+}
 
 /** The running time that a space allows counts from the placement of each attempt. */
 export function deadlineUsOf(invocation: Invocation): number {

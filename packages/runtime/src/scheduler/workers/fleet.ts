@@ -12,6 +12,7 @@ import type {
   WorkerId,
 } from '@stormglass/core';
 import { BUSY_REPORT_TTL_MS } from '../../limits.ts';
+import { SendWindow } from './send-window.ts';
 
 export interface UtilisationReport {
   /** Share of time, 0 to 1. */
@@ -23,6 +24,8 @@ export interface UtilisationReport {
 export interface ExecutorState {
   readonly id: ExecutorId;
   readonly worker: WorkerId;
+  /** Its worker's. */
+  readonly window: SendWindow;
   /** Nodes placed here whose invocations are not over. */
   load: number;
   /** The latest utilisation report. */
@@ -71,6 +74,7 @@ export interface WorkerState {
   busyAtUs: number;
   computing: ComputingCall | undefined;
   reservation: Reservation | undefined;
+  readonly window: SendWindow;
   /** The number of attempts here that have no time slice. */
   unsliced: number;
   /** Function version → the value of `Fleet.slicedStops` when a time-sliced attempt of it was last stopped here. */
@@ -113,9 +117,11 @@ export class Fleet {
 
   join(worker: WorkerId, executors: readonly ExecutorId[], isExtra = false, lender?: Lender): void {
     this.leave(worker);
+    const window = new SendWindow();
     const states = executors.map((id) => ({
       id,
       worker,
+      window,
       load: 0,
       report: undefined,
       definitions: new Set<string>(),
@@ -130,6 +136,7 @@ export class Fleet {
       busyAtUs: -Infinity,
       computing: undefined,
       reservation: undefined,
+      window,
       unsliced: 0,
       slicedStops: new Map(),
       bulkAttempts: 0,
@@ -251,6 +258,16 @@ export class Fleet {
     return this.#currentAvailability().workers;
   }
 
+  /** Whether one of this machine's own workers could be sent an attempt. */
+  get hasRoom(): boolean {
+    return this.freeWorkers().some(hasRoom);
+  }
+
+  /** The number of workers, lent ones included. */
+  get total(): number {
+    return this.#workers.size;
+  }
+
   /** The number of unblocked workers. Unlike `freeWorkers`, it always includes suspected ones. */
   get untaken(): number {
     return this.#currentAvailability().untaken;
@@ -333,6 +350,8 @@ export class Fleet {
     return this.#workers.get(worker)?.executors.every(({ load }) => load === 0) ?? true;
   }
 }
+
+export const hasRoom = ({ window }: WorkerState | ExecutorState): boolean => window.hasRoom;
 
 export const isTaken = ({ computing, reservation }: WorkerState): boolean =>
   computing !== undefined || reservation !== undefined;

@@ -1,6 +1,6 @@
 /**
  * Applies the pool policy (`pool-size.ts`). The policy is evaluated on every change, and
- * periodically while a call has just begun to compute or extra workers exist.
+ * periodically while calls wait, a call has just begun to compute or extra workers exist.
  */
 import type { WorkerId } from '@stormglass/core';
 import type { Ports } from '../../ports/ports.ts';
@@ -30,6 +30,8 @@ export interface WorkerPoolOptions {
   readonly control: PoolControl;
   /** Invocations that wait for a worker. */
   readonly waiting: () => number;
+  /** Whether any invocation waits, also one that does not count in `waiting` yet. */
+  readonly hasQueue?: () => boolean;
   /** See {@link PoolSnapshot.isIdleWanted}. */
   readonly isIdleWanted?: () => boolean;
 }
@@ -115,10 +117,12 @@ export class WorkerPool {
   }
 
   #scheduleEvaluation({ workers }: PoolSnapshot): void {
-    const isComputing = workers.some(({ computingMs }) => computingMs > 0 && computingMs < 1_000);
+    const isChanging =
+      this.#options.hasQueue?.() === true ||
+      workers.some(({ computingMs }) => computingMs > 0 && computingMs < 1_000);
     const isMore = workers.some(({ isExtra }) => isExtra);
-    if (!isComputing && !isMore) return;
-    this.#evaluateAfter(isComputing ? TAKEN_MS : IDLE_EVALUATION_MS);
+    if (!isChanging && !isMore) return;
+    this.#evaluateAfter(isChanging ? TAKEN_MS : IDLE_EVALUATION_MS);
   }
 
   #evaluateAfter(delayMs: number): void {

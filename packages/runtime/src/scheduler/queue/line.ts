@@ -1,0 +1,118 @@
+/**
+ * What the run queue knows of one function or DAG: its calls that wait, what a call costs, and how many it may
+ * begin now. A worker's window bounds only the work that a call does at once. Two more bounds cover what it
+ * causes later: requests to storage, and computing after a wait.
+ */
+import type { PathTime } from '../../protocol/values/path-time.ts';
+import type { Plan } from '../registry/plan.ts';
+import type { Attempt } from '../state/attempt.ts';
+import type { Backlog } from './backlog.ts';
+import { RecentCount } from './recent-count.ts';
+
+/** The expected work of a call until one has ended. */
+const WORK_MS_UNKNOWN = 2;
+/** What a call costs its worker outside the function. */
+const OVERHEAD_MS = 0.1;
+/** The expected work follows about this many calls. */
+const WORK_CALLS = 4;
+/** So many calls may depend on storage at once, however slow it is. */
+const IN_STORAGE_MIN = 32;
+/** Beyond that, as many may as storage has finished in this time, which thereby bounds their wait there. */
+const STORAGE_WAIT_MS = 250;
+/** How far calls that compute after a wait may run ahead of the workers' pace. */
+const PACE_LEAD_MS = 100;
+
+/** Those who take turns at the workers. Of two, the one that has been given less work goes first. */
+export interface Share {
+  usedMs: number;
+}
+
+export class Line {
+  /** Of the first call. Later calls may have newer plans of the same target. */
+  readonly plan: Plan;
+  readonly isAccepted: boolean;
+  readonly share: Share;
+  /** Its invocations that have not been answered, waiting or not. */
+  underWay = 0;
+  /** Absent while no call waits. */
+  backlog: Backlog | undefined;
+  #workMs = WORK_MS_UNKNOWN;
+  #hasResult = false;
+  /** Whether the last call waited for storage, and whether any has waited for something else. */
+  #usesStorage = false;
+  #waitsOutside = false;
+  readonly #inStorage = new WeakSet<Attempt>();
+  #inStorageCount = 0;
+  readonly #stored = new RecentCount(STORAGE_WAIT_MS);
+  /** The work by which calls are paced; 0 if the last one did all its work at once. */
+  #pacedMs = 0;
+  #dueMs = -Infinity;
+
+  constructor(plan: Plan, isAccepted: boolean, share: Share) {
+    this.plan = plan;
+    this.isAccepted = isAccepted;
+    this.share = share;
+  }
+
+  /** How long the next call is expected to hold a worker's thread. */
+  get workMs(): number {
+    return Math.max(this.plan.limits.workMsMin, this.#workMs);
+  }
+
+  get isPaced(): boolean {
+    return this.#pacedMs > 0;
+  }
+
+  /** When the next call may begin. */
+  get dueMs(): number {
+    return this.#dueMs - PACE_LEAD_MS;
+  }
+
+  /** Whether further calls would only wait for storage. */
+  isHeldByStorage(nowMs: number): boolean {
+    return this.#inStorageCount >= IN_STORAGE_MIN && this.#inStorageCount >= this.#stored.at(nowMs);
+  }
+
+  onBegun(attempt: Attempt, nowMs: number, workers: number): void {
+    this.backlog?.noteBegun(nowMs);
+    // Calls that sleep or fetch may do so by the thousand, so they count only once they commit.
+    if (this.#usesStorage && !this.#waitsOutside) this.enterStorage(attempt);
+    if (this.#pacedMs > 0) this.#dueMs = Math.max(this.#dueMs, nowMs) + this.#pacedMs / workers;
+  }
+
+  /** Until the first result, each call that turns out to wait lets more of its kind through. */
+  onSuspended(): void {
+    if (!this.#hasResult) this.#workMs = Math.max(OVERHEAD_MS, this.#workMs / 2);
+  }
+
+  onComputing(forMs: number): void {
+    this.#hasResult = true;
+    this.#workMs = Math.max(this.#workMs, forMs);
+  }
+
+  /** @param time absent if the host measures nothing */
+  onResult(time: PathTime | undefined, commits: boolean): void {
+    const [, readingUs = 0, storingUs = 0, outsideUs = 0, workUs = 0] = time ?? [];
+    const workMs = workUs / 1_000 + OVERHEAD_MS;
+    this.#workMs += (workMs - this.#workMs) / (this.#hasResult ? WORK_CALLS : 1);
+    this.#hasResult = true;
+    this.#usesStorage = time !== undefined && (commits || readingUs + storingUs > 0);
+    this.#waitsOutside ||= outsideUs > 0;
+    // The lesser of the two, so that one long call does not slow the short ones after it.
+    this.#pacedMs = readingUs + storingUs + outsideUs > 0 ? Math.min(workMs, this.#workMs) : 0;
+    if (this.#pacedMs === 0) this.#dueMs = -Infinity;
+  }
+
+  enterStorage(attempt: Attempt): void {
+    if (this.#inStorage.has(attempt)) return;
+    this.#inStorage.add(attempt);
+    this.#inStorageCount += 1;
+  }
+
+  /** @param doneAtMs absent if the attempt has turned out to wait for something else */
+  leaveStorage(attempt: Attempt, doneAtMs?: number): void {
+    if (this.#inStorageCount === 0 || !this.#inStorage.delete(attempt)) return;
+    this.#inStorageCount -= 1;
+    if (doneAtMs !== undefined) this.#stored.add(doneAtMs);
+  }
+}

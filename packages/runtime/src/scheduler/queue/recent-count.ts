@@ -1,0 +1,32 @@
+/**
+ * Counts the events of a sliding span of time, in constant space. It keeps the counts of two fixed periods, and
+ * takes the events of the older one to be evenly spread.
+ */
+export class RecentCount {
+  readonly #spanMs: number;
+  #sinceMs = -Infinity;
+  #current = 0;
+  #previous = 0;
+
+  constructor(spanMs: number) {
+    this.#spanMs = spanMs;
+  }
+
+  add(nowMs: number): void {
+    this.#advance(nowMs);
+    this.#current += 1;
+  }
+
+  at(nowMs: number): number {
+    this.#advance(nowMs);
+    return this.#current + this.#previous * (1 - (nowMs - this.#sinceMs) / this.#spanMs);
+  }
+
+  #advance(nowMs: number): void {
+    if (nowMs < this.#sinceMs + this.#spanMs) return;
+    const follows = nowMs < this.#sinceMs + 2 * this.#spanMs;
+    this.#previous = follows ? this.#current : 0;
+    this.#current = 0;
+    this.#sinceMs = follows ? this.#sinceMs + this.#spanMs : nowMs;
+  }
+}

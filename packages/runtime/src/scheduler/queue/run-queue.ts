@@ -1,0 +1,194 @@
+/**
+ * The one place where invocations wait for a worker (docs/adr/0030-one-run-queue.md). Each function or DAG has a
+ * line for its calls, and another for its accepted invocations. The lines take turns by start-time fair
+ * queueing: the one that has been given the least work goes first. All limited spaces have one share together.
+ */
+import { SLICE_MS } from '../../limits.ts';
+import type { Ports } from '../../ports/ports.ts';
+import type { Cancel } from '../../ports/timers.ts';
+import type { Plan } from '../registry/plan.ts';
+import type { Invocation } from '../state/invocation.ts';
+import { Backlog } from './backlog.ts';
+import { Line, type Share } from './line.ts';
+
+/** So many calls of a line are tried, because a short one may run while the long ones before it cannot. */
+const LOOKAHEAD_MAX = 64;
+
+export interface RunQueueOptions {
+  readonly ports: Pick<Ports, 'clock' | 'timers'>;
+  /** How long a call may expect to wait while an overload lasts. */
+  readonly queueMs: number;
+  /** Whether any worker could be sent an attempt. */
+  readonly hasRoom: () => boolean;
+  /** Orders the lines of one share. The lower rank goes first. */
+  readonly rankOf: (invocation: Invocation) => number;
+  /** Tries to begin a waiting invocation. It has succeeded if the invocation has left the queue. */
+  readonly begin: (invocation: Invocation) => void;
+}
+
+/** A line in which calls wait. */
+export interface WaitingLine {
+  readonly line: Line;
+  readonly backlog: Backlog;
+  readonly first: Invocation;
+}
+
+export class RunQueue {
+  readonly #options: RunQueueOptions;
+  readonly #ofCalls = new WeakMap<Plan, Line>();
+  readonly #ofAccepted = new WeakMap<Plan, Line>();
+  /** The lines in which calls wait. */
+  readonly #lines = new Set<Line>();
+  readonly #spaces: Share = { usedMs: 0 };
+  /** The work that the share whose turn it was last had been given by then. */
+  #virtualMs = 0;
+  #size = 0;
+  /** Beginning an attempt may end another, which asks for a further pass. */
+  #isPassDue = false;
+  #isInPass = false;
+  #wake: { readonly atMs: number; readonly cancel: Cancel } | undefined;
+
+  constructor(options: RunQueueOptions) {
+    this.#options = options;
+  }
+
+  get size(): number {
+    return this.#size;
+  }
+
+  get #nowMs(): number {
+    return this.#options.ports.clock.nowUs() / 1_000;
+  }
+
+  close(): void {
+    this.#wake?.cancel();
+  }
+
+  lineOf({ plan, request }: Pick<Invocation, 'plan' | 'request'>): Line {
+    const isAccepted = request.isAccepted === true;
+    const byPlan = isAccepted ? this.#ofAccepted : this.#ofCalls;
+    return byPlan.get(plan) ?? this.#open(plan, isAccepted, byPlan);
+  }
+
+  /** Every deployment renews all plans, which must not end an overload's refusals. */
+  #open(plan: Plan, isAccepted: boolean, byPlan: WeakMap<Plan, Line>): Line {
+    const isSame = (one: Line): boolean =>
+      one.isAccepted === isAccepted &&
+      one.plan.space === plan.space &&
+      one.plan.label === plan.label;
+    const share = plan.limits.isLimited ? this.#spaces : { usedMs: 0 };
+    const line = this.#lines.values().find(isSame) ?? new Line(plan, isAccepted, share);
+    byPlan.set(plan, line);
+    return line;
+  }
+
+  lines(): WaitingLine[] {
+    return [...this.#lines].flatMap((line) => {
+      const { backlog } = line;
+      const first = backlog?.calls().next().value;
+      return backlog === undefined || first === undefined ? [] : { line, backlog, first };
+    });
+  }
+
+  calls(): readonly Invocation[] {
+    return this.lines().flatMap(({ backlog }) => [...backlog.calls()]);
+  }
+
+  has(invocation: Invocation): boolean {
+    return this.#size > 0 && this.lineOf(invocation).backlog?.has(invocation) === true;
+  }
+
+  /**
+   * Whether a call that is not in the queue may try to begin. While a line is paced, its turn may have come a
+   * moment before the queue wakes, and that turn belongs to its first call.
+   */
+  mayPass(line: Line): boolean {
+    return (
+      (line.backlog === undefined || !line.isPaced || this.#wake === undefined) &&
+      this.#mayBegin(line)
+    );
+  }
+
+  /** Whether the line's own bounds let a call begin now. If only time is missing, the queue wakes for it. */
+  #mayBegin(line: Line): boolean {
+    const nowMs = this.#nowMs;
+    if (line.isHeldByStorage(nowMs)) return false;
+    if (line.dueMs > nowMs) this.#wakeAt(line.dueMs);
+    return line.dueMs <= nowMs;
+  }
+
+  add(invocation: Invocation): void {
+    const line = this.lineOf(invocation);
+    if (line.backlog === undefined) {
+      line.backlog = new Backlog(this.#options.queueMs, this.#nowMs);
+      this.#lines.add(line);
+      // A share saves nothing up while it is idle, and keeps little of an old debt.
+      const { share } = line;
+      share.usedMs = Math.min(Math.max(share.usedMs, this.#virtualMs), this.#virtualMs + SLICE_MS);
+    }
+    line.backlog.add(invocation);
+    this.#size += 1;
+  }
+
+  delete(invocation: Invocation): void {
+    if (this.#size === 0) return;
+    const line = this.lineOf(invocation);
+    if (line.backlog?.delete(invocation) !== true) return;
+    this.#size -= 1;
+    if (line.backlog.size > 0) return;
+    line.backlog = undefined;
+    this.#lines.delete(line);
+  }
+
+  /** Begins waiting invocations until the workers are full. Call whenever one of them may have become due. */
+  dispatch(): void {
+    if (this.#size === 0) return;
+    this.#isPassDue = true;
+    if (this.#isInPass) return;
+    this.#isInPass = true;
+    try {
+      while (this.#isPassDue) this.#makePass();
+    } finally {
+      this.#isInPass = false;
+    }
+  }
+
+  #makePass(): void {
+    const { hasRoom, rankOf } = this.#options;
+    this.#isPassDue = false;
+    if (!hasRoom()) return;
+    const turns = this.lines().map(({ line, first }) => ({ line, rank: rankOf(first) }));
+    const sort = (): unknown =>
+      turns.sort((a, b) => a.line.share.usedMs - b.line.share.usedMs || a.rank - b.rank);
+    sort();
+    for (let [turn] = turns; turn !== undefined && hasRoom(); [turn] = turns) {
+      const { line } = turn;
+      if (this.#beginOneOf(line)) {
+        this.#virtualMs = Math.max(this.#virtualMs, line.share.usedMs);
+        line.share.usedMs = this.#virtualMs + line.workMs;
+        sort();
+      } else turns.shift();
+    }
+  }
+
+  #beginOneOf(line: Line): boolean {
+    if (line.backlog === undefined || !this.#mayBegin(line)) return false;
+    return line.backlog
+      .calls()
+      .take(LOOKAHEAD_MAX)
+      .some((invocation) => {
+        this.#options.begin(invocation);
+        return !this.has(invocation);
+      });
+  }
+
+  #wakeAt(atMs: number): void {
+    if (this.#wake !== undefined && this.#wake.atMs <= atMs) return;
+    this.#wake?.cancel();
+    const cancel = this.#options.ports.timers.after(Math.ceil(atMs - this.#nowMs), () => {
+      this.#wake = undefined;
+      this.dispatch();
+    });
+    this.#wake = { atMs, cancel };
+  }
+}

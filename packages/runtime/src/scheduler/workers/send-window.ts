@@ -1,0 +1,53 @@
+/**
+ * The work that a worker has been sent and has not begun. Like a link's send window it bounds what may be on
+ * its way, so that calls wait in the scheduler, which can reorder or refuse them (docs/adr/0030-one-run-queue.md).
+ */
+import { WINDOW_MS } from '../../limits.ts';
+import type { Attempt } from '../state/attempt.ts';
+
+interface Sent {
+  readonly attempt: Attempt;
+  readonly workMs: number;
+}
+
+export class SendWindow {
+  /** In the order in which the worker gets them. */
+  readonly #sent: Sent[] = [];
+  #workMs = 0;
+
+  /** An empty window takes an attempt of any length. */
+  get hasRoom(): boolean {
+    return this.#workMs < WINDOW_MS;
+  }
+
+  has(attempt: Attempt): boolean {
+    return this.#indexOf(attempt) !== -1;
+  }
+
+  add(attempt: Attempt, workMs: number): void {
+    this.#sent.push({ attempt, workMs });
+    this.#workMs += workMs;
+  }
+
+  /** The worker has got to the attempt, and so to all that were sent before it. */
+  acknowledge(attempt: Attempt): void {
+    this.#drop(0, this.#indexOf(attempt) + 1);
+  }
+
+  /** The attempt has ended, which says nothing about the others. */
+  remove(attempt: Attempt): void {
+    const index = this.#indexOf(attempt);
+    if (index !== -1) this.#drop(index, 1);
+  }
+
+  #indexOf(attempt: Attempt): number {
+    return this.#sent.findIndex((sent) => sent.attempt === attempt);
+  }
+
+  #drop(from: number, count: number): void {
+    if (count === 0) return;
+    for (const { workMs } of this.#sent.splice(from, count)) this.#workMs -= workMs;
+    // Rounding errors must not add up.
+    if (this.#sent.length === 0) this.#workMs = 0;
+  }
+}
