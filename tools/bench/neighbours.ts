@@ -24,6 +24,7 @@ const functions = {
   replace: 'async (key, cloud) => { await cloud.put(key, ((await cloud.get(key)) ?? 0) + 1) }',
   compute: '(ms) => { for (const end = Date.now() + ms; Date.now() < end; ); }',
   poll: 'async (cloud) => { for (;;) await cloud.get("absent") }',
+  hoard: '() => { for (const all = []; ; ) all.push(new Array(100_000).fill(0.5)) }',
   echo: '(value) => value',
   text: '(length) => "v".repeat(length)',
   putMany: `async (from, count, length, cloud) => {
@@ -64,6 +65,10 @@ function expectTimeout(error: unknown): void {
   if (!(error instanceof RequestError && error.status === 504)) throw error;
 }
 
+function expectFailure(error: unknown): void {
+  if (!(error instanceof RequestError)) throw error;
+}
+
 const putKeys = ({ invoke }: Caller, batch: number, session?: string): Promise<Invoked> =>
   invoke('putMany', { from: batch * 10_000, count: 10_000, length: 10 }, session);
 
@@ -94,6 +99,20 @@ const loads: readonly Load[] = [
     name: 'four endless loops that read',
     run: ({ api }) =>
       atOnce(4, () => api.invoke('poll', {}, { timeoutMs: 6_000 }).catch(expectTimeout)),
+  },
+  {
+    name: 'loops, and memory that runs out',
+    prepare: async ({ api }) => {
+      await api.register({ loop: '() => { for (;;); }' }, { timeoutMs: 500 });
+      await api.register({ hoard: functions.hoard }, { memoryMb: 64 });
+    },
+    run: ({ api }) => {
+      const untilMs = performance.now() + 6_000;
+      return atOnce(4, async (caller) => {
+        while (performance.now() < untilMs)
+          await api.invoke(caller % 2 === 0 ? 'loop' : 'hoard', {}).catch(expectFailure);
+      });
+    },
   },
   { name: 'a call puts 10,000 keys', run: (caller) => repeat(3, () => putKeys(caller, 0)) },
   {

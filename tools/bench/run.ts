@@ -13,6 +13,7 @@ import { measureSpaces } from './spaces.ts';
 import { fillStormglass, originFor, requests } from './workloads.ts';
 import { measureNeighbours } from './neighbours.ts';
 import { reportLatency, measureLatency } from './one-client.ts';
+import { measureOverload } from './overload.ts';
 import { measureRatios } from './ratios.ts';
 import { measureRetwis } from './retwis.ts';
 import { startContestant, startStormglass } from './server-process.ts';
@@ -59,6 +60,10 @@ const benches: ReadonlyMap<string, Bench> = new Map([
   ],
   ['retwis', { does: 'a small social network, causal beside lww', run: measureRetwis }],
   ['neighbours', { does: 'small requests beside large and long calls', run: measureNeighbours }],
+  [
+    'overload',
+    { does: 'four and ten times the calls that a server can run', run: measureOverload },
+  ],
   ['spaces', { does: '200 spaces, and waiting beside endless loops', run: measureSpaces }],
   ['cluster', { does: 'one and three machines on PostgreSQL, and a kill', run: measureCluster }],
   ['growth', { does: 'cost, memory and metadata over ten minutes', run: measureGrowth }],

@@ -99,6 +99,8 @@ export interface AppDependencies {
   readonly timers?: Pick<Timers, 'after'>;
   /** The variable `WORKERS`; by default the workers that there are. */
   readonly workers?: number | undefined;
+  /** `QUEUE_MS`. */
+  readonly queueMs?: number | undefined;
   /** By default the system's. */
   readonly scalingClock?: ScalingClock | undefined;
   /** Given if the caller lets it count the events; see {@link countEvents}. */

@@ -113,6 +113,19 @@ test('retries repeat one idempotency key and one body; the next call has a new k
   expect(await requests[2]!.json()).toEqual({ arguments: { x: 1 } });
 });
 
+test.each([
+  ['seconds', () => '3'],
+  ['a date', () => new Date(Date.now() + 4_000).toUTCString()],
+])('a retry waits as long as Retry-After says in %s', async (_, header) => {
+  const refusal = problem('overloaded', 503);
+  refusal.headers.set('retry-after', header());
+  const requests = stubFetch(refusal, invoked('a'));
+  const pending = invokeFunction(withRetries(client), 'f');
+  await vi.advanceTimersByTimeAsync(2_999);
+  expect(requests).toHaveLength(1);
+  expect((await settled(pending)).ok).toBe(true);
+});
+
 test('lasting failures, and writes that the server does not deduplicate, are not retried', async () => {
   const requests = stubFetch(problem('function-failed', 422));
   await invokeFunction(withRetries(client), 'f');

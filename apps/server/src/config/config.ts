@@ -4,6 +4,7 @@
 import { isIP } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { LABEL_PATTERN, type Labels, WORKERS_PER_MACHINE_MAX } from '@stormglass/core';
+import { QUEUE_MS_DEFAULT } from '@stormglass/runtime';
 import * as z from 'zod';
 import {
   bare,
@@ -34,7 +35,7 @@ const WORKERS_LIMIT = 64;
 const EXTRA_WORKERS = 8;
 const EXECUTORS_MAX = 64;
 const HISTORY_MB_MAX = 1024 * 1024;
-export const QUEUE_MS_DEFAULT, STORAGE_NODES_DEFAULT = 2;
+export const STORAGE_NODES_DEFAULT = 2;
 const HOT_KEY_WRITES_DEFAULT = 500;
 const STORAGE_NODES_MAX = 64;
 const STORAGE_MEMORY_MB_MIN = 16;

@@ -6,6 +6,7 @@ import { fail, type Result, succeed } from '@stormglass/core';
 import { identifyRequest, type RequestIdentity } from '@stormglass/runtime';
 import { ENDPOINT_HEADER } from '../forwarding/destination.ts';
 import type { BodyCodec } from '../http/body-codec.ts';
+import { onCloseOf } from '../http/on-close.ts';
 import { type Content, type ContentToRead, keyOf } from '../http/read-content.ts';
 import { inTraceOf } from '../invocations/invocation-service.ts';
 import { fillPorts, type Port, type PortValues } from '../triggers/ports.ts';
@@ -117,6 +118,14 @@ export async function callEndpoint(
 ): Promise<void> {
   const { headers, httpVersion } = response.req;
   const { triggers, cluster, invocations } = address.services;
+  const { kind, name: called } = route.trigger.target;
+  const refusal = invocations.refusalOfUnread(
+    kind === 'dag' ? { dag: called } : { function: called },
+  );
+  if (refusal !== undefined) {
+    refuseRequest(response, refusal);
+    return;
+  }
   const bytes = await receiveBody(response, cluster);
   // The trigger may have been deleted or disabled while the body arrived.
   if (triggers.get(route.trigger.name)?.enabled !== true) {
@@ -143,7 +152,9 @@ export async function callEndpoint(
   // A repeated request gets the first response even if it could not run itself.
   const bound = inTraceOf(headers['traceparent'], content.ok ? bind(content.value) : content);
   const submitted = identity.ok
-    ? await address.use(() => invocations.submit(bound, identity.value, false))
+    ? await address.use(() =>
+        invocations.submit(bound, identity.value, false, { onClose: onCloseOf(response.req) }),
+      )
     : fail(identity.failure);
   if (!submitted.ok) refuseRequest(response, submitted.failure);
   else if ('answer' in submitted.value)

@@ -9,7 +9,7 @@ import { fail, type Result, succeed } from '@stormglass/core';
 import { isWildcard } from '../access/network-addresses.ts';
 import { isLoopback } from '../config/config.ts';
 import { ENDPOINT_HEADER } from '../forwarding/destination.ts';
-import { createServer, KEEP_ALIVE_MS } from '../http/node-http.ts';
+import { createServer, KEEP_ALIVE_MS, LISTEN_BACKLOG } from '../http/node-http.ts';
 import { publicOriginOf } from '../http/public-address.ts';
 import { onClientError } from '../plugins/problems.ts';
 import type { EndpointsAccess } from '../triggers/endpoints-access.ts';
@@ -113,7 +113,8 @@ export class EndpointsPort implements EndpointsAccess {
     const { host, port, openFront } = this.#options;
     if (this.#isClosed) return fail({ type: 'unavailable', detail: 'The server is stopping.' });
     try {
-      if (!this.server.listening) await once(this.server.listen({ host, port }), 'listening');
+      if (!this.server.listening)
+        await once(this.server.listen({ host, port, backlog: LISTEN_BACKLOG }), 'listening');
     } catch (error) {
       const detail =
         `Port ${port} cannot be opened for HTTP endpoints: ${reasonOf(error)}. ` +

@@ -8,6 +8,7 @@ import type * as z from 'zod';
 import { refuse, sendAnswer, type HttpAnswer } from './answer.ts';
 import type { BodyCodec } from './body-codec.ts';
 import type { EndpointDescription } from './endpoint-description.ts';
+import { type OnClose, onCloseOf } from './on-close.ts';
 import { parseQuery, type QuerySchema } from './parse-query.ts';
 import { conditionalRead } from './preconditions.ts';
 import { schemaProblem } from './problem-document.ts';
@@ -28,7 +29,7 @@ export interface EndpointInput {
   readonly header: (name: string) => string | undefined;
   readonly headers: FastifyRequest['headers'];
   /** Calls back when the client disconnects. Returns a function that removes the listener. */
-  readonly onClose: (listener: () => void) => () => void;
+  readonly onClose: OnClose;
 }
 
 export interface Endpoint extends EndpointDescription {
@@ -72,11 +73,7 @@ function inputOf(request: FastifyRequest): EndpointInput {
     bodyDigests: request.bodyDigests ?? NO_DIGESTS,
     header: (name) => headerOf(request, name),
     headers: request.headers,
-    onClose: (listener) => {
-      const { socket } = request.raw;
-      socket.once('close', listener);
-      return () => socket.off('close', listener);
-    },
+    onClose: onCloseOf(request.raw),
   };
 }
 
@@ -113,6 +110,7 @@ export function bodyEndpoint<Body>(
     readonly body: z.ZodType<Body>;
     /** Names the parameters; `handle` reads their values from `rawQuery`, with `parseQuery`. */
     readonly query?: QuerySchema;
+    readonly refusalOf?: Endpoint['refusalOf'];
     readonly handle: (input: EndpointInput, body: Body) => Handled;
   },
 ): Endpoint {

@@ -34,6 +34,7 @@ import { type InvocationTarget, parseProgram, type Program } from '../catalog/pr
 import type { Cluster } from '../cluster/cluster.ts';
 import { boundsOf } from '../cluster/space-bounds.ts';
 import type { RunHistory } from '../history/history.ts';
+import type { OnClose } from '../http/on-close.ts';
 import { traceparentOf } from '../http/traceparent.ts';
 import type { Assigner } from './assigner.ts';
 import type { AcceptedInvocation, DurableQueue } from './durable-queue.ts';
@@ -63,6 +64,8 @@ interface SubmitOptions {
   readonly id?: InvocationId;
   /** Entries of `ownStore` that become durable together with the request, if it is accepted under `id`. */
   readonly savedWith?: readonly StoreEntry[];
+  /** A synchronous call whose caller hangs up before it has begun is dropped. */
+  readonly onClose?: OnClose;
 }
 
 /** Lets the run continue the OpenTelemetry trace that the request's header `traceparent` names. */
@@ -82,6 +85,8 @@ export type Submission =
 /** Assigned when an invocation arrives. An accepted invocation keeps it over a restart. */
 type Arrival = Pick<InvocationRecord, 'id' | 'startedAtMs' | 'ordinal' | 'program'>;
 
+type RefusalOf = (target: InvocationRequest['target']) => Failure | undefined;
+
 interface ServiceDependencies {
   readonly cluster: Cluster;
   readonly queue: DurableQueue;
@@ -95,9 +100,9 @@ interface ServiceDependencies {
   readonly nowMs: () => number;
   readonly onBug: (error: unknown) => void;
   /** The refusal of a call above the rate of an SLA that is missed. Only `main` has SLAs. */
-  readonly refusalBySla?:
-    | ((target: InvocationRequest['target']) => Failure | undefined)
-    | undefined;
+  readonly refusalBySla?: RefusalOf | undefined;
+  /** The refusal of a call while the event loop lags. Only the calls of `main` can be so many. */
+  readonly refusalByLag?: RefusalOf | undefined;
   /** `isAccepted`: the invocation was answered with 202. */
   readonly onSettled: (record: InvocationRecord, isAccepted: boolean) => void;
 }
@@ -117,6 +122,10 @@ const BUG: Failure = {
 
 const nameOf = (target: InvocationTarget): InvocationRequest['target'] =>
   target.kind === 'dag' ? { dag: target.dag.name } : { function: target.name };
+
+/** The scheduler had no room for the call. Nine calls in ten may end so, and none of them leaves a run. */
+const isRefusal = (answer: InvocationAnswer): answer is InvocationAnswer & { failure: Failure } =>
+  answer.attempts === 0 && answer.failure?.type === 'overloaded';
 
 const ORDINAL_EPOCH_MS = Date.UTC(2020, 0);
 /** In a cluster, an ordinal modulo this is its machine's number, or 0 on the controller: none repeats. */
@@ -167,10 +176,9 @@ export class InvocationService {
     options?: SubmitOptions,
   ): Promise<Result<Submission>> {
     const id = options?.id ?? this.newId();
-    const savedWith = options?.savedWith;
-    if (identity === undefined) return this.#run(bound, id, undefined, isAsync, savedWith);
+    if (identity === undefined) return this.#run(bound, id, undefined, isAsync, options);
     return this.#deps.cluster.gateway.idempotency.runOnce<Submission>(identity, id, {
-      run: () => this.#run(bound, id, identity, isAsync, savedWith),
+      run: () => this.#run(bound, id, identity, isAsync, options),
       replay: (answer) => ({
         status: 'replayed',
         answer: this.#forClient(answer.invocation, answer),
@@ -185,6 +193,11 @@ export class InvocationService {
               )
           : undefined,
     });
+  }
+
+  /** Ask once for each synchronous call, before its body is read. */
+  refusalOfUnread(target: InvocationRequest['target']): Failure | undefined {
+    return this.#deps.refusalByLag?.(target);
   }
 
   newId(): InvocationId {
@@ -258,7 +271,7 @@ export class InvocationService {
     id: InvocationId,
     identity: RequestIdentity | undefined,
     isAsync: boolean,
-    savedWith: SubmitOptions['savedWith'],
+    { savedWith, onClose }: SubmitOptions = {},
   ): Promise<Result<Submission>> {
     // A schedule, whose mark is saved with the request, has no caller who could try again.
     const refusal =
@@ -273,7 +286,14 @@ export class InvocationService {
     const request = admitted.value;
     const arrival = this.#arrive(id, request);
     if (!isAsync) {
-      const answer = await this.#start(request, arrival, identity);
+      const started = this.#start(request, arrival, identity);
+      const stopListening = onClose?.(() => {
+        // A duplicate of the request may have been answered with 202.
+        if (!this.#queue.has(id)) this.#deps.cluster.gateway.abandon(id);
+      });
+      const answer = await started;
+      stopListening?.();
+      if (isRefusal(answer)) return fail(answer.failure);
       return succeed({ status: answer.invocation === id ? 'ended' : 'replayed', answer });
     }
     // The identity keeps a restart from running the invocation a second time.
@@ -365,6 +385,11 @@ export class InvocationService {
       this.#deps.onBug(error);
       queue.dispatch();
       answer = failedAnswer(record, BUG);
+    }
+    if (isRefusal(answer) && !queue.has(id)) {
+      this.#records.delete(id);
+      this.#pending.delete(id);
+      return answer;
     }
     const ended = this.#end(this.#tracked(id), answer, first !== undefined);
     this.#pending.delete(id);

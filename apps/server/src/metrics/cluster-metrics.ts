@@ -41,6 +41,7 @@ export function clusterMetrics(status: ClusterStatus, acceptedWaiting: number): 
       'Placed on workers, or committing.',
       underWay - waiting,
     ),
+    gauge('stormglass_invocations_waiting', "In the scheduler's queue, for a worker.", waiting),
     gauge(
       'stormglass_invocations_queued',
       'Waiting for a worker or for their turn.',

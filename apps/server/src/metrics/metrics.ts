@@ -107,6 +107,11 @@ export class Metrics {
         this.#attempts,
       ),
       counter('stormglass_invocation_failures_total', 'By problem type.', this.#failures.samples()),
+      counter(
+        'stormglass_invocations_refused_total',
+        'Calls answered with overloaded, by what had no room for them.',
+        Object.entries(this.scaling?.refused ?? {}).map(([reason, count]) => [{ reason }, count]),
+      ),
       this.#named('dag', 'Invocations of a DAG'),
       this.#named('function', 'Invocations of a function, and of DAGs that use it'),
       counter(

@@ -80,7 +80,9 @@ function inSpace(
     ],
     refusalOf: (request) => {
       const admitted = isOwnerInMain(request) ? undefined : admit(request);
-      return admitted?.ok === false ? admitted.problem : undefined;
+      if (admitted?.ok === false) return admitted.problem;
+      const isInMain = admitted === undefined || admitted.space === spaces.main;
+      return isInMain ? ofMain.refusalOf?.(request) : undefined;
     },
     run: (request) => (isOwnerInMain(request) ? ofMain.run(request) : run(request)),
   };

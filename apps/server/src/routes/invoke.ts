@@ -19,7 +19,7 @@ import {
 import type { ArgumentMap, InvocationAnswer } from '@stormglass/runtime';
 import type { InvocationTarget } from '../catalog/program.ts';
 import { type HttpAnswer, jsonText, refuse, refuseFailure } from '../http/answer.ts';
-import { bodyEndpoint, type Endpoint, type EndpointInput } from '../http/endpoint.ts';
+import { bodyEndpoint, type Endpoint, type EndpointInput, paramOf } from '../http/endpoint.ts';
 import { hasPreference } from '../http/header-list.ts';
 import {
   idempotencyHeader,
@@ -87,8 +87,21 @@ function invoke(
   if (!identity.ok) return refuseFailure(identity.failure);
   const isAsync = hasPreference(input.header('prefer'), 'respond-async');
   const request = inTraceOf(input.header('traceparent'), bound);
-  return invocations.submit(request, identity.value, isAsync).then(httpAnswerOf);
+  return invocations
+    .submit(request, identity.value, isAsync, { onClose: input.onClose })
+    .then(httpAnswerOf);
 }
+
+const refusalOfUnread =
+  ({ invocations }: MachineContext, kind: InvocationTarget['kind']): Endpoint['refusalOf'] =>
+  (request) => {
+    if (hasPreference(request.headers['prefer']?.toString(), 'respond-async')) return undefined;
+    const name = paramOf(request, 'name');
+    const failure = invocations.refusalOfUnread(
+      kind === 'dag' ? { dag: name } : { function: name },
+    );
+    return failure && problemOf(failure);
+  };
 
 const requestOf = (
   target: InvocationTarget,
@@ -194,6 +207,7 @@ export function invokeRoutes(context: MachineContext): readonly Endpoint[] {
       valuePath: ['arguments', '*', '*'],
       answers,
       problems: ['dag-not-found', ...problems],
+      refusalOf: refusalOfUnread(context, 'dag'),
       handle: (input, body) => {
         const name = input.param('name');
         const bound = bindDag(context, name, input.rawBody, body);
@@ -211,6 +225,7 @@ export function invokeRoutes(context: MachineContext): readonly Endpoint[] {
       valuePath: ['arguments', '*'],
       answers,
       problems: ['function-not-found', ...problems],
+      refusalOf: refusalOfUnread(context, 'function'),
       handle: (input, body) => {
         const name = input.param('name');
         const bound = bindFunction(context, name, input.rawBody, body);

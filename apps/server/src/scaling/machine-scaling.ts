@@ -1,13 +1,14 @@
 /**
  * One machine's part in scaling: it measures its calls for the controller, and refuses those above its share
- * of the rate of an SLA that is missed.
+ * of the rate of an SLA that is missed, or above what the server's thread can take.
  */
 import { availableParallelism } from 'node:os';
 import type { Objective } from '@stormglass/contract';
 import type { Failure } from '@stormglass/core';
-import { type InvocationRequest, PLAN_PERIOD_MS } from '@stormglass/runtime';
+import { type InvocationRequest, PLAN_PERIOD_MS, QUEUE_MS_DEFAULT } from '@stormglass/runtime';
 import type { Cluster } from '../cluster/cluster.ts';
 import { LoadMeter } from './load-meter.ts';
+import { LoopGuard } from './loop-guard.ts';
 import { areEqualObjectives } from './objectives.ts';
 import { CLUSTER, type Report, TOPICS, type Verdict, verdict } from './reports.ts';
 import { type ScalingClock, systemScalingClock } from './scaling-clock.ts';
@@ -28,20 +29,25 @@ interface Limit {
 interface Dependencies {
   readonly cluster: Pick<Cluster, 'client' | 'supervisor' | 'machines'>;
   readonly workers?: number | undefined;
+  readonly queueMs?: number | undefined;
   readonly scalingClock?: ScalingClock | undefined;
 }
 
 const nameOf = (target: Target): string =>
   'dag' in target ? `dags/${target.dag}` : `functions/${target.function}`;
 
-const refusalOf = (of: string, { rate }: Objective): Failure => ({
+const refusalOf = (target: Target, of: string, { rate }: Objective): Failure => ({
+  ...target,
   type: 'overloaded',
   detail: `The objective of ${of === CLUSTER ? 'the cluster' : of} is missed, so calls above its rate of ${rate} a second are refused. Try again in a moment.`,
 });
 
 export class MachineScaling {
   readonly clock: ScalingClock;
+  /** The calls of all spaces that were answered with `overloaded`, by what had no room. */
+  readonly refused = { queue: 0, limit: 0, sla: 0, instances: 0 };
   readonly #deps: Dependencies;
+  readonly #loop: LoopGuard;
   readonly #meter = new LoadMeter();
   #limits = new Map<string, Limit>();
   #last: { readonly verdict: Verdict; readonly atMs: number } | undefined;
@@ -53,12 +59,16 @@ export class MachineScaling {
     this.#deps = deps;
     this.clock = deps.scalingClock ?? systemScalingClock;
     this.#reported = { atMs: this.clock.nowMs(), cpuMs: this.clock.cpuMs() };
-    client.observeCalls(({ space, target }, answered) => {
+    this.#loop = new LoopGuard(this.clock, deps.queueMs ?? QUEUE_MS_DEFAULT);
+    client.observeCalls(({ space, target, isAccepted }, answered) => {
       const name = nameOf(target);
       const cost = this.#meter.arrive(space === undefined ? name : `${space}/${name}`);
       void answered.then(
         (answer) => {
           this.#meter.price(cost, answer);
+          // An accepted invocation runs again.
+          if (answer.refusal !== undefined && isAccepted !== true)
+            this.refused[answer.refusal] += 1;
           // A run in another space waits for its turn by design, so its latency says nothing.
           if (space === undefined) this.#meter.end(this.#objectiveOf(target) && name, answer);
         },
@@ -72,11 +82,20 @@ export class MachineScaling {
     });
   }
 
+  /** For a call to `main` whose body has not been read. Returns its refusal, if the event loop lags. */
+  admitUnread(target: Target): Failure | undefined {
+    const name = nameOf(target);
+    if (this.#loop.admit(name)) return undefined;
+    this.#offer(target);
+    this.#meter.arrive(name);
+    this.refused.queue += 1;
+    const detail = 'Its calls come faster than the server can take them. Try again in a moment.';
+    return { type: 'overloaded', detail, ...target };
+  }
+
   /** Counts a call to `main` that is about to start. Returns its refusal, if an SLA has one. */
   admit(target: Target): Failure | undefined {
-    const objective = this.#objectiveOf(target);
-    this.#meter.subject(CLUSTER).offered += 1;
-    if (objective !== undefined) this.#meter.subject(nameOf(target)).offered += 1;
+    const objective = this.#offer(target);
     if (this.#limits.size === 0 || this.verdict() === undefined) return undefined;
     const name = nameOf(target);
     const nowMs = this.clock.nowMs();
@@ -93,7 +112,8 @@ export class MachineScaling {
       if (limit.tokens >= 1) continue;
       this.#meter.arrive(name);
       this.#meter.subject(of).refused += 1;
-      return refusalOf(of, limit.objective);
+      this.refused.sla += 1;
+      return refusalOf(target, of, limit.objective);
     }
     for (const { limit } of limits) limit.tokens -= 1;
     return undefined;
@@ -134,6 +154,14 @@ export class MachineScaling {
   verdict(): Verdict | undefined {
     const last = this.#last;
     return last && this.clock.nowMs() - last.atMs <= VERDICT_MS ? last.verdict : undefined;
+  }
+
+  /** Counts the call towards the rates of its objectives. Returns the target's own. */
+  #offer(target: Target): Objective | undefined {
+    const objective = this.#objectiveOf(target);
+    this.#meter.subject(CLUSTER).offered += 1;
+    if (objective !== undefined) this.#meter.subject(nameOf(target)).offered += 1;
+    return objective;
   }
 
   #objectiveOf(target: Target): Objective | undefined {

@@ -6,6 +6,8 @@ export interface ScalingClock {
   readonly nowMs: () => number;
   /** The CPU time of the server's thread, on which the storage nodes run. */
   readonly cpuMs: () => number;
+  /** Calls back when the event loop has handled the input that is ready now. */
+  readonly atEndOfTurn: (then: () => void) => void;
   /** Returns a function that cancels the timer. */
   readonly after: (delayMs: number, wake: () => Promise<void>) => () => void;
 }
@@ -16,6 +18,7 @@ export const systemScalingClock: ScalingClock = {
     const { user, system } = process.threadCpuUsage();
     return (user + system) / 1_000;
   },
+  atEndOfTurn: (then) => void setImmediate(then),
   after: (delayMs, wake) => {
     const timer = setTimeout(() => void wake(), delayMs).unref();
     return () => clearTimeout(timer);

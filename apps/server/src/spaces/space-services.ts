@@ -128,6 +128,8 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
     nowMs,
     onBug,
     refusalBySla: bounds === undefined ? (target) => metrics.scaling?.admit(target) : undefined,
+    refusalByLag:
+      bounds === undefined ? (target) => metrics.scaling?.admitUnread(target) : undefined,
     onSettled: (record, isAccepted) => {
       if (isAccepted) responses.forget(record.id);
       metrics.countInvocation(record, bounds === undefined);

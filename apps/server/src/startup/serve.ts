@@ -14,7 +14,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import type { AppDependencies } from '../compose.ts';
 import type { Config } from '../config/config.ts';
 import { historyFileOf, PACKAGES_FOLDER } from '../data/folder-layout.ts';
-import { createServer, KEEP_ALIVE_MS } from '../http/node-http.ts';
+import { createServer, KEEP_ALIVE_MS, LISTEN_BACKLOG } from '../http/node-http.ts';
 import { builderLoaderOf } from '../packages/load-builder.ts';
 import type { SecurityConfig } from '../plugins/security.ts';
 
@@ -89,7 +89,7 @@ export function listen(config: Config): Promise<Server> {
     server.once('error', (error) => {
       reject(listenFailure(error, config));
     });
-    server.listen({ host: config.host, port: config.port }, () => {
+    server.listen({ host: config.host, port: config.port, backlog: LISTEN_BACKLOG }, () => {
       resolve(server);
     });
   });
@@ -171,6 +171,7 @@ export function appSettingsOf(
     }),
     security: config,
     workers: config.workers,
+    queueMs: config.queueMs,
     secretsKey: config.secretsKey,
     telemetry: config.telemetry,
     history: config.historyMb === 0 ? undefined : history,

@@ -10,7 +10,12 @@ import { proxyProblem } from './proxy-problem.ts';
  */
 export type ApiResult<T> =
   | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly problem: Problem };
+  | {
+      readonly ok: false;
+      readonly problem: Problem;
+      /** The wait that the answer's `Retry-After` asks for. */
+      readonly retryAfterMs?: number;
+    };
 
 /** The part of a zod schema that the client uses. */
 interface Schema<T> {
@@ -141,6 +146,10 @@ function headersOf(request: ApiRequest<unknown>, { url, token }: ClientOptions):
   });
 }
 
+/** `Retry-After` has seconds or, from some proxies, a date. `NaN` if it has neither. */
+const delayMsOf = (header: string): number =>
+  /^\d+$/u.test(header) ? Number(header) * 1_000 : Math.max(0, Date.parse(header) - Date.now());
+
 function resultOf<T>(response: Response, body: unknown, schema: Schema<T>): ApiResult<T> {
   const { ok, status, headers } = response;
   // No route answers with a page. A proxy does, for example with its sign-in form.
@@ -151,7 +160,9 @@ function resultOf<T>(response: Response, body: unknown, schema: Schema<T>): ApiR
     return parsed.success ? { ok, value: parsed.data } : unexpected(status, parsed.error.message);
   }
   const parsed = problemSchema.safeParse(body);
-  return { ok, problem: parsed.data ?? proxyProblem(status) };
+  const problem = parsed.data ?? proxyProblem(status);
+  const retryAfterMs = delayMsOf(headers.get('retry-after') ?? '');
+  return Number.isNaN(retryAfterMs) ? { ok, problem } : { ok, problem, retryAfterMs };
 }
 
 /** Sends each request once. A request rejects only if its headers or body cannot be encoded. */

@@ -3,6 +3,8 @@ import { retryDelayMs } from '../backoff.ts';
 import type { Client } from './client.ts';
 
 const ATTEMPTS_DEFAULT = 5;
+/** A caller who is asked to wait longer gets the problem instead. */
+const WAIT_MS_MAX = 300_000;
 const TRANSIENT_PROBLEMS = ['unreachable', 'unavailable', 'overloaded'];
 
 export interface RetryOptions {
@@ -27,7 +29,8 @@ function wait(delayMs: number, signal: AbortSignal | undefined): Promise<void> {
 }
 
 /**
- * Repeats reads, invocations and key writes after a transient failure. Invocations and key writes get
+ * Repeats reads, invocations and key writes after a transient failure, no sooner than its
+ * `Retry-After` says. Invocations and key writes get
  * an idempotency key, so they take effect once. Other writes are sent once: if the first had arrived,
  * a repeat could undo somebody else's later change.
  */
@@ -49,7 +52,10 @@ export const withRetries = (
       const result = await client.request(method, path, request);
       if (result.ok || attempt >= attemptsMax || !TRANSIENT_PROBLEMS.includes(result.problem.type))
         return result;
-      await wait(retryDelayMs(attempt, Math.random()), request.signal);
+      // Those who were refused together must not come back together.
+      const askedMs = (result.retryAfterMs ?? 0) * (1 + Math.random() / 5);
+      if (askedMs > WAIT_MS_MAX) return result;
+      await wait(Math.max(askedMs, retryDelayMs(attempt, Math.random())), request.signal);
     }
   },
 });

@@ -17,7 +17,7 @@ export function startScheduler(
   },
 ) {
   const stage = new RoleStage();
-  const added: unknown[] = [];
+  const added: (() => void)[] = [];
   /** The workers that the scheduler has asked to end. */
   const ended: string[] = [];
   const scheduler = new Scheduler({

@@ -11,6 +11,7 @@ import { referenceTo } from '../../catalog/definitions.ts';
 import type { BodyCodec } from '../../http/body-codec.ts';
 import { shown } from '../../http/problem-document.ts';
 import { digestOf } from '../../http/read-body.ts';
+import { onCloseOf } from '../../http/on-close.ts';
 import { outputOf } from '../../invocations/invocation-record.ts';
 import { type BoundRequest, inTraceOf } from '../../invocations/invocation-service.ts';
 import type { SpaceServices } from '../../spaces/space-services.ts';
@@ -162,12 +163,16 @@ async function run(
   { invocations, cluster }: SpaceServices,
   bound: Result<BoundRequest>,
   version: string,
-  wantsTail: boolean,
+  request: IncomingMessage,
 ): Promise<LambdaResponse> {
+  const wantsTail = request.headers[LOG_TYPE] === 'Tail';
   const id = invocations.newId();
   const tail = wantsTail ? new LogTail(cluster, id, version) : undefined;
   try {
-    const submitted = await invocations.submit(bound, undefined, false, { id });
+    const submitted = await invocations.submit(bound, undefined, false, {
+      id,
+      onClose: onCloseOf(request),
+    });
     if (!submitted.ok) return refusalOf(submitted.failure);
     const ended = 'answer' in submitted.value ? submitted.value.answer : undefined;
     const answer = must(ended, 'a synchronous invocation ends with its answer');
@@ -198,13 +203,16 @@ async function invoke(
   const resolved = wrongChoiceIn(headers) ?? resolve(address, text, caller.key);
   if ('status' in resolved) return resolved;
   const type = headers[INVOCATION_TYPE];
+  const isCall = type !== 'Event' && type !== 'DryRun';
+  const target = { function: resolved.definition.name };
+  const refusal = isCall ? services.invocations.refusalOfUnread(target) : undefined;
+  if (refusal !== undefined) return refusalOf(refusal);
   const isEmpty = caller.bytes.length === 0;
   return address.use(async () => {
     const request = await bind(codec, services, resolved.definition, caller.bytes);
     const bound = inTraceOf(headers['traceparent'], request);
     if (type === 'Event') return accept(services, bound, identityOf(caller, response.req));
-    if (type !== 'DryRun')
-      return run(services, bound, resolved.version, headers[LOG_TYPE] === 'Tail');
+    if (isCall) return run(services, bound, resolved.version, response.req);
     // A dry run without a payload only asks whether the caller may invoke the function.
     return bound.ok || isEmpty ? { status: 204 } : refusalOf(bound.failure);
   });

@@ -310,14 +310,14 @@ export class Invocations {
     const line = this.queue.lineOf(invocation);
     const isWaiting = this.queue.has(invocation);
     const isDue = isWaiting || this.queue.mayPass(line);
-    const placement = isDue ? this.#placer.place(invocation, isWaiting, line.workMs) : undefined;
+    const placement = isDue ? this.#placer.place(invocation, isWaiting, line) : undefined;
     if (placement === undefined) {
       if (!isWaiting) this.#wait(invocation);
       return;
     }
     const { attempt, plan, conflictKeys } = invocation;
     const { schedule, sliceMs, placedUs } = placement;
-    line.onBegun(attempt, placedUs / 1_000, this.#fleet.total);
+    line.onBegun(attempt, placedUs / 1_000, workersOf(schedule));
     this.queue.delete(invocation);
     invocation.waitedUs += placedUs - invocation.waitingSinceUs;
     attempt.state = { status: conflictKeys.size > 0 ? 'pinning' : 'running', placement };
@@ -720,8 +720,21 @@ export class Invocations {
     return platformFailureOf(invocation, {
       nowUs: this.#ports.clock.nowUs(),
       hadOutage: this.#hadOutageSince?.(sinceUs) === true,
+      heldUpUs: this.#heldUpUs(invocation),
       isTried: !this.#history.isUntried(plan),
     });
+  }
+
+  /** How long another invocation's call has kept the attempt from its worker. */
+  #heldUpUs({ id, attempt }: Invocation): number {
+    const placement = placementUnderWay(attempt);
+    if (placement === undefined) return 0;
+    const nowUs = this.#ports.clock.nowUs();
+    const sinceUs = workersOf(placement.schedule).map((worker) => {
+      const call = this.#fleet.worker(worker)?.computing;
+      return call === undefined || call.invocation === id ? nowUs : call.sinceUs;
+    });
+    return nowUs - Math.max(placement.placedUs, Math.min(...sinceUs));
   }
 
   /** With an idempotency key, a permanent failure becomes durable before the reply. */

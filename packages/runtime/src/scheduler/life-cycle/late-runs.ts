@@ -24,6 +24,8 @@ interface Circumstances {
   readonly nowUs: number;
   /** The engine or a machine has been unreachable during the run. */
   readonly hadOutage: boolean;
+  /** How long its attempt has stood behind a call that blocks its worker. */
+  readonly heldUpUs: number;
   /** All functions of the run have succeeded before. */
   readonly isTried: boolean;
 }
@@ -31,13 +33,13 @@ interface Circumstances {
 /** The platform's failure that takes the place of a time-out; `undefined` if the time-out stands. */
 export function platformFailureOf(
   invocation: Invocation,
-  { nowUs, hadOutage, isTried }: Circumstances,
+  { nowUs, hadOutage, heldUpUs, isTried }: Circumstances,
 ): Failure | undefined {
   const { attempt, request, timeoutMs, wasCutOff } = invocation;
   if (attempt.state.status === 'waiting')
     return forWantOfWorkers(invocation, `No worker was free for it within ${timeoutMs} ms.`);
   if (hadOutage) return IN_OUTAGE;
-  const waitedUs = request.isAccepted === true ? 0 : invocation.waitedUs;
+  const waitedUs = heldUpUs + (request.isAccepted === true ? 0 : invocation.waitedUs);
   // A function that may loop would have used up any time, so it is excused only if it has lost half of it.
   const share = isTried && !wasCutOff ? 1 / 10 : 1 / 2;
   const isRunOver = nowUs >= requestedDeadlineUs(invocation) - EARLY_US;

@@ -30,6 +30,8 @@ export interface PlacementRequest {
   readonly preferred?: ReadonlySet<WorkerId> | undefined;
   /** A worker to exclude. */
   readonly spared?: WorkerId | undefined;
+  /** Workers to exclude, because they have as much of this DAG's work as they can do. */
+  readonly paced?: Pick<ReadonlySet<WorkerId>, 'has' | 'size'> | undefined;
   /** The candidates; by default the free executors of this machine. Those with a full window are left out. */
   readonly among?: readonly ExecutorState[] | undefined;
 }
@@ -92,10 +94,15 @@ export const placeByLocality = (request: PlacementRequest, fleet: Fleet): Schedu
   return schedule;
 };
 
-function candidatesOf({ among, spared }: PlacementRequest, fleet: Fleet): readonly ExecutorState[] {
+function candidatesOf(
+  { among, spared, paced }: PlacementRequest,
+  fleet: Fleet,
+): readonly ExecutorState[] {
   const all = among ?? fleet.candidates();
-  if (spared === undefined && all.every(hasRoom)) return all;
-  return all.filter((executor) => executor.worker !== spared && hasRoom(executor));
+  if (spared === undefined && !paced?.size && all.every(hasRoom)) return all;
+  return all.filter(
+    (executor) => executor.worker !== spared && !paced?.has(executor.worker) && hasRoom(executor),
+  );
 }
 
 /** `undefined` without a recent report: the executor then counts as neither busy nor idle. */

@@ -15,6 +15,7 @@ import type { ExecutorId, InvocationId, Key, NodeId, Schedule, WorkerId } from '
 import { MAIN_RUN_LIMITS, type RunLimits, SLICE_MS } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
+import type { Line } from '../queue/line.ts';
 import type { Plan } from '../registry/plan.ts';
 import { isUnderWay, scheduleOf } from '../state/attempt.ts';
 import type { Invocation } from '../state/invocation.ts';
@@ -52,6 +53,7 @@ interface Needs {
   readonly hasEffects: boolean;
   readonly isBulk: boolean;
   readonly isUntried: boolean;
+  readonly paced: PlacementRequest['paced'];
 }
 
 /** Slices shrink with the load, so that those of all placed work add up to about this. */
@@ -82,17 +84,20 @@ export class Placer {
   /**
    * Chooses the attempt's executors and takes them until {@link release}. `undefined` if it has to wait.
    * @param isWaiting whether the attempt has been refused before
-   * @param workMs how long it is expected to hold the workers' threads
    */
-  place(invocation: Invocation, isWaiting: boolean, workMs: number): Placement | undefined {
-    const needs = this.#needsOf(invocation, isWaiting);
+  place(
+    invocation: Invocation,
+    isWaiting: boolean,
+    line: Pick<Line, 'workMs' | 'paced'>,
+  ): Placement | undefined {
+    const placedUs = this.#options.ports.clock.nowUs();
+    const needs = this.#needsOf(invocation, isWaiting, line.paced(placedUs / 1_000));
     const placed = this.#choose(invocation, needs);
     if (placed === undefined) return undefined;
     const { schedule, sliceMs } = placed;
     const { isAlone, isUntried } = needs;
-    const placedUs = this.#options.ports.clock.nowUs();
     const { slicedStops } = this.#fleet;
-    const reportsStart = this.#addToWindows(invocation, schedule, workMs);
+    const reportsStart = this.#addToWindows(invocation, schedule, line.workMs);
     const placement = {
       schedule,
       sliceMs,
@@ -131,7 +136,7 @@ export class Placer {
     return this.#options.workersMax > 1 ? limits : MAIN_RUN_LIMITS;
   }
 
-  #needsOf(invocation: Invocation, isWaiting: boolean): Needs {
+  #needsOf(invocation: Invocation, isWaiting: boolean, paced: Needs['paced']): Needs {
     const { history } = this.#options;
     const { plan, attempt, wasCutOff } = invocation;
     const limits = this.limitsOf(plan);
@@ -153,6 +158,7 @@ export class Placer {
       hasEffects,
       isBulk: this.bulk.isExpected(invocation),
       isUntried: history.isUntried(plan),
+      paced,
     };
   }
 
@@ -165,7 +171,8 @@ export class Placer {
     const schedule = this.remote.has(plan)
       ? this.remote.place(plan, {
           local: (part) => this.#onThisMachine(part, request, needs),
-          remote: (part, among) => this.#byLocality(part, refsOf(request), { among }),
+          remote: (part, among) =>
+            this.#byLocality(part, refsOf(request), { among, paced: needs.paced }),
         })
       : this.#onThisMachine(plan, request, needs);
     if (schedule === undefined) return undefined;
@@ -184,10 +191,11 @@ export class Placer {
     if (needs.hasEffects && needs.isUntried && this.#isLastWorkerKept) return undefined;
     const refs = refsOf(request);
     const preferred = this.#preferred(needs);
-    const isIdle = fleet.load === 0 && refs.size === 0 && preferred === undefined;
+    const isIdle =
+      fleet.load === 0 && refs.size === 0 && preferred === undefined && !needs.paced?.size;
     const known = isIdle ? this.#idle.get(plan) : undefined;
     if (known?.revision === fleet.revision) return known.schedule;
-    const schedule = this.#byLocality(plan, refs, { preferred });
+    const schedule = this.#byLocality(plan, refs, { preferred, paced: needs.paced });
     if (isIdle && schedule !== undefined)
       this.#idle.set(plan, { revision: fleet.revision, schedule });
     return schedule;
@@ -196,7 +204,11 @@ export class Placer {
   #ownWorkers(plan: Plan, request: Invocation['request'], needs: Needs): Schedule | undefined {
     if (this.#isLastWorkerKept) return undefined;
     if (needs.limits.mayShareUnsliced) {
-      const among = { preferred: this.#preferred(needs), spared: this.#sparedWorker() };
+      const among = {
+        preferred: this.#preferred(needs),
+        spared: this.#sparedWorker(),
+        paced: needs.paced,
+      };
       return this.#byLocality(plan, refsOf(request), among);
     }
     // All nodes go to one executor, so parallel loops share one thread and one deadline.
@@ -240,12 +252,17 @@ export class Placer {
   #byLocality(
     { space, dag: { nodes, edges }, order }: Plan,
     refs: Refs,
-    { preferred, spared, among }: Pick<PlacementRequest, 'preferred' | 'spared' | 'among'>,
+    {
+      preferred,
+      spared,
+      among,
+      paced,
+    }: Pick<PlacementRequest, 'preferred' | 'spared' | 'among' | 'paced'>,
   ): Schedule | undefined {
     const keysOf = (node: NodeId): readonly Key[] => refs.get(node) ?? [];
     const nowUs = this.#options.ports.clock.nowUs();
     return placeByLocality(
-      { space, nodes, edges, order, keysOf, nowUs, preferred, spared, among },
+      { space, nodes, edges, order, keysOf, nowUs, preferred, spared, among, paced },
       this.#fleet,
     );
   }

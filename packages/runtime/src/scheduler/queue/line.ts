@@ -3,6 +3,7 @@
  * begin now. A worker's window bounds only the work that a call does at once. Two more bounds cover what it
  * causes later: requests to storage, and computing after a wait.
  */
+import type { WorkerId } from '@stormglass/core';
 import type { PathTime } from '../../protocol/values/path-time.ts';
 import type { Plan } from '../registry/plan.ts';
 import type { Attempt } from '../state/attempt.ts';
@@ -19,8 +20,12 @@ const WORK_CALLS = 4;
 const IN_STORAGE_MIN = 32;
 /** Beyond that, as many may as storage has finished in this time, which thereby bounds their wait there. */
 const STORAGE_WAIT_MS = 250;
-/** How far calls that compute after a wait may run ahead of the workers' pace. */
-const PACE_LEAD_MS = 100;
+/** Less work cannot pile up for long, since the number of invocations is limited. */
+const PACED_MS_MIN = 1;
+/** How far calls that compute after a wait may run ahead of a worker's pace. */
+const PACE_LEAD_MS = 50;
+
+const NO_WORKERS: ReadonlyMap<WorkerId, number> = new Map();
 
 /** Those who take turns at the workers. Of two, the one that has been given less work goes first. */
 export interface Share {
@@ -46,7 +51,7 @@ export class Line {
   readonly #stored = new RecentCount(STORAGE_WAIT_MS);
   /** The work by which calls are paced; 0 if the last one did all its work at once. */
   #pacedMs = 0;
-  #dueMs = -Infinity;
+  readonly #pacedUntilMs = new Map<WorkerId, number>();
 
   constructor(plan: Plan, isAccepted: boolean, share: Share) {
     this.plan = plan;
@@ -63,9 +68,15 @@ export class Line {
     return this.#pacedMs > 0;
   }
 
-  /** When the next call may begin. */
-  get dueMs(): number {
-    return this.#dueMs - PACE_LEAD_MS;
+  /** The workers that have been sent as much as they can compute by now, and until when. */
+  paced(nowMs: number): ReadonlyMap<WorkerId, number> {
+    if (this.#pacedUntilMs.size === 0) return NO_WORKERS;
+    const dues = Array.from(
+      this.#pacedUntilMs,
+      ([id, untilMs]) => [id, untilMs - PACE_LEAD_MS] as const,
+    );
+    const paced = dues.filter(([, dueMs]) => dueMs > nowMs);
+    return paced.length === 0 ? NO_WORKERS : new Map(paced);
   }
 
   /** Whether further calls would only wait for storage. */
@@ -73,11 +84,15 @@ export class Line {
     return this.#inStorageCount >= IN_STORAGE_MIN && this.#inStorageCount >= this.#stored.at(nowMs);
   }
 
-  onBegun(attempt: Attempt, nowMs: number, workers: number): void {
+  onBegun(attempt: Attempt, nowMs: number, workers: readonly WorkerId[]): void {
     this.backlog?.noteBegun(nowMs);
     // Calls that sleep or fetch may do so by the thousand, so they count only once they commit.
     if (this.#usesStorage && !this.#waitsOutside) this.enterStorage(attempt);
-    if (this.#pacedMs > 0) this.#dueMs = Math.max(this.#dueMs, nowMs) + this.#pacedMs / workers;
+    if (this.#pacedMs === 0) return;
+    for (const id of workers) {
+      const fromMs = Math.max(this.#pacedUntilMs.get(id) ?? 0, nowMs);
+      this.#pacedUntilMs.set(id, fromMs + this.#pacedMs / workers.length);
+    }
   }
 
   /** Until the first result, each call that turns out to wait lets more of its kind through. */
@@ -99,8 +114,9 @@ export class Line {
     this.#usesStorage = time !== undefined && (commits || readingUs + storingUs > 0);
     this.#waitsOutside ||= outsideUs > 0;
     // The lesser of the two, so that one long call does not slow the short ones after it.
-    this.#pacedMs = readingUs + storingUs + outsideUs > 0 ? Math.min(workMs, this.#workMs) : 0;
-    if (this.#pacedMs === 0) this.#dueMs = -Infinity;
+    const leastMs = Math.min(workMs, this.#workMs);
+    this.#pacedMs = readingUs + storingUs + outsideUs > 0 && leastMs >= PACED_MS_MIN ? leastMs : 0;
+    if (this.#pacedMs === 0 && this.#pacedUntilMs.size > 0) this.#pacedUntilMs.clear();
   }
 
   enterStorage(attempt: Attempt): void {

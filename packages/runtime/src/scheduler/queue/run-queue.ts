@@ -98,23 +98,11 @@ export class RunQueue {
     return this.#size > 0 && this.lineOf(invocation).backlog?.has(invocation) === true;
   }
 
-  /**
-   * Whether a call that is not in the queue may try to begin. While a line is paced, its turn may have come a
-   * moment before the queue wakes, and that turn belongs to its first call.
-   */
+  /** Whether a call that is not in the queue may try to begin. */
   mayPass(line: Line): boolean {
-    return (
-      (line.backlog === undefined || !line.isPaced || this.#wake === undefined) &&
-      this.#mayBegin(line)
-    );
-  }
-
-  /** Whether the line's own bounds let a call begin now. If only time is missing, the queue wakes for it. */
-  #mayBegin(line: Line): boolean {
-    const nowMs = this.#nowMs;
-    if (line.isHeldByStorage(nowMs)) return false;
-    if (line.dueMs > nowMs) this.#wakeAt(line.dueMs);
-    return line.dueMs <= nowMs;
+    // A paced line's turn may have come a moment before the queue wakes, and belongs to its first call.
+    const isBehind = line.backlog !== undefined && line.isPaced && this.#wake !== undefined;
+    return !isBehind && !line.isHeldByStorage(this.#nowMs);
   }
 
   add(invocation: Invocation): void {
@@ -128,6 +116,7 @@ export class RunQueue {
     }
     line.backlog.add(invocation);
     this.#size += 1;
+    this.#wakeFor(line);
   }
 
   delete(invocation: Invocation): void {
@@ -172,14 +161,21 @@ export class RunQueue {
   }
 
   #beginOneOf(line: Line): boolean {
-    if (line.backlog === undefined || !this.#mayBegin(line)) return false;
-    return line.backlog
-      .calls()
-      .take(LOOKAHEAD_MAX)
-      .some((invocation) => {
-        this.#options.begin(invocation);
-        return !this.has(invocation);
-      });
+    if (line.backlog === undefined || line.isHeldByStorage(this.#nowMs)) return false;
+    for (const invocation of line.backlog.calls().take(LOOKAHEAD_MAX)) {
+      this.#options.begin(invocation);
+      if (!this.has(invocation)) return true;
+      // The pace is the same for all its calls.
+      if (this.#wakeFor(line)) return false;
+    }
+    return false;
+  }
+
+  /** Makes a pass when the line's pace frees a worker. Returns whether it holds any. */
+  #wakeFor(line: Line): boolean {
+    const paced = line.paced(this.#nowMs);
+    if (paced.size > 0) this.#wakeAt(Math.min(...paced.values()));
+    return paced.size > 0;
   }
 
   #wakeAt(atMs: number): void {

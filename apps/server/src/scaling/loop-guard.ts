@@ -1,0 +1,61 @@
+/**
+ * Refuses calls while the server's own thread is the limit. They then wait in the sockets, where the scheduler's
+ * queue cannot see them, and each turn of the event loop takes longer than the one before.
+ *
+ * Once turns have been long for `QUEUE_MS`, each function or DAG gets as many calls in a turn as would have kept
+ * the last one short. A burst or a single pause therefore refuses nothing.
+ */
+import type { ScalingClock } from './scaling-clock.ts';
+
+/** The share of `QUEUE_MS` above which a turn is long. A call takes several turns. */
+const TURN_SHARE_MAX = 1 / 10;
+/** So many calls of one target are taken in any turn. */
+const CALLS_MIN = 64;
+
+export class LoopGuard {
+  readonly #clock: Pick<ScalingClock, 'nowMs' | 'atEndOfTurn'>;
+  readonly #queueMs: number;
+  /** When this turn began; `undefined` if no call has come since the last turn without one. */
+  #turnSinceMs: number | undefined;
+  #longSinceMs: number | undefined;
+  /** The calls taken in this turn, by target. */
+  readonly #taken = new Map<string, number>();
+  #hasRefused = false;
+  #callsMax = Infinity;
+
+  constructor(clock: Pick<ScalingClock, 'nowMs' | 'atEndOfTurn'>, queueMs: number) {
+    this.#clock = clock;
+    this.#queueMs = queueMs;
+  }
+
+  /** Counts a call whose body has not been read yet. Returns whether it may go on. */
+  admit(target: string): boolean {
+    if (this.#turnSinceMs === undefined) this.#beginTurn(this.#clock.nowMs());
+    const taken = this.#taken.get(target) ?? 0;
+    if (taken < this.#callsMax) this.#taken.set(target, taken + 1);
+    else this.#hasRefused = true;
+    return taken < this.#callsMax;
+  }
+
+  #beginTurn(nowMs: number): void {
+    this.#turnSinceMs = nowMs;
+    this.#clock.atEndOfTurn(this.#endTurn);
+  }
+
+  readonly #endTurn = (): void => {
+    const nowMs = this.#clock.nowMs();
+    const sinceMs = this.#turnSinceMs ?? nowMs;
+    const share = (this.#queueMs * TURN_SHARE_MAX) / Math.max(1, nowMs - sinceMs);
+    const isLong = this.#taken.size > 0 && (share < 1 || this.#hasRefused);
+    this.#longSinceMs = isLong ? (this.#longSinceMs ?? sinceMs) : undefined;
+    this.#callsMax =
+      nowMs - (this.#longSinceMs ?? nowMs) >= this.#queueMs
+        ? Math.max(CALLS_MIN, Math.max(...this.#taken.values()) * share)
+        : Infinity;
+    this.#taken.clear();
+    this.#hasRefused = false;
+    // The next call measures its own turn, unless this one was long.
+    if (isLong) this.#beginTurn(nowMs);
+    else this.#turnSinceMs = undefined;
+  };
+}

@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import { ExecutorStage } from '../testkit/executor-stage.ts';
+
+const GET = { type: 'get', keys: ['k'] };
+const SLEEP = { type: 'sleep', durationMs: 5_000 };
+
+test.each([
+  ['a read', [GET], 'unavailable'],
+  ['a sleep', [SLEEP], 'timeout'],
+  ['nothing', [], 'timeout'],
+])('[QUEUE4] a function whose time ends while it waits for %s', (_, requests, type) => {
+  const stage = new ExecutorStage('w1', 'lww');
+  stage.start();
+  const [call] = stage.calls;
+  for (const request of requests) call.request(request, () => {});
+  stage.advance(1_000);
+  call.finished({ status: 'failed', failure: { type: 'timeout', detail: 'f ran too long.' } });
+  expect(stage.take('scheduler.failed')).toMatchObject([{ failure: { type } }]);
+});
+
+test('[QUEUE4] a loop of reads that storage answers promptly is to blame for its time-out', () => {
+  const stage = new ExecutorStage('w1', 'lww');
+  stage.start();
+  const [call] = stage.calls;
+  for (let read = 0; read < 100; read += 1) {
+    call.request(GET, () => {});
+    stage.advance(10);
+    const [{ request, session }] = stage.take('cache.get');
+    stage.executor.receive({ type: 'cache.get-result', request, session, found: ['absent'] });
+  }
+  call.finished({ status: 'failed', failure: { type: 'timeout', detail: 'f ran too long.' } });
+  expect(stage.take('scheduler.failed')).toMatchObject([{ failure: { type: 'timeout' } }]);
+});

@@ -1,0 +1,217 @@
+// More calls than the workers or storage can take, in simulated time.
+import { expect, test } from 'vitest';
+import { INVOCATIONS_MAX } from '../../limits.ts';
+import { LoadStage } from '../../testkit/load-stage.ts';
+
+const SMALL = { computeMs: 0.1 };
+const LOAD_MS = 8_000;
+
+const times = (count, call) => Array.from({ length: count }, () => call());
+const p95 = (answers) =>
+  answers.map(({ tookMs }) => tookMs).toSorted((a, b) => a - b)[Math.floor(answers.length * 0.95)];
+const served = (answers) => answers.filter(({ failure }) => failure === undefined);
+const failures = (answers) => answers.flatMap(({ failure }) => failure?.type ?? []);
+
+/** Calls a second: one worker stays free beside long calls, and storage commits one call at a time. */
+const loads = [
+  { kind: 'short', busy: { computeMs: 20 }, capacity: 150 },
+  { kind: 'longer', busy: { computeMs: 50 }, capacity: 40 },
+  { kind: 'long', busy: { computeMs: 140 }, capacity: 14 },
+  { kind: 'waiting', busy: { computeMs: 20, sleepMs: 500 }, capacity: 150 },
+  { kind: 'writing', busy: { computeMs: 0.2, commitMs: 10 }, capacity: 100 },
+];
+
+test.each(loads.flatMap((load) => [4, 10].map((factor) => ({ ...load, factor }))))(
+  '[QUEUE1] at $factor times the capacity for $kind calls, goodput holds and only the excess is refused',
+  ({ busy, capacity, factor }) => {
+    const load = new LoadStage({ busy, small: SMALL });
+    load.run(2_000, { busy: capacity / 2, small: 1 });
+    load.drain();
+    expect(failures(load.answers)).toEqual([]);
+    const before = load.answers.length;
+    load.run(LOAD_MS, { busy: capacity * factor, small: 20 });
+    const inTime = served(load.answers.slice(before)).filter(
+      ({ name, tookMs }) => name === 'busy' && tookMs <= 5_000,
+    );
+    const recoveryMs = load.drain();
+    const { busy: ofBusy, small } = Object.groupBy(load.answers.slice(before), ({ name }) => name);
+    const attempts = served(ofBusy).reduce((sum, one) => sum + one.attempts, 0);
+    const refused = ofBusy.filter(({ failure }) => failure !== undefined);
+    expect(inTime.length / (LOAD_MS / 1_000) / capacity).toBeGreaterThan(0.8);
+    expect(attempts / served(ofBusy).length).toBeLessThan(1.1);
+    expect(p95(served(ofBusy))).toBeLessThanOrEqual(5_000);
+    expect(recoveryMs).toBeLessThan(3_000);
+    expect(new Set(refused.map(({ failure }) => `${failure.type} ${failure.function}`))).toEqual(
+      new Set(['overloaded busy']),
+    );
+    expect(refused.filter(({ tookMs }) => tookMs === 0).length / refused.length).toBeGreaterThan(
+      0.85,
+    );
+    expect(failures(small)).toEqual([]);
+    expect(p95(small)).toBeLessThanOrEqual(Math.max(10, 3 * busy.computeMs));
+    expect(load.storageWaitMs).toBeLessThan(500);
+  },
+);
+
+test.each([
+  [200, { computeMs: 140 }],
+  [1_000, { computeMs: 12, commitMs: 1 }],
+  [1_500, { computeMs: 0.1, sleepMs: 1_000, commitMs: 0.1 }],
+])('[QUEUE2] a burst of %i calls like %j is taken whole, also if others follow', (count, busy) => {
+  const load = new LoadStage({ busy });
+  const burst = new Set(times(count, () => load.call('busy')));
+  load.run(4_000, { busy: 5 });
+  load.drain();
+  expect(served(load.answers).filter(({ invocation }) => burst.has(invocation))).toHaveLength(
+    count,
+  );
+});
+
+test('[QUEUE2] a thousand calls sleep at once', () => {
+  const load = new LoadStage({ sleeps: { computeMs: 0.1, sleepMs: 1_000 } });
+  times(1_000, () => load.call('sleeps'));
+  expect(load.drain()).toBeLessThan(1_100);
+});
+
+test('[QUEUE1] a large QUEUE_MS refuses nothing, and a deployment does not end the refusals', () => {
+  const patient = new LoadStage({ busy: { computeMs: 20 } }, { queueMs: 60_000 });
+  patient.run(3_000, { busy: 600 });
+  patient.drain();
+  expect(failures(patient.answers)).toEqual([]);
+  const load = new LoadStage({ busy: { computeMs: 20 }, other: SMALL });
+  load.run(1_500, { busy: 600 });
+  load.deploy('other');
+  const invocation = load.call('busy');
+  load.run(1);
+  expect(load.answers.at(-1)).toMatchObject({ invocation, attempts: 0, refusal: 'queue' });
+});
+
+test('[QUEUE1] a function that fills the scheduler leaves room for others', () => {
+  const load = new LoadStage({ sleeps: { computeMs: 0.1, sleepMs: 5_000 }, small: SMALL });
+  times(INVOCATIONS_MAX + 1, () => load.call('sleeps'));
+  load.call('small');
+  load.run(20);
+  expect(
+    load.answers.map(({ name, refusal, failure }) => [name, refusal, failure?.function]),
+  ).toEqual([
+    ['sleeps', 'limit', 'sleeps'],
+    ['small', undefined, undefined],
+  ]);
+});
+
+test('[POOL6] the pool grows when short calls wait, and not for a moment of waiting or for storage', () => {
+  const workersAfter = (busy, perSecond) => {
+    const load = new LoadStage({ busy }, { workersMax: 8 });
+    times(20, () => load.call('busy'));
+    load.run(1_000, { busy: perSecond });
+    return load.workers;
+  };
+  expect(workersAfter({ computeMs: 5 }, 1_000)).toBe(3);
+  expect(workersAfter({ computeMs: 5 }, 50)).toBe(2);
+  expect(workersAfter({ computeMs: 0.1, commitMs: 10 }, 400)).toBe(2);
+});
+
+test('[QUEUE3] accepted invocations are never refused, lose no time, and let callers pass', () => {
+  const load = new LoadStage({ busy: { computeMs: 20 } });
+  for (let second = 0; second < 3; second += 1) {
+    times(400, () => load.call('busy', { isAccepted: true, timeoutMs: 200 }));
+    load.run(1_000);
+  }
+  const called = load.call('busy');
+  load.drain();
+  expect(failures(load.answers)).toEqual([]);
+  expect(load.answers.find(({ invocation }) => invocation === called).tookMs).toBeLessThan(50);
+});
+
+test('[QUEUE3] the time-out of an accepted invocation counts from its start', () => {
+  const load = new LoadStage(
+    { sleeps: { computeMs: 1, sleepMs: 9_000 } },
+    { workers: 0, workersMax: 0 },
+  );
+  load.call('sleeps', { isAccepted: true, timeoutMs: 500 });
+  load.run(2_000);
+  load.scene.join('w1');
+  load.drain();
+  expect(load.answers).toMatchObject([{ tookMs: 2_500, failure: { type: 'timeout' } }]);
+});
+
+test.each([
+  ['has never begun', 2_000, 'overloaded'],
+  ['has waited for most of it', 900, 'overloaded'],
+  ['has hardly waited', 50, 'timeout'],
+])('[QUEUE4] a call whose time is over and that %s', (_, waitMs, type) => {
+  const load = new LoadStage(
+    { sleeps: { computeMs: 1, sleepMs: 2_000 } },
+    { workers: 0, workersMax: 0 },
+  );
+  load.call('sleeps', { timeoutMs: 1_000, identity: { key: 'k', digests: new Map() } });
+  load.run(waitMs);
+  load.scene.join('w1');
+  load.run(1_000 - waitMs);
+  // Only a time-out becomes the answer under the idempotency key.
+  const isRecorded = load.scene.stage.sent.some(({ message }) => message.type === 'storage.commit');
+  load.drain();
+  expect([failures(load.answers), isRecorded]).toEqual([[type], type === 'timeout']);
+});
+
+test.each([
+  [600_000, 'unavailable'],
+  [100_000, 'timeout'],
+])(
+  '[QUEUE4] a run that storage has stalled for %i µs of its second ends as %s',
+  (stalledUs, type) => {
+    const load = new LoadStage({ reads: { computeMs: 1, sleepMs: 2_000 } });
+    const invocation = load.call('reads', { timeoutMs: 1_000 });
+    const progress = { invocation, attempt: 1, executor: 'w1/e1', isBusy: true, finished: 0 };
+    load.scene.scheduler.receive({ type: 'scheduler.progress', ...progress, stalledUs });
+    load.drain();
+    expect(failures(load.answers)).toEqual([type]);
+  },
+);
+
+test('[QUEUE4] a call that has stood behind another one on the only worker is not blamed', () => {
+  const load = new LoadStage(
+    { loops: { computeMs: 3_000 }, small: SMALL },
+    { workers: 1, workersMax: 1 },
+  );
+  load.call('loops');
+  load.call('small', { timeoutMs: 2_000 });
+  load.drain();
+  expect(load.answers[0]).toMatchObject({
+    name: 'small',
+    attempts: 1,
+    failure: { type: 'overloaded' },
+  });
+});
+
+test('[QUEUE5] a call whose caller has hung up is dropped, unless it has begun', () => {
+  const load = new LoadStage({ busy: { computeMs: 20 } }, { workers: 1, workersMax: 1 });
+  load.call('busy');
+  load.drain();
+  for (const invocation of times(2, () => load.call('busy')))
+    load.scene.scheduler.receive({ type: 'scheduler.cancel', invocation, isAbandoned: true });
+  load.drain();
+  expect(
+    load.answers.map(({ invocation, workers, failure }) => [invocation, workers, failure?.type]),
+  ).toEqual([
+    ['i0', ['w1'], undefined],
+    ['i2', [], 'overloaded'],
+    ['i1', ['w1'], undefined],
+  ]);
+});
+
+test('[QUEUE1] a lost report of a start holds a worker only until the next probe', () => {
+  const load = new LoadStage(
+    { sleeps: { computeMs: 1, sleepMs: 9_000 } },
+    { workers: 1, workersMax: 1 },
+  );
+  const { scheduler, stage } = load.scene;
+  const ids = times(6, () => load.call('sleeps'));
+  expect(stage.take('executor.start').map(({ reportsStart }) => reportsStart)).toEqual([
+    ...times(4, () => undefined),
+    true,
+  ]);
+  const progress = { invocation: ids[4], attempt: 1, executor: 'w1/e1', isBusy: true, finished: 0 };
+  scheduler.receive({ type: 'scheduler.progress', ...progress });
+  expect(stage.take('executor.start')).toHaveLength(1);
+});
