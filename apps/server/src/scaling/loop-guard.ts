@@ -47,7 +47,9 @@ export class LoopGuard {
     const sinceMs = this.#turnSinceMs ?? nowMs;
     const share = (this.#queueMs * TURN_SHARE_MAX) / Math.max(1, nowMs - sinceMs);
     const isLong = this.#taken.size > 0 && (share < 1 || this.#hasRefused);
-    this.#longSinceMs = isLong ? (this.#longSinceMs ?? sinceMs) : undefined;
+    // One turn counts for half at most, however long it was.
+    const firstMs = Math.max(sinceMs, nowMs - this.#queueMs / 2);
+    this.#longSinceMs = isLong ? (this.#longSinceMs ?? firstMs) : undefined;
     this.#callsMax =
       nowMs - (this.#longSinceMs ?? nowMs) >= this.#queueMs
         ? Math.max(CALLS_MIN, Math.max(...this.#taken.values()) * share)

@@ -49,6 +49,7 @@ interface TestClusterOptions {
   /** The number of the first worker. Default 1. */
   readonly firstWorker?: number;
   readonly eventCapacity?: number;
+  readonly queueMs?: number;
   /** Storage node, scheduler and gateway get each message a turn later, copied and parsed. */
   readonly isDistant?: boolean;
   /** Closes this cluster and starts on its stores, like a server after a crash. */
@@ -160,6 +161,7 @@ export async function startTestCluster({
   workers = 1,
   firstWorker = 1,
   eventCapacity,
+  queueMs,
   isDistant = false,
   restarts,
 }: TestClusterOptions = {}): Promise<TestCluster> {
@@ -177,6 +179,7 @@ export async function startTestCluster({
   const eras = await Eras.load(ownStore, incarnation);
   await eras.begin(startedAtMs);
   const roles = createServerRoles({
+    queueMs,
     ports,
     stores: new Map([[STORAGE, nodeStore]]),
     codecOf: storedCodec,

@@ -275,7 +275,7 @@ export class Moves {
   }
 
   /** Moves the attempts that a blocking call on this worker holds up, if another worker is free. */
-  #moveFrom({ id, window, lender }: WorkerState, call: ComputingCall): void {
+  #moveFrom({ id, lender }: WorkerState, call: ComputingCall): void {
     const { clock } = this.#options;
     const isHeldUp = clock.nowUs() - call.sinceUs > HELD_UP_MS * 1_000;
     // Only a waiting invocation makes the scheduler borrow another worker.
@@ -283,16 +283,18 @@ export class Moves {
     const culprit = this.#invocations.get(call.invocation);
     for (const { invocation, placement, workers } of this.#movable()) {
       if (!workers.includes(id) || this.#isComputing(invocation)) continue;
-      // A move would throw away much waiting, or much work.
-      const hasMuchToLose =
-        call.sinceUs - placement.placedUs > LONG_CALL_MS * 1_000 ||
-        (this.#invocations.queue.lineOf(invocation).workMs >= WINDOW_MS &&
-          !window.has(invocation.attempt));
-      if (hasMuchToLose && !isHeldUp) continue;
+      if (!isHeldUp && this.#losesByMove(invocation, placement, call)) continue;
       const name = isSameSpace(invocation, culprit) ? call.function : UNNAMED;
       const reason = lostReason(`${name} computes on ${id}, and nothing else runs there.`);
       this.#invocations.move(invocation, { reason });
     }
+  }
+
+  /** Whether a move would throw away much waiting or work, or only put the attempt among other long ones. */
+  #losesByMove(invocation: Invocation, { placedUs }: Placement, call: ComputingCall): boolean {
+    if (call.sinceUs - placedUs > LONG_CALL_MS * 1_000) return true;
+    const { workMs, isPaced, backlog } = this.#invocations.queue.lineOf(invocation);
+    return workMs >= WINDOW_MS && (isPaced || backlog !== undefined);
   }
 
   #isComputing({ id, attempt }: Invocation): boolean {

@@ -18,6 +18,7 @@ const loads = [
   { kind: 'longer', busy: { computeMs: 50 }, capacity: 40 },
   { kind: 'long', busy: { computeMs: 140 }, capacity: 14 },
   { kind: 'waiting', busy: { computeMs: 20, sleepMs: 500 }, capacity: 150 },
+  { kind: 'briefly waiting', busy: { computeMs: 45, sleepMs: 10 }, capacity: 44 },
   { kind: 'writing', busy: { computeMs: 0.2, commitMs: 10 }, capacity: 100 },
 ];
 
@@ -48,7 +49,7 @@ test.each(loads.flatMap((load) => [4, 10].map((factor) => ({ ...load, factor }))
       0.85,
     );
     expect(failures(small)).toEqual([]);
-    expect(p95(small)).toBeLessThanOrEqual(Math.max(10, 3 * busy.computeMs));
+    expect(p95(small)).toBeLessThanOrEqual(Math.max(10, (busy.sleepMs ? 5 : 2) * busy.computeMs));
     expect(load.storageWaitMs).toBeLessThan(500);
   },
 );

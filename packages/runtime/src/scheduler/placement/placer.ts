@@ -88,7 +88,7 @@ export class Placer {
   place(
     invocation: Invocation,
     isWaiting: boolean,
-    line: Pick<Line, 'workMs' | 'paced'>,
+    line: Pick<Line, 'windowMs' | 'paced'>,
   ): Placement | undefined {
     const placedUs = this.#options.ports.clock.nowUs();
     const needs = this.#needsOf(invocation, isWaiting, line.paced(placedUs / 1_000));
@@ -97,7 +97,7 @@ export class Placer {
     const { schedule, sliceMs } = placed;
     const { isAlone, isUntried } = needs;
     const { slicedStops } = this.#fleet;
-    const reportsStart = this.#addToWindows(invocation, schedule, line.workMs);
+    const reportsStart = this.#addToWindows(invocation, schedule, line.windowMs);
     const placement = {
       schedule,
       sliceMs,

@@ -4,6 +4,7 @@
  * causes later: requests to storage, and computing after a wait.
  */
 import type { WorkerId } from '@stormglass/core';
+import { WINDOW_MS } from '../../limits.ts';
 import type { PathTime } from '../../protocol/values/path-time.ts';
 import type { Plan } from '../registry/plan.ts';
 import type { Attempt } from '../state/attempt.ts';
@@ -23,7 +24,7 @@ const STORAGE_WAIT_MS = 250;
 /** Less work cannot pile up for long, since the number of invocations is limited. */
 const PACED_MS_MIN = 1;
 /** How far calls that compute after a wait may run ahead of a worker's pace. */
-const PACE_LEAD_MS = 50;
+const PACE_LEAD_MS = 25;
 
 const NO_WORKERS: ReadonlyMap<WorkerId, number> = new Map();
 
@@ -62,6 +63,16 @@ export class Line {
   /** How long the next call is expected to hold a worker's thread. */
   get workMs(): number {
     return Math.max(this.plan.limits.workMsMin, this.#workMs);
+  }
+
+  /**
+   * How much of a window the next call takes. A paced call takes little: a worker that is busy with earlier ones
+   * is slow to report its start, and would be idle while it waits.
+   */
+  get windowMs(): number {
+    return this.isPaced && !this.plan.limits.isLimited
+      ? Math.min(this.workMs, WINDOW_MS / 4)
+      : this.workMs;
   }
 
   get isPaced(): boolean {

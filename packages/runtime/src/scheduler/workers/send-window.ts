@@ -20,10 +20,6 @@ export class SendWindow {
     return this.#workMs < WINDOW_MS;
   }
 
-  has(attempt: Attempt): boolean {
-    return this.#indexOf(attempt) !== -1;
-  }
-
   add(attempt: Attempt, workMs: number): void {
     this.#sent.push({ attempt, workMs });
     this.#workMs += workMs;

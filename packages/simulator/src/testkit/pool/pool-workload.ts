@@ -221,3 +221,18 @@ export function drawMixedFunction(seed: string): PoolWorkload {
   ]);
   return { settings, scenario: scenarioOf(settings, [...short, ...long]), interventions: [] };
 }
+
+/** Four times the calls that two workers can run, each from a client of its own, beside short calls. */
+export function drawOverload(seed: string, computeMs: number, forMs: number): PoolWorkload {
+  const random = seededRandom(`${seed}/overload`);
+  const drawn = drawSettings(random);
+  const settings = { ...drawn, workersMax: 3, cores: 2 };
+  const level = drawOne(random, consistencyLevels);
+  const gapMs = computeMs / 8;
+  const long = Array.from({ length: forMs / gapMs }, (_, index): ClientStep[] => [
+    { do: 'wait', durationMs: Math.round(index * gapMs) },
+    computingCall({ invocation: `long-${index}`, dag: 'crunch', level }, computeMs),
+  ]);
+  const short = drawShortCalls(random, { name: 'a', level, forMs });
+  return { settings, scenario: scenarioOf(settings, [short, ...long]), interventions: [] };
+}

@@ -1,6 +1,12 @@
 // The real scheduler and pool policy under drawn loads, on workers whose threads block.
 import { expect, test } from 'vitest';
-import { drawMixedFunction, drawSteadyLoad, drawStorm, isShort } from './pool-workload.ts';
+import {
+  drawMixedFunction,
+  drawOverload,
+  drawSteadyLoad,
+  drawStorm,
+  isShort,
+} from './pool-workload.ts';
 import { runPool } from './run-pool.ts';
 import { brokenSteadyRules } from './steady-rules.ts';
 
@@ -48,3 +54,22 @@ test('[POOL9] at the bound of the pool, small calls do not queue behind long one
   const p95Ms = waitsMs.toSorted((a, b) => a - b)[Math.floor(waitsMs.length * 0.95)];
   expect(p95Ms).toBeLessThan(100);
 });
+
+test.each([60, 140])(
+  '[QUEUE1] at four times the capacity for calls of %i ms, a refused one has no effect and the others run once',
+  async (computeMs) => {
+    const { answers, broken } = await runPool('1', drawOverload('1', computeMs, 3_000));
+    const { served, refused } = Object.groupBy(answers.values(), ({ failure }) =>
+      failure === undefined ? 'served' : 'refused',
+    );
+    expect(broken).toEqual([]);
+    expect(new Set(refused.map(({ failure }) => failure.split(':')[0]))).toEqual(
+      new Set(['overloaded']),
+    );
+    expect(served.length).toBeGreaterThan((2 * 3_000) / computeMs);
+    expect(served.reduce((sum, { attempts }) => sum + attempts, 0) / served.length).toBeLessThan(
+      1.5,
+    );
+    expect(Math.max(...served.map(({ durationMs }) => durationMs))).toBeLessThan(5_000);
+  },
+);

@@ -23,6 +23,7 @@ export interface PoolRun {
 
 interface Answer {
   readonly durationMs: number;
+  readonly attempts: number;
   readonly failure: string | undefined;
 }
 
@@ -73,9 +74,10 @@ export async function runPool(seed: string, workload: PoolWorkload): Promise<Poo
         supervisor.onDelivery(message);
         effects.onDelivery(message);
         if (message.type !== 'invoked') return;
-        const { invocation, durationUs, failure } = message;
+        const { invocation, durationUs, attempts, failure } = message;
         answers.set(invocation, {
           durationMs: durationUs / 1_000,
+          attempts,
           failure: failure && `${failure.type}: ${failure.detail}`,
         });
       },

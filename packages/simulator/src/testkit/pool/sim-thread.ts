@@ -70,6 +70,7 @@ export class SimThread {
     const endUs = this.#queueOf().nowUs + Math.round(forMs * 1_000);
     this.#lifetime.pauseUntil(endUs);
     this.#watch(call, forMs);
+    if (call.meter !== undefined) call.meter.computedMs += forMs;
     this.#queueOf().at(endUs, () => {
       this.#open.delete(call.id);
       if (!this.#lifetime.isAlive) return;

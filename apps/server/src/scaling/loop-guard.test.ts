@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest';
+import { LoopGuard } from './loop-guard.ts';
+
+/** A loop on which a call costs 1 ms. Returns a function that plays one turn and gives the calls taken. */
+function startLoop() {
+  let nowMs = 0;
+  const atEnd = [];
+  const guard = new LoopGuard(
+    { nowMs: () => nowMs, atEndOfTurn: (then) => atEnd.push(then) },
+    1_000,
+  );
+  return (calls: Record<string, number>, otherWorkMs = 0) => {
+    const taken = Object.entries(calls).map(([target, length]) => {
+      const count = Array.from({ length }).filter(() => guard.admit(target)).length;
+      nowMs += count;
+      return count;
+    });
+    nowMs += otherWorkMs;
+    for (const then of atEnd.splice(0)) then();
+    return taken;
+  };
+}
+
+test('after a second of long turns, only the target that fills them is refused, and only while it does', () => {
+  const turn = startLoop();
+  const turns = Array.from({ length: 5 }, () => turn({ busy: 495, other: 5 }));
+  expect(turns.map(([busy]) => Math.round(busy / 10) * 10)).toEqual([500, 500, 100, 100, 100]);
+  expect(turns.map(([, other]) => other)).toEqual([5, 5, 5, 5, 5]);
+  turn({ busy: 20 });
+  expect(turn({ busy: 495 })).toEqual([495]);
+});
+
+test('a burst and a pause refuse nothing', () => {
+  const turn = startLoop();
+  expect([turn({ f: 900 }), turn({}), turn({ f: 900 })]).toEqual([[900], [], [900]]);
+  turn({});
+  expect([turn({ f: 1 }, 5_000), turn({ f: 200 })]).toEqual([[1], [200]]);
+});
