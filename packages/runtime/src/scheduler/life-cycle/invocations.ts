@@ -161,6 +161,7 @@ export class Invocations {
       queueMs: options.queueMs,
       hasRoom: () => fleet.hasRoom || fleet.total > fleet.size,
       rankOf: (invocation) => options.placer.rankOf(invocation),
+      mayOvertake: (invocation, first) => options.placer.mayOvertake(invocation, first),
       begin: (invocation) => this.#begin(invocation),
     });
     this.#dispatcher = new Dispatcher(options);
@@ -264,23 +265,28 @@ export class Invocations {
   take(request: MessageOf<'scheduler.invoke'>, terms: InvocationTerms): void {
     const nowUs = this.#ports.clock.nowUs();
     const line = this.queue.lineOf({ plan: terms.plan, request });
-    const { backlog } = line;
     if (!isWithinLimit(this.running, line.underWay)) {
       const cause = `${INVOCATIONS_MAX} invocations are under way.`;
       refuse(request, overloaded(request, cause), this.#ports, 'limit');
       return;
     }
-    if (backlog !== undefined && !line.isAccepted && !backlog.offer(nowUs / 1_000)) {
+    this.queue.catchUp();
+    const invocation = openInvocation(request, terms, nowUs);
+    const isFull = !line.isAccepted && line.backlog?.offer(nowUs / 1_000) === false;
+    // A short call may find a worker that the long ones in its line may not take.
+    const placement = isFull ? this.#place(invocation, line) : undefined;
+    if (isFull && placement === undefined) {
       const failure = overloaded(request, causeOfBacklog(line, nowUs));
       refuse(request, failure, this.#ports, 'queue');
-      this.#failWaiting(backlog.excess(nowUs / 1_000), () => failure);
+      this.#failWaiting(line.backlog?.excess(nowUs / 1_000) ?? [], () => failure);
       return;
     }
-    const invocation = openInvocation(request, terms, nowUs);
     this.#inFlight.set(invocation.id, invocation);
     line.underWay += 1;
     this.#watch.begin(invocation);
-    if (this.#turns.enter(invocation)) this.#begin(invocation);
+    if (!this.#turns.enter(invocation)) return;
+    if (placement === undefined) this.#begin(invocation);
+    else this.#start(invocation, line, placement);
   }
 
   /** Fails the waiting invocations that need labels which no machine has any more. */
@@ -308,16 +314,20 @@ export class Invocations {
       return;
     }
     const line = this.queue.lineOf(invocation);
-    const isWaiting = this.queue.has(invocation);
-    const isDue = isWaiting || this.queue.mayPass(line);
-    const placement = isDue ? this.#placer.place(invocation, isWaiting, line) : undefined;
-    if (placement === undefined) {
-      if (!isWaiting) this.#wait(invocation);
-      return;
-    }
+    const placement = this.#place(invocation, line);
+    if (placement !== undefined) this.#start(invocation, line, placement);
+    else if (!this.queue.has(invocation)) this.#wait(invocation);
+  }
+
+  #place(invocation: Invocation, line: Line): Placement | undefined {
+    if (line.isHeldByStorage(this.#ports.clock.nowUs() / 1_000)) return undefined;
+    return this.#placer.place(invocation, this.queue.has(invocation), line);
+  }
+
+  #start(invocation: Owned, line: Line, placement: Placement): void {
     const { attempt, plan, conflictKeys } = invocation;
     const { schedule, sliceMs, placedUs } = placement;
-    line.onBegun(attempt, placedUs / 1_000, workersOf(schedule));
+    line.onBegun(attempt, placement);
     this.queue.delete(invocation);
     invocation.waitedUs += placedUs - invocation.waitingSinceUs;
     attempt.state = { status: conflictKeys.size > 0 ? 'pinning' : 'running', placement };

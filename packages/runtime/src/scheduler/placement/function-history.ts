@@ -149,6 +149,14 @@ export class FunctionHistory {
     );
   }
 
+  /** Whether the last call with the same arguments was long. */
+  wasLong(call: Call): boolean {
+    if (this.#predictions.size === 0) return false;
+    return this.#predictionsOf(call.plan).some(
+      (one) => one.wasLong.get(signatureOf(call)) === true,
+    );
+  }
+
   /** Whether a call that is expected to be long may run as a short one, because its arguments are new. */
   takeTrial(call: Call): boolean {
     const atUs = this.#clock.nowUs();

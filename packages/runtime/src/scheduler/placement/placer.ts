@@ -90,6 +90,7 @@ export class Placer {
     isWaiting: boolean,
     line: Pick<Line, 'windowMs' | 'paced'>,
   ): Placement | undefined {
+    if (this.#mustWait(invocation.plan)) return undefined;
     const placedUs = this.#options.ports.clock.nowUs();
     const needs = this.#needsOf(invocation, isWaiting, line.paced(placedUs / 1_000));
     const placed = this.#choose(invocation, needs);
@@ -131,9 +132,22 @@ export class Placer {
     return this.shares.rankOf(invocation, this.#options.history.isUntried(invocation.plan));
   }
 
+  /** A call that may be short can pass one that waits for workers of its own. */
+  mayOvertake(invocation: Invocation, first: Invocation): boolean {
+    const { history } = this.#options;
+    const isLong = invocation.wasCutOff || history.wasLong(invocation);
+    return !isLong && (first.wasCutOff || history.isLong(first, true));
+  }
+
   /** The limits that placement follows. Without room for a second worker, there is no pool to ration. */
   limitsOf({ limits }: Plan): RunLimits {
     return this.#options.workersMax > 1 ? limits : MAIN_RUN_LIMITS;
+  }
+
+  /** Asked first, so that a call for which there is no room uses up no trial. */
+  #mustWait(plan: Plan): boolean {
+    if (this.#fleet.hasRoom || this.#options.place !== undefined) return false;
+    return !plan.limits.isLimited && !this.remote.has(plan);
   }
 
   #needsOf(invocation: Invocation, isWaiting: boolean, paced: Needs['paced']): Needs {

@@ -8,6 +8,7 @@ import { WINDOW_MS } from '../../limits.ts';
 import type { PathTime } from '../../protocol/values/path-time.ts';
 import type { Plan } from '../registry/plan.ts';
 import type { Attempt } from '../state/attempt.ts';
+import { type Placement, workersOf } from '../state/placement.ts';
 import type { Backlog } from './backlog.ts';
 import { RecentCount } from './recent-count.ts';
 
@@ -95,14 +96,16 @@ export class Line {
     return this.#inStorageCount >= IN_STORAGE_MIN && this.#inStorageCount >= this.#stored.at(nowMs);
   }
 
-  onBegun(attempt: Attempt, nowMs: number, workers: readonly WorkerId[]): void {
+  onBegun(attempt: Attempt, { schedule, sliceMs = Infinity, placedUs }: Placement): void {
+    const nowMs = placedUs / 1_000;
     this.backlog?.noteBegun(nowMs);
     // Calls that sleep or fetch may do so by the thousand, so they count only once they commit.
     if (this.#usesStorage && !this.#waitsOutside) this.enterStorage(attempt);
     if (this.#pacedMs === 0) return;
+    const workers = workersOf(schedule);
     for (const id of workers) {
       const fromMs = Math.max(this.#pacedUntilMs.get(id) ?? 0, nowMs);
-      this.#pacedUntilMs.set(id, fromMs + this.#pacedMs / workers.length);
+      this.#pacedUntilMs.set(id, fromMs + Math.min(this.#pacedMs / workers.length, sliceMs));
     }
   }
 

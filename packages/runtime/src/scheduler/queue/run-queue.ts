@@ -11,7 +11,7 @@ import type { Invocation } from '../state/invocation.ts';
 import { Backlog } from './backlog.ts';
 import { Line, type Share } from './line.ts';
 
-/** So many calls of a line are tried, because a short one may run while the long ones before it cannot. */
+/** So many calls of a line are searched for a short one that could pass the long ones before it. */
 const LOOKAHEAD_MAX = 64;
 
 export interface RunQueueOptions {
@@ -22,6 +22,8 @@ export interface RunQueueOptions {
   readonly hasRoom: () => boolean;
   /** Orders the lines of one share. The lower rank goes first. */
   readonly rankOf: (invocation: Invocation) => number;
+  /** Whether an invocation might find a worker although the first of its line has found none. */
+  readonly mayOvertake: (invocation: Invocation, first: Invocation) => boolean;
   /** Tries to begin a waiting invocation. It has succeeded if the invocation has left the queue. */
   readonly begin: (invocation: Invocation) => void;
 }
@@ -98,11 +100,9 @@ export class RunQueue {
     return this.#size > 0 && this.lineOf(invocation).backlog?.has(invocation) === true;
   }
 
-  /** Whether a call that is not in the queue may try to begin. */
-  mayPass(line: Line): boolean {
-    // A paced line's turn may have come a moment before the queue wakes, and belongs to its first call.
-    const isBehind = line.backlog !== undefined && line.isPaced && this.#wake !== undefined;
-    return !isBehind && !line.isHeldByStorage(this.#nowMs);
+  /** Call before a new call is placed, or it could take a turn that has come while the queue's timer is late. */
+  catchUp(): void {
+    if (this.#wake !== undefined && this.#wake.atMs <= this.#nowMs) this.#onWake();
   }
 
   add(invocation: Invocation): void {
@@ -161,30 +161,30 @@ export class RunQueue {
   }
 
   #beginOneOf(line: Line): boolean {
-    if (line.backlog === undefined || line.isHeldByStorage(this.#nowMs)) return false;
-    for (const invocation of line.backlog.calls().take(LOOKAHEAD_MAX)) {
-      this.#options.begin(invocation);
+    const { begin, mayOvertake } = this.#options;
+    let first: Invocation | undefined;
+    for (const invocation of line.backlog?.calls().take(LOOKAHEAD_MAX) ?? []) {
+      if (first !== undefined && !mayOvertake(invocation, first)) continue;
+      first ??= invocation;
+      begin(invocation);
       if (!this.has(invocation)) return true;
-      // The pace is the same for all its calls.
-      if (this.#wakeFor(line)) return false;
     }
+    this.#wakeFor(line);
     return false;
   }
 
-  /** Makes a pass when the line's pace frees a worker. Returns whether it holds any. */
-  #wakeFor(line: Line): boolean {
-    const paced = line.paced(this.#nowMs);
-    if (paced.size > 0) this.#wakeAt(Math.min(...paced.values()));
-    return paced.size > 0;
+  /** Makes a pass when the line's pace frees a worker. */
+  #wakeFor(line: Line): void {
+    const atMs = Math.min(...line.paced(this.#nowMs).values());
+    if (atMs >= (this.#wake?.atMs ?? Infinity)) return;
+    this.#wake?.cancel();
+    const delayMs = Math.ceil(atMs - this.#nowMs);
+    this.#wake = { atMs, cancel: this.#options.ports.timers.after(delayMs, () => this.#onWake()) };
   }
 
-  #wakeAt(atMs: number): void {
-    if (this.#wake !== undefined && this.#wake.atMs <= atMs) return;
+  #onWake(): void {
     this.#wake?.cancel();
-    const cancel = this.#options.ports.timers.after(Math.ceil(atMs - this.#nowMs), () => {
-      this.#wake = undefined;
-      this.dispatch();
-    });
-    this.#wake = { atMs, cancel };
+    this.#wake = undefined;
+    this.dispatch();
   }
 }
