@@ -16,17 +16,6 @@ const cancel = (invocation: string): Frame => ({
   message: { type: 'executor.cancel', invocation, attempt: 1 },
 });
 
-const start = (invocation: string, isUntried?: true): Frame => {
-  const message: MessageOf<'executor.start'> = {
-    type: 'executor.start',
-    ...{ dag: 'd', nodes: [], edges: [], schedule: new Map(), arguments: new Map() },
-    ...{ withoutCloud: [], definitions: [], versions: new Map(), timeoutMs: 1_000, trace: false },
-    session: emptySession(invocation, 1, 'lww'),
-    isUntried,
-  };
-  return { type: 'message', to: 'executor/w1/e1', message };
-};
-
 /** A delivery takes as many milliseconds as its invocation id says; `log` lists the deliveries. */
 function newScene(hasUnread = () => false) {
   let nowMs = 0;
@@ -90,13 +79,3 @@ test('[POOL5] sockets are read again after each long call, and other messages ke
   expect(log.at(-1)).toBe('e');
 });
 
-test('[POOL5] other messages wait for at most one untried function at a time', () => {
-  const { inbox, log, read } = newScene();
-  for (const name of ['75 a', '75 b', '75 c']) inbox.receive(start(name, true));
-  inbox.receive(start('short'));
-  read();
-  expect(log).toEqual(['75 a', 'short', '75 b']);
-  inbox.receive(start('another short one'));
-  read();
-  expect(log).toEqual(['75 a', 'short', '75 b', 'another short one', '75 c']);
-});

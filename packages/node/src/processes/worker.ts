@@ -75,17 +75,13 @@ export interface InboxOptions {
 }
 
 /** Lower ranks are delivered first. */
-const rankOf = ({ message }: LinkFrameOf<'message'>): number => {
-  if (message.type === 'executor.cancel') return 0;
-  // An eviction must not overtake the start that brings the definition.
-  if (message.type === 'executor.evict') return 2;
-  return message.type === 'executor.start' && message.isUntried === true ? 2 : 1;
-};
+const rankOf = ({ message }: LinkFrameOf<'message'>): number =>
+  message.type === 'executor.cancel' ? 0 : 1;
 
 /**
  * Delivers a worker's messages in order, except after a delivery that blocked the thread. The queued
  * messages may be stale by then, so the inbox first reads the sockets again, then delivers
- * cancellations first and starts of untried functions, which may block again, last.
+ * cancellations first.
  */
 export class Inbox {
   readonly #options: InboxOptions;

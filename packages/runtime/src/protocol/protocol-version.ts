@@ -30,7 +30,7 @@
  *     A definition may need labels. Machines lend workers, with the frames `lent`, `thread` and `exit`.
  *     After a compaction, writes and pushes between machines name its generation.
  *     Added later, and ignored by the first release of 19: the times of a DAG's nodes; the fields of the run
- *     queue (`isAccepted`, `isAbandoned`, `reportsStart`, `stalledUs`, `refusal`).
+ *     queue (`isAccepted`, `isAbandoned`, `reportsStart`, `stalledUs`, `refusal`). A start no longer says `isUntried`.
  */
 export const PROTOCOL_VERSION = 19;
 

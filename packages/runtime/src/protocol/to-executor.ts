@@ -50,8 +50,6 @@ const executorStart = z.object({
    * restarts on a dedicated worker. If absent, only the function's time-out applies.
    */
   sliceMs: z.number().optional(),
-  /** One of the functions has never succeeded, so its duration is unknown. Such calls queue last. */
-  isUntried: z.boolean().optional(),
   /** The attempt has filled the worker's window, so the scheduler waits for `scheduler.started`. */
   reportsStart: z.boolean().optional(),
   /** When the run arrived. Present if its nodes are timed, because a function has an objective. */

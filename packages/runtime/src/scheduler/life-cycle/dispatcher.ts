@@ -82,7 +82,7 @@ export class Dispatcher {
     const { ports } = this.#options;
     const clusterStart = this.#options.clusterStart();
     const { id, attempt, level, plan, request, minimumVersions } = invocation;
-    const { schedule, sliceMs, isUntried, reportsStart } = placement;
+    const { schedule, sliceMs, reportsStart } = placement;
     const { dag, nodes, edges, withoutCloud, versions } = plan.start;
     const isPlain = pinned === undefined && minimumVersions.size === 0;
     const session = isPlain
@@ -110,7 +110,6 @@ export class Dispatcher {
         sessionToken: isPlain ? request.sessionToken : longTokenOf(invocation),
         timeoutMs,
         sliceMs,
-        isUntried: isUntried ? true : undefined,
         reportsStart: reportsStart ? true : undefined,
         arrivedUs: plan.hasTimedNodes ? invocation.startedUs : undefined,
         store: request.store,

@@ -49,7 +49,7 @@ test.each(loads.flatMap((load) => [4, 10].map((factor) => ({ ...load, factor }))
       0.85,
     );
     expect(failures(small)).toEqual([]);
-    expect(p95(small)).toBeLessThanOrEqual(Math.max(10, (busy.sleepMs ? 5 : 2) * busy.computeMs));
+    expect(p95(small)).toBeLessThanOrEqual(Math.max(10, 3 * busy.computeMs));
     expect(load.storageWaitMs).toBeLessThan(500);
   },
 );

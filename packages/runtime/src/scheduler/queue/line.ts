@@ -24,6 +24,8 @@ const IN_STORAGE_MIN = 32;
 const STORAGE_WAIT_MS = 250;
 /** Less work cannot pile up for long, since the number of invocations is limited. */
 const PACED_MS_MIN = 1;
+/** The share of a worker that paced calls get. With all of it, a backlog there would never drain. */
+const PACED_SHARE = 0.9;
 /** How far calls that compute after a wait may run ahead of a worker's pace. */
 const PACE_LEAD_MS = 25;
 
@@ -129,7 +131,8 @@ export class Line {
     this.#waitsOutside ||= outsideUs > 0;
     // The lesser of the two, so that one long call does not slow the short ones after it.
     const leastMs = Math.min(workMs, this.#workMs);
-    this.#pacedMs = readingUs + storingUs + outsideUs > 0 && leastMs >= PACED_MS_MIN ? leastMs : 0;
+    this.#pacedMs =
+      readingUs + storingUs + outsideUs > 0 && leastMs >= PACED_MS_MIN ? leastMs / PACED_SHARE : 0;
     if (this.#pacedMs === 0 && this.#pacedUntilMs.size > 0) this.#pacedUntilMs.clear();
   }
 
