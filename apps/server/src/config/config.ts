@@ -4,7 +4,7 @@
 import { isIP } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { LABEL_PATTERN, type Labels, WORKERS_PER_MACHINE_MAX } from '@stormglass/core';
-import { QUEUE_MS_DEFAULT } from '@stormglass/runtime';
+import { QUEUE_MS_DEFAULT } from '@stormglass/runtime/limits';
 import * as z from 'zod';
 import {
   bare,

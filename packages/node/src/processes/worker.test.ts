@@ -1,5 +1,4 @@
-import { emptySession } from '@stormglass/core';
-import type { LinkFrameOf, MessageOf } from '@stormglass/runtime';
+import type { LinkFrameOf } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import { Inbox } from './worker.ts';
 
@@ -26,10 +25,7 @@ function newScene(hasUnread = () => false) {
     afterReading: (callback) => readings.push(callback),
     hasUnread,
     deliver: ({ message }) => {
-      const name =
-        message.type === 'executor.start'
-          ? message.session.invocation
-          : 'invocation' in message && message.invocation;
+      const name = 'invocation' in message && message.invocation;
       if (typeof name !== 'string') return;
       nowMs += Number.parseInt(name, 10) || 0;
       log.push(`${message.type === 'executor.cancel' ? 'end ' : ''}${name}`);
@@ -78,4 +74,3 @@ test('[POOL5] sockets are read again after each long call, and other messages ke
   inbox.receive(begin('e'));
   expect(log.at(-1)).toBe('e');
 });
-

@@ -31,3 +31,16 @@ test('[QUEUE4] a loop of reads that storage answers promptly is to blame for its
   call.finished({ status: 'failed', failure: { type: 'timeout', detail: 'f ran too long.' } });
   expect(stage.take('scheduler.failed')).toMatchObject([{ failure: { type: 'timeout' } }]);
 });
+
+test('[QUEUE4] a probe learns how long a call has waited for an instance and for storage', () => {
+  const stage = new ExecutorStage('w1', 'lww');
+  stage.start();
+  for (const waits of [true, false]) {
+    stage.meters[0].setWaitsForInstance(waits);
+    stage.advance(300);
+  }
+  stage.calls[0].request(GET, () => {});
+  stage.advance(200);
+  stage.executor.receive({ type: 'executor.probe', invocation: 'i1', attempt: 1 });
+  expect(stage.take('scheduler.progress')).toMatchObject([{ stalledUs: 500_000 }]);
+});

@@ -37,6 +37,8 @@ export class CallTimer {
   #awaited = 0;
   #awaitedOutside = 0;
   #stalledUs = 0;
+  #instanceWaitUs = 0;
+  #instanceSinceUs: number | undefined;
   #sinceUs = 0;
 
   constructor(clock: Clock, triggers: Iterable<Trigger>, arrivedUs: number | undefined) {
@@ -48,6 +50,16 @@ export class CallTimer {
       this.#readyUs = Math.max(this.#readyUs, sentUs ?? clock.nowUs());
       if (nodeTimes !== undefined) this.#nodesBefore = [...(this.#nodesBefore ?? []), ...nodeTimes];
     }
+  }
+
+  setWaitsForInstance(waits: boolean): void {
+    this.#instanceWaitUs = this.instanceWaitUs();
+    this.#instanceSinceUs = waits ? this.#clock.nowUs() : undefined;
+  }
+
+  instanceWaitUs(): number {
+    const sinceUs = this.#instanceSinceUs;
+    return this.#instanceWaitUs + (sinceUs === undefined ? 0 : this.#clock.nowUs() - sinceUs);
   }
 
   begin(wait: Wait): void {

@@ -123,7 +123,7 @@ const schedulerProgress = z.object({
   isBusy: z.boolean(),
   /** Functions of the attempt that have finished here. */
   finished: z.number(),
-  /** The longest that storage has stalled one of the attempt's running calls. */
+  /** The longest that one of the attempt's running calls has been stalled by storage, or for an instance. */
   stalledUs: z.number().optional(),
 });
 

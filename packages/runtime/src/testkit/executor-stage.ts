@@ -10,7 +10,12 @@ import {
   startSession,
 } from '@stormglass/core';
 import { Executor } from '../executor/executor.ts';
-import type { CallListener, CpuBudget, FunctionHost } from '../ports/function-host.ts';
+import type {
+  CallListener,
+  CpuBudget,
+  FunctionCall,
+  FunctionHost,
+} from '../ports/function-host.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
 import { RoleStage } from './role-stage.ts';
 
@@ -18,9 +23,11 @@ import { RoleStage } from './role-stage.ts';
 export class ExecutorStage extends RoleStage {
   readonly calls: CallListener[] = [];
   readonly cpuBudgets: (CpuBudget | undefined)[] = [];
+  readonly meters: FunctionCall['meter'][] = [];
   readonly #host: FunctionHost = {
     start: (call, listener) => {
       this.cpuBudgets.push(call.cpuBudget);
+      this.meters.push(call.meter);
       this.calls.push(listener);
     },
     cancel: () => undefined,

@@ -111,3 +111,24 @@ function attemptsOf(
 
 const edgesOf = (scenario: Scenario, dag: string): Invocation['edges'] =>
   dagEdges(scenario, dag).map(({ from, to }) => [from, to] as const);
+
+/** As `invocation.attempt`. */
+export const abandonedAttempts = (invocations: readonly Invocation[]): ReadonlySet<string> =>
+  new Set(
+    invocations.flatMap(({ id, attempts }) =>
+      attempts
+        .filter(({ status }) => status === 'abandoned')
+        .map(({ number }) => `${id}.${number}`),
+    ),
+  );
+
+/** The abandoned attempts that have flushed nothing. */
+export function refusedAttempts(
+  entries: SimHistory,
+  invocations: readonly Invocation[],
+): ReadonlySet<string> {
+  const flushed = entries.flatMap((entry) =>
+    entry.kind === 'flush' ? [`${entry.invocation}.${entry.attempt}`] : [],
+  );
+  return abandonedAttempts(invocations).difference(new Set(flushed));
+}

@@ -15,9 +15,9 @@ const IN_OUTAGE: Failure = {
   detail: "The run's time ran out while the engine or a machine could not be reached. Try again.",
 };
 
-const IN_STORAGE: Failure = {
+const STALLED: Failure = {
   type: 'unavailable',
-  detail: "Most of the run's time went into waiting for storage. Try again.",
+  detail: "Most of the run's time went into waiting for storage or for an instance. Try again.",
 };
 
 interface Circumstances {
@@ -48,7 +48,7 @@ export function platformFailureOf(
     const waited = `It waited ${Math.round(waitedUs / 1_000)} of its ${timeoutMs} ms for a worker.`;
     return forWantOfWorkers(invocation, waited);
   }
-  return waitedUs + attempt.stalledUs > (timeoutMs * 1_000) / 2 ? IN_STORAGE : undefined;
+  return waitedUs + attempt.stalledUs > (timeoutMs * 1_000) / 2 ? STALLED : undefined;
 }
 
 /** `overloaded` promises that the call has had no effect. */

@@ -1,0 +1,241 @@
+/**
+ * Data folders of every storage format open without loss, also after an import and an export. Each was
+ * recorded after `kill -9`. Never replace a recording: add one for a new format.
+ */
+import { execFileSync } from 'node:child_process';
+import { createHmac } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { ApiDriver } from '../api-driver.ts';
+import { expect, test } from '../contract-fixture.ts';
+import { flipBit } from '../data-files.ts';
+import type { ServerProcess } from '../server-process.ts';
+import { findRuns, read } from './history-requests.ts';
+import { stopEngine, testRecorded, withFolder } from './recorded-folders.ts';
+
+const BACKUP_MAIN = join(import.meta.dirname, '../../apps/server/src/commands/backup-main.ts');
+
+test.afterAll(stopEngine);
+
+testRecorded(
+  'format 1: an accepted invocation moves into the history once, with its original graph',
+  1,
+  async (api, server) => {
+    await api.http.send('PATCH', '/api/v1/dags/hello', { name: 'welcome' });
+    await server.stop();
+    await server.start();
+    const { invocations, history } = await read(api, 'invocations?dag=welcome');
+    expect(invocations).toMatchObject([{ result: 'grüß dich, ann', dagVersion: 1, behind: 1 }]);
+    expect(history.runs).toBe(1);
+    const [{ marks }] = (await read(api, 'invocations?with=marks')).invocations;
+    expect(marks.incomplete).toBe(true);
+    expect((await read(api, `invocations/${invocations[0].invocation}/trace`)).nodes).toMatchObject(
+      [{ id: 'before' }],
+    );
+    expect((await api.invokeDag('hello', { now: { who: 'ben' } })).result).toBe('grüß dich, ben');
+  },
+);
+
+/** The value of a key, and the sizes that grew with its past in the first release. */
+async function sizesOf(api: ApiDriver, key: string) {
+  const { value, siblings, version } = await api.key(key);
+  return { value, siblings: siblings.length, entries: Object.keys(version).length };
+}
+
+const CAUSAL = { consistency: 'causal' } as const;
+
+// Written by the first release. Over three starts, `left` and `right` put 0 to 299 into each of the keys
+// `siblings`, `resolved` and `deleted`, which left 300 siblings and 300 clock entries. Then `deleted` was
+// deleted. One session, whose token is in `session-token.txt`, called `replace` (a get of `from`, a put of
+// `to`) from `resolved` to itself and from `siblings` to `dependent`, which depends on both long versions.
+testRecorded(
+  'format 1: keys with long versions keep their values, and shrink',
+  '1-long-versions',
+  async (api) => {
+    const { siblings } = await api.key('siblings');
+    expect(siblings.map(({ value }) => Number(value)).toSorted((a, b) => a - b)).toEqual(
+      Array.from({ length: 300 }, (_, value) => value),
+    );
+    expect(await sizesOf(api, 'siblings')).toEqual({ value: 299, siblings: 300, entries: 1 });
+    expect(await sizesOf(api, 'resolved')).toEqual({ value: 'one', siblings: 1, entries: 1 });
+    const dependent = await api.key('dependent');
+    expect([dependent.value, dependent.dependencies]).toEqual(['after siblings', {}]);
+    expect(await api.findKey('deleted')).toBeUndefined();
+
+    await api.invokeFunction('replace', { from: 'siblings', to: 'siblings', value: 'new' }, CAUSAL);
+    expect(await sizesOf(api, 'siblings')).toEqual({ value: 'new', siblings: 1, entries: 2 });
+    await api.invokeFunction('replace', { from: 'dependent', to: 'deleted', value: 'new' }, CAUSAL);
+    expect(await sizesOf(api, 'deleted')).toEqual({ value: 'new', siblings: 1, entries: 1 });
+  },
+);
+
+testRecorded(
+  'format 1: a session token with long versions is accepted, and brings none of them back',
+  '1-long-versions',
+  async (api, server) => {
+    let session = readFileSync(join(server.dataDir, 'session-token.txt'), 'utf8');
+    expect(session.length).toBeGreaterThan(8_000);
+    const continueWith = async (name: string, args: Record<string, string>) => {
+      ({ session } = await api.invokeFunction(name, args, { ...CAUSAL, session }));
+    };
+    await continueWith('left', { key: 'resolved', value: 'new' });
+    expect(await sizesOf(api, 'resolved')).toEqual({ value: 'new', siblings: 1, entries: 2 });
+    await continueWith('replace', { from: 'siblings', to: 'siblings', value: 'new' });
+    expect(await sizesOf(api, 'siblings')).toEqual({ value: 'new', siblings: 1, entries: 2 });
+    expect(session.length).toBeLessThan(500);
+  },
+);
+
+// A commit of 3,000 keys was half merged, so it has a commit record in parts and dependency records.
+testRecorded('format 2: an interrupted commit is completed', 2, async (api) => {
+  expect((await api.key('text')).value).toEqual({ greeting: 'grüß dich' });
+  expect((await api.key('tags')).value).toEqual(['a', 'b']);
+  expect((await api.http.get('/api/v1/keys/deleted')).status).toBe(404);
+  expect((await api.invokeFunction('count', {})).result).toBe(3);
+  const filled = await api.invokeFunction('filled', {}, { consistency: 'causal' });
+  expect(filled.result).toBe(3_000);
+});
+
+testRecorded(
+  'format 3: a pinned run has its trace, its original source and its read',
+  3,
+  async (api) => {
+    const [invocation] = await findRuns(api, { dag: 'hello', read: 'greeting' });
+    const path = `invocations/${invocation}`;
+    expect(await read(api, path)).toMatchObject({
+      dag: 'welcome',
+      pinned: true,
+      arguments: { before: { who: 'ann' } },
+      result: 'grüß dich, ann',
+    });
+    expect((await read(api, `${path}/trace`)).missing).toBeUndefined();
+    const { invocations } = await read(api, 'invocations?read=greeting&with=marks');
+    expect(invocations[0].marks).toEqual({ stale: [], siblings: [] });
+    expect((await read(api, `${path}/program`)).functions[0].source).toContain('greeting');
+    expect((await read(api, 'keys/greeting/history')).versions).toMatchObject([
+      { value: 'grüß dich', reads: [{ invocation }] },
+    ]);
+  },
+);
+
+test('format 2: a record without a checksum that cannot be read fails alone', () =>
+  withFolder(2, async (api, server) => {
+    await server.stop();
+    flipBit(server.dataDir, '{"greeting"');
+    await server.start();
+    expect((await api.http.get('/api/v1/keys/text')).body.type).toBe('damaged-record');
+    expect((await read(api, 'keys?prefix=t')).keys).toMatchObject([{ key: 'tags' }]);
+  }));
+
+testRecorded('format 4: records with checksums, also under a long key', 4, async (api) => {
+  expect((await api.key('€'.repeat(1_000))).value).toBe('long');
+  expect((await api.invokeFunction('greet')).result).toBe('grüß dich');
+  expect((await read(api, 'functions/greet/versions/1')).source).toContain('first');
+  // The engine of the import has no standby.
+  const { conditions = [] } = await api.cluster();
+  expect(conditions.filter(({ type }) => type !== 'engine-not-replicated')).toEqual([]);
+  expect((await api.http.get('/readyz')).status).toBe(200);
+});
+
+// The keys of `main` were written in format 4, before a key could be mistaken for a qualified name.
+testRecorded(
+  'format 5: a space has its own data, and older keys of any spelling stay in main',
+  5,
+  async (api) => {
+    for (const name of ['main', 'tern', 'a', 'b']) {
+      expect((await api.key(`\uFDD0${name}\uFDD0price`)).value).toBe(name);
+    }
+    expect((await read(api, 'keys')).keys).toHaveLength(5);
+    expect(await read(api, 'spaces/tern')).toMatchObject({
+      title: 'Tern',
+      functions: 1,
+      dags: 1,
+      keys: 2,
+      bytes: 3_085,
+    });
+    expect((await read(api, 'spaces/tern/invocations')).invocations).toMatchObject([
+      { result: 12 },
+    ]);
+    const { body } = await api.http.send('POST', '/api/v1/spaces/tern/dags/trip/invocations', {});
+    expect(body).toMatchObject({ result: 12 });
+  },
+);
+
+// The invitation has ended since the recording.
+testRecorded(
+  'format 5: a class keeps its people, votes, solutions, lesson and place',
+  '5-class',
+  async (api) => {
+    const person = '7af6ecb2e176';
+    expect(await read(api, 'class/export')).toMatchObject({
+      title: 'Verteilte Systeme',
+      people: [{ id: person, name: 'Möwe', role: 'edit' }],
+      questions: [{ text: 'How many?', status: 'shown', votes: [{ person, answer: 1 }] }],
+      spaces: [{ people: [person], keys: [{ key: 'price', value: 12 }] }],
+      solutions: [{ lesson: 'own-ferry', person, solution: 'level causal', verdict: 'broken' }],
+    });
+    expect(await read(api, 'lessons')).toContainEqual(
+      expect.objectContaining({ id: 'own-ferry', title: 'Our own ferry' }),
+    );
+    expect((await read(api, 'lead')).at).toEqual({ lesson: { id: 'own-ferry', step: 3 } });
+  },
+);
+
+// Written in the folder's second start. `issued.json` has a session token and two tags from that start, and
+// `backup` is a backup of the running server.
+async function goOnFromFormat6(api: ApiDriver, { dataDir }: ServerProcess) {
+  const issued = JSON.parse(readFileSync(join(dataDir, 'issued.json'), 'utf8'));
+  expect((await read(api, 'functions/update')).etag).toBe(issued.functionTag);
+  expect((await api.key('set')).etag).toBe(issued.setTag);
+  const { session } = issued;
+  const next = await api.invokeFunction('update', { value: 3 }, { ...CAUSAL, session });
+  expect(next.result).toBe(2);
+  expect(await sizesOf(api, 'k')).toEqual({ value: 3, siblings: 1, entries: 2 });
+  expect(await findRuns(api, {})).toHaveLength(3);
+}
+
+testRecorded('format 6: a token with an era and the tags go on', 6, goOnFromFormat6);
+
+test('format 6: they also go on from a backup', () =>
+  withFolder(6, async (api, server) => {
+    const { dataDir } = server;
+    await goOnFromFormat6(api, server);
+    await server.stop();
+    execFileSync(process.execPath, [BACKUP_MAIN, 'restore', join(dataDir, 'backup')], {
+      env: { DATA_DIR: dataDir },
+      stdio: 'pipe',
+    });
+    await server.start();
+    await goOnFromFormat6(api, server);
+  }));
+
+// Exported from a cluster of two machines after both were killed. `issued.json` has a token, a tag and a pinned
+// run from that cluster.
+testRecorded("format 7: a cluster's token, tag and history go on", 7, async (api, { dataDir }) => {
+  const { session, tag, pinned } = JSON.parse(readFileSync(join(dataDir, 'issued.json'), 'utf8'));
+  expect((await api.key('plain')).etag).toBe(tag);
+  expect(await findRuns(api, { pinned: 'true' })).toEqual([pinned]);
+  expect((await api.invokeFunction('update', { value: 3 }, { ...CAUSAL, session })).result).toBe(2);
+  expect(await sizesOf(api, 'k')).toEqual({ value: 3, siblings: 1, entries: 2 });
+});
+
+// The folder has no `packages`. The set `large` is stored in layers, `likes` had two replicas, and `expired`
+// had a second to live. `issued.json` has an API key.
+testRecorded(
+  'format 8: an artifact, a secret, triggers, an API key, expiry, layers and replicas',
+  8,
+  async (api, { dataDir }) => {
+    const { apiKey } = JSON.parse(readFileSync(join(dataDir, 'issued.json'), 'utf8'));
+    const { url } = await read(api, 'triggers/hook');
+    const answer = await fetch(url, { method: 'POST', headers: { 'x-api-key': apiKey } });
+    const signature = createHmac('sha256', 'open sesame').update('text').digest('hex');
+    expect(await answer.json()).toEqual([2_000, signature]);
+    expect((await read(api, 'functions/sign')).packages).toEqual({ ms: '2.1.3' });
+    expect((await read(api, 'triggers/later')).nextRunAt).toMatch(/^2100-01-01/u);
+    expect(await read(api, 'outbound-hosts')).toEqual({ hosts: ['api.pay.example'] });
+    expect((await read(api, 'keys/kept')).expiresAt).toMatch(/^21/u);
+    expect(await api.findKey('expired')).toBeUndefined();
+    expect((await api.key('large')).value).toHaveLength(6_005);
+    expect((await api.key('likes')).value).toBe(30);
+  },
+);
