@@ -9,6 +9,7 @@ import { fail, type Result, succeed } from '@stormglass/core';
 import { isWildcard } from '../access/network-addresses.ts';
 import { isLoopback } from '../config/config.ts';
 import { ENDPOINT_HEADER } from '../forwarding/destination.ts';
+import { acceptingFirst } from '../http/accept-first.ts';
 import { createServer, KEEP_ALIVE_MS, LISTEN_BACKLOG } from '../http/node-http.ts';
 import { publicOriginOf } from '../http/public-address.ts';
 import { onClientError } from '../plugins/problems.ts';
@@ -55,7 +56,7 @@ export class EndpointsPort implements EndpointsAccess {
 
   /** Requests wait until this is called. */
   serve(listener: RequestListener): void {
-    this.#listener = listener;
+    this.#listener = acceptingFirst(this.server, listener);
     for (const held of this.#held.splice(0)) listener(...held);
   }
 

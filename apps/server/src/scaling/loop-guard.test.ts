@@ -32,7 +32,7 @@ test('after a second of long turns, only the target that fills them is refused, 
 
 test('a burst and a pause refuse nothing', () => {
   const turn = startLoop();
-  expect([turn({ f: 900 }), turn({}), turn({ f: 900 })]).toEqual([[900], [], [900]]);
-  turn({});
+  expect([turn({ f: 900 }), turn({}, 200), turn({ f: 900 })]).toEqual([[900], [], [900]]);
+  turn({}, 200);
   expect([turn({ f: 1 }, 5_000), turn({ f: 200 })]).toEqual([[1], [200]]);
 });

@@ -15,9 +15,10 @@ const CALLS_MIN = 64;
 export class LoopGuard {
   readonly #clock: Pick<ScalingClock, 'nowMs' | 'atEndOfTurn'>;
   readonly #queueMs: number;
-  /** When this turn began; `undefined` if no call has come since the last turn without one. */
+  /** When this turn began; `undefined` until it has a call, unless the turn before was long. */
   #turnSinceMs: number | undefined;
-  #longSinceMs: number | undefined;
+  /** Since when the turns with calls have been long, and when the last of them ended. */
+  #lag: { readonly sinceMs: number; readonly untilMs: number } | undefined;
   /** The calls taken in this turn, by target. */
   readonly #taken = new Map<string, number>();
   #hasRefused = false;
@@ -38,26 +39,32 @@ export class LoopGuard {
   }
 
   #beginTurn(nowMs: number): void {
+    if (nowMs - (this.#lag?.untilMs ?? nowMs) > this.#queueMs * TURN_SHARE_MAX) this.#endLag();
     this.#turnSinceMs = nowMs;
     this.#clock.atEndOfTurn(this.#endTurn);
   }
 
   readonly #endTurn = (): void => {
     const nowMs = this.#clock.nowMs();
-    const sinceMs = this.#turnSinceMs ?? nowMs;
-    const share = (this.#queueMs * TURN_SHARE_MAX) / Math.max(1, nowMs - sinceMs);
-    const isLong = this.#taken.size > 0 && (share < 1 || this.#hasRefused);
-    // One turn counts for half at most, however long it was.
-    const firstMs = Math.max(sinceMs, nowMs - this.#queueMs / 2);
-    this.#longSinceMs = isLong ? (this.#longSinceMs ?? firstMs) : undefined;
-    this.#callsMax =
-      nowMs - (this.#longSinceMs ?? nowMs) >= this.#queueMs
-        ? Math.max(CALLS_MIN, Math.max(...this.#taken.values()) * share)
-        : Infinity;
+    const turnMs = nowMs - (this.#turnSinceMs ?? nowMs);
+    this.#turnSinceMs = undefined;
+    // A turn without calls says nothing: it may only have accepted a connection.
+    if (this.#taken.size === 0) return;
+    const share = (this.#queueMs * TURN_SHARE_MAX) / Math.max(1, turnMs);
+    if (share < 1 || this.#hasRefused) {
+      // One turn counts for half at most, however long it was.
+      const sinceMs = this.#lag?.sinceMs ?? nowMs - Math.min(turnMs, this.#queueMs / 2);
+      this.#lag = { sinceMs, untilMs: nowMs };
+      if (nowMs - sinceMs >= this.#queueMs)
+        this.#callsMax = Math.max(CALLS_MIN, Math.max(...this.#taken.values()) * share);
+      this.#beginTurn(nowMs);
+    } else this.#endLag();
     this.#taken.clear();
     this.#hasRefused = false;
-    // The next call measures its own turn, unless this one was long.
-    if (isLong) this.#beginTurn(nowMs);
-    else this.#turnSinceMs = undefined;
   };
+
+  #endLag(): void {
+    this.#lag = undefined;
+    this.#callsMax = Infinity;
+  }
 }

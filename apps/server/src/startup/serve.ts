@@ -14,6 +14,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import type { AppDependencies } from '../compose.ts';
 import type { Config } from '../config/config.ts';
 import { historyFileOf, PACKAGES_FOLDER } from '../data/folder-layout.ts';
+import { acceptingFirst } from '../http/accept-first.ts';
 import { createServer, KEEP_ALIVE_MS, LISTEN_BACKLOG } from '../http/node-http.ts';
 import { builderLoaderOf } from '../packages/load-builder.ts';
 import type { SecurityConfig } from '../plugins/security.ts';
@@ -121,7 +122,10 @@ function holdRequests(server: Server, logger: Logger): WaitingRequests {
   server.on('request', hold).on('upgrade', holdUpgrade);
   return {
     passOn: ({ route, upgrade: onUpgrade }) => {
-      server.off('request', hold).off('upgrade', holdUpgrade).on('request', route);
+      server
+        .off('request', hold)
+        .off('upgrade', holdUpgrade)
+        .on('request', acceptingFirst(server, route));
       if (onUpgrade !== undefined) server.on('upgrade', onUpgrade);
       for (const request of requests) route(...request);
       for (const upgrade of upgrades) server.emit('upgrade', ...upgrade);
