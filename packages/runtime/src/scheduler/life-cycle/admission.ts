@@ -13,6 +13,7 @@ import {
 import { INVOCATIONS_MAX, INVOCATIONS_RESERVED } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
+import type { Line } from '../queue/line.ts';
 import type { Plan } from '../registry/plan.ts';
 import type { InvocationTerms } from '../state/invocation.ts';
 
@@ -24,6 +25,11 @@ export const overloaded = ({ target }: MessageOf<'scheduler.invoke'>, cause: str
   detail: `${cause} Try again in a moment.`,
   ...target,
 });
+
+export const causeOfBacklog = (line: Line, nowUs: number): string =>
+  line.isHeldByStorage(nowUs / 1_000)
+    ? 'Its calls come faster than their reads and writes can be served.'
+    : 'Its calls come faster than the workers can run them.';
 
 /** Whether the scheduler has room for another invocation of a target that has `ofTarget` under way. */
 export const isWithinLimit = (underWay: number, ofTarget: number): boolean =>

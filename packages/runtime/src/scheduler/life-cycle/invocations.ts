@@ -62,12 +62,12 @@ import {
 import { type Placement, workersOf } from '../state/placement.ts';
 import type { Merging } from '../state/sink-results.ts';
 import type { Fleet } from '../workers/fleet.ts';
-import { isWithinLimit, overloaded, refuse } from './admission.ts';
+import { causeOfBacklog, isWithinLimit, overloaded, refuse } from './admission.ts';
 import { remainderWithout, sendLost } from './after-loss.ts';
 import { Answers } from './answers.ts';
 import { AttemptWatch } from './attempt-watch.ts';
 import { Dispatcher } from './dispatcher.ts';
-import { platformFailureOf, timeoutDetail } from './late-runs.ts';
+import { type Circumstances, platformFailureOf, timeoutDetail } from './late-runs.ts';
 import { RetiredVersions } from './retired-versions.ts';
 import { SpaceTurns } from './space-turns.ts';
 
@@ -136,7 +136,7 @@ export class Invocations {
   readonly #watch: AttemptWatch;
   readonly #commits: Commits;
   readonly #answers: Answers;
-  readonly #hadOutageSince: InvocationsOptions['hadOutageSince'];
+  readonly #circumstances: Circumstances;
   readonly #registries: Registries;
   readonly #retired: RetiredVersions;
   readonly #turns = new SpaceTurns();
@@ -172,7 +172,7 @@ export class Invocations {
       hasEngine: options.ordinalBase > 0,
     });
     this.#registries = options.registries;
-    this.#hadOutageSince = options.hadOutageSince;
+    this.#circumstances = options;
     this.#retired = new RetiredVersions(options);
     this.#commits = new Commits({
       ports,
@@ -427,7 +427,7 @@ export class Invocations {
     const { attempt } = invocation;
     const { executor, stalledUs = 0 } = message;
     attempt.stalledUs = Math.max(attempt.stalledUs, stalledUs);
-    if (stalledUs === 0) this.queue.lineOf(invocation).leaveStorage(attempt);
+    if (stalledUs === 0) this.queue.lineOf(invocation).onWaitsOutside(attempt);
     // The report of its start may have been lost.
     this.#fleet.executor(executor)?.window.acknowledge(attempt);
     this.#watch.onProgress(invocation, message);
@@ -449,10 +449,12 @@ export class Invocations {
     const { request, from, attempt, node, ask } = message;
     const { from: gateway, space, trace } = invocation.request;
     invocation.hasOutbound = true;
+    this.queue.lineOf(invocation).onWaitsOutside(invocation.attempt);
     const asked = { request, from, space, invocation: invocation.id, attempt, node, trace, ask };
     this.#commits.whenCommitted(invocation, message, () =>
       this.#ports.transport.send(gateway, { type: 'outbound', ...asked }),
     );
+    this.queue.dispatch();
   }
 
   /** A call of the invocation has blocked a worker's thread. */
@@ -644,9 +646,7 @@ export class Invocations {
     invocation.attempt.state = ENDED;
     this.queue.delete(invocation);
     if (!('placement' in state)) return;
-    this.queue
-      .lineOf(invocation)
-      .leaveStorage(invocation.attempt, this.#ports.clock.nowUs() / 1_000);
+    this.queue.lineOf(invocation).onEnded(invocation.attempt, this.#ports.clock.nowUs() / 1_000);
     this.#placer.release(invocation, state.placement);
   }
 
@@ -717,34 +717,11 @@ export class Invocations {
       this.#repeat(invocation, failure.detail);
       return;
     }
-    const cause = (failure.type === 'timeout' && this.#excuse(invocation)) || failure;
+    const cause =
+      (failure.type === 'timeout' && platformFailureOf(invocation, this.#circumstances)) || failure;
     this.#placer.shares.onOutcome(invocation, cause);
     this.#stop(invocation, []);
     this.#answerFailure(invocation, cause);
-  }
-
-  #excuse(invocation: Invocation): Failure | undefined {
-    const { request, plan, startedUs, waitedUs } = invocation;
-    // An outage during the wait of an accepted invocation has cost it no time.
-    const sinceUs = startedUs + (request.isAccepted === true ? waitedUs : 0);
-    return platformFailureOf(invocation, {
-      nowUs: this.#ports.clock.nowUs(),
-      hadOutage: this.#hadOutageSince?.(sinceUs) === true,
-      heldUpUs: this.#heldUpUs(invocation),
-      isTried: !this.#history.isUntried(plan),
-    });
-  }
-
-  /** How long another invocation's call has kept the attempt from its worker. */
-  #heldUpUs({ id, attempt }: Invocation): number {
-    const placement = placementUnderWay(attempt);
-    if (placement === undefined) return 0;
-    const nowUs = this.#ports.clock.nowUs();
-    const sinceUs = workersOf(placement.schedule).map((worker) => {
-      const call = this.#fleet.worker(worker)?.computing;
-      return call === undefined || call.invocation === id ? nowUs : call.sinceUs;
-    });
-    return nowUs - Math.max(placement.placedUs, Math.min(...sinceUs));
   }
 
   /** With an idempotency key, a permanent failure becomes durable before the reply. */
@@ -776,11 +753,6 @@ export class Invocations {
     if (next?.attempt.state.status === 'waiting') this.#begin(next);
   }
 }
-
-const causeOfBacklog = (line: Line, nowUs: number): string =>
-  line.isHeldByStorage(nowUs / 1_000)
-    ? 'Its calls come faster than their reads and writes can be served.'
-    : 'Its calls come faster than the workers can run them.';
 
 /** Whether no flush can have taken effect, and the deadline leaves time for an equally long attempt. */
 function mayRepeat(invocation: Invocation, nowUs: number): boolean {

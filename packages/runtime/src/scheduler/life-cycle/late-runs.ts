@@ -4,7 +4,12 @@
  * with a failure that a retry may overcome.
  */
 import type { Failure } from '@stormglass/core';
+import type { Ports } from '../../ports/ports.ts';
+import type { FunctionHistory } from '../placement/function-history.ts';
+import { placementUnderWay } from '../state/attempt.ts';
 import { deadlineUsOf, type Invocation, requestedDeadlineUs } from '../state/invocation.ts';
+import { workersOf } from '../state/placement.ts';
+import type { Fleet } from '../workers/fleet.ts';
 import { overloaded } from './admission.ts';
 
 /** A worker ends a call at the run's deadline too, by a timer that may fire this much earlier. */
@@ -20,35 +25,47 @@ const STALLED: Failure = {
   detail: "Most of the run's time went into waiting for storage or for an instance. Try again.",
 };
 
-interface Circumstances {
-  readonly nowUs: number;
-  /** The engine or a machine has been unreachable during the run. */
-  readonly hadOutage: boolean;
-  /** How long its attempt has stood behind a call that blocks its worker. */
-  readonly heldUpUs: number;
-  /** All functions of the run have succeeded before. */
-  readonly isTried: boolean;
+export interface Circumstances {
+  readonly ports: Pick<Ports, 'clock'>;
+  readonly fleet: Fleet;
+  readonly history: FunctionHistory;
+  /** Whether the engine or a machine has been unreachable since then. */
+  readonly hadOutageSince?: ((sinceUs: number) => boolean) | undefined;
 }
 
 /** The platform's failure that takes the place of a time-out; `undefined` if the time-out stands. */
 export function platformFailureOf(
   invocation: Invocation,
-  { nowUs, hadOutage, heldUpUs, isTried }: Circumstances,
+  { ports, fleet, history, hadOutageSince }: Circumstances,
 ): Failure | undefined {
-  const { attempt, request, timeoutMs, wasCutOff } = invocation;
+  const { attempt, request, plan, startedUs, timeoutMs, wasCutOff } = invocation;
   if (attempt.state.status === 'waiting')
     return forWantOfWorkers(invocation, `No worker was free for it within ${timeoutMs} ms.`);
-  if (hadOutage) return IN_OUTAGE;
-  const waitedUs = heldUpUs + (request.isAccepted === true ? 0 : invocation.waitedUs);
+  // The queue has cost an accepted invocation no time, and nor has an outage while it was there.
+  const freeUs = request.isAccepted === true ? invocation.waitedUs : 0;
+  if (hadOutageSince?.(startedUs + freeUs) === true) return IN_OUTAGE;
+  const nowUs = ports.clock.nowUs();
+  // Before the run's deadline, the limit that was reached is the function's own or its space's.
+  if (nowUs < requestedDeadlineUs(invocation) - EARLY_US) return undefined;
+  const waitedUs = invocation.waitedUs - freeUs + heldUpUs(invocation, fleet, nowUs);
   // A function that may loop would have used up any time, so it is excused only if it has lost half of it.
-  const share = isTried && !wasCutOff ? 1 / 10 : 1 / 2;
-  const isRunOver = nowUs >= requestedDeadlineUs(invocation) - EARLY_US;
-  if (!isRunOver) return undefined;
+  const share = wasCutOff || history.isUntried(plan) ? 1 / 2 : 1 / 10;
   if (waitedUs > share * timeoutMs * 1_000) {
     const waited = `It waited ${Math.round(waitedUs / 1_000)} of its ${timeoutMs} ms for a worker.`;
     return forWantOfWorkers(invocation, waited);
   }
   return waitedUs + attempt.stalledUs > (timeoutMs * 1_000) / 2 ? STALLED : undefined;
+}
+
+/** How long another invocation's call has kept the attempt from its worker. */
+function heldUpUs({ id, attempt }: Invocation, fleet: Fleet, nowUs: number): number {
+  const placement = placementUnderWay(attempt);
+  if (placement === undefined) return 0;
+  const sinceUs = workersOf(placement.schedule).map((worker) => {
+    const call = fleet.worker(worker)?.computing;
+    return call === undefined || call.invocation === id ? nowUs : call.sinceUs;
+  });
+  return nowUs - Math.max(placement.placedUs, Math.min(...sinceUs));
 }
 
 /** `overloaded` promises that the call has had no effect. */

@@ -142,10 +142,18 @@ export class Line {
     this.#inStorageCount += 1;
   }
 
-  /** @param doneAtMs absent if the attempt has turned out to wait for something else */
-  leaveStorage(attempt: Attempt, doneAtMs?: number): void {
-    if (this.#inStorageCount === 0 || !this.#inStorage.delete(attempt)) return;
+  onEnded(attempt: Attempt, nowMs: number): void {
+    if (this.#leaveStorage(attempt)) this.#stored.add(nowMs);
+  }
+
+  /** The attempt has turned out to wait for something other than storage, and so may those after it. */
+  onWaitsOutside(attempt: Attempt): void {
+    if (this.#leaveStorage(attempt)) this.#usesStorage = false;
+  }
+
+  #leaveStorage(attempt: Attempt): boolean {
+    if (this.#inStorageCount === 0 || !this.#inStorage.delete(attempt)) return false;
     this.#inStorageCount -= 1;
-    if (doneAtMs !== undefined) this.#stored.add(doneAtMs);
+    return true;
   }
 }
