@@ -2,7 +2,7 @@
  * A cluster of simulated machines on one engine. Each host has a launcher, which starts a new machine
  * when the last one has ended.
  */
-import { type Capsule, joinCopies, type Key } from '@stormglass/core';
+import { assert, type Capsule, joinCopies, type Key } from '@stormglass/core';
 import {
   type Address,
   type Batch,
@@ -29,11 +29,13 @@ const RELAUNCH_MS = 100;
 const POLL_MS = 20;
 /** How long a draining machine lets its runs finish. */
 const DRAIN_MS = 25_000;
+/** A drain, the longest wait for a restart, and the leases of the machines that it waits for. */
+const WHOLE_MS_MAX = 45_000;
 const START_KEY = startEntry(0).key;
 
 export interface SimMachinesOptions extends Omit<
   MachineWorld,
-  'engine' | 'links' | 'founded' | 'codecOf' | 'onDelivery' | 'onEnd'
+  'engine' | 'links' | 'founded' | 'codecOf' | 'onDelivery' | 'onEnd' | 'machineOn'
 > {
   readonly onDelivery: ((to: Address, message: RoleMessage) => void) | undefined;
   readonly onStatement: SimEngineOptions['onStatement'];
@@ -90,6 +92,7 @@ export class SimMachines {
         this.#watch(host);
         options.onDelivery?.(to, message);
       },
+      machineOn: (host) => this.on(host),
       onEnd: (machine, end) => this.#onEnd(machine, end),
     };
   }
@@ -137,7 +140,13 @@ export class SimMachines {
   }
 
   async whenWhole(): Promise<void> {
-    while (!this.isWhole) await this.#world.queue.wait(POLL_MS);
+    for (let waitedMs = 0; !this.isWhole; waitedMs += POLL_MS) {
+      assert(
+        waitedMs < WHOLE_MS_MAX,
+        `The cluster was not whole ${WHOLE_MS_MAX} ms after its last fault`,
+      );
+      await this.#world.queue.wait(POLL_MS);
+    }
   }
 
   launch(host: Host): void {
@@ -229,7 +238,9 @@ export class SimMachines {
     const { queue } = this.#world;
     const { machine, lifetime } = one;
     await machine.drain();
-    for (let waitedMs = 0; one.requests > 0 && waitedMs < DRAIN_MS; waitedMs += POLL_MS)
+    const isNeeded = (): boolean =>
+      one.requests > 0 || this.live.some(({ loans }) => loans.hasWorkerOf(one));
+    for (let waitedMs = 0; isNeeded() && waitedMs < DRAIN_MS; waitedMs += POLL_MS)
       await queue.wait(POLL_MS);
     await new Promise<void>((resolve) => lifetime.run(queue, resolve));
     one.relaunchMs = restartAfterMs;
@@ -238,7 +249,7 @@ export class SimMachines {
   }
 
   #onEnd(machine: SimMachine, end: MachineEnd): void {
-    const { queue, faults, trace } = this.#world;
+    const { queue, faults, trace, record } = this.#world;
     if (!machine.lifetime.isAlive) return;
     trace?.({ kind: 'fault', atUs: queue.nowUs, text: `${machine.name} ends: ${end.detail}` });
     // The simulated engine keeps all that it has acknowledged.
@@ -246,6 +257,7 @@ export class SimMachines {
     if (end.reason !== 'left') {
       faults.count('machine ended');
       this.ends.push(end);
+      record({ kind: 'machine-end', atUs: queue.nowUs, machine: machine.name, detail: end.detail });
     }
     this.#replace(machine, machine.relaunchMs ?? RELAUNCH_MS, false);
   }
