@@ -31,6 +31,7 @@
  *     After a compaction, writes and pushes between machines name its generation.
  *     Added later, and ignored by the first release of 19: the times of a DAG's nodes.
  *     A `pong` counts cold starts.
+ *     The run queue: `isAccepted`, `isAbandoned`, `reportsStart`, `stalledUs`, `refusal`. `isUntried` is gone.
  */
 export const PROTOCOL_VERSION = 19;
 

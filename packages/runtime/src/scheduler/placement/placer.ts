@@ -15,6 +15,7 @@ import type { ExecutorId, InvocationId, Key, NodeId, Schedule, WorkerId } from '
 import { MAIN_RUN_LIMITS, type RunLimits, SLICE_MS } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
+import type { Line } from '../queue/line.ts';
 import type { Plan } from '../registry/plan.ts';
 import { isUnderWay, scheduleOf } from '../state/attempt.ts';
 import type { Invocation } from '../state/invocation.ts';
@@ -52,6 +53,7 @@ interface Needs {
   readonly hasEffects: boolean;
   readonly isBulk: boolean;
   readonly isUntried: boolean;
+  readonly paced: PlacementRequest['paced'];
 }
 
 /** Slices shrink with the load, so that those of all placed work add up to about this. */
@@ -83,15 +85,29 @@ export class Placer {
    * Chooses the attempt's executors and takes them until {@link release}. `undefined` if it has to wait.
    * @param isWaiting whether the attempt has been refused before
    */
-  place(invocation: Invocation, isWaiting: boolean): Placement | undefined {
-    const needs = this.#needsOf(invocation, isWaiting);
+  place(
+    invocation: Invocation,
+    isWaiting: boolean,
+    line: Pick<Line, 'windowMs' | 'paced'>,
+  ): Placement | undefined {
+    if (this.#mustWait(invocation.plan)) return undefined;
+    const placedUs = this.#options.ports.clock.nowUs();
+    const needs = this.#needsOf(invocation, isWaiting, line.paced(placedUs / 1_000));
     const placed = this.#choose(invocation, needs);
     if (placed === undefined) return undefined;
     const { schedule, sliceMs } = placed;
     const { isAlone, isUntried } = needs;
-    const placedUs = this.#options.ports.clock.nowUs();
     const { slicedStops } = this.#fleet;
-    const placement = { schedule, sliceMs, placedUs, isAlone, isUntried, slicedStops };
+    const reportsStart = this.#addToWindows(invocation, schedule, line.windowMs);
+    const placement = {
+      schedule,
+      sliceMs,
+      placedUs,
+      isAlone,
+      isUntried,
+      reportsStart,
+      slicedStops,
+    };
     this.#occupy(invocation, placement, needs);
     return placement;
   }
@@ -100,7 +116,10 @@ export class Placer {
     const { id } = invocation;
     this.bulk.onEnded(invocation);
     this.shares.onEnded(invocation);
-    for (const { executor } of schedule.values()) this.#addLoad(executor, -1);
+    for (const { executor, worker } of schedule.values()) {
+      this.#fleet.worker(worker)?.window.remove(invocation.attempt);
+      this.#addLoad(executor, -1);
+    }
     if (sliceMs !== undefined) return;
     for (const worker of workersOf(schedule)) {
       this.#fleet.addUnsliced(worker, -1);
@@ -108,11 +127,16 @@ export class Placer {
     }
   }
 
-  /** The order in which waiting invocations get workers. */
-  inOrder(waiting: Iterable<Invocation>): readonly Invocation[] {
-    const rankOf = (one: Invocation): number =>
-      this.shares.rankOf(one, this.#options.history.isUntried(one.plan));
-    return [...waiting].toSorted((a, b) => rankOf(a) - rankOf(b));
+  /** Among the limited spaces, waiting invocations of a lower rank get a worker first. */
+  rankOf(invocation: Invocation): number {
+    return this.shares.rankOf(invocation, this.#options.history.isUntried(invocation.plan));
+  }
+
+  /** A call that may be short can pass one that waits for workers of its own. */
+  mayOvertake(invocation: Invocation, first: Invocation): boolean {
+    const { history } = this.#options;
+    const isLong = invocation.wasCutOff || history.wasLong(invocation);
+    return !isLong && (first.wasCutOff || history.isLong(first, true));
   }
 
   /** The limits that placement follows. Without room for a second worker, there is no pool to ration. */
@@ -120,7 +144,13 @@ export class Placer {
     return this.#options.workersMax > 1 ? limits : MAIN_RUN_LIMITS;
   }
 
-  #needsOf(invocation: Invocation, isWaiting: boolean): Needs {
+  /** Asked first, so that a call for which there is no room uses up no trial. */
+  #mustWait(plan: Plan): boolean {
+    if (this.#fleet.hasRoom || this.#options.place !== undefined) return false;
+    return !plan.limits.isLimited && !this.remote.has(plan);
+  }
+
+  #needsOf(invocation: Invocation, isWaiting: boolean, paced: Needs['paced']): Needs {
     const { history } = this.#options;
     const { plan, attempt, wasCutOff } = invocation;
     const limits = this.limitsOf(plan);
@@ -142,27 +172,25 @@ export class Placer {
       hasEffects,
       isBulk: this.bulk.isExpected(invocation),
       isUntried: history.isUntried(plan),
+      paced,
     };
   }
 
   #choose(invocation: Invocation, needs: Needs): Placed | undefined {
     const { place } = this.#options;
     if (place !== undefined) return place(invocation.id, invocation.attempt.number);
-    if (!this.#isWithinShares(invocation, needs)) return undefined;
+    if (needs.limits.isLimited && needs.isAlone && !this.shares.askToReserve(invocation))
+      return undefined;
     const { plan, request } = invocation;
     const schedule = this.remote.has(plan)
       ? this.remote.place(plan, {
           local: (part) => this.#onThisMachine(part, request, needs),
-          remote: (part, among) => this.#byLocality(part, refsOf(request), { among }),
+          remote: (part, among) =>
+            this.#byLocality(part, refsOf(request), { among, paced: needs.paced }),
         })
       : this.#onThisMachine(plan, request, needs);
     if (schedule === undefined) return undefined;
     return { schedule, sliceMs: this.#sliceFor(schedule, needs) };
-  }
-
-  #isWithinShares(invocation: Invocation, { limits, isAlone }: Needs): boolean {
-    if (!limits.isLimited) return true;
-    return isAlone ? this.shares.askToReserve(invocation) : this.shares.mayStart;
   }
 
   #onThisMachine(plan: Plan, request: Invocation['request'], needs: Needs): Schedule | undefined {
@@ -177,10 +205,11 @@ export class Placer {
     if (needs.hasEffects && needs.isUntried && this.#isLastWorkerKept) return undefined;
     const refs = refsOf(request);
     const preferred = this.#preferred(needs);
-    const isIdle = fleet.load === 0 && refs.size === 0 && preferred === undefined;
+    const isIdle =
+      fleet.load === 0 && refs.size === 0 && preferred === undefined && !needs.paced?.size;
     const known = isIdle ? this.#idle.get(plan) : undefined;
     if (known?.revision === fleet.revision) return known.schedule;
-    const schedule = this.#byLocality(plan, refs, { preferred });
+    const schedule = this.#byLocality(plan, refs, { preferred, paced: needs.paced });
     if (isIdle && schedule !== undefined)
       this.#idle.set(plan, { revision: fleet.revision, schedule });
     return schedule;
@@ -189,7 +218,11 @@ export class Placer {
   #ownWorkers(plan: Plan, request: Invocation['request'], needs: Needs): Schedule | undefined {
     if (this.#isLastWorkerKept) return undefined;
     if (needs.limits.mayShareUnsliced) {
-      const among = { preferred: this.#preferred(needs), spared: this.#sparedWorker() };
+      const among = {
+        preferred: this.#preferred(needs),
+        spared: this.#sparedWorker(),
+        paced: needs.paced,
+      };
       return this.#byLocality(plan, refsOf(request), among);
     }
     // All nodes go to one executor, so parallel loops share one thread and one deadline.
@@ -233,12 +266,17 @@ export class Placer {
   #byLocality(
     { space, dag: { nodes, edges }, order }: Plan,
     refs: Refs,
-    { preferred, spared, among }: Pick<PlacementRequest, 'preferred' | 'spared' | 'among'>,
+    {
+      preferred,
+      spared,
+      among,
+      paced,
+    }: Pick<PlacementRequest, 'preferred' | 'spared' | 'among' | 'paced'>,
   ): Schedule | undefined {
     const keysOf = (node: NodeId): readonly Key[] => refs.get(node) ?? [];
     const nowUs = this.#options.ports.clock.nowUs();
     return placeByLocality(
-      { space, nodes, edges, order, keysOf, nowUs, preferred, spared, among },
+      { space, nodes, edges, order, keysOf, nowUs, preferred, spared, among, paced },
       this.#fleet,
     );
   }
@@ -277,12 +315,25 @@ export class Placer {
     return least && (fleet.isIdle(least.id) || !this.mayGrow) ? least : undefined;
   }
 
+  /** Returns whether a window is full now. Fixed placements heed no windows. */
+  #addToWindows({ attempt }: Invocation, schedule: Schedule, workMs: number): boolean {
+    if (this.#options.place !== undefined) return false;
+    const workers = workersOf(schedule);
+    let isFull = false;
+    for (const worker of workers) {
+      const window = this.#fleet.worker(worker)?.window;
+      window?.add(attempt, workMs / workers.length);
+      isFull ||= window?.hasRoom === false;
+    }
+    return isFull;
+  }
+
   #occupy(invocation: Invocation, placement: Placement, needs: Needs): void {
     const { schedule, sliceMs, placedUs } = placement;
     const { limits, isAlone } = needs;
     for (const { executor } of schedule.values()) this.#addLoad(executor, 1);
     if (needs.isBulk) this.bulk.onPlaced(invocation, schedule);
-    if (limits.isLimited) this.shares.onPlaced(invocation, schedule, isAlone);
+    if (limits.isLimited && isAlone) this.shares.onReserved(invocation);
     if (sliceMs !== undefined) return;
     const workers = workersOf(schedule);
     for (const worker of workers) this.#fleet.addUnsliced(worker, 1);

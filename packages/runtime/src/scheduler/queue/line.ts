@@ -1,0 +1,159 @@
+/**
+ * What the run queue knows of one function or DAG: its calls that wait, what a call costs, and how many it may
+ * begin now. A worker's window bounds only the work that a call does at once. Two more bounds cover what it
+ * causes later: requests to storage, and computing after a wait.
+ */
+import type { WorkerId } from '@stormglass/core';
+import { WINDOW_MS } from '../../limits.ts';
+import type { PathTime } from '../../protocol/values/path-time.ts';
+import type { Plan } from '../registry/plan.ts';
+import type { Attempt } from '../state/attempt.ts';
+import { type Placement, workersOf } from '../state/placement.ts';
+import type { Backlog } from './backlog.ts';
+import { RecentCount } from './recent-count.ts';
+
+/** The expected work of a call until one has ended. */
+const WORK_MS_UNKNOWN = 2;
+/** What a call costs its worker outside the function. */
+const OVERHEAD_MS = 0.1;
+/** The expected work follows about this many calls. */
+const WORK_CALLS = 4;
+/** So many calls may depend on storage at once, however slow it is. */
+const IN_STORAGE_MIN = 32;
+/** Beyond that, as many may as storage has finished in this time, which thereby bounds their wait there. */
+const STORAGE_WAIT_MS = 250;
+/** Less work cannot pile up for long, since the number of invocations is limited. */
+const PACED_MS_MIN = 1;
+/** The share of a worker that paced calls get. With all of it, a backlog there would never drain. */
+const PACED_SHARE = 0.9;
+/** How far calls that compute after a wait may run ahead of a worker's pace. */
+const PACE_LEAD_MS = 25;
+
+const NO_WORKERS: ReadonlyMap<WorkerId, number> = new Map();
+
+/** Those who take turns at the workers. Of two, the one that has been given less work goes first. */
+export interface Share {
+  usedMs: number;
+}
+
+export class Line {
+  /** Of the first call. Later calls may have newer plans of the same target. */
+  readonly plan: Plan;
+  readonly isAccepted: boolean;
+  readonly share: Share;
+  /** Its invocations that have not been answered, waiting or not. */
+  underWay = 0;
+  /** Absent while no call waits. */
+  backlog: Backlog | undefined;
+  #workMs = WORK_MS_UNKNOWN;
+  #hasResult = false;
+  /** Whether the last call waited for storage, and whether any has waited for something else. */
+  #usesStorage = false;
+  #waitsOutside = false;
+  readonly #inStorage = new WeakSet<Attempt>();
+  #inStorageCount = 0;
+  readonly #stored = new RecentCount(STORAGE_WAIT_MS);
+  /** The work by which calls are paced; 0 if the last one did all its work at once. */
+  #pacedMs = 0;
+  readonly #pacedUntilMs = new Map<WorkerId, number>();
+
+  constructor(plan: Plan, isAccepted: boolean, share: Share) {
+    this.plan = plan;
+    this.isAccepted = isAccepted;
+    this.share = share;
+  }
+
+  /** How long the next call is expected to hold a worker's thread. */
+  get workMs(): number {
+    return Math.max(this.plan.limits.workMsMin, this.#workMs);
+  }
+
+  /**
+   * How much of a window the next call takes. A paced call takes little: a worker that is busy with earlier ones
+   * is slow to report its start, and would be idle while it waits.
+   */
+  get windowMs(): number {
+    return this.isPaced && !this.plan.limits.isLimited
+      ? Math.min(this.workMs, WINDOW_MS / 4)
+      : this.workMs;
+  }
+
+  get isPaced(): boolean {
+    return this.#pacedMs > 0;
+  }
+
+  /** The workers that have been sent as much as they can compute by now, and until when. */
+  paced(nowMs: number): ReadonlyMap<WorkerId, number> {
+    if (this.#pacedUntilMs.size === 0) return NO_WORKERS;
+    const dues = Array.from(
+      this.#pacedUntilMs,
+      ([id, untilMs]) => [id, untilMs - PACE_LEAD_MS] as const,
+    );
+    const paced = dues.filter(([, dueMs]) => dueMs > nowMs);
+    return paced.length === 0 ? NO_WORKERS : new Map(paced);
+  }
+
+  /** Whether further calls would only wait for storage. */
+  isHeldByStorage(nowMs: number): boolean {
+    return this.#inStorageCount >= IN_STORAGE_MIN && this.#inStorageCount >= this.#stored.at(nowMs);
+  }
+
+  onBegun(attempt: Attempt, { schedule, sliceMs = Infinity, placedUs }: Placement): void {
+    const nowMs = placedUs / 1_000;
+    this.backlog?.noteBegun(nowMs);
+    // Calls that sleep or fetch may do so by the thousand, so they count only once they commit.
+    if (this.#usesStorage && !this.#waitsOutside) this.enterStorage(attempt);
+    if (this.#pacedMs === 0) return;
+    const workers = workersOf(schedule);
+    for (const id of workers) {
+      const fromMs = Math.max(this.#pacedUntilMs.get(id) ?? 0, nowMs);
+      this.#pacedUntilMs.set(id, fromMs + Math.min(this.#pacedMs / workers.length, sliceMs));
+    }
+  }
+
+  /** Until the first result, each call that turns out to wait lets more of its kind through. */
+  onSuspended(): void {
+    if (!this.#hasResult) this.#workMs = Math.max(OVERHEAD_MS, this.#workMs / 2);
+  }
+
+  onComputing(forMs: number): void {
+    this.#hasResult = true;
+    this.#workMs = Math.max(this.#workMs, forMs);
+  }
+
+  /** @param time absent if the host measures nothing */
+  onResult(time: PathTime | undefined, commits: boolean): void {
+    const [, readingUs = 0, storingUs = 0, outsideUs = 0, workUs = 0] = time ?? [];
+    const workMs = workUs / 1_000 + OVERHEAD_MS;
+    this.#workMs += (workMs - this.#workMs) / (this.#hasResult ? WORK_CALLS : 1);
+    this.#hasResult = true;
+    this.#usesStorage = time !== undefined && (commits || readingUs + storingUs > 0);
+    this.#waitsOutside ||= outsideUs > 0;
+    // The lesser of the two, so that one long call does not slow the short ones after it.
+    const leastMs = Math.min(workMs, this.#workMs);
+    this.#pacedMs =
+      readingUs + storingUs + outsideUs > 0 && leastMs >= PACED_MS_MIN ? leastMs / PACED_SHARE : 0;
+    if (this.#pacedMs === 0 && this.#pacedUntilMs.size > 0) this.#pacedUntilMs.clear();
+  }
+
+  enterStorage(attempt: Attempt): void {
+    if (this.#inStorage.has(attempt)) return;
+    this.#inStorage.add(attempt);
+    this.#inStorageCount += 1;
+  }
+
+  onEnded(attempt: Attempt, nowMs: number): void {
+    if (this.#leaveStorage(attempt)) this.#stored.add(nowMs);
+  }
+
+  /** The attempt has turned out to wait for something other than storage, and so may those after it. */
+  onWaitsOutside(attempt: Attempt): void {
+    if (this.#leaveStorage(attempt)) this.#usesStorage = false;
+  }
+
+  #leaveStorage(attempt: Attempt): boolean {
+    if (this.#inStorageCount === 0 || !this.#inStorage.delete(attempt)) return false;
+    this.#inStorageCount -= 1;
+    return true;
+  }
+}
