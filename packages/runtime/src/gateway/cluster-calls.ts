@@ -93,7 +93,7 @@ export type CallObserver = (
 const UNTIL_ANSWERED = { retryMs: REQUEST_RETRY_MS };
 
 export class ClusterCalls {
-  readonly idempotency = new IdempotencyLocks((key) => this.recall(key));
+  readonly idempotency = new IdempotencyLocks((key, invocation) => this.recall(key, invocation));
   readonly #ports: Ports;
   readonly ring: Ownership;
   readonly #requests: Requests<GatewayReply>;
@@ -323,11 +323,12 @@ export class ClusterCalls {
     return storageAddress(this.ring.ownerOf('user', key));
   }
 
-  async recall(key: string): Promise<IdempotentResult | undefined> {
+  async recall(key: string, invocation?: InvocationId): Promise<IdempotentResult | undefined> {
     const reply = await this.#requestWithRetry('storage.recall-result', this.#ownerOf(key), {
       type: 'storage.recall',
       ...this.envelope(),
       key,
+      invocation,
     });
     if (reply.failure !== undefined) throw new StoreRefusal(reply.failure);
     return reply.found;

@@ -123,9 +123,12 @@ export class SpaceGateway {
     });
   }
 
-  /** The record of an idempotency key. Rejects with a {@link StoreRefusal} if that is damaged. */
-  recall(key: string): Promise<IdempotentResult | undefined> {
-    return this.#calls.recall(this.#qualify(key));
+  /**
+   * The record of an idempotency key. Rejects with a {@link StoreRefusal} if that is damaged.
+   * @param invocation its own record is found also when that has expired
+   */
+  recall(key: string, invocation?: InvocationId): Promise<IdempotentResult | undefined> {
+    return this.#calls.recall(this.#qualify(key), invocation);
   }
 
   /**

@@ -26,12 +26,14 @@ interface Lock {
   readonly released: PromiseWithResolvers<InvocationAnswer | undefined>;
 }
 
+type LookUp = (key: string, invocation: InvocationId) => Promise<IdempotentResult | undefined>;
+
 export class IdempotencyLocks {
-  readonly #lookUp: (key: string) => Promise<IdempotentResult | undefined>;
+  readonly #lookUp: LookUp;
   readonly #locks = new Map<string, Lock>();
 
   /** @param lookUp reads the durable record of a key */
-  constructor(lookUp: (key: string) => Promise<IdempotentResult | undefined>) {
+  constructor(lookUp: LookUp) {
     this.#lookUp = lookUp;
   }
 
@@ -69,7 +71,7 @@ export class IdempotencyLocks {
   }
 
   #acquire(identity: RequestIdentity, invocation: InvocationId): Lock {
-    const recorded = this.#lookUp(identity.key);
+    const recorded = this.#lookUp(identity.key, invocation);
     const lock: Lock = { identity, invocation, recorded, released: Promise.withResolvers() };
     this.#locks.set(identity.key, lock);
     recorded.catch(() => this.release(identity.key));

@@ -192,6 +192,8 @@ const storageRecall = z.object({
   request: z.number(),
   from: z.string(),
   key: z.string(),
+  /** This invocation's own record is found also when it has expired. */
+  invocation: z.string().optional(),
 });
 
 /**

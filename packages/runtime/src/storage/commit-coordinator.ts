@@ -168,9 +168,9 @@ export class CommitCoordinator {
   /** Looks up an idempotency record, after any commit in progress for the same idempotency key. */
   recall(message: MessageOf<'storage.recall'>): void {
     const { idempotency, address, ports } = this.#options;
-    const { key, request, from } = message;
+    const { key, invocation, request, from } = message;
     this.#idempotencyQueue.take(key, () =>
-      idempotency.find(key, (found, failure) => {
+      idempotency.find(key, invocation, (found, failure) => {
         ports.transport.send(from, {
           type: 'storage.recall-result',
           request,
@@ -206,7 +206,7 @@ export class CommitCoordinator {
     const { idempotentResult } = commit;
     if (idempotentResult === undefined) return;
     const { identity, answer } = idempotentResult;
-    this.#options.idempotency.find(identity.key, (found, damage) => {
+    this.#options.idempotency.find(identity.key, answer.invocation, (found, damage) => {
       // Only its own gateway has compared the request with others, so one of another machine may differ.
       const differs = found === undefined ? [] : differingParts(found.identity, identity);
       if (damage !== undefined) this.#settle(commit, damage);

@@ -1,7 +1,7 @@
 // What a storage node does with its recorded answers while it rebuilds their index.
 import { qualify } from '@stormglass/core';
 import { expect, test, vi } from 'vitest';
-import { ANSWER_LIFE_MS } from '../limits.ts';
+import { ANSWER_GRACE_MS, ANSWER_LIFE_MS } from '../limits.ts';
 import { memoryStore } from '../memory/memory-store.ts';
 import { plainDataCodec } from '../memory/plain-data-codec.ts';
 import type { Store } from '../ports/store.ts';
@@ -47,8 +47,10 @@ async function restartWith(keys: readonly string[]) {
     answers,
     letScan: () => scans.resolve(),
     count: () => disk.count('answer/'),
-    find: (key: string) =>
-      new Promise((resolve) => answers.find(key, (found) => resolve(found?.answer.invocation))),
+    find: (key: string, asker?: string) =>
+      new Promise((resolve) =>
+        answers.find(key, asker, (found) => resolve(found?.answer.invocation)),
+      ),
     save: async (key: string) => {
       const record = answers.entryOf(resultOf(key));
       await disk.save([record.entry]);
@@ -78,6 +80,26 @@ test('[STO7] the rebuilt index has the answers of all pages and those saved mean
   await cleared;
   expect(await count()).toBe(601);
   await save('later');
-  await vi.waitFor(async () => expect(await count()).toBe(2));
+  stage.advance(ANSWER_GRACE_MS);
+  await save('last');
+  await vi.waitFor(async () => expect(await count()).toBe(3));
   expect(await find('meanwhile')).toBe('for meanwhile');
+});
+
+test('[STO7] after a week without saves, an invocation has an hour to find its own answer', async () => {
+  const { stage, answers, letScan, find, save } = await restartWith(['before the start']);
+  letScan();
+  await new Promise((resolve) => answers.clear('indexed', resolve));
+  await save('before the outage');
+  const own = () =>
+    Promise.all(['before the start', 'before the outage'].map((key) => find(key, `for ${key}`)));
+  stage.advance(7 * ANSWER_LIFE_MS);
+  await save('first');
+  stage.advance(ANSWER_GRACE_MS - 1);
+  await save('second');
+  expect(await own()).toEqual(['for before the start', 'for before the outage']);
+  expect(await find('before the outage', 'another')).toBeUndefined();
+  stage.advance(1);
+  await save('third');
+  expect(await own()).toEqual([undefined, undefined]);
 });

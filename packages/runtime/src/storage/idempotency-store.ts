@@ -1,9 +1,11 @@
 /**
  * A storage node's recorded answers, by idempotency key. The records are on disk, and only their index is
  * in memory. They are limited by age, number and size; the oldest are evicted first.
+ *
+ * A record never expires for the invocation that wrote it, which may be resumed after any downtime.
  */
-import { type Failure, type SpaceId, totalLength } from '@stormglass/core';
-import { ANSWER_LIFE_MS } from '../limits.ts';
+import { type Failure, type InvocationId, type SpaceId, totalLength } from '@stormglass/core';
+import { ANSWER_GRACE_MS, ANSWER_LIFE_MS } from '../limits.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Codec } from '../ports/codec.ts';
 import { ignoreRefusal, type Store, type StoreEntry, StoreRefusal } from '../ports/store.ts';
@@ -35,12 +37,18 @@ const INDEXED_PER_TURN_MAX = 2_000;
 /** The pause between two steps of a rebuilding that nobody waits for. It leaves the cores to requests. */
 const PAUSE_MS = 40;
 
+const isExpired = ({ keptAtMs }: Pick<IndexEntry, 'keptAtMs'>, atMs: number): boolean =>
+  atMs - keptAtMs > ANSWER_LIFE_MS;
+
 export class IdempotencyStore {
   readonly #options: IdempotencyStoreOptions;
   readonly #index = new AnswerIndex();
   /** Defined while the index is being rebuilt. */
   #savedSinceStart: Map<string, IndexEntry> | undefined;
   readonly #afterIndexed: (() => void)[] = [];
+  /** The time of a save that begins the current period of grace, and of the one that began the last. */
+  #graceSinceMs = -Infinity;
+  #evictAsOfMs = -Infinity;
   #isClosed = false;
 
   constructor(options: IdempotencyStoreOptions) {
@@ -62,25 +70,35 @@ export class IdempotencyStore {
     this.#isClosed = true;
   }
 
-  /** `then` may run before this returns. */
-  find(key: string, then: (found: IdempotentResult | undefined, damage?: Failure) => void): void {
+  /**
+   * `then` may run before this returns.
+   * @param asker the invocation that would run if there were no record
+   */
+  find(
+    key: string,
+    asker: InvocationId | undefined,
+    then: (found: IdempotentResult | undefined, damage?: Failure) => void,
+  ): void {
     const indexed = this.#index.get(key);
-    if (
-      this.#savedSinceStart === undefined &&
-      (indexed === undefined || this.#isExpired(indexed))
-    ) {
+    if (this.#savedSinceStart === undefined && indexed === undefined) {
       then(undefined);
       return;
     }
-    const { store, codec, failed } = this.#options;
+    const { store, codec, clock, failed } = this.#options;
+    const counts = (record: IdempotencyRecord): boolean =>
+      record.answer.invocation === asker || !isExpired(record, clock.wallMs());
     store.load(`${this.#options.prefix}${key}`).then(
       (bytes) => {
         const record = bytes && codec.decode(bytes);
-        if (record === undefined || this.#isExpired(record)) then(undefined);
+        if (record === undefined || !counts(record)) then(undefined);
         else then({ identity: record.identity, answer: record.answer });
       },
-      (cause: unknown) =>
-        cause instanceof StoreRefusal ? then(undefined, cause.failure) : failed(cause),
+      (cause: unknown) => {
+        if (!(cause instanceof StoreRefusal)) failed(cause);
+        // A damaged record blocks its key no longer than a whole one.
+        else if (indexed !== undefined && isExpired(indexed, clock.wallMs())) then(undefined);
+        else then(undefined, cause.failure);
+      },
     );
   }
 
@@ -104,7 +122,12 @@ export class IdempotencyStore {
       return;
     }
     this.#index.add(key, indexed);
-    const evicted = this.#index.evict(key, this.#isExpired);
+    // A clock that was set back begins a new period too.
+    if (Math.abs(keptAtMs - this.#graceSinceMs) >= ANSWER_GRACE_MS) {
+      this.#evictAsOfMs = Math.min(this.#graceSinceMs, keptAtMs);
+      this.#graceSinceMs = keptAtMs;
+    }
+    const evicted = this.#index.evict(key, (one) => isExpired(one, this.#evictAsOfMs));
     if (evicted.length > 0) this.#removeRecords(evicted).catch(this.#options.failed);
   }
 
@@ -174,7 +197,4 @@ export class IdempotencyStore {
     const { store, prefix } = this.#options;
     return store.remove(keys.map((key) => prefix + key));
   }
-
-  readonly #isExpired = ({ keptAtMs }: Pick<IndexEntry, 'keptAtMs'>): boolean =>
-    this.#options.clock.wallMs() - keptAtMs > ANSWER_LIFE_MS;
 }
