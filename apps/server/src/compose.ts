@@ -95,7 +95,7 @@ export interface AppDependencies {
   readonly history?: HistorySettings | undefined;
   /** Milliseconds since 1970; by default the system's time. */
   readonly nowMs?: () => number;
-  /** Wakes the schedules; by default Node's timers. */
+  /** Wakes the schedules and the paused runs; by default Node's timers. */
   readonly timers?: Pick<Timers, 'after'>;
   /** The variable `WORKERS`; by default the workers that there are. */
   readonly workers?: number | undefined;

@@ -7,6 +7,7 @@ import type { ClusterStatus } from '@stormglass/contract';
 import { type Capsule, type Key, type SpaceId, unqualify } from '@stormglass/core';
 import type { Supervisor } from '@stormglass/node';
 import {
+  type EventSink,
   isUserStoreKey,
   parseStoreKey,
   type ServerRoles,
@@ -72,6 +73,8 @@ export interface Cluster extends Pick<ServerRoles, 'client' | 'ring' | 'compacto
   readonly log: EventLog;
   readonly router: EventRouter;
   readonly images: ImageSource;
+  /** Adds an event of this process. */
+  readonly emit: EventSink['emit'];
   /** Absent if values must stay out of the history. */
   readonly valueChanges?: ValueChanges | undefined;
   /**

@@ -146,6 +146,7 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
     router: deps.router,
     images,
     valueChanges: deps.valueChanges,
+    emit: hub.events.emit,
     whenLogged: () => hub.whenLogged(),
     whenWorkersJoined: () => joined,
     close: async () => {

@@ -251,6 +251,7 @@ async function startOn(
     log,
     router,
     images,
+    emit: host.hub.events.emit,
     whenLogged: () => host.hub.whenLogged(),
     whenWorkersJoined: () => joined,
     close: async () => {

@@ -1,8 +1,17 @@
 /**
  * A run's record in the history, and its stored form. Values stay JSON text.
  */
-import type { InvocationId, WorkerId } from '@stormglass/core';
+import type { Failure, InvocationId, WorkerId } from '@stormglass/core';
 import { parseProgram, type Program } from '../catalog/program.ts';
+
+/** The last fault of the platform that an accepted run has met. */
+export interface Retry {
+  readonly failure: Failure;
+  /** The attempts up to that fault. */
+  readonly attempts: number;
+  /** When the pause after it ends, in milliseconds since 1970. */
+  readonly atMs: number;
+}
 
 export interface RunRecord {
   readonly id: InvocationId;
@@ -33,6 +42,8 @@ export interface RunRecord {
   readonly session: string;
   /** Not stored in the record. */
   readonly isPinned?: boolean | undefined;
+  /** Only until the run ends, and so not stored. */
+  readonly retry?: Retry | undefined;
 }
 
 /** ASCII's separators of records and of units: JSON text has neither. */

@@ -1,6 +1,6 @@
 /**
- * Runs the accepted invocations that the controller gives to this machine. A scheduler takes an id once, so
- * an invocation that comes again, after a broken link or from the next controller, gets the first answer.
+ * Runs the accepted invocations that the controller gives to this machine. One that comes again, after a
+ * broken link or from the next controller, gets the first answer, unless that was a fault of the platform.
  */
 import type { Failure, InvocationId } from '@stormglass/core';
 import {
@@ -9,6 +9,7 @@ import {
   failureOfRefusal,
   type InvocationAnswer,
   INVOCATIONS_MAX,
+  isPlatformFault,
   keyReused,
 } from '@stormglass/runtime';
 import * as z from 'zod';
@@ -17,8 +18,9 @@ import type { Machines } from '../cluster/machines.ts';
 import { failedAnswer } from './invocation-record.ts';
 import { answerCodec, type Assignment, assignmentCodec, encoded, TOPICS } from './peer-topics.ts';
 
+/** Unlike `unavailable`, this failure does not make the invocation run again. */
 const ANSWER_LOST: Failure = {
-  type: 'unavailable',
+  type: 'internal',
   detail: 'It has ended, but its answer was lost with the controller. Check what it wrote.',
 };
 
@@ -28,16 +30,21 @@ interface Run {
   isCancelled: boolean;
 }
 
+type Ended = Pick<InvocationAnswer, 'attempts' | 'failure'>;
+
 export class AssignedRuns {
+  readonly #isReady: () => boolean;
   readonly #client: Cluster['client'];
   readonly #running = new Map<InvocationId, Run>();
   /** The ids that the scheduler may remember, oldest first. Storage has no record of a transient failure. */
-  readonly #ended = new Map<InvocationId, Failure | undefined>();
+  readonly #ended = new Map<InvocationId, Ended>();
   #lookingUp = 0;
   #isClosed = false;
   readonly #stops: readonly (() => void)[];
 
-  constructor({ peers }: Machines, client: Cluster['client']) {
+  /** @param isReady whether the machine has all that a function may ask for */
+  constructor({ peers }: Machines, client: Cluster['client'], isReady: () => boolean) {
+    this.#isReady = isReady;
     this.#client = client;
     this.#stops = [
       peers.serve(TOPICS.assign, (body) => this.#take(assignmentCodec.decode(encoded.parse(body)))),
@@ -65,7 +72,7 @@ export class AssignedRuns {
     const id = assignment.invocation;
     let run = this.#running.get(id);
     if (run === undefined) {
-      if (!this.#hasRoom() && !this.#ended.has(id)) return null;
+      if (!this.#hasRoom() || !this.#isReady()) return null;
       const answer = this.#run(assignment).finally(() => this.#running.delete(id));
       run = { answer, hasResponses: assignment.hasResponses === true, isCancelled: false };
       this.#running.set(id, run);
@@ -89,13 +96,18 @@ export class AssignedRuns {
   async #run(assignment: Assignment): Promise<InvocationAnswer> {
     const id = assignment.invocation;
     if (assignment.isRepeated || this.#ended.has(id)) {
-      const earlier = await this.#earlierAnswer(assignment);
-      if (earlier !== undefined) return earlier;
+      const first = await this.#earlierAnswer(assignment);
+      if (first !== undefined) return first;
     }
-    const invoked = this.#client.invokeUnlocked(assignment);
+    // A new controller does not know of the attempts here, and this scheduler takes no number twice.
+    const { attempts = 0, failure } = this.#ended.get(id) ?? {};
+    const isAhead = failure !== undefined && attempts > (assignment.earlier?.attempts ?? 0);
+    const earlier = isAhead ? { attempts, cause: failure.detail } : assignment.earlier;
+    const invoked = this.#client.invokeUnlocked({ ...assignment, earlier });
     if (this.#running.get(id)?.isCancelled === true) this.#client.cancel(id);
     const answer = await invoked;
-    this.#ended.set(id, answer.failure);
+    this.#ended.delete(id);
+    this.#ended.set(id, { attempts: Math.max(attempts, answer.attempts), failure: answer.failure });
     if (this.#ended.size > 2 * ENDED_ATTEMPTS_MAX)
       for (const old of this.#ended.keys().take(ENDED_ATTEMPTS_MAX)) this.#ended.delete(old);
     return answer;
@@ -106,10 +118,13 @@ export class AssignedRuns {
     const failed = (failure: Failure): InvocationAnswer =>
       failedAnswer({ id, consistency }, failure);
     this.#lookingUp += 1;
-    const found = await this.#client.recall(identity.key).catch(failureOfRefusal);
+    const found = await this.#client.recall(identity.key, id).catch(failureOfRefusal);
     this.#lookingUp -= 1;
-    if (found === undefined)
-      return this.#ended.has(id) ? failed(this.#ended.get(id) ?? ANSWER_LOST) : undefined;
+    if (found === undefined) {
+      const ended = this.#ended.get(id);
+      const mayRunAgain = assignment.isAccepted === true && isPlatformFault(ended?.failure);
+      return ended === undefined || mayRunAgain ? undefined : failed(ended.failure ?? ANSWER_LOST);
+    }
     if ('detail' in found) return failed(found);
     const differs = differingParts(found.identity, identity);
     return differs.length > 0 ? failed(keyReused(identity.key, differs)) : found.answer;

@@ -74,6 +74,7 @@ export class Assigner implements Schedulers {
         }
         if (assigned.machine !== undefined) {
           request ??= requestNow();
+          isRepeated ||= request.earlier !== undefined;
           const reply = await this.#assign(assigned.machine.id, request, assigned, isRepeated);
           if (reply === null) assigned.machine = undefined;
           else if (reply === undefined) isRepeated = true;

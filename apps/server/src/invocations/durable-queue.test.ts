@@ -31,7 +31,7 @@ async function acceptWithoutWorkers(): Promise<{ cluster: TestCluster; id: strin
 
 async function restart(restarts: TestCluster) {
   const cluster = await startTestCluster({ restarts });
-  const invoke = vi.spyOn(cluster.gateway, 'invoke');
+  const invoke = vi.spyOn(cluster.gateway, 'invokeUnlocked');
   return { ...(await makeTestApp({ cluster })), invoke };
 }
 
@@ -152,7 +152,7 @@ test("a client's idempotency key outlives the queue's record", async () => {
 /** A scheduler with room for four. Invocations are named by their idempotency keys. */
 async function smallCluster() {
   const { cluster, queue, service } = await makeTestService(4);
-  const invoke = vi.spyOn(cluster.gateway, 'invoke');
+  const invoke = vi.spyOn(cluster.gateway, 'invokeUnlocked');
   const requests = () => invoke.mock.calls.map(([request]) => request);
   const submit = (key: string, isAsync: boolean, args?: ArgumentMap) =>
     service.submit(requestFor('one', args), { key, digests: new Map() }, isAsync);

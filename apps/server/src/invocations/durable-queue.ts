@@ -6,10 +6,11 @@
  * instead of being refused. Its record stays until the history has the run, or the service evicts it.
  */
 import { consistencyLevels, type InvocationId, MAIN_SPACE } from '@stormglass/core';
-import { storedCodec } from '@stormglass/node';
+import { nodeTimers, storedCodec } from '@stormglass/node';
 import {
   acceptedIdentity,
   type ArgumentMap,
+  type Cancel,
   failureOfRefusal,
   ignoreRefusal,
   type InvocationAnswer,
@@ -20,6 +21,7 @@ import {
   storedIdentity,
   type StoreEntry,
   StoreRefusal,
+  type Timers,
 } from '@stormglass/runtime';
 import * as z from 'zod';
 import type { Program } from '../catalog/program.ts';
@@ -99,6 +101,9 @@ export class DurableQueue {
   >();
   /** In order of acceptance. */
   readonly #waiting = new Map<InvocationId, QueueEntry>();
+  /** They wait too, and join the others when their pause ends. */
+  readonly #paused = new Map<InvocationId, QueueEntry & { readonly cancel: Cancel }>();
+  readonly #timers: Pick<Timers, 'after'>;
   #waitingCharacters = 0;
   #running = 0;
   #retry: NodeJS.Timeout | undefined;
@@ -106,9 +111,16 @@ export class DurableQueue {
   /**
    * @param capacity how many invocations a scheduler takes at a time
    * @param schedulers by default the one of this machine
+   * @param timers end the pauses
    */
-  constructor(cluster: Cluster, capacity = INVOCATIONS_MAX, schedulers?: Schedulers) {
+  constructor(
+    cluster: Cluster,
+    capacity = INVOCATIONS_MAX,
+    schedulers?: Schedulers,
+    timers: Pick<Timers, 'after'> = nodeTimers,
+  ) {
     const { ownStore, client, space } = cluster;
+    this.#timers = timers;
     this.#store = ownStore;
     this.#cluster = cluster;
     this.#schedulers = schedulers ?? {
@@ -123,7 +135,7 @@ export class DurableQueue {
   }
 
   get waiting(): number {
-    return this.#waiting.size;
+    return this.#waiting.size + this.#paused.size;
   }
 
   get isFull(): boolean {
@@ -136,6 +148,13 @@ export class DurableQueue {
     const found = (await this.#store.scan(range)).map(({ bytes }) => codec.decode(bytes));
     for (const accepted of found) this.#remember(accepted, Promise.resolve());
     return found.toSorted((a, b) => a.startedAtMs - b.startedAtMs || (a.id < b.id ? -1 : 1));
+  }
+
+  /** The stored record of an invocation that was accepted. */
+  async find(id: InvocationId): Promise<AcceptedInvocation | undefined> {
+    await this.#accepted.get(id)?.durable;
+    const bytes = await this.#store.load(`${PREFIX}${id}`);
+    return bytes && codec.decode(bytes);
   }
 
   /**
@@ -151,23 +170,42 @@ export class DurableQueue {
     return durable;
   }
 
-  /** Calls `run` when the scheduler has room. Resolves with `undefined` if the entry is withdrawn first. */
+  /**
+   * Calls `run` when the pause is over and the scheduler has room. Resolves with `undefined` if the entry is
+   * withdrawn first.
+   */
   enqueue(
     id: InvocationId,
     args: ArgumentMap,
     run: QueueEntry['run'],
+    pauseMs: number,
   ): Promise<InvocationAnswer | undefined> {
     return new Promise((resolve) => {
-      const characters = lengthOfArguments(args);
-      this.#waiting.set(id, { characters, run, resolve });
-      this.#waitingCharacters += characters;
+      const entry = { characters: lengthOfArguments(args), run, resolve };
+      this.#waitingCharacters += entry.characters;
+      const wake = (): void => {
+        this.#paused.delete(id);
+        this.#waiting.set(id, entry);
+        this.dispatch();
+      };
+      if (pauseMs === 0) this.#waiting.set(id, entry);
+      else this.#paused.set(id, { ...entry, cancel: this.#timers.after(pauseMs, wake) });
       queueMicrotask(() => this.dispatch());
     });
   }
 
+  isWaiting(id: InvocationId): boolean {
+    return this.#waiting.has(id) || this.#paused.has(id);
+  }
+
+  /** No pause ends any more. The next start finds those invocations in the store. */
+  close(): void {
+    for (const { cancel } of this.#paused.values()) cancel();
+  }
+
   /** Returns whether the invocation was still waiting. */
   withdraw(id: InvocationId): boolean {
-    const entry = this.#waiting.get(id);
+    const entry = this.#waiting.get(id) ?? this.#paused.get(id);
     if (entry === undefined) return false;
     this.#dequeue(id, entry);
     entry.resolve(undefined);
@@ -218,6 +256,8 @@ export class DurableQueue {
 
   #dequeue(id: InvocationId, { characters }: QueueEntry): void {
     this.#waiting.delete(id);
+    this.#paused.get(id)?.cancel();
+    this.#paused.delete(id);
     this.#waitingCharacters -= characters;
   }
 

@@ -2,7 +2,14 @@
  * The server's in-memory record of an invocation, and its conversion for the history. Values stay JSON
  * text.
  */
-import type { ConsistencyLevel, Failure, InvocationId } from '@stormglass/core';
+import type { EmittedEvent } from '@stormglass/contract';
+import {
+  type ConsistencyLevel,
+  type Failure,
+  type InvocationId,
+  MAIN_SPACE,
+  type SpaceId,
+} from '@stormglass/core';
 import type { Argument, ArgumentMap, InvocationAnswer } from '@stormglass/runtime';
 import type { InvocationTarget, Program } from '../catalog/program.ts';
 import type { RunRecord } from '../history/run-record.ts';
@@ -36,6 +43,7 @@ export interface InvocationRecord {
    * one's answer. It is kept only if a 202 has named it.
    */
   readonly isDuplicate: boolean;
+  readonly retry?: RunRecord['retry'];
 }
 
 /** The answer of an invocation that failed before any attempt. */
@@ -54,10 +62,30 @@ export const failedAnswer = (
 
 export type InvocationStatusName = 'running' | 'succeeded' | 'failed' | 'cancelled';
 
-export function statusOf({ answer }: InvocationRecord): InvocationStatusName {
-  if (answer === undefined) return 'running';
-  if (answer.failure === undefined) return 'succeeded';
-  return answer.failure.type === 'cancelled' ? 'cancelled' : 'failed';
+function endOf({ failure }: InvocationAnswer): Exclude<InvocationStatusName, 'running'> {
+  if (failure === undefined) return 'succeeded';
+  return failure.type === 'cancelled' ? 'cancelled' : 'failed';
+}
+
+export const statusOf = ({ answer }: InvocationRecord): InvocationStatusName =>
+  answer === undefined ? 'running' : endOf(answer);
+
+/** The last event of a run that has not ended in a scheduler. */
+export function finishedEvent(
+  id: InvocationId,
+  space: SpaceId,
+  answer: InvocationAnswer,
+): EmittedEvent {
+  const { failure, durationUs, attempts } = answer;
+  return {
+    kind: 'invocation.finished',
+    space: space === MAIN_SPACE ? undefined : space,
+    invocation: id,
+    status: endOf(answer),
+    durationUs,
+    attempts,
+    ...(failure && { heardFrom: [], error: { type: failure.type, detail: failure.detail } }),
+  };
 }
 
 type Output = Pick<RunRecord, 'outputField' | 'output'>;
@@ -124,7 +152,7 @@ export function runOf(record: InvocationRecord, isAccepted = false): RunRecord {
     status: statusOf(record),
     startedAtMs: record.startedAtMs,
     durationUs: answer?.durationUs ?? 0,
-    attempts: answer?.attempts ?? 1,
+    attempts: answer?.attempts ?? Math.max(1, record.retry?.attempts ?? 0),
     workers: answer?.workers ?? [],
     isTraced: record.traced,
     isAccepted,
@@ -133,6 +161,7 @@ export function runOf(record: InvocationRecord, isAccepted = false): RunRecord {
     outputField,
     output,
     session: answer?.sessionToken ?? '',
+    retry: answer === undefined ? record.retry : undefined,
   };
 }
 

@@ -23,9 +23,11 @@ import {
 import {
   acceptedIdentity,
   type ArgumentMap,
+  type EarlierAttempts,
   ignoreRefusal,
   type InvocationAnswer,
   type InvocationRequest,
+  isPlatformFault,
   type RequestIdentity,
   type StoreEntry,
 } from '@stormglass/runtime';
@@ -35,11 +37,13 @@ import type { Cluster } from '../cluster/cluster.ts';
 import { boundsOf } from '../cluster/space-bounds.ts';
 import type { RunHistory } from '../history/history.ts';
 import { traceparentOf } from '../http/traceparent.ts';
+import { AcceptedRun } from './accepted-run.ts';
 import type { Assigner } from './assigner.ts';
 import type { AcceptedInvocation, DurableQueue } from './durable-queue.ts';
 import { invocationId, startedAtMsOf } from './invocation-id.ts';
 import {
   failedAnswer,
+  finishedEvent,
   type InvocationRecord,
   INVOCATIONS_RETAINED_MAX,
   lengthOfArguments,
@@ -50,12 +54,14 @@ import {
 /** A request whose target exists and whose arguments fit the target. */
 export interface BoundRequest extends Omit<
   InvocationRequest,
-  'invocation' | 'target' | 'identity'
+  'invocation' | 'target' | 'identity' | 'earlier' | 'recordsOnlyWrites'
 > {
   readonly target: InvocationTarget;
   readonly consistency: ConsistencyLevel;
   /** The name of the trigger that starts the run. */
   readonly trigger?: string | undefined;
+  /** Whether a run that has written nothing uses up its idempotency key. By default each one does. */
+  readonly usesUpKey?: ((answer: InvocationAnswer) => boolean) | undefined;
 }
 
 interface SubmitOptions {
@@ -106,10 +112,6 @@ const QUEUE_FULL: Failure = {
   type: 'overloaded',
   detail: 'As many accepted invocations wait for their turn as there is room for. Try again later.',
 };
-const CANCELLED_IN_QUEUE: Failure = {
-  type: 'cancelled',
-  detail: 'It was cancelled before it ran.',
-};
 const BUG: Failure = {
   type: 'internal',
   detail: 'The server made a mistake with this invocation; its log says which. Please report it.',
@@ -117,6 +119,8 @@ const BUG: Failure = {
 
 const nameOf = (target: InvocationTarget): InvocationRequest['target'] =>
   target.kind === 'dag' ? { dag: target.dag.name } : { function: target.name };
+
+const RESUMED_AT_ONCE_MAX = 200;
 
 const ORDINAL_EPOCH_MS = Date.UTC(2020, 0);
 /** In a cluster, an ordinal modulo this is its machine's number, or 0 on the controller: none repeats. */
@@ -135,6 +139,8 @@ export class InvocationService {
   readonly #bounds: ReturnType<typeof boundsOf>;
   readonly #records = new InFlightMap<InvocationId, InvocationRecord>();
   readonly #pending = new InFlightMap<InvocationId, Promise<InvocationAnswer>>();
+  /** The accepted ones among those that have not ended. */
+  readonly #acceptedRuns = new InFlightMap<InvocationId, AcceptedRun>();
   /** In order of completion, so a long invocation can still be looked up after it ends. */
   #ended: InvocationId[] = [];
   /** How many entries at the front of `#ended` are evicted already. */
@@ -206,6 +212,7 @@ export class InvocationService {
 
   /** Ends the invocation with the failure `cancelled`. Does nothing if it has ended or is unknown. */
   cancel(id: InvocationId): void {
+    this.#acceptedRuns.get(id)?.noteCancelled();
     // The scheduler knows the invocations of all spaces.
     if (!this.#pending.has(id) || this.#deps.assigner?.cancel(id) === true) return;
     if (!this.#queue.withdraw(id)) this.#deps.cluster.gateway.cancel(id);
@@ -224,6 +231,11 @@ export class InvocationService {
   /** Resolves when the invocation ends; `undefined` if it has ended or is unknown. */
   readonly whenSettled = (id: InvocationId): Promise<InvocationAnswer> | undefined =>
     this.#pending.get(id);
+
+  /** Whether the accepted invocation waits in the queue, or has met a fault of the platform. */
+  isHeldUp(id: InvocationId): boolean {
+    return this.#queue.isWaiting(id) || this.#acceptedRuns.get(id)?.retry !== undefined;
+  }
 
   /** Newest first. */
   all(): readonly InvocationRecord[] {
@@ -246,11 +258,24 @@ export class InvocationService {
     const ids = all.map(({ id }) => id);
     const recorded = new Set(await this.#deps.history.reader()?.known(ids).catch(ignoreRefusal));
     await Promise.all(Array.from(recorded, (id) => this.#queue.forget(id)));
-    for (const accepted of all) {
-      if (recorded.has(accepted.id)) continue;
+    const unrecorded = all.filter(({ id }) => !recorded.has(id));
+    // Their answers are looked up together, and they enter the queue in their order.
+    let last: Promise<unknown> = Promise.resolve();
+    for (const [index, accepted] of unrecorded.entries()) {
       // One record that cannot be resumed must not fail this start, and every later one.
-      await this.#resume(accepted).catch(ignoreRefusal).catch(this.#deps.onBug);
+      const resumed = this.#resume(accepted, last).catch(ignoreRefusal).catch(this.#deps.onBug);
+      last = Promise.all([last, resumed]);
+      if ((index + 1) % RESUMED_AT_ONCE_MAX === 0) await last;
     }
+    await last;
+  }
+
+  /** Goes on with a machine's synchronous run that was accepted meanwhile, and has ended with a fault. */
+  async adopt(id: InvocationId, attempts: number, fault: Failure): Promise<void> {
+    const accepted = await this.#queue.find(id).catch(ignoreRefusal);
+    if (accepted === undefined || this.#records.has(id)) return;
+    const answer = { ...failedAnswer(accepted, fault), attempts };
+    await this.#resume(accepted, undefined, answer).catch(ignoreRefusal);
   }
 
   async #run(
@@ -327,14 +352,18 @@ export class InvocationService {
     return { status: 'accepted', invocation: id };
   }
 
-  /** Resolves when the invocation has ended. A bug on the way becomes the failure `internal`. */
+  /**
+   * Resolves when the invocation has ended. A bug on the way becomes the failure `internal`.
+   * @param fault the answer that an accepted invocation has had elsewhere
+   */
   #start(
     request: BoundRequest,
     arrival: Arrival,
     identity: RequestIdentity | undefined,
+    fault?: InvocationAnswer,
   ): Promise<InvocationAnswer> {
     const record = this.#track(request, arrival);
-    const pending = this.#execute(record, request, identity);
+    const pending = this.#execute(record, request, identity, fault);
     this.#pending.set(record.id, pending);
     return pending;
   }
@@ -343,6 +372,7 @@ export class InvocationService {
     record: InvocationRecord,
     request: BoundRequest,
     identity: RequestIdentity | undefined,
+    fault: InvocationAnswer | undefined,
   ): Promise<InvocationAnswer> {
     const { id } = record;
     const queue = this.#queue;
@@ -350,14 +380,11 @@ export class InvocationService {
     let first: InvocationAnswer | undefined;
     try {
       const reply = await (queue.has(id)
-        ? queue.enqueue(id, request.arguments, () => this.#runAccepted(id, request, identity))
-        : this.#deps.cluster.gateway.invoke(this.#requestOf(id, request, identity)));
+        ? this.#runAccepted(record, request, identity, fault)
+        : this.#runForCaller(record, request, identity));
       queue.dispatch();
-      if (reply !== undefined && reply.invocation !== id)
-        first = this.#forClient(reply.invocation, reply);
-      if (reply === undefined) this.#unlock(identity);
-      answer =
-        reply === undefined ? failedAnswer(record, CANCELLED_IN_QUEUE) : this.#forClient(id, reply);
+      if (reply.invocation !== id) first = this.#forClient(reply.invocation, reply);
+      answer = this.#forClient(id, reply);
       // A synchronous invocation is in the queue too if a duplicate was answered with 202 meanwhile.
       if (queue.has(id))
         await queue.saveAnswer(answer, request.arguments, this.#tracked(id).program);
@@ -368,6 +395,7 @@ export class InvocationService {
     }
     const ended = this.#end(this.#tracked(id), answer, first !== undefined);
     this.#pending.delete(id);
+    this.#acceptedRuns.delete(id);
     try {
       this.#deps.onSettled(ended, queue.has(id));
     } catch (error) {
@@ -378,19 +406,63 @@ export class InvocationService {
     return first ?? answer;
   }
 
-  #runAccepted(
-    id: InvocationId,
+  /** Releases the lock of the idempotency key. */
+  #runForCaller(
+    record: InvocationRecord,
     request: BoundRequest,
     identity: RequestIdentity | undefined,
   ): Promise<InvocationAnswer> {
-    const { assigner, cluster } = this.#deps;
-    const requestNow = (): InvocationRequest =>
-      this.#requestOf(id, this.#retarget(id, request), identity);
-    if (assigner === undefined) return cluster.gateway.invoke(requestNow());
-    return assigner.run(id, requestNow).then((answer) => {
-      if (identity !== undefined) cluster.gateway.idempotency.release(identity.key, answer);
+    const { gateway } = this.#deps.cluster;
+    const invoked = gateway.invokeUnlocked(this.#requestOf(record.id, request, identity));
+    if (identity === undefined) return invoked;
+    return invoked.then(async ({ type: _type, request: _request, isUnrecorded, ...answer }) => {
+      if (this.#queue.has(record.id) && isPlatformFault(answer.failure))
+        return this.#runAccepted(record, request, identity, answer);
+      const isKeyFree = isUnrecorded === true && request.usesUpKey?.(answer) === false;
+      if (isUnrecorded === true && !isKeyFree) await gateway.recordAnswer(identity, answer);
+      this.#unlock(identity, isKeyFree ? undefined : answer);
       return answer;
     });
+  }
+
+  /** Holds the lock of the idempotency key over all faults, and releases it at the end. */
+  async #runAccepted(
+    record: InvocationRecord,
+    request: BoundRequest,
+    identity: RequestIdentity | undefined,
+    fault: InvocationAnswer | undefined,
+  ): Promise<InvocationAnswer> {
+    const { id } = record;
+    const { assigner, cluster, nowMs } = this.#deps;
+    const send = (earlier: EarlierAttempts | undefined): Promise<InvocationAnswer> => {
+      const requestNow = (): InvocationRequest => ({
+        ...this.#requestOf(id, this.#retarget(id, request), identity),
+        isAccepted: true,
+        earlier,
+      });
+      return assigner?.run(id, requestNow) ?? cluster.gateway.invokeUnlocked(requestNow());
+    };
+    const run: AcceptedRun = new AcceptedRun({
+      send: (earlier, pauseMs) => {
+        if (pauseMs > 0) this.#records.set(id, { ...this.#tracked(id), retry: run.retry });
+        return this.#queue.enqueue(id, request.arguments, () => send(earlier), pauseMs);
+      },
+      recall: async () => {
+        const found =
+          identity && (await cluster.gateway.recall(identity.key, id).catch(ignoreRefusal));
+        return found?.answer.invocation === id ? found.answer : undefined;
+      },
+      failedAnswer: (failure) => failedAnswer(record, failure),
+      onEndedHere: (answer) => {
+        if (request.trace) cluster.emit(finishedEvent(id, cluster.space, answer));
+      },
+      nowMs,
+      random: Math.random,
+    });
+    this.#acceptedRuns.set(id, run);
+    const { answer, isWithdrawn } = await run.untilEnd(fault);
+    this.#unlock(identity, isWithdrawn ? undefined : answer);
+    return answer;
   }
 
   #requestOf(
@@ -403,6 +475,7 @@ export class InvocationService {
     return {
       invocation,
       identity,
+      recordsOnlyWrites: request.usesUpKey && identity && true,
       target: nameOf(request.target),
       arguments: request.arguments,
       consistency: request.consistency,
@@ -449,7 +522,9 @@ export class InvocationService {
     const record = this.#tracked(id);
     const target = catalog.targetOf(record.program);
     if (target === undefined) return request;
-    const firstBlock = history.addStart(id, record.ordinal);
+    // After a fault the trace goes on from its earlier attempts.
+    const hasBegun = (record.retry?.attempts ?? 0) > 0;
+    const firstBlock = hasBegun ? record.firstBlock : history.addStart(id, record.ordinal);
     this.#records.set(id, { ...record, target, program: catalog.programOf(target), firstBlock });
     if (target.kind === 'dag') return { ...request, target };
     // A function runs as a single node that has the function's name.
@@ -459,7 +534,12 @@ export class InvocationService {
     return { ...request, target, arguments: args };
   }
 
-  async #resume(accepted: AcceptedInvocation): Promise<void> {
+  /** @param turn the invocation is queued when this has resolved */
+  async #resume(
+    accepted: AcceptedInvocation,
+    turn?: Promise<unknown>,
+    fault?: InvocationAnswer,
+  ): Promise<void> {
     const { cluster, history } = this.#deps;
     const { id, target, startedAtMs, consistency, trigger, request } = accepted;
     const program = await this.#programOf(accepted);
@@ -480,18 +560,26 @@ export class InvocationService {
     if (accepted.answer !== undefined) restore(accepted.answer, accepted.arguments);
     if (request === undefined) return;
     // The invocation may have committed just before the crash. Then storage has its answer.
-    await cluster.gateway.idempotency.runOnce<void>(request.identity, id, {
-      run: () => {
-        void this.#start({ ...request, target, consistency, trigger }, arrival, request.identity);
-        return Promise.resolve(succeed(undefined));
+    const { identity } = request;
+    const bound = { ...request, target, consistency, trigger };
+    const start = async (): Promise<void> => {
+      await turn;
+      void this.#start(bound, arrival, identity, fault);
+    };
+    const end = async (recorded: InvocationAnswer): Promise<void> => {
+      const answer = this.#forClient(id, recorded);
+      await this.#queue.saveAnswer(answer, request.arguments, program);
+      restore(answer, request.arguments);
+    };
+    const resumed = await cluster.gateway.idempotency.runOnce<void>(identity, id, {
+      run: () => start().then(succeed),
+      replay: end,
+      // A repeated request may have come before the queue was loaded. Storage lets one of the two take effect.
+      join: async (running) => {
+        if (running !== id) await start();
       },
-      replay: async (recorded) => {
-        const answer = this.#forClient(id, recorded);
-        await this.#queue.saveAnswer(answer, request.arguments, program);
-        restore(answer, request.arguments);
-      },
-      join: () => Promise.resolve(),
     });
+    if (!resumed.ok) await end(failedAnswer(accepted, resumed.failure));
   }
 
   /** Earlier releases stored the invoked version of a DAG only in this record, so it is archived now. */
@@ -504,9 +592,10 @@ export class InvocationService {
     return unversioned;
   }
 
-  /** Frees the idempotency key of a request that never reached the gateway. */
-  #unlock(identity: RequestIdentity | undefined): void {
-    if (identity !== undefined) this.#deps.cluster.gateway.idempotency.release(identity.key);
+  /** Waiting duplicates get the answer. Without one, the first of them runs. */
+  #unlock(identity: RequestIdentity | undefined, answer?: InvocationAnswer): void {
+    if (identity !== undefined)
+      this.#deps.cluster.gateway.idempotency.release(identity.key, answer);
   }
 
   #arrive(id: InvocationId, { target }: BoundRequest): Arrival {

@@ -1,5 +1,6 @@
 // Invocations on the machines of a cluster, and the controller's view of them.
 import { expect, test } from 'vitest';
+import { COUNT_ONCE_OPEN, loseAllAttempts } from '../testkit/lost-attempts.ts';
 import { startTestMachines, type TestMachine } from '../testkit/test-machines.ts';
 
 const ASYNC = { prefer: 'respond-async' };
@@ -148,6 +149,40 @@ test('the next controller takes over accepted invocations, also those that still
   expect(statuses[0]!.completed + statuses[1]!.completed).toBe(9);
   expect(await counted(b)).toBe(8);
   expect(await list(b)).toHaveLength(9);
+});
+
+test('the next controller goes on with a run that a fault has ended on a machine', async () => {
+  const [a, b] = await withCount(2);
+  await a.send('PUT', '/api/v1/functions/count', { source: COUNT_ONCE_OPEN });
+  const send = () => a.send('POST', '/api/v1/functions/count/invocations', {}, ASYNC);
+  const ids = [await send(), await send()].map((answer) => answer.json<Run>().invocation);
+  await expect.poll(() => [a, b].map(running)).toEqual([1, 1]);
+  await loseAllAttempts(b.cluster);
+  await a.end();
+  await b.send('PUT', '/api/v1/keys/open', { value: true });
+  expect(await ends(b, ids)).toEqual(['succeeded', 'succeeded']);
+  expect(await counted(b)).toBe(2);
+});
+
+test("a fault does not end a machine's own run whose duplicate was answered with 202", async () => {
+  const [a] = await withCount(1);
+  await a.send('PUT', '/api/v1/functions/count', { source: COUNT_ONCE_OPEN });
+  const send = (headers = {}) =>
+    a.send(
+      'POST',
+      '/api/v1/functions/count/invocations',
+      {},
+      { 'idempotency-key': 'k', ...headers },
+    );
+  const first = send();
+  await expect.poll(() => running(a)).toBe(1);
+  const { invocation } = (await send(ASYNC)).json<Run>();
+  await loseAllAttempts(a.cluster);
+  expect((await first).json()).toMatchObject({ status: 503, invocation });
+  expect(await get(a, `invocations/${invocation}`)).toMatchObject({ status: 'running' });
+  await a.send('PUT', '/api/v1/keys/open', { value: true });
+  expect(await ends(a, [invocation])).toEqual(['succeeded']);
+  expect(await counted(a)).toBe(1);
 });
 
 test('runs that end while no machine is the controller reach the next one', async () => {

@@ -3,7 +3,7 @@
  */
 import { consistencyLevels } from '@stormglass/core';
 import { storedCodec } from '@stormglass/node';
-import { storedAnswer, storedIdentity } from '@stormglass/runtime';
+import { earlierAttempts, storedAnswer, storedIdentity } from '@stormglass/runtime';
 import * as z from 'zod';
 import { ignoreUnreachable } from '../cluster/machines.ts';
 import { storedArguments } from './durable-queue.ts';
@@ -60,6 +60,9 @@ const assignment = z.object({
   timeoutMs: z.number().optional(),
   trace: z.boolean(),
   traceparent: z.string().optional(),
+  /** The controller sends it again after a fault of the platform. Earlier releases do not. */
+  isAccepted: z.boolean().optional(),
+  earlier: earlierAttempts.optional(),
   /** Another machine had it, and may have committed it. */
   isRepeated: z.boolean(),
   /** It was cancelled while no machine could be told. */

@@ -3,8 +3,15 @@
  * that have ended to the history, and asks for those that run. A machine that does not answer is left out.
  */
 import type { LogEntry } from '@stormglass/contract';
-import { copyOfText, type InvocationId, type MachineId } from '@stormglass/core';
-import { ignoreRefusal } from '@stormglass/runtime';
+import {
+  copyOfText,
+  type Failure,
+  type InvocationId,
+  isProblemType,
+  type MachineId,
+  type ProblemType,
+} from '@stormglass/core';
+import { ignoreRefusal, isPlatformFault } from '@stormglass/runtime';
 import * as z from 'zod';
 import { ignoreUnreachable, type Machines } from '../cluster/machines.ts';
 import type { RunHistory } from '../history/history.ts';
@@ -23,6 +30,16 @@ export interface RemoteRunsDependencies {
   readonly queue: DurableQueue;
   /** The run's record has arrived. */
   readonly onEnded: (id: InvocationId) => void;
+  /** Goes on with a run that a fault has ended, after a duplicate of its request was answered with 202. */
+  readonly adopt: (id: InvocationId, attempts: number, fault: Failure) => Promise<void>;
+}
+
+const storedProblem = z.object({ type: z.custom<ProblemType>(isProblemType), detail: z.string() });
+
+function platformFaultOf({ outputField, output }: RunRecord): Failure | undefined {
+  if (outputField !== 'error') return undefined;
+  const failure = storedProblem.safeParse(JSON.parse(output.join(''))).data;
+  return isPlatformFault(failure) ? failure : undefined;
 }
 
 /** A run's record and its events travel apart, and either may come first. */
@@ -126,12 +143,18 @@ export class RemoteRuns {
     isRepeated,
     lost,
   }: z.infer<typeof runBatch>): Promise<void> {
-    const { history, queue } = this.#deps;
+    const { history, queue, adopt } = this.#deps;
     const runs = parseRuns(text).filter(({ id }) => !duplicates.includes(id) || queue.has(id));
     const ids = isRepeated ? runs.map(({ id }) => id) : undefined;
     const known = new Set(ids && (await history.reader()?.known(ids).catch(ignoreRefusal)));
-    for (const run of runs) if (!known.has(run.id)) this.#add(run);
+    const adopted: Promise<void>[] = [];
+    for (const run of runs.filter(({ id }) => !known.has(id))) {
+      const fault = queue.has(run.id) ? platformFaultOf(run) : undefined;
+      if (fault === undefined) this.#add(run);
+      else adopted.push(adopt(run.id, run.attempts, fault));
+    }
     history.addLost(lost);
+    await Promise.all(adopted);
   }
 
   #add(ended: RunRecord): void {

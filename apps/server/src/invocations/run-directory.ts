@@ -96,6 +96,9 @@ export class RunDirectory {
     const record = invocations.find(id);
     let run = record === undefined ? await this.#recorded(id) : runOf(record);
     if (remote !== undefined) run ??= (await remote.find(id)) ?? (await this.#recorded(id));
+    // The service may have taken it over from its machine meanwhile.
+    const adopted = run === undefined ? invocations.find(id) : undefined;
+    if (adopted !== undefined) run = runOf(adopted);
     return run && this.#withEarlyPin(run);
   }
 

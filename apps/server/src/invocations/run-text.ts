@@ -6,6 +6,7 @@ import { totalLength } from '@stormglass/core';
 import type { Catalog } from '../catalog/catalog.ts';
 import type { Program } from '../catalog/program.ts';
 import { beginningOf, type RunRecord } from '../history/run-record.ts';
+import { problemOf } from '../http/problem-document.ts';
 
 /** The field `dag` or `function`, with the current name. */
 export const targetField = (
@@ -17,12 +18,13 @@ export const targetField = (
 
 /** The fields that status and trace begin with. */
 export function headOf(catalog: Catalog, run: RunRecord): object {
-  const { id, program, trigger, status, consistency } = run;
+  const { id, program, trigger, status, consistency, retry } = run;
   return {
     invocation: id,
     ...targetField(catalog, program),
     trigger,
     status,
+    retry: retry && { at: new Date(retry.atMs).toISOString(), error: problemOf(retry.failure) },
     consistency,
     dagVersion: program.kind === 'dag' ? program.version : undefined,
     functionVersions: Object.fromEntries(

@@ -20,6 +20,10 @@ export class OutboundHosts {
     return this.#table.load();
   }
 
+  get isCurrent(): boolean {
+    return this.#table.isCurrent;
+  }
+
   whenCurrent(): Promise<Failure | undefined> {
     return this.#table.whenCurrent();
   }

@@ -42,6 +42,10 @@ export class Secrets {
     return this.#table.load();
   }
 
+  get isCurrent(): boolean {
+    return this.#table.isCurrent;
+  }
+
   whenCurrent(): Promise<Failure | undefined> {
     return this.#table.whenCurrent();
   }

@@ -20,7 +20,12 @@ export function manageMachineServices(deps: ServicesDependencies): ManagedServic
     },
   });
   const reporter = new RunReporter(machines, services.invocations, onBug);
-  const assigned = new AssignedRuns(machines, cluster.client);
+  // Without its hosts and secrets a function's `fetch` would fail, and with it the run.
+  const assigned = new AssignedRuns(
+    machines,
+    cluster.client,
+    () => services.outboundHosts.isCurrent && services.secrets.isCurrent,
+  );
   cluster.client.outbound.keepWith(MAIN_SPACE, new RemoteResponses(machines, assigned, onBug));
   return {
     services,

@@ -68,7 +68,7 @@ export interface ServicesDependencies {
   readonly endpoints: EndpointsAccess;
   readonly metrics: Metrics;
   readonly nowMs: () => number;
-  /** Wakes the schedules; by default Node's timers. */
+  /** Wakes the schedules and the paused runs; by default Node's timers. */
   readonly timers?: Pick<Timers, 'after'> | undefined;
   readonly onBug: (error: unknown) => void;
   readonly warn: (error: unknown, message: string) => void;
@@ -95,6 +95,7 @@ interface MadeServices {
   readonly assigner: Assigner | undefined;
   readonly remote: RemoteRuns | undefined;
   readonly responses: KeptResponses;
+  readonly queue: DurableQueue;
 }
 
 export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine): MadeServices {
@@ -112,12 +113,13 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
   const machines =
     ofMachine === undefined && cluster.space === MAIN_SPACE ? cluster.machines : undefined;
   const assigner = machines && new Assigner(machines, (id) => responses.has(id));
-  const queue = new DurableQueue(cluster, INVOCATIONS_MAX, assigner);
+  const queue = new DurableQueue(cluster, INVOCATIONS_MAX, assigner, deps.timers);
   const onEnded = (id: InvocationId): void => {
     if (history.isRecording) runs.onAdded(id);
     else invocations.release([id]);
   };
-  const remote = machines && new RemoteRuns({ machines, history, queue, onEnded });
+  const adopt: InvocationService['adopt'] = (...run) => invocations.adopt(...run);
+  const remote = machines && new RemoteRuns({ machines, history, queue, onEnded, adopt });
   const invocations: InvocationService = new InvocationService({
     cluster,
     queue,
@@ -183,12 +185,12 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
     secrets,
     cipher: deps.cipher,
   };
-  return { services, assigner, remote, responses };
+  return { services, assigner, remote, responses, queue };
 }
 
 /** Begins to open the history at once. */
 export function manageServices(deps: ServicesDependencies): ManagedServices {
-  const { services, assigner, remote, responses } = makeServices(deps);
+  const { services, assigner, remote, responses, queue } = makeServices(deps);
   const { cluster, catalog, history, invocations, runs, batches } = services;
   const { log } = cluster;
   const stopListening = log.onAppend((entry) => {
@@ -224,6 +226,7 @@ export function manageServices(deps: ServicesDependencies): ManagedServices {
     },
     close: async () => {
       assigner?.close();
+      queue.close();
       await schedules.close();
       services.apiKeys.close();
       stopKeeping?.();

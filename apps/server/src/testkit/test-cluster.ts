@@ -17,7 +17,6 @@ import {
 import {
   createServerRoles,
   createWorkerRoles,
-  type EventSink,
   memoryStore,
   type Ports,
   type Role,
@@ -40,7 +39,6 @@ const STORAGE = 's1';
 
 export interface TestCluster extends Cluster {
   readonly nodeStore: Store;
-  readonly emit: EventSink['emit'];
 }
 
 interface TestClusterOptions {

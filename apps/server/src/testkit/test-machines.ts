@@ -124,6 +124,7 @@ async function joinCluster(engine: Engine, onController: (store: Store) => void)
     gateway: client,
     startedAtMs: machine.view().originMs,
     conditions: new Conditions(logger),
+    emit: events.emit,
     whenLogged: () => hub.whenLogged(),
     merges,
     whenWorkersJoined: async () => undefined,

@@ -46,6 +46,8 @@ interface Plan {
   readonly times: DueTimes;
   /** The first due time that has neither run nor been skipped; `Infinity` if there is none. */
   nextMs: number;
+  /** A time came while the platform held up the last run, so the newest one runs after that. */
+  isOwed?: boolean;
 }
 
 interface SchedulesDependencies {
@@ -199,8 +201,11 @@ export class Schedules implements ScheduleHooks {
     if (plan.nextMs > nowMs) return undefined;
     const dueMs = Math.max(plan.nextMs, times.upTo(nowMs) ?? -Infinity);
     const last = this.#marks.get(trigger.id)?.invocation;
-    if (last === undefined || this.#deps.invocations.whenSettled(last) === undefined)
+    const { invocations } = this.#deps;
+    if (last === undefined || invocations.whenSettled(last) === undefined)
       return this.#run(plan, dueMs);
+    plan.isOwed ||= invocations.isHeldUp(last);
+    if (plan.isOwed) return undefined;
     // The last run may go on only because it was resumed, so a time that was missed waits for its end.
     return isRepeating && dueMs > this.#startedAtMs ? this.#pass(plan, dueMs) : undefined;
   }
@@ -247,6 +252,7 @@ export class Schedules implements ScheduleHooks {
     const { trigger, times } = plan;
     this.#marks.set(trigger.id, mark);
     plan.nextMs = this.#nextOf(trigger, times);
+    plan.isOwed = false;
     // A PUT may have replaced the trigger while the mark was saved.
     const current = this.#deps.triggers.get(trigger.name);
     if (current !== undefined && current !== trigger) this.#plans.delete(current);

@@ -76,6 +76,8 @@ export const invocationStatus = z.object({
   /** The name of the trigger that started the run. */
   trigger: z.string().optional(),
   status: z.enum(['running', 'succeeded', 'failed', 'cancelled']),
+  /** Of an accepted run that is `running`: its last fault of the platform, and when the pause after it ends. */
+  retry: z.object({ at: z.string(), error: problem }).optional(),
   consistency: z.enum(consistencyLevels),
   /** ISO 8601. */
   startedAt: z.string(),
@@ -181,6 +183,7 @@ const traceHead = invocationStatus.pick({
   function: true,
   trigger: true,
   status: true,
+  retry: true,
   consistency: true,
   dagVersion: true,
   functionVersions: true,

@@ -175,6 +175,7 @@ async function expectToLiveThrough(cluster: TestCluster): Promise<void> {
   );
   expect(isAlive(before.pid)).toBe(false);
   expect(reports[2]?.failedCall).toBeUndefined();
+  expect(reports[2]?.isCrash).toBeUndefined();
   const after = supervisor.workers().find(({ id }) => id === 'w2')!;
   expect(after).toMatchObject({ incarnation: 2, state: 'running', jailed: before.jailed });
   expect(after.pid).not.toBe(before.pid);
@@ -250,6 +251,7 @@ test('a worker’s exit report names the call that brought it down', async () =>
   const report = { failedCall: callAddress(place), type: 'timeout', detail: 'too long' };
   sendCommand('w1', `exitReport:${JSON.stringify(report)}`);
   await eventually(() => expect(reports.map(describeReport)).toContain('w1 lost'));
+  expect(reports[1]?.isCrash).toBe(true);
   expect(reports[1]?.failedCall).toEqual({
     invocation: 'i1',
     attempt: 3,

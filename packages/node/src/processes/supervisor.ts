@@ -47,7 +47,7 @@ import {
   statusOf,
   type SupervisedWorker,
 } from './supervised-worker.ts';
-import { describeExit, failedCallOf, type WorkerExit } from './worker-exit.ts';
+import { describeExit, failedCallOf, hasCrashed, type WorkerExit } from './worker-exit.ts';
 import { WorkerIds } from './worker-ids.ts';
 import { WorkerListener } from './worker-listener.ts';
 
@@ -435,7 +435,9 @@ export class Supervisor {
         }
       });
       this.#emit(isPlanned ? 'worker-left' : 'worker-crashed', worker, reason);
-      this.#report(worker, 'lost', failedCallOf(exit));
+      // The system kills a process that takes too much memory, and the heartbeat one that hangs.
+      const isCrash = !isPlanned && (hasCrashed(exit) || connection.computing !== undefined);
+      this.#report(worker, 'lost', { failedCall: failedCallOf(exit), ...(isCrash && { isCrash }) });
     }
     const level = isPlanned ? 'info' : 'warn';
     log[level]({ worker: id, incarnation, reason }, 'a worker process ended');
@@ -486,9 +488,9 @@ export class Supervisor {
   #report(
     { id, executors, isExtra, loan }: SupervisedWorker,
     status: MessageOf<'scheduler.worker'>['status'],
-    failedCall?: MessageOf<'scheduler.worker'>['failedCall'],
+    loss?: Pick<MessageOf<'scheduler.worker'>, 'failedCall' | 'isCrash'>,
   ): void {
-    const fields = { worker: id, executors: [...executors], status, isExtra, failedCall };
+    const fields = { worker: id, executors: [...executors], status, isExtra, ...loss };
     this.#options.report({ type: 'scheduler.worker', ...fields, lender: loan?.lender });
   }
 }

@@ -1,6 +1,7 @@
 /**
  * How a worker process ended, and which call caused that.
  */
+import { constants } from 'node:os';
 import { getSystemErrorMessage } from 'node:util';
 import { parseCallAddress } from '@stormglass/core';
 import { type MessageOf, workerStatusMessage } from '@stormglass/runtime';
@@ -33,6 +34,20 @@ export function describeExit(exit: WorkerExit): string {
     signal === null ? `It ended with code ${code ?? 'unknown'}` : `It was ended by ${signal}`;
   const detail = exitReport === undefined ? undefined : parseReport(exitReport)?.detail;
   return detail === undefined ? how : `${how}: ${stringOr(detail, '')}`;
+}
+
+/** The jail passes a signal on as the code 128 plus its number. */
+const ENDS_FROM_OUTSIDE: ReadonlySet<string | number | null> = new Set(
+  (['SIGKILL', 'SIGTERM', 'SIGINT', 'SIGHUP'] as const).flatMap((name) => [
+    name,
+    128 + constants.signals[name],
+  ]),
+);
+
+/** Whether the process is known to have failed by itself, and not to have been stopped or cut off. */
+export function hasCrashed({ code, signal }: WorkerExit): boolean {
+  const end = signal ?? code;
+  return end !== null && end !== 0 && !ENDS_FROM_OUTSIDE.has(end);
 }
 
 /** The call that brought the worker down, when the watchdog of the worker said so. */

@@ -273,6 +273,21 @@ export class ClusterCalls {
     });
   }
 
+  recordAnswer(idempotentResult: IdempotentResult): Promise<WriteReply> {
+    const { identity, answer } = idempotentResult;
+    return this.#write(this.#ownerOf(identity.key), {
+      type: 'storage.commit',
+      ...this.envelope(),
+      invocation: answer.invocation,
+      attempt: answer.attempts,
+      // A scheduler counts from 1.
+      ordinal: 0,
+      writes: [],
+      idempotentResult,
+      trace: false,
+    });
+  }
+
   discardAnswer(key: string): void {
     this.#ports.transport.send(this.#ownerOf(key), { type: 'storage.discard-answer', key });
   }

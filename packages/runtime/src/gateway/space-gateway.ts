@@ -38,6 +38,7 @@ import type {
   InvocationAnswer,
   RequestIdentity,
 } from '../protocol/values/request-identity.ts';
+import type { EarlierAttempts } from '../protocol/values/restart-reason.ts';
 import type { CacheQuery, ClusterCalls, KeyHolders } from './cluster-calls.ts';
 import type { KeyWrite, WrittenKey } from './key-writer.ts';
 import type { RegistryView } from './registry-copy.ts';
@@ -48,12 +49,18 @@ export interface InvocationRequest {
   readonly arguments: ArgumentMap;
   /** Storage records the answer under this identity; see {@link IdempotencyLocks}. */
   readonly identity?: RequestIdentity | undefined;
+  /** Leaves the answer of a run that writes nothing to {@link SpaceGateway.recordAnswer}. */
+  readonly recordsOnlyWrites?: boolean | undefined;
+  /** Set if the invocation is sent again after a fault of the platform. */
+  readonly earlier?: EarlierAttempts | undefined;
   readonly consistency?: ConsistencyLevel | undefined;
   readonly sessionToken?: string | undefined;
   readonly store?: Key | undefined;
   readonly timeoutMs?: number | undefined;
   readonly trace: boolean;
   readonly traceparent?: string | undefined;
+  /** No caller waits for the run. The queue never refuses it, and its time-out does not count its wait there. */
+  readonly isAccepted?: boolean | undefined;
 }
 
 /** Keys that `clear` deletes together. Definitions go one by one, since all spaces share the registrar. */
@@ -101,7 +108,7 @@ export class SpaceGateway {
     });
   }
 
-  /** For a request whose lock is held on the controller. */
+  /** Leaves the lock to its holder, which may be on another machine. */
   invokeUnlocked(invocation: InvocationRequest): Promise<MessageOf<'invoked'>> {
     const { identity, store } = invocation;
     const { request, from } = this.#calls.envelope();
@@ -114,12 +121,15 @@ export class SpaceGateway {
       target: invocation.target,
       arguments: qualifyReferences(this.#space, invocation.arguments),
       identity: identity && this.#qualifyIdentity(identity),
+      recordsOnlyWrites: invocation.recordsOnlyWrites,
+      earlier: invocation.earlier,
       consistency: invocation.consistency,
       sessionToken: invocation.sessionToken,
       store: store && this.#qualify(store),
       timeoutMs: invocation.timeoutMs,
       trace: invocation.trace,
       traceparent: invocation.traceparent,
+      isAccepted: invocation.isAccepted,
     });
   }
 
@@ -146,6 +156,11 @@ export class SpaceGateway {
 
   cancel(invocation: InvocationId): void {
     this.#calls.cancel(invocation);
+  }
+
+  /** Records the answer of a run that has written nothing. Resolves when it is durable, or refused. */
+  recordAnswer(identity: RequestIdentity, answer: InvocationAnswer): Promise<unknown> {
+    return this.#calls.recordAnswer({ identity: this.#qualifyIdentity(identity), answer });
   }
 
   /** Lets storage drop the answer under an idempotency key that will never be used again. */

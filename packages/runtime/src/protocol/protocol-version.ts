@@ -30,6 +30,8 @@
  *     A definition may need labels. Machines lend workers, with the frames `lent`, `thread` and `exit`.
  *     After a compaction, writes and pushes between machines name its generation.
  *     Added later, and ignored by the first release of 19: the times of a DAG's nodes.
+ *     Likewise: an accepted invocation's earlier attempts, its id in `storage.recall`, a lost worker's `isCrash`,
+ *     and `recordsOnlyWrites` with `isUnrecorded`.
  */
 export const PROTOCOL_VERSION = 19;
 

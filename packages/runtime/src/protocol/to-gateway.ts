@@ -52,6 +52,8 @@ const invoked = z.object({
   ...invocationAnswer.shape,
   /** Only with an engine: the invocation has sent no commit. */
   isReadOnly: z.boolean().optional(),
+  /** Only with `recordsOnlyWrites`: the invocation has written nothing, so storage lacks its answer. */
+  isUnrecorded: z.boolean().optional(),
   /** Present if the last attempt's executors have measured it. `elapsedUs` always includes the commit. */
   time: z.object({ elapsedUs: z.number(), commitUs: z.number(), path: pathTime }).optional(),
   nodeTimes: nodeTimes.optional(),

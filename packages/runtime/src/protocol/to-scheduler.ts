@@ -8,7 +8,7 @@ import { nodeTimes } from './values/node-times.ts';
 import { outboundAsk } from './values/outbound.ts';
 import { pathTime } from './values/path-time.ts';
 import { registryChange } from './values/registry-change.ts';
-import { restartReason } from './values/restart-reason.ts';
+import { earlierAttempts, restartReason } from './values/restart-reason.ts';
 import { session } from './values/session.ts';
 import { requestIdentity } from './values/request-identity.ts';
 import { argumentMap } from './to-executor.ts';
@@ -160,6 +160,8 @@ export const workerStatusMessage = z.object({
   failedCall: z
     .object({ ...ofAttempt, type: z.enum(['timeout', 'memory-limit']), detail: z.string() })
     .optional(),
+  /** A function may have brought the worker down: it ended by itself, or while a call held its thread. */
+  isCrash: z.boolean().optional(),
 });
 
 /** Register, replace or delete; answered with `registered`. */
@@ -254,6 +256,12 @@ const schedulerInvoke = z.object({
   arguments: argumentMap,
   /** If present, the answer becomes durable with the invocation's writes, as an idempotency record. */
   identity: requestIdentity.optional(),
+  /** A run that writes nothing gets no idempotency record. Its caller decides on one. */
+  recordsOnlyWrites: z.boolean().optional(),
+  /** The numbers of attempts go on after these, since workers ignore an attempt that has ended. */
+  earlier: earlierAttempts.optional(),
+  /** No caller waits for the run. The queue never refuses it, and its time-out does not count its wait there. */
+  isAccepted: z.boolean().optional(),
   ...invokeOptions,
 });
 

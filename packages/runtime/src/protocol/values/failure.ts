@@ -1,5 +1,5 @@
 /**
- * Message schema of a failure.
+ * Message schema of a failure, and which failures pass.
  */
 import * as z from 'zod';
 import { thrownError } from '@stormglass/contract';
@@ -26,3 +26,16 @@ export const failure: z.ZodType<Failure> = z.object({
   column: z.number().optional(),
   error: thrownError.optional(),
 });
+
+const faultsOfThePlatform: ReadonlySet<ProblemType> = new Set([
+  'unavailable',
+  'overloaded',
+  'no-placement',
+  'storage-full',
+  'damaged-record',
+]);
+
+/** Whether the failure is the platform's, and neither the function's nor its caller's. */
+export const isPlatformFault = (one: Pick<Failure, 'type' | 'limit'> | undefined): boolean =>
+  one !== undefined &&
+  (faultsOfThePlatform.has(one.type) || (one.type === 'space-full' && one.limit === 'runs'));

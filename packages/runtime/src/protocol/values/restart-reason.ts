@@ -28,3 +28,7 @@ export const lostReason = (cause: string): RestartReason => ({
   conflicts: [],
   minimumVersions: new Map(),
 });
+
+/** The attempts of an accepted invocation that is sent again, and the fault that ended the last one. */
+export const earlierAttempts = z.object({ attempts: z.number(), cause: z.string() });
+export type EarlierAttempts = z.infer<typeof earlierAttempts>;

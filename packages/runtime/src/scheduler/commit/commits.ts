@@ -37,7 +37,7 @@ import type { WriteCondition } from '../../protocol/to-storage.ts';
 import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
 import type { Pieces } from '../../turns/pieces.ts';
 import { needsParts, partsOfWrites } from '../../turns/write-parts.ts';
-import type { Invocation } from '../state/invocation.ts';
+import { type Invocation, isUnrecorded } from '../state/invocation.ts';
 import type { ReplicaRoutes } from './replica-routes.ts';
 
 type WritesByKey = ReadonlyMap<Key, Capsule>;
@@ -422,7 +422,8 @@ export class Commits {
 
 /** At the causal levels, even a flushed write gains dependencies, and early readers await its commit. */
 function needsCommit({ invocation, session: { level, writes } }: Complete): boolean {
-  if (invocation.request.identity !== undefined) return true;
+  if (invocation.request.identity !== undefined)
+    return writes.size > 0 || !isUnrecorded(invocation, false);
   return writes.size > 0 && (isCausal(level) || !invocation.attempt.commits.areDurable(writes));
 }
 
@@ -446,7 +447,8 @@ function* writesToCommitSteps(
  */
 function conditionsOf({ invocation, session }: Complete): Map<Key, WriteCondition> | undefined {
   const { number, commits } = invocation.attempt;
-  if (number > CONDITIONAL_ATTEMPTS_MAX || commits.hasFlushed) return undefined;
+  const attempts = number - (invocation.request.earlier?.attempts ?? 0);
+  if (attempts > CONDITIONAL_ATTEMPTS_MAX || commits.hasFlushed) return undefined;
   let conditions: Map<Key, WriteCondition> | undefined;
   for (const [key, capsule] of session.writes) {
     if (capsule.kind === 'register' || capsule.epoch === 0 || !hasSeen(session, key)) continue;

@@ -5,11 +5,13 @@
  */
 import {
   type ConsistencyLevel,
+  type Failure,
   levelTraits,
   type NodeId,
   type Schedule,
   type WorkerId,
 } from '@stormglass/core';
+import { ATTEMPTS_MAX } from '../../limits.ts';
 import { executorAddress } from '../../protocol/address.ts';
 import type { Ports } from '../../ports/ports.ts';
 import type { Invocation } from '../state/invocation.ts';
@@ -59,3 +61,18 @@ export const sendLost = (
     });
   }
 };
+
+/**
+ * A run is blamed for crashes only after so many attempts. Its neighbours restart with it and may share its
+ * next workers, until the random pauses of accepted invocations part them.
+ */
+const BLAMED_ATTEMPTS_MIN = 3 * ATTEMPTS_MAX;
+
+/** The failure of an invocation that has reached the attempt limit. */
+export function failureOfLastAttempt({ attempt, crashes }: Invocation, cause: string): Failure {
+  const detail = `${attempt.number} attempts did not complete; the last one stopped because: ${cause}`;
+  if (crashes < ATTEMPTS_MAX || attempt.number < BLAMED_ATTEMPTS_MIN)
+    return { type: 'unavailable', detail };
+  const blame = `Its worker crashed in each of the last ${crashes}, so the function is taken for the cause.`;
+  return { type: 'function-failed', detail: `${detail} ${blame}` };
+}

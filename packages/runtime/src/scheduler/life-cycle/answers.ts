@@ -13,7 +13,13 @@ import type { Ports } from '../../ports/ports.ts';
 import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
 import type { Pieces } from '../../turns/pieces.ts';
 import { reportingNodes } from '../state/attempt.ts';
-import { deadlineUsOf, type Invocation, requestedDeadlineUs } from '../state/invocation.ts';
+import {
+  deadlineUsOf,
+  type Invocation,
+  isSentAgain,
+  isUnrecorded,
+  requestedDeadlineUs,
+} from '../state/invocation.ts';
 
 export interface AnswersOptions {
   readonly ports: Ports;
@@ -54,7 +60,8 @@ export class Answers {
    * Emits `invocation.finished` and answers the gateway.
    * @param answer this invocation's, or the earlier answer for the same idempotency key
    */
-  send({ id, request, attempt, startedUs }: Invocation, answer: InvocationAnswer): void {
+  send(invocation: Invocation, answer: InvocationAnswer): void {
+    const { id, request, attempt, startedUs } = invocation;
     const { ports } = this.#options;
     const { failure } = answer;
     // A stored answer's duration excludes the commit. A request that the client can retry has digests and
@@ -64,7 +71,7 @@ export class Answers {
     const elapsedUs = nowUs - startedUs;
     const durationUs = isRepeatable ? answer.durationUs : elapsedUs;
     const { time: path, committingUs = nowUs } = attempt;
-    if (request.trace) {
+    if (request.trace && !isSentAgain(invocation, failure)) {
       ports.events.emit({
         kind: 'invocation.finished',
         space: request.space,
@@ -86,6 +93,7 @@ export class Answers {
       durationUs,
       time: path && { elapsedUs, commitUs: nowUs - committingUs, path },
       nodeTimes: attempt.nodeTimes,
+      ...(isUnrecorded(invocation, failure !== undefined) && { isUnrecorded: true }),
       ...(this.#options.hasEngine && {
         isReadOnly: request.identity === undefined && !attempt.commits.hasCommitted,
       }),

@@ -18,7 +18,6 @@ import {
   type MergedSessions,
   NO_DEPENDENCIES,
   type NodeId,
-  type ProblemType,
   type ProtocolStrategies,
   type Schedule,
   type Session,
@@ -32,6 +31,7 @@ import type { Ownership } from '../../ports/ownership.ts';
 import type { Ports } from '../../ports/ports.ts';
 import type { StorageReply } from '../../protocol/from-storage.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
+import { isPlatformFault } from '../../protocol/values/failure.ts';
 import { joinPaths } from '../../protocol/values/path-time.ts';
 import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
 import { lostReason, reasonOf, type RestartReason } from '../../protocol/values/restart-reason.ts';
@@ -54,12 +54,13 @@ import {
   deadlineUsOf,
   type Invocation,
   type InvocationTerms,
+  isUnrecorded,
   openInvocation,
 } from '../state/invocation.ts';
 import { type Placement, workersOf } from '../state/placement.ts';
 import type { Merging } from '../state/sink-results.ts';
 import type { Fleet } from '../workers/fleet.ts';
-import { remainderWithout, sendLost } from './after-loss.ts';
+import { failureOfLastAttempt, remainderWithout, sendLost } from './after-loss.ts';
 import { Answers, timeoutDetail } from './answers.ts';
 import { AttemptWatch } from './attempt-watch.ts';
 import { Dispatcher } from './dispatcher.ts';
@@ -75,15 +76,13 @@ interface Owned extends Writable<Invocation> {
 
 const ENDED: AttemptState = { status: 'ended' };
 
-/** Failures that get no idempotency record, because a retry may succeed. */
-const transientFailures: ReadonlySet<ProblemType> = new Set([
-  'unavailable',
-  'overloaded',
-  'no-placement',
-  'storage-full',
-  'space-full',
-  'damaged-record',
-]);
+/** Such a failure gets no idempotency record, because a retry may succeed. */
+const isTransient = (failure: Failure): boolean =>
+  isPlatformFault(failure) || failure.type === 'space-full';
+
+/** Each time that an accepted invocation is sent, it is another request. */
+const requestIdOf = ({ invocation, isAccepted, earlier }: Invocation['request']): string =>
+  isAccepted === true ? `${invocation}#${earlier?.attempts ?? 0}` : invocation;
 
 /** Unlike `timeout` it is not recorded, so a retry with the same idempotency key runs again. */
 const TIMED_OUT_IN_OUTAGE: Failure = {
@@ -238,6 +237,10 @@ export class Invocations {
   /** Whether the invocation is in progress or has recently ended. */
   knows(id: InvocationId): boolean {
     return this.#inFlight.has(id) || this.#ended.has(id);
+  }
+
+  isDuplicate(request: Invocation['request']): boolean {
+    return this.#inFlight.has(request.invocation) || this.#ended.has(requestIdOf(request));
   }
 
   /** Whether the attempt runs, or is being committed. */
@@ -513,11 +516,12 @@ export class Invocations {
     for (const invocation of replaced) this.#begin(invocation);
   }
 
-  onWorkerLost({ worker, failedCall }: MessageOf<'scheduler.worker'>): void {
-    for (const invocation of this.inFlight()) {
+  onWorkerLost({ worker, failedCall, isCrash }: MessageOf<'scheduler.worker'>): void {
+    for (const invocation of [...this.#inFlight.values()]) {
       const { id, attempt } = invocation;
       const placement = placementUnderWay(attempt);
       if (placement === undefined || !workersOf(placement.schedule).includes(worker)) continue;
+      if (isCrash === true && failedCall === undefined) invocation.crashes += 1;
       if (failedCall?.invocation === id && failedCall.attempt === attempt.number) {
         const { type, detail, node } = failedCall;
         this.#fail(invocation, { type, detail, node });
@@ -561,10 +565,7 @@ export class Invocations {
     invocation.minimumVersions = joinDependencies(invocation.minimumVersions, minimumVersions);
     const { attempt, plan, moves, conflictKeys } = invocation;
     if (attempt.number >= ATTEMPTS_MAX + moves + Math.min(conflictKeys.size, CONFLICTS_MAX)) {
-      this.#answerFailure(invocation, {
-        type: 'unavailable',
-        detail: `${attempt.number} attempts did not complete; the last one stopped because: ${cause}`,
-      });
+      this.#answerFailure(invocation, failureOfLastAttempt(invocation, cause));
       return false;
     }
     invocation.attempt = attemptAfter(attempt, plan, cause);
@@ -659,7 +660,8 @@ export class Invocations {
   /** With an idempotency key, a permanent failure becomes durable before the reply. */
   #answerFailure(invocation: Invocation, failure: Failure): void {
     const answer = this.#answers.ofFailure(invocation, failure);
-    if (invocation.request.identity === undefined || transientFailures.has(failure.type))
+    const { identity } = invocation.request;
+    if (identity === undefined || isTransient(failure) || isUnrecorded(invocation, true))
       this.#close(invocation, answer);
     else this.#commits.recordFailure(invocation, answer, (first) => this.#close(invocation, first));
   }
@@ -668,7 +670,7 @@ export class Invocations {
     const { id, plan } = invocation;
     this.#watch.end(invocation);
     if (this.#inFlight.delete(id)) this.#retired.onEnded(plan);
-    this.#ended.add(id);
+    this.#ended.add(requestIdOf(invocation.request));
     this.#completed += 1;
     this.#endAttempt(invocation);
     const next = this.#turns.leave(invocation);

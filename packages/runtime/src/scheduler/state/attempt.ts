@@ -8,6 +8,7 @@
 import type { NodeId, Schedule } from '@stormglass/core';
 import type { NodeTimes } from '../../protocol/values/node-times.ts';
 import type { PathTime } from '../../protocol/values/path-time.ts';
+import type { EarlierAttempts } from '../../protocol/values/restart-reason.ts';
 import type { Plan } from '../registry/plan.ts';
 import { CommitLog } from './commit-log.ts';
 import type { Placement } from './placement.ts';
@@ -65,8 +66,10 @@ const newAttempt = (
   commits,
 });
 
-export const firstAttempt = (plan: Plan): Attempt =>
-  newAttempt(plan, 1, undefined, new CommitLog());
+export function firstAttempt(plan: Plan, earlier: EarlierAttempts | undefined): Attempt {
+  const restart = earlier && { cause: earlier.cause, heardFrom: [] };
+  return newAttempt(plan, (earlier?.attempts ?? 0) + 1, restart, new CommitLog());
+}
 
 export const attemptAfter = (before: Attempt, plan: Plan, cause: string): Attempt =>
   newAttempt(

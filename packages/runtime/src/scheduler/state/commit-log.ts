@@ -25,6 +25,7 @@ const keyOf = ({ node, flush }: FlushId): string => `${node}.${flush}`;
 export class CommitLog {
   /** Commits of the invocation so far, flushes included. */
   #ordinal = 0;
+  #hasEarlierWrites = false;
   #flushes: Map<string, Flush> | undefined;
   /** By node and key, the last write made durable. `many` once they no longer fit into one message. */
   #flushed: Map<NodeId, Map<Key, FlushedWrite>> | 'many' | undefined;
@@ -32,6 +33,7 @@ export class CommitLog {
   forNextAttempt(): CommitLog {
     const next = new CommitLog();
     next.#ordinal = this.#ordinal;
+    next.#hasEarlierWrites = this.anyMayHaveWritten;
     return next;
   }
 
@@ -54,6 +56,11 @@ export class CommitLog {
   get mayHaveWritten(): boolean {
     const isRefused = (one: Flush): boolean => one.status === 'done' && one.failure !== undefined;
     return this.#flushes?.values().every(isRefused) === false;
+  }
+
+  /** The same for all attempts so far. */
+  get anyMayHaveWritten(): boolean {
+    return this.#hasEarlierWrites || this.mayHaveWritten;
   }
 
   flush(id: FlushId): Flush | undefined {

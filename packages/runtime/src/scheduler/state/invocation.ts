@@ -5,12 +5,14 @@
 import {
   type ConsistencyLevel,
   type Dependencies,
+  type Failure,
   type InvocationId,
   type Key,
   NO_DEPENDENCIES,
   type WorkerId,
 } from '@stormglass/core';
 import type { MessageOf } from '../../protocol/role-message.ts';
+import { isPlatformFault } from '../../protocol/values/failure.ts';
 import type { Plan } from '../registry/plan.ts';
 import { type Attempt, firstAttempt } from './attempt.ts';
 
@@ -31,6 +33,8 @@ export interface Invocation extends InvocationTerms {
   readonly attempt: Attempt;
   /** Restarts that do not count against the attempt limit, such as moves off a blocked worker. */
   readonly moves: number;
+  /** Attempts whose worker a function may have brought down. */
+  readonly crashes: number;
   /** The workers on which any attempt was placed. */
   readonly workers: readonly WorkerId[];
   /** The latest attempt that was placed had a time slice. */
@@ -63,8 +67,9 @@ export const openInvocation = (
   request,
   startedUs,
   pausedUs: 0,
-  attempt: firstAttempt(terms.plan),
-  moves: 0,
+  attempt: firstAttempt(terms.plan, request.earlier),
+  moves: request.earlier?.attempts ?? 0,
+  crashes: 0,
   workers: NO_WORKERS,
   isSliced: false,
   wasCutOff: false,
@@ -73,6 +78,16 @@ export const openInvocation = (
   conflictKeys: NO_KEYS,
   minimumVersions: NO_DEPENDENCIES,
 });
+
+/** Whether the server will send the invocation again, so that this failure is not its end. */
+export const isSentAgain = ({ request }: Invocation, failure: Failure | undefined): boolean =>
+  request.isAccepted === true && isPlatformFault(failure);
+
+/** Whether storage is spared the answer, because the run has written nothing and its request allows that. */
+export function isUnrecorded({ request, attempt }: Invocation, hasFailed: boolean): boolean {
+  if (request.recordsOnlyWrites !== true) return false;
+  return hasFailed ? !attempt.commits.anyMayHaveWritten : !attempt.commits.hasCommitted;
+}
 
 export const requestedDeadlineUs = ({ startedUs, pausedUs, timeoutMs }: Invocation): number =>
   startedUs + pausedUs + timeoutMs * 1_000;
