@@ -164,7 +164,7 @@ test('a space and all endpoints come back on the next controller, with functions
   await inLanes(999, (at) => http.send('PUT', `${root}/keys/k${at}`, { value: at }));
   const accepted = await inLanes(4, () => count(http, 'runs', 400, ASYNC, root));
   await http.putFunction('count', COUNT);
-  const endpoint = { method: 'GET', path: '/{key}', auth: 'none' };
+  const endpoint = { method: 'POST', path: '/{key}', auth: 'none' };
   for (const space of [root, '/api/v1'])
     await http.send('PUT', `${space}/triggers/t`, {
       function: 'count',
@@ -176,7 +176,10 @@ test('a space and all endpoints come back on the next controller, with functions
     Promise.all(
       cluster.running.map(async ({ url }) => {
         const trigger = await new RawHttp(url).get<{ url: string }>(`${space}/triggers/t`);
-        const answer = await fetch(trigger.body.url.replace('{key}', key), { headers });
+        const answer = await fetch(trigger.body.url.replace('{key}', key), {
+          method: 'POST',
+          headers,
+        });
         expect(await answer.text()).toBe(key);
         return {
           machine: answer.headers.get('stormglass-machine'),

@@ -21,8 +21,7 @@ export default async function orderPaid(request: HttpRequest, cloud: Cloud) {
     return Response.json({ error: 'This is no order.', issues }, { status: 422 });
   }
 
-  // Shops send a webhook again when in doubt. Only a success is remembered, so that a retry can mend a
-  // failure, and a forged request cannot use up the id of a real order.
+  // The trigger's idempotency key answers repeats for a day. This record answers later ones.
   const { id, email, items } = parsed.data;
   const shipped = await cloud.get(`shipment/${id}`);
   if (shipped !== undefined) return shipped;
@@ -33,7 +32,7 @@ export default async function orderPaid(request: HttpRequest, cloud: Cloud) {
       'content-type': 'application/json',
       // A placeholder. The server puts the token in its place, for the secret's hosts only.
       authorization: `Bearer ${process.env.WAREHOUSE_TOKEN}`,
-      // For two copies of the webhook that arrive together.
+      // For a request that reached the warehouse, but whose response was lost.
       'idempotency-key': id,
     },
     body: JSON.stringify({ order: id, email, items }),

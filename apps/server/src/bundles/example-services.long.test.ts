@@ -98,8 +98,8 @@ test(
       status: 422,
       json: { issues: [expect.stringMatching(/^email: /u)] },
     });
-    for (const answer of [{ status: 502 }, shipped, shipped])
-      expect(await report(order)).toMatchObject(answer);
+    expect(await report(order)).toMatchObject({ status: 502 });
+    expect(await Promise.all([report(order), report(order)])).toMatchObject([shipped, shipped]);
     const sent = { url: '/shipments', headers: { authorization: 'Bearer the-token' } };
     expect(warehouse.received).toMatchObject([sent, sent]);
   },

@@ -2,15 +2,15 @@
  * Runs the trigger of an HTTP endpoint for one request that may call it.
  */
 import type { ServerResponse } from 'node:http';
-import { fail, type Result, succeed } from '@stormglass/core';
-import { identifyRequest, type RequestIdentity } from '@stormglass/runtime';
+import { succeed } from '@stormglass/core';
 import { ENDPOINT_HEADER } from '../forwarding/destination.ts';
 import type { BodyCodec } from '../http/body-codec.ts';
-import { type Content, type ContentToRead, keyOf } from '../http/read-content.ts';
+import type { Content, ContentToRead } from '../http/read-content.ts';
 import { inTraceOf } from '../invocations/invocation-service.ts';
 import { fillPorts, type Port, type PortValues } from '../triggers/ports.ts';
 import { headersForFunction } from './credentials.ts';
 import { type Address, NOTHING_HERE } from './endpoint-address.ts';
+import { identityOf, isInBody } from './endpoint-identity.ts';
 import { receiveBody } from './receive-body.ts';
 import {
   gatewayEventText,
@@ -18,9 +18,8 @@ import {
   parseQuery,
   type RequestParts,
   requestText,
-  valueInHead,
 } from './request-values.ts';
-import { refuseRequest, respondWithRun } from './respond.ts';
+import { isSuccess, refuseRequest, respondWithRun } from './respond.ts';
 import { paramsOf, type Route } from './route-table.ts';
 
 export interface CallDependencies {
@@ -31,9 +30,6 @@ export interface CallDependencies {
 }
 
 const WHOLE_REQUEST = 'request';
-
-const isInBody = (path: readonly string[] | undefined): boolean =>
-  path?.[0] === 'body' || path?.[0] === 'text';
 
 function partsOf(
   { isCredential }: CallDependencies,
@@ -88,27 +84,6 @@ function valuesOf(parts: RequestParts, content: Content, event: () => string): P
   };
 }
 
-/** Without digests, a request with the same key is the same request, whatever else differs. */
-function identityOf(
-  { trigger, idempotencyPath }: Route,
-  parts: RequestParts,
-  content: Result<Content>,
-  header: string | undefined,
-): Result<RequestIdentity | undefined> {
-  let key: string | undefined;
-  if (idempotencyPath === undefined) {
-    if (header === undefined) return succeed(undefined);
-    const identity = identifyRequest(header, '', new Map(), String);
-    if (!identity.ok) return identity;
-    key = identity.value?.key;
-  } else if (!isInBody(idempotencyPath)) key = keyOf(valueInHead(parts, idempotencyPath));
-  else if (content.ok) key = content.value.key;
-  // No header has a line break, so the key is none of the API's.
-  return succeed(
-    key === undefined ? key : { key: `endpoint\n${trigger.id}\n${key}`, digests: new Map() },
-  );
-}
-
 export async function callEndpoint(
   deps: CallDependencies,
   address: Address,
@@ -129,7 +104,6 @@ export async function callEndpoint(
     ? await deps.codec.readContent(whatToRead(ports, route, bytes.value, headers['content-type']))
     : bytes;
   const parts = partsOf(deps, address, route, response);
-  const identity = identityOf(route, parts, content, headers['idempotency-key']?.toString());
   const bind = (read: Content) => {
     const event = lazily(() => {
       const sourceIp = String(headers[ENDPOINT_HEADER]);
@@ -142,9 +116,12 @@ export async function callEndpoint(
   };
   // A repeated request gets the first response even if it could not run itself.
   const bound = inTraceOf(headers['traceparent'], content.ok ? bind(content.value) : content);
-  const submitted = identity.ok
-    ? await address.use(() => invocations.submit(bound, identity.value, false))
-    : fail(identity.failure);
+  // After a failure or a refusal the sender may try again, and a forged request uses up no key.
+  const request = bound.ok ? succeed({ ...bound.value, usesUpKey: isSuccess }) : bound;
+  const submitted = await address.use(async () => {
+    const identity = await identityOf({ address, route, request: response.req, parts, content });
+    return identity.ok ? invocations.submit(request, identity.value, false) : identity;
+  });
   if (!submitted.ok) refuseRequest(response, submitted.failure);
   else if ('answer' in submitted.value)
     respondWithRun(response, route, submitted.value.answer, submitted.value.status === 'replayed');

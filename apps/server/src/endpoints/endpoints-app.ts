@@ -11,6 +11,7 @@ import { isReserved, LAMBDA_SEGMENT } from '../triggers/path-pattern.ts';
 import { type CallDependencies, callEndpoint } from './call-endpoint.ts';
 import { allowsOrigin, answerPreflight, preflightMethodOf, setCorsHeaders } from './cors.ts';
 import { type Address, addressOf, NOTHING_HERE, type Spaces } from './endpoint-address.ts';
+import { keyHeaderOf } from './endpoint-identity.ts';
 import {
   answerLambda,
   isLambdaForMachine,
@@ -100,7 +101,7 @@ export class EndpointsApp {
       return false;
     if (isLambda(address.value)) return isLambdaForMachine(address.value, request);
     const route = routeFor(pathsAt(address.value), request.method ?? '');
-    return route?.idempotencyPath === undefined && request.headers['idempotency-key'] === undefined;
+    return route?.idempotencyPath === undefined && keyHeaderOf(request) === undefined;
   };
 
   async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
@@ -136,7 +137,7 @@ export class EndpointsApp {
     if (!trigger.enabled) refuse(response, NOTHING_HERE.type, NOTHING_HERE.detail);
     else if (
       http.auth === 'none' ||
-      address.services.apiKeys.opensTrigger(request.headers, trigger)
+      address.services.apiKeys.keyForTrigger(request.headers, trigger) !== undefined
     )
       return route;
     else refuse(response.setHeader('www-authenticate', 'Bearer'), 'unauthorized', NEEDS_KEY);

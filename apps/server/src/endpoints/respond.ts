@@ -24,6 +24,7 @@ export function refuse(
 /** The failures that are the caller's own, and whose words are the server's. */
 const OF_THE_REQUEST: ReadonlySet<ProblemType> = new Set([
   'body-too-large',
+  'idempotency-key-reused',
   'invalid-idempotency-key',
   'invalid-request',
   'malformed-json',
@@ -64,6 +65,17 @@ function write(
   response.writeHead(status).end(isBodiless ? undefined : body);
 }
 
+function responseOf(answer: InvocationAnswer): ReturnType<typeof responseOfResult> {
+  const { outputField, output } = outputOf(answer);
+  return (outputField === 'results' ? responseOfSinks : responseOfResult)(output.join(''));
+}
+
+/** Whether the run's response has a status below 400. */
+export function isSuccess(answer: InvocationAnswer): boolean {
+  const made = answer.failure === undefined ? responseOf(answer) : undefined;
+  return made !== undefined && 'status' in made && made.status < 400;
+}
+
 export function respondWithRun(
   response: ServerResponse,
   route: Route,
@@ -83,8 +95,7 @@ export function respondWithRun(
     refuse(response, failure.type, detail, { status: isPassing ? 503 : 500, invocation });
     return;
   }
-  const { outputField, output } = outputOf(answer);
-  const made = (outputField === 'results' ? responseOfSinks : responseOfResult)(output.join(''));
+  const made = responseOf(answer);
   if ('fault' in made) {
     const detail = `The run ${invocation} returned a response with ${made.fault}.`;
     refuse(response, 'function-failed', detail, { status: 500, invocation });

@@ -118,13 +118,11 @@ export class ApiKeys {
     };
   }
 
-  /** Whether `Authorization: Bearer` or `X-Api-Key` has the secret of a key that lists the trigger. */
-  opensTrigger(headers: IncomingHttpHeaders, trigger: Trigger): boolean {
-    return [bearerOf(headers), headers['x-api-key']].some(
-      (secret) =>
-        typeof secret === 'string' &&
-        this.#withSecret(secret.trim())?.triggers.some(({ id }) => id === trigger.id) === true,
-    );
+  /** The key that lists the trigger, and whose secret is in `Authorization: Bearer` or `X-Api-Key`. */
+  keyForTrigger(headers: IncomingHttpHeaders, trigger: Trigger): ApiKey | undefined {
+    return [bearerOf(headers), headers['x-api-key']]
+      .map((secret) => (typeof secret === 'string' ? this.#withSecret(secret.trim()) : undefined))
+      .find((key) => key?.triggers.some(({ id }) => id === trigger.id));
   }
 
   opensFunction(key: ApiKey, definition: FunctionDefinition): boolean {
