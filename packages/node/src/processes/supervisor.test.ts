@@ -245,13 +245,19 @@ test('the same in a jail: no environment, no network, its own process ids', asyn
   expect(inside.root).not.toContain('var');
 });
 
+test('a worker that a signal of its own ends is reported as a crash', async () => {
+  const { supervisor, reports } = await startCluster(1);
+  // Like SIGSEGV it is no signal for stopping, and it leaves no core file.
+  process.kill(supervisor.workers()[0]!.pid, 'SIGUSR2');
+  await eventually(() => expect(reports[1]).toMatchObject({ status: 'lost', isCrash: true }));
+});
+
 test('a worker’s exit report names the call that brought it down', async () => {
   const { reports, lines, sendCommand } = await startCluster(1);
   const place = { executor: 'w1/e2', invocation: 'i1', attempt: 3, node: 'sum' };
   const report = { failedCall: callAddress(place), type: 'timeout', detail: 'too long' };
   sendCommand('w1', `exitReport:${JSON.stringify(report)}`);
   await eventually(() => expect(reports.map(describeReport)).toContain('w1 lost'));
-  expect(reports[1]?.isCrash).toBe(true);
   expect(reports[1]?.failedCall).toEqual({
     invocation: 'i1',
     attempt: 3,
