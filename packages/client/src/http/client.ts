@@ -2,6 +2,7 @@
  * Sends one HTTP request. Responses are validated against the contract, and failures are values.
  */
 import { type Problem, problem as problemSchema } from '@stormglass/contract';
+import { withoutTimeLimit } from './patient-dispatcher.ts';
 import { proxyProblem } from './proxy-problem.ts';
 
 /**
@@ -45,6 +46,8 @@ export interface ApiRequest<T> extends WriteOptions, IdempotentOptions {
   readonly isStreamed?: boolean;
   /** Whether the route honours an idempotency key. */
   readonly deduplicated?: boolean;
+  /** Whether the answer may take as long as an invocation. */
+  readonly isLong?: boolean;
 }
 
 export type Method = 'GET' | 'PUT' | 'POST' | 'PATCH' | 'DELETE';
@@ -159,7 +162,12 @@ export const createClient = ({ url, token, space }: ClientOptions): Client => ({
   async request(method, path, request) {
     const { signal = null, body, schema } = request;
     const headers = headersOf(request, { url, token });
-    const init: RequestInit = { method, signal, headers };
+    const init: RequestInit = {
+      method,
+      signal,
+      headers,
+      ...(request.isLong && withoutTimeLimit()),
+    };
     // By default a page of another origin neither keeps nor sends the cookie.
     if (token === undefined) init.credentials = 'include';
     if (body !== undefined) init.body = JSON.stringify(body);

@@ -45,6 +45,7 @@ export const invokeDag = (
     ...options,
     schema: invocationResult,
     body,
+    isLong: true,
     deduplicated: true,
   });
 
@@ -74,6 +75,7 @@ export const invokeFunction = (
     ...options,
     schema: invocationResult,
     body,
+    isLong: true,
     deduplicated: true,
   });
 
