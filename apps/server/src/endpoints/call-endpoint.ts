@@ -7,7 +7,7 @@ import { ENDPOINT_HEADER } from '../forwarding/destination.ts';
 import type { BodyCodec } from '../http/body-codec.ts';
 import type { Content, ContentToRead } from '../http/read-content.ts';
 import { inTraceOf } from '../invocations/invocation-service.ts';
-import { fillPorts, type Port, type PortValues } from '../triggers/ports.ts';
+import { ARGUMENTS_BYTES_MAX, fillPorts, type Port, type PortValues } from '../triggers/ports.ts';
 import { headersForFunction } from './credentials.ts';
 import { type Address, NOTHING_HERE } from './endpoint-address.ts';
 import { identityOf, isInBody } from './endpoint-identity.ts';
@@ -30,6 +30,8 @@ export interface CallDependencies {
 }
 
 const WHOLE_REQUEST = 'request';
+/** The room that a request's headers and address get beside its body. */
+const HEAD_BYTES = 64 * 1024;
 
 function partsOf(
   { isCredential }: CallDependencies,
@@ -61,6 +63,7 @@ function whatToRead(
   const open = ports.filter(({ fixed }) => fixed === undefined);
   const fields = open.filter(({ isEvent }) => !isEvent).map(({ name }) => name);
   const needsRaw = fields.length < open.length;
+  const copies = open.filter(({ name, isEvent }) => isEvent || name === WHOLE_REQUEST).length;
   return {
     bytes,
     contentType,
@@ -70,6 +73,7 @@ function whatToRead(
     needsWhole: fields.includes(WHOLE_REQUEST),
     needsRaw,
     keyPath: isInBody(idempotencyPath) ? idempotencyPath : undefined,
+    jsonBytesMax: ARGUMENTS_BYTES_MAX / Math.max(1, copies) - HEAD_BYTES,
   };
 }
 

@@ -29,6 +29,7 @@ const OF_THE_REQUEST: ReadonlySet<ProblemType> = new Set([
   'invalid-request',
   'malformed-json',
   'not-found',
+  'request-timeout',
   'space-full',
   'unsupported-media-type',
 ]);

@@ -3,7 +3,7 @@
  * come out, as JSON text. For large bodies this runs on a separate thread (body-codec-main.ts).
  */
 import { isUtf8 } from 'node:buffer';
-import { fail, parseJsonText, type Result, succeed } from '@stormglass/core';
+import { fail, type Failure, parseJsonText, type Result, succeed } from '@stormglass/core';
 import { digestOf, VALUE_DEPTH_MAX } from './read-body.ts';
 
 export interface ContentToRead {
@@ -17,13 +17,15 @@ export interface ContentToRead {
   readonly needsRaw: boolean;
   /** The path of an idempotency key that begins with `body` or `text`. */
   readonly keyPath: readonly string[] | undefined;
+  /** The bytes of JSON that `body` and `text` together may take, and so may `raw`. */
+  readonly jsonBytesMax: number;
 }
 
 export interface Content {
   /** Those of the wanted fields that a JSON object or a form has. */
   readonly fields: ReadonlyMap<string, string>;
   readonly body: string | undefined;
-  /** Absent if the body is not UTF-8. */
+  /** Absent if the body is not UTF-8, or is binary and too large to be passed twice. */
   readonly text: string | undefined;
   /** The body as a string, in base64 unless it is text. Absent if it is empty. */
   readonly raw: { readonly text: string; readonly isBase64: boolean } | undefined;
@@ -38,6 +40,26 @@ const TEXT_TYPE =
 
 /** `request` and `body` are two more levels. */
 const DEPTH_MAX = VALUE_DEPTH_MAX - 1;
+
+export const ARGUMENTS_TOO_LARGE: Failure = {
+  type: 'body-too-large',
+  detail: 'As JSON, the arguments from this request would take more than 40 MB. Send it in parts.',
+};
+
+/** By its value, what a byte of UTF-8 takes in a JSON string. */
+const ESCAPED_BYTES = Uint8Array.from({ length: 256 }, (_, byte) =>
+  byte < 0x80 ? JSON.stringify(String.fromCodePoint(byte)).length - 2 : 1,
+);
+const ESCAPED_BYTES_MAX = Math.max(...ESCAPED_BYTES);
+
+/** Whether UTF-8 would take at most `bytesMax` as a JSON string. That string is not made. */
+function fitsAsText(bytes: Uint8Array, bytesMax: number): boolean {
+  if (bytes.length * ESCAPED_BYTES_MAX <= bytesMax) return true;
+  let escaped = 0;
+  for (let at = 0; at < bytes.length && escaped <= bytesMax; at += 1)
+    escaped += ESCAPED_BYTES[bytes[at] ?? 0] ?? 1;
+  return escaped <= bytesMax;
+}
 
 /** A name that comes several times has the list of its values. */
 export function groupFields(entries: Iterable<readonly [string, unknown]>): Map<string, unknown> {
@@ -118,6 +140,23 @@ function parseFields(
   return succeed(Object.fromEntries(groupFields(form)));
 }
 
+/** Whether the body can be passed on as text in all the places that are asked for. */
+function hasRoomForText({
+  bytes,
+  contentType,
+  needsWhole,
+  needsRaw,
+  jsonBytesMax,
+}: ContentToRead): boolean {
+  const isText = TEXT_TYPE.test(contentType);
+  if (!needsWhole) return !needsRaw || !isText || fitsAsText(bytes, jsonBytesMax);
+  // What parsed JSON takes beside its text is known only later.
+  if (JSON_TYPE.test(contentType) || FORM_TYPE.test(contentType))
+    return fitsAsText(bytes, jsonBytesMax);
+  const base64Bytes = (bytes.length * 4) / 3;
+  return fitsAsText(bytes, isText ? jsonBytesMax / 2 : jsonBytesMax - base64Bytes);
+}
+
 function contentOf(toRead: ContentToRead, text: string | undefined, parsed: unknown): Content {
   const { bytes, contentType, needsWhole, needsRaw, keyPath } = toRead;
   const plain = (): string | undefined => (TEXT_TYPE.test(contentType) ? text : undefined);
@@ -146,8 +185,14 @@ function contentOf(toRead: ContentToRead, text: string | undefined, parsed: unkn
 }
 
 export function readContent(toRead: ContentToRead): Result<Content> | Promise<Result<Content>> {
+  const { bytes, contentType } = toRead;
+  const isReadable = isUtf8(bytes);
+  const hasText = isReadable && hasRoomForText(toRead);
+  // Bytes such as zeros only happen to be UTF-8. Unless their sender calls them text, they do without it.
+  if (isReadable && !hasText && contentType !== '' && TEXT_TYPE.test(contentType))
+    return fail(ARGUMENTS_TOO_LARGE);
   // Unlike `TextDecoder`, this keeps a byte order mark, which a signature covers.
-  const text = isUtf8(toRead.bytes) ? bufferOf(toRead.bytes).toString() : undefined;
+  const text = hasText ? bufferOf(bytes).toString() : undefined;
   const finish = (parsed: Result<unknown> | undefined): Result<Content> =>
     parsed?.ok === false ? parsed : succeed(contentOf(toRead, text, parsed?.value));
   const parsed = parseFields(toRead, text);

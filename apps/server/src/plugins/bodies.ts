@@ -2,12 +2,17 @@
  * Registers the body parsers. Forms and plain text are refused, because browsers send those across sites
  * without a preflight.
  */
+import { Readable } from 'node:stream';
 import { decodeText } from '@stormglass/core';
-import type { FastifyInstance, FastifyRequest } from 'fastify';
+import type { FastifyInstance, FastifyRequest, preParsingHookHandler } from 'fastify';
+import { sendProblem } from '../http/answer.ts';
+import { SMALL_BODY_BYTES_MAX } from '../http/body-budget.ts';
 import type { BodyCodec } from '../http/body-codec.ts';
 import type { BodyRead, BodyToRead, ValuePath } from '../http/read-body.ts';
 import { MSGPACK_TYPES } from '../http/header-list.ts';
-import { mediaTypeDetail, UnreadableBody } from './problems.ts';
+import { problemOf } from '../http/problem-document.ts';
+import { receiveRequest } from '../http/receive-request.ts';
+import { BODY_BYTES_MAX, bodyTooLarge, mediaTypeDetail, UnreadableBody } from './problems.ts';
 
 declare module 'fastify' {
   interface FastifyContextConfig {
@@ -61,7 +66,34 @@ async function readMarkdown(request: FastifyRequest, bytes: Buffer): Promise<{ t
   return { text: decoded.text };
 }
 
+/** Fastify refuses a body that is announced as too large, and reads none of a `GET` or `HEAD`. */
+function mayBeLarge({ headers, method }: FastifyRequest): boolean {
+  if (method === 'GET' || method === 'HEAD') return false;
+  if (headers['transfer-encoding'] !== undefined) return true;
+  const announced = Number(headers['content-length']);
+  return announced > SMALL_BODY_BYTES_MAX && announced <= BODY_BYTES_MAX;
+}
+
+/** Runs after the caller is admitted, so a stranger takes nothing of the budget for a guarded route. */
+const receiveLarge: preParsingHookHandler = (request, reply, payload, done) => {
+  if (!mayBeLarge(request)) {
+    done(null, payload);
+    return;
+  }
+  const limit = { bytesMax: BODY_BYTES_MAX, tooLarge: () => bodyTooLarge(request) };
+  receiveRequest(payload, reply.raw, limit)
+    .then((chunks) => {
+      if (!chunks.ok) return sendProblem(reply, problemOf(chunks.failure));
+      // Unlike `Readable.from`, this keeps no chunk that has been read.
+      const whole = new Readable({ read: () => undefined });
+      for (const chunk of [...chunks.value.splice(0), null]) whole.push(chunk);
+      return done(null, whole);
+    })
+    .catch(done);
+};
+
 export function addBodies(app: FastifyInstance, codec: BodyCodec): void {
+  app.addHook('preParsing', receiveLarge);
   app.decorateRequest('bodyDigests', undefined);
   app.decorateRequest('bodyBytes', undefined);
   app.decorateRequest('isSourceFile', false);

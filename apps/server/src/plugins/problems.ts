@@ -3,18 +3,17 @@
  * methods, and bugs.
  */
 import type { Problem } from '@stormglass/contract';
-import type { ProblemType } from '@stormglass/core';
+import type { Failure, ProblemType } from '@stormglass/core';
 import { StoreRefusal } from '@stormglass/runtime';
 import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import type { Socket } from 'node:net';
 import { sendProblem } from '../http/answer.ts';
 import { problemOf, problemFor } from '../http/problem-document.ts';
 import { STATUS_CODES } from '../http/node-http.ts';
+import { DISCARDED_BYTES_MAX } from '../http/receive-request.ts';
 
 export const BODY_BYTES_MAX = 16 * 1024 * 1024;
 const MEGABYTE = 1024 * 1024;
-/** An oversized body is drained up to this size, so that the client can read the refusal. */
-export const DISCARDED_BYTES_MAX = 128 * MEGABYTE;
 
 /** A body that could not be read, with the problem that says why. */
 export class UnreadableBody extends Error {
@@ -36,17 +35,20 @@ export function mediaTypeDetail({ headers, routeOptions }: FastifyRequest): stri
   return `A body is application/json or application/msgpack${source}; this one came as ${came}.`;
 }
 
+export function bodyTooLarge({ headers }: FastifyRequest): Failure {
+  const bytes = Number(headers['content-length']);
+  const came = Number.isFinite(bytes) ? `this one has ${(bytes / MEGABYTE).toFixed(1)} MB` : '';
+  const limit = `A body may have ${BODY_BYTES_MAX / MEGABYTE} MB`;
+  const remedy = 'PUT large values into keys in parts, and pass {"$ref": key}.';
+  return { type: 'body-too-large', detail: `${limit}${came && `, ${came}`}. ${remedy}` };
+}
+
 function problemOfError(error: FastifyError | UnreadableBody, request: FastifyRequest): Problem {
   if (error instanceof UnreadableBody) return error.problem;
   if (error instanceof StoreRefusal) return problemOf(error.failure);
   switch (error.code) {
-    case 'FST_ERR_CTP_BODY_TOO_LARGE': {
-      const bytes = Number(request.headers['content-length']);
-      const came = Number.isFinite(bytes) ? `this one has ${(bytes / MEGABYTE).toFixed(1)} MB` : '';
-      const limit = `A body may have ${BODY_BYTES_MAX / MEGABYTE} MB`;
-      const remedy = 'PUT large values into keys in parts, and pass {"$ref": key}.';
-      return problemFor('body-too-large', `${limit}${came && `, ${came}`}. ${remedy}`);
-    }
+    case 'FST_ERR_CTP_BODY_TOO_LARGE':
+      return problemOf(bodyTooLarge(request));
     case 'FST_ERR_CTP_INVALID_MEDIA_TYPE':
       return problemFor('unsupported-media-type', mediaTypeDetail(request));
     case 'FST_ERR_BAD_URL':

@@ -5,7 +5,6 @@
 import {
   type ConsistencyLevel,
   fail,
-  type Failure,
   invocationLevel,
   type NodeId,
   planDag,
@@ -16,6 +15,7 @@ import {
 import type { Argument, ArgumentMap } from '@stormglass/runtime';
 import { type Catalog, notFound } from '../catalog/catalog.ts';
 import type { InvocationTarget } from '../catalog/program.ts';
+import { ARGUMENTS_TOO_LARGE } from '../http/read-content.ts';
 import { lengthOfArguments } from '../invocations/invocation-record.ts';
 import type { BoundRequest } from '../invocations/invocation-service.ts';
 
@@ -72,13 +72,8 @@ export function openPortsOf(
 }
 
 /** A body grows by escapes, and with each port that gets it. The message to a worker has 64 MB at most. */
-const ARGUMENTS_BYTES_MAX = 40 * 1024 * 1024;
+export const ARGUMENTS_BYTES_MAX = 40 * 1024 * 1024;
 const BYTES_PER_CHARACTER_MAX = 3;
-
-const TOO_LARGE: Failure = {
-  type: 'body-too-large',
-  detail: 'As JSON, the arguments from this request would take more than 40 MB. Send it in parts.',
-};
 
 function isTooLarge(args: ArgumentMap): boolean {
   if (lengthOfArguments(args) * BYTES_PER_CHARACTER_MAX <= ARGUMENTS_BYTES_MAX) return false;
@@ -112,7 +107,7 @@ export function fillPorts(
       return fail({ type: 'missing-argument', detail, node, parameter: name });
     }
   }
-  if (isTooLarge(args)) return fail(TOO_LARGE);
+  if (isTooLarge(args)) return fail(ARGUMENTS_TOO_LARGE);
   const dag = target.kind === 'dag' ? target.dag : undefined;
   return succeed({
     target,

@@ -16,7 +16,7 @@ import { type BoundRequest, inTraceOf } from '../../invocations/invocation-servi
 import type { SpaceServices } from '../../spaces/space-services.ts';
 import type { ApiKey } from '../../triggers/api-keys.ts';
 import { LAMBDA_SEGMENT, SPACES_SEGMENT } from '../../triggers/path-pattern.ts';
-import { bindPorts } from '../../triggers/ports.ts';
+import { ARGUMENTS_BYTES_MAX, bindPorts } from '../../triggers/ports.ts';
 import type { Address } from '../endpoint-address.ts';
 import { authenticate, type Authenticated, UNKNOWN_KEY } from './authenticate.ts';
 import { parseFunctionName } from './function-name.ts';
@@ -116,6 +116,7 @@ async function bind(
     needsWhole: isHandler,
     needsRaw: false,
     keyPath: undefined,
+    jsonBytesMax: ARGUMENTS_BYTES_MAX,
   });
   if (!content.ok) return content;
   const { body, fields } = content.value;

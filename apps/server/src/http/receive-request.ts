@@ -1,0 +1,52 @@
+/**
+ * Receives the bodies of requests within one budget for the whole process: the API's, the endpoints' and
+ * those that other machines forward.
+ */
+import type { ServerResponse } from 'node:http';
+import type { Readable } from 'node:stream';
+import { fail, type Failure, type Result, succeed } from '@stormglass/core';
+import { BodyBudget, type BodyRefusal } from './body-budget.ts';
+
+/** The rest of a refused body is drained up to this size, so that the client can read the refusal. */
+export const DISCARDED_BYTES_MAX = 128 * 1024 * 1024;
+
+const FAILURES: Readonly<Record<Exclude<BodyRefusal, 'too-large'>, Failure>> = {
+  'cut-off': { type: 'invalid-request', detail: 'The request ends too early.' },
+  'too-slow': {
+    type: 'request-timeout',
+    detail:
+      'The body came too slowly while other large bodies waited for its memory. Send it again.',
+  },
+  'no-room': {
+    type: 'overloaded',
+    detail: 'The body has waited two minutes behind other large ones. Try again in a moment.',
+  },
+};
+
+const budget = new BodyBudget();
+
+function drain(request: Readable): void {
+  let bytes = 0;
+  const count = (chunk: Buffer): void => {
+    bytes += chunk.length;
+    if (bytes > DISCARDED_BYTES_MAX) request.destroy();
+  };
+  request.on('data', count).resume();
+}
+
+/** The body counts until its response is over. */
+export async function receiveRequest(
+  request: Readable,
+  response: ServerResponse,
+  limit: { readonly bytesMax: number; readonly tooLarge: () => Failure },
+): Promise<Result<Buffer[]>> {
+  if (response.closed) return fail(FAILURES['cut-off']);
+  const { chunks, release } = budget.receive(request, limit.bytesMax);
+  response.once('close', release);
+  const received = await chunks;
+  if (typeof received !== 'string') return succeed(received);
+  // The rest may never come.
+  if (received === 'too-slow' && !response.headersSent) response.setHeader('connection', 'close');
+  drain(request);
+  return fail(received === 'too-large' ? limit.tooLarge() : FAILURES[received]);
+}
