@@ -1,17 +1,32 @@
 /**
  * Makes one HTTP exchange with given addresses of a host. It resolves no name and follows no redirect.
+ * Functions get only a share of the process's sockets, so that the server can still take connections.
  */
+import { readFileSync } from 'node:fs';
 import { isIP, type LookupFunction } from 'node:net';
-import { promisify } from 'node:util';
-import { brotliDecompress, gunzip, inflate, inflateRaw, zstdDecompress } from 'node:zlib';
 import type { HeaderList } from '@stormglass/runtime';
 import { type Dispatcher, Pool } from 'undici';
-import { FetchError, tooLarge } from './fetch-error.ts';
+import { orUndefined } from '../data/files.ts';
+import { ResponseBodies } from './response-bodies.ts';
+import { Semaphore } from './semaphore.ts';
 import type { Parts } from './substitution.ts';
 
 /** A pool without requests has no connections after a few seconds, so only its object is kept. */
 const POOLS_MAX = 256;
-const ENCODINGS_MAX = 3;
+const REQUESTS_MAX = 4_096;
+/** One origin that hangs leaves the rest of the requests to others. */
+const ORIGIN_SHARE = 0.75;
+/** An idle connection is closed after this time, whatever its host offers. */
+const IDLE_MS_MAX = 10_000;
+
+/** With the idle connections, that leaves a quarter of the process's files to the server. */
+function requestsMaxOfSystem(): number {
+  const limits = orUndefined(() => readFileSync('/proc/self/limits', 'utf8')) ?? '';
+  const files = Number(
+    /^Max open files +(?<soft>\d+)/mu.exec(limits)?.groups?.['soft'] ?? Infinity,
+  );
+  return Math.min(REQUESTS_MAX, Math.floor(files / 2));
+}
 
 export interface Exchange extends Parts {
   readonly origin: string;
@@ -31,52 +46,6 @@ export interface Incoming {
   readonly discard: () => void;
 }
 
-type Decompress = (bytes: Buffer, options: { maxOutputLength: number }) => Promise<Buffer>;
-
-const DECOMPRESS = new Map<string, Decompress>([
-  ['gzip', promisify(gunzip)],
-  ['x-gzip', promisify(gunzip)],
-  ['br', promisify(brotliDecompress)],
-  ['zstd', promisify(zstdDecompress)],
-  // Some hosts leave out the zlib header, whose first byte ends with 8.
-  [
-    'deflate',
-    (bytes, options) =>
-      promisify((bytes[0] ?? 0) % 16 === 8 ? inflate : inflateRaw)(bytes, options),
-  ],
-]);
-
-async function decompress(sent: Buffer, header: string, bytesMax: number): Promise<Buffer> {
-  const encodings = header.toLowerCase().match(/[^\s,]+/gu) ?? [];
-  let bytes = sent;
-  // Hosts also name a character set here, which changes nothing.
-  for (const encoding of encodings
-    .filter((one) => !/^(?:identity|none|utf-?8)$/u.test(one))
-    .toReversed()) {
-    const undo = encodings.length > ENCODINGS_MAX ? undefined : DECOMPRESS.get(encoding);
-    // A body that stays encoded could hide a secret's value.
-    if (undo === undefined)
-      throw new FetchError('fetch-failed', 'The response has an unknown Content-Encoding.');
-    bytes = await undo(bytes, { maxOutputLength: bytesMax }).catch((error: unknown) => {
-      if (error instanceof RangeError) throw tooLarge('The response', bytesMax);
-      throw new FetchError('fetch-failed', `The response is not valid ${encoding}.`);
-    });
-  }
-  return bytes;
-}
-
-async function readBody({ body, headers }: Dispatcher.ResponseData, bytesMax: number) {
-  const chunks: Buffer[] = [];
-  let bytes = 0;
-  for await (const chunk of body satisfies AsyncIterable<Buffer>) {
-    bytes += chunk.length;
-    if (bytes > bytesMax) throw tooLarge('The response', bytesMax);
-    chunks.push(chunk);
-  }
-  const sent = Buffer.concat(chunks);
-  return bytes === 0 ? sent : decompress(sent, String(headers['content-encoding'] ?? ''), bytesMax);
-}
-
 const lookupOf =
   (addresses: readonly string[]): LookupFunction =>
   (_host, _options, found) =>
@@ -88,32 +57,96 @@ const lookupOf =
 export class Connections {
   /** By origin and addresses, so that no request takes a connection that only another was allowed. */
   readonly #pools = new Map<string, Pool>();
+  readonly #bodies = new ResponseBodies();
+  readonly #requestsMax: number;
+  readonly #slots: Semaphore;
+  /** The origins with requests that wait or are under way. */
+  readonly #origins = new Map<string, { readonly slots: Semaphore; requests: number }>();
+  #underWay = 0;
+  #sockets = 0;
+  #isClosed = false;
 
+  constructor(requestsMax = requestsMaxOfSystem()) {
+    this.#requestsMax = requestsMax;
+    this.#slots = new Semaphore(requestsMax);
+  }
+
+  /** Waits while too many requests are under way. */
   async send(exchange: Exchange): Promise<Incoming> {
-    const { method, path, query, headers, body = null, signal } = exchange;
-    const response = await this.#poolOf(exchange).request({
-      method,
-      path: path + query,
-      headers: headers.flat(),
-      body,
-      signal,
+    const { signal } = exchange;
+    const release = await this.#acquire(exchange);
+    const response = await this.#request(exchange).catch((error: unknown) => {
+      release();
+      throw error;
     });
+    const encoding = String(response.headers['content-encoding'] ?? '');
     return {
       status: response.statusCode,
       statusText: response.statusText,
       headers: Object.entries(response.headers).flatMap(([name, values = []]) =>
         [values].flat().map((value) => [name, value] as const),
       ),
-      read: (bytesMax) => readBody(response, bytesMax),
+      read: (bytesMax) =>
+        this.#bodies.read(response.body, encoding, { bytesMax, signal }).finally(release),
       // A short body is read to its end, which keeps the connection.
-      discard: () => void response.body.dump({ limit: 64 * 1024, signal }).catch(() => undefined),
+      discard: () =>
+        void response.body
+          .dump({ limit: 64 * 1024, signal })
+          .catch(() => undefined)
+          .finally(release),
     };
   }
 
   async close(): Promise<void> {
+    this.#isClosed = true;
     const pools = [...this.#pools.values()];
     this.#pools.clear();
     await Promise.all(pools.map((pool) => pool.destroy()));
+  }
+
+  /** Resolves with the function that gives the slots back. */
+  async #acquire({ origin, signal }: Exchange): Promise<() => void> {
+    const ofOrigin = this.#origins.get(origin) ?? {
+      slots: new Semaphore(Math.floor(this.#requestsMax * ORIGIN_SHARE)),
+      requests: 0,
+    };
+    this.#origins.set(origin, ofOrigin);
+    ofOrigin.requests += 1;
+    const held: Semaphore[] = [];
+    const leave = (): void => {
+      for (const slots of held) slots.release();
+      ofOrigin.requests -= 1;
+      if (ofOrigin.requests === 0) this.#origins.delete(origin);
+    };
+    try {
+      for (const slots of [ofOrigin.slots, this.#slots]) {
+        await slots.acquire(signal);
+        held.push(slots);
+      }
+    } catch (error) {
+      leave();
+      throw error;
+    }
+    this.#underWay += 1;
+    return () => {
+      this.#underWay -= 1;
+      leave();
+    };
+  }
+
+  async #request(exchange: Exchange): Promise<Dispatcher.ResponseData> {
+    if (this.#isClosed) throw new Error('The server stops');
+    const { method, path, query, headers, body = null, signal } = exchange;
+    // Idle connections are sockets too, so with many of them each is closed after its request.
+    const isCrowded = Math.max(this.#sockets, this.#underWay) > this.#requestsMax / 2;
+    return this.#poolOf(exchange).request({
+      method,
+      path: path + query,
+      headers: headers.flat(),
+      body,
+      signal,
+      ...(isCrowded && { reset: true }),
+    });
   }
 
   #poolOf({ origin, addresses }: Exchange): Pool {
@@ -125,9 +158,12 @@ export class Connections {
         // The request's signal is its only time-out.
         headersTimeout: 0,
         bodyTimeout: 0,
+        keepAliveMaxTimeout: IDLE_MS_MAX,
         // Asks `lookup` for all addresses, and takes the first that answers.
         connect: { lookup: lookupOf(addresses), autoSelectFamily: true },
-      });
+      })
+        .on('connect', () => (this.#sockets += 1))
+        .on('disconnect', () => (this.#sockets -= 1));
     this.#pools.delete(key);
     this.#pools.set(key, pool);
     const [oldest] = this.#pools;

@@ -19,13 +19,16 @@ const placeholderOf = (name: string, space = 'main'): string =>
   signedPlaceholders('key')(space, name);
 const PAY = placeholderOf('PAY_KEY-2');
 
-function makeSender(hosts: string[], { secretHosts = hosts, value = VALUE, ownPort = 1 } = {}) {
+function makeSender(
+  hosts: string[],
+  { secretHosts = hosts, value = VALUE, ownPort = 1, requestsMax = 100 } = {},
+) {
   const resolved: string[] = [];
   const resolve = async (name: string): Promise<string[]> => {
     resolved.push(name);
     return ['127.0.0.1'];
   };
-  const sender = new Sender({ ownPort: () => ownPort, resolve });
+  const sender = new Sender({ ownPort: () => ownPort, resolve, requestsMax });
   onTestFinished(() => sender.close());
   const secrets = [{ name: 'PAY_KEY-2', hosts: secretHosts, value: succeed(value) }];
   const send = async (url: string, init: Partial<OutboundRequest & OutboundLimits> = {}) => {
@@ -215,4 +218,29 @@ test('a response that is too large or too late fails, and its connection is clos
   });
   expect(await send(`${url}/broken`)).toMatchObject({ code: 'fetch-failed' });
   await Promise.all(closed);
+});
+
+test('requests beyond the limit wait, and a host that hangs leaves room for others', async () => {
+  const held: (() => void)[] = [];
+  const hanging = await startMockService(
+    (_request, response) => void held.push(() => response.end()),
+  );
+  const [well, redirector] = [await startMockService(), await startRedirector()];
+  const { send } = makeSender([hanging.host, well.host, redirector.host], { requestsMax: 4 });
+  const aborter = new AbortController();
+  const waiting = Array.from({ length: 6 }, () => send(hanging.url));
+  const aborted = send(hanging.url, { signal: aborter.signal });
+  await expect.poll(() => held).toHaveLength(3);
+  // Each takes the only free slot, so none may keep it.
+  expect(await send(`${redirector.url}/302?${well.url}`)).toMatchObject({ status: 200 });
+  expect(await send(well.url, { responseBytesMax: 1 })).toMatchObject({ code: 'fetch-failed' });
+  expect(await send(well.url)).toMatchObject({ status: 200 });
+  aborter.abort();
+  expect(await aborted).toMatchObject({ message: 'The request was aborted.' });
+  for (let round = 0; round < 2; round += 1) {
+    await expect.poll(() => held).toHaveLength(3);
+    for (const answer of held.splice(0)) answer();
+  }
+  expect(await Promise.all(waiting)).toMatchObject(Array(6).fill({ status: 200 }));
+  expect(hanging.received).toHaveLength(6);
 });

@@ -4,7 +4,6 @@
  *
  * A hop always has placeholders. The values are only in what goes to the connection.
  */
-import { lookup } from 'node:dns/promises';
 import { networkInterfaces } from 'node:os';
 import type {
   HeaderList,
@@ -18,6 +17,7 @@ import { judgeAddress } from './address-rule.ts';
 import { Connections, type Incoming } from './connections.ts';
 import { FetchError } from './fetch-error.ts';
 import { addressOfHost, entryOf, isListed, type Target, targetOf } from './host-pattern.ts';
+import { NameResolver } from './name-resolver.ts';
 import { RequestSecrets } from './request-secrets.ts';
 import type { OpenSecret } from './secrets.ts';
 
@@ -44,8 +44,10 @@ export interface Permissions {
 export interface SenderOptions {
   /** The port of the server's API, once it listens. */
   readonly ownPort: () => number | undefined;
-  /** The addresses of a name. By default the system's resolver gives them. */
+  /** The addresses of a name. By default a {@link NameResolver} gives them. */
   readonly resolve?: ((name: string) => Promise<readonly string[]>) | undefined;
+  /** Requests under way; further ones wait. By default it follows from the limit on open files. */
+  readonly requestsMax?: number | undefined;
 }
 
 interface Hop {
@@ -63,13 +65,10 @@ interface Sending {
 
 const failed = (message: string): FetchError => new FetchError('fetch-failed', message);
 
-const resolveBySystem = async (name: string): Promise<readonly string[]> =>
-  (await lookup(name, { all: true })).map(({ address }) => address);
-
 const ownAddresses = (): readonly string[] =>
   Object.values(networkInterfaces()).flatMap((all = []) => all.map(({ address }) => address));
 
-/** A look-up cannot be cancelled, and a request that waits for its connection does not hear its signal. */
+/** A look-up is shared with others, and a request that waits for its connection does not hear its signal. */
 async function unlessAborted<T>(signal: AbortSignal, work: Promise<T>): Promise<T> {
   const aborted = Promise.withResolvers<never>();
   const abort = (): void => aborted.reject(signal.reason);
@@ -143,10 +142,12 @@ function reasonOf(error: unknown): string {
 
 export class Sender {
   readonly #options: SenderOptions;
-  readonly #connections = new Connections();
+  readonly #connections: Connections;
+  readonly #names = new NameResolver();
 
   constructor(options: SenderOptions) {
     this.#options = options;
+    this.#connections = new Connections(options.requestsMax);
   }
 
   /** Never rejects. */
@@ -227,7 +228,7 @@ export class Sender {
 
   /** Resolves a name once: the connection is made to these addresses, whatever the name gives later. */
   async #addressesOf({ host, port }: Target, hosts: readonly string[]): Promise<readonly string[]> {
-    const { ownPort, resolve = resolveBySystem } = this.#options;
+    const { ownPort, resolve = this.#names.resolve } = this.#options;
     const literal = addressOfHost(host);
     const found = literal === undefined ? await resolve(host) : [literal];
     const rule = { hosts, ownPort: ownPort(), ownAddresses };
