@@ -153,3 +153,19 @@ test("the caller's header replaces the client's, in whatever case it is written"
   await invokeFunction(withRetries(client), 'f', {}, { headers: { 'Idempotency-Key': 'mine' } });
   expect(requests[0]!.headers.get('idempotency-key')).toBe('mine');
 });
+
+test("an invocation lifts the five minutes that Node's fetch waits, through the program's own dispatcher", async () => {
+  // Node sets its own dispatcher when it loads `Headers`.
+  void new Headers();
+  const own = globalThis[Symbol.for('undici.globalDispatcher.1')];
+  const dispatch = vi.spyOn(own, 'dispatch').mockReturnValue(true);
+  vi.stubGlobal('fetch', async (path, { dispatcher }) => {
+    dispatcher?.dispatch({ path }, 'handler');
+    return invoked('');
+  });
+  await invokeFunction(client, 'f');
+  await getHealth(client);
+  expect(dispatch.mock.calls).toEqual([
+    [{ path: expect.any(String), headersTimeout: 0 }, 'handler'],
+  ]);
+});
