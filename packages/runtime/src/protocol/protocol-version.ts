@@ -32,6 +32,7 @@
  *     Added later, and ignored by the first release of 19: the times of a DAG's nodes.
  *     Likewise: an accepted invocation's earlier attempts, its id in `storage.recall`, a lost worker's `isCrash`,
  *     and `recordsOnlyWrites` with `isUnrecorded`.
+ *     A `pong` counts cold starts.
  */
 export const PROTOCOL_VERSION = 19;
 
