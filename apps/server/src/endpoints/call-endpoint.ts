@@ -5,6 +5,7 @@ import type { ServerResponse } from 'node:http';
 import { succeed } from '@stormglass/core';
 import { ENDPOINT_HEADER } from '../forwarding/destination.ts';
 import type { BodyCodec } from '../http/body-codec.ts';
+import { onCloseOf } from '../http/on-close.ts';
 import type { Content, ContentToRead } from '../http/read-content.ts';
 import { inTraceOf } from '../invocations/invocation-service.ts';
 import { ARGUMENTS_BYTES_MAX, fillPorts, type Port, type PortValues } from '../triggers/ports.ts';
@@ -96,6 +97,14 @@ export async function callEndpoint(
 ): Promise<void> {
   const { headers, httpVersion } = response.req;
   const { triggers, cluster, invocations } = address.services;
+  const { kind, name: called } = route.trigger.target;
+  const refusal = invocations.refusalOfUnread(
+    kind === 'dag' ? { dag: called } : { function: called },
+  );
+  if (refusal !== undefined) {
+    refuseRequest(response, refusal);
+    return;
+  }
   const bytes = await receiveBody(response, cluster);
   // The trigger may have been deleted or disabled while the body arrived.
   if (triggers.get(route.trigger.name)?.enabled !== true) {
@@ -124,7 +133,8 @@ export async function callEndpoint(
   const request = bound.ok ? succeed({ ...bound.value, usesUpKey: isSuccess }) : bound;
   const submitted = await address.use(async () => {
     const identity = await identityOf({ address, route, request: response.req, parts, content });
-    return identity.ok ? invocations.submit(request, identity.value, false) : identity;
+    const options = { onClose: onCloseOf(response.req) };
+    return identity.ok ? invocations.submit(request, identity.value, false, options) : identity;
   });
   if (!submitted.ok) refuseRequest(response, submitted.failure);
   else if ('answer' in submitted.value)

@@ -163,6 +163,11 @@ export class SpaceGateway {
     return this.#calls.recordAnswer({ identity: this.#qualifyIdentity(identity), answer });
   }
 
+  /** The caller has hung up. The invocation is dropped unless it has begun. */
+  abandon(invocation: InvocationId): void {
+    this.#calls.abandon(invocation);
+  }
+
   /** Lets storage drop the answer under an idempotency key that will never be used again. */
   discardAnswer(key: string): void {
     this.#calls.discardAnswer(this.#qualify(key));

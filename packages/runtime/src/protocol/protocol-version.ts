@@ -33,6 +33,7 @@
  *     Likewise: an accepted invocation's earlier attempts, its id in `storage.recall`, a lost worker's `isCrash`,
  *     and `recordsOnlyWrites` with `isUnrecorded`.
  *     A `pong` counts cold starts.
+ *     The run queue: `isAccepted`, `isAbandoned`, `reportsStart`, `stalledUs`, `refusal`. `isUntried` is gone.
  */
 export const PROTOCOL_VERSION = 19;
 

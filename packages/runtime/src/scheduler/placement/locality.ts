@@ -14,7 +14,7 @@ import {
   type WorkerId,
 } from '@stormglass/core';
 import { UTILISATION_MAX, UTILISATION_PERIOD_MS } from '../../limits.ts';
-import type { ExecutorState, Fleet } from '../workers/fleet.ts';
+import { type ExecutorState, type Fleet, hasRoom } from '../workers/fleet.ts';
 
 export interface PlacementRequest {
   readonly space?: SpaceId | undefined;
@@ -30,7 +30,9 @@ export interface PlacementRequest {
   readonly preferred?: ReadonlySet<WorkerId> | undefined;
   /** A worker to exclude. */
   readonly spared?: WorkerId | undefined;
-  /** The candidates; by default the free executors of this machine. */
+  /** Workers to exclude, because they have as much of this DAG's work as they can do. */
+  readonly paced?: Pick<ReadonlySet<WorkerId>, 'has' | 'size'> | undefined;
+  /** The candidates; by default the free executors of this machine. Those with a full window are left out. */
   readonly among?: readonly ExecutorState[] | undefined;
 }
 
@@ -101,9 +103,15 @@ export const placeByLocality = (request: PlacementRequest, fleet: Fleet): Schedu
   return schedule;
 };
 
-function candidatesOf({ among, spared }: PlacementRequest, fleet: Fleet): readonly ExecutorState[] {
+function candidatesOf(
+  { among, spared, paced }: PlacementRequest,
+  fleet: Fleet,
+): readonly ExecutorState[] {
   const all = among ?? fleet.candidates();
-  return spared === undefined ? all : all.filter(({ worker }) => worker !== spared);
+  if (spared === undefined && !paced?.size && all.every(hasRoom)) return all;
+  return all.filter(
+    (executor) => executor.worker !== spared && !paced?.has(executor.worker) && hasRoom(executor),
+  );
 }
 
 /** `undefined` without a recent report: the executor then counts as neither busy nor idle. */
