@@ -8,6 +8,7 @@ import {
   problem as problemSchema,
 } from '@stormglass/contract';
 import { parseWithUnknownValues, type Schema } from '../unknown-values.ts';
+import { withoutTimeLimit } from './patient-dispatcher.ts';
 import { proxyProblem } from './proxy-problem.ts';
 
 /**
@@ -51,6 +52,8 @@ export interface ApiRequest<T> extends WriteOptions, IdempotentOptions {
   readonly isStreamed?: boolean;
   /** Whether the route honours an idempotency key. */
   readonly deduplicated?: boolean;
+  /** Whether the answer may take as long as an invocation. */
+  readonly isLong?: boolean;
 }
 
 export type Method = 'GET' | 'PUT' | 'POST' | 'PATCH' | 'DELETE';
@@ -172,7 +175,12 @@ export const createClient = ({ url, token, space }: ClientOptions): Client => ({
   async request(method, path, request) {
     const { signal = null, body, schema } = request;
     const headers = headersOf(request, { url, token });
-    const init: RequestInit = { method, signal, headers };
+    const init: RequestInit = {
+      method,
+      signal,
+      headers,
+      ...(request.isLong && withoutTimeLimit()),
+    };
     // By default a page of another origin neither keeps nor sends the cookie.
     if (token === undefined) init.credentials = 'include';
     if (body !== undefined) init.body = JSON.stringify(body);
