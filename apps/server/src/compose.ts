@@ -100,10 +100,12 @@ export interface AppDependencies {
   readonly historyThread?: HistoryThread;
   /** Milliseconds since 1970; by default the system's time. */
   readonly nowMs?: () => number;
-  /** Wakes the schedules; by default Node's timers. */
+  /** Wakes the schedules and the paused runs; by default Node's timers. */
   readonly timers?: Pick<Timers, 'after'>;
   /** The variable `WORKERS`; by default the workers that there are. */
   readonly workers?: number | undefined;
+  /** `QUEUE_MS`. */
+  readonly queueMs?: number | undefined;
   /** By default the system's. */
   readonly scalingClock?: ScalingClock | undefined;
   /** Given if the caller lets it count the events; see {@link countEvents}. */
@@ -121,9 +123,9 @@ const after = (delayMs: number, wake: () => void): (() => void) => {
 
 function logClusterChange(logger: Logger, event: RuntimeEvent): void {
   if (event.kind !== 'cluster.changed') return;
-  const { change, id, detail } = event;
+  const { change, id, machine, detail } = event;
   const level = change === 'worker-crashed' ? 'warn' : 'info';
-  logger[level]({ change, id, detail }, 'cluster changed');
+  logger[level]({ change, id, machine, detail }, 'cluster changed');
 }
 
 /** Counts the events of `cluster` and logs its changes, until the returned function is called. */

@@ -143,6 +143,19 @@ test('retries repeat one idempotency key and one body; the next call has a new k
   expect(await requests[2]!.json()).toEqual({ arguments: { x: 1 } });
 });
 
+test.each([
+  ['seconds', () => '3'],
+  ['a date', () => new Date(Date.now() + 4_000).toUTCString()],
+])('a retry waits as long as Retry-After says in %s', async (_, header) => {
+  const refusal = problem('overloaded', 503);
+  refusal.headers.set('retry-after', header());
+  const requests = stubFetch(refusal, invoked('a'));
+  const pending = invokeFunction(withRetries(client), 'f');
+  await vi.advanceTimersByTimeAsync(2_999);
+  expect(requests).toHaveLength(1);
+  expect((await settled(pending)).ok).toBe(true);
+});
+
 test('lasting failures, and writes that the server does not deduplicate, are not retried', async () => {
   const requests = stubFetch(problem('function-failed', 422));
   await invokeFunction(withRetries(client), 'f');
@@ -182,4 +195,20 @@ test("the caller's header replaces the client's, in whatever case it is written"
   const requests = stubFetch(invoked('a'));
   await invokeFunction(withRetries(client), 'f', {}, { headers: { 'Idempotency-Key': 'mine' } });
   expect(requests[0]!.headers.get('idempotency-key')).toBe('mine');
+});
+
+test("an invocation lifts the five minutes that Node's fetch waits, through the program's own dispatcher", async () => {
+  // Node sets its own dispatcher when it loads `Headers`.
+  void new Headers();
+  const own = globalThis[Symbol.for('undici.globalDispatcher.1')];
+  const dispatch = vi.spyOn(own, 'dispatch').mockReturnValue(true);
+  vi.stubGlobal('fetch', async (path, { dispatcher }) => {
+    dispatcher?.dispatch({ path }, 'handler');
+    return invoked('');
+  });
+  await invokeFunction(client, 'f');
+  await getHealth(client);
+  expect(dispatch.mock.calls).toEqual([
+    [{ path: expect.any(String), headersTimeout: 0 }, 'handler'],
+  ]);
 });

@@ -15,7 +15,8 @@ import type { Cluster } from '../cluster/cluster.ts';
 import type { AppDependencies } from '../compose.ts';
 import type { Config } from '../config/config.ts';
 import { historyFileOf, PACKAGES_FOLDER } from '../data/folder-layout.ts';
-import { createServer, KEEP_ALIVE_MS } from '../http/node-http.ts';
+import { acceptingFirst } from '../http/accept-first.ts';
+import { createServer, KEEP_ALIVE_MS, LISTEN_BACKLOG } from '../http/node-http.ts';
 import { AnswerCounts } from '../metrics/answer-counts.ts';
 import { builderLoaderOf } from '../packages/load-builder.ts';
 import type { SecurityConfig } from '../plugins/security.ts';
@@ -94,7 +95,7 @@ export function listen(config: Config): Promise<Server> {
     server.once('error', (error) => {
       reject(listenFailure(error, config));
     });
-    server.listen({ host: config.host, port: config.port }, () => {
+    server.listen({ host: config.host, port: config.port, backlog: LISTEN_BACKLOG }, () => {
       resolve(server);
     });
   });
@@ -137,7 +138,10 @@ function holdRequests(server: Server, logger: Logger, answer?: EarlyAnswer): Wai
   server.on('request', hold).on('upgrade', holdUpgrade);
   return {
     passOn: ({ route, upgrade: onUpgrade }) => {
-      server.off('request', hold).off('upgrade', holdUpgrade).on('request', route);
+      server
+        .off('request', hold)
+        .off('upgrade', holdUpgrade)
+        .on('request', acceptingFirst(server, route));
       if (onUpgrade !== undefined) server.on('upgrade', onUpgrade);
       clearInterval(looking);
       for (const request of requests.keys()) route(...request);
@@ -191,6 +195,7 @@ export function appSettingsOf(
     }),
     security: config,
     workers: config.workers,
+    queueMs: config.queueMs,
     secretsKey: config.secretsKey,
     telemetry: config.telemetry,
     history: config.historyMb === 0 ? undefined : history,

@@ -17,7 +17,6 @@ import {
 import {
   createServerRoles,
   createWorkerRoles,
-  type EventSink,
   memoryStore,
   type Ports,
   type Role,
@@ -40,7 +39,6 @@ const STORAGE = 's1';
 
 export interface TestCluster extends Cluster {
   readonly nodeStore: Store;
-  readonly emit: EventSink['emit'];
 }
 
 interface TestClusterOptions {
@@ -49,6 +47,7 @@ interface TestClusterOptions {
   /** The number of the first worker. Default 1. */
   readonly firstWorker?: number;
   readonly eventCapacity?: number;
+  readonly queueMs?: number;
   /** Storage node, scheduler and gateway get each message a turn later, copied and parsed. */
   readonly isDistant?: boolean;
   /** Closes this cluster and starts on its stores, like a server after a crash. */
@@ -160,6 +159,7 @@ export async function startTestCluster({
   workers = 1,
   firstWorker = 1,
   eventCapacity,
+  queueMs,
   isDistant = false,
   restarts,
 }: TestClusterOptions = {}): Promise<TestCluster> {
@@ -177,6 +177,7 @@ export async function startTestCluster({
   const eras = await Eras.load(ownStore, incarnation);
   await eras.begin(startedAtMs);
   const roles = createServerRoles({
+    queueMs,
     ports,
     stores: new Map([[STORAGE, nodeStore]]),
     codecOf: storedCodec,

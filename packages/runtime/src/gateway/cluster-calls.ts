@@ -94,7 +94,7 @@ export type CallObserver = (
 const UNTIL_ANSWERED = { retryMs: REQUEST_RETRY_MS };
 
 export class ClusterCalls {
-  readonly idempotency = new IdempotencyLocks((key) => this.recall(key));
+  readonly idempotency = new IdempotencyLocks((key, invocation) => this.recall(key, invocation));
   /** The invocations that are not answered yet. */
   readonly invoking = new InFlightMap<InvocationId, MessageOf<'scheduler.invoke'>>();
   readonly #ports: Ports;
@@ -187,6 +187,14 @@ export class ClusterCalls {
 
   cancel(invocation: InvocationId): void {
     this.#ports.transport.send(SCHEDULER, { type: 'scheduler.cancel', invocation });
+  }
+
+  abandon(invocation: InvocationId): void {
+    this.#ports.transport.send(SCHEDULER, {
+      type: 'scheduler.cancel',
+      invocation,
+      isAbandoned: true,
+    });
   }
 
   /**
@@ -283,6 +291,21 @@ export class ClusterCalls {
     });
   }
 
+  recordAnswer(idempotentResult: IdempotentResult): Promise<WriteReply> {
+    const { identity, answer } = idempotentResult;
+    return this.#write(this.#ownerOf(identity.key), {
+      type: 'storage.commit',
+      ...this.envelope(),
+      invocation: answer.invocation,
+      attempt: answer.attempts,
+      // A scheduler counts from 1.
+      ordinal: 0,
+      writes: [],
+      idempotentResult,
+      trace: false,
+    });
+  }
+
   discardAnswer(key: string): void {
     this.#ports.transport.send(this.#ownerOf(key), { type: 'storage.discard-answer', key });
   }
@@ -333,11 +356,12 @@ export class ClusterCalls {
     return storageAddress(this.ring.ownerOf('user', key));
   }
 
-  async recall(key: string): Promise<IdempotentResult | undefined> {
+  async recall(key: string, invocation?: InvocationId): Promise<IdempotentResult | undefined> {
     const reply = await this.#requestWithRetry('storage.recall-result', this.#ownerOf(key), {
       type: 'storage.recall',
       ...this.envelope(),
       key,
+      invocation,
     });
     if (reply.failure !== undefined) throw new StoreRefusal(reply.failure);
     return reply.found;
