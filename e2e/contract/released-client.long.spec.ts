@@ -1,6 +1,6 @@
 /**
- * The released clients of contracts 11 and 16 refuse values that they do not know. Their schemas are those of the
- * OpenAPI documents that their servers published, which are recorded and never made anew.
+ * The released clients of contracts 11 and 16 refuse values that they do not know. Their schemas are those of
+ * the OpenAPI documents that their servers published, which are recorded and never made anew.
  */
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
@@ -66,7 +66,9 @@ const newerValues = new Set<unknown>([
   ...condition.shape.type.options,
 ]).difference(new Set(Object.values(releasedValues).flat()));
 
-/** An answer about one run, DAG or trigger is always whole: only who uses a feature meets its values there. */
+/**
+ * An answer about one run, DAG or trigger is always whole: only who uses a feature meets its values there.
+ */
 const ABOUT_ONE = /\/(?:(?:dags|functions|triggers)\/\{name\}|invocations\/\{id\})/u;
 
 function mayHaveNewerValues({ paths }: Document, answer: string): boolean {
@@ -75,7 +77,10 @@ function mayHaveNewerValues({ paths }: Document, answer: string): boolean {
   return ABOUT_ONE.test(path) || parameters.some(({ name }) => name === 'Stormglass-Contract');
 }
 
-/** Contract 16 promised these to everybody, so a client of 11 refuses a status that has one (docs/events.md#versions). */
+/**
+ * Contract 16 promised these to everybody, so a client of 11 refuses a status that has one
+ * (docs/events.md#versions).
+ */
 const ENGINE_CONDITIONS = ['engine-unreachable', 'engine-not-replicated', 'machine-unreachable'];
 
 /** The stream withholds these changes from a viewer of 11. */

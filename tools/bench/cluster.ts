@@ -9,7 +9,6 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { must } from '../../packages/core/src/index.ts';
 import { LocalPostgres } from '../../packages/node/src/stores/local-postgres.ts';
 import { findPostgres, POSTGRES_ADVICE } from '../launch/find-postgres.mjs';
 import { type BenchRequest, drive, put } from './closed-loop.ts';
@@ -204,7 +203,8 @@ export async function measureCluster(args: readonly string[]): Promise<void> {
       console.log(name);
       report(taken);
     }
-    await measureSnapshot(postgres, must(setups[1], 'one machine'), Number(pid), seconds);
+    const [, oneMachine] = setups;
+    if (oneMachine !== undefined) await measureSnapshot(postgres, oneMachine, Number(pid), seconds);
     await measureKill(setups.at(-1)?.servers ?? []);
   } finally {
     await Promise.all(started.map((server) => server.end()));

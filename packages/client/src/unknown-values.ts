@@ -1,6 +1,7 @@
 /**
  * A later server may send values of an enumeration that this client does not know. An answer passes with such
- * a value as it came. An event that has one is skipped, because a view cannot fold it. Any other misfit is an error.
+ * a value as it came. An event that has one is skipped, because a view cannot fold it. Any other misfit is an
+ * error.
  */
 import { eventRecord } from '@stormglass/contract';
 
@@ -42,7 +43,8 @@ function hasOnlyUnknownValues(schema: Schema<unknown>, body: unknown): boolean {
 export function parseWithUnknownValues<T>(schema: Schema<T>, body: unknown): Parsed<T> {
   const parsed = schema.safeParse(body);
   if (parsed.success || !hasOnlyUnknownValues(schema, body)) return parsed;
-  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- a type cannot list the values of later versions
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- a type cannot list the values of later
+  // versions
   return { success: true, data: body as T };
 }
 

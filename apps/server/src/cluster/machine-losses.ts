@@ -1,5 +1,6 @@
 /**
- * Logs one warning on this machine for each other machine that is lost, once its storage nodes are held again.
+ * Logs one warning on this machine for each other machine that is lost, once its storage nodes are held
+ * again.
  */
 import { type ClusterView, CONTROLLER, type MachineView } from '@stormglass/runtime';
 import type { Logger } from 'pino';

@@ -1,5 +1,5 @@
 /**
- * What a list or a status holds for a request that names no contract version (docs/events.md#versions).
+ * The rows of a list or a status for a request that names no contract version (docs/events.md#versions).
  */
 import type { IncomingHttpHeaders } from 'node:http';
 import { CONTRACT_HEADER, releasedValues } from '@stormglass/contract';

@@ -1,6 +1,7 @@
 /**
  * Clients up to contract 16 refuse a whole answer for one value that they do not know, and name no version in
- * their requests. So a list leaves out its rows with a newer value, unless the request has {@link CONTRACT_HEADER}.
+ * their requests. So a list leaves out its rows with a newer value, unless the request has {@link
+ * CONTRACT_HEADER}.
  */
 
 /** The request header in which a client names its contract version. Such a client takes unknown values. */

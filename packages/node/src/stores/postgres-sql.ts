@@ -20,7 +20,10 @@ export const SESSION_SETTINGS = `
   SET enable_seqscan = off; SET enable_bitmapscan = off; SET enable_sort = off;
   SET enable_hashjoin = off; SET enable_mergejoin = off`;
 
-/** An index entry holds 2,704 bytes. So a key is stored as `head` and `tail`, and `digest` stands for the tail. */
+/**
+ * An index entry holds 2,704 bytes. So a key is stored as `head` and `tail`, and `digest` stands for the
+ * tail.
+ */
 const HEAD_BYTES = 1900;
 const headOf = (key: string): string => `substring(${key} for ${HEAD_BYTES})`;
 const tailOf = (key: string): string => `substring(${key} from ${HEAD_BYTES + 1})`;
@@ -50,8 +53,8 @@ export const CREATE_SCHEMA = `
   END IF; END $$`;
 
 /**
- * Every save and beat leaves a dead row, and the defaults wait for a fifth of a table to be dead. Truncating locks
- * a table. Settings that an operator has made stay; a user who does not own the tables goes without.
+ * Every save and beat leaves a dead row, and the defaults wait for a fifth of a table to be dead. Truncating
+ * locks a table. Settings that an operator has made stay; a user who does not own the tables goes without.
  */
 export const TUNE_VACUUM = `
   DO $$ DECLARE one regclass; BEGIN
@@ -124,7 +127,9 @@ export const CHANGE: Statement = {
     ) SELECT FROM won`,
 };
 
-/** A record names its batch by `n`, never by the store: an old term's batch may travel beside the new one's. */
+/**
+ * A record names its batch by `n`, never by the store: an old term's batch may travel beside the new one's.
+ */
 export const SAVE: Statement = {
   name: 'save',
   text: `

@@ -1,6 +1,6 @@
 /**
- * Reads `ENGINE`, a connection URI as libpq has it. No refusal quotes a value of the URL: where it is malformed,
- * any part may belong to the password.
+ * Reads `ENGINE`, a connection URI as libpq has it. No refusal quotes a value of the URL: where it is
+ * malformed, any part may belong to the password.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { homedir, userInfo } from 'node:os';
@@ -30,7 +30,10 @@ export interface PostgresTarget {
   readonly channelBinding: string;
   /** The idle time before TCP's first probe: 0 for the system's default, `undefined` for no probes. */
   readonly keepAliveMs: number | undefined;
-  /** The operator vouches that the provider keeps commits by its own means, whatever PostgreSQL's settings say. */
+  /**
+   * The operator vouches that the provider keeps commits by its own means, whatever PostgreSQL's settings
+   * say.
+   */
   readonly isDurable?: boolean | undefined;
 }
 
@@ -52,7 +55,10 @@ const PARAMETERS = [
   ...['host', 'port', 'user', 'password', 'passfile', 'dbname', 'application_name', 'options'],
   ...['keepalives', 'keepalives_idle', 'gssencmode'],
 ];
-/** These have no effect: the primary is always sought, within the engine's own deadlines, and spoken to in UTF-8. */
+/**
+ * These have no effect: the primary is always sought, within the engine's own deadlines, and spoken to in
+ * UTF-8.
+ */
 const IGNORED_PARAMETERS = [
   ...['target_session_attrs', 'load_balance_hosts', 'connect_timeout', 'tcp_user_timeout'],
   ...['keepalives_interval', 'keepalives_count', 'client_encoding', 'fallback_application_name'],
@@ -88,7 +94,9 @@ function decoded(text: string): string {
 const badHost = (): EngineRefused =>
   malformed('has a missing or malformed host or port (an IPv6 address needs brackets)');
 
-/** The parameters `host` and `port` take the place of those before the path. One port stands for all hosts. */
+/**
+ * The parameters `host` and `port` take the place of those before the path. One port stands for all hosts.
+ */
 function hostsOf(authority: string, parameters: Parameters): readonly PostgresHost[] {
   const written = authority.split(',').map((text) => {
     const { bracketed, plain, port } = hostShape.exec(text)?.groups ?? { port: '0' };

@@ -15,7 +15,7 @@ export interface MachineView extends MachinePeer {
   readonly busy: number;
   readonly labels?: Labels | undefined;
   readonly leaseMs: number;
-  /** What it has reported in its last beat that can cost it its membership. */
+  /** A fault in its last report that can cost it its membership. */
   readonly trouble?: 'stalled' | 'unlinked' | undefined;
 }
 

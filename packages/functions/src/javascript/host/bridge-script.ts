@@ -6,7 +6,7 @@ import { must } from '@stormglass/core';
 import type ivm from 'isolated-vm';
 import { loadBridge } from './bridge-source.ts';
 
-/** What the script evaluates to: runs a module and its imports, each at most once, and returns its exports. */
+/** The script's value. It runs a module and its imports, each at most once, and returns its exports. */
 export type LoadModule = (specifier: string) => unknown;
 
 function sourceOf(specifiers: readonly string[]): string {

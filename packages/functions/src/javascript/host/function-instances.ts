@@ -8,7 +8,10 @@
 import type { FunctionDefinition } from '@stormglass/core';
 import type { Instance, Sandbox } from './sandbox.ts';
 
-/** Retired isolates that hold little memory may exceed the sum of heap limits by this factor until their calls end. */
+/**
+ * Retired isolates that hold little memory may exceed the sum of heap limits by this factor until their calls
+ * end.
+ */
 const RETIRED_FACTOR_MAX = 2;
 /** How long new instances get their own isolates after a shared one broke. */
 const SEPARATE_MS = 10_000;
@@ -25,7 +28,10 @@ export class FunctionInstances<Call> {
   bytes = 0;
   /** An attempt to open another instance is scheduled for the next turn. */
   isGrowing = false;
-  /** The instances of each isolate, oldest first. Calls take the first idle one, so the newest fall out of use. */
+  /**
+   * The instances of each isolate, oldest first. Calls take the first idle one, so the newest fall out of
+   * use.
+   */
   readonly #sandboxes = new Map<Sandbox, Set<Instance>>();
   readonly #heapsMbMax: number;
   #separateUntilMs = Number.NEGATIVE_INFINITY;
@@ -131,7 +137,9 @@ export class FunctionInstances<Call> {
     }
   }
 
-  /** Discards the instances that no call has taken since the last time, but not the first, which is used most. */
+  /**
+   * Discards the instances that no call has taken since the last time, but not the first, which is used most.
+   */
   discardUnused(): void {
     const [first, ...others] = [...this.#sandboxes.values()].flatMap((kept) => [...kept]);
     this.discardIdle((instance) => instance !== first && !instance.isUsed);

@@ -11,15 +11,22 @@ const MB = 2 ** 20;
 const IDLE_MS = 10_000;
 /** The isolates' memory is measured at most this often. */
 const MEASURE_INTERVAL_MS = 20;
-/** A function's further instances leave this much for the first of others, so that no burst locks those out. */
+/**
+ * A function's further instances leave this much for the first of others, so that no burst locks those out.
+ */
 const BURST_MARGIN_MB = 128;
 
 export interface MemoryLimit {
   /** The resident memory of the process, with room for the heap of each function that is called. */
   readonly rssMbMax: number;
-  /** The isolates may always keep this much: the process may be large for other reasons, or slow to shrink. */
+  /**
+   * The isolates may always keep this much: the process may be large for other reasons, or slow to shrink.
+   */
   readonly keptMb: number;
-  /** The sum of the heap limits of one function's isolates, since its calls may all grow after they have begun. */
+  /**
+   * The sum of the heap limits of one function's isolates, since its calls may all grow after they have
+   * begun.
+   */
   readonly heapsMbMax: number;
 }
 
@@ -60,8 +67,8 @@ export class InstancePool<Call> {
   }
 
   /**
-   * Call this before and after each call, outside any entry. Idle isolates would otherwise fill the worker, and
-   * the watchdog would blame a running call.
+   * Call this before and after each call, outside any entry. Idle isolates would otherwise fill the worker,
+   * and the watchdog would blame a running call.
    */
   trim(instances: FunctionInstances<Call>): void {
     this.#changed.add(instances);
@@ -106,7 +113,10 @@ export class InstancePool<Call> {
     }
   }
 
-  /** Disposes of others' idle isolates, least recently used first. Returns whether there is then room for `roomMb`. */
+  /**
+   * Disposes of others' idle isolates, least recently used first. Returns whether there is then room for
+   * `roomMb`.
+   */
   #evictFor(spared: FunctionInstances<Call>, roomMb: number): boolean {
     let excess = -this.#limit.keptMb * MB;
     for (const { bytes } of this.#functions.values()) excess += bytes;

@@ -533,8 +533,8 @@ class IsolateHost implements FunctionHost {
   }
 
   /**
-   * In a shared isolate, other calls or idle realms may have used up the memory. The failure then becomes retryable,
-   * and the function's new instances get their own isolates.
+   * In a shared isolate, other calls or idle realms may have used up the memory. The failure then becomes
+   * retryable, and the function's new instances get their own isolates.
    */
   #blame(active: ActiveCall, failure: Failure): Failure {
     if (failure.type !== 'memory-limit') return failure;

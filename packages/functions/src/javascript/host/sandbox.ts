@@ -29,7 +29,7 @@ const WEB_SUPPORT = './web-support.ts';
 /** The reserve: heap for the bridge and for so many realms, added to the function's own limit. */
 const PLATFORM_MB = 4;
 const RESERVED_INSTANCES = 16;
-/** What an isolate holds outside its heap, as measured by the growth of a process. */
+/** The memory that an isolate holds outside its heap, as measured by the growth of a process. */
 const OUTSIDE_HEAP_BYTES = 400 * 1024;
 /** Beyond this share of its heap an isolate takes no further instance. */
 const HEAP_SHARE_MAX = 0.5;

@@ -39,8 +39,9 @@ export interface PlacementRequest {
 /** With this many nodes an executor is full, and its cached keys no longer attract more. */
 const BUSY_LOAD = 4;
 /**
- * A worker's memory keeps a few hundred functions warm. From this many on, a call goes where its function is warm
- * before it goes to an idle executor, and a cold function goes to the worker that has the fewest, counted in such steps.
+ * A worker's memory keeps a few hundred functions warm. From this many on, a call goes where its function is
+ * warm before it goes to an idle executor, and a cold function goes to the worker that has the fewest,
+ * counted in such steps.
  */
 const WARM_STEP = 32;
 
