@@ -1,5 +1,5 @@
 /**
- * Counts the answers that leave this machine's ports, whoever wrote them: an app, the router, or the start-up.
+ * Counts the answers that leave this machine's ports, from an app, the router or the start-up.
  */
 import type { IncomingMessage, Server } from 'node:http';
 import type { Duplex } from 'node:stream';

@@ -1,5 +1,5 @@
 /**
- * What each machine adds to the traces of its runs: the header of their `fetch`, and the facts of the HTTP
+ * Each machine's part in the traces of its runs: the header of their `fetch`, and the facts of the HTTP
  * request, which are in no event. This module is loaded only if a collector is named.
  */
 import type { InvocationId } from '@stormglass/core';

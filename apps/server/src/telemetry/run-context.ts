@@ -1,5 +1,5 @@
 /**
- * The place of a run in its trace. Ids follow from the invocation's id, and the samplers decide by ids, so the
+ * The place of a run in its trace. Ids follow from the invocation's id, and samplers decide by ids, so the
  * machine that has a run knows what the controller will export for it.
  */
 import { hash } from 'node:crypto';
