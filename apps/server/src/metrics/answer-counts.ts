@@ -47,9 +47,8 @@ export class AnswerCounts {
     server.prependListener('request', (request, response) => {
       const counts = countsOf(request);
       if (counts === undefined) return;
-      response.on('close', () => {
-        if (response.headersSent) counts.add(String(response.statusCode));
-      });
+      // Not `close`: a forwarded response has as many listeners for that as Node takes without a warning.
+      response.on('finish', () => counts.add(String(response.statusCode)));
     });
   }
 }
