@@ -1,5 +1,5 @@
 /** Shows the sign-in screen in place of its children while the browser is signed out. The address stays. */
-import { Activity, lazy, type ReactNode, useState } from 'react';
+import { Activity, type ComponentType, lazy, type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
 import { useBackend } from '../backend/backend.ts';
 import { Region } from '../ui/Region.tsx';
@@ -14,9 +14,12 @@ const NoSpace = lazy(async () => {
   return { default: component };
 });
 
-const StreamAdvice = lazy(async () => {
-  const { StreamAdvice: component } = await import('./StreamAdvice.tsx');
-  return { default: component };
+/**
+ * The advice is for a server that answers. If its script cannot be loaded, the connection's banner says why.
+ */
+const StreamAdvice = lazy<ComponentType>(async () => {
+  const loaded = await import('./StreamAdvice.tsx').catch(() => undefined);
+  return { default: loaded?.StreamAdvice ?? (() => null) };
 });
 
 /** A single failure is most often a server that is just starting. */
