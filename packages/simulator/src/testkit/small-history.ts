@@ -23,7 +23,7 @@ const key = 'k';
 const atUs = 0;
 
 type Clock = Readonly<Record<string, number>>;
-export type Entries = readonly (HistoryEntry | Entries)[];
+type Entries = readonly (HistoryEntry | Entries)[];
 
 /** A register with one dotted write, which replaces `context`. The value `null` makes it a tombstone. */
 export const dotted = (
