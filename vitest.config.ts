@@ -14,7 +14,9 @@ const installTests = '**/*.install.test.ts';
 /** Tests that start, wait, sweep or search. */
 const longTests = '**/*.long.test.ts';
 /** These start processes and threads, or keep state in modules. The files of the others share a process. */
-const ISOLATED = new Set(['tools', 'install', 'functions', 'node', 'client']);
+const ISOLATED = new Set(['tools', 'install', 'functions', 'client']);
+// Only long tests of this package need a process of their own, and each costs a second.
+if (process.env['STORMGLASS_SUITE'] !== 'quick') ISOLATED.add('node');
 
 const launchOptions = chromiumLaunchOptions();
 const seeded = {

@@ -41,8 +41,7 @@ describe('the published workload', () => {
   for (const shape of ['linear', 'v'] as const) {
     for (const level of consistencyLevels) {
       test(`under ${level} has none that it forbids (${shape})`, async () => {
-        const executions = short.executions;
-        const { counts, failed } = await evaluateLevel({ ...short, shape, executions }, level);
+        const { counts, failed } = await evaluateLevel({ ...short, shape }, level);
         expect(counts.strict.forbidden[level]).toBe(0);
         expect(failed).toBe(0);
       });
