@@ -5,7 +5,13 @@ export { Cache, type CacheStatistics } from './cache/cache.ts';
 export type { WriteClocks } from './cache/writer.ts';
 export { compactedEvent, compactServer, type ServerCompaction } from './cluster/compaction.ts';
 export { createMachine } from './cluster/create-machine.ts';
-export type { Founding, Machine, MachineOptions, ReadyMachine } from './cluster/machine.ts';
+export type {
+  Founding,
+  Machine,
+  MachineOptions,
+  MachineWaits,
+  ReadyMachine,
+} from './cluster/machine.ts';
 export {
   createServerRoles,
   type ServerRoles,
@@ -32,6 +38,7 @@ export {
   ENDED_ATTEMPTS_MAX,
   ENGINE_STORE_TIMEOUT_MS,
   INVOCATION_TIMEOUT_MS_DEFAULT,
+  QUEUE_MS_DEFAULT,
   INVOCATIONS_MAX,
   KEY_BYTES_MAX,
   LEASE_SWEEP_MS,
@@ -174,6 +181,8 @@ export type { WriteOperation } from './protocol/to-cache.ts';
 export { type Argument, type ArgumentMap } from './protocol/to-executor.ts';
 export { workerStatusMessage } from './protocol/to-scheduler.ts';
 export { capsule } from './protocol/values/capsule.ts';
+export { isPlatformFault } from './protocol/values/failure.ts';
+export { type EarlierAttempts, earlierAttempts } from './protocol/values/restart-reason.ts';
 export type { RegistryChange } from './protocol/values/registry-change.ts';
 export { type InvocationAnswer, type RequestIdentity } from './protocol/values/request-identity.ts';
 export type { PlaceAttempt } from './scheduler/placement/placer.ts';

@@ -4,7 +4,7 @@
  */
 import { hash, randomBytes } from 'node:crypto';
 import { EventEmitter } from 'node:events';
-import { MAIN_SPACE } from '@stormglass/core';
+import { type MachineId, MAIN_SPACE } from '@stormglass/core';
 import { EngineClock, Lending, startMemoryTrimmer } from '@stormglass/node';
 import {
   type ClusterView,
@@ -20,11 +20,12 @@ import {
 import type { Logger } from 'pino';
 import { CannotStart } from '../config/cannot-start.ts';
 import type { Config, EngineConfig } from '../config/config.ts';
-import { Conditions } from '../data/conditions.ts';
+import type { Conditions } from '../data/conditions.ts';
 import { makeScratchFolder, refuseEmbeddedData } from '../data/scratch-folder.ts';
 import { createLogWithImages } from '../event-log/cluster-image.ts';
 import { EventRouter } from '../event-log/event-router.ts';
 import { JointLog } from '../event-log/joint-log.ts';
+import { watchBacklog } from './backlog.ts';
 import { announceIn, type Cluster, type ValueChanges } from './cluster.ts';
 import { connectMachine, type MachineConnections } from './connections.ts';
 import { foundGeneration, readFounding } from './founding.ts';
@@ -32,6 +33,7 @@ import { Incarnations } from './incarnations.ts';
 import { loansOf } from './loans.ts';
 import { serveMachineCalls, serveWhileStarting } from './machine-calls.ts';
 import { emitMachineChanges } from './machine-events.ts';
+import { logLosses } from './machine-losses.ts';
 import { MachineEnded, type Machines } from './machines.ts';
 import { releaseOf } from './release.ts';
 import { addWorkers, RoleHost } from './role-host.ts';
@@ -67,9 +69,12 @@ export interface EngineClusterOptions {
   readonly config: Config;
   readonly settings: EngineConfig;
   readonly logger: Logger;
+  /** While the machine starts, they say what it waits for. */
+  readonly conditions: Conditions;
   readonly meter: EngineMeter & { readonly saveMs: () => number };
   /** The engine is reached. From now on this machine may be a member, and hold storage nodes. */
   readonly onJoining: () => void;
+  readonly onJoined: (id: MachineId) => void;
   /** Somebody has asked this machine to stop in order. */
   readonly onStop: () => void;
   /** This machine is no member any more, and its process has to end. */
@@ -154,10 +159,9 @@ function controlOf(cluster: Cluster, ownStore: Store, jointLog: JointLog, config
 
 async function startOn(
   connections: MachineConnections,
-  conditions: Conditions,
   options: EngineClusterOptions,
 ): Promise<EngineCluster> {
-  const { config, logger } = options;
+  const { config, conditions, logger } = options;
   const scratch = makeScratchFolder(config.dataDir);
   const clock = new EngineClock();
   const { log, images } = createLogWithImages();
@@ -180,6 +184,10 @@ async function startOn(
   const changes: MembershipChanges = new EventEmitter();
   // Each space of the controller listens.
   changes.setMaxListeners(0);
+  changes.on(
+    'change',
+    logLosses(logger, () => performance.now()),
+  );
   const controller = Promise.withResolvers<Store>();
   const onController = controller.resolve;
   const machine = makeMachine(options, {
@@ -193,6 +201,7 @@ async function startOn(
   });
   const endStarting = serveWhileStarting(connections.links);
   const { id, incarnation, founding, client, ring, compactor, ownStore } = await join(machine);
+  options.onJoined(id);
   const { generation, originMs } = machine.view();
   const { eras, signer, watermarkMs } = await readFounding(founding, generation);
   clock.goOnFrom(watermarkMs - WATERMARK_AHEAD_MS);
@@ -227,12 +236,17 @@ async function startOn(
     },
     controller: () => machine.view().holders.get(CONTROLLER)?.machine,
     hasLease: machine.hasLease,
+    waits: machine.waits,
+    isIsolated: machine.isIsolated,
+    backlogBytes: () =>
+      machine.view().machines.reduce((sum, one) => sum + connections.links.backlogBytes(one.id), 0),
     peers: connections.links,
     engine: () => ({ ...connections.engineStatus(), saveMs: options.meter.saveMs() }),
     isStopping: () => isStopping,
     stop: options.onStop,
     kill: () => setTimeout(() => process.kill(process.pid, 'SIGKILL'), KILL_DELAY_MS),
   };
+  const stopWatching = watchBacklog(machines, conditions);
   const cluster: EngineCluster['cluster'] = {
     eras,
     signer,
@@ -251,10 +265,12 @@ async function startOn(
     log,
     router,
     images,
+    emit: host.hub.events.emit,
     whenLogged: () => host.hub.whenLogged(),
     whenWorkersJoined: () => joined,
     close: async () => {
       stopTrimming();
+      stopWatching();
       lending.close();
       await supervisor.close();
       await jointLog.close();
@@ -284,10 +300,9 @@ async function startOn(
  * the remedy, or {@link MachineEnded}.
  */
 export async function startEngineCluster(options: EngineClusterOptions): Promise<EngineCluster> {
-  const { config, settings, logger } = options;
+  const { config, settings, conditions, logger } = options;
   refuseEmbeddedData(config.dataDir);
-  const conditions = new Conditions(logger);
   const connections = await connectMachine(settings, conditions, logger);
   options.onJoining();
-  return startOn(connections, conditions, options);
+  return startOn(connections, options);
 }

@@ -4,6 +4,7 @@
 import { isIP } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { LABEL_PATTERN, type Labels, WORKERS_PER_MACHINE_MAX } from '@stormglass/core';
+import { QUEUE_MS_DEFAULT } from '@stormglass/runtime/limits';
 import * as z from 'zod';
 import {
   bare,
@@ -41,6 +42,7 @@ const STORAGE_MEMORY_MB_MIN = 16;
 const STORAGE_MEMORY_MB_MAX = 1024 * 1024;
 const ATTEMPT_TIMEOUT_MS_MIN = 100;
 const ATTEMPT_TIMEOUT_MS_MAX = 600_000;
+const QUEUE_MS_MAX = 86_400_000;
 const SECRETS_KEY_LENGTH_MIN = 32;
 const LEASE_MS_MIN = 1_000;
 const LEASE_MS_MAX = 600_000;
@@ -119,6 +121,11 @@ const environment = z.object({
     .max(ATTEMPT_TIMEOUT_MS_MAX)
     .default(2_000),
   /**
+   * Milliseconds that a call may expect to wait for a worker while an overload lasts. Further calls get 503.
+   * Default 1,000.
+   */
+  QUEUE_MS: z.coerce.number().int().min(1).max(QUEUE_MS_MAX).default(QUEUE_MS_DEFAULT),
+  /**
    * How much the structured log on standard error says. Default `warn` on a terminal, else `info`.
    */
   LOG_LEVEL: z.enum(['fatal', 'error', 'warn', 'info', 'debug', 'trace', 'silent']).optional(),
@@ -152,6 +159,11 @@ const environment = z.object({
    * Default none: one machine, with its data in `DATA_DIR`.
    */
   ENGINE: z.string().optional(),
+  /**
+   * `yes` vouches that the engine's provider keeps every commit by its own means. `fsync=off` is then taken,
+   * and no synchronous standby is asked for. Default `no`.
+   */
+  ENGINE_DURABLE: z.enum(['yes', 'no']).default('no'),
   /** Address on which to listen for other machines. Default: the one that reaches the engine. */
   CLUSTER_HOST: hostName.optional(),
   /** Port on which to listen for other machines. Default 4700; 0 takes any free port. */
@@ -177,6 +189,7 @@ const environment = z.object({
 export interface EngineConfig {
   /** Has the password, so it goes into no log or message. */
   readonly url: string;
+  readonly isDurable: boolean;
   /** `undefined` leaves the number to the cluster. */
   readonly storageNodes: number | undefined;
   readonly host: string | undefined;
@@ -203,6 +216,7 @@ export interface Config {
   readonly storageMemoryMb: number;
   readonly hotKeyWrites: number;
   readonly attemptTimeoutMs: number;
+  readonly queueMs: number;
   readonly logLevel: string | undefined;
   readonly hasPreviews: boolean;
   readonly arePackagesOffline: boolean;
@@ -241,6 +255,7 @@ function engineOf(values: z.infer<typeof environment>): EngineConfig | undefined
   if (values.ENGINE === undefined) return undefined;
   return {
     url: values.ENGINE,
+    isDurable: values.ENGINE_DURABLE === 'yes',
     storageNodes: values.STORAGE_NODES,
     host: values.CLUSTER_HOST,
     port: values.CLUSTER_PORT,
@@ -314,6 +329,7 @@ export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
     storageMemoryMb: values.STORAGE_MEMORY_MB,
     hotKeyWrites: values.HOT_KEY_WRITES ?? (engine === undefined ? 0 : HOT_KEY_WRITES_DEFAULT),
     attemptTimeoutMs: values.ATTEMPT_TIMEOUT_MS,
+    queueMs: values.QUEUE_MS,
     logLevel: values.LOG_LEVEL,
     hasPreviews: values.PREVIEWS === 'on',
     arePackagesOffline: values.PACKAGES === 'offline',

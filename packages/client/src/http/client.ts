@@ -8,6 +8,7 @@ import {
   problem as problemSchema,
 } from '@stormglass/contract';
 import { parseWithUnknownValues, type Schema } from '../unknown-values.ts';
+import { withoutTimeLimit } from './patient-dispatcher.ts';
 import { proxyProblem } from './proxy-problem.ts';
 
 /**
@@ -16,7 +17,12 @@ import { proxyProblem } from './proxy-problem.ts';
  */
 export type ApiResult<T> =
   | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly problem: Problem };
+  | {
+      readonly ok: false;
+      readonly problem: Problem;
+      /** The wait that the answer's `Retry-After` asks for. */
+      readonly retryAfterMs?: number;
+    };
 
 export interface RequestOptions {
   /** Stops waiting, with the problem `aborted`. Does not undo what the server has begun. */
@@ -46,6 +52,8 @@ export interface ApiRequest<T> extends WriteOptions, IdempotentOptions {
   readonly isStreamed?: boolean;
   /** Whether the route honours an idempotency key. */
   readonly deduplicated?: boolean;
+  /** Whether the answer may take as long as an invocation. */
+  readonly isLong?: boolean;
 }
 
 export type Method = 'GET' | 'PUT' | 'POST' | 'PATCH' | 'DELETE';
@@ -143,6 +151,10 @@ function headersOf(request: ApiRequest<unknown>, { url, token }: ClientOptions):
   });
 }
 
+/** `Retry-After` has seconds or, from some proxies, a date. `NaN` if it has neither. */
+const delayMsOf = (header: string): number =>
+  /^\d+$/u.test(header) ? Number(header) * 1_000 : Math.max(0, Date.parse(header) - Date.now());
+
 function resultOf<T>(response: Response, body: unknown, schema: Schema<T>): ApiResult<T> {
   const { ok, status, headers } = response;
   // No route answers with a page. A proxy does, for example with its sign-in form.
@@ -153,7 +165,9 @@ function resultOf<T>(response: Response, body: unknown, schema: Schema<T>): ApiR
     return parsed.success ? { ok, value: parsed.data } : unexpected(status, parsed.error.message);
   }
   const parsed = problemSchema.safeParse(body);
-  return { ok, problem: parsed.data ?? proxyProblem(status) };
+  const problem = parsed.data ?? proxyProblem(status);
+  const retryAfterMs = delayMsOf(headers.get('retry-after') ?? '');
+  return Number.isNaN(retryAfterMs) ? { ok, problem } : { ok, problem, retryAfterMs };
 }
 
 /** Sends each request once. A request rejects only if its headers or body cannot be encoded. */
@@ -161,7 +175,12 @@ export const createClient = ({ url, token, space }: ClientOptions): Client => ({
   async request(method, path, request) {
     const { signal = null, body, schema } = request;
     const headers = headersOf(request, { url, token });
-    const init: RequestInit = { method, signal, headers };
+    const init: RequestInit = {
+      method,
+      signal,
+      headers,
+      ...(request.isLong && withoutTimeLimit()),
+    };
     // By default a page of another origin neither keeps nor sends the cookie.
     if (token === undefined) init.credentials = 'include';
     if (body !== undefined) init.body = JSON.stringify(body);

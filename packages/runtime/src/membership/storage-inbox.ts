@@ -1,7 +1,7 @@
 /**
  * Holds the messages for storage nodes that cannot receive yet: the machine is suspended, or has not
- * learnt that the node is its own. A message expires when its sender repeats it anyway, which bounds the
- * memory and spares the node duplicates.
+ * learnt that the node is its own. A message expires after a moment, which bounds the memory. Its sender is
+ * told so when the node can receive, and repeats what it still needs.
  */
 import type { MachineId } from '@stormglass/core';
 import { REQUEST_RETRY_MS } from '../limits.ts';
@@ -17,15 +17,19 @@ interface Held {
   readonly atMs: number;
 }
 
+/** Returns false if the node cannot receive. */
+type Deliver = (to: Address, message: RoleMessage, from: Held['from']) => boolean;
+
 export class StorageInbox {
   readonly #monotonicMs: () => number;
-  readonly #deliver: (to: Address, message: RoleMessage) => boolean;
+  readonly #deliver: Deliver;
   /** Oldest first. */
   readonly #held = new Set<Held>();
+  /** Node → the senders of the messages for it that were dropped. */
+  readonly #losses = new Map<Address, Set<Held['from']>>();
   #isFlushing = false;
 
-  /** @param deliver returns false if the node cannot receive */
-  constructor(monotonicMs: () => number, deliver: (to: Address, message: RoleMessage) => boolean) {
+  constructor(monotonicMs: () => number, deliver: Deliver) {
     this.#monotonicMs = monotonicMs;
     this.#deliver = deliver;
   }
@@ -33,10 +37,11 @@ export class StorageInbox {
   /** @param from absent for this machine's own roles and workers */
   receive(to: Address, message: RoleMessage, from?: MachineId): void {
     // During a flush a new message must not overtake those that are held.
-    if (!this.#isFlushing && this.#deliver(to, message)) return;
+    if (!this.#isFlushing && this.#deliver(to, message, from)) return;
     const atMs = this.#monotonicMs();
     this.#expire(atMs);
     if (this.#held.size < HELD_MAX) this.#held.add({ from, to, message, atMs });
+    else this.noteLoss(to, from);
   }
 
   /** Call when the lease or a node has come. */
@@ -45,11 +50,22 @@ export class StorageInbox {
     this.#isFlushing = true;
     try {
       for (const held of this.#held) {
-        if (this.#deliver(held.to, held.message)) this.#held.delete(held);
+        if (this.#deliver(held.to, held.message, held.from)) this.#held.delete(held);
       }
     } finally {
       this.#isFlushing = false;
     }
+  }
+
+  noteLoss(to: Address, from: Held['from']): void {
+    this.#losses.set(to, (this.#losses.get(to) ?? new Set<Held['from']>()).add(from));
+  }
+
+  /** Returns the senders that have lost messages to the node since the last call. */
+  takeLosses(node: Address): ReadonlySet<Held['from']> | undefined {
+    const senders = this.#losses.get(node);
+    this.#losses.delete(node);
+    return senders;
   }
 
   /** No node may take anything from a machine that has ended. */
@@ -72,6 +88,7 @@ export class StorageInbox {
     for (const held of this.#held) {
       if (nowMs - held.atMs <= REQUEST_RETRY_MS) return;
       this.#held.delete(held);
+      this.noteLoss(held.to, held.from);
     }
   }
 }

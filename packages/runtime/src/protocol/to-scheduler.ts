@@ -8,7 +8,7 @@ import { nodeTimes } from './values/node-times.ts';
 import { outboundAsk } from './values/outbound.ts';
 import { pathTime } from './values/path-time.ts';
 import { registryChange } from './values/registry-change.ts';
-import { restartReason } from './values/restart-reason.ts';
+import { earlierAttempts, restartReason } from './values/restart-reason.ts';
 import { session } from './values/session.ts';
 import { requestIdentity } from './values/request-identity.ts';
 import { argumentMap } from './to-executor.ts';
@@ -105,7 +105,7 @@ const schedulerOutbound = z.object({
   commitsAfter: z.array(z.string()).optional(),
 });
 
-/** An executor has handled the `executor.start` of an attempt in a limited space. */
+/** An executor has handled an `executor.start` that asked for this report. */
 const schedulerStarted = z.object({
   type: z.literal('scheduler.started'),
   invocation: z.string(),
@@ -123,6 +123,8 @@ const schedulerProgress = z.object({
   isBusy: z.boolean(),
   /** Functions of the attempt that have finished here. */
   finished: z.number(),
+  /** The longest that one of the attempt's running calls has been stalled by storage, or for an instance. */
+  stalledUs: z.number().optional(),
 });
 
 /** Keys that a cache has added and removed since its last report. Only a hint for placement. */
@@ -160,6 +162,8 @@ export const workerStatusMessage = z.object({
   failedCall: z
     .object({ ...ofAttempt, type: z.enum(['timeout', 'memory-limit']), detail: z.string() })
     .optional(),
+  /** A function may have brought the worker down: it ended by itself, or while a call held its thread. */
+  isCrash: z.boolean().optional(),
 });
 
 /** Register, replace or delete; answered with `registered`. */
@@ -254,12 +258,20 @@ const schedulerInvoke = z.object({
   arguments: argumentMap,
   /** If present, the answer becomes durable with the invocation's writes, as an idempotency record. */
   identity: requestIdentity.optional(),
+  /** A run that writes nothing gets no idempotency record. Its caller decides on one. */
+  recordsOnlyWrites: z.boolean().optional(),
+  /** The numbers of attempts go on after these, since workers ignore an attempt that has ended. */
+  earlier: earlierAttempts.optional(),
+  /** No caller waits for the run. The queue never refuses it, and its time-out does not count its wait there. */
+  isAccepted: z.boolean().optional(),
   ...invokeOptions,
 });
 
 const schedulerCancel = z.object({
   type: z.literal('scheduler.cancel'),
   invocation: z.string(),
+  /** The caller has hung up. That ends the invocation only if no attempt of it has begun. */
+  isAbandoned: z.boolean().optional(),
 });
 
 /**

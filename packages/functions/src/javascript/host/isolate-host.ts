@@ -344,6 +344,7 @@ class IsolateHost implements FunctionHost {
 
   #call(active: ActiveCall, instance: Instance): void {
     const { definition, id, arguments: values, decodedArguments } = active.call;
+    active.call.meter?.setWaitsForInstance(false);
     active.instance = instance;
     active.deadlineMs = Math.min(active.deadlineMs, performance.now() + definition.timeoutMs);
     this.#enter(active, (timeoutMs) => {
@@ -370,6 +371,7 @@ class IsolateHost implements FunctionHost {
     const { instances, call } = active;
     const waitMs = (active.deadlineMs - nowMs) * WAITING_SHARE_MAX;
     instances.waiting.add(active);
+    call.meter?.setWaitsForInstance(true);
     active.wakeAfter(Math.min(waitMs, this.#instanceWaitMs), () =>
       gate.advance(() => {
         const failure = busyFailure(call.definition, instances.size);
