@@ -41,6 +41,8 @@ export class MessageRecorder {
       case 'cache.get':
       case 'cache.write':
         if (message.trace) this.#pendingOf(message.from).set(message.request, message);
+        // A crashed executor may have left a request with this number.
+        else this.#take(message.from, message.request);
         break;
       case 'cache.get-result':
         this.#onGetResult(this.#take(to, message.request), message);
