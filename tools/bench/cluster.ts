@@ -22,6 +22,7 @@ const CLIENTS = 32;
 const WARM_UP = { clients: CLIENTS, calls: 20_000, seconds: 30 };
 /** Enough for every storage node to own some. */
 const PROBED_KEYS = 200;
+const SNAPSHOT_SECONDS = 20;
 
 const calls: readonly (readonly [name: string, request: BenchRequest])[] = [
   ['f(g(x)), traced', requests.composition()],
@@ -129,6 +130,27 @@ async function measureKill([first, , last]: readonly ServerProcess[]): Promise<v
   console.log(`After kill -9 of a machine, the last of ${PROBED_KEYS} puts took ${seconds} s.`);
 }
 
+/** `pg_dump` holds one snapshot for its whole length, so PostgreSQL keeps every version of the rows that are saved. */
+async function measureSnapshot(
+  postgres: LocalPostgres,
+  setup: Setup,
+  enginePid: number,
+  seconds: number,
+): Promise<void> {
+  const round = (): Promise<Round> =>
+    measureRound(setup, enginePid, requests.storedComposition(), seconds);
+  const before = await round();
+  const holding = `SELECT pg_sleep(${SNAPSHOT_SECONDS + 2 * seconds})`;
+  const held = postgres.query(holding, 'machines_1');
+  await measureRound(setup, enginePid, requests.storedComposition(), SNAPSHOT_SECONDS);
+  const beside = await round();
+  await held;
+  console.log(
+    `After ${SNAPSHOT_SECONDS} s of writes beside an open snapshot, as during pg_dump, a call costs PostgreSQL ` +
+      `${(beside.engineCpuUs / before.engineCpuUs).toFixed(2)} times the CPU.`,
+  );
+}
+
 async function startSetups(postgres: LocalPostgres, started: ServerProcess[]): Promise<Setup[]> {
   const setups: Setup[] = [];
   for (const [name, machines] of [
@@ -181,6 +203,8 @@ export async function measureCluster(args: readonly string[]): Promise<void> {
       console.log(name);
       report(taken);
     }
+    const [, oneMachine] = setups;
+    if (oneMachine !== undefined) await measureSnapshot(postgres, oneMachine, Number(pid), seconds);
     await measureKill(setups.at(-1)?.servers ?? []);
   } finally {
     await Promise.all(started.map((server) => server.end()));

@@ -16,6 +16,7 @@ import type { Cluster } from './cluster/cluster.ts';
 import { addEndpointsApp, ownEndpointsPort } from './endpoints/add-endpoints.ts';
 import type { TelemetrySettings } from './config/telemetry-settings.ts';
 import type { HistorySettings } from './history/history-service.ts';
+import type { HistoryThread } from './history/history-thread.ts';
 import { addEndpoint, type Endpoint } from './http/endpoint.ts';
 import { LessonStore } from './lessons/lesson-store.ts';
 import { Solutions } from './lessons/solutions.ts';
@@ -66,6 +67,7 @@ import { triggerRoutes } from './routes/triggers.ts';
 import { Autoscaler } from './scaling/autoscaler.ts';
 import { MachineScaling } from './scaling/machine-scaling.ts';
 import type { ScalingClock } from './scaling/scaling-clock.ts';
+import { clusterStatusIn } from './spaces/cluster-status.ts';
 import { outboundSettingsOf } from './spaces/outbound-settings.ts';
 import { SpaceDirectory } from './spaces/space-directory.ts';
 import type { EndpointsAccess } from './triggers/endpoints-access.ts';
@@ -93,12 +95,16 @@ export interface AppDependencies {
   readonly telemetry?: TelemetrySettings | undefined;
   /** If absent, no history is recorded. */
   readonly history?: HistorySettings | undefined;
+  /** For the history of `main`; by default a new one. */
+  readonly historyThread?: HistoryThread;
   /** Milliseconds since 1970; by default the system's time. */
   readonly nowMs?: () => number;
-  /** Wakes the schedules; by default Node's timers. */
+  /** Wakes the schedules and the paused runs; by default Node's timers. */
   readonly timers?: Pick<Timers, 'after'>;
   /** The variable `WORKERS`; by default the workers that there are. */
   readonly workers?: number | undefined;
+  /** `QUEUE_MS`. */
+  readonly queueMs?: number | undefined;
   /** By default the system's. */
   readonly scalingClock?: ScalingClock | undefined;
   /** Given if the caller lets it count the events; see {@link countEvents}. */
@@ -114,9 +120,9 @@ const after = (delayMs: number, wake: () => void): (() => void) => {
 
 function logClusterChange(logger: Logger, event: RuntimeEvent): void {
   if (event.kind !== 'cluster.changed') return;
-  const { change, id, detail } = event;
+  const { change, id, machine, detail } = event;
   const level = change === 'worker-crashed' ? 'warn' : 'info';
-  logger[level]({ change, id, detail }, 'cluster changed');
+  logger[level]({ change, id, machine, detail }, 'cluster changed');
 }
 
 /** Counts the events of `cluster` and logs its changes, until the returned function is called. */
@@ -155,6 +161,7 @@ function makeContext(dependencies: AppDependencies, endpoints: EndpointsAccess) 
       analyzeFunction,
       loadBuilder,
       history,
+      ...(dependencies.historyThread && { historyThread: dependencies.historyThread }),
       endpoints,
       cipher,
       metrics,
@@ -228,7 +235,7 @@ const routesOfSpace = (context: ServerContext): readonly Endpoint[] => [
   ...exampleRoutes(context),
   ...outboundHostRoutes(context),
   ...secretRoutes(context),
-  clusterStatusRoute(context),
+  clusterStatusRoute(() => clusterStatusIn(context, context.spaces)),
   cachedKeysRoute(context),
 ];
 

@@ -175,6 +175,7 @@ async function expectToLiveThrough(cluster: TestCluster): Promise<void> {
   );
   expect(isAlive(before.pid)).toBe(false);
   expect(reports[2]?.failedCall).toBeUndefined();
+  expect(reports[2]?.isCrash).toBeUndefined();
   const after = supervisor.workers().find(({ id }) => id === 'w2')!;
   expect(after).toMatchObject({ incarnation: 2, state: 'running', jailed: before.jailed });
   expect(after.pid).not.toBe(before.pid);
@@ -242,6 +243,13 @@ test('the same in a jail: no environment, no network, its own process ids', asyn
   expect(inside.pid).not.toBe(worker.pid);
   expect(inside.root).not.toContain('home');
   expect(inside.root).not.toContain('var');
+});
+
+test('a worker that a signal of its own ends is reported as a crash', async () => {
+  const { supervisor, reports } = await startCluster(1);
+  // Like SIGSEGV it is no signal for stopping, and it leaves no core file.
+  process.kill(supervisor.workers()[0]!.pid, 'SIGUSR2');
+  await eventually(() => expect(reports[1]).toMatchObject({ status: 'lost', isCrash: true }));
 });
 
 test('a worker’s exit report names the call that brought it down', async () => {

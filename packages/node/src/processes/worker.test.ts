@@ -1,5 +1,4 @@
-import { emptySession } from '@stormglass/core';
-import type { LinkFrameOf, MessageOf } from '@stormglass/runtime';
+import type { LinkFrameOf } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import { Inbox } from './worker.ts';
 
@@ -16,17 +15,6 @@ const cancel = (invocation: string): Frame => ({
   message: { type: 'executor.cancel', invocation, attempt: 1 },
 });
 
-const start = (invocation: string, isUntried?: true): Frame => {
-  const message: MessageOf<'executor.start'> = {
-    type: 'executor.start',
-    ...{ dag: 'd', nodes: [], edges: [], schedule: new Map(), arguments: new Map() },
-    ...{ withoutCloud: [], definitions: [], versions: new Map(), timeoutMs: 1_000, trace: false },
-    session: emptySession(invocation, 1, 'lww'),
-    isUntried,
-  };
-  return { type: 'message', to: 'executor/w1/e1', message };
-};
-
 /** A delivery takes as many milliseconds as its invocation id says; `log` lists the deliveries. */
 function newScene(hasUnread = () => false) {
   let nowMs = 0;
@@ -37,10 +25,7 @@ function newScene(hasUnread = () => false) {
     afterReading: (callback) => readings.push(callback),
     hasUnread,
     deliver: ({ message }) => {
-      const name =
-        message.type === 'executor.start'
-          ? message.session.invocation
-          : 'invocation' in message && message.invocation;
+      const name = 'invocation' in message && message.invocation;
       if (typeof name !== 'string') return;
       nowMs += Number.parseInt(name, 10) || 0;
       log.push(`${message.type === 'executor.cancel' ? 'end ' : ''}${name}`);
@@ -88,15 +73,4 @@ test('[POOL5] sockets are read again after each long call, and other messages ke
   expect(log).toEqual(['100', 'a', '200', 'end b', 'b', 'c', 'd']);
   inbox.receive(begin('e'));
   expect(log.at(-1)).toBe('e');
-});
-
-test('[POOL5] other messages wait for at most one untried function at a time', () => {
-  const { inbox, log, read } = newScene();
-  for (const name of ['75 a', '75 b', '75 c']) inbox.receive(start(name, true));
-  inbox.receive(start('short'));
-  read();
-  expect(log).toEqual(['75 a', 'short', '75 b']);
-  inbox.receive(start('another short one'));
-  read();
-  expect(log).toEqual(['75 a', 'short', '75 b', 'another short one', '75 c']);
 });

@@ -41,7 +41,7 @@ export class MessageRecorder {
       case 'cache.get':
       case 'cache.write':
         if (message.trace) this.#pendingOf(message.from).set(message.request, message);
-        // A crashed executor may have left a request with this number.
+        // A crashed worker may have left an unanswered request of this number.
         else this.#take(message.from, message.request);
         break;
       case 'cache.get-result':

@@ -14,7 +14,7 @@ import {
   type WorkerId,
 } from '@stormglass/core';
 import { UTILISATION_MAX, UTILISATION_PERIOD_MS } from '../../limits.ts';
-import type { ExecutorState, Fleet } from '../workers/fleet.ts';
+import { type ExecutorState, type Fleet, hasRoom } from '../workers/fleet.ts';
 
 export interface PlacementRequest {
   readonly space?: SpaceId | undefined;
@@ -30,15 +30,18 @@ export interface PlacementRequest {
   readonly preferred?: ReadonlySet<WorkerId> | undefined;
   /** A worker to exclude. */
   readonly spared?: WorkerId | undefined;
-  /** The candidates; by default the free executors of this machine. */
+  /** Workers to exclude, because they have as much of this DAG's work as they can do. */
+  readonly paced?: Pick<ReadonlySet<WorkerId>, 'has' | 'size'> | undefined;
+  /** The candidates; by default the free executors of this machine. Those with a full window are left out. */
   readonly among?: readonly ExecutorState[] | undefined;
 }
 
 /** With this many nodes an executor is full, and its cached keys no longer attract more. */
 const BUSY_LOAD = 4;
 /**
- * A worker's memory keeps a few hundred functions warm. From this many on, a call goes where its function is warm
- * before it goes to an idle executor, and a cold function goes to the worker that has the fewest, counted in such steps.
+ * A worker's memory keeps a few hundred functions warm. From this many on, a call goes where its function is
+ * warm before it goes to an idle executor, and a cold function goes to the worker that has the fewest,
+ * counted in such steps.
  */
 const WARM_STEP = 32;
 
@@ -101,9 +104,15 @@ export const placeByLocality = (request: PlacementRequest, fleet: Fleet): Schedu
   return schedule;
 };
 
-function candidatesOf({ among, spared }: PlacementRequest, fleet: Fleet): readonly ExecutorState[] {
+function candidatesOf(
+  { among, spared, paced }: PlacementRequest,
+  fleet: Fleet,
+): readonly ExecutorState[] {
   const all = among ?? fleet.candidates();
-  return spared === undefined ? all : all.filter(({ worker }) => worker !== spared);
+  if (spared === undefined && !paced?.size && all.every(hasRoom)) return all;
+  return all.filter(
+    (executor) => executor.worker !== spared && !paced?.has(executor.worker) && hasRoom(executor),
+  );
 }
 
 /** `undefined` without a recent report: the executor then counts as neither busy nor idle. */

@@ -8,6 +8,7 @@
 import type { NodeId, Schedule } from '@stormglass/core';
 import type { NodeTimes } from '../../protocol/values/node-times.ts';
 import type { PathTime } from '../../protocol/values/path-time.ts';
+import type { EarlierAttempts } from '../../protocol/values/restart-reason.ts';
 import type { Plan } from '../registry/plan.ts';
 import { CommitLog } from './commit-log.ts';
 import type { Placement } from './placement.ts';
@@ -38,6 +39,8 @@ export interface Attempt {
   /** The time of the nodes that have reported, if their executors measure it. */
   readonly time: PathTime | undefined;
   readonly nodeTimes: NodeTimes | undefined;
+  /** The longest that one of its calls has been stalled by storage or for an instance, by the replies to probes. */
+  readonly stalledUs: number;
   /** When its last commit began. */
   readonly committingUs: number | undefined;
   readonly results: SinkResults;
@@ -60,13 +63,16 @@ const newAttempt = (
   hasEffects: false,
   time: undefined,
   nodeTimes: undefined,
+  stalledUs: 0,
   committingUs: undefined,
   results: new SinkResults(plan.sinks),
   commits,
 });
 
-export const firstAttempt = (plan: Plan): Attempt =>
-  newAttempt(plan, 1, undefined, new CommitLog());
+export function firstAttempt(plan: Plan, earlier: EarlierAttempts | undefined): Attempt {
+  const restart = earlier && { cause: earlier.cause, heardFrom: [] };
+  return newAttempt(plan, (earlier?.attempts ?? 0) + 1, restart, new CommitLog());
+}
 
 export const attemptAfter = (before: Attempt, plan: Plan, cause: string): Attempt =>
   newAttempt(
