@@ -43,7 +43,8 @@ export class Ledger {
   }
 
   /**
-   * Throws unless the store has every acknowledged tweet as it was written. Resolves with the number of tweets.
+   * Throws unless the store has every acknowledged tweet as it was written. Resolves with the number of
+   * tweets.
    * @param read returns the values of keys, in their order
    */
   async readBack(read: (keys: readonly string[]) => Promise<readonly unknown[]>): Promise<number> {

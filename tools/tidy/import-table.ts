@@ -274,7 +274,7 @@ const simulatorFolders: Readonly<Record<string, readonly string[]>> = {
   machines: ['world', 'history', 'schedule', 'trace', 'cluster'],
   checks: ['history', 'schedule', 'workload'],
   shrink: ['world', 'schedule', 'checks'],
-  run: ['world', 'history', 'schedule', 'trace', 'cluster', 'machines', 'checks'],
+  run: ['world', 'history', 'schedule', 'workload', 'trace', 'cluster', 'machines', 'checks'],
   defects: ['schedule', 'workload', 'cluster', 'checks', 'shrink', 'run'],
   scripted: ['world', 'schedule', 'cluster'],
   scenarios: ['scripted', 'world', 'history', 'schedule', 'workload', 'cluster', 'checks', 'run'],

@@ -6,8 +6,8 @@ import { type ProblemType, SPACE_LIMITS } from '@stormglass/core';
 import { ATTEMPTS_MAX, STORE_TIMEOUT_MS } from '@stormglass/runtime';
 import type { SimHistory } from '../history/history.ts';
 import type { DisturbanceEntry, WaitedEntry } from '../history/service-entries.ts';
-import { isSpaceRun } from '../history/space-entries.ts';
 import type { Scenario } from '../schedule/scenario.ts';
+import { isSpaceRun } from '../schedule/tries.ts';
 import type { Violation } from './violation.ts';
 
 /**
@@ -121,7 +121,8 @@ function unexcusedFailure(request: WaitedEntry, faults: Faults): readonly Violat
 
 /** Whether a run had used up its attempts, or had waited as long as it must. */
 function hasPersisted({ run, invocation, failure, atUs, sinceUs }: WaitedEntry): boolean {
-  // A write is refused at once if its outcome is unknown, and a run if it lacks a machine or a place in the queue.
+  // A write is refused at once if its outcome is unknown, and a run if it lacks a machine or a place in the
+  // queue.
   if (run === undefined || failure?.type === 'no-placement' || failure?.type === 'overloaded')
     return true;
   // A later try that joins a run has seen only the end of it.

@@ -5,9 +5,8 @@
 import { type Key, SPACE_LIMITS } from '@stormglass/core';
 import type { SimHistory } from '../history/history.ts';
 import type { SpaceEntry, WaitedEntry } from '../history/service-entries.ts';
-import { isSpaceRun } from '../history/space-entries.ts';
 import type { Scenario } from '../schedule/scenario.ts';
-import { stepOfTry } from '../schedule/tries.ts';
+import { isSpaceRun, stepOfTry } from '../schedule/tries.ts';
 import { COUNTER } from '../workload/drawn-plan.ts';
 import { outcomesOf } from './outcomes.ts';
 import type { Violation } from './violation.ts';

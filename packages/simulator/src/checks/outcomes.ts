@@ -1,11 +1,10 @@
 /**
- * What the clients know of each invocation in the end, over all its tries.
+ * The outcome of each invocation as its client knows it, over all its tries.
  */
 import type { InvocationId, ProblemType } from '@stormglass/core';
 import type { HistoryEntry, SimHistory } from '../history/history.ts';
-import { isSpaceRun } from '../history/space-entries.ts';
 import type { Scenario } from '../schedule/scenario.ts';
-import { stepOfTry } from '../schedule/tries.ts';
+import { isSpaceRun, stepOfTry } from '../schedule/tries.ts';
 
 /** These failures are not recorded under the idempotency key, so they speak only for their own try. */
 const UNRECORDED: ReadonlySet<string> = new Set<ProblemType>([
@@ -42,7 +41,7 @@ interface EndOfTry {
   readonly failure?: string | undefined;
 }
 
-/** Of the runs of the limited space, the history has only their clients' requests. */
+/** The history has only the clients' requests for the runs of the limited space. */
 function endsOfTries(entry: HistoryEntry): readonly EndOfTry[] {
   if (!('invocation' in entry) || entry.invocation === undefined) return [];
   const { invocation } = entry;

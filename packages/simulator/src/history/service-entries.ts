@@ -97,7 +97,7 @@ export interface SpaceEntry {
   readonly atUs: number;
   /** Key → its value, as JSON. */
   readonly values: readonly (readonly [Key, string])[];
-  /** What storage reports as the usage of its keys. */
+  /** The usage of its keys, as storage reports it. */
   readonly usage: { readonly keys: number; readonly bytes: number };
 }
 

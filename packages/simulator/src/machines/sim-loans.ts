@@ -2,14 +2,15 @@
  * The workers that one simulated machine has borrowed. As in production, each is a worker of the borrower,
  * which stands still with its lender and its tunnel, and ends with them.
  */
-import type { MachineOptions } from '@stormglass/runtime';
+import type { Machine, MachineOptions, ReadyMachine } from '@stormglass/runtime';
 import type { SimWorker } from '../cluster/sim-worker.ts';
 import type { Host, MachinesPlan } from '../schedule/machines-plan.ts';
 import { LABEL } from '../schedule/scenario.ts';
 import type { EventQueue } from '../world/event-queue.ts';
 import type { FaultCounter } from '../world/fault-counter.ts';
+import type { SimLifetime } from '../world/sim-lifetime.ts';
+import type { MachineWorkers } from './machine-workers.ts';
 import type { SimMachineLinks } from './sim-machine-links.ts';
-import type { SimMachine } from './sim-machine.ts';
 
 type LoanControl = NonNullable<MachineOptions['loans']>;
 type Lender = Parameters<LoanControl['borrow']>[0];
@@ -17,12 +18,22 @@ type Lender = Parameters<LoanControl['borrow']>[0];
 /** How long a lender takes to answer, and a worker to notice the state of its tunnel. */
 const TUNNEL_MS = 50;
 
+/** A simulated machine, as a borrower or a lender. */
+interface Party {
+  readonly host: Host;
+  readonly lifetime: SimLifetime;
+  readonly machine: Machine;
+  readonly serving: ReadyMachine | undefined;
+  readonly workers: MachineWorkers | undefined;
+  readonly isDraining: boolean;
+}
+
 export interface LoanWorld {
   readonly queue: EventQueue;
   readonly plan: MachinesPlan;
   readonly faults: FaultCounter;
   readonly links: SimMachineLinks;
-  readonly machineOn: (host: Host) => SimMachine | undefined;
+  readonly machineOn: (host: Host) => Party | undefined;
 }
 
 export const labelsOf = ({ labelled }: MachinesPlan, host: Host): readonly string[] | undefined =>
@@ -30,11 +41,11 @@ export const labelsOf = ({ labelled }: MachinesPlan, host: Host): readonly strin
 
 export class SimLoans implements LoanControl {
   readonly #world: LoanWorld;
-  readonly #borrower: SimMachine;
+  readonly #borrower: Party;
   /** The id of a lent worker → the machine that runs it. */
-  readonly #lenders = new Map<string, SimMachine>();
+  readonly #lenders = new Map<string, Party>();
 
-  constructor(world: LoanWorld, borrower: SimMachine) {
+  constructor(world: LoanWorld, borrower: Party) {
     this.#world = world;
     this.#borrower = borrower;
   }
@@ -58,7 +69,7 @@ export class SimLoans implements LoanControl {
     return (this.#lenders.get(worker) ?? this.#borrower).host;
   }
 
-  hasWorkerOf(lender: SimMachine): boolean {
+  hasWorkerOf(lender: Party): boolean {
     const { lent = [] } = this.#borrower.workers ?? {};
     return lent.some(({ declared }) => this.#lenders.get(declared.id) === lender);
   }
@@ -76,7 +87,7 @@ export class SimLoans implements LoanControl {
     return true;
   }
 
-  #watch(worker: SimWorker, lender: SimMachine): void {
+  #watch(worker: SimWorker, lender: Party): void {
     const { queue } = this.#world;
     if (!worker.lifetime.isAlive) return;
     const tunnel = this.#tunnelTo(lender);
@@ -85,7 +96,7 @@ export class SimLoans implements LoanControl {
     queue.after(TUNNEL_MS * 1000, () => this.#watch(worker, lender));
   }
 
-  #tunnelTo({ host, lifetime }: SimMachine): 'open' | 'stalled' | 'closed' {
+  #tunnelTo({ host, lifetime }: Party): 'open' | 'stalled' | 'closed' {
     const { links, queue } = this.#world;
     const link = links.stateOf(this.#borrower.host, host);
     if (!lifetime.isAlive || link === 'closed') return 'closed';

@@ -12,7 +12,6 @@ import {
   type InvocationId,
   type Key,
   type Precondition,
-  type SpaceId,
   valueOf,
   versionOf,
 } from '@stormglass/core';
@@ -25,7 +24,6 @@ import {
   type InvocationAnswer,
   type Gateway,
   type RegistryChange,
-  type SpaceGateway,
 } from '@stormglass/runtime';
 import type { SimCluster } from '../cluster/sim-cluster.ts';
 import type {
@@ -47,7 +45,7 @@ import { dagOf, definitionOf } from '../schedule/definitions.ts';
 import { tryOf } from '../schedule/tries.ts';
 import type { EventQueue } from '../world/event-queue.ts';
 import type { SimEventLog } from '../world/sim-event-sink.ts';
-import { invokeInSpace, readSpace, registerSpace } from './space-client.ts';
+import { invokeInSpace, readSpace, registerSpace, type SpaceAccess } from './space-client.ts';
 
 /** Who asks, and for what. */
 export interface RequestSubject {
@@ -68,9 +66,8 @@ export type ClientGateway = Pick<
   | 'invoke'
   | 'invokeOnce'
   | 'ownerOf'
-  | 'usageByNode'
-  | 'whenRegistryIsCurrent'
-> & { readonly in: (space: SpaceId) => Pick<SpaceGateway, 'register' | 'invokeOnce' | 'scan'> };
+> &
+  SpaceAccess;
 
 /** The part of a cluster that clients need, with or without machines. */
 export interface ClientCluster extends Pick<SimCluster, 'leftovers' | 'probeCache'> {

@@ -13,11 +13,10 @@ import {
 import { CONTROLLER, type Gateway, type InvocationAnswer } from '@stormglass/runtime';
 import type { SimWorker } from '../cluster/sim-worker.ts';
 import type { HistoryEntry } from '../history/history.ts';
-import { isSpaceRun } from '../history/space-entries.ts';
 import type { SimMachine } from '../machines/sim-machine.ts';
 import type { SimMachines } from '../machines/sim-machines.ts';
 import type { InvokeStep, Scenario } from '../schedule/scenario.ts';
-import { stepOfTry, tryOf } from '../schedule/tries.ts';
+import { isSpaceRun, stepOfTry, tryOf } from '../schedule/tries.ts';
 import type { EventQueue } from '../world/event-queue.ts';
 import type { ClientCluster, ClientGateway, RequestSubject } from './client-script.ts';
 

@@ -1,6 +1,7 @@
 /**
  * The last requests of a drawn schedule. When all faults have healed and the final state is recorded, new
- * calls go through every machine. They write the keys that the faults have met, and a key of every storage node.
+ * calls go through every machine. They write the keys that the faults have met, and a key of every storage
+ * node.
  */
 import { type Key, must } from '@stormglass/core';
 import type { SimHistory } from '../history/history.ts';

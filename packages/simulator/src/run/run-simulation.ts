@@ -24,7 +24,6 @@ import {
   type HistoryEntry,
 } from '../history/history.ts';
 import { MessageRecorder, observerOf } from '../history/message-recorder.ts';
-import { entryBesideSpace } from '../history/space-entries.ts';
 import type { Scenario } from '../schedule/scenario.ts';
 import type { Tracer } from '../trace/trace-step.ts';
 import { drive } from '../world/drive.ts';
@@ -37,6 +36,7 @@ import { StrictLinks } from '../world/strict-links.ts';
 import { type ClientCluster, ClientScripts } from './client-script.ts';
 import { FaultDriver } from './fault-driver.ts';
 import { probe } from './probes.ts';
+import { entryBesideSpace } from './space-entries.ts';
 
 export interface Simulation {
   readonly history: SimHistory;

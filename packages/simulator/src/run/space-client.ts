@@ -2,17 +2,21 @@
  * The requests that clients make to the limited space of a scenario.
  */
 import { assert, must, SPACE_LIMITS, type SpaceId, valueOf } from '@stormglass/core';
-import type { InvocationAnswer } from '@stormglass/runtime';
+import type { Gateway, InvocationAnswer, SpaceGateway } from '@stormglass/runtime';
 import type { SpaceEntry } from '../history/service-entries.ts';
 import { definitionOf } from '../schedule/definitions.ts';
 import type { Scenario, SpaceStep } from '../schedule/scenario.ts';
 import { COUNTER, perform } from '../workload/drawn-plan.ts';
-import type { ClientGateway } from './client-script.ts';
+
+/** The part of a gateway that the space's clients need. */
+export interface SpaceAccess extends Pick<Gateway, 'usageByNode' | 'whenRegistryIsCurrent'> {
+  readonly in: (space: SpaceId) => Pick<SpaceGateway, 'register' | 'invokeOnce' | 'scan'>;
+}
 
 const SPACE: SpaceId = 'guests';
 
 /** A function that is never called fills the space up to `roomBytes`, with the length of its artifact. */
-export async function registerSpace(role: ClientGateway, { space }: Scenario): Promise<void> {
+export async function registerSpace(role: SpaceAccess, { space }: Scenario): Promise<void> {
   const definitions = [definitionOf(perform)];
   if (space?.roomBytes !== undefined) {
     const code = ' '.repeat(SPACE_LIMITS.bytes - space.roomBytes);
@@ -27,7 +31,7 @@ export async function registerSpace(role: ClientGateway, { space }: Scenario): P
 
 /** Each run puts a key with the name of its step, and counts it under the name of `main`'s counter. */
 export async function invokeInSpace(
-  role: ClientGateway,
+  role: SpaceAccess,
   step: SpaceStep,
   invocation: string,
 ): Promise<InvocationAnswer> {
@@ -51,9 +55,7 @@ export async function invokeInSpace(
   return answer.value;
 }
 
-export async function readSpace(
-  role: ClientGateway,
-): Promise<Pick<SpaceEntry, 'values' | 'usage'>> {
+export async function readSpace(role: SpaceAccess): Promise<Pick<SpaceEntry, 'values' | 'usage'>> {
   const { entries } = await role.in(SPACE).scan({ prefix: '', limit: SPACE_LIMITS.keys });
   const nodes = await role.usageByNode(SPACE);
   const sumOf = (field: 'keys' | 'bytes'): number =>

@@ -1,5 +1,5 @@
 /**
- * Names for client retries after a server crash. Each try is its own invocation, named after the first.
+ * The names of invocations. Each try of a client is its own invocation, named after the first.
  */
 import type { InvocationId } from '@stormglass/core';
 
@@ -14,3 +14,9 @@ export const stepOfTry = (invocation: InvocationId): InvocationId => {
   const at = invocation.indexOf(MARK);
   return at === -1 ? invocation : invocation.slice(0, at);
 };
+
+/** The name of each invocation in the limited space begins with this. */
+export const SPACE_RUN = 'space-';
+
+export const isSpaceRun = (invocation: InvocationId | undefined): boolean =>
+  invocation?.startsWith(SPACE_RUN) === true;

@@ -4,9 +4,9 @@
  */
 import type { ConsistencyLevel } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
-import { SPACE_RUN } from '../history/space-entries.ts';
 import { hostsOf } from '../schedule/machines-plan.ts';
 import type { ClientStep, InvokeStep, Scenario, ScenarioArgument } from '../schedule/scenario.ts';
+import { SPACE_RUN } from '../schedule/tries.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 import { COUNTER, performOnLabelled } from './drawn-plan.ts';
 import { CROWD_DAG } from './workload.ts';
@@ -37,7 +37,9 @@ const invoke = (
 const times = <Item>(length: number, make: (index: number) => Item): Item[] =>
   Array.from({ length }, (_, index) => make(index));
 
-/** The policy promotes keys after a second of writes, so the writers go on for longer, and meet later crashes. */
+/**
+ * The policy promotes keys after a second of writes, so the writers go on for longer, and meet later crashes.
+ */
 export const withHotKeys: Feature = (random, level, scenario) => {
   const isSingle = scenario.machines === undefined;
   const writers = times(3, (client) =>
@@ -117,7 +119,10 @@ export const withFetches: Feature = (random, _level, scenario) => {
   return { ...scenario, clients: scenario.clients.map((steps) => steps.map(vary)) };
 };
 
-/** Each of three clients puts a key of its own and may delete it, and lists the keys of all between these steps. */
+/**
+ * Each of three clients puts a key of its own and may delete it, and lists the keys of all between these
+ * steps.
+ */
 export const withLists: Feature = (random, level, scenario) => {
   const list = (): unknown => ({
     list: LISTED,

@@ -19,7 +19,7 @@ export interface Tally {
   readonly faults: Map<string, number>;
   /** `ok`, `ok again` after more than one attempt, or the problem's slug. */
   readonly answers: Map<string, number>;
-  /** What was checked beside reads and writes, such as lists. */
+  /** The counts of all else that was checked, such as lists. */
   readonly features: Map<string, number>;
   readonly broken: BrokenSeed[];
 }

@@ -1,14 +1,9 @@
 /**
  * Keeps the runs of the limited space out of the history of `main`. They have a check of their own.
  */
-import { type InvocationId, parseCallAddress } from '@stormglass/core';
-import type { HistoryEntry } from './history.ts';
-
-/** The name of each invocation in the limited space begins with this. */
-export const SPACE_RUN = 'space-';
-
-export const isSpaceRun = (invocation: InvocationId | undefined): boolean =>
-  invocation?.startsWith(SPACE_RUN) === true;
+import { parseCallAddress } from '@stormglass/core';
+import type { HistoryEntry } from '../history/history.ts';
+import { isSpaceRun } from '../schedule/tries.ts';
 
 /** The entry as the history takes it; `undefined` if it is left out. */
 export function entryBesideSpace(entry: HistoryEntry): HistoryEntry | undefined {
