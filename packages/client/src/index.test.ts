@@ -164,6 +164,16 @@ test('lasting failures, and writes that the server does not deduplicate, are not
   expect(requests).toHaveLength(3);
 });
 
+test('a full disk after a try that may be under way leaves the outcome open', async () => {
+  const outcomeAfter = async (...earlier) => {
+    stubFetch(...earlier, problem('storage-full', 507));
+    return (await settled(putKey(withRetries(client), 'k', 1))).problem;
+  };
+  expect(await outcomeAfter(undefined)).toMatchObject({ type: 'unavailable', status: 503 });
+  expect(await outcomeAfter()).toMatchObject({ type: 'storage-full', status: 507 });
+  expect(await outcomeAfter(problem('overloaded', 503))).toMatchObject({ status: 507 });
+});
+
 test('retries end after the last attempt', async () => {
   const requests = stubFetch();
   expect((await settled(getHealth(withRetries(client, { attemptsMax: 3 })))).ok).toBe(false);

@@ -1,4 +1,5 @@
 /** Retries for the requests that are safe to repeat. */
+import type { Problem } from '@stormglass/contract';
 import { retryDelayMs } from '../backoff.ts';
 import type { Client } from './client.ts';
 
@@ -14,6 +15,15 @@ export interface RetryOptions {
 
 /** Avoids `crypto.randomUUID`, which pages served over plain HTTP do not have. */
 const newIdempotencyKey = (): string => crypto.getRandomValues(new Uint32Array(4)).join('-');
+
+/** A 507 speaks only for its own try, and only the client knows that an earlier one may be under way. */
+const unknownOutcome = (full: Problem): Problem => ({
+  ...full,
+  type: 'unavailable',
+  status: 503,
+  title: 'The outcome is unknown',
+  detail: `An earlier try of this request may yet take effect. The last one was refused: ${full.detail}`,
+});
 
 /** Resolves early when the signal aborts. */
 function wait(delayMs: number, signal: AbortSignal | undefined): Promise<void> {
@@ -48,8 +58,12 @@ export const withRetries = (
           body: original.body && JSON.parse(JSON.stringify(original.body)),
         }
       : original;
+    let isInDoubt = false;
     for (let attempt = 1; ; attempt += 1) {
       const result = await client.request(method, path, request);
+      if (!result.ok && isInDoubt && result.problem.type === 'storage-full')
+        return { ...result, problem: unknownOutcome(result.problem) };
+      isInDoubt ||= !result.ok && result.problem.type !== 'overloaded';
       if (result.ok || attempt >= attemptsMax || !TRANSIENT_PROBLEMS.includes(result.problem.type))
         return result;
       // Those who were refused together must not come back together.

@@ -58,7 +58,8 @@ export function checkLiveness(history: SimHistory, scenario: Scenario): readonly
         return [...hang(entry, faults), ...unexcusedFailure(entry, faults)];
       case 'machine-end': {
         if (isShortlyAfter(entry.atUs, faults)) return [];
-        const sentence = `${entry.machine} ended at ${seconds(entry.atUs)}, when no fault was near: ${entry.detail}`;
+        const when = `at ${seconds(entry.atUs)}, when no fault was near`;
+        const sentence = `${entry.machine} ended ${when}: ${entry.detail}`;
         return [{ kind: 'needless-end', sentence }];
       }
       case 'probe': {
