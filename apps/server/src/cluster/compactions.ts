@@ -8,12 +8,7 @@ import { nodeTimers } from '@stormglass/node';
 import { type Cancel, COMPACTION_GRACE_MS } from '@stormglass/runtime';
 import type { Logger } from 'pino';
 import type { Cluster } from './cluster.ts';
-import {
-  askAllMachines,
-  LONGEST_ATTEMPT,
-  machineIdsOf,
-  PREPARE_COMPACTION,
-} from './machine-calls.ts';
+import { askAllMachines, LONGEST_ATTEMPT, PREPARE_COMPACTION } from './machine-calls.ts';
 import { refusalDuringUpgrade } from './upgrade.ts';
 
 const TOMBSTONES_MIN = 1_000_000;
@@ -73,9 +68,10 @@ export class Compactions {
     }
     this.#dueSinceMs ??= nowMs();
     const longest = [...(await askAllMachines(cluster, LONGEST_ATTEMPT, null)).values()];
+    // A joining machine runs nothing, and may lack its links for long.
+    const serving = cluster.machines?.view().machines.filter(({ state }) => state !== 'joining');
     const isCalm =
-      longest.length === machineIdsOf(cluster).length &&
-      longest.every((ms) => ms < COMPACTION_GRACE_MS);
+      longest.length >= (serving?.length ?? 1) && longest.every((ms) => ms < COMPACTION_GRACE_MS);
     if (this.#isClosed || (!isCalm && nowMs() - this.#dueSinceMs < PATIENCE_MS)) return;
     if (!(await this.compact()).ok) this.#notBeforeMs = nowMs() + RETRY_MS;
   }

@@ -76,7 +76,7 @@ export class MachineMetrics implements EngineMeter {
       counter('stormglass_engine_loads_total', 'Records asked of the engine.', this.#loads),
       gauge(
         'stormglass_engine_stall_seconds',
-        'For how long the engine has not acknowledged a beat, a save or a read; 0 in the first seconds.',
+        'For how long the engine has not acknowledged a heartbeat, a save or a read; 0 below 3 s.',
         engineMs / 1_000,
       ),
       gauge(
