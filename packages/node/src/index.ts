@@ -11,6 +11,7 @@ export { lineLog, SILENT_LOG } from './log.ts';
 export { anonymousBytes } from './processes/anonymous-memory.ts';
 export { type Jail, openJail } from './processes/jail.ts';
 export { Lending } from './processes/lending.ts';
+export { acceptInBatches } from './processes/accept-in-batches.ts';
 export { startMemoryTrimmer } from './processes/memory-trimmer.ts';
 export { runProgram } from './processes/run-program.ts';
 export { Supervisor, type SupervisorOptions } from './processes/supervisor.ts';

@@ -6,10 +6,10 @@ import { once } from 'node:events';
 import type { IncomingHttpHeaders, RequestListener, Server } from 'node:http';
 import { isIPv6, Server as TcpServer } from 'node:net';
 import { fail, type Result, succeed } from '@stormglass/core';
+import { acceptInBatches } from '@stormglass/node';
 import { isWildcard } from '../access/network-addresses.ts';
 import { isLoopback } from '../config/config.ts';
 import { ENDPOINT_HEADER } from '../forwarding/destination.ts';
-import { acceptingFirst } from '../http/accept-first.ts';
 import { createServer, KEEP_ALIVE_MS, LISTEN_BACKLOG } from '../http/node-http.ts';
 import { publicOriginOf } from '../http/public-address.ts';
 import { onClientError } from '../plugins/problems.ts';
@@ -47,6 +47,7 @@ export class EndpointsPort implements EndpointsAccess {
   constructor(options: EndpointsPortOptions) {
     this.#options = options;
     this.#publicPort = options.port;
+    void acceptInBatches(this.server);
     this.server.on('clientError', onClientError).on('request', (request, response) => {
       request.headers[ENDPOINT_HEADER] = request.socket.remoteAddress ?? '';
       if (this.#listener === undefined) this.#held.push([request, response]);
@@ -56,7 +57,7 @@ export class EndpointsPort implements EndpointsAccess {
 
   /** Requests wait until this is called. */
   serve(listener: RequestListener): void {
-    this.#listener = acceptingFirst(this.server, listener);
+    this.#listener = listener;
     for (const held of this.#held.splice(0)) listener(...held);
   }
 

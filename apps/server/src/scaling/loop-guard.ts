@@ -48,7 +48,7 @@ export class LoopGuard {
     const nowMs = this.#clock.nowMs();
     const turnMs = nowMs - (this.#turnSinceMs ?? nowMs);
     this.#turnSinceMs = undefined;
-    // A turn without calls says nothing: it may only have accepted a connection.
+    // A turn without calls says nothing.
     if (this.#taken.size === 0) return;
     const share = (this.#queueMs * TURN_SHARE_MAX) / Math.max(1, turnMs);
     if (share < 1 || this.#hasRefused) {

@@ -7,6 +7,7 @@ import { isIPv6, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { Duplex } from 'node:stream';
 import { fileURLToPath } from 'node:url';
+import { acceptInBatches } from '@stormglass/node';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import type { Logger } from 'pino';
 import { CannotStart } from '../config/cannot-start.ts';
@@ -14,7 +15,6 @@ import type { Cluster } from '../cluster/cluster.ts';
 import type { AppDependencies } from '../compose.ts';
 import type { Config } from '../config/config.ts';
 import { historyFileOf, PACKAGES_FOLDER } from '../data/folder-layout.ts';
-import { acceptingFirst } from '../http/accept-first.ts';
 import { createServer, KEEP_ALIVE_MS, LISTEN_BACKLOG } from '../http/node-http.ts';
 import { builderLoaderOf } from '../packages/load-builder.ts';
 import type { SecurityConfig } from '../plugins/security.ts';
@@ -86,6 +86,7 @@ export function listen(config: Config): Promise<Server> {
     // Other upgrade offers, such as HTTP/2 or TLS, get an ordinary answer.
     shouldUpgradeCallback: ({ headers }) => headers.upgrade?.toLowerCase() === 'websocket',
   });
+  void acceptInBatches(server);
   return new Promise((resolve, reject) => {
     server.once('error', (error) => {
       reject(listenFailure(error, config));
@@ -122,10 +123,7 @@ function holdRequests(server: Server, logger: Logger): WaitingRequests {
   server.on('request', hold).on('upgrade', holdUpgrade);
   return {
     passOn: ({ route, upgrade: onUpgrade }) => {
-      server
-        .off('request', hold)
-        .off('upgrade', holdUpgrade)
-        .on('request', acceptingFirst(server, route));
+      server.off('request', hold).off('upgrade', holdUpgrade).on('request', route);
       if (onUpgrade !== undefined) server.on('upgrade', onUpgrade);
       for (const request of requests) route(...request);
       for (const upgrade of upgrades) server.emit('upgrade', ...upgrade);

@@ -52,6 +52,10 @@ export class CallTimer {
     }
   }
 
+  get waitsOutside(): boolean {
+    return this.#awaitedOutside > 0;
+  }
+
   setWaitsForInstance(waits: boolean): void {
     this.#instanceWaitUs = this.instanceWaitUs();
     this.#instanceSinceUs = waits ? this.#clock.nowUs() : undefined;

@@ -22,7 +22,7 @@ const fingerprints: Readonly<Record<number, string>> = {
 };
 
 /** Versions that have since gained optional fields, which a released peer both ignores and may leave out. */
-const extended: Readonly<Record<number, string>> = { 19: '99354dae' };
+const extended: Readonly<Record<number, string>> = { 19: '97484bf6' };
 
 test('the schemas between processes are those of this protocol version', () => {
   const fingerprint = fingerprintOf([wireFrame, threadReport]);

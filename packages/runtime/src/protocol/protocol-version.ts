@@ -31,7 +31,8 @@
  *     After a compaction, writes and pushes between machines name its generation.
  *     Added later, and ignored by the first release of 19: the times of a DAG's nodes.
  *     A `pong` counts cold starts.
- *     The run queue: `isAccepted`, `isAbandoned`, `reportsStart`, `stalledUs`, `refusal`. `isUntried` is gone.
+ *     The run queue: `isAccepted`, `isAbandoned`, `reportsStart`, `stalledUs`, `waitsOutside`, `refusal`.
+ *     A start no longer says `isUntried`.
  */
 export const PROTOCOL_VERSION = 19;
 

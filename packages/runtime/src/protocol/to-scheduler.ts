@@ -125,6 +125,8 @@ const schedulerProgress = z.object({
   finished: z.number(),
   /** The longest that one of the attempt's running calls has been stalled by storage, or for an instance. */
   stalledUs: z.number().optional(),
+  /** One of them sleeps, or waits for a response or a message. */
+  waitsOutside: z.boolean().optional(),
 });
 
 /** Keys that a cache has added and removed since its last report. Only a hint for placement. */

@@ -427,7 +427,7 @@ export class Invocations {
     const { attempt } = invocation;
     const { executor, stalledUs = 0 } = message;
     attempt.stalledUs = Math.max(attempt.stalledUs, stalledUs);
-    if (stalledUs === 0) this.queue.lineOf(invocation).onWaitsOutside(attempt);
+    if (message.waitsOutside === true) this.queue.lineOf(invocation).onWaitsOutside(attempt);
     // The report of its start may have been lost.
     this.#fleet.executor(executor)?.window.acknowledge(attempt);
     this.#watch.onProgress(invocation, message);
