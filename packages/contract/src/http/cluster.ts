@@ -116,7 +116,7 @@ const engineStatus = z.object({
   version: z.string(),
   /** The standbys that a commit may wait for. */
   standbys: z.number(),
-  /** The median duration of the controller's recent saves. */
+  /** The median duration of the answering machine's recent saves. */
   saveMs: z.number(),
 });
 
@@ -131,6 +131,7 @@ export const condition = z.object({
     'engine-unreachable',
     'engine-not-replicated',
     'machine-unreachable',
+    'storage-backlog',
   ]),
   /** The problem and its remedy. */
   detail: z.string(),
