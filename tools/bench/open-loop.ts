@@ -1,5 +1,6 @@
 /**
- * Open-loop load: requests leave at a fixed rate, whatever the answers do, as those of independent users would.
+ * Open-loop load: requests leave at a fixed rate, whatever the answers do, as those of independent users
+ * would.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Pool } from 'undici';

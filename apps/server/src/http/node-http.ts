@@ -18,7 +18,7 @@ export const {
 export const KEEP_ALIVE_MS = 72_000;
 
 /**
- * Connections that the kernel holds until the server accepts them; Linux allows this many by default. One beyond
- * them is tried again by its client only after a second or more.
+ * Connections that the kernel holds until the server accepts them; Linux allows this many by default. One
+ * beyond them is tried again by its client only after a second or more.
  */
 export const LISTEN_BACKLOG = 4_096;

@@ -1,7 +1,7 @@
 /**
- * Node accepts one connection in each turn of its event loop. Under load, new connections would wait in the kernel
- * for many seconds, where no limit sees them, and a health probe would wait behind them all. So on Linux, each
- * connection that Node accepts makes the server take the others that wait, through the C library.
+ * Node accepts one connection in each turn of its event loop. Under load, new connections would wait in the
+ * kernel for many seconds, where no limit sees them, and a health probe would wait behind them all. So on
+ * Linux, each connection that Node accepts makes the server take the others that wait, through the C library.
  */
 import { type Server, Socket } from 'node:net';
 

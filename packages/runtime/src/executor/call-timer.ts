@@ -83,8 +83,8 @@ export class CallTimer {
   }
 
   /**
-   * How long the call has done nothing but wait for storage, in long waits. Many short ones are the function's
-   * own doing, as in a loop of reads.
+   * How long the call has done nothing but wait for storage, in long waits. Many short ones are the
+   * function's own doing, as in a loop of reads.
    */
   stalledUs(): number {
     const stalledUs = this.#stalledUs + this.#stallUntil(this.#clock.nowUs());

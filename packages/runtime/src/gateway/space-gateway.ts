@@ -59,7 +59,9 @@ export interface InvocationRequest {
   readonly timeoutMs?: number | undefined;
   readonly trace: boolean;
   readonly traceparent?: string | undefined;
-  /** No caller waits for the run. The queue never refuses it, and its time-out does not count its wait there. */
+  /**
+   * No caller waits for the run. The queue never refuses it, and its time-out does not count its wait there.
+   */
   readonly isAccepted?: boolean | undefined;
 }
 

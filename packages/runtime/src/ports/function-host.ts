@@ -92,7 +92,10 @@ export interface FunctionCall {
   readonly sliceMs?: number | undefined;
   /** Once this is used up, the call is cut off instead of being started or resumed. */
   readonly cpuBudget?: CpuBudget | undefined;
-  /** A host that runs real code adds the time for which the call keeps the thread, and says when it has no instance. */
+  /**
+   * A host that runs real code adds the time for which the call keeps the thread, and says when it has no
+   * instance.
+   */
   readonly meter?:
     | { computedMs: number; setWaitsForInstance: (waits: boolean) => void }
     | undefined;

@@ -57,7 +57,9 @@ const invoked = z.object({
   /** Present if the last attempt's executors have measured it. `elapsedUs` always includes the commit. */
   time: z.object({ elapsedUs: z.number(), commitUs: z.number(), path: pathTime }).optional(),
   nodeTimes: nodeTimes.optional(),
-  /** What there was no room in, if the failure is `overloaded`. With 0 attempts the request became no run. */
+  /**
+   * The place that had no room, if the failure is `overloaded`. With 0 attempts the request became no run.
+   */
   refusal: z.enum(['queue', 'limit', 'instances']).optional(),
 });
 

@@ -264,7 +264,9 @@ const schedulerInvoke = z.object({
   recordsOnlyWrites: z.boolean().optional(),
   /** The numbers of attempts go on after these, since workers ignore an attempt that has ended. */
   earlier: earlierAttempts.optional(),
-  /** No caller waits for the run. The queue never refuses it, and its time-out does not count its wait there. */
+  /**
+   * No caller waits for the run. The queue never refuses it, and its time-out does not count its wait there.
+   */
   isAccepted: z.boolean().optional(),
   ...invokeOptions,
 });

@@ -1,7 +1,7 @@
 /**
- * What the run queue knows of one function or DAG: its calls that wait, what a call costs, and how many it may
- * begin now. A worker's window bounds only the work that a call does at once. Two more bounds cover what it
- * causes later: requests to storage, and computing after a wait.
+ * The run queue's knowledge of one function or DAG: its calls that wait, what a call costs, and how many it
+ * may begin now. A worker's window bounds only the work that a call does at once. Two more bounds cover what
+ * it causes later: requests to storage, and computing after a wait.
  */
 import type { WorkerId } from '@stormglass/core';
 import { WINDOW_MS } from '../../limits.ts';
@@ -14,7 +14,7 @@ import { RecentCount } from './recent-count.ts';
 
 /** The expected work of a call until one has ended. */
 const WORK_MS_UNKNOWN = 2;
-/** What a call costs its worker outside the function. */
+/** The cost of a call to its worker, outside the function. */
 const OVERHEAD_MS = 0.1;
 /** The expected work follows about this many calls. */
 const WORK_CALLS = 4;
@@ -37,7 +37,7 @@ export interface Share {
 }
 
 export class Line {
-  /** Of the first call. Later calls may have newer plans of the same target. */
+  /** The plan of the first call. Later calls may have newer plans of the same target. */
   readonly plan: Plan;
   readonly isAccepted: boolean;
   readonly share: Share;
@@ -69,8 +69,8 @@ export class Line {
   }
 
   /**
-   * How much of a window the next call takes. A paced call takes little: a worker that is busy with earlier ones
-   * is slow to report its start, and would be idle while it waits.
+   * How much of a window the next call takes. A paced call takes little: a worker that is busy with earlier
+   * ones is slow to report its start, and would be idle while it waits.
    */
   get windowMs(): number {
     return this.isPaced && !this.plan.limits.isLimited

@@ -1,6 +1,6 @@
 /**
- * Counts the events of a sliding span of time, in constant space. It keeps the counts of two fixed periods, and
- * takes the events of the older one to be evenly spread.
+ * Counts the events of a sliding span of time, in constant space. It keeps the counts of two fixed periods,
+ * and takes the events of the older one to be evenly spread.
  */
 export class RecentCount {
   readonly #spanMs: number;

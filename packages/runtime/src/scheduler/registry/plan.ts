@@ -136,7 +136,7 @@ export function makePlan(target: Target, registry: Registry, space?: SpaceId): R
   });
 }
 
-/** What a run needs beside its functions' time, so that a function's own time-out comes first. */
+/** The time that a run gets beside that of its functions, so that a function's own time-out comes first. */
 const TIMEOUT_MARGIN_MS = 5_000;
 
 /** The time in which every function on the longest path can use all of its own `timeoutMs`. */

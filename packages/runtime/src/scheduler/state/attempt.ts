@@ -39,7 +39,10 @@ export interface Attempt {
   /** The time of the nodes that have reported, if their executors measure it. */
   readonly time: PathTime | undefined;
   readonly nodeTimes: NodeTimes | undefined;
-  /** The longest that one of its calls has been stalled by storage or for an instance, by the replies to probes. */
+  /**
+   * The longest that one of its calls has been stalled by storage or for an instance, by the replies to
+   * probes.
+   */
   readonly stalledUs: number;
   /** When its last commit began. */
   readonly committingUs: number | undefined;
