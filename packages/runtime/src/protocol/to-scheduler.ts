@@ -125,6 +125,8 @@ const schedulerProgress = z.object({
   finished: z.number(),
   /** The longest that one of the attempt's running calls has been stalled by storage, or for an instance. */
   stalledUs: z.number().optional(),
+  /** One of them sleeps, or waits for a response or a message. */
+  waitsOutside: z.boolean().optional(),
 });
 
 /** Keys that a cache has added and removed since its last report. Only a hint for placement. */
@@ -262,7 +264,9 @@ const schedulerInvoke = z.object({
   recordsOnlyWrites: z.boolean().optional(),
   /** The numbers of attempts go on after these, since workers ignore an attempt that has ended. */
   earlier: earlierAttempts.optional(),
-  /** No caller waits for the run. The queue never refuses it, and its time-out does not count its wait there. */
+  /**
+   * No caller waits for the run. The queue never refuses it, and its time-out does not count its wait there.
+   */
   isAccepted: z.boolean().optional(),
   ...invokeOptions,
 });
