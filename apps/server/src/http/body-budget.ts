@@ -139,7 +139,8 @@ export class BodyBudget {
   #resumePaused(): void {
     const paused = this.#with('paused');
     const hasRoom = this.#arrivedBytes <= ARRIVED_BYTES_MAX;
-    while (hasRoom || this.#passes.size < PASSES) {
+    const count = hasRoom ? paused.length : PASSES - this.#passes.size;
+    for (let resumed = 0; resumed < count; resumed += 1) {
       // Every other pass goes to the newest, which would otherwise wait until each stalled one is found out.
       const body = hasRoom || this.#passesGiven % 2 === 0 ? paused.shift() : paused.pop();
       if (body === undefined) return;

@@ -599,7 +599,7 @@ export class InvocationService {
     const resumed = await cluster.gateway.idempotency.runOnce<void>(identity, id, {
       run: () => start().then(succeed),
       replay: end,
-      // A repeated request may have come before the queue was loaded. Storage lets one of the two take effect.
+      // A repeated request may have come before the queue was loaded. Storage lets only one take effect.
       join: async (running) => {
         if (running !== id) await start();
       },

@@ -1,5 +1,5 @@
 /**
- * What the system's files say of host names: the addresses in `hosts`, and the search list in `resolv.conf`.
+ * The system's files on host names: the addresses in `hosts`, and the search list in `resolv.conf`.
  * They are read on this thread, since the shared pool may be busy.
  */
 import { readFileSync, statSync } from 'node:fs';

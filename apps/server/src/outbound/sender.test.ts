@@ -241,6 +241,6 @@ test('requests beyond the limit wait, and a host that hangs leaves room for othe
     await expect.poll(() => held).toHaveLength(3);
     for (const answer of held.splice(0)) answer();
   }
-  expect(await Promise.all(waiting)).toMatchObject(Array(6).fill({ status: 200 }));
+  expect(await Promise.all(waiting)).toMatchObject(waiting.map(() => ({ status: 200 })));
   expect(hanging.received).toHaveLength(6);
 });

@@ -76,7 +76,7 @@ export const invocationStatus = z.object({
   /** The name of the trigger that started the run. */
   trigger: z.string().optional(),
   status: z.enum(['running', 'succeeded', 'failed', 'cancelled']),
-  /** Of an accepted run that is `running`: its last fault of the platform, and when the pause after it ends. */
+  /** The last fault of the platform while an accepted run is `running`, and when the pause after it ends. */
   retry: z.object({ at: z.string(), error: problem }).optional(),
   consistency: z.enum(consistencyLevels),
   /** ISO 8601. */

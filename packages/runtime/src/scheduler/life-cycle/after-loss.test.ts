@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { ATTEMPTS_MAX } from '../../limits.ts';
 import { startScheduler } from '../../testkit/scheduler-stage.ts';
 
-/** Sends the invocation as the server does after each fault. Returns the attempts and the failure each time. */
+/** Sends the invocation as the server does after each fault. Returns the attempts and the failures. */
 function loseWorkers(rounds: number, isCrash: boolean) {
   const { scheduler, stage, join, invoke, cancel } = startScheduler(1, 1);
   invoke(MAIN_SPACE, 'defines the DAG');
