@@ -2,7 +2,7 @@
  * Splits the time of one call into computing and the kinds of waiting, for objectives (docs/scaling.md).
  */
 import type { FunctionDefinition } from '@stormglass/core';
-import { STALL_MS } from '../limits.ts';
+import { STORAGE_STALL_MS } from '../limits.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { CloudRequest } from '../ports/function-host.ts';
 import type { NodeTimes } from '../protocol/values/node-times.ts';
@@ -90,7 +90,7 @@ export class CallTimer {
   #stallUntil(nowUs: number): number {
     const waitUs = nowUs - this.#sinceUs;
     const isForStorage = this.#awaited > this.#awaitedOutside;
-    return isForStorage && waitUs >= STALL_MS * 1_000 ? waitUs : 0;
+    return isForStorage && waitUs >= STORAGE_STALL_MS * 1_000 ? waitUs : 0;
   }
 
   /** The path up to the end of this call; `undefined` with a host that measures nothing. */
