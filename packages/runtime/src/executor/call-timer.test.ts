@@ -18,13 +18,13 @@ test.each([
   expect(stage.take('scheduler.failed')).toMatchObject([{ failure: { type } }]);
 });
 
-test('[QUEUE4] a loop of reads that storage answers promptly is to blame for its time-out', () => {
+test.each([10, 250])('[QUEUE4] a loop of reads of %i ms is to blame for its time-out', (readMs) => {
   const stage = new ExecutorStage('w1', 'lww');
   stage.start();
   const [call] = stage.calls;
-  for (let read = 0; read < 100; read += 1) {
+  for (let read = 0; read < 1_000 / readMs; read += 1) {
     call.request(GET, () => {});
-    stage.advance(10);
+    stage.advance(readMs);
     const [{ request, session }] = stage.take('cache.get');
     stage.executor.receive({ type: 'cache.get-result', request, session, found: ['absent'] });
   }

@@ -36,7 +36,7 @@ export class CallTimer {
   readonly #waitedUs = { reading: 0, storing: 0, outside: 0 };
   #awaited = 0;
   #awaitedOutside = 0;
-  #stalledUs = 0;
+  #longestStallUs = 0;
   #instanceWaitUs = 0;
   #instanceSinceUs: number | undefined;
   #sinceUs = 0;
@@ -72,18 +72,18 @@ export class CallTimer {
   end(wait: Wait): void {
     const nowUs = this.#clock.nowUs();
     this.#waitedUs[wait] += nowUs - this.#sinceUs;
-    this.#stalledUs += this.#stallUntil(nowUs);
+    this.#longestStallUs = Math.max(this.#longestStallUs, this.#stallUntil(nowUs));
     this.#sinceUs = nowUs;
     this.#awaited -= 1;
     if (wait === 'outside') this.#awaitedOutside -= 1;
   }
 
   /**
-   * How long the call has done nothing but wait for storage, in long waits. Many short ones are the function's
-   * own doing, as in a loop of reads.
+   * The longest that the call has done nothing but wait for storage. Waits do not add up, or a loop of slow
+   * flushes would be excused each time, and an accepted run of it would never end.
    */
   stalledUs(): number {
-    const stalledUs = this.#stalledUs + this.#stallUntil(this.#clock.nowUs());
+    const stalledUs = Math.max(this.#longestStallUs, this.#stallUntil(this.#clock.nowUs()));
     return Math.max(0, stalledUs - this.computedMs * 1_000);
   }
 
