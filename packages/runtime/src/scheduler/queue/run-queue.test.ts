@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest';
+import { MAIN_RUN_LIMITS } from '../../limits.ts';
+import { RoleStage } from '../../testkit/role-stage.ts';
+import { RunQueue } from './run-queue.ts';
+
+// A real clock goes on between the refusal of a call and the setting of the queue's timer.
+test.each(['arrives', 'is tried again'])(
+  '[QUEUE3] a paced call begins if its turn comes just after it %s',
+  (moment) => {
+    const stage = new RoleStage();
+    const nowMs = () => stage.ports.clock.nowUs() / 1_000;
+    const plan = { label: 'f', limits: MAIN_RUN_LIMITS };
+    const call = { plan, request: {}, workers: [], waitingSinceUs: stage.ports.clock.nowUs() };
+    let hasRoom = false;
+    const queue = new RunQueue({
+      ports: stage.ports,
+      queueMs: 1_000,
+      hasRoom: () => hasRoom,
+      rankOf: () => 0,
+      mayOvertake: () => false,
+      begin: () => (line.paced(nowMs()).size > 0 ? stage.advance(100) : queue.delete(call)),
+    });
+    const line = queue.lineOf(call);
+    const pace = () => {
+      line.onResult([45_000, 0, 0, 10_000, 45_000, 'f', 45_000], false);
+      const schedule = new Map([['f', { worker: 'w1', executor: 'w1/e1' }]]);
+      line.onBegun({}, { schedule, placedUs: stage.ports.clock.nowUs() });
+    };
+    if (moment === 'arrives') {
+      pace();
+      stage.advance(100);
+    }
+    queue.add(call);
+    hasRoom = true;
+    if (moment === 'is tried again') {
+      pace();
+      queue.dispatch();
+    }
+    stage.advance(1_000);
+    expect(queue.size).toBe(0);
+  },
+);
