@@ -68,7 +68,7 @@ import { failureOfLastAttempt, remainderWithout, sendLost } from './after-loss.t
 import { Answers } from './answers.ts';
 import { AttemptWatch } from './attempt-watch.ts';
 import { Dispatcher } from './dispatcher.ts';
-import { type Circumstances, platformFailureOf, timeoutDetail } from './late-runs.ts';
+import { type Circumstances, givenEffects, platformFailureOf, timeoutDetail } from './late-runs.ts';
 import { RetiredVersions } from './retired-versions.ts';
 import { SpaceTurns } from './space-turns.ts';
 
@@ -718,8 +718,8 @@ export class Invocations {
       this.#repeat(invocation, failure.detail);
       return;
     }
-    const cause =
-      (failure.type === 'timeout' && platformFailureOf(invocation, this.#circumstances)) || failure;
+    const excuse = failure.type === 'timeout' && platformFailureOf(invocation, this.#circumstances);
+    const cause = givenEffects(invocation, excuse || failure);
     this.#placer.shares.onOutcome(invocation, cause);
     this.#stop(invocation, []);
     this.#answerFailure(invocation, cause);

@@ -40,7 +40,7 @@ export function platformFailureOf(
 ): Failure | undefined {
   const { attempt, request, plan, startedUs, timeoutMs, wasCutOff } = invocation;
   if (attempt.state.status === 'waiting')
-    return forWantOfWorkers(invocation, `No worker was free for it within ${timeoutMs} ms.`);
+    return overloaded(request, `No worker was free for it within ${timeoutMs} ms.`);
   // The queue has cost an accepted invocation no time, and nor has an outage while it was there.
   const freeUs = request.isAccepted === true ? invocation.waitedUs : 0;
   if (hadOutageSince?.(startedUs + freeUs) === true) return IN_OUTAGE;
@@ -52,7 +52,7 @@ export function platformFailureOf(
   const share = wasCutOff || history.isUntried(plan) ? 1 / 2 : 1 / 10;
   if (waitedUs > share * timeoutMs * 1_000) {
     const waited = `It waited ${Math.round(waitedUs / 1_000)} of its ${timeoutMs} ms for a worker.`;
-    return forWantOfWorkers(invocation, waited);
+    return overloaded(request, waited);
   }
   return waitedUs + attempt.stalledUs > (timeoutMs * 1_000) / 2 ? STALLED : undefined;
 }
@@ -68,11 +68,9 @@ function heldUpUs({ id, attempt }: Invocation, fleet: Fleet, nowUs: number): num
   return nowUs - Math.max(placement.placedUs, Math.min(...sinceUs));
 }
 
-/** `overloaded` promises that the call has had no effect. */
-function forWantOfWorkers({ request, hasHadEffects }: Invocation, cause: string): Failure {
-  const failure = overloaded(request, cause);
-  return hasHadEffects ? { ...failure, type: 'unavailable' } : failure;
-}
+/** `overloaded` promises that the call has had no effect, whether it lacked a worker or an instance. */
+export const givenEffects = ({ hasHadEffects }: Invocation, failure: Failure): Failure =>
+  hasHadEffects && failure.type === 'overloaded' ? { ...failure, type: 'unavailable' } : failure;
 
 /** Says what the invocation was waiting for at its deadline. */
 export function timeoutDetail(invocation: Invocation): string {

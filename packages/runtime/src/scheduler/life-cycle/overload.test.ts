@@ -185,6 +185,19 @@ test('[QUEUE4] a call that has stood behind another one on the only worker is no
   });
 });
 
+test.each([
+  [false, 'overloaded'],
+  [true, 'unavailable'],
+])('[QUEUE4] a run that finds no instance, with effects before: %s, ends as %s', (sends, type) => {
+  const load = new LoadStage({ f: { computeMs: 1, sleepMs: 2_000 } });
+  const call = { invocation: load.call('f'), attempt: 1, node: 'f' };
+  if (sends) load.scene.askToSend(call.invocation, 1, 'f');
+  const failure = { type: 'overloaded', detail: 'All instances stayed busy.', node: 'f' };
+  load.scene.scheduler.receive({ type: 'scheduler.failed', ...call, failure, participants: [] });
+  load.drain();
+  expect(failures(load.answers)).toEqual([type]);
+});
+
 test('[QUEUE5] a call whose caller has hung up is dropped, unless it has begun', () => {
   const load = new LoadStage({ busy: { computeMs: 20 } }, { workers: 1, workersMax: 1 });
   load.call('busy');
