@@ -43,8 +43,7 @@ function hasOnlyUnknownValues(schema: Schema<unknown>, body: unknown): boolean {
 export function parseWithUnknownValues<T>(schema: Schema<T>, body: unknown): Parsed<T> {
   const parsed = schema.safeParse(body);
   if (parsed.success || !hasOnlyUnknownValues(schema, body)) return parsed;
-  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- a type cannot list the values of later
-  // versions
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- no type lists later values
   return { success: true, data: body as T };
 }
 
