@@ -33,7 +33,7 @@ const FLAGS = [
 
 /** A dependency from git is built by its scripts. Older releases of npm know only the second setting. */
 const NO_GIT = { npm_config_allow_git: 'none', npm_config_git: 'false' };
-const SERVER_SECRETS = new Set(['STORMGLASS_TOKEN', 'SECRETS_KEY', 'ENGINE']);
+const SERVER_SECRETS = new Set(['STORMGLASS_TOKEN', 'SECRETS_KEY', 'ENGINE', 'PGPASSWORD']);
 
 const environmentOfNpm = (): NodeJS.ProcessEnv => ({
   ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !SERVER_SECRETS.has(name))),
