@@ -15,14 +15,17 @@ const entryShape = new RegExp(`^${FIELD}:(\\d+|\\*):${FIELD}:${FIELD}:(.*)$`, 'u
 
 const unescaped = (field: string): string => field.replaceAll(/\\(?<escaped>.)/gu, '$<escaped>');
 
-/** A file of one line that is no entry of libpq's holds the password alone, as stores of secrets write it. */
-function passwordIn(text: string, login: Login): string | undefined {
+/**
+ * A named file of one line that is no entry of libpq's holds the password alone, as stores of secrets write
+ * it. In `~/.pgpass` such a line is a comment, or a mistyped entry with another server's password.
+ */
+function passwordIn(text: string, login: Login, isNamed: boolean): string | undefined {
   const lines = text
     .replace(/^\uFEFF/u, '')
     .split(/\r?\n/u)
     .filter(Boolean);
   const entries = lines.map((line) => entryShape.exec(line)?.slice(1));
-  if (entries.length === 1 && entries[0] === undefined) return lines[0];
+  if (isNamed && entries.length === 1 && entries[0] === undefined) return lines[0];
   const password = entries.find(
     (entry) => entry && login.every((part, at) => ['*', part].includes(unescaped(entry[at] ?? ''))),
   )?.[login.length];
@@ -46,7 +49,8 @@ export function passwordOf(
 ): string | undefined {
   const password = given.password || environment['PGPASSWORD'];
   if (password) return password;
+  const named = given.passfile || environment['PGPASSFILE'];
+  if (named) return passwordIn(textOf(named), login, true);
   const usual = join(homedir(), '.pgpass');
-  const path = given.passfile || environment['PGPASSFILE'] || (existsSync(usual) && usual);
-  return path === false ? undefined : passwordIn(textOf(path), login);
+  return existsSync(usual) ? passwordIn(textOf(usual), login, false) : undefined;
 }

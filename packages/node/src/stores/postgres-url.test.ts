@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { EngineRefused } from './engine-refused.ts';
 import { parsePostgresUrl } from './postgres-url.ts';
 
@@ -58,6 +58,21 @@ test("a password file has libpq's entries or the password alone, and is read eac
   expect(hosts.map(password)).toEqual(['with:colon', 'any']);
   writeFileSync(path, 'only:this\n');
   expect(hosts.map(password)).toEqual(['only:this', 'only:this']);
+});
+
+test('of ~/.pgpass only an entry for this server is a password', () => {
+  const home = mkdtempSync(join(tmpdir(), 'stormglass-home-'));
+  for (const name of ['HOME', 'USERPROFILE']) vi.stubEnv(name, home);
+  onTestFinished(() => {
+    vi.unstubAllEnvs();
+    rmSync(home, { recursive: true });
+  });
+  const { password, hosts } = parsePostgresUrl('postgres://u@a/x', {});
+  const found = ['other:x:u:no-port', 'a:*:x:u:ours'].map((line) => {
+    writeFileSync(join(home, '.pgpass'), line);
+    return password(hosts[0]);
+  });
+  expect(found).toEqual([undefined, 'ours']);
 });
 
 test.each([
