@@ -146,9 +146,12 @@ export class RunQueue {
     const { hasRoom, rankOf } = this.#options;
     this.#isPassDue = false;
     if (!hasRoom()) return;
-    const turns = this.lines().map(({ line, first }) => ({ line, rank: rankOf(first) }));
-    const sort = (): unknown =>
-      turns.sort((a, b) => a.line.share.usedMs - b.line.share.usedMs || a.rank - b.rank);
+    let turns = this.lines().map(({ line, first }) => ({ line, rank: rankOf(first) }));
+    const sort = (): void => {
+      turns = turns.toSorted(
+        (a, b) => a.line.share.usedMs - b.line.share.usedMs || a.rank - b.rank,
+      );
+    };
     sort();
     for (let [turn] = turns; turn !== undefined && hasRoom(); [turn] = turns) {
       const { line } = turn;
