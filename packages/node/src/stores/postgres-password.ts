@@ -15,6 +15,10 @@ const entryShape = new RegExp(`^${FIELD}:(\\d+|\\*):${FIELD}:${FIELD}:(.*)$`, 'u
 
 const unescaped = (field: string): string => field.replaceAll(/\\(?<escaped>.)/gu, '$<escaped>');
 
+/** `localhost` also stands for the folder of a socket. */
+const matches = (field: string, part: string): boolean =>
+  field === '*' || field === part || (field === 'localhost' && part.startsWith('/'));
+
 /**
  * A named file of one line that is no entry of libpq's holds the password alone, as stores of secrets write
  * it. In `~/.pgpass` such a line is a comment, or a mistyped entry with another server's password.
@@ -27,7 +31,7 @@ function passwordIn(text: string, login: Login, isNamed: boolean): string | unde
   const entries = lines.map((line) => entryShape.exec(line)?.slice(1));
   if (isNamed && entries.length === 1 && entries[0] === undefined) return lines[0];
   const password = entries.find(
-    (entry) => entry && login.every((part, at) => ['*', part].includes(unescaped(entry[at] ?? ''))),
+    (entry) => entry && login.every((part, at) => matches(unescaped(entry[at] ?? ''), part)),
   )?.[login.length];
   return password && unescaped(password);
 }

@@ -59,7 +59,7 @@ export const CREATE_SCHEMA = `
 export const TUNE_VACUUM = `
   DO $$ DECLARE one regclass; BEGIN
     FOR one IN SELECT oid FROM pg_class
-      WHERE oid IN ('sg_cluster'::regclass, 'sg_machines'::regclass, 'sg_stores'::regclass, 'sg_records'::regclass)
+      WHERE oid = ANY ('{sg_cluster,sg_machines,sg_stores,sg_records}'::regclass[])
         AND coalesce(reloptions::text, '') NOT LIKE '%vacuum%' ORDER BY oid
     LOOP
       EXECUTE format('ALTER TABLE %s SET (autovacuum_vacuum_scale_factor = 0.02, vacuum_truncate = false,

@@ -56,6 +56,11 @@ test("a password file has libpq's entries or the password alone, and is read eac
   expect(() => password(hosts[0])).toThrow(`${path} cannot be read`);
   writeFileSync(path, '# ours\r\na:*:x:other:no\r\na:5432:*:u:with\\:colon\r\n*:*:*:*:any\r\n');
   expect(hosts.map(password)).toEqual(['with:colon', 'any']);
+  writeFileSync(path, '/run/a:5432:x:u:own\nlocalhost:5432:x:u:local\n');
+  expect(['/run/a', '/run/b'].map((host) => password({ host, port: 5432 }))).toEqual([
+    'own',
+    'local',
+  ]);
   writeFileSync(path, 'only:this\n');
   expect(hosts.map(password)).toEqual(['only:this', 'only:this']);
 });

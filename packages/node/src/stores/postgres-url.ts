@@ -207,16 +207,8 @@ export function parsePostgresUrl(url: string, environment = process.env): Postgr
     hosts,
     user,
     database,
-    password: ({ host, port }) => {
-      // In a password file, `localhost` also stands for the sockets.
-      const login = [
-        isSocket({ host }) ? 'localhost' : host,
-        String(port),
-        database,
-        user,
-      ] as const;
-      return passwordOf(login, given, environment);
-    },
+    password: ({ host, port }) =>
+      passwordOf([host, String(port), database, user], given, environment),
     transports: () => transports,
     applicationName: parameters.get('application_name') ?? 'stormglass',
     options: parameters.get('options'),
