@@ -24,6 +24,7 @@ import type { CommitRecords } from './commit-records.ts';
 import { Commit, type CommitPart } from './commit.ts';
 import type { OpenWork } from './open-work.ts';
 import type { CommitRecord } from './records/commit-record.ts';
+import { Refusals } from './refusals.ts';
 import {
   ELSEWHERE,
   type Merge,
@@ -62,8 +63,6 @@ export interface CommitCoordinatorOptions {
 
 type OnResult = (failure: Failure | undefined) => void;
 
-/** Enough to remember a refusal for as long as a duplicate of its request can be in transit. */
-const REFUSALS_MAX = 1_000;
 const COMMITTED_MAX = 1_000;
 
 const requestOf = ({ id }: Commit, from: Address, request: number): string =>
@@ -73,8 +72,8 @@ export class CommitCoordinator {
   readonly #options: CommitCoordinatorOptions;
   readonly #requests: Requests<Failure | undefined>;
   readonly #inFlight = new InFlightMap<string, Commit>();
-  /** Refusals by commit id. A duplicate gets the same refusal, even if its cause has gone. */
-  readonly #refused = new Map<string, Failure>();
+  /** By commit id. */
+  readonly #refused = new Refusals();
   /** Recent commits. A commit that follows an evicted one is ignored until a retry no longer names it. */
   readonly #committed = new RecentSet(COMMITTED_MAX);
   /**
@@ -110,7 +109,7 @@ export class CommitCoordinator {
       new Commit({ record, trace, idempotentResult, conditions, ownerOf, writesPerPartMax, work });
     commit.requesters.set(message.from, message.request);
     if (known !== undefined) return;
-    const refused = this.#refused.get(commit.id);
+    const refused = this.#refused.of(commit.id);
     if (
       refused !== undefined ||
       this.#answered.has(requestOf(commit, message.from, message.request))
@@ -236,7 +235,7 @@ export class CommitCoordinator {
       commit.parts.every(({ owner }) => owner === id);
     if (isAllHere) {
       const records = encoded === undefined ? [] : [encoded.entry];
-      const isVoid = follows && (() => follows.some((one) => this.#refused.has(one)));
+      const isVoid = follows && (() => follows.some((one) => this.#refused.of(one) !== undefined));
       mergeHere({ records, isVoid, ...commit.mergeOf() }, (_, failure) => {
         if (failure === ELSEWHERE) {
           this.#reroute(commit);
@@ -407,15 +406,6 @@ export class CommitCoordinator {
     this.#requests.send(storageAddress(owner), message, onResult, { retryMs: REQUEST_RETRY_MS });
   }
 
-  #noteRefusal(id: string, failure: Failure): void {
-    this.#refused.set(id, failure);
-    if (this.#refused.size <= REFUSALS_MAX) return;
-    for (const oldest of this.#refused.keys()) {
-      this.#refused.delete(oldest);
-      return;
-    }
-  }
-
   #reply(commit: Commit, failure?: Failure, earlier?: InvocationAnswer): void {
     const { ports, address, incarnation: term } = this.#options;
     for (const [from, request] of commit.requesters) {
@@ -429,7 +419,7 @@ export class CommitCoordinator {
     this.#inFlight.delete(commit.id);
     this.#options.onSettled(commit.record.writes);
     if (failure === undefined) this.#committed.add(commit.id);
-    else this.#noteRefusal(commit.id, failure);
+    else this.#refused.note(commit.id, failure);
     // An idempotency record answers the retries of its commit.
     if (failure === undefined && commit.idempotentResult === undefined) {
       for (const [from, request] of commit.requesters)

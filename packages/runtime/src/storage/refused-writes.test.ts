@@ -80,6 +80,7 @@ async function start(disks = { a: makeDisk(), b: makeDisk() }) {
     disks,
     stage,
     client,
+    nodes,
     commit: (writes: Record<string, Capsule>) => {
       request += 1;
       nodes[0]!.receive({
@@ -152,6 +153,42 @@ test.each([
   expect(await (await start(disks)).keys()).toEqual([]);
   commit({ a: map('w', '1'), b: map('w', '1') });
   expect(await answers()).toEqual(['made']);
+});
+
+test('[STO16] a late copy of a refused put is refused too, although there is room by then', async () => {
+  const { disks, nodes, answers, keys } = await start();
+  const put = { type: 'storage.merge', request: 1, from: 'test', keyspace: 'user', trace: false };
+  disks.a.hasRoom = false;
+  nodes[0]!.receive({ ...put, writes: [['a', sibling('api', '1')]] });
+  expect(await answers()).toEqual(['storage-full']);
+  disks.a.hasRoom = true;
+  nodes[0]!.receive({ ...put, writes: [['a', sibling('api', '1')]] });
+  expect([await answers(), await keys()]).toEqual([['storage-full'], []]);
+});
+
+test('a copy of a conditional put does not overtake the refusal of its original', async () => {
+  const { disks, nodes, commit, answers, client } = await start();
+  const put = {
+    type: 'storage.merge',
+    request: 9,
+    from: 'test',
+    keyspace: 'user',
+    writes: [['a', sibling('api', '1')]],
+    conditions: new Map([['a', { ifMatch: '*' }]]),
+    trace: false,
+  };
+  const flush = disks.a.holdFlush();
+  commit({ another: set('first') });
+  await turn();
+  nodes[0]!.receive(put);
+  await turn();
+  commit({ a: sibling('other', '2') });
+  await turn();
+  nodes[0]!.receive(put);
+  await turn();
+  flush();
+  expect(await answers()).toEqual(['made', 'made', 'version-conflict']);
+  expect((await client.get('a')).writes).toHaveLength(1);
 });
 
 test('[STO16] a recorded commit waits for room, and keeps its promise meanwhile', async () => {
