@@ -73,6 +73,9 @@ test('[SIM3] a scan leaves out a key only if a delete or an expiry may be its la
   ];
   expect(alarmsIn([puts(1, two), deleting(3), scans(2)])).toEqual([]);
   expect(alarmsIn([puts(1, two), deleting(1), scans(2)])).toEqual(['stale-get']);
+  const overtaken = puts(1, two, { version: { lww: 3 } });
+  expect(alarmsIn([deleting(3), overtaken, scans(2)])).toEqual([]);
+  expect(alarmsIn([deleting(1), overtaken, scans(2)])).toEqual(['stale-get']);
   expect(alarmsIn([commits('i', dotted('"x"', 'a 1', {}, { expiresAtMs: 5 })), scans(1)])).toEqual(
     [],
   );

@@ -22,7 +22,8 @@ interface Told {
   /** The place in the history from which it binds. */
   readonly index: number;
   readonly version: VectorClock;
-  readonly isLasting: boolean;
+  /** The version of the write itself, if that has a value which does not expire. */
+  readonly lasting: VectorClock | undefined;
   /** Begins a sentence, such as "c1-2 had committed". */
   readonly by: string;
 }
@@ -67,7 +68,9 @@ export class KeyGeneration {
   }
 
   tell(index: number, by: string, capsule: Capsule, version = versionOf(capsule)): void {
-    this.#told.push({ index, version, isLasting: isLasting(capsule), by });
+    // The answer to a put may name a later version, and that may be a delete's.
+    const lasting = isLasting(capsule) ? versionOf(capsule) : undefined;
+    this.#told.push({ index, version, lasting, by });
   }
 
   /** During a compaction a node serves a value in its former form, until that node has started anew. */
@@ -90,9 +93,9 @@ export class KeyGeneration {
 
   /** A scan may leave the key out only if a delete or an expiry can have come after all that was told. */
   whyListed(since: number): string | undefined {
-    const lasting = this.#told.filter((one) => one.index < since && one.isLasting);
+    const lasting = this.#told.filter((one) => one.index < since && one.lasting !== undefined);
     const mayBeRemoved = this.#removals.some((removal) =>
-      lasting.every(({ version }) => !covers(version, removal)),
+      lasting.every((one) => !covers(one.lasting ?? one.version, removal)),
     );
     return mayBeRemoved ? undefined : reasonOf(lasting.at(-1));
   }
