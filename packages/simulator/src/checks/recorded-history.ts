@@ -189,12 +189,12 @@ function recordStart(
  */
 function hidesNothing(
   own: readonly WriteResultEntry[],
-  shown: readonly string[],
+  values: readonly string[],
   names: ReadonlyMap<WriteResultEntry, string>,
 ): boolean {
   const deciding = decidingWrite(own);
   if (deciding === undefined || deciding.capsule.kind === 'register') return false;
-  return !shown.includes(names.get(deciding) ?? '');
+  return !values.includes(names.get(deciding) ?? '');
 }
 
 /** The names of the writes of abandoned attempts, except those that were flushed. */

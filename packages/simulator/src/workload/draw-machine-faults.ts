@@ -144,7 +144,7 @@ export function drawStrandedCommits(
     peers: [hostAt(1)],
     durationMs: 2.2 * leaseMs,
   } as const;
-  const death = { kind: 'crash', isSilent: false, restartAfterMs: 1.3 * leaseMs } as const;
+  const death = { kind: 'crash', isSilent: false, restartAfterMs: 1.1 * leaseMs } as const;
   return [
     { id: 'stranding partition', host: hostAt(0), atMs: 0, ...link },
     {
