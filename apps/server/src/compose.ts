@@ -21,6 +21,7 @@ import { addEndpoint, type Endpoint } from './http/endpoint.ts';
 import { LessonStore } from './lessons/lesson-store.ts';
 import { Solutions } from './lessons/solutions.ts';
 import { addLiveStream } from './live/socket.ts';
+import type { AnswerCounts } from './metrics/answer-counts.ts';
 import { Metrics } from './metrics/metrics.ts';
 import { Compactions } from './cluster/compactions.ts';
 import { connectOutbound } from './outbound/connect-outbound.ts';
@@ -109,6 +110,8 @@ export interface AppDependencies {
   readonly scalingClock?: ScalingClock | undefined;
   /** Given if the caller lets it count the events; see {@link countEvents}. */
   readonly metrics?: Metrics;
+  /** The answers of the caller's ports, for an app that makes its own metrics. */
+  readonly answers?: AnswerCounts;
 }
 
 const after = (delayMs: number, wake: () => void): (() => void) => {
@@ -136,7 +139,7 @@ export const countEvents = ({ router }: Cluster, metrics: Metrics, logger: Logge
 /** Creates the services behind the routes, and subscribes the metrics to the events. */
 function makeContext(dependencies: AppDependencies, endpoints: EndpointsAccess) {
   const { cluster, analyzeFunction, loadBuilder, logger, security, history } = dependencies;
-  const { metrics = new Metrics(), nowMs = () => Date.now() } = dependencies;
+  const { metrics = new Metrics(dependencies.answers), nowMs = () => Date.now() } = dependencies;
   const onBug = (err: unknown): void => {
     logger.error({ err }, 'bug');
   };
@@ -301,13 +304,29 @@ function watchTombstones(
   return compactions;
 }
 
+async function startTraceExport(
+  { cluster, spaces }: ServerContext,
+  telemetry: TelemetrySettings,
+  logger: Logger,
+) {
+  const { exportTraces } = await import('./telemetry/export-traces.ts');
+  return exportTraces(telemetry, cluster, logger, (space, invocation) => {
+    const services = spaces.findById(space)?.openedServices;
+    const trigger = services?.invocations.find(invocation)?.trigger;
+    return trigger !== undefined && services?.triggers.get(trigger)?.schedule !== undefined;
+  });
+}
+
 export async function buildApp(dependencies: AppDependencies): Promise<FastifyInstance> {
   const { app, codec, addLastRoutes } = makeApp(dependencies);
   const { context, close } = makeContext(
     dependencies,
     dependencies.endpoints ?? ownEndpointsPort(app),
   );
+  const { telemetry, logger } = dependencies;
+  const traces = telemetry && (await startTraceExport(context, telemetry, logger));
   addEndpointsApp(app, {
+    tracing: traces?.tracing,
     spaces: { main: context.spaces.main.services, find: (name) => context.spaces.find(name) },
     codec,
     token: dependencies.security.token,
@@ -319,7 +338,7 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
     settingsOf: (space) => outboundSettingsOf(context.spaces, space),
     onBug: (err) => dependencies.logger.error({ err }, 'bug'),
   });
-  connectOutbound(context.cluster, outbound);
+  connectOutbound(context.cluster, outbound, traces?.tracing?.traceparentOf);
   app.addHook('onClose', async () => {
     context.cluster.client.outbound.close();
     await Promise.all([context.spaces.close(), context.lessons.close(), context.solutions.close()]);
@@ -327,13 +346,7 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
     context.cipher.close();
     close?.();
   });
-  if (dependencies.telemetry !== undefined) {
-    const { exportTraces } = await import('./telemetry/export-traces.ts');
-    app.addHook(
-      'onClose',
-      exportTraces(dependencies.telemetry, context.cluster, dependencies.logger),
-    );
-  }
+  if (traces !== undefined) app.addHook('onClose', traces.close);
   const autoscaler = addAutoscaler(app, context, dependencies);
   const { signIns } = context;
   await Promise.all([

@@ -7,6 +7,7 @@ import { isIPv6, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { Duplex } from 'node:stream';
 import { fileURLToPath } from 'node:url';
+import { acceptInBatches } from '@stormglass/node';
 import { ENGINE_STORE_TIMEOUT_MS } from '@stormglass/runtime';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import type { Logger } from 'pino';
@@ -15,8 +16,8 @@ import type { Cluster } from '../cluster/cluster.ts';
 import type { AppDependencies } from '../compose.ts';
 import type { Config } from '../config/config.ts';
 import { historyFileOf, PACKAGES_FOLDER } from '../data/folder-layout.ts';
-import { acceptingFirst } from '../http/accept-first.ts';
 import { createServer, KEEP_ALIVE_MS, LISTEN_BACKLOG } from '../http/node-http.ts';
+import { AnswerCounts } from '../metrics/answer-counts.ts';
 import { builderLoaderOf } from '../packages/load-builder.ts';
 import type { SecurityConfig } from '../plugins/security.ts';
 import type { EarlyAnswer } from './starting-answers.ts';
@@ -90,6 +91,7 @@ export function listen(config: Config): Promise<Server> {
     // Other upgrade offers, such as HTTP/2 or TLS, get an ordinary answer.
     shouldUpgradeCallback: ({ headers }) => headers.upgrade?.toLowerCase() === 'websocket',
   });
+  void acceptInBatches(server);
   return new Promise((resolve, reject) => {
     server.once('error', (error) => {
       reject(listenFailure(error, config));
@@ -137,10 +139,7 @@ function holdRequests(server: Server, logger: Logger, answer?: EarlyAnswer): Wai
   server.on('request', hold).on('upgrade', holdUpgrade);
   return {
     passOn: ({ route, upgrade: onUpgrade }) => {
-      server
-        .off('request', hold)
-        .off('upgrade', holdUpgrade)
-        .on('request', acceptingFirst(server, route));
+      server.off('request', hold).off('upgrade', holdUpgrade).on('request', route);
       if (onUpgrade !== undefined) server.on('upgrade', onUpgrade);
       clearInterval(looking);
       for (const request of requests.keys()) route(...request);
@@ -190,6 +189,7 @@ export function appSettingsOf(
     loadBuilder: builderLoaderOf({
       folder: join(config.dataDir, PACKAGES_FOLDER),
       isOffline: config.arePackagesOffline,
+      isJailRequired: config.isJailRequired,
     }),
     security: config,
     workers: config.workers,
@@ -205,13 +205,15 @@ export function appSettingsOf(
 /** Throws {@link CannotListen} if the address cannot be bound; nothing else has started then. */
 export async function serve(
   { config, logger }: ServeOptions,
-  start: (server: Server) => Promise<Service>,
+  start: (server: Server, answers: AnswerCounts) => Promise<Service>,
   answerEarly?: EarlyAnswer,
 ): Promise<RunningServer> {
   const server = await listen(config);
+  const answers = new AnswerCounts();
+  answers.watchApi(server);
   const held = holdRequests(server, logger, answerEarly);
   try {
-    const service = await start(server);
+    const service = await start(server, answers);
     held.passOn(service);
     return {
       url: urlOf(server, config.host),

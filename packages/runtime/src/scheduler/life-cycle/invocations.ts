@@ -68,7 +68,7 @@ import { failureOfLastAttempt, remainderWithout, sendLost } from './after-loss.t
 import { Answers } from './answers.ts';
 import { AttemptWatch } from './attempt-watch.ts';
 import { Dispatcher } from './dispatcher.ts';
-import { type Circumstances, platformFailureOf, timeoutDetail } from './late-runs.ts';
+import { type Circumstances, givenEffects, platformFailureOf, timeoutDetail } from './late-runs.ts';
 import { RetiredVersions } from './retired-versions.ts';
 import { SpaceTurns } from './space-turns.ts';
 
@@ -430,7 +430,7 @@ export class Invocations {
     const { attempt } = invocation;
     const { executor, stalledUs = 0 } = message;
     attempt.stalledUs = Math.max(attempt.stalledUs, stalledUs);
-    if (stalledUs === 0) this.queue.lineOf(invocation).onWaitsOutside(attempt);
+    if (message.waitsOutside === true) this.queue.lineOf(invocation).onWaitsOutside(attempt);
     // The report of its start may have been lost.
     this.#fleet.executor(executor)?.window.acknowledge(attempt);
     this.#watch.onProgress(invocation, message);
@@ -718,8 +718,8 @@ export class Invocations {
       this.#repeat(invocation, failure.detail);
       return;
     }
-    const cause =
-      (failure.type === 'timeout' && platformFailureOf(invocation, this.#circumstances)) || failure;
+    const excuse = failure.type === 'timeout' && platformFailureOf(invocation, this.#circumstances);
+    const cause = givenEffects(invocation, excuse || failure);
     this.#placer.shares.onOutcome(invocation, cause);
     this.#stop(invocation, []);
     this.#answerFailure(invocation, cause);
