@@ -114,7 +114,9 @@ test('a machine with bad settings is refused with the remedy, and the cluster go
         status: 503,
         body: { conditions: [{ type: 'machine-unreachable' }] },
       });
-      expect((await cluster.roaming().putFunction('meanwhile', '() => 1')).status).toBe(201);
+      expect(
+        (await cluster.roaming().putFunction('meanwhile', 'export default () => 1')).status,
+      ).toBe(201);
       await machine.stop();
       await ended;
     } finally {

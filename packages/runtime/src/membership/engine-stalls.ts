@@ -5,8 +5,8 @@ import { STALL_MS } from '../limits.ts';
 import type { EngineFailure } from '../ports/engine.ts';
 import type { HeldStore } from './held-store.ts';
 
-/** One failure can be a slow moment, after which the next try has a longer deadline. */
-const UNREACHED_TRIES_MIN = 2;
+/** One try without an answer can be a slow moment, so the next one gets until this time. */
+const UNREACHED_MS = 6_000;
 
 /** The save or read that has been overdue for longest. */
 export interface Stall {
@@ -24,8 +24,6 @@ interface Wait {
   readonly store: HeldStore;
   readonly sinceMs: number;
   failure: EngineFailure | undefined;
-  /** The last tries in a row that the engine has not answered. */
-  unreached: number;
 }
 
 export class EngineStalls {
@@ -44,14 +42,12 @@ export class EngineStalls {
   onSent(work: object, kind: Stall['kind'], store: HeldStore, allowedMs = 0): void {
     if (this.#waits.has(work)) return;
     const sinceMs = this.#nowMs() + allowedMs;
-    this.#waits.set(work, { kind, store, sinceMs, failure: undefined, unreached: 0 });
+    this.#waits.set(work, { kind, store, sinceMs, failure: undefined });
   }
 
   onFailed(work: object, failure: EngineFailure): void {
     const wait = this.#waits.get(work);
-    if (wait === undefined) return;
-    wait.failure = failure;
-    wait.unreached = failure.isAnswer ? 0 : wait.unreached + 1;
+    if (wait !== undefined) wait.failure = failure;
   }
 
   onDone(work: object): void {
@@ -66,9 +62,10 @@ export class EngineStalls {
     }
     const lastedMs = this.#nowMs() - (oldest?.sinceMs ?? Infinity);
     if (oldest === undefined || lastedMs < STALL_MS) return undefined;
-    const { kind, failure, unreached } = oldest;
+    const { kind, failure } = oldest;
     const cause = failure?.message.replace(/\.$/u, '') ?? 'no answer in time';
-    return { kind, lastedMs, cause, isOnTheWay: unreached >= UNREACHED_TRIES_MIN };
+    const isOnTheWay = failure?.isAnswer === false && lastedMs >= UNREACHED_MS;
+    return { kind, lastedMs, cause, isOnTheWay };
   }
 }
 
