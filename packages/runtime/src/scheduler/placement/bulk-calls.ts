@@ -27,6 +27,8 @@ export class BulkCalls {
   readonly #attempts = new Map<Invocation, BulkAttempt>();
   /** Plans whose last attempt made a bulk call. */
   readonly #plans = new WeakSet<Plan>();
+  /** When the last attempt without a bulk call ended. */
+  #smallAtUs = -Infinity;
 
   constructor(fleet: Fleet, clock: Clock) {
     this.#fleet = fleet;
@@ -65,9 +67,30 @@ export class BulkCalls {
     return new Set((fitting.length > 0 ? fitting : available).map(({ id }) => id));
   }
 
+  /**
+   * The free worker that bulk calls leave to small ones. There is none while several have no bulk work, or if
+   * no small call has ended lately.
+   */
+  sparedWorker(): WorkerId | undefined {
+    const nowUs = this.#clock.nowUs();
+    if (nowUs - this.#smallAtUs > BULK_AFTERMATH_MS * 1_000) return undefined;
+    const [first, second] = this.#fleet
+      .freeWorkers()
+      .toSorted((a, b) => a.bulkAttempts - b.bulkAttempts || a.bulkUntilUs - b.bulkUntilUs);
+    return second !== undefined && !hasBulkWork(second, nowUs) ? undefined : first?.id;
+  }
+
+  /** A large result has taken the same steps as a large value. */
+  onResult(invocation: Invocation, worker: WorkerId, value: string | undefined): void {
+    if ((value?.length ?? 0) >= BULK_BYTES_MIN) this.onReported(invocation, worker);
+  }
+
   onEnded(invocation: Invocation): void {
     const attempt = this.#attempts.get(invocation);
-    if (attempt === undefined) return;
+    if (attempt === undefined) {
+      this.#smallAtUs = this.#clock.nowUs();
+      return;
+    }
     this.#attempts.delete(invocation);
     if (!attempt.isConfirmed) this.#plans.delete(invocation.plan);
     for (const worker of attempt.workers) {
