@@ -28,10 +28,10 @@ async function loadAccept(): Promise<Accept> {
 function acceptWaiting(server: Server & Internals, accept: Accept): void {
   for (let count = 0; count < BATCH_MAX; count += 1) {
     // An error other than an empty queue meets Node's own next `accept` too, which reports it.
-    const fd = accept(server._handle?.fd ?? -1);
+    const fd = accept(server['_handle']?.fd ?? -1);
     if (fd < 0) return;
     const socket = new Socket({ fd, allowHalfOpen: true, readable: true, writable: true });
-    server._connections = (server._connections ?? 0) + 1;
+    server['_connections'] = (server['_connections'] ?? 0) + 1;
     server.emit('connection', Object.assign(socket.setNoDelay(true), { server, _server: server }));
   }
 }

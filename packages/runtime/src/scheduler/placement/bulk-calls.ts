@@ -27,8 +27,9 @@ export class BulkCalls {
   readonly #attempts = new Map<Invocation, BulkAttempt>();
   /** Plans whose last attempt made a bulk call. */
   readonly #plans = new WeakSet<Plan>();
-  /** When the last attempt without a bulk call ended. */
+  /** When the last attempt without a bulk call ended, and its plan. */
   #smallAtUs = -Infinity;
+  #smallPlan: Plan | undefined;
 
   constructor(fleet: Fleet, clock: Clock) {
     this.#fleet = fleet;
@@ -69,11 +70,12 @@ export class BulkCalls {
 
   /**
    * The free worker that bulk calls leave to small ones. There is none while several have no bulk work, or if
-   * no small call has ended lately.
+   * no small call has ended lately. One of the same plan does not count, since this call may be small too.
    */
-  sparedWorker(): WorkerId | undefined {
+  sparedWorker(plan: Plan): WorkerId | undefined {
     const nowUs = this.#clock.nowUs();
-    if (nowUs - this.#smallAtUs > BULK_AFTERMATH_MS * 1_000) return undefined;
+    if (this.#smallPlan === plan || nowUs - this.#smallAtUs > BULK_AFTERMATH_MS * 1_000)
+      return undefined;
     const [first, second] = this.#fleet
       .freeWorkers()
       .toSorted((a, b) => a.bulkAttempts - b.bulkAttempts || a.bulkUntilUs - b.bulkUntilUs);
@@ -88,6 +90,7 @@ export class BulkCalls {
   onEnded(invocation: Invocation): void {
     const attempt = this.#attempts.get(invocation);
     if (attempt === undefined) {
+      this.#smallPlan = invocation.plan;
       this.#smallAtUs = this.#clock.nowUs();
       return;
     }

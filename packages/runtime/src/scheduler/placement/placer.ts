@@ -207,7 +207,7 @@ export class Placer {
     const preferred = this.#preferred(needs);
     // A bulk call waits beside the last free worker only while the pool is adding another.
     if (needs.isBulk && (fleet.untaken > 1 || (fleet.isTaken && this.mayGrow))) {
-      const spared = this.bulk.sparedWorker();
+      const spared = this.bulk.sparedWorker(plan);
       return this.#byLocality(plan, refs, { preferred, spared, paced: needs.paced });
     }
     const isIdle =

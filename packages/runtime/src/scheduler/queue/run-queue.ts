@@ -36,6 +36,14 @@ export interface WaitingLine {
   readonly first: Invocation;
 }
 
+interface Turn {
+  readonly line: Line;
+  readonly rank: number;
+}
+
+const byTurn = (a: Turn, b: Turn): number =>
+  a.line.share.usedMs - b.line.share.usedMs || a.rank - b.rank;
+
 export class RunQueue {
   readonly #options: RunQueueOptions;
   readonly #ofCalls = new WeakMap<Plan, Line>();
@@ -149,16 +157,14 @@ export class RunQueue {
     const { hasRoom, rankOf } = this.#options;
     this.#isPassDue = false;
     if (!hasRoom()) return;
-    const turns = this.lines().map(({ line, first }) => ({ line, rank: rankOf(first) }));
-    const sort = (): unknown =>
-      turns.sort((a, b) => a.line.share.usedMs - b.line.share.usedMs || a.rank - b.rank);
-    sort();
+    const ranked = this.lines().map(({ line, first }) => ({ line, rank: rankOf(first) }));
+    let turns = ranked.toSorted(byTurn);
     for (let [turn] = turns; turn !== undefined && hasRoom(); [turn] = turns) {
       const { line } = turn;
       if (this.#beginOneOf(line)) {
         this.#virtualMs = Math.max(this.#virtualMs, line.share.usedMs);
         line.share.usedMs = this.#virtualMs + line.workMs;
-        sort();
+        turns = turns.toSorted(byTurn);
       } else turns.shift();
     }
   }
