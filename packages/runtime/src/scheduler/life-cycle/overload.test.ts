@@ -1,6 +1,7 @@
 // More calls than the workers or storage can take, in simulated time.
+import { startSession } from '@stormglass/core';
 import { expect, test } from 'vitest';
-import { INVOCATIONS_MAX } from '../../limits.ts';
+import { BULK_BYTES_MIN, INVOCATIONS_MAX } from '../../limits.ts';
 import { LoadStage } from '../../testkit/load-stage.ts';
 
 const SMALL = { computeMs: 0.1 };
@@ -228,4 +229,27 @@ test('[QUEUE1] a lost report of a start holds a worker only until the next probe
   const progress = { invocation: ids[4], attempt: 1, executor: 'w1/e1', isBusy: true, finished: 0 };
   scheduler.receive({ type: 'scheduler.progress', ...progress });
   expect(stage.take('executor.start')).toHaveLength(1);
+});
+
+test('[POOL8] calls with large results leave one worker to small calls', () => {
+  const load = new LoadStage({ large: { computeMs: 0.1, sleepMs: 200 }, small: SMALL });
+  const invocation = load.call('large');
+  const session = startSession({ invocation, attempt: 1, level: 'lww' });
+  const result = {
+    invocation,
+    attempt: 1,
+    node: 'large',
+    value: 'v'.repeat(BULK_BYTES_MIN),
+    session,
+  };
+  load.scene.scheduler.receive({ type: 'scheduler.sink', ...result });
+  load.call('small');
+  load.drain();
+  times(4, () => load.call('large'));
+  load.call('small');
+  load.drain();
+  expect(new Set(load.answers.map(({ name, workers }) => `${name} ${workers}`))).toEqual(
+    new Set(['large w1', 'small w1', 'small w2']),
+  );
+  expect(load.answers.findLast(({ name }) => name === 'small').workers).toEqual(['w2']);
 });

@@ -36,6 +36,14 @@ export interface WaitingLine {
   readonly first: Invocation;
 }
 
+interface Turn {
+  readonly line: Line;
+  readonly rank: number;
+}
+
+const byTurn = (a: Turn, b: Turn): number =>
+  a.line.share.usedMs - b.line.share.usedMs || a.rank - b.rank;
+
 export class RunQueue {
   readonly #options: RunQueueOptions;
   readonly #ofCalls = new WeakMap<Plan, Line>();
@@ -119,7 +127,7 @@ export class RunQueue {
     }
     line.backlog.add(invocation);
     this.#size += 1;
-    this.#wakeFor(line, invocation.waitingSinceUs / 1_000);
+    this.#wakeFor(line);
   }
 
   delete(invocation: Invocation): void {
@@ -149,26 +157,20 @@ export class RunQueue {
     const { hasRoom, rankOf } = this.#options;
     this.#isPassDue = false;
     if (!hasRoom()) return;
-    let turns = this.lines().map(({ line, first }) => ({ line, rank: rankOf(first) }));
-    const sort = (): void => {
-      turns = turns.toSorted(
-        (a, b) => a.line.share.usedMs - b.line.share.usedMs || a.rank - b.rank,
-      );
-    };
-    sort();
+    const ranked = this.lines().map(({ line, first }) => ({ line, rank: rankOf(first) }));
+    let turns = ranked.toSorted(byTurn);
     for (let [turn] = turns; turn !== undefined && hasRoom(); [turn] = turns) {
       const { line } = turn;
       if (this.#beginOneOf(line)) {
         this.#virtualMs = Math.max(this.#virtualMs, line.share.usedMs);
         line.share.usedMs = this.#virtualMs + line.workMs;
-        sort();
+        turns = turns.toSorted(byTurn);
       } else turns.shift();
     }
   }
 
   #beginOneOf(line: Line): boolean {
     const { begin, mayOvertake } = this.#options;
-    const triedMs = this.#nowMs;
     let first: Invocation | undefined;
     for (const invocation of line.backlog?.calls().take(LOOKAHEAD_MAX) ?? []) {
       if (first !== undefined && !mayOvertake(invocation, first)) continue;
@@ -176,19 +178,16 @@ export class RunQueue {
       begin(invocation);
       if (!this.has(invocation)) return true;
     }
-    this.#wakeFor(line, triedMs);
+    this.#wakeFor(line);
     return false;
   }
 
-  /**
-   * Makes a pass when the line's pace frees a worker.
-   * @param triedMs a time before the call found no worker, since its turn may have come meanwhile
-   */
-  #wakeFor(line: Line, triedMs: number): void {
-    const atMs = Math.min(...line.paced(triedMs).values());
+  /** Makes a pass when the line's pace frees a worker. */
+  #wakeFor(line: Line): void {
+    const atMs = Math.min(...line.paced(this.#nowMs).values());
     if (atMs >= (this.#wake?.atMs ?? Infinity)) return;
     this.#wake?.cancel();
-    const delayMs = Math.max(0, Math.ceil(atMs - this.#nowMs));
+    const delayMs = Math.ceil(atMs - this.#nowMs);
     this.#wake = { atMs, cancel: this.#options.ports.timers.after(delayMs, () => this.#onWake()) };
   }
 
