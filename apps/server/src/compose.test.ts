@@ -160,7 +160,7 @@ test('an overloaded scheduler is answered with 503 and Retry-After', async () =>
   await using server = await makeTestApp();
   await server.registerComposition();
   const failure = { type: 'overloaded', detail: 'All executors are busy. Try again.' } as const;
-  vi.spyOn(server.cluster.gateway, 'invoke').mockResolvedValue({
+  vi.spyOn(server.cluster.gateway, 'invokeUnlocked').mockResolvedValue({
     invocation: 'i',
     consistency: 'lww',
     attempts: 0,

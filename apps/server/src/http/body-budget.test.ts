@@ -64,18 +64,24 @@ test('many large bodies take turns in bounded memory, and a small one passes the
   expect(timers.size).toBe(0);
 });
 
-test('a stalled body is dropped only when it is in the way', async () => {
+test('stalled bodies let others pass, and are dropped only when they fill a larger bound', async () => {
   const { uploads, tick } = startBudget();
   const [few, tiny] = [await uploads(3, 9, false), await uploads(1, 0.5, false)];
   await tick(10);
   expect(withEnd(few)).toHaveLength(3);
   expect(await uploads(1, 10)).toMatchObject([{ end: 'whole' }]);
-  const many = await uploads(40, 9, false);
+  const some = await uploads(17, 9, false);
   const [late] = await uploads(1, 10);
-  await tick(5);
+  await tick(4);
   expect(late?.end).toBe('whole');
+  await tick(20);
+  expect(withEnd([...few, ...some])).toHaveLength(20);
+  const many = await uploads(20, 9, false);
+  const [last] = await uploads(1, 10);
+  await tick(4);
+  expect(last?.end).toBe('whole');
   expect(withEnd(few, 'too-slow')).toHaveLength(3);
-  expect(withEnd(many, 'too-slow').length).toBeGreaterThan(0);
+  expect(withEnd([...some, ...many]).length).toBeLessThan(24);
   expect(withEnd(tiny)).toHaveLength(1);
 });
 

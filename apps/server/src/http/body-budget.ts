@@ -21,8 +21,10 @@ const FRESH_TICKS = 3;
 /** All bodies that have had their turn and are still in use. */
 const USED_BYTES_MAX = 256 * MEGABYTE;
 const TICK_MS = 1_000;
-/** While others wait for room, a body that brings less in each of so many ticks is dropped. */
-const SLOW = { bytes: 128 * 1024, ticks: 3 };
+/** While others wait, a body that brings less in each of so many ticks loses its pass. */
+const SLOW = { bytes: 128 * 1024, ticks: 2 };
+/** Only beyond these arrived bytes is it dropped instead, since a sender may just be busy for a moment. */
+const STALLED_BYTES_MAX = 208 * MEGABYTE;
 /** Dropping a smaller one would free too little, unless it has a pass. */
 const DROPPED_BYTES_MIN = MEGABYTE;
 /** A body is refused when it has waited so long in all. */
@@ -166,8 +168,10 @@ export class BodyBudget {
       if (status === 'fresh') body.freshTicks += 1;
       if (body.freshTicks >= FRESH_TICKS) body.status = 'used';
       const isInTheWay = isCrowded && (body.bytes >= DROPPED_BYTES_MIN || this.#passes.has(body));
-      if (isInTheWay && body.slowTicks >= SLOW.ticks) refused.push([body, 'too-slow']);
-      else if (body.waitingTicks > WAITING_TICKS_MAX) refused.push([body, 'no-room']);
+      if (isInTheWay && body.slowTicks >= SLOW.ticks) {
+        if (this.#arrivedBytes > STALLED_BYTES_MAX) refused.push([body, 'too-slow']);
+        else this.#passes.delete(body);
+      } else if (body.waitingTicks > WAITING_TICKS_MAX) refused.push([body, 'no-room']);
     }
     for (const [body, refusal] of refused) this.#remove(body, refusal);
     this.#advance();

@@ -144,7 +144,9 @@ test.each(['1e999', '[{"a":-1e0400}]', '9'.repeat(310)])(
 test('a bug in the cluster is an internal problem that tells no details', async () => {
   await using server = await makeTestApp();
   await server.registerComposition();
-  vi.spyOn(server.cluster.gateway, 'invoke').mockRejectedValue(new Error('secret of the inside'));
+  vi.spyOn(server.cluster.gateway, 'invokeUnlocked').mockRejectedValue(
+    new Error('secret of the inside'),
+  );
   const answer = await server.send('POST', path, { arguments: { inc: { x: 1 } } });
   expect(answer.statusCode).toBe(500);
   expect(answer.json().type).toBe('internal');
