@@ -3,6 +3,7 @@
  * machine does better. So the others try a save while one reports a stall, and report whether it worked.
  */
 import { STALL_MS } from '../limits.ts';
+import { failureOfRefusal } from '../ports/store.ts';
 import { type Member, memberIdOf, type Report, type Reports } from './cluster-state.ts';
 import { describeStall, type Stall } from './engine-stalls.ts';
 import type { MachineEnd } from './machine-end.ts';
@@ -13,7 +14,7 @@ const TRIAL_VALID_MS = 2_000;
 export interface StalledMembersOptions {
   readonly monotonicMs: () => number;
   readonly stall: () => Stall | undefined;
-  /** Resolves when the engine has acknowledged a save that changes nothing. */
+  /** Resolves when the engine has acknowledged a save that changes nothing. A full disk refuses it. */
   readonly trySave: () => Promise<void>;
 }
 
@@ -62,8 +63,8 @@ export class StalledMembers {
   async #try(): Promise<void> {
     if (this.#isTrying) return;
     this.#isTrying = true;
-    await this.#options.trySave();
-    this.#savedAtMs = this.#options.monotonicMs();
+    const refusal = await this.#options.trySave().catch(failureOfRefusal);
+    if (refusal === undefined) this.#savedAtMs = this.#options.monotonicMs();
     this.#isTrying = false;
   }
 }
