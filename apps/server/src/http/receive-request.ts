@@ -34,7 +34,7 @@ function drain(request: Readable): void {
   request.on('data', count).resume();
 }
 
-/** The body counts until its response is over. */
+/** The body counts until it is answered, or its client has gone. */
 export async function receiveRequest(
   request: Readable,
   response: ServerResponse,
@@ -42,7 +42,8 @@ export async function receiveRequest(
 ): Promise<Result<Buffer[]>> {
   if (response.closed) return fail(FAILURES['cut-off']);
   const { chunks, release } = budget.receive(request, limit.bytesMax);
-  response.once('close', release);
+  // `finish` would wait until the client has read the answer, which it may never do.
+  response.once('prefinish', release).once('close', release);
   const received = await chunks;
   if (typeof received !== 'string') return succeed(received);
   // The rest may never come.
