@@ -7,6 +7,7 @@ import { isIPv6, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { Duplex } from 'node:stream';
 import { fileURLToPath } from 'node:url';
+import { acceptInBatches } from '@stormglass/node';
 import { ENGINE_STORE_TIMEOUT_MS } from '@stormglass/runtime';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import type { Logger } from 'pino';
@@ -15,7 +16,6 @@ import type { Cluster } from '../cluster/cluster.ts';
 import type { AppDependencies } from '../compose.ts';
 import type { Config } from '../config/config.ts';
 import { historyFileOf, PACKAGES_FOLDER } from '../data/folder-layout.ts';
-import { acceptingFirst } from '../http/accept-first.ts';
 import { createServer, KEEP_ALIVE_MS, LISTEN_BACKLOG } from '../http/node-http.ts';
 import { AnswerCounts } from '../metrics/answer-counts.ts';
 import { builderLoaderOf } from '../packages/load-builder.ts';
@@ -91,6 +91,7 @@ export function listen(config: Config): Promise<Server> {
     // Other upgrade offers, such as HTTP/2 or TLS, get an ordinary answer.
     shouldUpgradeCallback: ({ headers }) => headers.upgrade?.toLowerCase() === 'websocket',
   });
+  void acceptInBatches(server);
   return new Promise((resolve, reject) => {
     server.once('error', (error) => {
       reject(listenFailure(error, config));
@@ -138,10 +139,7 @@ function holdRequests(server: Server, logger: Logger, answer?: EarlyAnswer): Wai
   server.on('request', hold).on('upgrade', holdUpgrade);
   return {
     passOn: ({ route, upgrade: onUpgrade }) => {
-      server
-        .off('request', hold)
-        .off('upgrade', holdUpgrade)
-        .on('request', acceptingFirst(server, route));
+      server.off('request', hold).off('upgrade', holdUpgrade).on('request', route);
       if (onUpgrade !== undefined) server.on('upgrade', onUpgrade);
       clearInterval(looking);
       for (const request of requests.keys()) route(...request);

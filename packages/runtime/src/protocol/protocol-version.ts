@@ -33,7 +33,8 @@
  *     Likewise: an accepted invocation's earlier attempts, its id in `storage.recall`, a lost worker's `isCrash`,
  *     and `recordsOnlyWrites` with `isUnrecorded`.
  *     A `pong` counts cold starts.
- *     The run queue: `isAccepted`, `isAbandoned`, `reportsStart`, `stalledUs`, `refusal`. `isUntried` is gone.
+ *     The run queue: `isAccepted`, `isAbandoned`, `reportsStart`, `stalledUs`, `waitsOutside`, `refusal`.
+ *     A start no longer says `isUntried`.
  */
 export const PROTOCOL_VERSION = 19;
 
