@@ -478,6 +478,8 @@ export class Invocations {
     const invocation = this.current(message);
     if (invocation === undefined || invocation.attempt.results.has(message.node)) return;
     this.#noteResult(invocation, message);
+    const worker = scheduleOf(invocation.attempt).get(message.node)?.worker;
+    if (worker !== undefined) this.#placer.bulk.onResult(invocation, worker, message.value);
     const failure = invocation.attempt.results.addSink(message, this.#merging);
     if (failure === undefined) this.#commitIfComplete(invocation);
     else this.#fail(invocation, failure);

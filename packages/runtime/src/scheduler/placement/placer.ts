@@ -205,6 +205,11 @@ export class Placer {
     if (needs.hasEffects && needs.isUntried && this.#isLastWorkerKept) return undefined;
     const refs = refsOf(request);
     const preferred = this.#preferred(needs);
+    // A bulk call waits beside the last free worker only while the pool is adding another.
+    if (needs.isBulk && (fleet.untaken > 1 || (fleet.isTaken && this.mayGrow))) {
+      const spared = this.bulk.sparedWorker(plan);
+      return this.#byLocality(plan, refs, { preferred, spared, paced: needs.paced });
+    }
     const isIdle =
       fleet.load === 0 && refs.size === 0 && preferred === undefined && !needs.paced?.size;
     const known = isIdle ? this.#idle.get(plan) : undefined;
