@@ -24,7 +24,7 @@ function startLoop() {
 test('after a second of long turns, only the target that fills them is refused, and only while it does', () => {
   const turn = startLoop();
   const turns = Array.from({ length: 5 }, () => turn({ busy: 495, other: 5 }));
-  expect(turns.map(([busy]) => Math.round(busy / 10) * 10)).toEqual([500, 500, 100, 100, 100]);
+  expect(turns.map(([busy]) => Math.round(busy / 10) * 10)).toEqual([500, 500, 260, 260, 260]);
   expect(turns.map(([, other]) => other)).toEqual([5, 5, 5, 5, 5]);
   turn({ busy: 20 });
   expect(turn({ busy: 495 })).toEqual([495]);

@@ -9,8 +9,8 @@ import type { ScalingClock } from './scaling-clock.ts';
 
 /** The share of `QUEUE_MS` above which a turn is long. A call takes several turns. */
 const TURN_SHARE_MAX = 1 / 10;
-/** So many calls of one target are taken in any turn. */
-const CALLS_MIN = 64;
+/** So many calls of one target are taken in any turn, so that a burst stays whole. */
+const CALLS_MIN = 256;
 
 export class LoopGuard {
   readonly #clock: Pick<ScalingClock, 'nowMs' | 'atEndOfTurn'>;

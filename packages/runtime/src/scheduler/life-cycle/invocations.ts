@@ -275,7 +275,7 @@ export class Invocations {
     }
     this.queue.catchUp();
     const invocation = openInvocation(request, terms, nowUs);
-    const isFull = !line.isAccepted && line.backlog?.offer(nowUs / 1_000) === false;
+    const isFull = !line.offer(nowUs / 1_000, this.#fleet.total);
     // A short call may find a worker that the long ones in its line may not take.
     const placement = isFull ? this.#place(invocation, line) : undefined;
     if (isFull && placement === undefined) {

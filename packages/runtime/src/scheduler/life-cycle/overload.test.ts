@@ -75,6 +75,17 @@ test('[QUEUE2] a thousand calls sleep at once', () => {
   expect(load.drain()).toBeLessThan(1_100);
 });
 
+test('[QUEUE2] a thousand calls that sleep are taken also while the only worker is slow to begin them', () => {
+  const functions = { sleeps: { computeMs: 0.1, sleepMs: 1_000 }, slows: { computeMs: 1_800 } };
+  const load = new LoadStage(functions, { workers: 1, workersMax: 1 });
+  load.call('sleeps');
+  load.drain();
+  load.call('slows');
+  load.run(2_000, { sleeps: 500 });
+  load.drain();
+  expect(failures(load.answers)).toEqual([]);
+});
+
 test('[QUEUE1] a large QUEUE_MS refuses nothing, and a deployment does not end the refusals', () => {
   const patient = new LoadStage({ busy: { computeMs: 20 } }, { queueMs: 60_000 });
   patient.run(3_000, { busy: 600 });

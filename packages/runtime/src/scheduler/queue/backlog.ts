@@ -54,10 +54,15 @@ export class Backlog {
     this.#begun.add(nowMs);
   }
 
-  /** Counts a new call. Returns whether it may wait. */
-  offer(nowMs: number): boolean {
+  /**
+   * Counts a new call. Returns whether it may wait.
+   * @param workMs the work of a call, if it mostly sleeps or fetches
+   */
+  offer(nowMs: number, workMs = Infinity): boolean {
     this.#offered.add(nowMs);
     const stood = (nowMs - this.sinceMs) / this.#queueMs;
+    // Such calls begin slowly until each has its instance, and quickly from then on.
+    if (stood < FIRST_WAIT_MAX && this.size * workMs < this.#queueMs) return true;
     const begun = this.#begun.at(nowMs);
     if (stood >= 1) return this.size < Math.max(WAITING_MIN, begun);
     // Until then the calls may be a burst, which is over before it could be told from an overload.

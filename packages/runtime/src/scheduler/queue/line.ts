@@ -23,7 +23,7 @@ const IN_STORAGE_MIN = 32;
 /** Beyond that, as many may as storage has finished in this time, which thereby bounds their wait there. */
 const STORAGE_WAIT_MS = 250;
 /** Less work cannot pile up for long, since the number of invocations is limited. */
-const PACED_MS_MIN = 1;
+const PACED_MS_MIN = 3;
 /** The share of a worker that paced calls get. With all of it, a backlog there would never drain. */
 const PACED_SHARE = 0.9;
 /** How far calls that compute after a wait may run ahead of a worker's pace. */
@@ -91,6 +91,15 @@ export class Line {
     );
     const paced = dues.filter(([, dueMs]) => dueMs > nowMs);
     return paced.length === 0 ? NO_WORKERS : new Map(paced);
+  }
+
+  /** Counts a new call. Returns whether it may wait. */
+  offer(nowMs: number, workers: number): boolean {
+    if (this.backlog === undefined || this.isAccepted) return true;
+    // Calls that compute show it within moments, so until the first result they are taken to wait.
+    const mayWait = (this.#waitsOutside || !this.#hasResult) && !this.isHeldByStorage(nowMs);
+    const workMs = this.#hasResult ? this.#workMs : OVERHEAD_MS;
+    return this.backlog.offer(nowMs, mayWait ? workMs / workers : undefined);
   }
 
   /** Whether further calls would only wait for storage. */

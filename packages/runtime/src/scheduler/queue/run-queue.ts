@@ -187,7 +187,7 @@ export class RunQueue {
     const atMs = Math.min(...line.paced(this.#nowMs).values());
     if (atMs >= (this.#wake?.atMs ?? Infinity)) return;
     this.#wake?.cancel();
-    const delayMs = Math.ceil(atMs - this.#nowMs);
+    const delayMs = Math.max(0, Math.ceil(atMs - this.#nowMs));
     this.#wake = { atMs, cancel: this.#options.ports.timers.after(delayMs, () => this.#onWake()) };
   }
 
