@@ -42,5 +42,6 @@ function restore(_name: string, value: unknown): unknown {
   if ('$set' in value && Array.isArray(value.$set)) return new Set<unknown>(value.$set);
   if ('$bytes' in value && Array.isArray(value.$bytes)) return Uint8Array.from(value.$bytes);
   if ('$number' in value) return Number(value.$number);
+  if ('$undefined' in value) return undefined;
   return value;
 }

@@ -79,3 +79,9 @@ describe('plain data', () => {
     expect(() => hashOfPlainData(new Error('x'))).toThrow('an instance of Error');
   });
 });
+
+test('the codec keeps an undefined value of a Map, as the answer to a delete has one', () => {
+  const codec = plainDataCodec((parsed) => parsed);
+  const results = new Map([['', undefined]]);
+  expect(codec.decode(codec.encode(results))).toStrictEqual(results);
+});
