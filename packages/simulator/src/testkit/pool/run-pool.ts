@@ -32,6 +32,11 @@ interface Answer {
  * pool has forgotten its need and released its workers one by one.
  */
 const REST_MS = INVOCATION_TIMEOUT_MS_DEFAULT + 1_000;
+/**
+ * The violations that computing for long, a cancel or an overload brings about. Each begins with the call's
+ * id.
+ */
+const OF_PROGRESS = new Set(['timeout', 'hang', 'needless-failure']);
 const ring = new HashRing(CALM_SCENARIO.storages);
 
 export async function runPool(seed: string, workload: PoolWorkload): Promise<PoolRun> {
@@ -96,8 +101,10 @@ export async function runPool(seed: string, workload: PoolWorkload): Promise<Poo
       },
     },
   );
-  // The judges see to one answer and one effect for each call. Long calls may time out.
-  broken.push(...violations.flatMap(({ kind, sentence }) => (kind === 'timeout' ? [] : sentence)));
+  // The judges see to one answer and one effect for each call. Only short calls must be quick and succeed.
+  for (const { kind, sentence } of violations) {
+    if (!OF_PROGRESS.has(kind) || isShort(sentence)) broken.push(sentence);
+  }
   broken.push(...effects.broken);
   for (const [invocation, { failure }] of answers) {
     if (isShort(invocation) && failure !== undefined) broken.push(`${invocation} got ${failure}`);
