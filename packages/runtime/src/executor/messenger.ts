@@ -24,6 +24,7 @@ import type { Cancel } from '../ports/timers.ts';
 import type { Address } from '../ports/transport.ts';
 import { executorAddress, storageAddress } from '../protocol/address.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
+import { unansweredMail } from '../protocol/values/failure.ts';
 import type { Call } from './local-attempt.ts';
 import type { Mailbox } from './mailbox.ts';
 
@@ -273,12 +274,4 @@ const gone = (to: string): CloudReply => ({
   },
 });
 
-const unanswered = (to: string): CloudReply => ({
-  status: 'refused',
-  failure: {
-    type: 'unavailable',
-    detail:
-      `The function at ${to} did not answer: it cannot be reached, or its inbox is full. ` +
-      'Whether it has this one is not known.',
-  },
-});
+const unanswered = (to: string): CloudReply => ({ status: 'refused', failure: unansweredMail(to) });

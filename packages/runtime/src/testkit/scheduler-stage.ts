@@ -11,7 +11,7 @@ import { RoleStage } from './role-stage.ts';
 export function startScheduler(
   workers: number,
   workersMax = 6,
-  options?: Pick<SchedulerOptions, 'labels' | 'loans' | 'queueMs'> & {
+  options?: Pick<SchedulerOptions, 'labels' | 'loans' | 'queueMs' | 'hadOutageSince'> & {
     /** The executors do not report that they have got to an attempt. */
     readonly isSilent?: boolean;
   },

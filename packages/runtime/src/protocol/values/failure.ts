@@ -39,3 +39,16 @@ const faultsOfThePlatform: ReadonlySet<ProblemType> = new Set([
 export const isPlatformFault = (one: Pick<Failure, 'type' | 'limit'> | undefined): boolean =>
   one !== undefined &&
   (faultsOfThePlatform.has(one.type) || (one.type === 'space-full' && one.limit === 'runs'));
+
+const UNANSWERED =
+  'did not answer: it cannot be reached, or its inbox is full. Whether it has this one is not known.';
+
+/** The refusal of a message that got no receipt. */
+export const unansweredMail = (to: string): Failure => ({
+  type: 'unavailable',
+  detail: `The function at ${to} ${UNANSWERED}`,
+});
+
+/** Functions see the type as `code`, so only the words tell this failure from those of storage. */
+export const isUnansweredMail = ({ type, detail }: Failure): boolean =>
+  type === 'unavailable' && detail.endsWith(UNANSWERED);

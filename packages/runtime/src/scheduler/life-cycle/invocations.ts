@@ -69,6 +69,7 @@ import { Answers } from './answers.ts';
 import { AttemptWatch } from './attempt-watch.ts';
 import { Dispatcher } from './dispatcher.ts';
 import { type Circumstances, givenEffects, platformFailureOf, timeoutDetail } from './late-runs.ts';
+import { OwnFaults } from './own-faults.ts';
 import { RetiredVersions } from './retired-versions.ts';
 import { SpaceTurns } from './space-turns.ts';
 
@@ -136,6 +137,7 @@ export class Invocations {
   readonly #commits: Commits;
   readonly #answers: Answers;
   readonly #circumstances: Circumstances;
+  readonly #ownFaults: OwnFaults;
   readonly #registries: Registries;
   readonly #retired: RetiredVersions;
   readonly #turns = new SpaceTurns();
@@ -172,6 +174,7 @@ export class Invocations {
     });
     this.#registries = options.registries;
     this.#circumstances = options;
+    this.#ownFaults = new OwnFaults(options, () => this.#inFlight.values());
     this.#retired = new RetiredVersions(options);
     this.#commits = new Commits({
       ports,
@@ -682,8 +685,9 @@ export class Invocations {
     invocation.attempt.stoppedBy = message.node;
     this.#noteResult(invocation, message);
     if (message.time !== undefined) this.queue.lineOf(invocation).onResult(message.time, false);
+    const failure = this.#ownFaults.judge(invocation, message.node, message.failure);
     // The failure may stem from an uncommitted write. If that write is lost, the attempt restarts instead.
-    this.#commits.whenCommitted(invocation, message, () => this.#fail(invocation, message.failure));
+    this.#commits.whenCommitted(invocation, message, () => this.#fail(invocation, failure));
   }
 
   cancel(id: InvocationId): void {
