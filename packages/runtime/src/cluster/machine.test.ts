@@ -379,6 +379,29 @@ describe('saves and reads that do not get through', () => {
     expect([a.end, c.end]).toEqual([undefined, undefined]);
   });
 
+  test('[MEMBER17] a save that stalls on every machine makes only its first holder leave', async () => {
+    const { stage, a, b, c } = await threeMachines();
+    const d = await stage.start();
+    const key = keyAt(b);
+    const written = d.ready.client.put(key, '1');
+    b.areRecordsUnreachable = true;
+    await stage.until(() => b.end !== undefined);
+    const node = d.ready.client.ownerOf(key);
+    const nextHolder = () => [a, c, d].find(({ nodes }) => nodes.includes(node));
+    await stage.until(() => nextHolder() !== undefined);
+    const next = nextHolder();
+    next.areRecordsUnreachable = true;
+    await stage.advance(40_000);
+    expect([a.end, c.end, d.end]).toEqual([undefined, undefined, undefined]);
+    expect(next.conditions.get('engine-unreachable')).toContain('No answer');
+    next.areRecordsUnreachable = false;
+    expect(await stage.result(written)).toMatchObject({ ok: true });
+    // A later stall is the machine's own again.
+    next.areRecordsUnreachable = true;
+    void next.ready.client.put(key, '2');
+    await stage.until(() => next.end !== undefined);
+  });
+
   test('[MEMBER17] none leaves if no other does better, or if the engine itself says no', async () => {
     const { stage, a, b, c } = await threeMachines();
     for (const one of [a, b, c]) one.areRecordsUnreachable = true;

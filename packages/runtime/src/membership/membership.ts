@@ -272,7 +272,9 @@ export class Membership {
     if (state === before) return;
     this.#state = state;
     if (before === undefined) network.open(peerOf(self), state.linkKey, this.#listener());
-    for (const { id } of missingFrom(state, before)) this.#linked.delete(id);
+    const ended = missingFrom(state, before);
+    for (const { id } of ended) this.#linked.delete(id);
+    if (ended.length > 0 && isServing(this.#selfIn(state))) this.#stalledMembers.onOtherEnded();
     network.setPeers(this.#others().map(peerOf), state.protocol);
     this.#options.onState(state, before);
   }

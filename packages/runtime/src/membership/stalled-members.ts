@@ -10,6 +10,8 @@ import type { MachineEnd } from './machine-end.ts';
 
 /** A trial save says nothing about the engine after this time. */
 const TRIAL_VALID_MS = 2_000;
+/** A request that the last holder of a node has left unanswered reaches the next one within this time. */
+const INHERITED_MS = 15_000;
 
 export interface StalledMembersOptions {
   readonly monotonicMs: () => number;
@@ -24,6 +26,7 @@ export class StalledMembers {
   #savedAtMs = -Infinity;
   /** Since when this machine has been stalled while another could save. */
   #aloneSinceMs: number | undefined;
+  #otherEndedAtMs = -Infinity;
 
   constructor(options: StalledMembersOptions) {
     this.#options = options;
@@ -38,6 +41,12 @@ export class StalledMembers {
   /** After a gap in its beats a machine has had an outage, and its saves need a moment to go out again. */
   reset(): void {
     this.#aloneSinceMs = undefined;
+  }
+
+  /** Call before this machine takes over from a member that has ended. */
+  onOtherEnded(): void {
+    // A stall that is under way keeps its verdict.
+    if (this.#options.stall() === undefined) this.#otherEndedAtMs = this.#options.monotonicMs();
   }
 
   /**
@@ -56,6 +65,9 @@ export class StalledMembers {
     const nowMs = this.#options.monotonicMs();
     this.#aloneSinceMs ??= nowMs;
     if (!stall.isOnTheWay || nowMs - this.#aloneSinceMs < STALL_MS) return undefined;
+    // The save may be the one that made the last holder leave, and would drive out every machine in turn.
+    const afterEndMs = nowMs - stall.lastedMs - this.#otherEndedAtMs;
+    if (afterEndMs >= 0 && afterEndMs < INHERITED_MS) return undefined;
     const detail = `This machine leaves its storage nodes to others, since ${able.id} can save. `;
     return { reason: 'cut-off', detail: detail + describeStall(stall) };
   }
