@@ -35,3 +35,14 @@ test('[MEMBER4] a fetch is sent again each time its node moves, and for no other
     expect(stage.take('storage.get')).toEqual([asked]);
   }
 });
+
+test('[MEMBER12] over lossless links a fetch is repeated twice after its last reader came', () => {
+  const stage = new CacheStage({ machine: 'm1' });
+  stage.ports.transport.isLossless = true;
+  stage.get(stage.session('lww'), 'k');
+  wait(stage, 29);
+  stage.get(stage.session('lww'), 'k');
+  expect(stage.take('storage.get')).toHaveLength(2);
+  wait(stage, 1_200);
+  expect(stage.take('storage.get')).toHaveLength(2);
+});
