@@ -237,6 +237,7 @@ async function startOn(
     controller: () => machine.view().holders.get(CONTROLLER)?.machine,
     hasLease: machine.hasLease,
     waits: machine.waits,
+    isRunning: machine.isRunning,
     isIsolated: machine.isIsolated,
     backlogBytes: () =>
       machine.view().machines.reduce((sum, one) => sum + connections.links.backlogBytes(one.id), 0),

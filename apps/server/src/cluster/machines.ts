@@ -1,7 +1,7 @@
 /**
  * The other machines, as the server of a cluster on an engine sees them.
  */
-import type { MachineId } from '@stormglass/core';
+import type { InvocationId, MachineId } from '@stormglass/core';
 import { type Peers, PeerUnreachable } from '@stormglass/node';
 import type { ClusterView, MachineWaits } from '@stormglass/runtime';
 
@@ -24,6 +24,8 @@ export interface Machines {
   readonly controller: () => MachineId | undefined;
   readonly hasLease: () => boolean;
   readonly waits: () => MachineWaits;
+  /** Whether the functions of this machine's invocation are at work, and it neither waits nor commits. */
+  readonly isRunning: (id: InvocationId) => boolean;
   /** Whether this machine reaches none of the others. */
   readonly isIsolated: () => boolean;
   /** The bytes that wait on this machine's links to all others. */

@@ -4,6 +4,7 @@
 import type { ServerResponse } from 'node:http';
 import { succeed } from '@stormglass/core';
 import { ENDPOINT_HEADER } from '../forwarding/destination.ts';
+import { onRunOf } from '../http/awaited-run.ts';
 import type { BodyCodec } from '../http/body-codec.ts';
 import { onCloseOf } from '../http/on-close.ts';
 import type { Content, ContentToRead } from '../http/read-content.ts';
@@ -136,7 +137,7 @@ export async function callEndpoint(
   const request = bound.ok ? succeed({ ...bound.value, usesUpKey: isSuccess }) : bound;
   const submitted = await address.use(async () => {
     const identity = await identityOf({ address, route, request: response.req, parts, content });
-    const options = { onClose: onCloseOf(response.req) };
+    const options = { onClose: onCloseOf(response.req), onRun: onRunOf(response.req) };
     return identity.ok ? invocations.submit(request, identity.value, false, options) : identity;
   });
   if (!submitted.ok) refuseRequest(response, submitted.failure);

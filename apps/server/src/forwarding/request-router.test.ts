@@ -8,8 +8,9 @@ import { PassThrough } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { MachineLinks } from '@stormglass/node';
 import { pino } from 'pino';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { WebSocketServer } from 'ws';
+import { onRunOf } from '../http/awaited-run.ts';
 import { Forwarder } from './forwarder.ts';
 import { RequestRouter } from './request-router.ts';
 
@@ -26,7 +27,14 @@ async function startMachine(id, cluster) {
     onStranger: () => undefined,
   });
   const server = createServer();
-  const state = { hasLease: true, received: 0, held: [] };
+  const state = {
+    hasLease: true,
+    received: 0,
+    held: [],
+    storageMs: 0,
+    running: new Set(),
+    answers: new Map(),
+  };
   const router = new RequestRouter({
     server,
     hasToken: true,
@@ -36,13 +44,16 @@ async function startMachine(id, cluster) {
       peers: links,
       view: () => ({ machines: cluster.peers, holders: new Map([['controller', cluster.holder]]) }),
       hasLease: () => state.hasLease,
-      waits: () => ({ engineMs: 0, storageMs: 0 }),
+      waits: () => ({ engineMs: 0, storageMs: state.storageMs }),
+      isRunning: (invocation) => state.running.has(invocation),
       isStopping: () => false,
     },
   });
   const serve = async (name, request, response) => {
     const body = await text(request).catch(() => '');
+    if (request.headers['x-run']) onRunOf(request)(request.headers['x-run']);
     const answer = () => response.end(`${name} of ${id}${body && `: ${body}`}`);
+    state.answers.set(request.headers['x-run'], answer);
     if (request.headers['x-hold'] === id) state.held.push(answer);
     else answer();
   };
@@ -192,4 +203,32 @@ test('without a lease only files and reports are answered, and the rest waits', 
   m1.state.hasLease = true;
   await Promise.all(asked);
   expect(answered.toSorted()).toEqual(['app of m1', 'controller of m1']);
+});
+
+test('while storage holds a machine up, a request may go on waiting for a function or the controller', async () => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const [m1, m2] = await startCluster();
+  const hold = (path, by, run = '') => m2.ask(path, { headers: { 'x-hold': by, 'x-run': run } });
+  const [stored, pure, committing, unleased] = ['', 'pure', 'committing', 'unleased'].map((run) =>
+    hold('/api/v1/keys/k', 'm2', run),
+  );
+  const forwarded = hold('/api/v1/functions', 'm1');
+  await expect.poll(() => [m1.state.held.length, m2.state.held.length]).toEqual([1, 4]);
+  m2.state.running = new Set(['pure', 'committing', 'unleased']);
+  m2.state.storageMs = 15_000;
+  vi.advanceTimersByTime(60_000);
+  expect(await stored).toContain('may still take effect');
+  m1.state.held[0]();
+  expect(await forwarded).toBe('controller of m1');
+  m2.state.running.delete('committing');
+  vi.advanceTimersByTime(15_000);
+  expect(await committing).toContain('may still take effect');
+  m2.state.running.delete('pure');
+  vi.advanceTimersByTime(14_000);
+  m2.state.answers.get('pure')();
+  expect(await pure).toBe('app of m2');
+  m2.state.hasLease = false;
+  vi.advanceTimersByTime(15_000);
+  expect(await unleased).toContain('may still take effect');
 });

@@ -10,6 +10,7 @@ import { CONTROLLER, ENGINE_STORE_TIMEOUT_MS } from '@stormglass/runtime';
 import * as z from 'zod';
 import type { Machines } from '../cluster/machines.ts';
 import { writeProblem } from '../http/answer.ts';
+import { runAwaitedBy } from '../http/awaited-run.ts';
 import { problemFor } from '../http/problem-document.ts';
 import {
   type Destination,
@@ -178,12 +179,23 @@ export class RequestRouter {
   }
 
   #pass({ by, needsLease }: Destination, request: IncomingMessage, response: ServerResponse): void {
-    if (needsLease) this.#stalled.watch(response);
+    const isForwarded = by === 'controller' && this.#controllerApp === undefined;
+    if (needsLease) this.#stalled.watch(response, () => this.#waitsElsewhere(request, isForwarded));
     if (by !== 'machine' && this.#controllerApp !== undefined) {
       this.atController.add(request, response);
       this.#controllerApp(request, response);
     } else if (by === 'controller') void this.#passToController(request, response);
     else this.#ownApp.route(request, response);
+  }
+
+  /**
+   * A run has its time-out, and the controller watches the requests that it has. Without a lease no run is
+   * answered, and nobody replaces a controller that hangs.
+   */
+  #waitsElsewhere(request: IncomingMessage, isForwarded: boolean): boolean {
+    const { machines } = this.#options;
+    const run = runAwaitedBy(request);
+    return machines.hasLease() && (isForwarded || (run !== undefined && machines.isRunning(run)));
   }
 
   async #passWithLease(

@@ -12,9 +12,14 @@ const IN_DOUBT =
   'Storage has not answered this machine in time, and this request may still take effect. GET /readyz ' +
   'names the cause. Try again in a moment, with the same Idempotency-Key.';
 
+interface Watched {
+  /** When the request came, or last waited for something else, on the `performance.now` clock. */
+  sinceMs: number;
+  readonly waitsElsewhere: (() => boolean) | undefined;
+}
+
 export class StalledRequests {
-  /** When each request came, on the `performance.now` clock. */
-  readonly #sinceMs = new Map<ServerResponse, number>();
+  readonly #watched = new Map<ServerResponse, Watched>();
   readonly #timer: NodeJS.Timeout;
 
   /** @param heldUpMs for how long the engine or a storage node has left this machine without an answer */
@@ -24,11 +29,12 @@ export class StalledRequests {
     }, waitMs / LOOKS_PER_WAIT).unref();
   }
 
-  watch(response: ServerResponse): void {
-    this.#sinceMs.set(response, performance.now());
+  /** @param waitsElsewhere whether the request now waits for something that has its own limit of time */
+  watch(response: ServerResponse, waitsElsewhere?: () => boolean): void {
+    this.#watched.set(response, { sinceMs: performance.now(), waitsElsewhere });
     // A forwarded answer has as many listeners as Node allows without a warning.
     response.setMaxListeners(response.getMaxListeners() + 1);
-    response.on('close', () => this.#sinceMs.delete(response));
+    response.on('close', () => this.#watched.delete(response));
   }
 
   close(): void {
@@ -36,8 +42,9 @@ export class StalledRequests {
   }
 
   #answer(untilMs: number): void {
-    for (const [response, sinceMs] of this.#sinceMs) {
-      if (sinceMs <= untilMs) writeProblem(response, problemFor('unavailable', IN_DOUBT));
+    for (const [response, watched] of this.#watched) {
+      if (watched.waitsElsewhere?.() === true) watched.sinceMs = performance.now();
+      if (watched.sinceMs <= untilMs) writeProblem(response, problemFor('unavailable', IN_DOUBT));
     }
   }
 }

@@ -6,6 +6,7 @@ import { compiledOnUse, type PersonDetail, type Problem } from '@stormglass/cont
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import type * as z from 'zod';
 import { addVary, refuse, sendAnswer, type HttpAnswer } from './answer.ts';
+import { type OnRun, onRunOf } from './awaited-run.ts';
 import type { BodyCodec } from './body-codec.ts';
 import type { EndpointDescription } from './endpoint-description.ts';
 import { type OnClose, onCloseOf } from './on-close.ts';
@@ -31,6 +32,8 @@ export interface EndpointInput {
   readonly headers: FastifyRequest['headers'];
   /** Calls back when the client disconnects. Returns a function that removes the listener. */
   readonly onClose: OnClose;
+  /** Names the run that the request waits for. */
+  readonly onRun: OnRun;
 }
 
 export interface Endpoint extends EndpointDescription {
@@ -75,6 +78,7 @@ function inputOf(request: FastifyRequest): EndpointInput {
     header: (name) => headerOf(request, name),
     headers: request.headers,
     onClose: onCloseOf(request.raw),
+    onRun: onRunOf(request.raw),
   };
 }
 

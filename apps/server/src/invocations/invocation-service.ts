@@ -36,6 +36,7 @@ import { type InvocationTarget, parseProgram, type Program } from '../catalog/pr
 import type { Cluster } from '../cluster/cluster.ts';
 import { boundsOf } from '../cluster/space-bounds.ts';
 import type { RunHistory } from '../history/history.ts';
+import type { OnRun } from '../http/awaited-run.ts';
 import type { OnClose } from '../http/on-close.ts';
 import { traceparentOf } from '../http/traceparent.ts';
 import { AcceptedRun } from './accepted-run.ts';
@@ -72,6 +73,8 @@ interface SubmitOptions {
   readonly savedWith?: readonly StoreEntry[];
   /** A synchronous call whose caller hangs up before it has begun is dropped. */
   readonly onClose?: OnClose;
+  /** A synchronous call has begun. */
+  readonly onRun?: OnRun;
 }
 
 /** Lets the run continue the OpenTelemetry trace that the request's header `traceparent` names. */
@@ -296,7 +299,7 @@ export class InvocationService {
     id: InvocationId,
     identity: RequestIdentity | undefined,
     isAsync: boolean,
-    { savedWith, onClose }: SubmitOptions = {},
+    { savedWith, onClose, onRun }: SubmitOptions = {},
   ): Promise<Result<Submission>> {
     // A schedule, whose mark is saved with the request, has no caller who could try again.
     const refusal =
@@ -312,6 +315,7 @@ export class InvocationService {
     const arrival = this.#arrive(id, request);
     if (!isAsync) {
       const started = this.#start(request, arrival, identity);
+      onRun?.(id);
       const stopListening = onClose?.(() => {
         // A duplicate of the request may have been answered with 202.
         if (!this.#queue.has(id)) this.#deps.cluster.gateway.abandon(id);

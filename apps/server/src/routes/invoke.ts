@@ -88,7 +88,7 @@ function invoke(
   const isAsync = hasPreference(input.header('prefer'), 'respond-async');
   const request = inTraceOf(input.header('traceparent'), bound);
   return invocations
-    .submit(request, identity.value, isAsync, { onClose: input.onClose })
+    .submit(request, identity.value, isAsync, { onClose: input.onClose, onRun: input.onRun })
     .then(httpAnswerOf);
 }
 

@@ -102,6 +102,7 @@ async function joinCluster(engine: Engine, onController: (store: Store) => void)
     controller: () => machine.view().holders.get(CONTROLLER)?.machine,
     hasLease: machine.hasLease,
     waits: machine.waits,
+    isRunning: machine.isRunning,
     isIsolated: machine.isIsolated,
     backlogBytes: () => 0,
     peers: links,

@@ -2,7 +2,7 @@
  * The life of one machine of a cluster: it joins, serves while it has a lease, and leaves or is ended
  * (docs/protocol.md#machines).
  */
-import { must } from '@stormglass/core';
+import { type InvocationId, must } from '@stormglass/core';
 import { hasBrokenLink } from '../membership/broken-links.ts';
 import {
   type ClusterState,
@@ -78,6 +78,8 @@ class ClusterMachine implements Machine {
     const engineMs = Math.max(unleasedMs, this.#roles?.stall()?.lastedMs ?? 0);
     return { engineMs, storageMs: this.#roles?.storageWaitMs() ?? 0 };
   };
+
+  readonly isRunning = (id: InvocationId): boolean => this.#roles?.isRunning(id) === true;
 
   readonly isIsolated = (): boolean => this.#membership?.isIsolated(this.hasLease()) ?? false;
 

@@ -4,6 +4,7 @@
  */
 import {
   firstNumberOf,
+  type InvocationId,
   type MachineId,
   must,
   NUMBERS_PER_MACHINE,
@@ -125,6 +126,10 @@ export class MachineRoles {
   storageWaitMs(): number {
     const { scheduler, client } = this.#calls ?? {};
     return Math.max(scheduler?.storageWaitMs() ?? 0, client?.storageWaitMs() ?? 0);
+  }
+
+  isRunning(id: InvocationId): boolean {
+    return this.#calls?.scheduler.isRunning(id) === true;
   }
 
   /** Resolves when the engine has acknowledged a save. Call only once the machine serves. */

@@ -1,7 +1,7 @@
 /**
  * One machine of a cluster, as its host sees it: the server, or the simulator.
  */
-import type { MachineId } from '@stormglass/core';
+import type { InvocationId, MachineId } from '@stormglass/core';
 import type { Gateway } from '../gateway/gateway.ts';
 import type { ClusterView } from '../membership/cluster-view.ts';
 import type { EngineMeter } from '../membership/engine-stores.ts';
@@ -110,6 +110,8 @@ export interface Machine {
   readonly view: () => ClusterView;
   readonly hasLease: () => boolean;
   readonly waits: () => MachineWaits;
+  /** Whether the functions of this machine's invocation are at work, and it neither waits nor commits. */
+  readonly isRunning: (id: InvocationId) => boolean;
   /** Whether it reaches none of the other machines, which go on without it. */
   readonly isIsolated: () => boolean;
   /** Resolves when this machine's storage nodes have moved to others. The last machine keeps them. */

@@ -8,6 +8,7 @@ import { fail, type FunctionDefinition, must, type Result } from '@stormglass/co
 import { failureOfRefusal, type InvocationAnswer, type RequestIdentity } from '@stormglass/runtime';
 import { notFound } from '../../catalog/catalog.ts';
 import { referenceTo } from '../../catalog/definitions.ts';
+import { onRunOf } from '../../http/awaited-run.ts';
 import type { BodyCodec } from '../../http/body-codec.ts';
 import { shown } from '../../http/problem-document.ts';
 import { digestOf } from '../../http/read-body.ts';
@@ -173,6 +174,7 @@ async function run(
     const submitted = await invocations.submit(bound, undefined, false, {
       id,
       onClose: onCloseOf(request),
+      onRun: onRunOf(request),
     });
     if (!submitted.ok) return refusalOf(submitted.failure);
     const ended = 'answer' in submitted.value ? submitted.value.answer : undefined;
