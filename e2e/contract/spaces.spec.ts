@@ -39,11 +39,10 @@ async function walk(url: string, space: string, name: string, id: string, method
         }),
       },
     );
-    answers.push({
-      route: `${method} ${path}`,
-      status: response.status,
-      text: await response.text(),
-    });
+    const text = await response.text();
+    // Other tests make the shared pool grow, and such a worker may be starting or have left.
+    if (/\/workers\/(?!w[12]\/)/u.test(path) && text.includes('worker-not-found')) continue;
+    answers.push({ route: `${method} ${path}`, status: response.status, text });
   }
   return answers;
 }

@@ -127,7 +127,7 @@ export class RunQueue {
     }
     line.backlog.add(invocation);
     this.#size += 1;
-    this.#wakeFor(line);
+    this.#wakeFor(line, invocation.waitingSinceUs / 1_000);
   }
 
   delete(invocation: Invocation): void {
@@ -171,6 +171,7 @@ export class RunQueue {
 
   #beginOneOf(line: Line): boolean {
     const { begin, mayOvertake } = this.#options;
+    const triedMs = this.#nowMs;
     let first: Invocation | undefined;
     for (const invocation of line.backlog?.calls().take(LOOKAHEAD_MAX) ?? []) {
       if (first !== undefined && !mayOvertake(invocation, first)) continue;
@@ -178,13 +179,16 @@ export class RunQueue {
       begin(invocation);
       if (!this.has(invocation)) return true;
     }
-    this.#wakeFor(line);
+    this.#wakeFor(line, triedMs);
     return false;
   }
 
-  /** Makes a pass when the line's pace frees a worker. */
-  #wakeFor(line: Line): void {
-    const atMs = Math.min(...line.paced(this.#nowMs).values());
+  /**
+   * Makes a pass when the line's pace frees a worker.
+   * @param triedMs a time before the call found no worker, since its turn may have come meanwhile
+   */
+  #wakeFor(line: Line, triedMs: number): void {
+    const atMs = Math.min(...line.paced(triedMs).values());
     if (atMs >= (this.#wake?.atMs ?? Infinity)) return;
     this.#wake?.cancel();
     const delayMs = Math.max(0, Math.ceil(atMs - this.#nowMs));
