@@ -9,7 +9,7 @@ async function startServer() {
     response.writeHead(Number(request.url.split('?')[1])).end();
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  onTestFinished(() => void server.close().closeAllConnections());
+  onTestFinished(() => server.close().closeAllConnections());
   const ask = async (...paths) => {
     for (const path of paths) await fetch(`http://127.0.0.1:${server.address().port}${path}`);
   };

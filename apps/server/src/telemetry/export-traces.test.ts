@@ -98,7 +98,7 @@ test('an endpoint’s span has the request’s facts, and a fetch continues its 
   });
   const runs = spans.filter(({ name }) => name === 'run f');
   expect(runs.map(({ traceId }) => traceId)).toContain(TRACE);
-  expect(service.received.map(({ headers }) => headers.traceparent).toSorted()).toEqual(
+  expect(service.received.map(({ headers }) => String(headers.traceparent)).toSorted()).toEqual(
     runs.map(({ traceId, spanId }) => `00-${traceId}-${spanId}-01`).toSorted(),
   );
   expect(attributesOf(runs[0])).toMatchObject({

@@ -27,7 +27,7 @@ test.runIf(process.platform === 'linux')(
     const clients = open(50);
     await once(server, 'connection');
     expect(accepted).toHaveLength(50);
-    expect(await promisify(server.getConnections).call(server)).toBeGreaterThanOrEqual(50);
+    expect(await promisify(server.getConnections.bind(server))()).toBeGreaterThanOrEqual(50);
     for (const { _handle } of accepted) {
       const [, flags] = /flags:\s*(\d+)/u.exec(
         readFileSync(`/proc/self/fdinfo/${_handle.fd}`, 'utf8'),

@@ -282,7 +282,11 @@ test('[SIM17] a later dot of its writer is no proof of an unanswered write that 
     ],
     stored.map((capsule) => ({ kind: 'stored', atUs, key: 'k', capsule })),
     [commits('j', later), begins('reader'), reads('reader', later, '"later"')],
-    [{ ...servedOther, key: 'other' }, { ...seenOther, keys: ['other'] }, answered('reader')],
+    [
+      Object.assign(servedOther, { key: 'other' }),
+      Object.assign(seenOther, { keys: ['other'] }),
+      answered('reader'),
+    ],
   ];
   const scenario = { clients: [[invoke('i')]], machines };
   expect(alarmsIn(after(), scenario)).toEqual([]);

@@ -259,7 +259,7 @@ test('[POOL8] calls with large results leave one worker to small calls', () => {
   times(4, () => load.call('large'));
   load.call('small');
   load.drain();
-  expect(new Set(load.answers.map(({ name, workers }) => `${name} ${workers}`))).toEqual(
+  expect(new Set(load.answers.map(({ name, workers }) => `${name} ${workers?.join()}`))).toEqual(
     new Set(['large w1', 'small w1', 'small w2']),
   );
   expect(load.answers.findLast(({ name }) => name === 'small').workers).toEqual(['w2']);
