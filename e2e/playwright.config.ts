@@ -13,7 +13,7 @@ export default defineConfig({
   outputDir: 'test-results',
   // Node strips the types itself, in a fraction of the time that Playwright's Babel takes.
   build: { external: ['**/*.ts', '**/*.mjs'] },
-  workers: 3,
+  workers: 2,
   // Or the longest file would run alone at the end.
   fullyParallel: true,
   retries: 0,
@@ -30,10 +30,8 @@ export default defineConfig({
     launchOptions: chromiumLaunchOptions(['--host-resolver-rules=MAP classroom.test 127.0.0.1']),
   },
   projects: [
-    // Many contract tests wait for leases and time-outs, so two cores carry three of them.
-    // A story keeps a core busy.
     { name: 'contract', testDir: 'contract' },
-    { name: 'studio', testDir: 'stories', workers: 2 },
+    { name: 'studio', testDir: 'stories' },
     { name: 'firefox', testDir: 'firefox' },
   ],
 });

@@ -284,7 +284,7 @@ test('a wrong file or folder is refused, and nothing changes', async ({
   expect(await run(['restore', 'cut'])).toEqual(refused('is cut short'));
   expect(await run(['restore', 'damaged'])).toEqual(refused('Nothing was changed'));
   expect(await run(['restore', 'notes'])).toEqual(refused('is not a file that'));
-  expect(readdirSync(folder)).toEqual(['b', 'cut', 'damaged', 'notes']);
+  expect(readdirSync(folder)).toEqual(['b', 'cut', 'damaged', 'local', 'notes']);
   expect(readdirSync(server.dataDir)).toEqual(entries);
   await server.start();
   expect((await api.http.get(keyPath('k'))).body.value).toBe('after');

@@ -36,6 +36,7 @@ test.beforeEach(async () => {
   await cluster.whenSettled();
 });
 test.afterEach(async () => {
+  if (test.info().status !== 'passed') process.stdout.write(cluster.output);
   await cluster.dispose();
   await engine?.dispose();
 });

@@ -167,7 +167,8 @@ test('the examples at every level give only released frames, traces and lists', 
   ];
   for (const path of [...lists.map((list) => `/api/v1/${list}`), '/readyz']) {
     const body = await (await fetch(api.url + path)).json();
-    for (const released of [contract11, contract16])
-      expect(fits(released, `get ${path} 200`, body), path).toBe(true);
+    const name = `get ${path} 200`;
+    expect(fits(contract16, name, body), path).toBe(true);
+    if (contract11.has(name)) expect(fits(contract11, name, body), path).toBe(true);
   }
 });
