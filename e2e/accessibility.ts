@@ -20,7 +20,8 @@ async function violationsIn(page: Page): Promise<readonly Axe.Result[]> {
   }
   return page.evaluate(async (runOnly) => {
     const options: Axe.RunOptions = { runOnly, resultTypes: ['violations'], iframes: false };
-    return (await axe.run(document, options)).violations;
+    // React Aria keeps past announcements for seven seconds, also of a button that has gone since.
+    return (await axe.run({ exclude: '[data-live-announcer]' }, options)).violations;
   }, WCAG);
 }
 
