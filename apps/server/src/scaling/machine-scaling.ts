@@ -89,7 +89,7 @@ export class MachineScaling {
     this.#offer(target);
     this.#meter.arrive(name);
     this.refused.queue += 1;
-    const detail = 'Its calls come faster than the server can take them. Try again in a moment.';
+    const detail = 'These calls come faster than the server can take them. Try again in a moment.';
     return { type: 'overloaded', detail, ...target };
   }
 

@@ -28,8 +28,8 @@ export const overloaded = ({ target }: MessageOf<'scheduler.invoke'>, cause: str
 
 export const causeOfBacklog = (line: Line, nowUs: number): string =>
   line.isHeldByStorage(nowUs / 1_000)
-    ? 'Its calls come faster than their reads and writes can be served.'
-    : 'Its calls come faster than the workers can run them.';
+    ? 'These calls come faster than their reads and writes can be served.'
+    : 'These calls come faster than the workers can run them.';
 
 /** Whether the scheduler has room for another invocation of a target that has `ofTarget` under way. */
 export const isWithinLimit = (underWay: number, ofTarget: number): boolean =>

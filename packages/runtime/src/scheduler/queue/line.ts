@@ -46,6 +46,8 @@ export class Line {
   /** Absent while no call waits. */
   backlog: Backlog | undefined;
   #workMs = WORK_MS_UNKNOWN;
+  /** How long a call has blocked its worker since the last result. It may only have opened its instance. */
+  #computingMs = 0;
   #hasResult = false;
   /** Whether the last call waited for storage, and whether any has waited for something else. */
   #usesStorage = false;
@@ -65,7 +67,7 @@ export class Line {
 
   /** How long the next call is expected to hold a worker's thread. */
   get workMs(): number {
-    return Math.max(this.plan.limits.workMsMin, this.#workMs);
+    return Math.max(this.plan.limits.workMsMin, this.#workMs, this.#computingMs);
   }
 
   /**
@@ -97,8 +99,9 @@ export class Line {
   offer(nowMs: number, workers: number): boolean {
     if (this.backlog === undefined || this.isAccepted) return true;
     // Calls that compute show it within moments, so until the first result they are taken to wait.
-    const mayWait = (this.#waitsOutside || !this.#hasResult) && !this.isHeldByStorage(nowMs);
-    const workMs = this.#hasResult ? this.#workMs : OVERHEAD_MS;
+    const isUnknown = !this.#hasResult && this.#computingMs < WINDOW_MS;
+    const mayWait = (this.#waitsOutside || isUnknown) && !this.isHeldByStorage(nowMs);
+    const workMs = Math.max(this.#hasResult ? this.#workMs : OVERHEAD_MS, this.#computingMs);
     return this.backlog.offer(nowMs, mayWait ? workMs / workers : undefined);
   }
 
@@ -120,20 +123,22 @@ export class Line {
     }
   }
 
-  /** Until the first result, each call that turns out to wait lets more of its kind through. */
+  /** Each call that turns out to wait lets more of its kind through, since results may be long in coming. */
   onSuspended(): void {
+    this.#computingMs /= 2;
     if (!this.#hasResult) this.#workMs = Math.max(OVERHEAD_MS, this.#workMs / 2);
   }
 
   onComputing(forMs: number): void {
-    this.#hasResult = true;
-    this.#workMs = Math.max(this.#workMs, forMs);
+    this.#computingMs = Math.max(this.#computingMs, forMs);
   }
 
   /** @param time absent if the host measures nothing */
   onResult(time: PathTime | undefined, commits: boolean): void {
     const [, readingUs = 0, storingUs = 0, outsideUs = 0, workUs = 0] = time ?? [];
     const workMs = workUs / 1_000 + OVERHEAD_MS;
+    this.#workMs = Math.max(this.#workMs, this.#computingMs);
+    this.#computingMs = 0;
     this.#workMs += (workMs - this.#workMs) / (this.#hasResult ? WORK_CALLS : 1);
     this.#hasResult = true;
     this.#usesStorage = time !== undefined && (commits || readingUs + storingUs > 0);

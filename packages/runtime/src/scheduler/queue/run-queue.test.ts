@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { MAIN_RUN_LIMITS } from '../../limits.ts';
 import { RoleStage } from '../../testkit/role-stage.ts';
+import { Backlog } from './backlog.ts';
+import { Line } from './line.ts';
 import { RunQueue } from './run-queue.ts';
 
 // A real clock goes on between the refusal of a call and the setting of the queue's timer.
@@ -38,5 +40,19 @@ test.each(['arrives', 'is tried again'])(
     }
     stage.advance(1_000);
     expect(queue.size).toBe(0);
+  },
+);
+
+test.each([false, true])(
+  '[QUEUE2] one slow start does not refuse a burst of calls that all wait, with earlier results: %s',
+  (hasResult) => {
+    const line = new Line({ limits: MAIN_RUN_LIMITS }, false, { usedMs: 0 });
+    if (hasResult) line.onResult([0, 0, 0, 1_000_000, 100], false);
+    line.backlog = new Backlog(1_000, 0);
+    for (let count = 0; count < 700; count += 1) line.backlog.add({ workers: [] });
+    line.onComputing(60);
+    expect(line.offer(1_500, 2)).toBe(false);
+    for (let count = 0; count < 6; count += 1) line.onSuspended();
+    expect(line.offer(1_500, 2)).toBe(true);
   },
 );
