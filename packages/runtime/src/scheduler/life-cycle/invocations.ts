@@ -278,7 +278,7 @@ export class Invocations {
     }
     this.queue.catchUp();
     const invocation = openInvocation(request, terms, nowUs);
-    const isFull = !line.offer(nowUs / 1_000, this.#fleet.total);
+    const isFull = !this.queue.offer(line, this.#fleet.total);
     // A short call may find a worker that the long ones in its line may not take.
     const placement = isFull ? this.#place(invocation, line) : undefined;
     if (isFull && placement === undefined) {
@@ -577,6 +577,7 @@ export class Invocations {
   }
 
   onWorkerLost({ worker, failedCall, isCrash }: MessageOf<'scheduler.worker'>): void {
+    this.queue.noteWorkerLost();
     for (const invocation of [...this.#inFlight.values()]) {
       const { id, attempt } = invocation;
       const placement = placementUnderWay(attempt);

@@ -56,3 +56,25 @@ test.each([false, true])(
     expect(line.offer(1_500, 2)).toBe(true);
   },
 );
+
+test('[QUEUE2] while a lost worker is replaced, a few dozen callers wait and are not refused', () => {
+  const stage = new RoleStage();
+  const queue = new RunQueue({ ports: stage.ports, queueMs: 1_000 });
+  const plan = { label: 'f', limits: MAIN_RUN_LIMITS };
+  const line = queue.lineOf({ plan, request: {} });
+  const add = (calls) => {
+    for (let count = 0; count < calls; count += 1)
+      queue.add({ plan, request: {}, workers: [], waitingSinceUs: 0 });
+  };
+  add(32);
+  stage.advance(5_000);
+  expect(queue.offer(line, 2)).toBe(false);
+  queue.noteWorkerLost();
+  stage.advance(3_000);
+  expect(queue.offer(line, 2)).toBe(true);
+  stage.advance(2_000);
+  expect(queue.offer(line, 2)).toBe(false);
+  queue.noteWorkerLost();
+  add(32);
+  expect(queue.offer(line, 2)).toBe(false);
+});

@@ -14,6 +14,9 @@ import { Line, type Share } from './line.ts';
 
 /** So many calls of a line are searched for a short one that could pass the long ones before it. */
 const LOOKAHEAD_MAX = 64;
+/** A lost worker is no overload: for as long as its successor may take to start, more calls may wait. */
+const REPLACING_MS = 4_000;
+const WAITING_WHILE_REPLACING = 64;
 
 export interface RunQueueOptions {
   readonly ports: Pick<Ports, 'clock' | 'timers'>;
@@ -54,6 +57,7 @@ export class RunQueue {
   /** The work that the share whose turn it was last had been given by then. */
   #virtualMs = 0;
   #size = 0;
+  #workerLostMs = Number.NEGATIVE_INFINITY;
   /** Beginning an attempt may end another, which asks for a further pass. */
   #isPassDue = false;
   #isInPass = false;
@@ -114,6 +118,18 @@ export class RunQueue {
    */
   catchUp(): void {
     if (this.#wake !== undefined && this.#wake.atMs <= this.#nowMs) this.#onWake();
+  }
+
+  noteWorkerLost(): void {
+    this.#workerLostMs = this.#nowMs;
+  }
+
+  /** Counts a new call of the line. Returns whether it may wait. */
+  offer(line: Line, workers: number): boolean {
+    const nowMs = this.#nowMs;
+    if (line.offer(nowMs, workers)) return true;
+    const isReplacing = nowMs - this.#workerLostMs < REPLACING_MS;
+    return isReplacing && (line.backlog?.size ?? 0) < WAITING_WHILE_REPLACING;
   }
 
   add(invocation: Invocation): void {
