@@ -46,6 +46,8 @@ function project(name: string, root: string, include: readonly string[]) {
       include: [...include],
       exclude: [...ignored, pageTests],
       environment: 'node',
+      // The default of one second would assert on speed: a thread may take longer to start.
+      expect: { poll: { timeout: 15_000 } },
       // Node runs the sources as it does in production, a fifth faster than Vite's runner. JSX needs Vite.
       experimental: { viteModuleRunner: root === 'apps/studio', nodeLoader: false },
       // Or every test process, and every command that a test starts, would strip the same types again.
