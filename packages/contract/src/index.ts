@@ -241,9 +241,11 @@ export {
   type KeyPage,
   type KeyRead,
   type KeyVersion,
+  type KeyWrite,
   keyWritten,
   type KeyWritten,
 } from './http/keys.ts';
+export { dagTraffic, type DagTraffic, type TrafficKey, type TrafficNode } from './http/traffic.ts';
 export { type KeyReplicas, keyReplicas, keyReplicasBody } from './http/key-replicas.ts';
 export { isPathSafeKey } from './http/key-path.ts';
 export {

@@ -56,6 +56,8 @@ const runMarks = z.object({
   stale: z.array(z.string()),
   /** Registers that had siblings when it read them, or after its commit. */
   siblings: z.array(z.string()),
+  /** Keys that it read and then put without having seen a write; `other` is that write's run, if traced. */
+  'lost-update': z.array(z.object({ key: z.string(), other: z.string().optional() })).optional(),
   /** The lists may lack keys: the run is untraced, has not ended, or some of its events are missing. */
   incomplete: z.boolean().optional(),
 });

@@ -81,6 +81,27 @@ const keyRead = z.object({
 });
 export type KeyRead = z.infer<typeof keyRead>;
 
+/** One committed write, also if it changed nothing, as the loser of last-writer-wins does. */
+const keyWrite = z.object({
+  /** The write's own version, before the store joined it with others. */
+  etag: z.string(),
+  version: versionVector,
+  /** When it was committed (ISO 8601). */
+  at: z.string(),
+  /** Absent if it was written over HTTP, or by an expiry. */
+  invocation: z.string().optional(),
+  ...moment,
+  worker: z.string().optional(),
+  preview: z.string().optional(),
+  /** What its run had read of the key. Absent for a blind write; without `etag` if the key was absent. */
+  read: z
+    .object({ etag: z.string().optional(), version: versionVector, preview: z.string().optional() })
+    .optional(),
+  /** Its run is marked for a lost update. `other` is the run whose write it missed, if that was traced. */
+  lostUpdate: z.object({ other: z.string().optional() }).optional(),
+});
+export type KeyWrite = z.infer<typeof keyWrite>;
+
 const keyVersion = z.object({
   etag: z.string(),
   version: versionVector,
@@ -115,6 +136,12 @@ export const keyHistory = z.object({
   key: z.string(),
   /** Newest first. */
   versions: z.array(keyVersion),
+  /** The writes in the period of this page's versions, newest first. */
+  writes: z.array(keyWrite).optional(),
+  /** On the first page: the puts that followed their run's read of the key, and how many were lost. */
+  updates: z
+    .object({ total: z.number(), lost: z.number(), incomplete: z.boolean().optional() })
+    .optional(),
   /** The current version in storage and in each cache that has the key. */
   held: z.array(z.object({ place: z.string(), etag: z.string(), version: versionVector })),
   /** Workers that were too busy to report their version. */
