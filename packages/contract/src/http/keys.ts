@@ -93,7 +93,7 @@ const keyWrite = z.object({
   ...moment,
   worker: z.string().optional(),
   preview: z.string().optional(),
-  /** What its run had read of the key. Absent for a blind write; without `etag` if the key was absent. */
+  /** The version that its run had read. Absent for a blind write; without `etag` if the key was absent. */
   read: z
     .object({ etag: z.string().optional(), version: versionVector, preview: z.string().optional() })
     .optional(),
