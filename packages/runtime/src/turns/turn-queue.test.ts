@@ -129,3 +129,13 @@ test('[TURN2] an action that throws stops neither its lane nor the queue', async
   expect(await iterate()).toBe('|aab');
   expect(errors).toHaveLength(1);
 });
+
+test('[TURN1] queued jobs get as much time as the rest of the loop, unless that was one pause', async () => {
+  const { turns, work, job, iterate } = stage();
+  turns.add(job('a', 22));
+  for (const ms of [6, 6, 6, 0, 50]) {
+    work('R', ms);
+    await iterate(1);
+  }
+  expect(await iterate()).toBe('R|aaaR|aaaaaaR|aaaaaaR|aaaR|aaa|a');
+});

@@ -5,10 +5,14 @@
  * An iteration of the loop has at most two slices, however many jobs there are. Jobs that start as their
  * input arrives share the first. Queued jobs share the second, and take turns to begin it.
  *
+ * While the rest of each iteration takes long, the second slice is as long. A server would otherwise spend
+ * nearly all its time on new requests, and never finish the calls that it has taken.
+ *
  * Roles never see this queue, because its slices depend on real time. They use `Timers.inLaterTurn`.
  */
 
 const SLICE_MS = 3;
+const SLICE_MS_MAX = 250;
 
 type Job<Result = unknown> = Iterator<unknown, Result>;
 
@@ -28,7 +32,10 @@ export class TurnQueue {
   readonly #jobs = new Set<Job>();
   /** `undefined` between two slices. */
   #sliceEndMs: number | undefined;
-  #isTurnSet = false;
+  /** When the next turn was asked for; `undefined` while none is. */
+  #turnSetMs: number | undefined;
+  /** How long the last turn waited for the rest of its iteration. */
+  #waitedMs = 0;
 
   /** The queue of a thread, given its `globalThis`. All packages get the same one. */
   static of(loop: EventLoop): TurnQueue {
@@ -85,14 +92,19 @@ export class TurnQueue {
   }
 
   #setTurn(): void {
-    if (this.#isTurnSet) return;
-    this.#isTurnSet = true;
+    if (this.#turnSetMs !== undefined) return;
+    this.#turnSetMs = this.#loop.performance.now();
     this.#loop.setImmediate(this.#onTurn);
   }
 
   readonly #onTurn = (): void => {
-    this.#isTurnSet = false;
-    this.#sliceEndMs = this.#loop.performance.now() + SLICE_MS;
+    const nowMs = this.#loop.performance.now();
+    const waitedMs = nowMs - (this.#turnSetMs ?? nowMs);
+    // The shorter of two waits, so that one pause does not cause another.
+    const sliceMs = Math.max(SLICE_MS, Math.min(waitedMs, this.#waitedMs, SLICE_MS_MAX));
+    this.#turnSetMs = undefined;
+    this.#waitedMs = waitedMs;
+    this.#sliceEndMs = nowMs + sliceMs;
     const due = [...this.#jobs];
     const [first] = due;
     // The next slice begins with another job.
