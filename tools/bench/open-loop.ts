@@ -3,7 +3,7 @@
  * would.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Pool } from 'undici';
+import { Client } from 'undici';
 
 export interface Reply {
   /** 0 if no answer came. */
@@ -16,12 +16,23 @@ export interface Reply {
 
 export type Send = (dueMs?: number) => Promise<Reply>;
 
-/** Opens a connection whenever none is idle. */
+/**
+ * Opens a connection whenever none is idle. undici's `Pool` searches all its connections for each request,
+ * which with thousands of them costs more than the server's answer.
+ */
 export class OpenLoopClient {
-  readonly #pool: Pool;
+  readonly #url: string;
+  readonly #all: Client[] = [];
+  readonly #idle: Client[] = [];
 
   constructor(url: string) {
-    this.#pool = new Pool(url, { connectTimeout: 60_000 });
+    this.#url = url;
+  }
+
+  #connect(): Client {
+    const client = new Client(this.#url, { connectTimeout: 60_000 });
+    this.#all.push(client);
+    return client;
   }
 
   /** Without a body the request is a GET, on a new connection as an orchestrator's probe is. */
@@ -31,17 +42,19 @@ export class OpenLoopClient {
         headers: { 'content-type': 'application/json' },
         body: JSON.stringify(bodyOf()),
       };
-      const { status, text } = await this.#pool
+      const client = this.#idle.pop() ?? this.#connect();
+      const { status, text } = await client
         .request({ path, method: request ? 'POST' : 'GET', reset: !request, ...request })
         .then(async ({ statusCode, body }) => ({ status: statusCode, text: await body.text() }))
         .catch(() => ({ status: 0, text: '' }));
+      this.#idle.push(client);
       const attempts = Number(/"attempts":(?<count>\d+)/u.exec(text)?.groups?.['count'] ?? 0);
       return { status, sentMs, tookMs: performance.now() - sentMs, attempts };
     };
   }
 
-  close(): Promise<void> {
-    return this.#pool.destroy();
+  async close(): Promise<void> {
+    await Promise.all(this.#all.map((client) => client.destroy()));
   }
 }
 
@@ -51,7 +64,8 @@ export async function atRate(send: Send, perSecond: number, seconds: number): Pr
   const replies: Promise<Reply>[] = [];
   while (replies.length < perSecond * seconds) {
     const dueMs = startMs + (replies.length * 1_000) / perSecond;
-    if (dueMs > performance.now()) await sleep(Math.ceil(dueMs - performance.now()));
+    const earlyMs = dueMs - performance.now();
+    if (earlyMs > 0) await sleep(Math.ceil(earlyMs));
     else replies.push(send(dueMs));
   }
   return Promise.all(replies);
