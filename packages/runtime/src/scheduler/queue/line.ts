@@ -55,6 +55,7 @@ export class Line {
   readonly #inStorage = new WeakSet<Attempt>();
   #inStorageCount = 0;
   readonly #stored = new RecentCount(STORAGE_WAIT_MS);
+  #heldByStorageMs = Number.NEGATIVE_INFINITY;
   /** The work by which calls are paced; 0 if the last one did all its work at once. */
   #pacedMs = 0;
   readonly #pacedUntilMs = new Map<WorkerId, number>();
@@ -110,6 +111,11 @@ export class Line {
     return this.#inStorageCount >= IN_STORAGE_MIN && this.#inStorageCount >= this.#stored.at(nowMs);
   }
 
+  /** Whether storage is the limit. Each commit lifts the hold for a moment, so that alone does not tell. */
+  isLimitedByStorage(nowMs: number): boolean {
+    return this.isHeldByStorage(nowMs) || nowMs - this.#heldByStorageMs < STORAGE_WAIT_MS;
+  }
+
   onBegun(attempt: Attempt, { schedule, sliceMs = Infinity, placedUs }: Placement): void {
     const nowMs = placedUs / 1_000;
     this.backlog?.noteBegun(nowMs);
@@ -157,6 +163,7 @@ export class Line {
   }
 
   onEnded(attempt: Attempt, nowMs: number): void {
+    if (this.isHeldByStorage(nowMs)) this.#heldByStorageMs = nowMs;
     if (this.#leaveStorage(attempt)) this.#stored.add(nowMs);
   }
 

@@ -78,3 +78,12 @@ test('[QUEUE2] while a lost worker is replaced, a few dozen callers wait and are
   add(32);
   expect(queue.offer(line, 2)).toBe(false);
 });
+
+test('[POOL6] storage is still the limit of a line just after a group of commits has ended', () => {
+  const line = new Line({ limits: MAIN_RUN_LIMITS }, false, { usedMs: 0 });
+  const attempts = Array.from({ length: 32 }, () => ({}));
+  for (const attempt of attempts) line.enterStorage(attempt);
+  for (const attempt of attempts.slice(16)) line.onEnded(attempt, 1_000);
+  expect(line.isHeldByStorage(1_010)).toBe(false);
+  expect([1_010, 1_300].map((nowMs) => line.isLimitedByStorage(nowMs))).toEqual([true, false]);
+});
