@@ -139,3 +139,19 @@ test('[TURN1] queued jobs get as much time as the rest of the loop, unless that 
   }
   expect(await iterate()).toBe('R|aaaR|aaaaaaR|aaaaaaR|aaaR|aaa|a');
 });
+
+test('[TURN1] the time of a slice does not lengthen the next ones', async () => {
+  const { turns, work, iterate } = stage();
+  function* asking() {
+    for (let step = 0; step < 12; step += 1) {
+      turns.add([].values());
+      yield work('a');
+    }
+  }
+  turns.add(asking());
+  for (let turn = 0; turn < 4; turn += 1) {
+    work('R', 2);
+    await iterate(1);
+  }
+  expect(await iterate(0)).toBe('R|aaaR|aaaR|aaaR|aaa');
+});

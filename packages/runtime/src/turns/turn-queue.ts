@@ -32,8 +32,9 @@ export class TurnQueue {
   readonly #jobs = new Set<Job>();
   /** `undefined` between two slices. */
   #sliceEndMs: number | undefined;
-  /** When the next turn was asked for; `undefined` while none is. */
-  #turnSetMs: number | undefined;
+  #isTurnSet = false;
+  /** Since when the next turn waits. The queue's own slice does not count. */
+  #waitingSinceMs = 0;
   /** How long the last turn waited for the rest of its iteration. */
   #waitedMs = 0;
 
@@ -92,17 +93,18 @@ export class TurnQueue {
   }
 
   #setTurn(): void {
-    if (this.#turnSetMs !== undefined) return;
-    this.#turnSetMs = this.#loop.performance.now();
+    if (this.#isTurnSet) return;
+    this.#isTurnSet = true;
+    this.#waitingSinceMs = this.#loop.performance.now();
     this.#loop.setImmediate(this.#onTurn);
   }
 
   readonly #onTurn = (): void => {
     const nowMs = this.#loop.performance.now();
-    const waitedMs = nowMs - (this.#turnSetMs ?? nowMs);
+    const waitedMs = nowMs - this.#waitingSinceMs;
     // The shorter of two waits, so that one pause does not cause another.
     const sliceMs = Math.max(SLICE_MS, Math.min(waitedMs, this.#waitedMs, SLICE_MS_MAX));
-    this.#turnSetMs = undefined;
+    this.#isTurnSet = false;
     this.#waitedMs = waitedMs;
     this.#sliceEndMs = nowMs + sliceMs;
     const due = [...this.#jobs];
@@ -119,6 +121,7 @@ export class TurnQueue {
       return;
     }
     this.#sliceEndMs = undefined;
+    this.#waitingSinceMs = this.#loop.performance.now();
     if (this.#jobs.size > 0) this.#setTurn();
   }
 
