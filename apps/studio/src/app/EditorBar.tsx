@@ -23,6 +23,7 @@ import { commands } from '../ui/commands.ts';
 import { useRun } from '../backend/run-store.ts';
 import { FindRaces, SubjectTabs, ToLab } from '../page/SubjectTabs.tsx';
 import { LongLabel, TopBar } from '../page/TopBar.tsx';
+import { SendTraffic } from '../traffic/SendTraffic.tsx';
 import { useEditorEntries } from './use-editor-entries.ts';
 import { useOpenDag } from './use-open-dag.ts';
 import { questionStore } from '../saving/question-store.ts';
@@ -146,6 +147,11 @@ export function EditorBar({ dag }: { readonly dag: string }) {
       <BackToLesson dag={dag} />
       <FindRaces dag={dag} />
       <ToLab dag={dag} />
+      {isOpen && (
+        <SendTraffic dag={dag} variant="plain">
+          <LongLabel>Send traffic</LongLabel>
+        </SendTraffic>
+      )}
       {isOpen && <CallButton />}
       <UndoButtons />
       <SaveButton />

@@ -7,6 +7,7 @@ import type { Example } from '@stormglass/contract';
 import type { DagName } from '@stormglass/core';
 import { useEffect } from 'react';
 import { useBackend } from '../backend/backend.ts';
+import { exampleOf } from '../run/form/example-of.ts';
 import { typedTexts } from '../run/form/invocation-form.ts';
 import { changeForm, formOf, openForm } from '../document/run-form-store.ts';
 
@@ -30,9 +31,7 @@ export function useExampleArguments(dag: DagName): void {
     openForm(dag);
     if (formOf(dag).texts.size > 0) return;
     void listExamples(backend).then((response) => {
-      // An example is installed under its own name, a copy with a number after it.
-      const name = dag.replace(/-\d+$/u, '');
-      const example = response.ok ? response.value.find(({ id }) => id === name) : undefined;
+      const example = response.ok ? exampleOf(dag, response.value) : undefined;
       if (example !== undefined) fillForm(dag, example);
     });
   }, [backend, dag]);

@@ -1,19 +1,31 @@
 /** The top bar as the studio and the Lab fill it: space, connection and the common tools. */
 import { ArrowLeft } from 'lucide-react';
-import { type ReactNode, use } from 'react';
+import { lazy, type ReactNode, Suspense, use } from 'react';
 import { Link } from 'wouter';
+import { useStore } from 'zustand';
 import { withBase } from '../address/base-path.ts';
 import { type Section, sectionsFor } from '../bar/sections.ts';
-import { BackendContext } from '../backend/backend.ts';
+import { BackendContext, useBackend } from '../backend/backend.ts';
 import { useAuth } from '../backend/use-rights.ts';
 import { goAside } from '../class/class-actions.ts';
 import { SpaceButton, TakeCopyButton } from '../spaces/SpaceTools.tsx';
 import { Bar, type BarLinkProps } from '../bar/Bar.tsx';
 import { buttonLook } from '../ui/TouchButton.tsx';
+import { trafficStoreOf } from '../traffic/traffic-store.ts';
 import { ConnectionBadge } from './ConnectionBadge.tsx';
 import { Tools } from './Tools.tsx';
 import type { ScreenEntries } from './palette/palette-entries.ts';
 import styles from './TopBar.module.css';
+
+const TrafficStatus = lazy(async () => {
+  const { TrafficStatus: component } = await import('../traffic/TrafficStatus.tsx');
+  return { default: component };
+});
+
+function TrafficIfSent() {
+  const wasSent = useStore(trafficStoreOf(useBackend()), (traffic) => traffic !== undefined);
+  return <Suspense>{wasSent && <TrafficStatus />}</Suspense>;
+}
 
 /** The lessons are a page of their own, which the browser has to load. */
 export function StudioLink(props: BarLinkProps) {
@@ -47,6 +59,7 @@ export function TopBar({ section, title, tabs, entries, badge, children }: TopBa
       scope={<SpaceButton />}
       tools={
         <>
+          {hasServer && <TrafficIfSent />}
           <span className={styles['badge']}>{badge ?? <ConnectionBadge />}</span>
           {title === undefined && children}
           <Tools entries={entries} />

@@ -14,6 +14,11 @@ export const example = z.object({
   dag: z.string(),
   /** Suggested arguments: node → parameter → value. */
   arguments: z.record(z.string(), z.record(z.string(), z.unknown())),
+  /**
+   * Present if the example begins with Send traffic: the arguments that differ from call to call. `{n}` in a
+   * text stands for the call's number.
+   */
+  traffic: z.record(z.string(), z.record(z.string(), z.string())).optional(),
   consistency: z.enum(consistencyLevels).optional(),
   /** The DAG's shape, for a picture before it is installed. */
   graph: dagDetail.pick({ nodes: true, edges: true, layout: true }).optional(),

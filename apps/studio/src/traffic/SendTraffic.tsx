@@ -1,0 +1,34 @@
+/** The button that opens the dialog of Send traffic. Absent for those who may not run anything. */
+import type { DagName } from '@stormglass/core';
+import { Activity } from 'lucide-react';
+import { type ComponentProps, lazy, type ReactNode, Suspense, useState } from 'react';
+import { useMayChange } from '../backend/use-rights.ts';
+import { Button } from '../ui/Button.tsx';
+
+const TrafficDialog = lazy(async () => {
+  const { TrafficDialog: component } = await import('./TrafficDialog.tsx');
+  return { default: component };
+});
+
+interface SendTrafficProps {
+  /** Without it the dialog asks for one. */
+  readonly dag?: DagName | undefined;
+  readonly onStart?: (dag: DagName) => void;
+  readonly variant?: ComponentProps<typeof Button>['variant'];
+  /** Replaces the button's words. */
+  readonly children?: ReactNode;
+}
+
+export function SendTraffic({ variant, children = 'Send traffic', ...props }: SendTrafficProps) {
+  const [isOpen, setOpen] = useState(false);
+  if (!useMayChange()) return null;
+  return (
+    <>
+      <Button variant={variant} data-testid="send-traffic" onPress={() => setOpen(true)}>
+        <Activity size={16} aria-hidden />
+        {children}
+      </Button>
+      <Suspense>{isOpen && <TrafficDialog {...props} onClose={() => setOpen(false)} />}</Suspense>
+    </>
+  );
+}

@@ -1,0 +1,103 @@
+/** The dialog of Send traffic. Loaded lazily. */
+import { listDags } from '@stormglass/client';
+import type { DagName } from '@stormglass/core';
+import { type ReactNode, useState } from 'react';
+import { useBackend } from '../backend/backend.ts';
+import { useRequest } from '../backend/queries.ts';
+import { Button } from '../ui/Button.tsx';
+import { DialogWindow } from '../ui/DialogWindow.tsx';
+import { Notice } from '../ui/Notice.tsx';
+import { Select } from '../ui/Select.tsx';
+import { PlanInputs, PlanSelects } from './PlanFields.tsx';
+import { sendTraffic } from './send-traffic.ts';
+import { inputErrors } from './traffic-plan.ts';
+import { trafficStoreOf } from './traffic-store.ts';
+import { usePlan } from './use-plan.ts';
+import styles from './Traffic.module.css';
+
+interface TrafficDialogProps {
+  /** Without it the dialog asks for one. */
+  readonly dag?: DagName | undefined;
+  readonly onStart?: ((dag: DagName) => void) | undefined;
+  readonly onClose: () => void;
+}
+
+export function TrafficDialog(props: TrafficDialogProps) {
+  return props.dag === undefined ? <ForAnyDag {...props} /> : <PlanDialog {...props} />;
+}
+
+function ForAnyDag(props: TrafficDialogProps) {
+  const backend = useBackend();
+  const { value: dags, problem } = useRequest(['traffic', 'dags'], () => listDags(backend));
+  const [chosen, setChosen] = useState(() => trafficStoreOf(backend).getState()?.dag);
+  const choices = (dags ?? []).map(({ name }) => ({ id: name, label: name }));
+  const dag = (choices.find(({ id }) => id === chosen) ?? choices[0])?.id;
+  return (
+    <PlanDialog {...props} dag={dag}>
+      {dag !== undefined && (
+        <Select label="DAG" choices={choices} value={dag} onChange={setChosen} />
+      )}
+      {dags?.length === 0 && (
+        <Notice tone="info">There is no DAG yet. Open an example on the start page.</Notice>
+      )}
+      {problem !== undefined && <Notice tone="danger">{problem.detail}</Notice>}
+    </PlanDialog>
+  );
+}
+
+function PlanDialog(props: TrafficDialogProps & { readonly children?: ReactNode }) {
+  const { dag, onStart, onClose, children } = props;
+  const backend = useBackend();
+  const { plan, problem, change } = usePlan(dag);
+  const [isChecked, setChecked] = useState(false);
+
+  function start() {
+    if (dag === undefined || plan === undefined) return;
+    setChecked(true);
+    if (inputErrors(plan).size > 0) return;
+    void sendTraffic(backend, dag, plan);
+    onClose();
+    onStart?.(dag);
+  }
+
+  return (
+    <DialogWindow
+      title="Send traffic"
+      isOpen
+      onClose={onClose}
+      actions={
+        <>
+          <Button onPress={onClose}>Close</Button>
+          <Button variant="primary" isDisabled={plan === undefined} onPress={start}>
+            Start
+          </Button>
+        </>
+      }
+    >
+      <div className={styles['form']}>
+        <p>
+          Calls the published DAG, without unsaved changes, and <strong>writes real keys</strong>.
+          Each caller waits for its answer, and keeps its own session.
+        </p>
+        {children}
+        {plan !== undefined && (
+          <>
+            <div className={styles['selects']}>
+              <PlanSelects plan={plan} onChange={change} />
+            </div>
+            <PlanInputs
+              plan={plan}
+              errors={isChecked ? inputErrors(plan) : new Map()}
+              onChange={change}
+            />
+          </>
+        )}
+        {problem !== undefined && (
+          <Notice tone="danger">
+            {problem.type === 'dag-not-found' ? 'Save the DAG first.' : problem.detail}
+          </Notice>
+        )}
+      </div>
+    </DialogWindow>
+  );
+}
