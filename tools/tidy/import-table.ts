@@ -590,6 +590,7 @@ const serverFolderZones: readonly Zone[] = [
   'catalog',
   'examples',
   'history',
+  'traffic',
   'scaling',
   'invocations',
   'metrics',

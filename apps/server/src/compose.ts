@@ -64,6 +64,7 @@ import type { ServerContext } from './routes/server-context.ts';
 import { signInRoutes } from './routes/sign-in.ts';
 import { exportSpaces } from './routes/spaces-export.ts';
 import { spaceRoutes } from './routes/spaces.ts';
+import { trafficRoute } from './routes/traffic.ts';
 import { triggerRoutes } from './routes/triggers.ts';
 import { Autoscaler } from './scaling/autoscaler.ts';
 import { MachineScaling } from './scaling/machine-scaling.ts';
@@ -209,12 +210,13 @@ function liveDependenciesOf(
       const admitted = spaces.admit(caller, space, 'read');
       if (!admitted.ok) return admitted;
       const { log, images, space: id } = admitted.space.cluster;
-      const { whenSettled } = admitted.space;
+      const { whenSettled, trafficFeed } = admitted.space;
       return {
         space,
         log,
         images,
         whenSettled,
+        trafficFeed,
         cluster: id === MAIN_SPACE ? start : `${start}-${id}`,
       };
     },
@@ -226,6 +228,7 @@ function liveDependenciesOf(
 const routesOfSpace = (context: ServerContext): readonly Endpoint[] => [
   ...functionRoutes(context),
   ...dagRoutes(context),
+  trafficRoute(context),
   deletedRoute(context),
   ...bundleRoutes(context),
   ...triggerRoutes(context),

@@ -51,6 +51,7 @@ export { getScaling, getScalingHistory, putScaling } from './routes/scaling.ts';
 export {
   deleteDag,
   getDag,
+  getDagTraffic,
   getDagVersion,
   listDags,
   listDagVersions,

@@ -245,7 +245,14 @@ export {
   keyWritten,
   type KeyWritten,
 } from './http/keys.ts';
-export { dagTraffic, type DagTraffic, type TrafficKey, type TrafficNode } from './http/traffic.ts';
+export {
+  dagTraffic,
+  type DagTraffic,
+  TRAFFIC_SECONDS_DEFAULT,
+  TRAFFIC_SECONDS_MAX,
+  type TrafficKey,
+  type TrafficNode,
+} from './http/traffic.ts';
 export { type KeyReplicas, keyReplicas, keyReplicasBody } from './http/key-replicas.ts';
 export { isPathSafeKey } from './http/key-path.ts';
 export {

@@ -6,6 +6,7 @@ import { type InvocationId, type Key, must, oneAtATime } from '@stormglass/core'
 import type { DefinitionKind } from '../catalog/program.ts';
 import { BlockStore } from './block-store.ts';
 import type { Block } from './block.ts';
+import type { CachedStatesQuery } from './cached-states.ts';
 import { Database } from './database.ts';
 import { FileRecords } from './file-records.ts';
 import type { HistoryRecord, RecordName } from './history-records.ts';
@@ -16,6 +17,8 @@ import type { Trace } from './read-trace.ts';
 import type { RunFilter } from './run-filter.ts';
 import type { MarkedRun } from './run-marks.ts';
 import type { RunRecord } from './run-record.ts';
+import type { TrafficGraph } from './traffic-figures.ts';
+import type { TrafficQuery } from './traffic-window.ts';
 
 export interface HistorySettings {
   readonly path: string;
@@ -112,6 +115,16 @@ export function makeHistoryService(settings: HistorySettings) {
       }),
     tracedKeys: (run: Pick<RunRecord, 'id' | 'firstBlock'>) =>
       searchTrace(run, false, (trace, { keysOfTrace }) => keysOfTrace(trace)),
+    /** @param judgingMs after this time, the events of earlier seconds are left for a later query */
+    traffic: async (query: TrafficQuery, graph: TrafficGraph, judgingMs: number) => {
+      const untilMs = performance.now() + judgingMs;
+      const window = await search(({ TrafficWindow }) => new TrafficWindow(store, query));
+      const steps = window.summarise(() => performance.now() > untilMs);
+      for (let isDone = false; !isDone;) isDone = await search(() => steps.next().done === true);
+      return search(({ trafficFigures }) => trafficFigures(store, window, graph));
+    },
+    cachedStates: (query: CachedStatesQuery, nowMs: number) =>
+      search(({ findCachedStates }) => findCachedStates(store, query, nowMs)),
     close: () => search(() => database.close()),
   };
 }

@@ -228,6 +228,9 @@ export class RunHistory {
     return this.#file?.service.copyTo(path);
   }
 
+  /** The clock by which blocks are closed, in milliseconds since 1970. */
+  readonly nowMs = (): number => Math.floor(this.#deps.engine?.nowMs() ?? Date.now());
+
   get isRecording(): boolean {
     return this.#file !== undefined;
   }
@@ -246,6 +249,7 @@ export class RunHistory {
   reader():
     | Pick<
         BirpcReturn<HistoryService>,
+        | 'cachedStates'
         | 'count'
         | 'find'
         | 'keyVersions'
@@ -259,6 +263,7 @@ export class RunHistory {
         | 'status'
         | 'trace'
         | 'tracedKeys'
+        | 'traffic'
       >
     | undefined {
     this.#write();
@@ -333,11 +338,11 @@ export class RunHistory {
     const { epochMs, engine } = this.#deps;
     if (engine !== undefined) {
       const startMs = this.#startMs ?? epochMs;
-      return { epochMs: startMs, driftMs: epochMs - startMs, closedMs: Math.floor(engine.nowMs()) };
+      return { epochMs: startMs, driftMs: epochMs - startMs, closedMs: this.nowMs() };
     }
     const driftMs = Math.round(Date.now() - performance.now() - this.#clockOffsetMs);
     if (Math.abs(driftMs - this.#driftMs) > DRIFT_MS_MIN) this.#driftMs = driftMs;
-    return { epochMs, driftMs: this.#driftMs, closedMs: Date.now() };
+    return { epochMs, driftMs: this.#driftMs, closedMs: this.nowMs() };
   }
 
   #onRecorded(ids: readonly InvocationId[]): void {

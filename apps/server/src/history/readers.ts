@@ -7,3 +7,6 @@ export { latestRuns } from './latest-runs.ts';
 export { pinnedRun, pinnedTrace, setPinned } from './pins.ts';
 export { keysOfTrace, readTrace, textOfTrace } from './read-trace.ts';
 export { marksOfRuns } from './run-marks.ts';
+export { findCachedStates } from './cached-states.ts';
+export { trafficFigures } from './traffic-figures.ts';
+export { TrafficWindow } from './traffic-window.ts';

@@ -10,7 +10,7 @@ import {
   SILENT_ATTEMPT_TIMEOUTS,
 } from '@stormglass/runtime/limits';
 import { recordOf } from '../event-log/event-log.ts';
-import type { BlockStore, EndedRun } from './block-store.ts';
+import type { BlockStore } from './block-store.ts';
 import { keyTerm, type Block } from './block.ts';
 import type { RunRecord } from './run-record.ts';
 
@@ -67,6 +67,30 @@ export function eventsWith(store: BlockStore, block: number, part: string): read
     const end = lineBreak < 0 ? text.length : lineBreak;
     events.push(parseLine(text.slice(text.lastIndexOf('\n', at) + 1, end), block, clocks));
     at = text.indexOf(part, end);
+  }
+  return events;
+}
+
+/** The events of these runs that have one of these kinds, in the order of the log. */
+export function eventsOfRunsIn(
+  store: BlockStore,
+  block: number,
+  runs: Pick<ReadonlySet<InvocationId>, 'has'>,
+  wanted: ReadonlySet<string>,
+): readonly StoredEvent[] {
+  const text = store.eventsOf(block);
+  const clocks = store.clocksOf(block);
+  const events: StoredEvent[] = [];
+  for (let start = 0; start < text.length;) {
+    const lineBreak = text.indexOf('\n', start);
+    const end = lineBreak < 0 ? text.length : lineBreak;
+    const kindAt = text.indexOf(' ', text.indexOf(' ', start) + 1) + 1;
+    const idAt = text.indexOf(' ', kindAt) + 1;
+    const isWanted =
+      runs.has(text.slice(idAt, text.indexOf(' ', idAt))) &&
+      wanted.has(text.slice(kindAt, idAt - 1));
+    if (isWanted) events.push(parseLine(text.slice(start, end), block, clocks));
+    start = end + 1;
   }
   return events;
 }
@@ -133,8 +157,14 @@ function lastBlockOf(store: BlockStore, id: InvocationId): number {
   return block === undefined ? store.newest : lastBlockAfter(store, block);
 }
 
+/** An ended run, as far as the search for its events needs it. */
+export interface LocatedRun {
+  readonly run: Pick<RunRecord, 'id' | 'firstBlock' | 'startedAtMs'>;
+  readonly block: number;
+}
+
 /** The blocks that have events of these runs. */
-export function blocksOfRuns(store: BlockStore, runs: readonly EndedRun[]): readonly number[] {
+export function blocksOfRuns(store: BlockStore, runs: readonly LocatedRun[]): readonly number[] {
   const sought = [...Map.groupBy(runs, ({ block }) => block)].flatMap(([end, ended]) => {
     const last = lastBlockAfter(store, end);
     return ended.map(({ run }) => ({ term: run.id, first: run.firstBlock + 1, last }));

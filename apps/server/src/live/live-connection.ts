@@ -19,7 +19,9 @@ import type { ClassConnection, ClassStream } from '../class/class-stream.ts';
 import type { ImageSource } from '../event-log/cluster-image.ts';
 import type { EventLog } from '../event-log/event-log.ts';
 import { problemFor, schemaProblem } from '../http/problem-document.ts';
+import type { TrafficFeed } from '../traffic/traffic-feed.ts';
 import { Subscription } from './subscription.ts';
+import { TrafficWatches } from './traffic-watches.ts';
 
 /** Sending events pauses while the socket has buffered this many bytes. */
 const BUFFERED_BYTES_MAX = 1024 * 1024;
@@ -54,6 +56,7 @@ interface LiveSource {
   readonly cluster: string;
   /** `undefined` for an invocation that does not run. */
   readonly whenSettled: (invocation: InvocationId) => Promise<unknown> | undefined;
+  readonly trafficFeed: Pick<TrafficFeed, 'watch'>;
 }
 
 export interface LiveDependencies {
@@ -82,6 +85,13 @@ class LiveConnection {
   readonly #onBug: (error: unknown) => void;
   #state: State = { status: 'greeted' };
   readonly #watched = new Set<InvocationId>();
+  /** A viewer that is behind skips seconds: the next frame replaces this one anyway. */
+  readonly #traffic = new TrafficWatches((frame) => {
+    if (this.#socket.bufferedAmount < 2 * BUFFERED_BYTES_MAX)
+      this.#guarded(() => this.#send(frame));
+  });
+  /** The space of the watched traffic. */
+  #trafficSource: LiveSource | undefined;
   #isTurnPlanned = false;
   #caller: PersonDetail;
   /** Absent until the viewer sends a frame of the class. */
@@ -129,6 +139,7 @@ class LiveConnection {
 
   readonly close = (): void => {
     this.#state = { status: 'closed' };
+    this.#traffic.clear();
     this.#class?.close();
     this.#class = undefined;
   };
@@ -137,13 +148,24 @@ class LiveConnection {
   setCaller(caller: PersonDetail): void {
     this.#class?.setCaller(caller);
     this.#caller = caller;
-    if (this.#state.status !== 'streaming') return;
-    const { space, log } = this.#state.source;
+    if (this.#state.status === 'streaming' && !this.#mayGoOn(this.#state.source))
+      this.#state = { status: 'greeted' };
+    if (this.#trafficSource === undefined || this.#mayGoOn(this.#trafficSource)) return;
+    this.#trafficSource = undefined;
+    this.#traffic.clear();
+  }
+
+  #mayGoOn({ space, log }: LiveSource): boolean {
     const source = this.#admitTo(space);
-    if (source?.log === log) return;
-    this.#state = { status: 'greeted' };
+    if (source?.log === log) return true;
     // A new space has taken the name, so the viewer needs a new `hello`.
     if (source !== undefined) this.#socket.close(SERVICE_RESTART, 'The space was emptied.');
+    return false;
+  }
+
+  /** The space of the subscription, or else that of the address. */
+  #currentSource(): LiveSource | undefined {
+    return this.#state.status === 'streaming' ? this.#state.source : this.#admitTo(undefined);
   }
 
   /** Sends the refusal if the viewer may not read the space. */
@@ -193,6 +215,16 @@ class LiveConnection {
         this.#pump();
         break;
       }
+      case 'unsubscribe':
+        this.#state = { status: 'greeted' };
+        break;
+      case 'watch-traffic': {
+        const source = this.#currentSource();
+        if (source === undefined) break;
+        this.#trafficSource = message.dags.length === 0 ? undefined : source;
+        this.#traffic.replace(source.trafficFeed, message);
+        break;
+      }
       case 'follow':
       case 'lead':
       case 'here': {
@@ -212,8 +244,7 @@ class LiveConnection {
 
   async #watch(invocation: InvocationId): Promise<void> {
     if (this.#watched.has(invocation)) return;
-    const source =
-      this.#state.status === 'streaming' ? this.#state.source : this.#admitTo(undefined);
+    const source = this.#currentSource();
     if (source === undefined) return;
     this.#watched.add(invocation);
     await source.whenSettled(invocation);

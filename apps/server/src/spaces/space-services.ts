@@ -26,6 +26,7 @@ import { serveResponses } from '../invocations/remote-responses.ts';
 import { RemoteRuns } from '../invocations/remote-runs.ts';
 import { RunDirectory } from '../invocations/run-directory.ts';
 import type { Metrics } from '../metrics/metrics.ts';
+import { TrafficReader } from '../traffic/traffic-reader.ts';
 import { ApiKeys } from '../triggers/api-keys.ts';
 import type { EndpointsAccess } from '../triggers/endpoints-access.ts';
 import { Schedules } from '../triggers/schedules.ts';
@@ -44,6 +45,7 @@ export interface SpaceServices {
   readonly catalog: Catalog;
   readonly history: RunHistory;
   readonly runs: RunDirectory;
+  readonly traffic: TrafficReader;
   readonly examples: ExampleCatalog;
   readonly batches: BatchWriter;
   readonly copies: Copies;
@@ -176,6 +178,12 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
     catalog,
     history,
     runs,
+    traffic: new TrafficReader({
+      cluster,
+      catalog,
+      history,
+      whenReported: () => runs.whenReported(),
+    }),
     examples,
     batches,
     copies: new Copies(cluster, catalog, batches),

@@ -4,8 +4,9 @@
  */
 import { rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { type Failure, oneAtATime, SPACE_LIMITS, succeed } from '@stormglass/core';
-import { type Store, StoreRefusal } from '@stormglass/runtime';
+import { fail, type Failure, oneAtATime, SPACE_LIMITS, succeed } from '@stormglass/core';
+import { nodeTimers } from '@stormglass/node';
+import { failureOfRefusal, type Store, StoreRefusal } from '@stormglass/runtime';
 import type { Logger } from 'pino';
 import { BatchIntent } from '../bundles/batch-intent.ts';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
@@ -15,6 +16,7 @@ import { clusterOfSpace, storeOfSpace } from '../cluster/space-cluster.ts';
 import { historyFileOfSpace } from '../data/folder-layout.ts';
 import type { HistorySettings } from '../history/history-service.ts';
 import { DurableQueue } from '../invocations/durable-queue.ts';
+import { TrafficFeed } from '../traffic/traffic-feed.ts';
 import { ApiKeys } from '../triggers/api-keys.ts';
 import { SPACES_SEGMENT } from '../triggers/path-pattern.ts';
 import { Triggers } from '../triggers/triggers.ts';
@@ -61,6 +63,7 @@ async function removeAll(store: Store): Promise<void> {
 }
 
 export class Space {
+  readonly trafficFeed: TrafficFeed;
   readonly #deps: SpaceDependencies;
   readonly #inTurn = oneAtATime();
   #record: SpaceRecord;
@@ -74,6 +77,15 @@ export class Space {
     this.#deps = deps;
     this.#record = record;
     this.#isStored = isStored;
+    this.trafficFeed = new TrafficFeed({
+      read: ({ dag, seconds }) =>
+        this.use(({ traffic }) => traffic.read(dag, seconds, 'watch')).catch((error: unknown) =>
+          fail(failureOfRefusal(error)),
+        ),
+      nowMs: () => this.#managed?.services.history.nowMs() ?? deps.nowMs(),
+      timers: deps.timers ?? nodeTimers,
+      onBug: deps.onBug,
+    });
   }
 
   get record(): SpaceRecord {
@@ -175,6 +187,7 @@ export class Space {
   }
 
   async close(): Promise<void> {
+    this.trafficFeed.close();
     await this.#managed?.close();
     this.#deps.cluster.router.remove(this.#record.id);
   }

@@ -112,6 +112,7 @@ export function applyMessages(state: LiveState, messages: readonly Down[]): Live
       case 'problem':
       case 'ended':
       case 'pong':
+      case 'traffic':
       case 'lead':
       case 'me':
       case 'people':

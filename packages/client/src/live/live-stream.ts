@@ -21,6 +21,7 @@ import {
   isCurrent,
   nextConnection,
 } from './connection.ts';
+import { TrafficWatches } from './traffic-watches.ts';
 
 /** The part of a WebSocket that browsers, Node and the `ws` package have in common. */
 interface Socket {
@@ -101,6 +102,14 @@ export class LiveStream {
   #silentBeats = 0;
   /** When the unanswered ping was sent. */
   #pingSentAtMs: number | undefined;
+  /** The socket has had its `hello`. */
+  #isGreeted = false;
+  readonly #pauses = new Set<symbol>();
+  /** Events were paused, and no image has made up for them yet. */
+  #needsImage = false;
+  readonly #traffic = new TrafficWatches((message) => {
+    if (this.#isGreeted) this.send(message);
+  });
 
   constructor(options: LiveStreamOptions) {
     this.#options = options;
@@ -129,6 +138,23 @@ export class LiveStream {
     if (this.#socket?.readyState === SOCKET_OPEN) this.#socket.send(JSON.stringify(message));
   };
 
+  /** Calls the listener with a DAG's traffic once a second, until the returned function is called. */
+  readonly watchTraffic = this.#traffic.add;
+
+  /**
+   * Stops the events until the returned function is called, and those of all other pauses. The stream stays
+   * `live`. A `gap` and an `image` then stand for the events that it has missed.
+   */
+  readonly pauseEvents = (): (() => void) => {
+    const pause = Symbol('pause');
+    this.#pauses.add(pause);
+    if (this.#pauses.size === 1 && this.#isGreeted) this.#unsubscribe();
+    return () => {
+      if (this.#pauses.delete(pause) && this.#pauses.size === 0 && this.#isGreeted)
+        this.#subscribe();
+    };
+  };
+
   /** Connects, and reconnects until {@link close}. Does nothing if the stream is open. */
   readonly open = (): void => {
     if (this.#timer === undefined) this.#connect();
@@ -139,6 +165,7 @@ export class LiveStream {
     this.#timer = undefined;
     const socket = this.#socket;
     this.#socket = undefined;
+    this.#isGreeted = false;
     socket?.close();
   };
 
@@ -206,6 +233,9 @@ export class LiveStream {
         this.#onEvents(message, rawEventsOf(frame));
         break;
       case 'image':
+        if (this.#needsImage && message.seq > this.#seq)
+          this.#emit({ type: 'gap', from: this.#seq + 1, to: message.seq });
+        this.#needsImage = this.#pauses.size > 0;
         this.#seq = Math.max(this.#seq, message.seq);
         this.#emit(message);
         break;
@@ -217,6 +247,9 @@ export class LiveStream {
         return;
       case 'pong':
         this.#onPong(message);
+        return;
+      case 'traffic':
+        this.#traffic.receive(message);
         return;
       case 'problem':
       case 'ended':
@@ -252,12 +285,28 @@ export class LiveStream {
     this.#transition({ type: 'greeted' });
     this.#emit(hello);
     this.#ping();
+    this.#isGreeted = this.#socket !== undefined;
+    this.#traffic.renew();
     if (kinds !== undefined && hello.oldest > 1) {
       // A full log goes on dropping its oldest events, and a replay that begins among those is skipped.
       const margin = Math.floor((hello.seq - hello.oldest) * REPLAY_MARGIN);
       this.#seq = Math.max(this.#seq, hello.oldest - 1 + Math.max(0, margin));
     }
-    const wantsImage = this.#seq === 0 && this.#helloSeq > FIRST_REPLAY_EVENTS_MAX;
+    if (this.#pauses.size === 0) this.#subscribe();
+    else this.#unsubscribe();
+  }
+
+  #unsubscribe(): void {
+    this.#needsImage = true;
+    this.#helloSeq = 0;
+    this.send({ type: 'unsubscribe' });
+    this.#transition({ type: 'caught-up' });
+  }
+
+  #subscribe(): void {
+    const { kinds } = this.#options;
+    const wantsImage =
+      this.#needsImage || (this.#seq === 0 && this.#helloSeq > FIRST_REPLAY_EVENTS_MAX);
     this.send({
       type: 'subscribe',
       protocol: CONTRACT_VERSION,

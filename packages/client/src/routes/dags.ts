@@ -4,6 +4,8 @@ import {
   type DagDetail,
   dagDetail,
   dagList,
+  type DagTraffic,
+  dagTraffic,
   type VersionList,
   versionList,
 } from '@stormglass/contract';
@@ -82,4 +84,16 @@ export const getDagVersion = (
   client.request('GET', `${path(name)}/versions/${version}${queryText({ deleted })}`, {
     ...options,
     schema: dagDetail,
+  });
+
+/** The figures of the DAG's runs in the last `seconds`, by default 60. */
+export const getDagTraffic = (
+  client: Client,
+  name: string,
+  query: { readonly seconds?: number } = {},
+  options?: RequestOptions,
+): Promise<ApiResult<DagTraffic>> =>
+  client.request('GET', `${path(name)}/traffic${queryText(query)}`, {
+    ...options,
+    schema: dagTraffic,
   });

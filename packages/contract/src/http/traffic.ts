@@ -6,6 +6,9 @@
 import * as z from 'zod';
 import { versionVector } from '../values/version-vector.ts';
 
+export const TRAFFIC_SECONDS_DEFAULT = 60;
+export const TRAFFIC_SECONDS_MAX = 1_800;
+
 /** The three kinds of read exclude each other. A read from another cache is a miss. */
 const reads = {
   hits: z.number().optional(),
@@ -22,7 +25,7 @@ const trafficSecond = z.object({
   ...reads,
   /** Its marks may still change. */
   provisional: z.boolean().optional(),
-  /** A machine was silent, so runs may be missing. */
+  /** A machine was silent, or the history has forgotten this second, so runs may be missing. */
   incomplete: z.boolean().optional(),
 });
 
@@ -81,6 +84,8 @@ export const dagTraffic = z.object({
   judged: z.number(),
   /** Runs with `"trace": "off"`, which cannot be judged. */
   untraced: z.number(),
+  /** Judged runs whose traces leave out reads. If present, the counts of reads are lower bounds. */
+  truncated: z.number().optional(),
   /** One entry for each second, oldest first. */
   series: z.array(trafficSecond),
   nodes: z.array(trafficNode),

@@ -26,8 +26,9 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     and `machines`.
  *     `cluster.changed` has the change `compacted`.
  * 16: a gossip names its `key`, its `replicas` and the value after it.
+ * 17: `watch-traffic` and `traffic`; `unsubscribe`.
  */
-export const CONTRACT_VERSION = 16;
+export const CONTRACT_VERSION = 17;
 
 /** The oldest version still served: all its frames and fields still exist, with the same meaning. */
 export const CONTRACT_VERSION_MIN = 4;

@@ -5,6 +5,7 @@ import * as z from 'zod';
 import { classDownFrames } from '../class/class-frames.ts';
 import { eventRecord } from '../events/runtime-event.ts';
 import { problem } from '../http/problem.ts';
+import { dagTraffic } from '../http/traffic.ts';
 import { clusterView } from '../views/cluster-view.ts';
 
 const hello = z.object({
@@ -42,6 +43,14 @@ const pong = z.object({
   /** The same instant on the clock of events: microseconds since the cluster started. */
   at: z.number(),
 });
+/** Answers an entry of `watch-traffic`, with either `traffic` or `problem`. The watch goes on after both. */
+const traffic = z.object({
+  type: z.literal('traffic'),
+  dag: z.string(),
+  seconds: z.number(),
+  traffic: dagTraffic.optional(),
+  problem: problem.optional(),
+});
 
 export const down = z.discriminatedUnion('type', [
   hello,
@@ -51,6 +60,7 @@ export const down = z.discriminatedUnion('type', [
   refused,
   ended,
   pong,
+  traffic,
   ...classDownFrames,
 ]);
 export type Down = z.infer<typeof down>;

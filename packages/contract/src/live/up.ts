@@ -5,6 +5,7 @@
 import * as z from 'zod';
 import { classUpFrames } from '../class/class-frames.ts';
 import { eventKinds } from '../events/runtime-event.ts';
+import { TRAFFIC_SECONDS_MAX } from '../http/traffic.ts';
 import { CONTRACT_VERSION_MIN } from './contract-version.ts';
 
 const subscribe = z.strictObject({
@@ -27,5 +28,29 @@ const watch = z.strictObject({ type: z.literal('watch'), invocation: z.string() 
 /** Asks for `pong`. A page cannot send the ping of the WebSocket protocol. */
 const ping = z.strictObject({ type: z.literal('ping') });
 
-export const up = z.discriminatedUnion('type', [subscribe, watch, ping, ...classUpFrames]);
+/** Stops the events until the next `subscribe`. */
+const unsubscribe = z.strictObject({ type: z.literal('unsubscribe') });
+
+const TRAFFIC_WATCHES_MAX = 4;
+/** Asks for a `traffic` frame a second for each entry. Replaces the earlier list; an empty one ends them. */
+const watchTraffic = z.strictObject({
+  type: z.literal('watch-traffic'),
+  dags: z
+    .array(
+      z.strictObject({
+        dag: z.string(),
+        seconds: z.number().int().min(1).max(TRAFFIC_SECONDS_MAX).optional(),
+      }),
+    )
+    .max(TRAFFIC_WATCHES_MAX),
+});
+
+export const up = z.discriminatedUnion('type', [
+  subscribe,
+  unsubscribe,
+  watch,
+  watchTraffic,
+  ping,
+  ...classUpFrames,
+]);
 export type Up = z.infer<typeof up>;

@@ -1,0 +1,114 @@
+/**
+ * The calls and reads of a run's nodes, from its events. A DAG's traffic counts them and the filter `node`
+ * tests them, so a figure and its list of runs agree.
+ */
+import type { EventKind } from '@stormglass/contract';
+import type { InvocationId } from '@stormglass/core';
+import type { BlockStore } from './block-store.ts';
+import { type RecordedRead, staleAmong } from './stale-reads.ts';
+import {
+  blocksOfRuns,
+  eventsOfRunsIn,
+  type LocatedRun,
+  type StoredEvent,
+} from './stored-events.ts';
+
+export interface NodeActivity {
+  /** One for each attempt that reached the node. */
+  calls: number;
+  errors: number;
+  readonly durationsUs: number[];
+  readonly reads: RecordedRead[];
+}
+
+export interface RunActivity {
+  readonly run: LocatedRun['run'];
+  readonly nodes: Map<string, NodeActivity>;
+  /** One entry for each trigger. */
+  readonly edges: { readonly from: string; readonly to: string }[];
+  /** The history has the run's last event. */
+  hasEnd: boolean;
+  /** The trace leaves out some reads. */
+  isTruncated: boolean;
+}
+
+const KINDS: ReadonlySet<string> = new Set<EventKind>([
+  'cache.read',
+  'events.omitted',
+  'function.finished',
+  'function.started',
+  'function.triggered',
+  'invocation.finished',
+]);
+
+// Parsing would cost ten times as much. Inside a JSON string every quote is escaped, so these find fields.
+const NODE = /"node":"([^"]*)"/u;
+const EDGE = /"from":"([^"]*)","to":"([^"]*)"/u;
+const DURATION = /"durationUs":([\d.]+)/u;
+const FAILED = '"status":"failed"';
+const HIT = '"outcome":"hit"';
+
+function nodeOf({ nodes }: RunActivity, { text }: StoredEvent): NodeActivity | undefined {
+  const id = NODE.exec(text)?.[1];
+  if (id === undefined) return undefined;
+  const node = nodes.get(id) ?? { calls: 0, errors: 0, durationsUs: [], reads: [] };
+  nodes.set(id, node);
+  return node;
+}
+
+function addEvent(activity: RunActivity, event: StoredEvent): void {
+  const { kind, text } = event;
+  if (kind === 'events.omitted') activity.isTruncated = true;
+  if (kind === 'invocation.finished') activity.hasEnd = true;
+  if (kind === 'function.triggered') {
+    const [, from = '', to = ''] = EDGE.exec(text) ?? [];
+    activity.edges.push({ from, to });
+    return;
+  }
+  const node = nodeOf(activity, event);
+  if (node === undefined) return;
+  if (kind === 'function.started') node.calls += 1;
+  if (kind === 'cache.read') node.reads.push({ event, sinceMs: activity.run.startedAtMs });
+  if (kind === 'function.finished') {
+    node.durationsUs.push(Number(DURATION.exec(text)?.[1] ?? 0));
+    if (text.includes(FAILED)) node.errors += 1;
+  }
+  // A node that takes its worker down reports no end of its own.
+  if (kind === 'invocation.finished') node.errors = Math.max(node.errors, 1);
+}
+
+/** In the order of `runs`. Each block is searched once for all of them. */
+export function activitiesOf(
+  store: BlockStore,
+  runs: readonly LocatedRun[],
+): readonly RunActivity[] {
+  const activities = new Map<InvocationId, RunActivity>(
+    runs.map(({ run }) => [
+      run.id,
+      { run, nodes: new Map(), edges: [], hasEnd: false, isTruncated: false },
+    ]),
+  );
+  for (const block of blocksOfRuns(store, runs).toSorted((a, b) => a - b)) {
+    for (const event of eventsOfRunsIn(store, block, activities, KINDS)) {
+      const activity = activities.get(event.invocation ?? '');
+      if (activity !== undefined) addEvent(activity, event);
+    }
+  }
+  return [...activities.values()];
+}
+
+/** The kinds exclude each other. A read from another cache is a miss. */
+export type ReadKind = 'hit' | 'miss' | 'stale';
+
+/** Judges the reads of these nodes together, and returns a function that tells the kind of each. */
+export function judgeReads(
+  store: BlockStore,
+  nodes: readonly NodeActivity[],
+): (read: RecordedRead) => ReadKind {
+  const reads = nodes.flatMap((node) => node.reads);
+  const stale = new Set(staleAmong(store, reads));
+  return ({ event }) => {
+    if (stale.has(event)) return 'stale';
+    return event.text.includes(HIT) ? 'hit' : 'miss';
+  };
+}

@@ -1,0 +1,109 @@
+/**
+ * Adds the seconds of a window up to the figures of a DAG's traffic.
+ */
+import type { DagTraffic, TrafficKey, TrafficNode } from '@stormglass/contract';
+import type { Key } from '@stormglass/core';
+import type { BlockStore } from './block-store.ts';
+import { DurationHistogram } from './duration-histogram.ts';
+import type { TrafficSecond } from './traffic-second.ts';
+import { edgeName, type ReadCounts, TrafficTally } from './traffic-tally.ts';
+import { RATE_SECONDS, type TrafficWindow } from './traffic-window.ts';
+
+const KEYS_LISTED_MAX = 10;
+
+/** The nodes and edges that the figures are wanted for. */
+export interface TrafficGraph {
+  readonly nodes: readonly string[];
+  readonly edges: readonly { readonly from: string; readonly to: string }[];
+}
+
+/** The part of the answer that the history knows. */
+export interface TrafficFigures extends Omit<DagTraffic, 'dag' | 'keys'> {
+  readonly keys: readonly Omit<TrafficKey, 'store' | 'caches'>[];
+}
+
+const sumOf = (seconds: readonly TrafficSecond[], count: (one: TrafficSecond) => number): number =>
+  seconds.reduce((sum, second) => sum + count(second), 0);
+
+/** The tally of all traced runs, as the judged ones let it be estimated; `undefined` if it is unknown. */
+function estimate(seconds: readonly TrafficSecond[]): TrafficTally | undefined {
+  const judged = seconds.filter((second) => second.judged > 0);
+  if (judged.length === 0 && seconds.some(({ runs }) => runs > 0)) return undefined;
+  // The seconds without a judged run are taken to be like the others.
+  const factor = sumOf(seconds, ({ traced }) => traced) / sumOf(judged, ({ traced }) => traced);
+  const tally = new TrafficTally();
+  for (const second of judged) tally.add(second.tally, (factor * second.traced) / second.judged);
+  return tally;
+}
+
+const readFigures = ({ hit, miss, stale }: ReadCounts, weight = 1) => ({
+  hits: Math.round(hit * weight),
+  misses: Math.round(miss * weight),
+  stale: Math.round(stale * weight),
+});
+
+const NO_READS: ReadCounts = { hit: 0, miss: 0, stale: 0 };
+
+const rateOf = (count = 0): number => Math.round((10 * count) / RATE_SECONDS) / 10;
+
+function secondFigures(summary: TrafficSecond, forgottenMs: number): DagTraffic['series'][number] {
+  const { second, runs, failed, p95Ms, judged, traced, tally } = summary;
+  return {
+    at: new Date(second * 1_000).toISOString(),
+    runs,
+    failed,
+    p95Ms,
+    ...(judged > 0 && readFigures(tally.reads, traced / judged)),
+    ...(runs === 0 && readFigures(NO_READS)),
+    ...(!summary.isSettled && { provisional: true }),
+    ...(second * 1_000 <= forgottenMs && { incomplete: true }),
+  };
+}
+
+function nodeFigures(id: string, all?: TrafficTally, recent?: TrafficTally): TrafficNode {
+  if (all === undefined) return { id };
+  const { calls = 0, errors = 0, durations, reads = NO_READS } = all.nodes.get(id) ?? {};
+  return {
+    id,
+    calls: Math.round(calls),
+    callsPerSecond: recent && rateOf(recent.nodes.get(id)?.calls),
+    errors: Math.round(errors),
+    p95Ms: durations?.p95Ms(),
+    ...readFigures(reads),
+  };
+}
+
+/** Call when the window is summarised. */
+export function trafficFigures(
+  store: BlockStore,
+  window: TrafficWindow,
+  graph: TrafficGraph,
+): TrafficFigures {
+  const { seconds } = window;
+  const [all, recent] = [estimate(seconds), estimate(window.recent)];
+  const durations = new DurationHistogram();
+  for (const second of seconds) durations.addAll(second.durations);
+  const forgottenMs = store.database.number('SELECT until_ms FROM dropped');
+  const truncated = sumOf(seconds, (second) => second.truncated);
+  return {
+    seconds: seconds.length,
+    runs: sumOf(seconds, ({ runs }) => runs),
+    failed: sumOf(seconds, ({ failed }) => failed),
+    p95Ms: durations.p95Ms(),
+    judged: sumOf(seconds, ({ judged }) => judged),
+    untraced: sumOf(seconds, ({ runs, traced }) => runs - traced),
+    ...(truncated > 0 && { truncated }),
+    series: seconds.map((second) => secondFigures(second, forgottenMs)),
+    nodes: graph.nodes.map((id) => nodeFigures(id, all, recent)),
+    edges: graph.edges.map((edge) => ({
+      ...edge,
+      calls: all && Math.round(all.edges.get(edgeName(edge)) ?? 0),
+      callsPerSecond: all && recent && rateOf(recent.edges.get(edgeName(edge))),
+    })),
+    keys: (all?.mostRead(KEYS_LISTED_MAX) ?? []).map(([keyText, reads]) => {
+      const key: Key = JSON.parse(keyText);
+      const readsPerSecond = rateOf(recent?.keys.get(keyText));
+      return { key, reads: Math.round(reads), readsPerSecond, updates: 0, lostUpdates: 0 };
+    }),
+  };
+}

@@ -1,0 +1,96 @@
+/**
+ * The summary of one second of a DAG's traffic: the runs of the blocks that were closed in it. The records
+ * of all runs are counted, and the events of a sample.
+ */
+import { crc32 } from 'node:zlib';
+import { copyOfText } from '@stormglass/core';
+import type { BlockStore } from './block-store.ts';
+import { DurationHistogram } from './duration-histogram.ts';
+import { activitiesOf, type RunActivity } from './node-activity.ts';
+import { LOGGED_LATE_MS } from './stale-reads.ts';
+import type { LocatedRun } from './stored-events.ts';
+import { TrafficTally } from './traffic-tally.ts';
+
+/** The most runs of one second whose events are read. */
+export const JUDGED_PER_SECOND_MAX = 200;
+/** After this time the log has all changes that a read of the second can have missed. */
+export const SETTLED_MS = 2 * LOGGED_LATE_MS;
+/** A run whose events have not come by then stays unjudged. */
+const EVENTS_AWAITED_MS = 15_000;
+
+/** The hash of an id tells nothing about its run, and is the same for every viewer and controller. */
+function sampleOf(runs: readonly LocatedRun[]): readonly LocatedRun[] {
+  if (runs.length <= JUDGED_PER_SECOND_MAX) return runs;
+  const hashes = Uint32Array.from(runs, ({ run }) => crc32(run.id));
+  const hashMax = hashes.toSorted()[JUDGED_PER_SECOND_MAX - 1] ?? 0;
+  return runs.filter((_, at) => (hashes[at] ?? 0) <= hashMax);
+}
+
+export class TrafficSecond {
+  /** Seconds since 1970. */
+  readonly second: number;
+  readonly runs: number;
+  readonly failed: number;
+  readonly traced: number;
+  readonly durations = new DurationHistogram();
+  readonly p95Ms: number | undefined;
+  /** Of the `judged` runs. */
+  tally = new TrafficTally();
+  judged = 0;
+  truncated = 0;
+  /** The sampled runs whose events have not been found yet. */
+  #awaited: readonly LocatedRun[];
+  /** The judged runs, until their marks have settled. */
+  #activities: readonly RunActivity[] = [];
+  #judgedAtMs: number | undefined;
+
+  constructor(store: BlockStore, dag: string, second: number, blocks: readonly number[]) {
+    const ended = blocks.flatMap((block) =>
+      store
+        .runsOf(block)
+        .filter(({ program }) => program.kind === 'dag' && program.id === dag)
+        .map((run) => ({ run, block })),
+    );
+    const traced = ended.filter(({ run }) => run.isTraced);
+    for (const { run } of ended) this.durations.add(run.durationUs);
+    this.second = second;
+    this.runs = ended.length;
+    this.failed = ended.filter(({ run }) => run.status === 'failed').length;
+    this.traced = traced.length;
+    this.p95Ms = this.durations.p95Ms();
+    this.#awaited = sampleOf(traced).map(({ block, run: { id, firstBlock, startedAtMs } }) => ({
+      block,
+      run: { id: copyOfText(id), firstBlock, startedAtMs },
+    }));
+  }
+
+  /** Its tally no longer changes. */
+  get isSettled(): boolean {
+    return this.#awaited.length + this.#activities.length === 0;
+  }
+
+  /** Reads are judged twice: at once, and when the second has settled. */
+  needsJudging(nowMs: number): boolean {
+    if (this.isSettled || this.#judgedAtMs === nowMs) return false;
+    return this.#awaited.length > 0 || this.#ageMs(nowMs) >= SETTLED_MS;
+  }
+
+  judge(store: BlockStore, nowMs: number): void {
+    const found = activitiesOf(store, this.#awaited).filter(({ hasEnd }) => hasEnd);
+    const ids = new Set(found.map(({ run }) => run.id));
+    const activities = [...this.#activities, ...found];
+    const ageMs = this.#ageMs(nowMs);
+    this.#awaited =
+      ageMs >= EVENTS_AWAITED_MS ? [] : this.#awaited.filter(({ run }) => !ids.has(run.id));
+    const isFinal = ageMs >= SETTLED_MS && this.#awaited.length === 0;
+    if (found.length > 0 || isFinal) this.tally = TrafficTally.of(store, activities);
+    this.judged = activities.length;
+    this.truncated = activities.filter(({ isTruncated }) => isTruncated).length;
+    this.#activities = isFinal ? [] : activities;
+    this.#judgedAtMs = nowMs;
+  }
+
+  #ageMs(nowMs: number): number {
+    return nowMs - (this.second + 1) * 1_000;
+  }
+}

@@ -1,0 +1,92 @@
+/**
+ * The counts that the events of some runs give, by node, edge and key. Tallies add up.
+ */
+import { copyOfText } from '@stormglass/core';
+import type { BlockStore } from './block-store.ts';
+import { DurationHistogram } from './duration-histogram.ts';
+import { judgeReads, type ReadKind, type RunActivity } from './node-activity.ts';
+import { keyTextOf } from './stored-events.ts';
+
+/** The keys that the tally of one second keeps. A key that is never among them is not a hot one. */
+const KEYS_MAX = 200;
+
+export type ReadCounts = Record<ReadKind, number>;
+
+interface NodeTally {
+  calls: number;
+  errors: number;
+  readonly durations: DurationHistogram;
+  readonly reads: ReadCounts;
+}
+
+export const edgeName = ({ from, to }: { from: string; to: string }): string => `${from} ${to}`;
+
+const READ_KINDS = ['hit', 'miss', 'stale'] as const;
+
+function increase(counts: Map<string, number>, name: string, by: number): void {
+  const count = counts.get(name);
+  // A name may be a slice, which would keep its whole block in memory.
+  counts.set(count === undefined ? copyOfText(name) : name, (count ?? 0) + by);
+}
+
+export class TrafficTally {
+  readonly nodes = new Map<string, NodeTally>();
+  /** Triggers by {@link edgeName}. */
+  readonly edges = new Map<string, number>();
+  /** Reads by the key's JSON text. */
+  keys = new Map<string, number>();
+  readonly reads: ReadCounts = { hit: 0, miss: 0, stale: 0 };
+
+  static of(store: BlockStore, activities: readonly RunActivity[]): TrafficTally {
+    const tally = new TrafficTally();
+    const nodes = activities.flatMap((activity) => [...activity.nodes]);
+    const kindOf = judgeReads(
+      store,
+      nodes.map(([, node]) => node),
+    );
+    for (const [id, { calls, errors, durationsUs, reads }] of nodes) {
+      const node = tally.#node(id);
+      node.calls += calls;
+      node.errors += errors;
+      for (const durationUs of durationsUs) node.durations.add(durationUs);
+      for (const read of reads) {
+        const kind = kindOf(read);
+        node.reads[kind] += 1;
+        tally.reads[kind] += 1;
+        increase(tally.keys, keyTextOf(read.event), 1);
+      }
+    }
+    for (const edge of activities.flatMap(({ edges }) => edges))
+      increase(tally.edges, edgeName(edge), 1);
+    if (tally.keys.size > KEYS_MAX) tally.keys = new Map(tally.mostRead(KEYS_MAX));
+    return tally;
+  }
+
+  /** @param weight the number of runs that each of the other tally's runs stands for */
+  add(other: TrafficTally, weight: number): void {
+    for (const [id, { calls, errors, durations, reads }] of other.nodes) {
+      const node = this.#node(id);
+      node.calls += calls * weight;
+      node.errors += errors * weight;
+      node.durations.addAll(durations, weight);
+      for (const kind of READ_KINDS) node.reads[kind] += reads[kind] * weight;
+    }
+    for (const [name, calls] of other.edges) increase(this.edges, name, calls * weight);
+    for (const [keyText, reads] of other.keys) increase(this.keys, keyText, reads * weight);
+    for (const kind of READ_KINDS) this.reads[kind] += other.reads[kind] * weight;
+  }
+
+  /** Entries of `keys`. Equal counts are ordered by key, so that rows do not change places. */
+  mostRead(count: number): readonly (readonly [string, number])[] {
+    return [...this.keys].toSorted(([a, m], [b, n]) => n - m || (a < b ? -1 : 1)).slice(0, count);
+  }
+
+  #node(id: string): NodeTally {
+    const known = this.nodes.get(id);
+    if (known !== undefined) return known;
+    const reads = { hit: 0, miss: 0, stale: 0 };
+    const node = { calls: 0, errors: 0, durations: new DurationHistogram(), reads };
+    this.nodes.set(copyOfText(id), node);
+    return node;
+  }
+}

@@ -1,0 +1,37 @@
+/**
+ * `GET /api/v1/dags/{name}/traffic`: the figures of a DAG's recent runs.
+ */
+import { dagTraffic, TRAFFIC_SECONDS_DEFAULT, TRAFFIC_SECONDS_MAX } from '@stormglass/contract';
+import * as z from 'zod';
+import { json, refuseFailure } from '../http/answer.ts';
+import { type Endpoint, queryEndpoint } from '../http/endpoint.ts';
+import type { ServerContext } from './server-context.ts';
+
+const trafficQuery = z.object({
+  seconds: z.coerce
+    .number()
+    .int()
+    .min(1)
+    .max(TRAFFIC_SECONDS_MAX)
+    .default(TRAFFIC_SECONDS_DEFAULT)
+    .describe('The length of the window. Its last second is the running one.'),
+});
+
+export const trafficRoute = ({ traffic }: ServerContext): Endpoint =>
+  queryEndpoint({
+    method: 'GET',
+    path: '/api/v1/dags/{name}/traffic',
+    tag: 'DAGs',
+    summary: 'Count the recent runs of a DAG, by second, node, edge and key',
+    description:
+      '`runs`, `failed` and `p95Ms` count every run. The other figures need traces, and above 200 runs ' +
+      'a second they are estimated from the `judged` runs.',
+    query: trafficQuery,
+    isCompressed: true,
+    answers: { 200: { description: 'The figures.', schema: dagTraffic } },
+    problems: ['dag-not-found', 'unavailable'],
+    handle: async ({ param }, { seconds }) => {
+      const read = await traffic.read(param('name'), seconds, 'request');
+      return read.ok ? json(200, read.value) : refuseFailure(read.failure);
+    },
+  });

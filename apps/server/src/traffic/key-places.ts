@@ -1,0 +1,67 @@
+/**
+ * The version of some keys in the store and in each cache. Asking for them emits no event, and leaves the
+ * caches and the keys' replicas as they are.
+ */
+import {
+  coversVersion,
+  toVersionVector,
+  type TrafficKey,
+  valuePreviewOf,
+} from '@stormglass/contract';
+import { etagOf, isDeleted, type Key, versionOf, type WorkerId } from '@stormglass/core';
+import { ignoreRefusal } from '@stormglass/runtime';
+import type { Cluster } from '../cluster/cluster.ts';
+import type { RunHistory } from '../history/history.ts';
+import { unlessSlow } from './unless-slow.ts';
+
+type Places = Pick<TrafficKey, 'store' | 'caches'>;
+
+async function storedVersion({ gateway }: Cluster, key: Key): Promise<Places['store']> {
+  const capsule = await unlessSlow(gateway.get(key, 'any').catch(ignoreRefusal));
+  if (capsule === undefined || isDeleted(capsule)) return undefined;
+  const version = toVersionVector(versionOf(capsule));
+  return { etag: etagOf(capsule), version, preview: valuePreviewOf(capsule) };
+}
+
+/** Asks the store first, so that a cache which lacks that version has really been behind. */
+async function askPlaces(cluster: Cluster, workers: readonly WorkerId[], key: Key) {
+  const store = await storedVersion(cluster, key);
+  const answers = await Promise.all(
+    workers.map(async (worker) => ({ worker, answer: await cluster.gateway.peek(worker, key) })),
+  );
+  const caches = answers.flatMap(({ worker, answer }) =>
+    answer?.held === undefined ? [] : [{ worker, ...answer.held }],
+  );
+  const silent = answers.filter(({ answer }) => answer === undefined).map(({ worker }) => worker);
+  const cached = caches.map(({ etag }) => etag).filter((etag) => etag !== store?.etag);
+  return { store, caches, silent, query: { key, stored: store?.etag, cached } };
+}
+
+/** The places of each key, in the same order, and the workers that did not answer in time. */
+export async function placesOfKeys(
+  { cluster, history }: { readonly cluster: Cluster; readonly history: RunHistory },
+  workers: readonly WorkerId[],
+  keys: readonly Key[],
+): Promise<{ readonly places: readonly Places[]; readonly silent: readonly WorkerId[] }> {
+  const asked = await Promise.all(keys.map((key) => askPlaces(cluster, workers, key)));
+  if (asked.some(({ query }) => query.cached.length > 0)) await unlessSlow(cluster.whenLogged());
+  const places = asked.map(async ({ store, caches, query }): Promise<Places> => {
+    const states =
+      query.cached.length === 0
+        ? undefined
+        : await history.reader()?.cachedStates(query, history.nowMs());
+    return {
+      store,
+      caches: caches.map((held) => {
+        if (held.etag === store?.etag) return { ...held, preview: store.preview, behind: 0 };
+        const { preview, behind } = states?.get(held.etag) ?? {};
+        const isAhead = store !== undefined && coversVersion(held.version, store.version);
+        return { ...held, preview, behind: isAhead ? 0 : behind };
+      }),
+    };
+  });
+  return {
+    places: await Promise.all(places),
+    silent: [...new Set(asked.flatMap(({ silent }) => silent))],
+  };
+}

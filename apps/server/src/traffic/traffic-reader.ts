@@ -1,0 +1,111 @@
+/**
+ * Puts a DAG's traffic together: the history's figures, the places of its hottest keys, and the machines
+ * that are silent.
+ */
+import { type DagTraffic, TRAFFIC_SECONDS_MAX } from '@stormglass/contract';
+import { type Dag, fail, type Failure, type Result, succeed } from '@stormglass/core';
+import { failureOfRefusal } from '@stormglass/runtime';
+import { type Catalog, notFound } from '../catalog/catalog.ts';
+import { idOf } from '../catalog/definitions.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import { askAllMachines, LIST_WORKERS } from '../cluster/machine-calls.ts';
+import type { RunHistory } from '../history/history.ts';
+import type { TrafficGraph } from '../history/traffic-figures.ts';
+import { edgeName } from '../history/traffic-tally.ts';
+import { placesOfKeys } from './key-places.ts';
+import { unlessSlow } from './unless-slow.ts';
+
+/** The time for judging the events of earlier seconds. A watch goes on with them in its next answer. */
+const JUDGING_MS = { request: 5_000, watch: 300 };
+
+const NO_HISTORY: Failure = {
+  type: 'unavailable',
+  detail: 'Traffic is counted from the history, and this server records none. See HISTORY_MB.',
+};
+
+interface TrafficDependencies {
+  readonly cluster: Cluster;
+  readonly catalog: Catalog;
+  readonly history: RunHistory;
+  /** Resolves when the history has the record of every run answered so far. */
+  readonly whenReported: () => Promise<void>;
+}
+
+function graphOf({ nodes, edges }: Dag): TrafficGraph {
+  // Two nodes have an edge for each parameter, and one trigger for all of them.
+  const distinct = new Map(edges.map(({ from, to }) => [edgeName({ from, to }), { from, to }]));
+  return { nodes: nodes.map(({ id }) => id), edges: [...distinct.values()] };
+}
+
+export class TrafficReader {
+  readonly #deps: TrafficDependencies;
+  /** The seconds since 1970 in which a machine was asked and did not answer. */
+  readonly #silentSeconds = new Set<number>();
+
+  constructor(deps: TrafficDependencies) {
+    this.#deps = deps;
+  }
+
+  /**
+   * @param asker a `request` gets every run that was answered before it, so its window ends with the running
+   *   second; that of a `watch` ends with the last whole one
+   */
+  async read(
+    name: string,
+    seconds: number,
+    asker: keyof typeof JUDGING_MS,
+  ): Promise<Result<DagTraffic>> {
+    const { dags } = this.#deps.catalog;
+    const dag = dags.find(name);
+    if (dag === undefined) return fail(dags.damageOf(name) ?? notFound('dag', name));
+    try {
+      return await this.#read(dag, seconds, asker);
+    } catch (error) {
+      return fail(failureOfRefusal(error));
+    }
+  }
+
+  async #read(
+    dag: Dag,
+    seconds: number,
+    asker: keyof typeof JUDGING_MS,
+  ): Promise<Result<DagTraffic>> {
+    const { cluster, history, whenReported } = this.#deps;
+    const [{ workers, silentMachines }] = await Promise.all([
+      this.#askMachines(),
+      unlessSlow(cluster.whenLogged()),
+      asker === 'request' && unlessSlow(whenReported()),
+    ]);
+    const reader = history.reader();
+    if (reader === undefined) return fail(NO_HISTORY);
+    const nowMs = history.nowMs();
+    const last = Math.floor(nowMs / 1_000) - (asker === 'watch' ? 1 : 0);
+    const query = { dag: idOf(dag), last, seconds, nowMs };
+    const figures = await reader.traffic(query, graphOf(dag), JUDGING_MS[asker]);
+    const names = figures.keys.map(({ key }) => key);
+    const { places, silent } = await placesOfKeys(this.#deps, workers, names);
+    return succeed({
+      dag: dag.name,
+      ...figures,
+      series: figures.series.map((one, at) =>
+        this.#silentSeconds.has(last - seconds + 1 + at) ? { ...one, incomplete: true } : one,
+      ),
+      keys: figures.keys.map((key, at) => ({ ...key, caches: [], ...places[at] })),
+      ...(silentMachines.length > 0 && { silentMachines }),
+      ...(silent.length > 0 && { silentWorkers: [...silent] }),
+    });
+  }
+
+  async #askMachines() {
+    const { cluster, history } = this.#deps;
+    const askedAt = Math.floor(history.nowMs() / 1_000);
+    const answers = await askAllMachines(cluster, LIST_WORKERS, null);
+    const silentMachines = (cluster.machines?.view().machines ?? [])
+      .filter(({ id, state }) => state !== 'joining' && !answers.has(id))
+      .map(({ id }) => id);
+    if (silentMachines.length > 0) this.#silentSeconds.add(askedAt - 1).add(askedAt);
+    for (const second of this.#silentSeconds)
+      if (second < askedAt - TRAFFIC_SECONDS_MAX) this.#silentSeconds.delete(second);
+    return { workers: [...answers.values()].flat(), silentMachines };
+  }
+}

@@ -1,0 +1,59 @@
+/** The DAGs whose traffic the listeners of one stream watch. */
+import {
+  type DagTraffic,
+  type Down,
+  type Problem,
+  TRAFFIC_SECONDS_DEFAULT,
+  type Up,
+} from '@stormglass/contract';
+
+type TrafficListener = (
+  update: { readonly traffic: DagTraffic } | { readonly problem: Problem },
+) => void;
+
+interface Watch {
+  readonly dag: string;
+  readonly seconds: number;
+  readonly listener: TrafficListener;
+}
+
+export class TrafficWatches {
+  readonly #send: (message: Up) => void;
+  readonly #watches = new Set<Watch>();
+
+  constructor(send: (message: Up) => void) {
+    this.#send = send;
+  }
+
+  /** Returns a function that ends the watch. */
+  readonly add = (
+    wanted: { readonly dag: string; readonly seconds?: number },
+    listener: TrafficListener,
+  ): (() => void) => {
+    const watch = { dag: wanted.dag, seconds: wanted.seconds ?? TRAFFIC_SECONDS_DEFAULT, listener };
+    this.#watches.add(watch);
+    this.#sendList();
+    return () => {
+      if (this.#watches.delete(watch)) this.#sendList();
+    };
+  };
+
+  /** Call after each `hello`: a new connection has no watches. */
+  renew(): void {
+    if (this.#watches.size > 0) this.#sendList();
+  }
+
+  receive({ dag, seconds, traffic, problem }: Extract<Down, { type: 'traffic' }>): void {
+    const update = traffic === undefined ? problem && { problem } : { traffic };
+    if (update === undefined) return;
+    for (const watch of this.#watches)
+      if (watch.dag === dag && watch.seconds === seconds) watch.listener(update);
+  }
+
+  #sendList(): void {
+    const distinct = new Map(
+      Array.from(this.#watches, ({ dag, seconds }) => [`${seconds} ${dag}`, { dag, seconds }]),
+    );
+    this.#send({ type: 'watch-traffic', dags: [...distinct.values()] });
+  }
+}
