@@ -6,8 +6,10 @@
  * same everywhere, and whatever tells two versions apart has to leave a mark in it.
  */
 import { withoutEra, type WriterId } from '../base/ids.ts';
+import { machineOfWorker } from '../base/machine.ts';
 import type { HybridTimestamp } from '../clock/hybrid-clock.ts';
 import { COUNTS_PER_INCARNATION } from '../clock/vector-clock.ts';
+import { FORMER } from './after-restart.ts';
 import { LWW_WRITER } from './capsule.ts';
 
 /** A version as events and answers carry it: writer → count. */
@@ -55,6 +57,15 @@ const lettersOf = (number: number): string =>
     ? ''
     : lettersOf(Math.floor((number - 1) / LETTERS.length)) +
       LETTERS.charAt((number - 1) % LETTERS.length);
+
+/** The process behind a writer id: `w1`, or `HTTP` and `HTTP on m2` for a server that takes writes of keys. */
+export function processName(writer: WriterId): string {
+  if (writer === FORMER) return 'before the restart';
+  const worker = writerPartsOf(writer)?.worker ?? writer;
+  const number = /^api(?<number>\d*)$/u.exec(worker)?.groups?.['number'];
+  if (number === undefined) return worker;
+  return number === '' ? 'HTTP' : `HTTP on ${machineOfWorker(`w${number}`)}`;
+}
 
 /** `w1`; `w1b` for its second writer slot; `w1′` for a replacement that could not reuse the name. */
 export function writerName(writer: WriterId): string {
@@ -183,3 +194,23 @@ export function versionLines(version: Counts): readonly string[] {
 
 /** `{w1: 4, w2: 1}`, `@k3f9x`, `{w1: 4} @k3f9x` or `absent`. */
 export const versionText = (version: Counts): string => versionLines(version).join(' ');
+
+/** The writers whose counts are not the same in all of these versions, in the order of their entries. */
+export function differingWriters(versions: readonly Counts[]): readonly WriterId[] {
+  const maps = versions.map((version) => new Map(Object.entries(withoutEras(version))));
+  const any = Object.fromEntries(maps.flatMap((map) => [...map].filter(([, count]) => count > 0)));
+  return versionEntriesOf(any)
+    .map(({ writer }) => writer)
+    .filter((writer) => maps.some((map) => map.get(writer) !== maps[0]?.get(writer)));
+}
+
+/**
+ * The latest count of each writer slot, over all starts of the server. It stands for the earlier ones,
+ * because a put takes a slot only if it replaces all of the slot's earlier writes.
+ */
+export function withoutEras(version: Counts): Counts {
+  const ascending = Object.entries(version)
+    .filter(([, count]) => count > 0)
+    .toSorted(([, a], [, b]) => a - b);
+  return Object.fromEntries(ascending.map(([writer, count]) => [withoutEra(writer), count]));
+}

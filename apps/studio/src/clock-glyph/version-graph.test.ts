@@ -1,0 +1,82 @@
+import { expect, test } from 'vitest';
+import { sharesByWorker, sumText } from './counter-shares.ts';
+import { columnsOf, shownCardsOf } from './picture-layout.ts';
+import { cardEntriesOf, type GraphWrite, newestIn, placeWrites } from './version-graph.ts';
+
+const graphOf = (writes: readonly GraphWrite[]) =>
+  placeWrites(writes).map(
+    ({ write, column, parents }) =>
+      `${column} ${write.id}<${parents.map((parent) => parent.write.id).join('')}`,
+  );
+const diamond = [
+  { id: 'a', version: { A: 7, B: 4, C: 2, lww: 5 } },
+  { id: 'b', version: { A: 8, B: 4, C: 2, lww: 5 } },
+  { id: 'c', version: { A: 7, B: 5, C: 2, lww: 5 } },
+  { id: 'd', version: { A: 9, B: 5, C: 2, lww: 5 } },
+];
+const tagged = (id: string, lww: number, read?: number): GraphWrite => ({
+  id,
+  version: { lww },
+  read: read === undefined ? undefined : { lww: read },
+});
+const cardsOf = (writes: readonly GraphWrite[]) =>
+  placeWrites(writes).map((card, _, all) =>
+    cardEntriesOf(card, all)
+      .map(({ name, count, isStrong }) => `${name}${count}${isStrong ? '!' : ''}`)
+      .join(' '),
+  );
+
+test('concurrent writes share a column, in whatever order they were committed', () => {
+  expect(graphOf(diamond)).toEqual(['0 a<', '1 b<a', '1 c<a', '2 d<bc']);
+  expect(graphOf(diamond.toReversed())).toEqual(['0 a<', '1 c<a', '1 b<a', '2 d<cb']);
+});
+
+test('at last writer wins an arrow leads from what the run read, and from nothing else', () => {
+  const writes = [tagged('a', 1), tagged('b', 2, 1), tagged('c', 3, 1), tagged('d', 4, 3)];
+  expect(graphOf(writes)).toEqual(['0 a<', '1 b<a', '1 c<a', '2 d<c']);
+  expect(graphOf(writes.slice(1))).toEqual(['0 b<', '0 c<', '1 d<c']);
+  expect(graphOf([tagged('a', 1), tagged('d', 4, 3)])).toEqual(['0 a<', '1 d<']);
+});
+
+test('blind writes at last writer wins are not called concurrent', () => {
+  expect(graphOf([tagged('a', 1), tagged('b', 2)])).toEqual(['0 a<', '1 b<']);
+});
+
+test('a card leaves out what all share, and only its own entry is strong', () => {
+  expect(cardsOf(diamond)).toEqual(['A7 B4', 'A8! B4', 'A7 B5!', 'A9! B5']);
+});
+
+test('of many entries a card keeps all in which it differs from the cards beside it', () => {
+  const writes = ['A', 'B', 'C', 'D', 'E', 'F'].map((id) => ({ id, version: { [id]: 1 } }));
+  const joined = { id: 'z', version: { A: 2, B: 1, C: 1, D: 1, E: 1, F: 1 } };
+  const cards = cardsOf([...writes, joined]);
+  expect([cards[0], cards[6]]).toEqual(['A1! B0 C0 D0 E0 F0', 'A2!']);
+});
+
+test('a copy with siblings holds each of them', () => {
+  const held = newestIn(placeWrites(diamond), { A: 8, B: 5, C: 2, lww: 5 });
+  expect(held.map(({ write }) => write.id)).toEqual(['b', 'c']);
+});
+
+test('a full column keeps the writes that were read, and a long line gets a gap', () => {
+  const rivals = [2, 3, 4, 5, 6].map((at) => tagged(`r${at}`, at, 1));
+  const placed = placeWrites([tagged('a', 1), ...rivals, tagged('z', 7, 6)]);
+  const held = new Set(['a']);
+  const columns = columnsOf(placed, shownCardsOf(placed, [0, 2], held, false), held);
+  expect(columns.map(({ cells, folded }) => [cells.map(({ id }) => id).join(), folded])).toEqual([
+    ['a', 0],
+    ['r2,r3,r6,a', 2],
+    ['z,a', 0],
+  ]);
+});
+
+test('the shares of a counter are summed by worker, and add up', () => {
+  const amounts = { 'w17.1': 70, 'w2.1': 120, 'w2.1-2': 110, 'api16.1': -5 };
+  const shares = Object.entries(amounts).map(([writer, amount]) => ({ writer, amount }));
+  expect(sharesByWorker(shares)).toEqual([
+    ['HTTP on m2', -5],
+    ['w2', 230],
+    ['w17', 70],
+  ]);
+  expect(sumText([230, -5, 0.1, 0.2])).toBe('230 − 5 + 0.1 + 0.2 = 225.3');
+});
