@@ -55,7 +55,7 @@ function stageOfTwo() {
   /** Where a call would be placed; it leaves the fleet as it was. */
   function workerFor(isLong: boolean): string | undefined {
     const invocation = { ...opened, wasCutOff: isLong };
-    const placement = placer.place(invocation, false, { windowMs: 1, paced: () => new Map() });
+    const placement = placer.place(invocation, false, { workMs: 1, paced: () => new Map() });
     if (placement !== undefined) placer.release(invocation, placement);
     return placement?.schedule.get('slow')?.worker;
   }

@@ -88,7 +88,7 @@ export class Placer {
   place(
     invocation: Invocation,
     isWaiting: boolean,
-    line: Pick<Line, 'windowMs' | 'paced'>,
+    line: Pick<Line, 'workMs' | 'paced'>,
   ): Placement | undefined {
     if (this.#mustWait(invocation.plan)) return undefined;
     const placedUs = this.#options.ports.clock.nowUs();
@@ -98,7 +98,7 @@ export class Placer {
     const { schedule, sliceMs } = placed;
     const { isAlone, isUntried } = needs;
     const { slicedStops } = this.#fleet;
-    const reportsStart = this.#addToWindows(invocation, schedule, line.windowMs);
+    const reportsStart = this.#addToWindows(invocation, schedule, line.workMs);
     const placement = {
       schedule,
       sliceMs,

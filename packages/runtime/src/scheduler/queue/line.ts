@@ -71,16 +71,6 @@ export class Line {
     return Math.max(this.plan.limits.workMsMin, this.#workMs, this.#computingMs);
   }
 
-  /**
-   * How much of a window the next call takes. A paced call takes little: a worker that is busy with earlier
-   * ones is slow to report its start, and would be idle while it waits.
-   */
-  get windowMs(): number {
-    return this.isPaced && !this.plan.limits.isLimited
-      ? Math.min(this.workMs, WINDOW_MS / 4)
-      : this.workMs;
-  }
-
   get isPaced(): boolean {
     return this.#pacedMs > 0;
   }
