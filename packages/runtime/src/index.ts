@@ -188,7 +188,7 @@ export { type InvocationAnswer, type RequestIdentity } from './protocol/values/r
 export type { PlaceAttempt } from './scheduler/placement/placer.ts';
 export { Scheduler } from './scheduler/scheduler.ts';
 export { HashRing } from './storage/hash-ring.ts';
-export { readStart, startEntry } from './storage/last-start.ts';
+export { readStart, startEntry } from './storage/values/last-start.ts';
 export { StorageNode } from './storage/storage-node.ts';
 export {
   DELETED_PREFIX,
@@ -203,7 +203,7 @@ export {
   USER_PREFIX,
   withoutLayer,
 } from './storage/records/store-key.ts';
-export { joinLayers, layerKeysOf } from './storage/value-layers.ts';
+export { joinLayers, layerKeysOf } from './storage/values/value-layers.ts';
 export { parseStoredCapsule, type StoredCapsule } from './storage/records/stored-capsule.ts';
 export { collectionText, isLargeCollection } from './turns/collection-texts.ts';
 export { runsOf } from './turns/pieces.ts';
@@ -211,7 +211,7 @@ export { Lane, TurnQueue } from './turns/turn-queue.ts';
 export { storedDag, storedFunction } from './storage/records/definitions.ts';
 export { storedAnswer, storedIdentity } from './storage/records/idempotency-record.ts';
 export { STORAGE_VERSION } from './storage/records/storage-version.ts';
-export { lastStartOf, type ReadableStore, respreadRecords } from './storage/respread.ts';
+export { lastStartOf, type ReadableStore, respreadRecords } from './storage/terms/respread.ts';
 export type {
   FetchOrigin,
   FetchService,

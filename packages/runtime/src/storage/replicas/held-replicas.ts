@@ -14,12 +14,16 @@ import {
 } from '@stormglass/core';
 import type { Cancel } from '../../ports/timers.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
-import type { Saved } from '../group-commit.ts';
-import { mergedEvent } from '../merged-event.ts';
+import type { Saved } from '../values/group-commit.ts';
+import { mergedEvent } from '../admission/merged-event.ts';
 import type { ReplicaList } from '../records/replica-list.ts';
 import { replicaListKeyOf, replicaValueKeyOf } from '../records/store-key.ts';
-import { ELSEWHERE, type MergeRequest, type PrepareRequest } from '../storage-requests.ts';
-import { diskBytesOf, isApplied } from '../write-admission.ts';
+import {
+  ELSEWHERE,
+  type MergeRequest,
+  type PrepareRequest,
+} from '../admission/storage-requests.ts';
+import { diskBytesOf, isApplied } from '../admission/write-admission.ts';
 import { emitGossip } from './gossip.ts';
 import type { ReplicaContext } from './replica-context.ts';
 import { Replica } from './replica.ts';

@@ -14,7 +14,7 @@ import {
   withDependencies,
 } from '@stormglass/core';
 import { REPLICATED_BYTES_MAX } from '../../limits.ts';
-import { isApplied } from '../write-admission.ts';
+import { isApplied } from '../admission/write-admission.ts';
 
 /** The reason why a value has to be at its owner alone, if there is one. */
 export function whyOwnerOnly(value: Capsule): string | undefined {

@@ -15,7 +15,7 @@ import {
 import { type Address, SCHEDULER, storageAddress } from '../../protocol/address.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import type { ReplicaList } from '../records/replica-list.ts';
-import type { MergeRequest, PrepareRequest } from '../storage-requests.ts';
+import type { MergeRequest, PrepareRequest } from '../admission/storage-requests.ts';
 import { HotKeys } from './hot-keys.ts';
 import { whyNotJoinable } from './joinable.ts';
 import { type HolderOf, nodesForReplicas } from './place-replicas.ts';

@@ -13,7 +13,7 @@ import {
 } from '@stormglass/core';
 import type { Codec } from '../../ports/codec.ts';
 import type { Store, StoreEntry } from '../../ports/store.ts';
-import type { GroupCommit, Saved } from '../group-commit.ts';
+import type { GroupCommit, Saved } from '../values/group-commit.ts';
 import { type ReplicaList, replicaList } from '../records/replica-list.ts';
 import {
   parseReplicaKey,

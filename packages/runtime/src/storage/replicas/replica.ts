@@ -13,7 +13,7 @@ import {
   withoutStable,
 } from '@stormglass/core';
 import type { StoreEntry } from '../../ports/store.ts';
-import type { Saved } from '../group-commit.ts';
+import type { Saved } from '../values/group-commit.ts';
 import { Gossip } from './gossip.ts';
 import { whyNotJoinable } from './joinable.ts';
 import type { ReplicaContext } from './replica-context.ts';

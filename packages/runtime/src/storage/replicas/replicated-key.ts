@@ -6,7 +6,7 @@ import { toVersionVector } from '@stormglass/contract';
 import { type Capsule, hasValue, type Key, type StorageId, versionOf } from '@stormglass/core';
 import { PROMOTION_PAUSE_MS, REQUEST_RETRY_MS } from '../../limits.ts';
 import type { Cancel } from '../../ports/timers.ts';
-import type { Saved } from '../group-commit.ts';
+import type { Saved } from '../values/group-commit.ts';
 import type { ReplicaList } from '../records/replica-list.ts';
 import { replicaListKeyOf } from '../records/store-key.ts';
 import { whyNotJoinable, whyOwnerOnly } from './joinable.ts';

@@ -9,7 +9,7 @@ import type { RoleMessage } from '../../protocol/role-message.ts';
 import { RoleStage } from '../../testkit/role-stage.ts';
 import { HashRing } from '../hash-ring.ts';
 import { REPLICA_PREFIX, replicaListKeyOf, replicaValueKeyOf } from '../records/store-key.ts';
-import { respreadRecords } from '../respread.ts';
+import { respreadRecords } from '../terms/respread.ts';
 import { nodesForReplicas } from './place-replicas.ts';
 
 const KEY = 'likes';

@@ -8,7 +8,7 @@ import type { Ports } from '../../ports/ports.ts';
 import { type Store, StoreRefusal } from '../../ports/store.ts';
 import type { Cancel } from '../../ports/timers.ts';
 import type { RoleMessage } from '../../protocol/role-message.ts';
-import type { GroupCommit } from '../group-commit.ts';
+import type { GroupCommit } from '../values/group-commit.ts';
 import { replicaValueKeyOf } from '../records/store-key.ts';
 import type { StoredCapsule } from '../records/stored-capsule.ts';
 import { HeldReplicas } from './held-replicas.ts';

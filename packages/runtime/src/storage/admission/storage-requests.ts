@@ -1,0 +1,74 @@
+/**
+ * Merge and prepare requests, which reach a key's owner by message or from its local coordinator.
+ */
+import {
+  type Capsule,
+  capsuleOfParts,
+  type Failure,
+  type InvocationId,
+  type Key,
+  type VectorClock,
+  versionOf,
+} from '@stormglass/core';
+import type { StoreEntry } from '../../ports/store.ts';
+import type { Keyspace, KindOffer, Route, WriteCondition } from '../../protocol/to-storage.ts';
+import type { Writes } from '../../turns/write-parts.ts';
+
+/** The answer of a node that cannot take its part of a commit with replicas. No client sees it. */
+export const ELSEWHERE: Failure = { type: 'unavailable', detail: 'The write needs its owner.' };
+
+export interface MergeRequest {
+  readonly keyspace: Keyspace;
+  readonly writes: readonly (readonly [Key, Capsule])[];
+  readonly conditions?: ReadonlyMap<Key, WriteCondition> | undefined;
+  readonly invocation?: InvocationId | undefined;
+  /** The id under which the writes were prepared, if they were. */
+  readonly commit?: string | undefined;
+  readonly trace: boolean;
+  readonly route?: Route;
+  /** The keys whose replicas the owner has collected for this merge. */
+  readonly collected?: readonly Key[] | undefined;
+  /** The write is the tombstone of expired writes. */
+  readonly isExpiry?: boolean | undefined;
+  /** Evaluated just before the merge; true drops the writes. */
+  readonly isVoid?: (() => boolean) | undefined;
+  /** Entries that become durable in the same batch. */
+  readonly records?: readonly StoreEntry[] | undefined;
+}
+
+export type Merge = (
+  request: MergeRequest,
+  done: (versions: readonly [Key, VectorClock][], failure?: Failure) => void,
+) => void;
+
+export interface PrepareRequest {
+  /** Unique in the cluster. */
+  readonly commit: string;
+  /** Identifies a remote request, to detect duplicates. */
+  readonly messageId?: string | undefined;
+  /** An earlier incarnation has made the promise, so conditions and limits are not checked. */
+  readonly isRestored?: boolean | undefined;
+  readonly offers: readonly KindOffer[];
+  readonly route?: Route;
+}
+
+/** The prepare request for one part of a commit. */
+export const prepareRequestOf = (
+  { id, writes, route }: { readonly id: string; readonly writes: Writes; readonly route?: Route },
+  conditions?: MergeRequest['conditions'],
+): PrepareRequest => ({
+  commit: id,
+  route,
+  offers: writes.map(([key, capsule]) => {
+    const { kind, tombstones } = capsule;
+    const deleted = tombstones && capsuleOfParts(tombstones);
+    return {
+      key,
+      kind,
+      version: versionOf(capsule),
+      deleted,
+      capsule,
+      condition: conditions?.get(key),
+    };
+  }),
+});

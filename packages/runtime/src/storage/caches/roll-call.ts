@@ -1,0 +1,97 @@
+/**
+ * Finds the caches that hold keys under leases of a node's earlier terms (docs/protocol.md#take-over). Each
+ * scheduler lists its caches, and each cache registers its keys again and says when it has. Until all have,
+ * the node reports nothing as stable.
+ */
+import { ROLL_CALL_RETRY_MS } from '../../limits.ts';
+import { Requests } from '../../messaging/requests.ts';
+import type { Ports } from '../../ports/ports.ts';
+import type { Cancel } from '../../ports/timers.ts';
+import type { Address } from '../../ports/transport.ts';
+import type { MessageOf } from '../../protocol/role-message.ts';
+import type { CacheIndex } from './cache-index.ts';
+
+export interface RollCallOptions {
+  readonly address: Address;
+  readonly term: number;
+  readonly ports: Ports;
+  readonly index: CacheIndex;
+}
+
+export class RollCall {
+  readonly #options: RollCallOptions;
+  readonly #requests: Requests<readonly Address[]>;
+  /** `undefined` until somebody names them; then only time tells that all caches are known. */
+  #schedulers: readonly Address[] | undefined;
+  /** The caches of each scheduler, by its last answer. */
+  readonly #listed = new Map<Address, readonly Address[]>();
+  /** The caches that have registered all their keys. */
+  readonly #present = new Set<Address>();
+  /** Defined while the roll is being called. */
+  #cancel: Cancel | undefined;
+
+  constructor(options: RollCallOptions) {
+    this.#options = options;
+    this.#requests = new Requests(options.ports, options.term);
+  }
+
+  /** Names the schedulers of all live machines. The caches of an ended machine serve nobody. */
+  setSchedulers(schedulers: readonly Address[]): void {
+    this.#schedulers = schedulers;
+    this.#endIfComplete();
+  }
+
+  /**
+   * Repeats itself until all caches are known. A scheduler is asked again, as a cache may be lost meanwhile.
+   */
+  call(): void {
+    const { address, ports, index } = this.#options;
+    this.close();
+    if (index.knowsAll()) return;
+    this.#cancel = ports.timers.after(ROLL_CALL_RETRY_MS, () => this.call());
+    for (const scheduler of this.#schedulers ?? []) {
+      if (this.#isComplete(scheduler)) continue;
+      const request = this.#requests.nextNumber();
+      const message = { type: 'scheduler.list-caches', request, from: address } as const;
+      this.#requests.send(scheduler, message, (caches) => this.#onList(scheduler, caches));
+    }
+  }
+
+  onCaches({ request, caches }: MessageOf<'storage.caches'>): void {
+    this.#requests.onReply(request, caches);
+  }
+
+  onPresent({ from, registration }: MessageOf<'storage.present'>): void {
+    if (!this.#options.index.isCurrent(from, registration)) return;
+    this.#present.add(from);
+    this.#endIfComplete();
+  }
+
+  close(): void {
+    this.#cancel?.();
+    this.#cancel = undefined;
+  }
+
+  #onList(scheduler: Address, caches: readonly Address[]): void {
+    if (this.#cancel === undefined) return;
+    const { address: from, term, ports, index } = this.#options;
+    this.#listed.set(scheduler, caches);
+    for (const cache of caches.filter((one) => !this.#present.has(one))) {
+      const registration = index.open(cache).id;
+      ports.transport.send(cache, { type: 'cache.roll-call', from, term, registration });
+    }
+    this.#endIfComplete();
+  }
+
+  #isComplete(scheduler: Address): boolean {
+    return this.#listed.get(scheduler)?.every((cache) => this.#present.has(cache)) === true;
+  }
+
+  #endIfComplete(): void {
+    if (this.#cancel === undefined) return;
+    if (this.#schedulers?.every((scheduler) => this.#isComplete(scheduler)) !== true) return;
+    this.close();
+    this.#requests.close();
+    this.#options.index.onAllKnown();
+  }
+}

@@ -1,0 +1,435 @@
+/**
+ * Commits an invocation's writes atomically (docs/protocol.md#commits): prepare at every owner, save a
+ * commit record, merge at every owner, reply. After a crash the merges are repeated from the record, which
+ * is safe because joins are idempotent.
+ *
+ * If this node owns every key, one atomic batch replaces prepare and record. An idempotency record becomes
+ * durable in the batch that decides the commit. A large commit always has a record, and takes each step in
+ * parts so that other requests run in between.
+ */
+import { commitIdOf, type Failure, InFlightMap, type Key, type StorageId } from '@stormglass/core';
+import { IdempotencyQueue } from '../../idempotency/idempotency-queue.ts';
+import { differingParts, isSameRun, keyReused } from '../../idempotency/request-identity.ts';
+import type { IdempotencyStore } from './idempotency-store.ts';
+import { REQUEST_RETRY_MS } from '../../limits.ts';
+import { RecentSet } from '../../messaging/recent-set.ts';
+import { Requests } from '../../messaging/requests.ts';
+import type { Ports } from '../../ports/ports.ts';
+import type { Address } from '../../ports/transport.ts';
+import { parseAddress, storageAddress } from '../../protocol/address.ts';
+import type { MessageOf } from '../../protocol/role-message.ts';
+import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
+import type { Pieces } from '../../turns/pieces.ts';
+import type { CommitRecords } from './commit-records.ts';
+import { Commit, type CommitPart } from './commit.ts';
+import type { OpenWork } from '../admission/open-work.ts';
+import type { CommitRecord } from '../records/commit-record.ts';
+import { Refusals } from '../admission/refusals.ts';
+import {
+  ELSEWHERE,
+  type Merge,
+  type PrepareRequest,
+  prepareRequestOf,
+} from '../admission/storage-requests.ts';
+import { diskBytesOf } from '../admission/write-admission.ts';
+
+export interface CommitCoordinatorOptions {
+  readonly address: Address;
+  readonly id: StorageId;
+  readonly incarnation: number;
+  readonly ownerOf: (key: Key) => StorageId;
+  readonly nodes: readonly StorageId[];
+  /** The newest term known of another node. */
+  readonly termOf: (node: Address) => number;
+  readonly work: OpenWork;
+  readonly ports: Ports;
+  readonly pieces: Pieces;
+  readonly records: CommitRecords;
+  readonly idempotency: IdempotencyStore;
+  readonly writesPerPartMax: number | undefined;
+  readonly mergeHere: Merge;
+  readonly prepareHere: (
+    request: PrepareRequest,
+    done: (failure: Failure | undefined) => void,
+  ) => void;
+  /** Makes room on disk for a commit record of this size. */
+  readonly reserveRecord: (bytes: number) => Failure | undefined;
+  /** Reserves room in their space for the writes, until `onSettled`. */
+  readonly reserveQuota: (writes: CommitRecord['writes']) => Failure | undefined;
+  /** The commit of these writes is durable or refused. */
+  readonly onSettled: (writes: CommitRecord['writes']) => void;
+  readonly releaseHere: (commit: string) => void;
+}
+
+type OnResult = (failure: Failure | undefined) => void;
+
+const COMMITTED_MAX = 1_000;
+
+const requestOf = ({ id }: Commit, from: Address, request: number): string =>
+  `${id} ${from} ${request}`;
+
+export class CommitCoordinator {
+  readonly #options: CommitCoordinatorOptions;
+  readonly #requests: Requests<Failure | undefined>;
+  readonly #inFlight = new InFlightMap<string, Commit>();
+  /** By commit id. */
+  readonly #refused = new Refusals();
+  /** Recent commits. A commit that follows an evicted one is ignored until a retry no longer names it. */
+  readonly #committed = new RecentSet(COMMITTED_MAX);
+  /**
+   * Requests that were told of their commit. A retry that has crossed the reply is not merged and traced
+   * again.
+   */
+  readonly #answered = new RecentSet(COMMITTED_MAX);
+  readonly #idempotencyQueue = new IdempotencyQueue();
+  #isClosed = false;
+  #whenIdle: (() => void)[] = [];
+
+  constructor(options: CommitCoordinatorOptions) {
+    this.#options = options;
+    this.#requests = new Requests(options.ports, options.incarnation);
+  }
+
+  commit(message: MessageOf<'storage.commit'>): void {
+    const { invocation, attempt, ordinal, writes, trace, idempotentResult, conditions, follows } =
+      message;
+    if (follows?.every((id) => this.#inFlight.has(id) || this.#committed.has(id)) === false) return;
+    const record = {
+      invocation,
+      attempt,
+      ordinal,
+      writes,
+      identityKey: idempotentResult?.identity.key,
+      ...(message.replicas && { replicas: message.replicas }),
+    };
+    const { ownerOf, writesPerPartMax, work } = this.#options;
+    const known = this.#inFlight.get(commitIdOf(record));
+    const commit =
+      known ??
+      new Commit({ record, trace, idempotentResult, conditions, ownerOf, writesPerPartMax, work });
+    commit.requesters.set(message.from, message.request);
+    if (known !== undefined) return;
+    const refused = this.#refused.of(commit.id);
+    if (
+      refused !== undefined ||
+      this.#answered.has(requestOf(commit, message.from, message.request))
+    ) {
+      commit.end();
+      this.#reply(commit, refused);
+      return;
+    }
+    this.#inFlight.set(commit.id, commit);
+    if (idempotentResult === undefined) this.#decide(commit, follows);
+    else this.#idempotencyQueue.take(idempotentResult.identity.key, () => this.#decideOnce(commit));
+  }
+
+  /**
+   * Finishes the commits whose records were found after a restart. Calls `then` when this node's own promises
+   * to them are back, which must be before it takes another write.
+   */
+  resume(records: readonly CommitRecord[], then: () => void): void {
+    const { address, ownerOf, nodes, writesPerPartMax, work } = this.#options;
+    const commits = records.map((found) => {
+      // After an import the record may name nodes that no longer exist.
+      const isStale = found.replicas?.values().some((node) => !nodes.includes(node)) === true;
+      const record = isStale ? { ...found, replicas: undefined } : found;
+      const commit = new Commit({ record, trace: false, ownerOf, writesPerPartMax, work });
+      if (commit.isLarge) commit.cutAtOnce();
+      for (const part of commit.parts) commit.promised.add(part);
+      this.#inFlight.set(commit.id, commit);
+      return commit;
+    });
+    this.#restore(this.promisedBy(address), () => {
+      for (const commit of commits) {
+        const { identityKey } = commit.record;
+        if (identityKey === undefined) this.#mergeAll(commit);
+        else this.#idempotencyQueue.take(identityKey, () => this.#mergeAll(commit));
+      }
+      then();
+    });
+  }
+
+  /** The parts that a node has promised to commits in progress, and not yet merged. */
+  promisedBy(owner: Address): readonly CommitPart[] {
+    return [...this.#inFlight.values()].flatMap(({ promised }) =>
+      [...promised].filter((part) => storageAddress(part.owner) === owner),
+    );
+  }
+
+  /**
+   * Has a node that begins a term make its promises again, and repeats what its last term left unanswered.
+   */
+  restoreAt(owner: Address, done: () => void): void {
+    this.#requests.resend([parseAddress(owner).id]);
+    this.#restore(this.promisedBy(owner), done);
+  }
+
+  /** Repeats the requests to nodes that may have lost them. */
+  resend(nodes: readonly StorageId[]): void {
+    this.#requests.resend(nodes);
+  }
+
+  /** Looks up an idempotency record, after any commit in progress for the same idempotency key. */
+  recall(message: MessageOf<'storage.recall'>): void {
+    const { idempotency, address, ports } = this.#options;
+    const { key, invocation, request, from } = message;
+    this.#idempotencyQueue.take(key, () =>
+      idempotency.find(key, invocation, (found, failure) => {
+        ports.transport.send(from, {
+          type: 'storage.recall-result',
+          request,
+          from: address,
+          found,
+          failure,
+        });
+        this.#idempotencyQueue.leave(key);
+      }),
+    );
+  }
+
+  onWriteResult(message: MessageOf<'storage.write-result'>): void {
+    this.#requests.onReply(
+      message.request,
+      message.isElsewhere === true ? ELSEWHERE : message.failure,
+    );
+  }
+
+  /** Calls back when no commit is under way. */
+  whenIdle(then: () => void): void {
+    if (this.#inFlight.size === 0) then();
+    else this.#whenIdle.push(then);
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#requests.close();
+  }
+
+  /** The first commit for an idempotency key wins; later ones get its answer. */
+  #decideOnce(commit: Commit): void {
+    const { idempotentResult } = commit;
+    if (idempotentResult === undefined) return;
+    const { identity, answer } = idempotentResult;
+    this.#options.idempotency.find(identity.key, answer.invocation, (found, damage) => {
+      // Only its own gateway has compared the request with others, so one of another machine may differ.
+      const differs = found === undefined ? [] : differingParts(found.identity, identity);
+      if (damage !== undefined) this.#settle(commit, damage);
+      else if (found === undefined) this.#decide(commit);
+      else if (differs.length > 0) this.#settle(commit, keyReused(identity.key, differs));
+      else if (isSameRun(found.answer, answer)) this.#settle(commit);
+      else this.#settle(commit, undefined, found.answer);
+    });
+  }
+
+  /** @param follows earlier commits of the same key; if one of them is refused, this commit is void */
+  #decide(commit: Commit, follows?: readonly string[]): void {
+    const { id, mergeHere } = this.#options;
+    const encoded =
+      commit.idempotentResult === undefined
+        ? undefined
+        : this.#options.idempotency.entryOf(commit.idempotentResult);
+    // Two parts here, for the owner and for a replica, would not be saved in one batch.
+    const isAllHere =
+      !commit.isLarge &&
+      commit.parts.length <= 1 &&
+      commit.parts.every(({ owner }) => owner === id);
+    if (isAllHere) {
+      const records = encoded === undefined ? [] : [encoded.entry];
+      const isVoid = follows && (() => follows.some((one) => this.#refused.of(one) !== undefined));
+      mergeHere({ records, isVoid, ...commit.mergeOf() }, (_, failure) => {
+        if (failure === ELSEWHERE) {
+          this.#reroute(commit);
+          return;
+        }
+        if (isVoid?.() === true) commit.requesters.clear();
+        if (failure === undefined && encoded !== undefined)
+          this.#options.idempotency.onDurable(encoded);
+        this.#settle(commit, failure);
+      });
+      return;
+    }
+    const { idempotency, records, reserveRecord, reserveQuota } = this.#options;
+    const onRecorded = (failure?: Failure): void => {
+      if (failure === undefined) {
+        if (encoded !== undefined) idempotency.onDurable(encoded);
+        this.#mergeAll(commit);
+      } else {
+        records.remove(commit.id);
+        this.#abort(commit, failure);
+      }
+    };
+    const prepare = (): void =>
+      this.#prepareAll(commit, (recordBytes) => {
+        const refused = reserveRecord(recordBytes) ?? reserveQuota(commit.record.writes);
+        if (refused !== undefined) this.#abort(commit, refused);
+        else records.save(commit, encoded === undefined ? [] : [encoded.entry], onRecorded);
+      });
+    if (commit.isLarge) this.#options.pieces.run(commit.cut(), prepare);
+    else prepare();
+  }
+
+  #prepareAll(commit: Commit, then: (recordBytes: number) => void): void {
+    const { reserveRecord } = this.#options;
+    let recordBytes = 0;
+    const prepare = (part: CommitPart, onResult: OnResult): void => {
+      recordBytes += diskBytesOf(part.writes);
+      // Growing the file blocks the thread, so it grows part by part. Only the last request for room decides.
+      if (commit.isLarge) reserveRecord(recordBytes);
+      this.#prepare(part, prepareRequestOf(part, commit.conditions), (failure) => {
+        if (failure === undefined) commit.promised.add(part);
+        onResult(failure);
+      });
+    };
+    this.#forEachPart(commit, prepare, (refused) => {
+      if (refused === undefined) then(recordBytes);
+      else if (refused === ELSEWHERE) {
+        this.#releaseAll(commit);
+        this.#reroute(commit);
+      } else this.#abort(commit, refused);
+    });
+  }
+
+  /** Each try names the owner's newest term. */
+  #prepare({ owner }: CommitPart, request: PrepareRequest, onResult: OnResult): void {
+    const { id, prepareHere, ports, termOf } = this.#options;
+    if (owner === id) {
+      prepareHere(request, onResult);
+      return;
+    }
+    const to = storageAddress(owner);
+    const { commit, isRestored, route } = request;
+    const message = { ...this.#header(), commit, isRestored, route, offers: [...request.offers] };
+    const transmit = (): void =>
+      ports.transport.send(to, { type: 'storage.prepare', ...message, ownerTerm: termOf(to) });
+    this.#requests.start(message.request, transmit, onResult, { to, retryMs: REQUEST_RETRY_MS });
+  }
+
+  #restore(parts: readonly CommitPart[], done: () => void): void {
+    let left = parts.length;
+    if (left === 0) done();
+    const onRestored = (): void => {
+      left -= 1;
+      if (left === 0) done();
+    };
+    for (const part of parts)
+      this.#prepare(part, { ...prepareRequestOf(part), isRestored: true }, onRestored);
+  }
+
+  #reroute(commit: Commit): void {
+    commit.reroute();
+    this.#decide(commit);
+  }
+
+  #abort(commit: Commit, failure: Failure): void {
+    this.#releaseAll(commit);
+    this.#settle(commit, failure);
+  }
+
+  #releaseAll(commit: Commit): void {
+    const { id, releaseHere } = this.#options;
+    commit.promised.clear();
+    for (const part of commit.parts) {
+      if (part.owner === id) releaseHere(part.id);
+      else this.#send(part.owner, { type: 'storage.release', ...this.#header(), commit: part.id });
+    }
+  }
+
+  #mergeAll(commit: Commit): void {
+    const { id, mergeHere, records, ports, ownerOf } = this.#options;
+    const merge = (part: CommitPart, onResult: OnResult): void => {
+      if (this.#isClosed) return;
+      // A recorded commit cannot be refused any more, so a part that meets a full disk is retried.
+      const onMerged: OnResult = (failure) => {
+        if (failure?.type === 'storage-full') {
+          ports.timers.after(REQUEST_RETRY_MS, () => merge(part, onResult));
+          return;
+        }
+        commit.promised.delete(part);
+        const [[key] = ['']] = part.writes;
+        // The replica was recalled: after it had merged this part, or while all nodes started together.
+        if (failure === ELSEWHERE)
+          merge({ ...part, owner: ownerOf(key), route: undefined }, onResult);
+        else onResult(failure);
+      };
+      if (part.owner === id) mergeHere(commit.mergeOf(part), (_, failure) => onMerged(failure));
+      else {
+        const { keyspace, invocation, trace, route } = commit.mergeOf(part);
+        const fields = { keyspace, writes: part.writes, invocation, commit: part.id, trace, route };
+        this.#send(part.owner, { type: 'storage.merge', ...this.#header(), ...fields }, onMerged);
+      }
+    };
+    this.#forEachPart(commit, merge, (failure) => {
+      records.remove(commit.id);
+      this.#settle(commit, failure);
+    });
+  }
+
+  /**
+   * Runs `send` for every part: concurrently, or for a large commit one after another in separate turns.
+   * When all parts have a result, `done` gets the first failure, if any.
+   */
+  #forEachPart(
+    { parts, isLarge }: Commit,
+    send: (part: CommitPart, onResult: OnResult) => void,
+    done: OnResult,
+  ): void {
+    let replies = 0;
+    let firstFailure: Failure | undefined;
+    const sendNextLater = (): void => {
+      this.#options.pieces.later(() => {
+        const next = parts[replies];
+        if (next === undefined) done(firstFailure);
+        else send(next, onResult);
+      });
+    };
+    const onResult: OnResult = (failure) => {
+      firstFailure ??= failure;
+      replies += 1;
+      if (isLarge) sendNextLater();
+      else if (replies === parts.length) done(firstFailure);
+    };
+    if (isLarge || parts.length === 0) sendNextLater();
+    else for (const part of parts) send(part, onResult);
+  }
+
+  #header(): { readonly request: number; readonly from: Address; readonly term: number } {
+    const { address: from, incarnation: term } = this.#options;
+    return { request: this.#requests.nextNumber(), from, term };
+  }
+
+  /** Retries until the owner replies; both requests are idempotent. */
+  #send(
+    owner: StorageId,
+    message: MessageOf<'storage.merge' | 'storage.release'>,
+    onResult: OnResult = () => undefined,
+  ): void {
+    this.#requests.send(storageAddress(owner), message, onResult, { retryMs: REQUEST_RETRY_MS });
+  }
+
+  #reply(commit: Commit, failure?: Failure, earlier?: InvocationAnswer): void {
+    const { ports, address, incarnation: term } = this.#options;
+    for (const [from, request] of commit.requesters) {
+      const answer = { request, from: address, term, versions: [], failure, earlier };
+      const rerouted = commit.isRerouted && { isElsewhere: true };
+      ports.transport.send(from, { type: 'storage.write-result', ...answer, ...rerouted });
+    }
+  }
+
+  #settle(commit: Commit, failure?: Failure, earlier?: InvocationAnswer): void {
+    this.#inFlight.delete(commit.id);
+    this.#options.onSettled(commit.record.writes);
+    if (failure === undefined) this.#committed.add(commit.id);
+    else this.#refused.note(commit.id, failure);
+    // An idempotency record answers the retries of its commit.
+    if (failure === undefined && commit.idempotentResult === undefined) {
+      for (const [from, request] of commit.requesters)
+        this.#answered.add(requestOf(commit, from, request));
+    }
+    this.#reply(commit, failure, earlier);
+    const { identityKey } = commit.record;
+    if (identityKey !== undefined) this.#idempotencyQueue.leave(identityKey);
+    commit.end();
+    if (this.#inFlight.size > 0) return;
+    for (const idle of this.#whenIdle.splice(0)) idle();
+  }
+}

@@ -1,0 +1,127 @@
+/**
+ * One commit in progress at its coordinator, and the parts in which it goes to the owners of its keys.
+ */
+import { commitIdOf, type Key, type StorageId } from '@stormglass/core';
+import { KEYS_PER_TURN_MAX } from '../../limits.ts';
+import type { Address } from '../../ports/transport.ts';
+import type { Route } from '../../protocol/to-storage.ts';
+import type { IdempotentResult } from '../../protocol/values/request-identity.ts';
+import { needsParts, partsOfWrites, type Writes } from '../../turns/write-parts.ts';
+import type { OpenWork } from '../admission/open-work.ts';
+import type { CommitRecord } from '../records/commit-record.ts';
+import type { MergeRequest } from '../admission/storage-requests.ts';
+
+interface CommitOptions {
+  readonly record: CommitRecord;
+  readonly trace: boolean;
+  readonly idempotentResult?: IdempotentResult | undefined;
+  readonly conditions?: MergeRequest['conditions'];
+  readonly ownerOf: (key: Key) => StorageId;
+  readonly writesPerPartMax: number | undefined;
+  readonly work: OpenWork;
+}
+
+/** Writes that one owner promises to take, and later merges, in one step. */
+export interface CommitPart {
+  /** Identifies the promise at the owner. */
+  readonly id: string;
+  /** The key's owner, or the replica that takes the write in its place. */
+  readonly owner: StorageId;
+  readonly writes: Writes;
+  readonly route?: Route;
+}
+
+export class Commit {
+  record: CommitRecord;
+  readonly id: string;
+  readonly idempotentResult: IdempotentResult | undefined;
+  readonly conditions: MergeRequest['conditions'];
+  /** One part per owner. A large commit may have several per owner, and has none before {@link cut}. */
+  readonly parts: CommitPart[] = [];
+  /** The writes exceed one turn's limits, so the parts are processed sequentially. */
+  readonly isLarge: boolean;
+  /** Address → latest request number, for each role that awaits the result. */
+  readonly requesters = new Map<Address, number>();
+  /** The parts that their owners have promised and not yet merged. */
+  readonly promised = new Set<CommitPart>();
+  /** The commit named replicas, and went to the owners instead. */
+  isRerouted = false;
+  readonly #options: CommitOptions;
+  /** Call when the commit is durable or refused. */
+  readonly end: () => void;
+
+  constructor(options: CommitOptions) {
+    const { record, writesPerPartMax } = options;
+    this.#options = options;
+    this.end = options.work.begin();
+    this.record = record;
+    this.id = commitIdOf(record);
+    this.idempotentResult = options.idempotentResult;
+    this.conditions = options.conditions;
+    this.isLarge = needsParts(record.writes, writesPerPartMax);
+    if (!this.isLarge) this.#makeParts();
+  }
+
+  /** Sends every write to its owner. The parts get other ids, so that no late release ends their promises. */
+  reroute(): void {
+    this.record = { ...this.record, replicas: undefined };
+    this.isRerouted = true;
+    this.parts.length = 0;
+    this.#makeParts();
+  }
+
+  #makeParts(): void {
+    const { ownerOf } = this.#options;
+    const { writes: all, replicas } = this.record;
+    const owned = replicas === undefined ? all : all.filter(([key]) => !replicas.has(key));
+    const named = replicas && ({ id: `${this.id}@`, route: 'beside-replica' } as const);
+    for (const [owner, writes] of Map.groupBy(owned, ([key]) => ownerOf(key)))
+      this.parts.push({ id: this.id, owner, writes, ...named });
+    if (replicas === undefined) return;
+    for (const [index, write] of all.entries()) {
+      const owner = replicas.get(write[0]);
+      if (owner !== undefined)
+        this.parts.push({ id: `${this.id}@${index}`, owner, writes: [write], route: 'replica' });
+    }
+  }
+
+  /**
+   * Makes the parts of a large commit, once, and yields after each turn's share of that work. A recovered
+   * record gets the same parts again, so their ids still match the promises at the other owners.
+   */
+  *cut(): Generator<undefined, void> {
+    const { ownerOf, writesPerPartMax } = this.#options;
+    const byOwner = new Map<StorageId, Writes>();
+    for (const [index, write] of this.record.writes.entries()) {
+      if (index % KEYS_PER_TURN_MAX === 0) yield;
+      const owner = ownerOf(write[0]);
+      const owned = byOwner.get(owner);
+      if (owned === undefined) byOwner.set(owner, [write]);
+      else owned.push(write);
+    }
+    for (const [owner, owned] of byOwner) {
+      for (const writes of partsOfWrites(owned, writesPerPartMax)) {
+        this.parts.push({ id: `${this.id}/${this.parts.length}`, owner, writes });
+        yield;
+      }
+    }
+  }
+
+  cutAtOnce(): void {
+    const steps = this.cut();
+    while (steps.next().done !== true);
+  }
+
+  /** @param part `undefined` to merge all writes at once, without a prepare */
+  mergeOf(part?: CommitPart): MergeRequest {
+    return {
+      keyspace: 'user',
+      writes: (part ?? this.record).writes,
+      invocation: this.record.invocation,
+      commit: part?.id,
+      route: (part ?? this.parts[0])?.route,
+      conditions: part === undefined ? this.conditions : undefined,
+      trace: this.#options.trace,
+    };
+  }
+}

@@ -1,0 +1,147 @@
+/**
+ * Keeps promises true when one storage node restarts while the others go on (docs/protocol.md#take-over).
+ * Promises live in memory, so a node that begins a term tells every other node which of its commits are
+ * recorded. The other drops the rest of its promises to that node, ignores that node's earlier terms, repeats
+ * the prepares that those terms had granted, and then answers.
+ */
+import { InFlightMap, type StorageId } from '@stormglass/core';
+import { REOPEN_RETRY_MS } from '../../limits.ts';
+import { Requests } from '../../messaging/requests.ts';
+import type { Ports } from '../../ports/ports.ts';
+import type { Address } from '../../ports/transport.ts';
+import { parseAddress } from '../../protocol/address.ts';
+import type { MessageOf } from '../../protocol/role-message.ts';
+
+export interface ReopeningOptions {
+  readonly address: Address;
+  readonly term: number;
+  readonly ports: Ports;
+  /** The ids of the parts that `owner` has promised to this node's commits and not yet merged. */
+  readonly promisedBy: (owner: Address) => readonly string[];
+  /** Has `owner` make those promises again, then calls `done`. */
+  readonly restoreAt: (owner: Address, done: () => void) => void;
+  /** Ends a promise of this node. */
+  readonly release: (commit: string) => void;
+}
+
+/** The sender of a message between storage nodes. Gateways and schedulers name no term. */
+interface Sender {
+  readonly from: Address;
+  readonly term?: number | undefined;
+}
+
+export class Reopening {
+  readonly #options: ReopeningOptions;
+  readonly #requests: Requests<undefined>;
+  /** The newest term known of each other node. */
+  readonly #terms = new Map<Address, number>();
+  /** The latest reopening of each other node. */
+  readonly #others = new Map<Address, { readonly term: number; isRestored: boolean }>();
+  /** Commit id → the coordinator that has this node's promise. */
+  readonly #promisedTo = new InFlightMap<string, Sender>();
+  /** Whether this node began its term alone, so that prepares for its earlier terms may still arrive. */
+  #isAlone = false;
+
+  constructor(options: ReopeningOptions) {
+    this.#options = options;
+    this.#requests = new Requests(options.ports, options.term);
+  }
+
+  /** Calls `then` when each of the other nodes has restored what this node had promised to it. */
+  begin(others: readonly Address[], then: () => void): void {
+    const { address, term, promisedBy } = this.#options;
+    this.#isAlone = true;
+    let left = others.length;
+    if (left === 0) then();
+    const onAnswer = (): void => {
+      left -= 1;
+      if (left === 0) then();
+    };
+    for (const to of others) {
+      const request = this.#requests.nextNumber();
+      const recorded = [...promisedBy(to)];
+      const message = { type: 'storage.reopen', request, from: address, term, recorded } as const;
+      this.#requests.send(to, message, onAnswer, { retryMs: REOPEN_RETRY_MS });
+    }
+  }
+
+  /** 0 for a node that has not reopened or answered since this one started. */
+  termOf(node: Address): number {
+    return this.#terms.get(node) ?? 0;
+  }
+
+  /** Whether the sender has been replaced by a later term. */
+  isOutdated({ from, term }: Sender): boolean {
+    return term !== undefined && term < this.termOf(from);
+  }
+
+  /**
+   * Whether the prepare is from or for an earlier term. Its commit may have ended there, and nobody would
+   * release the promise. A coordinator that still needs it sends it again.
+   */
+  isLate(prepare: MessageOf<'storage.prepare'>): boolean {
+    const isForEarlier = this.#isAlone && (prepare.ownerTerm ?? 0) < this.#options.term;
+    return isForEarlier || this.isOutdated(prepare);
+  }
+
+  onPromised({ commit, from, term }: MessageOf<'storage.prepare'>): void {
+    this.#promisedTo.set(commit, { from, term });
+  }
+
+  onReleased(commit: string): void {
+    this.#promisedTo.delete(commit);
+  }
+
+  /** Call only when this node's own recorded commits are resumed. */
+  onReopen(message: MessageOf<'storage.reopen'>): void {
+    if (this.isOutdated(message)) return;
+    const { from, term, request } = message;
+    const { address, ports, restoreAt } = this.#options;
+    const answer = (): void =>
+      ports.transport.send(from, {
+        type: 'storage.reopened',
+        request,
+        from: address,
+        term: this.#options.term,
+      });
+    const known = this.#others.get(from);
+    if (known?.term === term) {
+      if (known.isRestored) answer();
+      return;
+    }
+    const other = { term, isRestored: false };
+    this.#others.set(from, other);
+    this.#terms.set(from, term);
+    this.#dropUnrecorded(message);
+    restoreAt(from, () => {
+      other.isRestored = true;
+      answer();
+    });
+    // The other node may have been absent when this one asked.
+    this.#requests.resend([parseAddress(from).id]);
+  }
+
+  onReopened(message: MessageOf<'storage.reopened'>): void {
+    if (this.isOutdated(message)) return;
+    this.#terms.set(message.from, message.term);
+    this.#requests.onReply(message.request, undefined);
+  }
+
+  /** Repeats the requests to nodes that may have lost them. */
+  resend(nodes: readonly StorageId[]): void {
+    this.#requests.resend(nodes);
+  }
+
+  close(): void {
+    this.#requests.close();
+  }
+
+  #dropUnrecorded({ from, term, recorded }: MessageOf<'storage.reopen'>): void {
+    const kept = new Set(recorded);
+    for (const commit of this.#promisedTo.keys()) {
+      const to = this.#promisedTo.get(commit);
+      if (to?.from === from && (to.term ?? 0) < term && !kept.has(commit))
+        this.#options.release(commit);
+    }
+  }
+}

@@ -1,0 +1,89 @@
+/**
+ * Spreads the records of stopped storage nodes over another set of nodes. Unfinished commits go along, and
+ * the next start finishes them as it does after a crash.
+ */
+import type { StorageId } from '@stormglass/core';
+import { type Store, type StoreEntry, scanPages } from '../../ports/store.ts';
+import { APART_KEY } from '../values/deleted-keys.ts';
+import { HashRing } from '../hash-ring.ts';
+import { readStart, startEntry } from '../values/last-start.ts';
+import { commitIdentity } from '../records/commit-record.ts';
+import type { CodecFactory } from '../records/record-codecs.ts';
+import {
+  ANSWER_PREFIX,
+  DEPENDENCIES_PREFIX,
+  parseReplicaKey,
+  parseStoreKey,
+  RECORD_PART_PREFIX,
+  RECORD_PREFIX,
+  REPLICA_PREFIX,
+  valueKeyOf,
+} from '../records/store-key.ts';
+
+export type ReadableStore = Pick<Store, 'load' | 'scan'>;
+
+export interface RespreadOptions {
+  readonly from: ReadonlyMap<StorageId, ReadableStore>;
+  readonly to: readonly StorageId[];
+  readonly codecOf: CodecFactory;
+  readonly add: (node: StorageId, entry: StoreEntry) => void;
+  /** Called after each page of records, with their bytes. The next page waits for it. */
+  readonly onPage: (bytes: number) => Promise<void>;
+}
+
+const isOfCommit = (storeKey: string): boolean =>
+  storeKey.startsWith(RECORD_PREFIX) || storeKey.startsWith(RECORD_PART_PREFIX);
+
+/** A record that describes its own store, or that the next start would drop unread. */
+const staysBehind = (storeKey: string): boolean =>
+  !storeKey.includes('/') || storeKey.startsWith(DEPENDENCIES_PREFIX);
+
+/** The owner of a value, a layer, a tombstone, an entry of the expiry index or an idempotency record. */
+function ownerOf(ring: HashRing, storeKey: string): StorageId {
+  if (storeKey.startsWith(ANSWER_PREFIX))
+    return ring.ownerOf('user', storeKey.slice(ANSWER_PREFIX.length));
+  const { keyspace, key } = parseStoreKey(valueKeyOf(storeKey));
+  return ring.ownerOf(keyspace, key);
+}
+
+/** The latest start that any of the nodes has served; 0 if none says. */
+export async function lastStartOf(nodes: Iterable<ReadableStore>): Promise<number> {
+  const starts = await Promise.all(Array.from(nodes, readStart));
+  return Math.max(0, ...starts.map((start) => Number(start) || 0));
+}
+
+/**
+ * Resolves with the number of records that were left out because their node does not own them. A change of
+ * the number of nodes leaves such records behind, and no read finds them.
+ */
+export async function respreadRecords(options: RespreadOptions): Promise<number> {
+  const { from, to, add } = options;
+  const [before, after] = [new HashRing([...from.keys()]), new HashRing(to)];
+  const commits = options.codecOf((value) => commitIdentity.parse(value));
+  let strays = 0;
+  for (const [node, store] of from) {
+    for await (const { entries, bytes } of scanPages(store)) {
+      for (const entry of entries.filter(({ key }) => !staysBehind(key))) {
+        // Any node can finish a commit, but its idempotency record is looked up where the commit is.
+        if (isOfCommit(entry.key))
+          add(after.ownerOf('user', commits.decode(entry.bytes).identityKey ?? ''), entry);
+        else if (entry.key.startsWith(REPLICA_PREFIX)) {
+          // The new owner joins the values of the replicas at its start, and needs only the owner's list.
+          const { key, node: replica } = parseReplicaKey(entry.key);
+          if (replica !== undefined || before.ownerOf('user', key) === node)
+            add(after.ownerOf('user', key), entry);
+        } else if (ownerOf(before, entry.key) === node) add(ownerOf(after, entry.key), entry);
+        else strays += 1;
+      }
+      await options.onPage(bytes);
+    }
+  }
+  // The nodes differ only after a crash during a start, when no commit is unfinished.
+  const start = await lastStartOf(from.values());
+  const marks = await Promise.all(Array.from(from.values(), (store) => store.load(APART_KEY)));
+  for (const node of to) {
+    if (start > 0) add(node, startEntry(start));
+    if (!marks.includes(undefined)) add(node, { key: APART_KEY, bytes: new Uint8Array() });
+  }
+  return strays;
+}

@@ -1,0 +1,69 @@
+/**
+ * Holds back the messages that a starting storage node cannot handle yet.
+ */
+import { MAIN_SPACE, spaceOf } from '@stormglass/core';
+import type { RoleMessage } from '../../protocol/role-message.ts';
+
+/**
+ * The stages of a starting node, in order. It takes everything when it is `open`.
+ * - `loading` its records: it takes nothing.
+ * - `reopening`: it serves reads, and takes no write until its promises are back.
+ * - `measuring` the spaces: it takes the writes of `main`.
+ */
+export type Stage = 'loading' | 'reopening' | 'measuring' | 'open';
+
+function mustWait(message: RoleMessage, stage: Exclude<Stage, 'open'>): boolean {
+  if (stage === 'loading') return true;
+  switch (message.type) {
+    case 'storage.prepare':
+      return stage === 'reopening' && message.isRestored !== true;
+    case 'storage.collect':
+      return stage === 'reopening' && message.isRecall;
+    case 'storage.replicas':
+      return true;
+    case 'storage.release':
+      return stage === 'reopening';
+    case 'storage.merge':
+    case 'storage.commit':
+      return stage === 'reopening' || spaceOf(message.writes[0]?.[0] ?? '') !== MAIN_SPACE;
+    case 'storage.usage':
+      return message.spaces.some((space) => space !== MAIN_SPACE);
+    default:
+      return false;
+  }
+}
+
+export class WaitingMessages {
+  readonly #receive: (message: RoleMessage) => void;
+  readonly #messages: RoleMessage[] = [];
+  readonly #whenOpen: (() => void)[] = [];
+  #stage: Stage = 'open';
+
+  /** @param receive gets the held messages again at each new stage */
+  constructor(receive: (message: RoleMessage) => void) {
+    this.#receive = receive;
+  }
+
+  get stage(): Stage {
+    return this.#stage;
+  }
+
+  /** Returns false if the message can be handled now. */
+  hold(message: RoleMessage): boolean {
+    if (this.#stage === 'open' || !mustWait(message, this.#stage)) return false;
+    this.#messages.push(message);
+    return true;
+  }
+
+  enter(stage: Stage): void {
+    this.#stage = stage;
+    for (const message of this.#messages.splice(0)) this.#receive(message);
+    if (stage === 'open') for (const then of this.#whenOpen.splice(0)) then();
+  }
+
+  /** Calls back when no message is held any more. */
+  whenOpen(then: () => void): void {
+    if (this.#stage === 'open') then();
+    else this.#whenOpen.push(then);
+  }
+}

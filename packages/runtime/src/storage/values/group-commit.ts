@@ -1,0 +1,246 @@
+/**
+ * Batches writes to the store: everything that arrives during a save goes into the next save. A value is
+ * served and pushed only once it is durable, so nothing depends on a write that a crash could undo.
+ */
+import {
+  type Capsule,
+  type CapsuleOrAbsent,
+  encodedBytes,
+  type Failure,
+  isDeleted,
+  nextExpiryMs,
+} from '@stormglass/core';
+import { BYTES_PER_TURN_MAX, WRITES_PER_TURN_MAX } from '../../limits.ts';
+import { type Store, type StoreEntry, StoreRefusal } from '../../ports/store.ts';
+import type { Timers } from '../../ports/timers.ts';
+import type { DependencyRecords } from './dependency-records.ts';
+import { deletedKeyOf, expiryKeyOf } from '../records/store-key.ts';
+import type { LayeredSave } from './value-layers.ts';
+
+/** Called when a save ends. After a failure none of its entries is or will be saved. */
+export type Saved = (failure?: Failure) => void;
+
+interface Batch {
+  readonly capsules: Map<string, Capsule>;
+  records: StoreEntry[];
+  /** Store keys of records. */
+  removed?: Set<string>;
+  readonly announcements: (() => void)[];
+  readonly callbacks: Saved[];
+  /** By store key, the capsules that have layers or had some. Set when the save begins. */
+  layered?: Map<string, LayeredSave>;
+}
+
+type Promote = (capsules: Batch['capsules'], layered: Batch['layered']) => void;
+
+interface StoreChanges {
+  readonly entries: StoreEntry[];
+  readonly removed: string[];
+}
+
+/** Runs a step synchronously or in a separate turn. */
+type InTurn = (step: () => void) => void;
+
+const isLarge = (capsules: ReadonlyMap<string, Capsule>): boolean => {
+  let bytes = 0;
+  for (const capsule of capsules.values()) bytes += encodedBytes(capsule);
+  return capsules.size > WRITES_PER_TURN_MAX || bytes > BYTES_PER_TURN_MAX;
+};
+
+const emptyBatch = (): Batch => ({
+  capsules: new Map(),
+  records: [],
+  announcements: [],
+  callbacks: [],
+});
+
+export class GroupCommit {
+  readonly #store: Store;
+  readonly #timers: Timers;
+  readonly #records: DependencyRecords;
+  readonly #durable: (storeKey: string) => CapsuleOrAbsent | undefined;
+  readonly #layeredSaveOf: (storeKey: string, capsule: Capsule) => LayeredSave | undefined;
+  readonly #promote: Promote;
+  readonly #failed: (cause: unknown) => void;
+  #waiting = emptyBatch();
+  #saving: Batch | undefined;
+  /** True from when a batch is scheduled or begun until its callbacks run. */
+  #isBusy = false;
+
+  constructor(options: {
+    readonly store: Store;
+    readonly timers: Timers;
+    readonly records: DependencyRecords;
+    /** The current durable value of a key in the batch. */
+    readonly durable: (storeKey: string) => CapsuleOrAbsent | undefined;
+    readonly layeredSaveOf: (storeKey: string, capsule: Capsule) => LayeredSave | undefined;
+    /** Runs when a batch is durable, before the callbacks of its saves. */
+    readonly promote: Promote;
+    /** The store may have lost bytes: nothing of the batch may be acknowledged. */
+    readonly failed: (cause: unknown) => void;
+  }) {
+    this.#store = options.store;
+    this.#timers = options.timers;
+    this.#records = options.records;
+    this.#durable = options.durable;
+    this.#layeredSaveOf = options.layeredSaveOf;
+    this.#promote = options.promote;
+    this.#failed = options.failed;
+  }
+
+  /** The newest joined capsule that is not durable yet. */
+  pending(storeKey: string): Capsule | undefined {
+    return this.#waiting.capsules.get(storeKey) ?? this.#saving?.capsules.get(storeKey);
+  }
+
+  /** Keys whose delete the store may show already, although it is not durable. */
+  leaving(): readonly string[] {
+    return [...(this.#saving?.capsules ?? [])].flatMap(([storeKey, capsule]) =>
+      isDeleted(capsule) ? [storeKey] : [],
+    );
+  }
+
+  /**
+   * Saves capsules and records in one atomic batch. Once the batch is durable, `announce` runs, then the
+   * capsules are served and pushed, then `durable` runs.
+   */
+  save(
+    capsules: readonly (readonly [string, Capsule])[],
+    records: readonly StoreEntry[],
+    durable: Saved,
+    announce?: () => void,
+  ): void {
+    if (announce !== undefined) this.#waiting.announcements.push(announce);
+    for (const [storeKey, capsule] of capsules) this.#waiting.capsules.set(storeKey, capsule);
+    this.#waiting.records.push(...records);
+    for (const { key } of records) this.#waiting.removed?.delete(key);
+    this.#waiting.callbacks.push(durable);
+    if (!this.#isBusy) this.#next();
+  }
+
+  /** Removes records, in order with their saves. */
+  remove(storeKeys: readonly string[], durable: Saved): void {
+    const batch = this.#waiting;
+    batch.records = batch.records.filter(({ key }) => !storeKeys.includes(key));
+    for (const storeKey of storeKeys) (batch.removed ??= new Set()).add(storeKey);
+    this.save([], [], durable);
+  }
+
+  /**
+   * Writes that had to wait are a sign of load, so more are likely to be ready in this turn. Each batch
+   * costs an fsync and a push to every cache. A lone write never waits here.
+   */
+  #nextAtTurnEnd(): void {
+    this.#isBusy = true;
+    this.#timers.atTurnEnd(() => this.#next());
+  }
+
+  #next(): void {
+    const batch = this.#waiting;
+    this.#waiting = emptyBatch();
+    this.#saving = batch;
+    this.#isBusy = true;
+    const changes: StoreChanges = { entries: [], removed: [...(batch.removed ?? [])] };
+    const written = this.#recordsOf(batch, changes);
+    const encoded = this.#records.entriesOf(written);
+    // Only one batch is saved at a time, so it is safe to yield between steps.
+    const inTurn: InTurn = isLarge(written) ? this.#timers.inLaterTurn : (step) => step();
+    inTurn(() => this.#encode(batch, encoded, changes, inTurn));
+  }
+
+  /** The capsules of the batch, with heads and layers in place of large ones. */
+  #recordsOf(batch: Batch, { removed }: StoreChanges): ReadonlyMap<string, Capsule> {
+    for (const [storeKey, capsule] of batch.capsules) {
+      const save = this.#layeredSaveOf(storeKey, capsule);
+      if (save !== undefined) (batch.layered ??= new Map()).set(storeKey, save);
+    }
+    if (batch.layered === undefined) return batch.capsules;
+    const saves = [...batch.layered.values()];
+    for (const save of saves) removed.push(...save.removed);
+    return new Map([...batch.capsules, ...saves.flatMap(({ records }) => records)]);
+  }
+
+  #encode(
+    batch: Batch,
+    encoded: Generator<StoreEntry | undefined>,
+    changes: StoreChanges,
+    inTurn: InTurn,
+  ): void {
+    let bytes = 0;
+    for (let count = 0; count < WRITES_PER_TURN_MAX && bytes < BYTES_PER_TURN_MAX; count += 1) {
+      const next = encoded.next();
+      if (next.done === true) {
+        inTurn(() => this.#save(batch, changes, inTurn));
+        return;
+      }
+      if (next.value === undefined) break;
+      bytes += next.value.bytes.length;
+      this.#place(next.value, batch.capsules, changes);
+    }
+    this.#timers.inLaterTurn(() => this.#encode(batch, encoded, changes, inTurn));
+  }
+
+  #save(batch: Batch, { entries, removed }: StoreChanges, inTurn: InTurn): void {
+    this.#store.save([...entries, ...batch.records], removed).then(
+      () => {
+        this.#saving = undefined;
+        for (const announce of batch.announcements) announce();
+        this.#promote(batch.capsules, batch.layered);
+        this.#records.release();
+        inTurn(() => {
+          this.#isBusy = false;
+          for (const durable of batch.callbacks) durable();
+          if (!this.#isBusy && this.#waiting.callbacks.length > 0) this.#nextAtTurnEnd();
+        });
+      },
+      (cause: unknown) =>
+        cause instanceof StoreRefusal ? this.#refuse(batch, cause.failure) : this.#failed(cause),
+    );
+  }
+
+  /** Refuses the waiting batch too, because its writes may build on the refused values. */
+  #refuse({ callbacks }: Batch, failure: Failure): void {
+    this.#saving = undefined;
+    this.#records.abandon();
+    let refused = callbacks;
+    while (refused.length > 0) {
+      for (const saved of refused) saved(failure);
+      refused = this.#waiting.callbacks;
+      this.#waiting = emptyBatch();
+    }
+    this.#isBusy = false;
+  }
+
+  /**
+   * Tombstones have their own prefix, so deleting or recreating a key also removes its other record. The
+   * key's entry in the expiry index changes in the same batch.
+   */
+  #place(
+    entry: StoreEntry,
+    capsules: ReadonlyMap<string, Capsule>,
+    { entries, removed }: StoreChanges,
+  ): void {
+    const capsule = capsules.get(entry.key);
+    const deletedKey = deletedKeyOf(entry.key);
+    if (capsule === undefined || deletedKey === undefined) {
+      entries.push(entry);
+      return;
+    }
+    const before = this.#durable(entry.key);
+    const [dueBeforeMs, dueMs] = [nextExpiryMs(before), nextExpiryMs(capsule)];
+    if (dueBeforeMs !== dueMs) {
+      if (dueBeforeMs < Infinity) removed.push(expiryKeyOf(dueBeforeMs, entry.key));
+      if (dueMs < Infinity)
+        entries.push({ key: expiryKeyOf(dueMs, entry.key), bytes: new Uint8Array() });
+    }
+    if (isDeleted(capsule)) {
+      removed.push(entry.key);
+      entries.push({ key: deletedKey, bytes: entry.bytes });
+    } else {
+      if (before !== undefined && before !== 'absent' && isDeleted(before)) {
+        removed.push(deletedKey);
+      }
+      entries.push(entry);
+    }
+  }
+}

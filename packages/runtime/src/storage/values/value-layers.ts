@@ -1,0 +1,170 @@
+/**
+ * How a large set or map lies in the store, so that a merge saves little more than what it adds
+ * (docs/adr/0025-deltas.md). The key's own record is a *head*: all metadata, and the newest members. The
+ * others are in up to {@link LAYERS_MAX} *layers*, the oldest first, each several times larger than the next.
+ * A full head moves into a new layer, together with the layers that are not much larger.
+ */
+import {
+  type Capsule,
+  type CapsuleOrAbsent,
+  deltaSince,
+  EMPTY_CLOCK,
+  encodedBytes,
+  isDeleted,
+  joinCopies,
+  NO_DEPENDENCIES,
+} from '@stormglass/core';
+import type { DeltaSizes } from '../../limits.ts';
+import type { Codec } from '../../ports/codec.ts';
+import { type Store, StoreRefusal } from '../../ports/store.ts';
+import { describeStoreKey, isUserStoreKey, layerKeyOf } from '../records/store-key.ts';
+import type { StoredCapsule } from '../records/stored-capsule.ts';
+
+const LAYERS_MAX = 8;
+/** A layer is saved anew with the members above it unless it is more than this many times as large. */
+const GROWTH = 8;
+
+/** The stored layers of a value, as far as its next save needs them. Members are shared with the value. */
+export interface SavedLayers {
+  readonly oldestBytes: number;
+  /** The members of the other layers. */
+  readonly newer: readonly Capsule[];
+  readonly head: Capsule;
+}
+
+/** A key's state before a save. */
+export interface SavedValue {
+  readonly value: CapsuleOrAbsent;
+  readonly layers?: SavedLayers | undefined;
+  /** Set if a record of the key is unreadable, so that its layers are unknown. */
+  readonly damage?: unknown;
+}
+
+export interface LayeredSave {
+  readonly records: readonly (readonly [storeKey: string, StoredCapsule])[];
+  readonly removed: readonly string[];
+  /** `undefined` if the value is saved whole. */
+  readonly layers: SavedLayers | undefined;
+}
+
+const NO_METADATA = { epoch: 0, clock: EMPTY_CLOCK, dependencies: NO_DEPENDENCIES };
+
+function withMembersOf<T extends Capsule>(capsule: T, members: Capsule): T {
+  if (members.kind === 'set') return { ...capsule, elements: members.elements };
+  return members.kind === 'map' ? { ...capsule, fields: members.fields } : capsule;
+}
+
+const noMembersOf = ({ kind }: Capsule): Capsule =>
+  kind === 'set'
+    ? { kind, ...NO_METADATA, elements: new Set() }
+    : { kind: 'map', ...NO_METADATA, fields: new Map() };
+
+const membersOf = (capsule: Capsule): Capsule => withMembersOf(noMembersOf(capsule), capsule);
+
+const layerCountOf = (layers: SavedLayers | undefined): number =>
+  layers === undefined ? 0 : 1 + layers.newer.length;
+
+/** The store keys of the layers with the numbers `from` to `to`, the latter excluded. */
+const layerKeys = (storeKey: string, from: number, to: number): string[] =>
+  Array.from({ length: Math.max(0, to - from) }, (_, index) => layerKeyOf(storeKey, from + index));
+
+/** The layers after a save, and the members of the last if that has to be written. */
+function grownLayers(
+  saved: SavedLayers | undefined,
+  { after, delta }: { readonly after: Capsule; readonly delta: Capsule },
+  headBytesMax: number,
+): { readonly layers: SavedLayers; readonly written?: Capsule } {
+  // The second case is a map whose large fields were overwritten.
+  if (saved !== undefined && saved.oldestBytes <= 2 * encodedBytes(after)) {
+    let members = joinCopies(saved.head, membersOf(delta));
+    if (encodedBytes(members) <= headBytesMax) return { layers: { ...saved, head: members } };
+    const newer = [...saved.newer];
+    for (let last = newer.at(-1); last !== undefined; last = newer.at(-1)) {
+      const isFull = newer.length + 1 >= LAYERS_MAX;
+      if (!isFull && encodedBytes(last) > GROWTH * encodedBytes(members)) break;
+      members = joinCopies(last, members);
+      newer.pop();
+    }
+    if (newer.length > 0 || saved.oldestBytes > GROWTH * encodedBytes(members)) {
+      const layers = { ...saved, newer: [...newer, members], head: noMembersOf(after) };
+      return { layers, written: members };
+    }
+  }
+  const written = membersOf(after);
+  const layers = { oldestBytes: encodedBytes(written), newer: [], head: noMembersOf(after) };
+  return { layers, written };
+}
+
+/**
+ * The changes to the store that save `after`. Only a value that is merged into gets layers.
+ * @param sizes `undefined` while no value may get layers
+ * @returns `undefined` if the value is one record, as it was
+ */
+export function layeredSaveOf(
+  storeKey: string,
+  before: SavedValue | undefined,
+  after: Capsule,
+  sizes: DeltaSizes | undefined,
+): LayeredSave | undefined {
+  const count = before?.damage === undefined ? layerCountOf(before?.layers) : LAYERS_MAX;
+  const isLarge =
+    sizes !== undefined &&
+    (after.kind === 'set' || after.kind === 'map') &&
+    encodedBytes(after) >= sizes.layeredBytesMin &&
+    !isDeleted(after);
+  const delta = isLarge && isUserStoreKey(storeKey) ? deltaSince(before?.value, after) : undefined;
+  if (sizes === undefined || delta === undefined) {
+    if (count === 0) return undefined;
+    return {
+      records: [[storeKey, after]],
+      removed: layerKeys(storeKey, 0, count),
+      layers: undefined,
+    };
+  }
+  const { layers, written } = grownLayers(before?.layers, { after, delta }, sizes.headBytesMax);
+  const layerCount = layerCountOf(layers);
+  const head = [storeKey, { ...withMembersOf(after, layers.head), layerCount }] as const;
+  return {
+    records:
+      written === undefined ? [head] : [head, [layerKeyOf(storeKey, layerCount - 1), written]],
+    removed: layerKeys(storeKey, layerCount, count),
+    layers,
+  };
+}
+
+export interface ReadValue {
+  readonly stored: StoredCapsule;
+  readonly layers?: SavedLayers;
+}
+
+/** The store keys of the records that belong to this one; none unless it is a head. */
+export const layerKeysOf = (storeKey: string, { layerCount = 0 }: StoredCapsule): string[] =>
+  layerKeys(storeKey, 0, layerCount);
+
+/** The whole value, from its record and those of {@link layerKeysOf}. */
+export function joinLayers(record: StoredCapsule, layers: readonly Capsule[]): ReadValue {
+  const [oldest, ...newer] = layers.map(membersOf);
+  if (oldest === undefined) return { stored: record };
+  const { layerCount: _, ...rest } = record;
+  const head = membersOf(record);
+  const all = [...newer, head].reduce((lower, upper) => joinCopies(lower, upper), oldest);
+  return {
+    stored: withMembersOf<StoredCapsule>(rest, all),
+    layers: { oldestBytes: encodedBytes(oldest), newer, head },
+  };
+}
+
+/** Completes a head. The key must not be saved meanwhile. Rejects with a `StoreRefusal` if it is damaged. */
+export async function readLayers(
+  { store, codec }: { readonly store: Store; readonly codec: Pick<Codec<StoredCapsule>, 'decode'> },
+  storeKey: string,
+  record: StoredCapsule,
+): Promise<ReadValue> {
+  const found = await Promise.all(layerKeysOf(storeKey, record).map((key) => store.load(key)));
+  const layers = found.map((bytes) => {
+    if (bytes !== undefined) return codec.decode(bytes);
+    const detail = `A part of ${describeStoreKey(storeKey)} is missing in the store. PUT or DELETE the key.`;
+    throw new StoreRefusal({ type: 'damaged-record', detail });
+  });
+  return joinLayers(record, layers);
+}
