@@ -108,6 +108,32 @@ const schedulerZones: readonly Zone[] = layersOf(
     own: [...zone.own, protocol, ports, limits, turns, messaging, records],
   }));
 
+/** A storage node's parts, lowest first. Each may import those before it, and what the role may. */
+const storageZones: readonly Zone[] = layersOf(
+  'runtime',
+  ['values', 'caches', 'admission', 'replicas', 'commits', 'writes', 'reads', 'terms'].map(
+    (part) => `storage/${part}`,
+  ),
+  ['@stormglass/core', '@stormglass/contract', ...purePackages],
+)
+  .slice(0, -1)
+  .map((zone) => ({
+    ...zone,
+    own: [
+      ...zone.own,
+      /^packages\/runtime\/src\/storage\/hash-ring\.ts$/u,
+      protocol,
+      ports,
+      limits,
+      turns,
+      messaging,
+      records,
+      idempotency,
+      encoding,
+      policy,
+    ],
+  }));
+
 const runtimeZones: readonly Zone[] = [
   {
     name: 'runtime ports',
@@ -155,6 +181,7 @@ const runtimeZones: readonly Zone[] = [
     outside: ['@stormglass/core', 'zod'],
   },
   ...schedulerZones,
+  ...storageZones,
   ...roleZones,
   {
     name: 'runtime cluster',

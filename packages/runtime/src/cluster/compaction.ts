@@ -8,7 +8,7 @@ import { COMPACTION_WAIT_MS_MAX } from '../limits.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Timers } from '../ports/timers.ts';
 import type { Scheduler } from '../scheduler/scheduler.ts';
-import type { StorageNode } from '../storage/storage-node.ts';
+import type { Term } from '../storage/terms/term.ts';
 
 export interface Compacted {
   readonly generation: number;
@@ -91,7 +91,7 @@ export class CallPause {
 
 export interface ServerCompaction extends CallPauseOptions {
   readonly timers: Pick<Timers, 'after'>;
-  readonly storages: readonly Pick<StorageNode, 'settle' | 'compact' | 'resume'>[];
+  readonly storages: readonly Pick<Term, 'settle' | 'compact' | 'resume'>[];
 }
 
 /** Compacts a single server, whose storage nodes are all at hand, from `generation` to the next. */

@@ -102,7 +102,7 @@ export class HeldNodes {
         held = this.#open(id, term);
         opened.push(held.node);
       }
-      if (held.status === 'open') held.node.setMachines(serving);
+      if (held.status === 'open') held.node.term.setMachines(serving);
       if (held.status === 'open' && assignment.get(id) !== self) void this.#release(held);
     }
     const { storageMemoryBytesMax = STORAGE_BYTES_MAX } = this.#options.machine;
@@ -124,7 +124,7 @@ export class HeldNodes {
   whenSettled(then: () => void): void {
     const all = [...this.#held.values()];
     if (all.some(({ status }) => status !== 'open')) return;
-    void Promise.all(all.map(({ node }) => node.whenSettled())).then(then);
+    void Promise.all(all.map(({ node }) => node.term.whenSettled())).then(then);
   }
 
   close(): void {

@@ -68,7 +68,7 @@ export class MachineCompaction {
     const step = state.compaction?.step;
     const paused = calls.begin();
     const steps = (step === 'pausing' ? [] : nodes.open()).map((node) =>
-      (step === 'settling' ? node.settle() : node.compact(state.generation)).then(
+      (step === 'settling' ? node.term.settle() : node.term.compact(state.generation)).then(
         () => true,
         (cause: unknown) => {
           if (nodes.open().includes(node)) onStoreFailure(node.id, cause);
@@ -88,7 +88,7 @@ export class MachineCompaction {
     const pausedIn = this.#pausedIn;
     if (pausedIn === undefined) return;
     this.#pausedIn = undefined;
-    for (const node of this.#options.nodes.open()) node.resume();
+    for (const node of this.#options.nodes.open()) node.term.resume();
     const pausedMs = calls.end(generation);
     this.#request?.resolve(
       generation > pausedIn ? succeed({ generation, pausedMs }) : fail(GIVEN_UP),

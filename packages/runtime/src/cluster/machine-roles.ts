@@ -251,7 +251,9 @@ export class MachineRoles {
   }
 
   #takeOver(node: StorageNode): void {
-    node.takeOver().catch((cause: unknown) => this.#options.machine.onStoreFailure(node.id, cause));
+    node.term
+      .takeOver()
+      .catch((cause: unknown) => this.#options.machine.onStoreFailure(node.id, cause));
   }
 
   #serve(founding: Founding): void {

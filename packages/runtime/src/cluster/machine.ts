@@ -15,7 +15,7 @@ import type { Address, Role } from '../ports/transport.ts';
 import type { RoleMessage } from '../protocol/role-message.ts';
 import type { SchedulerOptions } from '../scheduler/scheduler.ts';
 import type { HashRing } from '../storage/hash-ring.ts';
-import type { StorageNodeOptions } from '../storage/storage-node.ts';
+import type { StorageNodeOptions } from '../storage/node-parts.ts';
 import type { Compactor } from './compaction.ts';
 import type { ServerRolesOptions } from './server-roles.ts';
 

@@ -343,8 +343,8 @@ test('[STO11] deleted keys are in no list and not counted, and are gone after th
     value: null,
   });
   const first = nodeOn(stage, 's1', store, ring);
-  await first.recover();
-  await first.startAnew(1);
+  await first.term.recover();
+  await first.term.startAnew(1);
   first.receive(
     merge(
       1,
@@ -367,8 +367,8 @@ test('[STO11] deleted keys are in no list and not counted, and are gone after th
   first.close();
 
   const second = nodeOn(stage, 's1', store, ring, 2);
-  await second.recover();
-  await second.startAnew(2);
+  await second.term.recover();
+  await second.term.startAnew(2);
   second.receive(get(5, 'b'));
   expect((await taken(stage, 'storage.get-result')).found).toBe('absent');
   await vi.waitFor(async () => expect(await store.count('!deleted/')).toBe(0));
@@ -439,7 +439,7 @@ test('[STO3] a commit over two nodes is finished from its record after a crash',
 
   const after = new RoleStage();
   const restarted = nodeOn(after, 's1', store, ring, 2);
-  await restarted.recover();
+  await restarted.term.recover();
   await vi.waitFor(() =>
     expect(after.take('storage.merge')).toMatchObject([{ writes: [[there, {}]] }]),
   );
@@ -457,8 +457,8 @@ test('[STO3] a commit that a crash interrupted adds to what earlier starts have 
   const store = memoryStore();
   const stage = new RoleStage();
   const first = nodeOn(stage, 's1', store, ring);
-  await first.recover();
-  await first.startAnew(1);
+  await first.term.recover();
+  await first.term.startAnew(1);
   first.receive(merge(1, [[here, counter(5)]]));
   await taken(stage, 'storage.write-result');
   first.close();
@@ -471,8 +471,8 @@ test('[STO3] a commit that a crash interrupted adds to what earlier starts have 
         : store.save(entries, removed),
   };
   const second = nodeOn(stage, 's1', dying, ring, 2);
-  await second.recover();
-  await second.startAnew(2);
+  await second.term.recover();
+  await second.term.startAnew(2);
   second.receive(get(2, here));
   const { found } = await taken(stage, 'storage.get-result');
   const base = found as Extract<Capsule, { kind: 'counter' }>;
@@ -506,18 +506,18 @@ test('[STO3] a commit that a crash interrupted adds to what earlier starts have 
     return held === 'absent' ? held : valueOf(held);
   };
   const third = nodeOn(stage, 's1', store, ring, 3);
-  await third.recover();
+  await third.term.recover();
   await taken(stage, 'storage.merge');
   await vi.waitFor(async () => expect(await totalAt(third)).toBe('7'));
   // This incarnation ends before the other node has finished the commit.
   third.close();
 
   const fourth = nodeOn(stage, 's1', store, ring, 4);
-  await fourth.recover();
+  await fourth.term.recover();
   fourth.receive(done(await taken(stage, 'storage.merge'), 'storage/s2'));
-  await fourth.whenIdle();
+  await fourth.term.whenIdle();
   expect(await store.count('!commit/')).toBe(0);
-  await fourth.startAnew(4);
+  await fourth.term.startAnew(4);
   expect(await totalAt(fourth)).toBe('7');
 });
 
@@ -526,8 +526,8 @@ test('[STO12] after a cluster start no value has dependencies, even following a 
   const store = memoryStore();
   const stage = new RoleStage();
   const first = nodeOn(stage, 's1', store, ring);
-  await first.recover();
-  await first.startAnew(1);
+  await first.term.recover();
+  await first.term.startAnew(1);
   const dependencies = new Map([['l', clockOf([['w1.1', 1]])]]);
   const context = EMPTY_CLOCK;
   const common = { timestamp: 11, context, dependencies };
@@ -539,11 +539,11 @@ test('[STO12] after a cluster start no value has dependencies, even following a 
   first.close();
 
   const second = nodeOn(stage, 's1', store, ring, 2);
-  await second.recover();
+  await second.term.recover();
   second.receive(get(3, 'k'));
   const { found: recovered } = await taken(stage, 'storage.get-result');
   expect(dependenciesOf(recovered as Capsule)).toEqual(dependencies);
-  await second.startAnew(2);
+  await second.term.startAnew(2);
   second.receive(get(4, 'k'));
   const { found } = await taken(stage, 'storage.get-result');
   expect(siblingsOf(found as Capsule)).toHaveLength(2);
@@ -555,8 +555,8 @@ test('[STO14] dependencies of a sibling are stored once, however often other sib
   const store = memoryStore();
   const stage = new RoleStage();
   const node = nodeOn(stage, 's1', store, ring);
-  await node.recover();
-  await node.startAnew(1);
+  await node.term.recover();
+  await node.term.startAnew(1);
   const dependingOn = (l: number) => new Map([['l', clockOf([['w3.1', l]])]]);
   const stays = { writer: 'w1.1', timestamp: 10, context: EMPTY_CLOCK, value: '"stays"' };
   node.receive(merge(1, [['k', registerOf({ ...stays, dependencies: dependingOn(1) })]]));
@@ -572,7 +572,7 @@ test('[STO14] dependencies of a sibling are stored once, however often other sib
   node.close();
 
   const next = nodeOn(stage, 's1', store, ring, 2);
-  await next.recover();
+  await next.term.recover();
   next.receive(get(30, 'k'));
   const { found } = await taken(stage, 'storage.get-result');
   expect(siblingsOf(found as Capsule)).toHaveLength(2);

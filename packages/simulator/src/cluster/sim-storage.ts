@@ -93,34 +93,36 @@ export class SimStorage {
     );
     this.#node = node;
     this.#hasSpace = scenario.space !== undefined;
-    node.setSchedulers([SCHEDULER]);
-    this.recovered = (start.isAlone ? node.takeOver() : node.recover()).then(() => node.whenIdle());
-    if (incarnation === 1) node.startExpiring();
+    node.term.setSchedulers([SCHEDULER]);
+    this.recovered = (start.isAlone ? node.term.takeOver() : node.term.recover()).then(() =>
+      node.term.whenIdle(),
+    );
+    if (incarnation === 1) node.term.startExpiring();
   }
 
   /** Call after every node has recovered and before any other role starts. */
   startAnew(clusterStart: number): Promise<void> {
-    const started = this.#node.startAnew(clusterStart);
-    return this.#hasSpace ? started.then(() => this.#node.measureSpaces()) : started;
+    const started = this.#node.term.startAnew(clusterStart);
+    return this.#hasSpace ? started.then(() => this.#node.term.measureSpaces()) : started;
   }
 
   /** The node's part of a compaction. */
-  get compacting(): Pick<StorageNode, 'settle' | 'compact' | 'resume'> {
-    return this.#node;
+  get compacting(): StorageNode['term'] {
+    return this.#node.term;
   }
 
   /** Call when the cluster's start is complete. */
   startExpiring(): void {
     if (!this.lifetime.isAlive) return;
-    this.#node.resume();
-    this.#node.startExpiring();
+    this.#node.term.resume();
+    this.#node.term.startExpiring();
   }
 
   /** A node that took over during a start promotes and expires its keys. In production none does. */
   settle(): Promise<void> {
     // Its whole chain of promises is longer than a turn lets run, and `recovered` waits for the commits.
-    void this.#node.settle();
-    return this.#node.holdReplicas();
+    void this.#node.term.settle();
+    return this.#node.term.holdReplicas();
   }
 
   /** Returns how many values left the memory. */

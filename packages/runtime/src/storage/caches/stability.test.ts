@@ -200,7 +200,7 @@ test('[STO6] after a restart nothing is forgotten for as long as a lease lasts (
   await nodes.merge('a', newA);
   await nodes.merge('b', b);
   nodes.restart();
-  await Promise.all(nodes.nodes.map((node) => node.recover()));
+  await Promise.all(nodes.nodes.map((node) => node.term.recover()));
   expect(await nodes.dependenciesOfB()).toEqual(['a']);
   await nodes.round(KEPT_MS / 2);
   await nodes.rounds();

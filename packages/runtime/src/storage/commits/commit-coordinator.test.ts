@@ -67,7 +67,7 @@ const startNode = async (store: Store, incarnation = 1): Promise<Stage> => {
       throw cause;
     },
   });
-  await node.recover();
+  await node.term.recover();
   return Object.assign(stage, { node });
 };
 

@@ -28,7 +28,7 @@ async function nodeOn(store: Store, incarnation: number) {
     writesPerPartMax: 2,
     onStoreFailure: (cause) => expect.unreachable(String(cause)),
   });
-  await node.recover();
+  await node.term.recover();
   const takeTurns = async (count = 30) => {
     for (let turn = 0; turn < count; turn += 1) {
       stage.advance(0);

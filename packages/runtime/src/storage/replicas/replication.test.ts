@@ -203,11 +203,11 @@ test.each([[['s1']], [['s1', 's2', 's3', 's4', 's5']]])(
 
 test('[STO43] a held node has no replicas, and a write to a former one reaches the owner', async () => {
   const { owner, holders, settle, write, read, replicas, stores } = await startDiverged();
-  await Promise.all([owner.holdReplicas(), settle()]);
+  await Promise.all([owner.term.holdReplicas(), settle()]);
   expect(await stores.get(holders[1]!)!.count('!replica')).toBe(0);
   await write(holders[1]!, counted('b', 20));
   expect([await replicas(), await read(owner.id, true)]).toEqual([[owner.id], '121']);
-  owner.allowReplicas();
+  owner.term.allowReplicas();
   expect(await replicas()).toEqual(holders);
 });
 

@@ -46,8 +46,8 @@ class NodeStage extends RoleStage {
         throw cause;
       },
     });
-    this.node.setMachines(['m1', 'm2']);
-    void this.node.takeOver();
+    this.node.term.setMachines(['m1', 'm2']);
+    void this.node.term.takeOver();
   }
 
   async deliver(...messages: RoleMessage[]): Promise<void> {
@@ -210,7 +210,7 @@ test('[MEMBER10] a node is settled when the commits that it had are finished, wh
   const stage = new NodeStage(3);
   let isSettled = false;
   await stage.deliver(stage.commit());
-  void stage.node.whenSettled().then(() => (isSettled = true));
+  void stage.node.term.whenSettled().then(() => (isSettled = true));
   await stage.open();
   const answer = ({ request }: { request: number }) =>
     stage.deliver({ type: 'storage.write-result', request, from: S2, versions: [], term: 5 });
@@ -232,7 +232,7 @@ test('[STO29] nothing is stable until the caches of every live machine have regi
   const [registration = 0] = await list(['cache/w1', 'cache/w2'], ['cache/w17']);
   await stage.deliver({ type: 'storage.present', from: 'cache/w1', registration });
   await stage.deliver({ type: 'storage.present', from: 'cache/w2', registration: 1 });
-  stage.node.setMachines(['m1']);
+  stage.node.term.setMachines(['m1']);
   expect(await stage.isStable('k')).toBe(false);
   stage.advance(ROLL_CALL_RETRY_MS);
   // The worker w2 is lost, and w1 is not called again.

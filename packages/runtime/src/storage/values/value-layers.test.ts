@@ -60,8 +60,8 @@ class NodeStage extends RoleStage {
       answerCodec: plainDataCodec((value) => value as never),
       onStoreFailure: (cause) => expect.unreachable(String(cause)),
     });
-    await this.node.recover();
-    await this.node.measureSpaces();
+    await this.node.term.recover();
+    await this.node.term.measureSpaces();
     return this;
   }
 

@@ -73,7 +73,7 @@ async function start(disks = { a: makeDisk(), b: makeDisk() }) {
   );
   const client = new Gateway({ ...shared, writer: 'api.1' });
   for (const role of [...nodes, client]) roles.set(role.address, role);
-  await Promise.all(nodes.map((node) => node.recover()));
+  await Promise.all(nodes.map((node) => node.term.recover()));
   await turn();
   let request = 0;
   return {

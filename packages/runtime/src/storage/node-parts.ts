@@ -1,0 +1,316 @@
+/**
+ * Builds the parts of a storage node, and connects them.
+ */
+import {
+  correctedProtocol,
+  type Key,
+  MAIN_SPACE,
+  type ProtocolStrategies,
+  spaceOf,
+  type StorageId,
+} from '@stormglass/core';
+import {
+  ATTEMPT_TIMEOUT_MS_DEFAULT,
+  DELTA_SIZES,
+  type DeltaSizes,
+  REGISTRATION_PACE,
+  type RegistrationPace,
+  SILENT_ATTEMPT_TIMEOUTS,
+  STORAGE_BYTES_MAX,
+} from '../limits.ts';
+import type { Codec } from '../ports/codec.ts';
+import type { Ownership } from '../ports/ownership.ts';
+import type { Ports } from '../ports/ports.ts';
+import { type Store, StoreRefusal } from '../ports/store.ts';
+import { storageAddress } from '../protocol/address.ts';
+import { Pieces } from '../turns/pieces.ts';
+import { ReplyPacer } from '../turns/reply-pacer.ts';
+import { KindPromises } from './admission/kind-promises.ts';
+import { OpenWork } from './admission/open-work.ts';
+import { SpaceQuotas } from './admission/space-quotas.ts';
+import { WriteAdmission } from './admission/write-admission.ts';
+import { CacheIndex } from './caches/cache-index.ts';
+import { Pushes } from './caches/pushes.ts';
+import { RollCall } from './caches/roll-call.ts';
+import { Stability } from './caches/stability.ts';
+import { CommitCoordinator } from './commits/commit-coordinator.ts';
+import { CommitRecords } from './commits/commit-records.ts';
+import { IdempotencyStore } from './commits/idempotency-store.ts';
+import { Gets } from './reads/gets.ts';
+import { Scans } from './reads/scans.ts';
+import type { CommitRecord } from './records/commit-record.ts';
+import type { IdempotencyRecord } from './records/idempotency-record.ts';
+import { ANSWER_PREFIX, storeKeyOf } from './records/store-key.ts';
+import type { StoredCapsule } from './records/stored-capsule.ts';
+import { ownedValuesOf } from './replicas/owned-values.ts';
+import type { HolderOf } from './replicas/place-replicas.ts';
+import { Replication } from './replicas/replication.ts';
+import { Reopening } from './terms/reopening.ts';
+import { Term } from './terms/term.ts';
+import type { WaitingMessages } from './terms/waiting-messages.ts';
+import { Expiries } from './values/expiries.ts';
+import { NodeValues } from './values/node-values.ts';
+import { Merges } from './writes/merges.ts';
+import { Prepares } from './writes/prepares.ts';
+
+export interface StorageNodeOptions {
+  readonly id: StorageId;
+  /** The node's term: grows with every start of the node, on whichever machine. */
+  readonly incarnation: number;
+  readonly ports: Ports;
+  readonly store: Store;
+  readonly codec: Codec<StoredCapsule>;
+  readonly recordCodec: Codec<CommitRecord>;
+  readonly answerCodec: Codec<IdempotencyRecord>;
+  readonly ring: Ownership;
+  /** Default {@link correctedProtocol}. */
+  readonly strategies?: ProtocolStrategies | undefined;
+  /** Default {@link REGISTRATION_PACE}. */
+  readonly pace?: RegistrationPace | undefined;
+  /** Memory budget for values; default {@link STORAGE_BYTES_MAX}. */
+  readonly memoryBytesMax?: number | undefined;
+  /** Must equal the scheduler's; default {@link ATTEMPT_TIMEOUT_MS_DEFAULT}. */
+  readonly attemptTimeoutMs?: number | undefined;
+  /** Writes in one part of a large commit; default {@link WRITES_PER_TURN_MAX}. */
+  readonly writesPerPartMax?: number | undefined;
+  /** Size limit of one key's value; default `KEY_BYTES_MAX`. */
+  readonly keyBytesMax?: number | undefined;
+  /** Default {@link DELTA_SIZES}. */
+  readonly deltaSizes?: DeltaSizes | undefined;
+  /** The writes a second above which a key gets replicas. With 0, the default, only a request adds any. */
+  readonly hotKeyWrites?: number | undefined;
+  /** For simulations whose schedule decides when gossip arrives: the pause before it is sent. */
+  readonly gossipMs?: number | undefined;
+  /** Absent without an engine. */
+  readonly holderOf?: HolderOf | undefined;
+  /** Writes of user keys have become durable here. Gossip does not count. */
+  readonly onMerges?: ((role: 'owner' | 'replica', writes: number) => void) | undefined;
+  /** The disk may have lost bytes: the node must not go on. */
+  readonly onStoreFailure: (cause: unknown) => void;
+}
+
+export interface NodeParts {
+  readonly pieces: Pieces;
+  readonly values: NodeValues;
+  readonly index: CacheIndex;
+  readonly quotas: SpaceQuotas;
+  readonly promises: KindPromises;
+  readonly expiries: Expiries;
+  readonly replication: Replication;
+  readonly idempotency: IdempotencyStore;
+  readonly coordinator: CommitCoordinator;
+  readonly reopening: Reopening;
+  readonly rollCall: RollCall;
+  readonly stability: Stability;
+  readonly prepares: Prepares;
+  readonly merges: Merges;
+  readonly gets: Gets;
+  readonly scans: Scans;
+  readonly term: Term;
+}
+
+export function buildNodeParts(
+  options: StorageNodeOptions,
+  waiting: WaitingMessages,
+  isClosed: () => boolean,
+): NodeParts {
+  const { id, incarnation, ports, store, ring, writesPerPartMax } = options;
+  const { clock, random, timers, transport } = ports;
+  const { pace = REGISTRATION_PACE, attemptTimeoutMs = ATTEMPT_TIMEOUT_MS_DEFAULT } = options;
+  const address = storageAddress(id);
+  // Older machines may hold this node next, or have its caches.
+  const deltaSizes = (): DeltaSizes | undefined =>
+    ports.isUpgrading?.() === true ? undefined : (options.deltaSizes ?? DELTA_SIZES);
+  // Two failures are harmless: those after `close`, and refused clean-up, which the next start repeats.
+  const failed = (cause: unknown): void => {
+    if (!isClosed() && !(cause instanceof StoreRefusal)) options.onStoreFailure(cause);
+  };
+  let arrivals = 0;
+  const nextArrival = (): number => (arrivals += 1);
+  const ownerOf = (key: Key): StorageId => ring.ownerOf('user', key);
+  const lifetimeMs = pace.leaseMs + SILENT_ATTEMPT_TIMEOUTS * attemptTimeoutMs;
+  const pieces = new Pieces(timers);
+  const work = new OpenWork();
+  const index = new CacheIndex({ clock, random, pieces, lifetimeMs, isFirst: incarnation === 1 });
+  const pushes = new Pushes({ address, transport, index, deltaSizes });
+  const values: NodeValues = new NodeValues({
+    store,
+    codec: options.codec,
+    incarnation,
+    timers,
+    pieces,
+    bytesMax: options.memoryBytesMax ?? STORAGE_BYTES_MAX,
+    deltaSizes,
+    // Dependency records are read only during recovery.
+    isNeeded: (key) => stability.hasDependencies(key) || replication.owned.has(key),
+    onLoaded: (key, capsule) => stability.onDurable(key, capsule),
+    onDurable: ({ key, before, after }) => {
+      if (spaceOf(key) !== MAIN_SPACE) quotas.onDurable(key, after, before);
+      stability.onDurable(key, after);
+      expiries.onDurable(after);
+    },
+    onBatch: (changes) => pushes.send(changes),
+    failed,
+  });
+  const { codec, durable, groupCommit, heldOf } = values;
+  const quotas = new SpaceQuotas(heldOf);
+  const admission = new WriteAdmission({
+    store,
+    codec,
+    heldOf,
+    damageOf: (key) => durable.damageOf(storeKeyOf('user', key)),
+    keyBytesMax: options.keyBytesMax,
+  });
+  const expiries = new Expiries({
+    ports,
+    store,
+    durable,
+    groupCommit,
+    merge: (key, tombstone, trace, done) =>
+      merges.merge(
+        { keyspace: 'user', writes: [[key, tombstone]], trace, isExpiry: true },
+        (_, failure) => done(failure),
+      ),
+    failed,
+  });
+  const replication = new Replication({
+    id,
+    term: incarnation,
+    ports,
+    ring,
+    store,
+    codec,
+    groupCommit,
+    reserve: (bytes) => admission.reserve(bytes),
+    values: ownedValuesOf(values, admission, (capsule) => stability.pruned(capsule)),
+    hotKeyWrites: options.hotKeyWrites ?? 0,
+    gossipMs: options.gossipMs,
+    holderOf: options.holderOf ?? (() => undefined),
+  });
+  const idempotency = new IdempotencyStore({
+    prefix: ANSWER_PREFIX,
+    store,
+    codec: options.answerCodec,
+    clock,
+    timers,
+    failed,
+  });
+  const commitRecords = new CommitRecords({
+    store,
+    codec: options.recordCodec,
+    save: (entries, saved) => groupCommit.save([], entries, saved),
+    failed,
+  });
+  const coordinator: CommitCoordinator = new CommitCoordinator({
+    address,
+    ownerOf,
+    nodes: ring.nodes,
+    id,
+    incarnation,
+    termOf: (node) => reopening.termOf(node),
+    work,
+    idempotency,
+    ports,
+    pieces,
+    records: commitRecords,
+    writesPerPartMax,
+    mergeHere: (request, done) => merges.merge(request, done),
+    prepareHere: (request, done) => prepares.prepare(request, done),
+    reserveRecord: (bytes) => admission.reserve(bytes),
+    reserveQuota: (writes) => quotas.reserve(writes),
+    onSettled: (writes) => quotas.release(writes),
+    releaseHere: (commit) => prepares.release(commit),
+  });
+  const self = { address, term: incarnation, ports };
+  const reopening = new Reopening({
+    ...self,
+    promisedBy: (owner) => coordinator.promisedBy(owner).map((commit) => commit.id),
+    restoreAt: (owner, done) => coordinator.restoreAt(owner, done),
+    release: (commit) => prepares.release(commit),
+  });
+  const rollCall = new RollCall({ ...self, index });
+  const stability = new Stability({
+    incarnation,
+    address,
+    ports,
+    ownerOf,
+    index,
+    pieces,
+    intervalMs: pace.intervalMs,
+    writesPerPartMax,
+    withLoaded: (keys, then) =>
+      durable.withLoaded(
+        keys.map((key) => storeKeyOf('user', key)),
+        then,
+      ),
+    durable: (key) => durable.get(storeKeyOf('user', key)),
+    forCache: (before, after) => pushes.forCache(before, after),
+    replace: (key, capsule) => durable.set(storeKeyOf('user', key), capsule),
+    records: values.records,
+  });
+  const promises = new KindPromises();
+  const prepares = new Prepares({
+    values,
+    promises,
+    admission,
+    replication,
+    onReleased: (commit) => reopening.onReleased(commit),
+  });
+  const { strategies = correctedProtocol, onMerges } = options;
+  const base = {
+    id,
+    address,
+    ports,
+    store,
+    pieces,
+    values,
+    work,
+    index,
+    quotas,
+    admission,
+    expiries,
+    replication,
+    failed,
+  };
+  const merges = new Merges({
+    ...base,
+    strategies,
+    promises,
+    stability,
+    prepares,
+    nextArrival,
+    onMerges,
+  });
+  const gets = new Gets({ ...base, pacer: new ReplyPacer(pieces, transport), nextArrival });
+  const term = new Term({
+    ...base,
+    codec: options.codec,
+    ring,
+    rollCall,
+    idempotency,
+    commitRecords,
+    coordinator,
+    reopening,
+    waiting,
+    isClosed,
+  });
+  return {
+    pieces,
+    values,
+    index,
+    quotas,
+    promises,
+    expiries,
+    replication,
+    idempotency,
+    coordinator,
+    reopening,
+    rollCall,
+    stability,
+    prepares,
+    merges,
+    gets,
+    scans: new Scans(base),
+    term,
+  };
+}

@@ -1,0 +1,250 @@
+/**
+ * The life cycle of a storage node in one term: recovery or take-over, cluster starts, and compactions.
+ */
+import type { MachineId, StorageId } from '@stormglass/core';
+import { REQUEST_RETRY_MS } from '../../limits.ts';
+import type { Codec } from '../../ports/codec.ts';
+import type { Ownership } from '../../ports/ownership.ts';
+import type { Ports } from '../../ports/ports.ts';
+import { ignoreRefusal, type Store } from '../../ports/store.ts';
+import type { Address } from '../../ports/transport.ts';
+import { SCHEDULER, storageAddress } from '../../protocol/address.ts';
+import type { OpenWork } from '../admission/open-work.ts';
+import type { SpaceQuotas } from '../admission/space-quotas.ts';
+import type { CacheIndex } from '../caches/cache-index.ts';
+import type { RollCall } from '../caches/roll-call.ts';
+import type { CommitCoordinator } from '../commits/commit-coordinator.ts';
+import type { CommitRecords } from '../commits/commit-records.ts';
+import type { IdempotencyStore } from '../commits/idempotency-store.ts';
+import type { StoredCapsule } from '../records/stored-capsule.ts';
+import { type ReplicasOfNode, withRepairedLists } from '../replicas/repair-lists.ts';
+import type { Replication } from '../replicas/replication.ts';
+import type { Expiries } from '../values/expiries.ts';
+import { readStart, saveStart } from '../values/last-start.ts';
+import type { NodeValues } from '../values/node-values.ts';
+import type { Reopening } from './reopening.ts';
+import type { WaitingMessages } from './waiting-messages.ts';
+
+interface TermParts {
+  readonly id: StorageId;
+  readonly ports: Ports;
+  readonly store: Store;
+  readonly codec: Codec<StoredCapsule>;
+  readonly ring: Ownership;
+  readonly values: NodeValues;
+  readonly expiries: Expiries;
+  readonly index: CacheIndex;
+  readonly rollCall: RollCall;
+  readonly work: OpenWork;
+  readonly quotas: SpaceQuotas;
+  readonly replication: Replication;
+  readonly idempotency: IdempotencyStore;
+  readonly commitRecords: CommitRecords;
+  readonly coordinator: CommitCoordinator;
+  readonly reopening: Reopening;
+  readonly waiting: WaitingMessages;
+  readonly isClosed: () => boolean;
+  readonly failed: (cause: unknown) => void;
+}
+
+export class Term {
+  readonly #parts: TermParts;
+  /** The last compaction that this node has begun. */
+  #compacted: { readonly generation: number; readonly done: Promise<void> } | undefined;
+
+  constructor(parts: TermParts) {
+    this.#parts = parts;
+  }
+
+  /**
+   * Loads the state of an earlier incarnation and resumes its unfinished commits, when all nodes start
+   * together. Messages are buffered meanwhile. Call once, before the first message.
+   * @param allReplicas the results of every node's {@link findReplicas}, if records may be missing
+   */
+  async recover(allReplicas?: Promise<readonly ReplicasOfNode[]>): Promise<void> {
+    await this.#load(allReplicas);
+    this.#parts.waiting.enter('open');
+  }
+
+  async findReplicas(): Promise<ReplicasOfNode> {
+    return {
+      id: this.#parts.id,
+      start: await readStart(this.#parts.store),
+      ...(await this.#parts.replication.load()),
+    };
+  }
+
+  /**
+   * In place of {@link recover} and {@link startAnew}, while other nodes and the caches go on
+   * (docs/protocol.md#take-over). Resolves when the node takes every message, for which all other nodes must
+   * have answered. Never settles if the node is closed first.
+   */
+  async takeOver(): Promise<void> {
+    await this.#load();
+    const others = this.#parts.ring.nodes.filter((id) => id !== this.#parts.id).map(storageAddress);
+    const { promise, resolve, reject } = Promise.withResolvers<void>();
+    if (this.#parts.isClosed()) return promise;
+    const measure = (): void => {
+      const measured = this.#parts.quotas.load(
+        this.#parts.store,
+        this.#parts.codec,
+        this.#parts.values.clusterStart,
+      );
+      measured.then(() => this.#parts.waiting.enter('open'), reject);
+    };
+    this.startExpiring();
+    this.#parts.waiting.whenOpen(resolve);
+    // The earlier term may have been ended before it had removed them.
+    if (this.#parts.values.clusterStart !== undefined)
+      this.#removeTombstonesBefore(this.#parts.values.clusterStart);
+    this.#parts.reopening.begin(others, () => {
+      // Recovered commits may write to spaces.
+      this.#parts.work.whenEnded(measure);
+      this.#parts.waiting.enter('measuring');
+    });
+    if (others.length > 0) this.#parts.waiting.enter('reopening');
+    this.#parts.rollCall.call();
+    return promise;
+  }
+
+  /** Names the live machines, whose caches a node that takes over has to hear from. */
+  setMachines(machines: readonly MachineId[]): void {
+    this.setSchedulers(machines.map((machine) => `${SCHEDULER}/${machine}`));
+  }
+
+  setSchedulers(schedulers: readonly Address[]): void {
+    this.#parts.rollCall.setSchedulers(schedulers);
+    this.#parts.replication.owned.schedulers = schedulers;
+  }
+
+  /**
+   * Recalls the replicas of this node's keys, and promotes none until {@link allowReplicas}. Resolves when
+   * they have forgotten the keys. Never settles if the node is closed first; a new term is not held.
+   */
+  async holdReplicas(): Promise<void> {
+    this.#parts.replication.owned.setHeld(true);
+    await new Promise<void>((resolve) => this.#parts.waiting.whenOpen(resolve));
+    await this.#parts.replication.owned.whenSteady();
+  }
+
+  allowReplicas(): void {
+    this.#parts.replication.owned.setHeld(false);
+  }
+
+  /**
+   * Resolves when every write that the node has received or recovered so far is durable or refused. Never
+   * settles if the node is closed first.
+   */
+  whenSettled(): Promise<void> {
+    return new Promise((resolve) =>
+      this.#parts.waiting.whenOpen(() => this.#parts.work.whenEnded(resolve)),
+    );
+  }
+
+  /**
+   * Resolves when no commit or recall is in progress and all commit records are removed. The other storage
+   * nodes must be reachable.
+   */
+  async whenIdle(): Promise<void> {
+    await this.#parts.replication.owned.whenSteady();
+    await new Promise<void>((resolve) => this.#parts.coordinator.whenIdle(resolve));
+    await this.#parts.commitRecords.whenRemoved();
+  }
+
+  /**
+   * Begins a cluster start: values drop their causal context and dependencies. Call after every node has
+   * finished its commits, while no cache holds a key and no gateway or scheduler writes.
+   */
+  async startAnew(clusterStart: number): Promise<void> {
+    await saveStart(this.#parts.store, clusterStart);
+    this.#parts.index.onAllKnown();
+    this.#parts.values.startAnew(clusterStart);
+    this.#removeTombstonesBefore(clusterStart);
+  }
+
+  /**
+   * Comes to rest for a compaction: finishes what it has taken, and begins nothing of its own until
+   * {@link resume}. Call when gateways and schedulers have paused. Never settles if the node is closed first.
+   */
+  async settle(): Promise<void> {
+    this.#parts.expiries.pause();
+    await this.holdReplicas();
+    await this.whenSettled();
+    await this.whenIdle();
+  }
+
+  /** Starts anew while it runs. Call when every node has settled. A second call joins the first. */
+  compact(generation: number): Promise<void> {
+    if (this.#compacted?.generation !== generation)
+      this.#compacted = { generation, done: this.#compact(generation) };
+    return this.#compacted.done;
+  }
+
+  /** Ends what {@link settle} has begun, with or without a compaction. */
+  resume(): void {
+    this.#parts.expiries.resume();
+    this.allowReplicas();
+  }
+
+  /** Measures the spaces for their limits. Call after {@link startAnew}, before the first write. */
+  measureSpaces(): Promise<void> {
+    return this.#parts.quotas.load(this.#parts.store, this.#parts.codec);
+  }
+
+  /**
+   * Deletes the writes that are overdue, and others from now on, and gives keys their replicas back. Call
+   * after {@link measureSpaces}.
+   */
+  startExpiring(): void {
+    this.#parts.waiting.whenOpen(() => {
+      this.#parts.expiries.start();
+      this.#parts.replication.owned.start();
+    });
+  }
+
+  async #load(allReplicas?: Promise<readonly ReplicasOfNode[]>): Promise<void> {
+    this.#parts.waiting.enter('loading');
+    // Keys are counted before any merge changes their number.
+    const [clusterStart, commits, replicas] = await Promise.all([
+      readStart(this.#parts.store),
+      this.#parts.commitRecords.recover(),
+      allReplicas?.then((all) => withRepairedLists(this.#parts.id, all, this.#parts.ring)) ??
+        this.#parts.replication.load(),
+      this.#parts.values.countKeys(),
+    ]);
+    // Interrupted commits build on the values as of the previous cluster start.
+    this.#parts.values.clusterStart = clusterStart;
+    this.#parts.idempotency.rebuildIndex();
+    const dependents = await this.#parts.values.records.recover(clusterStart);
+    this.#parts.values.durable.withLoaded(dependents, () =>
+      this.#parts.values.records.onRestored(),
+    );
+    if (replicas.lists.size + replicas.values.length > 0)
+      await this.#parts.replication.restore(replicas);
+    await new Promise<void>((resolve) => this.#parts.coordinator.resume(commits, resolve));
+  }
+
+  async #compact(generation: number): Promise<void> {
+    // A node that has just taken over has not settled.
+    await this.settle();
+    this.#parts.waiting.enter('loading');
+    await new Promise<void>((resolve) => this.#parts.work.whenEnded(resolve));
+    // Other nodes may have started anew already, so a full disk cannot call the compaction off.
+    for (;;) {
+      await this.startAnew(generation).catch(ignoreRefusal);
+      if (this.#parts.values.clusterStart === generation || this.#parts.isClosed()) break;
+      await new Promise<void>(
+        (wake) => void this.#parts.ports.timers.after(REQUEST_RETRY_MS, wake),
+      );
+    }
+    this.#parts.waiting.enter('measuring');
+    await this.measureSpaces();
+    this.#parts.waiting.enter('open');
+  }
+
+  #removeTombstonesBefore(clusterStart: number): void {
+    this.#parts.values.deletedKeys.removeEarlier(clusterStart, () => {
+      this.#parts.values.countKeys().catch(this.#parts.failed);
+    });
+  }
+}

@@ -1,0 +1,220 @@
+/**
+ * Joins writes into their keys' values, checks them, and saves them. A merge is answered once it is durable.
+ */
+import type { RuntimeEvent } from '@stormglass/contract';
+import {
+  type Capsule,
+  type Failure,
+  isDeleted,
+  isMismatch,
+  type Key,
+  lateMergeFailure,
+  mismatchFailure,
+  type ProtocolStrategies,
+  type StorageId,
+  type VectorClock,
+  versionOf,
+  withoutBase,
+} from '@stormglass/core';
+import { WRITES_PER_TURN_MAX } from '../../limits.ts';
+import type { Ports } from '../../ports/ports.ts';
+import type { Pieces } from '../../turns/pieces.ts';
+import type { KindPromises } from '../admission/kind-promises.ts';
+import { mergedEvent } from '../admission/merged-event.ts';
+import type { OpenWork } from '../admission/open-work.ts';
+import type { SpaceQuotas } from '../admission/space-quotas.ts';
+import { type Merge, type MergeRequest, prepareRequestOf } from '../admission/storage-requests.ts';
+import { diskBytesOf, isApplied, type WriteAdmission } from '../admission/write-admission.ts';
+import type { Stability } from '../caches/stability.ts';
+import { storeKeyOf } from '../records/store-key.ts';
+import type { Replication } from '../replicas/replication.ts';
+import type { Saved } from '../values/group-commit.ts';
+import type { NodeValues } from '../values/node-values.ts';
+import type { Prepares } from './prepares.ts';
+
+/** Ends a commit whose predecessor was refused. Its waiting requesters get no reply. */
+const VOID: Failure = { type: 'unavailable', detail: 'A commit that it counts on was refused.' };
+
+interface MergesParts {
+  readonly id: StorageId;
+  readonly ports: Ports;
+  readonly strategies: ProtocolStrategies;
+  readonly pieces: Pieces;
+  readonly values: NodeValues;
+  readonly work: OpenWork;
+  readonly promises: KindPromises;
+  readonly admission: WriteAdmission;
+  readonly quotas: SpaceQuotas;
+  readonly stability: Stability;
+  readonly replication: Replication;
+  readonly prepares: Prepares;
+  readonly nextArrival: () => number;
+  readonly onMerges: ((role: 'owner' | 'replica', writes: number) => void) | undefined;
+}
+
+export class Merges {
+  readonly #parts: MergesParts;
+
+  constructor(parts: MergesParts) {
+    this.#parts = parts;
+  }
+
+  merge(request: MergeRequest, then: Parameters<Merge>[1]): void {
+    const end = this.#parts.work.begin();
+    const { keyspace, writes, commit } = request;
+    const role = request.route === 'replica' ? 'replica' : 'owner';
+    const done: typeof then = (versions, failure) => {
+      if (failure === undefined && keyspace === 'user') {
+        this.#parts.onMerges?.(role, writes.length);
+        if (role === 'owner') this.#parts.replication.owned.onWritten(writes);
+      }
+      then(versions, failure);
+      end();
+    };
+    if (role === 'owner') {
+      this.#mergeOwned(request, done);
+      return;
+    }
+    this.#parts.replication.held.merge(request, (failure) => {
+      // The coordinator retries a part that meets a full disk, so its promise must stay.
+      if (commit !== undefined && failure?.type !== 'storage-full')
+        this.#parts.prepares.release(commit);
+      done([], failure);
+    });
+  }
+
+  #mergeOwned(request: MergeRequest, done: Parameters<Merge>[1]): void {
+    const storeKeys = request.writes.map(([key]) => storeKeyOf(request.keyspace, key));
+    const isUser = request.keyspace === 'user';
+    const { events } = this.#parts.ports;
+    const { invocation: by, isExpiry = false } = request;
+    const origin = { storage: this.#parts.id, by, arrival: this.#parts.nextArrival(), isExpiry };
+    const isTraced = request.trace && isUser && events.isListening('storage.merged');
+    this.#parts.values.durable.withLoaded(storeKeys, () => {
+      if (
+        this.#parts.replication.owned.delaysMerge(request, (again) => this.#mergeOwned(again, done))
+      )
+        return;
+      if (request.commit !== undefined) this.#parts.prepares.release(request.commit);
+      if (request.isVoid?.() === true) {
+        done([], VOID);
+        return;
+      }
+      const unmet = this.#parts.admission.checkConditions(request);
+      if (unmet !== undefined) {
+        // Reply once the conflicting write is durable, so that the client can read it.
+        this.#parts.values.groupCommit.save([], [], () => done([], unmet));
+        return;
+      }
+      const joined: (readonly [string, Capsule])[] = [];
+      const versions: [Key, VectorClock][] = [];
+      const merged: RuntimeEvent[] = [];
+      for (const [key, incoming] of request.writes) {
+        const storeKey = storeKeyOf(request.keyspace, key);
+        const newest = this.#parts.values.newest(storeKey);
+        const before = newest && this.#parts.stability.pruned(newest);
+        const both =
+          before === undefined ? incoming : this.#parts.strategies.joinCapsules(before, incoming);
+        if (isMismatch(both)) {
+          done([], mismatchFailure(key, both.mismatch));
+          return;
+        }
+        // A merge's base was durable here or is collected, so it is missing only if its record was damaged.
+        const after = withoutBase(both);
+        const broken =
+          isUser && after !== before
+            ? (this.#parts.promises.check(key, incoming) ??
+              missedDelete(key, { before, after, incoming }) ??
+              (request.commit === undefined
+                ? (lateMergeFailure(key, incoming, after) ??
+                  this.#parts.admission.checkKey(key, after))
+                : undefined))
+            : undefined;
+        if (broken !== undefined && !isApplied(before, incoming)) {
+          done([], broken);
+          return;
+        }
+        if (after !== before) joined.push([storeKey, after]);
+        versions.push([key, versionOf(after)]);
+        if (!isTraced) continue;
+        merged.push(mergedEvent(origin, { key, before, incoming, after }, events));
+        if (before !== undefined && after !== before) events.onReplaced?.(key, before);
+      }
+      this.#save(joined, request, merged, (failure) =>
+        done(failure === undefined ? versions : [], failure),
+      );
+    });
+  }
+
+  /** A large merge emits its events over several turns, all stamped with a time before the first push. */
+  #save(
+    joined: readonly (readonly [string, Capsule])[],
+    request: MergeRequest,
+    merged: readonly RuntimeEvent[],
+    done: Saved,
+  ): void {
+    const { records = [], commit, writes } = request;
+    // An idempotency record without writes needs space too. That of a delete is exempt, like the delete.
+    const bytes = writes.length === 0 ? (records[0]?.bytes.length ?? 0) : diskBytesOf(joined);
+    const refused = commit === undefined ? this.#reserve(request, bytes) : undefined;
+    if (refused !== undefined && !this.#isRepeated(request)) {
+      done(refused);
+      return;
+    }
+    // Pending writes of the same key count its space once.
+    const isSaving = joined.every(
+      ([storeKey]) => this.#parts.values.groupCommit.pending(storeKey) !== undefined,
+    );
+    const unsavedBytes = isSaving ? 0 : bytes;
+    this.#parts.admission.addUnsaved(unsavedBytes);
+    const events = merged.values();
+    let durableUs = 0;
+    const emit = (event: RuntimeEvent): void => this.#parts.ports.events.emit(event, durableUs);
+    const onSaved: Saved = (failure) => {
+      this.#parts.admission.addUnsaved(-unsavedBytes);
+      if (commit === undefined) this.#parts.quotas.release(writes);
+      if (failure === undefined) {
+        this.#parts.pieces.each(events, WRITES_PER_TURN_MAX, emit, done);
+        return;
+      }
+      // The coordinator retries this part of a recorded commit, so its promises must stay.
+      if (commit !== undefined) {
+        this.#parts.prepares.restore(
+          prepareRequestOf({ id: commit, writes: writes.map((write) => [...write]) }),
+        );
+      }
+      done(failure);
+    };
+    this.#parts.values.groupCommit.save(joined, records, onSaved, () => {
+      durableUs = this.#parts.ports.clock.nowUs();
+      if (merged.length <= WRITES_PER_TURN_MAX) for (const event of events) emit(event);
+    });
+  }
+
+  #reserve({ keyspace, writes }: MergeRequest, diskBytes: number): Failure | undefined {
+    return (
+      this.#parts.admission.reserve(diskBytes) ??
+      (keyspace === 'user' ? this.#parts.quotas.reserve(writes) : undefined)
+    );
+  }
+
+  #isRepeated({ keyspace, writes }: MergeRequest): boolean {
+    return (
+      writes.length > 0 &&
+      writes.every(([key, incoming]) =>
+        isApplied(this.#parts.values.newest(storeKeyOf(keyspace, key)), incoming),
+      )
+    );
+  }
+}
+
+/** Fails a delete that would leave a value behind because the key has changed its kind meanwhile. */
+function missedDelete(
+  key: Key,
+  of: { readonly before: Capsule | undefined; readonly after: Capsule; readonly incoming: Capsule },
+): Failure | undefined {
+  const held = of.before?.kind;
+  const offered = of.incoming.kind;
+  const isMissed = held !== offered && isDeleted(of.incoming) && !isDeleted(of.after);
+  return held !== undefined && isMissed ? mismatchFailure(key, { held, offered }) : undefined;
+}

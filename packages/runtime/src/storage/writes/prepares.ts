@@ -1,0 +1,91 @@
+/**
+ * The first round of a commit at a key's owner or replica: promises that its merge will be taken.
+ */
+import { type Capsule, covers, type Failure, partsOf, versionOf } from '@stormglass/core';
+import type { KindOffer } from '../../protocol/to-storage.ts';
+import type { KindPromises } from '../admission/kind-promises.ts';
+import { ELSEWHERE, type PrepareRequest } from '../admission/storage-requests.ts';
+import type { WriteAdmission } from '../admission/write-admission.ts';
+import { storeKeyOf } from '../records/store-key.ts';
+import type { Replication } from '../replicas/replication.ts';
+import type { NodeValues } from '../values/node-values.ts';
+
+interface PreparesParts {
+  readonly values: NodeValues;
+  readonly promises: KindPromises;
+  readonly admission: WriteAdmission;
+  readonly replication: Replication;
+  readonly onReleased: (commit: string) => void;
+}
+
+export class Prepares {
+  readonly #parts: PreparesParts;
+
+  constructor(parts: PreparesParts) {
+    this.#parts = parts;
+  }
+
+  prepare(request: PrepareRequest, done: (failure: Failure | undefined) => void): void {
+    this.withOffered(request, () => this.promise(request, done));
+  }
+
+  /** Runs `then` when the keys are in memory, and those that need it are recalled. */
+  withOffered(request: PrepareRequest, then: () => void): void {
+    const { offers, route } = request;
+    const storeKeys = route === 'replica' ? [] : offers.map(({ key }) => storeKeyOf('user', key));
+    const retry = (): void => this.withOffered(request, then);
+    this.#parts.values.durable.withLoaded(storeKeys, () => {
+      if (route !== undefined || !this.#parts.replication.owned.delaysPrepare(request, retry))
+        then();
+    });
+  }
+
+  /** Reserves the kinds of the keys and disk space until the commit is merged or aborted. */
+  promise(request: PrepareRequest, done: (failure: Failure | undefined) => void): void {
+    const { owned, held } = this.#parts.replication;
+    const isReplica = request.route === 'replica';
+    if (
+      isReplica ||
+      (request.route !== undefined && owned.delaysPrepare(request, () => undefined))
+    ) {
+      // Promises no kind, but notes the message, so that a duplicate after the release is ignored.
+      this.#parts.promises.take({ ...request, offers: [] }, this.#parts.values.heldOf);
+      done(isReplica ? held.promise(request) : ELSEWHERE);
+      return;
+    }
+    if (request.isRestored === true) {
+      this.restore(request);
+      done(undefined);
+      return;
+    }
+    const failure =
+      this.#parts.promises.take(request, this.#parts.values.heldOf) ??
+      this.#parts.admission.promise(request);
+    if (request.offers.some((offer) => this.#countsOnPending(offer)))
+      this.#parts.values.groupCommit.save([], [], (refused) => done(failure ?? refused));
+    else done(failure);
+  }
+
+  restore(request: PrepareRequest): void {
+    this.#parts.promises.restore(request, this.#parts.values.heldOf);
+    this.#parts.admission.promise({ ...request, isRestored: true });
+  }
+
+  release(commit: string): void {
+    this.#parts.onReleased(commit);
+    this.#parts.promises.release(commit);
+    this.#parts.admission.release(commit);
+    this.#parts.replication.held.release(commit);
+  }
+
+  /** Whether the answer to the offer may rest on a write that a crash could still undo. */
+  #countsOnPending({ key, kind, condition }: KindOffer): boolean {
+    const storeKey = storeKeyOf('user', key);
+    const pending = this.#parts.values.groupCommit.pending(storeKey);
+    if (pending === undefined) return false;
+    const durable = versionOf(this.#parts.values.durable.get(storeKey));
+    const isOfOtherKind = (part: Capsule): boolean =>
+      part.kind !== kind && !covers(durable, versionOf(part));
+    return condition !== undefined || partsOf(pending).some(isOfOtherKind);
+  }
+}
