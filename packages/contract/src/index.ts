@@ -295,6 +295,18 @@ export {
   versionOfKind,
   isSupportedContract,
 } from './live/contract-version.ts';
+export {
+  type CommittedWrite,
+  committedWriteOf,
+  committedWritesOf,
+  isRepeatedMerge,
+} from './events/committed-write.ts';
+export {
+  hasSeenWrite,
+  isUpdate,
+  judgeUpdates,
+  type UpdateVerdicts,
+} from './events/lost-updates.ts';
 export { isStaleRead, type ReportedState } from './events/stale-read.ts';
 export { down, type Down } from './live/down.ts';
 export { up, type Up } from './live/up.ts';

@@ -28,7 +28,9 @@ const hasAccessed = (records: readonly EventRecord[], filters: readonly KeyFilte
 
 const hasMarks = (store: BlockStore, run: RunRecord, wanted: readonly Mark[]): boolean =>
   wanted.length === 0 ||
-  marksOfRuns(store, [run]).every((marks) => wanted.every((mark) => marks[mark].length > 0));
+  marksOfRuns(store, [run]).every((marks) =>
+    wanted.every((mark) => (marks[mark]?.length ?? 0) > 0),
+  );
 
 function* pinnedRuns(store: BlockStore, filter: RunFilter): Generator<RunRecord> {
   if (filter.pinned === false) return;
@@ -84,6 +86,7 @@ function withEvents(
   if (marks.includes('siblings')) keep(markedAmong(store, left, 'siblings'));
   for (const key of keys)
     keep(blocksOfRuns(store, left).flatMap((block) => accessorsIn(store, block, key)));
+  if (marks.includes('lost-update')) keep(markedAmong(store, left, 'lost-update'));
   if (marks.includes('stale')) keep(markedAmong(store, left, 'stale'));
   return left;
 }

@@ -4,14 +4,17 @@
 import {
   coversVersion,
   isStaleRead,
+  type KeyHistory,
   type KeyRead,
   type ReportedState,
   type KeyVersion,
+  type KeyWrite,
   type SiblingPreview,
 } from '@stormglass/contract';
 import { type InvocationId, type Key, LWW_WRITER } from '@stormglass/core';
 import type { Program } from '../catalog/program.ts';
 import type { BlockStore } from './block-store.ts';
+import { readKeyWrites } from './key-writes.ts';
 import {
   eventsOfKey,
   searchDeadline,
@@ -34,6 +37,9 @@ export interface KeyVersionsQuery {
 export interface KeyVersions {
   /** Newest first. */
   readonly versions: readonly KeyVersion[];
+  /** The writes in the period of these versions, newest first. */
+  readonly writes: readonly KeyWrite[];
+  readonly updates?: KeyHistory['updates'];
   /** The programs of the recorded runs that wrote or read these versions. */
   readonly programs: ReadonlyMap<InvocationId, Program>;
   /** When the page's last version was stored. Set only for a full page. */
@@ -104,7 +110,7 @@ class KeyScan {
   page(): KeyVersions {
     this.#scanChanges();
     this.#scanReads();
-    const { limit, beforeUs } = this.#query;
+    const { key, limit, beforeUs } = this.#query;
     const entries = [...this.#merges, ...this.#unrecorded.values()]
       .filter(
         ({ event }) => event.timeUs < beforeUs && event.timeUs >= (this.#changesTruncatedUs ?? 0),
@@ -115,20 +121,16 @@ class KeyScan {
       .toReversed()
       .map((entry) => this.#completed(entry))
       .toReversed();
+    const lastUs = entries[limit - 1]?.event.timeUs;
+    const nextUs = entries.length > limit ? lastUs : this.#changesTruncatedUs;
+    const { writes, updates } = readKeyWrites(this.#store, key, { fromUs: nextUs ?? 0, beforeUs });
+    const moments = [...versions, ...versions.flatMap(({ reads }) => reads), ...writes];
     const programs = new Map<InvocationId, Program>();
-    for (const id of new Set(
-      versions.flatMap((one) => [one, ...one.reads].flatMap(({ invocation }) => invocation ?? [])),
-    )) {
+    for (const id of new Set(moments.flatMap(({ invocation }) => invocation ?? []))) {
       const program = this.#store.find(id)?.run.program;
       if (program !== undefined) programs.set(id, program);
     }
-    const lastUs = entries[limit - 1]?.event.timeUs;
-    return {
-      versions,
-      programs,
-      lastUs,
-      nextUs: entries.length > limit ? lastUs : this.#changesTruncatedUs,
-    };
+    return { versions, writes, updates, programs, lastUs, nextUs };
   }
 
   #scanChanges(): void {

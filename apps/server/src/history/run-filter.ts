@@ -11,7 +11,7 @@ export interface TargetFilter {
   readonly ids: readonly string[];
 }
 
-export type Mark = 'stale' | 'siblings';
+export type Mark = 'stale' | 'siblings' | 'lost-update';
 
 /** The boundaries are those of `argument`. */
 export interface RunFilter extends Boundaries {
@@ -38,15 +38,16 @@ export interface RunFilter extends Boundaries {
   readonly restarted?: boolean | undefined;
   readonly stale?: true | undefined;
   readonly siblings?: true | undefined;
+  readonly 'lost-update'?: true | undefined;
 }
 
 /** Whether the filter asks about what only the events of a run tell. */
-export const needsEvents = ({ read, wrote, stale, siblings }: RunFilter): boolean =>
-  (read ?? wrote ?? stale ?? siblings) !== undefined;
+export const needsEvents = (filter: RunFilter): boolean =>
+  (filter.read ?? filter.wrote) !== undefined || marksOf(filter).length > 0;
 
 /** The marks that the filter asks for, the one that is cheaper to find first. */
 export const marksOf = (filter: RunFilter): readonly Mark[] =>
-  (['siblings', 'stale'] as const).filter((mark) => filter[mark] === true);
+  (['siblings', 'lost-update', 'stale'] as const).filter((mark) => filter[mark] === true);
 
 /** Whether records can rule out runs, other than by the time of their start. */
 export const hasRecordCondition = (filter: RunFilter): boolean =>

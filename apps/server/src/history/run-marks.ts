@@ -1,19 +1,22 @@
 /**
- * Which runs had a stale read or met siblings. Derived from the recorded events on request, so that
- * recording costs nothing more and blocks of every release answer alike.
+ * Which runs had a stale read, met siblings or lost an update. Derived from the recorded events on request,
+ * so that recording costs nothing more and blocks of every release answer alike.
  */
 import type { EventRecord, RunMarks } from '@stormglass/contract';
 import { copyOfText, type InvocationId, type Key } from '@stormglass/core';
 import { LRUCache } from 'lru-cache';
 import type { BlockStore, EndedRun } from './block-store.ts';
+import { CommitReader } from './key-commits.ts';
+import { type LostUpdateMark, lostUpdatesIn, lostUpdatesOfTrace } from './lost-update-marks.ts';
 import { pinnedTrace } from './pins.ts';
 import type { Mark } from './run-filter.ts';
 import type { RunRecord } from './run-record.ts';
-import { LOGGED_LATE_MS, type RecordedRead, staleAmong, staleKeysOfTrace } from './stale-reads.ts';
+import { isSettled, type RecordedRead, staleAmong, staleKeysOfTrace } from './stale-reads.ts';
 import {
   blocksOfRuns,
   eventsOfRun,
   eventsWith,
+  RUN_MS_MAX,
   searchDeadline,
   type StoredEvent,
 } from './stored-events.ts';
@@ -24,12 +27,12 @@ const KEYS_PER_MARK_MAX = 5;
 /** Reads that are judged together. The deadline of a search is checked between two batches. */
 const BATCH_READS = 4_000;
 const BATCH_BLOCKS = 256;
-/** The longest time-out of a run. Stands in for the age of a run that has not ended. */
-const RUN_MS_MAX = 600_000;
+/** Blocks whose commits are judged together. */
+const BATCH_COMMIT_BLOCKS = 16;
 /** Only events about several siblings have this field, and only registers have siblings. */
 const SIBLINGS_FIELD = '"values":[';
 
-const UNKNOWN: RunMarks = { stale: [], siblings: [], incomplete: true };
+const UNKNOWN: RunMarks = { stale: [], siblings: [], 'lost-update': [], incomplete: true };
 
 /** Lists are polled, and what is known of an ended run or a closed block soon stops changing. */
 interface Remembered {
@@ -47,10 +50,6 @@ function rememberedOf(store: BlockStore): Remembered {
   return remembered;
 }
 
-/** Whether all that happened before the event has had the time to reach a written block. */
-const isSettled = ({ timeUs }: StoredEvent): boolean =>
-  Date.now() - timeUs / 1_000 > 2 * LOGGED_LATE_MS;
-
 const hasSiblings = (record: EventRecord): boolean =>
   (record.kind === 'cache.read' || record.kind === 'storage.merged') && (record.siblings ?? 0) > 1;
 
@@ -63,6 +62,7 @@ function marksFrom(
   kinds: readonly string[],
   stale: readonly Key[],
   own: readonly EventRecord[],
+  lostUpdates: readonly LostUpdateMark[],
 ): RunMarks {
   const isComplete =
     kinds.includes('invocation.started') &&
@@ -71,6 +71,9 @@ function marksFrom(
   return {
     stale: firstFew(stale),
     siblings: firstFew(keysOf(own.filter(hasSiblings))),
+    'lost-update': [
+      ...new Map(lostUpdates.map((one) => [one.key, one])).values().take(KEYS_PER_MARK_MAX),
+    ],
     ...(!isComplete && { incomplete: true }),
   };
 }
@@ -80,7 +83,7 @@ function marksOfCopy(store: BlockStore, id: InvocationId): RunMarks {
   const { events = [], othersOmitted = false } = pinnedTrace(store, id) ?? {};
   const own = events.filter(({ of }) => of === undefined);
   const kinds = own.map(({ kind }) => kind);
-  const marks = marksFrom(kinds, staleKeysOfTrace(events), own);
+  const marks = marksFrom(kinds, staleKeysOfTrace(events), own, lostUpdatesOfTrace(id, events));
   return othersOmitted ? { ...marks, incomplete: true } : marks;
 }
 
@@ -99,14 +102,24 @@ function marksOfBatch(
       .map((event) => ({ event, sinceMs: run.startedAtMs })),
   );
   const stale = new Set(staleAmong(store, reads));
+  const merges = batch.flatMap(({ events }) =>
+    events.filter(({ kind }) => kind === 'storage.merged'),
+  );
+  const lostUpdates = lostUpdatesIn(
+    new CommitReader(store),
+    new Set(merges.map(({ block }) => block)),
+    new Set(reads.map(({ event }) => event.invocation)),
+  );
   return batch.map(({ run, events }) => {
     const kinds = events.map(({ kind }) => kind);
     const marks = marksFrom(
       kinds,
       keysOf(events.filter((event) => stale.has(event)).map(({ record }) => record())),
       events.filter(({ text }) => text.includes(SIBLINGS_FIELD)).map(({ record }) => record()),
+      lostUpdates.byRun.get(run.id) ?? [],
     );
-    if (kinds.includes('invocation.finished') && events.every(isSettled))
+    const isFinal = events.every(isSettled) && !lostUpdates.open.has(run.id);
+    if (kinds.includes('invocation.finished') && isFinal)
       rememberedOf(store).marks.set(copyOfText(run.id), marks);
     return [run.id, marks];
   });
@@ -201,15 +214,28 @@ function staleRunsUpTo(
 const runsWithSiblingsIn = (store: BlockStore, block: number): readonly InvocationId[] =>
   runsOf(eventsWith(store, block, SIBLINGS_FIELD).filter(({ record }) => hasSiblings(record())));
 
+/** Searches go backwards, so the blocks before this one are judged along with it. */
+function lostUpdateRunsUpTo(
+  reader: CommitReader,
+  block: number,
+): ReadonlyMap<number, readonly InvocationId[]> {
+  const length = Math.min(BATCH_COMMIT_BLOCKS, block - reader.store.oldest + 1);
+  const blocks = Array.from({ length }, (_, back) => block - back);
+  const { byBlock } = lostUpdatesIn(reader, blocks);
+  return new Map(blocks.map((one) => [one, byBlock.get(one) ?? []]));
+}
+
 /** For one search: a function from a written block to the runs that its events give the mark. */
 export function markedRunsFinder(
   store: BlockStore,
   mark: Mark,
 ): (block: number) => readonly InvocationId[] {
   let batch: ReadonlyMap<number, readonly InvocationId[]> = new Map();
+  const reader = new CommitReader(store);
   return (block) => {
     if (mark === 'siblings') return runsWithSiblingsIn(store, block);
-    if (!batch.has(block)) batch = staleRunsUpTo(store, block);
+    if (!batch.has(block))
+      batch = mark === 'stale' ? staleRunsUpTo(store, block) : lostUpdateRunsUpTo(reader, block);
     return batch.get(block) ?? [];
   };
 }
@@ -222,6 +248,10 @@ export function markedAmong(
 ): readonly InvocationId[] {
   const blocks = blocksOfRuns(store, runs);
   if (mark === 'siblings') return blocks.flatMap((block) => runsWithSiblingsIn(store, block));
+  if (mark === 'lost-update') {
+    const ids = new Set(runs.map(({ run }) => run.id));
+    return [...lostUpdatesIn(new CommitReader(store), blocks, ids).byRun.keys()];
+  }
   const startsMs = new Map(runs.map(({ run }) => [run.id, run.startedAtMs]));
   const known: (readonly InvocationId[])[] = [];
   const whole = new Map<number, readonly RecordedRead[]>();

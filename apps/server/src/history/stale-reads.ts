@@ -57,6 +57,10 @@ export interface RecordedRead {
 /** The log is in causal order, so a change may be logged this long after a read that came later. */
 export const LOGGED_LATE_MS = 1_000;
 
+/** Whether all that happened before the event has had the time to reach a written block. */
+export const isSettled = ({ timeUs }: Pick<StoredEvent, 'timeUs'>): boolean =>
+  Date.now() - timeUs / 1_000 > 2 * LOGGED_LATE_MS;
+
 /** A read, with the blocks that can have the changes that it missed. */
 interface OpenRead {
   readonly event: StoredEvent;

@@ -119,6 +119,9 @@ export function* eventsOfKey(
   }
 }
 
+/** The longest time-out of a run. Stands in for the age of a run that has not ended. */
+export const RUN_MS_MAX = 600_000;
+
 /** Events of a run may reach the log this long after its answer. */
 const LATE_EVENTS_MS = 60_000;
 /** The last block that can have events of a run that ended in the block `end`. */

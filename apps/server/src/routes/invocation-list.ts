@@ -98,6 +98,7 @@ const listQuery = pageQuery.extend({
   restarted: z.stringbool().optional().describe('Runs with more than one attempt.'),
   stale: mark('Traced runs with a stale read.'),
   siblings: mark('Traced runs that read a register with siblings, or left one.'),
+  'lost-update': mark('Traced runs whose put of a key missed a write since their read of it.'),
   with: oneOf(['marks', 'total']).describe('`marks`, `total` or both: adds these fields.'),
 });
 

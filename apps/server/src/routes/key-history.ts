@@ -30,7 +30,7 @@ import type * as z from 'zod';
 
 /** The newest version comes with its whole value up to this size. */
 const VALUE_BYTES_MAX = 256 * 1024;
-const NO_VERSIONS: KeyVersions = { versions: [], programs: new Map() };
+const NO_VERSIONS: KeyVersions = { versions: [], writes: [], programs: new Map() };
 
 /** `undefined` for a truncated preview, which is not valid JSON. */
 function valueIn(preview: string | undefined): unknown {
@@ -111,6 +111,8 @@ export async function historyOfKey(
       values: version.values?.map((sibling) => ({ ...sibling, ...targetOf(sibling.invocation) })),
       reads: version.reads.map((read) => ({ ...read, ...targetOf(read.invocation) })),
     })),
+    writes: recorded.writes.map((write) => ({ ...write, ...targetOf(write.invocation) })),
+    updates: recorded.updates,
     held: [...caches, ...current.map(({ etag, version }) => ({ place: owner, etag, version }))],
     silent: silent.length === 0 ? undefined : [...silent],
     cursor: nextUs?.toString(),

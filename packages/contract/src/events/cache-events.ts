@@ -35,6 +35,8 @@ export const cacheRead = z.object({
   held: z.array(readCandidate),
   /** A batch number shared by reads that one call requested together; 0 for its `$ref` arguments. */
   together: z.number().optional(),
+  /** The function asked with `cloud.siblings`, and so got every concurrent value. */
+  allSiblings: z.boolean().optional(),
   /** If the read went to storage: the request's `arrival` number there, as in `storage.merged`. */
   arrival: z.number().optional(),
   /** The cache or storage node that served the version. */

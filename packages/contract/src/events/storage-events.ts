@@ -16,6 +16,8 @@ export const storageMerged = z.object({
   after: versionVector,
   relation: z.enum(['new', 'dominates', 'dominated', 'equal', 'concurrent']),
   invocation: z.string().optional(),
+  /** The tag of an incoming register, unless it is that of the state after the merge. */
+  incomingEtag: z.string().optional(),
   /** The state after the merge, as in `cache.read`. */
   etag: z.string().optional(),
   siblings: z.number().optional(),

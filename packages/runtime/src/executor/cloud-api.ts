@@ -66,6 +66,8 @@ const TTL_DURING_UPGRADE: Failure = {
 
 type List = Extract<CloudRequest, { type: 'list' }>;
 type Replacement = Extract<CloudRequest, { type: 'put' | 'delete' }>;
+/** The fields of a get that only its events need. */
+type Traced = Pick<MessageOf<'cache.get'>, 'together' | 'allSiblings'>;
 type Get = Extract<CloudRequest, { type: 'get' }>;
 type EffectRequest = Extract<CloudRequest, { type: CloudRequestType<{ hasEffect: true }> }>;
 type Reply = (reply: CloudReply) => void;
@@ -333,7 +335,7 @@ export class CloudApi {
         );
         break;
       case 'siblings':
-        this.#read(call, { ...request, keys: [request.key] }, reply, ([found]) =>
+        this.#read(call, { ...request, keys: [request.key], allSiblings: true }, reply, ([found]) =>
           siblingValues(found),
         );
         break;
@@ -449,20 +451,20 @@ export class CloudApi {
 
   #read(
     call: Call,
-    { keys, isWithPrevious }: Omit<Get, 'type'>,
+    { keys, isWithPrevious, allSiblings }: Omit<Get, 'type'> & Pick<Traced, 'allSiblings'>,
     reply: Reply,
     valuesOf: ValuesOf,
   ): void {
     if (isWithPrevious !== true) call.readGroup += 1;
-    const together = call.readGroup;
-    if (call.keyOrder === undefined) this.#sendRead(call, keys, together, reply, valuesOf);
-    else call.keyOrder.read(keys, () => this.#sendRead(call, keys, together, reply, valuesOf));
+    const traced = { together: call.readGroup, allSiblings };
+    if (call.keyOrder === undefined) this.#sendRead(call, keys, traced, reply, valuesOf);
+    else call.keyOrder.read(keys, () => this.#sendRead(call, keys, traced, reply, valuesOf));
   }
 
   #sendRead(
     call: Call,
     keys: readonly Key[],
-    together: number,
+    { together, allSiblings }: Traced,
     reply: Reply,
     valuesOf: ValuesOf,
   ): void {
@@ -479,6 +481,7 @@ export class CloudApi {
       trace,
       isOnlyCall: local.isOneCall,
       together,
+      ...(allSiblings === true && { allSiblings }),
       keys: [...keys],
     };
     this.#reportIfBulk(call, keys.length, 0);

@@ -34,7 +34,7 @@
  *     and `recordsOnlyWrites` with `isUnrecorded`.
  *     A `pong` counts cold starts.
  *     The run queue: `isAccepted`, `isAbandoned`, `reportsStart`, `stalledUs`, `waitsOutside`, `refusal`.
- *     A start no longer says `isUntried`.
+ *     A start no longer says `isUntried`. A get may say `allSiblings`.
  */
 export const PROTOCOL_VERSION = 19;
 

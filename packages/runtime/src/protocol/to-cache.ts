@@ -41,6 +41,8 @@ const cacheGet = z.object({
   keys: z.array(z.string()),
   /** Groups the `cache.read` events of keys that were requested together. */
   together: z.number().optional(),
+  /** For the `cache.read` event: the function asked with `cloud.siblings`. */
+  allSiblings: z.boolean().optional(),
 });
 
 /**

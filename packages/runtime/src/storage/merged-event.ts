@@ -21,6 +21,12 @@ import {
 } from '@stormglass/core';
 import type { EventSink } from '../ports/event-sink.ts';
 
+function incomingFactsOf({ incoming, after }: { incoming: Capsule; after: Capsule }) {
+  if (incoming === after || incoming.kind !== 'register') return undefined;
+  const incomingEtag = etagOf(incoming);
+  return incomingEtag === etagOf(after) ? undefined : { incomingEtag };
+}
+
 export const mergedEvent = (
   origin: {
     readonly storage: StorageId;
@@ -51,6 +57,7 @@ export const mergedEvent = (
   preview: omitsPreviews ? undefined : valuePreviewOf(merge.after),
   values: siblingPreviewsOf(merge.after, !omitsPreviews),
   replaces: merge.before && etagOf(merge.before),
+  ...incomingFactsOf(merge),
   ...mergeFactsOf(merge.before, merge.after, !omitsPreviews),
   ...expiryFactsOf(merge.after),
   ...(origin.isExpiry === true && { expired: true }),
