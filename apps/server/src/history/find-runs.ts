@@ -7,8 +7,16 @@ import { copyOfText, type InvocationId } from '@stormglass/core';
 import type { BlockStore, EndedRun } from './block-store.ts';
 import { candidatesOf, type Step } from './candidates.ts';
 import { accessorsIn, isAccess, type KeyFilter, keyFiltersOf } from './key-filter.ts';
+import { matchingNode } from './node-filter.ts';
 import { isPinned, pinnedIds, pinnedRun, pinnedTrace } from './pins.ts';
-import { type Mark, marksOf, newestFirst, recordMatcher, type RunFilter } from './run-filter.ts';
+import {
+  isAboutNodes,
+  type Mark,
+  marksOf,
+  newestFirst,
+  recordMatcher,
+  type RunFilter,
+} from './run-filter.ts';
 import { markedAmong, marksOfRuns } from './run-marks.ts';
 import { listed, type RunRecord } from './run-record.ts';
 import { blocksOfRuns, searchDeadline } from './stored-events.ts';
@@ -32,6 +40,10 @@ const hasMarks = (store: BlockStore, run: RunRecord, wanted: readonly Mark[]): b
     wanted.every((mark) => (marks[mark]?.length ?? 0) > 0),
   );
 
+/** A pinned run whose blocks are gone is not found by its nodes. */
+const hasNode = (store: BlockStore, run: RunRecord, filter: RunFilter): boolean =>
+  !isAboutNodes(filter) || matchingNode(store, store.findAll([run.id]), filter).length > 0;
+
 function* pinnedRuns(store: BlockStore, filter: RunFilter): Generator<RunRecord> {
   if (filter.pinned === false) return;
   const keys = keyFiltersOf(filter);
@@ -43,7 +55,12 @@ function* pinnedRuns(store: BlockStore, filter: RunFilter): Generator<RunRecord>
     if (run === undefined || !matches(run)) continue;
     const events = keys.length === 0 ? [] : (pinnedTrace(store, id)?.events ?? []);
     const own = events.filter(({ of }) => of === undefined);
-    if (hasAccessed(own, keys) && hasMarks(store, run, marksOf(filter))) yield run;
+    if (
+      hasAccessed(own, keys) &&
+      hasMarks(store, run, marksOf(filter)) &&
+      hasNode(store, run, filter)
+    )
+      yield run;
   }
 }
 
@@ -76,6 +93,7 @@ function withEvents(
   runs: readonly EndedRun[],
   keys: readonly KeyFilter[],
   marks: readonly Mark[],
+  filter: RunFilter,
 ): readonly EndedRun[] {
   let left = runs;
   const keep = (ids: readonly InvocationId[]): void => {
@@ -86,6 +104,7 @@ function withEvents(
   if (marks.includes('siblings')) keep(markedAmong(store, left, 'siblings'));
   for (const key of keys)
     keep(blocksOfRuns(store, left).flatMap((block) => accessorsIn(store, block, key)));
+  if (isAboutNodes(filter)) keep(matchingNode(store, left, filter));
   if (marks.includes('lost-update')) keep(markedAmong(store, left, 'lost-update'));
   if (marks.includes('stale')) keep(markedAmong(store, left, 'stale'));
   return left;
@@ -103,10 +122,10 @@ function matchingRuns(store: BlockStore, filter: RunFilter, wanted: number): Ite
   const isWanted = ({ run }: EndedRun): boolean =>
     matches(run) && (filter.pinned === undefined || !isPinned(store, run.id));
   const byRecord = steps.map(({ block, runs }) => ({ block, runs: runs.filter(isWanted) }));
-  if (keys.length + marks.length === 0) return byRecord;
+  if (keys.length + marks.length === 0 && !isAboutNodes(filter)) return byRecord;
   return inBatches(byRecord, wanted).map(({ block, runs }) => ({
     block,
-    runs: runs.length === 0 ? runs : withEvents(store, runs, keys, marks),
+    runs: runs.length === 0 ? runs : withEvents(store, runs, keys, marks, filter),
   }));
 }
 

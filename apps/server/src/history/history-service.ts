@@ -115,13 +115,12 @@ export function makeHistoryService(settings: HistorySettings) {
       }),
     tracedKeys: (run: Pick<RunRecord, 'id' | 'firstBlock'>) =>
       searchTrace(run, false, (trace, { keysOfTrace }) => keysOfTrace(trace)),
-    /** @param judgingMs after this time, the events of earlier seconds are left for a later query */
-    traffic: async (query: TrafficQuery, graph: TrafficGraph, judgingMs: number) => {
-      const untilMs = performance.now() + judgingMs;
-      const window = await search(({ TrafficWindow }) => new TrafficWindow(store, query));
-      const steps = window.summarise(() => performance.now() > untilMs);
-      for (let isDone = false; !isDone;) isDone = await search(() => steps.next().done === true);
-      return search(({ trafficFigures }) => trafficFigures(store, window, graph));
+    traffic: async (query: TrafficQuery, graph: TrafficGraph) => {
+      const steps = (await readers()).trafficFigures(store, query, graph);
+      for (;;) {
+        const step = await search(() => steps.next());
+        if (step.done === true) return step.value;
+      }
     },
     cachedStates: (query: CachedStatesQuery, nowMs: number) =>
       search(({ findCachedStates }) => findCachedStates(store, query, nowMs)),

@@ -9,6 +9,7 @@ import { type RecordedRead, staleAmong } from './stale-reads.ts';
 import {
   blocksOfRuns,
   eventsOfRunsIn,
+  keyTextOf,
   type LocatedRun,
   type StoredEvent,
 } from './stored-events.ts';
@@ -26,6 +27,8 @@ export interface RunActivity {
   readonly nodes: Map<string, NodeActivity>;
   /** One entry for each trigger. */
   readonly edges: { readonly from: string; readonly to: string }[];
+  /** For each put, the key as JSON text. */
+  readonly puts: string[];
   /** The history has the run's last event. */
   hasEnd: boolean;
   /** The trace leaves out some reads. */
@@ -34,6 +37,7 @@ export interface RunActivity {
 
 const KINDS: ReadonlySet<string> = new Set<EventKind>([
   'cache.read',
+  'cache.write',
   'events.omitted',
   'function.finished',
   'function.started',
@@ -46,6 +50,7 @@ const NODE = /"node":"([^"]*)"/u;
 const EDGE = /"from":"([^"]*)","to":"([^"]*)"/u;
 const DURATION = /"durationUs":([\d.]+)/u;
 const FAILED = '"status":"failed"';
+const PUT = '"operation":"put"';
 const HIT = '"outcome":"hit"';
 
 function nodeOf({ nodes }: RunActivity, { text }: StoredEvent): NodeActivity | undefined {
@@ -60,6 +65,7 @@ function addEvent(activity: RunActivity, event: StoredEvent): void {
   const { kind, text } = event;
   if (kind === 'events.omitted') activity.isTruncated = true;
   if (kind === 'invocation.finished') activity.hasEnd = true;
+  if (kind === 'cache.write' && text.includes(PUT)) activity.puts.push(keyTextOf(event));
   if (kind === 'function.triggered') {
     const [, from = '', to = ''] = EDGE.exec(text) ?? [];
     activity.edges.push({ from, to });
@@ -85,7 +91,7 @@ export function activitiesOf(
   const activities = new Map<InvocationId, RunActivity>(
     runs.map(({ run }) => [
       run.id,
-      { run, nodes: new Map(), edges: [], hasEnd: false, isTruncated: false },
+      { run, nodes: new Map(), edges: [], puts: [], hasEnd: false, isTruncated: false },
     ]),
   );
   for (const block of blocksOfRuns(store, runs).toSorted((a, b) => a - b)) {

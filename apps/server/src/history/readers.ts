@@ -9,4 +9,3 @@ export { keysOfTrace, readTrace, textOfTrace } from './read-trace.ts';
 export { marksOfRuns } from './run-marks.ts';
 export { findCachedStates } from './cached-states.ts';
 export { trafficFigures } from './traffic-figures.ts';
-export { TrafficWindow } from './traffic-window.ts';

@@ -34,6 +34,10 @@ export interface RunFilter extends Boundaries {
   /** `key` or `key@etag`. */
   readonly read?: string | undefined;
   readonly wrote?: string | undefined;
+  /** A node that ran. The next two are about that node, or else about any one. */
+  readonly node?: string | undefined;
+  readonly nodeHad?: 'error' | 'hit' | 'miss' | 'stale' | undefined;
+  readonly nodeMinMs?: number | undefined;
   readonly pinned?: boolean | undefined;
   readonly restarted?: boolean | undefined;
   readonly stale?: true | undefined;
@@ -41,9 +45,12 @@ export interface RunFilter extends Boundaries {
   readonly 'lost-update'?: true | undefined;
 }
 
+export const isAboutNodes = ({ node, nodeHad, nodeMinMs }: RunFilter): boolean =>
+  (node ?? nodeHad ?? nodeMinMs) !== undefined;
+
 /** Whether the filter asks about what only the events of a run tell. */
 export const needsEvents = (filter: RunFilter): boolean =>
-  (filter.read ?? filter.wrote) !== undefined || marksOf(filter).length > 0;
+  (filter.read ?? filter.wrote) !== undefined || isAboutNodes(filter) || marksOf(filter).length > 0;
 
 /** The marks that the filter asks for, the one that is cheaper to find first. */
 export const marksOf = (filter: RunFilter): readonly Mark[] =>

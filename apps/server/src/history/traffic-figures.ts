@@ -6,10 +6,13 @@ import type { Key } from '@stormglass/core';
 import type { BlockStore } from './block-store.ts';
 import { DurationHistogram } from './duration-histogram.ts';
 import type { TrafficSecond } from './traffic-second.ts';
-import { edgeName, type ReadCounts, TrafficTally } from './traffic-tally.ts';
-import { RATE_SECONDS, type TrafficWindow } from './traffic-window.ts';
+import { edgeName, largest, type ReadCounts, TrafficTally } from './traffic-tally.ts';
+import type { UpdateFigures } from './traffic-updates.ts';
+import { RATE_SECONDS, type TrafficQuery, TrafficWindow } from './traffic-window.ts';
 
 const KEYS_LISTED_MAX = 10;
+/** Beside the listed keys, this many of the most updated ones are searched for lost updates. */
+const KEYS_JUDGED_MAX = 10;
 
 /** The nodes and edges that the figures are wanted for. */
 export interface TrafficGraph {
@@ -73,14 +76,53 @@ function nodeFigures(id: string, all?: TrafficTally, recent?: TrafficTally): Tra
   };
 }
 
-/** Call when the window is summarised. */
-export function trafficFigures(
+const keyOf = (keyText: string): Key => JSON.parse(keyText);
+
+type Updates = ReadonlyMap<string, UpdateFigures>;
+
+function lostUpdatesAt(node: string, updates: Updates): Pick<TrafficNode, 'lostUpdates'> {
+  const lostUpdates = [...updates]
+    .map(([keyText, { lostByNode }]) => ({
+      key: keyOf(keyText),
+      updates: lostByNode.get(node) ?? 0,
+    }))
+    .filter((one) => one.updates > 0)
+    .toSorted((a, b) => b.updates - a.updates);
+  return lostUpdates.length === 0 ? {} : { lostUpdates };
+}
+
+function updateFigures(figures: UpdateFigures | undefined) {
+  const { updates = 0, lostUpdates = 0, lostUpdateRun, isIncomplete = false } = figures ?? {};
+  return { updates, lostUpdates, lostUpdateRun, ...(isIncomplete && { incomplete: true }) };
+}
+
+/** The most read keys. Among equals, those that the DAG updates come first. */
+function hottestOf({ keys, puts }: TrafficTally): readonly (readonly [string, number])[] {
+  const putsOf = (keyText: string): number => puts.get(keyText) ?? 0;
+  return [...keys]
+    .toSorted(([a, m], [b, n]) => n - m || putsOf(b) - putsOf(a) || (a < b ? -1 : 1))
+    .slice(0, KEYS_LISTED_MAX);
+}
+
+/** Yields after each piece of work, so that the thread can append blocks in between. */
+export function* trafficFigures(
   store: BlockStore,
-  window: TrafficWindow,
+  query: TrafficQuery,
   graph: TrafficGraph,
-): TrafficFigures {
+): Generator<undefined, TrafficFigures> {
+  const window = new TrafficWindow(store, query);
+  yield* window.summarise();
   const { seconds } = window;
   const [all, recent] = [estimate(seconds), estimate(window.recent)];
+  const hottest = all === undefined ? [] : hottestOf(all);
+  const updated =
+    all === undefined
+      ? []
+      : [
+          ...hottest.filter(([keyText]) => all.puts.has(keyText)),
+          ...largest(all.puts, KEYS_JUDGED_MAX),
+        ];
+  const updates = yield* window.countUpdates([...new Map(updated).keys()]);
   const durations = new DurationHistogram();
   for (const second of seconds) durations.addAll(second.durations);
   const forgottenMs = store.database.number('SELECT until_ms FROM dropped');
@@ -94,16 +136,20 @@ export function trafficFigures(
     untraced: sumOf(seconds, ({ runs, traced }) => runs - traced),
     ...(truncated > 0 && { truncated }),
     series: seconds.map((second) => secondFigures(second, forgottenMs)),
-    nodes: graph.nodes.map((id) => nodeFigures(id, all, recent)),
+    nodes: graph.nodes.map((id) => ({
+      ...nodeFigures(id, all, recent),
+      ...lostUpdatesAt(id, updates),
+    })),
     edges: graph.edges.map((edge) => ({
       ...edge,
       calls: all && Math.round(all.edges.get(edgeName(edge)) ?? 0),
       callsPerSecond: all && recent && rateOf(recent.edges.get(edgeName(edge))),
     })),
-    keys: (all?.mostRead(KEYS_LISTED_MAX) ?? []).map(([keyText, reads]) => {
-      const key: Key = JSON.parse(keyText);
-      const readsPerSecond = rateOf(recent?.keys.get(keyText));
-      return { key, reads: Math.round(reads), readsPerSecond, updates: 0, lostUpdates: 0 };
-    }),
+    keys: hottest.map(([keyText, reads]) => ({
+      key: keyOf(keyText),
+      reads: Math.round(reads),
+      readsPerSecond: rateOf(recent?.keys.get(keyText)),
+      ...updateFigures(updates.get(keyText)),
+    })),
   };
 }

@@ -29,12 +29,25 @@ function increase(counts: Map<string, number>, name: string, by: number): void {
   counts.set(count === undefined ? copyOfText(name) : name, (count ?? 0) + by);
 }
 
+/** Equal counts are ordered by name, so that the rows of a list do not change places. */
+export const largest = (counts: ReadonlyMap<string, number>, length: number) =>
+  [...counts].toSorted(([a, m], [b, n]) => n - m || (a < b ? -1 : 1)).slice(0, length);
+
+function putsOfReadKeys({ nodes, puts }: RunActivity): readonly string[] {
+  if (puts.length === 0) return puts;
+  const reads = [...nodes.values()].flatMap((node) => node.reads);
+  const read = new Set(reads.map(({ event }) => keyTextOf(event)));
+  return puts.filter((keyText) => read.has(keyText));
+}
+
 export class TrafficTally {
   readonly nodes = new Map<string, NodeTally>();
   /** Triggers by {@link edgeName}. */
   readonly edges = new Map<string, number>();
   /** Reads by the key's JSON text. */
   keys = new Map<string, number>();
+  /** Puts of keys that the same run reads, by the key's JSON text. */
+  puts = new Map<string, number>();
   readonly reads: ReadCounts = { hit: 0, miss: 0, stale: 0 };
 
   static of(store: BlockStore, activities: readonly RunActivity[]): TrafficTally {
@@ -58,7 +71,9 @@ export class TrafficTally {
     }
     for (const edge of activities.flatMap(({ edges }) => edges))
       increase(tally.edges, edgeName(edge), 1);
-    if (tally.keys.size > KEYS_MAX) tally.keys = new Map(tally.mostRead(KEYS_MAX));
+    for (const keyText of activities.flatMap(putsOfReadKeys)) increase(tally.puts, keyText, 1);
+    tally.keys = new Map(largest(tally.keys, KEYS_MAX));
+    tally.puts = new Map(largest(tally.puts, KEYS_MAX));
     return tally;
   }
 
@@ -73,12 +88,8 @@ export class TrafficTally {
     }
     for (const [name, calls] of other.edges) increase(this.edges, name, calls * weight);
     for (const [keyText, reads] of other.keys) increase(this.keys, keyText, reads * weight);
+    for (const [keyText, puts] of other.puts) increase(this.puts, keyText, puts * weight);
     for (const kind of READ_KINDS) this.reads[kind] += other.reads[kind] * weight;
-  }
-
-  /** Entries of `keys`. Equal counts are ordered by key, so that rows do not change places. */
-  mostRead(count: number): readonly (readonly [string, number])[] {
-    return [...this.keys].toSorted(([a, m], [b, n]) => n - m || (a < b ? -1 : 1)).slice(0, count);
   }
 
   #node(id: string): NodeTally {

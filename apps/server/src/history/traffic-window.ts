@@ -5,10 +5,14 @@
 import { TRAFFIC_SECONDS_MAX } from '@stormglass/contract';
 import { LRUCache } from 'lru-cache';
 import type { BlockStore } from './block-store.ts';
+import { CommitReader } from './key-commits.ts';
+import { searchDeadline } from './stored-events.ts';
 import { TrafficSecond } from './traffic-second.ts';
+import { UpdateCounts, type UpdateFigures } from './traffic-updates.ts';
 
 /** Rates are of this many whole seconds. */
 export const RATE_SECONDS = 5;
+const KEYS_REMEMBERED_MAX = 64;
 const DAGS_REMEMBERED_MAX = 16;
 /** The summaries of a DAG are dropped when nobody has asked for this long. */
 const REMEMBERED_MS = 300_000;
@@ -21,19 +25,32 @@ export interface TrafficQuery {
   readonly seconds: number;
   /** By the clock that closes blocks. All blocks closed until then have been appended. */
   readonly nowMs: number;
+  /** The query comes again in a second, so it judges less, and leaves the rest for then. */
+  readonly isRepeated: boolean;
 }
 
-type Seconds = Map<number, TrafficSecond>;
-const rememberedByStore = new WeakMap<BlockStore, LRUCache<string, Seconds>>();
+/** The time for judging the events of earlier seconds, and as much again for the updates of keys. */
+const JUDGING_MS = { once: 3_000, repeated: 250 };
 
-function rememberedOf(store: BlockStore, dag: string): Seconds {
+interface Remembered {
+  /** By second since 1970. */
+  readonly seconds: Map<number, TrafficSecond>;
+  /** By the key's JSON text. */
+  readonly updates: LRUCache<string, UpdateCounts>;
+}
+const rememberedByStore = new WeakMap<BlockStore, LRUCache<string, Remembered>>();
+
+function rememberedOf(store: BlockStore, dag: string): Remembered {
   const dags =
     rememberedByStore.get(store) ??
     new LRUCache({ max: DAGS_REMEMBERED_MAX, ttl: REMEMBERED_MS, ttlAutopurge: true });
   rememberedByStore.set(store, dags);
-  const seconds = dags.get(dag) ?? new Map();
-  dags.set(dag, seconds);
-  return seconds;
+  const remembered = dags.get(dag) ?? {
+    seconds: new Map(),
+    updates: new LRUCache({ max: KEYS_REMEMBERED_MAX }),
+  };
+  dags.set(dag, remembered);
+  return remembered;
 }
 
 function blocksOf(store: BlockStore, dag: string, second: number): readonly number[] {
@@ -51,7 +68,7 @@ function blocksOf(store: BlockStore, dag: string, second: number): readonly numb
 export class TrafficWindow {
   readonly query: TrafficQuery;
   readonly #store: BlockStore;
-  readonly #remembered: Seconds;
+  readonly #remembered: Remembered;
   /** Newest first. Reaches back further than a window that is too short for the rates. */
   readonly #seconds: TrafficSecond[] = [];
 
@@ -59,8 +76,8 @@ export class TrafficWindow {
     this.query = query;
     this.#store = store;
     this.#remembered = rememberedOf(store, query.dag);
-    for (const second of this.#remembered.keys())
-      if (second < query.last - TRAFFIC_SECONDS_MAX) this.#remembered.delete(second);
+    for (const second of this.#remembered.seconds.keys())
+      if (second < query.last - TRAFFIC_SECONDS_MAX) this.#remembered.seconds.delete(second);
   }
 
   /** The window, oldest first. */
@@ -75,20 +92,50 @@ export class TrafficWindow {
 
   /**
    * Yields after each piece of work. The records of all seconds are counted. Events are judged from the
-   * newest second back, and once `isLate`, the older seconds are left for a later query.
+   * newest second back, and when the time is up, the older seconds are left for a later query.
    */
-  *summarise(isLate: () => boolean): Generator<undefined> {
+  *summarise(): Generator<undefined> {
+    const isLate = this.#deadline();
     const { dag, last, seconds, nowMs } = this.query;
     for (let second = last; second > last - Math.max(seconds, RATE_SECONDS + 1); second -= 1) {
-      const known = this.#remembered.get(second);
+      const known = this.#remembered.seconds.get(second);
       const summary =
         known ?? new TrafficSecond(this.#store, dag, second, blocksOf(this.#store, dag, second));
-      if (this.#isOver(second)) this.#remembered.set(second, summary);
+      if (this.#isOver(second)) this.#remembered.seconds.set(second, summary);
       this.#seconds.push(summary);
       const isJudged = summary.needsJudging(nowMs) && (second > last - 2 || !isLate());
       if (isJudged) summary.judge(this.#store, nowMs);
       if (isJudged || (known === undefined && summary.runs > 0)) yield;
     }
+  }
+
+  /** Yields after each key. Returns the figures by the key's JSON text. */
+  *countUpdates(
+    keyTexts: readonly string[],
+  ): Generator<undefined, ReadonlyMap<string, UpdateFigures>> {
+    const { dag, last, seconds, isRepeated } = this.query;
+    const isLate = this.#deadline();
+    const reader = new CommitReader(this.#store);
+    const window = this.seconds;
+    const figures = new Map<string, UpdateFigures>();
+    for (const keyText of keyTexts) {
+      const counts =
+        this.#remembered.updates.get(keyText) ?? new UpdateCounts(dag, JSON.parse(keyText));
+      this.#remembered.updates.set(keyText, counts);
+      counts.forgetBefore(last - TRAFFIC_SECONDS_MAX);
+      const from = isRepeated ? counts.dueFrom(window) : last - seconds + 1;
+      const blocksAppends = searchDeadline();
+      counts.judge(reader, { from, last }, () => isLate() || blocksAppends());
+      figures.set(keyText, counts.figuresOf(window));
+      if (!this.#isOver(last)) counts.forget(last);
+      yield;
+    }
+    return figures;
+  }
+
+  #deadline(): () => boolean {
+    const untilMs = performance.now() + JUDGING_MS[this.query.isRepeated ? 'repeated' : 'once'];
+    return () => performance.now() > untilMs;
   }
 
   #isOver(second: number): boolean {

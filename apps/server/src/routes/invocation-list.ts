@@ -84,6 +84,12 @@ const listQuery = pageQuery.extend({
   result: part,
   read: keyWithEtag,
   wrote: keyWithEtag,
+  node: z.string().min(1).optional().describe('Traced runs in which the node with this id ran.'),
+  nodeHad: z
+    .enum(['error', 'hit', 'miss', 'stale'])
+    .optional()
+    .describe('`node`, or else any node, failed, or had a read of this kind.'),
+  nodeMinMs: durationMs.describe('A call of `node`, or else of any node, took at least this long.'),
   wholeName: z
     .stringbool()
     .optional()

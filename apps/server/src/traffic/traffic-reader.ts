@@ -15,8 +15,7 @@ import { edgeName } from '../history/traffic-tally.ts';
 import { placesOfKeys } from './key-places.ts';
 import { unlessSlow } from './unless-slow.ts';
 
-/** The time for judging the events of earlier seconds. A watch goes on with them in its next answer. */
-const JUDGING_MS = { request: 5_000, watch: 300 };
+type Asker = 'request' | 'watch';
 
 const NO_HISTORY: Failure = {
   type: 'unavailable',
@@ -50,11 +49,7 @@ export class TrafficReader {
    * @param asker a `request` gets every run that was answered before it, so its window ends with the running
    *   second; that of a `watch` ends with the last whole one
    */
-  async read(
-    name: string,
-    seconds: number,
-    asker: keyof typeof JUDGING_MS,
-  ): Promise<Result<DagTraffic>> {
+  async read(name: string, seconds: number, asker: Asker): Promise<Result<DagTraffic>> {
     const { dags } = this.#deps.catalog;
     const dag = dags.find(name);
     if (dag === undefined) return fail(dags.damageOf(name) ?? notFound('dag', name));
@@ -65,11 +60,7 @@ export class TrafficReader {
     }
   }
 
-  async #read(
-    dag: Dag,
-    seconds: number,
-    asker: keyof typeof JUDGING_MS,
-  ): Promise<Result<DagTraffic>> {
+  async #read(dag: Dag, seconds: number, asker: Asker): Promise<Result<DagTraffic>> {
     const { cluster, history, whenReported } = this.#deps;
     const [{ workers, silentMachines }] = await Promise.all([
       this.#askMachines(),
@@ -80,8 +71,8 @@ export class TrafficReader {
     if (reader === undefined) return fail(NO_HISTORY);
     const nowMs = history.nowMs();
     const last = Math.floor(nowMs / 1_000) - (asker === 'watch' ? 1 : 0);
-    const query = { dag: idOf(dag), last, seconds, nowMs };
-    const figures = await reader.traffic(query, graphOf(dag), JUDGING_MS[asker]);
+    const query = { dag: idOf(dag), last, seconds, nowMs, isRepeated: asker === 'watch' };
+    const figures = await reader.traffic(query, graphOf(dag));
     const names = figures.keys.map(({ key }) => key);
     const { places, silent } = await placesOfKeys(this.#deps, workers, names);
     return succeed({

@@ -115,11 +115,13 @@ type TextFilter =
   | 'argument'
   | 'result'
   | 'read'
-  | 'wrote';
+  | 'wrote'
+  | 'node'
+  | 'nodeHad';
 
 /** `status`, `consistency`, `worker` and `version` take comma-separated lists; `from` and `to` ISO 8601. */
 export type InvocationQuery = PageQuery & { readonly [Name in TextFilter]?: string | undefined } & {
-  readonly [Name in 'version' | 'minMs' | 'maxMs']?: number | string | undefined;
+  readonly [Name in 'version' | 'minMs' | 'maxMs' | 'nodeMinMs']?: number | string | undefined;
 } & {
   readonly [Name in 'pinned' | 'restarted' | 'wholeName' | 'wholeNumber']?: boolean | undefined;
 } & {

@@ -1,0 +1,134 @@
+/**
+ * A DAG's updates of one key, and those that were lost, counted by second. `key-updates.ts` judges them,
+ * always against all writes of the key. This file chooses the seconds, so that a viewer costs little.
+ */
+import type { InvocationId, Key } from '@stormglass/core';
+import type { CommitReader } from './key-commits.ts';
+import { type KeyUpdate, updatesOfKey } from './key-updates.ts';
+import { JUDGED_PER_SECOND_MAX, type TrafficSecond } from './traffic-second.ts';
+
+/** A later put can bury an update of any age, so a window of this many runs is judged anew each time. */
+const REJUDGED_RUNS_MAX = 2_000;
+/** Of a larger window, only this many seconds are. */
+const REJUDGED_SECONDS = 4;
+/** A viewer's first answers go back this far for seconds that nobody has judged. */
+const CATCH_UP_SECONDS_MAX = 300;
+/** Of the seconds whose runs are sampled, at least one in this many is judged. */
+const SKIPPED_SECONDS_MAX = 10;
+
+interface SecondCounts {
+  readonly updates: number;
+  /** For each lost update, the node whose put buried it; its own node if another program did. */
+  readonly lostByNode: ReadonlyMap<string | undefined, number>;
+  readonly markedRun: InvocationId | undefined;
+  readonly isIncomplete: boolean;
+}
+
+export interface UpdateFigures {
+  readonly updates: number;
+  readonly lostUpdates: number;
+  readonly lostByNode: ReadonlyMap<string | undefined, number>;
+  readonly lostUpdateRun: InvocationId | undefined;
+  readonly isIncomplete: boolean;
+}
+
+type Second = Pick<TrafficSecond, 'second' | 'traced'>;
+
+const isSampled = ({ traced }: Second): boolean => traced > JUDGED_PER_SECOND_MAX;
+const runsIn = (seconds: readonly Second[]): number =>
+  seconds.reduce((sum, { traced }) => sum + traced, 0);
+const secondOf = ({ atMs }: KeyUpdate): number => Math.floor(atMs / 1_000);
+
+function countsOf(updates: readonly KeyUpdate[], isIncomplete: boolean): SecondCounts {
+  const lost = Map.groupBy(
+    updates.filter(({ isLost }) => isLost),
+    ({ lostTo, program, node }) => (lostTo?.program === program ? lostTo.node : node),
+  );
+  return {
+    updates: updates.length,
+    lostByNode: new Map(Array.from(lost, ([node, { length }]) => [node, length])),
+    markedRun: updates.findLast(({ isMarked }) => isMarked)?.invocation,
+    isIncomplete,
+  };
+}
+
+/** In all methods, `window` is oldest first. */
+export class UpdateCounts {
+  readonly #dag: string;
+  readonly #key: Key;
+  /** The judged seconds, since 1970. */
+  readonly #seconds = new Map<number, SecondCounts>();
+
+  constructor(dag: string, key: Key) {
+    this.#dag = dag;
+    this.#key = key;
+  }
+
+  /** The second from which a viewer's next answer needs the updates judged; `Infinity` for none. */
+  dueFrom(window: readonly Second[]): number {
+    if (runsIn(window) <= REJUDGED_RUNS_MAX) return window[0]?.second ?? Infinity;
+    const busyAt = window.findLastIndex(isSampled);
+    const busy = window[busyAt];
+    if (busy !== undefined) {
+      // Judging a second reads the one before it too.
+      const period = Math.ceil((2 * busy.traced) / JUDGED_PER_SECOND_MAX);
+      const lately = window.slice(0, busyAt + 1).slice(-Math.min(period, SKIPPED_SECONDS_MAX));
+      if (!lately.some((one) => isSampled(one) && this.#seconds.has(one.second)))
+        return busy.second;
+    }
+    const since = window.slice(busyAt + 1).slice(-CATCH_UP_SECONDS_MAX);
+    const due = since.find(
+      ({ second }, at) => !this.#seconds.has(second) || at >= since.length - REJUDGED_SECONDS,
+    );
+    return due?.second ?? Infinity;
+  }
+
+  /** Judges the seconds from `from` to `last`. A search that is late leaves out the oldest. */
+  judge(
+    reader: CommitReader,
+    { from, last }: { readonly from: number; readonly last: number },
+    isLate: () => boolean,
+  ): void {
+    if (from > last) return;
+    const search = { isCut: false };
+    const { updates, incomplete } = updatesOfKey(
+      reader.store,
+      this.#key,
+      { fromMs: from * 1_000, isLate: () => (search.isCut = isLate()) },
+      reader,
+    );
+    const own = updates.filter(({ program }) => program === this.#dag);
+    const bySecond = Map.groupBy(own, secondOf);
+    const reached = updates[0] === undefined ? last : secondOf(updates[0]);
+    for (let second = search.isCut ? reached + 1 : from; second <= last; second += 1)
+      this.#seconds.set(second, countsOf(bySecond.get(second) ?? [], incomplete && !search.isCut));
+  }
+
+  forget(second: number): void {
+    this.#seconds.delete(second);
+  }
+
+  forgetBefore(first: number): void {
+    for (const second of this.#seconds.keys()) if (second < first) this.#seconds.delete(second);
+  }
+
+  /** Seconds that are not judged are estimated if the window is sampled, and else make it incomplete. */
+  figuresOf(window: readonly Second[]): UpdateFigures {
+    const counts = window.flatMap(({ second }) => this.#seconds.get(second) ?? []);
+    const judgedRuns = runsIn(window.filter(({ second }) => this.#seconds.has(second)));
+    const isEstimated = judgedRuns > 0 && window.some(isSampled);
+    const factor = isEstimated ? runsIn(window) / judgedRuns : 1;
+    const sums = new Map<string | undefined, number>();
+    for (const [node, lost] of counts.flatMap(({ lostByNode }) => [...lostByNode]))
+      sums.set(node, (sums.get(node) ?? 0) + lost);
+    return {
+      updates: Math.round(factor * counts.reduce((sum, { updates }) => sum + updates, 0)),
+      lostUpdates: Math.round(factor * sums.values().reduce((sum, lost) => sum + lost, 0)),
+      lostByNode: new Map(Array.from(sums, ([node, lost]) => [node, Math.round(factor * lost)])),
+      lostUpdateRun: counts.findLast(({ markedRun }) => markedRun !== undefined)?.markedRun,
+      isIncomplete:
+        counts.some(({ isIncomplete }) => isIncomplete) ||
+        (!isEstimated && judgedRuns < runsIn(window)),
+    };
+  }
+}
