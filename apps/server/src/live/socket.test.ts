@@ -187,3 +187,22 @@ test('a frame that is too large ends the connection, not the server', async () =
   expect(code).toBe(1009);
   expect((await server.send('GET', '/healthz')).statusCode).toBe(200);
 });
+
+test('`unsubscribe` stops the events, and a watch of traffic is answered without them', async () => {
+  await using server = await start();
+  using viewer = new Viewer(server.address);
+  await viewer.until(has('hello'));
+  viewer.say({ type: 'subscribe' });
+  viewer.say({ type: 'unsubscribe' });
+  viewer.say({ type: 'watch-traffic', dags: [{ dag: 'absent' }] });
+  await viewer.until(has('traffic'));
+  expect(viewer.frames.at(-1)).toMatchObject({ seconds: 60, problem: { type: 'dag-not-found' } });
+  using other = new Viewer(server.address);
+  await other.until(has('hello'));
+  other.say({ type: 'subscribe', since: 3 });
+  await server.send('POST', path, body);
+  await other.until(hasFinished);
+  viewer.say({ type: 'ping' });
+  await viewer.until(has('pong'));
+  expect(viewer.events()).toEqual([]);
+});

@@ -1,4 +1,4 @@
-import { type Down, CONTRACT_VERSION } from '@stormglass/contract';
+import { type Down, CONTRACT_VERSION, emptyClusterView } from '@stormglass/contract';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { LiveStream, type LiveStreamOptions } from './live-stream.ts';
 
@@ -276,4 +276,45 @@ test('a stream of some kinds replays them from a full log, and resumes after the
   greet();
   expect(socket().sent.at(-1)).toEqual({ ...subscription, since: 1_500 });
   stream.close();
+});
+
+test('a watch of traffic gets its own frames, and is renewed after a reconnect', () => {
+  const { network, stream } = start();
+  const updates: unknown[] = [];
+  const stop = stream.watchTraffic({ dag: 'shop' }, (update) => updates.push(update));
+  const watching = { type: 'watch-traffic', dags: [{ dag: 'shop', seconds: 60 }] };
+  expect(network.socket().sent).toEqual([]);
+  network.say(hello(0));
+  expect(network.socket().sent).toContainEqual(watching);
+  const problem = { type: 'dag-not-found', title: 'No', status: 404, detail: 'None.' } as const;
+  network.say({ type: 'traffic', dag: 'shop', seconds: 300, problem });
+  network.say({ type: 'traffic', dag: 'shop', seconds: 60, problem });
+  expect(updates).toEqual([{ problem }]);
+  network.socket().close();
+  vi.advanceTimersByTime(250);
+  network.say(hello(0));
+  expect(network.socket().sent).toContainEqual(watching);
+  stop();
+  expect(network.socket().sent.at(-1)).toEqual({ type: 'watch-traffic', dags: [] });
+});
+
+test('a paused stream is live without events, and resumes with a gap and an image', () => {
+  const { network, stream, status, received, receivedSeqs } = start();
+  network.say(hello(1));
+  network.say(events(1));
+  const [resumeOne, resumeOther] = [stream.pauseEvents(), stream.pauseEvents()];
+  expect(network.socket().sent.slice(2)).toEqual([{ type: 'unsubscribe' }]);
+  network.socket().close();
+  vi.advanceTimersByTime(250);
+  network.say(hello(50));
+  resumeOne();
+  resumeOne();
+  expect(network.socket().sent).toEqual([{ type: 'ping' }, { type: 'unsubscribe' }]);
+  expect(status()).toBe('live');
+  resumeOther();
+  expect(network.socket().sent.at(-1)).toEqual({ ...subscribeSince(1), image: true });
+  network.say({ type: 'image', seq: 70, view: emptyClusterView });
+  expect(received.slice(-2)).toMatchObject([{ type: 'gap', from: 2, to: 70 }, { type: 'image' }]);
+  network.say(events(71));
+  expect(receivedSeqs()).toEqual([1, 71]);
 });

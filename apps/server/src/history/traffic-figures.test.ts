@@ -1,0 +1,262 @@
+/**
+ * The figures of a DAG's traffic and the filters by node, on a history that is filled directly.
+ */
+import { encodedEntry, type EventKind } from '@stormglass/contract';
+import { expect, test } from 'vitest';
+import { makeProgram } from '../catalog/program.ts';
+import { BlockStore } from './block-store.ts';
+import { OpenBlock } from './block.ts';
+import { findCachedStates } from './cached-states.ts';
+import { Database } from './database.ts';
+import { countRuns } from './find-runs.ts';
+import type { RunFilter } from './run-filter.ts';
+import { trafficFigures } from './traffic-figures.ts';
+
+const EPOCH_MS = Date.UTC(2026, 0, 1);
+const GRAPH = { nodes: ['load', 'save'], edges: [{ from: 'load', to: 'save' }] };
+
+interface Run {
+  readonly dag?: string;
+  readonly durationMs?: number;
+  readonly isTraced?: boolean;
+  readonly fails?: boolean;
+  readonly outcome?: string;
+  /** The version of `stock` that `load` reads; by default the stored one. */
+  readonly reads?: number;
+  readonly puts?: boolean;
+}
+
+class WatchedStore extends BlockStore {
+  readonly opened: number[] = [];
+
+  override eventsOf(block: number): string {
+    this.opened.push(block);
+    return super.eventsOf(block);
+  }
+
+  override runsOf(block: number) {
+    this.opened.push(block);
+    return super.runsOf(block);
+  }
+}
+
+const state = (lww: number) => ({ version: { lww }, etag: `e${lww}`, preview: `${lww}` });
+
+/** A history with one block for each second. */
+class History {
+  readonly store = new WatchedStore(new Database(':memory:', 2 ** 30));
+  #block = new OpenBlock(1);
+  #seq = 0;
+  #runs = 0;
+  #stored = 1;
+
+  constructor() {
+    this.merge(1);
+  }
+
+  emit(kind: EventKind, fields: { invocation?: string | undefined }, second = this.#block.id - 1) {
+    this.#seq += 1;
+    const text = JSON.stringify({ kind, ...fields });
+    const { invocation } = fields;
+    const at = second * 1e6 + this.#seq;
+    this.#block.addEvent(this.#seq, encodedEntry({ at, kind, invocation, text }, 'w1'));
+  }
+
+  merge(lww: number, invocation?: string): void {
+    const { version, ...shown } = state(lww);
+    const before = lww === 1 ? {} : { before: { lww: lww - 1 }, replaces: `e${lww - 1}` };
+    const merge = { storage: 's1', key: 'stock', incoming: version, after: version, siblings: 1 };
+    this.emit('storage.merged', { ...merge, ...shown, ...before, relation: 'new', invocation });
+    this.#stored = lww;
+  }
+
+  /** Adds the run's record. The returned function adds its events. */
+  record(run: Run): () => void {
+    const { dag = 'shop', durationMs = 1, isTraced = true, fails = false } = run;
+    this.#runs += 1;
+    const id = `r${String(this.#runs).padStart(6, '0')}`;
+    const firstBlock = this.#block.id;
+    this.#block.addStart(id);
+    this.#block.addRun({
+      ...{ id, ordinal: this.#runs, firstBlock, startedAtMs: EPOCH_MS + (firstBlock - 1) * 1_000 },
+      program: makeProgram('dag', { id: dag, name: dag, version: 1 }, []),
+      ...{ consistency: 'lww', status: fails ? 'failed' : 'succeeded', attempts: 1, isTraced },
+      ...{ durationUs: durationMs * 1_000, workers: ['w1'], isAccepted: false, session: '' },
+      ...{ arguments: '{}', outputField: 'result', output: ['1'] },
+    });
+    return () => isTraced && this.#trace(id, run);
+  }
+
+  #trace(invocation: string, run: Run): void {
+    const { fails, outcome = 'hit', reads = this.#stored, durationMs = 1 } = run;
+    const emit = (kind: EventKind, fields: object) =>
+      this.emit(kind, { invocation, ...{ attempt: 1, worker: 'w1', ...fields } });
+    const status = fails ? 'failed' : 'succeeded';
+    // Users' values may look like the fields that are searched for.
+    const result = '{"node":"save","status":"failed","outcome":"hit"}';
+    emit('function.started', { node: 'load', function: 'f', arguments: { node: 'save' } });
+    emit('cache.read', {
+      ...{ node: 'load', key: 'stock', outcome, ...state(reads), preview: result, siblings: 1 },
+      ...{ rule: 'lww/local', because: '', held: [], bytes: 1, durationUs: 1 },
+    });
+    emit('function.finished', { node: 'load', durationUs: 500, status: 'succeeded', result });
+    emit('function.triggered', {
+      from: 'load',
+      to: 'save',
+      bytes: 1,
+      readSet: {},
+      dependencies: {},
+    });
+    emit('function.started', { node: 'save', function: 'g' });
+    if (run.puts)
+      emit('cache.write', {
+        ...{ node: 'save', key: 'stock', version: { lww: this.#stored + 1 }, dependencies: {} },
+        ...{ operation: 'put', bytes: 1 },
+      });
+    emit('function.finished', { node: 'save', durationUs: durationMs * 1_000, status });
+    if (run.puts) this.merge(this.#stored + 1, invocation);
+    emit('invocation.finished', { status });
+  }
+
+  /** Adds the runs, and ends the second. */
+  second(runs: readonly Run[] = []): this {
+    for (const run of runs) this.record(run)();
+    const { id } = this.#block;
+    const clocks = { epochMs: EPOCH_MS, closedMs: EPOCH_MS + id * 1_000 - 1, driftMs: 0 };
+    this.store.append(this.#block.close({ ...clocks, lastOrdinal: this.#runs }));
+    this.#block = new OpenBlock(id + 1);
+    return this;
+  }
+
+  traffic(seconds = 60, isRepeated = true) {
+    const nowMs = EPOCH_MS + (this.#block.id - 1) * 1_000;
+    const query = { dag: 'shop', last: nowMs / 1_000 - 1, seconds, nowMs, isRepeated };
+    const steps = trafficFigures(this.store, query, GRAPH);
+    for (;;) {
+      const step = steps.next();
+      if (step.done) return step.value;
+    }
+  }
+}
+
+const times = (count: number, runOf: (at: number) => Run = () => ({})) =>
+  Array.from({ length: count }, (_, at) => runOf(at));
+
+const mixed = () =>
+  new History()
+    .second([{ outcome: 'miss' }, { puts: true }, { dag: 'other' }])
+    .second([{ outcome: 'upstream' }, { reads: 1 }, { fails: true, durationMs: 40 }]);
+
+test('counts the runs of one DAG by node, edge, key and second', () => {
+  const traffic = mixed().traffic();
+  expect(traffic).toMatchObject({ runs: 5, failed: 1, p95Ms: 40, judged: 5, untraced: 0 });
+  expect(traffic.nodes).toEqual([
+    {
+      id: 'load',
+      calls: 5,
+      callsPerSecond: 1,
+      errors: 0,
+      p95Ms: 0.5,
+      hits: 2,
+      misses: 2,
+      stale: 1,
+    },
+    { id: 'save', calls: 5, callsPerSecond: 1, errors: 1, p95Ms: 40, hits: 0, misses: 0, stale: 0 },
+  ]);
+  expect(traffic.edges).toEqual([{ from: 'load', to: 'save', calls: 5, callsPerSecond: 1 }]);
+  expect(traffic.keys).toMatchObject([{ key: 'stock', reads: 5, updates: 1, lostUpdates: 0 }]);
+  expect(traffic.series).toHaveLength(60);
+  expect(traffic.series.slice(-2)).toMatchObject([
+    { at: '2026-01-01T00:00:00.000Z', runs: 2, failed: 0, hits: 1, misses: 1, stale: 0 },
+    { at: '2026-01-01T00:00:01.000Z', runs: 3, failed: 1, hits: 1, misses: 1, stale: 1 },
+  ]);
+  expect(mixed().traffic(1)).toMatchObject({ runs: 3, nodes: [{ callsPerSecond: 1 }, {}] });
+});
+
+test.each<[Partial<RunFilter>, number]>([
+  [{ node: 'save' }, 5],
+  [{ node: 'absent' }, 0],
+  [{ node: 'save', nodeHad: 'error' }, 1],
+  [{ node: 'load', nodeHad: 'error' }, 0],
+  [{ node: 'load', nodeHad: 'hit' }, 2],
+  [{ node: 'load', nodeHad: 'miss' }, 2],
+  [{ node: 'save', nodeHad: 'miss' }, 0],
+  [{ nodeHad: 'stale' }, 1],
+  [{ node: 'save', nodeMinMs: 40 }, 1],
+  [{ node: 'load', nodeMinMs: 40 }, 0],
+])('the filter %j finds the runs that the figure counts', (filter, runs) => {
+  const targets = [{ kind: 'dag' as const, ids: ['shop'] }];
+  expect(countRuns(mixed().store, { targets, ...filter }, [])).toEqual({ runs, exact: true });
+});
+
+test('p95 is that of all runs, not a mean of the seconds', () => {
+  const history = new History()
+    .second(times(97, (at) => ({ durationMs: at + 1, isTraced: false })))
+    .second(times(3, () => ({ durationMs: 900, isTraced: false })));
+  expect(history.traffic().p95Ms).toBe(95);
+});
+
+test('untraced runs are counted, and their nodes are unknown', () => {
+  const history = new History().second([{ isTraced: false, fails: true }]);
+  const traffic = history.traffic();
+  expect(traffic).toMatchObject({ runs: 1, failed: 1, judged: 0, untraced: 1, keys: [] });
+  expect(traffic.nodes).toEqual([{ id: 'load' }, { id: 'save' }]);
+  expect(traffic.series.at(-1)?.hits).toBeUndefined();
+  expect(history.second([{}]).traffic().nodes[0]).toMatchObject({ calls: 1, hits: 1 });
+});
+
+test('a busy second is sampled, and weighs as much as its runs', () => {
+  const traffic = new History()
+    .second(times(1_000, (at) => ({ fails: at % 4 === 0 })))
+    .second(times(10, () => ({ outcome: 'miss' })))
+    .traffic(60, false);
+  expect(traffic).toMatchObject({ runs: 1_010, failed: 250, judged: 210 });
+  expect(traffic.nodes[0]).toMatchObject({ calls: 1_010, hits: 1_000, misses: 10, stale: 0 });
+  expect(Math.abs((traffic.nodes[1]?.errors ?? 0) - 250)).toBeLessThan(75);
+});
+
+test('sampling invents no lost update', () => {
+  const traffic = new History().second(times(400, () => ({ puts: true }))).traffic(60, false);
+  expect(traffic.judged).toBe(200);
+  expect(traffic.keys).toEqual([
+    { key: 'stock', reads: 400, readsPerSecond: 80, updates: 400, lostUpdates: 0 },
+  ]);
+});
+
+test('lost updates count for their key, and for the node whose put buried them', () => {
+  const history = new History().second([{ puts: true }, { puts: true }]);
+  expect(history.traffic().keys).toMatchObject([{ updates: 2, lostUpdates: 0 }]);
+  const { keys, nodes } = history
+    .second()
+    .second([{ puts: true, reads: 1 }])
+    .traffic();
+  expect(keys).toMatchObject([{ updates: 3, lostUpdates: 2, lostUpdateRun: 'r000003' }]);
+  expect(nodes.map((node) => node.lostUpdates)).toEqual([
+    undefined,
+    [{ key: 'stock', updates: 2 }],
+  ]);
+});
+
+test('a second is provisional until late events have had their time, and is then not read again', () => {
+  const history = new History();
+  const addEvents = history.record({});
+  expect(history.second([{}]).traffic()).toMatchObject({ runs: 2, judged: 1 });
+  addEvents();
+  const merge = { storage: 's1', key: 'stock', incoming: {}, after: { lww: 2 }, relation: 'new' };
+  expect(history.second().traffic().series.at(-2)).toMatchObject({ hits: 2, provisional: true });
+  history.emit('storage.merged', { ...merge, invocation: undefined }, 0);
+  const settled = history.second().traffic().series.at(-3);
+  expect(settled).toEqual({ ...settled, hits: 1, stale: 1, provisional: undefined });
+  history.store.opened.length = 0;
+  expect(history.second().traffic()).toMatchObject({ runs: 2, judged: 2 });
+  expect(history.store.opened).toEqual([]);
+});
+
+test('a cached state is as far behind as there are stored states after it', () => {
+  const { store } = new History().second(times(4, () => ({ puts: true })));
+  const query = { key: 'stock', stored: 'e4', cached: ['e2', 'e5', 'unknown'] };
+  expect(Object.fromEntries(findCachedStates(store, query, EPOCH_MS + 1_000))).toEqual({
+    e2: { preview: '2', behind: 2 },
+    e5: { preview: '5', behind: undefined },
+  });
+});
