@@ -65,6 +65,7 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
   for (const route of [
     sdk.getFunction,
     sdk.getDag,
+    sdk.getDagTraffic,
     sdk.listFunctionVersions,
     sdk.listDagVersions,
     sdk.invokeFunction,

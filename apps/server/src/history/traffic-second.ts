@@ -18,10 +18,13 @@ export const SETTLED_MS = 2 * LOGGED_LATE_MS;
 /** A run whose events have not come by then stays unjudged. */
 const EVENTS_AWAITED_MS = 15_000;
 
+/** A checksum is linear, so similar ids would be picked together. The multiplication scatters them. */
+const hashOf = (id: string): number => Math.imul(crc32(id), 0x9e_37_79_b1);
+
 /** The hash of an id tells nothing about its run, and is the same for every viewer and controller. */
 function sampleOf(runs: readonly LocatedRun[]): readonly LocatedRun[] {
   if (runs.length <= JUDGED_PER_SECOND_MAX) return runs;
-  const hashes = Uint32Array.from(runs, ({ run }) => crc32(run.id));
+  const hashes = Uint32Array.from(runs, ({ run }) => hashOf(run.id));
   const hashMax = hashes.toSorted()[JUDGED_PER_SECOND_MAX - 1] ?? 0;
   return runs.filter((_, at) => (hashes[at] ?? 0) <= hashMax);
 }

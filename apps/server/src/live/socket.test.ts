@@ -86,7 +86,7 @@ test('a refused subscription leaves the previous one in place', async () => {
   viewer.say({ type: 'subscribe', kinds: ['invocation.finished'], since: 0 });
   for (const bad of [
     { type: 'subscribe', kinds: ['cache.exploded'] },
-    { type: 'unsubscribe' },
+    { type: 'resubscribe' },
     { type: 'subscribe', since: -1 },
     'not json',
   ]) {

@@ -1,0 +1,69 @@
+/**
+ * A DAG's traffic agrees with what its callers count, over HTTP and on the live stream.
+ */
+import * as sdk from '@stormglass/client';
+import type { DagTraffic } from '@stormglass/contract';
+import { expect, test } from '../shared-server-fixture.ts';
+import { newSpace } from './space-requests.ts';
+
+const TAKE = `export default async (n, cloud) => {
+  const stock = await cloud.get('stock')
+  if (n % 10 === 9) throw new Error('sold out')
+  await cloud.put('stock', stock - 1)
+}`;
+
+test('the figures are those of the callers, and stay in their space', async ({
+  server,
+  unique,
+}) => {
+  const { url } = server;
+  const space = unique('shop');
+  const [api, other] = [await newSpace(url, space), await newSpace(url, unique('other'))];
+  for (const one of [api, other]) {
+    await one.putFunction('parse', 'export default (n) => n');
+    await one.putFunction('take', TAKE);
+    await one.putDag('shop', {
+      nodes: ['parse', 'take'].map((id) => ({ id, function: id })),
+      edges: [{ from: 'parse', to: 'take', parameter: 'n' }],
+    });
+  }
+  await api.putKey('stock', 100);
+  const call = (n: number) => sdk.invokeDag(api.client, 'shop', { arguments: { parse: { n } } });
+  for (let n = 0; n < 30; n += 3) await Promise.all([call(n), call(n + 1), call(n + 2)]);
+  const stock = Number((await api.key('stock')).value);
+  const expected = {
+    runs: 30,
+    failed: 3,
+    judged: 30,
+    nodes: [
+      { id: 'parse', calls: 30, errors: 0 },
+      { id: 'take', calls: 30, errors: 3 },
+    ],
+    edges: [{ from: 'parse', to: 'take', calls: 30 }],
+    keys: [
+      { reads: 30, updates: 27, lostUpdates: 27 - (100 - stock), store: { preview: `${stock}` } },
+    ],
+  };
+  const traffic = () => sdk.unwrap(sdk.getDagTraffic(api.client, 'shop'));
+  await expect.poll(traffic).toMatchObject(expected);
+  expect((await traffic()).keys[0]?.caches.length).toBeGreaterThan(0);
+  expect(await sdk.unwrap(sdk.getDagTraffic(other.client, 'shop'))).toMatchObject({
+    runs: 0,
+    keys: [],
+  });
+  const query = { dag: 'shop', node: 'take', nodeHad: 'error' };
+  expect((await sdk.unwrap(sdk.listInvocations(api.client, query))).invocations).toHaveLength(3);
+
+  const stream = new sdk.LiveStream({ url, space });
+  let streamed: DagTraffic | undefined;
+  stream.pauseEvents();
+  stream.watchTraffic({ dag: 'shop' }, (update) => {
+    if ('traffic' in update) streamed = update.traffic;
+  });
+  stream.open();
+  try {
+    await expect.poll(() => streamed).toMatchObject(expected);
+  } finally {
+    stream.close();
+  }
+});
