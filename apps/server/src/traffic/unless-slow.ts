@@ -4,7 +4,7 @@ const WAIT_MS_MAX = 400;
 /** Resolves with `undefined` if the work takes too long. The work goes on. */
 export async function unlessSlow<T>(work: Promise<T>): Promise<T | undefined> {
   const { promise, resolve } = Promise.withResolvers<undefined>();
-  const timer = setTimeout(resolve, WAIT_MS_MAX);
+  const timer = setTimeout(() => resolve(undefined), WAIT_MS_MAX);
   try {
     return await Promise.race([work, promise]);
   } finally {

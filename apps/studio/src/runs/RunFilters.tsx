@@ -20,9 +20,6 @@ const rareNames = [
   'consistency',
   'read',
   'wrote',
-  'node',
-  'nodeHad',
-  'nodeMinMs',
   'worker',
   'version',
   'minMs',
@@ -51,12 +48,6 @@ const statusChoices = [
 const pinChoices = [
   { id: 'true', label: 'yes' },
   { id: 'false', label: 'no' },
-];
-const nodeChoices = [
-  { id: 'error', label: 'an error' },
-  { id: 'hit', label: 'a hit' },
-  { id: 'miss', label: 'a miss' },
-  { id: 'stale', label: 'a stale read' },
 ];
 const levelChoices = levels.map(({ level, words }) => ({ id: level, label: words }));
 const nameChoices = (named: readonly { readonly name: string }[] = []) =>
@@ -128,9 +119,6 @@ export function RunFilters({ filters }: { readonly filters: AddressQuery }) {
         <div className={styles['rare']}>
           <FilterField label="Read the key" {...text('read')} />
           <FilterField label="Wrote the key" {...text('wrote')} />
-          <FilterField label="Ran the node" {...text('node')} />
-          <Select label="A node had" {...choice('nodeHad', nodeChoices)} />
-          <FilterField label="A node took at least, ms" {...number('nodeMinMs')} />
           <Select label="Function alone" {...choice('function', nameChoices(functions))} />
           <Select label="Trigger" {...choice('trigger', nameChoices(triggers))} />
           <Select label="Level" {...choice('consistency', levelChoices)} />
