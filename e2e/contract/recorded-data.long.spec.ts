@@ -110,7 +110,7 @@ testRecorded(
     });
     expect((await read(api, `${path}/trace`)).missing).toBeUndefined();
     const { invocations } = await read(api, 'invocations?read=greeting&with=marks');
-    expect(invocations[0].marks).toEqual({ stale: [], siblings: [] });
+    expect(invocations[0].marks).toEqual({ stale: [], siblings: [], 'lost-update': [] });
     expect((await read(api, `${path}/program`)).functions[0].source).toContain('greeting');
     expect((await read(api, 'keys/greeting/history')).versions).toMatchObject([
       { value: 'grüß dich', reads: [{ invocation }] },

@@ -9,7 +9,7 @@ import { findRuns, read, startPaused } from './history-requests.ts';
 
 const PUT = 'export default (key, value, cloud) => cloud.put(key, value)';
 const GET = 'export default (key, user, cloud) => cloud.get(key)';
-const NONE = { stale: [], siblings: [] };
+const NONE = { stale: [], siblings: [], 'lost-update': [] };
 
 /** The marks of the newest runs by id, once the history has their events. */
 async function marksOf(api: ApiDriver) {
