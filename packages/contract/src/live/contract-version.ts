@@ -27,6 +27,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     `cluster.changed` has the change `compacted`.
  * 16: a gossip names its `key`, its `replicas` and the value after it.
  * 17: `watch-traffic` and `traffic`; `unsubscribe`.
+ *     A read may say `allSiblings`, and a merge names its `incomingEtag`.
  */
 export const CONTRACT_VERSION = 17;
 

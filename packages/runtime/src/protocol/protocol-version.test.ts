@@ -22,7 +22,7 @@ const fingerprints: Readonly<Record<number, string>> = {
 };
 
 /** Versions that have since gained optional fields, which a released peer both ignores and may leave out. */
-const extended: Readonly<Record<number, string>> = { 19: 'aaddee84' };
+const extended: Readonly<Record<number, string>> = { 19: '258e4cb5' };
 
 test('the schemas between processes are those of this protocol version', () => {
   const fingerprint = fingerprintOf([wireFrame, threadReport]);
