@@ -37,7 +37,7 @@ export class TrafficSecond {
   readonly traced: number;
   readonly durations = new DurationHistogram();
   readonly p95Ms: number | undefined;
-  /** Of the `judged` runs. */
+  /** The counts of the `judged` runs. */
   tally = new TrafficTally();
   judged = 0;
   truncated = 0;

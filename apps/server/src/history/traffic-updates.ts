@@ -9,11 +9,11 @@ import { JUDGED_PER_SECOND_MAX, type TrafficSecond } from './traffic-second.ts';
 
 /** A later put can bury an update of any age, so a window of this many runs is judged anew each time. */
 const REJUDGED_RUNS_MAX = 2_000;
-/** Of a larger window, only this many seconds are. */
+/** The newest seconds of a larger window that are judged anew. */
 const REJUDGED_SECONDS = 4;
 /** A viewer's first answers go back this far for seconds that nobody has judged. */
 const CATCH_UP_SECONDS_MAX = 300;
-/** Of the seconds whose runs are sampled, at least one in this many is judged. */
+/** At least one in this many sampled seconds is judged. */
 const SKIPPED_SECONDS_MAX = 10;
 
 interface SecondCounts {
