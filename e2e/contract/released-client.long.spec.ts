@@ -104,6 +104,8 @@ for (const { contract, released, exceptions } of [
       Object.entries(versionOfKind).some(
         ([kind, version]) => version > contract && properties?.['kind']?.const === kind,
       ) ||
+      // This frame only answers `watch-traffic`, which neither client sends.
+      properties?.['type']?.const === 'traffic' ||
       (contract === 11 && ['replicas', 'machines'].includes(String(properties?.['type']?.const)));
     expect(released.size).toBeGreaterThan(50);
     expect(
