@@ -1,9 +1,9 @@
 /**
- * Keeps a network namespace alive until the test's process is gone, and runs one relay in it.
+ * Keeps a network namespace alive until the test's process is gone, and runs relays in it.
  */
-import { type Endpoint, relay } from './relay.ts';
+import { relay, type Route } from './relay.ts';
 
-const [from, to] = JSON.parse(process.argv[2] ?? '') as [Endpoint, Endpoint];
+const routes = JSON.parse(process.argv[2] ?? '') as Route[];
 process.on('disconnect', () => process.exit(0));
-await relay(from, to);
+await Promise.all(routes.map((route) => relay(...route)));
 process.send?.('ready');

@@ -1,7 +1,9 @@
 import { connect, createServer, type Server } from 'node:net';
 import { pipeline } from 'node:stream';
 
-export type Endpoint = { readonly path: string } | { readonly host: string; readonly port: number };
+type Endpoint = { readonly path: string } | { readonly host: string; readonly port: number };
+
+export type Route = readonly [from: Endpoint, to: Endpoint];
 
 /** Passes each connection at `from` on to `to`. A socket file as one end leads into another network namespace. */
 export function relay(from: Endpoint, to: Endpoint): Promise<Server> {

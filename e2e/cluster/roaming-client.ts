@@ -21,10 +21,12 @@ export class RoamingClient extends RawHttp {
   /** Each 503 and each broken connection. A refused connection is none: a load balancer would hide it. */
   readonly errors: string[] = [];
   readonly #urls: () => readonly string[];
+  readonly #retryMsMax: number;
   #turn = 0;
 
-  constructor(urls: () => readonly string[]) {
+  constructor(urls: () => readonly string[], retryMsMax = RETRY_MS_MAX) {
     super('');
+    this.#retryMsMax = retryMsMax;
     this.#urls = urls;
   }
 
@@ -35,7 +37,11 @@ export class RoamingClient extends RawHttp {
   ): Promise<RawResponse<Body>> {
     const startedMs = performance.now();
     // Each request steps on by itself, or concurrent ones could keep sending it to one machine.
-    for (let turn = (this.#turn += 1); performance.now() - startedMs < RETRY_MS_MAX; turn += 1) {
+    for (
+      let turn = (this.#turn += 1);
+      performance.now() - startedMs < this.#retryMsMax;
+      turn += 1
+    ) {
       const urls = this.#urls();
       const url = `${urls[turn % urls.length]}${path}`;
       const answer = await super.request<Body>(method, url, options).catch((error: unknown) => {
@@ -52,6 +58,8 @@ export class RoamingClient extends RawHttp {
         this.errors.push(`${method} ${url}: ${JSON.stringify(answer.body)}`);
       await delay(RETRY_DELAY_MS);
     }
-    throw new Error(`No machine answered within ${RETRY_MS_MAX} ms. Last: ${this.errors.at(-1)}`);
+    throw new Error(
+      `No machine answered within ${this.#retryMsMax} ms. Last: ${this.errors.at(-1)}`,
+    );
   }
 }

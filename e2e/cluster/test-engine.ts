@@ -28,15 +28,20 @@ async function follow(standby: LocalPostgres, primary: LocalPostgres | undefined
 
 export class TestEngine {
   primary: LocalPostgres;
-  readonly servers: readonly LocalPostgres[];
+  #servers: readonly LocalPostgres[];
   readonly #folder: string;
+  #replaced = 0;
   #databases = 0;
 
   private constructor(folder: string, primary: LocalPostgres, standbys: readonly LocalPostgres[]) {
     this.#folder = folder;
     this.primary = primary;
     // The primary comes last, so that a client has to look for it.
-    this.servers = [...standbys, primary];
+    this.#servers = [...standbys, primary];
+  }
+
+  get servers(): readonly LocalPostgres[] {
+    return this.#servers;
   }
 
   static async start({ standbys = 0 } = {}): Promise<TestEngine> {
@@ -86,6 +91,20 @@ export class TestEngine {
     await best.server.query('SELECT pg_promote()');
     this.primary = best.server;
     await Promise.all(others.map(({ server }) => follow(server, best.server)));
+  }
+
+  /** Makes a server that has ended a new standby of the primary, on the same port. */
+  async replace(ended: LocalPostgres): Promise<void> {
+    this.#replaced += 1;
+    const standby = await LocalPostgres.start({
+      folder: join(this.#folder, `replacement-${this.#replaced}`),
+      programs,
+      port: ended.port,
+      isDisposable: true,
+      settings: REPLICATED,
+      standbyOf: this.primary,
+    });
+    this.#servers = this.#servers.map((server) => (server === ended ? standby : server));
   }
 
   async dispose(): Promise<void> {

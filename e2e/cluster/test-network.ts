@@ -10,10 +10,11 @@ import type { Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type Endpoint, relay } from './relay.ts';
+import { relay, type Route } from './relay.ts';
 
 const MAIN = fileURLToPath(new URL('namespace-main.ts', import.meta.url));
 const LOOPBACK = '127.0.0.1';
+const ENGINE_PORT = 5432;
 /** No interface has it, so packets that are sent there vanish without an error. */
 const NOBODY = '02:00:00:00:00:ff';
 
@@ -38,17 +39,26 @@ export type Place = number | 'engine';
 const addressOf = (place: Place): string => `10.77.0.${place === 'engine' ? 100 : place + 1}`;
 
 export class TestNetwork {
-  /** `host:port` of the engine for the machines. */
-  static readonly ENGINE = `${addressOf('engine')}:5432`;
+  /** The hosts of the engine for the machines: a `host:port` for each of its servers. */
+  static engineHosts(servers = 1): string {
+    return Array.from(
+      { length: servers },
+      (_, at) => `${addressOf('engine')}:${ENGINE_PORT + at}`,
+    ).join(',');
+  }
+
   readonly #folder = mkdtempSync(join(tmpdir(), 'stormglass-network-'));
   readonly #holders = new Map<Place, ChildProcess>();
   readonly #relays: Server[] = [];
 
   /** Each machine's HTTP port stays reachable on loopback, whatever is cut. */
-  async build(enginePort: number, httpPorts: readonly number[]): Promise<void> {
-    const engine = { path: join(this.#folder, 'engine') };
-    this.#relays.push(await relay(engine, { host: LOOPBACK, port: enginePort }));
-    await this.#open('engine', { host: '0.0.0.0', port: 5432 }, engine);
+  async build(enginePorts: readonly number[], httpPorts: readonly number[]): Promise<void> {
+    const routes = enginePorts.map(async (port, at): Promise<Route> => {
+      const engine = { path: join(this.#folder, `engine-${at}`) };
+      this.#relays.push(await relay(engine, { host: LOOPBACK, port }));
+      return [{ host: '0.0.0.0', port: ENGINE_PORT + at }, engine];
+    });
+    await this.#open('engine', await Promise.all(routes));
     this.#ip(
       'engine',
       'link add eth0 type bridge',
@@ -57,7 +67,7 @@ export class TestNetwork {
     );
     for (const [index, port] of httpPorts.entries()) {
       const http = { path: join(this.#folder, String(index)) };
-      const pid = await this.#open(index, http, { host: LOOPBACK, port });
+      const pid = await this.#open(index, [[http, { host: LOOPBACK, port }]]);
       this.#relays.push(await relay({ host: LOOPBACK, port }, http));
       this.#ip(
         'engine',
@@ -94,8 +104,8 @@ export class TestNetwork {
     rmSync(this.#folder, { recursive: true, force: true });
   }
 
-  async #open(place: Place, from: Endpoint, to: Endpoint): Promise<number | undefined> {
-    const holder = spawn('unshare', ['--net', process.execPath, MAIN, JSON.stringify([from, to])], {
+  async #open(place: Place, routes: readonly Route[]): Promise<number | undefined> {
+    const holder = spawn('unshare', ['--net', process.execPath, MAIN, JSON.stringify(routes)], {
       stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
     });
     this.#holders.set(place, holder);

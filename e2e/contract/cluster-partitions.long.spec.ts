@@ -14,11 +14,13 @@ const test = base.extend<{ stage: { cluster: TestCluster; network: TestNetwork }
   stage: async ({}, use) => {
     test.skip(...withoutNamespaces());
     const engine = await TestEngine.start();
-    const cluster = await TestCluster.create(engine.primary.url('postgres', TestNetwork.ENGINE));
+    const cluster = await TestCluster.create(
+      engine.primary.url('postgres', TestNetwork.engineHosts()),
+    );
     const network = new TestNetwork();
     try {
       await network.build(
-        engine.primary.port,
+        [engine.primary.port],
         cluster.machines.map(({ port }) => port),
       );
       await Promise.all(

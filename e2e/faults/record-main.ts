@@ -28,7 +28,7 @@ const counts = [values.seconds, values.clients, values['fault-every-ms']];
 if (chosen.length < values.level.length || !counts.every(isCount)) {
   process.stderr.write(
     'Usage: npm run faults -- [--seconds 20] [--level L]… [--clients 2] [--fault-every-ms 1000] ' +
-      `[--out file.json]\nLevels: ${consistencyLevels.join(', ')}\n`,
+      `[--out file.json]\n       npm run faults -- cluster --help\nLevels: ${consistencyLevels.join(', ')}\n`,
   );
   process.exit(2);
 }

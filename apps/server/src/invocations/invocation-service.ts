@@ -94,6 +94,13 @@ export type Submission =
 /** Assigned when an invocation arrives. An accepted invocation keeps it over a restart. */
 type Arrival = Pick<InvocationRecord, 'id' | 'startedAtMs' | 'ordinal' | 'program'>;
 
+/** An invocation that is tracked, and has not ended. */
+interface Run {
+  readonly record: InvocationRecord;
+  readonly request: BoundRequest;
+  readonly identity: RequestIdentity | undefined;
+}
+
 type RefusalOf = (target: InvocationRequest['target']) => Failure | undefined;
 
 interface ServiceDependencies {
@@ -387,25 +394,19 @@ export class InvocationService {
     fault?: InvocationAnswer,
   ): Promise<InvocationAnswer> {
     const record = this.#track(request, arrival);
-    const pending = this.#execute(record, request, identity, fault);
+    const pending = this.#execute({ record, request, identity }, fault);
     this.#pending.set(record.id, pending);
     return pending;
   }
 
-  async #execute(
-    record: InvocationRecord,
-    request: BoundRequest,
-    identity: RequestIdentity | undefined,
-    fault: InvocationAnswer | undefined,
-  ): Promise<InvocationAnswer> {
+  async #execute(run: Run, fault: InvocationAnswer | undefined): Promise<InvocationAnswer> {
+    const { record, request } = run;
     const { id } = record;
     const queue = this.#queue;
     let answer: InvocationAnswer;
     let first: InvocationAnswer | undefined;
     try {
-      const reply = await (queue.has(id)
-        ? this.#runAccepted(record, request, identity, fault)
-        : this.#runForCaller(record, request, identity));
+      const reply = await (queue.has(id) ? this.#runAccepted(run, fault) : this.#runForCaller(run));
       queue.dispatch();
       if (reply.invocation !== id) first = this.#forClient(reply.invocation, reply);
       answer = this.#forClient(id, reply);
@@ -436,17 +437,14 @@ export class InvocationService {
   }
 
   /** Releases the lock of the idempotency key. */
-  #runForCaller(
-    record: InvocationRecord,
-    request: BoundRequest,
-    identity: RequestIdentity | undefined,
-  ): Promise<InvocationAnswer> {
+  #runForCaller(run: Run): Promise<InvocationAnswer> {
+    const { record, request, identity } = run;
     const { gateway } = this.#deps.cluster;
     const invoked = gateway.invokeUnlocked(this.#requestOf(record.id, request, identity));
     if (identity === undefined) return invoked;
     return invoked.then(async ({ type: _type, request: _request, isUnrecorded, ...answer }) => {
       if (this.#queue.has(record.id) && isPlatformFault(answer.failure))
-        return this.#runAccepted(record, request, identity, answer);
+        return this.#runAccepted(run, answer);
       const isKeyFree = isUnrecorded === true && request.usesUpKey?.(answer) === false;
       if (isUnrecorded === true && !isKeyFree) await gateway.recordAnswer(identity, answer);
       this.#unlock(identity, isKeyFree ? undefined : answer);
@@ -456,9 +454,7 @@ export class InvocationService {
 
   /** Holds the lock of the idempotency key over all faults, and releases it at the end. */
   async #runAccepted(
-    record: InvocationRecord,
-    request: BoundRequest,
-    identity: RequestIdentity | undefined,
+    { record, request, identity }: Run,
     fault: InvocationAnswer | undefined,
   ): Promise<InvocationAnswer> {
     const { id } = record;

@@ -27,7 +27,12 @@ async function startAt(minutes: number, { root = '/api/v1', ...options }: Start 
   const cluster = await startTestCluster(options);
   let now = minutes;
   let save: Store['save'] = cluster.ownStore.save;
-  const ownStore: Store = { ...cluster.ownStore, save: (...change) => save(...change) };
+  let load: Store['load'] = cluster.ownStore.load;
+  const ownStore: Store = {
+    ...cluster.ownStore,
+    save: (...change) => save(...change),
+    load: (key) => load(key),
+  };
   const timers = new Map<() => void, number>();
   const after = (delayMs: number, wake: () => void) => {
     timers.set(wake, delayMs);
@@ -52,7 +57,7 @@ async function startAt(minutes: number, { root = '/api/v1', ...options }: Start 
   /** Sets the clock and wakes the schedules. With stores in memory, a look ends within some turns. */
   const look = async (to = now): Promise<void> => {
     wake(to);
-    for (let turn = 0; turn < 20 && timers.size === 0; turn += 1)
+    for (let turn = 0; turn < 20; turn += 1)
       await new Promise((resolve) => void setImmediate(resolve));
   };
   const settle = () =>
@@ -69,6 +74,7 @@ async function startAt(minutes: number, { root = '/api/v1', ...options }: Start 
   return {
     ...{ cluster, send, runs, wake, look, settle, put, timers },
     saveWith: (replacement: Store['save']) => void (save = replacement),
+    loadWith: (replacement: Store['load']) => void (load = replacement),
     /** Visits each time, and lets its run end. Returns the due times of all runs so far. */
     visit: async (...times: readonly number[]): Promise<number[]> => {
       for (const time of times) await look(time).then(settle);
@@ -79,7 +85,7 @@ async function startAt(minutes: number, { root = '/api/v1', ...options }: Start 
   };
 }
 
-test('each due time runs once, from the creation on, and of several missed ones the newest', async () => {
+test('each due time runs once, from the creation on, and after a long downtime only the newest', async () => {
   const server = await startAt(0.5);
   expect(await server.put({ cron: '* * * * *' })).toMatchObject({ nextRunAt: iso(1) });
   expect(await server.visit(0.5, 0.999)).toEqual([]);
@@ -135,22 +141,82 @@ test('an `at` runs once: a past one now, a far one then, and neither again witho
   expect(await again.count()).toBe(2);
 });
 
-test('a due time is skipped for good while the last run goes on, but a missed one waits for a resumed run', async () => {
+test('the times of a short downtime all run, in their order and after a resumed run', async () => {
   const server = await startAt(0.5, { workers: 0 });
   await server.put(MINUTELY);
-  for (const time of [1, 2]) await server.look(time);
-  const again = await startAt(2.5, { restarts: server.cluster });
-  await again.settle();
-  expect(await again.visit(2.5)).toEqual([1]);
-
-  const stuck = await startAt(3, { restarts: again.cluster, workers: 0 });
-  await stuck.look();
-  const late = await startAt(7.5, { restarts: stuck.cluster, workers: 0 });
+  await server.look(1);
+  const late = await startAt(4.5, { restarts: server.cluster, workers: 0 });
   await late.look();
-  expect(await late.runs()).toHaveLength(2);
+  expect(await late.runs()).toHaveLength(1);
   await late.cluster.supervisor.addWorker();
   await late.settle();
-  expect(await late.visit(7.6)).toEqual([1, 3, 7]);
+  expect(await late.visit(4.6, 4.6)).toEqual([1, 2, 3]);
+  expect(await late.visit(4.6, 4.6, 5)).toEqual([1, 2, 3, 4, 5]);
+  expect(await late.count()).toBe(5);
+});
+
+/** A schedule of every second, whose runs last until the test ends them. Times are seconds. */
+async function startHeldRuns() {
+  const server = await startAt(0.5 / 60);
+  const { gateway } = server.cluster;
+  const invoke = gateway.invokeUnlocked.bind(gateway);
+  const held: (() => void)[] = [];
+  vi.spyOn(gateway, 'invokeUnlocked').mockImplementation(async (request) => {
+    await new Promise<void>((resolve) => void held.push(resolve));
+    return invoke(request);
+  });
+  await server.put({ everyMs: 1_000 });
+  const lookAt = (seconds: number) => server.look(seconds / 60);
+  return {
+    ...server,
+    lookAt,
+    /** Lets the time pass in steps that are too short for a stall. */
+    pass: async (from: number, to: number) => {
+      for (let seconds = from; seconds <= to; seconds += 0.25) await lookAt(seconds);
+    },
+    end: async () => {
+      expect(held).toHaveLength(1);
+      held.pop()?.();
+      await server.settle();
+    },
+    ended: async () => (await server.visit()).map((minutes) => Math.round(minutes * 60)),
+  };
+}
+
+test('the times during a slow function are skipped', async () => {
+  const server = await startHeldRuns();
+  await server.pass(1, 3.5);
+  await server.end();
+  await server.pass(3.5, 4);
+  await server.end();
+  expect(await server.ended()).toEqual([1, 4]);
+});
+
+test.each(['paused', 'without its store'])(
+  'the times during a run that lasts because the server is %s all run',
+  async (fault) => {
+    const server = await startHeldRuns();
+    await server.lookAt(1);
+    if (fault === 'paused') await server.lookAt(3.5);
+    else {
+      server.loadWith(() => Promise.reject(new StoreRefusal({ type: 'unavailable', detail: '' })));
+      await server.pass(1, 3.5);
+      server.loadWith(server.cluster.ownStore.load);
+    }
+    for (let run = 0; run < 3; run += 1) await server.end().then(() => server.lookAt(3.5));
+    expect(await server.ended()).toEqual([1, 2, 3]);
+  },
+);
+
+test('missed times are given up after two slow runs in a row', async () => {
+  const server = await startHeldRuns();
+  await server.pass(9, 10.25);
+  await server.end();
+  await server.pass(10.25, 11.5);
+  await server.end();
+  await server.pass(11.5, 12);
+  await server.end();
+  expect(await server.ended()).toEqual([1, 2, 12]);
 });
 
 test.each([true, false])(

@@ -15,12 +15,15 @@ import type { Cluster } from '../cluster/cluster.ts';
 import { boundsOf } from '../cluster/space-bounds.ts';
 import type { InvocationService } from '../invocations/invocation-service.ts';
 import { type DueTimes, dueTimesOf, prepareDueTimes } from './due-times.ts';
+import { probeCluster, StallMeter } from './stall-meter.ts';
 import type { Trigger } from './trigger-record.ts';
 import type { ScheduleHooks, Triggers } from './triggers.ts';
 
 const PREFIX = 'schedule/';
 /** Timers do not notice a clock that is set or a computer that slept, so the clock is read this often. */
 const LOOK_MS_MAX = 1_000;
+/** Missed times all run, one after another, while the oldest is at most this late. Otherwise the newest does. */
+const CATCH_UP_MS_MAX = 5 * 60_000;
 /** As in Vixie cron, a clock that goes back further was wrong before, and its new time counts at once. */
 const SET_BACK_MS_MAX = 3 * 3_600_000;
 
@@ -46,8 +49,6 @@ interface Plan {
   readonly times: DueTimes;
   /** The first due time that has neither run nor been skipped; `Infinity` if there is none. */
   nextMs: number;
-  /** A time came while the platform held up the last run, so the newest one runs after that. */
-  isOwed?: boolean;
 }
 
 interface SchedulesDependencies {
@@ -67,26 +68,33 @@ export class Schedules implements ScheduleHooks {
   /** By the trigger's id. A mark is here once it is durable. */
   readonly #marks = new Map<string, Mark>();
   readonly #plans = new WeakMap<Trigger, Plan | undefined>();
-  #startedAtMs = Infinity;
+  /** By the trigger's id, if its last run was longer than its interval. */
+  readonly #slowRuns = new Map<string, { readonly skipsUntilMs: number }>();
+  /** The ends of runs that a due time waits for. */
+  readonly #awaited = new WeakSet<Promise<unknown>>();
+  /** Those of them that were seen to wait in the queue, or for another try. */
+  readonly #heldUp = new WeakSet<Promise<unknown>>();
+  readonly #stalls: StallMeter;
   #cancelTimer: (() => void) | undefined;
   #looking: Promise<void> | undefined;
   #hasChanged = false;
+  #isLookWanted = false;
   #isClosed = false;
 
   constructor(deps: SchedulesDependencies) {
     this.#deps = deps;
+    this.#stalls = new StallMeter({ ...deps, probe: () => probeCluster(deps.cluster) });
     deps.triggers.useSchedules(this);
   }
 
   /** Call this when the triggers are loaded, and the accepted invocations resumed. */
   async start(): Promise<void> {
-    const { cluster, triggers, nowMs } = this.#deps;
+    const { cluster, triggers } = this.#deps;
     // The data folder reports the records that it cannot read.
     const range = { prefix: PREFIX, limit: Number.MAX_SAFE_INTEGER, onDamaged: () => undefined };
     for (const { key, bytes } of await cluster.ownStore.scan(range))
       this.#marks.set(key.slice(PREFIX.length), codec.decode(bytes));
     for (const { schedule } of triggers.all()) if (schedule) await prepareDueTimes(schedule);
-    this.#startedAtMs = nowMs();
     triggers.onChange(() => this.#onChange());
     this.#onChange();
   }
@@ -94,6 +102,7 @@ export class Schedules implements ScheduleHooks {
   /** Resolves when no further run can start. */
   async close(): Promise<void> {
     this.#isClosed = true;
+    this.#stalls.close();
     this.#cancelTimer?.();
     await this.#looking;
   }
@@ -143,6 +152,11 @@ export class Schedules implements ScheduleHooks {
 
   #onChange(): void {
     this.#hasChanged = true;
+    this.#lookSoon();
+  }
+
+  #lookSoon(): void {
+    this.#isLookWanted = true;
     if (this.#looking === undefined) this.#lookIn(0);
   }
 
@@ -155,12 +169,13 @@ export class Schedules implements ScheduleHooks {
   }
 
   async #lookAndWait(): Promise<void> {
+    this.#isLookWanted = false;
     const wakeMs = await this.#look().catch((error: unknown) => {
       this.#deps.onBug(error);
       return Number.MAX_SAFE_INTEGER;
     });
     this.#looking = undefined;
-    if (this.#hasChanged) this.#lookIn(0);
+    if (this.#isLookWanted) this.#lookIn(0);
     else if (wakeMs !== undefined)
       this.#lookIn(Math.max(0, Math.min(LOOK_MS_MAX, Math.ceil(wakeMs - this.#deps.nowMs()))));
   }
@@ -199,15 +214,38 @@ export class Schedules implements ScheduleHooks {
     if (isRepeating && this.#doneUntilMs(trigger) > nowMs + SET_BACK_MS_MAX)
       return this.#pass(plan, nowMs);
     if (plan.nextMs > nowMs) return undefined;
-    const dueMs = Math.max(plan.nextMs, times.upTo(nowMs) ?? -Infinity);
-    const last = this.#marks.get(trigger.id)?.invocation;
     const { invocations } = this.#deps;
-    if (last === undefined || invocations.whenSettled(last) === undefined)
-      return this.#run(plan, dueMs);
-    plan.isOwed ||= invocations.isHeldUp(last);
-    if (plan.isOwed) return undefined;
-    // The last run may go on only because it was resumed, so a time that was missed waits for its end.
-    return isRepeating && dueMs > this.#startedAtMs ? this.#pass(plan, dueMs) : undefined;
+    const last = this.#marks.get(trigger.id)?.invocation;
+    const settled = last === undefined ? undefined : invocations.whenSettled(last);
+    if (last !== undefined && settled !== undefined) {
+      // The time must not wait for the next look after that, or a schedule could never catch up.
+      if (!this.#awaited.has(settled)) void settled.then(() => this.#lookSoon());
+      this.#awaited.add(settled);
+      if (invocations.isHeldUp(last)) this.#heldUp.add(settled);
+      return undefined;
+    }
+    const skipsUntilMs = this.#slowRuns.get(trigger.id)?.skipsUntilMs ?? -Infinity;
+    if (isRepeating && skipsUntilMs >= plan.nextMs)
+      return this.#pass(plan, times.upTo(Math.min(skipsUntilMs, nowMs)) ?? plan.nextMs);
+    if (nowMs - plan.nextMs <= CATCH_UP_MS_MAX) return this.#run(plan, plan.nextMs);
+    return this.#run(plan, Math.max(plan.nextMs, times.upTo(nowMs) ?? -Infinity));
+  }
+
+  /** Notes whether the run outlasts its schedule's interval without a fault of the platform. */
+  async #time({ trigger, times }: Plan, dueMs: number, id: InvocationId): Promise<void> {
+    const { invocations, nowMs } = this.#deps;
+    const [startedMs, followingMs] = [nowMs(), times.after(dueMs)];
+    const settled = invocations.whenSettled(id);
+    const followsSlowRun = this.#slowRuns.delete(trigger.id);
+    if (settled === undefined || followingMs === undefined) return;
+    const endMeasurement = this.#stalls.measure();
+    const { attempts } = await settled;
+    // A stall counts twice, for the take-over or the new connections that follow it.
+    const ownMs = nowMs() - startedMs - 2 * endMeasurement();
+    if (attempts > 1 || this.#heldUp.has(settled) || ownMs < followingMs - dueMs) return;
+    // One slow run among the missed ones may be a cold start. Two show that they cannot be caught up.
+    const skips = followingMs > startedMs || followsSlowRun;
+    this.#slowRuns.set(trigger.id, { skipsUntilMs: skips ? nowMs() : -Infinity });
   }
 
   async #run(plan: Plan, dueMs: number): Promise<void> {
@@ -235,8 +273,9 @@ export class Schedules implements ScheduleHooks {
     if (!submitted.ok) return;
     const { value } = submitted;
     const invocation = value.status === 'accepted' ? value.invocation : value.answer.invocation;
-    if (invocation === id) this.#advance(plan, mark);
-    else await this.#pass(plan, dueMs, invocation);
+    if (invocation !== id) return this.#pass(plan, dueMs, invocation);
+    this.#advance(plan, mark);
+    this.#time(plan, dueMs, id).catch(this.#deps.onBug);
   }
 
   /** Marks the times up to `dueMs` as done, without starting a run. */
@@ -252,7 +291,7 @@ export class Schedules implements ScheduleHooks {
     const { trigger, times } = plan;
     this.#marks.set(trigger.id, mark);
     plan.nextMs = this.#nextOf(trigger, times);
-    plan.isOwed = false;
+    if (plan.nextMs <= this.#deps.nowMs()) this.#lookSoon();
     // A PUT may have replaced the trigger while the mark was saved.
     const current = this.#deps.triggers.get(trigger.name);
     if (current !== undefined && current !== trigger) this.#plans.delete(current);
@@ -272,6 +311,9 @@ export class Schedules implements ScheduleHooks {
     const ids = new Set(triggers.all().map(({ id }) => id));
     const deleted = [...this.#marks.keys()].filter((id) => !ids.has(id));
     if (deleted.length > 0) await cluster.ownStore.remove(deleted.map((id) => PREFIX + id));
-    for (const id of deleted) this.#marks.delete(id);
+    for (const id of deleted) {
+      this.#marks.delete(id);
+      this.#slowRuns.delete(id);
+    }
   }
 }

@@ -1,0 +1,84 @@
+/**
+ * Measures for how long the platform stands still, so that a run which a fault has held up is not taken for a
+ * slow function. Leases and conditions notice a fault only after seconds, and a schedule may be due every second.
+ */
+import { type Cancel, failureOfRefusal, type Timers } from '@stormglass/runtime';
+import type { Cluster } from '../cluster/cluster.ts';
+import { ignoreUnreachable } from '../cluster/machines.ts';
+import { TOPICS } from '../invocations/peer-topics.ts';
+
+/** The pause between probes. A run that is shorter causes none. */
+const PROBE_MS = 250;
+
+/** Whether the store and every machine answer. Hangs for as long as one of them does. */
+export async function probeCluster({ ownStore, machines }: Cluster): Promise<boolean> {
+  const serving = machines?.view().machines.filter(({ state }) => state === 'ready') ?? [];
+  const asked = serving.map(({ id }) =>
+    machines?.peers.call(id, TOPICS.assigned, null).catch(ignoreUnreachable),
+  );
+  const loaded = ownStore.load('probe').then(() => undefined, failureOfRefusal);
+  const [refusal, answers] = await Promise.all([loaded, Promise.all(asked)]);
+  return refusal === undefined && !answers.includes(undefined);
+}
+
+interface StallMeterDependencies {
+  readonly probe: () => Promise<boolean>;
+  readonly nowMs: () => number;
+  readonly timers: Pick<Timers, 'after'>;
+}
+
+export class StallMeter {
+  readonly #deps: StallMeterDependencies;
+  #measurements = 0;
+  /** The sum of the stalls that have ended. */
+  #stalledMs = 0;
+  /** When the last probe succeeded, or the first measurement began. */
+  #wellAtMs = 0;
+  #cancelTimer: Cancel | undefined;
+  #isProbing = false;
+  #isClosed = false;
+
+  constructor(deps: StallMeterDependencies) {
+    this.#deps = deps;
+  }
+
+  /** Begins a measurement. The returned function ends it, and gives the milliseconds of stalls in it. */
+  measure(): () => number {
+    this.#measurements += 1;
+    if (this.#measurements === 1) {
+      this.#wellAtMs = this.#deps.nowMs();
+      this.#probeLater();
+    }
+    const beforeMs = this.#totalMs();
+    return () => {
+      this.#measurements -= 1;
+      if (this.#measurements === 0) this.#cancelTimer?.();
+      return this.#totalMs() - beforeMs;
+    };
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#cancelTimer?.();
+  }
+
+  /** A timer that is late counts like a probe that is, since this process may be the one that was paused. */
+  #totalMs(): number {
+    return this.#stalledMs + Math.max(0, this.#deps.nowMs() - this.#wellAtMs - PROBE_MS);
+  }
+
+  #probeLater(): void {
+    if (this.#isProbing || this.#isClosed || this.#measurements === 0) return;
+    this.#cancelTimer = this.#deps.timers.after(PROBE_MS, () => void this.#probe());
+  }
+
+  async #probe(): Promise<void> {
+    this.#isProbing = true;
+    if (await this.#deps.probe()) {
+      this.#stalledMs = this.#totalMs();
+      this.#wellAtMs = this.#deps.nowMs();
+    }
+    this.#isProbing = false;
+    this.#probeLater();
+  }
+}
