@@ -113,6 +113,24 @@ tests:
     promql_expr_test:
       - { expr: 'count_over_time(ALERTS[40m])', eval_time: 39m, exp_samples: [] }
 
+  # On b the queues stay. On c a burst passes, and on d a backlog is worked off.
+  - interval: 1m
+    input_series:
+      - { series: 'up{job="stormglass", instance="a"}', values: '1x40' }
+      - { series: 'stormglass_invocations_waiting{instance="b"}', values: '0x20 30x20' }
+      - { series: 'stormglass_invocations_queued{instance="b"}', values: '0x20 35x20' }
+      - { series: 'stormglass_invocations_waiting{instance="c"}', values: '0x20 30x5 0x15' }
+      - { series: 'stormglass_invocations_queued{instance="c"}', values: '0x20 900x5 0x15' }
+      - { series: 'stormglass_invocations_waiting{instance="d"}', values: '0x40' }
+      - { series: 'stormglass_invocations_queued{instance="d"}', values: '0x20 5000-200x20' }
+    promql_expr_test:
+      - { expr: 'count_over_time(ALERTS[20m])', eval_time: 19m, exp_samples: [] }
+      - expr: count by (alertname, instance) (count_over_time(ALERTS{alertstate="firing"}[40m]) > 0)
+        eval_time: 39m
+        exp_samples:
+          - { labels: '{alertname="StormglassCallsWait", instance="b"}', value: 1 }
+          - { labels: '{alertname="StormglassAcceptedBacklog", instance="b"}', value: 1 }
+
   # The last pod goes.
   - interval: 1m
     input_series:

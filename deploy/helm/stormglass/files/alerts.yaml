@@ -69,6 +69,24 @@ groups:
         annotations:
           summary: '{{ $value | humanizePercentage }} of the calls are refused, or fail for lack of capacity or storage.'
 
+      - alert: StormglassCallsWait
+        expr: stormglass_invocations_waiting > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: 'Calls have waited for a worker of {{ $labels.instance }} for ten minutes. Add workers or machines.'
+
+      # Accepted runs wait instead of failing, so no other rule sees them. A backlog that shrinks is no fault.
+      - alert: StormglassAcceptedBacklog
+        expr: |
+          (stormglass_invocations_queued - stormglass_invocations_waiting) > 0
+          unless (stormglass_invocations_queued - stormglass_invocations_waiting)
+          < 0.9 * (stormglass_invocations_queued offset 5m - stormglass_invocations_waiting offset 5m)
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: '{{ $value }} accepted runs wait on {{ $labels.instance }}, and their number does not fall. The status of a run names its last fault.'
+
       - alert: StormglassObjectiveMissed
         expr: min without (instance, pod) (stormglass_objective_met) == 0
         for: 10m
