@@ -1,6 +1,6 @@
 /**
  * `npm run faults` puts a single server under faults, and `npm run faults -- cluster` three machines.
  */
-await (process.argv[2] === 'cluster' ? import('./cluster-main.ts') : import('./record-main.ts'));
+import { argv } from 'node:process';
 
-export {};
+await (argv[2] === 'cluster' ? import('./cluster-main.ts') : import('./record-main.ts'));
