@@ -129,3 +129,29 @@ test('[TURN2] an action that throws stops neither its lane nor the queue', async
   expect(await iterate()).toBe('|aab');
   expect(errors).toHaveLength(1);
 });
+
+test('[TURN1] queued jobs get as much time as the rest of the loop, unless that was one pause', async () => {
+  const { turns, work, job, iterate } = stage();
+  turns.add(job('a', 22));
+  for (const ms of [6, 6, 6, 0, 50]) {
+    work('R', ms);
+    await iterate(1);
+  }
+  expect(await iterate()).toBe('R|aaaR|aaaaaaR|aaaaaaR|aaaR|aaa|a');
+});
+
+test('[TURN1] the time of a slice does not lengthen the next ones', async () => {
+  const { turns, work, iterate } = stage();
+  function* asking() {
+    for (let step = 0; step < 12; step += 1) {
+      turns.add([].values());
+      yield work('a');
+    }
+  }
+  turns.add(asking());
+  for (let turn = 0; turn < 4; turn += 1) {
+    work('R', 2);
+    await iterate(1);
+  }
+  expect(await iterate(0)).toBe('R|aaaR|aaaR|aaaR|aaa');
+});
