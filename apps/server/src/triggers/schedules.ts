@@ -22,7 +22,7 @@ import type { ScheduleHooks, Triggers } from './triggers.ts';
 const PREFIX = 'schedule/';
 /** Timers do not notice a clock that is set or a computer that slept, so the clock is read this often. */
 const LOOK_MS_MAX = 1_000;
-/** Missed times all run, one after another, while the oldest is at most this late. Otherwise the newest does. */
+/** Missed times all run in turn while the oldest is at most this late. Otherwise only the newest does. */
 const CATCH_UP_MS_MAX = 5 * 60_000;
 /** As in Vixie cron, a clock that goes back further was wrong before, and its new time counts at once. */
 const SET_BACK_MS_MAX = 3 * 3_600_000;

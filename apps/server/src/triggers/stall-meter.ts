@@ -1,6 +1,6 @@
 /**
- * Measures for how long the platform stands still, so that a run which a fault has held up is not taken for a
- * slow function. Leases and conditions notice a fault only after seconds, and a schedule may be due every second.
+ * Measures for how long the platform stands still, so that a run which a fault has held up is not taken for
+ * a slow function. Leases notice a fault only after seconds, and a schedule may be due every second.
  */
 import { type Cancel, failureOfRefusal, type Timers } from '@stormglass/runtime';
 import type { Cluster } from '../cluster/cluster.ts';
