@@ -130,4 +130,42 @@ test('races are found against the DAG itself, and against the writers of its key
       page.getByRole('article', { name: 'Non-repeatable read in one node against setFare' }),
     ).toContainText('fare:bus = 3');
   });
+
+  await test.step('a room that a list finds empty is booked twice, whether or not it is taken by now', async () => {
+    await api.putFunction(
+      'bookRoom',
+      `export default async (who, cloud) => {
+      if ((await cloud.list('booking:a:')).length === 0) await cloud.put('booking:a:' + who, true);
+    }`,
+    );
+    await api.putDag('room', { nodes: [{ id: 'book', function: 'bookRoom' }], edges: [] });
+    for (const who of ['ann', 'ben']) await api.invokeDag('room', { book: { who } });
+    const skews = page.getByRole('article', { name: 'Write skew against' });
+    for (const isEmptied of [false, true]) {
+      if (isEmptied) await api.deleteKey('booking:a:ann');
+      await switchTo(page, '/');
+      await switchTo(page, '/lab?dag=room&find=races');
+      const skew = skews.filter({ hasText: 'booking:a:ann = true' });
+      await expect(skew).toContainText('Two runs of room both list no key under booking:a:.');
+      await expect(skew).toContainText('booking:a:ben = true');
+      await expect(skew).toContainText('No level prevents it.');
+      await page.screenshot({ path: `/tmp/lesson/room-${isEmptied}.png` }); // SHOT
+    }
+  });
+
+  await test.step('what the rules cannot see stands beside the verdict, in place of a tick', async () => {
+    await api.putFunction(
+      'countVisit',
+      `export default async (cloud) => {
+      await cloud.merge('visits', cloud.lattice.counter(1));
+      await cloud.send(cloud.id, 'counted');
+    }`,
+    );
+    await api.putDag('visit', { nodes: [{ id: 'count', function: 'countVisit' }], edges: [] });
+    await switchTo(page, '/lab?dag=visit&find=races');
+    await expect(page.getByRole('main')).toContainText('No race found, but not all was judged.');
+    await expect(page.getByRole('main')).toContainText('Not judged: the messages of cloud.send');
+    await expect(page.getByTestId('tick')).toHaveCount(0);
+    await page.screenshot({ path: `/tmp/lesson/blind.png` }); // SHOT
+  });
 });

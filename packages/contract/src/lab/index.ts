@@ -20,9 +20,12 @@ export {
 export { isMessageMove, type MessageMove, type Move, type NodeMove, verbOf } from './move.ts';
 export { formatMove, parseMove, scheduleLines } from './notation.ts';
 export {
+  accessesAndLists,
+  type BlindSpot,
   type LabAccess,
   type LabChoice,
   type LabKey,
+  type LabList,
   type LabRunState,
   type LabStep,
   type Observation,
@@ -48,6 +51,7 @@ export {
 } from './search-result.ts';
 export { scopeLines, scopeOf, setupSentences } from './search-scope.ts';
 export {
+  blindSpotsText,
   grainText,
   levelText,
   oddsText,

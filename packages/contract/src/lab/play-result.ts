@@ -50,8 +50,25 @@ export const labAccess = z.object({
   version: versionVector,
   /** The `cache.read` or `cache.write` record, if events are recorded. */
   seq: z.number().optional(),
+  /** For a write: the step of the `cloud.flush` that committed it before its run ended. */
+  flushedStep: z.number().optional(),
 });
 export type LabAccess = z.infer<typeof labAccess>;
+
+/** A `cloud.list`, as a read whose `key` is the prefix and whose `value` has the names that it found. */
+const labList = labAccess.extend({
+  operation: z.literal('list'),
+  value: z.array(z.string()),
+  after: z.string().optional(),
+  limit: z.number(),
+  /** The number of accesses that came before it. */
+  position: z.number(),
+});
+export type LabList = z.infer<typeof labList>;
+
+/** A way in which runs can affect each other, and in which the offered rules find no anomaly. */
+export const blindSpot = z.enum(['mail', 'fetch', 'expiry', 'discarded-flush']);
+export type BlindSpot = z.infer<typeof blindSpot>;
 
 /** One line of the schedule as it was played. `line` is as written; `move` is the move that was made. */
 export const labStep = labChoice.extend({
@@ -95,12 +112,25 @@ const observation = z.object({
   runs: z.array(labRunState),
   /** In order, over all runs and attempts. */
   accesses: z.array(labAccess),
+  /** Both are absent while there are none. */
+  lists: z.array(labList).optional(),
+  blindSpots: z.array(blindSpot).optional(),
   /** The keys that have a value in storage. A key with replicas has their join, as a read would. */
   keys: z.array(labKey),
   /** Whether every run has ended and every outside write is made. Updates may still be under way. */
   isOver: z.boolean(),
 });
 export type Observation = z.infer<typeof observation>;
+
+/** The accesses and the lists in their common order. */
+export const accessesAndLists = ({
+  accesses,
+  lists = [],
+}: Pick<Observation, 'accesses' | 'lists'>): (LabAccess | LabList)[] =>
+  lists.reduceRight<(LabAccess | LabList)[]>(
+    (all, list) => all.toSpliced(list.position, 0, list),
+    accesses,
+  );
 
 export const playResult = observation.extend({
   /** One for each line of the schedule, followed by the further steps. */

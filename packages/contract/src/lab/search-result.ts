@@ -4,7 +4,7 @@
 import * as z from 'zod';
 import { consistencyLevels } from '@stormglass/core';
 import { type Experiment, grain, labSetup } from './experiment.ts';
-import { labAccess, labStep } from './play-result.ts';
+import { blindSpot, labAccess, labStep } from './play-result.ts';
 
 export interface SearchOptions {
   /** Where there are too many ways to try all, draws fewer and does not refine the stair. */
@@ -24,7 +24,10 @@ const witness = z.object({
   value: z.unknown().optional(),
   /** The anomaly that the value is part of, by its name in a rule, and the read or write that had it. */
   anomaly: z.string().optional(),
-  access: labAccess.pick({ run: true, node: true, step: true, operation: true }).optional(),
+  access: labAccess
+    .pick({ run: true, node: true, step: true })
+    .extend({ operation: z.enum([...labAccess.shape.operation.options, 'list']) })
+    .optional(),
 });
 export type Witness = z.infer<typeof witness>;
 
@@ -38,6 +41,8 @@ export const verdict = z.object({
   missing: z.array(z.string()),
   /** The keys that the rule looked for in the store and did not find. */
   missingKeys: z.array(z.string()).optional(),
+  /** The blind spots of the way, if the rule relied on the absence of an anomaly. */
+  blindSpots: z.array(blindSpot).optional(),
   /** Why the rule failed. */
   error: z.string().optional(),
 });
@@ -109,6 +114,8 @@ export const searchResult = z.object({
   missing: z.array(z.string()),
   /** The keys that the rule looked for in the store and that no way ever had. */
   missingKeys: z.array(z.string()),
+  /** The blind spots of all verdicts. */
+  blindSpots: z.array(blindSpot).optional(),
   /** The keys that the store had in some way, sorted. At most 1,000 are listed. */
   keys: z.array(z.string()),
   /** Whether two steps could ever come in either order. If not, finding nothing proves nothing. */
@@ -120,7 +127,7 @@ export const searchResult = z.object({
 export type SearchResult = z.infer<typeof searchResult>;
 
 /**
- * Only `holds` deserves a tick. `not-found`: a sample had no find. `unjudged`: some ways did not get far
+ * Only `holds` can deserve a tick. `not-found`: a sample had no find. `unjudged`: some ways did not get far
  * enough. `nothing-concurrent`: nothing ran side by side.
  */
 export type Conclusion =

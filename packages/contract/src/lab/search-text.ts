@@ -2,6 +2,7 @@
  * The sentences about a search, shared by the Lab and `npm run simulate`.
  */
 import type { Grain } from './experiment.ts';
+import type { BlindSpot } from './play-result.ts';
 import {
   conclusionOf,
   type FoundWay,
@@ -88,6 +89,7 @@ export function levelText(result: SearchResult): string {
   // A misspelt key makes a rule hold without testing anything.
   const [missingKey] = result.missingKeys;
   if (missingKey !== undefined) return `holds, but no key ${missingKey} exists`;
+  if (result.blindSpots !== undefined) return 'holds, but not all was judged';
   if (retried === 0) return 'holds';
   return `holds; a run restarts in ${retried} ${retried === 1 ? 'way' : 'ways'}`;
 }
@@ -103,6 +105,16 @@ function missingKeysText({ missingKeys, keys }: SearchResult): string {
   return `No way ever had a key ${missingKeys.join(' or ')}. ${known}`;
 }
 
+const blindSpotTexts: Readonly<Record<BlindSpot, string>> = {
+  mail: 'the messages of cloud.send and cloud.recv',
+  fetch: 'what fetch reads or changes at another service',
+  expiry: 'a value that expires between two steps',
+  'discarded-flush': 'what an attempt flushed before it was discarded',
+};
+
+export const blindSpotsText = (spots: readonly BlindSpot[]): string =>
+  `Not judged: ${spots.map((spot) => blindSpotTexts[spot]).join('; ')}.`;
+
 /** The reasons to trust a result less than its headline suggests. */
 export function searchCaveats(result: SearchResult): string[] {
   const { status, tried, unjudged, unfinished, unfinishedReason, missing } = result;
@@ -110,6 +122,7 @@ export function searchCaveats(result: SearchResult): string[] {
   return [
     conclusionOf(result) === 'nothing-concurrent' &&
       'A race needs a second run, a parallel branch or a write from outside.',
+    result.blindSpots !== undefined && result.broken === 0 && blindSpotsText(result.blindSpots),
     result.missingKeys.length > 0 && missingKeysText(result),
     missing.length > 0 && `No way had ${missing.join(' or ')}. Check the spelling.`,
     unfinished > 0 &&

@@ -81,6 +81,7 @@ export class Director implements LabSession {
     return {
       runs: runs.map((run) => run.state()),
       accesses: [...recorder.accesses],
+      ...recorder.besidesAccesses,
       keys: recorder.keysOf(cluster.stored()),
       isOver: writes.size === 0 && runs.every(({ hasEnded }) => hasEnded),
     };

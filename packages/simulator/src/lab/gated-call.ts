@@ -39,6 +39,9 @@ interface Pending {
   readonly dueUs: number;
 }
 
+/** Sees each reply of the executor before the function does. */
+type OnReply = (call: GatedCall, request: CloudRequest, reply: CloudReply) => void;
+
 const ACCESS_US = 50;
 
 export class GatedCall {
@@ -55,6 +58,7 @@ export class GatedCall {
   sleeps = 0;
   isOver = false;
   readonly #time: LabTime;
+  readonly #onReply: OnReply;
   #pending: Pending[] = [];
   readonly #fetches = new Map<number, Pending>();
   #listener: CallListener | undefined;
@@ -62,12 +66,13 @@ export class GatedCall {
   #timeoutMs = Infinity;
   #stopCode: () => void = () => undefined;
 
-  constructor(run: Run, node: NodeId, worker: WorkerId, time: LabTime) {
+  constructor(run: Run, node: NodeId, worker: WorkerId, time: LabTime, onReply: OnReply) {
     this.run = run;
     this.attempt = run.attempt;
     this.node = node;
     this.worker = worker;
     this.#time = time;
+    this.#onReply = onReply;
   }
 
   /** The oldest request, or else the sleep that ends first. */
@@ -130,6 +135,7 @@ export class GatedCall {
         const answer = (answered: CloudReply): void => {
           this.unanswered.delete(request);
           if (this.isOver) return;
+          this.#onReply(this, request, answered);
           this.#time.noteCode();
           reply(answered);
         };

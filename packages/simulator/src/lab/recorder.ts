@@ -2,7 +2,7 @@
  * Records a play: its events, its costs, and the whole values that pass between executors and caches.
  */
 import { type EventRecord, publicEventOf, toVersionVector } from '@stormglass/contract';
-import type { LabAccess, LabKey } from '@stormglass/contract/lab';
+import type { BlindSpot, LabAccess, LabKey, LabList, Observation } from '@stormglass/contract/lab';
 import {
   type Capsule,
   type CapsuleOrAbsent,
@@ -15,17 +15,50 @@ import {
   valueOf,
   versionOf,
 } from '@stormglass/core';
-import type { Clock, EventSink, MessageOf, WriteOperation } from '@stormglass/runtime';
+import type {
+  Clock,
+  CloudReply,
+  CloudRequest,
+  EventSink,
+  MessageOf,
+  WriteOperation,
+} from '@stormglass/runtime';
 import type { Envelope } from '../world/sim-network.ts';
+import { type GatedCall, isRead } from './gated-call.ts';
 
 interface OpenRequest {
   readonly message: MessageOf<'cache.get' | 'cache.write'>;
   readonly operation: LabAccess['operation'];
 }
 
+/** A new method of `cloud` does not compile until it is known whether the rules see what it shares. */
+function blindSpotOf(request: CloudRequest): BlindSpot | undefined {
+  switch (request.type) {
+    case 'send':
+    case 'recv':
+      return 'mail';
+    case 'fetch':
+      return 'fetch';
+    case 'put':
+      return request.ttlMs === undefined ? undefined : 'expiry';
+    case 'get':
+    case 'siblings':
+    case 'list':
+    case 'merge':
+    case 'delete':
+    case 'flush':
+    case 'sleep':
+    case 'hmac':
+    case 'abort':
+      return undefined;
+  }
+}
+
 export class Recorder {
   readonly records: EventRecord[] = [];
   readonly accesses: LabAccess[] = [];
+  /** Replaced at each change, so that the observations of a way can share it. */
+  besidesAccesses: Pick<Observation, 'lists' | 'blindSpots'> = {};
   readonly costs = { messages: 0, carriedBytes: 0 };
   readonly sink: EventSink;
   isTraced = false;
@@ -61,6 +94,34 @@ export class Recorder {
       this.#onReply(to, message);
   }
 
+  /** Records the requests that no cache takes part in. */
+  onCloudReply(call: GatedCall, request: CloudRequest, reply: CloudReply): void {
+    if (reply.status === 'refused') return;
+    const { lists = [], blindSpots = [] } = this.besidesAccesses;
+    const spot = blindSpotOf(request);
+    if (spot !== undefined && !blindSpots.includes(spot))
+      this.besidesAccesses = { ...this.besidesAccesses, blindSpots: [...blindSpots, spot] };
+    if (request.type === 'flush') this.#onFlushed(call);
+    if (request.type !== 'list' || reply.status !== 'values') return;
+    const { run, attempt, node, worker } = call;
+    const list: LabList = {
+      step: this.step,
+      run: run.name,
+      attempt,
+      node,
+      worker,
+      operation: 'list',
+      key: request.prefix,
+      value: reply.values.map((name) => String(this.#decode(name))),
+      siblings: [],
+      version: {},
+      after: request.after,
+      limit: request.limit,
+      position: this.accesses.length,
+    };
+    this.besidesAccesses = { ...this.besidesAccesses, lists: [...lists, list] };
+  }
+
   keysOf(stored: ReadonlyMap<Key, Capsule>): LabKey[] {
     const keys =
       this.#keys.get(stored) ??
@@ -76,6 +137,15 @@ export class Recorder {
         }));
     this.#keys.set(stored, keys);
     return keys;
+  }
+
+  #onFlushed({ run, attempt, node }: GatedCall): void {
+    const nodes = run.nodeAndAncestors(node);
+    for (const [index, access] of this.accesses.entries()) {
+      const isOwn = access.run === run.name && access.attempt === attempt && nodes.has(access.node);
+      if (isOwn && !isRead(access.operation))
+        this.accesses[index] = { flushedStep: this.step, ...access };
+    }
   }
 
   #record(record: EventRecord): void {

@@ -190,7 +190,9 @@ export class Stage {
   }
 
   #addCall(run: Run, node: NodeId, worker: WorkerId): GatedCall {
-    const call = new GatedCall(run, node, worker, this.time);
+    const call = new GatedCall(run, node, worker, this.time, (...exchange) =>
+      this.recorder.onCloudReply(...exchange),
+    );
     this.#calls.push(call);
     return call;
   }

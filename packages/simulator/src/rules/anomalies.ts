@@ -3,11 +3,13 @@
  */
 import { compareVersions, coversVersion, type VersionVector } from '@stormglass/contract';
 import { MAIN_RUN, type Witness } from '@stormglass/contract/lab';
-import { isRead } from '../lab/gated-call.ts';
 import {
   causalHistory,
+  covers,
+  hasListed,
   type Operation,
   OUTSIDE,
+  reads,
   readsFrom,
   statedCauses,
 } from './causal-history.ts';
@@ -24,11 +26,10 @@ interface Anomaly {
 export const nodeLabel = (run: string, node: string): string =>
   run === MAIN_RUN || run === node ? node : run === OUTSIDE ? run : `${run}.${node}`;
 
-const reads = ({ operation }: Operation): boolean => isRead(operation);
-
 function witnessOf(one: Operation): Witness {
-  const label = `${nodeLabel(one.run, one.node)} ${reads(one) ? 'read' : 'wrote'}`;
   const { run, node, step, operation, key, siblings, value } = one;
+  const verb = operation === 'list' ? 'listed' : reads(one) ? 'read' : 'wrote';
+  const label = `${nodeLabel(run, node)} ${verb}`;
   const access = { run, node, step, operation };
   return { label, key, value: siblings.length > 1 ? siblings : value, access };
 }
@@ -52,24 +53,32 @@ function firstRead(
   return undefined;
 }
 
+const wasDeleted = (read: Operation, earlier: readonly Operation[]): boolean =>
+  earlier.some(({ key, operation }) => key === read.key && operation === 'delete');
+
 function isOlder(
   read: Operation,
   version: VersionVector | undefined,
   earlier: readonly Operation[],
 ): boolean {
-  if (version === undefined || compareVersions(read.version, version) !== 'before') return false;
+  if (read.operation === 'list' || version === undefined) return false;
+  if (compareVersions(read.version, version) !== 'before') return false;
   // A deleted key may have lost its version.
-  return (
-    read.siblings.length > 0 ||
-    !earlier.some(({ key, operation }) => key === read.key && operation === 'delete')
-  );
+  return read.siblings.length > 0 || !wasDeleted(read, earlier);
 }
+
+const findsNothing = ({ operation, siblings }: Operation): boolean =>
+  operation !== 'list' && siblings.length === 0;
 
 const olderRead = (way: PlayedWay) =>
   firstRead(way, (read, earlier) => [
     read.session
       .values()
-      .find(({ key, version }) => key === read.key && isOlder(read, version, earlier)),
+      .find((one) =>
+        hasListed(one, read.key)
+          ? findsNothing(read) && !wasDeleted(read, earlier)
+          : one.key === read.key && isOlder(read, one.version, earlier),
+      ),
   ]);
 
 const missedCause = (way: PlayedWay) =>
@@ -96,16 +105,23 @@ const missedCause = (way: PlayedWay) =>
   });
 
 const followsOwnWrite = (read: Operation): boolean =>
-  read.past.values().some((one) => one.run === read.run && one.key === read.key && !reads(one));
+  read.past.values().some((one) => one.run === read.run && covers(read, one.key) && !reads(one));
+
+const questionOf = ({ operation, key, after, limit }: Operation) =>
+  operation === 'list' ? [key, after ?? '', limit] : key;
+
+const answerOf = ({ operation, value, siblings }: Operation) =>
+  operation === 'list' ? value : siblings;
 
 const unequalReads = (way: PlayedWay, nodes: 'one' | 'two') =>
   firstRead(way, (read, earlier) => [
     earlier
       .filter((one) => reads(one) && one.run === read.run && one.key === read.key)
+      .filter((one) => same(questionOf(one), questionOf(read)))
       .filter((one) => (one.node === read.node) === (nodes === 'one'))
       .find(
         (one) =>
-          !same(one.siblings, read.siblings) && !followsOwnWrite(one) && !followsOwnWrite(read),
+          !same(answerOf(one), answerOf(read)) && !followsOwnWrite(one) && !followsOwnWrite(read),
       ),
   ]);
 
@@ -114,7 +130,9 @@ const unequalReads = (way: PlayedWay, nodes: 'one' | 'two') =>
  * the key, it may replace any put that it knew of or that was already committed.
  */
 function mayReplace(later: Operation, put: Operation): boolean {
-  const keyReads = [...later.session].filter((one) => reads(one) && one.key === put.key);
+  const keyReads = [...later.session].filter(
+    (one) => reads(one) && one.operation !== 'list' && one.key === put.key,
+  );
   if (keyReads.length === 0) return later.past.has(put) || put.committedStep < later.step;
   if (keyReads.some((read) => read.past.has(put) && readsFrom(read, put))) return true;
   return later.session.has(put) && !keyReads.some((read) => read.session.has(put));

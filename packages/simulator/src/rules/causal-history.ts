@@ -3,15 +3,21 @@
  * from the values read, so it is the same at levels that track no causes.
  */
 import { coversVersion, type VersionVectors } from '@stormglass/contract';
-import { type Experiment, type LabAccess, MAIN_RUN } from '@stormglass/contract/lab';
-import { LWW_WRITER } from '@stormglass/core';
+import { type Experiment, type LabAccess, type LabList, MAIN_RUN } from '@stormglass/contract/lab';
+import { compareTexts, LWW_WRITER } from '@stormglass/core';
 import { isRead } from '../lab/gated-call.ts';
 import type { PlayedWay } from './played-way.ts';
 import { same } from './same.ts';
 
-export interface Operation extends Omit<LabAccess, 'attempt' | 'worker'> {
-  /** The step at which its run succeeded; `Infinity` if it did not. */
+export interface Operation
+  extends
+    Omit<LabAccess, 'attempt' | 'worker' | 'operation'>,
+    Partial<Pick<LabList, 'after' | 'limit'>> {
+  readonly operation: (LabAccess | LabList)['operation'];
+  /** The step at which it was flushed, or else at which its run succeeded; `Infinity` if neither came. */
   readonly committedStep: number;
+  /** For a write: whether its commit added the key to the store or removed it, which a list can tell. */
+  readonly changesNames?: boolean | undefined;
   /** The earlier operations of its node, of upstream nodes, and of the runs that its run continues. */
   readonly session: Set<Operation>;
   /** The session, the writes that were read, and in turn their past. */
@@ -20,6 +26,26 @@ export interface Operation extends Omit<LabAccess, 'attempt' | 'worker'> {
 
 /** No run can have this name. */
 export const OUTSIDE = 'another run';
+
+export const reads = ({ operation }: Operation): boolean =>
+  operation === 'list' || isRead(operation);
+
+const namesOf = ({ value }: Operation): readonly unknown[] => (Array.isArray(value) ? value : []);
+
+export const hasListed = (list: Operation, key: string): boolean =>
+  list.operation === 'list' && namesOf(list).includes(key);
+
+/** Whether the read tells anything of the key. A list tells of its prefix, as far as its page goes. */
+export function covers(read: Operation, key: string): boolean {
+  if (read.operation !== 'list') return read.key === key;
+  const names = namesOf(read);
+  const isBeyond = names.length === read.limit && compareTexts(key, String(names.at(-1))) > 0;
+  return key.startsWith(read.key) && compareTexts(key, read.after ?? '') > 0 && !isBeyond;
+}
+
+/** Whether the list has the key of a put or merge, or lacks that of a delete. */
+export const agreesWith = (list: Operation, write: Operation): boolean =>
+  hasListed(list, write.key) !== (write.operation === 'delete');
 
 /** For each step that writes from outside, the value that it added to the store. */
 function outsideWrites({ moves, states }: PlayedWay) {
@@ -66,7 +92,11 @@ function sessionTest(
 }
 
 export function readsFrom(read: Operation, write: Operation): boolean {
-  if (!isRead(read.operation) || isRead(write.operation) || read.key !== write.key) return false;
+  if (!reads(read) || reads(write) || !covers(read, write.key)) return false;
+  if (read.operation === 'list')
+    return (
+      write.changesNames === true && write.committedStep <= read.step && agreesWith(read, write)
+    );
   if (!coversVersion(read.version, write.version)) return false;
   if (write.operation === 'merge') return write.committedStep <= read.step;
   if (write.operation === 'delete')
@@ -85,13 +115,23 @@ export function causalHistory(way: PlayedWay): Operation[] {
   for (const access of [...way.keptAccesses(), ...outsideWrites(way)].toSorted(
     (a, b) => a.step - b.step,
   )) {
-    const committedStep = commits.get(access.run) ?? access.step;
-    const operation: Operation = { ...access, committedStep, session: new Set(), past: new Set() };
+    const flushedStep = 'flushedStep' in access ? access.flushedStep : undefined;
+    const committedStep = flushedStep ?? commits.get(access.run) ?? access.step;
+    const isStored = (step: number) => way.states[step]?.keys.some(({ key }) => key === access.key);
+    const operation: Operation = {
+      ...access,
+      committedStep,
+      changesNames: way.end.lists && isStored(committedStep - 1) !== isStored(committedStep),
+      session: new Set(),
+      past: new Set(),
+    };
     const { session, past } = operation;
     const isInSession = sessionTest(way.experiment, operation);
     for (const earlier of history.toReversed()) {
       if (isInSession(earlier)) session.add(earlier);
-      if (past.has(earlier) || !(session.has(earlier) || readsFrom(operation, earlier))) continue;
+      // No level makes the writes that a list shows causes of what follows it.
+      const isSource = operation.operation !== 'list' && readsFrom(operation, earlier);
+      if (past.has(earlier) || !(session.has(earlier) || isSource)) continue;
       for (const known of [earlier, ...earlier.past]) past.add(known);
     }
     history.push(operation);

@@ -40,13 +40,14 @@ function errorOf(answer: Result<unknown>, { undefinedPath }: RuleInput): string 
 
 function ask(rule: Rule, input: RuleInput): Verdict {
   const answer = rule(input.argument());
-  const { step, witnesses, missing, missingKeys } = input;
+  const { step, witnesses, missing, missingKeys, blindSpots } = input;
   if (step === Infinity) return { status: 'unjudged', step: 0, witnesses: [], missing: [] };
   const seen = {
     step,
     witnesses: [...witnesses.values()].slice(-WITNESSES_MAX),
     missing: [...missing].slice(0, WITNESSES_MAX),
     missingKeys: [...missingKeys].slice(0, WITNESSES_MAX),
+    ...(blindSpots.length > 0 && { blindSpots: [...blindSpots] }),
   };
   if (input.unknownPath !== undefined)
     return { ...seen, status: 'failed', error: `${input.unknownPath} is undefined` };

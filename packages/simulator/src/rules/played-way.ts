@@ -1,13 +1,16 @@
 /**
  * The states along one way. Rules judge it with hindsight, so they never see an attempt that was discarded.
  */
-import type {
-  Experiment,
-  LabAccess,
-  LabRunState,
-  LabStep,
-  Move,
-  Observation,
+import {
+  accessesAndLists,
+  type BlindSpot,
+  type Experiment,
+  type LabAccess,
+  type LabList,
+  type LabRunState,
+  type LabStep,
+  type Move,
+  type Observation,
 } from '@stormglass/contract/lab';
 
 /** A run that failed for any other reason was given up by the cluster, which vouches for nothing it read. */
@@ -61,9 +64,16 @@ export class PlayedWay {
     );
   }
 
-  keptAccesses(): LabAccess[] {
+  get blindSpots(): BlindSpot[] {
+    const { accesses, blindSpots = [] } = this.end;
+    const flushed = accesses.filter(({ flushedStep }) => flushedStep !== undefined);
+    const kept = new Set(flushed.length === 0 ? [] : this.keptAccesses());
+    return flushed.every((one) => kept.has(one)) ? blindSpots : [...blindSpots, 'discarded-flush'];
+  }
+
+  keptAccesses(): (LabAccess | LabList)[] {
     const attempts = new Map(this.end.runs.filter(isKept).map((run) => [run.name, run.attempts]));
-    return this.end.accesses.filter(({ run, attempt }) => attempts.get(run) === attempt);
+    return accessesAndLists(this.end).filter(({ run, attempt }) => attempts.get(run) === attempt);
   }
 
   #firstStep({ name }: LabRunState, isReached: (run: LabRunState) => boolean): number {

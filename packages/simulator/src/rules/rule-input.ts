@@ -1,7 +1,14 @@
 /**
  * The argument of a rule. It notes what the rule looks at, and the step from which all of that was known.
  */
-import type { LabAccess, LabKey, LabRunState, Witness } from '@stormglass/contract/lab';
+import type {
+  BlindSpot,
+  LabAccess,
+  LabKey,
+  LabList,
+  LabRunState,
+  Witness,
+} from '@stormglass/contract/lab';
 import { must } from '@stormglass/core';
 import { isRead } from '../lab/gated-call.ts';
 import { anomalies, nodeLabel } from './anomalies.ts';
@@ -21,6 +28,8 @@ export class RuleInput {
   undefinedPath: string | undefined;
   /** The path of a node, run or input that the rule named and that no way can have. */
   unknownPath: string | undefined;
+  /** Empty unless the rule asked for an anomaly that the way does not show. */
+  blindSpots: readonly BlindSpot[] = [];
   readonly witnesses = new Map<string, Witness>();
   readonly missing = new Set<string>();
   readonly missingKeys = new Set<string>();
@@ -44,6 +53,7 @@ export class RuleInput {
       () => {
         const anomaly = find(way);
         this.#reach(anomaly?.step ?? (way.isConclusive ? way.overStep : Infinity));
+        if (anomaly === undefined) this.blindSpots = way.blindSpots;
         for (const [index, witness] of (anomaly?.witnesses ?? []).entries())
           this.witnesses.set(`${name} ${index}`, { ...witness, anomaly: name });
         return anomaly && { key: anomaly.key };
@@ -95,7 +105,7 @@ export class RuleInput {
 
   #reads(path: string, run: LabRunState, node: string): object {
     const label = nodeLabel(run.name, node);
-    const isOwn = (one: LabAccess): boolean =>
+    const isOwn = (one: LabAccess | LabList): boolean =>
       one.run === run.name && one.node === node && isRead(one.operation);
     const fields = this.#way
       .keptAccesses()

@@ -27,8 +27,39 @@ const APPEND = `await cloud.put('x', (await cloud.siblings('x')).length)`;
 const COUNT = `await cloud.merge('n', cloud.lattice.counter(1)); await cloud.get('n')`;
 const MOVE = `await cloud.put('x', 0); await cloud.put('y', 2)`;
 const AUDIT = `await cloud.get('x'); await cloud.get('y')`;
+const book = (who: string, room = 'room:') =>
+  `if ((await cloud.list('${room}')).length === 0) await cloud.put('${room}${who}', 1)`;
+const claim = (who: string) =>
+  `await cloud.put('room:${who}', 1); if ((await cloud.list('room:')).length > 1) throw 'taken'`;
+const remove = (own: string) =>
+  `if ((await cloud.list('')).length > 1) await cloud.delete('${own}')`;
+const update = (own: string) => `await cloud.list(''); await cloud.put('${own}', 5)`;
+const append = (own: string) => `await cloud.list('', { limit: 1 }); await cloud.put('${own}', 5)`;
+const [ANN, BEN] = [book('ann'), book('ben')];
+const ORDER = `await cloud.put('order:1', 1); await cloud.put('x', 0)`;
+const REPORT = `await cloud.list('order:'); await cloud.get('x')`;
+const RELIST = `await cloud.list('order:'); await cloud.list('order:')`;
+const PAGES = `await cloud.list('', { limit: 1 }); await cloud.list('', { after: 'x' })`;
+const OPEN = `await cloud.get('order:1'); await cloud.list('order:'); await cloud.get('order:1')`;
+const SELL_AND_FAIL = `${SELL}; await cloud.flush(); throw 'no card'`;
+const IN_TWO = `await cloud.put('x', 0); await cloud.flush(); await cloud.put('y', 2)`;
 
 test.each([
+  ['writeSkew', 'both book an empty room', ANN, BEN, 'a list, b, a', 'broken'],
+  ['writeSkew', 'one books after the other', ANN, BEN, 'a, b', 'holds'],
+  ['writeSkew', 'each books another room', ANN, book('ben', 'hall:'), 'a list, b, a', 'holds'],
+  ['writeSkew', 'both claim, then list', claim('a'), claim('b'), 'a put, a list, b, a', 'broken'],
+  ['writeSkew', 'both list, then delete', remove('x'), remove('y'), 'a list, b, a', 'broken'],
+  ['writeSkew', 'both change a listed key', update('x'), update('y'), 'a list, b, a', 'holds'],
+  ['writeSkew', 'both insert beyond the page', append('z1'), append('z2'), 'a list, b, a', 'holds'],
+  ['writeSkew', 'one fails after its flush', SELL_AND_FAIL, SELL, 'a get x, b, a', 'broken'],
+  ['readSkew', 'a commit follows a list', REPORT, ORDER, 'a list, b, a', 'broken'],
+  ['readSkew', 'a commit precedes a list', REPORT, ORDER, 'b, a', 'holds'],
+  ['readSkew', 'a flush is a commit', AUDIT, IN_TWO, 'b put x, b flush, a, b', 'holds'],
+  ['unequalReread', 'an insert comes between two lists', RELIST, ORDER, 'a list, b, a', 'broken'],
+  ['unequalReread', 'two pages differ', PAGES, ORDER, 'a, b', 'holds'],
+  ['olderRead', 'a listed key is absent in the cache', OPEN, ORDER, 'a get, b, a', 'broken'],
+  ['olderRead', 'a listed key is there', OPEN, ORDER, 'b, a', 'holds'],
   ['writeSkew', 'both sell what both have read', SELL, SELL, 'a get x, b, a', 'broken'],
   ['writeSkew', 'one sells after the other', SELL, SELL, 'a, b', 'holds'],
   ['writeSkew', 'both leave', leave('x', 'y'), leave('y', 'x'), 'a get y, b, a', 'broken'],
@@ -41,6 +72,15 @@ test.each([
 ] as const)('%s: %s', async (anomaly, _, a, b, steps, status) => {
   for (const level of ['lww', 'causal'])
     expect((await judged(anomaly, a, b, steps, level)).status).toBe(status);
+});
+
+test.each([
+  [SELL, undefined],
+  [`await cloud.put('z', 1, { ttlMs: 5000 })`, ['expiry']],
+  [`await cloud.send(cloud.id, 1); await cloud.recv()`, ['mail']],
+])('a verdict names what the rules cannot see: %s', async (body, spots) => {
+  const { status, blindSpots } = await judged('writeSkew', body, AUDIT, 'a, b', 'lww');
+  expect([status, blindSpots]).toEqual(['holds', spots]);
 });
 
 test('the witnesses of an anomaly name it, and who read and wrote', async () => {

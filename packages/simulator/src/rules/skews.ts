@@ -3,19 +3,18 @@
  * Each function returns the operations involved, or `undefined`.
  */
 import { coversVersion } from '@stormglass/contract';
-import { isRead } from '../lab/gated-call.ts';
-import { type Operation, OUTSIDE, readsFrom } from './causal-history.ts';
-
-const reads = ({ operation }: Operation): boolean => isRead(operation);
+import { agreesWith, covers, type Operation, OUTSIDE, reads, readsFrom } from './causal-history.ts';
 
 const hasWritten = (operations: ReadonlySet<Operation>, { run, key }: Operation): boolean =>
   operations.values().some((one) => one.run === run && one.key === key && !reads(one));
 
-/** The reads that did not follow their own run's write of the key. */
+/** The lists, and the reads that did not follow their own run's write of the key. */
 const foreignReads = (history: readonly Operation[]): Operation[] =>
-  history.filter((one) => reads(one) && !hasWritten(one.session, one));
+  history.filter(
+    (one) => one.operation === 'list' || (reads(one) && !hasWritten(one.session, one)),
+  );
 
-/** The committed writes that no later write of their own session replaced. */
+/** The committed writes that no later write of their own session replaced in the same commit. */
 function finalWrites(history: readonly Operation[]): Operation[] {
   const writes = history.filter(
     (one) => !reads(one) && one.run !== OUTSIDE && one.committedStep < Infinity,
@@ -23,18 +22,37 @@ function finalWrites(history: readonly Operation[]): Operation[] {
   return writes.filter(
     (write) =>
       !writes.some(
-        ({ run, key, session }) => run === write.run && key === write.key && session.has(write),
+        ({ run, key, session, committedStep }) =>
+          run === write.run &&
+          key === write.key &&
+          session.has(write) &&
+          committedStep === write.committedStep,
       ),
   );
 }
 
 function misses(read: Operation, write: Operation): boolean {
-  if (read.key !== write.key || readsFrom(read, write)) return false;
+  if (!covers(read, write.key) || readsFrom(read, write)) return false;
+  // A list asks the store, so it misses only later commits, and of those only inserts and deletes.
+  if (read.operation === 'list')
+    return (
+      write.committedStep > read.step &&
+      !agreesWith(read, write) &&
+      !hasWritten(read.session, { ...read, key: write.key })
+    );
   if (write.committedStep > read.step) return true;
   // A deleted key may have lost its version.
   if (write.operation === 'delete' && read.siblings.length === 0) return false;
   return !coversVersion(read.version, write.version);
 }
+
+/** A run may also write first, then list, and fail if it is not alone. So its commit rests on that list. */
+const restsOn = (write: Operation, read: Operation, other: Operation): boolean =>
+  write.session.has(read) ||
+  (read.operation === 'list' &&
+    read.run !== other.run &&
+    read.run === write.run &&
+    read.step <= write.committedStep);
 
 /** Two writes, each made after a read that missed the other write. On one key this is a lost update. */
 export function writeSkewOf(history: readonly Operation[]): Operation[] | undefined {
@@ -42,8 +60,8 @@ export function writeSkewOf(history: readonly Operation[]): Operation[] | undefi
   const readBefore = (write: Operation, other: Operation) =>
     candidates.findLast(
       (read) =>
-        read.key === other.key &&
-        write.session.has(read) &&
+        covers(read, other.key) &&
+        restsOn(write, read, other) &&
         !other.session.has(read) &&
         // A function that asks for all siblings of the key it writes is built for concurrent writes.
         !(read.operation === 'all' && read.key === write.key),
@@ -59,12 +77,16 @@ export function writeSkewOf(history: readonly Operation[]): Operation[] | undefi
   return skews.find((skew) => skew.every(({ key }) => key === skew[0]?.key)) ?? skews[0];
 }
 
-/** Two reads of a run, of which one returned a write of another run and one missed a write of that run. */
+/** Two reads of a run, of which one returned a write of another run and one missed a write of that commit. */
 export function readSkewOf(history: readonly Operation[]): Operation[] | undefined {
   const [candidates, writes] = [foreignReads(history), finalWrites(history)];
   for (const seeing of candidates) {
     for (const seen of writes.filter((one) => one.run !== seeing.run && readsFrom(seeing, one))) {
-      for (const missed of writes.filter(({ run, key }) => run === seen.run && key !== seen.key)) {
+      const others = writes.filter(
+        ({ run, key, committedStep }) =>
+          run === seen.run && key !== seen.key && committedStep === seen.committedStep,
+      );
+      for (const missed of others) {
         const missing = candidates.find((read) => read.run === seeing.run && misses(read, missed));
         if (missing !== undefined) return [seen, missed, seeing, missing];
       }

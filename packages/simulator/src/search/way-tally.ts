@@ -1,7 +1,7 @@
 /**
  * Sums up the ways of a search.
  */
-import type { SearchResult } from '@stormglass/contract/lab';
+import type { BlindSpot, SearchResult } from '@stormglass/contract/lab';
 import { compareTexts, type Key } from '@stormglass/core';
 import type { PlayedWay } from '../rules/played-way.ts';
 import type { WayOutcome } from './experiment-walk.ts';
@@ -15,6 +15,7 @@ export class WayCounts {
   retried = 0;
   unfinished = 0;
   unfinishedReason: string | undefined;
+  readonly #blindSpots = new Set<BlindSpot>();
 
   add({ verdict, isRetried, unfinishedReason }: WayOutcome): void {
     this.tried += 1;
@@ -22,11 +23,13 @@ export class WayCounts {
     if (isRetried) this.retried += 1;
     if (unfinishedReason !== undefined) this.unfinished += 1;
     this.unfinishedReason ??= unfinishedReason;
+    for (const spot of verdict.blindSpots ?? []) this.#blindSpots.add(spot);
   }
 
   get summary() {
     const { tried, unjudged, retried, unfinished, unfinishedReason } = this;
-    return { tried, unjudged, retried, unfinished, unfinishedReason };
+    const blindSpots = this.#blindSpots.size === 0 ? undefined : [...this.#blindSpots];
+    return { tried, unjudged, retried, unfinished, unfinishedReason, blindSpots };
   }
 }
 

@@ -47,13 +47,11 @@ export async function withServerData(
     round: number,
   ): Promise<LabEntry[]> => {
     if (variant === VARIANTS.length) return data;
-    const { accesses, records } = await play(
+    const { accesses, lists = [] } = await play(
       { ...start, ...VARIANTS[variant], data },
       { furtherSteps: STEPS_PER_ROUND },
     );
-    const listed = await Promise.all(
-      records.filter((one) => one.kind === 'keys.listed').map(({ prefix }) => keysWith(prefix)),
-    );
+    const listed = await Promise.all(lists.map(({ key: prefix }) => keysWith(prefix)));
     const touched = [...accesses.map(({ key }) => key), ...listed.flat()];
     const keys = [...new Set(touched)].filter((key) => !known.has(key));
     for (const key of keys) known.add(key);
@@ -77,14 +75,22 @@ export async function withServerData(
   return { ...start, data: await fetchFor(0, start.data, 0) };
 }
 
-/** The keys that the experiment's runs touch in the orders that {@link withServerData} tries. */
-export async function touchedKeys({ play }: Sources, experiment: Experiment): Promise<string[]> {
+/**
+ * The keys that the experiment's runs touch in the orders that {@link withServerData} tries, followed by
+ * those that they list, and the prefixes of the lists.
+ */
+export async function touchedKeys({ play }: Sources, experiment: Experiment) {
   const plays = await Promise.all(
     VARIANTS.map((variant) =>
       play({ ...experiment, ...variant }, { furtherSteps: STEPS_PER_ROUND }),
     ),
   );
-  return [...new Set(plays.flatMap(({ accesses }) => accesses.map(({ key }) => key)))];
+  const accessed = plays.flatMap(({ accesses }) => accesses.map(({ key }) => key));
+  const lists = plays.flatMap((played) => played.lists ?? []);
+  return {
+    keys: [...new Set([...accessed, ...lists.flatMap(({ value }) => value)])],
+    prefixes: [...new Set(lists.map(({ key }) => key))],
+  };
 }
 
 /** Gives the keys that the runs write as many replicas as they have on the server. */

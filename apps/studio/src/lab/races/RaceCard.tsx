@@ -17,7 +17,7 @@ import { ConclusionMark } from '../search/ConclusionMark.tsx';
 import { LessonLink } from '../search/LessonLink.tsx';
 import type { Race } from './race-finder.ts';
 import type { RaceStory } from './race-story.ts';
-import { anomalyTitle, preventionText, remedies } from './race-text.ts';
+import { anomalyTitle, preventionText, remedyText } from './race-text.ts';
 import styles from './Races.module.css';
 
 /** A race opens as an experiment of its own, so that Back returns to all of them. */
@@ -86,7 +86,7 @@ function RaceCardView({
   readonly race: Race;
   readonly isSearching: boolean;
 }) {
-  const { story, pairing, anomaly } = race;
+  const { story, pairing } = race;
   return (
     <article
       className={styles['race']}
@@ -128,7 +128,7 @@ function RaceCardView({
             );
           })}
         </ul>
-        <p>{remedies[anomaly]}</p>
+        <p>{remedyText(race)}</p>
         <LessonLink verdict={race.way.verdict} resultAt={(level) => race.levels[level]} />
       </div>
     </article>

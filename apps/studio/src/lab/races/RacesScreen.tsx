@@ -1,5 +1,11 @@
 /** Find races: the DAG against itself and the writers of its keys, with each find as a story. */
-import { conclusionOf, type Experiment, searchCaveats, triedText } from '@stormglass/contract/lab';
+import {
+  blindSpotsText,
+  conclusionOf,
+  type Experiment,
+  searchCaveats,
+  triedText,
+} from '@stormglass/contract/lab';
 import { LevelPicker } from '../../run/form/LevelPicker.tsx';
 import { levelWords } from '../../text/levels.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -13,7 +19,7 @@ import { AddRunButton } from '../setup/AnotherRun.tsx';
 import { SetupButton } from '../setup/SetupButton.tsx';
 import { AbsentKeys } from './AbsentKeys.tsx';
 import type { RaceReport, Trial } from './race-finder.ts';
-import { racesHeadline } from './race-text.ts';
+import { blindSpotsOf, racesHeadline } from './race-text.ts';
 import { RaceCard } from './RaceCard.tsx';
 import { useRaces } from './use-races.ts';
 import styles from './Races.module.css';
@@ -33,13 +39,20 @@ function Rival({ trial, report }: { readonly trial: Trial; readonly report: Race
         <b>Against {pairing.rival}</b>
         {remark !== undefined && <small>{remark}</small>}
         {isRetold && <small>The same race again.</small>}
-        {result && <small>{triedText(result)}</small>}
+        {result && (
+          <small>
+            {triedText(result)}
+            {result.blindSpots && ', but not all in them was judged'}
+          </small>
+        )}
         {problem !== undefined && <Notice tone="danger">{problem}</Notice>}
-        {(result && !isEmpty ? searchCaveats(result) : []).map((text) => (
-          <Notice key={text} tone="warning">
-            {text}
-          </Notice>
-        ))}
+        {(result && !isEmpty ? searchCaveats({ ...result, blindSpots: undefined }) : []).map(
+          (text) => (
+            <Notice key={text} tone="warning">
+              {text}
+            </Notice>
+          ),
+        )}
       </div>
     </li>
   );
@@ -63,7 +76,7 @@ function Tried({ report }: { readonly report: RaceReport }) {
       ))}
       <small>
         {hasSpace
-          ? 'A DAG or function is a rival if the history shows that it wrote one of these keys.'
+          ? 'A DAG or function is a rival if the history shows that it wrote a key that this DAG reads, writes or lists.'
           : 'Opened from a DAG, the Lab also tries the other writers of its keys.'}{' '}
         Each is tried alone.
       </small>
@@ -80,6 +93,7 @@ export function RacesScreen({ experiment }: { readonly experiment: Experiment })
   const { report, stop, restart } = useRaces(experiment);
   const { status, races, firstFindMs } = report;
   const isSearching = status === 'searching';
+  const blindSpots = blindSpotsOf(report);
   return (
     <main className={styles['screen']}>
       <LabHeadline
@@ -100,6 +114,7 @@ export function RacesScreen({ experiment }: { readonly experiment: Experiment })
             {isSearching ? 'Stop' : 'Search again'}
           </Button>
         </div>
+        {blindSpots.length > 0 && <Notice tone="warning">{blindSpotsText(blindSpots)}</Notice>}
         {races.map((race) => (
           <RaceCard
             key={`${race.pairing.rival} ${race.anomaly}`}

@@ -195,7 +195,9 @@ export class RaceFinder {
       for (const level of consistencyLevels.filter((one) => levels[one] === undefined)) {
         const experiment = { ...pairing.experiment, level, rule: ruleAgainst(anomaly) };
         // A level that cannot be searched stays without a result, and is shown as not tried.
-        const result = await this.#tools.search(experiment, hasFind).catch(() => undefined);
+        const searched = await this.#tools.search(experiment, hasFind).catch(() => undefined);
+        // The rules have seen this race, so their blind spots cannot hide it at another level.
+        const result = searched && { ...searched, blindSpots: undefined };
         this.#change(({ races }) => ({
           races: races.map((race) =>
             race.way === way ? { ...race, levels: { ...race.levels, [level]: result } } : race,

@@ -75,6 +75,16 @@ test.each([
     'Two runs of booking both read seats = {left:1}, and both write seats = {left:0}.',
   ],
   [
+    'writeSkew',
+    ['main.a list r []', 'main.a put r1 1', 'again.a list r []', 'again.a put r2 1'],
+    'Two runs of booking both list no key under r. One writes r1 = 1, the other writes r2 = 1.',
+  ],
+  [
+    'unequalReread',
+    ['main.a list r []', 'main.a list r ["r1"]'],
+    'In one run of booking, a lists no key under r, and then it lists ["1"] under r.',
+  ],
+  [
     'lostWrite',
     ['main.phone put k "a"', 'main.laptop put k "b"'],
     'phone writes k = "a" while laptop writes k = "b", and "a" is lost.',

@@ -1,8 +1,10 @@
 /** Tells a find in the program's own terms: who read what, and who wrote what. Pure. */
 import {
+  accessesAndLists,
   type AnomalyName,
   type Experiment,
   type LabAccess,
+  type LabList,
   type LabRun,
   type PlayResult,
   type Witness,
@@ -10,7 +12,7 @@ import {
 } from '@stormglass/contract/lab';
 import { canonicalJson } from '@stormglass/core';
 import type { Sentence } from '../../text/event-sentence.ts';
-import { isRead, valueText } from '../schedule-grid/cells.ts';
+import { valueText } from '../schedule-grid/cells.ts';
 import { allRuns, dagOfRun, targetName } from '../run-dag.ts';
 import { withTellingParts } from './telling-parts.ts';
 
@@ -44,7 +46,7 @@ export interface RaceStory {
 }
 
 /** A read or write, by a node or by a client. */
-type Deed = Pick<LabAccess, 'step' | 'run' | 'node' | 'operation' | 'key' | 'value'>;
+type Deed = Pick<LabAccess | LabList, 'step' | 'run' | 'node' | 'operation' | 'key' | 'value'>;
 
 /** Fills a sentence, so that its text reads in one piece. */
 const say = (texts: TemplateStringsArray, ...parts: readonly (string | Sentence)[]): Sentence =>
@@ -55,9 +57,22 @@ const code = (text: string): Sentence => [{ key: text }];
 const stateOf = ({ key, value }: Pick<Deed, 'key' | 'value'>): Sentence =>
   code(`${key} = ${valueText(value)}`);
 
+const listedNames = ({ value }: Deed): string[] => (Array.isArray(value) ? value.map(String) : []);
+
+/** The prefix is left out of the names, because a sentence has room for few characters. */
+function foundOf(list: Deed): Sentence {
+  const names = listedNames(list).map((name) => name.slice(list.key.length));
+  return names.length === 0 ? ['no key'] : code(valueText(names));
+}
+
+/** The outcome of a read: `k = 1`, or `no key under seat:`. */
+const seenOf = (read: Deed): Sentence =>
+  read.operation === 'list' ? say`${foundOf(read)} under ${code(read.key || '""')}` : stateOf(read);
+
 /** `reads k = 1`, or for two subjects `read k = 1`. */
 function deedOf(deed: Deed, isPlural = false): Sentence {
   const { operation, key, value } = deed;
+  if (operation === 'list') return say`${isPlural ? 'list' : 'lists'} ${seenOf(deed)}`;
   const verb = verbOf(operation).replace(/s\b/u, isPlural ? '' : 's');
   if (operation === 'merge')
     return say`${verb.replace(' into', '')} ${code(valueText(value))} into ${code(key)}`;
@@ -94,7 +109,7 @@ type Teller = (deeds: readonly Deed[], names: Names) => Sentence | undefined;
 const twoReads = (first: Deed, second: Deed, { program }: Names, adjective: string): Sentence =>
   say`In one run of ${program(second.run)}, ${first.node} ${deedOf(first)}, and then ${
     first.node === second.node ? 'it' : second.node
-  } reads ${adjective}${stateOf(second)}.`;
+  } ${second.operation === 'list' ? deedOf(second) : say`reads ${adjective}${stateOf(second)}`}.`;
 
 /** Each takes the witnesses in the order in which the simulator's rules list them. */
 const tellers: Readonly<Record<AnomalyName, Teller>> = {
@@ -132,7 +147,7 @@ const tellers: Readonly<Record<AnomalyName, Teller>> = {
   readSkew: ([seen, , seeing, missing], { pair }) => {
     if (!seen || !seeing || !missing) return undefined;
     const [reader, writer] = pair(seeing, seen);
-    return say`${reader} sees only part of what ${writer} commits: ${stateOf(seeing)} from after it, but ${stateOf(missing)} from before.`;
+    return say`${reader} sees only part of what ${writer} commits: ${seenOf(seeing)} from after it, but ${seenOf(missing)} from before.`;
   },
 };
 
@@ -141,7 +156,17 @@ const deedsOf = (witnesses: readonly Witness[]): Deed[] =>
     access === undefined || key === undefined ? [] : { ...access, key, value },
   );
 
-function sourceOf({ records }: PlayResult, { seq = 0, worker }: LabAccess): string | undefined {
+/** The keys that were read or written. Two lists alone are about the keys that only one of them has. */
+function keysOf(deeds: readonly Deed[]): string[] {
+  const keys = deeds.flatMap(({ operation, key }) => (operation === 'list' ? [] : key));
+  if (keys.length > 0) return [...new Set(keys)];
+  const [first, second] = deeds.map((list) => new Set(listedNames(list)));
+  return first && second ? [...first.symmetricDifference(second)] : [];
+}
+
+function sourceOf({ records }: PlayResult, access: LabAccess | LabList): string | undefined {
+  if (access.operation === 'list') return 'from the store';
+  const { seq = 0, worker } = access;
   const record = records[seq - 1];
   if (record?.kind !== 'cache.read') return undefined;
   if (record.rule === 'session/own-write') return 'from its own writes';
@@ -150,11 +175,12 @@ function sourceOf({ records }: PlayResult, { seq = 0, worker }: LabAccess): stri
 
 /** The accesses of the keys by attempts that counted, each writer's commit, and the clients' writes. */
 function eventsOf(play: PlayResult, deeds: readonly Deed[], keys: readonly string[]): StoryEvent[] {
-  const accesses = play.accesses.filter(
-    ({ run, attempt, key }) =>
-      keys.includes(key) && play.runs.some((one) => one.name === run && one.attempts === attempt),
+  const accesses = accessesAndLists(play).filter(
+    ({ run, attempt, key, operation }) =>
+      keys.some((one) => (operation === 'list' ? one.startsWith(key) : one === key)) &&
+      play.runs.some((one) => one.name === run && one.attempts === attempt),
   );
-  const isWitness = (access: LabAccess) =>
+  const isWitness = (access: Deed) =>
     deeds.some((deed) =>
       (['step', 'run', 'node', 'operation', 'key'] as const).every(
         (field) => deed[field] === access[field],
@@ -182,7 +208,7 @@ function eventsOf(play: PlayResult, deeds: readonly Deed[], keys: readonly strin
           step,
           run: access.run,
           sentence: say`${access.node} ${deedOf(access.siblings.length > 1 ? { ...access, value: access.siblings } : access)}`,
-          source: isRead(access) ? sourceOf(play, access) : undefined,
+          source: sourceOf(play, access),
           isWitness: isWitness(access),
         })),
       ...[...new Set(committers)].map((run) => ({
@@ -235,7 +261,7 @@ export function raceStory(
 ): RaceStory {
   const [play, shown] = withTellingParts(whole, witnesses);
   const deeds = deedsOf(shown.filter((witness) => witness.anomaly === anomaly));
-  const keys = [...new Set(deeds.map(({ key }) => key))];
+  const keys = keysOf(deeds);
   const all = eventsOf(play, deeds, keys);
   // Writes and commits explain more than reads do, and early events more than late ones.
   const others = all

@@ -24,6 +24,7 @@ test.each([
   [[{ ...holds, isConcurrent: false }], 'No verdict: nothing ran side by side.'],
   [[holds, { ...holds, unjudged: 1 }], 'No verdict: some ways could not be judged.'],
   [[holds, undefined], 'No verdict: some ways could not be judged.'],
+  [[holds, { ...holds, blindSpots: ['fetch'] }], 'No race found, but not all was judged.'],
   [[{ ...holds, unfinished: 2 }], 'No race found, but runs failed.'],
 ])('without a find, the headline claims no more than was shown: %#', (results, text) => {
   const trials = results.map((result) => ({ result }));

@@ -1,5 +1,10 @@
 /** The sentences of Find races: its headline, and what prevents a race. Pure. */
-import { type AnomalyName, conclusionOf, type Conclusion } from '@stormglass/contract/lab';
+import {
+  type AnomalyName,
+  type BlindSpot,
+  conclusionOf,
+  type Conclusion,
+} from '@stormglass/contract/lab';
 import { type ConsistencyLevel, consistencyLevels } from '@stormglass/core';
 import { countText } from '../../text/format-amount.ts';
 import { levelWords } from '../../text/levels.ts';
@@ -21,7 +26,7 @@ export function anomalyTitle({ anomaly, way }: Pick<Race, 'anomaly' | 'way'>): s
 }
 
 /** The advice that helps at every level. */
-export const remedies: Readonly<Record<AnomalyName, string>> = {
+const remedies: Readonly<Record<AnomalyName, string>> = {
   writeSkew:
     'No level locks a key between a read and a write. If the changes only have to add up, merge them into a counter or a set with cloud.merge, without reading first. If a limit must hold, let one run at a time decide, or write from the client with If-Match.',
   lostWrite:
@@ -32,6 +37,16 @@ export const remedies: Readonly<Record<AnomalyName, string>> = {
   missedCause: 'Values that must be seen together can also share one key.',
   readSkew: 'Values that must be seen together can also share one key.',
 };
+
+/** A client's If-Match guards one key, and cannot guard the keys that a list has not found. */
+const LIST_REMEDY =
+  'No level locks a prefix between a list and a write. Keep what must be decided together in one key, and write that from the client with If-Match or If-None-Match. Or let one run at a time decide.';
+
+export const remedyText = ({ anomaly, way }: Pick<Race, 'anomaly' | 'way'>): string =>
+  anomaly === 'writeSkew' &&
+  way.verdict.witnesses.some(({ access }) => access?.operation === 'list')
+    ? LIST_REMEDY
+    : remedies[anomaly];
 
 /** Only a complete search says that a level prevents a race. */
 export function preventionText({ levels }: Pick<Race, 'levels'>, isSearching: boolean): string {
@@ -51,7 +66,12 @@ export function preventionText({ levels }: Pick<Race, 'levels'>, isSearching: bo
     .join(' ');
 }
 
-export function racesHeadline({ status, races, trials, omissions }: RaceReport): string {
+export const blindSpotsOf = ({ trials }: RaceReport): BlindSpot[] => [
+  ...new Set(trials.flatMap(({ result }) => result?.blindSpots ?? [])),
+];
+
+export function racesHeadline(report: RaceReport): string {
+  const { status, races, trials, omissions } = report;
   const count = countText(races.length, 'race');
   if (status === 'searching') return races.length > 0 ? `${count} so far…` : 'Looking for races…';
   if (status === 'stopped') return `Stopped after ${count}.`;
@@ -64,6 +84,7 @@ export function racesHeadline({ status, races, trials, omissions }: RaceReport):
     return 'No verdict: some ways could not be judged.';
   if (trials.some(({ result }) => result !== undefined && result.unfinished > 0))
     return 'No race found, but runs failed.';
+  if (blindSpotsOf(report).length > 0) return 'No race found, but not all was judged.';
   return conclusions.every((one) => isSure(one)) && omissions.length === 0
     ? 'No race with these rivals, inputs and data.'
     : 'No race in the ways that were tried.';

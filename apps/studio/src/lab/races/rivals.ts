@@ -154,7 +154,7 @@ export async function* rivalsInHistory(
   sources: Sources,
   experiment: Experiment,
 ): AsyncGenerator<Rivals> {
-  const keys = await touchedKeys(sources, alone(experiment));
+  const { keys, prefixes } = await touchedKeys(sources, alone(experiment));
   const known = [...keys, ...experiment.data.map(({ key }) => key)];
   const histories = await fetchHistories(backend, keys);
   const writers = writersOf(histories);
@@ -164,12 +164,18 @@ export async function* rivalsInHistory(
     omissions: [
       keys.length > HISTORY_KEYS_MAX &&
         `Writers were looked up for the first ${HISTORY_KEYS_MAX} of ${keys.length} keys.`,
+      prefixes.length > 0 &&
+        `Under ${namesText(prefixes.map((prefix) => JSON.stringify(prefix)))}, the writers of keys that have been deleted are not known.`,
       left.length > 0 &&
         `Only the latest ${WRITERS_MAX} writers are tried, not ${namesText(left)}.`,
     ].filter((text) => text !== false),
   };
   const doubled = { ...alone(experiment), runs: [secondRun(experiment)] };
-  for (const writer of writers.slice(0, WRITERS_MAX)) {
+  const tried = writers.slice(0, WRITERS_MAX);
+  // With other inputs, a DAG that lists may insert keys of which no history is known.
+  if (prefixes.length > 0 && tried.every(({ target }) => target.dag !== experiment.dag.name))
+    tried.push({ target: { dag: experiment.dag.name }, invocations: [], keys: [] });
+  for (const writer of tried) {
     try {
       const isOwn = writer.target.dag === experiment.dag.name;
       if (isOwn) {

@@ -1,4 +1,4 @@
-/** The mark of a search. Only one that tried every order of something concurrent gets a tick. */
+/** The mark of a search. Only one that tried every order of something concurrent, and judged all, gets a tick. */
 import { conclusionOf, type SearchResult } from '@stormglass/contract/lab';
 import { Check, CircleDashed, OctagonAlert } from 'lucide-react';
 
@@ -6,7 +6,7 @@ export function ConclusionMark({ result }: { readonly result: SearchResult | und
   const conclusion = result && conclusionOf(result);
   if (conclusion === 'broken')
     return <OctagonAlert size={15} color="var(--mark-conflict)" aria-label="Broken:" />;
-  if (conclusion === 'holds' && result?.missingKeys.length === 0)
+  if (conclusion === 'holds' && result?.missingKeys.length === 0 && !result.blindSpots)
     return <Check size={15} color="var(--success-ink)" data-testid="tick" aria-hidden />;
   return <CircleDashed size={15} color="var(--ink-tertiary)" aria-hidden />;
 }

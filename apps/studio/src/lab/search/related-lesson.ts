@@ -41,7 +41,7 @@ export function isLostUpdate({ witnesses }: Pick<Verdict, 'witnesses'>): boolean
   const own = witnesses.filter(({ anomaly }) => anomaly === 'writeSkew');
   return (
     new Set(own.map(({ key }) => key)).size === 1 &&
-    own.every(({ access }) => access?.operation !== 'merge')
+    own.every(({ access }) => access?.operation !== 'merge' && access?.operation !== 'list')
   );
 }
 

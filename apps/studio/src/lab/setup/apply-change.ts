@@ -9,7 +9,10 @@ import { touchedKeys, withServerData } from '../open/with-server-data.ts';
 async function dataFor(space: Backend, before: Experiment, changed: Experiment) {
   const sources = sourcesOf(space);
   // The change may be what makes the experiment playable again.
-  const touched = await touchedKeys(sources, { ...before, schedule: '' }).catch(() => []);
+  const touched = await touchedKeys(sources, { ...before, schedule: '' }).then(
+    ({ keys }) => keys,
+    () => [],
+  );
   const settled = [...touched, ...[...before.data, ...changed.data].map(({ key }) => key)];
   return (await withServerData(sources, changed, { settled })).data;
 }

@@ -46,7 +46,7 @@ export async function runOffers(
 
 async function spaceOffers(experiment: Experiment, space: Backend) {
   const [keys, dags, functions] = await Promise.all([
-    touchedKeys(sourcesOf(space), experiment),
+    touchedKeys(sourcesOf(space), experiment).then((touched) => touched.keys),
     answerOf(listDags(space)),
     answerOf(listFunctions(space)),
   ]);
