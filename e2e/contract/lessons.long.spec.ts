@@ -24,9 +24,10 @@ const results = {
   'nobody-at-the-light': ['no', 'yes'],
   'a-causal-cut': { audience: 'family', photo: 'baby' },
   'likes-in-any-order': 1,
+  'before-after-or-concurrent': ['north'],
 };
 
-test('every function and DAG of the thirteen lessons installs and runs', async ({
+test('every function and DAG of the fourteen lessons installs and runs', async ({
   server: { url },
 }) => {
   for (const [lesson, expected] of Object.entries(results)) {

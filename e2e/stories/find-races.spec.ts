@@ -2,6 +2,7 @@
  * Story: one click on a DAG finds its races, against itself and against the writers of its keys.
  */
 import type { Page } from '@playwright/test';
+import { deleteKey, unwrap } from '@stormglass/client';
 import { expectAccessible } from '../accessibility.ts';
 import { expectLegible } from '../legibility.ts';
 import { expect, test } from '../studio-fixture.ts';
@@ -142,7 +143,7 @@ test('races are found against the DAG itself, and against the writers of its key
     for (const who of ['ann', 'ben']) await api.invokeDag('room', { book: { who } });
     const skews = page.getByRole('article', { name: 'Write skew against' });
     for (const isEmptied of [false, true]) {
-      if (isEmptied) await api.deleteKey('booking:a:ann');
+      if (isEmptied) await unwrap(deleteKey(api.client, 'booking:a:ann'));
       await switchTo(page, '/');
       await switchTo(page, '/lab?dag=room&find=races');
       const skew = skews.filter({ hasText: 'booking:a:ann = true' });

@@ -136,6 +136,34 @@ inRoom(
     );
     await Promise.all([notes.waitForEvent('close'), press(eva, 'Escape Escape')]);
     await expect(eva).not.toHaveURL(/present/u);
+
+    await test.step('the class votes on two vectors, whose order shows only with the answer', async () => {
+      await eva.goto('/learn/before-after-or-concurrent?step=7&present=1');
+      await expect(footer(eva)).toContainText('the class votes');
+      await press(eva, 'q');
+      for (const page of [eva, gull]) {
+        await expect(page.getByTestId('write-card')).toHaveText([
+          /^island.*A: 1B: 2C: 0$/u,
+          /^harbour.*A: 3B: 1C: 1$/u,
+        ]);
+        await expect(page.getByRole('group', { name: 'Concurrent writes' })).toBeHidden();
+      }
+      await gull.getByRole('radio', { name: 'Before' }).click();
+      await expect(footer(eva)).toContainText('1 of 2');
+      await eva.screenshot({ path: '/tmp/lesson/c-vote.png' }); await gull.screenshot({ path: '/tmp/lesson/c-phone.png' }); // SHOT
+      await expectReadable(eva);
+      await press(eva, 'r');
+      for (const page of [eva, gull])
+        await expect(page.getByRole('group', { name: 'Concurrent writes' })).toBeVisible();
+      await eva.screenshot({ path: '/tmp/lesson/c-reveal.png' }); // SHOT
+      await expectReadable(eva);
+      await expectAccessible(eva, 'two vectors');
+      await press(eva, 'ArrowRight ArrowRight w');
+      await gull.getByRole('button', { name: 'Write it three times' }).click();
+      await expect(rows).toHaveText(['1 Write it three times fails in some order']);
+      await eva.waitForTimeout(1500); await eva.screenshot({ path: '/tmp/lesson/c-wall.png' }); // SHOT
+      await expectReadable(eva);
+    });
   },
 );
 
@@ -189,7 +217,7 @@ test('a clicker or a finger opens the vote, reveals and goes on', async ({ page 
 test('every hand-out is one A4 page', async ({ page }) => {
   await page.goto('/learn/a-cache-hit/paper');
   for (const text of lessonTexts) {
-    // Moving within the page saves loading the simulator thirteen times.
+    // Moving within the page saves loading the simulator fourteen times.
     const path = `/learn/${/^id: (.+)/mu.exec(text)![1]}/paper`;
     await page.evaluate(
       `history.pushState(null, '', '${path}'); dispatchEvent(new Event('popstate'))`,

@@ -36,7 +36,7 @@ const cutOffTexts = (page: Page) =>
       .slice(-3),
   );
 
-test('all thirteen lessons work on a phone, by keyboard and with the network off', async ({
+test('all fourteen lessons work on a phone, by keyboard and with the network off', async ({
   page,
   context,
 }) => {
@@ -56,7 +56,7 @@ test('all thirteen lessons work on a phone, by keyboard and with the network off
   }
   await context.setOffline(false);
   await page.reload();
-  await expect(page.getByRole('link', { name: /Done$/u })).toHaveCount(13);
+  await expect(page.getByRole('link', { name: /Done$/u })).toHaveCount(14);
   await expectAccessible(page, 'list');
 });
 
@@ -69,6 +69,14 @@ test('320 px with text at 200 % loses nothing', async ({ page, context }) => {
   await takeLesson(page, lessonTexts[11]!, async (screen) => {
     expect.soft(await cutOffTexts(page), screen).toEqual([]);
     if (screen !== 'story') await expectAccessible(page, screen);
+  });
+  await test.step("nor do a key's versions, or a counter's shares", async () => {
+    for (const place of ['before-after-or-concurrent?step=8', 'likes-in-any-order?step=5']) {
+      await page.goto(`/learn/${place}`);
+      await page.getByRole('group', { name: /^The (?:writes|shares) of/u }).waitFor();
+      expect.soft(await cutOffTexts(page), place).toEqual([]);
+      await expectAccessible(page, place);
+    }
   });
 });
 

@@ -15,6 +15,7 @@ export type {
   Step,
   StoryLine,
   Task,
+  VersionsBlock,
 } from './format/lesson.ts';
 export { installationOf, installedName } from './format/installation.ts';
 export { plainText } from './format/prose.ts';
@@ -27,6 +28,7 @@ export {
   SOLUTION_LENGTH_MAX,
 } from './solution/apply-solution.ts';
 export { formatSolutionList } from './solution/solution-list.ts';
+export { copyAt, isCounter, STORE, writesOf } from './story/key-states.ts';
 export type { PlayedStory, ReadEvent, StoryEvent, StoryVersion } from './story/played-story.ts';
 export { type SearchProgress, WAYS_MAX } from './story/search-result.ts';
 export { type Grade, isSolved } from './solution/grade.ts';

@@ -40,6 +40,8 @@ interface VersionPictureProps {
   readonly onSelect?: ((id: string) => void) | undefined;
   /** Shows only the cards, for a reader who is asked for their order. */
   readonly hidesOrder?: boolean | undefined;
+  /** Shows every entry on every card, for a reader who learns to compare them. */
+  readonly isWhole?: boolean | undefined;
 }
 
 const VERTICAL_BELOW_PX = 560;
@@ -60,7 +62,7 @@ function useWidth() {
 }
 
 export function VersionPicture(props: VersionPictureProps) {
-  const { writes, holders = [], selected, onSelect, hidesOrder = false } = props;
+  const { writes, holders = [], selected, onSelect, hidesOrder = false, isWhole } = props;
   const [ref, width] = useWidth();
   const [paged, setPaged] = useState<{ readonly last: number; readonly from: unknown }>();
   const [isUnfolded, setUnfolded] = useState(false);
@@ -137,7 +139,7 @@ export function VersionPicture(props: VersionPictureProps) {
                   ) : (
                     <Card
                       key={id}
-                      {...{ name, card, shown, onSelect, hidesOrder }}
+                      {...{ name, card, shown, onSelect, hidesOrder, isWhole }}
                       isSelected={id === selected}
                     />
                   ),
@@ -157,18 +159,18 @@ export function VersionPicture(props: VersionPictureProps) {
   );
 }
 
-interface CardProps extends Pick<VersionPictureProps, 'onSelect' | 'hidesOrder'> {
+interface CardProps extends Pick<VersionPictureProps, 'onSelect' | 'hidesOrder' | 'isWhole'> {
   readonly name: string;
   readonly card: PlacedWrite<PictureWrite>;
   readonly shown: readonly PlacedWrite[];
   readonly isSelected: boolean;
 }
 
-function Card({ name, card, shown, isSelected, onSelect, hidesOrder }: CardProps) {
+function Card({ name, card, shown, isSelected, onSelect, hidesOrder, isWhole }: CardProps) {
   const { id, version, value, by, note, isLost } = card.write;
   const entries = isTagged(version)
     ? [{ text: versionText(version), isStrong: false }]
-    : cardEntriesOf(card, shown).map((entry) => ({
+    : cardEntriesOf(card, shown, isWhole).map((entry) => ({
         ...entry,
         text: `${entry.name}: ${entry.count}`,
       }));

@@ -110,6 +110,7 @@ const COMMON_ENTRIES_MAX = 4;
 export function cardEntriesOf(
   card: PlacedWrite,
   shown: readonly PlacedWrite[],
+  isWhole = false,
 ): readonly CardEntry[] {
   const vectorsOf = (cards: readonly PlacedWrite[]) =>
     cards.map(({ write }) => write.version).filter((version) => !isTagged(version));
@@ -124,7 +125,7 @@ export function cardEntriesOf(
   const common = all.filter((writer) => differing.has(writer) || isStrong(writer));
   const deciding = new Set(differingWriters(beside));
   const few = common.filter((writer) => deciding.has(writer) || isStrong(writer));
-  const writers = differing.size <= COMMON_ENTRIES_MAX ? common : few;
+  const writers = isWhole ? all : differing.size <= COMMON_ENTRIES_MAX ? common : few;
   return (writers.length > 0 ? writers : all.filter((writer) => writer in version)).map(
     (writer) => ({
       name: writerName(writer),

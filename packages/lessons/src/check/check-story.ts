@@ -1,11 +1,12 @@
 /**
- * Plays a story and compares it with its values, claims and `again` blocks.
+ * Plays a story and compares it with its values, claims, and `again` and `versions` blocks.
  */
 import { isTrue } from '../format/claim.ts';
 import type { StatedClaim, StoryLine } from '../format/lesson.ts';
 import type { Story } from '../format/stories.ts';
 import { playStory } from '../play/play-story.ts';
 import type { PlayedStory } from '../story/played-story.ts';
+import { checkVersions } from './check-versions.ts';
 import type { Findings } from './findings.ts';
 
 export async function checkStory(story: Story, findings: Findings): Promise<void> {
@@ -14,6 +15,7 @@ export async function checkStory(story: Story, findings: Findings): Promise<void
   if (played === undefined) return;
   for (const [index, line] of story.lines.entries()) checkValue(line, played, index, findings);
   checkClaims(story.claims, played, findings);
+  for (const block of story.versions) checkVersions(block, played, findings);
   for (const again of story.again) {
     const soFar = texts.slice(0, again.lineCount);
     for (const level of again.levels) {

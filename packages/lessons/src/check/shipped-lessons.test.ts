@@ -5,9 +5,9 @@ import { storiesOf } from '../format/stories.ts';
 import { playStory } from '../play/play-story.ts';
 import { lessonNumbered, shipped } from '../testkit/shipped.ts';
 
-test('the thirteen lessons parse', () => {
+test('the fourteen lessons parse', () => {
   expect(shipped.map(({ lesson }) => lesson.number)).toEqual([
-    1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13,
+    1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14,
   ]);
 });
 

@@ -62,6 +62,22 @@ export interface Again {
   readonly lineNumber: number;
 }
 
+export const versionOrders = ['before', 'after', 'concurrent'] as const;
+
+/** A `versions` block: the key whose writes, or whose shares if it is a counter, the step draws. */
+export interface VersionsBlock {
+  readonly key: string;
+  /** Each names a write by its value and gives its vector, or names a place and gives its shares. */
+  readonly lines: readonly StoryLine[];
+  /** Two writes by their values, and how the first stands to the second. Only these two are drawn. */
+  readonly comparison?: {
+    readonly values: readonly [string, string];
+    readonly order: (typeof versionOrders)[number];
+    readonly lineNumber: number;
+  };
+  readonly lineNumber: number;
+}
+
 export interface Answer {
   readonly text: Prose;
   readonly isRight: boolean;
@@ -74,6 +90,7 @@ export interface Step {
   readonly prose: Prose;
   readonly story: readonly StoryPart[];
   readonly again: readonly Again[];
+  readonly versions?: VersionsBlock;
   readonly answers?: readonly Answer[];
   readonly lineNumber: number;
 }

@@ -2,7 +2,7 @@
  * Joins the `schedule` blocks of a lesson's steps into whole stories.
  */
 import type { ConsistencyLevel } from '@stormglass/core';
-import type { Again, Lesson, StatedClaim, StoryLine } from './lesson.ts';
+import type { Again, Lesson, StatedClaim, Step, StoryLine, VersionsBlock } from './lesson.ts';
 
 /** `step` counts the lesson's steps from 1. */
 export interface Story {
@@ -11,17 +11,29 @@ export interface Story {
   readonly claims: StatedClaim[];
   /** `lineCount` is the number of the story's lines before the block. */
   readonly again: (Again & { readonly step: number; readonly lineCount: number })[];
+  /** `lineCount` is the number of the story's lines by the end of the block's step. */
+  readonly versions: (VersionsBlock & {
+    readonly answers: Step['answers'];
+    readonly lineCount: number;
+  })[];
   readonly lineNumber: number;
 }
 
 export function storiesOf({ steps }: Pick<Lesson, 'steps'>): readonly Story[] {
   const stories: Story[] = [];
-  for (const [index, { story: parts, again }] of steps.entries()) {
+  for (const [index, { story: parts, again, versions, answers }] of steps.entries()) {
     const step = index + 1;
     for (const block of [...parts, ...again].toSorted((a, b) => a.lineNumber - b.lineNumber)) {
       const { lineNumber } = block;
       if ('begins' in block) {
-        stories.push({ level: block.begins, lines: [], claims: [], again: [], lineNumber });
+        stories.push({
+          level: block.begins,
+          lines: [],
+          claims: [],
+          again: [],
+          versions: [],
+          lineNumber,
+        });
       }
       const story = stories.at(-1);
       if ('levels' in block) story?.again.push({ ...block, step, lineCount: story.lines.length });
@@ -30,6 +42,8 @@ export function storiesOf({ steps }: Pick<Lesson, 'steps'>): readonly Story[] {
         story?.claims.push(...block.claims);
       }
     }
+    const story = stories.at(-1);
+    if (versions) story?.versions.push({ ...versions, answers, lineCount: story.lines.length });
   }
   return stories;
 }

@@ -1,14 +1,21 @@
 /**
  * Turns the end of a play into the facts that claims ask about.
  */
-import { type CapsuleOrAbsent, compareTexts, must, siblingsOf, valueOf } from '@stormglass/core';
+import {
+  type CapsuleOrAbsent,
+  compareTexts,
+  must,
+  processName,
+  siblingsOf,
+  valueOf,
+} from '@stormglass/core';
 import {
   keysOf,
   type ScriptedPlay,
   type ScriptedSchedule,
   seenIn,
 } from '@stormglass/simulator/scripted';
-import type { StoryFacts } from '../story/played-story.ts';
+import type { StoryCopy, StoryFacts } from '../story/played-story.ts';
 
 export const ABSENT = 'nothing';
 
@@ -24,6 +31,18 @@ export function formatCopy(copy: CapsuleOrAbsent = 'absent'): string {
   const texts =
     copy.kind === 'register' ? siblingsOf(copy).map(({ value }) => value) : [valueOf(copy)];
   return formatValue(texts.map((text): unknown => JSON.parse(text ?? 'null')));
+}
+
+export function contentOf(copy: CapsuleOrAbsent = 'absent'): Pick<StoryCopy, 'value' | 'shares'> {
+  const value = formatCopy(copy);
+  if (copy === 'absent' || copy.kind !== 'counter') return { value };
+  const shares = [...Map.groupBy(copy.shares, ([writer]) => processName(writer))]
+    .toSorted(([a], [b]) => compareTexts(a, b))
+    .map(([writer, own]) => ({
+      writer,
+      amount: own.reduce((sum, [, { up, down }]) => sum + up - down, 0),
+    }));
+  return { value, shares };
 }
 
 export function factsOf({ runs, keys }: ScriptedSchedule, play: ScriptedPlay): StoryFacts {

@@ -14,7 +14,7 @@ import {
 } from '@stormglass/simulator/scripted';
 import type { StoryCopy, StoryEvent } from '../story/played-story.ts';
 import { accessText, stageText } from './event-text.ts';
-import { formatCopy, formatValue } from './story-facts.ts';
+import { contentOf, formatCopy, formatValue } from './story-facts.ts';
 import { VersionGraph } from './version-graph.ts';
 
 const PINNED_REASON =
@@ -56,12 +56,12 @@ export class StoryTable {
       ...this.#schedule.keys.map((one) => ({
         machine: undefined,
         key: one,
-        value: formatCopy(turn.stored.get(one)),
+        ...contentOf(turn.stored.get(one)),
       })),
       ...turn.cached.map((one) => ({
         machine: one.worker,
         key: one.key,
-        value: formatCopy(one.copy),
+        ...contentOf(one.copy),
       })),
     ];
     return {
@@ -76,7 +76,7 @@ export class StoryTable {
       replicas: turn.replicas.map((one) => ({
         machine: one.storage,
         key: one.key,
-        value: formatCopy(one.copy),
+        ...contentOf(one.copy),
       })),
     };
   }

@@ -6,7 +6,6 @@ import type { StoryVersion } from '../story/played-story.ts';
 import { ABSENT } from './story-facts.ts';
 
 interface Write extends Omit<StoryVersion, 'replaces'> {
-  readonly vector: VersionVector;
   /** An increment of a counter replaces no other increment. */
   readonly isIncrement: boolean;
 }
@@ -28,13 +27,13 @@ export class VersionGraph {
 
   /** Returns the id. Of `dependsOn`, only the newest versions of other keys are kept. */
   add(write: Write): number {
-    const { key, value, eventIndex } = write;
+    const { key, value, vector, eventIndex } = write;
     const older = this.#coveredBy(key, write.vector).filter(
       ({ isIncrement }) => !isIncrement || !write.isIncrement,
     );
     const replaces = this.#newest(older.map(({ id }) => id));
     const dependsOn = this.#newest(write.dependsOn.filter((id) => this.versions[id]?.key !== key));
-    const id = this.versions.push({ key, value, eventIndex, replaces, dependsOn }) - 1;
+    const id = this.versions.push({ key, value, vector, eventIndex, replaces, dependsOn }) - 1;
     this.#writes.push({ ...write, id });
     return id;
   }

@@ -19,7 +19,7 @@ export type ParsedLesson =
 export const LESSON_LENGTH_MAX = 64_000;
 const PROBLEMS_MAX = 100;
 
-const stepBlocks = ['schedule', 'again', 'program', 'rule'];
+const stepBlocks = ['schedule', 'again', 'versions', 'program', 'rule'];
 /** The fixed headings, each with the kinds of block that it takes. */
 const headings = new Map<string, readonly string[]>([
   ['Tries', ['wrong', 'right']],
@@ -80,6 +80,9 @@ function readLesson(text: string, report: Report): Lesson | undefined {
   if (story === undefined || story.lineNumber !== first?.lineNumber) {
     report(first?.lineNumber ?? 1, 'No story has begun. Begin with a block "schedule new LEVEL".');
   }
+  const early = steps.slice(0, (story?.lines[0]?.step ?? 1) - 1).find(({ versions }) => versions);
+  if (early?.versions !== undefined)
+    report(early.versions.lineNumber, 'No story has begun, so there are no versions to show.');
   const firstStory = story?.lines.map(({ line }) => line) ?? [];
   const parts = {
     ...readHead(outline.head, report),

@@ -35,7 +35,7 @@ export const commentIn = (line: string): string | undefined =>
   /^# ?(.*)$/u.exec(singleSpaced(line))?.[1];
 
 /** A line that is only `→ CLAIM` has an empty `line`. */
-function notationOf(block: Block): readonly StoryLine[] {
+export function notationOf(block: Block): readonly StoryLine[] {
   const comments: string[] = [];
   return block.lines.flatMap(({ text, lineNumber }) => {
     const comment = commentIn(text);

@@ -1,5 +1,5 @@
 /**
- * Reads a numbered section: its prose, question, schedules and `again` blocks.
+ * Reads a numbered section: its prose, question, schedules, and `again` and `versions` blocks.
  */
 import type { Again, Inline, Step, StoryPart } from '../format/lesson.ts';
 import { type Block, blocksOf, listIn, type Section } from './outline.ts';
@@ -7,15 +7,18 @@ import { paragraphOf } from '../format/prose.ts';
 import { readLevel, readStoryBlock } from './read-notation.ts';
 import type { Report } from '../format/text.ts';
 import { readQuestion } from './read-question.ts';
+import { readVersions } from './read-versions.ts';
 
 export const STEP_NUMBER = /^\d+[.)] ?/u;
 
 export function readStep(section: Section, report: Report): Step {
+  const versions = readVersions(section, report);
   return {
     title: paragraphOf(withoutNumber(section.heading)),
     ...readQuestion(section, report),
     story: blocksOf(section, 'schedule').map((block) => readSchedule(block, report)),
     again: blocksOf(section, 'again').map((block) => readAgain(block, report)),
+    ...(versions && { versions }),
     lineNumber: section.lineNumber,
   };
 }

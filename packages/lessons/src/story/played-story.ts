@@ -59,6 +59,8 @@ export interface StoryRun {
 export interface StoryVersion {
   readonly key: string;
   readonly value: string;
+  /** As in events: raw writer ids and counts, or the timestamp of a last-writer-wins write. */
+  readonly vector: Readonly<Record<string, number>>;
   /** The index of the event that wrote it; `undefined` for the absence. */
   readonly eventIndex: number | undefined;
   /** The versions of the same key that it replaces. */
@@ -72,6 +74,8 @@ export interface StoryCopy {
   readonly machine: string | undefined;
   readonly key: string;
   readonly value: string;
+  /** For a counter: what each worker has added, in the order of their names. */
+  readonly shares?: readonly { readonly writer: string; readonly amount: number }[] | undefined;
 }
 
 interface EventBase {

@@ -55,6 +55,8 @@ export const honestSolutions = [
   [11, 'level causal; ben continues ann; ben@A get ann-stays, put ben-stays=no if ann-stays=yes'],
   [12, 'level multi-key-causal; cleo@E get photo, get audience'],
   [12, 'level causal; cleo.ask@C get audience; cleo.show@D get photo, get audience'],
+  [14, 'ann-later continues ann'],
+  [14, 'ann-later@A put route=south'],
 ] as const;
 
 /** The last column is a line of the story that breaks the solution, or the title of its variant. */
@@ -123,6 +125,7 @@ export const tricks = [
     'cleo@C get photo, put audience=family if photo=baby, get audience',
     'Ann shows a puppy to her friends',
   ],
+  [14, 'ann-later@E get route, put route=south', 'warm E:route'],
 ] as const;
 
 export async function expectSolved(number: number, solution: string) {

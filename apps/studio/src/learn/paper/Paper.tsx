@@ -1,5 +1,6 @@
 /** A lesson's hand-out: one A4 page with the story to fill in, the question and the six levels. */
-import type { Lesson } from '@stormglass/lessons';
+import { versionText } from '@stormglass/core';
+import { type Lesson, type PlayedStory, writesOf } from '@stormglass/lessons';
 import { useMemo } from 'react';
 import { QrCode } from '../../class/invite/QrCode.tsx';
 import { Mark } from '../../run/marks/Mark.tsx';
@@ -11,6 +12,8 @@ import { Phrase, Prose } from '../prose/Prose.tsx';
 import { type Cell, MASKED_VALUE } from '../stage/rows.ts';
 import { scriptOf } from '../stage/script.ts';
 import { useScene } from '../stage/use-scene.ts';
+import { versionsViewOf } from '../stage/versions-view.ts';
+import { Versions } from '../stage/Versions.tsx';
 import { useLessonUrl } from './use-lesson-url.ts';
 import styles from './Paper.module.css';
 
@@ -102,6 +105,7 @@ export function Paper({ lesson, onLeave }: PaperProps) {
 function Story({ lesson, step }: { readonly lesson: Lesson; readonly step: number }) {
   const script = useMemo(() => scriptOf(lesson, step, true), [lesson, step]);
   const { scene, failure } = useScene(script);
+  const versions = scene && versionsViewOf(scene, 0);
   return (
     <section>
       <h2>The story, at the level {levelWords(script.level)}: what does each reader get?</h2>
@@ -111,7 +115,40 @@ function Story({ lesson, step }: { readonly lesson: Lesson; readonly step: numbe
           <Line key={head.id} cell={head} />
         ))}
       </ol>
+      {versions?.kind === 'shares' && (
+        <div className={styles['versions']}>
+          <Versions view={versions} />
+        </div>
+      )}
+      {scene?.stories[0] && <Pairs lesson={lesson} story={scene.stories[0]} />}
     </section>
+  );
+}
+
+/** The vectors of this story that the lesson's questions compare. */
+function Pairs({ lesson, story }: { readonly lesson: Lesson; readonly story: PlayedStory }) {
+  const pairs = lesson.steps.flatMap(({ versions, answers }, index) => {
+    const { lines, endIndex } = scriptOf(lesson, index + 1, false);
+    const isAsked = answers !== undefined && lines.join() === story.lines.join();
+    if (versions?.comparison === undefined || !isAsked) return [];
+    const writes = writesOf(story, versions.key, endIndex);
+    const texts = versions.comparison.values.map(
+      (value) => `${value} ${versionText(writes.find((one) => one.value === value)?.vector ?? {})}`,
+    );
+    return [texts];
+  });
+  if (pairs.length === 0) return null;
+  return (
+    <div className={styles['versions']}>
+      <h2>Is the left one before the right one, after it, or concurrent?</h2>
+      <ol className={styles['story']} aria-label="Pairs of vectors">
+        {pairs.map(([one, other], at) => (
+          <li key={at}>
+            <code>{one}</code> <i role="img" aria-label="to fill in" /> <code>{other}</code>
+          </li>
+        ))}
+      </ol>
+    </div>
   );
 }
 

@@ -7,6 +7,8 @@ import { CutPicture } from '../stage/CutPicture.tsx';
 import { EventTable } from '../stage/EventTable.tsx';
 import { eventsOf, isDifferent, reasonOf } from '../stage/rows.ts';
 import type { Scene } from '../stage/use-scene.ts';
+import { versionsViewOf } from '../stage/versions-view.ts';
+import { Versions } from '../stage/Versions.tsx';
 import { Lanes } from './Lanes.tsx';
 import { mainRows } from '../stage/main-rows.ts';
 import styles from './Presenter.module.css';
@@ -43,10 +45,13 @@ export function StorySlide({ step, scene, showsCut, isNarrow }: StorySlideProps)
     );
   }
   const [story, other] = stories;
+  const versions = other === undefined ? versionsViewOf(scene, 0) : undefined;
   return (
     <>
-      <div className={styles['picture']}>
-        {story !== undefined && other === undefined ? (
+      <div className={styles['picture']} data-versions={versions?.kind}>
+        {versions ? (
+          <Versions view={versions} />
+        ) : story !== undefined && other === undefined ? (
           <Lanes
             scene={scene}
             story={story}

@@ -46,7 +46,9 @@ export const senderOf = ({ lines }: PlayedStory, { turnIndex }: Row['head']): st
 function wordsOf(story: PlayedStory, rows: readonly Row[], { head }: Row): string[] {
   const { event, key = 'flush', value, machine = '', run } = head;
   if (run !== undefined) {
-    const isShared = head.replica !== undefined || peopleOn(story, rows, machine).length > 1;
+    // A replica's lane does not name the worker, whose share of a counter the write adds to.
+    if (head.replica !== undefined) return [`${personOf(story, run)} on ${machine}`, value];
+    const isShared = peopleOn(story, rows, machine).length > 1;
     return [isShared ? `${personOf(story, run)}: ${key}` : key, value];
   }
   if (head.replica !== undefined) return [`from ${senderOf(story, head)}`, value];

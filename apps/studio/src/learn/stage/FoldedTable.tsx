@@ -25,8 +25,11 @@ export function FoldedTable({ scene, onEvent }: FoldedTableProps) {
       : rows.findLast(
           ({ head }) => head.replica !== undefined && head.turnIndex < script.startIndex,
         );
+  // The picture of the versions has all that a question about them needs.
+  const isPictured = script.versions !== undefined && script.hasQuestion === true;
   const minor = rows.filter(
-    (row) => weightOf(row, rows) < CAUSE_WEIGHT || row.number < (summary?.number ?? 0),
+    (row) =>
+      isPictured || weightOf(row, rows) < CAUSE_WEIGHT || row.number < (summary?.number ?? 0),
   );
   const isCrowded =
     (script.hasQuestion === true || stories.length > 1) && minor.length >= FOLDED_ROWS_MIN;

@@ -1,4 +1,4 @@
-/** A story at one level: its outcome so far, its nodes, and either the caches or the cut. */
+/** A story at one level: its outcome so far, and its nodes with the caches or the cut, or else its versions. */
 import type { Claim, PlayedStory } from '@stormglass/lessons';
 import type { ReactNode } from 'react';
 import { StateMark } from '../../run/marks/StateMark.tsx';
@@ -11,6 +11,8 @@ import { lastReadsOf, outcomeText, showsAnomaly } from './outcome.ts';
 import { eventsOf } from './rows.ts';
 import { RunCards } from './RunCards.tsx';
 import type { Scene } from './use-scene.ts';
+import { versionsViewOf } from './versions-view.ts';
+import { Versions } from './Versions.tsx';
 import styles from './Stage.module.css';
 
 interface PaneProps {
@@ -28,6 +30,7 @@ export function Pane(props: PaneProps) {
   const past = scene.rows.slice(0, scene.event);
   const events = eventsOf(past, side);
   const cut = props.showsCut ? cutOf(story, events) : undefined;
+  const versions = props.showsCut ? undefined : versionsViewOf(scene, side);
   const isMasked = scene.script.maskIndex !== undefined;
   const latest = latestTwo(scene, 'machine', story.machines);
   const isShown = (machine: string) => scene.stories.length === 1 || machine === latest[0];
@@ -37,8 +40,12 @@ export function Pane(props: PaneProps) {
         {props.children}
         {!isMasked && <Outcome {...props} />}
       </div>
-      <RunCards scene={scene} story={story} side={side} />
-      {cut === undefined && !isMasked && (
+      {versions ? (
+        <Versions view={versions} />
+      ) : (
+        <RunCards scene={scene} story={story} side={side} />
+      )}
+      {(cut ?? versions) === undefined && !isMasked && (
         <Copies
           story={story}
           events={events}

@@ -39,6 +39,7 @@ export function ScriptStage({ script, view, anomalies, onChange, onLab }: Script
       data-question={scene.script.hasQuestion}
       data-levels={scene.stories.length}
       data-cut={showsCut}
+      data-versions={scene.script.versions !== undefined}
     >
       <Band scene={scene} showsCut={showsCut} onChange={onChange} onLab={onLab} />
       <div className={styles['panes']}>

@@ -1,6 +1,6 @@
 /** The part of a story that one step of a lesson shows. Pure. */
 import type { ConsistencyLevel } from '@stormglass/core';
-import { type Lesson, type StoryLine, storiesOf } from '@stormglass/lessons';
+import { type Lesson, type StoryLine, storiesOf, type VersionsBlock } from '@stormglass/lessons';
 
 /** Indexes count `lines` from 0. */
 export interface Script {
@@ -17,6 +17,7 @@ export interface Script {
   readonly hasQuestion?: boolean;
   /** Whether the next step asks a question. */
   readonly isBeforeQuestion?: boolean;
+  readonly versions?: VersionsBlock | undefined;
 }
 
 export const wholeScript = (lines: readonly string[], level: ConsistencyLevel): Script => ({
@@ -54,6 +55,7 @@ export function scriptOf(lesson: Lesson, step: number, isAnswerHidden: boolean):
     endIndex: soFar.length,
     hasQuestion,
     maskIndex: hasQuestion && isAnswerHidden ? askedIndex : undefined,
+    versions: lesson.steps[step - 1]?.versions,
     isBeforeQuestion: lesson.steps[step]?.answers !== undefined,
   };
 }

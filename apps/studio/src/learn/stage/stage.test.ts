@@ -6,6 +6,7 @@ import { lessonText } from '../testkit/lesson-text.ts';
 import { cutOf } from './cut.ts';
 import { eventsOf, isDifferent, rowsOf } from './rows.ts';
 import { scriptOf } from './script.ts';
+import { versionsViewOf } from './versions-view.ts';
 
 async function sceneAt(id: string, step: number, isHidden: boolean, level?: ConsistencyLevel) {
   const parsed = parseLesson(lessonText(id));
@@ -68,4 +69,36 @@ it('shows what each replica has, but not the join that a question asks for', asy
       .slice(1)
       .map(({ head }) => head.event?.replicas.map(({ value }) => value).join() ?? head.value),
   ).toEqual(['10,10,10', '11,10,10', '11,11,10', '11,12,10', '11,12,11', '11,12,12', '?']);
+});
+
+async function versionsAt(id: string, step: number, isHidden: boolean, event?: number) {
+  const { script, story, rows } = await sceneAt(id, step, isHidden);
+  return versionsViewOf({ script, stories: [story], rows, event: event ?? rows.length }, 0);
+}
+
+it.each([
+  ['an open question has its two writes as asked, without their order', 7, true, 'island harbour'],
+  ['its answer has them in their order', 7, false, 'harbour island'],
+  ['a step without a comparison has all writes so far', 5, false, 'north east south harbour'],
+])('%s', async (_, step, hidesOrder, values) => {
+  expect(await versionsAt('before-after-or-concurrent', step, hidesOrder)).toMatchObject({
+    hidesOrder,
+    writes: values.split(' ').map((value) => ({ value })),
+  });
+});
+
+it('draws no write after the selected event', async () => {
+  expect(await versionsAt('before-after-or-concurrent', 5, false, 3)).toMatchObject({
+    writes: [{ by: 'Ann on A' }, { by: 'Ben on B' }],
+  });
+});
+
+it.each([
+  [true, ['B', 'C']],
+  [false, ['A', 'B', 'C']],
+])('shows the shares that gossip brings only with the answer: %s', async (isHidden, writers) => {
+  expect(await versionsAt('likes-in-any-order', 3, isHidden)).toMatchObject({
+    places: [{ title: 'Replica s1' }, { shares: writers.map((writer) => ({ writer })) }],
+    workers: ['Ann on worker A', 'Ben on worker B', 'Crowd on worker C'],
+  });
 });
