@@ -25,15 +25,17 @@ export function FoldedTable({ scene, onEvent }: FoldedTableProps) {
       : rows.findLast(
           ({ head }) => head.replica !== undefined && head.turnIndex < script.startIndex,
         );
-  // The picture of the versions has all that a question about them needs.
-  const isPictured = script.versions !== undefined && script.hasQuestion === true;
-  const minor = rows.filter(
-    (row) =>
-      isPictured || weightOf(row, rows) < CAUSE_WEIGHT || row.number < (summary?.number ?? 0),
+  // The picture of a question's versions sums up the earlier steps.
+  const isPictured =
+    script.versions !== undefined && script.hasQuestion === true && script.startIndex > 0;
+  const minor = rows.filter((row) =>
+    isPictured
+      ? row.head.turnIndex < script.startIndex
+      : weightOf(row, rows) < CAUSE_WEIGHT || row.number < (summary?.number ?? 0),
   );
   const isCrowded =
     (script.hasQuestion === true || stories.length > 1) && minor.length >= FOLDED_ROWS_MIN;
-  const mayFold = useIsNarrow() && (isCrowded || summary !== undefined);
+  const mayFold = useIsNarrow() && (isCrowded || isPictured || summary !== undefined);
   const folded = mayFold && !isUnfolded ? minor.filter(({ number }) => number !== event) : [];
   return (
     <div className={styles['table']}>

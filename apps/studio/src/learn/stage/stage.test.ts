@@ -78,7 +78,7 @@ async function versionsAt(id: string, step: number, isHidden: boolean, event?: n
 
 it.each([
   ['an open question has its two writes as asked, without their order', 7, true, 'island harbour'],
-  ['its answer has them in their order', 7, false, 'harbour island'],
+  ['its answer shows their order', 7, false, 'island harbour'],
   ['a step without a comparison has all writes so far', 5, false, 'north east south harbour'],
 ])('%s', async (_, step, hidesOrder, values) => {
   expect(await versionsAt('before-after-or-concurrent', step, hidesOrder)).toMatchObject({

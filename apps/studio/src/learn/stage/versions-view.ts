@@ -92,9 +92,7 @@ export function versionsViewOf(
       ? rows.slice(0, event).some(({ head }) => head.id === write.id)
       : past.includes(write);
   const pair = comparison?.values.flatMap((value) => all.find((one) => one.value === value) ?? []);
-  // The order of a question's cards must not tell which write came first.
-  const chosen = hidesOrder ? pair : all.filter((write) => pair?.includes(write) ?? true);
-  const writes = (chosen ?? [])
+  const writes = (pair ?? all)
     .filter((write) => isShown(write.event))
     .map(({ event: write, vector, value }) => ({
       id: write.id,
