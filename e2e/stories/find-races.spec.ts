@@ -150,7 +150,6 @@ test('races are found against the DAG itself, and against the writers of its key
       await expect(skew).toContainText('Two runs of room both list no key under booking:a:.');
       await expect(skew).toContainText('booking:a:ben = true');
       await expect(skew).toContainText('No level prevents it.');
-      await page.screenshot({ path: `/tmp/lesson/room-${isEmptied}.png` }); // SHOT
     }
   });
 
@@ -167,6 +166,5 @@ test('races are found against the DAG itself, and against the writers of its key
     await expect(page.getByRole('main')).toContainText('No race found, but not all was judged.');
     await expect(page.getByRole('main')).toContainText('Not judged: the messages of cloud.send');
     await expect(page.getByTestId('tick')).toHaveCount(0);
-    await page.screenshot({ path: `/tmp/lesson/blind.png` }); // SHOT
   });
 });

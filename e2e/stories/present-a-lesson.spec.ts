@@ -150,18 +150,15 @@ inRoom(
       }
       await gull.getByRole('radio', { name: 'Before' }).click();
       await expect(footer(eva)).toContainText('1 of 2');
-      await eva.screenshot({ path: '/tmp/lesson/c-vote.png' }); await gull.screenshot({ path: '/tmp/lesson/c-phone.png' }); // SHOT
       await expectReadable(eva);
       await press(eva, 'r');
       for (const page of [eva, gull])
         await expect(page.getByRole('group', { name: 'Concurrent writes' })).toBeVisible();
-      await eva.screenshot({ path: '/tmp/lesson/c-reveal.png' }); // SHOT
       await expectReadable(eva);
       await expectAccessible(eva, 'two vectors');
       await press(eva, 'ArrowRight ArrowRight w');
       await gull.getByRole('button', { name: 'Write it three times' }).click();
       await expect(rows).toHaveText(['1 Write it three times fails in some order']);
-      await eva.waitForTimeout(1500); await eva.screenshot({ path: '/tmp/lesson/c-wall.png' }); // SHOT
       await expectReadable(eva);
     });
   },
