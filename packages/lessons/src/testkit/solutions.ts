@@ -56,7 +56,6 @@ export const honestSolutions = [
   [12, 'level multi-key-causal; cleo@E get photo, get audience'],
   [12, 'level causal; cleo.ask@C get audience; cleo.show@D get photo, get audience'],
   [14, 'ann-later continues ann'],
-  [14, 'ann-later@A put route=south'],
 ] as const;
 
 /** The last column is a line of the story that breaks the solution, or the title of its variant. */
@@ -126,6 +125,7 @@ export const tricks = [
     'Ann shows a puppy to her friends',
   ],
   [14, 'ann-later@E get route, put route=south', 'warm E:route'],
+  [14, 'ann-later@A put route=south', 'late A'],
 ] as const;
 
 export async function expectSolved(number: number, solution: string) {

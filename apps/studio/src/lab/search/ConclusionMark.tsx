@@ -1,4 +1,4 @@
-/** The mark of a search. Only one that tried every order of something concurrent, and judged all, gets a tick. */
+/** The mark of a search. A tick needs every order of something concurrent tried, and all of it judged. */
 import { conclusionOf, type SearchResult } from '@stormglass/contract/lab';
 import { Check, CircleDashed, OctagonAlert } from 'lucide-react';
 

@@ -1,4 +1,4 @@
-/** A story at one level: its outcome so far, and its nodes with the caches or the cut, or else its versions. */
+/** A story at one level: its outcome so far, and its versions, or its nodes with the caches or the cut. */
 import type { Claim, PlayedStory } from '@stormglass/lessons';
 import type { ReactNode } from 'react';
 import { StateMark } from '../../run/marks/StateMark.tsx';
