@@ -11,6 +11,10 @@ export const runAddress = (dag: DagName, invocation: InvocationId): string =>
 
 export const runsAddress = (filters: Query): string => `/runs${queryText(filters)}`;
 
+/** The story of a run's lost updates and skews; with `key`, that key's comes first. */
+export const whyAddress = (run: InvocationId, key?: Key): string =>
+  `/runs/${encodeURIComponent(run)}/why${queryText({ key })}`;
+
 export const workerAddress = (worker: WorkerId): string =>
   `/cluster/workers/${encodeURIComponent(worker)}`;
 
@@ -46,6 +50,10 @@ export const dagRacesAddress = (dag: DagName): string => `/lab${queryText({ dag,
 /** The Lab with a recorded run. `t` and `key` in the query mean the same as in Step. */
 export const runLabAddress = (run: InvocationId, query: Query = {}): string =>
   `/lab${queryText({ run, ...query })}`;
+
+/** The Lab with two recorded runs, in an order in which `run` misses the other's write of `key`. */
+export const pairLabAddress = (run: InvocationId, other: InvocationId, key: Key): string =>
+  runLabAddress(run, { with: other, key });
 
 /** Lessons belong to no space, and are a page of their own. */
 export const lessonAddress = (id: string, step?: string | number): string =>

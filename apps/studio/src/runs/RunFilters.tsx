@@ -1,15 +1,16 @@
 /** The filters of the list of runs. The address holds them under the names that the API has. */
 import { listDags, listFunctions, listTriggers } from '@stormglass/client';
-import { SlidersHorizontal } from 'lucide-react';
+import { SlidersHorizontal, X } from 'lucide-react';
 import { useState } from 'react';
 import { nowOf, useBackend } from '../backend/backend.ts';
 import { useRequest } from '../backend/queries.ts';
-import { Button } from '../ui/Button.tsx';
+import { Button, IconButton } from '../ui/Button.tsx';
 import { type Choice, Select } from '../ui/Select.tsx';
 import { FilterField } from '../page/FilterField.tsx';
 import { type AddressQuery, changeQuery } from '../address/use-address-query.ts';
 import { levels } from '../text/levels.ts';
 import { statusWords } from '../text/status-words.ts';
+import { nodeFilterNames, nodeFilterText } from './node-filter-text.ts';
 import { parseTimeRange, timeRangeText } from './time-range.ts';
 import page from '../page/Page.module.css';
 import styles from './Runs.module.css';
@@ -26,7 +27,7 @@ const rareNames = [
   'maxMs',
   'pinned',
 ];
-const markLabels = { stale: 'a stale read', siblings: 'siblings', restarted: 'a restart' };
+const markLabels = { 'lost-update': 'a lost update', stale: 'a stale read', siblings: 'siblings', restarted: 'a restart' };
 export const filterNames = [
   'dag',
   'status',
@@ -36,6 +37,7 @@ export const filterNames = [
   'result',
   ...Object.keys(markLabels),
   ...rareNames,
+  ...nodeFilterNames,
 ];
 
 const statusChoices = [
@@ -56,6 +58,9 @@ const nameChoices = (named: readonly { readonly name: string }[] = []) =>
 const ANY = '*';
 const TIME_HINT = 'Try 10:42, since Mar 3, or 10:40 to 10:45.';
 
+const removeNodeFilter = () =>
+  changeQuery(Object.fromEntries(nodeFilterNames.map((name) => [name, undefined])));
+
 export function RunFilters({ filters }: { readonly filters: AddressQuery }) {
   const backend = useBackend();
   const dags = useRequest(['dags'], () => listDags(backend)).value;
@@ -63,6 +68,7 @@ export function RunFilters({ filters }: { readonly filters: AddressQuery }) {
   const triggers = useRequest(['triggers'], () => listTriggers(backend)).value;
   const rareCount = rareNames.filter((name) => filters[name] !== undefined).length;
   const [isExpanded, setExpanded] = useState(rareCount > 0);
+  const nodeText = nodeFilterText(filters);
   const choice = (name: string, known: readonly Choice<string>[]) => {
     const value = filters[name] ?? ANY;
     const choices = [{ id: ANY, label: 'Any' }, ...known];
@@ -114,6 +120,14 @@ export function RunFilters({ filters }: { readonly filters: AddressQuery }) {
             {label}
           </label>
         ))}
+        {nodeText !== undefined && (
+          <span className={styles['chip']} data-testid="node-filter">
+            {nodeText}
+            <IconButton label="Remove the filter by node" onPress={removeNodeFilter}>
+              <X size={14} aria-hidden />
+            </IconButton>
+          </span>
+        )}
       </div>
       {isExpanded && (
         <div className={styles['rare']}>

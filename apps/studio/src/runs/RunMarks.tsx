@@ -1,7 +1,7 @@
-/** The marks of a run in the list: its trigger, stale reads, siblings and restarts. */
+/** The marks of a run in the list: its trigger, lost updates, stale reads, siblings and restarts. */
 import type { InvocationStatus } from '@stormglass/contract';
 import { Link } from 'wouter';
-import { listedRunAddress, runsAddress } from '../address/addresses.ts';
+import { listedRunAddress, runsAddress, whyAddress } from '../address/addresses.ts';
 import { countText } from '../text/format-amount.ts';
 import page from '../page/Page.module.css';
 import styles from './Runs.module.css';
@@ -13,6 +13,7 @@ const keyMarks = [
 
 export function RunMarks({ run }: { readonly run: InvocationStatus }) {
   const { marks, attempts, status, trigger } = run;
+  const lostKeys = (marks?.['lost-update'] ?? []).map(({ key }) => key);
   return (
     <span className={styles['marks']}>
       {trigger !== undefined && (
@@ -22,6 +23,16 @@ export function RunMarks({ run }: { readonly run: InvocationStatus }) {
           title={`Started by the trigger ${trigger}. Show only its runs.`}
         >
           trigger <code>{trigger}</code>
+        </Link>
+      )}
+      {lostKeys.length > 0 && (
+        <Link
+          href={whyAddress(run.invocation, lostKeys[0])}
+          className={page['badge']}
+          data-tone="danger"
+          title={`Its put of ${lostKeys.join(', ')} missed another write. See why.`}
+        >
+          lost update <code>{lostKeys.join(', ')}</code>
         </Link>
       )}
       {keyMarks.map(({ mark, hint }) => {
@@ -45,7 +56,7 @@ export function RunMarks({ run }: { readonly run: InvocationStatus }) {
       {marks?.incomplete === true && status !== 'running' && (
         <span
           className={page['quiet']}
-          title="Its trace is off, incomplete or still on its way, so it may have stale reads or siblings that are not marked."
+          title="Its trace is off, incomplete or still on its way, so it may have lost updates, stale reads or siblings that are not marked."
         >
           unknown
         </span>

@@ -67,6 +67,7 @@ export function RunsScreen() {
     ({ invocations }) => invocations,
     ({ invocation }) => invocation,
   );
+  const needsTraces = ['lost-update', 'stale', 'siblings', 'node'].some((name) => name in filters);
   const history = newest?.history;
   return (
     <Page title="Runs" section="Runs">
@@ -94,11 +95,11 @@ export function RunsScreen() {
           {countText(history.lost, 'run')} could not be written to disk since the server started.
         </Notice>
       )}
-      {history !== undefined && (filters['stale'] ?? filters['siblings']) !== undefined && (
+      {history !== undefined && needsTraces && (
         <p className={page['quiet']}>
           {history.bytesMax === 0
-            ? 'Stale reads and siblings are found in the history, so none can be found here.'
-            : 'Only traces tell of stale reads and siblings: a run with its trace off is not found.'}
+            ? 'This filter searches the history, so it finds nothing here.'
+            : 'This filter searches traces: a run with its trace off is not found.'}
         </p>
       )}
       <RunTable runs={rows} />

@@ -1,0 +1,112 @@
+/** Asks the history for a run's lost updates, and for the runs with which it may form a skew. */
+import {
+  type ApiResult,
+  type Client,
+  getInvocation,
+  getTrace,
+  type InvocationQuery,
+  listInvocations,
+  ProblemError,
+  unwrap,
+} from '@stormglass/client';
+import type { InvocationStatus, InvocationTrace } from '@stormglass/contract';
+import type { InvocationId } from '@stormglass/core';
+import { type Finding, lostUpdateOf, skewsOf, type TracedRun } from './findings.ts';
+
+const COMPARED_RUNS_MAX = 20;
+/** Each key costs a search. */
+const SEARCHED_KEYS_MAX = 5;
+/** A cache can miss the write of a run that has ended shortly before. */
+const STALE_MS = 1_000;
+
+export interface RunFindings {
+  readonly run: InvocationStatus;
+  readonly findings: readonly Finding[];
+  /** The runs that it was compared with; `undefined` if it has not succeeded or its trace has gaps. */
+  readonly compared: number | undefined;
+}
+
+const isWhole = ({ status, missing, events }: InvocationTrace): boolean =>
+  status === 'succeeded' &&
+  missing === undefined &&
+  events.length > 0 &&
+  events.every(({ kind }) => kind !== 'events.omitted');
+
+async function tracedRun(client: Client, id: InvocationId): Promise<TracedRun | undefined> {
+  const [status, trace] = await Promise.all([getInvocation(client, id), getTrace(client, id)]);
+  return status.ok && trace.ok ? { status: status.value, trace: trace.value } : undefined;
+}
+
+const startOf = ({ startedAt }: InvocationStatus): number => Date.parse(startedAt);
+const endOf = (run: InvocationStatus): number => startOf(run) + (run.durationMs ?? 0);
+
+/** The overlapping runs that wrote a key that this one read, the nearest first. */
+async function rivalsOf(client: Client, { status, trace }: TracedRun): Promise<TracedRun[]> {
+  const keys = new Set(trace.events.flatMap((one) => (one.kind === 'cache.read' ? one.key : [])));
+  const filters: InvocationQuery[] = [...keys].slice(0, SEARCHED_KEYS_MAX).map((wrote) => ({ wrote }));
+  // No filter finds the writers of a prefix.
+  if (trace.events.some(({ kind }) => kind === 'keys.listed')) filters.push({});
+  const to = new Date(endOf(status) + 1).toISOString();
+  const pages = await Promise.all(
+    filters.map((filter) =>
+      unwrap(listInvocations(client, { ...filter, to, status: 'succeeded', limit: 100 })),
+    ),
+  );
+  const listed = new Map(
+    pages.flatMap(({ invocations }) => invocations).map((one) => [one.invocation, one]),
+  );
+  listed.delete(status.invocation);
+  const distance = (one: InvocationStatus): number => Math.abs(startOf(one) - startOf(status));
+  const nearest = [...listed.values()]
+    .filter((one) => endOf(one) + STALE_MS >= startOf(status))
+    .toSorted((a, b) => distance(a) - distance(b))
+    .slice(0, COMPARED_RUNS_MAX);
+  const traced = await Promise.all(
+    nearest.map(async (one) => {
+      const answer = await getTrace(client, one.invocation);
+      return answer.ok && isWhole(answer.value) ? [{ status: one, trace: answer.value }] : [];
+    }),
+  );
+  return traced.flat().filter((one) => one.trace.clusterStartedAt === trace.clusterStartedAt);
+}
+
+async function lostUpdatesOf(client: Client, run: TracedRun): Promise<Finding[]> {
+  const { invocation, startedAt } = run.status;
+  if (!run.trace.events.some(({ kind }) => kind === 'storage.merged')) return [];
+  // Only lists have marks.
+  const query = { from: startedAt, to: startedAt, with: 'marks', limit: 200 };
+  const { invocations } = await unwrap(listInvocations(client, query));
+  const marks = invocations.find((one) => one.invocation === invocation)?.marks?.['lost-update'];
+  return Promise.all(
+    (marks ?? []).map(async ({ key, other }) =>
+      lostUpdateOf(run, key, other === undefined ? undefined : await tracedRun(client, other)),
+    ),
+  );
+}
+
+async function findingsOf(client: Client, id: InvocationId): Promise<RunFindings> {
+  const [status, trace] = await Promise.all([
+    unwrap(getInvocation(client, id)),
+    unwrap(getTrace(client, id)),
+  ]);
+  if (!isWhole(trace)) return { run: status, findings: [], compared: undefined };
+  const run = { status, trace };
+  const [marked, rivals] = await Promise.all([lostUpdatesOf(client, run), rivalsOf(client, run)]);
+  const skews = rivals.map((other) => skewsOf(run, other)).filter((found) => found !== undefined);
+  // One story for each anomaly and key. The mark's comes first, and then that of the nearest run.
+  const all = Map.groupBy([...marked, ...skews.flat()], ({ name, key }) => `${name} ${key}`);
+  const findings = [...all.values()].flatMap((same) => same.slice(0, 1));
+  return { run: status, findings, compared: skews.length };
+}
+
+export async function loadFindings(
+  client: Client,
+  id: InvocationId,
+): Promise<ApiResult<RunFindings>> {
+  try {
+    return { ok: true, value: await findingsOf(client, id) };
+  } catch (error) {
+    if (error instanceof ProblemError) return { ok: false, problem: error.problem };
+    throw error;
+  }
+}
