@@ -471,6 +471,7 @@ const studioFolders: Readonly<Record<string, readonly string[]>> = {
   nodes: ['page', 'cluster', 'dashboard'],
   scaling: ['page', 'dashboard'],
   runs: ['page', 'run/marks'],
+  why: ['page', 'step', 'lab'],
   worker: ['page', 'cluster'],
   settings: ['page'],
   versions: ['document', 'graph', 'page', 'saving', 'canvas'],
@@ -520,6 +521,7 @@ const studioZone = (folder: string, imports: readonly string[]): Zone => ({
       : []),
     ...(folder === 'learn' ? ['@oddbird/popover-polyfill'] : []),
     ...(folder === 'editor' ? ['@stormglass/functions/check'] : []),
+    ...(folder === 'why' ? ['@stormglass/simulator/recorded'] : []),
     ...(folder === 'lab' ? ['virtual:lab-example/'] : []),
   ],
 });

@@ -90,6 +90,16 @@ const StepScreen = lazy(async () => {
   return { default: component };
 });
 
+const WhyScreen = lazy(async () => {
+  const { WhyScreen: component } = await import('../why/WhyScreen.tsx');
+  return { default: component };
+});
+
+const FindingSections = lazy(async () => {
+  const { FindingSections: component } = await import('../why/FindingSections.tsx');
+  return { default: component };
+});
+
 const LabScreen = lazy(async () => {
   const { LabScreen: component } = await import('../lab/LabScreen.tsx');
   return { default: component };
@@ -131,6 +141,7 @@ function ServerScreens() {
           key={`${path['name']} ${path['run']}`}
           name={path['name'] ?? ''}
           invocation={path['run']}
+          Findings={FindingSections}
         />
       </Region>
     );
@@ -160,6 +171,13 @@ function ServerScreens() {
         <Region>
           <RunsScreen />
         </Region>
+      </Route>
+      <Route path="/runs/:run/why">
+        {({ run }) => (
+          <Region>
+            <WhyScreen invocation={run} />
+          </Region>
+        )}
       </Route>
       <Route path="/keys">
         <Region>

@@ -10,6 +10,7 @@ import { Button } from '../ui/Button.tsx';
 import { openExperiment, type OpenLab } from './lab-store.ts';
 import { AskForInputs } from './AskForInputs.tsx';
 import { dagExperiment, MissingInputs } from './open/dag-experiment.ts';
+import { replayPair } from './open/replay-pair.ts';
 import { replayRun } from './open/replay-run.ts';
 import { answerOf, messageOf, sourcesOf } from './open/sources.ts';
 import { withServerData, withServerReplicas } from './open/with-server-data.ts';
@@ -17,7 +18,7 @@ import styles from '../ui/Message.module.css';
 
 async function load(
   backend: Backend,
-  { dag = '', run, t, key, find }: AddressQuery,
+  { dag = '', run, t, key, find, with: other }: AddressQuery,
   signal: AbortSignal,
 ): Promise<Pick<OpenLab, 'experiment' | 'origin'>> {
   // Code from a link may have altered its worker, and must neither choose keys nor see their values.
@@ -31,11 +32,9 @@ async function load(
     return { experiment: { ...experiment, view }, origin: { editHref: dagAddress(dag) } };
   }
   const status = await answerOf(getInvocation(backend, run));
-  const { experiment, report } = await replayRun(
-    sources,
-    status,
-    t === undefined ? undefined : Number(t),
-  );
+  const { experiment, report } = await (other === undefined || key === undefined
+    ? replayRun(sources, status, t === undefined ? undefined : Number(t))
+    : replayPair(sources, run, other, key));
   return {
     experiment: { ...experiment, view: { ...experiment.view, key: experiment.view.key ?? key } },
     origin: {
@@ -48,13 +47,17 @@ async function load(
 
 export function FromServer() {
   const backend = useBackend();
-  const { dag, run, t, key, find } = useAddressQuery();
+  const { dag, run, t, key, find, with: other } = useAddressQuery();
   const [problem, setProblem] = useState<string | MissingInputs>();
   useEffect(() => {
     if (problem !== undefined) return undefined;
     const left = new AbortController();
     const open = async () => {
-      const { experiment, origin } = await load(backend, { dag, run, t, key, find }, left.signal);
+      const { experiment, origin } = await load(
+        backend,
+        { dag, run, t, key, find, with: other },
+        left.signal,
+      );
       if (!left.signal.aborted) openExperiment(experiment, { isTrusted: true, origin });
     };
     open().catch((error: unknown) => {
@@ -62,7 +65,7 @@ export function FromServer() {
         setProblem(error instanceof MissingInputs ? error : messageOf(error));
     });
     return () => left.abort();
-  }, [backend, dag, run, t, key, find, problem]);
+  }, [backend, dag, run, t, key, find, other, problem]);
   if (problem === undefined) {
     return (
       <main className={styles['message']}>

@@ -21,5 +21,14 @@ export interface Comparison {
 
 export type ReplayReport =
   | ({ readonly kind: 'replayed'; readonly omittedAttempts: number } & Omit<Comparison, 'steps'>)
+  /** Two runs together. `isReproduced`: the main run misses the other's write of the key, as it did then. */
+  | {
+      readonly kind: 'pair';
+      readonly key: string;
+      readonly other: string;
+      readonly isReproduced: boolean;
+      /** The server no longer has a value that a run read. */
+      readonly hasStandIns: boolean;
+    }
   /** The trace is incomplete, so the experiment has the run's program and inputs with today's data. */
   | { readonly kind: 'unrecorded'; readonly reason: string };

@@ -27,7 +27,12 @@ const rareNames = [
   'maxMs',
   'pinned',
 ];
-const markLabels = { 'lost-update': 'a lost update', stale: 'a stale read', siblings: 'siblings', restarted: 'a restart' };
+const markLabels = {
+  'lost-update': 'a lost update',
+  stale: 'a stale read',
+  siblings: 'siblings',
+  restarted: 'a restart',
+};
 export const filterNames = [
   'dag',
   'status',

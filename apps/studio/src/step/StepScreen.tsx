@@ -2,7 +2,7 @@
  * The frame of Step, the screen that replays a run, with its loading and empty states.
  */
 import { timelineOf } from '@stormglass/contract';
-import { memo, useMemo } from 'react';
+import { type ComponentType, memo, useMemo } from 'react';
 import { Link, Redirect } from 'wouter';
 import {
   dagLabAddress,
@@ -32,9 +32,11 @@ interface StepScreenProps {
   /** The name of the DAG or function in the address. */
   readonly name: string;
   readonly invocation: string | undefined;
+  /** Tells the anomalies between a run and others, with parts of the Lab, which Step cannot import. */
+  readonly Findings: ComponentType<{ readonly invocation: string }>;
 }
 
-function StepScreenView({ name, invocation }: StepScreenProps) {
+function StepScreenView({ name, invocation, Findings }: StepScreenProps) {
   const [position, setPosition] = useLedPosition(invocation);
   const loaded = useSteppedRun(invocation);
   const { run } = loaded;
@@ -48,6 +50,13 @@ function StepScreenView({ name, invocation }: StepScreenProps) {
   const kind = withoutSpace(location.pathname).startsWith('/d/') ? 'dag' : 'function';
   const ofDag = kind === 'dag' ? dagLabAddress(name) : undefined;
   const labHref = run === undefined ? ofDag : runLabAddress(run.trace.invocation);
+  const mayRace =
+    run?.trace.status === 'succeeded' &&
+    run.trace.events.some(({ kind }) => kind === 'cache.read' || kind === 'keys.listed');
+  const findings = useMemo(
+    () => mayRace && invocation !== undefined && <Findings invocation={invocation} />,
+    [mayRace, invocation, Findings],
+  );
   usePageTitle(`${title}, Step`);
   return (
     <div
@@ -68,6 +77,7 @@ function StepScreenView({ name, invocation }: StepScreenProps) {
           head={head}
           keys={keys}
           position={shown}
+          findings={findings}
           onChange={(change) => setPosition({ ...shown, ...change })}
         />
       ) : invocation === undefined ? (

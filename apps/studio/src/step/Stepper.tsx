@@ -2,7 +2,7 @@
  * The regions of Step around one scene, and the keys that move it.
  */
 import { keyThreadsOf, type Moment, type Timeline } from '@stormglass/contract';
-import { lazy, Suspense, useEffect, useMemo, useState } from 'react';
+import { lazy, type ReactNode, Suspense, useEffect, useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useLocation } from 'wouter';
 import { runLabAddress } from '../address/addresses.ts';
@@ -37,10 +37,11 @@ interface StepperProps {
   readonly head: Moment;
   readonly keys: readonly string[];
   readonly position: Position;
+  readonly findings: ReactNode;
   readonly onChange: (change: Partial<Position>) => void;
 }
 
-export function Stepper({ run, timeline, head, keys, position, onChange }: StepperProps) {
+export function Stepper({ run, timeline, head, keys, position, findings, onChange }: StepperProps) {
   const { key: followed, a, b, isPresenting } = position;
   const threads = useMemo(() => keyThreadsOf(timeline, followed), [timeline, followed]);
   const landmarks = useMemo(() => landmarksOf(timeline), [timeline]);
@@ -146,6 +147,7 @@ export function Stepper({ run, timeline, head, keys, position, onChange }: Stepp
           preface={
             <>
               {ledPlace?.caption && <section>{ledPlace.caption}</section>}
+              {!isPresenting && !isLed && <Suspense>{findings}</Suspense>}
               <NodeCode graph={run.graph} node={selected} head={head} isExcerpt={isPresenting} />
             </>
           }

@@ -41,7 +41,7 @@ function storyOf(
     const status = runs[at]?.status;
     return status === undefined ? run : { ...run, arguments: inputsOfRun(status) };
   });
-  const race = { anomaly, witnesses };
+  const race = { anomaly, witnesses: [...witnesses] };
   return {
     name: anomalyTitle(race),
     remedy: remedyText(race),
@@ -55,7 +55,9 @@ function witnessesOf({ play }: Recording, { trace }: TracedRun, key: Key): Witne
   const { read, event } = committedWritesOf(own).get(key)?.at(-1) ?? {};
   return [read?.seq, event?.seq].flatMap((seq) =>
     play.accesses
-      .filter((one) => one.run === trace.invocation && play.records[(one.seq ?? 0) - 1]?.seq === seq)
+      .filter(
+        (one) => one.run === trace.invocation && play.records[(one.seq ?? 0) - 1]?.seq === seq,
+      )
       .map((access) => ({ label: '', key, value: access.value, access, anomaly: 'writeSkew' })),
   );
 }

@@ -43,7 +43,9 @@ const endOf = (run: InvocationStatus): number => startOf(run) + (run.durationMs 
 /** The overlapping runs that wrote a key that this one read, the nearest first. */
 async function rivalsOf(client: Client, { status, trace }: TracedRun): Promise<TracedRun[]> {
   const keys = new Set(trace.events.flatMap((one) => (one.kind === 'cache.read' ? one.key : [])));
-  const filters: InvocationQuery[] = [...keys].slice(0, SEARCHED_KEYS_MAX).map((wrote) => ({ wrote }));
+  const filters: InvocationQuery[] = [...keys]
+    .slice(0, SEARCHED_KEYS_MAX)
+    .map((wrote) => ({ wrote }));
   // No filter finds the writers of a prefix.
   if (trace.events.some(({ kind }) => kind === 'keys.listed')) filters.push({});
   const to = new Date(endOf(status) + 1).toISOString();

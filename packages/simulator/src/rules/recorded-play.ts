@@ -129,7 +129,8 @@ export function recordingOf(traces: readonly InvocationTrace[]): Recording {
   const stored = new Map<string, LabKey>();
   for (const { key, before } of merges.toReversed()) {
     if (before === undefined) stored.delete(key);
-    else stored.set(key, { key, kind: 'register', value: undefined, siblings: [], version: before });
+    else
+      stored.set(key, { key, kind: 'register', value: undefined, siblings: [], version: before });
   }
   const whole = { runs: traces.map(runStateOf), ...accessesOf(groups, records), isOver: true };
   const observe = () => ({ ...whole, keys: [...stored.values()] });

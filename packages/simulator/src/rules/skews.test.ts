@@ -1,10 +1,12 @@
+import { committedWritesOf, judgeUpdates } from '@stormglass/contract';
 import { type AnomalyName, ruleAgainst } from '@stormglass/contract/lab';
 import { expect, test } from 'vitest';
 import { code, experimentOf } from '../testkit/lab-experiments.ts';
+import { playExperiment } from '../lab/play-experiment.ts';
 import { judgeSchedule } from './judge-schedule.ts';
 
 /** Plays `a` as the main run and `b` as another. A step is `a` or `b` for a whole call, or has a verb. */
-async function judged(anomaly: AnomalyName, a: string, b: string, steps: string, level: string) {
+function twoRuns(anomaly: AnomalyName, a: string, b: string, steps: string, level: string) {
   const bodyOf = (body: string) => `(cloud) => { ${body} }`;
   const experiment = experimentOf({ a: bodyOf(a) }, [], {
     level,
@@ -17,8 +19,11 @@ async function judged(anomaly: AnomalyName, a: string, b: string, steps: string,
       .join('\n'),
   });
   experiment.functions.push(...experimentOf({ b: bodyOf(b) }).functions);
-  return (await judgeSchedule(experiment, code)).verdict!;
+  return experiment;
 }
+
+const judged = async (...plan: Parameters<typeof twoRuns>) =>
+  (await judgeSchedule(twoRuns(...plan), code)).verdict!;
 
 const SELL = `await cloud.put('x', (await cloud.get('x')) - 1)`;
 const leave = (own: string, other: string) =>
@@ -81,6 +86,28 @@ test.each([
 ])('a verdict names what the rules cannot see: %s', async (body, spots) => {
   const { status, blindSpots } = await judged('writeSkew', body, AUDIT, 'a, b', 'lww');
   expect([status, blindSpots]).toEqual(['holds', spots]);
+});
+
+test.each([
+  [SELL, 'a get x, b, a', true],
+  [SELL, 'a get x, a put x, b, a', true],
+  [SELL, 'a, b', false],
+  [APPEND, 'a all x, b, a', false],
+  [`await cloud.put('x', 5); await cloud.get('x')`, 'a put x, b, a', false],
+])('the history and the Lab agree on a lost update: %s in %s', async (body, steps, isLost) => {
+  for (const level of ['lww', 'causal']) {
+    const experiment = twoRuns('writeSkew', body, body, steps, level);
+    const { records } = await playExperiment(experiment, code);
+    const writes = committedWritesOf(records).get('x')!;
+    const { missed, lost } = judgeUpdates(writes);
+    const { verdict } = await judgeSchedule(experiment, code);
+    expect(writes).toHaveLength(2);
+    expect([verdict!.status === 'broken', missed.size, lost.size]).toEqual([
+      isLost,
+      +isLost,
+      +isLost,
+    ]);
+  }
 });
 
 test('the witnesses of an anomaly name it, and who read and wrote', async () => {

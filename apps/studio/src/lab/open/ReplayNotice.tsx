@@ -8,7 +8,19 @@ import { changeExperiment, changeView, dismissReport, labStore } from '../lab-st
 import type { ReplayReport } from '../replay-report.ts';
 import styles from '../../step/Step.module.css';
 
+function pairSentence(report: Extract<ReplayReport, { kind: 'pair' }>): string {
+  const { key, other, isReproduced, hasStandIns } = report;
+  const values = hasStandIns
+    ? 'Today’s values stand in for those that the server no longer has.'
+    : 'They begin with the values that they read then.';
+  const outcome = isReproduced
+    ? `As in the recording, the first misses the write of ${key} by ${other}.`
+    : `Here the first does not miss a write of ${key} by ${other}: they may depend on time, chance or other runs.`;
+  return `Both runs, each on a worker of its own. ${values} ${outcome}`;
+}
+
 function sentenceOf(report: ReplayReport): string {
+  if (report.kind === 'pair') return pairSentence(report);
   if (report.kind === 'unrecorded')
     return `This run cannot be replayed. ${report.reason} The Lab has its program and inputs, with today’s data.`;
   const { reads, sameReads, divergence, omittedAttempts } = report;
@@ -39,7 +51,9 @@ export function ReplayNotice() {
   if (report === undefined) return null;
   const divergence = report.kind === 'replayed' ? report.divergence : undefined;
   const isExact =
-    report.kind === 'replayed' && divergence === undefined && report.omittedAttempts === 0;
+    report.kind === 'pair'
+      ? report.isReproduced && !report.hasStandIns
+      : report.kind === 'replayed' && divergence === undefined && report.omittedAttempts === 0;
   const actions = (
     <>
       {divergence !== undefined && (

@@ -1,7 +1,7 @@
 /** The DAGs and functions of the space as this browser has them, drafts included, and their last inputs. */
 import { getFunction, getInvocation, listInvocations, previewFunction } from '@stormglass/client';
-import type { DagBody, InvocationStatus } from '@stormglass/contract';
-import { type Experiment, experiment as experimentSchema } from '@stormglass/contract/lab';
+import type { DagBody } from '@stormglass/contract';
+import type { Experiment } from '@stormglass/contract/lab';
 import type { Backend } from '../../backend/backend.ts';
 import { findLastRun } from '../../backend/last-run.ts';
 import { documentOf, documentStore } from '../../document/document-store.ts';
@@ -12,6 +12,7 @@ import { hasChanges, readStored } from '../../document/stored-document.ts';
 import { currentDocument } from '../../document/undo-history.ts';
 import type { RunTarget } from '../run-dag.ts';
 import { programOf } from './program.ts';
+import { inputsOfRun } from './run-inputs.ts';
 import { answerOf, checkedExperiment } from './sources.ts';
 import { type RunnableFunction, withArtifact } from './with-artifact.ts';
 
@@ -71,12 +72,6 @@ export function withTarget(
     functions: [...known.functions, ...added.functions],
   };
 }
-
-/** A run's arguments by node, for a function too. */
-export const inputsOfRun = (run: InvocationStatus): Experiment['arguments'] =>
-  experimentSchema.shape.arguments.parse(
-    run.dag === undefined ? { [run.function ?? '']: run.arguments ?? {} } : run.arguments,
-  );
 
 /** The arguments of the newest run; empty if the history has none. */
 export async function lastInputs(

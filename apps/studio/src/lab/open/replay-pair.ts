@@ -119,7 +119,10 @@ async function scheduleOf(sources: Sources, start: Experiment, key: Key, seenKey
     play = await sources.play({ ...start, schedule: lines.join('\n') });
   };
   const advance = async (run: string, isFar?: (next: LabChoice) => boolean): Promise<void> => {
-    while (lines.length < STEPS_MAX && play.runs.some((one) => one.name === run && one.status === 'running')) {
+    while (
+      lines.length < STEPS_MAX &&
+      play.runs.some((one) => one.name === run && one.status === 'running')
+    ) {
       const next =
         play.choices.find((choice) => isOfRun(choice, run)) ??
         play.choices.find(({ move }) => move.kind === 'wait');
@@ -140,7 +143,9 @@ async function scheduleOf(sources: Sources, start: Experiment, key: Key, seenKey
 }
 
 function keysSeenBy(reader: ReadonlyMap<Key, FirstState>, { events }: InvocationTrace): Set<Key> {
-  const merges = events.filter(({ of }) => of === undefined).filter((one) => one.kind === 'storage.merged');
+  const merges = events
+    .filter(({ of }) => of === undefined)
+    .filter((one) => one.kind === 'storage.merged');
   const seen = merges.filter(({ key, incoming }) => {
     const state = reader.get(key);
     return state?.isRead === true && coversVersion(state.version, incoming);
@@ -192,7 +197,9 @@ export async function replayPair(
     trace.events.flatMap((one) => (one.kind === 'keys.listed' ? one.keys : [])),
   );
   const settled = [...first.states.keys(), ...second.states.keys()];
-  const hasLists = [first, second].some(({ trace }) => trace.events.some(({ kind }) => kind === 'keys.listed'));
+  const hasLists = [first, second].some(({ trace }) =>
+    trace.events.some(({ kind }) => kind === 'keys.listed'),
+  );
   const accepts = (state: { readonly key: Key }) => !hasLists || listed.includes(state.key);
   const start = await withServerData(sources, setup, { settled, accepts }).catch(() => setup);
   const { schedule, play } = await scheduleOf(sources, start, key, seenKeys);
@@ -206,7 +213,9 @@ export async function replayPair(
     (!isUpdated || writesOf(play, MAIN_RUN).some((one) => one.key === key));
   const isBlind = isUpdated && second.states.get(key)?.isRead !== true;
   const anomaly = seenKeys.size > 0 ? 'readSkew' : isBlind ? 'lostWrite' : 'writeSkew';
-  const hasStandIns = [first, second].some(({ states }) => states.values().some(({ isExact }) => !isExact));
+  const hasStandIns = [first, second].some(({ states }) =>
+    states.values().some(({ isExact }) => !isExact),
+  );
   return {
     experiment: { ...start, schedule, rule: ruleAgainst(anomaly), view: { key } },
     report: { kind: 'pair', key, other: SECOND_RUN, isReproduced, hasStandIns },

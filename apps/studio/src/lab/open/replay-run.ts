@@ -16,7 +16,7 @@ import type { Comparison, ReplayReport } from '../replay-report.ts';
 import { compareReplay } from './compare-replay.ts';
 import { cuesOf, type Timing } from './cues.ts';
 import { keyPastsOf } from './key-past.ts';
-import { inputsOfRun } from './load-target.ts';
+import { inputsOfRun } from './run-inputs.ts';
 import { programOf } from './program.ts';
 import { loadResponses } from './recorded-responses.ts';
 import { recordedSetup } from './recorded-setup.ts';
@@ -27,12 +27,15 @@ import { withReplicas } from './with-replicas.ts';
 import { withServerData } from './with-server-data.ts';
 import { writeStampsOf } from './write-stamps.ts';
 
-interface Replay {
+export interface Replay {
   readonly experiment: Experiment;
   readonly report: ReplayReport;
 }
 
-async function loadProgram({ client }: Sources, status: InvocationStatus): Promise<Experiment> {
+export async function loadProgram(
+  { client }: Sources,
+  status: InvocationStatus,
+): Promise<Experiment> {
   const [{ dag, functions }, { storage }] = await Promise.all([
     answerOf(getProgram(client, status.invocation)),
     answerOf(getCluster(client)),

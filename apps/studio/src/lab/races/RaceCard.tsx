@@ -16,7 +16,7 @@ import { type LabMode, labStore, openExperiment } from '../lab-store.ts';
 import { ConclusionMark } from '../search/ConclusionMark.tsx';
 import { LessonLink } from '../search/LessonLink.tsx';
 import type { Race } from './race-finder.ts';
-import type { RaceStory } from './race-story.ts';
+import { RaceEvents } from './RaceEvents.tsx';
 import { anomalyTitle, preventionText, remedyText } from './race-text.ts';
 import styles from './Races.module.css';
 
@@ -26,49 +26,6 @@ function openRace({ anomaly, pairing, way, story }: Race, mode: LabMode): void {
   openExperiment(
     { ...withWay(pairing.experiment, way), rule: ruleAgainst(anomaly), view },
     { isTrusted: true, origin: { ...labStore.getState().open?.origin, report: undefined } },
-  );
-}
-
-function Events({ story: { runs, events } }: { readonly story: RaceStory }) {
-  return (
-    <table className={styles['events']} aria-label="Reads and writes in their order">
-      <thead>
-        <tr>
-          <th scope="col">Step</th>
-          {runs.map(({ name, title, inputs }) => (
-            <th key={name} scope="col">
-              {title} {name !== title && <small>{name}</small>}
-              <code>{inputs}</code>
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>
-        {[...events.entries()].map(([at, { step, run, sentence, source, isWitness }]) => (
-          <tr key={at} data-witness={isWitness}>
-            <th scope="row">{step}</th>
-            {runs.map(({ name }) => (
-              <td key={name}>
-                {name === run && <SentenceView sentence={sentence} />}{' '}
-                {name === run && source !== undefined && <small>{source}</small>}
-              </td>
-            ))}
-          </tr>
-        ))}
-      </tbody>
-      {runs.some(({ outcome }) => outcome.length > 0) && (
-        <tfoot>
-          <tr>
-            <th scope="row">End</th>
-            {runs.map(({ name, outcome }) => (
-              <td key={name}>
-                <SentenceView sentence={outcome} />
-              </td>
-            ))}
-          </tr>
-        </tfoot>
-      )}
-    </table>
   );
 }
 
@@ -86,15 +43,16 @@ function RaceCardView({
   readonly race: Race;
   readonly isSearching: boolean;
 }) {
-  const { story, pairing } = race;
+  const { story, pairing, anomaly, way } = race;
+  const find = { anomaly, witnesses: way.verdict.witnesses };
   return (
     <article
       className={styles['race']}
-      aria-label={`${anomalyTitle(race)} against ${pairing.rival}`}
+      aria-label={`${anomalyTitle(find)} against ${pairing.rival}`}
     >
       <header>
         <p>
-          <b>{anomalyTitle(race)}</b> against {pairing.rival}
+          <b>{anomalyTitle(find)}</b> against {pairing.rival}
         </p>
         <h3>
           <SentenceView sentence={story.title} />
@@ -108,7 +66,7 @@ function RaceCardView({
         </div>
       </header>
       <div>
-        <Events story={story} />
+        <RaceEvents story={story} />
         <p>
           <SentenceView sentence={story.ending} />
         </p>
@@ -128,7 +86,7 @@ function RaceCardView({
             );
           })}
         </ul>
-        <p>{remedyText(race)}</p>
+        <p>{remedyText(find)}</p>
         <LessonLink verdict={race.way.verdict} resultAt={(level) => race.levels[level]} />
       </div>
     </article>

@@ -37,6 +37,8 @@ export interface RaceStory {
   readonly runs: readonly {
     readonly name: string;
     readonly title: string;
+    /** Shown in place of the name. */
+    readonly label?: string;
     readonly inputs: string;
     /** The results of its last nodes, or its failure. */
     readonly outcome: Sentence;
@@ -221,14 +223,14 @@ function eventsOf(play: PlayResult, deeds: readonly Deed[], keys: readonly strin
   });
 }
 
-function endingOf({ keys: stored }: PlayResult, keys: readonly string[]): Sentence {
+function endingOf({ keys: stored }: PlayResult, keys: readonly string[], when: string): Sentence {
   const states = keys.map((key) => {
     const { value, siblings = [] } = stored.find((one) => one.key === key) ?? {};
     return siblings.length > 1
       ? say`${siblings.length.toString()} siblings of ${code(key)}: ${code(siblings.map((one) => valueText(one)).join(', '))}`
       : stateOf({ key, value });
   });
-  return say`In the end the store has ${states.flatMap((state, at) => (at === 0 ? state : [' and ', ...state]))}.`;
+  return say`${when} the store has ${states.flatMap((state, at) => (at === 0 ? state : [' and ', ...state]))}.`;
 }
 
 export const inputsText = (inputs: Experiment['arguments']): string =>
@@ -258,6 +260,7 @@ export function raceStory(
   anomaly: AnomalyName,
   witnesses: readonly Witness[],
   whole: PlayResult,
+  endsWhen = 'In the end',
 ): RaceStory {
   const [play, shown] = withTellingParts(whole, witnesses);
   const deeds = deedsOf(shown.filter((witness) => witness.anomaly === anomaly));
@@ -283,6 +286,6 @@ export function raceStory(
     keys,
     runs: runs.filter(({ name }) => events.some(({ run }) => run === name)),
     events,
-    ending: endingOf(play, keys),
+    ending: endingOf(play, keys, endsWhen),
   };
 }

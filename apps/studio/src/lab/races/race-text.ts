@@ -4,6 +4,7 @@ import {
   type BlindSpot,
   conclusionOf,
   type Conclusion,
+  type Witness,
 } from '@stormglass/contract/lab';
 import { type ConsistencyLevel, consistencyLevels } from '@stormglass/core';
 import { countText } from '../../text/format-amount.ts';
@@ -13,9 +14,14 @@ import type { Race, RaceReport } from './race-finder.ts';
 
 const all = new Intl.ListFormat('en-GB');
 
-export function anomalyTitle({ anomaly, way }: Pick<Race, 'anomaly' | 'way'>): string {
+interface Find {
+  readonly anomaly: AnomalyName;
+  readonly witnesses: Witness[];
+}
+
+export function anomalyTitle({ anomaly, witnesses }: Find): string {
   return {
-    writeSkew: isLostUpdate(way.verdict) ? 'Lost update' : 'Write skew',
+    writeSkew: isLostUpdate({ witnesses }) ? 'Lost update' : 'Write skew',
     lostWrite: 'Lost write',
     olderRead: 'Non-monotonic read',
     missedCause: 'Effect without its cause',
@@ -42,9 +48,8 @@ const remedies: Readonly<Record<AnomalyName, string>> = {
 const LIST_REMEDY =
   'No level locks a prefix between a list and a write. Keep what must be decided together in one key, and write that from the client with If-Match or If-None-Match. Or let one run at a time decide.';
 
-export const remedyText = ({ anomaly, way }: Pick<Race, 'anomaly' | 'way'>): string =>
-  anomaly === 'writeSkew' &&
-  way.verdict.witnesses.some(({ access }) => access?.operation === 'list')
+export const remedyText = ({ anomaly, witnesses }: Find): string =>
+  anomaly === 'writeSkew' && witnesses.some(({ access }) => access?.operation === 'list')
     ? LIST_REMEDY
     : remedies[anomaly];
 

@@ -13,7 +13,8 @@ import {
   type Writer,
   writersOf,
 } from '../open/key-writers.ts';
-import { inputsOfRun, loadTarget, recentInputs, withTarget } from '../open/load-target.ts';
+import { loadTarget, recentInputs, withTarget } from '../open/load-target.ts';
+import { inputsOfRun } from '../open/run-inputs.ts';
 import { answerOf, messageOf, type Sources } from '../open/sources.ts';
 import { touchedKeys, withServerData } from '../open/with-server-data.ts';
 import { secondRun, targetName, unusedRunName } from '../run-dag.ts';
