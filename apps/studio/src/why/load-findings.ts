@@ -76,7 +76,7 @@ async function lostUpdatesOf(client: Client, run: TracedRun): Promise<Finding[]>
   const { invocation, startedAt } = run.status;
   if (!run.trace.events.some(({ kind }) => kind === 'storage.merged')) return [];
   // Only lists have marks.
-  const query = { from: startedAt, to: startedAt, with: 'marks', limit: 200 };
+  const query = { from: startedAt, to: startedAt, with: 'marks', limit: 200 } as const;
   const { invocations } = await unwrap(listInvocations(client, query));
   const marks = invocations.find((one) => one.invocation === invocation)?.marks?.['lost-update'];
   return Promise.all(
