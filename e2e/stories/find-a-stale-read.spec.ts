@@ -20,6 +20,13 @@ const QUOTE = `export default async (cloud, user, slow = false) => {
   return { price: await cloud.get('price') }
 }`;
 
+const TAKE = `export default async (cloud, slow) => {
+  const stock = (await cloud.get('stock')) ?? 5
+  console.log(cloud.id)
+  if (slow) await cloud.recv({ timeoutMs: 9000 })
+  await cloud.put('stock', stock - 1)
+}`;
+
 async function openShop(api: ApiDriver) {
   await api.putFunction('quote', QUOTE);
   await api.putFunction('setPrice', `export default (cloud, price) => cloud.put('price', price)`);
@@ -151,5 +158,29 @@ spaceTest(
       await studio.find(text, 'user: "ann"');
       await expect(page).toHaveURL(`d/checkout/r/${invocation}`);
     }
+
+    await test.step('a lost update names the other run, and opens both in the Lab', async () => {
+      await api.putFunction('take', TAKE);
+      const slow = await api.startFunction('take', { slow: true });
+      const address = async () => (await api.trace(slow)).find(({ kind }) => kind === 'log')?.text;
+      await expect.poll(address).toBeDefined();
+      const other = (await api.invokeFunction('take', { slow: false })).invocation;
+      await api.invokeFunction('wake', { id: await address() });
+      await api.awaitInvocation(slow);
+      await studio.open('runs?node=take');
+      await expect(page.getByRole('row', { name: 'take' })).toHaveCount(2);
+      await page.getByRole('button', { name: 'Remove the filter by node' }).click();
+      await page.getByRole('checkbox', { name: 'a lost update' }).click();
+      await expect(page).toHaveURL('runs?lost-update=true');
+      await expect(page.getByRole('row', { name: 'take' })).toHaveCount(1);
+      await page.getByRole('link', { name: 'lost update stock' }).click();
+      const story = page.getByRole('article', { name: 'Lost update of stock' });
+      await expect(story).toContainText(`This run missed a write of take ${other}`);
+      await expect(story).toContainText('and both write stock = 4');
+      await expectAccessible(page, 'the story of a lost update');
+      await story.getByRole('button', { name: 'Open both in the Lab' }).click();
+      await expect(page.getByTestId('replay-report')).toContainText('As in the recording');
+      await expect(page.getByText('The rule is broken')).toBeVisible();
+    });
   },
 );

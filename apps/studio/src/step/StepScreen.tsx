@@ -52,7 +52,7 @@ function StepScreenView({ name, invocation, Findings }: StepScreenProps) {
   const labHref = run === undefined ? ofDag : runLabAddress(run.trace.invocation);
   const mayRace =
     run?.trace.status === 'succeeded' &&
-    run.trace.events.some(({ kind }) => kind === 'cache.read' || kind === 'keys.listed');
+    run.trace.events.some((one) => one.kind === 'cache.read' || one.kind === 'keys.listed');
   const findings = useMemo(
     () => mayRace && invocation !== undefined && <Findings invocation={invocation} />,
     [mayRace, invocation, Findings],
