@@ -94,6 +94,15 @@ const readQuery = z.object({
 const expiryField = (dueMs: number | undefined): string =>
   dueMs === undefined ? '' : `,"expiresAt":"${new Date(dueMs).toISOString()}"`;
 
+function sharesField(capsule: Capsule): string {
+  if (capsule.kind !== 'counter') return '';
+  const shares = [...capsule.shares].map(([writer, { up, down }]) => ({
+    writer,
+    amount: up - down,
+  }));
+  return `,"shares":${JSON.stringify(shares)}`;
+}
+
 /** Values are spliced in as the text they are stored as. */
 function detailText(key: Key, capsule: Capsule, value: string): readonly string[] {
   const siblings = siblingsOf(capsule).flatMap((write, index) => [
@@ -109,7 +118,7 @@ function detailText(key: Key, capsule: Capsule, value: string): readonly string[
     ...siblings,
     `],"version":${JSON.stringify(toVersionVector(versionOf(capsule)))},` +
       `"dependencies":${JSON.stringify(toVersionVectors(dependenciesOf(capsule)))},` +
-      `"etag":"${etagOf(capsule)}","kind":"${capsule.kind}"${expiryField(valueExpiryMs(capsule))}}`,
+      `"etag":"${etagOf(capsule)}","kind":"${capsule.kind}"${sharesField(capsule)}${expiryField(valueExpiryMs(capsule))}}`,
   ];
 }
 

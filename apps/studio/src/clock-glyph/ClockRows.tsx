@@ -1,11 +1,9 @@
-/** Versions as rows, with a column for each writer. The largest count of a column is boxed. */
+/** Versions as rows, with a column for each writer in which they differ. The largest count of a column is boxed. */
 import { joinVersions, type VersionVector } from '@stormglass/contract';
-import { isTimestamp, versionEntriesOf, writeCountText } from '@stormglass/core';
+import { isTimestamp, versionEntriesOf, withoutEras, writeCountText } from '@stormglass/core';
 import type { ReactNode } from 'react';
-import { entryWords, withoutEras } from './clock-entries.ts';
+import { entryWords } from './clock-entries.ts';
 import styles from './ClockRows.module.css';
-
-const COLUMNS_MAX = 4;
 
 interface ClockRowsProps {
   readonly rows: readonly (readonly [name: ReactNode, version: VersionVector])[];
@@ -18,12 +16,9 @@ export function ClockRows({ rows: given, note }: ClockRowsProps) {
   const differing = entries.filter(({ writer, count }) =>
     rows.some(([, version]) => version[writer] !== count),
   );
-  const shared = entries.filter(
-    (entry) =>
-      !differing.includes(entry) &&
-      (!isTimestamp(entry.writer, entry.count) || entries.length === 1),
-  );
-  const columns = [...differing, ...shared].slice(0, COLUMNS_MAX);
+  const counted = entries.filter(({ writer, count }) => !isTimestamp(writer, count));
+  const columns = [differing, counted].find(({ length }) => length > 0) ?? entries;
+  const versions = rows.map(([, version]) => version);
   return (
     <div className={styles['rows']}>
       <table>
@@ -47,7 +42,7 @@ export function ClockRows({ rows: given, note }: ClockRowsProps) {
                     data-most={count === most}
                     title={count > 0 ? entryWords({ writer, count }) : undefined}
                   >
-                    {writeCountText(writer, count)}
+                    {writeCountText(writer, count, versions)}
                   </td>
                 );
               })}

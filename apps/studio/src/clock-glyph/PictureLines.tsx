@@ -67,7 +67,20 @@ export function PictureLines({ lines, isVertical }: PictureLinesProps) {
   useLayoutEffect(() => {
     const picture = drawing.current?.parentElement;
     if (picture === undefined || picture === null) return undefined;
-    const draw = () => setPaths(pathsOf(picture, lines, isVertical));
+    const draw = () =>
+      setPaths([
+        ...pathsOf(
+          picture,
+          lines.filter(({ kind }) => kind !== 'pushes'),
+          isVertical,
+        ),
+        // The holders always stand one below the other.
+        ...pathsOf(
+          picture,
+          lines.filter(({ kind }) => kind === 'pushes'),
+          false,
+        ),
+      ]);
     draw();
     const observer = new ResizeObserver(draw);
     observer.observe(picture);

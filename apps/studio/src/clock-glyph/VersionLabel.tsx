@@ -1,16 +1,14 @@
-/** A version inside an SVG drawing. The timestamp goes below the vector, so that the label stays narrow. */
-import type { VersionVector } from '@stormglass/contract';
-import { versionLines } from '@stormglass/core';
+/** The text of a version inside an SVG drawing. */
 import type { SVGProps } from 'react';
 
 const LINE_HEIGHT = 11;
 
 /** A stacked label has a line for each writer. */
-const linesOf = (version: VersionVector, isStacked: boolean): readonly string[] =>
-  versionLines(version).flatMap((line) => (isStacked ? line.split(/(?<=,) /u) : line));
+const linesOf = (version: string, isStacked: boolean): readonly string[] =>
+  isStacked ? version.split(/(?<=,) /u) : [version];
 
 interface VersionLabelProps extends Omit<SVGProps<SVGTextElement>, 'version'> {
-  readonly version: VersionVector;
+  readonly version: string;
   readonly isStacked?: boolean;
   readonly x: number;
   /** The middle of the label. */
@@ -22,12 +20,7 @@ export function VersionLabel({ version, isStacked = false, x, y, ...rest }: Vers
   return (
     <text {...rest}>
       {lines.map((line, at) => (
-        <tspan
-          key={line}
-          x={x}
-          y={y + 4 + (at - (lines.length - 1) / 2) * LINE_HEIGHT}
-          fontWeight={at > 0 && line.startsWith('@') ? 400 : undefined}
-        >
+        <tspan key={line} x={x} y={y + 4 + (at - (lines.length - 1) / 2) * LINE_HEIGHT}>
           {line}
         </tspan>
       ))}
@@ -36,8 +29,8 @@ export function VersionLabel({ version, isStacked = false, x, y, ...rest }: Vers
 }
 
 /** The characters of the label's longest line. */
-export const labelLength = (version: VersionVector, isStacked = false): number =>
+export const labelLength = (version: string, isStacked = false): number =>
   Math.max(...linesOf(version, isStacked).map(({ length }) => length));
 
-export const labelHeight = (version: VersionVector, isStacked: boolean): number =>
+export const labelHeight = (version: string, isStacked: boolean): number =>
   LINE_HEIGHT * linesOf(version, isStacked).length;

@@ -90,17 +90,16 @@ export function VersionPicture(props: VersionPictureProps) {
         cells: [...cellsFrom(parent, column), cellName(write.id, column)],
       })),
   );
-  // On a narrow screen the holders are a list, which lines would cross.
-  if (!isVertical)
-    for (const [at, { name, isBehind }] of holders.entries()) {
-      for (const card of heldBy[at]?.filter((one) => shown.includes(one)) ?? [])
-        lines.push({
-          kind: isBehind ? 'behind' : 'holds',
-          cells: [...cellsFrom(card, last + 1), name],
-        });
-      if (store !== undefined && store.name !== name)
-        lines.push({ kind: 'pushes', cells: [store.name, name] });
-    }
+  for (const [at, { name, isBehind }] of holders.entries()) {
+    // Below a vertical picture the holders are a list, which these lines would cross.
+    for (const card of heldBy[at]?.filter((one) => shown.includes(one) && !isVertical) ?? [])
+      lines.push({
+        kind: isBehind ? 'behind' : 'holds',
+        cells: [...cellsFrom(card, last + 1), name],
+      });
+    if (store !== undefined && store.name !== name)
+      lines.push({ kind: 'pushes', cells: [store.name, name] });
+  }
   const pageTo = (column: number, count: number, word: string) =>
     count > 0 && (
       <button

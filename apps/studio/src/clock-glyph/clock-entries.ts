@@ -4,6 +4,7 @@
 import { joinVersions, type VersionVector } from '@stormglass/contract';
 import {
   countPartsOf,
+  differingWriters,
   EXPIRY_WRITER,
   FORMER,
   FORMER_PUTS,
@@ -11,16 +12,16 @@ import {
   isTimestamp,
   LWW_WRITER,
   type Ordering,
+  processName,
   type VersionEntry,
   versionEntriesOf,
-  versionPartsOf,
   versionText,
   wallMsOf,
-  withoutEra,
   writeCountText,
   type WriterId,
   writerPartsOf,
 } from '@stormglass/core';
+import { isTagged } from './version-graph.ts';
 
 const twoDigits = (value: number) => String(value).padStart(2, '0');
 
@@ -39,53 +40,30 @@ export function entryWords({ writer, count }: Pick<VersionEntry, 'writer' | 'cou
     return `${what}: timestamp ${wallTimeText(count)}, logical time ${count % HYBRID_TICKS_PER_MS}`;
   }
   if (writer === FORMER) return `all merges before start ${count} of the cluster`;
-  const { worker = writer, slot = 1 } = writerPartsOf(writer) ?? {};
+  const worker = processName(writer);
+  const { slot = 1 } = writerPartsOf(writer) ?? {};
   const parts = countPartsOf(writer, count);
   if (parts === undefined) return `write ${count} of ${worker}`;
   return [
-    `write ${parts.write} of worker ${worker}`,
+    `write ${parts.write} of ${worker}`,
     ...(parts.incarnation === 1 ? [] : [`incarnation ${parts.incarnation}`]),
     ...(slot === 1 ? [] : [`writer slot ${slot}`]),
   ].join(', ');
 }
 
-const PRIMES = 'Each ′ is a restart: more primes make a larger count.';
+const SLOTS = 'A worker counts in another slot for a write that is concurrent with one of its own.';
 
-/** Explains primes where they decide an order: `2′` is later than `6`. */
-export function primesLegend(versions: readonly VersionVector[]): string | undefined {
-  const incarnations = versions
-    .flatMap((version) => versionPartsOf(version).entries)
-    .flatMap(({ writer, count }) => countPartsOf(writer, count)?.incarnation ?? []);
-  return new Set(incarnations).size > 1 ? PRIMES : undefined;
-}
-
-/** Sentences on all that the versions have beyond a plain vector: tags, primes and writer slots. */
+/** Sentences on the tags and the writer slots of these versions. */
 export function legendOf(versions: readonly VersionVector[]): string {
-  const timestamps = new Set(versions.map((version) => countIn(version, LWW_WRITER)));
-  const entries = versions.flatMap((version) => versionPartsOf(version).entries);
-  const primed = entries.find(
-    ({ writer, count }) => (countPartsOf(writer, count)?.incarnation ?? 0) > 1,
-  );
-  const slot = entries.find(({ writer }) => (writerPartsOf(writer)?.slot ?? 1) > 1);
+  const tags = new Set(versions.filter(isTagged).map((version) => countIn(version, LWW_WRITER)));
+  const writers = versions.length > 1 ? differingWriters(versions) : Object.keys(versions[0] ?? {});
   return [
-    ...[...timestamps]
-      .filter((timestamp) => timestamp > 0)
-      .map(
-        (at) =>
-          `${writeCountText(LWW_WRITER, at)} is a short name for the write made at ${wallTimeText(at)}.`,
-      ),
-    primed && PRIMES,
-    slot &&
-      `${slot.name} counts the writes of ${writerPartsOf(slot.writer)?.worker} that are concurrent with others of its own.`,
-  ]
-    .filter((sentence) => sentence !== undefined)
-    .join(' ');
-}
-
-/** The latest count of each writer slot, over all starts of the server, as the notation shows it. */
-export function withoutEras(version: VersionVector): VersionVector {
-  const ascending = Object.entries(version).toSorted(([, a], [, b]) => a - b);
-  return Object.fromEntries(ascending.map(([writer, count]) => [withoutEra(writer), count]));
+    ...[...tags].map(
+      (at) =>
+        `${writeCountText(LWW_WRITER, at)} is a short name for the write made at ${wallTimeText(at)}.`,
+    ),
+    ...(writers.some((writer) => (writerPartsOf(writer)?.slot ?? 1) > 1) ? [SLOTS] : []),
+  ].join(' ');
 }
 
 const WRITERS_SAID_MAX = 12;

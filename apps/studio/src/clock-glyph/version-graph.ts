@@ -76,18 +76,22 @@ export function placeWrites<Write extends GraphWrite>(
 ): readonly PlacedWrite<Write>[] {
   const placed: PlacedWrite<Write>[] = [];
   const columnOfRead = new Map<string, number>();
-  let columns = 0;
+  let taggedColumns = 0;
   for (const write of inCausalOrder(writes)) {
-    const seen = isTagged(write.version) ? write.read : write.version;
+    const { version, read, id } = write;
+    const seen = isTagged(version) ? read : version;
     const parents = seen === undefined ? [] : newestIn(placed, seen);
-    let column = Math.max(-1, ...parents.map((parent) => parent.column)) + 1;
-    if (parents.length === 0 && isTagged(write.version)) {
-      // Nothing shows that it missed an earlier write, unless that one had read the same version.
-      const read = JSON.stringify(seen) ?? write.id;
-      column = columnOfRead.get(read) ?? columns;
-      columnOfRead.set(read, column);
+    const earlier = isTagged(version)
+      ? parents
+      : placed.filter((one) => covers(clockOf(version), clockOf(one.write.version)));
+    let column = Math.max(-1, ...earlier.map((one) => one.column)) + 1;
+    if (isTagged(version)) {
+      // Without an arrow nothing shows that it missed a write, unless that one had read the same version.
+      const origin = JSON.stringify(read) ?? id;
+      if (parents.length === 0) column = columnOfRead.get(origin) ?? taggedColumns;
+      columnOfRead.set(origin, column);
+      taggedColumns = Math.max(taggedColumns, column + 1);
     }
-    columns = Math.max(columns, column + 1);
     placed.push({ write, column, parents });
   }
   return placed;
@@ -128,7 +132,7 @@ export function cardEntriesOf(
   return (writers.length > 0 ? writers : all.filter((writer) => writer in version)).map(
     (writer) => ({
       name: writerName(writer),
-      count: writeCountText(writer, version[writer] ?? 0),
+      count: writeCountText(writer, version[writer] ?? 0, vectorsOf(shown)),
       isStrong: isStrong(writer),
     }),
   );

@@ -1,5 +1,4 @@
 /** The version that travelled along an edge, in the editor and in pictures of a graph. */
-import type { VersionVector } from '@stormglass/contract';
 import type { NodePlace } from '@stormglass/core';
 import { labelHeight, labelLength, VersionLabel } from '../clock-glyph/VersionLabel.tsx';
 import styles from './WireLabel.module.css';
@@ -10,7 +9,7 @@ const MARGIN = 3;
 const SHRINK_MIN = 0.85;
 
 interface WireLabelProps {
-  readonly version: VersionVector;
+  readonly version: string;
   readonly start: NodePlace;
   readonly end: NodePlace;
   /** Above 1 where the drawing is zoomed out, so that the text keeps its size. */

@@ -1,5 +1,4 @@
 /** An edge in a picture of a graph. */
-import type { VersionVector } from '@stormglass/contract';
 import { memo } from 'react';
 import type { Wire } from './fit-graph.ts';
 import { Traveller } from './Traveller.tsx';
@@ -11,8 +10,8 @@ export interface WireLook {
   readonly isSent?: boolean;
   /** The result travels at this step. */
   readonly isCurrent?: boolean;
-  /** The version that travelled. It is shown where it covers no node. */
-  readonly version?: VersionVector | undefined;
+  /** The text of the version that travelled. It is shown where it covers no node. */
+  readonly version?: string | undefined;
   /** The difference from another version. */
   readonly change?: string;
   readonly title?: string;

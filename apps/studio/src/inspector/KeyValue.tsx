@@ -53,6 +53,7 @@ export function KeyValue({ keyName, version }: KeyValueProps) {
             <span className={styles['quiet']}>the store now, {orderingWords[ordering].words}:</span>
             <ClockGlyph
               version={response.value.version}
+              among={[version]}
               reference={version}
               referenceName="this run"
             />

@@ -5,7 +5,8 @@ import { useState } from 'react';
 import { useBackend } from '../backend/backend.ts';
 import { Button } from '../ui/Button.tsx';
 import { ClockGlyph } from '../clock-glyph/ClockGlyph.tsx';
-import { type Access, accessCountsOf, versionBefore } from '../run/marks/access-chips.ts';
+import { type Access, accessCountsOf } from '../run/marks/access-chips.ts';
+import { versionsOfAccess } from '../run/marks/access-versions.ts';
 import { AccessPreview } from '../run/marks/AccessPreview.tsx';
 import { omittedWords } from '../text/event-sentence.ts';
 import { bytesText, countText, durationText } from '../text/format-amount.ts';
@@ -83,6 +84,7 @@ function AccessRow({ access, run, isSelected }: AccessRowProps) {
   const isRead = access.kind === 'cache.read';
   const isUncommitted = run.uncommitted?.has(access);
   const conflict = useRunConflicts(({ kinds }) => conflictKindOf(kinds, access));
+  const timeline = useRunConflicts((state) => state.timeline);
   const [isValueShown, setIsValueShown] = useState(false);
   return (
     <li className={styles['access']} data-testid="access" aria-current={isSelected || undefined}>
@@ -92,7 +94,9 @@ function AccessRow({ access, run, isSelected }: AccessRowProps) {
         <code className={styles['key']}>
           <KeyLink access={access} />
         </code>
-        <ClockGlyph version={access.version} before={versionBefore(run, access)} />
+        {versionsOfAccess(access, timeline).map((compared, at) => (
+          <ClockGlyph key={at} {...compared} />
+        ))}
       </div>
       <AccessPreview access={access} isCompact={!isValueShown} />
       <div className={styles['line']}>

@@ -1,13 +1,13 @@
-/** The current state of a key: its stored value, and the version that each place holds. */
-import { compareVersions, type KeyDetail, type KeyHistory } from '@stormglass/contract';
+/** The head of a key's page: its value in the store, and the updates that it lost. */
+import type { KeyDetail, KeyHistory } from '@stormglass/contract';
+import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import { nowOf, useBackend } from '../backend/backend.ts';
-import { ClockGlyph } from '../clock-glyph/ClockGlyph.tsx';
-import { orderingWords } from '../clock-glyph/clock-entries.ts';
 import { CopyButton } from '../ui/CopyButton.tsx';
 import { writtenText } from '../run/marks/written-text.ts';
-import { keyAddress } from '../address/addresses.ts';
+import { runsAddress } from '../address/addresses.ts';
 import { ExpiryBadge } from './ExpiryBadge.tsx';
+import { lostUpdatesText } from './key-picture.ts';
 import page from '../page/Page.module.css';
 import styles from './Keys.module.css';
 
@@ -37,70 +37,75 @@ function Value({ value, caption, expiresAt }: ValueProps) {
   );
 }
 
-export function ValueNow({ detail }: { readonly detail: KeyDetail | undefined }) {
-  const backend = useBackend();
-  const siblings = detail?.siblings ?? [];
-  return (
-    <section className={styles['box']} aria-label="Value now">
-      <h3 className={page['heading']}>
-        {siblings.length > 1 ? `${siblings.length} concurrent values now` : 'Value now'}
-      </h3>
-      {detail === undefined ? (
-        <p className={page['quiet']}>The key is absent from the store.</p>
-      ) : siblings.length > 1 ? (
-        siblings.map(({ value, writer, timestamp, expiresAt }) => (
-          <Value
-            key={`${writer} ${timestamp}`}
-            value={value}
-            expiresAt={expiresAt}
-            caption={writtenText({ writer, timestamp }, nowOf(backend))}
-          />
-        ))
-      ) : (
-        <Value
-          value={detail.value}
-          expiresAt={detail.expiresAt}
-          caption={
-            detail.kind === 'register' ? 'register' : `${detail.kind}, changed only by merging`
-          }
-        />
-      )}
-    </section>
-  );
+/** The longest value that the heading shows. */
+const HEADING_LENGTH_MAX = 32;
+
+interface KeyNowProps {
+  readonly name: string;
+  /** `undefined` while it loads, and without `detail` if the key is absent. */
+  readonly now: { readonly detail?: KeyDetail } | undefined;
+  readonly updates: KeyHistory['updates'];
+  /** Links and buttons. */
+  readonly children: ReactNode;
 }
 
-const isStorage = (place: string): boolean => place.startsWith('s');
-
-export function Holders({ history }: { readonly history: KeyHistory }) {
-  const { key, held, silent = [] } = history;
-  const stored = held.find(({ place }) => isStorage(place));
+export function KeyNow({ name, now, updates, children }: KeyNowProps) {
+  const backend = useBackend();
+  const detail = now?.detail;
+  const siblings = detail?.siblings ?? [];
+  const text = detail === undefined ? 'absent' : (JSON.stringify(detail.value) ?? 'nothing');
+  const isShort = siblings.length <= 1 && text.length <= HEADING_LENGTH_MAX;
+  const kind =
+    detail?.kind === 'register' ? 'register' : `${detail?.kind}, changed only by merging`;
+  const lost = lostUpdatesText(updates);
   return (
-    <section className={styles['box']} aria-label="Who holds what now">
-      <h3 className={page['heading']}>Who holds what now</h3>
-      {held.map(({ place, etag, version }) => (
-        <p key={place} className={page['line']}>
-          <span className={styles['place']}>
-            {isStorage(place) ? 'store' : 'cache'} {place}
-          </span>
-          <span className={page['grow']}>
-            <ClockGlyph version={version} />
-          </span>
-          <Link href={keyAddress(key, etag)} replace>
-            {stored === undefined
-              ? 'show'
-              : etag === stored.etag
-                ? 'newest'
-                : orderingWords[compareVersions(version, stored.version)].words}
+    <section className={page['stack']} aria-label="Value now">
+      <div className={styles['head']}>
+        <h2>
+          <code>{name}</code>
+          {now !== undefined && isShort && (
+            <>
+              {' '}
+              <span>is</span> {text}
+            </>
+          )}
+          {siblings.length > 1 && <span> has {siblings.length} concurrent values</span>}
+        </h2>
+        {lost !== undefined && (
+          <Link
+            href={runsAddress({ wrote: name, 'lost-update': 'true' })}
+            className={styles['lost'] ?? ''}
+          >
+            {lost}
           </Link>
-        </p>
-      ))}
-      {silent.length > 0 ? (
-        <p className={page['quiet']}>Too busy to answer: {silent.join(', ')}.</p>
-      ) : (
-        held.every(({ place }) => isStorage(place)) && (
-          <p className={page['quiet']}>No cache holds it.</p>
-        )
+        )}
+      </div>
+      {siblings.length > 1 && (
+        <div className={styles['siblings']}>
+          {siblings.map(({ value, writer, timestamp, expiresAt }) => (
+            <Value
+              key={`${writer} ${timestamp}`}
+              value={value}
+              expiresAt={expiresAt}
+              caption={writtenText({ writer, timestamp }, nowOf(backend))}
+            />
+          ))}
+        </div>
       )}
+      {detail !== undefined && siblings.length <= 1 && !isShort && (
+        <Value value={detail.value} expiresAt={detail.expiresAt} caption={kind} />
+      )}
+      <div className={page['line']}>
+        {detail !== undefined && isShort && (
+          <>
+            <span className={page['quiet']}>{kind}</span>
+            <ExpiryBadge expiresAt={detail.expiresAt} />
+            <CopyButton text={text} label="Copy the value" />
+          </>
+        )}
+        <span className={page['grow']} />
+        {children}
+      </div>
     </section>
   );
 }

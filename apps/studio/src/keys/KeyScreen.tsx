@@ -1,4 +1,4 @@
-/** The page of one key: its version history beside its current state. */
+/** The page of one key: its value, the picture of its versions, their list, and its replicas. */
 import { type ApiResult, getKey, getKeyHistory } from '@stormglass/client';
 import type { KeyDetail, KeyVersion } from '@stormglass/contract';
 import type { Key } from '@stormglass/core';
@@ -17,7 +17,8 @@ import { useSteadyList } from '../page/use-steady-list.ts';
 import { countText } from '../text/format-amount.ts';
 import { keyOfPath, runsAddress, SEARCHING } from '../address/addresses.ts';
 import { KeyActions } from './KeyActions.tsx';
-import { Holders, ValueNow } from './KeyNow.tsx';
+import { KeyNow } from './KeyNow.tsx';
+import { KeyPicture } from './KeyPicture.tsx';
 import { Replicas } from './Replicas.tsx';
 import { VersionCard } from './VersionCard.tsx';
 import page from '../page/Page.module.css';
@@ -60,6 +61,7 @@ function KeyPage({ name }: { readonly name: Key }) {
   const deletedAt = rows.findIndex(({ siblings }) => siblings === 0);
   const ofThisKind = rows.slice(0, deletedAt === -1 ? undefined : deletedAt);
   const isMerged = (now?.detail?.kind ?? 'register') !== 'register';
+  const isCounter = now?.detail?.kind === 'counter';
   const mergedTags = new Set(isMerged ? ofThisKind.map(({ etag }) => etag) : []);
   const isStaleOnly = stale === '1';
   const shown = isStaleOnly ? rows.filter((entry) => staleReadsOf(entry).length > 0) : rows;
@@ -76,21 +78,16 @@ function KeyPage({ name }: { readonly name: Key }) {
   );
   return (
     <ClusterPage title={name} place="Keys">
-      <div className={page['line']}>
-        <h2 className={page['title']}>
-          <code>{name}</code>
-        </h2>
+      <RetryNotice problem={problem} />
+      <KeyNow name={name} now={now} updates={newest?.updates}>
         <Link href={runsAddress({ read: name })}>Runs that read it</Link>
         <Link href={runsAddress({ wrote: name })}>Runs that wrote it</Link>
         {now !== undefined && <KeyActions name={name} detail={now.detail} />}
-      </div>
-      {now?.detail !== undefined && <Replicas name={name} />}
+      </KeyNow>
+      {newest !== undefined && now !== undefined && (
+        <KeyPicture history={newest} detail={now.detail} chosen={chosen} />
+      )}
       <div className={styles['columns']}>
-        <div className={styles['now']}>
-          <RetryNotice problem={problem} />
-          {now !== undefined && <ValueNow detail={now.detail} />}
-          {newest !== undefined && <Holders history={newest} />}
-        </div>
         <section className={page['stack']} aria-label="Versions">
           <div className={page['line']}>
             <h3 className={page['heading']}>
@@ -123,6 +120,11 @@ function KeyPage({ name }: { readonly name: Key }) {
                 entry={entry}
                 replacedAt={replacedAt.get(entry.etag)}
                 isMerged={mergedTags.has(entry.etag)}
+                isCounter={isCounter && mergedTags.has(entry.etag)}
+                among={rows
+                  .slice(rows.indexOf(entry) + 1)
+                  .slice(0, 1)
+                  .map((older) => older.version)}
                 isChosen={entry.etag === chosen}
                 isStaleOnly={isStaleOnly}
               />
@@ -139,6 +141,7 @@ function KeyPage({ name }: { readonly name: Key }) {
               : 'The history has no write or read of this key.'}
           </ListEnd>
         </section>
+        {now?.detail !== undefined && <Replicas name={name} isCounter={isCounter} />}
       </div>
     </ClusterPage>
   );

@@ -8,9 +8,11 @@ import { type ListedRun, listedRunAddress } from '../address/addresses.ts';
 interface MomentLinkProps {
   readonly name: Key;
   readonly moment: ListedRun & Pick<KeyRead, 'node' | 'seq'>;
+  /** Leaves out the DAG and the node. */
+  readonly isShort?: boolean;
 }
 
-export function MomentLink({ name, moment }: MomentLinkProps) {
+export function MomentLink({ name, moment, isShort = false }: MomentLinkProps) {
   const { dag, node, seq = 0, invocation } = moment;
   if (dag === undefined && moment.function === undefined)
     return <>run {shortId(invocation)}, which is not kept</>;
@@ -18,7 +20,7 @@ export function MomentLink({ name, moment }: MomentLinkProps) {
     dag === undefined ? `${moment.function}()` : node === undefined ? dag : `${node} in ${dag}`;
   return (
     <Link href={listedRunAddress(moment, { t: seq, key: name })} title="Open this moment in Step">
-      {who}, run {shortId(invocation)}
+      {!isShort && `${who}, `}run {shortId(invocation)}
     </Link>
   );
 }

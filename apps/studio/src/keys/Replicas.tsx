@@ -1,6 +1,6 @@
 /** The places of a key in storage: the ring, its owner and replicas as they converge, and the tier below. */
-import { deleteKeyReplicas, putKeyReplicas } from '@stormglass/client';
-import type { ClusterStatus, KeyReplicas } from '@stormglass/contract';
+import { deleteKeyReplicas, putKeyReplicas, VersionVector } from '@stormglass/client';
+import type { ClusterStatus, KeyReplicas, VersionVector } from '@stormglass/contract';
 import { type Key, MAIN_SPACE } from '@stormglass/core';
 import { Database } from 'lucide-react';
 import { useEffect, useState } from 'react';
@@ -19,7 +19,7 @@ import dashboard from '../dashboard/Dashboard.module.css';
 import page from '../page/Page.module.css';
 import styles from './Replicas.module.css';
 
-export function Replicas({ name }: { readonly name: Key }) {
+export function Replicas({ name, isCounter }: { readonly name: Key; readonly isCounter: boolean }) {
   const backend = useBackend();
   useEffect(() => watchCluster(backend), [backend]);
   const status = useCluster((state) => state.status);
@@ -32,26 +32,37 @@ export function Replicas({ name }: { readonly name: Key }) {
         {replicasText(rows)}
       </h3>
       <div className={styles['picture']}>
-        <Ring arcs={arcsOf(status.storage, rows)} />
-        <div className={styles['tiers']}>
+        <div>
           <ul className={styles['nodes']} aria-label="Storage nodes that have it">
             {rows.map((row) => (
-              <Replica key={row.storage} row={row} tier={answer.tier} />
+              <Replica
+                key={row.storage}
+                row={row}
+                tier={answer.tier}
+                among={isCounter ? undefined : rows.map(({ version }) => version)}
+              />
             ))}
           </ul>
           <Engine engine={status.engine} />
         </div>
         <div className={styles['why']}>
-          <h4 className={page['heading']}>Why</h4>
           <p>{answer.why}</p>
           <Count answer={answer} nodes={status.storage.length} />
         </div>
+        <Ring arcs={arcsOf(status.storage, rows)} />
       </div>
     </section>
   );
 }
 
-function Replica({ row, tier }: { readonly row: ReplicaRow; readonly tier: KeyReplicas['tier'] }) {
+interface ReplicaProps {
+  readonly row: ReplicaRow;
+  readonly tier: KeyReplicas['tier'];
+  /** The versions of all replicas; `undefined` for a counter, which shows no vector. */
+  readonly among: readonly VersionVector[] | undefined;
+}
+
+function Replica({ row, tier, among }: ReplicaProps) {
   const { storage, machine, role, version, preview, behind, activity } = row;
   const where = tier === 'memory' ? 'in memory' : 'loaded for this page';
   return (
@@ -69,9 +80,11 @@ function Replica({ row, tier }: { readonly row: ReplicaRow; readonly tier: KeyRe
           <span className={page['quiet']}>value</span> <code>{preview}</code>
         </p>
       )}
-      <div>
-        <ClockGlyph version={version} />
-      </div>
+      {among !== undefined && (
+        <div>
+          <ClockGlyph version={version} among={among} />
+        </div>
+      )}
       <p className={behind.length > 0 ? dashboard['warning'] : undefined}>
         {behind.length === 0
           ? 'has every write'

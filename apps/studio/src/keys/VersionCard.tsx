@@ -1,10 +1,15 @@
 /** One version of a key: who wrote it, its values, and who was served it. */
-import { type KeyVersion, VALUE_PREVIEW_LENGTH_MAX } from '@stormglass/contract';
+import {
+  type KeyVersion,
+  VALUE_PREVIEW_LENGTH_MAX,
+  type VersionVector,
+} from '@stormglass/contract';
 import type { Key } from '@stormglass/core';
 import { useEffect, useRef, useState } from 'react';
 import { Link } from 'wouter';
 import { nowOf, useBackend } from '../backend/backend.ts';
 import { ClockGlyph } from '../clock-glyph/ClockGlyph.tsx';
+import { siblingVersionOf } from '../clock-glyph/compared-version.ts';
 import { countText } from '../text/format-amount.ts';
 import { Mark } from '../run/marks/Mark.tsx';
 import { runsAddress } from '../address/addresses.ts';
@@ -57,7 +62,7 @@ function Values({ name, entry: { siblings, values, preview } }: VersionProps) {
       {values.map((sibling, index) => (
         <figure key={`${sibling.writer} ${sibling.timestamp}`}>
           <figcaption className={styles['caption']}>
-            <ClockGlyph version={sibling.version} />
+            <ClockGlyph {...siblingVersionOf(sibling)} />
             {index === 0 && 'what get returns'}
           </figcaption>
           <Preview text={sibling.preview} />
@@ -75,12 +80,25 @@ function Values({ name, entry: { siblings, values, preview } }: VersionProps) {
 interface VersionCardProps extends VersionProps {
   /** When the next version was stored (ISO 8601). */
   readonly replacedAt: string | undefined;
+  /** The version before this one. The entries that both share are left out. */
+  readonly among: readonly VersionVector[];
+  /** A counter shows no vector, which would be taken for its shares. */
+  readonly isCounter: boolean;
   readonly isChosen: boolean;
   readonly isStaleOnly: boolean;
 }
 
 export function VersionCard(props: VersionCardProps) {
-  const { name, entry, replacedAt, isChosen, isStaleOnly, isMerged = false } = props;
+  const {
+    name,
+    entry,
+    replacedAt,
+    among,
+    isCounter,
+    isChosen,
+    isStaleOnly,
+    isMerged = false,
+  } = props;
   const backend = useBackend();
   const { reads, siblings, readsOmitted = false } = entry;
   const card = useRef<HTMLLIElement>(null);
@@ -114,12 +132,14 @@ export function VersionCard(props: VersionCardProps) {
         </span>
         {siblings === 1 && replacedAt === undefined && <ExpiryBadge expiresAt={entry.expiresAt} />}
         {siblings > 1 && <span className={page['badge']}>{siblings} concurrent values</span>}
-        <span className={page['marked']}>
-          <span aria-hidden className={page['quiet']}>
-            version
+        {!isCounter && (
+          <span className={page['marked']}>
+            <span aria-hidden className={page['quiet']}>
+              version
+            </span>
+            <ClockGlyph version={entry.version} among={among} />
           </span>
-          <ClockGlyph version={entry.version} />
-        </span>
+        )}
       </div>
       <Values name={name} entry={entry} />
       {reads.length === 0 && !readsOmitted ? (

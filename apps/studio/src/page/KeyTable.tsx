@@ -64,7 +64,7 @@ export function KeyTable({ label, rows, hasDetails = false }: KeyTableProps) {
                   <code data-preview>{preview}</code>
                 )}
               </td>
-              <td>{version && <ClockGlyph version={version} />}</td>
+              <td>{version && kind !== 'counter' && <ClockGlyph version={version} />}</td>
               {hasDetails && (
                 <>
                   <td className={styles['quiet']}>{kind}</td>

@@ -21,6 +21,8 @@ export const cacheRead = z.object({
   /** The version returned; empty when the key is absent. */
   version: versionVector,
   siblings: z.number(),
+  /** The kind of the key, unless it is a register or absent. */
+  lattice,
   /** The tag of the state returned; omitted if the key is absent. */
   etag: z.string().optional(),
   /** The value's JSON text, cut at 200 characters; `PREVIEWS=off` leaves it out. */

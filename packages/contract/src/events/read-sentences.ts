@@ -30,8 +30,18 @@ type Source = ReadCandidate['source'];
 
 const isEmpty = (version: VersionVector): boolean => Object.keys(version).length === 0;
 
-const inSentence = (version: VersionVector = {}): string =>
-  isEmpty(version) ? '(absent)' : versionText(version);
+/** The versions of its key that a read's sentences may name. */
+const versionsOf = ({ version, required, held }: ReadFacts): readonly VersionVector[] =>
+  [version, required, ...held.map((candidate) => candidate.version)].filter(
+    (one) => one !== undefined,
+  );
+
+/** Every read builds a sentence, and most have nothing to compare. */
+const comparedOf = (read: ReadFacts): readonly VersionVector[] =>
+  versionsOf(read).every((one) => one === read.version) ? [] : versionsOf(read);
+
+const inSentence = (read: ReadFacts, version: VersionVector = {}): string =>
+  isEmpty(version) ? '(absent)' : versionText(version, comparedOf(read));
 
 /** `w1`, `w1 and w2`, `w1, w2 and w3`. */
 const listText = (names: readonly string[]): string =>
@@ -62,15 +72,15 @@ function takenVersionOf({ held, version }: ReadFacts): VersionVector {
   return (taken.length === 1 ? taken[0]?.version : undefined) ?? version;
 }
 
-const holdsText = ({ worker, key }: ReadFacts, version: VersionVector): string =>
+const holdsText = (read: ReadFacts, version: VersionVector): string =>
   isEmpty(version)
-    ? `${worker} knows that ${key} is absent`
-    : `${worker} holds ${key} ${inSentence(version)}`;
+    ? `${read.worker} knows that ${read.key} is absent`
+    : `${read.worker} holds ${read.key} ${inSentence(read, version)}`;
 
 /** Where the version came from, when no other cache was needed. */
 function originText(read: ReadFacts): string {
   const version = takenVersionOf(read);
-  const named = `${read.key} ${inSentence(version)}`;
+  const named = `${read.key} ${inSentence(read, version)}`;
   if (isTakenFrom(read, 'pin')) return `${read.worker} has kept ${named} for this run`;
   if (isTakenFrom(read, 'store')) return `${read.worker} got ${named} from storage`;
   return holdsText(read, version);
@@ -79,7 +89,7 @@ function originText(read: ReadFacts): string {
 function coversText(read: ReadFacts): string {
   const origin = originText(read);
   if (read.required !== undefined) {
-    return `${origin}, which covers ${inSentence(read.required)} that this session needs`;
+    return `${origin}, which covers ${inSentence(read, read.required)} that this session needs`;
   }
   return read.rule === 'causal/pinned'
     ? `${origin}, which another branch of this attempt has read`
@@ -92,9 +102,9 @@ function refusalText(read: ReadFacts): string {
   if (version === undefined) return `${read.worker} does not hold ${read.key}`;
   const holds = holdsText(read, version);
   if (dependsOn === undefined) {
-    return `${holds}, which does not cover ${inSentence(read.required)} that this session needs`;
+    return `${holds}, which does not cover ${inSentence(read, read.required)} that this session needs`;
   }
-  const newer = Object.entries(dependsOn).map(([key, clock]) => `${key} ${inSentence(clock)}`);
+  const newer = Object.entries(dependsOn).map(([key, clock]) => `${key} ${versionText(clock)}`);
   return `${holds}, which depends on a newer ${listText(newer)} than was read`;
 }
 
@@ -105,7 +115,7 @@ function noHelpText(read: ReadFacts): string {
 
 function earlierReadText(read: ReadFacts): string {
   const verb = read.rule.startsWith('repeatable-read') ? 'first read' : 'has read';
-  return `This run ${verb} ${read.key} ${inSentence(takenVersionOf(read))}`;
+  return `This run ${verb} ${read.key} ${inSentence(read, takenVersionOf(read))}`;
 }
 
 const holderText = (read: ReadFacts): string =>
@@ -115,7 +125,7 @@ function sameVersion(read: ReadFacts): string {
   const earlier = earlierReadText(read);
   if (isTakenFrom(read, 'upstream')) {
     const live = liveCopyOf(read)?.version;
-    const holds = live === undefined ? 'does not hold it' : `holds ${inSentence(live)}`;
+    const holds = live === undefined ? 'does not hold it' : `holds ${inSentence(read, live)}`;
     return `${earlier}; ${read.worker} ${holds}, so that version came from ${sendersText(read)}`;
   }
   return isTakenFrom(read, 'pin') || isTakenFrom(read, 'snapshot')
@@ -123,7 +133,7 @@ function sameVersion(read: ReadFacts): string {
     : `${earlier}, and ${holderText(read)} the same version`;
 }
 
-const takenText = (read: ReadFacts): string => inSentence(takenVersionOf(read));
+const takenText = (read: ReadFacts): string => inSentence(read, takenVersionOf(read));
 const firstRead = (read: ReadFacts): string =>
   `First read of ${read.key}: ${holderText(read)} ${takenText(read)}, and later reads return this version`;
 const fitsCut = (read: ReadFacts): string =>
@@ -139,13 +149,13 @@ function tooNew(read: ReadFacts): string {
     liveCopyOf(read)?.verdict === 'too-new'
       ? noHelpText(read)
       : `${earlierReadText(read)}, and something else that it has read ` +
-        `depends on ${inSentence(read.required)}`;
+        `depends on ${inSentence(read, read.required)}`;
   return `${conflict}, so the run restarts and reads at least that`;
 }
 
 const sentenceByRule: Readonly<Record<ReadRule, (read: ReadFacts) => string>> = {
-  'session/own-write': ({ key, version }) =>
-    `This run wrote ${key} ${inSentence(version)} itself, and its own write comes first`,
+  'session/own-write': (read) =>
+    `This run wrote ${read.key} ${inSentence(read, read.version)} itself, and its own write comes first`,
   'lww/local': allowedAs('at this level whatever the cache holds may be served'),
   'lww/store': allowedAs('at this level whatever it has may be served'),
   'repeatable-read/first-local': firstRead,
@@ -175,7 +185,7 @@ const sentenceByRule: Readonly<Record<ReadRule, (read: ReadFacts) => string>> = 
   'causal/pinned': coversText,
   'causal/fetch-upstream': (read) =>
     `${refusalText(read)}; joined with what ${sendersText(read)} sent it is ${takenText(read)}, ` +
-    `which covers ${inSentence(read.required)}`,
+    `which covers ${inSentence(read, read.required)}`,
   'causal/admit': coversText,
   'causal/unmet': unmet,
   'causal-cut/first-local': fitsCut,
@@ -279,7 +289,10 @@ function plainReason(read: ReadFacts, show: ShowVersion): string {
 }
 
 /** Why a read got its version, in plain words. A lesson passes `show`, to name a version by its value. */
-export function explainRead(read: ReadFacts, show: ShowVersion = versionText): string {
+export function explainRead(
+  read: ReadFacts,
+  show: ShowVersion = (version) => versionText(version, comparedOf(read)),
+): string {
   const sentences = [plainReason(read, show)];
   if (hasOwnShare(read)) sentences.push('What this run wrote itself is joined in.');
   if (read.commitsAfter !== undefined) {

@@ -18,6 +18,7 @@ export const keyBody = z.strictObject({
   etag: z.string().optional(),
   dependencies: z.unknown().optional(),
   kind: z.string().optional(),
+  shares: z.unknown().optional(),
   expiresAt,
 });
 
@@ -31,6 +32,8 @@ export const keyDetail = z.object({
   etag: z.string().optional(),
   dependencies: versionVectors,
   kind: z.enum(['register', 'counter', 'set', 'map', 'max']),
+  /** Of a counter: each writer's increments less its decrements. They add up to the value. */
+  shares: z.array(z.object({ writer: z.string(), amount: z.number() })).optional(),
   expiresAt,
 });
 export type KeyDetail = z.infer<typeof keyDetail>;

@@ -12,7 +12,7 @@ export const THIS_RUN = 'this run';
 
 export interface Holding {
   readonly version: VersionVector;
-  /** The value, if the place is a storage node and an event shows it. */
+  /** The value, if an event shows it for this version. */
   readonly preview?: string | undefined;
   /** `concurrent`: no place has a strictly newer version, but some place has a write that this one lacks. */
   readonly standing: 'newest' | 'older' | 'concurrent';
@@ -35,7 +35,8 @@ export function heldAt(
 ): ReadonlyMap<string, Holding> {
   const held = [...changesOf(timeline, key).byName].flatMap(([place, changes]) => {
     const { version, preview } = changes.findLast((change) => change.step <= step) ?? {};
-    return version === undefined ? [] : [{ place, version, preview, changes }];
+    if (version === undefined) return [];
+    return { place, version, preview: preview ?? previewOf(timeline, key, version), changes };
   });
   const all = held.map(({ version }) => version).reduce(joinVersions, {});
   return new Map(
@@ -54,6 +55,22 @@ export function heldAt(
       ];
     }),
   );
+}
+
+/** Equal versions of a key have equal values, so any read or merge that ended at this one tells it. */
+function previewOf(timeline: Timeline, key: string, version: VersionVector): string | undefined {
+  for (const { record } of timeline.byKey.get(key) ?? []) {
+    const isWhole =
+      record.kind === 'cache.read' || (record.kind === 'cache.write' && record.operation === 'put');
+    const shown = isWhole ? record : savedBy(record);
+    if (
+      shown?.preview !== undefined &&
+      coversVersion(shown.version, version) &&
+      coversVersion(version, shown.version)
+    )
+      return shown.preview;
+  }
+  return undefined;
 }
 
 /** Keyed by a key's list of accesses, which identifies both the key and the timeline. */

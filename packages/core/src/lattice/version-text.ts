@@ -2,14 +2,14 @@
  * The one notation in which people read a version (docs/events.md#how-a-version-is-written):
  * `{w1: 4, w2: 1}`, and `@k3f9x` for a last-writer-wins timestamp.
  *
- * The text depends on the version alone, not on a screen, a run or a time zone. So a version reads the
- * same everywhere, and whatever tells two versions apart has to leave a mark in it.
+ * Versions that are compared show only the entries in which they differ, and all of those. Names and counts
+ * are words, so that they need no legend.
  */
 import { withoutEra, type WriterId } from '../base/ids.ts';
 import { machineOfWorker } from '../base/machine.ts';
 import type { HybridTimestamp } from '../clock/hybrid-clock.ts';
 import { COUNTS_PER_INCARNATION } from '../clock/vector-clock.ts';
-import { FORMER } from './after-restart.ts';
+import { FORMER, FORMER_PUTS } from './after-restart.ts';
 import { LWW_WRITER } from './capsule.ts';
 
 /** A version as events and answers carry it: writer → count. */
@@ -41,23 +41,6 @@ export function writerPartsOf(writer: WriterId): WriterParts | undefined {
   return worker === undefined ? undefined : { worker, family: Number(family), slot: Number(slot) };
 }
 
-const SUPERSCRIPTS = '⁰¹²³⁴⁵⁶⁷⁸⁹';
-
-/** One prime for each restart, as derivatives are written: `′`, `′′`, `⁽³⁾`. */
-function primes(restarts: number): string {
-  if (restarts < 3) return '′'.repeat(restarts);
-  return `⁽${String(restarts).replaceAll(/\d/gu, (digit) => SUPERSCRIPTS.charAt(Number(digit)))}⁾`;
-}
-
-const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
-
-/** 2 is `b`, 27 is `aa`. */
-const lettersOf = (number: number): string =>
-  number === 0
-    ? ''
-    : lettersOf(Math.floor((number - 1) / LETTERS.length)) +
-      LETTERS.charAt((number - 1) % LETTERS.length);
-
 /** The process behind a writer id: `w1`, or `HTTP` and `HTTP on m2` for a server that takes writes of keys. */
 export function processName(writer: WriterId): string {
   if (writer === FORMER) return 'before the restart';
@@ -67,11 +50,13 @@ export function processName(writer: WriterId): string {
   return number === '' ? 'HTTP' : `HTTP on ${machineOfWorker(`w${number}`)}`;
 }
 
-/** `w1`; `w1b` for its second writer slot; `w1′` for a replacement that could not reuse the name. */
+/** `w1`; `w1 slot 2` for its second writer slot; `w1 process 2` if it could not reuse the name. */
 export function writerName(writer: WriterId): string {
-  const parts = writerPartsOf(writer);
-  if (parts === undefined) return writer;
-  return parts.worker + (parts.slot > 1 ? lettersOf(parts.slot) : '') + primes(parts.family - 1);
+  if (writer === FORMER) return 'merges before start';
+  if (writer === FORMER_PUTS) return 'puts before the restart';
+  const { family = 1, slot = 1 } = writerPartsOf(writer) ?? {};
+  const process = family > 1 ? ` process ${family}` : '';
+  return `${processName(writer)}${process}${slot > 1 ? ` slot ${slot}` : ''}`;
 }
 
 /** No writer makes this many writes, and every clock has passed it. */
@@ -94,14 +79,22 @@ export function countPartsOf(
   };
 }
 
-/** `4`; `4′` after a restart of the worker, which is later than any count without the prime. */
-export function writeCountText(writer: WriterId, count: number): string {
+/**
+ * `4`, or `4 after 1 restart` where restarts decide an order: it is later than any count from before.
+ * @param among the versions that it is compared with; without them restarts are always named
+ */
+export function writeCountText(writer: WriterId, count: number, among?: readonly Counts[]): string {
   if (count === 0) return '0';
   if (isTimestamp(writer, count)) return timestampTag(count);
   const parts = countPartsOf(writer, count);
   if (parts === undefined) return String(count);
-  // A count below the first incarnation's can only come from a file that was written by hand.
-  return `${parts.write}${parts.incarnation === 0 ? '°' : primes(parts.incarnation - 1)}`;
+  const restarts = parts.incarnation - 1;
+  const isOfAnotherIncarnation = (version: Counts) => {
+    const other = withoutEras(version)[withoutEra(writer)];
+    return other !== undefined && countPartsOf(writer, other)?.incarnation !== parts.incarnation;
+  };
+  if (restarts < 1 || among?.some(isOfAnotherIncarnation) === false) return String(parts.write);
+  return `${parts.write} after ${restarts} ${restarts === 1 ? 'restart' : 'restarts'}`;
 }
 
 /** Without i, l, o and u, which are easily misread. */
@@ -146,54 +139,68 @@ export function versionEntriesOf(version: Counts): readonly VersionEntry[] {
     }));
 }
 
-/** The most writers that a version lists. A hot key can have thousands. */
-const WRITERS_SHOWN_MAX = 4;
+const isCounted = ([writer, count]: readonly [WriterId, number]): boolean =>
+  count > 0 && !isTimestamp(writer, count);
+
+/** The most entries that a version lists if nothing is compared. A hot key can have thousands. */
+const ENTRIES_ALONE_MAX = 8;
 
 export interface VersionParts {
   /** The entries inside the braces. */
-  readonly entries: readonly VersionEntry[];
-  /** `+12 #a81kq`: how many writers are not listed, and a tag of their counts. */
-  readonly rest: string | undefined;
-  /** `@k3f9x`: the last-writer-wins write that the version is, or has replaced. */
-  readonly stamp: string | undefined;
+  readonly entries: readonly Pick<VersionEntry, 'name' | 'countText'>[];
+  /** Stands after the entries or in their place: `@k3f9x`, `absent`, or `12 entries of w1, w17, w33`. */
+  readonly words: string | undefined;
 }
 
-/**
- * Leaves out a writer slot's entries from earlier starts of the server. The slot's later count stands for
- * them, because a put takes a slot only if it replaces all of the slot's earlier writes.
- */
-function latestOfEachSlot(entries: readonly VersionEntry[]): VersionEntry[] {
-  const latest = new Map<WriterId, VersionEntry>();
-  for (const entry of entries) {
-    const slot = withoutEra(entry.writer);
-    if (entry.count > (latest.get(slot)?.count ?? 0)) latest.set(slot, entry);
-  }
-  return [...latest.values()];
+function summaryOf(writers: readonly WriterId[]): string {
+  const names = [...new Set(writers.map(processName))];
+  const whose = names.length > ENTRIES_ALONE_MAX ? `${names.length} workers` : names.join(', ');
+  return `${writers.length} entries of ${whose}`;
 }
 
 /** The pieces of {@link versionText}, for a screen that styles them or breaks the line. */
-export function versionPartsOf(version: Counts): VersionParts {
-  const all = versionEntriesOf(version);
-  const stamp = all.find(({ writer }) => writer === LWW_WRITER)?.countText;
-  const entries = latestOfEachSlot(all.filter(({ writer }) => writer !== LWW_WRITER));
-  if (entries.length <= WRITERS_SHOWN_MAX) return { entries, rest: undefined, stamp };
-  const hidden = entries.splice(WRITERS_SHOWN_MAX - 1);
-  let digest = 0;
-  for (const character of hidden.map(({ writer, count }) => `${writer}:${count}`).join())
-    digest = (digest * 131 + (character.codePointAt(0) ?? 0)) % TAG_MODULUS;
-  return { entries, rest: `+${hidden.length} #${tagOf(digest)}`, stamp };
+export function versionPartsOf(version: Counts, among: readonly Counts[] = []): VersionParts {
+  const counts = withoutEras(version);
+  const all = versionEntriesOf(counts);
+  const counted = all.filter(({ writer, count }) => isCounted([writer, count]));
+  if (counted.length === 0) {
+    const tag = all.find(({ writer }) => writer === LWW_WRITER)?.countText;
+    const entries = all.filter(({ writer }) => writer !== LWW_WRITER);
+    return { entries, words: all.length === 0 ? 'absent' : tag };
+  }
+  const vectors = among.filter((other) => Object.entries(other).some(isCounted));
+  const differing = vectors.length === 0 ? [] : differingWriters([version, ...vectors]);
+  const own = differing.filter((writer) => Object.hasOwn(counts, writer));
+  // A timestamp beside a vector names an earlier write, so it is listed only where it makes a difference.
+  const writers =
+    [own, differing].find(({ length }) => length > 0) ?? counted.map(({ writer }) => writer);
+  if (differing.length === 0 && writers.length > ENTRIES_ALONE_MAX)
+    return { entries: [], words: summaryOf(writers) };
+  const entries = writers.map((writer) => ({
+    name: writerName(writer),
+    countText: writeCountText(writer, counts[writer] ?? 0, vectors),
+  }));
+  return { entries, words: undefined };
 }
 
-/** The vector and the timestamp, as far as the version has them; `absent` if it has neither. */
-export function versionLines(version: Counts): readonly string[] {
-  const { entries, rest, stamp } = versionPartsOf(version);
-  const counts = [...entries.map(({ name, countText }) => `${name}: ${countText}`), rest ?? []];
-  const lines = [entries.length > 0 ? `{${counts.flat().join(', ')}}` : [], stamp ?? []].flat();
-  return lines.length > 0 ? lines : ['absent'];
+/**
+ * `{w1: 4, w2: 1}`, `@k3f9x` or `absent`.
+ * @param among the versions that it is compared with. Entries that all of them share are left out.
+ */
+export function versionText(version: Counts, among?: readonly Counts[]): string {
+  const { entries, words } = versionPartsOf(version, among);
+  const vector = `{${entries.map(({ name, countText }) => `${name}: ${countText}`).join(', ')}}`;
+  if (entries.length === 0) return words ?? '';
+  return words === undefined ? vector : `${vector} ${words}`;
 }
 
-/** `{w1: 4, w2: 1}`, `@k3f9x`, `{w1: 4} @k3f9x` or `absent`. */
-export const versionText = (version: Counts): string => versionLines(version).join(' ');
+/** The entries that a write has added to the version `before` it; the whole version if it added none. */
+export function ownPartOf(version: Counts, before: Counts): Counts {
+  const own = Object.entries(version).filter(
+    (entry) => isCounted(entry) && entry[1] > (before[entry[0]] ?? 0),
+  );
+  return own.length > 0 ? Object.fromEntries(own) : version;
+}
 
 /** The writers whose counts are not the same in all of these versions, in the order of their entries. */
 export function differingWriters(versions: readonly Counts[]): readonly WriterId[] {

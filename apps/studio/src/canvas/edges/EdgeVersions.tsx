@@ -7,6 +7,7 @@ import { type NodePlace, versionText } from '@stormglass/core';
 import { useStore } from '@xyflow/react';
 import { leadingConflictOf, useRunConflicts } from '../../backend/run-conflicts.ts';
 import { WireLabel } from '../../graph/WireLabel.tsx';
+import { versionTextInRun } from '../../run/marks/access-versions.ts';
 
 const KEYS_NAMED_MAX = 12;
 /** The zoom is rounded, so that a gesture does not draw every label on every frame. */
@@ -25,7 +26,8 @@ export function EdgeVersions({ trigger, start, end }: EdgeVersionsProps) {
     ...Object.entries(trigger.dependencies),
     ...Object.entries(trigger.writes ?? {}),
   ]);
-  const version = key === undefined ? undefined : carried.get(key);
+  const timeline = useRunConflicts((state) => state.timeline);
+  const version = key === undefined ? undefined : versionTextInRun(timeline, key, carried.get(key));
   const zoom = useStore(({ transform }) =>
     version === undefined ? 1 : Math.min(1, Math.ceil(transform[2] * ZOOM_STEPS) / ZOOM_STEPS),
   );

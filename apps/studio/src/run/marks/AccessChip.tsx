@@ -3,10 +3,11 @@
  * shows on hover and focus.
  */
 import { Button, Tooltip, TooltipTrigger } from 'react-aria-components';
-import type { Conflict, VersionVector } from '@stormglass/contract';
-import { Version } from '../../clock-glyph/Version.tsx';
+import type { Conflict } from '@stormglass/contract';
+import { useRunConflicts } from '../../backend/run-conflicts.ts';
 import { AccessDetail } from './AccessDetail.tsx';
 import type { Access } from './access-chips.ts';
+import { AccessVersions } from './AccessVersions.tsx';
 import { Mark } from './Mark.tsx';
 import { markShapes } from './mark-shapes.ts';
 import {
@@ -20,7 +21,6 @@ import styles from './AccessChip.module.css';
 
 interface AccessChipProps {
   readonly access: Access;
-  readonly before: VersionVector | undefined;
   readonly isUncommitted: boolean;
   readonly conflict: Conflict['kind'] | undefined;
   /** Chips of a node that is not selected stay out of the tab order. */
@@ -32,7 +32,8 @@ interface AccessChipProps {
 const VALUE_LENGTH_MIN = 8;
 
 export function AccessChip(props: AccessChipProps) {
-  const { access, before, isUncommitted, conflict, isInTabOrder, onPress } = props;
+  const { access, isUncommitted, conflict, isInTabOrder, onPress } = props;
+  const timeline = useRunConflicts((state) => state.timeline);
   const isRead = access.kind === 'cache.read';
   const mark = isRead ? markOfRead(access) : markOfWrite(access, isUncommitted);
   const words = isRead || isUncommitted ? markShapes[mark].words : operationWord[access.operation];
@@ -71,9 +72,7 @@ export function AccessChip(props: AccessChipProps) {
             <span aria-hidden>{isRead ? '→' : '←'}</span> {value}
           </span>
         )}
-        {Object.keys(access.version).length > 0 && (
-          <Version version={access.version} before={before} isUntitled />
-        )}
+        <AccessVersions access={access} timeline={timeline} />
       </Button>
       <Tooltip className={styles['tooltip'] ?? ''} offset={8} placement="right top">
         <AccessDetail access={access} isUncommitted={isUncommitted} conflict={conflict} />

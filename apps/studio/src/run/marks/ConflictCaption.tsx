@@ -5,7 +5,7 @@ import { Fragment } from 'react';
 import { Link } from 'wouter';
 import { useBackend } from '../../backend/backend.ts';
 import { leadingConflictOf, useRunConflicts } from '../../backend/run-conflicts.ts';
-import { primesLegend } from '../../clock-glyph/clock-entries.ts';
+import { siblingVersionOf } from '../../clock-glyph/compared-version.ts';
 import { Version } from '../../clock-glyph/Version.tsx';
 import { explainAccess } from '../../document/inspector-tab-store.ts';
 import { namesText } from '../../text/event-sentence.ts';
@@ -98,17 +98,16 @@ function ConflictSentence({ timeline, conflict: { kind, moment, writes } }: Conf
       const write = writes.find((one) => compareVersions(one.version ?? {}, version) === 'same');
       return (
         <Fragment key={writer}>
-          <b>{write === undefined ? 'another run' : nodeOf(write)}</b> <Version version={version} />
+          <b>{write === undefined ? 'another run' : nodeOf(write)}</b>{' '}
+          <Version {...siblingVersionOf({ version, writer })} />
         </Fragment>
       );
     });
   if (second === undefined || more.length > 0)
     return <>Several writes of {key} were concurrent, so the key keeps each as a sibling.</>;
-  const legend = primesLegend(siblings.map(({ version }) => version));
   return (
     <>
       {first} and {second} wrote {key} concurrently: each has a write that the other lacks.
-      {legend !== undefined && ` ${legend}`}
     </>
   );
 }

@@ -11,7 +11,7 @@ import { explainAccess, openTab } from '../../document/inspector-tab-store.ts';
 import { useNodeRun } from '../../document/use-node-run.ts';
 import { deferredModule } from '../../ui/deferred-module.ts';
 import { conflictKindOf, useRunConflicts } from '../../backend/run-conflicts.ts';
-import { accessStripOf, versionBefore } from './access-chips.ts';
+import { accessStripOf } from './access-chips.ts';
 import { countText, durationText } from '../../text/format-amount.ts';
 import { Mark } from './Mark.tsx';
 import { markShapes } from './mark-shapes.ts';
@@ -157,7 +157,6 @@ function AccessStripView({ node, run }: { readonly node: NodeId; readonly run: N
           {chips && (
             <chips.AccessChip
               access={access}
-              before={versionBefore(run, access)}
               isUncommitted={run.uncommitted?.has(access) === true}
               conflict={conflictKindOf(kinds, access)}
               isInTabOrder={isSelected}

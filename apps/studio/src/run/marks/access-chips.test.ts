@@ -1,6 +1,6 @@
 import type { ReadRecord, WriteRecord } from '@stormglass/contract';
 import { expect, test } from 'vitest';
-import { accessStripOf, CHIPS_MAX, versionBefore } from './access-chips.ts';
+import { accessStripOf, CHIPS_MAX } from './access-chips.ts';
 import { accessValueText, keyParts, markOfRead, outcomeWord, sourceWords } from './read-outcome.ts';
 
 const of = { invocation: 'i', attempt: 1, worker: 'w1', node: 'a' };
@@ -55,13 +55,6 @@ test.each([
 test('chips stand in the order in which things happened', () => {
   const strip = accessStripOf({ reads: [read(1), read(5)], writes: [write(3)] });
   expect(strip.shown.map(({ seq }) => seq)).toEqual([1, 3, 5]);
-});
-
-test('a version is drawn against the last one that this node knew of the key', () => {
-  const run = { reads: [read(1, 'k'), read(2, 'other'), read(4, 'k')], writes: [write(3, 'k')] };
-  expect(versionBefore(run, run.reads[2]!)).toEqual({ 'w1.1': 3 });
-  expect(versionBefore(run, run.reads[0]!)).toBeUndefined();
-  expect(versionBefore(run, { ...write(9, 'k'), before: { 'w2.1': 7 } })).toEqual({ 'w2.1': 7 });
 });
 
 test('a hit on the pinned version and an own write are told apart from a plain hit', () => {

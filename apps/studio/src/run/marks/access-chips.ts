@@ -1,7 +1,7 @@
 /**
  * Selects the reads and writes that a node shows as chips: a few, with the rest counted. Pure.
  */
-import type { NodeRun, ReadRecord, VersionVector, WriteRecord } from '@stormglass/contract';
+import type { NodeRun, ReadRecord, WriteRecord } from '@stormglass/contract';
 
 export const CHIPS_MAX = 3;
 
@@ -44,30 +44,6 @@ export function accessStripOf(
     hiddenReads: counts.reads - shownReads,
     hiddenWrites: counts.writes - (shown.length - shownReads),
   };
-}
-
-/**
- * The version of the key that this node last read or wrote before `access`, for highlighting the
- * difference.
- */
-export function versionBefore(
-  run: Pick<NodeRun, 'reads' | 'writes'>,
-  access: Access,
-): VersionVector | undefined {
-  if (access.kind === 'cache.write' && access.before !== undefined) return access.before;
-  const read = lastBefore(run.reads, access);
-  const write = lastBefore(run.writes, access);
-  return (write?.seq ?? 0) > (read?.seq ?? 0) ? write?.version : read?.version;
-}
-
-/** Stops at `seq`, which is cheap because chips are the first of possibly many accesses. */
-function lastBefore(accesses: readonly Access[], { key, seq }: Access): Access | undefined {
-  let found: Access | undefined;
-  for (const other of accesses) {
-    if (other.seq >= seq) break;
-    if (other.key === key) found = other;
-  }
-  return found;
 }
 
 /** Totals, including the accesses that the trace omitted and only counted. */

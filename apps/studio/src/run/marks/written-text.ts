@@ -1,5 +1,5 @@
 /** Who wrote one of several concurrent values, and when. */
-import { wallMsOf, writerName } from '@stormglass/core';
+import { processName, wallMsOf } from '@stormglass/core';
 import { timeText } from '../../text/time-text.ts';
 
 export const writtenText = (
@@ -9,4 +9,4 @@ export const writtenText = (
   },
   now: Date,
 ): string =>
-  `written by ${writerName(sibling.writer)} at ${timeText(wallMsOf(sibling.timestamp), now, { withMs: true })}`;
+  `written by ${processName(sibling.writer)} at ${timeText(wallMsOf(sibling.timestamp), now, { withMs: true })}`;

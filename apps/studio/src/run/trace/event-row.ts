@@ -48,11 +48,14 @@ export function eventRowOf(
     node: 'node' in record ? record.node : undefined,
     key: 'key' in record ? record.key : undefined,
     value: valueTextOf(record),
-    version: 'version' in record ? record.version : undefined,
-    before: 'before' in record ? record.before : undefined,
+    version: 'version' in record && !isOfCounter(record) ? record.version : undefined,
+    before: record.kind === 'cache.write' ? (record.before ?? {}) : undefined,
     ...particularsOf(record),
   };
 }
+
+const isOfCounter = (record: EventRecord): boolean =>
+  'lattice' in record && record.lattice === 'counter';
 
 function valueTextOf(record: EventRecord): string | undefined {
   if (record.kind === 'cache.read' || record.kind === 'cache.write') return accessValueText(record);
@@ -115,7 +118,7 @@ function particularsOf(record: EventRecord): Omit<EventRow, 'sentence'> {
       return { version: savedBy(record)?.version };
     case 'storage.merged':
       return {
-        version: record.after,
+        version: isOfCounter(record) ? undefined : record.after,
         detail:
           record.lattice === undefined ? `${record.storage}: ${mergeText(record)}` : record.storage,
       };

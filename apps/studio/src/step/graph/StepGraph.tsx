@@ -7,6 +7,7 @@ import { fitEnlarged, fitGraph, type NodeSize } from '../../graph/fit-graph.ts';
 import { type GraphNode, inputsOf } from '../../graph/graph-model.ts';
 import { GraphPicture, type NodeLook } from '../../graph/GraphPicture.tsx';
 import type { WireLook } from '../../graph/WireLine.tsx';
+import { versionTextInRun } from '../../run/marks/access-versions.ts';
 import { Mark } from '../../run/marks/Mark.tsx';
 import type { Box } from '../../ui/use-box.ts';
 import type { Moves } from '../moves.ts';
@@ -94,6 +95,7 @@ export function StepGraph({ graph, scene, lead, moves, isPresenting = false }: S
               followed={followed}
               result={run?.result}
               access={access}
+              timeline={timeline}
             />
           )}
           <Letters
@@ -109,7 +111,9 @@ export function StepGraph({ graph, scene, lead, moves, isPresenting = false }: S
     return {
       isSent,
       isCurrent: trigger?.step === head.step,
-      version: isSent ? versionSentBy(trigger, scene) : undefined,
+      version: isSent
+        ? versionTextInRun(timeline, followed ?? '', versionSentBy(trigger, scene))
+        : undefined,
     };
   };
   return (

@@ -1,8 +1,9 @@
 /** The rows of a node in Step: its state, and what it has done with the followed key. */
-import type { Moment } from '@stormglass/contract';
-import { versionText } from '@stormglass/core';
+import type { Moment, Timeline } from '@stormglass/contract';
 import { memo } from 'react';
-import { Version } from '../../clock-glyph/Version.tsx';
+import { shownText } from '../../clock-glyph/compared-version.ts';
+import { versionsOfAccess } from '../../run/marks/access-versions.ts';
+import { AccessVersions } from '../../run/marks/AccessVersions.tsx';
 import { Mark } from '../../run/marks/Mark.tsx';
 import { accessValueText } from '../../run/marks/read-outcome.ts';
 import { StateMark } from '../../run/marks/StateMark.tsx';
@@ -32,10 +33,11 @@ interface AccessRowProps extends Pick<NodeState, 'status'> {
   /** Shown where the run has no key to follow. */
   readonly result: string | undefined;
   readonly access: Moment | undefined;
+  readonly timeline: Timeline;
 }
 
-export const AccessRow = memo(({ status, followed, result, access }: AccessRowProps) => {
-  if (access !== undefined) return <Access access={access} />;
+export const AccessRow = memo(({ status, followed, result, access, timeline }: AccessRowProps) => {
+  if (access !== undefined) return <Access access={access} timeline={timeline} />;
   const isOpen = status === 'waiting' || status === 'running';
   const unused = isOpen ? 'has not used it yet' : `does not use ${followed}`;
   const text = followed === undefined ? result && `→ ${result}` : unused;
@@ -64,8 +66,8 @@ const isOfAnotherRun = ({ record, isOwn, causes }: Moment): boolean =>
     ? causes.slice(0, 1).some(isOfAnotherRun)
     : !isOwn && 'invocation' in record && record.invocation !== undefined;
 
-function Access({ access }: { readonly access: Moment }) {
-  const { record, version = {}, causes } = access;
+function Access({ access, timeline }: { readonly access: Moment; readonly timeline: Timeline }) {
+  const { record, causes } = access;
   if (record.kind !== 'cache.read' && record.kind !== 'cache.write') return null;
   const isRead = record.kind === 'cache.read';
   const isForeign = isRead && record.rule !== 'session/own-write' && causes.some(isOfAnotherRun);
@@ -73,12 +75,15 @@ function Access({ access }: { readonly access: Moment }) {
   const verb = isRead ? 'read' : record.operation === 'merge' ? 'merged' : 'wrote';
   const remark = access.isStale ? 'stale' : isForeign ? 'of another run' : undefined;
   return (
-    <p className={styles['access']} title={[verb, value, remark, versionText(version)].join(' ')}>
+    <p
+      className={styles['access']}
+      title={[verb, value, remark, ...versionsOfAccess(record, timeline).map(shownText)].join(' ')}
+    >
       <Mark kind={markOf(access) ?? 'hit'} size={14} />
       <span className={styles['deed']}>
         <span>{verb}</span> <code>{value}</code> <small>{remark}</small>
       </span>
-      <Version version={version} isUntitled />
+      <AccessVersions access={record} timeline={timeline} />
     </p>
   );
 }

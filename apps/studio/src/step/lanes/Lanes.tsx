@@ -2,9 +2,10 @@
  * The space-time diagram: a swimlane per machine, with a line at the current step. Draws only visible
  * steps.
  */
-import { heldAt, type Holding, type Moment } from '@stormglass/contract';
+import { heldAt, type Moment } from '@stormglass/contract';
 import { type MouseEvent, type ReactNode, useMemo, useState, useSyncExternalStore } from 'react';
-import { labelLength, VersionLabel } from '../../clock-glyph/VersionLabel.tsx';
+import { versionTextInRun } from '../../run/marks/access-versions.ts';
+import { shortValue } from '../../text/short-value.ts';
 import type { Landmarks, Moves } from '../moves.ts';
 import { lettersOf, markOf, type Scene } from '../scene.ts';
 import { useBox } from '../../ui/use-box.ts';
@@ -168,60 +169,34 @@ export function Lanes({ scene, moves, landmarks, isPresenting, openEnd, children
   );
 }
 
-/** The characters that fit beside a lane's name. The panel has a longer version. */
-const HELD_LENGTH_MAX = 18;
-/** The same beside the name and the role of a replica. */
-const REPLICA_VALUE_LENGTH_MAX = 8;
+/** The characters of a lane's name, value and version together. The panel has what does not fit. */
+const LABEL_LENGTH_MAX = 21;
 
 function Labels({ scene: { timeline, followed = '', head }, layout }: Drawing) {
   const held = heldAt(timeline, followed, head.step);
   return layout.lanes.map(({ kind, label, places, y }) => {
     const [holding] = places.flatMap((place) => held.get(place) ?? []);
     const rank = kind === 'storage' ? (timeline.replicas.get(followed)?.indexOf(label) ?? -1) : -1;
-    if (rank >= 0)
-      return <ReplicaLabel key={y} name={label} isOwner={rank === 0} holding={holding} y={y} />;
+    const role = rank < 0 ? '' : rank === 0 ? 'owner' : 'replica';
+    const room = LABEL_LENGTH_MAX - `${label} ${role} `.length;
+    const fitting = (text: string | undefined, used = 0) =>
+      text !== undefined && used + text.length <= room ? text : undefined;
+    const value = fitting(holding?.preview && shortValue(holding.preview));
+    const version = fitting(versionTextInRun(timeline, followed, holding?.version), value?.length);
+    const standing = holding && (holding.standing === 'newest' ? 'newest' : 'behind');
     return (
-      <g key={y}>
-        <text
-          x={14}
-          y={y + 4}
-          className={styles[kind === 'calls' || kind === 'storage' ? 'machine' : 'quiet']}
-        >
-          {label}
+      <g key={y} data-testid={rank < 0 ? undefined : 'replica-lane'}>
+        <text x={14} y={y + 4}>
+          <tspan className={styles[kind === 'calls' || kind === 'storage' ? 'machine' : 'quiet']}>
+            {label}
+          </tspan>{' '}
+          {role !== '' && <tspan className={styles['quiet']}>{role} </tspan>}
         </text>
-        {holding !== undefined && labelLength(holding.version) <= HELD_LENGTH_MAX && (
-          <VersionLabel version={holding.version} x={GUTTER - 4} y={y} className={styles['held']} />
-        )}
+        <text x={GUTTER - 4} y={y + 4} className={styles['held']}>
+          <tspan className={styles['value']}>{value}</tspan>
+          {value === undefined ? (version ?? standing) : version && ` ${version}`}
+        </text>
       </g>
     );
   });
-}
-
-interface ReplicaLabelProps {
-  readonly name: string;
-  readonly isOwner: boolean;
-  readonly holding: Holding | undefined;
-  readonly y: number;
-}
-
-/** The versions of replicas are too long for a label, so it has a short value, or else how it stands. */
-function ReplicaLabel({ name, isOwner, holding, y }: ReplicaLabelProps) {
-  const standing = holding && (holding.standing === 'newest' ? 'newest' : 'behind');
-  const isShort = (holding?.preview?.length ?? Infinity) <= REPLICA_VALUE_LENGTH_MAX;
-  return (
-    <g data-testid="replica-lane">
-      <text x={14} y={y + 4}>
-        <tspan className={styles['machine']}>{name}</tspan>{' '}
-        <tspan className={styles['quiet']}>{isOwner ? 'owner' : 'replica'}</tspan>{' '}
-      </text>
-      <text
-        x={GUTTER - 4}
-        y={y + 4}
-        textAnchor="end"
-        className={styles[isShort ? 'machine' : 'held']}
-      >
-        {isShort ? holding?.preview : standing}
-      </text>
-    </g>
-  );
 }

@@ -1,8 +1,10 @@
 /** Reads, writes, pushes and merges on their lanes, and the threads of the followed key between them. */
 import type { Moment } from '@stormglass/contract';
-import { versionText } from '@stormglass/core';
 import { memo, useMemo } from 'react';
 import { eventSentence, sentenceText } from '../../text/event-sentence.ts';
+import { accessValueText } from '../../run/marks/read-outcome.ts';
+import { versionsOfAccess } from '../../run/marks/access-versions.ts';
+import { shownText } from '../../clock-glyph/compared-version.ts';
 import { MarkPath } from '../../run/marks/Mark.tsx';
 import type { MarkKind } from '../../run/marks/mark-shapes.ts';
 import { markOf, type Scene } from '../scene.ts';
@@ -34,6 +36,17 @@ export function MarkAt({ kind, x, y, size }: MarkAtProps) {
 
 const CHARACTER_WIDTH = 6.6;
 const LABEL_GAP = 24;
+const VALUE_LENGTH_MAX = 8;
+
+/** A write's value if it is short, then its own entry. */
+function labelOf({ record }: Moment): string {
+  if (record.kind !== 'cache.write') return '';
+  const value = accessValueText(record);
+  const versions = versionsOfAccess(record).map(shownText);
+  return [value !== undefined && value.length <= VALUE_LENGTH_MAX ? value : [], versions]
+    .flat()
+    .join(' ');
+}
 
 export function Marks({ scene: { timeline, followed, head }, layout, view }: Drawing) {
   const settled =
@@ -60,7 +73,7 @@ export function Marks({ scene: { timeline, followed, head }, layout, view }: Dra
   );
   // On the lane of other runs a label stands left of its mark, where any other mark is in its way.
   const labelled = writes.filter((one) => {
-    const width = versionText(one.moment.version ?? {}).length * CHARACTER_WIDTH + LABEL_GAP;
+    const width = labelOf(one.moment).length * CHARACTER_WIDTH + LABEL_GAP;
     const reach = one.lane.kind === 'outside' ? width - LABEL_GAP / 3 : (width - LABEL_GAP) / 2;
     const end = one.x + (one.lane.kind === 'outside' ? 0 : reach);
     if (one.x - reach < GUTTER || end > view.width) return false;
@@ -106,7 +119,7 @@ const Access = memo(({ moment, lane, isFollowed, isLabelled }: AccessProps) => {
           textAnchor={isOutside ? 'end' : 'middle'}
           className={styles['version']}
         >
-          {versionText(moment.version ?? {})}
+          {labelOf(moment)}
         </text>
       )}
     </>

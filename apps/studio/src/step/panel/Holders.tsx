@@ -4,9 +4,11 @@ import { useDeferredValue, useMemo } from 'react';
 import { machinesOf } from '../lanes/lane-layout.ts';
 import { type EventScene, type Scene, stepNumber } from '../scene.ts';
 import { Version } from '../../clock-glyph/Version.tsx';
+import { isCounter } from '../../run/marks/access-versions.ts';
 import styles from './Panel.module.css';
 
 const KEYS_LISTED_MAX = 100;
+const VALUE_LENGTH_MAX = 12;
 
 function standingText({ standing, untilStep }: Holding, scene?: EventScene): string {
   const word = standing === 'concurrent' ? 'has a part' : standing;
@@ -42,7 +44,7 @@ export function Holders({ scene, name }: { readonly scene: EventScene; readonly 
           return (
             <tr key={place} data-standing={holding?.standing}>
               <th scope="row">{label}</th>
-              <td>{holding !== undefined && <Version version={holding.version} />}</td>
+              <td>{holding !== undefined && <Held {...{ timeline, name, holding, held }} />}</td>
               <td>{holding === undefined ? 'unknown' : standingText(holding, scene)}</td>
             </tr>
           );
@@ -69,7 +71,9 @@ export function KeysTable({ scene: { timeline, head, followed }, keys, onFollow 
           const held = heldAt(timeline, key, step);
           const owner = timeline.replicas.get(key)?.[0] ?? ownerIn(held);
           const holdings = [THIS_RUN, ...workers, owner].map((place) => held.get(place));
-          const cells = holdings.map((holding, at) => <HoldingCell key={at} holding={holding} />);
+          const cells = holdings.map((holding, at) => (
+            <HoldingCell key={at} name={key} {...{ timeline, holding, held }} />
+          ));
           return {
             key,
             cells,
@@ -121,11 +125,30 @@ export function KeysTable({ scene: { timeline, head, followed }, keys, onFollow 
   );
 }
 
-function HoldingCell({ holding }: { readonly holding: Holding | undefined }) {
+interface HeldProps<Held = Holding> {
+  readonly timeline: Timeline;
+  readonly name: string;
+  readonly holding: Held;
+  readonly held: ReadonlyMap<string, Holding>;
+}
+
+/** The value of a place, then the entries in which its version differs from those of the other places. */
+function Held({ timeline, name, holding: { version, preview }, held }: HeldProps) {
+  const among = [...held.values()].map((other) => other.version);
+  const isShort = preview !== undefined && preview.length <= VALUE_LENGTH_MAX;
+  return (
+    <>
+      {isShort && <b>{preview} </b>}
+      {!isCounter(timeline, name) && <Version version={version} among={among} />}
+    </>
+  );
+}
+
+function HoldingCell({ holding, ...rest }: HeldProps<Holding | undefined>) {
   if (holding === undefined) return <td title="unknown">–</td>;
   return (
     <td>
-      <Version version={holding.version} />
+      <Held holding={holding} {...rest} />
       {holding.standing !== 'newest' && <small>{standingText(holding)}</small>}
     </td>
   );

@@ -79,7 +79,11 @@ export function PairPanel({ scene, moves, level }: PairPanelProps) {
               </ol>
             </Section>
           )}
-          {pair.stale === undefined ? <Versions {...pair} /> : <Missed {...pair} level={level} />}
+          {pair.stale === undefined ? (
+            <Versions {...pair} />
+          ) : (
+            <Missed {...pair} level={level} timeline={scene.timeline} />
+          )}
           <p className={styles['end']}>
             <span>
               <i data-shade="past" />
@@ -162,7 +166,8 @@ function Missed({
   b: { record: read },
   stale,
   level,
-}: Pair & { readonly level: ConsistencyLevel }) {
+  timeline,
+}: Pair & Pick<Scene, 'timeline'> & { readonly level: ConsistencyLevel }) {
   if (read.kind !== 'cache.read' || stale === undefined) return null;
   const values = [
     { writer: `cache ${read.worker}`, version: read.version, preview: read.preview },
@@ -175,9 +180,7 @@ function Missed({
   return (
     <>
       <Section title={`What ${read.node} got`}>
-        <div className={styles['values']}>
-          <ValueCards values={values} />
-        </div>
+        <ValueCards timeline={timeline} name={read.key} values={values} />
       </Section>
       <Section title={`Why ${levelWords(level)} allows it`}>
         <p className={styles['why']}>{explainRead(read)}</p>

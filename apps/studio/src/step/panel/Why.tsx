@@ -29,7 +29,7 @@ import { ReadDetails } from './ReadDetails.tsx';
 import { RequestFacts } from './RequestFacts.tsx';
 import { Section, Texts } from './Section.tsx';
 import { type ShownValue, shownValuesOf } from './shown-values.ts';
-import { ValueCards, Values } from './Values.tsx';
+import { ConcurrentValues, Values } from './Values.tsx';
 import styles from './Panel.module.css';
 
 const LISTED_MAX = 12;
@@ -113,7 +113,7 @@ export function Why({ scene, moves }: WhyProps) {
 type WithValues = WhyProps & { readonly values: readonly ShownValue[] };
 
 function Access({
-  scene: { head, followed },
+  scene: { timeline, head, followed },
   moves,
   name,
   values,
@@ -135,7 +135,7 @@ function Access({
         </>
       }
     >
-      <Values values={values} />
+      <Values timeline={timeline} name={name} values={values} />
       {record.kind === 'storage.merged' && (
         <p className={styles['why']}>{capital(mergeText(record))}.</p>
       )}
@@ -212,7 +212,8 @@ function Reason({
       )}
       {refused.map(({ where, words, version = {} }) => (
         <p key={where} className={styles['refused']}>
-          <Mark kind="refused" /> {where}, <Version version={version} />: {words}
+          <Mark kind="refused" /> {where}, <Version version={version} among={[read.version]} />:{' '}
+          {words}
         </p>
       ))}
       <ReadDetails read={read} />
@@ -232,13 +233,14 @@ function Lost({ scene: { timeline, head }, moves }: WhyProps) {
   const loss = timeline.losses.get(head);
   if (loss === undefined) return null;
   const { winner, losers } = loss;
+  const lost = losers.slice(0, LISTED_MAX).flatMap((write) => shownValuesOf(timeline, write));
   return (
     <Section title="What is lost">
-      <div className={styles['values']} data-lost>
-        <ValueCards
-          values={losers.slice(0, LISTED_MAX).flatMap((write) => shownValuesOf(timeline, write))}
-        />
-      </div>
+      <ConcurrentValues
+        timeline={timeline}
+        values={[...lost, ...shownValuesOf(timeline, winner)]}
+        lost={lost}
+      />
       <p className={styles['why']} tabIndex={-1} data-why>
         {actorOf(winner)} wrote on another branch, and had not read this. At this level the later
         timestamp wins{timesText(winner, losers)}.

@@ -1,14 +1,16 @@
 /** The value or values of an access, each with its writer. Pure. */
 import {
+  compareVersions,
   coversVersion,
   type Moment,
+  type ReadRecord,
   savedBy,
   type Timeline,
   VALUE_PREVIEW_LENGTH_MAX,
   type VersionVector,
   writesBehind,
 } from '@stormglass/contract';
-import { writerName } from '@stormglass/core';
+import { processName } from '@stormglass/core';
 import { keyAddress } from '../../address/addresses.ts';
 import { writtenPreview } from '../../run/marks/read-outcome.ts';
 import { namesText } from '../../text/event-sentence.ts';
@@ -49,7 +51,7 @@ export function shownValuesOf(timeline: Timeline, access: Moment): readonly Show
     const own = writes.filter(
       (write) => siblings === undefined || coversVersion(value.version, write.version ?? {}),
     );
-    const unknown = 'writer' in value ? writerName(value.writer) : 'an earlier write';
+    const unknown = 'writer' in value ? processName(value.writer) : 'an earlier write';
     const writer = namesText([...new Set(own.map(writerOf))]) || unknown;
     const historyHref =
       own.length === 0 && record.kind === 'cache.read'
@@ -57,6 +59,33 @@ export function shownValuesOf(timeline: Timeline, access: Moment): readonly Show
         : undefined;
     return { writer, write: own[0], historyHref, version: value.version, preview: value.preview };
   });
+}
+
+/** The read of the key that came last before a write in its node. */
+function readBefore(timeline: Timeline, write: Moment | undefined): ReadRecord | undefined {
+  const made = write?.record;
+  if (made?.kind !== 'cache.write') return undefined;
+  return timeline.byKey
+    .get(made.key)
+    ?.flatMap(({ record }) => (record.kind === 'cache.read' ? record : []))
+    .findLast(
+      ({ invocation, node, seq }) =>
+        invocation === made.invocation && node === made.node && seq < made.seq,
+    );
+}
+
+/** The single value that the writers of all these values had read, if the trace shows one. */
+export function commonReadOf(
+  timeline: Timeline,
+  values: readonly ShownValue[],
+): ReadRecord | undefined {
+  const [first, ...others] = values.map(({ write }) => readBefore(timeline, write));
+  const isCommon =
+    first?.siblings === 1 &&
+    others.every(
+      (read) => read !== undefined && compareVersions(read.version, first.version) === 'same',
+    );
+  return isCommon ? first : undefined;
 }
 
 const textOf = (value: unknown): string =>

@@ -1,0 +1,15 @@
+/** The version of a read or a write, or those of the siblings that a read got. */
+import type { Timeline } from '@stormglass/contract';
+import { Version } from '../../clock-glyph/Version.tsx';
+import type { Access } from './access-chips.ts';
+import { versionsOfAccess } from './access-versions.ts';
+
+interface AccessVersionsProps {
+  readonly access: Access;
+  readonly timeline: Timeline | undefined;
+}
+
+export const AccessVersions = ({ access, timeline }: AccessVersionsProps) =>
+  versionsOfAccess(access, timeline).map((compared, at) => (
+    <Version key={at} {...compared} isUntitled />
+  ));
