@@ -1,13 +1,7 @@
 import { compareVersions } from '@stormglass/contract';
 import { versionText } from '@stormglass/core';
 import { expect, test } from 'vitest';
-import {
-  clockDifferencesOf,
-  clockWords,
-  legendOf,
-  primesLegend,
-  withoutEras,
-} from './clock-entries.ts';
+import { clockDifferencesOf, clockWords, legendOf } from './clock-entries.ts';
 
 const at = (hours: number, minutes: number, seconds: number, ms: number, logical = 0) =>
   new Date(2026, 10, 23, hours, minutes, seconds, ms).getTime() * 4_096 + logical;
@@ -16,29 +10,20 @@ test('on request a version names incarnation, slot, time of day and logical time
   const version = { lww: at(9, 5, 7, 12, 3), 'w1.1': 1_000_003, 'w2.1-2': 3_000_001 };
   expect(clockWords(version).split('\n')).toEqual([
     `version ${versionText(version)}`,
-    'write 3 of worker w1',
-    'write 1 of worker w2, incarnation 3, writer slot 2',
+    'write 3 of w1',
+    'write 1 of w2, incarnation 3, writer slot 2',
     'last writer wins: timestamp 09:05:07.012, logical time 3',
   ]);
   expect(clockWords({})).toBe('absent, no version');
 });
 
-test('a legend explains tags, primes and slots, and a plain vector needs none', () => {
+test('a legend explains tags and slots, and a plain vector needs none', () => {
   const lww = at(9, 5, 7, 12, 3);
   expect(legendOf([{ lww, 'w1.1': 1_000_003 }, { lww }])).toBe(
     `${versionText({ lww })} is a short name for the write made at 09:05:07.012.`,
   );
-  expect(legendOf([{ 'w1.1': 2_000_003 }])).toMatch(/^Each ′ is a restart/u);
-  expect(legendOf([{ 'w2.1-2': 1_000_003 }])).toMatch(/^w2b counts the writes of w2 /u);
+  expect(legendOf([{ 'w2.1-2': 1_000_003 }])).toMatch(/^A worker counts in another slot/u);
   expect(legendOf([{ 'w1.1': 1_000_003, 'w2.1': 1_000_001 }])).toBe('');
-});
-
-test('after a restart a worker is still one writer, and primes are explained where they decide', () => {
-  const before = { 'w1.1': 1_000_006 };
-  const after = { 'w1.1~k3f9xa': 2_000_002, ...before };
-  expect(withoutEras(after)).toEqual({ 'w1.1': 2_000_002 });
-  expect(primesLegend([before, after])).toContain('more primes');
-  expect(primesLegend([after, { 'w2.1~k3f9xa': 2_000_001 }])).toBeUndefined();
 });
 
 test('what a restart of the cluster has compacted says so', () => {
@@ -72,7 +57,13 @@ test('differences name the writer that decides', () => {
   expect(clockDifferencesOf(version, reference)).toMatchObject([
     { name: 'w1', count: '3', reference: '3', difference: 'same', isDeciding: false },
     { name: 'w2', count: '1', reference: '2', difference: '−1', isDeciding: true },
-    { name: 'w3', count: '1′', reference: '9', difference: 'after a restart', isDeciding: true },
+    {
+      name: 'w3',
+      count: '1 after 1 restart',
+      reference: '9',
+      difference: 'after a restart',
+      isDeciding: true,
+    },
   ]);
   expect(clockDifferencesOf({ lww: at(9, 0, 2, 0) }, { lww: at(9, 0, 0, 500) })[0]).toMatchObject({
     difference: '+1.5 s',

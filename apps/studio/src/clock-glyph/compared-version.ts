@@ -1,6 +1,6 @@
 /** A version with what a screen compares it to, which decides the entries that it shows. Pure. */
 import type { VersionVector } from '@stormglass/contract';
-import { ownPartOf, versionPartsOf, versionText } from '@stormglass/core';
+import { ownPartOf, type VersionParts, versionPartsOf, versionText } from '@stormglass/core';
 
 export interface ComparedVersion {
   readonly version: VersionVector;
@@ -13,7 +13,8 @@ export interface ComparedVersion {
 const argumentsOf = ({ version, among, before }: ComparedVersion): Parameters<typeof versionText> =>
   before === undefined ? [version, among] : [ownPartOf(version, before)];
 
-export const shownPartsOf = (compared: ComparedVersion) => versionPartsOf(...argumentsOf(compared));
+export const shownPartsOf = (compared: ComparedVersion): VersionParts =>
+  versionPartsOf(...argumentsOf(compared));
 
 export const shownText = (compared: ComparedVersion): string =>
   versionText(...argumentsOf(compared));

@@ -1,5 +1,5 @@
 /** The places of a key in storage: the ring, its owner and replicas as they converge, and the tier below. */
-import { deleteKeyReplicas, putKeyReplicas, VersionVector } from '@stormglass/client';
+import { deleteKeyReplicas, putKeyReplicas } from '@stormglass/client';
 import type { ClusterStatus, KeyReplicas, VersionVector } from '@stormglass/contract';
 import { type Key, MAIN_SPACE } from '@stormglass/core';
 import { Database } from 'lucide-react';

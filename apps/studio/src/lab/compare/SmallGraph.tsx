@@ -6,6 +6,7 @@ import { fitGraph, type NodeSize } from '../../graph/fit-graph.ts';
 import type { GraphNode } from '../../graph/graph-model.ts';
 import { GraphPicture, type NodeLook } from '../../graph/GraphPicture.tsx';
 import type { WireLook } from '../../graph/WireLine.tsx';
+import { versionTextInRun } from '../../run/marks/access-versions.ts';
 import { Mark } from '../../run/marks/Mark.tsx';
 import { type Graph, modelOf } from '../../step/graph/load-graph.ts';
 import { versionSentBy } from '../../step/graph/node-states.ts';
@@ -64,7 +65,9 @@ export function SmallGraph({ graph, run, side: { play, level }, step, followed }
     );
     return {
       isSent: trigger !== undefined,
-      version: trigger && versionSentBy(trigger, { followed, threads }),
+      version:
+        trigger &&
+        versionTextInRun(timeline, followed ?? '', versionSentBy(trigger, { followed, threads })),
     };
   };
   return (
