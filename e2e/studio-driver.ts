@@ -90,15 +90,24 @@ export class StudioDriver {
 
   async renameDag(name: string): Promise<void> {
     await this.page.getByTestId('dag-name').click();
-    await this.page.getByTestId('dag-name-field').fill(name);
+    await this.page.keyboard.type(name);
     await this.page.keyboard.press('Enter');
     await expect(this.page.getByTestId('dag-name')).toHaveText(name);
+  }
+
+  /** Unfolds the examples' functions if the function is among them. */
+  async #libraryItem(name: string): Promise<Locator> {
+    const item = this.page.getByTestId(`library-item-${name}`);
+    await item.waitFor({ state: 'attached' });
+    const fold = this.page.locator('details:not([open])').filter({ has: item });
+    if ((await fold.count()) > 0) await fold.getByTestId('example-functions').click();
+    return item;
   }
 
   /** Drags a function from the library to a cell of an imagined grid on the canvas. */
   async dragToCanvas(name: string, column: number, row: number): Promise<void> {
     const { page } = this;
-    const item = page.getByTestId(`library-item-${name}`);
+    const item = await this.#libraryItem(name);
     await item.scrollIntoViewIfNeeded();
     const canvas = await page.getByTestId('canvas').boundingBox();
     if (canvas === null) throw new Error('There is no canvas.');
@@ -221,7 +230,7 @@ export class StudioDriver {
   }
 
   async openFunction(name: string): Promise<void> {
-    await this.page.getByTestId(`library-item-${name}`).click();
+    await (await this.#libraryItem(name)).click();
     await expect(this.#code()).toBeVisible();
   }
 

@@ -4,7 +4,11 @@
 import { expectAccessible } from '../accessibility.ts';
 import { expect, spaceTest as test } from '../studio-fixture.ts';
 
-test('a changed DAG is copied, and changed data can be restored', async ({ page, studio, api }) => {
+test('a changed DAG is copied, and only the example’s own data is restored', async ({
+  page,
+  studio,
+  api,
+}) => {
   await api.installExample('composition');
   await api.putDag('composition', { nodes: [{ id: 'square', function: 'square' }], edges: [] });
   await studio.open();
@@ -15,10 +19,18 @@ test('a changed DAG is copied, and changed data can be restored', async ({ page,
 
   await api.putKey('user:ann', 'mine');
   await studio.open();
+  await studio.openExample('timeline');
+  await studio.expectNote(/You have keys like this example’s/u);
+  await studio.run();
+  await studio.expectSucceeded('compare');
+
+  await api.putKey('example:user:ann', 'changed');
+  await studio.open();
   await page.getByTestId('example-timeline').click();
-  await expect(page.getByRole('dialog')).toContainText('user:ann');
+  await expect(page.getByRole('dialog')).toContainText('example:user:ann');
   await expectAccessible(page, 'restore');
   await page.getByRole('button', { name: 'Restore' }).click();
   await expect(page).toHaveURL('d/timeline');
-  expect((await api.key('user:ann')).value).toEqual({ name: 'Ann' });
+  expect((await api.key('example:user:ann')).value).toEqual({ name: 'Ann' });
+  expect((await api.key('user:ann')).value).toBe('mine');
 });

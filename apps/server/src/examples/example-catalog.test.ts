@@ -151,6 +151,51 @@ test('changed keys are named, and restored only on request', async () => {
   expect(await ann()).toEqual({ name: 'Ann' });
 });
 
+test.each([
+  ['timeline', 'user:ann'],
+  ['retwis', 'tweets:bo'],
+  ['weather', 'weather:seattle:ranking'],
+  ['likes', 'likes:storm'],
+  ['shop', 'shop:stock:tea'],
+])('%s keeps out of the way of a user who has %s', async (id, key) => {
+  await using server = await makeTestApp();
+  const get = async (path: string) => (await server.send('GET', `/api/v1/${path}`)).json();
+  await server.send('PUT', `/api/v1/keys/${key}`, { value: 'mine' });
+  const own = await get('keys');
+  const example = (await get('examples')).examples.find((one: { id: string }) => one.id === id);
+  for (const restoreKeys of [false, true]) {
+    expect(await install(server, id, { restoreKeys })).toEqual({ dag: id, keyPrefix: 'example:' });
+    const body = { arguments: example.arguments };
+    const run = await server.send('POST', `/api/v1/dags/${id}/invocations`, body);
+    expect(run.statusCode, run.body).toBe(200);
+  }
+  const { keys } = await get('keys?limit=200');
+  expect(keys.filter((one: { key: string }) => !one.key.startsWith('example:'))).toEqual(own.keys);
+});
+
+test('an example keeps its keys after its functions were changed', async () => {
+  await using server = await makeTestApp();
+  await open(server, 'retwis');
+  for (const name of ['postTweet', 'readFeed']) {
+    const { source } = (await server.send('GET', `/api/v1/functions/${name}`)).json();
+    await server.send('PUT', `/api/v1/functions/${name}`, { source: `// Mine.\n${source}` });
+  }
+  expect(await install(server, 'retwis')).toEqual({ dag: 'retwis-2' });
+  const { functions } = (await server.send('GET', '/api/v1/functions')).json();
+  const own = functions.filter(({ example }: { example?: string }) => example !== 'retwis');
+  expect(own).toMatchObject([{ name: 'postTweet' }, { name: 'readFeed' }]);
+  const { version } = (await server.send('GET', '/api/v1/keys/follows:cy')).json();
+  expect(version, 'the keys of a causal example').not.toHaveProperty('lww');
+});
+
+test('shop: two orders at once succeed, and the stock falls by one', async () => {
+  await using server = await makeTestApp();
+  const run = await open(server, 'shop');
+  const orders = await Promise.all([1, 2].map((number) => run({ order: { number } })));
+  for (const { result } of orders) expect(result).toMatch(/^Customer \d+ paid .* 4999 left\.$/u);
+  expect((await server.send('GET', '/api/v1/keys/shop:stock:tea')).json().value).toBe(4_999);
+});
+
 test('an example that is not there', async () => {
   await using server = await makeTestApp();
   const answer = await server.send('POST', '/api/v1/examples/nothing/install');

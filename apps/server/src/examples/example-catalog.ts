@@ -6,10 +6,12 @@ import { oneAtATime, type Result } from '@stormglass/core';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import { composition } from './composition/composition.ts';
 import type { ExampleDefinition } from './example-definition.ts';
+import { keyPrefixOf } from './example-sources.ts';
 import { gossip } from './gossip/gossip.ts';
 import { installExample, type Destination } from './install-example.ts';
 import { likes } from './likes/likes.ts';
 import { retwis } from './retwis/retwis.ts';
+import { shop } from './shop/shop.ts';
 import { timeline } from './timeline/timeline.ts';
 import { weather } from './weather/weather.ts';
 
@@ -25,12 +27,20 @@ export interface ExampleCatalog {
 
 const definitions: readonly ExampleDefinition[] = [
   composition,
+  shop,
   weather,
   timeline,
   likes,
   retwis,
   gossip,
 ];
+
+/** The id of the example that delivered this function, while its code is unchanged. */
+export const exampleOfFunction = (installed: {
+  readonly name: string;
+  readonly source: string;
+}): string | undefined =>
+  definitions.find((example) => keyPrefixOf(example, installed) !== undefined)?.id;
 
 export function makeExampleCatalog(
   destination: Destination,
@@ -39,15 +49,18 @@ export function makeExampleCatalog(
   // Installs are serialized, so that concurrent requests for one example create one copy.
   const inTurn = oneAtATime();
   return {
-    list: definitions.map(({ id, title, summary, dag, arguments: args, consistency, body }) => ({
-      id,
-      title,
-      summary,
-      dag,
-      arguments: args,
-      graph: { nodes: body.nodes, edges: body.edges ?? [], layout: body.layout },
-      ...(consistency === undefined ? {} : { consistency }),
-    })),
+    list: definitions.map(
+      ({ id, title, summary, dag, arguments: args, traffic, consistency, body }) => ({
+        id,
+        title,
+        summary,
+        dag,
+        arguments: args,
+        traffic,
+        graph: { nodes: body.nodes, edges: body.edges ?? [], layout: body.layout },
+        ...(consistency === undefined ? {} : { consistency }),
+      }),
+    ),
     install: (id, restoresKeys) => {
       const definition = definitions.find((candidate) => candidate.id === id);
       if (definition === undefined) return Promise.resolve(undefined);

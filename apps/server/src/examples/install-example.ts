@@ -1,15 +1,16 @@
 /**
  * Installs an example without overwriting anything. If a different function or DAG has the name, a copy
- * gets the next free one, such as `increment-2`. An unchanged copy is reused.
+ * gets the next free one, such as `increment-2`. An unchanged copy is reused. If the user has keys like
+ * the example's, its keys get a prefix, in the store and in its code.
  */
-import { readFile } from 'node:fs/promises';
 import { dagBody, type ExampleInstalled } from '@stormglass/contract';
 import { type Key, type Precondition, type Result, succeed, valueOf } from '@stormglass/core';
-import type { SpaceGateway } from '@stormglass/runtime';
+import type { KeyWrite, SpaceGateway } from '@stormglass/runtime';
 import type { Catalog } from '../catalog/catalog.ts';
 import { type DagDraft, draftOf, type FunctionDraft } from '../catalog/drafts.ts';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
-import { type ExampleDefinition, functionName } from './example-definition.ts';
+import type { ExampleDefinition } from './example-definition.ts';
+import { keyPrefixAt, keyPrefixOf, sourcesOf, withKeyPrefix } from './example-sources.ts';
 
 export interface Destination {
   readonly catalog: Catalog;
@@ -60,31 +61,66 @@ async function register<Draft extends { readonly name: string }>(
   }
 }
 
-/**
- * Keys cannot be renamed, because the functions refer to them. Returns the changed keys left as they were.
- */
+/** Whether an earlier installation put the example's keys under this prefix. */
+async function isInstalledAt(
+  { catalog, gateway }: Destination,
+  example: ExampleDefinition,
+  prefix: string,
+): Promise<boolean> {
+  // A function that names no key is the same under every prefix, and so proves nothing.
+  const namesKeys = (source: string) => withKeyPrefix(example, source, '?') !== source;
+  const hasCode = catalog.functions
+    .all()
+    .some(
+      (present) =>
+        keyPrefixOf(example, present) === prefix && (prefix !== '' || namesKeys(present.source)),
+    );
+  if (hasCode) return true;
+  // The functions may have been changed or deleted since, or come from an older release.
+  const inputs = (await example.entries()).filter(([key]) => !isWritten(example, key));
+  for (const [key, value] of inputs) {
+    const capsule = await gateway.get(prefix + key);
+    if ((capsule && valueOf(capsule)) !== JSON.stringify(value)) return false;
+  }
+  return inputs.length > 0;
+}
+
+/** The first prefix under which the example's keys are its own already, or nobody has such keys. */
+async function keyPrefixFor(destination: Destination, example: ExampleDefinition): Promise<string> {
+  const isFree = async (prefix: string) =>
+    (await destination.gateway.scan({ prefix, limit: 1 })).entries.length === 0;
+  for (let index = 0; ; index += 1) {
+    const prefix = keyPrefixAt(index);
+    const free = await Promise.all(example.keyFamilies.map((family) => isFree(prefix + family)));
+    if (free.every(Boolean) || (await isInstalledAt(destination, example, prefix))) return prefix;
+  }
+}
+
+const isWritten = ({ writtenPrefix }: ExampleDefinition, key: Key): boolean =>
+  writtenPrefix !== undefined && key.startsWith(writtenPrefix);
+
+/** Writes the keys at the example's level. Returns the changed keys left as they were. */
 async function installKeys(
   destination: Destination,
-  { entries, writtenPrefix, counter }: ExampleDefinition,
+  example: ExampleDefinition,
+  prefix: string,
   restores: boolean,
 ): Promise<Result<Key[]>> {
   const changed: Key[] = [];
-  for (const [key, value] of await entries()) {
+  const writes: KeyWrite[] = [];
+  for (const [name, value] of await example.entries()) {
+    const key = prefix + name;
     const capsule = await destination.gateway.get(key);
     const present = capsule && valueOf(capsule);
     const delivered = JSON.stringify(value);
-    if (present !== undefined) {
-      if (present === delivered || (writtenPrefix !== undefined && key.startsWith(writtenPrefix)))
-        continue;
-      if (!restores) {
-        changed.push(key);
-        continue;
-      }
-    }
-    const written = await destination.gateway.write({ key, value: delivered });
-    if (!written.ok) return written;
+    if (present === delivered || (present !== undefined && isWritten(example, name))) continue;
+    if (present !== undefined && !restores) changed.push(key);
+    else writes.push({ key, value: delivered, level: example.consistency });
   }
-  if (counter === undefined) return succeed(changed);
+  for (const written of await Promise.all(writes.map((one) => destination.gateway.write(one))))
+    if (!written.ok) return written;
+  if (example.counter === undefined) return succeed(changed);
+  const counter = { ...example.counter, key: prefix + example.counter.key };
   const isInPlace = await installCounter(destination, counter, restores);
   return isInPlace.ok ? succeed(isInPlace.value ? changed : [...changed, counter.key]) : isInPlace;
 }
@@ -120,16 +156,17 @@ export async function installExample(
   restoresKeys: boolean,
 ): Promise<Result<ExampleInstalled>> {
   const names = new Map<string, string>();
-  for (const file of definition.functionFiles) {
-    const source = await readFile(new URL(`${definition.id}/${file}`, import.meta.url), 'utf8');
-    const analyzed = await analyze({ name: functionName(file), source, version: 0 });
+  const prefix = await keyPrefixFor(destination, definition);
+  for (const [functionName, delivered] of sourcesOf(definition)) {
+    const source = withKeyPrefix(definition, delivered, prefix);
+    const analyzed = await analyze({ name: functionName, source, version: 0 });
     if (!analyzed.ok) return analyzed;
     const { version: _unversioned, ...draft } = analyzed.value.definition;
     const name = await register(functionsIn(destination), draft);
     if (!name.ok) return name;
     names.set(draft.name, name.value);
   }
-  const changed = await installKeys(destination, definition, restoresKeys);
+  const changed = await installKeys(destination, definition, prefix, restoresKeys);
   if (!changed.ok) return changed;
   const body = dagBody.parse(definition.body);
   const nodes = body.nodes.map(({ id, function: name }) => ({
@@ -140,6 +177,7 @@ export async function installExample(
   if (!dag.ok) return dag;
   return succeed({
     dag: dag.value,
+    keyPrefix: prefix === '' ? undefined : prefix,
     changedKeys: changed.value.length > 0 ? changed.value : undefined,
   });
 }

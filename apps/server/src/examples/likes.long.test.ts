@@ -42,6 +42,8 @@ test('the trace of a like shows it at one replica, and then the gossip to the tw
 
 test('it runs on one storage node, and replaces a value of another kind only on request', async () => {
   await using server = await makeTestApp();
+  await server.send('POST', INSTALL);
+  await server.send('DELETE', '/api/v1/keys/likes:storm');
   await server.send('PUT', '/api/v1/keys/likes:storm', { value: 'mine' });
   expect((await server.send('POST', INSTALL)).json()).toMatchObject({
     changedKeys: ['likes:storm'],

@@ -30,7 +30,8 @@ export function exampleRoutes({ examples }: ServerContext): readonly Endpoint[] 
       description:
         'Registers its functions and its DAG, and writes the keys it reads. ' +
         'What is there already stays as it is: where the DAG or a function differs, `dag` names a copy. ' +
-        'Keys that differ are listed in `changedKeys`, unless `restoreKeys` has them written again.',
+        'If you have keys like those of the example, its own begin with `keyPrefix`. ' +
+        'Keys of its own that were changed are listed in `changedKeys`, unless `restoreKeys` has them written again.',
       body: exampleInstallBody,
       answers: { 200: { description: 'Installed.', schema: exampleInstalled } },
       problems: ['not-found', 'unavailable'],

@@ -13,6 +13,7 @@ import { breaksDag, type FunctionDefinition } from '@stormglass/core';
 import * as z from 'zod';
 import { etagOfDefinition } from '../catalog/definitions.ts';
 import { withLimitsOf } from '../catalog/drafts.ts';
+import { exampleOfFunction } from '../examples/example-catalog.ts';
 import { json, refuse, refuseFailure } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
 import { parseQuery } from '../http/parse-query.ts';
@@ -133,6 +134,11 @@ function putFunction(
   });
 }
 
+const listedOf = (definition: FunctionDefinition): FunctionSummary => ({
+  ...summaryOf(definition),
+  example: exampleOfFunction(definition),
+});
+
 export function functionRoutes(context: ServerContext): readonly Endpoint[] {
   const { catalog } = context;
   const resource = {
@@ -152,7 +158,7 @@ export function functionRoutes(context: ServerContext): readonly Endpoint[] {
       isCompressed: true,
       answers: { 200: { description: 'All of them, by name.', schema: functionList } },
       problems: [],
-      handle: () => json(200, { functions: catalog.functions.all().map(summaryOf) }),
+      handle: () => json(200, { functions: catalog.functions.all().map(listedOf) }),
     }),
     ...definitionRoutes(context, resource),
     ...versionRoutes(context, resource),

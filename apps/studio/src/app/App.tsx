@@ -1,12 +1,14 @@
 /**
  * The routes: every place is loaded when it is first visited.
  */
-import { lazy } from 'react';
+import { lazy, Suspense } from 'react';
 import { Route, Switch, useRoute, useSearchParams } from 'wouter';
+import { SEARCHING } from '../address/addresses.ts';
 import { useMayChange } from '../backend/use-rights.ts';
 import { BundleDrop } from '../bundles/BundleDrop.tsx';
 import { SignInGate } from './SignInGate.tsx';
 import { Region } from '../ui/Region.tsx';
+import { TypeAhead } from '../ui/TypeAhead.tsx';
 
 const loadEditor = async () => {
   const { EditorScreen } = await import('./EditorScreen.tsx');
@@ -115,6 +117,14 @@ export function App() {
   );
 }
 
+function KeysForTyping() {
+  return (
+    <Suspense fallback={history.state === SEARCHING && <TypeAhead />}>
+      <KeysScreen />
+    </Suspense>
+  );
+}
+
 /** In a narrower window, in CSS pixels, a DAG's triggers are a page of their own. */
 const TRIGGERS_BESIDE_CANVAS_MIN = 900;
 
@@ -163,7 +173,7 @@ function ServerScreens() {
       </Route>
       <Route path="/keys">
         <Region>
-          <KeysScreen />
+          <KeysForTyping />
         </Region>
       </Route>
       <Route path={/^\/key(?:$|s\/.)/su}>

@@ -4,6 +4,7 @@
 import { lazy, Suspense, useState } from 'react';
 import { Button as AriaButton } from 'react-aria-components';
 import { useOpenDocument } from '../document/document-store.ts';
+import { TypeAhead } from '../ui/TypeAhead.tsx';
 import styles from '../page/TopBar.module.css';
 
 export async function loadRenameField() {
@@ -20,7 +21,7 @@ export function DagTitle() {
   if (!isOpen) return <h1 className={styles['name']}>{name}</h1>;
   if (isRenaming) {
     return (
-      <Suspense>
+      <Suspense fallback={<TypeAhead />}>
         <RenameField name={name} onDone={() => setRenaming(false)} />
       </Suspense>
     );

@@ -16,6 +16,14 @@ import { Thumbnail } from '../graph/Thumbnail.tsx';
 import { fillForm } from './example-arguments.ts';
 import styles from './StartScreen.module.css';
 
+function noteOf(example: Example, { dag, keyPrefix }: ExampleInstalled): string | null {
+  if (keyPrefix !== undefined)
+    return `You have keys like this example’s, so its own begin with “${keyPrefix}”.`;
+  return dag === example.dag
+    ? null
+    : `${example.dag} was changed. This is a copy of the example as delivered.`;
+}
+
 function ExampleCard({ example }: { readonly example: Example }) {
   const backend = useBackend();
   const [, navigate] = useLocation();
@@ -23,10 +31,9 @@ function ExampleCard({ example }: { readonly example: Example }) {
   const [error, setError] = useState<string>();
   const [changed, setChanged] = useState<ExampleInstalled>();
 
-  function show({ dag }: ExampleInstalled) {
-    fillForm(dag, example);
-    const note = `${example.dag} was changed. This is a copy of the example as delivered.`;
-    navigate(dagAddress(dag), { state: dag === example.dag ? null : note });
+  function show(installed: ExampleInstalled) {
+    fillForm(installed.dag, example);
+    navigate(dagAddress(installed.dag), { state: noteOf(example, installed) });
   }
 
   async function open(restoreKeys = false) {
@@ -70,9 +77,9 @@ function ExampleCard({ example }: { readonly example: Example }) {
           onClose={() => setChanged(undefined)}
           actions={
             <>
-              <Button onPress={() => show(changed)}>Open with the changes</Button>
-              <Button variant="primary" onPress={() => void open(true)}>
-                Restore
+              <Button onPress={() => void open(true)}>Restore</Button>
+              <Button variant="primary" onPress={() => show(changed)}>
+                Open with the changes
               </Button>
             </>
           }

@@ -45,6 +45,7 @@ export function RenameField({
         label="Name of the DAG"
         isLabelHidden
         autoFocus
+        isSelectedAtFirst
         value={text}
         error={error}
         onChange={(value) => {

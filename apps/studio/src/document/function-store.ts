@@ -132,8 +132,11 @@ export async function loadFunctions(backend: Backend): Promise<void> {
 export function rememberFunction(backend: Backend, detail: FunctionDetail): void {
   const { name } = detail;
   const { functions, details, drafts } = functionStoreOf(backend).getState();
+  // Only the list says which functions are an example's.
+  const listed = functions?.get(name);
+  const example = listed?.etag === detail.etag ? listed?.example : undefined;
   functionStoreOf(backend).setState({
-    functions: functions && withEntry(functions, name, detail),
+    functions: functions && withEntry(functions, name, example ? { ...detail, example } : detail),
     details: withEntry(details, name, detail),
   });
   if (sameCode(drafts.get(name), detail)) setDraft(backend, name, undefined);

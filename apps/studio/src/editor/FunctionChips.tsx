@@ -7,6 +7,7 @@ import { lazy, type ReactNode, Suspense, useState } from 'react';
 import { Button as AriaButton } from 'react-aria-components';
 import type { FunctionCode } from '../document/function-store.ts';
 import { bytesText } from '../text/format-amount.ts';
+import { TypeAhead } from '../ui/TypeAhead.tsx';
 import type { OpenChip } from './ChipDialog.tsx';
 import styles from './FunctionChips.module.css';
 
@@ -92,7 +93,7 @@ export function FunctionChips({ saved, code }: FunctionChipsProps) {
         </Chip>
       )}
       {open !== undefined && (
-        <Suspense>
+        <Suspense fallback={<TypeAhead />}>
           <ChipDialog open={open} saved={saved} code={code} onClose={() => setOpen(undefined)} />
         </Suspense>
       )}

@@ -69,6 +69,7 @@ export function FunctionMenu({ name }: { readonly name: FunctionName }) {
           <Field
             label="New name"
             autoFocus
+            isSelectedAtFirst
             isMono
             value={wanted}
             onChange={setWanted}

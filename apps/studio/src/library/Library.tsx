@@ -10,8 +10,9 @@ import { LongList } from '../ui/LongList.tsx';
 import { Notice } from '../ui/Notice.tsx';
 import { LibraryItem } from './LibraryItem.tsx';
 import { NewFunction } from './NewFunction.tsx';
+import { useDocument } from '../document/document-store.ts';
 import { loadFunctions, useFunctions } from '../document/function-store.ts';
-import { matchFunctions } from './match-functions.ts';
+import { foldExamples, matchFunctions } from './match-functions.ts';
 import styles from './Library.module.css';
 
 interface LibraryProps {
@@ -30,6 +31,7 @@ interface LibraryListProps extends Omit<LibraryProps, 'onHide'> {
 function LibraryList({ text, onAdd, onOpen }: LibraryListProps) {
   const backend = useBackend();
   const functions = useFunctions((state) => state.functions);
+  const { nodes } = useDocument();
   const problem = useFunctions((state) => state.listProblem);
   if (functions === undefined) {
     if (problem === undefined) return <p className={styles['quiet']}>Loading…</p>;
@@ -63,14 +65,26 @@ function LibraryList({ text, onAdd, onOpen }: LibraryListProps) {
   if (found.length === 0) {
     return <p className={styles['quiet']}>{`0 of ${functions.size} functions match “${text}”.`}</p>;
   }
-  return (
-    <ul className={styles['list']} aria-label="Functions">
-      <LongList items={found}>
+  const { shown, folded } = foldExamples(found, text, nodes);
+  const listOf = (items: typeof found, label: string) => (
+    <ul aria-label={label}>
+      <LongList items={items}>
         {(summary) => (
           <LibraryItem key={summary.name} summary={summary} onAdd={onAdd} onOpen={onOpen} />
         )}
       </LongList>
     </ul>
+  );
+  return (
+    <div className={styles['list']}>
+      {listOf(shown, 'Functions')}
+      {folded.length > 0 && (
+        <details className={styles['examples']}>
+          <summary data-testid="example-functions">From examples ({folded.length})</summary>
+          {listOf(folded, 'Functions from examples')}
+        </details>
+      )}
+    </div>
   );
 }
 

@@ -25,3 +25,15 @@ export function matchFunctions(
     .toSorted((a, b) => a.rank - b.rank || a.summary.name.localeCompare(b.summary.name))
     .map(({ summary }) => summary);
 }
+
+/** Sets the examples' functions apart, except those of the open DAG and those that a search has found. */
+export function foldExamples(
+  functions: readonly FunctionSummary[],
+  text: string,
+  nodes: readonly { readonly function: string }[],
+) {
+  const used = new Set(nodes.map((node) => node.function));
+  const isFolded = ({ name, example }: FunctionSummary) =>
+    example !== undefined && !used.has(name) && text.trim() === '';
+  return { shown: functions.filter((one) => !isFolded(one)), folded: functions.filter(isFolded) };
+}

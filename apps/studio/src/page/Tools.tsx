@@ -8,6 +8,7 @@ import { type Backend, BackendContext } from '../backend/backend.ts';
 import { IconButton } from '../ui/Button.tsx';
 import { ThemeSwitch } from '../bar/ThemeSwitch.tsx';
 import { commands, useCommandKeys } from '../ui/commands.ts';
+import { TypeAhead } from '../ui/TypeAhead.tsx';
 import type { ScreenEntries } from './palette/palette-entries.ts';
 import { walkRegions } from './walk-regions.ts';
 import styles from './TopBar.module.css';
@@ -65,7 +66,7 @@ export function Tools({ entries }: { readonly entries?: ScreenEntries | undefine
       <Suspense fallback={<span className={styles['toolComing']} />}>
         {backend !== undefined && <AccountIfSignedIn backend={backend} />}
       </Suspense>
-      <Suspense>
+      <Suspense fallback={<TypeAhead />}>
         {isFinding ? <CommandPalette entries={entries} onClose={() => setFinding(false)} /> : null}
         {isShowingKeys ? <KeysDialog isOpen onClose={() => setShowingKeys(false)} /> : null}
       </Suspense>

@@ -3,6 +3,7 @@
  */
 import { lazy, Suspense } from 'react';
 import type { DialogProps } from './DialogWindow.tsx';
+import { TypeAhead } from './TypeAhead.tsx';
 
 export async function loadDialogWindow() {
   const { DialogWindow: component } = await import('./DialogWindow.tsx');
@@ -14,7 +15,7 @@ const DialogWindow = lazy(loadDialogWindow);
 export function Dialog(props: DialogProps) {
   if (!props.isOpen) return null;
   return (
-    <Suspense>
+    <Suspense fallback={<TypeAhead />}>
       <DialogWindow {...props} />
     </Suspense>
   );

@@ -21,11 +21,15 @@ interface FieldProps extends Omit<TextFieldProps, 'className' | 'style' | 'child
   readonly error?: string | undefined;
   readonly placeholder?: string | undefined;
   readonly isMono?: boolean | undefined;
+  /** Selects the text when the field appears, so that typing replaces it. */
+  readonly isSelectedAtFirst?: boolean | undefined;
   /** Makes it a field of several lines. */
   readonly rows?: number;
   readonly icon?: ReactNode;
   readonly 'data-testid'?: string | undefined;
 }
+
+const selectText = (control: HTMLInputElement | HTMLTextAreaElement | null) => control?.select();
 
 export function Field({
   label,
@@ -34,6 +38,7 @@ export function Field({
   error,
   placeholder,
   isMono = false,
+  isSelectedAtFirst = false,
   icon,
   rows,
   'data-testid': testId,
@@ -47,6 +52,7 @@ export function Field({
         {icon}
         <Control
           {...(rows === undefined ? {} : { rows })}
+          ref={isSelectedAtFirst ? selectText : null}
           className={styles['input'] ?? ''}
           data-mono={isMono}
           data-testid={testId}

@@ -35,6 +35,8 @@ export const exampleInstallBody = z.object({
 export const exampleInstalled = z.object({
   /** The example's DAG, or a copy if the user has changed that DAG or one of its functions. */
   dag: z.string(),
+  /** Stands before all keys of the example, because the user had keys like them. */
+  keyPrefix: z.string().optional(),
   /** The example's input keys that no longer hold their original values. */
   changedKeys: z.array(z.string()).optional(),
 });

@@ -53,6 +53,8 @@ export const functionBody = z.strictObject({
   usesCloud: z.boolean().optional(),
   packageBytes: packageBytes.optional(),
   artifactBytes: z.number().optional(),
+  /** Only in the list: the id of the example that delivered the function, while its code is unchanged. */
+  example: z.string().optional(),
   etag: z.string().optional(),
   breaks: z.array(z.string()).optional(),
 });

@@ -5,6 +5,7 @@ import { toVersionVector, type VersionVector, versionVector } from '@stormglass/
 import {
   applyMerge,
   type Capsule,
+  type ConsistencyLevel,
   COUNTS_PER_INCARNATION,
   deletion,
   EMPTY_CLOCK,
@@ -55,6 +56,8 @@ export interface KeyWrite {
   readonly value: EncodedValue | null;
   /** Gives a key that has no value this lattice, in place of a register with `value`. */
   readonly operand?: MergeOperand | undefined;
+  /** The level of a register's write; by default `lww`. */
+  readonly level?: ConsistencyLevel | undefined;
   readonly precondition?: Precondition | undefined;
   /** Lets a register's value expire, so long after the write or at a given time. */
   readonly ttlMs?: number | undefined;
@@ -190,6 +193,7 @@ export class KeyWriter {
     key,
     value,
     operand,
+    level = 'lww',
     precondition,
     ttlMs,
     expiresAtMs,
@@ -226,7 +230,7 @@ export class KeyWriter {
     }
     if (operand !== undefined) return firstMerge(key, held, operand, by);
     const write = {
-      level: 'lww',
+      level,
       value,
       seen: held,
       causalContext: NO_DEPENDENCIES,

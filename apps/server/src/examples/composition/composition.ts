@@ -20,5 +20,6 @@ export const composition: ExampleDefinition = {
     edges: [{ from: 'increment', to: 'square', parameter: 'x' }],
     layout: { increment: { x: 0, y: 0 }, square: { x: COLUMN, y: 0 } },
   },
+  keyFamilies: [],
   entries: () => Promise.resolve([]),
 };

@@ -36,5 +36,7 @@ export const gossip: ExampleDefinition = {
       compare: { x: 3 * COLUMN, y: ROW },
     },
   },
+  // Its only keys are named after the run's id, so none can be a user's.
+  keyFamilies: [],
   entries: () => Promise.resolve([]),
 };

@@ -22,6 +22,7 @@ export const likes: ExampleDefinition = {
     edges: [{ from: 'like', to: 'total', parameter: 'photo' }],
     layout: { like: { x: 0, y: 0 }, total: { x: COLUMN, y: 0 } },
   },
+  keyFamilies: ['likes:'],
   entries: () => Promise.resolve([]),
   counter: LIKES,
 };

@@ -57,6 +57,7 @@ export const retwis: ExampleDefinition = {
       show: { x: 3.75 * COLUMN, y: ROW },
     },
   },
+  keyFamilies: ['follows:', 'tweets:', 'tweet:'],
   entries,
   writtenPrefix: 'tweets:',
 };

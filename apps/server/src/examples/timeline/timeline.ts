@@ -42,6 +42,7 @@ export const timeline: ExampleDefinition = {
     cleo: { user: 'cleo' },
     dan: { user: 'dan' },
   },
+  // Its keys start at this level too: a list that was ever written at a causal one loses no post.
   consistency: 'lww',
   functionFiles: ['write-post.js', 'write-reply.js', 'read-timeline.js', 'compare-timelines.js'],
   body: {
@@ -69,6 +70,7 @@ export const timeline: ExampleDefinition = {
       compare: { x: 3 * COLUMN, y: ROW / 2 },
     },
   },
+  keyFamilies: ['user:', 'following:', 'posts:', 'post:', 'replies:'],
   entries,
   writtenPrefix: 'posts:',
 };

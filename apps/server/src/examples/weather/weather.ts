@@ -65,5 +65,6 @@ export const weather: ExampleDefinition = {
       rank: { x: 4 * COLUMN, y: ROW / 2 },
     },
   },
+  keyFamilies: ['weather:'],
   entries,
 };

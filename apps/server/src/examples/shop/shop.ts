@@ -1,0 +1,63 @@
+/**
+ * A shop for Send traffic: many customers, who warm the caches, and a stock that loses updates.
+ */
+import { COLUMN, type ExampleDefinition } from '../example-definition.ts';
+
+const ROW = 184;
+/** `take-order.js` draws from as many. */
+const CUSTOMERS = 60;
+
+const entries = () =>
+  Promise.resolve([
+    ...Object.entries({ tea: 4, pot: 25 }).flatMap(([item, price]) => [
+      [`shop:price:${item}`, price] as const,
+      [`shop:stock:${item}`, 5_000] as const,
+    ]),
+    ...Array.from({ length: CUSTOMERS }, (_, index) => index + 1).map(
+      (id) => [`shop:customer:${id}`, { name: `Customer ${id}`, discount: (id % 3) * 5 }] as const,
+    ),
+  ]);
+
+export const shop: ExampleDefinition = {
+  id: 'shop',
+  title: 'Shop under traffic',
+  summary:
+    'Four callers order tea at once. Start the traffic and watch: the caches warm up, every run ' +
+    'succeeds, and yet most updates of the stock are lost.',
+  dag: 'shop',
+  arguments: { order: { number: 1 } },
+  traffic: { order: { number: '{n}' } },
+  consistency: 'lww',
+  functionFiles: [
+    'take-order.js',
+    'load-customer.js',
+    'load-price.js',
+    'reserve-item.js',
+    'charge-card.js',
+  ],
+  body: {
+    nodes: [
+      { id: 'order', function: 'takeOrder' },
+      { id: 'customer', function: 'loadCustomer' },
+      { id: 'price', function: 'loadPrice' },
+      { id: 'reserve', function: 'reserveItem' },
+      { id: 'charge', function: 'chargeCard' },
+    ],
+    edges: [
+      ...['customer', 'price', 'reserve'].map((to) => ({ from: 'order', to, parameter: 'order' })),
+      { from: 'customer', to: 'charge', parameter: 'customer' },
+      { from: 'price', to: 'charge', parameter: 'price' },
+      { from: 'reserve', to: 'charge', parameter: 'left' },
+    ],
+    layout: {
+      order: { x: 0, y: ROW },
+      customer: { x: 1.25 * COLUMN, y: 0 },
+      price: { x: 1.25 * COLUMN, y: ROW },
+      reserve: { x: 1.25 * COLUMN, y: 2 * ROW },
+      charge: { x: 2.5 * COLUMN, y: ROW },
+    },
+  },
+  keyFamilies: ['shop:'],
+  entries,
+  writtenPrefix: 'shop:stock:',
+};
