@@ -1,12 +1,14 @@
 /**
  * The routes: every place is loaded when it is first visited.
  */
-import { lazy } from 'react';
+import { lazy, Suspense } from 'react';
 import { Route, Switch, useRoute, useSearchParams } from 'wouter';
+import { SEARCHING } from '../address/addresses.ts';
 import { useMayChange } from '../backend/use-rights.ts';
 import { BundleDrop } from '../bundles/BundleDrop.tsx';
 import { SignInGate } from './SignInGate.tsx';
 import { Region } from '../ui/Region.tsx';
+import { TypeAhead } from '../ui/TypeAhead.tsx';
 
 const loadEditor = async () => {
   const { EditorScreen } = await import('./EditorScreen.tsx');
@@ -90,6 +92,16 @@ const StepScreen = lazy(async () => {
   return { default: component };
 });
 
+const WhyScreen = lazy(async () => {
+  const { WhyScreen: component } = await import('../why/WhyScreen.tsx');
+  return { default: component };
+});
+
+const FindingSections = lazy(async () => {
+  const { FindingSections: component } = await import('../why/FindingSections.tsx');
+  return { default: component };
+});
+
 const LabScreen = lazy(async () => {
   const { LabScreen: component } = await import('../lab/LabScreen.tsx');
   return { default: component };
@@ -115,6 +127,14 @@ export function App() {
   );
 }
 
+function KeysForTyping() {
+  return (
+    <Suspense fallback={history.state === SEARCHING && <TypeAhead />}>
+      <KeysScreen />
+    </Suspense>
+  );
+}
+
 /** In a narrower window, in CSS pixels, a DAG's triggers are a page of their own. */
 const TRIGGERS_BESIDE_CANVAS_MIN = 900;
 
@@ -131,6 +151,7 @@ function ServerScreens() {
           key={`${path['name']} ${path['run']}`}
           name={path['name'] ?? ''}
           invocation={path['run']}
+          Findings={FindingSections}
         />
       </Region>
     );
@@ -161,9 +182,16 @@ function ServerScreens() {
           <RunsScreen />
         </Region>
       </Route>
+      <Route path="/runs/:run/why">
+        {({ run }) => (
+          <Region>
+            <WhyScreen invocation={run} />
+          </Region>
+        )}
+      </Route>
       <Route path="/keys">
         <Region>
-          <KeysScreen />
+          <KeysForTyping />
         </Region>
       </Route>
       <Route path={/^\/key(?:$|s\/.)/su}>

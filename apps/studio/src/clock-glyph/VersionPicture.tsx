@@ -40,6 +40,8 @@ interface VersionPictureProps {
   readonly onSelect?: ((id: string) => void) | undefined;
   /** Shows only the cards, for a reader who is asked for their order. */
   readonly hidesOrder?: boolean | undefined;
+  /** Shows every entry on every card, for a reader who learns to compare them. */
+  readonly isWhole?: boolean | undefined;
 }
 
 const VERTICAL_BELOW_PX = 560;
@@ -60,7 +62,7 @@ function useWidth() {
 }
 
 export function VersionPicture(props: VersionPictureProps) {
-  const { writes, holders = [], selected, onSelect, hidesOrder = false } = props;
+  const { writes, holders = [], selected, onSelect, hidesOrder = false, isWhole } = props;
   const [ref, width] = useWidth();
   const [paged, setPaged] = useState<{ readonly last: number; readonly from: unknown }>();
   const [isUnfolded, setUnfolded] = useState(false);
@@ -90,17 +92,16 @@ export function VersionPicture(props: VersionPictureProps) {
         cells: [...cellsFrom(parent, column), cellName(write.id, column)],
       })),
   );
-  // On a narrow screen the holders are a list, which lines would cross.
-  if (!isVertical)
-    for (const [at, { name, isBehind }] of holders.entries()) {
-      for (const card of heldBy[at]?.filter((one) => shown.includes(one)) ?? [])
-        lines.push({
-          kind: isBehind ? 'behind' : 'holds',
-          cells: [...cellsFrom(card, last + 1), name],
-        });
-      if (store !== undefined && store.name !== name)
-        lines.push({ kind: 'pushes', cells: [store.name, name] });
-    }
+  for (const [at, { name, isBehind }] of holders.entries()) {
+    // Below a vertical picture the holders are a list, which these lines would cross.
+    for (const card of heldBy[at]?.filter((one) => shown.includes(one) && !isVertical) ?? [])
+      lines.push({
+        kind: isBehind ? 'behind' : 'holds',
+        cells: [...cellsFrom(card, last + 1), name],
+      });
+    if (store !== undefined && store.name !== name)
+      lines.push({ kind: 'pushes', cells: [store.name, name] });
+  }
   const pageTo = (column: number, count: number, word: string) =>
     count > 0 && (
       <button
@@ -137,7 +138,7 @@ export function VersionPicture(props: VersionPictureProps) {
                   ) : (
                     <Card
                       key={id}
-                      {...{ name, card, shown, onSelect, hidesOrder }}
+                      {...{ name, card, shown, onSelect, hidesOrder, isWhole }}
                       isSelected={id === selected}
                     />
                   ),
@@ -157,18 +158,18 @@ export function VersionPicture(props: VersionPictureProps) {
   );
 }
 
-interface CardProps extends Pick<VersionPictureProps, 'onSelect' | 'hidesOrder'> {
+interface CardProps extends Pick<VersionPictureProps, 'onSelect' | 'hidesOrder' | 'isWhole'> {
   readonly name: string;
   readonly card: PlacedWrite<PictureWrite>;
   readonly shown: readonly PlacedWrite[];
   readonly isSelected: boolean;
 }
 
-function Card({ name, card, shown, isSelected, onSelect, hidesOrder }: CardProps) {
+function Card({ name, card, shown, isSelected, onSelect, hidesOrder, isWhole }: CardProps) {
   const { id, version, value, by, note, isLost } = card.write;
   const entries = isTagged(version)
     ? [{ text: versionText(version), isStrong: false }]
-    : cardEntriesOf(card, shown).map((entry) => ({
+    : cardEntriesOf(card, shown, isWhole).map((entry) => ({
         ...entry,
         text: `${entry.name}: ${entry.count}`,
       }));

@@ -21,6 +21,8 @@ export const cacheRead = z.object({
   /** The version returned; empty when the key is absent. */
   version: versionVector,
   siblings: z.number(),
+  /** The kind of the key, unless it is a register or absent. */
+  lattice,
   /** The tag of the state returned; omitted if the key is absent. */
   etag: z.string().optional(),
   /** The value's JSON text, cut at 200 characters; `PREVIEWS=off` leaves it out. */
@@ -35,6 +37,8 @@ export const cacheRead = z.object({
   held: z.array(readCandidate),
   /** A batch number shared by reads that one call requested together; 0 for its `$ref` arguments. */
   together: z.number().optional(),
+  /** The function asked with `cloud.siblings`, and so got every concurrent value. */
+  allSiblings: z.boolean().optional(),
   /** If the read went to storage: the request's `arrival` number there, as in `storage.merged`. */
   arrival: z.number().optional(),
   /** The cache or storage node that served the version. */
