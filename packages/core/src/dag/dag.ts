@@ -5,15 +5,64 @@ import type { ConsistencyLevel } from '../base/consistency-level.ts';
 import type { DagName, ExecutorId, FunctionName, NodeId, WorkerId } from '../base/ids.ts';
 import { qualify, type SpaceId } from '../base/space.ts';
 
-export interface DagNode {
-  readonly id: NodeId;
-  readonly function: FunctionName;
+/** Further calls after a failure, within one attempt. */
+export interface Retry {
+  readonly maxRetries: number;
+  /** The pause before the first retry. It doubles with each further one. */
+  readonly delayMs?: number | undefined;
+  /** A condition about `error`. If absent, every failure is retried. */
+  readonly when?: string | undefined;
 }
+
+/** Further rounds of a node, for as long as a condition holds of the last one. */
+export interface Repeat {
+  readonly while: string;
+  /** The most rounds. */
+  readonly max?: number | undefined;
+  /** The parameter that gets the last round's result. */
+  readonly into?: string | undefined;
+}
+
+interface NodeOptions {
+  readonly id: NodeId;
+  /** Defaults by port: JSON values or `{"$ref": key}`. A taken edge or the caller wins. */
+  readonly arguments?: Readonly<Record<string, unknown>> | undefined;
+  /** Replaces the function's own, for each call. */
+  readonly timeoutMs?: number | undefined;
+  readonly retry?: Retry | undefined;
+  /** The port that gets one element of its list at a time. Never together with `repeat`. */
+  readonly each?: string | undefined;
+  readonly concurrency?: number | undefined;
+  readonly continueOnError?: boolean | undefined;
+  readonly repeat?: Repeat | undefined;
+}
+
+export interface FunctionNode extends NodeOptions {
+  readonly function: FunctionName;
+  readonly dag?: undefined;
+}
+
+/** Runs another DAG in the caller's session. Its ports are that DAG's open ports. */
+export interface SubDagNode extends NodeOptions {
+  readonly dag: DagName;
+  readonly function?: undefined;
+}
+
+export type DagNode = FunctionNode | SubDagNode;
+
+/** The name of the function or the DAG that a node runs. */
+export const calleeOf = (node: DagNode): string =>
+  node.dag === undefined ? node.function : node.dag;
 
 export interface DagEdge {
   readonly from: NodeId;
   readonly to: NodeId;
-  readonly parameter: string;
+  /** If absent, the edge only orders its nodes. */
+  readonly parameter?: string | undefined;
+  /** A condition, or `else`. If absent, the edge is taken when `from` succeeds. */
+  readonly when?: string | undefined;
+  /** The expression that travels. If absent, the whole result or error does. */
+  readonly value?: string | undefined;
 }
 
 /** Where the author put a node on the canvas, in canvas pixels. */

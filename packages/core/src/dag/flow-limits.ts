@@ -1,0 +1,18 @@
+/**
+ * The limits and defaults of conditions, retries and nested calls.
+ */
+
+export const FLOW_LIMITS = {
+  /** Characters of a condition. It also bounds the depth of the parser's recursion. */
+  conditionLengthMax: 1000,
+  retriesMax: 100,
+  retryDelayDefaultMs: 200,
+  retryDelayMaxMs: 60_000,
+  concurrencyDefault: 8,
+  concurrencyMax: 1000,
+  itemsMax: 10_000,
+  roundsDefault: 100,
+  roundsMax: 10_000,
+  /** Nested calls inside each other. */
+  nestingMax: 16,
+} as const;
