@@ -44,6 +44,9 @@ const problemSlugs = [
   'unknown-parameter',
   'duplicate-node',
   'parameter-bound-twice',
+  'invalid-condition',
+  'not-a-list',
+  'too-many-rounds',
   'missing-argument',
   'invalid-session',
   'invalid-idempotency-key',
@@ -119,6 +122,9 @@ export interface Failure {
   readonly differs?: readonly string[] | undefined;
   /** For `space-full`, the name of the limit, such as `keys`. */
   readonly limit?: string | undefined;
+  /** For `invalid-condition`: the index of the edge, and the position in its text. */
+  readonly edge?: number | undefined;
+  readonly at?: number | undefined;
   readonly cycle?: readonly string[] | undefined;
   /** The key in the function's `files`, if `line` is not in its source. */
   readonly file?: string | undefined;

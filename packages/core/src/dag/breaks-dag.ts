@@ -1,30 +1,31 @@
 /**
- * Whether a DAG stops working when the parameters of one of its functions change.
+ * Whether a DAG stops working when the parameters of one of its functions or sub-DAGs change.
  */
-import type { FunctionDefinition } from './dag.ts';
 import type { DagShape } from './dag-shape.ts';
 import { parameterOf } from './parameter-of.ts';
+import { hasDefault, portsNamedBy, type Signature, type SignatureOf } from './signature.ts';
 
-type Signature = Pick<FunctionDefinition, 'name' | 'parameters'>;
-
-/** True where an edge loses its parameter, or arguments that fitted before would be refused. */
-export function breaksDag(dag: DagShape, before: Signature, after: Signature): boolean {
-  const nodes = dag.nodes.filter((node) => node.function === after.name);
-  if (nodes.length === 0) return false;
-  const edgesInto = Map.groupBy(dag.edges, (edge) => edge.to);
-  const hasLostParameter = before.parameters.some(
-    ({ name }) => parameterOf(after, name) === undefined,
-  );
-  const newlyRequired = after.parameters.filter(
-    ({ name, required }) => required && parameterOf(before, name)?.required !== true,
-  );
-  return nodes.some(({ id }) => {
-    const connected = new Set(edgesInto.get(id)?.map((edge) => edge.parameter));
+/** True where an edge or a node loses its parameter, or arguments that fitted before would be refused. */
+export function breaksDag(dag: DagShape, before: SignatureOf, after: SignatureOf): boolean {
+  let edgesInto: ReadonlyMap<string, DagShape['edges']> | undefined;
+  return dag.nodes.some((node) => {
+    const [old, next] = [before(node), after(node)];
+    if (old === undefined || next === undefined || old === next) return false;
+    edgesInto ??= Map.groupBy(dag.edges, (edge) => edge.to);
+    const connected = new Set(edgesInto.get(node.id)?.flatMap((edge) => edge.parameter ?? []));
+    const named = [...connected, ...portsNamedBy(node).map(([, port]) => port)];
     const fits = (signature: Signature): boolean =>
-      connected.values().every((name) => parameterOf(signature, name) !== undefined);
-    if (!fits(after)) return true;
+      named.every((name) => parameterOf(signature, name) !== undefined);
+    if (!fits(next)) return true;
     // The DAG was already broken, and this change repairs it.
-    if (!fits(before)) return false;
-    return hasLostParameter || newlyRequired.some(({ name }) => !connected.has(name));
+    if (!fits(old)) return false;
+    const isFilled = (name: string): boolean => connected.has(name) || hasDefault(node, name);
+    return (
+      old.parameters.some(({ name }) => parameterOf(next, name) === undefined) ||
+      next.parameters.some(
+        ({ name, required }) =>
+          required && parameterOf(old, name)?.required !== true && !isFilled(name),
+      )
+    );
   });
 }

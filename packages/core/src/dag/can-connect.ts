@@ -5,7 +5,8 @@ import type { NodeId } from '../base/ids.ts';
 import type { DagShape } from './dag-shape.ts';
 import type { DagEdge, Parameter } from './dag.ts';
 import { findPath } from './find-cycles.ts';
-import { type FunctionOf, loopText } from './validate-dag.ts';
+import { type DagOf, type FunctionOf, type SignatureOf, signaturesOf } from './signature.ts';
+import { loopText } from './validate-dag.ts';
 
 export type ConnectAnswer =
   | { readonly ok: true }
@@ -16,7 +17,7 @@ export type ConnectAnswer =
       readonly cycle?: readonly NodeId[] | undefined;
     };
 
-export function canConnect(dag: DagShape, functionOf: FunctionOf, edge: DagEdge): ConnectAnswer {
+export function canConnect(dag: DagShape, functionOf: FunctionOf, edge: DagEdge, dagOf?: DagOf): ConnectAnswer {
   const missing = [edge.from, edge.to].find((id) => dag.nodes.every((node) => node.id !== id));
   if (missing !== undefined) return refuse(`There is no ${missing} here.`);
   if (edge.from === edge.to) {
@@ -27,16 +28,20 @@ export function canConnect(dag: DagShape, functionOf: FunctionOf, edge: DagEdge)
     const cycle = [edge.from, ...path.slice(0, -1)];
     return { ...refuse(`This would close a loop: ${loopText(cycle)}.`), cycle };
   }
-  return canBind(dag, functionOf, edge);
+  return canBind(dag, signaturesOf(functionOf, dagOf), edge);
 }
 
-function canBind(dag: DagShape, functionOf: FunctionOf, edge: DagEdge): ConnectAnswer {
-  const { from, to, parameter } = edge;
-  const bound = dag.edges.find((other) => other.to === to && other.parameter === parameter);
-  if (bound?.from === from) return refuse('Already linked.');
+function canBind(dag: DagShape, signatureOf: SignatureOf, edge: DagEdge): ConnectAnswer {
+  const { from, to, parameter, when, value } = edge;
+  const alike = dag.edges.filter((other) => other.to === to && other.parameter === parameter);
+  if (alike.some((other) => other.from === from && other.when === when && other.value === value)) {
+    return refuse('Already linked.');
+  }
+  if (parameter === undefined) return { ok: true };
   const target = dag.nodes.find((node) => node.id === to);
-  const parameters = target === undefined ? undefined : functionOf(target.function)?.parameters;
-  if (bound !== undefined) {
+  const parameters = target && signatureOf(target)?.parameters;
+  const [bound] = alike;
+  if (bound !== undefined && [edge, ...dag.edges].every((one) => one.when === undefined)) {
     return refuse(`${argumentText(parameters, parameter)} already comes from ${bound.from}.`);
   }
   if (parameters !== undefined && !parameters.some((known) => known.name === parameter)) {

@@ -11,6 +11,7 @@
  * properties are seen, and no comparison converts a type.
  */
 import { assert } from '../base/assert.ts';
+import type { DagEdge } from './dag.ts';
 import { FLOW_LIMITS } from './flow-limits.ts';
 
 /** The decoded result of a call, or its error as `{name, message, type, node}`. */
@@ -20,8 +21,13 @@ type Evaluate = (subject: ConditionSubject) => unknown;
 
 export type Condition =
   | { readonly about: 'else' }
-  /** An expression that names neither counts as one about the result. It holds if its value is truthy. */
-  | { readonly about: 'result' | 'error'; readonly evaluate: Evaluate };
+  | {
+      readonly about: 'result' | 'error';
+      /** A condition holds if this value is truthy. */
+      readonly evaluate: Evaluate;
+      /** It names neither result nor error, and counts as one about the result. */
+      readonly isConstant: boolean;
+    };
 
 type ParsedCondition =
   | { readonly ok: true; readonly condition: Condition }
@@ -114,7 +120,7 @@ class Parser {
     const evaluate = this.#or();
     const rest = this.#tokens[this.#next];
     if (rest !== undefined) this.#refuse(`\`${this.#text.slice(rest.at).trim()}\` is left over`);
-    return { about: this.#root ?? 'result', evaluate };
+    return { about: this.#root ?? 'result', evaluate, isConstant: this.#root === undefined };
   }
 
   #refuse(reason: string, token = this.#tokens[this.#next]): never {
@@ -228,12 +234,7 @@ class Parser {
   }
 }
 
-/** Never throws, whatever the text holds. A `reason` has no full stop. */
-export function parseCondition(text: string): ParsedCondition {
-  const { conditionLengthMax: lengthMax } = FLOW_LIMITS;
-  if (text.length > lengthMax) {
-    return { ok: false, reason: `A condition has at most ${lengthMax} characters`, at: lengthMax };
-  }
+function parse(text: string): ParsedCondition {
   if (text.trim() === 'else') return { ok: true, condition: { about: 'else' } };
   try {
     return { ok: true, condition: new Parser(text).condition() };
@@ -244,15 +245,31 @@ export function parseCondition(text: string): ParsedCondition {
 }
 
 const PARSED_MAX = 4096;
-const parsed = new Map<string, Condition>();
+const parsed = new Map<string, ParsedCondition>();
 
-/** A condition of a validated DAG. Memoized by its text, because every run asks again. */
-export function conditionOf(text: string): Condition {
+/** Never throws, whatever the text holds. A `reason` has no full stop. Memoized: every run asks again. */
+export function parseCondition(text: string): ParsedCondition {
+  const { conditionLengthMax: lengthMax } = FLOW_LIMITS;
+  if (text.length > lengthMax) {
+    return { ok: false, reason: `A condition has at most ${lengthMax} characters`, at: lengthMax };
+  }
   const known = parsed.get(text);
   if (known !== undefined) return known;
-  const answer = parseCondition(text);
-  assert(answer.ok, `a validated DAG has the invalid condition ${text}`);
   if (parsed.size >= PARSED_MAX) parsed.clear();
-  parsed.set(text, answer.condition);
+  const answer = parse(text);
+  parsed.set(text, answer);
+  return answer;
+}
+
+/** A condition of a validated DAG. */
+export function conditionOf(text: string): Condition {
+  const answer = parseCondition(text);
+  assert(answer.ok, 'the conditions of a validated DAG parse');
   return answer.condition;
+}
+
+/** Whether the edge is taken only when its node fails. False while its condition does not parse. */
+export function isErrorEdge({ when }: Pick<DagEdge, 'when'>): boolean {
+  const answer = when === undefined ? undefined : parseCondition(when);
+  return answer?.ok === true && answer.condition.about === 'error';
 }

@@ -3,6 +3,7 @@
  */
 import { assert } from '../base/assert.ts';
 import type { NodeId } from '../base/ids.ts';
+import { isErrorEdge } from './condition.ts';
 import type { Dag } from './dag.ts';
 
 /** Nodes and edges alone, so that an unregistered draft qualifies too. */
@@ -14,8 +15,12 @@ export function sourcesOf(dag: DagShape): readonly NodeId[] {
   return dag.nodes.map((node) => node.id).filter((id) => !targets.has(id));
 }
 
+/** The nodes whose results are the run's: only error edges leave them, if any. In the order of the DAG. */
+export const sinksOf = ({ nodes, edges }: DagShape): readonly NodeId[] =>
+  endsOf({ nodes, edges: edges.filter((edge) => !isErrorEdge(edge)) });
+
 /** The nodes that nothing waits for, in the order of the DAG. */
-export function sinksOf(dag: DagShape): readonly NodeId[] {
+export function endsOf(dag: DagShape): readonly NodeId[] {
   const origins = new Set(dag.edges.map((edge) => edge.from));
   return dag.nodes.map((node) => node.id).filter((id) => !origins.has(id));
 }

@@ -65,6 +65,22 @@ export interface DagEdge {
   readonly value?: string | undefined;
 }
 
+/** Whether it has a condition, a retry, a nested call or another field that a plain DAG lacks. */
+export const isFlow = ({ nodes, edges }: Pick<Dag, 'nodes' | 'edges'>): boolean =>
+  edges.some((edge) => edge.parameter === undefined || (edge.when ?? edge.value) !== undefined) ||
+  nodes.some((node) => FLOW_FIELDS.some((field) => node[field] !== undefined));
+
+const FLOW_FIELDS = [
+  'dag',
+  'arguments',
+  'timeoutMs',
+  'retry',
+  'each',
+  'concurrency',
+  'continueOnError',
+  'repeat',
+] as const satisfies readonly (keyof DagNode)[];
+
 /** Where the author put a node on the canvas, in canvas pixels. */
 export interface NodePlace {
   readonly x: number;
@@ -97,7 +113,7 @@ export interface Dag extends Saved {
   readonly timeoutMs?: number | undefined;
   readonly objective?: Objective | undefined;
   readonly layout?: ReadonlyMap<NodeId, NodePlace> | undefined;
-  /** The id of each node's function when this version was saved: a name may later be reused. */
+  /** The id of each node's function or sub-DAG when this version was saved: a name may later be reused. */
   readonly functionIds?: readonly string[] | undefined;
 }
 
@@ -177,6 +193,8 @@ export const functionVersionId = ({
 
 export type DagProblem =
   | { readonly type: 'dag-cycle'; readonly cycle: readonly NodeId[] }
+  /** The DAG would contain itself through `node`. `cycle` names DAGs, beginning with it. */
+  | { readonly type: 'dag-cycle'; readonly cycle: readonly DagName[]; readonly node: NodeId }
   | { readonly type: 'unknown-function'; readonly node: NodeId; readonly function: FunctionName }
   | { readonly type: 'unknown-node'; readonly node: NodeId; readonly edge: number }
   | {
@@ -185,6 +203,22 @@ export type DagProblem =
       readonly parameter: string;
       readonly edge: number;
     }
+  | {
+      readonly type: 'unknown-parameter';
+      readonly node: NodeId;
+      readonly parameter: string;
+      readonly field: 'arguments' | 'each' | 'into';
+    }
+  | { readonly type: 'unknown-dag'; readonly node: NodeId; readonly dag: DagName }
+  | ({
+      readonly type: 'invalid-condition';
+      readonly field: 'when' | 'value' | 'while';
+      readonly reason: string;
+      /** The position in the condition, from 0. */
+      readonly at: number;
+    } & ({ readonly edge: number } | { readonly node: NodeId }))
+  /** Sub-DAGs lie too deep inside each other. */
+  | { readonly type: 'invalid-request'; readonly depth: number }
   | { readonly type: 'duplicate-node'; readonly node: NodeId }
   | { readonly type: 'parameter-bound-twice'; readonly node: NodeId; readonly parameter: string };
 

@@ -1,67 +1,169 @@
 /**
- * Resolves a DAG against the functions that are registered now. The server binds arguments by the plan, and
- * the scheduler places nodes by it.
+ * Resolves a DAG against the functions and sub-DAGs that are registered now. The server binds arguments by
+ * the plan, and the scheduler places nodes by it.
  */
 import type { ConsistencyLevel } from '../base/consistency-level.ts';
-import { fail, type Result, succeed } from '../base/failure.ts';
-import type { FunctionName, NodeId } from '../base/ids.ts';
-import type { Dag, FunctionDefinition } from './dag.ts';
+import { fail, type Failure, type Result, succeed } from '../base/failure.ts';
+import type { DagName, FunctionName, NodeId } from '../base/ids.ts';
+import {
+  calleeOf,
+  type Dag,
+  type DagNode,
+  type FunctionDefinition,
+  type Parameter,
+} from './dag.ts';
+import { FLOW_LIMITS } from './flow-limits.ts';
 import { parameterOf } from './parameter-of.ts';
+import { NO_DAGS, type OpenPort, openPorts, parametersOfPorts, portsNamedBy } from './signature.ts';
 
 type FindFunction = (name: FunctionName) => FunctionDefinition | undefined;
+type FindDag = (name: DagName) => Dag | undefined;
 
-export interface PlannedNode {
+export interface PlannedSubDag {
+  readonly dag: Dag;
+  readonly plan: DagPlan;
+  /** An argument of the node goes to each of these that has its name. */
+  readonly ports: readonly OpenPort[];
+}
+
+type Callee = {
+  /** The function's parameters, or the sub-DAG's open ports by name. The node's defaults do not count. */
+  readonly parameters: readonly Parameter[];
+} & (
+  | { readonly definition: FunctionDefinition; readonly subDag?: undefined }
+  | { readonly subDag: PlannedSubDag; readonly definition?: undefined }
+);
+
+export type PlannedNode = Callee & {
   readonly id: NodeId;
-  readonly definition: FunctionDefinition;
+  readonly node: DagNode;
   /** The parameters that incoming edges supply. */
   readonly fromEdges: ReadonlySet<string>;
-}
+};
 
 /** In the order of the DAG's nodes. */
 export type DagPlan = ReadonlyMap<NodeId, PlannedNode>;
 
-const plans = new WeakMap<Dag, DagPlan>();
+/** Plans one DAG, and each sub-DAG once however many nodes run it. */
+class Planner {
+  /** All that was looked up, to tell later whether the plan is still current. */
+  readonly functions = new Map<FunctionName, FunctionDefinition>();
+  readonly subDags = new Map<DagName, PlannedSubDag>();
+  readonly #depths = new Map<DagPlan, number>();
+  readonly #findFunction: FindFunction;
+  readonly #findDag: FindDag;
 
-function isCurrent(plan: DagPlan, findFunction: FindFunction): boolean {
-  for (const { definition } of plan.values()) {
-    if (findFunction(definition.name) !== definition) return false;
+  constructor(findFunction: FindFunction, findDag: FindDag) {
+    this.#findFunction = findFunction;
+    this.#findDag = findDag;
   }
-  return true;
-}
 
-function makePlan(dag: Dag, findFunction: FindFunction): Result<DagPlan> {
-  const nodes = new Map<NodeId, PlannedNode>();
-  const edgesInto = Map.groupBy(dag.edges, (edge) => edge.to);
-  for (const { id, function: name } of dag.nodes) {
-    const definition = findFunction(name);
+  /** @param outer the number of DAGs around this one */
+  plan(dag: Dag, outer: number): Result<DagPlan> {
+    const nodes = new Map<NodeId, PlannedNode>();
+    const edgesInto = Map.groupBy(dag.edges, (edge) => edge.to);
+    let depth = 0;
+    for (const node of dag.nodes) {
+      const { id } = node;
+      const callee =
+        node.dag === undefined ? this.#function(id, node.function) : this.#dag(id, node.dag, outer);
+      if (!callee.ok) return callee;
+      const fromEdges = new Set(edgesInto.get(id)?.flatMap((edge) => edge.parameter ?? []));
+      const planned = { ...callee.value, id, node, fromEdges };
+      const misfit = misfitOf(planned);
+      if (misfit !== undefined) return fail(misfit);
+      nodes.set(id, planned);
+      if (planned.subDag !== undefined) depth = Math.max(depth, 1 + this.#depthOf(planned.subDag));
+    }
+    this.#depths.set(nodes, depth);
+    return succeed(nodes);
+  }
+
+  #depthOf(subDag: PlannedSubDag | undefined): number {
+    return (subDag && this.#depths.get(subDag.plan)) ?? 0;
+  }
+
+  #function(id: NodeId, name: FunctionName): Result<Callee> {
+    const definition = this.#findFunction(name);
     if (definition === undefined) {
       const detail = `Node ${id} names the function ${name}, which is not registered. Register it.`;
       return fail({ type: 'unknown-function', detail, node: id, function: name });
     }
-    const edges = edgesInto.get(id) ?? [];
-    const dangling = edges.find(
-      ({ parameter }) => parameterOf(definition, parameter) === undefined,
-    );
-    if (dangling !== undefined) {
-      const detail =
-        `An edge leads into the parameter ${dangling.parameter} of ${id}, which version ` +
-        `${definition.version} of ${name} no longer has. Save the DAG with another edge.`;
-      return fail({ type: 'unknown-parameter', detail, node: id, parameter: dangling.parameter });
-    }
-    nodes.set(id, { id, definition, fromEdges: new Set(edges.map((edge) => edge.parameter)) });
+    this.functions.set(name, definition);
+    return succeed({ definition, parameters: definition.parameters });
   }
-  return succeed(nodes);
+
+  #dag(id: NodeId, name: DagName, outer: number): Result<Callee> {
+    const dag = this.#findDag(name);
+    if (dag === undefined) {
+      const detail = `Node ${id} names the DAG ${name}, which is not registered. Register it.`;
+      return fail({ type: 'unknown-dag', detail, node: id, dag: name });
+    }
+    let subDag = this.subDags.get(name);
+    if (outer + this.#depthOf(subDag) >= FLOW_LIMITS.nestingMax) {
+      const detail = `With ${name}, DAGs lie more than ${FLOW_LIMITS.nestingMax} deep inside each other.`;
+      return fail({ type: 'invalid-request', detail, node: id, dag: name });
+    }
+    if (subDag === undefined) {
+      const plan = this.plan(dag, outer + 1);
+      if (!plan.ok) return fail(inside(id, name, plan.failure));
+      subDag = { dag, plan: plan.value, ports: openPorts(dag, (node) => plan.value.get(node.id)) };
+      this.subDags.set(name, subDag);
+    }
+    return succeed({ subDag, parameters: parametersOfPorts(subDag.ports) });
+  }
+}
+
+/** A sub-DAG's failure, with the path of its node. The innermost DAG is the one to repair. */
+const inside = (id: NodeId, dag: DagName, failure: Failure): Failure => ({
+  dag,
+  ...failure,
+  node: `${id}/${failure.node}`,
+  detail: failure.dag === undefined ? `In the DAG ${dag}: ${failure.detail}` : failure.detail,
+});
+
+function misfitOf(planned: PlannedNode): Failure | undefined {
+  const { id, node, fromEdges, definition, subDag } = planned;
+  const isLost = (port: string): boolean => parameterOf(planned, port) === undefined;
+  const dangling = fromEdges.values().find(isLost);
+  const [field, named] = portsNamedBy(node).find(([, port]) => isLost(port)) ?? [];
+  const parameter = dangling ?? named;
+  if (parameter === undefined) return undefined;
+  const lost = `which version ${(definition ?? subDag.dag).version} of ${calleeOf(node)} no longer has`;
+  const detail =
+    dangling === undefined
+      ? `"${field}" of ${id} names the parameter ${parameter}, ${lost}. Save the DAG with another.`
+      : `An edge leads into the parameter ${parameter} of ${id}, ${lost}. Save the DAG with another edge.`;
+  return { type: 'unknown-parameter', detail, node: id, parameter };
+}
+
+type CachedPlan = Pick<Planner, 'functions' | 'subDags'> & { readonly plan: DagPlan };
+
+const plans = new WeakMap<Dag, CachedPlan>();
+
+function isCurrent(known: CachedPlan, findFunction: FindFunction, findDag: FindDag): boolean {
+  for (const [name, definition] of known.functions) {
+    if (findFunction(name) !== definition) return false;
+  }
+  for (const [name, { dag }] of known.subDags) if (findDag(name) !== dag) return false;
+  return true;
 }
 
 /**
- * Fails if a function has changed since the DAG was validated and no longer fits. The plan is cached until
- * one of its functions is replaced.
+ * Fails if a function or sub-DAG has changed since the DAG was validated and no longer fits. The plan is
+ * cached until one of them is replaced.
  */
-export function planDag(dag: Dag, findFunction: FindFunction): Result<DagPlan> {
+export function planDag(
+  dag: Dag,
+  findFunction: FindFunction,
+  findDag: FindDag = NO_DAGS,
+): Result<DagPlan> {
   const known = plans.get(dag);
-  if (known !== undefined && isCurrent(known, findFunction)) return succeed(known);
-  const plan = makePlan(dag, findFunction);
-  if (plan.ok) plans.set(dag, plan.value);
+  if (known !== undefined && isCurrent(known, findFunction, findDag)) return succeed(known.plan);
+  const planner = new Planner(findFunction, findDag);
+  const plan = planner.plan(dag, 0);
+  const { functions, subDags } = planner;
+  if (plan.ok) plans.set(dag, { plan: plan.value, functions, subDags });
   return plan;
 }
 

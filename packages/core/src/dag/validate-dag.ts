@@ -1,69 +1,167 @@
 /**
  * Validates a DAG before it is registered. The server and the studio share these checks.
  */
-import type { FunctionName, NodeId } from '../base/ids.ts';
+import type { DagName, NodeId } from '../base/ids.ts';
+import { isErrorEdge, parseCondition } from './condition.ts';
 import type { DagShape } from './dag-shape.ts';
-import type { DagProblem, FunctionDefinition } from './dag.ts';
+import type { DagEdge, DagNode, DagProblem } from './dag.ts';
 import { findCycles } from './find-cycles.ts';
+import { FLOW_LIMITS } from './flow-limits.ts';
 import { parameterOf } from './parameter-of.ts';
+import {
+  type DagOf,
+  type FunctionOf,
+  NO_DAGS,
+  portsNamedBy,
+  type SignatureOf,
+  signaturesOf,
+} from './signature.ts';
+import { nestingCycle, nestingDepth } from './sub-dags.ts';
 
-/** The parameters of a registered function, `undefined` when it is not registered. */
-export type FunctionOf = (name: FunctionName) => Pick<FunctionDefinition, 'parameters'> | undefined;
+type Body = DagShape & { readonly name?: DagName | undefined };
 
-/** Every problem, in the order of nodes and edges, cycles last. Never throws, whatever the body holds. */
-export function validateDag(body: DagShape, functionOf: FunctionOf): readonly DagProblem[] {
-  const cycles = findCycles(body).map((cycle): DagProblem => ({ type: 'dag-cycle', cycle }));
-  return [...nodeProblems(body, functionOf), ...edgeProblems(body, functionOf), ...cycles];
+/**
+ * Every problem, in the order of nodes and edges, cycles of edges last. Never throws, whatever the body
+ * holds. A body without a name cannot be found to contain itself.
+ */
+export function validateDag(
+  body: Body,
+  functionOf: FunctionOf,
+  dagOf: DagOf = NO_DAGS,
+): readonly DagProblem[] {
+  const dags: DagOf = (name) => (name === body.name ? body : dagOf(name));
+  const signatureOf = signaturesOf(functionOf, dags);
+  return [
+    ...nestingProblems(body, dags),
+    ...nodeProblems(body, signatureOf),
+    ...edgeProblems(body, signatureOf),
+    ...findCycles(body).map((cycle): DagProblem => ({ type: 'dag-cycle', cycle })),
+  ];
 }
 
-function nodeProblems(body: DagShape, functionOf: FunctionOf): readonly DagProblem[] {
-  const problems: DagProblem[] = [];
+function nestingProblems(body: Body, dagOf: DagOf): readonly DagProblem[] {
+  const cycle = body.name === undefined ? undefined : nestingCycle(body.name, body, dagOf);
+  const through = cycle && body.nodes.find((node) => node.dag === (cycle[1] ?? body.name));
+  if (cycle !== undefined && through !== undefined) {
+    return [{ type: 'dag-cycle', cycle, node: through.id }];
+  }
+  const depth = nestingDepth(body, dagOf);
+  return depth > FLOW_LIMITS.nestingMax ? [{ type: 'invalid-request', depth }] : [];
+}
+
+function nodeProblems(body: DagShape, signatureOf: SignatureOf): readonly DagProblem[] {
   const seen = new Set<NodeId>();
   const repeated = new Set<NodeId>();
-  for (const node of body.nodes) {
-    if (seen.has(node.id) && !repeated.has(node.id)) {
-      problems.push({ type: 'duplicate-node', node: node.id });
-      repeated.add(node.id);
-    }
+  return body.nodes.flatMap((node): readonly DagProblem[] => {
+    const isSecond = seen.has(node.id) && !repeated.has(node.id);
+    if (isSecond) repeated.add(node.id);
     seen.add(node.id);
-    if (functionOf(node.function) === undefined) {
-      problems.push({ type: 'unknown-function', node: node.id, function: node.function });
-    }
-  }
-  return problems;
+    const place = { node: node.id };
+    return [
+      ...(isSecond ? [{ type: 'duplicate-node' as const, ...place }] : []),
+      ...calleeProblems(node, signatureOf),
+      ...conditionProblems(place, 'when', node.retry?.when, 'error'),
+      ...conditionProblems(place, 'while', node.repeat?.while, 'either'),
+    ];
+  });
 }
 
-function edgeProblems(body: DagShape, functionOf: FunctionOf): readonly DagProblem[] {
+function calleeProblems(node: DagNode, signatureOf: SignatureOf): readonly DagProblem[] {
+  const signature = signatureOf(node);
+  if (signature === undefined) {
+    return node.dag === undefined
+      ? [{ type: 'unknown-function', node: node.id, function: node.function }]
+      : [{ type: 'unknown-dag', node: node.id, dag: node.dag }];
+  }
+  return portsNamedBy(node)
+    .filter(([, parameter]) => parameterOf(signature, parameter) === undefined)
+    .map(([field, parameter]) => ({ type: 'unknown-parameter', node: node.id, parameter, field }));
+}
+
+/** @param about the outcome that is there when the text is evaluated; `any` also allows `else` */
+function conditionProblems(
+  place: { readonly edge: number } | { readonly node: NodeId },
+  field: 'when' | 'value' | 'while',
+  text: string | undefined,
+  about: 'result' | 'error' | 'either' | 'any',
+): readonly DagProblem[] {
+  if (text === undefined) return [];
+  const refuse = (reason: string, at: number): readonly DagProblem[] => [
+    { type: 'invalid-condition', ...place, field, reason, at },
+  ];
+  const parsed = parseCondition(text);
+  if (!parsed.ok) return refuse(parsed.reason, parsed.at);
+  const { condition } = parsed;
+  if (about === 'any') return [];
+  if (condition.about === 'else') return refuse('`else` stands only in "when" of an edge', 0);
+  if (about === 'either' || condition.isConstant || condition.about === about) return [];
+  const reason = `Here is no \`${condition.about}\`, only \`${about}\``;
+  return refuse(reason, text.indexOf(condition.about));
+}
+
+function edgeConditionProblems(edge: DagEdge, index: number): readonly DagProblem[] {
+  const ofWhen = conditionProblems({ edge: index }, 'when', edge.when, 'any');
+  const carried = isErrorEdge(edge) ? 'error' : 'result';
+  const about = ofWhen.length > 0 ? 'either' : carried;
+  return [...ofWhen, ...conditionProblems({ edge: index }, 'value', edge.value, about)];
+}
+
+function edgeProblems(body: DagShape, signatureOf: SignatureOf): readonly DagProblem[] {
   const problems: DagProblem[] = [];
-  const functions = new Map(body.nodes.map((node) => [node.id, node.function]));
+  const nodes = new Map(body.nodes.map((node) => [node.id, node]));
+  // With conditions, branches join in one parameter.
+  const mayJoin = body.edges.some(({ when }) => when !== undefined);
   const bindings = new Map<string, number>();
-  for (const [edge, { from, to, parameter }] of body.edges.entries()) {
-    const missing = [...new Set([from, to])].filter((node) => !functions.has(node));
-    problems.push(...missing.map((node): DagProblem => ({ type: 'unknown-node', node, edge })));
-    const name = functions.get(to);
-    if (name === undefined) continue;
-    const signature = functionOf(name);
+  for (const [edge, fields] of body.edges.entries()) {
+    const { from, to, parameter } = fields;
+    const missing = [...new Set([from, to])].filter((node) => !nodes.has(node));
+    problems.push(
+      ...missing.map((node): DagProblem => ({ type: 'unknown-node', node, edge })),
+      ...edgeConditionProblems(fields, edge),
+    );
+    const target = nodes.get(to);
+    if (target === undefined || parameter === undefined) continue;
+    const signature = signatureOf(target);
     if (signature !== undefined && parameterOf(signature, parameter) === undefined) {
       problems.push({ type: 'unknown-parameter', node: to, parameter, edge });
     }
     const binding = JSON.stringify([to, parameter]);
     const times = (bindings.get(binding) ?? 0) + 1;
     bindings.set(binding, times);
-    if (times === 2) problems.push({ type: 'parameter-bound-twice', node: to, parameter });
+    if (times === 2 && !mayJoin) problems.push({ type: 'parameter-bound-twice', node: to, parameter });
   }
   return problems;
 }
 
-/** One sentence: what is wrong, and what to do. */
+/** What is wrong, and what to do. */
 export function describeDagProblem(problem: DagProblem): string {
+  if (problem.type === 'invalid-condition') {
+    const place = 'edge' in problem ? `edge ${problem.edge}` : problem.node;
+    return `"${problem.field}" of ${place} is invalid at position ${problem.at}. ${problem.reason}.`;
+  }
   const [wrong, remedy] = sentenceParts(problem);
   return `${wrong}; ${remedy}.`;
 }
 
-function sentenceParts(problem: DagProblem): readonly [wrong: string, remedy: string] {
+function sentenceParts(problem: Exclude<DagProblem, { type: 'invalid-condition' }>): readonly [wrong: string, remedy: string] {
   switch (problem.type) {
     case 'dag-cycle':
-      return cycleParts(problem.cycle);
+      return 'node' in problem
+        ? [
+            `Through node ${problem.node} the DAG would contain itself, ${loopText(problem.cycle)}`,
+            'to run it several times, use "repeat"',
+          ]
+        : cycleParts(problem.cycle);
+    case 'invalid-request':
+      return [
+        `Sub-DAGs lie ${problem.depth} deep inside each other`,
+        `keep to ${FLOW_LIMITS.nestingMax}`,
+      ];
+    case 'unknown-dag':
+      return [
+        `Node ${problem.node} names the DAG ${problem.dag}, which is not registered`,
+        'register it first or name another',
+      ];
     case 'unknown-function':
       return [
         `Node ${problem.node} names the function ${problem.function}, which is not registered`,
@@ -75,6 +173,12 @@ function sentenceParts(problem: DagProblem): readonly [wrong: string, remedy: st
         'add the node or remove the edge',
       ];
     case 'unknown-parameter':
+      if ('field' in problem) {
+        return [
+          `"${problem.field}" names ${problem.parameter}, which is no parameter of ${problem.node}`,
+          'name one that it has',
+        ];
+      }
       return [
         `Edge ${problem.edge} leads to ${problem.node}, which has no parameter ${problem.parameter}`,
         'lead it into one that it has',

@@ -2,11 +2,9 @@
  * Message schemas of DAGs, function definitions and schedules.
  */
 import * as z from 'zod';
+import { dagEdge, dagNode } from '@stormglass/contract';
 import type { Dag, FunctionDefinition, Schedule } from '@stormglass/core';
 import { consistencyLevels } from '@stormglass/core';
-
-export const dagEdge = z.object({ from: z.string(), to: z.string(), parameter: z.string() });
-export const dagNode = z.object({ id: z.string(), function: z.string() });
 
 const saved = {
   id: z.string().optional(),

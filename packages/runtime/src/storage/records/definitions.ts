@@ -3,7 +3,7 @@
  * keyspaces `functions` and `dags`.
  */
 import * as z from 'zod';
-import { type Capsule, type Dag, type FunctionDefinition, valueOf } from '@stormglass/core';
+import { type Capsule, type Dag, type DagEdge, type DagNode, type FunctionDefinition, valueOf } from '@stormglass/core';
 import { type FieldsOf, storedLevel } from './fields.ts';
 
 const saved = {
@@ -11,8 +11,31 @@ const saved = {
   savedAtMs: z.number().optional(),
   nonce: z.string().optional(),
 };
-const dagNode = z.object({ id: z.string(), function: z.string() });
-const dagEdge = z.object({ from: z.string(), to: z.string(), parameter: z.string() });
+const nodeOptions = {
+  id: z.string(),
+  arguments: z.record(z.string(), z.unknown()).optional(),
+  timeoutMs: z.number().optional(),
+  retry: z
+    .object({ maxRetries: z.number(), delayMs: z.number().optional(), when: z.string().optional() })
+    .optional(),
+  each: z.string().optional(),
+  concurrency: z.number().optional(),
+  continueOnError: z.boolean().optional(),
+  repeat: z
+    .object({ while: z.string(), max: z.number().optional(), into: z.string().optional() })
+    .optional(),
+} satisfies FieldsOf<Omit<DagNode, 'function' | 'dag'>>;
+const dagNode = z.union([
+  z.object({ ...nodeOptions, function: z.string() }),
+  z.object({ ...nodeOptions, dag: z.string() }),
+]);
+const dagEdge = z.object({
+  from: z.string(),
+  to: z.string(),
+  parameter: z.string().optional(),
+  when: z.string().optional(),
+  value: z.string().optional(),
+} satisfies FieldsOf<DagEdge>);
 
 const objective = z.object({
   p95Ms: z.number().optional(),

@@ -33,6 +33,8 @@ const failure: z.ZodType<Failure> = z.object({
   package: z.string().optional(),
   module: z.string().optional(),
   names: z.array(z.string()).optional(),
+  edge: z.number().optional(),
+  at: z.number().optional(),
   cycle: z.array(z.string()).optional(),
   file: z.string().optional(),
   line: z.number().optional(),
