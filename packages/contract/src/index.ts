@@ -173,6 +173,7 @@ export {
   type SecretDetail,
   secretList,
 } from './http/secrets.ts';
+export { dagEdge, dagNode } from './http/dag-parts.ts';
 export { dagBody, type DagBody, dagDetail, type DagDetail, dagList } from './http/dags.ts';
 export {
   type Example,

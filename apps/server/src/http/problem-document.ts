@@ -69,7 +69,9 @@ function fieldProblems(
   isSecret: boolean,
 ): readonly FieldProblem[] {
   if (issue.code === 'unrecognized_keys') {
-    const message = 'there is no such field';
+    // A schema may explain a field that it knows of and refuses.
+    const isExplained = !issue.message.startsWith('Unrecognized key');
+    const message = isExplained ? issue.message : 'there is no such field';
     if (isSecret) return [{ field: pointer(issue.path), message: 'has an unknown field' }];
     return issue.keys
       .slice(0, FIELDS_NAMED_MAX)

@@ -3,16 +3,19 @@
  * text, or a reference to the key from which it is read.
  */
 import {
+  calleeOf,
   type Dag,
   fail,
   type Failure,
   type FunctionDefinition,
   type FunctionName,
+  hasDefault,
   isKey,
   KEY_LENGTH_MAX,
   type NodeId,
   parameterOf,
   planDag,
+  plannedFunction,
   type PlannedNode,
   type Result,
   succeed,
@@ -46,14 +49,14 @@ function toArgument(value: unknown, node: NodeId, parameter: string): Result<Arg
 const EMPTY: ReadonlyMap<string, Argument> = new Map();
 
 function bindNode(node: PlannedNode, input: unknown): Result<ReadonlyMap<string, Argument>> {
-  const { id, definition, fromEdges } = node;
+  const { id, parameters, fromEdges } = node;
   const bound = input === undefined ? EMPTY : new Map<string, Argument>();
   for (const [parameter, value] of isRecord(input) ? Object.entries(input) : []) {
     // MessagePack can encode `undefined`, which counts as absent.
     if (value === undefined) continue;
-    if (parameterOf(definition, parameter) === undefined) {
-      const known = definition.parameters.map(({ name }) => name).join(', ') || 'none';
-      const detail = `${definition.name} has no parameter ${shown(parameter)}; it takes: ${known}.`;
+    if (parameterOf(node, parameter) === undefined) {
+      const known = parameters.map(({ name }) => name).join(', ') || 'none';
+      const detail = `${calleeOf(node.node)} has no parameter ${shown(parameter)}; it takes: ${known}.`;
       return fail({ type: 'unknown-parameter', detail, node: id, parameter });
     }
     if (fromEdges.has(parameter)) {
@@ -66,8 +69,8 @@ function bindNode(node: PlannedNode, input: unknown): Result<ReadonlyMap<string,
     if (!argument.ok) return argument;
     if (bound instanceof Map) bound.set(parameter, argument.value);
   }
-  for (const { name, required } of definition.parameters) {
-    if (!required || fromEdges.has(name) || bound.has(name)) continue;
+  for (const { name, required } of parameters) {
+    if (!required || fromEdges.has(name) || bound.has(name) || hasDefault(node.node, name)) continue;
     const detail =
       `${id} needs a value for ${name}, and neither an edge nor the arguments bring one. ` +
       `Add it to "arguments"${fromEdges.size > 0 ? ', or draw an edge into it' : ''}.`;
@@ -84,8 +87,9 @@ export function bindDagArguments(
   dag: Dag,
   input: unknown,
   findFunction: FindFunction,
+  findDag?: (name: string) => Dag | undefined,
 ): Result<ArgumentMap> {
-  const plan = planDag(dag, findFunction);
+  const plan = planDag(dag, findFunction, findDag);
   if (!plan.ok) return plan;
   const entries = isRecord(input) ? Object.entries(input) : [];
   const unknownNode = entries.find(([id]) => !plan.value.has(id));
@@ -110,7 +114,6 @@ export function bindFunctionArguments(
   definition: FunctionDefinition,
   input: unknown,
 ): Result<ArgumentMap> {
-  const node = { id: definition.name, definition, fromEdges: new Set<string>() };
-  const bound = bindNode(node, input);
+  const bound = bindNode(plannedFunction(definition), input);
   return bound.ok ? succeed(new Map([[definition.name, new Map(bound.value)]])) : bound;
 }

@@ -5,9 +5,11 @@
 import {
   type ConsistencyLevel,
   fail,
+  hasDefault,
   invocationLevel,
   type NodeId,
   planDag,
+  plannedFunction,
   type PlannedNode,
   type Result,
   succeed,
@@ -39,17 +41,23 @@ export type PortValues = (port: Port) => string | undefined;
 
 type FixedArguments = (node: NodeId, parameter: string) => Argument | undefined;
 
-const NO_EDGES: ReadonlySet<string> = new Set();
-
-function nodesOf({ functions }: Catalog, target: InvocationTarget): Result<Iterable<PlannedNode>> {
+function nodesOf({ functions, dags }: Catalog, target: InvocationTarget): Result<Iterable<PlannedNode>> {
   if (target.kind === 'dag') {
-    const plan = planDag(target.dag, functions.named);
+    const plan = planDag(target.dag, functions.named, dags.named);
     return plan.ok ? succeed(plan.value.values()) : plan;
   }
   const definition = functions.named(target.name);
   return definition === undefined
     ? fail(notFound('function', target.name))
-    : succeed([{ id: target.name, definition, fromEdges: NO_EDGES }]);
+    : succeed([plannedFunction(definition)]);
+}
+
+function isEventOf({ definition, subDag }: PlannedNode, port: string): boolean {
+  if (subDag === undefined) return definition.isHandler === true;
+  return subDag.ports.some(({ node, name }) => {
+    const inner = name === port ? subDag.plan.get(node) : undefined;
+    return inner !== undefined && isEventOf(inner, port);
+  });
 }
 
 /** Fails if a DAG no longer fits its functions. */
@@ -61,11 +69,17 @@ export function openPortsOf(
   const nodes = nodesOf(catalog, target);
   if (!nodes.ok) return nodes;
   const ports: Port[] = [];
-  for (const { id: node, definition, fromEdges } of nodes.value) {
-    const isEvent = definition.isHandler === true;
-    for (const { name, required } of definition.parameters) {
-      if (!fromEdges.has(name))
-        ports.push({ node, name, required, isEvent, fixed: fixedOf?.(node, name) });
+  for (const planned of nodes.value) {
+    const { id: node, parameters, fromEdges } = planned;
+    for (const { name, required } of parameters) {
+      if (fromEdges.has(name)) continue;
+      ports.push({
+        node,
+        name,
+        required: required && !hasDefault(planned.node, name),
+        isEvent: isEventOf(planned, name),
+        fixed: fixedOf?.(node, name),
+      });
     }
   }
   return succeed({ target, ports });

@@ -3,18 +3,14 @@
  */
 import * as z from 'zod';
 import { consistencyLevels } from '@stormglass/core';
+import { dagEdge, dagEdgeBody, dagNode, dagNodeBody, runTimeoutMs } from './dag-parts.ts';
 import { objective, shownObjective } from './scaling.ts';
 
-const name = z.string().regex(/^[A-Za-z_][A-Za-z0-9_-]{0,63}$/u);
-
 export const dagBody = z.strictObject({
-  nodes: z.array(z.strictObject({ id: name, function: z.string() })).max(2_000),
-  edges: z
-    .array(z.strictObject({ from: z.string(), to: z.string(), parameter: z.string() }))
-    .max(10_000)
-    .default([]),
+  nodes: z.array(dagNodeBody).max(2_000),
+  edges: z.array(dagEdgeBody).max(10_000).default([]),
   consistency: z.enum(consistencyLevels).optional(),
-  timeoutMs: z.number().int().min(1).max(600_000).optional(),
+  timeoutMs: runTimeoutMs.optional(),
   objective: objective.optional(),
   layout: z.record(z.string(), z.strictObject({ x: z.number(), y: z.number() })).optional(),
   // This field and those below let the body of a GET be sent back in a PUT. They are ignored, except that
@@ -31,8 +27,8 @@ export const dagDetail = z.object({
   name: z.string(),
   version: z.number(),
   etag: z.string().optional(),
-  nodes: z.array(z.object({ id: z.string(), function: z.string() })),
-  edges: z.array(z.object({ from: z.string(), to: z.string(), parameter: z.string() })),
+  nodes: z.array(dagNode),
+  edges: z.array(dagEdge),
   sources: z.array(z.string()),
   sinks: z.array(z.string()),
   consistency: z.enum(consistencyLevels).optional(),

@@ -193,8 +193,8 @@ const traceHead = invocationStatus.pick({
 
 export const invocationTrace = traceHead.extend({
   /** The DAG as it was when it ran: its nodes and edges. */
-  nodes: z.array(z.object({ id: z.string(), function: z.string() })),
-  edges: z.array(z.object({ from: z.string(), to: z.string(), parameter: z.string() })),
+  nodes: dagDetail.shape.nodes,
+  edges: dagDetail.shape.edges,
   /** `?with=keys` adds other runs' writes to this run's keys, and pushes of those keys, marked by `of`. */
   events: z.array(z.intersection(eventRecord, z.object({ of: z.literal('others').optional() }))),
   /** With `?with=keys`. */

@@ -54,6 +54,13 @@ export type DagNode = FunctionNode | SubDagNode;
 export const calleeOf = (node: DagNode): string =>
   node.dag === undefined ? node.function : node.dag;
 
+export const calleeKindOf = (node: DagNode): 'dag' | 'function' =>
+  node.dag === undefined ? 'function' : 'dag';
+
+/** The node with another name for its function or its DAG. */
+export const withCallee = (node: DagNode, name: string): DagNode =>
+  node.dag === undefined ? { ...node, function: name } : { ...node, dag: name };
+
 export interface DagEdge {
   readonly from: NodeId;
   readonly to: NodeId;

@@ -5,6 +5,8 @@
 export const FLOW_LIMITS = {
   /** Characters of a condition. It also bounds the depth of the parser's recursion. */
   conditionLengthMax: 1000,
+  /** Characters of a node's `arguments` as JSON. They travel with every run. */
+  argumentsLengthMax: 65_536,
   retriesMax: 100,
   retryDelayDefaultMs: 200,
   retryDelayMaxMs: 60_000,

@@ -44,6 +44,14 @@ export type PlannedNode = Callee & {
 /** In the order of the DAG's nodes. */
 export type DagPlan = ReadonlyMap<NodeId, PlannedNode>;
 
+/** A function that is invoked alone, as the one node of its DAG. */
+export function plannedFunction(definition: FunctionDefinition): PlannedNode {
+  const { name: id, parameters } = definition;
+  return { id, node: { id, function: id }, definition, parameters, fromEdges: NO_EDGES };
+}
+
+const NO_EDGES: ReadonlySet<string> = new Set();
+
 /** Plans one DAG, and each sub-DAG once however many nodes run it. */
 class Planner {
   /** All that was looked up, to tell later whether the plan is still current. */

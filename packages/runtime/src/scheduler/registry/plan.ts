@@ -96,18 +96,19 @@ export function makePlan(target: Target, registry: Registry, space?: SpaceId): R
   const dag = 'dag' in target ? registry.dag(target.dag) : dagOfFunction(target.function, registry);
   if (dag === undefined) return fail(notFound(target));
   // A function may have been replaced since the DAG was registered.
-  const planned = planDag(dag, (name) => registry.function(name));
+  const planned = planDag(dag, (name) => registry.function(name), (name) => registry.dag(name));
   if (!planned.ok) return planned;
   const definitions = new Map(
-    Array.from(planned.value.values(), ({ definition }) => [
-      definition.name,
-      { ...definition, space },
-    ]),
+    planned.value
+      .values()
+      .flatMap(({ definition }) =>
+        definition === undefined ? [] : [[definition.name, { ...definition, space }] as const],
+      ),
   );
   const versions = new Map([...definitions].map(([name, { version }]) => [name, version]));
   const order = topologicalOrder(dag);
   const withoutCloud = dag.nodes.flatMap(({ id, function: name }) =>
-    definitions.get(name)?.cloudPosition === undefined ? [id] : [],
+    name !== undefined && definitions.get(name)?.cloudPosition === undefined ? [id] : [],
   );
   const sinks = sinksOf(dag);
   const { nodes, edges } = dag;

@@ -418,7 +418,7 @@ export class Registrar {
   ): Change | Failure {
     // A rename brings its version, and must work also for a DAG that a changed function has broken.
     const isRename = input.version > 0 && input.id !== undefined;
-    const [problem] = isRename ? [] : validateDag(input, (name) => registry.function(name));
+    const [problem] = isRename ? [] : validateDag(input, (name) => registry.function(name), (name) => registry.dag(name));
     if (problem !== undefined) return { ...problem, detail: describeDagProblem(problem) };
     const version = isRename ? input.version : registry.nextDagVersion(input.name);
     const dag = { ...input, version };
@@ -436,6 +436,11 @@ export class Registrar {
   #deleteDag(registry: Registry, name: string): Change | Failure {
     const dag = registry.dag(name);
     if (dag === undefined) return { type: 'dag-not-found', detail: `There is no DAG ${name}.` };
+    const users = registry.dagsContaining(name).filter((user) => user !== name);
+    if (users.length > 0) {
+      const detail = `${name} is used by ${users.join(', ')}. Delete or change that DAG first.`;
+      return { type: 'dag-in-use', dag: name, detail };
+    }
     return {
       keyspace: 'dags',
       name,
@@ -459,6 +464,14 @@ function hasRoom(all: readonly Named[], { name, id }: Named, max: number): boole
 function withinLimits(registry: Registry, change: Register['change']): Result<Register['change']> {
   if (change.type === 'put-dag' && !hasRoom(registry.dags(), change.dag, SPACE_LIMITS.dags)) {
     return fail(spaceFull('dags'));
+  }
+  if (change.type === 'put-dag') {
+    const nodes = change.dag.nodes.map((node) =>
+      (node.timeoutMs ?? 0) > SPACE_LIMITS.timeoutMs
+        ? { ...node, timeoutMs: SPACE_LIMITS.timeoutMs }
+        : node,
+    );
+    return succeed({ ...change, dag: { ...change.dag, nodes } });
   }
   if (change.type !== 'put-function') return succeed(change);
   const { definition } = change;

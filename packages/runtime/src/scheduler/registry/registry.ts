@@ -164,6 +164,12 @@ export class Registry {
       .map((dag) => dag.name);
   }
 
+  dagsContaining(name: DagName): readonly DagName[] {
+    return this.dags()
+      .filter(({ nodes }) => nodes.some((node) => node.dag === name))
+      .map((dag) => dag.name);
+  }
+
   #keepVersion(name: string, version: number): void {
     this.#revision += 1;
     this.#lastVersions.set(name, version);

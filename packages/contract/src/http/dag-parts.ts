@@ -1,0 +1,118 @@
+/**
+ * The nodes and edges of a DAG (docs/flows.md): one strict schema of each for requests, and one for answers.
+ */
+import * as z from 'zod';
+import {
+  type DagEdge,
+  type DagNode,
+  FLOW_LIMITS,
+  isKey,
+  KEY_LENGTH_MAX,
+  NAME_PATTERN,
+} from '@stormglass/core';
+
+const nodeOptions = {
+  arguments: z.record(z.string(), z.unknown()).optional(),
+  timeoutMs: z.number().optional(),
+  retry: z
+    .object({ maxRetries: z.number(), delayMs: z.number().optional(), when: z.string().optional() })
+    .optional(),
+  each: z.string().optional(),
+  concurrency: z.number().optional(),
+  continueOnError: z.boolean().optional(),
+  repeat: z
+    .object({ while: z.string(), max: z.number().optional(), into: z.string().optional() })
+    .optional(),
+};
+const edgeOptions = { when: z.string().optional(), value: z.string().optional() };
+
+// These two are unions, so that OpenAPI still has the shapes that earlier releases promised.
+export const dagNode: z.ZodType<DagNode, DagNode> = z.union([
+  z.object({ id: z.string(), function: z.string(), ...nodeOptions }),
+  z.object({ id: z.string(), dag: z.string(), ...nodeOptions }),
+]);
+
+export const dagEdge: z.ZodType<DagEdge, DagEdge> = z.union([
+  z.object({ from: z.string(), to: z.string(), parameter: z.string(), ...edgeOptions }),
+  z.object({ from: z.string(), to: z.string(), ...edgeOptions }),
+]);
+
+export const dagEdgeBody = z.strictObject({
+  from: z.string(),
+  to: z.string(),
+  parameter: z.string().optional(),
+  ...edgeOptions,
+});
+
+const wholeNumber = (min: number, max: number) => z.number().int().min(min).max(max);
+
+export const runTimeoutMs = wholeNumber(1, 600_000);
+
+/** A strict object that explains why it refuses a field of waits. */
+const withoutWaits = <Shape extends z.ZodRawShape>(shape: Shape, field: string, remedy: string) =>
+  z.strictObject(shape, {
+    error: (issue) =>
+      issue.code === 'unrecognized_keys' && issue.keys.includes(field)
+        ? `a run cannot wait yet, so "${field}" is not supported; ${remedy}`
+        : undefined,
+  });
+
+function isPlainOrKey(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null || !('$ref' in value)) return true;
+  return Object.keys(value).length > 1 || (typeof value.$ref === 'string' && isKey(value.$ref));
+}
+
+const defaults = z
+  .record(
+    z.string(),
+    z.unknown().refine(isPlainOrKey, `"$ref" takes a key of 1 to ${KEY_LENGTH_MAX} characters`),
+  )
+  .refine(
+    (values) => JSON.stringify(values).length <= FLOW_LIMITS.argumentsLengthMax,
+    `expected at most ${FLOW_LIMITS.argumentsLengthMax} characters of JSON (use "$ref" for more)`,
+  );
+
+const needsEach = (field: string) => ({ path: [field], error: 'expected only beside "each"' });
+
+/** A single object with checks, because a union could not say which field is wrong. */
+export const dagNodeBody = withoutWaits(
+  {
+    id: z.string().regex(NAME_PATTERN),
+    function: z.string().optional(),
+    dag: z.string().optional(),
+    arguments: defaults.optional(),
+    timeoutMs: runTimeoutMs.optional(),
+    retry: z
+      .strictObject({
+        maxRetries: wholeNumber(0, FLOW_LIMITS.retriesMax),
+        delayMs: wholeNumber(0, FLOW_LIMITS.retryDelayMaxMs).optional(),
+        when: z.string().optional(),
+      })
+      .optional(),
+    each: z.string().optional(),
+    concurrency: wholeNumber(1, FLOW_LIMITS.concurrencyMax).optional(),
+    continueOnError: z.boolean().optional(),
+    repeat: withoutWaits(
+      {
+        while: z.string(),
+        max: wholeNumber(1, FLOW_LIMITS.roundsMax).optional(),
+        into: z.string().optional(),
+      },
+      'waitMs',
+      'rounds follow each other at once',
+    ).optional(),
+  },
+  'wait',
+  'end the DAG there, and start another for the rest',
+)
+  .refine((node) => (node.function === undefined) !== (node.dag === undefined), {
+    path: ['function'],
+    error: 'expected either "function" or "dag"',
+  })
+  .refine((node) => node.each === undefined || node.repeat === undefined, {
+    path: ['repeat'],
+    error: 'expected either "each" or "repeat" (for both, move one into a sub-DAG)',
+  })
+  .refine((node) => node.each !== undefined || node.concurrency === undefined, needsEach('concurrency'))
+  .refine((node) => node.each !== undefined || node.continueOnError !== true, needsEach('continueOnError'))
+  .pipe(dagNode);
