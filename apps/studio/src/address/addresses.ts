@@ -6,6 +6,13 @@ import { withoutSpace } from './space-address.ts';
 
 export const dagAddress = (dag: DagName): string => `/d/${encodeURIComponent(dag)}`;
 
+/** A DAG that was opened from others, the outermost first. Its title leads back to them. */
+export const subDagAddress = (dag: DagName, from: readonly DagName[]): string =>
+  dagAddress(dag) + queryText({ from: from.length === 0 ? undefined : from.join(',') });
+
+export const outerDagsOf = (search: string): readonly DagName[] =>
+  new URLSearchParams(search).get('from')?.split(',') ?? [];
+
 export const runAddress = (dag: DagName, invocation: InvocationId): string =>
   `${dagAddress(dag)}/r/${encodeURIComponent(invocation)}`;
 

@@ -4,7 +4,7 @@
 import { type Backend, useBackend } from '../backend/backend.ts';
 import { toDagDetail } from '../document/document.ts';
 import { documentStore, getDocument } from '../document/document-store.ts';
-import { functionStoreOf } from '../document/function-store.ts';
+import { getCallees } from '../document/callee-store.ts';
 import { RunBar } from '../run/form/RunBar.tsx';
 import { saveEverything } from './save-everything.ts';
 import { argumentFieldsOf } from '../run/form/invocation-form.ts';
@@ -14,7 +14,7 @@ import styles from '../workspace/Workspace.module.css';
 async function prepare(backend: Backend) {
   if (!(await saveEverything(backend))) return undefined;
   const { name } = documentStore.getState();
-  const functions = functionStoreOf(backend).getState().functions ?? NO_FUNCTIONS;
+  const functions = getCallees(backend) ?? NO_FUNCTIONS;
   return { name, fields: argumentFieldsOf(toDagDetail(getDocument(), name, 0), functions) };
 }
 

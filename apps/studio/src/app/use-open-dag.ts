@@ -1,8 +1,8 @@
-/** The DAG as it is on the screen, saved or not, with the functions that it can use. */
+/** The DAG as it is on the screen, saved or not, with the functions and DAGs that it can call. */
 import { useMemo } from 'react';
 import { toDagDetail } from '../document/document.ts';
 import { useDocument, useOpenDocument } from '../document/document-store.ts';
-import { useFunctions } from '../document/function-store.ts';
+import { useCallees } from '../document/callee-store.ts';
 
 export const NO_FUNCTIONS = new Map<string, never>();
 
@@ -10,7 +10,7 @@ export function useOpenDag() {
   const document = useDocument();
   const name = useOpenDocument((open) => open.name);
   const version = useOpenDocument((open) => open.saved?.version) ?? 0;
-  const functions = useFunctions((state) => state.functions) ?? NO_FUNCTIONS;
+  const functions = useCallees() ?? NO_FUNCTIONS;
   const dag = useMemo(() => toDagDetail(document, name, version), [document, name, version]);
   return { dag, functions };
 }

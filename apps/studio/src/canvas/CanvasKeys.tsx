@@ -12,11 +12,14 @@ import {
   selectionStore,
   selectMany,
   selectNode,
+  selectOutput,
 } from '../document/selection-store.ts';
 import { openTab } from '../document/inspector-tab-store.ts';
-import { functionStoreOf } from '../document/function-store.ts';
+import { outputId, outputsOf, outputText } from '../document/outputs.ts';
+import { editOutput, selectedOutput } from './selected-output.ts';
+import { leaveSubDag, openSubDag } from './sub-dag-navigation.ts';
 import { keepFitted, useFit, usePlaceInView, useReveal } from './viewport.ts';
-import { disconnectInputs, removeSelected } from './gestures.ts';
+import { disconnectInputs, removeOutput, removeSelected } from './gestures.ts';
 import {
   announce,
   clearRefusal,
@@ -25,9 +28,8 @@ import {
   showNote,
   stopInteraction,
 } from './interaction-store.ts';
-import { targetsOf } from './interactions/link-targets.ts';
 import { duplicateSelected, useClipboard } from './interactions/use-clipboard.ts';
-import { usePickingKeys } from './interactions/use-picking-keys.ts';
+import { startPicking, usePickingKeys } from './interactions/use-picking-keys.ts';
 import { nudge } from './nudge.ts';
 import { useTidy } from './layout/tidy.ts';
 import { walk, type WalkDirection } from './walk.ts';
@@ -49,19 +51,31 @@ function focusedNode(region: HTMLElement | null): NodeId | undefined {
 
 function startConnecting(backend: Backend): void {
   const { selectedNode } = selectionStore.getState();
-  const { functions } = functionStoreOf(backend).getState();
-  if (selectedNode === undefined || functions === undefined) {
-    showNote('Select the function whose result you want to connect.');
-    return;
-  }
-  const targets = targetsOf(getDocument(), functions, selectedNode);
-  if (targets.length === 0) {
-    showNote(`Nothing here can take the result of ${selectedNode}.`);
-    return;
-  }
-  interact({ kind: 'picking-target', from: selectedNode, targets, active: 0 });
-  const places = targets.length === 1 ? '1 place fits' : `${targets.length} places fit`;
-  announce(`Connecting from ${selectedNode}, result. ${places}.`);
+  if (selectedNode === undefined) showNote('Select the function whose result you want to connect.');
+  else startPicking(backend, selectedNode, selectedOutput() ?? {});
+}
+
+/** Runs an action on the selected node, or says that it needs one. */
+const onSelected = (action: (node: NodeId) => void) => (): void => {
+  const { selectedNode } = selectionStore.getState();
+  if (selectedNode === undefined) showNote('Select a node first.');
+  else action(selectedNode);
+};
+
+/** After the last output comes the node itself, whose output is its result. */
+function walkOutputs(node: NodeId): void {
+  const outputs = outputsOf(getDocument(), node);
+  const next = outputs[outputs.map(outputId).indexOf(outputId(selectedOutput() ?? {})) + 1];
+  selectOutput(node, next && outputId(next));
+  if (outputs.length === 1) showNote(`${node} has only its result. Press + to add an output.`);
+  else announce(`Output ${outputText(next ?? {})} of ${node}.`);
+}
+
+function removeSelection(): void {
+  const { selectedNode, nodes, edges } = selectionStore.getState();
+  const output = selectedOutput();
+  if (selectedNode !== undefined && output !== undefined) removeOutput(selectedNode, output);
+  else removeSelected(nodes, edges);
 }
 
 function selectAll(): void {
@@ -69,9 +83,13 @@ function selectAll(): void {
 }
 
 function stepBack(): void {
+  const { interaction, refusal } = interactionStore.getState();
+  const { selectedNode, nodes, edges, openFunction } = selectionStore.getState();
   clearRefusal();
-  if (interactionStore.getState().interaction.kind === 'idle') clearSelection();
-  else stopInteraction();
+  if (interaction.kind !== 'idle') stopInteraction();
+  else if (selectedNode !== undefined && selectedOutput() !== undefined) selectNode(selectedNode);
+  else if (nodes.size + edges.size > 0 || openFunction !== undefined) clearSelection();
+  else if (refusal === undefined) leaveSubDag();
 }
 
 function renameSelected(): void {
@@ -86,6 +104,24 @@ function enterCode(): void {
     const code = document.querySelector('[data-testid="code-editor"] .cm-content');
     if (code instanceof HTMLElement) code.focus();
   });
+}
+
+/** Opens the tab of options and focuses its first field. */
+function enterOptions(node: NodeId): void {
+  selectNode(node);
+  openTab('options');
+  requestAnimationFrame(() => {
+    document.querySelector<HTMLElement>('[data-testid="node-options"] input')?.focus();
+  });
+}
+
+/** Opens what is selected: an output's condition, a sub-DAG, or a function's code. */
+function enter(): void {
+  const node = getDocument().nodes.find(({ id }) => id === selectionStore.getState().selectedNode);
+  const output = selectedOutput();
+  if (node !== undefined && output !== undefined) editOutput(node.id, output);
+  else if (node?.dag === undefined) enterCode();
+  else openSubDag(node);
 }
 
 /** Arrow-key navigation: selects and focuses the next node, and pans only if that node is out of view. */
@@ -107,13 +143,12 @@ function useWalk(region: CanvasRef) {
   };
 }
 
-/** Returns the focus to the selected node when the quick-add list or the rename field closes. */
+/** Returns the focus to the selected node when a list, a field or a popover closes. */
 function useFocusReturn(region: CanvasRef): void {
   useEffect(
     () =>
       interactionStore.subscribe(({ interaction }, before) => {
-        const wasOpen =
-          before.interaction.kind === 'adding' || before.interaction.kind === 'renaming';
+        const wasOpen = !['idle', 'dragging-link', 'picking-target'].includes(before.interaction.kind);
         if (interaction.kind !== 'idle' || !wasOpen) return;
         requestAnimationFrame(() => {
           const { selectedNode } = selectionStore.getState();
@@ -150,9 +185,12 @@ export function CanvasKeys({ region }: { readonly region: CanvasRef }) {
       connect: () => startConnecting(backend),
       rename: renameSelected,
       disconnect: () => disconnectInputs(selectionStore.getState().nodes),
-      code: enterCode,
-      remove: () =>
-        removeSelected(selectionStore.getState().nodes, selectionStore.getState().edges),
+      code: enter,
+      'next-output': onSelected(walkOutputs),
+      'add-output': onSelected((node) => interact({ kind: 'adding-output', node })),
+      'edit-port': onSelected((node) => interact({ kind: 'editing-port', node, parameter: undefined })),
+      options: onSelected(enterOptions),
+      remove: removeSelection,
       'select-all': selectAll,
       duplicate: () => duplicateSelected(backend),
       tidy: () => void tidyAll(),

@@ -2,8 +2,8 @@
  * Nodes as text: a copy is a DAG as `PUT /dags/<name>` takes it, so it can go into a chat, a file, another
  * studio, and back. Pure.
  */
-import type { FunctionSummary } from '@stormglass/contract';
-import type { NodeId, NodePlace } from '@stormglass/core';
+import type { DagEdge, NodeId, NodePlace } from '@stormglass/core';
+import type { Callees } from '../document/callees.ts';
 import { applyGesture, type Command } from '../document/command.ts';
 import { type DagDocument, EMPTY_DOCUMENT, toDagBody } from '../document/document.ts';
 import { unusedNodeId } from '../document/unused-node-id.ts';
@@ -37,7 +37,7 @@ export interface Paste {
 export function pasteOf(
   document: DagDocument,
   part: DagDocument,
-  functions: ReadonlyMap<string, FunctionSummary> | undefined,
+  callees: Callees | undefined,
 ): Paste {
   const shift = freeShift(document, [...part.places.values()]);
   const names = new Map<NodeId, NodeId>();
@@ -51,17 +51,20 @@ export function pasteOf(
     const id = unusedNodeId(after, node.id);
     const place: NodePlace = part.places.get(node.id) ?? { x: 0, y: 0 };
     names.set(node.id, id);
-    perform({
-      type: 'add-node',
-      id,
-      function: node.function,
-      place: shift(place),
-    });
+    perform({ ...node, type: 'add-node', id, place: shift(place) });
   }
-  for (const { from, to, parameter } of part.edges) {
-    const edge = { from: names.get(from) ?? from, to: names.get(to) ?? to, parameter };
-    if (refusalOf(after, functions, edge) === undefined) perform({ type: 'connect', edge });
+  const edges = part.edges.map((edge) => ({
+    ...edge,
+    from: names.get(edge.from) ?? edge.from,
+    to: names.get(edge.to) ?? edge.to,
+  }));
+  // Conditions are tried first, since they allow joins. The edges are added in their own order.
+  const fitting: DagEdge[] = [];
+  for (const edge of edges.toSorted((a, b) => Number(a.when === undefined) - Number(b.when === undefined))) {
+    const tried = { ...after, edges: [...after.edges, ...fitting] };
+    if (refusalOf(tried, callees, edge) === undefined) fitting.push(edge);
   }
+  for (const edge of edges) if (fitting.includes(edge)) perform({ type: 'connect', edge });
   const { consistency, timeoutMs } = part;
   // On an empty canvas the paste is the whole DAG.
   if (document.nodes.length === 0 && names.size > 0)

@@ -1,39 +1,26 @@
 /**
  * Applies core's `canConnect` to a document, to explain why a connection is refused.
  */
-import type { FunctionSummary } from '@stormglass/contract';
-import { canConnect, type DagEdge, type FunctionOf, type NodeId } from '@stormglass/core';
+import { canConnect, type DagEdge, type NodeId } from '@stormglass/core';
+import { type Callees, signatureIn, withCalleeKeys } from '../document/callees.ts';
 import type { DagDocument } from '../document/document.ts';
 
 export interface Refusal {
   readonly reason: string;
   /** Nodes along the existing edges that the new one would close into a loop, in order; or none. */
   readonly path: readonly NodeId[];
+  /** The edge, if it would close a loop. Its nodes can be repeated instead. */
+  readonly backEdge?: DagEdge;
 }
-
-type Functions = ReadonlyMap<string, FunctionSummary> | undefined;
-
-const functionOf =
-  (functions: Functions): FunctionOf =>
-  (name) => {
-    const summary = functions?.get(name);
-    if (summary === undefined) return undefined;
-    const optional = new Set(summary.optional);
-    return {
-      parameters: summary.parameters.map((parameter) => ({
-        name: parameter,
-        required: !optional.has(parameter),
-      })),
-    };
-  };
 
 export function refusalOf(
   document: DagDocument,
-  functions: Functions,
+  callees: Callees | undefined,
   edge: DagEdge,
 ): Refusal | undefined {
-  const verdict = canConnect(document, functionOf(functions), edge);
+  const hasSubDag = document.nodes.some(({ dag }) => dag !== undefined);
+  const verdict = canConnect(hasSubDag ? withCalleeKeys(document) : document, signatureIn(callees), edge);
   if (verdict.ok) return undefined;
-  const [first, ...rest] = verdict.cycle ?? [];
-  return { reason: verdict.reason, path: first === undefined ? [] : [...rest, first] };
+  const { reason, cycle: [first, ...rest] = [] } = verdict;
+  return first === undefined ? { reason, path: [] } : { reason, path: [...rest, first], backEdge: edge };
 }

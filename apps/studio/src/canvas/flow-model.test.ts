@@ -1,7 +1,8 @@
 import type { FunctionSummary } from '@stormglass/contract';
 import { describe, expect, test } from 'vitest';
 import type { DagDocument } from '../document/document.ts';
-import { createFlowModel, type FlowInput, RESULT_PORT } from './flow-model.ts';
+import { createFlowModel, type FlowInput } from './flow-model.ts';
+import { RESULT_PORT } from '../document/outputs.ts';
 import { NODE_WIDTH, nodeHeight } from './node-geometry.ts';
 
 const summary = (name: string, parameters: string[], optional: string[] = []): FunctionSummary => ({
@@ -29,7 +30,8 @@ const document: DagDocument = {
 
 const input: FlowInput = {
   document,
-  functions: new Map([
+  hasDags: true,
+  callees: new Map([
     ['increment', summary('increment', ['x'])],
     ['square', summary('square', ['x', 'limit'], ['limit'])],
   ]),

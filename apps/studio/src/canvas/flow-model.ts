@@ -2,27 +2,25 @@
  * The document's graph model, turned into what React Flow draws. Pure; unchanged nodes and edges keep their
  * identity.
  */
-import type { FunctionSummary } from '@stormglass/contract';
-import type { DagEdge, DagNode, NodeId, NodePlace } from '@stormglass/core';
+import { calleeOf, type DagEdge, type DagNode, type NodeId, type NodePlace } from '@stormglass/core';
 import { type Edge, type Node, Position } from '@xyflow/react';
+import { calleeKey, type Callees } from '../document/callees.ts';
 import { type DagDocument, edgeKey, type EdgeKey } from '../document/document.ts';
-import { graphModelOf, type GraphNode, type Port } from '../graph/graph-model.ts';
-import { NODE_WIDTH, nodeHeight, portBox } from './node-geometry.ts';
+import { outputId, outputsAmong, outputText, RESULT_PORT } from '../document/outputs.ts';
+import { graphModelOf, type GraphNode } from '../graph/graph-model.ts';
+import { type FlowProblems, flowProblemsOf } from './flow-problems.ts';
+import { type NodeFace, nodeFaceOf } from './node-face.ts';
+import { NODE_WIDTH, nodeHeight, portBox, TITLE_ROW } from './node-geometry.ts';
 
-export const RESULT_PORT = 'result:';
+/** The handle at a node's title, for the edges without a parameter. */
+export const AFTER_PORT = 'after:';
 
-export interface PortModel {
-  readonly name: string;
-  readonly isRequired: boolean;
-  /** The node that feeds it. */
-  readonly from: NodeId | undefined;
-  /** Bound by an edge although the function has no such parameter any more. */
-  readonly isGone: boolean;
-}
-
-export interface FunctionNodeData extends Record<string, unknown> {
-  readonly functionName: string;
-  readonly ports: readonly PortModel[];
+export interface FunctionNodeData extends NodeFace, Record<string, unknown> {
+  readonly node: DagNode;
+  /** The edges that the node comes after. */
+  readonly after: readonly DagEdge[];
+  /** The ids of the outputs that an edge leaves. */
+  readonly connected: ReadonlySet<string>;
   readonly isSink: boolean;
   readonly usesCloud: boolean;
   /** A problem that is known without a run, such as a missing function. */
@@ -31,15 +29,18 @@ export interface FunctionNodeData extends Record<string, unknown> {
 
 export type FlowNode = Node<FunctionNodeData, 'function'>;
 export type FlowEdge = Edge<{
-  readonly from: NodeId;
-  readonly to: NodeId;
-  readonly parameter: string;
+  readonly edge: DagEdge;
+  /** The edge's position in the DAG, by which a run's events name it. */
+  readonly index: number;
+  readonly problem: string | undefined;
 }>;
 
 export interface FlowInput {
   readonly document: DagDocument;
   /** `undefined` while the functions are loading. */
-  readonly functions: ReadonlyMap<string, FunctionSummary> | undefined;
+  readonly callees: Callees | undefined;
+  /** Whether `callees` has the DAGs too. */
+  readonly hasDags: boolean;
   readonly selectedNodes: ReadonlySet<NodeId>;
   readonly selectedEdges: ReadonlySet<EdgeKey>;
   /** Places while a drag goes on. */
@@ -57,49 +58,47 @@ export interface Flow {
   readonly edges: FlowEdge[];
 }
 
-function portsOf(ports: readonly Port[], summary: FunctionSummary | undefined): PortModel[] {
-  return ports.map(({ name, edge, isDeclared }) => ({
-    name,
-    isRequired: summary?.optional?.includes(name) !== true,
-    from: edge?.from,
-    isGone: summary !== undefined && !isDeclared,
-  }));
-}
-
-function problemOf(
-  node: DagNode,
-  ports: readonly PortModel[],
-  input: FlowInput,
-): string | undefined {
-  if (input.functions === undefined) return undefined;
-  if (!input.functions.has(node.function)) return `There is no function ${node.function} yet.`;
+function problemOf(node: DagNode, { ports }: NodeFace, input: FlowInput): string | undefined {
+  if (input.callees === undefined || (node.dag !== undefined && !input.hasDags)) return undefined;
+  const name = calleeOf(node);
+  if (!input.callees.has(calleeKey(node)))
+    return `There is no ${node.dag === undefined ? 'function' : 'DAG'} ${name} yet.`;
   const gone = ports.find((port) => port.isGone);
-  if (gone !== undefined) return `${node.function} has no parameter ${gone.name} any more.`;
-  return input.functionProblems.get(node.function);
+  if (gone !== undefined) return `${name} has no parameter ${gone.name} any more.`;
+  return input.functionProblems.get(calleeKey(node));
 }
 
-function describe(node: DagNode, ports: readonly PortModel[], problem: string | undefined): string {
-  const call = node.id === node.function ? node.id : `${node.id}, function ${node.function}`;
-  const inputs = ports.map(({ name, from }) =>
-    from === undefined ? `${name} not connected` : `${name} from ${from}`,
-  );
-  return [call, ...inputs, ...(problem === undefined ? [] : [problem])].join('. ');
-}
-
-function handlesOf(ports: readonly PortModel[]): NonNullable<FlowNode['handles']> {
+function describe({ node, ports, after, outputs, options, problem }: FunctionNodeData): string {
+  const callee = node.dag === undefined ? `function ${node.function}` : `DAG ${node.dag}`;
+  const inputs = ports.map(({ name, from, isEach, fixed }) => {
+    const open = fixed === undefined ? 'not connected' : `is ${fixed}`;
+    return `${isEach ? 'each ' : ''}${name} ${from.length === 0 ? open : `from ${from.join(' or ')}`}`;
+  });
   return [
-    ...ports.map((port, row) => ({
-      id: port.name,
-      type: 'target' as const,
-      position: Position.Left,
-      ...portBox('left', row),
-    })),
-    {
-      id: RESULT_PORT,
-      type: 'source' as const,
-      position: Position.Right,
-      ...portBox('right', 0),
-    },
+    node.id === node.function ? node.id : `${node.id}, ${callee}`,
+    ...after.map(({ from }) => `after ${from}`),
+    ...inputs,
+    ...outputs.slice(1).map(({ text }) => `output ${text}`),
+    ...options.map(({ text }) => text),
+    ...(problem === undefined ? [] : [problem]),
+  ].join('. ');
+}
+
+function describeEdge(edge: DagEdge): string {
+  const { from, to, parameter } = edge;
+  const ends = parameter === undefined ? `${to} comes after ${from}` : `${from} feeds ${to}, parameter ${parameter}`;
+  return outputId(edge) === RESULT_PORT ? ends : `${ends}, by the output ${outputText(edge)}`;
+}
+
+function handlesOf({ ports, outputs }: NodeFace): NonNullable<FlowNode['handles']> {
+  const target = (id: string, row: number) =>
+    ({ id, type: 'target', position: Position.Left, ...portBox('left', row) }) as const;
+  return [
+    ...ports.map(({ name }, row) => target(name, row)),
+    ...outputs.map(
+      ({ id, row }) => ({ id, type: 'source', position: Position.Right, ...portBox('right', row) }) as const,
+    ),
+    target(AFTER_PORT, TITLE_ROW),
   ];
 }
 
@@ -111,89 +110,115 @@ interface NodeEntry {
 const sameKey = (a: readonly unknown[], b: readonly unknown[]): boolean =>
   a.length === b.length && a.every((part, index) => part === b[index]);
 
-function buildNode(model: GraphNode<DagNode>, input: FlowInput): FlowNode {
+/** The facts about a document that take a pass over all of it. A drag does not change them. */
+interface Survey {
+  readonly document: DagDocument;
+  readonly problems: FlowProblems;
+  readonly outgoing: ReadonlyMap<NodeId, readonly DagEdge[]>;
+}
+
+const surveyOf = (document: DagDocument): Survey => ({
+  document,
+  problems: flowProblemsOf(document),
+  outgoing: Map.groupBy(document.edges, ({ from }) => from),
+});
+
+function buildNode(model: GraphNode<DagNode>, input: FlowInput, survey: Survey): FlowNode {
   const { node, place, isSink } = model;
-  const summary = input.functions?.get(node.function);
-  const ports = portsOf(model.ports, summary);
-  const problem = problemOf(node, ports, input);
-  const height = input.heights.get(node.id) ?? nodeHeight(ports.length);
+  const callee = input.callees?.get(calleeKey(node));
+  const outgoing = survey.outgoing.get(node.id);
+  const face = nodeFaceOf(model, callee, outputsAmong(input.document.outputs?.get(node.id), outgoing));
+  const data: FunctionNodeData = {
+    ...face,
+    node,
+    after: model.inputs.filter(({ parameter }) => parameter === undefined),
+    connected: new Set(outgoing?.map(outputId)),
+    isSink,
+    usesCloud: callee?.usesCloud ?? false,
+    problem: problemOf(node, face, input) ?? survey.problems.nodes.get(node.id),
+  };
+  const height = input.heights.get(node.id) ?? nodeHeight(face.rows);
   const isSelected = input.selectedNodes.has(node.id);
   return {
     id: node.id,
     type: 'function',
     position: place,
     measured: { width: NODE_WIDTH, height },
-    handles: handlesOf(ports),
+    handles: handlesOf(face),
     selected: isSelected,
     ariaRole: 'group',
-    ariaLabel: describe(node, ports, problem),
+    ariaLabel: describe(data),
     domAttributes: { tabIndex: input.tabStop === node.id ? 0 : -1, 'aria-current': isSelected },
-    data: {
-      functionName: node.function,
-      ports,
-      isSink,
-      usesCloud: summary?.usesCloud ?? false,
-      problem,
-    },
+    data,
+  };
+}
+
+/** Everything that a node's drawing depends on. */
+function keyOf(model: GraphNode<DagNode>, input: FlowInput, survey: Survey): readonly unknown[] {
+  const { node, place } = model;
+  return [
+    node,
+    place.x,
+    place.y,
+    input.callees?.get(calleeKey(node)),
+    input.callees === undefined,
+    node.dag !== undefined && input.hasDags,
+    input.heights.get(node.id),
+    input.selectedNodes.has(node.id),
+    input.tabStop === node.id,
+    input.functionProblems.get(calleeKey(node)),
+    survey.problems.nodes.get(node.id),
+    input.document.outputs?.get(node.id),
+    ...model.inputs,
+    ...(survey.outgoing.get(node.id) ?? []),
+  ];
+}
+
+function flowEdge(data: NonNullable<FlowEdge['data']>, isSelected: boolean): FlowEdge {
+  const { edge } = data;
+  return {
+    id: edgeKey(edge),
+    type: 'function',
+    source: edge.from,
+    sourceHandle: outputId(edge),
+    target: edge.to,
+    targetHandle: edge.parameter ?? AFTER_PORT,
+    selected: isSelected,
+    ariaLabel: describeEdge(edge),
+    data,
   };
 }
 
 /** Returns a memoising converter: unchanged nodes and edges keep their identity, so React Flow skips them. */
 export function createFlowModel(): (input: FlowInput) => Flow {
   let entries = new Map<NodeId, NodeEntry>();
-  let edges = new Map<EdgeKey, FlowEdge>();
-
-  function nodeEntry(model: GraphNode<DagNode>, input: FlowInput) {
-    const { node, place, ports, isSink } = model;
-    const key = [
-      node,
-      place.x,
-      place.y,
-      isSink,
-      input.functions?.get(node.function),
-      input.functions === undefined,
-      input.heights.get(node.id),
-      input.selectedNodes.has(node.id),
-      input.tabStop === node.id,
-      input.functionProblems.get(node.function),
-      ...ports.flatMap(({ name, edge }) => [name, edge?.from]),
-    ];
-    const before = entries.get(node.id);
-    if (before !== undefined && sameKey(before.key, key)) return before;
-    return { key, node: buildNode(model, input) };
-  }
-
-  function flowEdge(edge: DagEdge, isSelected: boolean): FlowEdge {
-    const id = edgeKey(edge);
-    const before = edges.get(id);
-    if (before !== undefined && before.source === edge.from && before.selected === isSelected) {
-      return before;
-    }
-    return {
-      id,
-      type: 'function',
-      source: edge.from,
-      sourceHandle: RESULT_PORT,
-      target: edge.to,
-      targetHandle: edge.parameter,
-      selected: isSelected,
-      ariaLabel: `${edge.from} feeds ${edge.to}, parameter ${edge.parameter}`,
-      data: { from: edge.from, to: edge.to, parameter: edge.parameter },
-    };
-  }
+  let edges = new Map<DagEdge, FlowEdge>();
+  let last: Survey | undefined;
 
   return (input) => {
-    const { document, dragged, functions } = input;
-    const model = graphModelOf(
+    const { document, dragged, callees } = input;
+    const survey = last?.document === document ? last : surveyOf(document);
+    last = survey;
+    const models = graphModelOf(
       document,
       ({ id }) => dragged.get(id) ?? document.places.get(id),
-      (node) => functions?.get(node.function)?.parameters,
+      (node) => callees?.get(calleeKey(node))?.parameters,
     );
-    entries = new Map(model.map((one) => [one.node.id, nodeEntry(one, input)]));
+    entries = new Map(
+      models.map((model) => {
+        const [key, before] = [keyOf(model, input, survey), entries.get(model.node.id)];
+        const isSame = before !== undefined && sameKey(before.key, key);
+        return [model.node.id, isSame ? before : { key, node: buildNode(model, input, survey) }];
+      }),
+    );
     edges = new Map(
-      input.document.edges.map((edge) => {
-        const id = edgeKey(edge);
-        return [id, flowEdge(edge, input.selectedEdges.has(id))];
+      document.edges.map((edge, index) => {
+        const before = edges.get(edge);
+        const id = before?.id ?? edgeKey(edge);
+        const [problem, isSelected] = [survey.problems.edges.get(id), input.selectedEdges.has(id)];
+        const isSame =
+          before?.selected === isSelected && before.data?.index === index && before.data.problem === problem;
+        return [edge, isSame ? before : flowEdge({ edge, index, problem }, isSelected)];
       }),
     );
     return { nodes: [...entries.values()].map(({ node }) => node), edges: [...edges.values()] };

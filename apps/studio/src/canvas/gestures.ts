@@ -1,44 +1,42 @@
 /**
  * The edits that canvas gestures make to the document, each with its undo label.
  */
-import type { DagEdge, FunctionName, NodeId, NodePlace } from '@stormglass/core';
+import { calleeOf, type DagEdge, type NodeId, type NodePlace } from '@stormglass/core';
 import type { Backend } from '../backend/backend.ts';
+import { getCallees } from '../document/callee-store.ts';
+import { calleeKey, type CalleeName } from '../document/callees.ts';
 import { getDocument, performGesture } from '../document/document-store.ts';
 import { edgeKey, type EdgeKey } from '../document/document.ts';
-import { clearSelection, selectNode } from '../document/selection-store.ts';
+import { type Output, outputId, outputText } from '../document/outputs.ts';
+import { clearSelection, selectNode, selectOutput } from '../document/selection-store.ts';
 import { unusedNodeId } from '../document/unused-node-id.ts';
-import { functionStoreOf } from '../document/function-store.ts';
 import { announce, type LinkEnd, showNote } from './interaction-store.ts';
+import { linkEdge } from './interactions/link-targets.ts';
 import { freeShift, onGrid } from './placement.ts';
 
-function edgeTo(
-  backend: Backend,
-  link: LinkEnd,
-  id: NodeId,
-  functionName: FunctionName,
-): DagEdge | undefined {
-  if (link.kind === 'parameter') return { from: id, to: link.node, parameter: link.parameter };
-  const [parameter] =
-    functionStoreOf(backend).getState().functions?.get(functionName)?.parameters ?? [];
-  return parameter === undefined ? undefined : { from: link.node, to: id, parameter };
+/** A new node takes the link in its first parameter. If it has none, it comes after. */
+function edgeTo(backend: Backend, link: LinkEnd, id: NodeId, callee: CalleeName): DagEdge {
+  if (link.kind === 'parameter') return linkEdge({ node: id }, link);
+  const [parameter] = getCallees(backend)?.get(calleeKey(callee))?.parameters ?? [];
+  return linkEdge(link, { node: id, parameter });
 }
 
 /** `place` is where the top left corner should be; the node steps aside when something is there. */
-export function addFunctionNode(
+export function addNodeOf(
   backend: Backend,
-  functionName: FunctionName,
+  callee: CalleeName,
   place: NodePlace,
   link?: LinkEnd,
 ): NodeId {
-  const id = unusedNodeId(getDocument(), functionName);
+  const id = unusedNodeId(getDocument(), calleeOf({ id: '', ...callee }));
   const wanted = onGrid(place);
-  const edge = link === undefined ? undefined : edgeTo(backend, link, id, functionName);
+  const edge = link === undefined ? undefined : edgeTo(backend, link, id, callee);
   performGesture(
     `Add ${id}`,
     {
       type: 'add-node',
       id,
-      function: functionName,
+      ...callee,
       place: freeShift(getDocument(), [wanted])(wanted),
     },
     ...(edge === undefined ? [] : [{ type: 'connect' as const, edge }]),
@@ -50,7 +48,26 @@ export function addFunctionNode(
 
 export function connectPorts(edge: DagEdge): void {
   performGesture(`Connect ${edge.from} to ${edge.to}`, { type: 'connect', edge });
-  announce(`Connected ${edge.from} to ${edge.parameter} of ${edge.to}.`);
+  announce(
+    edge.parameter === undefined
+      ? `${edge.to} comes after ${edge.from}.`
+      : `Connected ${edge.from} to ${edge.parameter} of ${edge.to}.`,
+  );
+}
+
+/** Adds an output, or changes `before`, and selects it. */
+export function putOutput(node: NodeId, before: Output | undefined, after: Output): void {
+  const label = `${before === undefined ? 'Add' : 'Change'} an output of ${node}`;
+  performGesture(label, { type: 'set-output', node, before, after });
+  selectOutput(node, outputId(after));
+  announce(`Output ${outputText(after)} of ${node}.`);
+}
+
+export function removeOutput(node: NodeId, before: Output): void {
+  const label = `Delete the output ${outputText(before)} of ${node}`;
+  performGesture(label, { type: 'set-output', node, before });
+  selectNode(node);
+  showNote(`${label}. Undo brings it back.`);
 }
 
 export function moveTo(places: readonly (readonly [NodeId, NodePlace])[], label?: string): void {

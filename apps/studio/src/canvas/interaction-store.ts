@@ -1,20 +1,25 @@
 /**
  * The interaction in progress on the canvas. There is one at a time, and it is not part of the document.
  */
-import type { NodeId, NodePlace } from '@stormglass/core';
+import type { DagEdge, NodeId, NodePlace } from '@stormglass/core';
 import { createStore, useStore } from 'zustand';
 import type { EdgeKey } from '../document/document.ts';
+import type { Output } from '../document/outputs.ts';
 import type { Refusal } from './connection-rule.ts';
+
+/** A parameter, or without one the node's title: the node then only comes after the link's other end. */
+export interface LinkTarget {
+  readonly node: NodeId;
+  readonly parameter: string | undefined;
+}
 
 /** Where a link that is being drawn begins. */
 export type LinkEnd =
-  | { readonly kind: 'result'; readonly node: NodeId }
-  | { readonly kind: 'parameter'; readonly node: NodeId; readonly parameter: string };
+  | ({ readonly kind: 'result'; readonly node: NodeId } & Output)
+  | ({ readonly kind: 'parameter' } & LinkTarget);
 
-export interface LinkTarget {
-  readonly node: NodeId;
-  readonly parameter: string;
-}
+/** Connecting by keyboard offers parameters, titles, or the parameters to which a loop could lead back. */
+export type TargetKind = 'parameter' | 'after' | 'back';
 
 export type Interaction =
   | { readonly kind: 'idle' }
@@ -22,9 +27,22 @@ export type Interaction =
   | {
       readonly kind: 'picking-target';
       readonly from: NodeId;
+      readonly output: Output;
+      readonly offers: TargetKind;
       readonly targets: readonly LinkTarget[];
       readonly active: number;
     }
+  | { readonly kind: 'adding-output'; readonly node: NodeId }
+  | {
+      readonly kind: 'editing-output';
+      readonly node: NodeId;
+      /** `undefined` while the output is new. */
+      readonly output: Output | undefined;
+      readonly field: keyof Output;
+    }
+  /** Without a parameter, the node's ports are offered first. */
+  | { readonly kind: 'editing-port'; readonly node: NodeId; readonly parameter: string | undefined }
+  | { readonly kind: 'repeating'; readonly node: NodeId; readonly backEdge: DagEdge }
   | { readonly kind: 'renaming'; readonly node: NodeId }
   | {
       readonly kind: 'adding';
@@ -92,12 +110,18 @@ export function showRefusal(refusal: ShownRefusal): void {
 
 export function clearRefusal(): void {
   clearTimeout(refusalTimer);
+  window.removeEventListener('pointerdown', clearRefusalUnlessTaken, true);
   interactionStore.setState({ refusal: undefined });
 }
 
-/** Clears the refusal after a time to read it, or at the next pointer press. */
+function clearRefusalUnlessTaken({ target }: Event): void {
+  if (!(target instanceof Element && target.closest('[data-offer]') !== null)) clearRefusal();
+}
+
+/** Clears the refusal at the next pointer press, or after a time to read it unless it offers something. */
 export function letRefusalFade(): void {
   clearTimeout(refusalTimer);
-  window.addEventListener('pointerdown', clearRefusal, { capture: true, once: true });
-  refusalTimer = setTimeout(clearRefusal, REFUSAL_SHOWN_MS);
+  window.addEventListener('pointerdown', clearRefusalUnlessTaken, true);
+  if (interactionStore.getState().refusal?.backEdge === undefined)
+    refusalTimer = setTimeout(clearRefusal, REFUSAL_SHOWN_MS);
 }

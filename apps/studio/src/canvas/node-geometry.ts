@@ -11,20 +11,23 @@ export const PORT_SIZE = 12;
 /** Places are multiples of this. */
 export const GRID = 8;
 
-/** 76 for up to one parameter, then one row for each. The region for the run grows below it. */
-export const nodeHeight = (parameterCount: number): number =>
-  HEADER_HEIGHT + PORT_HEIGHT * Math.max(1, parameterCount) + BOTTOM_PADDING;
+/** 76 for up to one row of ports and outputs. The region for the run grows below it. */
+export const nodeHeight = (rows: number): number =>
+  HEADER_HEIGHT + PORT_HEIGHT * Math.max(1, rows) + BOTTOM_PADDING;
 
 /** Room below the ports for what a run shows there, so that nothing overlaps or moves when it runs. */
 const RUN_ROOM = 64;
 const RUN_ROOM_WITH_KEYS = 160;
 
-export const heightWithRun = (parameterCount: number, usesCloud: boolean): number =>
-  nodeHeight(parameterCount) + (usesCloud ? RUN_ROOM_WITH_KEYS : RUN_ROOM);
+export const heightWithRun = (rows: number, usesCloud: boolean): number =>
+  nodeHeight(rows) + (usesCloud ? RUN_ROOM_WITH_KEYS : RUN_ROOM);
 
 /** Middle of a port's row, from the top of the node. The result port is in the first row. */
 export const portMiddle = (row: number): number =>
   HEADER_HEIGHT + PORT_HEIGHT * row + PORT_HEIGHT / 2;
+
+/** The row in which the edges end that a node comes after: its title. */
+export const TITLE_ROW = -4 / 3;
 
 export interface PortBox {
   readonly x: number;

@@ -5,6 +5,7 @@ import type { NodeId, NodePlace } from '@stormglass/core';
 import type { EdgeChange, NodeChange } from '@xyflow/react';
 import { useCallback, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
+import { useCallees, useDags } from '../document/callee-store.ts';
 import { useDocument } from '../document/document-store.ts';
 import { selectionStore, selectMany } from '../document/selection-store.ts';
 import { useFunctions } from '../document/function-store.ts';
@@ -87,7 +88,8 @@ export function useCanvasFlow() {
   const [heights, setHeights] = useState<ReadonlyMap<NodeId, number>>(new Map());
   const document = useDocument();
   const selection = useStore(selectionStore);
-  const functions = useFunctions((state) => state.functions);
+  const callees = useCallees();
+  const hasDags = useDags(document.nodes.some(({ dag }) => dag !== undefined)) !== undefined;
   const problems = useFunctions((state) => state.problems);
 
   const functionProblems = useMemo(
@@ -99,7 +101,8 @@ export function useCanvasFlow() {
     () =>
       model({
         document,
-        functions,
+        callees,
+        hasDags,
         selectedNodes: selection.nodes,
         selectedEdges: selection.edges,
         dragged,
@@ -107,7 +110,7 @@ export function useCanvasFlow() {
         tabStop,
         functionProblems,
       }),
-    [model, document, functions, selection, dragged, heights, tabStop, functionProblems],
+    [model, document, callees, hasDags, selection, dragged, heights, tabStop, functionProblems],
   );
 
   const onNodesChange = useCallback(

@@ -36,7 +36,7 @@ function fittedViewport(nodes: readonly FlowNode[], { width, height }: Size): Vi
   const right = Math.max(...nodes.map(({ position }) => position.x)) + NODE_WIDTH;
   const bottom = Math.max(
     ...nodes.map(
-      ({ position, data }) => position.y + heightWithRun(data.ports.length, data.usesCloud),
+      ({ position, data }) => position.y + heightWithRun(data.rows, data.usesCloud),
     ),
   );
   const bounds = { x: left, y: top, width: right - left, height: bottom - top };

@@ -6,10 +6,12 @@ import { connect, type Connect } from './commands/connect.ts';
 import { moveNodes, type MoveNodes } from './commands/move-nodes.ts';
 import { remove, type Remove } from './commands/remove.ts';
 import { renameNode, type RenameNode } from './commands/rename-node.ts';
+import { setOptions, type SetOptions } from './commands/set-options.ts';
+import { setOutput, type SetOutput } from './commands/set-output.ts';
 import type { DagDocument } from './document.ts';
 import { configure, type Configure } from './commands/configure.ts';
 
-export type Command = AddNode | Configure | Connect | MoveNodes | Remove | RenameNode;
+export type Command = AddNode | Configure | Connect | MoveNodes | Remove | RenameNode | SetOptions | SetOutput;
 
 /** One undo step: its label and its commands in order. */
 export interface Gesture {
@@ -31,6 +33,10 @@ function applyCommand(document: DagDocument, command: Command): DagDocument {
       return remove(document, command);
     case 'rename-node':
       return renameNode(document, command);
+    case 'set-options':
+      return setOptions(document, command);
+    case 'set-output':
+      return setOutput(document, command);
   }
 }
 

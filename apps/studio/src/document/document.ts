@@ -2,18 +2,20 @@
  * The DAG being edited: immutable, with a place for every node.
  */
 import type { DagBody, DagDetail } from '@stormglass/contract';
-import type {
-  ConsistencyLevel,
-  DagEdge,
-  DagName,
-  DagNode,
-  NodeId,
-  NodePlace,
+import {
+  type ConsistencyLevel,
+  type DagEdge,
+  type DagName,
+  type DagNode,
+  type NodeId,
+  type NodePlace,
+  sinksOf,
+  sourcesOf,
 } from '@stormglass/core';
+import { outputId, type WithOutputs } from './outputs.ts';
 
-export interface DagDocument {
+export interface DagDocument extends WithOutputs {
   readonly nodes: readonly DagNode[];
-  readonly edges: readonly DagEdge[];
   /** Top left corner of every node, canvas pixels on the 8 px grid. */
   readonly places: ReadonlyMap<NodeId, NodePlace>;
   readonly consistency?: ConsistencyLevel | undefined;
@@ -49,14 +51,36 @@ export function lacksPlaces(detail: DagBody): boolean {
   return detail.nodes.some((node) => !layout.has(node.id));
 }
 
+export type NodeOptions = Omit<DagNode, 'id' | 'function' | 'dag'>;
+
+/** A node with only the fields that are set, in one order, so that equal nodes have equal texts. */
+export function nodeBody(node: DagNode): DagNode {
+  const { timeoutMs, retry, each, concurrency, continueOnError, repeat } = node;
+  return withoutUndefined({
+    id: node.id,
+    ...(node.dag === undefined ? { function: node.function } : { dag: node.dag }),
+    arguments: Object.keys(node.arguments ?? {}).length === 0 ? undefined : node.arguments,
+    timeoutMs,
+    retry:
+      retry &&
+      withoutUndefined({ maxRetries: retry.maxRetries, delayMs: retry.delayMs, when: retry.when }),
+    each,
+    concurrency,
+    continueOnError,
+    repeat: repeat && withoutUndefined({ while: repeat.while, max: repeat.max, into: repeat.into }),
+  });
+}
+
+function withoutUndefined<T extends object>(fields: T): T {
+  for (const [name, value] of Object.entries(fields))
+    if (value === undefined) Reflect.deleteProperty(fields, name);
+  return fields;
+}
+
 export function toDagBody(document: DagDocument): DagBody {
   return {
-    nodes: document.nodes.map((node) => ({ id: node.id, function: node.function })),
-    edges: document.edges.map((edge) => ({
-      from: edge.from,
-      to: edge.to,
-      parameter: edge.parameter,
-    })),
+    nodes: document.nodes.map(nodeBody),
+    edges: document.edges.map(({ from, to, parameter, when, value }) => withoutUndefined({ from, to, parameter, when, value })),
     layout: Object.fromEntries(document.places),
     ...(document.consistency === undefined ? {} : { consistency: document.consistency }),
     ...(document.timeoutMs === undefined ? {} : { timeoutMs: document.timeoutMs }),
@@ -76,17 +100,14 @@ export const sameDocument = (a: DagDocument, b: DagDocument): boolean =>
 
 /** The document in the shape of the server's answer, for views that show either. */
 export function toDagDetail(document: DagDocument, name: DagName, version: number): DagDetail {
-  const fed = new Set(document.edges.map((edge) => edge.to));
-  const feeding = new Set(document.edges.map((edge) => edge.from));
-  const ids = document.nodes.map((node) => node.id);
   const body = toDagBody(document);
   return {
     name,
     version,
     nodes: [...document.nodes],
     edges: [...document.edges],
-    sources: ids.filter((id) => !fed.has(id)),
-    sinks: ids.filter((id) => !feeding.has(id)),
+    sources: [...sourcesOf(document)],
+    sinks: [...sinksOf(document)],
     ...(body.layout === undefined ? {} : { layout: body.layout }),
     ...(body.consistency === undefined ? {} : { consistency: body.consistency }),
     ...(body.timeoutMs === undefined ? {} : { timeoutMs: body.timeoutMs }),
@@ -94,8 +115,14 @@ export function toDagDetail(document: DagDocument, name: DagName, version: numbe
   };
 }
 
-/** Identifies an edge as `to:parameter`, since a parameter has at most one edge. Names contain no colon. */
+/** Identifies an edge by its two ends. Names contain no colon. */
 export type EdgeKey = string;
 
-export const edgeKey = (edge: Pick<DagEdge, 'to' | 'parameter'>): EdgeKey =>
-  `${edge.to}:${edge.parameter}`;
+const portKey = ({ to, parameter = '' }: DagEdge): string => `${to}:${parameter}`;
+
+export const edgeKey = (edge: DagEdge): EdgeKey =>
+  `${portKey(edge)}:${edge.from}:${outputId(edge)}`;
+
+/** The drafts of earlier releases name an edge by its port alone, which then had at most one. */
+export const isAmong = (keys: ReadonlySet<EdgeKey>, edge: DagEdge): boolean =>
+  keys.has(edgeKey(edge)) || keys.has(portKey(edge));

@@ -7,7 +7,7 @@ import type { Backend } from '../backend/backend.ts';
 import { selectNode } from './selection-store.ts';
 import { runStoreOf } from '../backend/run-store.ts';
 
-export type InspectorTab = 'code' | 'inputs' | 'reads' | 'why';
+export type InspectorTab = 'code' | 'options' | 'inputs' | 'reads' | 'why';
 
 const inspectorTabStore = createStore<{ readonly tab: InspectorTab }>(() => ({
   tab: 'code',

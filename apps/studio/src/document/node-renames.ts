@@ -1,5 +1,6 @@
 /** Tracks node renames, so that typed arguments and the shown run stay attached to their node. */
 import type { DagName, NodeId } from '@stormglass/core';
+import { calleeKey } from './callees.ts';
 import { fieldId, renameFields } from './run-form-store.ts';
 import type { DagDocument } from './document.ts';
 import type { UndoHistory } from './undo-history.ts';
@@ -8,8 +9,8 @@ import { renamedNames } from './renamed-names.ts';
 type Nodes = Pick<DagDocument, 'nodes'>;
 
 const idsOf = ({ nodes }: Nodes) => nodes.map(({ id }) => id);
-const functionOf = ({ nodes }: Nodes, node: NodeId) =>
-  nodes.find(({ id }) => id === node)?.function;
+const calleeAt = ({ nodes }: Nodes, node: NodeId) =>
+  nodes.filter(({ id }) => id === node).map(calleeKey)[0];
 
 /** Exchanges old and new ids, so that a rename and its undo lose nothing typed under either. */
 const swapName = (renames: ReadonlyMap<NodeId, NodeId>, node: NodeId): NodeId =>
@@ -21,7 +22,7 @@ const swapName = (renames: ReadonlyMap<NodeId, NodeId>, node: NodeId): NodeId =>
 export function followNodeRenames(dag: DagName, before: Nodes, after: Nodes): void {
   const renames = new Map(
     [...renamedNames(idsOf(before), idsOf(after))].filter(
-      ([from, to]) => functionOf(before, from) === functionOf(after, to),
+      ([from, to]) => calleeAt(before, from) === calleeAt(after, to),
     ),
   );
   if (renames.size > 0)

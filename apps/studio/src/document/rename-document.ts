@@ -7,6 +7,7 @@ import type { Backend } from '../backend/backend.ts';
 import { documentStore, persistDocument } from './document-store.ts';
 import { lessonOf, setLessonOf } from './lesson-origin.ts';
 import { findDag } from './open-document.ts';
+import { renameCallee } from './rename-callee.ts';
 import { readStored, removeStored } from './stored-document.ts';
 import { copyForm } from './run-form-store.ts';
 
@@ -40,5 +41,6 @@ export function moveDocument(name: DagName): void {
   setLessonOf(before, undefined);
   documentStore.setState({ name });
   removeStored(before);
+  renameCallee('dag', before, name);
   persistDocument(documentStore.getState());
 }

@@ -10,6 +10,8 @@ export interface Selection {
   readonly selectedNode: NodeId | undefined;
   readonly nodes: ReadonlySet<NodeId>;
   readonly edges: ReadonlySet<EdgeKey>;
+  /** The id of one output of `selectedNode`. The inspector and the keys are then about that. */
+  readonly output: string | undefined;
   /** A function opened from the library while no node is selected. */
   readonly openFunction: FunctionName | undefined;
 }
@@ -18,6 +20,7 @@ const nothing: Selection = {
   selectedNode: undefined,
   nodes: new Set(),
   edges: new Set(),
+  output: undefined,
   openFunction: undefined,
 };
 
@@ -29,7 +32,11 @@ export const useSelectedNode = (): NodeId | undefined =>
 export const clearSelection = (): void => selectionStore.setState(nothing, true);
 
 export function selectNode(node: NodeId): void {
-  selectionStore.setState({ ...nothing, selectedNode: node, nodes: new Set([node]) }, true);
+  selectOutput(node, undefined);
+}
+
+export function selectOutput(node: NodeId, output: string | undefined): void {
+  selectionStore.setState({ ...nothing, selectedNode: node, nodes: new Set([node]), output }, true);
 }
 
 export function selectFunction(name: FunctionName): void {

@@ -29,21 +29,27 @@ const isText = (value: unknown): value is string => typeof value === 'string';
 const isTexts = (value: unknown): boolean => Array.isArray(value) && value.every(isText);
 const isPlace = (value: unknown): boolean =>
   isRecord(value) && typeof value['x'] === 'number' && typeof value['y'] === 'number';
+const isTextIfAny = (value: unknown): boolean => value === undefined || isText(value);
+const isOutputIfAny = (value: unknown): boolean =>
+  value === undefined ||
+  (isRecord(value) && isTextIfAny(value['when']) && isTextIfAny(value['value']));
+const isNode = (node: unknown): boolean => dagBody.safeParse({ nodes: [node] }).success;
 
 const commandChecks: {
   readonly [T in Command['type']]: (value: Readonly<Record<string, unknown>>) => boolean;
 } = {
-  'add-node': (value) =>
-    isText(value['id']) && isText(value['function']) && isPlace(value['place']),
+  'add-node': ({ type: _type, place, ...node }) => isNode(node) && isPlace(place),
   configure: ({ consistency, timeoutMs }) =>
     dagBody.safeParse({ nodes: [], consistency, timeoutMs }).success,
   connect: ({ edge }) =>
-    isRecord(edge) && isText(edge['from']) && isText(edge['to']) && isText(edge['parameter']),
+    isRecord(edge) && isText(edge['from']) && isText(edge['to']) && isTextIfAny(edge['parameter']) && isOutputIfAny(edge),
   remove: (value) => isTexts(value['nodes']) && isTexts(value['edges']),
   'move-nodes': ({ places }) =>
     Array.isArray(places) &&
     places.every((entry) => Array.isArray(entry) && isText(entry[0]) && isPlace(entry[1])),
   'rename-node': (value) => isText(value['from']) && isText(value['to']),
+  'set-options': ({ id, options }) => isRecord(options) && isNode({ ...options, id, function: id }),
+  'set-output': ({ node, before, after }) => isText(node) && [before, after].every(isOutputIfAny),
 };
 
 const isCommandType = (type: unknown): type is Command['type'] =>

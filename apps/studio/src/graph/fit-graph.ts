@@ -4,7 +4,7 @@
  */
 import { type DagEdge, must, type NodePlace } from '@stormglass/core';
 import type { Box } from '../ui/use-box.ts';
-import { type GraphNode, inputsOf, type Named, NODE_WIDTH } from './graph-model.ts';
+import { type GraphNode, type Named, NODE_WIDTH } from './graph-model.ts';
 
 export interface NodeSize extends Box {
   /** `full` has rows below the name, `compact` one row, `line` only the name, and `sketch` no text. */
@@ -128,7 +128,7 @@ function placeAlong<Node extends Named, Edge extends DagEdge>(
   }));
   const places = new Map(nodes.map(({ node, place }) => [node.id, place]));
   const wires = nodes.flatMap((target) => {
-    const inputs = inputsOf(target)
+    const inputs = target.inputs
       .map((edge) => ({ edge, from: places.get(edge.from) ?? target.place }))
       .toSorted((a, b) => a.from.y - b.from.y);
     const pitch = Math.min(PORT_DISTANCE, (0.75 * size.height) / inputs.length);

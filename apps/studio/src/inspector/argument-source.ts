@@ -24,7 +24,7 @@ export function argumentRowsOf(
   edges: readonly DagEdge[],
 ): readonly ArgumentRow[] {
   const feeding = new Map(
-    edges.filter((edge) => edge.to === node).map((edge) => [edge.parameter, edge.from]),
+    edges.flatMap(({ from, to, parameter }) => to === node && parameter !== undefined ? [[parameter, from]] : []),
   );
   const recorded = Object.entries(run.arguments ?? {}).map(([parameter, text]): ArgumentRow => {
     const from = feeding.get(parameter);

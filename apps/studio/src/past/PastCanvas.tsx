@@ -28,7 +28,8 @@ interface PastCanvasProps {
 function flowOf({ document, functions }: PastCanvasProps, selected: NodeId | undefined) {
   const { nodes, edges } = createFlowModel()({
     document,
-    functions,
+    callees: functions,
+    hasDags: false,
     selectedNodes: new Set(selected === undefined ? [] : [selected]),
     selectedEdges: new Set(),
     dragged: new Map(),

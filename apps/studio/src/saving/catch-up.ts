@@ -1,6 +1,6 @@
 /** Picks up other clients' changes. Renames are applied; other changes are only flagged for the user. */
 import { getFunction } from '@stormglass/client';
-import type { DagName } from '@stormglass/core';
+import { type DagName, functionsCalledBy } from '@stormglass/core';
 import { navigate } from 'wouter/use-browser-location';
 import { inThisSpace, withoutSpace } from '../address/space-address.ts';
 import { type Backend, perBackend } from '../backend/backend.ts';
@@ -19,7 +19,7 @@ import { hasOwnDraft } from '../document/stored-document.ts';
 /** The functions on the canvas, and the one that is open beside it. */
 export function shownFunctions() {
   const { openFunction } = selectionStore.getState();
-  const names = new Set(getDocument().nodes.map((node) => node.function));
+  const names = new Set(functionsCalledBy(getDocument()));
   return openFunction === undefined ? names : names.add(openFunction);
 }
 

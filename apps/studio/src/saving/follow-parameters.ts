@@ -1,9 +1,9 @@
 /** Renamed parameters of a function, in connections and in typed arguments. */
 import { type ApiResult, ifUnchanged, listDags, putDag } from '@stormglass/client';
-import type { DagEdge, DagName, FunctionName, NodeId } from '@stormglass/core';
+import type { DagEdge, DagName, DagNode, FunctionName, NodeId } from '@stormglass/core';
 import type { Backend } from '../backend/backend.ts';
 import { documentStore, persistDocument } from '../document/document-store.ts';
-import { type DagDocument, edgeKey } from '../document/document.ts';
+import { type DagDocument, edgeKey, isAmong, type NodeOptions } from '../document/document.ts';
 import { rewriteHistory } from '../document/undo-history.ts';
 import { fieldId, renameFields } from '../document/run-form-store.ts';
 
@@ -18,7 +18,7 @@ export const calls = ({ nodes }: Graph, node: NodeId, name: FunctionName): boole
   nodes.some((one) => one.id === node && one.function === name);
 
 function inEdge(graph: Graph, edge: DagEdge, renames: ParameterRenames): DagEdge {
-  const parameter = renames.names.get(edge.parameter);
+  const parameter = edge.parameter === undefined ? undefined : renames.names.get(edge.parameter);
   if (parameter === undefined || !calls(graph, edge.to, renames.function)) return edge;
   const isTaken = graph.edges.some(
     (other) => other.to === edge.to && other.parameter === parameter,
@@ -26,8 +26,30 @@ function inEdge(graph: Graph, edge: DagEdge, renames: ParameterRenames): DagEdge
   return isTaken ? edge : { ...edge, parameter };
 }
 
+/** The same object if the options name no renamed parameter. */
+function inOptions<T extends NodeOptions>(options: T, { names }: ParameterRenames): T {
+  const { arguments: fixed, each, repeat } = options;
+  const named = [...Object.keys(fixed ?? {}), each, repeat?.into];
+  if (named.every((name) => name === undefined || !names.has(name))) return options;
+  const renamed = (name: string) => names.get(name) ?? name;
+  return {
+    ...options,
+    ...(fixed && {
+      arguments: Object.fromEntries(
+        Object.entries(fixed).map(([name, value]) => [renamed(name), value]),
+      ),
+    }),
+    ...(each === undefined ? {} : { each: renamed(each) }),
+    ...(repeat?.into === undefined ? {} : { repeat: { ...repeat, into: renamed(repeat.into) } }),
+  };
+}
+
+const inNode = <T extends DagNode>(node: T, renames: ParameterRenames): T =>
+  node.function === renames.function ? inOptions(node, renames) : node;
+
 const inGraph = <T extends Graph>(graph: T, renames: ParameterRenames): T => ({
   ...graph,
+  nodes: graph.nodes.map((node) => inNode(node, renames)),
   edges: graph.edges.map((edge) => inEdge(graph, edge, renames)),
 });
 
@@ -51,8 +73,12 @@ function followInOpenDocument(renames: ParameterRenames): void {
     history: rewriteHistory(history, inGraph(history.base, renames), (command, document) => {
       if (command.type === 'connect')
         return { ...command, edge: inEdge(document, command.edge, renames) };
+      if (command.type === 'add-node') return inNode(command, renames);
+      if (command.type === 'set-options' && calls(document, command.id, renames.function))
+        return { ...command, options: inOptions(command.options, renames) };
       if (command.type !== 'remove') return command;
-      const removed = document.edges.filter((edge) => command.edges.includes(edgeKey(edge)));
+      const keys = new Set(command.edges);
+      const removed = document.edges.filter((edge) => isAmong(keys, edge));
       return { ...command, edges: removed.map((edge) => edgeKey(inEdge(document, edge, renames))) };
     }),
   });
@@ -76,7 +102,10 @@ export async function followParameters(
     const isOpen = dag.name === name;
     if (!isOpen) followInFields(dag.name, dag, renames);
     if (!isOpen && !others.includes(dag.name)) continue;
-    if (dag.edges.every((edge) => inEdge(dag, edge, renames) === edge)) continue;
+    const isSame =
+      dag.edges.every((edge) => inEdge(dag, edge, renames) === edge) &&
+      dag.nodes.every((node) => inNode(node, renames) === node);
+    if (isSame) continue;
     const response = await putDag(backend, dag.name, inGraph(dag, renames), ifUnchanged(dag));
     const open = documentStore.getState();
     if (response.ok && open.name === dag.name && open.saved !== undefined) {

@@ -2,6 +2,7 @@
  * An edge of the DAG. It shows whether the run has sent a result along it and with which versions, and a
  * delete button while selected.
  */
+import { isErrorEdge } from '@stormglass/core';
 import { BaseEdge, EdgeLabelRenderer, type EdgeProps, getBezierPath } from '@xyflow/react';
 import { X } from 'lucide-react';
 import { memo } from 'react';
@@ -27,6 +28,7 @@ function FunctionEdgeView({
   id,
   source,
   target,
+  sourceHandleId,
   sourceX,
   sourceY,
   targetX,
@@ -34,6 +36,7 @@ function FunctionEdgeView({
   sourcePosition,
   targetPosition,
   selected = false,
+  data,
 }: EdgeProps<FlowEdge>) {
   const closesLoop = useInteraction(
     ({ refusal }) => refusal !== undefined && liesOn(refusal.path, source, target),
@@ -43,6 +46,10 @@ function FunctionEdgeView({
     runOfNode(run, target)?.triggeredBy.find(({ from }) => from === runOfNode(run, source)?.node),
   );
   const isInRun = useRun((run) => runOfNode(run, target) !== undefined);
+  const isOfSelectedOutput = useStore(
+    selectionStore,
+    ({ selectedNode, output }) => selectedNode === source && output === sourceHandleId,
+  );
   const versions = useVersions();
   const [path, labelX, labelY] = getBezierPath({
     sourceX,
@@ -52,10 +59,15 @@ function FunctionEdgeView({
     sourcePosition,
     targetPosition,
   });
-  const state = closesLoop ? 'loop' : selected ? 'selected' : 'plain';
+  const state = closesLoop ? 'loop' : selected || isOfSelectedOutput ? 'selected' : 'plain';
   return (
     <>
-      <g data-delivered={isInRun ? trigger !== undefined : undefined}>
+      <g
+        data-delivered={isInRun ? trigger !== undefined : undefined}
+        data-error={(data !== undefined && isErrorEdge(data.edge)) || undefined}
+        data-problem={data?.problem !== undefined || undefined}
+      >
+        {data?.problem !== undefined && <title>{data.problem}</title>}
         <BaseEdge path={path} interactionWidth={20} className={styles[state] ?? ''} />
         {trigger && versions && (
           <versions.EdgeVersions

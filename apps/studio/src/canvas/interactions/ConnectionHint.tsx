@@ -2,18 +2,21 @@
  * A hint at the pointer that explains why a port refuses the dragged link.
  */
 import { useConnection } from '@xyflow/react';
-import { Ban } from 'lucide-react';
+import { Ban, Repeat } from 'lucide-react';
 import { type RefObject, useEffect, useRef } from 'react';
 import { useBackend } from '../../backend/backend.ts';
-import { functionStoreOf } from '../../document/function-store.ts';
+import { getCallees } from '../../document/callee-store.ts';
+import { Button } from '../../ui/Button.tsx';
 import { refusalOf } from '../connection-rule.ts';
 import {
   clearRefusal,
+  interact,
   interactionStore,
   showRefusal,
   useInteraction,
 } from '../interaction-store.ts';
 import { documentForLink } from './moved-link.ts';
+import { edgeBetween, linkEndOf } from './pointer-targets.ts';
 import styles from './ConnectionHint.module.css';
 
 interface Point {
@@ -31,7 +34,7 @@ function useRefusedEdge(): string | undefined {
     if (toHandle === null || fromHandle.type === toHandle.type) return undefined;
     const [source, target] =
       fromHandle.type === 'source' ? [fromHandle, toHandle] : [toHandle, fromHandle];
-    return [source.nodeId, target.nodeId, target.id ?? ''].join(SEPARATOR);
+    return [source.nodeId, source.id, target.nodeId, target.id].join(SEPARATOR);
   });
 }
 
@@ -59,32 +62,48 @@ export function ConnectionHint({ region }: { readonly region: RefObject<HTMLDivE
   const refused = useRefusedEdge();
   const pointer = usePointerIn(region);
   const refusal = useInteraction((state) => state.refusal);
+  const isDragging = useInteraction(({ interaction }) => interaction.kind === 'dragging-link');
 
   useEffect(() => {
     if (refused === undefined) {
       if (interactionStore.getState().interaction.kind === 'dragging-link') clearRefusal();
       return;
     }
-    const [from = '', to = '', parameter = ''] = refused.split(SEPARATOR);
-    const { functions } = functionStoreOf(backend).getState();
-    const found = refusalOf(documentForLink(), functions, { from, to, parameter });
+    const [from, output, to, port] = refused.split(SEPARATOR);
+    const edge = edgeBetween(linkEndOf(from, output, 'source'), linkEndOf(to, port, 'target'));
+    const found = edge && refusalOf(documentForLink(), getCallees(backend), edge);
     if (found !== undefined) showRefusal({ ...found, ...pointer.current });
   }, [backend, refused, pointer]);
 
   if (refusal === undefined) return null;
   const width = region.current?.clientWidth ?? 0;
+  const { backEdge } = refusal;
   const isRight = refusal.x > width / 2;
   return (
     <div
       className={styles['hint']}
-      data-testid="refusal"
       data-side={isRight ? 'left' : 'right'}
       style={{ transform: `translate(${refusal.x}px, ${refusal.y}px)` }}
     >
-      <span className={styles['sentence']}>
-        <Ban size={14} aria-hidden />
-        {refusal.reason}
-      </span>
+      <div className={styles['box']}>
+        <span className={styles['sentence']} data-testid="refusal">
+          <Ban size={14} aria-hidden />
+          {refusal.reason}
+        </span>
+        {backEdge !== undefined && !isDragging && (
+          <span className={`nodrag nopan ${styles['offer'] ?? ''}`} data-offer>
+            <Button
+              onPress={() => {
+                clearRefusal();
+                interact({ kind: 'repeating', node: backEdge.from, backEdge });
+              }}
+            >
+              <Repeat size={14} aria-hidden />
+              {refusal.path.length === 1 ? 'Repeat this node' : 'Repeat these nodes'}
+            </Button>
+          </span>
+        )}
+      </div>
     </div>
   );
 }

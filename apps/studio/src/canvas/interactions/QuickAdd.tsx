@@ -1,25 +1,47 @@
 /**
- * Adding by typing: a name finds a function or makes a new one, at the place where the list opened.
+ * Adding by typing: a name finds a function or a DAG, or makes a new function, at the place where the list opened.
  */
-import { Plus } from 'lucide-react';
+import { withSubDags } from '@stormglass/core';
+import { Plus, Workflow } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { useBackend } from '../../backend/backend.ts';
 import { createFunction, nameErrorOf } from '../../library/create-function.ts';
 import { matchFunctions } from '../../library/match-functions.ts';
+import { useCallees, useDags } from '../../document/callee-store.ts';
+import { calleeKey } from '../../document/callees.ts';
+import { useOpenDocument } from '../../document/document-store.ts';
 import { useFunctions } from '../../document/function-store.ts';
-import { addFunctionNode } from '../gestures.ts';
+import { addNodeOf } from '../gestures.ts';
 import { useReveal } from '../viewport.ts';
 import { type Interaction, stopInteraction, useInteraction } from '../interaction-store.ts';
 import styles from './QuickAdd.module.css';
 
 const MATCHES_MAX = 7;
+const DAG_MATCHES_MAX = 3;
 
 type Adding = Extract<Interaction, { kind: 'adding' }>;
 
 interface Option {
   readonly name: string;
   readonly isNew: boolean;
+  readonly isDag?: true;
   readonly signature: string;
+}
+
+/** The DAGs whose name has the text, except those that contain the open one. */
+function useDagOptions(text: string): readonly Option[] {
+  const dags = useDags(true);
+  const callees = useCallees();
+  const open = useOpenDocument(({ name }) => name);
+  return [...(dags?.keys() ?? [])]
+    .filter((name) => name.toLowerCase().includes(text.toLowerCase()))
+    .filter((name) => !withSubDags([name], (inner) => dags?.get(inner)).has(open))
+    .toSorted((a, b) => a.length - b.length)
+    .slice(0, DAG_MATCHES_MAX)
+    .map((name) => {
+      const ports = callees?.get(calleeKey({ dag: name }))?.parameters ?? [];
+      return { name, isNew: false, isDag: true, signature: `DAG (${ports.join(', ')})` };
+    });
 }
 
 function useOptions(text: string): readonly Option[] {
@@ -34,7 +56,11 @@ function useOptions(text: string): readonly Option[] {
       signature: `(${summary.parameters.join(', ')})`,
     }));
   const canCreate = name !== '' && nameErrorOf(backend, name) === undefined;
-  return canCreate ? [...found, { name, isNew: true, signature: 'new function' }] : found;
+  const created = canCreate ? [{ name, isNew: true, signature: 'new function' }] : [];
+  const dags = useDagOptions(name);
+  // DAGs come before the new function only under their whole name, so that Enter still creates.
+  const isNamed = (option: Option) => option.name === name;
+  return [...found, ...dags.filter(isNamed), ...created, ...dags.filter((dag) => !isNamed(dag))];
 }
 
 function QuickAddList({ adding }: { readonly adding: Adding }) {
@@ -55,7 +81,7 @@ function QuickAddList({ adding }: { readonly adding: Adding }) {
     const problem = option.isNew ? await createFunction(backend, option.name) : undefined;
     setError(problem);
     if (problem !== undefined) return;
-    const id = addFunctionNode(backend, option.name, adding.place, adding.link);
+    const id = addNodeOf(backend, option.isDag ? { dag: option.name } : { function: option.name }, adding.place, adding.link);
     stopInteraction();
     requestAnimationFrame(() => reveal(id));
   }
@@ -91,7 +117,7 @@ function QuickAddList({ adding }: { readonly adding: Adding }) {
         aria-controls="quick-add-list"
         aria-activedescendant={options.length === 0 ? undefined : `quick-add-${active}`}
         aria-label="Name of a function to add"
-        placeholder="Type a name to add a function"
+        placeholder="Type a name to add a function or DAG"
         spellCheck={false}
         value={text}
         onChange={(event) => {
@@ -109,18 +135,19 @@ function QuickAddList({ adding }: { readonly adding: Adding }) {
       <div id="quick-add-list" role="listbox" aria-label="Functions" className={styles['list']}>
         {options.map((option, index) => (
           <div
-            key={`${option.isNew ? 'new' : 'known'} ${option.name}`}
+            key={`${option.signature} ${option.name}`}
             id={`quick-add-${index}`}
             role="option"
             tabIndex={-1}
             aria-selected={index === active}
             className={styles['option']}
-            data-testid={option.isNew ? 'quick-add-new' : `quick-add-${option.name}`}
+            data-testid={option.isNew ? 'quick-add-new' : `quick-add-${option.isDag ? 'dag-' : ''}${option.name}`}
             onPointerMove={() => setActive(index)}
             onMouseDown={(event) => event.preventDefault()}
             onClick={() => void choose(option)}
           >
             {option.isNew ? <Plus size={14} aria-hidden /> : null}
+            {option.isDag ? <Workflow size={14} aria-hidden /> : null}
             <span className={styles['name']}>{option.name}</span>
             <span className={styles['signature']}>{option.signature}</span>
           </div>

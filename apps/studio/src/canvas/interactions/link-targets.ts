@@ -1,44 +1,65 @@
 /**
  * Where a link may end, and the edge that two ends make.
  */
-import type { FunctionSummary } from '@stormglass/contract';
 import type { DagEdge, NodeId } from '@stormglass/core';
+import { calleeKey, type Callees } from '../../document/callees.ts';
 import type { DagDocument } from '../../document/document.ts';
+import { type Output, outputOf } from '../../document/outputs.ts';
 import { refusalOf } from '../connection-rule.ts';
-import type { LinkEnd, LinkTarget } from '../interaction-store.ts';
+import type { LinkEnd, LinkTarget, TargetKind } from '../interaction-store.ts';
 
-type Functions = ReadonlyMap<string, FunctionSummary>;
+type Source = { readonly node: NodeId } & Output;
 
-/** The free parameters that a node's result may feed, in the order of nodes and signatures. */
-export function targetsOf(
-  document: DagDocument,
-  functions: Functions,
-  from: NodeId,
-): readonly LinkTarget[] {
-  return document.nodes.flatMap((node) => {
-    const parameters = functions.get(node.function)?.parameters ?? [];
-    return parameters
-      .filter((parameter) => {
-        return refusalOf(document, functions, { from, to: node.id, parameter }) === undefined;
-      })
-      .map((parameter) => ({ node: node.id, parameter }));
-  });
+export const linkEdge = (source: Source, { node, parameter }: LinkTarget): DagEdge => ({
+  from: source.node,
+  to: node,
+  ...(parameter === undefined ? {} : { parameter }),
+  ...outputOf(source),
+});
+
+const parametersOf = (document: DagDocument, callees: Callees, node: NodeId): LinkTarget[] =>
+  document.nodes
+    .filter(({ id }) => id === node)
+    .flatMap((one) => callees.get(calleeKey(one))?.parameters ?? [])
+    .map((parameter) => ({ node, parameter }));
+
+/** Free parameters come before those in which the link would join another edge. */
+function freeFirst({ edges }: DagDocument, targets: readonly LinkTarget[]): LinkTarget[] {
+  const isBound = ({ node, parameter }: LinkTarget) =>
+    parameter !== undefined && edges.some((edge) => edge.to === node && edge.parameter === parameter);
+  return [...targets.filter((target) => !isBound(target)), ...targets.filter(isBound)];
 }
 
-/** The first valid edge between the start of a dragged link and a node; `undefined` if there is none. */
-export function edgeToNode(
+/** The targets of one kind that an output may lead to, in the order of nodes and signatures. */
+export function targetsOf(
   document: DagDocument,
-  functions: Functions,
+  callees: Callees,
+  source: Source,
+  kind: TargetKind,
+): readonly LinkTarget[] {
+  const targets = document.nodes
+    .flatMap(({ id }) =>
+      kind === 'after' ? { node: id, parameter: undefined } : parametersOf(document, callees, id),
+    )
+    .filter((target) => {
+      const refusal = refusalOf(document, callees, linkEdge(source, target));
+      return kind === 'back' ? refusal?.backEdge !== undefined : refusal === undefined;
+    });
+  return freeFirst(document, targets);
+}
+
+/**
+ * The edges that a link dropped on a node could make, the likeliest first. On the title, and on a node
+ * without parameters, it only orders the two.
+ */
+export function edgesToNode(
+  document: DagDocument,
+  callees: Callees,
   from: LinkEnd,
-  node: NodeId,
-): DagEdge | undefined {
-  if (from.kind === 'parameter') {
-    const edge = { from: node, to: from.node, parameter: from.parameter };
-    return refusalOf(document, functions, edge) === undefined ? edge : undefined;
-  }
-  const name = document.nodes.find(({ id }) => id === node)?.function;
-  const parameters = name === undefined ? [] : (functions.get(name)?.parameters ?? []);
-  return parameters
-    .map((parameter) => ({ from: from.node, to: node, parameter }))
-    .find((edge) => refusalOf(document, functions, edge) === undefined);
+  { node, isOnTitle }: { readonly node: NodeId; readonly isOnTitle: boolean },
+): readonly DagEdge[] {
+  if (from.kind === 'parameter') return [linkEdge({ node }, from)];
+  const ports = isOnTitle ? [] : freeFirst(document, parametersOf(document, callees, node));
+  const targets = ports.length === 0 ? [{ node, parameter: undefined }] : ports;
+  return targets.map((target) => linkEdge(from, target));
 }

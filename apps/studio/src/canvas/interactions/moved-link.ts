@@ -20,18 +20,19 @@ export function finishLink(edge: DagEdge): void {
   const { movedEdge } = interactionStore.getState();
   const before = getDocument().edges.find((other) => edgeKey(other) === movedEdge);
   if (before === undefined) connectPorts(edge);
-  else if (before.from !== edge.from || movedEdge !== edgeKey(edge)) {
+  else if (movedEdge !== edgeKey(edge)) {
     performGesture(
       'Move a connection',
       { type: 'remove', nodes: [], edges: [edgeKey(before)] },
       { type: 'connect', edge },
     );
-    announce(`Now ${edge.from} feeds ${edge.parameter} of ${edge.to}.`);
+    announce(edge.parameter === undefined ? `Now ${edge.to} comes after ${edge.from}.` : `Now ${edge.from} feeds ${edge.parameter} of ${edge.to}.`);
   }
 }
 
 /** Forwards a press on a port to React Flow's reconnect handle, which lies beside the port. */
-export function grabEdgeEnd(event: ReactMouseEvent, edge: EdgeKey): void {
+export function grabEdgeEnd(event: ReactMouseEvent, edge: EdgeKey | undefined): void {
+  if (edge === undefined) return;
   const grip = document.querySelector(
     `.react-flow__edge[data-id="${CSS.escape(edge)}"] .react-flow__edgeupdater-target`,
   );

@@ -9,7 +9,7 @@ import { readTextFile } from '../../ui/read-text-file.ts';
 import { createFunction } from '../../library/create-function.ts';
 import { functionStoreOf, loadSource, sameCode, setDraft } from '../../document/function-store.ts';
 import { countText } from '../../text/format-amount.ts';
-import { addFunctionNode } from '../gestures.ts';
+import { addNodeOf } from '../gestures.ts';
 import { nextPlace } from '../placement.ts';
 import { readPasted } from '../read-pasted.ts';
 import { placeNodes } from '../layout/tidy.ts';
@@ -72,7 +72,7 @@ async function pasteOne(backend: Backend, item: string | File): Promise<PasteRef
   const reason = await takeFunction(backend, pasted.name, pasted.body);
   if (reason !== undefined)
     return { headline: `The function ${pasted.name} was not pasted.`, reason, showsShape: false };
-  showNote(`Pasted ${addFunctionNode(backend, pasted.name, nextPlace(getDocument()))}.`);
+  showNote(`Pasted ${addNodeOf(backend, { function: pasted.name }, nextPlace(getDocument()))}.`);
   return undefined;
 }
 

@@ -2,7 +2,10 @@
  * Hit testing for the end of a dragged link: a port, a node, or the empty pane.
  */
 import type { DagEdge, NodeId } from '@stormglass/core';
+import { outputOfId } from '../../document/outputs.ts';
+import { AFTER_PORT } from '../flow-model.ts';
 import type { LinkEnd } from '../interaction-store.ts';
+import { linkEdge } from './link-targets.ts';
 
 export type PointerLike = MouseEvent | TouchEvent;
 
@@ -20,6 +23,9 @@ function elementUnder(event: PointerLike): Element | null {
 export const nodeUnder = (event: PointerLike): NodeId | undefined =>
   elementUnder(event)?.closest('.react-flow__node')?.getAttribute('data-id') ?? undefined;
 
+export const isOverTitle = (event: PointerLike): boolean =>
+  elementUnder(event)?.matches('[data-title], [data-title] *') === true;
+
 export const isOverPane = (event: PointerLike): boolean =>
   elementUnder(event)?.classList.contains('react-flow__pane') === true;
 
@@ -30,8 +36,8 @@ export function linkEndOf(
 ): LinkEnd | undefined {
   if (typeof node !== 'string' || typeof handle !== 'string') return undefined;
   return type === 'source'
-    ? { kind: 'result', node }
-    : { kind: 'parameter', node, parameter: handle };
+    ? { kind: 'result', node, ...outputOfId(handle) }
+    : { kind: 'parameter', node, parameter: handle === AFTER_PORT ? undefined : handle };
 }
 
 export function portUnder(event: PointerLike): LinkEnd | undefined {
@@ -45,12 +51,11 @@ export function portUnder(event: PointerLike): LinkEnd | undefined {
 }
 
 /** The edge between a result and a parameter, whichever came first; two of a kind make none. */
-export function edgeBetween(first: LinkEnd, second: LinkEnd): DagEdge | undefined {
-  if (first.kind === 'result' && second.kind === 'parameter') {
-    return { from: first.node, to: second.node, parameter: second.parameter };
-  }
-  if (first.kind === 'parameter' && second.kind === 'result') {
-    return { from: second.node, to: first.node, parameter: first.parameter };
-  }
+export function edgeBetween(
+  first: LinkEnd | undefined,
+  second: LinkEnd | undefined,
+): DagEdge | undefined {
+  if (first?.kind === 'result' && second?.kind === 'parameter') return linkEdge(first, second);
+  if (first?.kind === 'parameter' && second?.kind === 'result') return linkEdge(second, first);
   return undefined;
 }

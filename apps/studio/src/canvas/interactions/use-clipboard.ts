@@ -6,7 +6,7 @@ import { type RefObject, useEffect, useEffectEvent } from 'react';
 import type { Backend } from '../../backend/backend.ts';
 import { getDocument, performGesture } from '../../document/document-store.ts';
 import type { DagDocument } from '../../document/document.ts';
-import { functionStoreOf } from '../../document/function-store.ts';
+import { getCallees } from '../../document/callee-store.ts';
 import { clearSelection, selectionStore, selectMany } from '../../document/selection-store.ts';
 import { countText } from '../../text/format-amount.ts';
 import { copiedText, partOf, pasteOf } from '../clipboard.ts';
@@ -65,8 +65,7 @@ export const nodesText = (ids: Iterable<NodeId>): string => {
 
 /** Inserts a copied part into the open document and selects it. Returns the new node ids. */
 export function insertPart(backend: Backend, part: DagDocument, verb: string): readonly NodeId[] {
-  const { functions } = functionStoreOf(backend).getState();
-  const { commands, ids } = pasteOf(getDocument(), part, functions);
+  const { commands, ids } = pasteOf(getDocument(), part, getCallees(backend));
   if (ids.length === 0) return ids;
   performGesture(`${verb} ${nodesText(ids)}`, ...commands);
   selectMany(new Set(ids), new Set());

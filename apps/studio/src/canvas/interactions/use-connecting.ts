@@ -4,7 +4,8 @@
 import { type Edge, type FinalConnectionState, type HandleType, useReactFlow } from '@xyflow/react';
 import { type RefObject, useMemo } from 'react';
 import { type Backend, useBackend } from '../../backend/backend.ts';
-import { functionStoreOf } from '../../document/function-store.ts';
+import { getCallees } from '../../document/callee-store.ts';
+import { edgeKey } from '../../document/document.ts';
 import { type Refusal, refusalOf } from '../connection-rule.ts';
 import { NODE_WIDTH, portMiddle } from '../node-geometry.ts';
 import {
@@ -16,10 +17,11 @@ import {
   showRefusal,
   stopInteraction,
 } from '../interaction-store.ts';
-import { edgeToNode } from './link-targets.ts';
+import { edgesToNode } from './link-targets.ts';
 import {
   edgeBetween,
   isOverPane,
+  isOverTitle,
   linkEndOf,
   nodeUnder,
   type PointerLike,
@@ -33,6 +35,7 @@ type CanvasRef = RefObject<HTMLDivElement | null>;
 interface Ends {
   readonly source: string;
   readonly target: string;
+  readonly sourceHandle?: string | null;
   readonly targetHandle?: string | null;
 }
 
@@ -42,13 +45,13 @@ interface StartParams {
   readonly handleType: HandleType | null;
 }
 
-const edgeOf = ({ source, target, targetHandle }: Ends) => ({
-  from: source,
-  to: target,
-  parameter: targetHandle ?? '',
-});
+const edgeOf = ({ source, sourceHandle, target, targetHandle }: Ends) =>
+  edgeBetween(linkEndOf(source, sourceHandle, 'source'), linkEndOf(target, targetHandle, 'target'));
 
-const functionsNow = (backend: Backend) => functionStoreOf(backend).getState().functions;
+function finishEnds(ends: Ends): void {
+  const edge = edgeOf(ends);
+  if (edge !== undefined) finishLink(edge);
+}
 
 function start(_event: PointerLike, { nodeId, handleId, handleType }: StartParams): void {
   clearRefusal();
@@ -76,11 +79,14 @@ function finishOnNode(
   from: LinkEnd,
   node: string,
 ): void {
-  const edge = edgeToNode(documentForLink(), functionsNow(backend) ?? new Map(), from, node);
+  if (from.node === node) return;
+  const [document, callees] = [documentForLink(), getCallees(backend) ?? new Map()];
+  const edges = edgesToNode(document, callees, from, { node, isOnTitle: isOverTitle(event) });
+  const refusals = edges.map((edge) => refusalOf(document, callees, edge));
+  const edge = edges[refusals.indexOf(undefined)];
+  const loop = refusals.find((refusal) => refusal?.backEdge !== undefined);
   if (edge !== undefined) finishLink(edge);
-  else if (from.node !== node) {
-    refuse(region, event, { reason: `Nothing of ${node} can take this link.`, path: [] });
-  }
+  else refuse(region, event, loop ?? { reason: `Nothing of ${node} can take this link.`, path: [] });
 }
 
 /** One click on a port begins a link, the second ends it. React Flow connects what is allowed. */
@@ -90,15 +96,10 @@ function finishClick(backend: Backend, region: CanvasRef, event: PointerLike): v
   stopInteraction();
   if (interaction.kind !== 'dragging-link' || to === undefined) return;
   const edge = edgeBetween(interaction.from, to);
-  if (edge === undefined || documentForLink().edges.some((other) => isSame(other, edge))) return;
-  const refusal = refusalOf(documentForLink(), functionsNow(backend), edge);
+  if (edge === undefined || documentForLink().edges.some((other) => edgeKey(other) === edgeKey(edge))) return;
+  const refusal = refusalOf(documentForLink(), getCallees(backend), edge);
   if (refusal !== undefined) refuse(region, event, refusal);
 }
-
-const isSame = (
-  a: { from: string; to: string; parameter: string },
-  b: { from: string; to: string; parameter: string },
-): boolean => a.from === b.from && a.to === b.to && a.parameter === b.parameter;
 
 export function useConnecting(region: CanvasRef) {
   const backend = useBackend();
@@ -113,15 +114,17 @@ export function useConnecting(region: CanvasRef) {
     }
 
     return {
-      isValidConnection: (ends: Ends) =>
-        refusalOf(documentForLink(), functionsNow(backend), edgeOf(ends)) === undefined,
+      isValidConnection: (ends: Ends) => {
+        const edge = edgeOf(ends);
+        return edge !== undefined && refusalOf(documentForLink(), getCallees(backend), edge) === undefined;
+      },
       onConnectStart: start,
       onClickConnectStart: start,
       onClickConnectEnd: (event: PointerLike) => finishClick(backend, region, event),
-      onConnect: (ends: Ends) => finishLink(edgeOf(ends)),
+      onConnect: finishEnds,
       onReconnectStart: (_event: unknown, { id }: Edge) =>
         interactionStore.setState({ movedEdge: id }),
-      onReconnect: (_edge: Edge, ends: Ends) => finishLink(edgeOf(ends)),
+      onReconnect: (_edge: Edge, ends: Ends) => finishEnds(ends),
       onReconnectEnd: () => interactionStore.setState({ movedEdge: undefined }),
       onConnectEnd: (event: PointerLike, { isValid }: FinalConnectionState) => {
         const { interaction, movedEdge } = interactionStore.getState();

@@ -1,10 +1,12 @@
 /**
  * Runs a layout in a Web Worker. Each request starts its own, since layouts are rare.
  */
-import type { FunctionSummary } from '@stormglass/contract';
-import type { NodeId, NodePlace } from '@stormglass/core';
+import type { DagNode, NodeId, NodePlace } from '@stormglass/core';
+import { calleeKey, type Callees } from '../../document/callees.ts';
 import type { DagDocument } from '../../document/document.ts';
-import { edgesByPort } from '../../graph/graph-model.ts';
+import { outputsOf } from '../../document/outputs.ts';
+import { edgesByPort, graphModelOf } from '../../graph/graph-model.ts';
+import { nodeFaceOf } from '../node-face.ts';
 import { heightWithRun } from '../node-geometry.ts';
 import type { LayoutRequest } from './tidy-layout.ts';
 
@@ -13,15 +15,18 @@ type Places = ReadonlyMap<NodeId, NodePlace>;
 /** A node's height is the larger of its measured height and the height expected with a run. */
 export function layoutRequestOf(
   document: DagDocument,
-  functions: ReadonlyMap<string, FunctionSummary> | undefined,
+  callees: Callees | undefined,
   heights: ReadonlyMap<NodeId, number>,
 ): LayoutRequest {
-  const nodes = document.nodes.map((node) => {
-    const summary = functions?.get(node.function);
-    const expected = heightWithRun(summary?.parameters.length ?? 1, summary?.usesCloud ?? false);
-    return { id: node.id, height: Math.max(heights.get(node.id) ?? 0, expected) };
+  const parametersOf = (node: DagNode) => callees?.get(calleeKey(node))?.parameters;
+  const nodes = graphModelOf(document, () => undefined, parametersOf).map((model) => {
+    const { id } = model.node;
+    const callee = callees?.get(calleeKey(model.node));
+    const { rows } = nodeFaceOf(model, callee, outputsOf(document, id));
+    const expected = heightWithRun(rows, callee?.usesCloud ?? false);
+    return { id, height: Math.max(heights.get(id) ?? 0, expected) };
   });
-  return { nodes, edges: edgesByPort(document, (name) => functions?.get(name)) };
+  return { nodes, edges: edgesByPort(document, parametersOf) };
 }
 
 export function requestLayout(request: LayoutRequest): Promise<Places> {

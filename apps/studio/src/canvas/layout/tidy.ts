@@ -1,14 +1,14 @@
 /**
  * Automatic layout of a document: the Tidy command, and places for a DAG that has none.
  */
-import type { FunctionSummary } from '@stormglass/contract';
 import type { NodeId, NodePlace } from '@stormglass/core';
 import { useReactFlow } from '@xyflow/react';
 import { useCallback } from 'react';
 import { type Backend, useBackend } from '../../backend/backend.ts';
 import type { DagDocument } from '../../document/document.ts';
 import { getDocument } from '../../document/document-store.ts';
-import { functionStoreOf, loadFunctions } from '../../document/function-store.ts';
+import { getCallees, loadDags } from '../../document/callee-store.ts';
+import { loadFunctions } from '../../document/function-store.ts';
 import { moveTo } from '../gestures.ts';
 import { showNote } from '../interaction-store.ts';
 import { useFit } from '../viewport.ts';
@@ -17,17 +17,9 @@ import { layoutRequestOf, requestLayout } from './request-layout.ts';
 type Heights = ReadonlyMap<NodeId, number>;
 
 async function tidy(backend: Backend, heights: Heights): Promise<void> {
-  const { functions } = functionStoreOf(backend).getState();
-  const places = await requestLayout(layoutRequestOf(getDocument(), functions, heights));
+  const places = await requestLayout(layoutRequestOf(getDocument(), getCallees(backend), heights));
   moveTo([...places], 'Tidy up');
   showNote('Tidied up. Undo puts everything back.');
-}
-
-async function knownFunctions(
-  backend: Backend,
-): Promise<ReadonlyMap<string, FunctionSummary> | undefined> {
-  if (functionStoreOf(backend).getState().functions === undefined) await loadFunctions(backend);
-  return functionStoreOf(backend).getState().functions;
 }
 
 /** Places for a DAG that came without any. */
@@ -35,8 +27,9 @@ export async function placeNodes(
   backend: Backend,
   document: DagDocument,
 ): Promise<ReadonlyMap<NodeId, NodePlace>> {
-  const functions = await knownFunctions(backend);
-  return requestLayout(layoutRequestOf(document, functions, new Map()));
+  if (getCallees(backend) === undefined) await loadFunctions(backend);
+  if (document.nodes.some(({ dag }) => dag !== undefined)) await loadDags(backend);
+  return requestLayout(layoutRequestOf(document, getCallees(backend), new Map()));
 }
 
 /** Returns the Tidy command: lays the nodes out with their measured heights, then fits the view. */

@@ -1,45 +1,78 @@
 /**
  * An input port: its dot, its name, and while a link is drawn whether it would fit.
  */
+import type { DagEdge } from '@stormglass/core';
 import { Handle, Position } from '@xyflow/react';
 import { memo } from 'react';
 import { type Backend, useBackend } from '../../backend/backend.ts';
-import { functionStoreOf } from '../../document/function-store.ts';
-import { refusalOf } from '../connection-rule.ts';
-import type { PortModel } from '../flow-model.ts';
-import { type Interaction, useInteraction } from '../interaction-store.ts';
-import { portMiddle } from '../node-geometry.ts';
-import { documentForLink, grabEdgeEnd } from '../interactions/moved-link.ts';
+import { getCallees } from '../../document/callee-store.ts';
 import { edgeKey } from '../../document/document.ts';
+import { refusalOf } from '../connection-rule.ts';
+import { AFTER_PORT } from '../flow-model.ts';
+import { interact, type Interaction, type LinkTarget, useInteraction } from '../interaction-store.ts';
+import { linkEdge } from '../interactions/link-targets.ts';
+import { documentForLink, grabEdgeEnd } from '../interactions/moved-link.ts';
+import type { PortModel } from '../node-face.ts';
+import { portMiddle, TITLE_ROW } from '../node-geometry.ts';
 import styles from './FunctionNode.module.css';
 
 type Fit = 'fits' | 'refused' | undefined;
 
-function fitOf(backend: Backend, interaction: Interaction, node: string, parameter: string): Fit {
+function fitOf(backend: Backend, interaction: Interaction, target: LinkTarget): Fit {
   if (interaction.kind === 'dragging-link' && interaction.from.kind === 'result') {
-    const edge = { from: interaction.from.node, to: node, parameter };
-    const { functions } = functionStoreOf(backend).getState();
-    return refusalOf(documentForLink(), functions, edge) === undefined ? 'fits' : 'refused';
+    const edge = linkEdge(interaction.from, target);
+    return refusalOf(documentForLink(), getCallees(backend), edge) === undefined ? 'fits' : 'refused';
   }
-  if (interaction.kind === 'picking-target') {
-    const isTarget = interaction.targets.some(
-      (target) => target.node === node && target.parameter === parameter,
-    );
-    return isTarget ? 'fits' : 'refused';
-  }
-  return undefined;
+  if (interaction.kind !== 'picking-target') return undefined;
+  return pickIndexOf(interaction, target) === -1 ? 'refused' : 'fits';
 }
 
-/**
- * The number to type for this port while a target is picked by keyboard, and whether it is the marked one.
- */
-function pickOf(interaction: Interaction, node: string, parameter: string): string | undefined {
-  if (interaction.kind !== 'picking-target') return undefined;
-  const index = interaction.targets.findIndex(
-    (target) => target.node === node && target.parameter === parameter,
+const pickIndexOf = (interaction: Interaction, { node, parameter }: LinkTarget): number =>
+  interaction.kind === 'picking-target'
+    ? interaction.targets.findIndex((one) => one.node === node && one.parameter === parameter)
+    : -1;
+
+function useLinkFit(target: LinkTarget): Fit {
+  const backend = useBackend();
+  return useInteraction(({ interaction }) => fitOf(backend, interaction, target));
+}
+
+/** The number to type for a target while one is picked by keyboard. */
+function PickNumber(target: LinkTarget) {
+  const index = useInteraction(({ interaction }) => pickIndexOf(interaction, target));
+  const isActive = useInteraction(
+    ({ interaction }) => interaction.kind === 'picking-target' && interaction.active === index,
   );
-  if (index === -1) return undefined;
-  return index === interaction.active ? `active ${index + 1}` : `other ${index + 1}`;
+  return index === -1 ? null : (
+    <span className={styles['pick']} data-active={isActive}>
+      {index + 1}
+    </span>
+  );
+}
+
+/** The end of the edges that a node comes after. */
+export function TitlePort({ node, after }: { readonly node: string; readonly after: readonly DagEdge[] }) {
+  const fit = useLinkFit({ node, parameter: undefined });
+  const isDragging = useInteraction(({ interaction }) => interaction.kind === 'dragging-link');
+  const last = after.at(-1);
+  return (
+    <>
+      <Handle
+        type="target"
+        id={AFTER_PORT}
+        position={Position.Left}
+        className={`${styles['handle'] ?? ''} ${styles['titleHandle'] ?? ''}`}
+        style={{ top: portMiddle(TITLE_ROW) }}
+        title="Comes after"
+        onMouseDownCapture={(event) => grabEdgeEnd(event, last && edgeKey(last))}
+        data-bound={last !== undefined}
+        data-fit={fit}
+        data-testid={`after-${node}`}
+      />
+      {fit === 'fits' && isDragging && <span className={styles['after']}>comes after, without data</span>}
+      {fit === 'fits' && <PickNumber node={node} parameter={undefined} />}
+    </>
+  );
 }
 
 /** The characters of a name that fit beside the word "optional". The first row also has the result. */
@@ -52,38 +85,48 @@ interface PortRowProps {
 }
 
 function PortRowView({ node, port, row }: PortRowProps) {
-  const backend = useBackend();
-  const fit = useInteraction(({ interaction }) => fitOf(backend, interaction, node, port.name));
-  const pick = useInteraction(({ interaction }) => pickOf(interaction, node, port.name));
-  const [pickState, pickNumber] = pick?.split(' ') ?? [];
+  const { name, fixed } = port;
+  const fit = useLinkFit({ node, parameter: name });
+  const isOptional = !port.isRequired && fixed === undefined && !port.isEach;
   return (
-    <div className={styles['port']} data-fit={fit} data-gone={port.isGone} data-pick={pickState}>
+    <div className={styles['port']} data-fit={fit} data-gone={port.isGone}>
       <Handle
         type="target"
         id={port.name}
         position={Position.Left}
         className={styles['handle']}
         style={{ top: portMiddle(row) }}
-        onMouseDownCapture={(event) =>
-          grabEdgeEnd(event, edgeKey({ to: node, parameter: port.name }))
-        }
-        data-bound={port.from !== undefined}
+        onMouseDownCapture={(event) => grabEdgeEnd(event, port.edge)}
+        data-bound={port.edge !== undefined}
         data-fit={fit}
         data-gone={port.isGone}
         data-testid={`port-${node}-${port.name}`}
       />
-      <span
-        className={styles['portName']}
-        title={port.isRequired ? port.name : `${port.name}, optional`}
+      <button
+        type="button"
+        tabIndex={-1}
+        className={styles['portButton']}
+        data-testid={`port-name-${node}-${name}`}
+        onClick={({ shiftKey }) => {
+          if (!shiftKey) interact({ kind: 'editing-port', node, parameter: name });
+        }}
       >
-        {port.name}
-      </span>
-      {port.isRequired || port.name.length > roomBesideOptional(row) ? null : (
-        <span className={styles['optional']} title="Has a default">
-          optional
+        <span className={styles['portName']} title={port.isRequired ? name : `${name}, optional`}>
+          {name}
         </span>
-      )}
-      {pickNumber === undefined ? null : <span className={styles['pick']}>{pickNumber}</span>}
+        {port.isEach && <span className={styles['each']}>each</span>}
+        {fixed !== undefined && (
+          <span className={styles['fixed']} title={fixed}>
+            {fixed}
+          </span>
+        )}
+        {isOptional && name.length <= roomBesideOptional(row) && (
+          <span className={styles['optional']} title="Has a default">
+            optional
+          </span>
+        )}
+      </button>
+      {fit === 'fits' && <PickNumber node={node} parameter={name} />}
     </div>
   );
 }

@@ -1,5 +1,5 @@
 /**
- * Connecting a result to a parameter.
+ * Connecting an output to a parameter, or to a node that comes after it.
  */
 import type { DagEdge } from '@stormglass/core';
 import { type DagDocument, edgeKey } from '../document.ts';
@@ -9,7 +9,7 @@ export interface Connect {
   readonly edge: DagEdge;
 }
 
-/** Binds a parameter to a result. Does nothing if the parameter is bound or a node is missing. */
+/** Does nothing if the edge is there already, or a node is missing. */
 export function connect(document: DagDocument, { edge }: Connect): DagDocument {
   const key = edgeKey(edge);
   if (document.edges.some((other) => edgeKey(other) === key)) return document;

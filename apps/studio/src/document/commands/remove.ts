@@ -2,7 +2,7 @@
  * Deleting nodes and edges.
  */
 import type { NodeId } from '@stormglass/core';
-import { type DagDocument, edgeKey, type EdgeKey } from '../document.ts';
+import { type DagDocument, type EdgeKey, isAmong } from '../document.ts';
 
 export interface Remove {
   readonly type: 'remove';
@@ -15,13 +15,14 @@ export function remove(document: DagDocument, command: Remove): DagDocument {
   const nodes = new Set(command.nodes.filter((id) => document.places.has(id)));
   const keys = new Set(command.edges);
   const edges = document.edges.filter(
-    (edge) => !nodes.has(edge.from) && !nodes.has(edge.to) && !keys.has(edgeKey(edge)),
+    (edge) => !nodes.has(edge.from) && !nodes.has(edge.to) && !isAmong(keys, edge),
   );
   if (nodes.size === 0 && edges.length === document.edges.length) return document;
   return {
     ...document,
     nodes: document.nodes.filter((node) => !nodes.has(node.id)),
     edges,
+    ...(document.outputs && { outputs: new Map([...document.outputs].filter(([id]) => !nodes.has(id))) }),
     places: new Map([...document.places].filter(([id]) => !nodes.has(id))),
   };
 }

@@ -5,11 +5,11 @@
 import type {
   DagDetail,
   DagInvocationBody,
-  FunctionSummary,
   NodeRun,
   Problem,
 } from '@stormglass/contract';
-import { type NodeId, parseJsonText } from '@stormglass/core';
+import { type NodeId, openPorts, parseJsonText } from '@stormglass/core';
+import { calleeKey, type Callees, signatureIn } from '../../document/callees.ts';
 import { fieldId } from '../../document/run-form-store.ts';
 
 export interface ArgumentField {
@@ -17,24 +17,20 @@ export interface ArgumentField {
   readonly node: NodeId;
   readonly parameter: string;
   readonly isRequired: boolean;
+  /** The node's fixed value, which counts while the field is empty. */
+  readonly defaultText?: string;
 }
 
 /** One field for each parameter that no edge binds, in the order of the nodes and of the signature. */
 export function argumentFieldsOf(
   dag: Pick<DagDetail, 'nodes' | 'edges'>,
-  functions: ReadonlyMap<string, Pick<FunctionSummary, 'parameters' | 'optional'>>,
+  callees: Callees,
 ): readonly ArgumentField[] {
-  const bound = new Set(dag.edges.map((edge) => fieldId(edge.to, edge.parameter)));
-  return dag.nodes.flatMap((node) => {
-    const summary = functions.get(node.function);
-    return (summary?.parameters ?? [])
-      .map((parameter) => ({
-        id: fieldId(node.id, parameter),
-        node: node.id,
-        parameter,
-        isRequired: summary?.optional.includes(parameter) !== true,
-      }))
-      .filter((field) => !bound.has(field.id));
+  const signatureOf = signatureIn(callees);
+  return openPorts(dag, (node) => signatureOf(calleeKey(node))).map(({ node, name, required }) => {
+    const fixed = new Map(Object.entries(dag.nodes.find(({ id }) => id === node)?.arguments ?? {}));
+    const field = { id: fieldId(node, name), node, parameter: name, isRequired: required };
+    return fixed.has(name) ? { ...field, defaultText: typedText(fixed.get(name)) } : field;
   });
 }
 

@@ -77,7 +77,7 @@ export function StepGraph({ graph, scene, lead, moves, isPresenting = false }: S
     const { id } = placed.node;
     const run = view.nodes.get(id);
     const access = accesses.get(id);
-    const state = nodeStateOf(run, calls.get(id), inputsOf(placed), head);
+    const state = nodeStateOf(run, calls.get(id), placed.inputs, head);
     const stateRow = <StateRow {...state} worker={run?.worker} attempt={attempt} />;
     const accessMark = access && <Mark kind={markOf(access) ?? 'hit'} size={14} isSpoken />;
     return {
