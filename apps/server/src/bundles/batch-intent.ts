@@ -169,7 +169,7 @@ export class BatchIntent {
     return failure;
   }
 
-  /** A new function can be deleted only when no DAG uses it any more. */
+  /** A new function or sub-DAG can be deleted only when no DAG uses it any more. */
   async #undoDefinitions(intent: Intent): Promise<(Failure | undefined)[]> {
     const { catalog } = this.#deps;
     const made = {
@@ -180,7 +180,7 @@ export class BatchIntent {
     const restored = catalog.putTogether({ ...replaced, nonce: newNonce(), isUndo: true });
     const failures = [await failureOf(restored)];
     for (const kind of ['dag', 'function'] as const) {
-      for (const { name, before, precondition } of made[kind])
+      for (const { name, before, precondition } of made[kind].toReversed())
         if (before === undefined)
           failures.push(await failureOf(catalog.remove(kind, name, precondition)));
     }

@@ -41,6 +41,7 @@ export interface Change<Draft, Before = Draft> {
 export interface Batch {
   readonly keys: readonly Change<KeyValue>[];
   readonly functions: readonly Change<FunctionDraft, FunctionDefinition>[];
+  /** Each after its sub-DAGs. */
   readonly dags: readonly Change<DagDraft, Dag>[];
   /** With `enabled`, and the current names of their targets. */
   readonly triggers: readonly NamedBody[];

@@ -2,7 +2,7 @@
  * Definitions as a bundle has them: the bodies of their PUTs, without versions, tags and times, and in a
  * fixed order. So equal spaces give equal text.
  */
-import type { Bundle } from '@stormglass/contract';
+import { type Bundle, dagEdge, dagNode } from '@stormglass/contract';
 import { compareTexts } from '@stormglass/core';
 import type { DagDraft, FunctionDraft } from '../catalog/drafts.ts';
 import type { Trigger } from '../triggers/trigger-record.ts';
@@ -36,8 +36,9 @@ export function bundledDag(dag: DagDraft): ItemOf<'dags'> {
   const { name, nodes, edges, consistency, timeoutMs, layout } = dag;
   return {
     name,
-    nodes: nodes.map((node) => ({ id: node.id, function: node.function })),
-    edges: edges.map(({ from, to, parameter }) => ({ from, to, parameter })),
+    // The schemas put the fields in their order.
+    nodes: nodes.map((node) => dagNode.parse(node)),
+    edges: edges.map((edge) => dagEdge.parse(edge)),
     consistency,
     timeoutMs,
     objective: dag.objective,

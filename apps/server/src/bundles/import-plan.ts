@@ -4,19 +4,21 @@
  */
 import type { BundleImported, ConflictChoice } from '@stormglass/contract';
 import {
-  breaksDag,
   type Dag,
+  dagsCalledBy,
   describeDagProblem,
   fail,
   type Failure,
   type FunctionDefinition,
+  functionsCalledBy,
   type Result,
   succeed,
   validateDag,
+  withSubDags,
 } from '@stormglass/core';
 import { turns } from '@stormglass/node';
 import { emptyDag } from '../catalog/catalog.ts';
-import type { DagDraft, FunctionDraft } from '../catalog/drafts.ts';
+import { type DagDraft, type FunctionDraft, withCallees } from '../catalog/drafts.ts';
 import { areEqualDags, areEqualFunctions } from '../catalog/equal-versions.ts';
 import { mapInSlices } from '../http/map-in-slices.ts';
 import type { NamedBody } from '../triggers/check-trigger.ts';
@@ -61,6 +63,10 @@ class ListPlan<Draft extends Named, Present extends Named> {
   /** The name that a reference in the bundle comes to; `undefined` if the bundle has no such entry. */
   nameOf(name: string): string | undefined {
     return this.copies.get(name) ?? (this.#names.has(name) ? name : undefined);
+  }
+
+  drafts(): ReadonlyMap<string, Draft> {
+    return new Map(Array.from(this.changes, ([name, { draft }]) => [name, draft]));
   }
 
   add(draft: Draft, isEqual: (present: Present) => boolean, choice: ConflictChoice = 'keep'): void {
@@ -122,7 +128,10 @@ export class ImportPlan {
     await mapInSlices(functions, (draft) =>
       this.#functions.add(draft, (present) => areEqualFunctions(present, draft), onConflict),
     );
-    await mapInSlices(dags, (draft) => this.#addDag(draft));
+    // A DAG's turn comes after those of its sub-DAGs, whose copies it must name.
+    const bundled = new Map(dags.map((draft) => [draft.name, draft]));
+    const ordered = withSubDags(bundled.keys(), (name) => bundled.get(name));
+    await mapInSlices([...ordered.values()], (draft) => this.#addDag(draft));
     await mapInSlices(triggers, (body) => this.#addTrigger(body));
     const taken = this.#names(({ kept }) => kept);
     if (onConflict === undefined && taken.length > 0) return fail(namesTaken(taken));
@@ -130,7 +139,7 @@ export class ImportPlan {
     if (failure !== undefined) return fail(failure);
     return succeed({
       functions: [...this.#functions.changes.values()],
-      dags: [...this.#dags.changes.values()],
+      dags: this.#changedDags(),
       triggers: this.#changedTriggers(),
       answer: this.#answer(),
     });
@@ -152,11 +161,21 @@ export class ImportPlan {
       : { ...draft, version: 0 };
   };
 
+  readonly #dagAfter = (name: string): DagDraft | undefined =>
+    this.#dags.changes.get(name)?.draft ?? this.#deps.catalog.dags.named(name);
+
+  /** Each after its sub-DAGs, also those that it contains through a DAG outside the bundle. */
+  #changedDags(): Batch['dags'] {
+    const { changes } = this.#dags;
+    const ordered = withSubDags(changes.keys(), this.#dagAfter);
+    return [...ordered.keys()].flatMap((name) => changes.get(name) ?? []);
+  }
+
   #addDag(bundled: DagDraft): void {
-    const nodes = bundled.nodes.map(({ id, function: name }) => ({
-      id,
-      function: this.#functionName(name),
-    }));
+    const nodes = withCallees(bundled.nodes, {
+      function: (name) => this.#functionName(name),
+      dag: (name) => this.#dagName(name),
+    });
     const ids = new Set(nodes.map(({ id }) => id));
     const present = this.#deps.catalog.dags.named(bundled.name)?.layout;
     const layout =
@@ -197,14 +216,21 @@ export class ImportPlan {
   /** A DAG that is broken on the server already may come back as it is. */
   async #checkDags(): Promise<Failure | undefined> {
     const { changes, equal } = this.#dags;
-    const affected = equal.filter(({ nodes }) =>
-      nodes.some((node) => this.#functions.changes.has(node.function)),
-    );
-    for (const draft of [...changes.values().map((change) => change.draft), ...affected]) {
+    const touched = new Set(changes.keys());
+    const names = equal.map(({ name }) => name);
+    for (const [name, dag] of withSubDags(names, this.#dagAfter)) {
+      if (
+        functionsCalledBy(dag).some((one) => this.#functions.changes.has(one)) ||
+        dagsCalledBy(dag).some((one) => touched.has(one))
+      )
+        touched.add(name);
+    }
+    const affected = equal.filter(({ name }) => touched.has(name));
+    for (const draft of [...this.#changedDags().map((change) => change.draft), ...affected]) {
       if (turns.isSliceOver()) await turns.nextTurn();
       const dag = [...this.#dags.copies].find(([, to]) => to === draft.name)?.[0] ?? draft.name;
       if (draft.nodes.length === 0) return { ...emptyDag, dag };
-      const [problem] = validateDag(draft, this.#functionAfter);
+      const [problem] = validateDag(draft, this.#functionAfter, this.#dagAfter);
       if (problem !== undefined) return { ...problem, detail: describeDagProblem(problem), dag };
     }
     return undefined;
@@ -239,20 +265,16 @@ export class ImportPlan {
     const copies = this.#lists().flatMap(({ list, copies: made }) =>
       Array.from(made, ([from, to]) => [`${list}/${from}`, `${list}/${to}`] as const),
     );
-    const replaced = [...this.#functions.changes.values()];
-    const broken = this.#deps.catalog.dags
-      .all()
-      .filter(({ name }) => this.#dags.nameOf(name) === undefined)
-      .filter((dag) =>
-        replaced.some(({ draft, before }) => before && breaksDag(dag, before, draft)),
-      );
+    const broken = this.#deps.catalog
+      .brokenBy({ functions: this.#functions.drafts(), dags: this.#dags.drafts() })
+      .filter((name) => this.#dags.nameOf(name) === undefined);
     return {
       created: changed(true),
       updated: changed(false),
       unchanged: this.#names(({ equal, kept }) => [...equal.map(({ name }) => name), ...kept]),
       kept: unlessEmpty(this.#names(({ kept }) => kept)),
       copies: copies.length > 0 ? Object.fromEntries(copies) : undefined,
-      breaks: unlessEmpty(broken.map(({ name }) => name)),
+      breaks: unlessEmpty(broken),
     };
   }
 }

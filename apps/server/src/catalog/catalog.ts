@@ -5,21 +5,31 @@
  */
 import {
   artifactBytesOf,
+  breaksDag,
+  calleeKindOf,
+  calleeOf,
   type Dag,
+  type DagNode,
+  type DagProblem,
+  dagsCalledBy,
   describeDagProblem,
   fail,
   type Failure,
   type FunctionDefinition,
+  functionsCalledBy,
   MAIN_SPACE,
   NAME_PATTERN,
   oneAtATime,
   type Precondition,
   type Result,
+  signaturesOf,
   SPACE_LIMITS,
   spaceFull,
   succeed,
   validateDag,
   versionConflict,
+  withCallee,
+  withSubDags,
 } from '@stormglass/core';
 import { storedCodec } from '@stormglass/node';
 import { ignoreRefusal, storedDag, storedFunction } from '@stormglass/runtime';
@@ -96,11 +106,17 @@ export interface Conditional<Draft> {
 
 export interface DefinitionBatch {
   readonly functions: readonly Conditional<FunctionDraft>[];
+  /** Each after its sub-DAGs. */
   readonly dags: readonly Conditional<DagDraft>[];
   /** All versions of the batch get it, so that they can be recognised after a crash. */
   readonly nonce: string;
   /** The drafts are former versions, which come back even if they do not fit each other. */
   readonly isUndo?: boolean;
+}
+
+interface Changes {
+  readonly functions: ReadonlyMap<string, FunctionDraft>;
+  readonly dags: ReadonlyMap<string, DagDraft>;
 }
 
 export class Catalog {
@@ -156,12 +172,10 @@ export class Catalog {
     { restores }: SaveOptions = {},
   ): Promise<Result<Saved<Dag>>> =>
     this.#change(async () => {
-      const functionIds = draft.nodes.map(
-        (node) => this.functions.named(node.function)?.id ?? node.function,
-      );
+      const functionIds = draft.nodes.map((node) => this.#idOfCallee(node));
       const stamp = await this.#stampOfSave(this.dags, draft.name, restores);
       // The scheduler does not check a DAG that brings its version, and a function may just have gone.
-      const [problem] = stamp.version === 0 ? [] : validateDag(draft, this.functions.named);
+      const [problem] = stamp.version === 0 ? [] : this.problemsOf(draft);
       if (problem !== undefined) return fail({ ...problem, detail: describeDagProblem(problem) });
       return this.#put(this.dags, { ...draft, functionIds, ...stamp }, precondition);
     });
@@ -201,16 +215,19 @@ export class Catalog {
           return [draft.name, { ...draft, ...stamp, nonce }];
         }),
       );
-      const idOfFunction = (name: string): string =>
-        (saved.get(name) ?? this.functions.named(name))?.id ?? name;
+      const savedDags = new Map<string, Dag>();
+      const idOfCallee = (node: DagNode): string =>
+        (node.dag === undefined ? saved : savedDags).get(calleeOf(node))?.id ??
+        this.#idOfCallee(node);
       const [first, ...more] = [
         ...saved.values().map((definition) => ({ type: 'put-function', definition }) as const),
         ...dags.map(({ draft }) => {
           const before = this.dags.named(draft.name);
           // The scheduler does not check a DAG that brings its version.
           const version = isUndo === true && before !== undefined ? before.version + 1 : 0;
-          const functionIds = draft.nodes.map((node) => idOfFunction(node.function));
+          const functionIds = draft.nodes.map(idOfCallee);
           const dag = { ...draft, ...this.#stampAfter(before), version, nonce, functionIds };
+          savedDags.set(dag.name, dag);
           return { type: 'put-dag', dag } as const;
         }),
       ];
@@ -224,6 +241,33 @@ export class Catalog {
       for (const { definitions, draft } of all) await definitions.dropFormerName(draft.name);
       return succeed(undefined);
     });
+  }
+
+  /** The reasons why a DAG does not fit the functions and DAGs that are saved now. */
+  problemsOf(draft: DagDraft): readonly DagProblem[] {
+    return validateDag(draft, this.functions.named, this.dags.named);
+  }
+
+  /** The saved DAGs that would stop working with these definitions in place of those of their names. */
+  brokenBy(next: Pick<Changes, 'functions'> & Partial<Changes>): readonly string[] {
+    const before = signaturesOf(this.functions.named, this.dags.named);
+    const after = signaturesOf(
+      (name) => next.functions.get(name) ?? this.functions.named(name),
+      (name) => next.dags?.get(name) ?? this.dags.named(name),
+    );
+    return this.dags.all().flatMap((dag) => (breaksDag(dag, before, after) ? dag.name : []));
+  }
+
+  /** The DAG's sub-DAGs at any depth, each after its own, and the functions of all of them. */
+  partsOf(dag: Dag): { readonly dags: readonly Dag[]; readonly functions: readonly FunctionDefinition[] } {
+    const dags = [...withSubDags(dagsCalledBy(dag), this.dags.named).values()];
+    const names = new Set([dag, ...dags].flatMap(functionsCalledBy));
+    return { dags, functions: [...names].flatMap((name) => this.functions.named(name) ?? []) };
+  }
+
+  #idOfCallee(node: DagNode): string {
+    const callee = this.of(calleeKindOf(node)).named(calleeOf(node));
+    return callee?.id ?? calleeOf(node);
   }
 
   /** The bytes of artifacts that these add, in place of the functions that have their names. */
@@ -321,14 +365,15 @@ export class Catalog {
     });
   }
 
-  /** Repairs an old DAG version whose function names have since been taken by other functions. */
+  /** Repairs an old DAG version whose nodes' names have since been taken by other functions or DAGs. */
   restorable(dag: Dag): Dag {
     const nodes = dag.nodes.map((node, index) => {
-      const { function: name } = node;
-      const meant = this.functions.newest({ name, id: dag.functionIds?.[index] ?? name });
-      return meant === undefined || meant === this.functions.find(name)
+      const name = calleeOf(node);
+      const definitions = this.of(calleeKindOf(node));
+      const meant = definitions.newest({ name, id: dag.functionIds?.[index] ?? name });
+      return meant === undefined || meant === definitions.find(name)
         ? node
-        : { ...node, function: meant.name };
+        : withCallee(node, meant.name);
     });
     return { ...dag, nodes };
   }
@@ -364,15 +409,19 @@ export class Catalog {
   #programOf(kind: DefinitionKind, definition: Definition): Program {
     const known = this.#programs.get(definition);
     if (
-      known?.functions.every(
-        ({ name, version }) => this.functions.named(name)?.version === version,
-      ) === true
+      known !== undefined &&
+      known.functions.every(({ name, version }) => this.functions.named(name)?.version === version) &&
+      known.subDags.every(({ name, version }) => this.dags.named(name)?.version === version)
     )
       return known;
-    const names =
-      'nodes' in definition ? definition.nodes.map((node) => node.function) : [definition.name];
-    const functions = [...new Set(names)].flatMap((name) => this.functions.named(name) ?? []);
-    const program = makeProgram(kind, referenceTo(definition), functions.map(referenceTo));
+    const { functions, dags } =
+      'nodes' in definition ? this.partsOf(definition) : { functions: [definition], dags: [] };
+    const program = makeProgram(
+      kind,
+      referenceTo(definition),
+      functions.map(referenceTo),
+      dags.map(referenceTo),
+    );
     this.#programs.set(definition, program);
     return program;
   }
@@ -418,10 +467,7 @@ export class Catalog {
 
   /** Estimates the bytes that a rename writes. They are reserved first, so that it does not fail half way. */
   #bytesOf({ kind, from }: Rename): number {
-    const users =
-      kind === 'dag'
-        ? []
-        : this.dags.all().filter(({ nodes }) => nodes.some((node) => node.function === from));
+    const users = this.dags.all().filter(({ nodes }) => nodes.some((node) => node[kind] === from));
     return (
       RENAME_BYTES_MIN + 2 * Buffer.byteLength(JSON.stringify([this.of(kind).named(from), users]))
     );
@@ -432,10 +478,10 @@ export class Catalog {
     this.#unfinished = { kind, from, to };
     const definitions = this.of(kind);
     await definitions.beginRename(from, to);
-    for (const dag of kind === 'function' ? this.dags.all() : []) {
-      if (dag.nodes.every((node) => node.function !== from)) continue;
+    for (const dag of this.dags.all()) {
+      if (dag.nodes.every((node) => node[kind] !== from)) continue;
       const nodes = dag.nodes.map((node) =>
-        node.function === from ? { ...node, function: to } : node,
+        node[kind] === from ? withCallee(node, to) : node,
       );
       mustSucceed(
         await this.dags.put({ ...dag, nodes, ...this.#stampAfter(dag), version: dag.version + 1 }),

@@ -2,7 +2,7 @@
  * Drafts: functions and DAGs that have no version yet.
  */
 import type { dagBody } from '@stormglass/contract';
-import type { Dag, FunctionDefinition, NodeId, NodePlace } from '@stormglass/core';
+import { calleeKindOf, calleeOf, type Dag, type DagNode, type FunctionDefinition, type NodeId, type NodePlace, withCallee } from '@stormglass/core';
 import type * as z from 'zod';
 
 /** Keeps the positions of existing nodes. Reads own properties only, so a node may be called `__proto__`. */
@@ -26,6 +26,12 @@ export function draftOf(name: string, body: z.output<typeof dagBody>): DagDraft 
     ? { name, ...rest }
     : { name, ...rest, layout: layoutOf(layout, body.nodes) };
 }
+
+/** The nodes with the names that `rename` gives their functions and sub-DAGs. */
+export const withCallees = (
+  nodes: readonly DagNode[],
+  rename: Readonly<Record<'function' | 'dag', (name: string) => string>>,
+): DagNode[] => nodes.map((node) => withCallee(node, rename[calleeKindOf(node)](calleeOf(node))));
 
 export type FunctionDraft = Omit<FunctionDefinition, 'version'>;
 /** A valid DAG; the caller has checked it against the registered functions. */

@@ -5,7 +5,7 @@
 import { hash } from 'node:crypto';
 import { posix } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { type InTurn, oneAtATime } from '@stormglass/core';
+import { canonicalJson, type InTurn, oneAtATime } from '@stormglass/core';
 import { turns } from '@stormglass/node';
 import type { DagDraft, FunctionDraft } from './drafts.ts';
 import type { Definition } from './program.ts';
@@ -46,11 +46,19 @@ function contentOfFunction(draft: FunctionDraft): readonly unknown[] {
 export const areEqualFunctions = (a: FunctionDraft, b: FunctionDraft): boolean =>
   isDeepStrictEqual(contentOfFunction(a), contentOfFunction(b));
 
-function contentOfDag(dag: DagDraft): readonly unknown[] {
-  const { nodes, edges, layout = [], consistency, timeoutMs } = dag;
+/** Equal for DAGs that run alike. Of several edges into one parameter, the order counts. */
+export function graphOf({ nodes, edges }: Pick<DagDraft, 'nodes' | 'edges'>): readonly unknown[] {
+  const joins = Map.groupBy(edges, ({ to, parameter }) => JSON.stringify([to, parameter]));
   return [
-    inAnyOrder(nodes.map((node) => [node.id, node.function])),
-    inAnyOrder(edges.map(({ from, to, parameter }) => [from, to, parameter])),
+    nodes.map((node) => canonicalJson(node)).toSorted(),
+    inAnyOrder(Array.from(joins.values(), (joined) => joined.map((edge) => canonicalJson(edge)))),
+  ];
+}
+
+function contentOfDag(dag: DagDraft): readonly unknown[] {
+  const { layout = [], consistency, timeoutMs } = dag;
+  return [
+    ...graphOf(dag),
     inAnyOrder(Array.from(layout, ([node, { x, y }]) => [node, x, y])),
     consistency,
     timeoutMs,

@@ -1,5 +1,5 @@
 /**
- * A program names the exact versions that a run used: of its DAG or function, and of the DAG's functions.
+ * A program names the exact versions that a run used: of its DAG or function, and of all that the DAG contains.
  */
 import type { Dag, FunctionDefinition, FunctionName } from '@stormglass/core';
 
@@ -18,17 +18,24 @@ export interface Program extends VersionReference {
   readonly kind: DefinitionKind;
   /** Empty for runs of earlier releases. */
   readonly functions: readonly VersionReference[];
+  /** At any depth. Their functions are among `functions`. */
+  readonly subDags: readonly VersionReference[];
   /** The stored form: all fields, separated by spaces. */
   readonly text: string;
 }
+
+/** Marks the name of a sub-DAG in the stored form. No name has a colon. */
+const SUB_DAG = 'dag:';
 
 export function makeProgram(
   kind: DefinitionKind,
   target: VersionReference,
   functions: readonly VersionReference[],
+  subDags: readonly VersionReference[] = [],
 ): Program {
-  const words = [target, ...functions].map(({ id, name, version }) => `${id} ${name} ${version}`);
-  return { kind, ...target, functions, text: [kind, ...words].join(' ') };
+  const marked = subDags.map((one) => ({ ...one, name: SUB_DAG + one.name }));
+  const words = [target, ...functions, ...marked].map(({ id, name, version }) => `${id} ${name} ${version}`);
+  return { kind, ...target, functions, subDags, text: [kind, ...words].join(' ') };
 }
 
 export function parseProgram(text: string): Program {
@@ -39,8 +46,13 @@ export function parseProgram(text: string): Program {
     version: Number(words[at + 2]),
   });
   const functions: VersionReference[] = [];
-  for (let at = 4; at < words.length; at += 3) functions.push(referenceAt(at));
-  return { kind: words[0] === 'dag' ? 'dag' : 'function', ...referenceAt(1), functions, text };
+  const subDags: VersionReference[] = [];
+  for (let at = 4; at < words.length; at += 3) {
+    const one = referenceAt(at);
+    if (one.name.startsWith(SUB_DAG)) subDags.push({ ...one, name: one.name.slice(SUB_DAG.length) });
+    else functions.push(one);
+  }
+  return { kind: words[0] === 'dag' ? 'dag' : 'function', ...referenceAt(1), functions, subDags, text };
 }
 
 export type InvocationTarget =

@@ -42,6 +42,11 @@ export const exampleOfFunction = (installed: {
 }): string | undefined =>
   definitions.find((example) => keyPrefixOf(example, installed) !== undefined)?.id;
 
+function pictureOf(body: DagBody): NonNullable<Example['graph']> {
+  const { nodes, edges, layout } = dagBody.parse(body);
+  return { nodes, edges, layout };
+}
+
 export function makeExampleCatalog(
   destination: Destination,
   analyze: FunctionAnalyzer,
@@ -57,7 +62,7 @@ export function makeExampleCatalog(
         dag,
         arguments: args,
         traffic,
-        graph: { nodes: body.nodes, edges: body.edges ?? [], layout: body.layout },
+        graph: pictureOf(body),
         ...(consistency === undefined ? {} : { consistency }),
       }),
     ),

@@ -8,6 +8,8 @@ export interface ExampleDefinition extends Example {
   /** Files in the example's folder. Each function is named after its file, in camel case. */
   readonly functionFiles: readonly string[];
   readonly body: DagBody;
+  /** By name, each after its own sub-DAGs. */
+  readonly subDags?: Readonly<Record<string, DagBody>>;
   /** The beginnings of all keys that the example reads or writes, such as `user:`. */
   readonly keyFamilies: readonly string[];
   /** Keys that the DAG reads. */

@@ -3,11 +3,12 @@
  * gets the next free one, such as `increment-2`. An unchanged copy is reused. If the user has keys like
  * the example's, its keys get a prefix, in the store and in its code.
  */
-import { dagBody, type ExampleInstalled } from '@stormglass/contract';
+import { dagBody, type DagBody, type ExampleInstalled } from '@stormglass/contract';
 import { type Key, type Precondition, type Result, succeed, valueOf } from '@stormglass/core';
 import type { KeyWrite, SpaceGateway } from '@stormglass/runtime';
 import type { Catalog } from '../catalog/catalog.ts';
-import { type DagDraft, draftOf, type FunctionDraft } from '../catalog/drafts.ts';
+import { type DagDraft, draftOf, type FunctionDraft, withCallees } from '../catalog/drafts.ts';
+import { graphOf } from '../catalog/equal-versions.ts';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import type { ExampleDefinition } from './example-definition.ts';
 import { keyPrefixAt, keyPrefixOf, sourcesOf, withKeyPrefix } from './example-sources.ts';
@@ -36,13 +37,7 @@ const functionsIn = ({ catalog }: Destination): DraftRegistry<FunctionDraft> => 
 const dagsIn = ({ catalog }: Destination): DraftRegistry<DagDraft> => ({
   find: catalog.dags.named,
   put: catalog.putDag,
-  fingerprint: ({ nodes, edges, consistency = 'lww', timeoutMs }) =>
-    JSON.stringify([
-      nodes.map((node) => `${node.id} ${node.function}`).toSorted(),
-      edges.map(({ from, to, parameter }) => `${from} ${to} ${parameter}`).toSorted(),
-      consistency,
-      timeoutMs,
-    ]),
+  fingerprint: (dag) => JSON.stringify([graphOf(dag), dag.consistency ?? 'lww', dag.timeoutMs]),
 });
 
 /** Returns the name under which the draft is registered. */
@@ -168,12 +163,21 @@ export async function installExample(
   }
   const changed = await installKeys(destination, definition, prefix, restoresKeys);
   if (!changed.ok) return changed;
-  const body = dagBody.parse(definition.body);
-  const nodes = body.nodes.map(({ id, function: name }) => ({
-    id,
-    function: names.get(name) ?? name,
-  }));
-  const dag = await register(dagsIn(destination), draftOf(definition.dag, { ...body, nodes }));
+  const dagNames = new Map<string, string>();
+  const registerDag = (name: string, delivered: DagBody): Promise<Result<string>> => {
+    const body = dagBody.parse(delivered);
+    const nodes = withCallees(body.nodes, {
+      function: (one) => names.get(one) ?? one,
+      dag: (one) => dagNames.get(one) ?? one,
+    });
+    return register(dagsIn(destination), draftOf(name, { ...body, nodes }));
+  };
+  for (const [name, body] of Object.entries(definition.subDags ?? {})) {
+    const subDag = await registerDag(name, body);
+    if (!subDag.ok) return subDag;
+    dagNames.set(name, subDag.value);
+  }
+  const dag = await registerDag(definition.dag, definition.body);
   if (!dag.ok) return dag;
   return succeed({
     dag: dag.value,

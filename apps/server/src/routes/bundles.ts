@@ -81,16 +81,17 @@ const dagBundleRoute = (context: ServerContext): Endpoint =>
     method: 'GET',
     path: '/api/v1/dags/{name}/bundle',
     tag,
-    summary: 'One DAG with its functions, and the arguments of its newest run',
+    summary: 'One DAG with its functions and sub-DAGs, and the arguments of its newest run',
     answers: { 200: { description: 'The bundle.', schema: bundle } },
     problems: ['dag-not-found'],
     handle: async ({ param }) => {
       const found = await originalOfDag(context, param('name'), false);
       if (!found.ok) return refuseFailure(found.failure);
-      const { dag, functions, arguments: args = {} } = found.value;
+      const { dag, subDags, functions, arguments: args = {} } = found.value;
       const secrets = secretsNamedBy(functions);
       return whole({
         dag: bundledDag(dag),
+        dags: subDags.length > 0 ? streamedList(byName(subDags).map(bundledDag)) : undefined,
         functions: streamedList(byName(functions).map(bundledFunction)),
         arguments: args,
         secrets: secrets.length > 0 ? secrets : undefined,
@@ -140,6 +141,7 @@ function importRoute({ bundles }: ServerContext): Endpoint {
       'unknown-parameter',
       'duplicate-node',
       'parameter-bound-twice',
+      'invalid-condition',
       'route-taken',
       'version-conflict',
       'value-too-large',

@@ -9,7 +9,6 @@ import {
   NAME_PATTERN,
   sinksOf,
   sourcesOf,
-  validateDag,
 } from '@stormglass/core';
 import { emptyDag, invalidName } from '../catalog/catalog.ts';
 import { etagOfDefinition } from '../catalog/definitions.ts';
@@ -20,7 +19,7 @@ import { preconditionHeaders, tagged } from '../http/preconditions.ts';
 import { problemFor } from '../http/problem-document.ts';
 import { contractHeader, readableRows } from '../http/released-clients.ts';
 import type { ServerContext } from './server-context.ts';
-import { draftOf } from '../catalog/drafts.ts';
+import { draftOf, withCallees } from '../catalog/drafts.ts';
 import { definitionRoutes, refuseWrite, targetOfPut, type Resource } from './definitions.ts';
 import { versionRoutes } from './versions.ts';
 
@@ -69,7 +68,8 @@ function putDag({ catalog }: ServerContext, resource: Resource<Dag>): Endpoint {
     tag,
     summary: 'Register or replace a DAG',
     description:
-      'Nodes name functions, edges carry a result into a parameter. Several nodes may use one function.',
+      'Nodes name functions or other DAGs, and edges carry a result into a parameter. An edge with `when` ' +
+      'is taken only if that holds. A node may have `retry`, and `each` or `repeat`.',
     headers: preconditionHeaders,
     body: dagBody,
     answers: {
@@ -81,11 +81,14 @@ function putDag({ catalog }: ServerContext, resource: Resource<Dag>): Endpoint {
       'dag-empty',
       'dag-cycle',
       'unknown-function',
+      'unknown-dag',
       'unknown-node',
       'unknown-parameter',
       'duplicate-node',
       'parameter-bound-twice',
+      'invalid-condition',
       'version-conflict',
+      'unavailable',
     ],
     handle: async (input, body) => {
       const { name, precondition } = targetOfPut(resource, input);
@@ -94,14 +97,14 @@ function putDag({ catalog }: ServerContext, resource: Resource<Dag>): Endpoint {
       // again.
       const conflict = catalog.conflictOf('dag', name, precondition);
       if (conflict !== undefined) return refuseWrite(resource, input, name, conflict);
-      // An old version may name functions that were renamed since.
-      const nodes = body.nodes.map((node) => ({
-        ...node,
-        function: catalog.functions.find(node.function)?.name ?? node.function,
-      }));
+      // An old version may name functions and sub-DAGs that were renamed since.
+      const nodes = withCallees(body.nodes, {
+        function: (one) => catalog.functions.find(one)?.name ?? one,
+        dag: (one) => (one === name ? one : (catalog.dags.find(one)?.name ?? one)),
+      });
       const draft = draftOf(name, { ...body, nodes });
       if (draft.nodes.length === 0) return refuseFailure(emptyDag);
-      const refused = refuseDag(validateDag(draft, catalog.functions.named));
+      const refused = refuseDag(catalog.problemsOf(draft));
       if (refused !== undefined) return refused;
       const saved = await catalog.putDag(draft, precondition, { restores: body.etag });
       if (!saved.ok) return refuseWrite(resource, input, name, saved.failure);

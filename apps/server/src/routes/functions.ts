@@ -9,7 +9,7 @@ import {
   functionSaved,
   type FunctionSummary,
 } from '@stormglass/contract';
-import { breaksDag, type FunctionDefinition } from '@stormglass/core';
+import { type FunctionDefinition } from '@stormglass/core';
 import * as z from 'zod';
 import { etagOfDefinition } from '../catalog/definitions.ts';
 import { withLimitsOf } from '../catalog/drafts.ts';
@@ -108,10 +108,7 @@ function putFunction(
       const draft = { ...drafted.value, version: 0 };
       const keepsLimits = input.isSourceFile;
       const before = catalog.functions.named(name);
-      const broken = catalog.dags
-        .all()
-        .filter((dag) => before !== undefined && breaksDag(dag, before, draft))
-        .map((dag) => dag.name);
+      const broken = catalog.brokenBy({ functions: new Map([[name, draft]]) });
       const breaks = broken.length === 0 ? undefined : broken;
       if (parsed.query.dryRun === 'true') {
         const conflict = catalog.conflictOf('function', name, precondition);

@@ -1,5 +1,5 @@
 /**
- * Copies a DAG with its functions and keys into a space, all or nothing. Nothing is overwritten.
+ * Copies a DAG with its sub-DAGs, functions and keys into a space, all or nothing. Nothing is overwritten.
  */
 import type { CopyMade } from '@stormglass/contract';
 import { type Key, type Result, succeed, valueOf } from '@stormglass/core';
@@ -7,11 +7,13 @@ import type { BatchWriter } from '../bundles/batch-writer.ts';
 import { freeName } from '../bundles/free-name.ts';
 import { bytesOfKeys, type KeyValue } from '../bundles/key-values.ts';
 import type { Catalog } from '../catalog/catalog.ts';
-import type { DagDraft, FunctionDraft } from '../catalog/drafts.ts';
+import { type DagDraft, type FunctionDraft, withCallees } from '../catalog/drafts.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 
 export interface Original {
   readonly dag: DagDraft;
+  /** At any depth, each after its own. */
+  readonly subDags: readonly DagDraft[];
   readonly functions: readonly FunctionDraft[];
   readonly keys: readonly KeyValue[];
   readonly arguments?: CopyMade['arguments'];
@@ -42,11 +44,11 @@ export class Copies {
 
   take(original: Original): Promise<Result<CopyMade>> {
     return this.#batches.write(async () => {
-      const { dag, functions, keys, answer } = await this.#plan(original);
+      const { dag, subDags, functions, keys, answer } = await this.#plan(original);
       return succeed({
         keys: keys.map(asNew),
         functions: functions.map(asNew),
-        dags: [asNew(dag)],
+        dags: [...subDags, dag].map(asNew),
         triggers: [],
         answer,
       });
@@ -64,33 +66,46 @@ export class Copies {
       else if (present === copied.value) equal.push(copied);
       else changed.push(copied.key);
     }
-    const { dag, functions } = this.#renamed(original);
+    const { dag, subDags, functions } = this.#renamed(original);
     const answer = {
       dag: dag.name,
       functions: functions.map(({ name }) => name),
+      subDags: subDags.length > 0 ? subDags.map(({ name }) => name) : undefined,
       keys: missing.length + equal.length,
       bytes: bytesOfKeys(missing) + bytesOfKeys(equal),
       changedKeys: changed.length > 0 ? changed : undefined,
       arguments: original.arguments,
     };
-    return { dag, functions, keys: missing, answer };
+    return { dag, subDags, functions, keys: missing, answer };
   }
 
-  #renamed({ dag, functions }: Original): Pick<Original, 'dag' | 'functions'> {
-    const catalog = this.#catalog;
-    const names = new Map(functions.map(({ name }) => [name, name]));
-    const exists = (name: string): boolean => catalog.functions.named(name) !== undefined;
-    const isTaken = (name: string): boolean =>
-      exists(name) || names.values().some((planned) => planned === name);
-    for (const { name } of functions) if (exists(name)) names.set(name, freeName(name, isTaken));
-    const newName = (name: string): string => names.get(name) ?? name;
+  #renamed({ dag, subDags, functions }: Original): Pick<Original, 'dag' | 'subDags' | 'functions'> {
+    const rename = {
+      function: newNames(functions, this.#catalog.functions.named),
+      dag: newNames([dag, ...subDags], this.#catalog.dags.named),
+    };
+    const renamed = (draft: DagDraft): DagDraft => ({
+      ...draft,
+      name: rename.dag(draft.name),
+      nodes: withCallees(draft.nodes, rename),
+    });
     return {
-      dag: {
-        ...dag,
-        name: freeName(dag.name, (name) => catalog.dags.named(name) !== undefined),
-        nodes: dag.nodes.map((node) => ({ ...node, function: newName(node.function) })),
-      },
-      functions: functions.map((draft) => ({ ...draft, name: newName(draft.name) })),
+      dag: renamed(dag),
+      subDags: subDags.map(renamed),
+      functions: functions.map((draft) => ({ ...draft, name: rename.function(draft.name) })),
     };
   }
+}
+
+/** Gives each draft its own name, or a free one if the space has that. */
+function newNames(
+  drafts: readonly { readonly name: string }[],
+  find: (name: string) => unknown,
+): (name: string) => string {
+  const names = new Map(drafts.map(({ name }) => [name, name]));
+  const exists = (name: string): boolean => find(name) !== undefined;
+  const isTaken = (name: string): boolean =>
+    exists(name) || names.values().some((planned) => planned === name);
+  for (const { name } of drafts) if (exists(name)) names.set(name, freeName(name, isTaken));
+  return (name) => names.get(name) ?? name;
 }

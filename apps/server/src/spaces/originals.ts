@@ -23,8 +23,7 @@ export async function originalOfDag(
   const { catalog, runs, examples } = services;
   const dag = catalog.dags.find(name);
   if (dag === undefined) return fail(notFound('dag', name));
-  const used = new Set(dag.nodes.map((node) => node.function));
-  const functions = [...used].flatMap((one) => catalog.functions.named(one) ?? []);
+  const { dags: subDags, functions } = catalog.partsOf(dag);
   const targets = [{ kind: 'dag', ids: [idOf(dag)] }] as const;
   const { runs: recent } = await runs.list({ targets }, withData ? RECENT_RUNS : 1);
   const sources = functions.flatMap(({ source, files = {} }) => [source, ...Object.values(files)]);
@@ -36,7 +35,7 @@ export async function originalOfDag(
       : JSON.parse(text);
   const keys = withData ? await keysOfDag(services, { recent, sources, inputs }) : succeed([]);
   if (!keys.ok) return keys;
-  return succeed({ dag, functions, keys: keys.value, arguments: inputs });
+  return succeed({ dag, subDags, functions, keys: keys.value, arguments: inputs });
 }
 
 export async function originalOfLesson(
@@ -57,6 +56,7 @@ export async function originalOfLesson(
   const keys = data.map(({ key, value }) => ({ key, value: JSON.stringify(value) }));
   return succeed({
     dag: draftOf(dag.name, dagBody.parse(dag)),
+    subDags: [],
     functions,
     keys: withData ? keys : [],
   });

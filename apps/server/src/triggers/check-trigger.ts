@@ -91,10 +91,18 @@ function checkDag(name: string, args: object, targets: Targets): Result<string> 
       unexpected(`arguments/${flat[0]}`, 'the parameters of a node as an object', flat[1]),
     );
   if (Object.keys(args).length === 0) return succeed(found.name);
-  const bound = bindDagArguments({ ...found, version: 0 }, mapValues(args, encoded), (one) => {
-    const draft = targets.function(one);
-    return draft && withoutRequired(draft);
-  });
+  const bound = bindDagArguments(
+    { ...found, version: 0 },
+    mapValues(args, encoded),
+    (one) => {
+      const draft = targets.function(one);
+      return draft && withoutRequired(draft);
+    },
+    (one) => {
+      const draft = targets.dag(one);
+      return draft && { ...draft, version: 0 };
+    },
+  );
   return bound.ok ? succeed(found.name) : bound;
 }
 

@@ -165,5 +165,5 @@ function useHasDrafts(): boolean {
   const openFunction = useStore(selectionStore, (selection) => selection.openFunction);
   const drafts = useFunctions((state) => state.drafts);
   if (openFunction !== undefined && drafts.has(openFunction)) return true;
-  return document.nodes.some((node) => drafts.has(node.function));
+  return document.nodes.some((node) => node.function !== undefined && drafts.has(node.function));
 }

@@ -30,7 +30,7 @@ export function matchFunctions(
 export function foldExamples(
   functions: readonly FunctionSummary[],
   text: string,
-  nodes: readonly { readonly function: string }[],
+  nodes: readonly { readonly function?: string | undefined }[],
 ) {
   const used = new Set(nodes.map((node) => node.function));
   const isFolded = ({ name, example }: FunctionSummary) =>

@@ -59,7 +59,7 @@ export function ReadOnlyWorkspace(props: ReadOnlyWorkspaceProps) {
   const picture = useMemo(() => pictureOf(program), [program]);
   const selected = useSelectedNode();
   const node = picture.document.nodes.find(({ id }) => id === selected);
-  const ran = node && picture.functions.get(node.function);
+  const ran = node?.function === undefined ? undefined : picture.functions.get(node.function);
   const presenting = usePresenting();
   useEffect(() => {
     clearSelection();

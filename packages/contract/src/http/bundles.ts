@@ -31,7 +31,7 @@ const bundledKey = keyBody
 export const conflictChoices = ['keep', 'replace', 'copy'] as const;
 export type ConflictChoice = (typeof conflictChoices)[number];
 
-/** The bundle of one DAG has `dag` and `arguments`, and that of a space has `dags` and `triggers`. */
+/** The bundle of one DAG has `dag`, `arguments`, and its sub-DAGs in `dags`. That of a space has no `dag`. */
 export const bundle = z.strictObject({
   stormglass: z.literal(1),
   functions: z.array(named(functionBody)).max(DEFINITIONS_MAX).optional(),

@@ -18,6 +18,7 @@ import {
   must,
   type NodeId,
   topologicalOrder,
+  calleeOf,
   validateDag,
   type WorkerId,
 } from '@stormglass/core';
@@ -245,7 +246,7 @@ function bindArguments(dag: Dag, run: LabRun, { functions }: Definitions): Argum
   const byNode = new Map(Object.entries(run.arguments));
   return new Map(
     dag.nodes.map((node) => {
-      const { parameters } = must(functions.get(node.function), node.function);
+      const { parameters } = must(functions.get(calleeOf(node)), calleeOf(node));
       const fromEdges = new Set(
         dag.edges.filter(({ to }) => to === node.id).map(({ parameter }) => parameter),
       );

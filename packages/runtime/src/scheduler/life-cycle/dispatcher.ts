@@ -154,7 +154,7 @@ export class Dispatcher {
     const state = must(fleet.executor(executor), `${executor} was just chosen`);
     const unsent: FunctionDefinition[] = [];
     for (const { id, function: name } of plan.dag.nodes) {
-      if (schedule.get(id)?.executor !== executor) continue;
+      if (name === undefined || schedule.get(id)?.executor !== executor) continue;
       const definition = must(plan.definitions.get(name), `${name} is part of the plan`);
       fleet.warm(state, qualify(plan.space, name));
       const version = functionVersionId(definition);
