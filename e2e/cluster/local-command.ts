@@ -40,7 +40,8 @@ export class LocalCommand {
 
   async start(options: readonly string[] = []): Promise<void> {
     const args = ['--input-type=module', '-e', launcher, ...this.#args, ...options];
-    const env = { ...process.env, ENGINE: undefined };
+    // One worker a machine starts sooner.
+    const env = { ...process.env, ENGINE: undefined, WORKERS: '1', WORKERS_MAX: '4' };
     const child = spawn(process.execPath, args, { cwd: PROJECT, env, stdio: 'pipe' });
     this.#child = child;
     this.output = '';

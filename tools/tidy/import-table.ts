@@ -585,6 +585,7 @@ const serverFolderZones: readonly Zone[] = [
   'event-log',
   'cluster',
   'forwarding',
+  'outages',
   'outbound',
   'packages',
   'catalog',

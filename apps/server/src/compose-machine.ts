@@ -1,7 +1,7 @@
 /**
  * The app that every machine of a cluster has: synchronous invocations, HTTP endpoints and keys of `main`,
- * the cluster's status, health, metrics and the studio's files. The controller's app, of `compose.ts`, answers
- * the rest.
+ * the cluster's status and history, health, metrics and the studio's files. The controller's app, of
+ * `compose.ts`, answers the rest.
  */
 import { MAIN_SPACE } from '@stormglass/core';
 import { memoryStore } from '@stormglass/runtime';
@@ -18,7 +18,7 @@ import type { Metrics } from './metrics/metrics.ts';
 import { connectOutbound } from './outbound/connect-outbound.ts';
 import { ServerOutbound } from './outbound/server-outbound.ts';
 import { addSecurity } from './plugins/security.ts';
-import { clusterStatusRoute } from './routes/cluster.ts';
+import { clusterHistoryRoute, clusterStatusRoute } from './routes/cluster.ts';
 import { healthRoutes } from './routes/health.ts';
 import { invokeRoutes } from './routes/invoke.ts';
 import { keyRoutes } from './routes/keys.ts';
@@ -30,7 +30,7 @@ import type { MachineTracing } from './telemetry/machine-tracing.ts';
 export async function buildMachineApp(
   dependencies: AppDependencies & { readonly metrics: Metrics; readonly nowMs: () => number },
 ): Promise<{ readonly app: FastifyInstance; readonly isForMachine: IsForMachine }> {
-  const { security, logger, metrics, nowMs } = dependencies;
+  const { security, logger, metrics, nowMs, machineHistory } = dependencies;
   metrics.scaling ??= new MachineScaling(dependencies);
   const { app, codec, addLastRoutes } = makeApp(dependencies);
   const onBug = (err: unknown): void => logger.error({ err }, 'bug');
@@ -88,6 +88,7 @@ export async function buildMachineApp(
     ...invokeRoutes(context),
     ...keyRoutes(context),
     clusterStatusRoute(() => statusOfCluster(services.cluster, services.cluster)),
+    ...(machineHistory === undefined ? [] : [clusterHistoryRoute(machineHistory)]),
     ...healthRoutes(context, signIns),
   ];
   for (const endpoint of endpoints) addEndpoint(app, endpoint, codec);

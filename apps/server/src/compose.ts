@@ -24,6 +24,7 @@ import { addLiveStream } from './live/socket.ts';
 import type { AnswerCounts } from './metrics/answer-counts.ts';
 import { Metrics } from './metrics/metrics.ts';
 import { Compactions } from './cluster/compactions.ts';
+import { MachineHistory } from './outages/machine-history.ts';
 import { connectOutbound } from './outbound/connect-outbound.ts';
 import { ServerOutbound } from './outbound/server-outbound.ts';
 import type { LoadBuilder } from './packages/load-builder.ts';
@@ -34,6 +35,7 @@ import { bundleRoutes } from './routes/bundles.ts';
 import { classRoutes } from './routes/class.ts';
 import {
   cachedKeysRoute,
+  clusterHistoryRoute,
   clusterRoutes,
   compactionRoute,
   clusterStatusRoute,
@@ -110,6 +112,8 @@ export interface AppDependencies {
   readonly scalingClock?: ScalingClock | undefined;
   /** Given if the caller lets it count the events; see {@link countEvents}. */
   readonly metrics?: Metrics;
+  /** Given on a machine of a cluster, whose two apps share it. */
+  readonly machineHistory?: MachineHistory;
   /** The answers of the caller's ports, for an app that makes its own metrics. */
   readonly answers?: AnswerCounts;
 }
@@ -288,6 +292,12 @@ function addAutoscaler(
   return autoscaler;
 }
 
+function addMachineHistory(app: FastifyInstance, context: ServerContext): MachineHistory {
+  const history = new MachineHistory(context);
+  app.addHook('onClose', async () => history.close());
+  return history;
+}
+
 function watchTombstones(
   app: FastifyInstance,
   { cluster, spaces, nowMs }: ServerContext,
@@ -362,6 +372,7 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
   const endpoints: readonly Endpoint[] = [
     ...own,
     ...clusterRoutes(context),
+    clusterHistoryRoute(dependencies.machineHistory ?? addMachineHistory(app, context)),
     ...scalingRoutes(autoscaler),
     compactionRoute(watchTombstones(app, context, dependencies.logger)),
     backupRoute(context),

@@ -42,6 +42,7 @@ export {
   compactCluster,
   dropDamagedRecords,
   getCluster,
+  getClusterHistory,
   killMachine,
   killWorker,
   stopMachine,

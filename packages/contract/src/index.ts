@@ -142,13 +142,22 @@ export {
   type CachedKeyPage,
 } from './http/cluster.ts';
 export {
+  type ClusterChange,
+  clusterChange,
+  type ClusterHistory,
+  clusterHistory,
+  type Outage,
+} from './http/cluster-history.ts';
+export {
   type Objective,
   objective,
   type ObjectiveStatus,
   type ScalingDecision,
+  scalingDecision,
   type ScalingHistory,
   scalingHistory,
   type ScalingSample,
+  scalingSample,
   type ScalingSettings,
   type ScalingSettingsBody,
   scalingSettingsBody,

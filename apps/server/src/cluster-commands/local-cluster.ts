@@ -13,6 +13,7 @@ import { isWildcard, networkAddresses } from '../access/network-addresses.ts';
 import { CommandFailed } from '../commands/command-failed.ts';
 import type { Config } from '../config/config.ts';
 import { EndpointsPort } from '../endpoints/endpoints-port.ts';
+import { isCall } from '../forwarding/destination.ts';
 import { listen, urlOf } from '../startup/serve.ts';
 import { clusterFolderOf, type CommandEngine, withEngine } from './command-engine.ts';
 import { LocalMachine } from './local-machine.ts';
@@ -37,9 +38,10 @@ export interface LocalClusterOptions {
   readonly stopping: AbortSignal;
 }
 
-function environmentOf({ config, machines: { env } }: LocalClusterOptions, place: number) {
-  // The machines share this computer's cores.
-  const few = { WORKERS: '1', WORKERS_MAX: env['WORKERS_MAX']?.trim() || '4' };
+function environmentOf({ config, machines: { env, countMax } }: LocalClusterOptions, place: number) {
+  // The machines share this computer's cores. A call stays on its machine, so it takes two workers to show
+  // two caches. Scaling would take the second for more room, which it is not.
+  const few = { WORKERS: countMax === undefined ? '2' : '1', WORKERS_MAX: env['WORKERS_MAX']?.trim() || '4' };
   return {
     ...env,
     ...(!env['WORKERS']?.trim() && few),
@@ -124,7 +126,11 @@ function serveInTurn(
   front: EndpointsPort,
   machines: readonly LocalMachine[],
 ): void {
-  const { route, upgrade } = makeRoundRobin(machines);
+  const countCutOff = (gone: number, tookMs: number): void =>
+    machines.find(({ state }, index) => state === 'ready' && index !== gone)?.countCutOff(tookMs);
+  const { route, upgrade } = makeRoundRobin(machines, (request, gone, tookMs) => {
+    if (isCall(request)) countCutOff(gone, tookMs);
+  });
   server.on('request', route).on('upgrade', upgrade);
   const endpoints = machines.map((machine) => ({
     get state() {
@@ -132,7 +138,7 @@ function serveInTurn(
     },
     connect: () => machine.connectToEndpoints(),
   }));
-  front.serve(makeRoundRobin(endpoints).route);
+  front.serve(makeRoundRobin(endpoints, (_request, gone, tookMs) => countCutOff(gone, tookMs)).route);
 }
 
 /** Resolves when `stopping` has aborted and everything has ended. */

@@ -12,6 +12,7 @@ import type { Result } from '@stormglass/core';
 import { freePort } from '@stormglass/node';
 import { MACHINE_HEADER } from '../forwarding/forwarder.ts';
 import { request } from '../http/node-http.ts';
+import type { CutOffCall } from '../startup/cut-off-calls.ts';
 import { type FrontAnswer, frontRequest } from '../startup/open-front.ts';
 
 /** Long enough to watch the storage nodes move away before they come back. */
@@ -141,6 +142,11 @@ export class LocalMachine {
     return this.#endpointsPort === undefined
       ? Promise.reject(new Error('The machine has not opened its port for endpoints'))
       : this.connect(this.#endpointsPort);
+  }
+
+  /** Tells the machine of a call that has died with another, which only the load balancer has seen. */
+  countCutOff(cutOffAfterMs: number): void {
+    this.#child?.send({ cutOffAfterMs } satisfies CutOffCall, () => undefined);
   }
 
   #whenWantedOrStopping(): Promise<void> {

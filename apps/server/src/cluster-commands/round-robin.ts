@@ -27,7 +27,10 @@ interface RoundRobin {
   readonly upgrade: (request: IncomingMessage, socket: Duplex, head: Buffer) => void;
 }
 
-export function makeRoundRobin(machines: readonly Target[]): RoundRobin {
+/** A request has died with the machine at `index`, after `tookMs`. */
+type OnCutOff = (request: IncomingMessage, index: number, tookMs: number) => void;
+
+export function makeRoundRobin(machines: readonly Target[], onCutOff: OnCutOff): RoundRobin {
   const byName = new Map(machines.map((machine, index) => [`m${index + 1}`, machine]));
   const forwarder = new Forwarder({
     openTunnel: (name) => must(byName.get(name), 'only these names are picked').connect(),
@@ -52,11 +55,13 @@ export function makeRoundRobin(machines: readonly Target[]): RoundRobin {
     return false;
   };
   const pass = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
+    const sinceMs = performance.now();
     const isOver = await tryMachines(async (name) => {
       const outcome = response.closed ? 'over' : await forwarder.forward(name, request, response);
       if (outcome !== 'unanswered') return outcome === 'over';
       if (isRead(request)) return false;
       writeProblem(response, problemFor('unavailable', MACHINE_GONE));
+      onCutOff(request, [...byName.keys()].indexOf(name), performance.now() - sinceMs);
       return true;
     });
     if (!isOver) writeProblem(response, problemFor('unavailable', NO_MACHINE));

@@ -239,6 +239,8 @@ async function startOn(
     waits: machine.waits,
     isRunning: machine.isRunning,
     isIsolated: machine.isIsolated,
+    isLinked: connections.links.isLinked,
+    isQuiet: connections.links.isQuiet,
     backlogBytes: () =>
       machine.view().machines.reduce((sum, one) => sum + connections.links.backlogBytes(one.id), 0),
     peers: connections.links,

@@ -18,6 +18,7 @@ import {
   selfOf,
   statusOfMachine,
 } from './machine-calls.ts';
+import type { Machines } from './machines.ts';
 import { upgradeOf } from './upgrade.ts';
 import { releaseOf } from './release.ts';
 
@@ -25,6 +26,29 @@ type NodeStatus = ClusterStatus['storage'][number];
 
 /** By space, what each storage node has said last. It stands in while the node moves. */
 const lastUsage = new WeakMap<Cluster, Map<StorageId, NodeStatus>>();
+
+/** The incarnation in which each machine has last answered this one. */
+const lastAnswered = new WeakMap<Machines, Map<MachineId, number>>();
+
+/** The members that say they are starting, and those too busy with it to have given any answer yet. */
+function startingOf(
+  machines: Machines,
+  answers: ReadonlyMap<MachineId, OwnStatus | null>,
+): ReadonlySet<MachineId> {
+  const answered = lastAnswered.get(machines) ?? new Map<MachineId, number>();
+  lastAnswered.set(machines, answered);
+  const members = machines.view().machines;
+  for (const { id, incarnation } of members) if (answers.get(id)) answered.set(id, incarnation);
+  const starting = members.filter(
+    ({ id, incarnation, state }) =>
+      answers.get(id) === null ||
+      (state === 'ready' &&
+        answered.get(id) !== incarnation &&
+        machines.isLinked(id) &&
+        !machines.isQuiet(id)),
+  );
+  return new Set(starting.map(({ id }) => id));
+}
 
 /** One condition of each type. It names its machines, unless all have it. */
 function conditionsOf(parts: ReadonlyMap<MachineId, OwnStatus>): Condition[] {
@@ -75,6 +99,7 @@ export async function statusOfCluster(main: Cluster, inSpace: Cluster): Promise<
     const part = answers.get(id);
     if (part) parts.set(id, part);
   }
+  const starting = startingOf(machines, answers);
   const all = [...parts.values()];
   const usage = lastUsage.get(inSpace) ?? new Map<StorageId, NodeStatus>();
   lastUsage.set(inSpace, usage);
@@ -86,12 +111,12 @@ export async function statusOfCluster(main: Cluster, inSpace: Cluster): Promise<
     machines: view.machines.map(({ id, address, state, release, labels = [], busy }) => ({
       id,
       address,
-      state: answers.get(id) === null ? 'joining' : state,
+      state: starting.has(id) ? 'joining' : state,
       isController: view.holders.get(CONTROLLER)?.machine === id,
       release,
       labels: [...labels],
       busy,
-      ...(asked.includes(id) && !answers.has(id) && state !== 'joining' && { isSilent: true }),
+      ...(asked.includes(id) && !answers.has(id) && state !== 'joining' && !starting.has(id) && { isSilent: true }),
     })),
     epoch: view.epoch,
     generation: view.generation,

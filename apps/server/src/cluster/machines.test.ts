@@ -31,7 +31,8 @@ function makeMembership(first: ClusterView) {
   const handlers = new Map<string, PeerHandler>();
   const links = new Map<string, 'broken' | 'hanging'>();
   const ended: string[] = [];
-  const peersOf = (self: string): Pick<Peers, 'call' | 'serve'> => ({
+  const peersOf = (self: string): Pick<Peers, 'call' | 'serve' | 'notify'> => ({
+    notify: () => false,
     call: async (to, topic, body) => {
       if (links.get(to) === 'broken') throw new PeerUnreachable();
       if (links.get(to) === 'hanging') await Promise.withResolvers().promise;
@@ -50,6 +51,8 @@ function makeMembership(first: ClusterView) {
         listeners.push(listener);
         return () => undefined;
       },
+      isLinked: (id) => links.get(id) !== 'broken',
+      isQuiet: () => false,
       peers: peersOf(self),
       engine: () => ({ kind: 'postgres', version: '15', standbys: 1, saveMs: 2 }),
       stop: () => void ended.push(`stop ${self}`),
@@ -140,6 +143,16 @@ test('a member that has no workers to report yet is joining, not silent', async 
   await using two = await startTwo();
   serveWhileStarting(two.m2.machines.peers);
   const [, starting] = (await two.status()).machines!;
+  expect([starting?.state, starting?.isSilent]).toEqual(['joining', undefined]);
+});
+
+test('a new member that is too busy to answer is joining, unless its link is down', async () => {
+  await using two = await startTwo();
+  const second = async () => (await two.status()).machines![1];
+  two.links.set('m2', 'broken');
+  expect(await second()).toMatchObject({ state: 'ready', isSilent: true });
+  two.links.set('m2', 'hanging');
+  const starting = await second();
   expect([starting?.state, starting?.isSilent]).toEqual(['joining', undefined]);
 });
 

@@ -28,6 +28,9 @@ export interface Machines {
   readonly isRunning: (id: InvocationId) => boolean;
   /** Whether this machine reaches none of the others. */
   readonly isIsolated: () => boolean;
+  readonly isLinked: (machine: MachineId) => boolean;
+  /** Whether nothing has come from another machine for half of a lease. */
+  readonly isQuiet: (machine: MachineId) => boolean;
   /** The bytes that wait on this machine's links to all others. */
   readonly backlogBytes: () => number;
   readonly peers: Peers;

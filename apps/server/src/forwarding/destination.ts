@@ -38,6 +38,11 @@ export const isForEndpoint = ({ headers }: Asked): boolean =>
 export const isRead = (request: Asked): boolean =>
   (request.method === 'GET' || request.method === 'HEAD') && !isForEndpoint(request);
 
+/** Whether the request starts a run: an invocation, or a request to an endpoint. */
+export const isCall = (request: Asked): boolean =>
+  isForEndpoint(request) ||
+  (request.method === 'POST' && /^[^?]*\/invocations\/?(?:\?|$)/u.test(request.url ?? ''));
+
 /** Whether the machine's own app can serve a request of the owner to the API, or one to an endpoint. */
 export type IsForMachine = (request: Asked) => boolean;
 
@@ -54,7 +59,7 @@ export function destinationOf(
   if (isForMachine(request)) return isSignedIn ? CONTROLLER : MACHINE;
   const [path = ''] = url.split('?', 1);
   if (/^\/(?:healthz|readyz|metrics)\/?$/u.test(path)) return OWN_REPORT;
-  if (method === 'GET' && path === '/api/v1/cluster')
+  if (method === 'GET' && /^\/api\/v1\/cluster(?:\/history)?$/u.test(path))
     return isSignedIn ? CLUSTER_REPORT : OWN_REPORT;
   return NO_FILE.test(path) ? CONTROLLER : FILE;
 }

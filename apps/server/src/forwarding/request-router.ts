@@ -77,6 +77,8 @@ export interface RequestRouterOptions {
   readonly machines: Machines;
   readonly hasToken: boolean;
   readonly onForwarded: () => void;
+  /** A client has sent a request to this machine. */
+  readonly onRequest?: RequestListener;
   /** Another machine has opened a tunnel for its clients' requests. */
   readonly onTunnel?: (tunnel: Duplex) => void;
 }
@@ -144,6 +146,7 @@ export class RequestRouter {
       // The client then connects anew, and its load balancer picks another machine.
       if (machines.isStopping()) response.setHeader('connection', 'close');
       this.ofClients.add(request, response);
+      this.#options.onRequest?.(request, response);
     }
     const destination = destinationOf(request, hasToken, this.#ownApp.isForMachine);
     if (!destination.needsLease || machines.hasLease()) this.#pass(destination, request, response);

@@ -3,6 +3,7 @@
  */
 import {
   cachedKeyList,
+  clusterHistory,
   type ClusterStatus,
   clusterStatus,
   compaction,
@@ -30,6 +31,7 @@ import { type HttpAnswer, json, refuseFailure } from '../http/answer.ts';
 import { endpoint, type Endpoint, queryEndpoint } from '../http/endpoint.ts';
 import { cursorOf, keyOf, keyPageQuery } from '../http/key-page-query.ts';
 import { contractHeader, withReadableConditions } from '../http/released-clients.ts';
+import type { MachineHistory } from '../outages/machine-history.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Cluster';
@@ -158,6 +160,19 @@ export const clusterStatusRoute = (status: () => Promise<ClusterStatus>): Endpoi
     answers: { 200: { description: 'The cluster now.', schema: clusterStatus } },
     problems: ['unavailable'],
     handle: async ({ headers }) => json(200, withReadableConditions(headers, await status())),
+  });
+
+export const clusterHistoryRoute = (history: MachineHistory): Endpoint =>
+  endpoint({
+    method: 'GET',
+    path: '/api/v1/cluster/history',
+    needs: 'follow',
+    tag,
+    summary: 'The machines that came and went, and what each outage has cost the callers',
+    isCompressed: true,
+    answers: { 200: { description: 'Since the cluster started.', schema: clusterHistory } },
+    problems: ['unavailable'],
+    handle: () => json(200, history.read()),
   });
 
 export const cachedKeysRoute = ({ cluster }: ServerContext): Endpoint =>

@@ -2,12 +2,12 @@
  * The controller's part in scaling: it gathers what the machines measure, judges the objectives, and asks
  * the policy once a period how many machines are wanted (docs/scaling.md).
  */
+import { randomUUID } from 'node:crypto';
 import {
   logEntry,
   type LogEntry,
   type ScalingDecision,
   type ScalingHistory,
-  type ScalingSample,
   type ScalingSettingsBody,
   type ScalingStatus,
 } from '@stormglass/contract';
@@ -29,8 +29,6 @@ import { ScalingPeers } from './scaling-peers.ts';
 import { ScalingRecords } from './scaling-records.ts';
 import { SlaGuard } from './sla-guard.ts';
 
-const SAMPLES_MAX = (6 * 3_600_000) / PLAN_PERIOD_MS;
-const DECISIONS_MAX = 500;
 /** A report over more than this is from before an upgrade or an outage, and says nothing of now. */
 const SPAN_MS_MAX = 4 * PLAN_PERIOD_MS;
 /** Less of a period gives no rate worth telling. */
@@ -59,6 +57,8 @@ const loadOf = ({ calls, workMs, storageMs }: Period, spanMs: number): Load => (
 
 const rounded = (value: number): number => Math.round(value * 1_000) / 1_000;
 
+const byTime = (a: { at: string }, b: { at: string }): number => Date.parse(a.at) - Date.parse(b.at);
+
 type Judged = Judgement & { readonly subject: Subject };
 
 interface Dependencies {
@@ -76,8 +76,6 @@ export class Autoscaler {
   readonly #guard = new SlaGuard();
   readonly #inTurn = oneAtATime();
   readonly #machines = new Map<MachineId, Pick<Report, 'threads' | 'pool'>>();
-  readonly #samples: ScalingSample[] = [];
-  readonly #decisions: ScalingDecision[] = [];
   /** Those of the periods within the window of the peak, oldest first. */
   #loads: (Load & { readonly atMs: number })[] = [];
   #startedAtMs = 0;
@@ -140,7 +138,8 @@ export class Autoscaler {
   }
 
   history(): ScalingHistory {
-    return { samples: this.#samples, decisions: this.#decisions };
+    const { samples, decisions } = this.#deps.own;
+    return { samples: samples.values().toSorted(byTime), decisions: decisions.values().toSorted(byTime) };
   }
 
   #wakeLater(): void {
@@ -183,10 +182,10 @@ export class Autoscaler {
     const judged = this.#judge(load).filter(({ state }) => state !== undefined);
     const { serving: machines } = this.#peers;
     const slow = callAt([period], CLUSTER, 99);
-    this.#samples.push({
+    this.#deps.own.samples.put(randomUUID(), {
       at: this.#now(),
       callsPerSecond: rounded((period.calls * 1_000) / spanMs),
-      p99Ms: slow && msOf(slow.elapsedUs),
+      ...(slow && { p99Ms: msOf(slow.elapsedUs) }),
       workersLoad: rounded(load.workers / this.#threads() / machines),
       storageLoad: rounded(load.storage / machines),
       machines,
@@ -198,7 +197,6 @@ export class Autoscaler {
         isMet,
       })),
     });
-    if (this.#samples.length > SAMPLES_MAX) this.#samples.shift();
     await this.#publish();
     const missed = judged.filter(({ status }) => !status.isMet).map(({ subject }) => subject.id);
     return () => this.#records.charge(missed, Math.min(spanMs, SPAN_MS_MAX), this.#deps.wallMs());
@@ -339,8 +337,7 @@ export class Autoscaler {
   };
 
   #note(decision: ScalingDecision): void {
-    this.#decisions.push(decision);
-    if (this.#decisions.length > DECISIONS_MAX) this.#decisions.shift();
+    this.#deps.own.decisions.put(randomUUID(), decision);
   }
 
   #now(): string {

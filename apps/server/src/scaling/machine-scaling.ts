@@ -3,10 +3,11 @@
  * of the rate of an SLA that is missed, or above what the server's thread can take.
  */
 import { availableParallelism } from 'node:os';
-import type { Objective } from '@stormglass/contract';
+import { type Objective, type ScalingDecision, scalingDecision, type ScalingSample, scalingSample } from '@stormglass/contract';
 import type { Failure } from '@stormglass/core';
 import { type InvocationRequest, PLAN_PERIOD_MS, QUEUE_MS_DEFAULT } from '@stormglass/runtime';
 import type { Cluster } from '../cluster/cluster.ts';
+import { SharedLog } from '../cluster/shared-log.ts';
 import { LoadMeter } from './load-meter.ts';
 import { LoopGuard } from './loop-guard.ts';
 import { areEqualObjectives } from './objectives.ts';
@@ -15,6 +16,9 @@ import { type ScalingClock, systemScalingClock } from './scaling-clock.ts';
 
 /** Without news from a controller for this long, a machine refuses nothing and reports no verdict. */
 const VERDICT_MS = 4 * PLAN_PERIOD_MS;
+
+const SAMPLES_MAX = (6 * 3_600_000) / PLAN_PERIOD_MS;
+const DECISIONS_MAX = 500;
 
 type Target = InvocationRequest['target'];
 
@@ -46,6 +50,9 @@ export class MachineScaling {
   readonly clock: ScalingClock;
   /** The calls of all spaces that were answered with `overloaded`, by what had no room. */
   readonly refused = { queue: 0, limit: 0, sla: 0, instances: 0 };
+  /** The controller's samples and decisions. Every machine keeps them, for the next controller. */
+  readonly samples: SharedLog<ScalingSample>;
+  readonly decisions: SharedLog<ScalingDecision>;
   readonly #deps: Dependencies;
   readonly #loop: LoopGuard;
   readonly #meter = new LoadMeter();
@@ -57,6 +64,8 @@ export class MachineScaling {
   constructor(deps: Dependencies) {
     const { client, machines } = deps.cluster;
     this.#deps = deps;
+    this.samples = new SharedLog(machines, { name: 'scaling.samples', schema: scalingSample, entriesMax: SAMPLES_MAX });
+    this.decisions = new SharedLog(machines, { name: 'scaling.decisions', schema: scalingDecision, entriesMax: DECISIONS_MAX });
     this.clock = deps.scalingClock ?? systemScalingClock;
     this.#reported = { atMs: this.clock.nowMs(), cpuMs: this.clock.cpuMs() };
     this.#loop = new LoopGuard(this.clock, deps.queueMs ?? QUEUE_MS_DEFAULT);

@@ -3,6 +3,7 @@
  */
 import { fail, type Result, succeed } from '@stormglass/core';
 import * as z from 'zod';
+import { cutOffCall } from './cut-off-calls.ts';
 
 export const frontRequest = z.object({ endpointsPort: z.number() });
 
@@ -12,6 +13,7 @@ export type FrontAnswer = z.infer<typeof frontAnswer>;
 export function openFront(endpointsPort: number): Promise<Result<number>> {
   return new Promise((resolve) => {
     const settle = (message?: unknown): void => {
+      if (cutOffCall.safeParse(message).success) return;
       process.off('message', settle).off('disconnect', settle);
       const { data = { refusal: 'The cluster is stopping.' } } = frontAnswer.safeParse(message);
       resolve(

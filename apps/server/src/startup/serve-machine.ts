@@ -15,6 +15,8 @@ import { RequestRouter, until } from '../forwarding/request-router.ts';
 import { HistoryThread } from '../history/history-thread.ts';
 import type { AnswerCounts } from '../metrics/answer-counts.ts';
 import { Metrics } from '../metrics/metrics.ts';
+import { MachineHistory } from '../outages/machine-history.ts';
+import { onCutOffCall } from './cut-off-calls.ts';
 import { endpointsPortOf } from './endpoints-port-of.ts';
 import { appSettingsOf, portOf, type ServeOptions, type Service } from './serve.ts';
 
@@ -44,15 +46,19 @@ export async function serveMachine(
   const { machines, client } = cluster;
   const { config, logger } = options;
   metrics.machine.watch(machines);
+  const countsCutOff = config.isOfLocalCluster;
+  const machineHistory = new MachineHistory({ cluster, nowMs, countsCutOff });
+  const stopCounting = countsCutOff ? onCutOffCall(machineHistory.countCutOff) : undefined;
   const router = new RequestRouter({
     server,
     machines,
     hasToken: config.token !== undefined,
     onForwarded: () => metrics.countForwarded(),
+    onRequest: machineHistory.watch,
     onTunnel: (tunnel) => options.answers.leaveOut(tunnel),
   });
   countEvents(cluster, metrics, logger);
-  const settings = { ...appSettingsOf(options, scratchFolder), server, nowMs, metrics };
+  const settings = { ...appSettingsOf(options, scratchFolder), server, nowMs, metrics, machineHistory };
   const endpoints = endpointsPortOf(options);
   options.answers.watchEndpoints(endpoints.server);
   const following = followController(machines, endpoints, portOf(server));
@@ -113,6 +119,8 @@ export async function serveMachine(
     finish,
     close: async () => {
       stopFollowing();
+      stopCounting?.();
+      machineHistory.close();
       ports?.close();
       endpoints.close();
       // The machine's app hands its last records to the controller's.

@@ -25,6 +25,7 @@ const NEEDS: readonly (readonly [string, AccessRole | 'nothing'])[] = [
   [`\\w+ /${IN_SPACE}`, 'edit'],
   ['\\w+ /(spaces/class|invitations|people|lead|questions|lessons)', 'present'],
   ['GET /class$', 'present'],
+  ['GET /cluster/history$', 'follow'],
   ['POST /cluster/workers/x/kill$', 'present'],
 ];
 

@@ -104,6 +104,8 @@ async function joinCluster(engine: Engine, onController: (store: Store) => void)
     waits: machine.waits,
     isRunning: machine.isRunning,
     isIsolated: machine.isIsolated,
+    isLinked: links.isLinked,
+    isQuiet: links.isQuiet,
     backlogBytes: () => 0,
     peers: links,
     engine: () => ({ kind: 'postgres', version: '', standbys: 0, saveMs: 0 }),

@@ -4,8 +4,6 @@
  */
 import type { Client, ConnectionStore } from '@stormglass/client';
 import type {
-  EventKind,
-  EventRecord,
   PersonDetail,
   Problem,
   SpaceDetail,
@@ -32,13 +30,6 @@ export interface AuthState {
   readonly spaceProblem?: Problem | undefined;
 }
 
-/** An event with the cluster's time of it, and an id that no other start of a server repeats. */
-export interface DatedEvent {
-  readonly id: string;
-  readonly atMs: number;
-  readonly record: EventRecord;
-}
-
 /** A cluster as the studio sees it. As a `Client`, it is the first argument of every route function. */
 export interface Backend extends Client {
   /** The space that requests name. Without one the server takes the person's own. */
@@ -46,14 +37,6 @@ export interface Backend extends Client {
   readonly stream: LiveSource;
   /** The fold of `stream`, from `createLiveStore`. It must exist before the first message. */
   readonly live: StoreApi<LiveState>;
-  /**
-   * Delivers the events of some kinds that the server still has, then new ones, until the returned
-   * function is called. `stream` has no such past: it begins with an image.
-   */
-  readonly replay?: (
-    kinds: readonly EventKind[],
-    listener: (events: readonly DatedEvent[]) => void,
-  ) => () => void;
   readonly connection: ConnectionStore;
   /** Reconnects without waiting for the back-off. */
   readonly retryNow: () => void;

@@ -6,6 +6,7 @@ import { lazy, Suspense } from 'react';
 import { Link } from 'wouter';
 import { NODES_ADDRESS } from '../address/addresses.ts';
 import { bytesText, countText, percentText } from '../text/format-amount.ts';
+import { Conditions } from './Conditions.tsx';
 import { useWorkers } from './use-workers.ts';
 import { WorkerCard } from './WorkerCard.tsx';
 import styles from './ClusterStrip.module.css';
@@ -28,13 +29,7 @@ export function ClusterStrip() {
     status?.conditions?.filter(({ type }) => isOnEngine || type !== 'worker-start-failed') ?? [];
   return (
     <>
-      {conditions.length > 0 && (
-        <div role="alert" className={styles['conditions']} data-testid="cluster-conditions">
-          {conditions.map(({ type, detail }) => (
-            <p key={type}>{detail}</p>
-          ))}
-        </div>
-      )}
+      <Conditions conditions={conditions} />
       {isOnEngine ? (
         <Suspense>
           <MachineStrip status={status} workers={workers} isLive={isLive} />

@@ -2,11 +2,14 @@
  * The strip of a cluster on an engine: the engine, and each machine with its workers and storage nodes.
  */
 import type { ClusterStatus } from '@stormglass/contract';
-import { Database } from 'lucide-react';
+import { ChevronDown, ChevronUp, Database } from 'lucide-react';
+import { useState } from 'react';
 import { Link } from 'wouter';
 import { NODES_ADDRESS } from '../address/addresses.ts';
 import { useHasRole } from '../backend/use-rights.ts';
+import { browserStorage } from '../storage/safe-storage.ts';
 import { bytesText, countText } from '../text/format-amount.ts';
+import { Button } from '../ui/Button.tsx';
 import { EndButtons, type Ending } from './EndMachine.tsx';
 import {
   engineText,
@@ -24,6 +27,22 @@ import styles from './MachineStrip.module.css';
 /** More machines than this get one line each. */
 const ROOMY_MACHINES_MAX = 6;
 
+const OPEN_KEY = 'stormglass.machine-strip';
+/** In a lower window, such as a projector's, the canvas needs the room. */
+const ROOMY_HEIGHT_MIN = 800;
+
+function useIsOpen() {
+  const [isOpen, setOpen] = useState(() => {
+    const chosen = browserStorage.getItem(OPEN_KEY);
+    return chosen === null ? window.innerHeight >= ROOMY_HEIGHT_MIN : chosen === 'open';
+  });
+  const toggle = (): void => {
+    browserStorage.setItem(OPEN_KEY, isOpen ? 'folded' : 'open');
+    setOpen(!isOpen);
+  };
+  return [isOpen, toggle] as const;
+}
+
 interface MachineStripProps {
   readonly status: ClusterStatus;
   readonly workers: readonly WorkerRow[];
@@ -32,6 +51,8 @@ interface MachineStripProps {
 
 export function MachineStrip({ status, workers, isLive }: MachineStripProps) {
   const { moves, machines, setEnding, dialog } = useMachines(status, workers);
+  const [isOpen, toggle] = useIsOpen();
+  const Chevron = isOpen ? ChevronDown : ChevronUp;
   const unheld = unheldNodesOf(moves);
   const isCrowded = machines.length > ROOMY_MACHINES_MAX;
   const fault = status.conditions?.find(({ type }) => type.startsWith('engine-'));
@@ -45,6 +66,10 @@ export function MachineStrip({ status, workers, isLive }: MachineStripProps) {
       data-stale={!isLive || undefined}
     >
       <div className={styles['summary']}>
+        <Button variant="plain" size="small" aria-expanded={isOpen} onPress={toggle}>
+          <Chevron size={14} aria-hidden />
+          {countText(machines.length, 'machine')}
+        </Button>
         {status.engine !== undefined && (
           <span
             className={styles['engine']}
@@ -56,7 +81,6 @@ export function MachineStrip({ status, workers, isLive }: MachineStripProps) {
           </span>
         )}
         <span>
-          {countText(machines.length, 'machine')} ·{' '}
           {countText(status.storage.length, 'storage node')} ·{' '}
           {countText(
             status.storage.reduce((sum, { keys }) => sum + keys, 0),
@@ -68,7 +92,7 @@ export function MachineStrip({ status, workers, isLive }: MachineStripProps) {
           {movesText(moves, machines)}
         </span>
       </div>
-      <ul className={styles['machines']} aria-label="Machines">
+      {isOpen && (<ul className={styles['machines']} aria-label="Machines">
         {machines.map((machine) => (
           <MachineCard key={machine.id} machine={machine} isLive={isLive} onEnd={setEnding} />
         ))}
@@ -78,7 +102,7 @@ export function MachineStrip({ status, workers, isLive }: MachineStripProps) {
             <Nodes nodes={unheld} label="Storage nodes that no machine holds" />
           </li>
         )}
-      </ul>
+      </ul>)}
       {dialog}
     </section>
   );

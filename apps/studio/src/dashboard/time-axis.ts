@@ -20,6 +20,16 @@ export function periodOf(firstMs: number, nowMs: number, spanMs: number): Period
   };
 }
 
+const PERIOD_STEPS_MS = [30_000, 60_000, 300_000, 1_800_000, 21_600_000];
+
+/** Like {@link periodOf}, but it ends ahead of now and moves only in steps, so that labels stand still. */
+export function steadyPeriodOf(firstMs: number, nowMs: number, spanMs: number): Period {
+  const lengthMs = Math.min(spanMs, nowMs - firstMs);
+  const stepMs = PERIOD_STEPS_MS.find((step) => step * 8 >= lengthMs) ?? 86_400_000;
+  const lastStepMs = Math.floor(nowMs / stepMs) * stepMs;
+  return { fromMs: Math.max(firstMs, lastStepMs - spanMs), toMs: lastStepMs + 1.5 * stepMs };
+}
+
 /** A time outside the axis lands on its nearer end. */
 export function xOf({ fromMs, toMs, left, right }: TimeAxis, atMs: number): number {
   return left + (right - left) * Math.min(1, Math.max(0, (atMs - fromMs) / (toMs - fromMs)));

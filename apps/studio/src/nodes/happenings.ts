@@ -1,6 +1,7 @@
 /** The changes of the machines as the Nodes page tells them, and the lanes that show them. Pure. */
-import type { DatedEvent } from '../backend/backend.ts';
-import { type Period, type TimeAxis, xOf } from '../dashboard/time-axis.ts';
+import type { ClusterChange, Outage } from '@stormglass/contract';
+import { silenceOf } from '../dashboard/outages.ts';
+import type { Period } from '../dashboard/time-axis.ts';
 import { countText } from '../text/format-amount.ts';
 
 const WORDS = {
@@ -27,18 +28,16 @@ export interface Happening {
   readonly nodes: readonly string[];
 }
 
-export const isHappening = ({ record }: DatedEvent): boolean =>
-  record.kind === 'cluster.changed' && isTold(record.change);
-
 /** Nodes move one by one. Those that reach a machine within this time are told as one move. */
 const MOVE_MS = 3_000;
 
 /** Oldest first. */
-export function happeningsOf(events: readonly DatedEvent[]): readonly Happening[] {
+export function happeningsOf(changes: readonly ClusterChange[]): readonly Happening[] {
   const all: Happening[] = [];
-  for (const { id, atMs, record } of events) {
-    if (record.kind !== 'cluster.changed' || !isTold(record.change)) continue;
+  for (const record of changes) {
     const { change, epoch } = record;
+    if (!isTold(change)) continue;
+    const [id, atMs] = [`${record.at} ${change} ${record.id}`, Date.parse(record.at)];
     const machine = change === 'compacted' ? undefined : record.machine;
     const nodes = change === 'storage-moved' ? [record.id] : [];
     const at = all.findLastIndex((one) => one.machine === machine && one.change === change);
@@ -50,7 +49,7 @@ export function happeningsOf(events: readonly DatedEvent[]): readonly Happening[
   return all;
 }
 
-const predicateOf = ({ change, nodes }: Happening): string =>
+export const predicateOf = ({ change, nodes }: Happening): string =>
   change === 'storage-moved' ? `took ${countText(nodes.length, 'storage node')}` : WORDS[change];
 
 export const happeningText = (happening: Happening): string =>
@@ -68,76 +67,95 @@ export function newsOf(happenings: readonly Happening[]): string | undefined {
   return `${happeningText(cause)}${moved > 0 ? `, and ${countText(moved, 'storage node')} moved` : ''}`;
 }
 
+/** For this long an outage is the page's headline. */
+const NEWS_MS = 600_000;
+
+/** The latest outage, unless it is old, or somebody has stopped a machine or compacted the store since. */
+export function outageInNews(
+  outages: readonly Outage[],
+  happenings: readonly Happening[],
+  nowMs: number,
+): Outage | undefined {
+  const last = outages.at(-1);
+  if (last === undefined) return undefined;
+  const { toMs } = silenceOf(last, nowMs);
+  const isOutdated = happenings.some(
+    ({ change, atMs }) => atMs > toMs && (change === 'machine-left' || change === 'compacted'),
+  );
+  return isOutdated || nowMs - toMs > NEWS_MS ? undefined : last;
+}
+
 export interface Lane {
   readonly machine: string;
-  /** The times in which it was a member. A new process may take the number of one that has gone. */
+  /** The times in which it served. A new process may take the number of one that has gone. */
   readonly lives: readonly Period[];
+  /** The times in which it was still a member, but gave no sign of life. */
+  readonly silences: readonly (Period & { readonly isOver: boolean })[];
   readonly happenings: readonly Happening[];
 }
 
-function livesOf(own: readonly Happening[], isMember: boolean, period: Period): readonly Period[] {
+/** A life ends where a silence begins. The first one may have begun before all that is known. */
+function livesOf(own: readonly Happening[], silences: readonly Period[], isMember: boolean) {
   const turns = own.filter((one) => isEnd(one) || one.change === 'machine-joined');
   const lives: Period[] = [];
-  let fromMs = turns[0]?.change === 'machine-joined' ? undefined : period.fromMs;
+  let fromMs = turns[0]?.change === 'machine-joined' ? undefined : -Infinity;
   for (const turn of turns) {
     if (isEnd(turn) && fromMs !== undefined) lives.push({ fromMs, toMs: turn.atMs });
     fromMs = isEnd(turn) ? undefined : (fromMs ?? turn.atMs);
   }
-  if (fromMs === undefined) return lives;
-  // The end of a machine may have been in the log of a controller that is gone.
-  return [...lives, { fromMs, toMs: isMember ? period.toMs : (own.at(-1)?.atMs ?? fromMs) }];
+  if (fromMs !== undefined && (isMember || own.length > 0 || silences.length > 0))
+    lives.push({ fromMs, toMs: Infinity });
+  return lives.map(({ fromMs: sinceMs, toMs }) => ({
+    fromMs: sinceMs,
+    toMs: Math.min(toMs, ...silences.map((one) => one.fromMs).filter((atMs) => atMs >= sinceMs)),
+  }));
 }
 
-/** @param happenings those of the period */
-export function lanesOf(
-  happenings: readonly Happening[],
-  members: readonly string[],
-  period: Period,
-): readonly Lane[] {
-  return [...new Set([...members, ...happenings.flatMap(({ machine }) => machine ?? [])])]
+interface Past {
+  /** All that are known, since a lane begins with what happened before the period. */
+  readonly happenings: readonly Happening[];
+  /** Those of the period. */
+  readonly outages: readonly Outage[];
+  readonly members: readonly string[];
+  readonly nowMs: number;
+}
+
+export function lanesOf({ happenings, outages, members, nowMs }: Past, period: Period): Lane[] {
+  const shown = happenings.filter(({ atMs }) => atMs >= period.fromMs && atMs <= period.toMs);
+  const named = [...happenings, ...outages].flatMap(({ machine }) => machine ?? []);
+  return [...new Set([...members, ...named])]
     .toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }))
     .map((machine) => {
+      const silences = outages
+        .filter((outage) => outage.machine === machine)
+        .map(({ silentAt, lostAt }) => ({
+          fromMs: Date.parse(silentAt),
+          toMs: lostAt === undefined ? nowMs : Date.parse(lostAt),
+          isOver: lostAt !== undefined,
+        }));
       const own = happenings.filter((one) => one.machine === machine);
-      const lives = livesOf(own, members.includes(machine), period);
+      const whole = livesOf(own, silences, members.includes(machine));
       const isThere = ({ atMs, machine: other }: Happening) =>
         other === undefined
-          ? lives.some(
-              ({ fromMs, toMs }) => fromMs <= atMs && (atMs <= toMs || toMs === period.toMs),
-            )
+          ? whole.some(({ fromMs, toMs }) => fromMs <= atMs && atMs <= toMs)
           : other === machine;
-      return { machine, lives, happenings: happenings.filter(isThere) };
-    });
+      const lives = whole
+        .map(({ fromMs, toMs }) => ({
+          fromMs: Math.max(fromMs, period.fromMs),
+          toMs: Math.min(toMs, nowMs, period.toMs),
+        }))
+        .filter(({ fromMs, toMs }) => fromMs < toMs);
+      return { machine, lives, silences, happenings: shown.filter(isThere) };
+    })
+    .filter((lane) => lane.lives.length + lane.silences.length + lane.happenings.length > 0);
 }
 
 /** The text alternative of the lanes. */
 export const lanesText = (lanes: readonly Lane[]): string =>
   lanes
-    .map(
-      ({ machine, happenings }) =>
-        `${machine} ${happenings.map(predicateOf).join(', ') || 'served all the time'}.`,
-    )
+    .map(({ machine, happenings, silences }) => {
+      const isSilent = silences.some(({ isOver }) => !isOver);
+      const words = [...happenings.map(predicateOf), ...(isSilent ? ['is silent'] : [])];
+      return `${machine} ${words.join(', ') || 'served all the time'}.`;
+    })
     .join(' ');
-
-const CHARACTER_WIDTH = 8;
-const SAME_PLACE = 12;
-
-/** The words over a lane's marks. Where room is short the newer ones win; the list has them all. */
-export function labelsOf({ happenings }: Lane, axis: TimeAxis) {
-  const groups: { x: number; words: string[] }[] = [];
-  for (const happening of happenings) {
-    const [x, group] = [xOf(axis, happening.atMs), groups.at(-1)];
-    if (group !== undefined && x - group.x < SAME_PLACE) group.words.push(predicateOf(happening));
-    else groups.push({ x, words: [predicateOf(happening)] });
-  }
-  let end = axis.right;
-  return groups.toReversed().flatMap(({ x, words }) => {
-    const startOf = (text: string) => Math.min(x, end - text.length * CHARACTER_WIDTH);
-    // Words that reach back over an earlier mark would be read as that one's, so then the first has to do.
-    const earlier = groups.findLast((group) => group.x < x)?.x ?? axis.left;
-    const text = startOf(words.join(', ')) >= earlier ? words.join(', ') : (words[0] ?? '');
-    if (startOf(text) < axis.left || x > end) return [];
-    const start = startOf(text);
-    end = start - SAME_PLACE;
-    return [{ x: start, text }];
-  });
-}

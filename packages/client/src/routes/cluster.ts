@@ -2,6 +2,8 @@
 import {
   cachedKeyList,
   type CachedKeyPage,
+  type ClusterHistory,
+  clusterHistory,
   type ClusterStatus,
   clusterStatus,
   type Compaction,
@@ -29,6 +31,13 @@ export const getCluster = (
   options?: RequestOptions,
 ): Promise<ApiResult<ClusterStatus>> =>
   client.request('GET', '/api/v1/cluster', { ...options, schema: clusterStatus });
+
+/** The machines that came and went, and what each outage has cost the callers. */
+export const getClusterHistory = (
+  client: Client,
+  options?: RequestOptions,
+): Promise<ApiResult<ClusterHistory>> =>
+  client.request('GET', '/api/v1/cluster/history', { ...options, schema: clusterHistory });
 
 /** One page of the keys that a worker's cache holds now, in the order of their names. */
 export const listCachedKeys = (

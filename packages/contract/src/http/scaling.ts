@@ -83,7 +83,7 @@ export const scalingStatus = z.object({
 });
 export type ScalingStatus = z.infer<typeof scalingStatus>;
 
-const scalingSample = z.object({
+export const scalingSample = z.object({
   /** ISO 8601: the end of the period. */
   at: z.string(),
   callsPerSecond: z.number(),
@@ -100,13 +100,13 @@ const scalingSample = z.object({
 export type ScalingSample = z.infer<typeof scalingSample>;
 
 const decided = { at: z.string(), why: z.string() };
-const scalingDecision = z.discriminatedUnion('type', [
+export const scalingDecision = z.discriminatedUnion('type', [
   z.object({ type: z.literal('machines'), ...decided, add: z.number(), wanted: z.number() }),
   z.object({ type: z.literal('replicas'), ...decided, key: z.string(), replicas: z.number() }),
 ]);
 export type ScalingDecision = z.infer<typeof scalingDecision>;
 
-/** The last hours that this controller has seen, oldest first. */
+/** The last hours that the cluster has seen, oldest first. */
 export const scalingHistory = z.object({
   samples: z.array(scalingSample),
   decisions: z.array(scalingDecision),

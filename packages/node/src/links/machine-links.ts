@@ -131,6 +131,8 @@ export class MachineLinks implements MachineNetwork, Peers {
   readonly backlogBytes = (machine: MachineId): number =>
     this.#members.get(machine)?.link?.backlogBytes ?? 0;
 
+  readonly isLinked = (machine: MachineId): boolean => this.#routeTo(machine) !== undefined;
+
   readonly isQuiet = (machine: MachineId): boolean =>
     this.#members.get(machine)?.link?.isQuiet === true;
 

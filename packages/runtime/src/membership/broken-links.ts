@@ -40,9 +40,10 @@ export class BrokenLinks {
       readonly nowMs: number;
       /** A member that does not beat is about to be ended, and nobody leaves for it. */
       readonly isBeating: (member: Member) => boolean;
+      readonly hasBeatenSince: (member: Member, sinceMs: number) => boolean;
     },
   ): MachineEnd | undefined {
-    const { state, reports, nowMs, isBeating } = seen;
+    const { state, reports, nowMs, isBeating, hasBeatenSince } = seen;
     const lacks = (from: Member, to: Member): boolean =>
       reports.get(memberIdOf(from))?.unlinked.includes(memberIdOf(to)) === true;
     // A joining member never counts against another, so that it cannot drive out one that serves.
@@ -54,7 +55,10 @@ export class BrokenLinks {
     );
     const brokenFor = (ms: number): Member[] =>
       broken.filter((one) => nowMs - (this.#sinceMs.get(memberIdOf(one)) ?? nowMs) >= ms);
-    const reported = brokenFor(LINK_DOWN_MS_REPORTED).filter(isBeating);
+    // A machine that has died took its link with it, and its address is not to blame.
+    const reported = brokenFor(LINK_DOWN_MS_REPORTED).filter(
+      (one) => isBeating(one) && hasBeatenSince(one, this.#sinceMs.get(memberIdOf(one)) ?? nowMs),
+    );
     this.condition = reported.length === 0 ? undefined : describe(self, reported);
     if (broken.length === 0 || !isServing(self)) {
       this.#isolatedSinceMs = undefined;

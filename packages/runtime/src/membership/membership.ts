@@ -231,7 +231,10 @@ export class Membership {
   #judge(state: ClusterState, nowMs: number): MachineEnd | undefined {
     const [self, reports] = [this.#selfIn(state), this.#reports];
     const isBeating = (member: Member): boolean => this.#silence.isBeating(member);
-    const cutOff = this.#brokenLinks.judge(self, { state, reports, nowMs, isBeating });
+    const hasBeatenSince = (member: Member, sinceMs: number): boolean =>
+      this.#silence.isBeating(member, nowMs - sinceMs);
+    const seen = { state, reports, nowMs, isBeating, hasBeatenSince };
+    const cutOff = this.#brokenLinks.judge(self, seen);
     this.#options.onUnreachable(this.#brokenLinks.condition);
     if (cutOff !== undefined || !isServing(self)) return cutOff;
     const ready = this.#others().filter((other) => other.state === 'ready' && isBeating(other));

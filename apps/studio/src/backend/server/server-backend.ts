@@ -6,7 +6,6 @@ import { createStore } from 'zustand/vanilla';
 import { refreshAuth } from '../auth.ts';
 import { type AuthState, type Backend, type ClusterClock, nowOf } from '../backend.ts';
 import { createLiveStore } from '../live-store.ts';
-import { replayEvents } from './replay-events.ts';
 
 /** Connects at once, and keeps the stream open for as long as the browser is signed in. */
 export function connectToServer(url: string, space?: string): Backend {
@@ -31,7 +30,6 @@ export function connectToServer(url: string, space?: string): Backend {
     space,
     stream,
     live: createLiveStore(stream),
-    replay: (kinds, listener) => replayEvents({ url, space, kinds }, listener),
     connection: stream.connection,
     retryNow: stream.retryNow,
     clock,

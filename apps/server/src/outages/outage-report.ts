@@ -1,0 +1,95 @@
+/**
+ * One machine's report on the silence of another, and the joining of all reports into outages.
+ */
+import type { Outage } from '@stormglass/contract';
+import * as z from 'zod';
+
+/** The calls of each outcome that a report or an outage lists. */
+const LISTED_MAX = 4;
+
+const call = z.object({ fromMs: z.number(), toMs: z.number().nullish(), isFailed: z.boolean() });
+export type Call = z.infer<typeof call>;
+
+/** Times are milliseconds since 1970. `Outage` explains the fields. */
+export const outageReport = z.object({
+  machine: z.string(),
+  /** The silent process and the reporting one, each as `m2.1`. */
+  member: z.string(),
+  reporter: z.string(),
+  /** The machine was heard again, or had only stopped in order. */
+  isWithdrawn: z.boolean(),
+  silentAtMs: z.number(),
+  lostAtMs: z.number().nullish(),
+  movedAtMs: z.number().nullish(),
+  wasController: z.boolean(),
+  waiting: z.number(),
+  waited: z.number(),
+  failed: z.number(),
+  longestMs: z.number(),
+  calls: z.array(call),
+});
+export type OutageReport = z.infer<typeof outageReport>;
+
+export const memberOf = (one: { readonly id: string; readonly incarnation: number }): string =>
+  `${one.id}.${one.incarnation}`;
+
+const isWaiting = ({ toMs }: Call): boolean => typeof toMs !== 'number';
+const lengthOf = ({ fromMs, toMs }: Call): number => (toMs ?? Number.MAX_SAFE_INTEGER) - fromMs;
+
+export const longestOf = (calls: readonly Call[]): Call[] =>
+  [...Map.groupBy(calls, ({ isFailed }) => isFailed).values()].flatMap((some) =>
+    some.toSorted((a, b) => lengthOf(b) - lengthOf(a)).slice(0, LISTED_MAX),
+  );
+
+const isoOf = (atMs: number): string => new Date(atMs).toISOString();
+
+function outageOf(first: OutageReport, reports: readonly OutageReport[]): Outage {
+  const earliest = (field: 'lostAtMs' | 'movedAtMs'): string | undefined => {
+    const times = reports.flatMap((report) => report[field] ?? []);
+    return times.length === 0 ? undefined : isoOf(Math.min(...times));
+  };
+  const sum = (field: 'waiting' | 'waited' | 'failed'): number =>
+    reports.reduce((all, report) => all + report[field], 0);
+  return {
+    machine: first.machine,
+    silentAt: isoOf(Math.min(...reports.map(({ silentAtMs }) => silentAtMs))),
+    lostAt: earliest('lostAtMs'),
+    movedAt: earliest('movedAtMs'),
+    wasController: reports.some(({ wasController }) => wasController),
+    waiting: sum('waiting'),
+    waited: sum('waited'),
+    failed: sum('failed'),
+    longestMs: Math.max(...reports.map(({ longestMs }) => longestMs)),
+    calls: longestOf(reports.flatMap(({ calls }) => calls)).map(({ fromMs, toMs, isFailed }) => ({
+      from: isoOf(fromMs),
+      to: typeof toMs === 'number' ? isoOf(toMs) : undefined,
+      isFailed,
+    })),
+  };
+}
+
+/**
+ * Oldest first.
+ * @param members the processes that are members now
+ */
+export function outagesOf(
+  all: readonly OutageReport[],
+  members: readonly string[],
+  self: string | undefined,
+): Outage[] {
+  // The calls that waited at a reporter have ended with it.
+  const current = all
+    .filter(({ isWithdrawn }) => !isWithdrawn)
+    .map((report) =>
+      members.includes(report.reporter)
+        ? report
+        : { ...report, waiting: 0, calls: report.calls.filter((one) => !isWaiting(one)) },
+    );
+  return [...Map.groupBy(current, ({ member }) => member).values()]
+    .flatMap((reports) => {
+      // A machine that is cut off takes all others for silent, so before the loss only one's own view counts.
+      const first = reports.find((one) => typeof one.lostAtMs === 'number' || one.reporter === self);
+      return first === undefined ? [] : [outageOf(first, reports)];
+    })
+    .toSorted((a, b) => a.silentAt.localeCompare(b.silentAt));
+}
