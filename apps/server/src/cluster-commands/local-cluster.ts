@@ -38,10 +38,16 @@ export interface LocalClusterOptions {
   readonly stopping: AbortSignal;
 }
 
-function environmentOf({ config, machines: { env, countMax } }: LocalClusterOptions, place: number) {
+function environmentOf(
+  { config, machines: { env, countMax } }: LocalClusterOptions,
+  place: number,
+) {
   // The machines share this computer's cores. A call stays on its machine, so it takes two workers to show
   // two caches. Scaling would take the second for more room, which it is not.
-  const few = { WORKERS: countMax === undefined ? '2' : '1', WORKERS_MAX: env['WORKERS_MAX']?.trim() || '4' };
+  const few = {
+    WORKERS: countMax === undefined ? '2' : '1',
+    WORKERS_MAX: env['WORKERS_MAX']?.trim() || '4',
+  };
   return {
     ...env,
     ...(!env['WORKERS']?.trim() && few),
@@ -138,7 +144,9 @@ function serveInTurn(
     },
     connect: () => machine.connectToEndpoints(),
   }));
-  front.serve(makeRoundRobin(endpoints, (_request, gone, tookMs) => countCutOff(gone, tookMs)).route);
+  front.serve(
+    makeRoundRobin(endpoints, (_request, gone, tookMs) => countCutOff(gone, tookMs)).route,
+  );
 }
 
 /** Resolves when `stopping` has aborted and everything has ended. */

@@ -116,7 +116,10 @@ export async function statusOfCluster(main: Cluster, inSpace: Cluster): Promise<
       release,
       labels: [...labels],
       busy,
-      ...(asked.includes(id) && !answers.has(id) && state !== 'joining' && !starting.has(id) && { isSilent: true }),
+      ...(asked.includes(id) &&
+        !answers.has(id) &&
+        state !== 'joining' &&
+        !starting.has(id) && { isSilent: true }),
     })),
     epoch: view.epoch,
     generation: view.generation,

@@ -69,7 +69,9 @@ export class SharedLog<T> {
   async #copy(): Promise<void> {
     const { name, entriesMax } = this.#definition;
     const copyFrom = async (id: string): Promise<void> => {
-      const all = await this.#machines?.peers.call(id, `${name}.all`, null).catch(ignoreUnreachable);
+      const all = await this.#machines?.peers
+        .call(id, `${name}.all`, null)
+        .catch(ignoreUnreachable);
       const joined = new Map([...this.#parse(all), ...this.#entries]);
       this.#entries = new Map([...joined].slice(-entriesMax));
     };

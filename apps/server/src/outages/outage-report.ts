@@ -88,7 +88,9 @@ export function outagesOf(
   return [...Map.groupBy(current, ({ member }) => member).values()]
     .flatMap((reports) => {
       // A machine that is cut off takes all others for silent, so before the loss only one's own view counts.
-      const first = reports.find((one) => typeof one.lostAtMs === 'number' || one.reporter === self);
+      const first = reports.find(
+        (one) => typeof one.lostAtMs === 'number' || one.reporter === self,
+      );
       return first === undefined ? [] : [outageOf(first, reports)];
     })
     .toSorted((a, b) => a.silentAt.localeCompare(b.silentAt));

@@ -57,7 +57,8 @@ const loadOf = ({ calls, workMs, storageMs }: Period, spanMs: number): Load => (
 
 const rounded = (value: number): number => Math.round(value * 1_000) / 1_000;
 
-const byTime = (a: { at: string }, b: { at: string }): number => Date.parse(a.at) - Date.parse(b.at);
+const byTime = (a: { at: string }, b: { at: string }): number =>
+  Date.parse(a.at) - Date.parse(b.at);
 
 type Judged = Judgement & { readonly subject: Subject };
 
@@ -139,7 +140,10 @@ export class Autoscaler {
 
   history(): ScalingHistory {
     const { samples, decisions } = this.#deps.own;
-    return { samples: samples.values().toSorted(byTime), decisions: decisions.values().toSorted(byTime) };
+    return {
+      samples: samples.values().toSorted(byTime),
+      decisions: decisions.values().toSorted(byTime),
+    };
   }
 
   #wakeLater(): void {

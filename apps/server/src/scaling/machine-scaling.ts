@@ -3,7 +3,13 @@
  * of the rate of an SLA that is missed, or above what the server's thread can take.
  */
 import { availableParallelism } from 'node:os';
-import { type Objective, type ScalingDecision, scalingDecision, type ScalingSample, scalingSample } from '@stormglass/contract';
+import {
+  type Objective,
+  type ScalingDecision,
+  scalingDecision,
+  type ScalingSample,
+  scalingSample,
+} from '@stormglass/contract';
 import type { Failure } from '@stormglass/core';
 import { type InvocationRequest, PLAN_PERIOD_MS, QUEUE_MS_DEFAULT } from '@stormglass/runtime';
 import type { Cluster } from '../cluster/cluster.ts';
@@ -64,8 +70,16 @@ export class MachineScaling {
   constructor(deps: Dependencies) {
     const { client, machines } = deps.cluster;
     this.#deps = deps;
-    this.samples = new SharedLog(machines, { name: 'scaling.samples', schema: scalingSample, entriesMax: SAMPLES_MAX });
-    this.decisions = new SharedLog(machines, { name: 'scaling.decisions', schema: scalingDecision, entriesMax: DECISIONS_MAX });
+    this.samples = new SharedLog(machines, {
+      name: 'scaling.samples',
+      schema: scalingSample,
+      entriesMax: SAMPLES_MAX,
+    });
+    this.decisions = new SharedLog(machines, {
+      name: 'scaling.decisions',
+      schema: scalingDecision,
+      entriesMax: DECISIONS_MAX,
+    });
     this.clock = deps.scalingClock ?? systemScalingClock;
     this.#reported = { atMs: this.clock.nowMs(), cpuMs: this.clock.cpuMs() };
     this.#loop = new LoopGuard(this.clock, deps.queueMs ?? QUEUE_MS_DEFAULT);

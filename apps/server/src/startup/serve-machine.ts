@@ -58,7 +58,13 @@ export async function serveMachine(
     onTunnel: (tunnel) => options.answers.leaveOut(tunnel),
   });
   countEvents(cluster, metrics, logger);
-  const settings = { ...appSettingsOf(options, scratchFolder), server, nowMs, metrics, machineHistory };
+  const settings = {
+    ...appSettingsOf(options, scratchFolder),
+    server,
+    nowMs,
+    metrics,
+    machineHistory,
+  };
   const endpoints = endpointsPortOf(options);
   options.answers.watchEndpoints(endpoints.server);
   const following = followController(machines, endpoints, portOf(server));

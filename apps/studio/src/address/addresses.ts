@@ -6,6 +6,9 @@ import { withoutSpace } from './space-address.ts';
 
 export const dagAddress = (dag: DagName): string => `/d/${encodeURIComponent(dag)}`;
 
+/** The editor with the dialog of the DAG's settings open. */
+export const dagSettingsAddress = (dag: DagName): string => `${dagAddress(dag)}?open=settings`;
+
 export const runAddress = (dag: DagName, invocation: InvocationId): string =>
   `${dagAddress(dag)}/r/${encodeURIComponent(invocation)}`;
 

@@ -3,11 +3,7 @@
  * so that two parts of one page can show different clusters.
  */
 import type { Client, ConnectionStore } from '@stormglass/client';
-import type {
-  PersonDetail,
-  Problem,
-  SpaceDetail,
-} from '@stormglass/contract';
+import type { PersonDetail, Problem, SpaceDetail } from '@stormglass/contract';
 import { createContext, use } from 'react';
 import type { StoreApi } from 'zustand/vanilla';
 import type { LiveSource, LiveState } from './live-store.ts';

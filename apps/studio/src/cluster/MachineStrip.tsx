@@ -92,17 +92,19 @@ export function MachineStrip({ status, workers, isLive }: MachineStripProps) {
           {movesText(moves, machines)}
         </span>
       </div>
-      {isOpen && (<ul className={styles['machines']} aria-label="Machines">
-        {machines.map((machine) => (
-          <MachineCard key={machine.id} machine={machine} isLive={isLive} onEnd={setEnding} />
-        ))}
-        {unheld.length > 0 && (
-          <li className={styles['machine']} data-state="moving">
-            <span className={styles['state']}>Between machines</span>
-            <Nodes nodes={unheld} label="Storage nodes that no machine holds" />
-          </li>
-        )}
-      </ul>)}
+      {isOpen && (
+        <ul className={styles['machines']} aria-label="Machines">
+          {machines.map((machine) => (
+            <MachineCard key={machine.id} machine={machine} isLive={isLive} onEnd={setEnding} />
+          ))}
+          {unheld.length > 0 && (
+            <li className={styles['machine']} data-state="moving">
+              <span className={styles['state']}>Between machines</span>
+              <Nodes nodes={unheld} label="Storage nodes that no machine holds" />
+            </li>
+          )}
+        </ul>
+      )}
       {dialog}
     </section>
   );

@@ -3,8 +3,7 @@ import type { Outage } from '@stormglass/contract';
 import { countText } from '../text/format-amount.ts';
 import type { Period } from './time-axis.ts';
 
-export const secondsText = (ms: number): string =>
-  `${(Math.max(0, ms) / 1_000).toFixed(1)}\u00A0s`;
+export const secondsText = (ms: number): string => `${(Math.max(0, ms) / 1_000).toFixed(1)}\u00A0s`;
 
 /** From the machine's last sign of life until others had all that it held, or until now. */
 export const silenceOf = ({ silentAt, movedAt }: Outage, nowMs: number): Period => ({

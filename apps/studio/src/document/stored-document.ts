@@ -35,8 +35,13 @@ const commandChecks: {
 } = {
   'add-node': (value) =>
     isText(value['id']) && isText(value['function']) && isPlace(value['place']),
-  configure: ({ consistency, timeoutMs }) =>
-    dagBody.safeParse({ nodes: [], consistency, timeoutMs }).success,
+  configure: ({ consistency, timeoutMs, objective }) =>
+    dagBody.safeParse({
+      nodes: [],
+      consistency,
+      timeoutMs: timeoutMs ?? undefined,
+      objective: objective ?? undefined,
+    }).success,
   connect: ({ edge }) =>
     isRecord(edge) && isText(edge['from']) && isText(edge['to']) && isText(edge['parameter']),
   remove: (value) => isTexts(value['nodes']) && isTexts(value['edges']),

@@ -7,21 +7,23 @@ import { X } from 'lucide-react';
 import { lazy, useState } from 'react';
 import { type Backend, useBackend } from '../backend/backend.ts';
 import { editFunction, type FunctionCode, loadSource } from '../document/function-store.ts';
+import { ObjectiveFields } from '../objective/ObjectiveFields.tsx';
 import { ActionDialog } from '../ui/ActionDialog.tsx';
 import { Button, IconButton } from '../ui/Button.tsx';
-import { Dialog } from '../ui/Dialog.tsx';
 import { Field } from '../ui/Field.tsx';
 import { Region } from '../ui/Region.tsx';
 import { Select } from '../ui/Select.tsx';
+import { functionFormOf, settingsOf } from './function-settings.ts';
 import { withImport } from './import-line.ts';
 import { loadCodeEditor } from './load-code-editor.ts';
+import dialog from '../ui/Dialog.module.css';
 import styles from './FunctionChips.module.css';
 
 const CodeEditor = lazy(loadCodeEditor);
 
 export type OpenChip =
   | { readonly kind: 'package'; readonly name: string }
-  | { readonly kind: 'new-package' | 'files' | 'env' | 'needs' };
+  | { readonly kind: 'new-package' | 'files' | 'env' | 'settings' };
 
 interface Props {
   readonly saved: FunctionDetail;
@@ -88,59 +90,116 @@ function NewPackage({ saved, code, onClose }: Props) {
   );
 }
 
-function Needs({ saved, onClose }: Props) {
+function Settings({ saved, onClose }: Props) {
   const backend = useBackend();
-  const [text, setText] = useState(saved.needs?.join(', ') ?? '');
-  const perform = () => saveWith(backend, saved, { needs: text.match(/[^\s,]+/gu) ?? [] });
+  const [form, setForm] = useState(functionFormOf(saved));
+  const perform = async () => {
+    const settings = settingsOf(form);
+    return typeof settings === 'string' ? settings : saveWith(backend, saved, settings);
+  };
   return (
     <ActionDialog
-      title={`Labels of ${saved.name}`}
+      title={`Settings of ${saved.name}`}
       action="Save"
       perform={perform}
       onClose={onClose}
     >
+      <div className={dialog['pair']}>
+        <Field
+          label="Time-out in ms"
+          inputMode="numeric"
+          autoFocus
+          value={form.timeout}
+          onChange={(timeout) => setForm({ ...form, timeout })}
+        />
+        <Field
+          label="Memory in MB"
+          inputMode="numeric"
+          value={form.memory}
+          onChange={(memory) => setForm({ ...form, memory })}
+        />
+      </div>
+      <ObjectiveFields form={form} onChange={setForm} />
       <Field
         label="Labels that it needs"
         hint="It runs only on a machine whose LABELS has them all. Without any, it runs anywhere."
         isMono
-        autoFocus
-        value={text}
-        onChange={setText}
+        value={form.needs}
+        onChange={(needs) => setForm({ ...form, needs })}
       />
     </ActionDialog>
   );
 }
 
-function FileViewer({ saved, onClose }: Props) {
-  const files = new Map(Object.entries(saved.files ?? {}));
-  const [shown, setShown] = useState([...files.keys()][0] ?? '');
+function Files({ saved, onClose }: Props) {
+  const backend = useBackend();
+  const [files, setFiles] = useState(new Map(Object.entries(saved.files ?? {})));
+  const [chosen, setChosen] = useState('');
+  const [newPath, setNewPath] = useState('');
+  const shown = files.has(chosen) ? chosen : [...files.keys()][0];
+  const put = (path: string, text: string) => setFiles((all) => new Map(all).set(path, text));
+  const add = () => {
+    const path = newPath.trim().replace(/^\.\//u, '');
+    put(path, files.get(path) ?? '');
+    setChosen(path);
+    setNewPath('');
+  };
+  const perform = async () => {
+    if (newPath.trim() === '')
+      return saveWith(backend, saved, { files: Object.fromEntries(files) });
+    return 'Add the new file first, or clear its path.';
+  };
   return (
-    <Dialog
+    <ActionDialog
       title={`Files of ${saved.name}`}
+      action="Save"
       isWide
-      isOpen
+      perform={perform}
       onClose={onClose}
-      actions={<Button onPress={onClose}>Close</Button>}
     >
-      <Select
-        label="File"
-        isLabelHidden
-        choices={[...files.keys()].map((id) => ({ id, label: id }))}
-        value={shown}
-        onChange={setShown}
-      />
-      <div className={styles['file']}>
-        <Region>
-          <CodeEditor
-            key={shown}
-            label={`Code of ${shown}`}
-            source={files.get(shown) ?? ''}
-            language={shown.endsWith('ts') ? 'typescript' : 'javascript'}
-            problem={undefined}
-          />
-        </Region>
+      <div className={styles['variable']}>
+        {shown !== undefined && (
+          <>
+            <Select
+              label="File"
+              choices={[...files.keys()].map((id) => ({ id, label: id }))}
+              value={shown}
+              onChange={setChosen}
+            />
+            <IconButton
+              label={`Remove ${shown}`}
+              onPress={() => setFiles(new Map([...files].filter(([path]) => path !== shown)))}
+            >
+              <X size={16} aria-hidden />
+            </IconButton>
+          </>
+        )}
+        <Field
+          label="New path"
+          placeholder="prices.js"
+          isMono
+          value={newPath}
+          onChange={setNewPath}
+        />
+        <Button isDisabled={newPath.trim() === ''} onPress={add}>
+          Add
+        </Button>
       </div>
-    </Dialog>
+      {shown !== undefined && (
+        <div className={styles['file']}>
+          <Region>
+            <CodeEditor
+              key={shown}
+              label={`Code of ${shown}`}
+              source={files.get(shown) ?? ''}
+              language={shown.endsWith('ts') ? 'typescript' : 'javascript'}
+              problem={undefined}
+              onChange={(text) => put(shown, text)}
+            />
+          </Region>
+        </div>
+      )}
+    </ActionDialog>
   );
 }
 
@@ -231,7 +290,7 @@ function Environment({ saved, onClose }: Props) {
 
 export function ChipDialog({ open, ...props }: Props & { readonly open: OpenChip }) {
   if (open.kind === 'package') return <PackageVersion name={open.name} {...props} />;
-  const Shown = { 'new-package': NewPackage, files: FileViewer, env: Environment, needs: Needs }[
+  const Shown = { 'new-package': NewPackage, files: Files, env: Environment, settings: Settings }[
     open.kind
   ];
   return <Shown {...props} />;

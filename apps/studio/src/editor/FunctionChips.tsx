@@ -1,12 +1,12 @@
 /**
- * Chips for a saved function's packages, files, environment and labels.
+ * Chips for a saved function's packages, files, environment and settings.
  */
 import type { FunctionDetail } from '@stormglass/contract';
-import { Files, Package, Plus, Tag, Variable } from 'lucide-react';
+import { Files, Package, Plus, Settings, Tag, Variable } from 'lucide-react';
 import { lazy, type ReactNode, Suspense, useState } from 'react';
 import { Button as AriaButton } from 'react-aria-components';
 import type { FunctionCode } from '../document/function-store.ts';
-import { bytesText } from '../text/format-amount.ts';
+import { bytesText, ttlText } from '../text/format-amount.ts';
 import type { OpenChip } from './ChipDialog.tsx';
 import styles from './FunctionChips.module.css';
 
@@ -34,6 +34,8 @@ const counted = (count: number, noun: string): string =>
   `${count} ${noun}${count === 1 ? '' : 's'}`;
 const sizeText = (bytes: number): string => bytesText(bytes).replace(/(?<=\d\d)\.\d/u, '');
 
+const RELATIVE_IMPORT = /\b(?:from|import|require)[\s(]*['"]\.\.?\//u;
+
 interface FunctionChipsProps {
   readonly saved: FunctionDetail;
   /** The code on the screen, which may be a draft. */
@@ -44,9 +46,19 @@ export function FunctionChips({ saved, code }: FunctionChipsProps) {
   const [open, setOpen] = useState<OpenChip>();
   const { packages = {}, packageBytes = {}, files, env } = saved;
   const filesText = counted(Object.keys(files ?? {}).length, 'file');
+  const limitMs = saved.objective?.p95Ms ?? saved.objective?.p99Ms;
+  const settingsText = [
+    ttlText(saved.timeoutMs),
+    `${saved.memoryMb} MB`,
+    ...(limitMs === undefined ? [] : [`objective ${limitMs} ms`]),
+  ].join(' · ');
   const envText = counted(Object.keys(env ?? {}).length, 'variable');
   return (
-    <div className={styles['chips']} role="group" aria-label="Packages, files and environment">
+    <div className={styles['chips']} role="group" aria-label="Settings, packages and files">
+      <Chip label={`Settings · ${settingsText}`} onPress={() => setOpen({ kind: 'settings' })}>
+        <Settings size={14} aria-hidden />
+        Settings <span className={styles['size']}>· {settingsText}</span>
+      </Chip>
       {Object.entries(packages).map(([name, version]) => {
         const size = sizeText(packageBytes[name] ?? 0);
         return (
@@ -76,7 +88,10 @@ export function FunctionChips({ saved, code }: FunctionChipsProps) {
         </Chip>
       )}
       {saved.needs !== undefined && (
-        <Chip label={`needs ${saved.needs.join(', ')}`} onPress={() => setOpen({ kind: 'needs' })}>
+        <Chip
+          label={`needs ${saved.needs.join(', ')}`}
+          onPress={() => setOpen({ kind: 'settings' })}
+        >
           <Tag size={14} aria-hidden />
           needs <code>{saved.needs.join(', ')}</code>
         </Chip>
@@ -85,6 +100,12 @@ export function FunctionChips({ saved, code }: FunctionChipsProps) {
         <Plus size={14} aria-hidden />
         Package
       </Chip>
+      {files === undefined && RELATIVE_IMPORT.test(code.source) && (
+        <Chip label="Add a file" isOffer onPress={() => setOpen({ kind: 'files' })}>
+          <Plus size={14} aria-hidden />
+          File
+        </Chip>
+      )}
       {env === undefined && code.source.includes('process.env') && (
         <Chip label="Add a variable" isOffer onPress={() => setOpen({ kind: 'env' })}>
           <Plus size={14} aria-hidden />

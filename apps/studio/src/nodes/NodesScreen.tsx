@@ -9,6 +9,7 @@ import { useMachines } from '../cluster/use-machines.tsx';
 import { useWorkers } from '../cluster/use-workers.ts';
 import type { WorkerRow } from '../cluster/worker-rows.ts';
 import { ClusterPage } from '../page/ClusterPage.tsx';
+import { GetACluster } from '../dashboard/GetACluster.tsx';
 import { Headline } from '../dashboard/Headline.tsx';
 import { outageHeadline } from '../dashboard/outages.ts';
 import { useClusterHistory } from '../dashboard/use-cluster-history.ts';
@@ -87,6 +88,7 @@ function Nodes({ status, workers, isLive }: NodesProps) {
           </li>
         )}
       </ul>
+      {epoch === undefined && <GetACluster />}
       {dialog}
     </>
   );

@@ -1,9 +1,11 @@
-/** Latency, calls, load and machines on one axis of time, with a mark at each decision. */
+/** Latency, calls, load and machines on one axis of time, with a mark at each decision and outage. */
+import type { Outage } from '@stormglass/contract';
 import { type Period, ticksOf, type TimeAxis, xOf } from '../dashboard/time-axis.ts';
 import { useBox } from '../ui/use-box.ts';
 import {
   heightOf,
   marksOf,
+  outageLabelsOf,
   pathOf,
   type Plot,
   plotText,
@@ -22,10 +24,11 @@ const ROW_HEIGHT = 20;
 interface ChartsProps {
   readonly plots: readonly Plot[];
   readonly decisions: readonly DecisionRow[];
+  readonly outages: readonly (Period & { readonly outage: Outage })[];
   readonly period: Period;
 }
 
-export function Charts({ plots, decisions, period }: ChartsProps) {
+export function Charts({ plots, decisions, outages, period }: ChartsProps) {
   const [{ width }, ref] = useBox();
   const axis = { ...period, left: LEFT, right: Math.max(LEFT, width - RIGHT) };
   const row = { className: dashboard['chart'], width, height: ROW_HEIGHT, 'aria-hidden': true };
@@ -46,8 +49,17 @@ export function Charts({ plots, decisions, period }: ChartsProps) {
           })}
         </svg>
       )}
+      {outages.length > 0 && (
+        <svg {...row}>
+          {outageLabelsOf(outages, axis).map(({ x, text }) => (
+            <text key={x} x={x} y={16} data-strong>
+              {text}
+            </text>
+          ))}
+        </svg>
+      )}
       {plots.map((plot) => (
-        <Chart key={plot.title} {...{ plot, axis, width, decisions }} />
+        <Chart key={plot.title} {...{ plot, axis, width, decisions, outages }} />
       ))}
       <svg {...row}>
         {ticksOf(axis).map(({ x, text }) => (
@@ -60,13 +72,13 @@ export function Charts({ plots, decisions, period }: ChartsProps) {
   );
 }
 
-interface ChartProps extends Pick<ChartsProps, 'decisions'> {
+interface ChartProps extends Pick<ChartsProps, 'decisions' | 'outages'> {
   readonly plot: Plot;
   readonly axis: TimeAxis;
   readonly width: number;
 }
 
-function Chart({ plot, axis, width, decisions }: ChartProps) {
+function Chart({ plot, axis, width, decisions, outages }: ChartProps) {
   const { title, unit, series, ticks, missed = [] } = plot;
   const height = plot.isLogarithmic === true ? 132 : 88;
   const bottom = height - PADDING;
@@ -112,6 +124,16 @@ function Chart({ plot, axis, width, decisions }: ChartProps) {
             x={xOf(axis, fromMs)}
             y={PADDING}
             width={xOf(axis, toMs) - xOf(axis, fromMs)}
+            height={bottom - PADDING}
+          />
+        ))}
+        {outages.map(({ fromMs, toMs }) => (
+          <rect
+            key={fromMs}
+            className={styles['outage']}
+            x={xOf(axis, fromMs)}
+            y={PADDING}
+            width={Math.max(2, xOf(axis, toMs) - xOf(axis, fromMs))}
             height={bottom - PADDING}
           />
         ))}

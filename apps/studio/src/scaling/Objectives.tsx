@@ -1,6 +1,13 @@
 /** The table of the objectives, with the budget of each and the split of its time. */
+import { listDags } from '@stormglass/client';
 import type { ObjectiveStatus } from '@stormglass/contract';
+import { useLocation } from 'wouter';
+import { dagSettingsAddress } from '../address/addresses.ts';
+import { useBackend } from '../backend/backend.ts';
+import { useRequest } from '../backend/queries.ts';
 import { Meter } from '../dashboard/Meter.tsx';
+import { Button } from '../ui/Button.tsx';
+import { Menu } from '../ui/Menu.tsx';
 import { budgetText, msText, subjectText, timePartsOf } from './scaling-view.ts';
 import dashboard from '../dashboard/Dashboard.module.css';
 import page from '../page/Page.module.css';
@@ -45,14 +52,34 @@ function Row({ objective }: { readonly objective: ObjectiveStatus }) {
   );
 }
 
+function DagMenu() {
+  const backend = useBackend();
+  const [, navigate] = useLocation();
+  const dags = useRequest(['dags of objectives'], () => listDags(backend)).value?.dags ?? [];
+  if (dags.length === 0) return null;
+  return (
+    <Menu
+      label="DAGs"
+      items={dags.map(({ name }) => ({ id: name, title: name }))}
+      onChoose={(dag) => navigate(dagSettingsAddress(dag))}
+    >
+      <Button size="small">Set a DAG’s objective…</Button>
+    </Menu>
+  );
+}
+
 export function Objectives({ objectives }: { readonly objectives: readonly ObjectiveStatus[] }) {
   return (
     <section className={dashboard['panel']} aria-label="Objectives">
-      <h3 className={page['heading']}>Objectives</h3>
+      <div className={page['line']}>
+        <h3 className={`${page['heading']} ${styles['grow']}`}>Objectives</h3>
+        <DagMenu />
+      </div>
       {objectives.length === 0 ? (
         <p className={page['quiet']}>
           There is none yet. An objective says how long calls may take: all of them, by the settings
-          on this page, or those of a function or DAG, by its field <code>objective</code>.
+          on this page, or those of one DAG or function. A DAG has its <i>Settings</i> above the
+          canvas, and a function above its code.
         </p>
       ) : (
         <div className={dashboard['scroller']} tabIndex={0}>

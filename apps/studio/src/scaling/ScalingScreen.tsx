@@ -1,5 +1,5 @@
 /** The Scaling page: latency, load and machines over time, each decision with its reason, the objectives. */
-import { getScaling, getScalingHistory } from '@stormglass/client';
+import { getCluster, getScaling, getScalingHistory } from '@stormglass/client';
 import type { ScalingHistory, ScalingStatus } from '@stormglass/contract';
 import { useState } from 'react';
 import { Link } from 'wouter';
@@ -8,8 +8,11 @@ import { nowOf, useBackend } from '../backend/backend.ts';
 import { POLL_INTERVAL_MS, useRequest } from '../backend/queries.ts';
 import { useHasRole } from '../backend/use-rights.ts';
 import { ClusterPage } from '../page/ClusterPage.tsx';
+import { GetACluster } from '../dashboard/GetACluster.tsx';
 import { Headline } from '../dashboard/Headline.tsx';
+import { costText, NO_COST, silenceOf, takeOverText } from '../dashboard/outages.ts';
 import { periodOf } from '../dashboard/time-axis.ts';
+import { useClusterHistory } from '../dashboard/use-cluster-history.ts';
 import { useSpan } from '../dashboard/use-span.tsx';
 import { RetryNotice } from '../page/RetryNotice.tsx';
 import { countText } from '../text/format-amount.ts';
@@ -33,6 +36,7 @@ import page from '../page/Page.module.css';
 import styles from './Scaling.module.css';
 
 const HISTORY_INTERVAL_MS = 5_000;
+const OUTAGES_TOLD_MAX = 5;
 
 export function ScalingScreen() {
   return (
@@ -49,6 +53,7 @@ export function ScalingScreen() {
 function Loading() {
   const backend = useBackend();
   const status = useRequest(['scaling'], () => getScaling(backend), POLL_INTERVAL_MS);
+  const cluster = useRequest(['kind of cluster'], () => getCluster(backend));
   const history = useRequest(
     ['scaling history'],
     () => getScalingHistory(backend),
@@ -57,9 +62,15 @@ function Loading() {
   return (
     <>
       <RetryNotice problem={status.problem ?? history.problem} />
-      {status.value !== undefined && history.value !== undefined && (
-        <Scaling status={status.value} history={history.value} />
-      )}
+      {status.value !== undefined &&
+        history.value !== undefined &&
+        (cluster.value ?? cluster.problem) !== undefined && (
+          <Scaling
+            status={status.value}
+            history={history.value}
+            isSingle={cluster.value !== undefined && cluster.value.epoch === undefined}
+          />
+        )}
     </>
   );
 }
@@ -72,19 +83,24 @@ function Sentence({ text }: { readonly text: string }) {
 interface ScalingProps {
   readonly status: ScalingStatus;
   readonly history: ScalingHistory;
+  readonly isSingle: boolean;
 }
 
-function Scaling({ status, history }: ScalingProps) {
+function Scaling({ status, history, isSingle }: ScalingProps) {
   const { machines, wanted, why, unmet, objectives, settings } = status;
   const { spanMs, control } = useSpan();
   const [chosen, setChosen] = useState<string>();
   const objective = objectives.find(({ of }) => of === chosen) ?? tightestOf(objectives);
   const [first, last] = [history.samples[0], history.samples.at(-1)];
+  const now = nowOf(useBackend());
+  const past = useClusterHistory();
+  const known = past.outages.map((outage) => ({ outage, ...silenceOf(outage, now.getTime()) }));
   const period = periodOf(
     Date.parse(first?.at ?? '') || 0,
-    Date.parse(last?.at ?? '') || 0,
+    Math.max(Date.parse(last?.at ?? '') || 0, ...known.map(({ toMs }) => toMs)),
     spanMs,
   );
+  const outages = known.filter(({ toMs }) => toMs >= period.fromMs);
   const samples = history.samples.filter(({ at }) => Date.parse(at) >= period.fromMs);
   const decisions = decisionRowsOf(history.decisions, period);
   return (
@@ -118,7 +134,17 @@ function Scaling({ status, history }: ScalingProps) {
           {last === undefined ? (
             <p className={page['empty']}>The first measurement comes within 15 seconds.</p>
           ) : (
-            <Charts plots={plotsOf(samples, objective)} decisions={decisions} period={period} />
+            <Charts plots={plotsOf(samples, objective, past)} {...{ decisions, outages, period }} />
+          )}
+          {outages.length > 0 && (
+            <ul className={styles['outages']} aria-label="Outages">
+              {outages.slice(-OUTAGES_TOLD_MAX).map(({ outage, fromMs }) => (
+                <li key={fromMs}>
+                  <b>{timeText(fromMs, now)}</b> {takeOverText(outage)}.{' '}
+                  {costText(outage) || NO_COST}.
+                </li>
+              ))}
+            </ul>
           )}
         </section>
         <div className={page['stack']}>
@@ -127,10 +153,11 @@ function Scaling({ status, history }: ScalingProps) {
             <p>
               <Sentence text={why} />
             </p>
+            {isSingle && <GetACluster />}
             <h3 className={page['heading']}>Decisions</h3>
             <Decisions decisions={decisions} />
           </section>
-          <Settings settings={settings} />
+          <Settings settings={settings} isSingle={isSingle} />
         </div>
       </div>
       <Objectives objectives={objectives} />

@@ -4,28 +4,30 @@ import type { ScalingSettings, ScalingSettingsBody } from '@stormglass/contract'
 import { useState } from 'react';
 import { useBackend } from '../backend/backend.ts';
 import { reloadQueries } from '../backend/queries.ts';
+import { ObjectiveFields } from '../objective/ObjectiveFields.tsx';
 import { countText } from '../text/format-amount.ts';
 import { ActionDialog } from '../ui/ActionDialog.tsx';
 import { Button } from '../ui/Button.tsx';
 import { Field } from '../ui/Field.tsx';
 import { Notice } from '../ui/Notice.tsx';
-import { Select } from '../ui/Select.tsx';
 import { bodyOf, formOf, type SettingsForm } from './settings-form.ts';
 import dashboard from '../dashboard/Dashboard.module.css';
 import page from '../page/Page.module.css';
-import styles from './Scaling.module.css';
+import dialog from '../ui/Dialog.module.css';
 
-const PERCENTILES = [
-  { id: 'p99Ms', label: '99 % of all calls' },
-  { id: 'p95Ms', label: '95 % of all calls' },
-] as const;
+interface SettingsProps {
+  readonly settings: ScalingSettings;
+  /** A single server has no machines to count, and nothing to pause. */
+  readonly isSingle: boolean;
+}
 
-export function Settings({ settings }: { readonly settings: ScalingSettings }) {
+export function Settings({ settings, isSingle }: SettingsProps) {
   const backend = useBackend();
   const [form, setForm] = useState<SettingsForm>();
   const [refusal, setRefusal] = useState<string>();
   const { machinesMin, machinesMax, isPaused } = settings;
   const { percentile, limit } = formOf(settings);
+  const least = machinesMin < machinesMax ? `${machinesMin} to ` : '';
   async function save(body: ScalingSettingsBody | string) {
     if (typeof body === 'string') return body;
     const response = await putScaling(backend, body);
@@ -36,8 +38,7 @@ export function Settings({ settings }: { readonly settings: ScalingSettings }) {
     <section className={dashboard['panel']} aria-label="Settings">
       <h3 className={page['heading']}>Settings</h3>
       <p>
-        {machinesMin < machinesMax && `${machinesMin} to `}
-        {countText(machinesMax, 'machine')}.{' '}
+        {!isSingle && `${least}${countText(machinesMax, 'machine')}. `}
         {limit === ''
           ? 'No objective for all calls.'
           : `${percentile.slice(1, 3)} % of all calls within ${limit}\u00A0ms.`}{' '}
@@ -45,9 +46,11 @@ export function Settings({ settings }: { readonly settings: ScalingSettings }) {
       </p>
       <div className={page['line']}>
         <Button onPress={() => setForm(formOf(settings))}>Change…</Button>
-        <Button onPress={() => void save({ isPaused: !isPaused }).then(setRefusal)}>
-          {isPaused ? 'Resume scaling' : 'Pause scaling'}
-        </Button>
+        {(!isSingle || isPaused) && (
+          <Button onPress={() => void save({ isPaused: !isPaused }).then(setRefusal)}>
+            {isPaused ? 'Resume scaling' : 'Pause scaling'}
+          </Button>
+        )}
       </div>
       {refusal !== undefined && <Notice tone="danger">{refusal}</Notice>}
       {form !== undefined && (
@@ -57,48 +60,25 @@ export function Settings({ settings }: { readonly settings: ScalingSettings }) {
           perform={() => save(bodyOf(form))}
           onClose={() => setForm(undefined)}
         >
-          <Fields form={form} onChange={setForm} />
+          <ObjectiveFields form={form} onChange={setForm} />
+          {!isSingle && (
+            <div className={dialog['pair']}>
+              <Field
+                label="Minimum of machines"
+                inputMode="numeric"
+                value={form.min}
+                onChange={(min) => setForm({ ...form, min })}
+              />
+              <Field
+                label="Maximum of machines"
+                inputMode="numeric"
+                value={form.max}
+                onChange={(max) => setForm({ ...form, max })}
+              />
+            </div>
+          )}
         </ActionDialog>
       )}
     </section>
-  );
-}
-
-interface FieldsProps {
-  readonly form: SettingsForm;
-  readonly onChange: (form: SettingsForm) => void;
-}
-
-function Fields({ form, onChange }: FieldsProps) {
-  const field = (name: 'limit' | 'rate' | 'min' | 'max', label: string, hint?: string) => (
-    <Field
-      label={label}
-      hint={hint}
-      inputMode="decimal"
-      value={form[name]}
-      onChange={(text) => onChange({ ...form, [name]: text })}
-    />
-  );
-  return (
-    <>
-      <div className={styles['pair']}>
-        <Select
-          label="Objective"
-          choices={PERCENTILES}
-          value={form.percentile}
-          onChange={(percentile) => onChange({ ...form, percentile })}
-        />
-        {field('limit', 'Limit in ms', 'Empty: no objective')}
-      </div>
-      {field(
-        'rate',
-        'Rate in calls a second',
-        'Optional. While the objective is missed, calls above the rate are refused',
-      )}
-      <div className={styles['pair']}>
-        {field('min', 'Minimum of machines')}
-        {field('max', 'Maximum of machines')}
-      </div>
-    </>
   );
 }

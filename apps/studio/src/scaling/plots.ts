@@ -1,5 +1,5 @@
 /** The charts of the Scaling page, as series over time with a vertical scale and a sentence. Pure. */
-import type { ObjectiveStatus, ScalingSample } from '@stormglass/contract';
+import type { ClusterHistory, ObjectiveStatus, Outage, ScalingSample } from '@stormglass/contract';
 import { type Period, type TimeAxis, xOf } from '../dashboard/time-axis.ts';
 import { figureText, missedPeriodsOf, missedText, subjectText } from './scaling-view.ts';
 
@@ -43,6 +43,7 @@ function logarithmicTicksOf(values: readonly number[]): readonly number[] {
 export function plotsOf(
   samples: readonly ScalingSample[],
   objective: ObjectiveStatus | undefined,
+  history: ClusterHistory,
 ): readonly Plot[] {
   const series = (
     name: string,
@@ -94,7 +95,7 @@ export function plotsOf(
       'Machines',
       '',
       2,
-      series('serving', 'area', ({ machines }) => machines),
+      { name: 'serving', look: 'area', points: servingOf(samples, history) },
       series('wanted', 'wanted', ({ wanted }) => wanted),
     ),
   ];
@@ -162,4 +163,52 @@ export function marksOf(
     x,
     text: first === last ? `${first}` : `${first}–${last}`,
   }));
+}
+
+const OUTAGE_LABEL_WIDTH = 72;
+
+/** The machine of each outage, above its band. Where room is short the newer one wins. */
+export function outageLabelsOf(
+  outages: readonly (Period & { readonly outage: Outage })[],
+  axis: TimeAxis,
+) {
+  let end = axis.right;
+  return outages.toReversed().flatMap(({ fromMs, outage }) => {
+    const x = Math.min(xOf(axis, fromMs), axis.right - OUTAGE_LABEL_WIDTH);
+    if (x + OUTAGE_LABEL_WIDTH > end) return [];
+    end = x;
+    return [{ x, text: `${outage.machine} ${outage.lostAt === undefined ? 'silent' : 'lost'}` }];
+  });
+}
+
+/**
+ * The machines that served, over time. Samples alone would draw a loss late, and miss a short one, so
+ * between two samples the count follows the changes of the machines.
+ */
+function servingOf(
+  samples: readonly ScalingSample[],
+  { changes, outages }: ClusterHistory,
+): Series['points'] {
+  const turns = [
+    ...outages.map(({ silentAt }) => ({ at: silentAt, by: -1 })),
+    ...changes.filter(({ change }) => change === 'machine-left').map(({ at }) => ({ at, by: -1 })),
+    ...changes.filter(({ change }) => change === 'machine-joined').map(({ at }) => ({ at, by: 1 })),
+  ].map(({ at, by }) => ({ atMs: Date.parse(at), by }));
+  // A sample counts a silent machine until it is lost.
+  const silentAt = (atMs: number): number =>
+    outages.filter(
+      ({ silentAt: from, lostAt }) =>
+        Date.parse(from) <= atMs && !(Date.parse(lostAt ?? '') <= atMs),
+    ).length;
+  return samples.flatMap(({ at, machines }, index) => {
+    const [fromMs, toMs] = [Date.parse(at), Date.parse(samples[index + 1]?.at ?? '') || Infinity];
+    let count = machines - silentAt(fromMs);
+    const between = turns
+      .filter(({ atMs }) => atMs > fromMs && atMs < toMs)
+      .toSorted((a, b) => a.atMs - b.atMs);
+    return [
+      [fromMs, count] as const,
+      ...between.map(({ atMs, by }) => [atMs, (count += by)] as const),
+    ];
+  });
 }

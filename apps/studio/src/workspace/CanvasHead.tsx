@@ -1,12 +1,37 @@
 /**
- * The controls over the top of the canvas: the toggles of the side panels, and the band of the shown run.
+ * The controls over the top of the canvas: the side panels' toggles, the shown run's band, the DAG's settings.
  */
-import { PanelLeftOpen, PanelRightClose, PanelRightOpen } from 'lucide-react';
+import { PanelLeftOpen, PanelRightClose, PanelRightOpen, Settings } from 'lucide-react';
+import { lazy, Suspense, useState } from 'react';
+import { useSearchParams } from 'wouter';
+import { useOpenDocument } from '../document/document-store.ts';
 import { IconButton } from '../ui/Button.tsx';
 import { BehindLink } from './BehindLink.tsx';
 import { ProvenanceBand } from '../run/result/ProvenanceBand.tsx';
 import { commands } from '../ui/commands.ts';
 import styles from './CanvasHead.module.css';
+
+const DagSettings = lazy(async () => ({
+  default: (await import('./DagSettings.tsx')).DagSettings,
+}));
+
+function SettingsButton() {
+  const dag = useOpenDocument((open) => open.name);
+  const [query, setQuery] = useSearchParams();
+  const [isOpen, setOpen] = useState(query.get('open') === 'settings');
+  const close = (): void => {
+    setOpen(false);
+    if (query.has('open')) setQuery({}, { replace: true });
+  };
+  return (
+    <span className={styles['tool']}>
+      <IconButton label="Settings of the DAG" onPress={() => setOpen(true)}>
+        <Settings size={16} aria-hidden />
+      </IconButton>
+      <Suspense>{isOpen && <DagSettings dag={dag} onClose={close} />}</Suspense>
+    </span>
+  );
+}
 
 interface SidePanel {
   readonly isOpen: boolean;
@@ -36,6 +61,7 @@ export function CanvasHead({ library, inspector }: CanvasHeadProps) {
       )}
       <ProvenanceBand />
       <BehindLink />
+      <SettingsButton />
       <span className={styles['tool']}>
         <IconButton
           label={inspector.isOpen ? 'Hide the inspector' : 'Show the inspector'}

@@ -1,0 +1,33 @@
+/** The form of a function's settings: its texts from the function, and back. Pure. */
+import { type FunctionBody, functionBody, type FunctionSummary } from '@stormglass/contract';
+import { type ObjectiveForm, objectiveFormOf, objectiveOf } from '../objective/objective-form.ts';
+
+type Settings = Pick<FunctionBody, 'timeoutMs' | 'memoryMb' | 'objective' | 'needs'>;
+
+export interface FunctionForm extends ObjectiveForm {
+  readonly timeout: string;
+  readonly memory: string;
+  readonly needs: string;
+}
+
+export const functionFormOf = (saved: Pick<FunctionSummary, keyof Settings>): FunctionForm => ({
+  ...objectiveFormOf(saved.objective),
+  timeout: String(saved.timeoutMs),
+  memory: String(saved.memoryMb),
+  needs: saved.needs?.join(', ') ?? '',
+});
+
+const numberOf = (text: string) => (text.trim() === '' ? undefined : Number(text));
+
+/** The settings, or a sentence that says what to correct. An empty field takes the default. */
+export function settingsOf(form: FunctionForm): Settings | string {
+  const [timeoutMs, memoryMb] = [numberOf(form.timeout), numberOf(form.memory)];
+  if (!functionBody.shape.timeoutMs.safeParse(timeoutMs).success)
+    return 'Give the time-out as a whole number of milliseconds, up to five minutes.';
+  if (!functionBody.shape.memoryMb.safeParse(memoryMb).success)
+    return 'Give the memory as a whole number of MB, from 8 to 512.';
+  const objective = objectiveOf(form);
+  if (typeof objective === 'string') return objective;
+  const needs = form.needs.match(/[^\s,]+/gu) ?? [];
+  return { timeoutMs, memoryMb, objective: objective ?? undefined, needs };
+}
