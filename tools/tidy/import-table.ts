@@ -468,7 +468,7 @@ const studioFolders: Readonly<Record<string, readonly string[]>> = {
     'editor',
     'objective',
   ],
-  dashboard: ['page'],
+  dashboard: ['page', 'traffic'],
   keys: ['page', 'saving', 'run/marks', 'cluster', 'dashboard'],
   nodes: ['page', 'cluster', 'dashboard'],
   scaling: ['page', 'dashboard', 'objective'],

@@ -1,7 +1,8 @@
-/** The first line of a cluster's page: its state in a sentence, and one figure with its details. */
+/** The first line of a cluster's page: its state in a sentence, one figure with its details, and traffic. */
 import { isCurrent } from '@stormglass/client';
 import { useStore } from 'zustand';
 import { useBackend } from '../backend/backend.ts';
+import { SendTraffic } from '../traffic/SendTraffic.tsx';
 import page from '../page/Page.module.css';
 import styles from './Dashboard.module.css';
 
@@ -24,6 +25,7 @@ export function Headline({ text, figure, details }: HeadlineProps) {
       <p className={styles['figure']}>
         <b>{figure}</b> {details}
       </p>
+      <SendTraffic />
     </div>
   );
 }

@@ -51,8 +51,32 @@ test('missed samples that follow each other are one stretch', () => {
   expect(missedText(periods)).toBe('Not met for 45 s, in 2 stretches');
 });
 
+test('an outage between two samples lowers the machines from the silence until the join', () => {
+  const cost = { wasController: false, waiting: 0, waited: 0, failed: 0, longestMs: 0, calls: [] };
+  const plots = plotsOf(
+    samplesOf(1, 1, 1).map((sample) => ({ ...sample, machines: 3 })),
+    met,
+    {
+      outages: [{ ...cost, machine: 'm2', silentAt: at(28), lostAt: at(32) }],
+      changes: [{ at: at(40), change: 'machine-joined', id: 'm2' }],
+      countsCutOff: false,
+    },
+  );
+  expect(plots.at(-1)!.series[0]!.points).toEqual([
+    [15_000, 3],
+    [28_000, 2],
+    [30_000, 2],
+    [40_000, 3],
+    [45_000, 3],
+  ]);
+});
+
 test('a chart holds all its values, breaks its line without calls, and says the same in words', () => {
-  const [latency, , load] = plotsOf(samplesOf(30, 900, undefined, 40), met);
+  const [latency, , load] = plotsOf(samplesOf(30, 900, undefined, 40), met, {
+    changes: [],
+    outages: [],
+    countsCutOff: false,
+  });
   expect(latency!.ticks).toEqual([10, 100, 1_000]);
   expect(heightOf(latency!, 100)).toBe(0.5);
   expect(load!.ticks).toEqual([0, 100, 200, 300]);

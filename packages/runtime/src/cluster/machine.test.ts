@@ -272,6 +272,17 @@ describe('failures', () => {
     expect([...b.roles.keys()]).toEqual([]);
   });
 
+  test('[MEMBER7] the link to a member that has died is not blamed on its address', async () => {
+    const stage = new MachineStage();
+    const [a, b] = [await stage.start({ leaseMs: 12_000 }), await stage.start({ leaseMs: 12_000 })];
+    await stage.advance(5_000);
+    b.kill();
+    await stage.until(() => {
+      expect(a.conditions.get('machine-unreachable')).toBeUndefined();
+      return membersOf(a).length === 1;
+    });
+  });
+
   test('[MEMBER7] of two members without a link the younger leaves', async () => {
     const { stage, a, b, c } = await threeMachines();
     stage.isCut = (one, other) => one === a && other === b;

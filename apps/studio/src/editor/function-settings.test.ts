@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest';
+import { functionFormOf, settingsOf } from './function-settings.ts';
+
+test('the form keeps, removes and refuses settings', () => {
+  const saved = { timeoutMs: 500, memoryMb: 16, objective: { p95Ms: 9 }, needs: ['gpu', 'a'] };
+  const form = functionFormOf(saved);
+  expect(settingsOf(form)).toEqual(saved);
+  expect({
+    ...saved,
+    ...(settingsOf({ ...form, timeout: '', limit: '', needs: '' }) as object),
+  }).toEqual({
+    memoryMb: 16,
+    needs: [],
+  });
+  expect(settingsOf({ ...form, timeout: 'long' })).toContain('time-out');
+  expect(settingsOf({ ...form, memory: '4' })).toContain('memory');
+});
