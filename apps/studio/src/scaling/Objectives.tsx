@@ -55,7 +55,7 @@ function Row({ objective }: { readonly objective: ObjectiveStatus }) {
 function DagMenu() {
   const backend = useBackend();
   const [, navigate] = useLocation();
-  const dags = useRequest(['dags of objectives'], () => listDags(backend)).value?.dags ?? [];
+  const dags = useRequest(['dags of objectives'], () => listDags(backend)).value ?? [];
   if (dags.length === 0) return null;
   return (
     <Menu
