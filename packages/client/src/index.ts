@@ -52,6 +52,7 @@ export { getScaling, getScalingHistory, putScaling } from './routes/scaling.ts';
 export {
   deleteDag,
   getDag,
+  getDagTraffic,
   getDagVersion,
   listDags,
   listDagVersions,

@@ -254,7 +254,14 @@ export {
   keyWritten,
   type KeyWritten,
 } from './http/keys.ts';
-export { dagTraffic, type DagTraffic, type TrafficKey, type TrafficNode } from './http/traffic.ts';
+export {
+  dagTraffic,
+  type DagTraffic,
+  TRAFFIC_SECONDS_DEFAULT,
+  TRAFFIC_SECONDS_MAX,
+  type TrafficKey,
+  type TrafficNode,
+} from './http/traffic.ts';
 export { type KeyReplicas, keyReplicas, keyReplicasBody } from './http/key-replicas.ts';
 export { isPathSafeKey } from './http/key-path.ts';
 export {
@@ -304,6 +311,18 @@ export {
   versionOfKind,
   isSupportedContract,
 } from './live/contract-version.ts';
+export {
+  type CommittedWrite,
+  committedWriteOf,
+  committedWritesOf,
+  isRepeatedMerge,
+} from './events/committed-write.ts';
+export {
+  hasSeenWrite,
+  isUpdate,
+  judgeUpdates,
+  type UpdateVerdicts,
+} from './events/lost-updates.ts';
 export { isStaleRead, type ReportedState } from './events/stale-read.ts';
 export { down, type Down } from './live/down.ts';
 export { up, type Up } from './live/up.ts';

@@ -6,6 +6,7 @@ import { type InvocationId, type Key, must, oneAtATime } from '@stormglass/core'
 import type { DefinitionKind } from '../catalog/program.ts';
 import { BlockStore } from './block-store.ts';
 import type { Block } from './block.ts';
+import type { CachedStatesQuery } from './cached-states.ts';
 import { Database } from './database.ts';
 import { FileRecords } from './file-records.ts';
 import type { HistoryRecord, RecordName } from './history-records.ts';
@@ -16,6 +17,8 @@ import type { Trace } from './read-trace.ts';
 import type { RunFilter } from './run-filter.ts';
 import type { MarkedRun } from './run-marks.ts';
 import type { RunRecord } from './run-record.ts';
+import type { TrafficGraph } from './traffic-figures.ts';
+import type { TrafficQuery } from './traffic-window.ts';
 
 export interface HistorySettings {
   readonly path: string;
@@ -112,6 +115,15 @@ export function makeHistoryService(settings: HistorySettings) {
       }),
     tracedKeys: (run: Pick<RunRecord, 'id' | 'firstBlock'>) =>
       searchTrace(run, false, (trace, { keysOfTrace }) => keysOfTrace(trace)),
+    traffic: async (query: TrafficQuery, graph: TrafficGraph) => {
+      const steps = (await readers()).trafficFigures(store, query, graph);
+      for (;;) {
+        const step = await search(() => steps.next());
+        if (step.done === true) return step.value;
+      }
+    },
+    cachedStates: (query: CachedStatesQuery, nowMs: number) =>
+      search(({ findCachedStates }) => findCachedStates(store, query, nowMs)),
     close: () => search(() => database.close()),
   };
 }

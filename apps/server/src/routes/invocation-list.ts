@@ -84,6 +84,12 @@ const listQuery = pageQuery.extend({
   result: part,
   read: keyWithEtag,
   wrote: keyWithEtag,
+  node: z.string().min(1).optional().describe('Traced runs in which the node with this id ran.'),
+  nodeHad: z
+    .enum(['error', 'hit', 'miss', 'stale'])
+    .optional()
+    .describe('`node`, or else any node, failed, or had a read of this kind.'),
+  nodeMinMs: durationMs.describe('A call of `node`, or else of any node, took at least this long.'),
   wholeName: z
     .stringbool()
     .optional()
@@ -98,6 +104,7 @@ const listQuery = pageQuery.extend({
   restarted: z.stringbool().optional().describe('Runs with more than one attempt.'),
   stale: mark('Traced runs with a stale read.'),
   siblings: mark('Traced runs that read a register with siblings, or left one.'),
+  'lost-update': mark('Traced runs whose put of a key missed a write since their read of it.'),
   with: oneOf(['marks', 'total']).describe('`marks`, `total` or both: adds these fields.'),
 });
 

@@ -4,7 +4,8 @@ import type { Experiment, PlayResult } from '@stormglass/contract/lab';
 import type { Backend } from '../../backend/backend.ts';
 import { namesText } from '../../text/event-sentence.ts';
 import { fetchHistories, type Writer, writersOf } from '../open/key-writers.ts';
-import { inputsOfRun, lastInputs, loadTarget, withTarget } from '../open/load-target.ts';
+import { lastInputs, loadTarget, withTarget } from '../open/load-target.ts';
+import { inputsOfRun } from '../open/run-inputs.ts';
 import { answerOf, playOrThrow, sourcesOf } from '../open/sources.ts';
 import { touchedKeys } from '../open/with-server-data.ts';
 import { allRuns, type RunTarget, targetName, targetTitle } from '../run-dag.ts';
@@ -46,7 +47,7 @@ export async function runOffers(
 
 async function spaceOffers(experiment: Experiment, space: Backend) {
   const [keys, dags, functions] = await Promise.all([
-    touchedKeys(sourcesOf(space), experiment),
+    touchedKeys(sourcesOf(space), experiment).then((touched) => touched.keys),
     answerOf(listDags(space)),
     answerOf(listFunctions(space)),
   ]);

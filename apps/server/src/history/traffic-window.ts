@@ -1,0 +1,144 @@
+/**
+ * The seconds of a DAG's traffic, summarised when somebody asks and remembered for all who ask later
+ * (ADR 33).
+ */
+import { TRAFFIC_SECONDS_MAX } from '@stormglass/contract';
+import { LRUCache } from 'lru-cache';
+import type { BlockStore } from './block-store.ts';
+import { CommitReader } from './key-commits.ts';
+import { searchDeadline } from './stored-events.ts';
+import { TrafficSecond } from './traffic-second.ts';
+import { UpdateCounts, type UpdateFigures } from './traffic-updates.ts';
+
+/** Rates are of this many whole seconds. */
+export const RATE_SECONDS = 5;
+const KEYS_REMEMBERED_MAX = 64;
+const DAGS_REMEMBERED_MAX = 16;
+/** The summaries of a DAG are dropped when nobody has asked for this long. */
+const REMEMBERED_MS = 300_000;
+
+export interface TrafficQuery {
+  /** The DAG's id. */
+  readonly dag: string;
+  /** The window's last second, since 1970. It may be the running one. */
+  readonly last: number;
+  readonly seconds: number;
+  /** By the clock that closes blocks. All blocks closed until then have been appended. */
+  readonly nowMs: number;
+  /** The query comes again in a second, so it judges less, and leaves the rest for then. */
+  readonly isRepeated: boolean;
+}
+
+/** The time for judging the events of earlier seconds, and as much again for the updates of keys. */
+const JUDGING_MS = { once: 3_000, repeated: 250 };
+
+interface Remembered {
+  /** By second since 1970. */
+  readonly seconds: Map<number, TrafficSecond>;
+  /** By the key's JSON text. */
+  readonly updates: LRUCache<string, UpdateCounts>;
+}
+const rememberedByStore = new WeakMap<BlockStore, LRUCache<string, Remembered>>();
+
+function rememberedOf(store: BlockStore, dag: string): Remembered {
+  const dags =
+    rememberedByStore.get(store) ??
+    new LRUCache({ max: DAGS_REMEMBERED_MAX, ttl: REMEMBERED_MS, ttlAutopurge: true });
+  rememberedByStore.set(store, dags);
+  const remembered = dags.get(dag) ?? {
+    seconds: new Map(),
+    updates: new LRUCache({ max: KEYS_REMEMBERED_MAX }),
+  };
+  dags.set(dag, remembered);
+  return remembered;
+}
+
+function blocksOf(store: BlockStore, dag: string, second: number): readonly number[] {
+  const closed = store.database
+    .statement('SELECT id FROM blocks WHERE closed_ms >= ? AND closed_ms < ? ORDER BY id')
+    .all(second * 1_000, (second + 1) * 1_000)
+    .map(({ id }) => Number(id));
+  const [first] = closed;
+  if (first === undefined) return [];
+  const withDag = new Set(store.withTerm(dag, first, closed.at(-1)));
+  return closed.filter((block) => withDag.has(block));
+}
+
+/** One query's way through its seconds, in steps, so that blocks are appended in between. */
+export class TrafficWindow {
+  readonly query: TrafficQuery;
+  readonly #store: BlockStore;
+  readonly #remembered: Remembered;
+  /** Newest first. Reaches back further than a window that is too short for the rates. */
+  readonly #seconds: TrafficSecond[] = [];
+
+  constructor(store: BlockStore, query: TrafficQuery) {
+    this.query = query;
+    this.#store = store;
+    this.#remembered = rememberedOf(store, query.dag);
+    for (const second of this.#remembered.seconds.keys())
+      if (second < query.last - TRAFFIC_SECONDS_MAX) this.#remembered.seconds.delete(second);
+  }
+
+  /** The window, oldest first. */
+  get seconds(): readonly TrafficSecond[] {
+    return this.#seconds.slice(0, this.query.seconds).toReversed();
+  }
+
+  /** The newest whole seconds. */
+  get recent(): readonly TrafficSecond[] {
+    return this.#seconds.filter(({ second }) => this.#isOver(second)).slice(0, RATE_SECONDS);
+  }
+
+  /**
+   * Yields after each piece of work. The records of all seconds are counted. Events are judged from the
+   * newest second back, and when the time is up, the older seconds are left for a later query.
+   */
+  *summarise(): Generator<undefined> {
+    const isLate = this.#deadline();
+    const { dag, last, seconds, nowMs } = this.query;
+    for (let second = last; second > last - Math.max(seconds, RATE_SECONDS + 1); second -= 1) {
+      const known = this.#remembered.seconds.get(second);
+      const summary =
+        known ?? new TrafficSecond(this.#store, dag, second, blocksOf(this.#store, dag, second));
+      if (this.#isOver(second)) this.#remembered.seconds.set(second, summary);
+      this.#seconds.push(summary);
+      const isJudged = summary.needsJudging(nowMs) && (second > last - 2 || !isLate());
+      if (isJudged) summary.judge(this.#store, nowMs);
+      if (isJudged || (known === undefined && summary.runs > 0)) yield;
+    }
+  }
+
+  /** Yields after each key. Returns the figures by the key's JSON text. */
+  *countUpdates(
+    keyTexts: readonly string[],
+  ): Generator<undefined, ReadonlyMap<string, UpdateFigures>> {
+    const { dag, last, seconds, isRepeated } = this.query;
+    const isLate = this.#deadline();
+    const reader = new CommitReader(this.#store);
+    const window = this.seconds;
+    const figures = new Map<string, UpdateFigures>();
+    for (const keyText of keyTexts) {
+      const counts =
+        this.#remembered.updates.get(keyText) ?? new UpdateCounts(dag, JSON.parse(keyText));
+      this.#remembered.updates.set(keyText, counts);
+      counts.forgetBefore(last - TRAFFIC_SECONDS_MAX);
+      const from = isRepeated ? counts.dueFrom(window) : last - seconds + 1;
+      const blocksAppends = searchDeadline();
+      counts.judge(reader, { from, last }, () => isLate() || blocksAppends());
+      figures.set(keyText, counts.figuresOf(window));
+      if (!this.#isOver(last)) counts.forget(last);
+      yield;
+    }
+    return figures;
+  }
+
+  #deadline(): () => boolean {
+    const untilMs = performance.now() + JUDGING_MS[this.query.isRepeated ? 'repeated' : 'once'];
+    return () => performance.now() > untilMs;
+  }
+
+  #isOver(second: number): boolean {
+    return (second + 1) * 1_000 <= this.query.nowMs;
+  }
+}
