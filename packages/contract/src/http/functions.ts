@@ -53,7 +53,6 @@ export const functionBody = z.strictObject({
   usesCloud: z.boolean().optional(),
   packageBytes: packageBytes.optional(),
   artifactBytes: z.number().optional(),
-  /** Only in the list: the id of the example that delivered the function, while its code is unchanged. */
   example: z.string().optional(),
   etag: z.string().optional(),
   breaks: z.array(z.string()).optional(),
@@ -79,6 +78,8 @@ const functionSummary = z.object({
   packageBytes: packageBytes.optional(),
   /** Absent if the source runs as it is written. */
   artifactBytes: z.number().optional(),
+  /** Only in the list: the id of the example that delivered the function, while its code is unchanged. */
+  example: z.string().optional(),
   etag: z.string().optional(),
 });
 export type FunctionSummary = z.infer<typeof functionSummary>;
