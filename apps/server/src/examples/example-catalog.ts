@@ -1,7 +1,7 @@
 /**
  * The examples that come with the server.
  */
-import type { Example, ExampleInstalled } from '@stormglass/contract';
+import { dagBody, type DagBody, type Example, type ExampleInstalled } from '@stormglass/contract';
 import { oneAtATime, type Result } from '@stormglass/core';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import { composition } from './composition/composition.ts';

@@ -1,6 +1,6 @@
 /** The differences between two versions of a DAG. Pure. */
 import type { DagDetail } from '@stormglass/contract';
-import { compareTexts, type DagEdge, type FunctionName, type NodeId } from '@stormglass/core';
+import { calleeOf, canonicalJson, compareTexts, type DagEdge, type DagNode, type FunctionName, type NodeId } from '@stormglass/core';
 
 export type Change = 'same' | 'added' | 'removed' | 'changed';
 
@@ -17,8 +17,22 @@ export interface DagChanges {
   readonly edges: readonly (DagEdge & { readonly change: Change })[];
 }
 
-export const edgeText = ({ from, to, parameter }: DagEdge): string =>
-  `${from} → ${to}.${parameter}`;
+export const edgeText = ({ from, to, parameter, when, value }: DagEdge): string =>
+  [
+    parameter === undefined ? `${from} → ${to}` : `${from} → ${to}.${parameter}`,
+    ...(when === undefined ? [] : [`when ${when}`]),
+    ...(value === undefined ? [] : [`with ${value}`]),
+  ].join(' ');
+
+const calleeText = (node: DagNode): string =>
+  node.dag === undefined ? node.function : `the DAG ${node.dag}`;
+
+/** A line for each field of the node beside its id and what it calls. */
+function optionLines({ id, function: _function, dag: _dag, ...options }: DagNode): string[] {
+  return Object.entries(options).flatMap(([field, value]) =>
+    value === undefined ? [] : `node ${id} has ${field} ${canonicalJson(value)}`,
+  );
+}
 
 /** `edited` names the functions whose code has changed. */
 export function dagChangesOf(
@@ -27,20 +41,24 @@ export function dagChangesOf(
   edited: readonly FunctionName[],
 ): DagChanges {
   const earlier = new Set(before.nodes.map(({ id }) => id));
-  const later = new Map(after.nodes.map((node) => [node.id, node.function]));
+  const later = new Map(after.nodes.map((node) => [node.id, node]));
   const earlierEdges = new Set(before.edges.map(edgeText));
   const laterEdges = new Set(after.edges.map(edgeText));
   return {
     nodes: [
-      ...before.nodes.map(({ id, function: name }): NodeChange => {
+      ...before.nodes.map((node): NodeChange => {
+        const [id, note] = [node.id, calleeText(node)];
         const next = later.get(id);
-        if (next === undefined) return { id, change: 'removed', note: name };
-        if (next !== name) return { id, change: 'changed', note: `${name} → ${next}` };
-        return { id, change: edited.includes(name) ? 'changed' : 'same', note: name };
+        if (next === undefined) return { id, change: 'removed', note };
+        if (calleeText(next) !== note)
+          return { id, change: 'changed', note: `${note} → ${calleeText(next)}` };
+        const isEdited = node.dag === undefined && edited.includes(calleeOf(node));
+        const isChanged = isEdited || canonicalJson(node) !== canonicalJson(next);
+        return { id, change: isChanged ? 'changed' : 'same', note };
       }),
       ...after.nodes
         .filter(({ id }) => !earlier.has(id))
-        .map(({ id, function: note }): NodeChange => ({ id, change: 'added', note })),
+        .map((node): NodeChange => ({ id: node.id, change: 'added', note: calleeText(node) })),
     ],
     edges: [
       ...before.edges.map(
@@ -61,7 +79,7 @@ export function dagText(dag: DagDetail): string {
     consistency === undefined ? [] : [`level ${consistency}`],
     timeoutMs === undefined ? [] : [`time-out ${timeoutMs} ms`],
     objective === undefined ? [] : [`objective ${JSON.stringify(objective)}`],
-    nodes.map((node) => `node ${node.id} calls ${node.function}`),
+    nodes.flatMap((node) => [`node ${node.id} calls ${calleeText(node)}`, ...optionLines(node)]),
     edges.map((edge) => `edge ${edgeText(edge)}`),
     Object.entries(layout).map(([id, { x, y }]) => `place ${id} at ${x}, ${y}`),
   ]

@@ -1,5 +1,6 @@
 /** A DAG or its run in a space that the person may not change. The DAG follows what others save. */
 import { type ApiResult, getDag, getFunction } from '@stormglass/client';
+import { functionsCalledBy } from '@stormglass/core';
 import { Eye } from 'lucide-react';
 import { useEffect } from 'react';
 import { Redirect, useRoute } from 'wouter';
@@ -23,8 +24,8 @@ const RELOAD_INTERVAL_MS = 1_000;
 async function loadProgram(backend: Backend, name: string): Promise<ApiResult<Program>> {
   const dag = await getDag(backend, name);
   if (!dag.ok) return dag;
-  const names = new Set(dag.value.nodes.map((node) => node.function));
-  const responses = await Promise.all(Array.from(names, (one) => getFunction(backend, one)));
+  const names = functionsCalledBy(dag.value);
+  const responses = await Promise.all(names.map((one) => getFunction(backend, one)));
   const functions = responses.flatMap((response) => (response.ok ? [response.value] : []));
   return (
     responses.find((response) => !response.ok) ?? { ok: true, value: { dag: dag.value, functions } }

@@ -1,7 +1,6 @@
 /** Where the open ports of a trigger's target get their values, and a call that gives them all. Pure. */
 import type { FunctionSummary, TriggerDetail } from '@stormglass/contract';
-import type { DagEdge, DagNode } from '@stormglass/core';
-import { graphModelOf } from '../graph/graph-model.ts';
+import { type DagEdge, type DagNode, type DagOf, openPorts, signaturesOf } from '@stormglass/core';
 import { quoted } from '../run/form/curl-line.ts';
 
 export interface Graph {
@@ -28,16 +27,19 @@ const isHandler = (summary: FunctionSummary | undefined): boolean =>
 export function openPortsOf(
   graph: Graph,
   functionOf: (name: string) => FunctionSummary | undefined,
+  dagOf?: DagOf,
 ): readonly OpenPort[] {
-  const parametersOf = (node: DagNode) => functionOf(node.function)?.parameters;
-  return graphModelOf(graph, () => undefined, parametersOf).flatMap(({ node, ports }) => {
-    const summary = functionOf(node.function);
-    return ports.flatMap(({ name, edge }, row) => {
-      const isRequired = summary?.optional.includes(name) !== true;
-      return edge === undefined
-        ? { node: node.id, name, row, isRequired, isEvent: isHandler(summary) }
-        : [];
-    });
+  const signatureOf = signaturesOf((name) => {
+    const { parameters, optional = [] } = functionOf(name) ?? {};
+    const ports = parameters?.map((one) => ({ name: one, required: !optional.includes(one) }));
+    return ports && { parameters: ports };
+  }, dagOf);
+  const nodes = new Map(graph.nodes.map((node) => [node.id, node]));
+  return openPorts(graph, signatureOf).map(({ node: id, name, required }) => {
+    const node = nodes.get(id);
+    const row = (node && signatureOf(node))?.parameters.findIndex((one) => one.name === name) ?? 0;
+    const isEvent = node?.function !== undefined && isHandler(functionOf(node.function));
+    return { node: id, name, row, isRequired: required, isEvent };
   });
 }
 

@@ -1,6 +1,6 @@
 /** Hooks that load triggers, their runs and the ports of their targets. */
-import { getDag, listFunctions, listInvocations, listTriggers } from '@stormglass/client';
-import type { TriggerDetail } from '@stormglass/contract';
+import { getDag, listDags, listFunctions, listInvocations, listTriggers } from '@stormglass/client';
+import type { DagDetail, TriggerDetail } from '@stormglass/contract';
 import type { Subject } from '../address/addresses.ts';
 import { useAddressQuery } from '../address/use-address-query.ts';
 import { nowOf, useBackend } from '../backend/backend.ts';
@@ -53,5 +53,20 @@ export function useOpenPorts(target: Subject | undefined): readonly OpenPort[] |
     () => (kind === 'dag' ? getDag(backend, name) : Promise.resolve({ ok: true, value: alone })),
     COUNT_INTERVAL_MS,
   ).value;
-  return functions && graph && openPortsOf(graph, (one) => functions.find((f) => f.name === one));
+  const hasSubDags = graph?.nodes.some((node) => node.dag !== undefined) === true;
+  const dags = useRequest<readonly DagDetail[]>(
+    ['sub-dags', hasSubDags],
+    () => (hasSubDags ? listDags(backend) : Promise.resolve({ ok: true, value: [] })),
+    COUNT_INTERVAL_MS,
+  ).value;
+  return (
+    functions &&
+    graph &&
+    dags &&
+    openPortsOf(
+      graph,
+      (one) => functions.find((f) => f.name === one),
+      (one) => dags.find((dag) => dag.name === one),
+    )
+  );
 }

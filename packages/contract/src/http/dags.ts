@@ -2,7 +2,7 @@
  * Bodies of `/api/v1/dags` (docs/http.md).
  */
 import * as z from 'zod';
-import { consistencyLevels } from '@stormglass/core';
+import { consistencyLevels, type DagNode } from '@stormglass/core';
 import { dagEdge, dagEdgeBody, dagNode, dagNodeBody, runTimeoutMs } from './dag-parts.ts';
 import { objective, shownObjective } from './scaling.ts';
 
@@ -21,7 +21,7 @@ export const dagBody = z.strictObject({
   sinks: z.array(z.string()).optional(),
   etag: z.string().optional(),
 });
-export type DagBody = z.input<typeof dagBody>;
+export type DagBody = Omit<z.input<typeof dagBody>, 'nodes'> & { nodes: DagNode[] };
 
 export const dagDetail = z.object({
   name: z.string(),

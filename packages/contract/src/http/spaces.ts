@@ -52,6 +52,8 @@ export type CopyBody = z.input<typeof copyBody>;
 export const copyMade = z.object({
   dag: z.string(),
   functions: z.array(z.string()),
+  /** Absent if the DAG has none. */
+  subDags: z.array(z.string()).optional(),
   /** How many keys now have the original's values, and the size of those values. */
   keys: z.number(),
   bytes: z.number(),

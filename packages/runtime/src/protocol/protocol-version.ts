@@ -35,8 +35,9 @@
  *     A `pong` counts cold starts.
  *     The run queue: `isAccepted`, `isAbandoned`, `reportsStart`, `stalledUs`, `waitsOutside`, `refusal`.
  *     A start no longer says `isUntried`. A get may say `allSiblings`.
+ * 20: flows. An edge may have a condition; a node may retry, repeat, go through a list or run a DAG.
  */
-export const PROTOCOL_VERSION = 19;
+export const PROTOCOL_VERSION = 20;
 
 /** The oldest version accepted from a peer. Raise it with any change that such a peer would misread. */
 const PROTOCOL_VERSION_MIN = 18;

@@ -2,6 +2,7 @@
 import { getFunction, getInvocation, listInvocations, previewFunction } from '@stormglass/client';
 import type { DagBody } from '@stormglass/contract';
 import type { Experiment } from '@stormglass/contract/lab';
+import { functionsCalledBy } from '@stormglass/core';
 import type { Backend } from '../../backend/backend.ts';
 import { findLastRun } from '../../backend/last-run.ts';
 import { documentOf, documentStore } from '../../document/document-store.ts';
@@ -53,7 +54,7 @@ export async function loadTarget(backend: Backend, target: RunTarget): Promise<L
   const { dag, function: alone = '' } = target;
   const graph =
     dag === undefined ? { nodes: [{ id: alone, function: alone }] } : await loadGraph(backend, dag);
-  const names = [...new Set(graph.nodes.map((node) => node.function))];
+  const names = functionsCalledBy(graph);
   const functions = await Promise.all(names.map((one) => loadFunction(backend, one)));
   return { target, graph, functions };
 }

@@ -1,5 +1,6 @@
 /** The form for the nodes and edges of an experiment's DAGs. */
 import type { Experiment, LabDag } from '@stormglass/contract/lab';
+import { calleeOf } from '@stormglass/core';
 import { Button } from '../../ui/Button.tsx';
 import { Field } from '../../ui/Field.tsx';
 import { Select } from '../../ui/Select.tsx';
@@ -61,8 +62,8 @@ function DagFields({ form: { dag, names }, functions, onChange }: DagFieldsProps
           <Select
             label="Function"
             choices={functions.map((id) => ({ id, label: id }))}
-            value={node.function}
-            onChange={(name) => change({ nodes: nodes.with(at, { ...node, function: name }) })}
+            value={calleeOf(node)}
+            onChange={(name) => change({ nodes: nodes.with(at, { ...node, dag: undefined, function: name }) })}
           />
           <RemoveButton
             what={`node ${at + 1}`}
@@ -87,7 +88,7 @@ function DagFields({ form: { dag, names }, functions, onChange }: DagFieldsProps
               onChange={set('from')}
             />
             <Select label="To" choices={nodeChoices} value={edge.to} onChange={set('to')} />
-            <Field label="Parameter" isMono value={edge.parameter} onChange={set('parameter')} />
+            <Field label="Parameter" isMono value={edge.parameter ?? ''} onChange={set('parameter')} />
             <RemoveButton
               what={`edge ${at + 1}`}
               onPress={() => change({ edges: edges.toSpliced(at, 1) })}

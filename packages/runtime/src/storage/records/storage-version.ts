@@ -30,8 +30,9 @@
  *    Triggers and API keys are shared tables, and each schedule has a mark of its last due time.
  *    A key may have a list of replicas, and a store the values of those that it holds.
  *    A function may need labels.
+ * 9: a DAG may be a flow, which is stored so that earlier releases cannot read it; a run names its sub-DAGs.
  */
-export const STORAGE_VERSION = 8;
+export const STORAGE_VERSION = 9;
 
 /** The oldest version whose data folders still open whole. */
 export const STORAGE_VERSION_MIN = 1;
