@@ -1,7 +1,7 @@
 /**
  * The examples that come with the server.
  */
-import type { Example, ExampleInstalled } from '@stormglass/contract';
+import { dagBody, type DagBody, type Example, type ExampleInstalled } from '@stormglass/contract';
 import { oneAtATime, type Result } from '@stormglass/core';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import { composition } from './composition/composition.ts';
@@ -42,6 +42,11 @@ export const exampleOfFunction = (installed: {
 }): string | undefined =>
   definitions.find((example) => keyPrefixOf(example, installed) !== undefined)?.id;
 
+function pictureOf(body: DagBody): NonNullable<Example['graph']> {
+  const { nodes, edges, layout } = dagBody.parse(body);
+  return { nodes, edges, layout };
+}
+
 export function makeExampleCatalog(
   destination: Destination,
   analyze: FunctionAnalyzer,
@@ -57,7 +62,7 @@ export function makeExampleCatalog(
         dag,
         arguments: args,
         traffic,
-        graph: { nodes: body.nodes, edges: body.edges ?? [], layout: body.layout },
+        graph: pictureOf(body),
         ...(consistency === undefined ? {} : { consistency }),
       }),
     ),

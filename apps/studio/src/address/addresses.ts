@@ -13,6 +13,9 @@ export const subDagAddress = (dag: DagName, from: readonly DagName[]): string =>
 export const outerDagsOf = (search: string): readonly DagName[] =>
   new URLSearchParams(search).get('from')?.split(',') ?? [];
 
+/** The editor with the dialog of the DAG's settings open. */
+export const dagSettingsAddress = (dag: DagName): string => `${dagAddress(dag)}?open=settings`;
+
 export const runAddress = (dag: DagName, invocation: InvocationId): string =>
   `${dagAddress(dag)}/r/${encodeURIComponent(invocation)}`;
 

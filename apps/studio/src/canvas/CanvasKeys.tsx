@@ -14,7 +14,7 @@ import {
   selectNode,
   selectOutput,
 } from '../document/selection-store.ts';
-import { openTab } from '../document/inspector-tab-store.ts';
+import { openOptions, openTab } from '../document/inspector-tab-store.ts';
 import { outputId, outputsOf, outputText } from '../document/outputs.ts';
 import { editOutput, selectedOutput } from './selected-output.ts';
 import { leaveSubDag, openSubDag } from './sub-dag-navigation.ts';
@@ -109,10 +109,7 @@ function enterCode(): void {
 /** Opens the tab of options and focuses its first field. */
 function enterOptions(node: NodeId): void {
   selectNode(node);
-  openTab('options');
-  requestAnimationFrame(() => {
-    document.querySelector<HTMLElement>('[data-testid="node-options"] input')?.focus();
-  });
+  openOptions();
 }
 
 /** Opens what is selected: an output's condition, a sub-DAG, or a function's code. */

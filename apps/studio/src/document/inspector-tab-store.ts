@@ -19,6 +19,24 @@ export function openTab(tab: InspectorTab): void {
   inspectorTabStore.setState({ tab });
 }
 
+let isFocusOwed = false;
+
+/** Opens the tab of options, which takes the focus as soon as it has loaded. */
+export function openOptions(): void {
+  isFocusOwed = true;
+  openTab('options');
+}
+
+/** Calls back whenever the options are to take the focus, at once if they are already. Returns the way to stop. */
+export function onOptionsOpened(focus: () => void): () => void {
+  const pay = () => {
+    if (isFocusOwed) focus();
+    isFocusOwed = false;
+  };
+  pay();
+  return inspectorTabStore.subscribe(pay);
+}
+
 /** Selects a read or write and its node, and opens the tab that explains it. */
 export function explainAccess(backend: Backend, access: ReadRecord | WriteRecord): void {
   if (access.node !== undefined) selectNode(access.node);

@@ -39,8 +39,13 @@ const commandChecks: {
   readonly [T in Command['type']]: (value: Readonly<Record<string, unknown>>) => boolean;
 } = {
   'add-node': ({ type: _type, place, ...node }) => isNode(node) && isPlace(place),
-  configure: ({ consistency, timeoutMs }) =>
-    dagBody.safeParse({ nodes: [], consistency, timeoutMs }).success,
+  configure: ({ consistency, timeoutMs, objective }) =>
+    dagBody.safeParse({
+      nodes: [],
+      consistency,
+      timeoutMs: timeoutMs ?? undefined,
+      objective: objective ?? undefined,
+    }).success,
   connect: ({ edge }) =>
     isRecord(edge) && isText(edge['from']) && isText(edge['to']) && isTextIfAny(edge['parameter']) && isOutputIfAny(edge),
   remove: (value) => isTexts(value['nodes']) && isTexts(value['edges']),

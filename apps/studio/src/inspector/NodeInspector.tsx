@@ -13,19 +13,22 @@ interface NodeInspectorProps {
   readonly node: NodeId;
   readonly edges: readonly DagEdge[];
   readonly codeTab: ReactNode;
+  /** Absent where the node cannot be changed. */
+  readonly optionsTab?: ReactNode;
 }
 
-export function NodeInspector({ node, edges, codeTab }: NodeInspectorProps) {
+export function NodeInspector({ node, edges, codeTab, optionsTab }: NodeInspectorProps) {
   const tab = useInspectorTab();
   const run = useNodeRun(node);
   const reads = run === undefined ? 0 : accessCountsOf(run).reads;
   return (
     <Tabs
       label={`About ${node}`}
-      selected={tab}
+      selected={tab === 'options' && optionsTab === undefined ? 'code' : tab}
       onSelect={openTab}
       items={[
         { id: 'code', title: 'Code', content: codeTab },
+        ...(optionsTab === undefined ? [] : [{ id: 'options', title: 'Options', content: optionsTab } as const]),
         {
           id: 'inputs',
           title: 'Inputs',

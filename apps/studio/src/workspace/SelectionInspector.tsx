@@ -1,11 +1,16 @@
 /**
  * The selected node, or a function opened from the library. Loaded when something is selected first.
  */
+import { calleeOf, type DagNode } from '@stormglass/core';
+import { lazy, Suspense } from 'react';
 import { useStore } from 'zustand';
 import { MoveHorizontal, Pencil, Trash2, X } from 'lucide-react';
-import { removeSelected } from '../canvas/gestures.ts';
+import { selectedOutput } from '../canvas/selected-output.ts';
+import { openSubDag } from '../canvas/sub-dag-navigation.ts';
+import type { Output } from '../document/outputs.ts';
+import { removeOutput, removeSelected } from '../canvas/gestures.ts';
 import { interact } from '../canvas/interaction-store.ts';
-import { IconButton } from '../ui/Button.tsx';
+import { Button, IconButton } from '../ui/Button.tsx';
 import { useDocument } from '../document/document-store.ts';
 import { clearSelection, selectionStore } from '../document/selection-store.ts';
 import { FunctionEditor } from '../editor/FunctionEditor.tsx';
@@ -15,6 +20,28 @@ import { useThrown } from '../editor/use-thrown.ts';
 import { useFunctions } from '../document/function-store.ts';
 import { useOutdatedRun } from './use-outdated-run.ts';
 import styles from './Workspace.module.css';
+
+const OptionsTab = lazy(async () => {
+  const { OptionsTab: component } = await import('../flow-forms/OptionsTab.tsx');
+  return { default: component };
+});
+
+const OutputForm = lazy(async () => {
+  const { OutputForm: component } = await import('../flow-forms/OutputForm.tsx');
+  return { default: component };
+});
+
+function SubDagCode({ dag }: { readonly dag: string }) {
+  return (
+    <div className={styles['subDag']}>
+      <p>
+        This node runs the DAG <strong>{dag}</strong>, in the same session and commit. Its ports are the
+        open ports of that DAG.
+      </p>
+      <Button onPress={() => openSubDag({ dag })}>Open the DAG</Button>
+    </div>
+  );
+}
 
 function NodeCode({
   node,
@@ -45,20 +72,37 @@ function WidenButton() {
   );
 }
 
-function NodeHead({
-  node,
-  functionName,
-}: {
-  readonly node: string;
-  readonly functionName: string;
-}) {
+function OpenOutput({ node, output }: { readonly node: string; readonly output: Output }) {
+  return (
+    <>
+      <div className={styles['inspectorHead']}>
+        <h2 className={styles['inspectorTitle']} title={node}>
+          {node}
+        </h2>
+        <span className={styles['inspectorKind']}>output</span>
+        <IconButton label="Delete this output" shortcut={commands.remove.keys[0]} onPress={() => removeOutput(node, output)}>
+          <Trash2 size={16} aria-hidden />
+        </IconButton>
+        <IconButton label="Close" onPress={clearSelection}>
+          <X size={16} aria-hidden />
+        </IconButton>
+      </div>
+      <Suspense>
+        <OutputForm key={node} node={node} output={output} />
+      </Suspense>
+    </>
+  );
+}
+
+function NodeHead({ of }: { readonly of: DagNode }) {
+  const [node, callee] = [of.id, calleeOf(of)];
   return (
     <div className={styles['inspectorHead']}>
       <h2 className={styles['inspectorTitle']} title={node}>
         {node}
       </h2>
-      <span className={styles['inspectorKind']} title={`Function ${functionName}`}>
-        {functionName === node ? null : <code>{functionName}</code>}
+      <span className={styles['inspectorKind']} title={`${of.dag === undefined ? 'Function' : 'DAG'} ${callee}`}>
+        {callee === node ? null : <code>{callee}</code>}
       </span>
       <WidenButton />
       <IconButton
@@ -102,18 +146,22 @@ function OpenFunction({ name }: { readonly name: string }) {
 }
 
 export function SelectionInspector() {
-  const selectedNode = useStore(selectionStore, (selection) => selection.selectedNode);
-  const openFunction = useStore(selectionStore, (selection) => selection.openFunction);
-  const { nodes, edges } = useDocument();
+  const selection = useStore(selectionStore);
+  const { selectedNode, openFunction } = selection;
+  const document = useDocument();
+  const { nodes, edges } = document;
+  const output = selectedOutput(document, selection);
   const node = nodes.find(({ id }) => id === selectedNode);
+  if (node !== undefined && output !== undefined) return <OpenOutput node={node.id} output={output} />;
   if (node !== undefined) {
     return (
       <>
-        <NodeHead node={node.id} functionName={node.function} />
+        <NodeHead of={node} />
         <NodeInspector
           edges={edges}
           node={node.id}
-          codeTab={<NodeCode node={node.id} functionName={node.function} />}
+          codeTab={node.dag === undefined ? <NodeCode node={node.id} functionName={node.function} /> : <SubDagCode dag={node.dag} />}
+          optionsTab={<Suspense><OptionsTab key={node.id} node={node} /></Suspense>}
         />
       </>
     );

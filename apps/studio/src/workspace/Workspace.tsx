@@ -6,7 +6,7 @@ import { lazy, useEffect, useState } from 'react';
 import { Group, Panel, Separator, useDefaultLayout } from 'react-resizable-panels';
 import { useBackend } from '../backend/backend.ts';
 import { Canvas } from '../canvas/Canvas.tsx';
-import { addFunctionNode } from '../canvas/gestures.ts';
+import { addNodeOf } from '../canvas/gestures.ts';
 import { showNote } from '../canvas/interaction-store.ts';
 import { usePlaceInView, useReveal } from '../canvas/viewport.ts';
 import { selectFunction } from '../document/selection-store.ts';
@@ -57,7 +57,7 @@ export function Workspace({ dag }: { readonly dag: DagName }) {
   const { next } = usePlaceInView();
   const reveal = useReveal();
   function add(name: string) {
-    const id = addFunctionNode(backend, name, next());
+    const id = addNodeOf(backend, { function: name }, next());
     requestAnimationFrame(() => reveal(id));
   }
   const width = columnWidths();

@@ -4,7 +4,7 @@ import type { DagEdge, DagNode } from '@stormglass/core';
 import { useCallback, useMemo, useState } from 'react';
 import { isWithPresenter, useClass } from '../../class/class-store.ts';
 import { fitEnlarged, fitGraph, type NodeSize } from '../../graph/fit-graph.ts';
-import { type GraphNode, inputsOf } from '../../graph/graph-model.ts';
+import type { GraphNode } from '../../graph/graph-model.ts';
 import { GraphPicture, type NodeLook } from '../../graph/GraphPicture.tsx';
 import type { WireLook } from '../../graph/WireLine.tsx';
 import { versionTextInRun } from '../../run/marks/access-versions.ts';
