@@ -39,6 +39,8 @@ export type Interaction =
       /** `undefined` while the output is new. */
       readonly output: Output | undefined;
       readonly field: keyof Output;
+      /** The text to begin with, in place of the field's own. */
+      readonly text?: string;
     }
   /** Without a parameter, the node's ports are offered first. */
   | { readonly kind: 'editing-port'; readonly node: NodeId; readonly parameter: string | undefined }

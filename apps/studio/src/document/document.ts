@@ -53,6 +53,8 @@ export function lacksPlaces(detail: DagBody): boolean {
 
 export type NodeOptions = Omit<DagNode, 'id' | 'function' | 'dag'>;
 
+export const optionsOf = ({ id: _id, function: _function, dag: _dag, ...options }: DagNode): NodeOptions => options;
+
 /** A node with only the fields that are set, in one order, so that equal nodes have equal texts. */
 export function nodeBody(node: DagNode): DagNode {
   const { timeoutMs, retry, each, concurrency, continueOnError, repeat } = node;

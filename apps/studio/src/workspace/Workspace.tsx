@@ -6,6 +6,7 @@ import { lazy, useEffect, useState } from 'react';
 import { Group, Panel, Separator, useDefaultLayout } from 'react-resizable-panels';
 import { useBackend } from '../backend/backend.ts';
 import { Canvas } from '../canvas/Canvas.tsx';
+import { NodePopovers } from './NodePopovers.tsx';
 import { addNodeOf } from '../canvas/gestures.ts';
 import { showNote } from '../canvas/interaction-store.ts';
 import { usePlaceInView, useReveal } from '../canvas/viewport.ts';

@@ -1,0 +1,103 @@
+/** The focused field of a popover for a condition or a part: it completes paths, and shows the parser's error. */
+import type { NodeId } from '@stormglass/core';
+import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
+import type { ExpressionProblem } from './expression-problem.ts';
+import { ProblemAt } from './ProblemAt.tsx';
+import { usePastOutcomes } from './use-past-outcomes.ts';
+import { completed, type Member, membersFor } from './would-have.ts';
+import styles from './Forms.module.css';
+
+interface ExpressionInputProps {
+  readonly node: NodeId;
+  readonly label: string;
+  readonly example: string;
+  readonly text: string;
+  readonly problem: ExpressionProblem | undefined;
+  readonly onChange: (text: string) => void;
+  /** Enter was pressed, and the text has no problem. */
+  readonly onSubmit: () => void;
+}
+
+export function ExpressionInput({ node, label, example, text, problem, onChange, onSubmit }: ExpressionInputProps) {
+  const id = useId();
+  const input = useRef<HTMLInputElement>(null);
+  const [active, setActive] = useState(-1);
+  const [refused, setRefused] = useState<string>();
+  const members = membersFor(text, usePastOutcomes(node).value ?? []);
+  // A text that only lacks its end is still being typed.
+  const isShown = problem !== undefined && (problem.at < text.length || refused === text);
+  useEffect(() => input.current?.focus(), []);
+
+  function change(next: string) {
+    setActive(-1);
+    onChange(next);
+  }
+  const complete = (member: Member) => change(completed(text, member));
+
+  function onKeyDown(event: KeyboardEvent) {
+    const { key, shiftKey } = event;
+    const member = members[key === 'Tab' && !shiftKey ? Math.max(active, 0) : active];
+    if (key === 'ArrowDown') setActive(Math.min(active + 1, members.length - 1));
+    else if (key === 'ArrowUp') setActive(Math.max(active - 1, -1));
+    else if ((key === 'Enter' || key === 'Tab') && member !== undefined) complete(member);
+    else if (key !== 'Enter') return;
+    else if (problem === undefined) onSubmit();
+    else {
+      setRefused(text);
+      input.current?.setSelectionRange(problem.at, problem.at);
+    }
+    event.preventDefault();
+  }
+
+  return (
+    <>
+      <label htmlFor={id} className={styles['heading']}>
+        {label}
+      </label>
+      <input
+        ref={input}
+        id={id}
+        className={styles['input']}
+        data-testid="expression"
+        role="combobox"
+        aria-expanded={members.length > 0}
+        aria-controls={`${id}-members`}
+        aria-activedescendant={active === -1 ? undefined : `${id}-${active}`}
+        aria-invalid={isShown}
+        aria-describedby={`${id}-note`}
+        autoComplete="off"
+        autoCapitalize="off"
+        spellCheck={false}
+        value={text}
+        onChange={(event) => change(event.target.value)}
+        onKeyDown={onKeyDown}
+      />
+      {isShown ? (
+        <ProblemAt id={`${id}-note`} text={text} problem={problem} />
+      ) : (
+        <p id={`${id}-note`} className={styles['quiet']}>
+          For example <code>{example}</code>
+        </p>
+      )}
+      <div id={`${id}-members`} role="listbox" aria-label="Members" hidden={members.length === 0}>
+        {members.map((member, index) => (
+          <div
+            key={member.path}
+            id={`${id}-${index}`}
+            role="option"
+            tabIndex={-1}
+            aria-selected={index === active}
+            className={styles['member']}
+            onMouseDown={(event) => event.preventDefault()}
+            onClick={() => complete(member)}
+          >
+            <span>{member.path}</span>
+            <span className="ellipsis" title={member.text}>
+              {member.text}
+            </span>
+          </div>
+        ))}
+      </div>
+    </>
+  );
+}
