@@ -259,7 +259,10 @@ export class Catalog {
   }
 
   /** The DAG's sub-DAGs at any depth, each after its own, and the functions of all of them. */
-  partsOf(dag: Dag): { readonly dags: readonly Dag[]; readonly functions: readonly FunctionDefinition[] } {
+  partsOf(dag: Dag): {
+    readonly dags: readonly Dag[];
+    readonly functions: readonly FunctionDefinition[];
+  } {
     const dags = [...withSubDags(dagsCalledBy(dag), this.dags.named).values()];
     const names = new Set([dag, ...dags].flatMap(functionsCalledBy));
     return { dags, functions: [...names].flatMap((name) => this.functions.named(name) ?? []) };
@@ -410,7 +413,9 @@ export class Catalog {
     const known = this.#programs.get(definition);
     if (
       known !== undefined &&
-      known.functions.every(({ name, version }) => this.functions.named(name)?.version === version) &&
+      known.functions.every(
+        ({ name, version }) => this.functions.named(name)?.version === version,
+      ) &&
       known.subDags.every(({ name, version }) => this.dags.named(name)?.version === version)
     )
       return known;
@@ -480,9 +485,7 @@ export class Catalog {
     await definitions.beginRename(from, to);
     for (const dag of this.dags.all()) {
       if (dag.nodes.every((node) => node[kind] !== from)) continue;
-      const nodes = dag.nodes.map((node) =>
-        node[kind] === from ? withCallee(node, to) : node,
-      );
+      const nodes = dag.nodes.map((node) => (node[kind] === from ? withCallee(node, to) : node));
       mustSucceed(
         await this.dags.put({ ...dag, nodes, ...this.#stampAfter(dag), version: dag.version + 1 }),
       );

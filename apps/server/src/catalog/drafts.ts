@@ -2,7 +2,16 @@
  * Drafts: functions and DAGs that have no version yet.
  */
 import type { dagBody } from '@stormglass/contract';
-import { calleeKindOf, calleeOf, type Dag, type DagNode, type FunctionDefinition, type NodeId, type NodePlace, withCallee } from '@stormglass/core';
+import {
+  calleeKindOf,
+  calleeOf,
+  type Dag,
+  type DagNode,
+  type FunctionDefinition,
+  type NodeId,
+  type NodePlace,
+  withCallee,
+} from '@stormglass/core';
 import type * as z from 'zod';
 
 /** Keeps the positions of existing nodes. Reads own properties only, so a node may be called `__proto__`. */

@@ -34,7 +34,9 @@ export function makeProgram(
   subDags: readonly VersionReference[] = [],
 ): Program {
   const marked = subDags.map((one) => ({ ...one, name: SUB_DAG + one.name }));
-  const words = [target, ...functions, ...marked].map(({ id, name, version }) => `${id} ${name} ${version}`);
+  const words = [target, ...functions, ...marked].map(
+    ({ id, name, version }) => `${id} ${name} ${version}`,
+  );
   return { kind, ...target, functions, subDags, text: [kind, ...words].join(' ') };
 }
 
@@ -49,10 +51,17 @@ export function parseProgram(text: string): Program {
   const subDags: VersionReference[] = [];
   for (let at = 4; at < words.length; at += 3) {
     const one = referenceAt(at);
-    if (one.name.startsWith(SUB_DAG)) subDags.push({ ...one, name: one.name.slice(SUB_DAG.length) });
+    if (one.name.startsWith(SUB_DAG))
+      subDags.push({ ...one, name: one.name.slice(SUB_DAG.length) });
     else functions.push(one);
   }
-  return { kind: words[0] === 'dag' ? 'dag' : 'function', ...referenceAt(1), functions, subDags, text };
+  return {
+    kind: words[0] === 'dag' ? 'dag' : 'function',
+    ...referenceAt(1),
+    functions,
+    subDags,
+    text,
+  };
 }
 
 export type InvocationTarget =

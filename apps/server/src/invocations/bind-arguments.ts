@@ -70,7 +70,8 @@ function bindNode(node: PlannedNode, input: unknown): Result<ReadonlyMap<string,
     if (bound instanceof Map) bound.set(parameter, argument.value);
   }
   for (const { name, required } of parameters) {
-    if (!required || fromEdges.has(name) || bound.has(name) || hasDefault(node.node, name)) continue;
+    if (!required || fromEdges.has(name) || bound.has(name) || hasDefault(node.node, name))
+      continue;
     const detail =
       `${id} needs a value for ${name}, and neither an edge nor the arguments bring one. ` +
       `Add it to "arguments"${fromEdges.size > 0 ? ', or draw an edge into it' : ''}.`;

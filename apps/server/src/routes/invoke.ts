@@ -171,7 +171,12 @@ function bindDag(
     const detail = `No DAG is called ${name}. PUT /api/v1/dags/${name} first.`;
     return fail(catalog.dags.damageOf(name) ?? { type: 'dag-not-found', detail, dag: name });
   }
-  const bound = bindDagArguments(dag, rawArguments(rawBody), catalog.functions.named, catalog.dags.named);
+  const bound = bindDagArguments(
+    dag,
+    rawArguments(rawBody),
+    catalog.functions.named,
+    catalog.dags.named,
+  );
   return bound.ok ? succeed(requestOf({ kind: 'dag', dag }, bound.value, options)) : bound;
 }
 

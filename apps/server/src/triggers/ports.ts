@@ -41,7 +41,10 @@ export type PortValues = (port: Port) => string | undefined;
 
 type FixedArguments = (node: NodeId, parameter: string) => Argument | undefined;
 
-function nodesOf({ functions, dags }: Catalog, target: InvocationTarget): Result<Iterable<PlannedNode>> {
+function nodesOf(
+  { functions, dags }: Catalog,
+  target: InvocationTarget,
+): Result<Iterable<PlannedNode>> {
   if (target.kind === 'dag') {
     const plan = planDag(target.dag, functions.named, dags.named);
     return plan.ok ? succeed(plan.value.values()) : plan;

@@ -1,6 +1,14 @@
 /** The differences between two versions of a DAG. Pure. */
 import type { DagDetail } from '@stormglass/contract';
-import { calleeOf, canonicalJson, compareTexts, type DagEdge, type DagNode, type FunctionName, type NodeId } from '@stormglass/core';
+import {
+  calleeOf,
+  canonicalJson,
+  compareTexts,
+  type DagEdge,
+  type DagNode,
+  type FunctionName,
+  type NodeId,
+} from '@stormglass/core';
 
 export type Change = 'same' | 'added' | 'removed' | 'changed';
 

@@ -113,6 +113,12 @@ export const dagNodeBody = withoutWaits(
     path: ['repeat'],
     error: 'expected either "each" or "repeat" (for both, move one into a sub-DAG)',
   })
-  .refine((node) => node.each !== undefined || node.concurrency === undefined, needsEach('concurrency'))
-  .refine((node) => node.each !== undefined || node.continueOnError !== true, needsEach('continueOnError'))
+  .refine(
+    (node) => node.each !== undefined || node.concurrency === undefined,
+    needsEach('concurrency'),
+  )
+  .refine(
+    (node) => node.each !== undefined || node.continueOnError !== true,
+    needsEach('continueOnError'),
+  )
   .pipe(dagNode);

@@ -17,7 +17,12 @@ export type ConnectAnswer =
       readonly cycle?: readonly NodeId[] | undefined;
     };
 
-export function canConnect(dag: DagShape, functionOf: FunctionOf, edge: DagEdge, dagOf?: DagOf): ConnectAnswer {
+export function canConnect(
+  dag: DagShape,
+  functionOf: FunctionOf,
+  edge: DagEdge,
+  dagOf?: DagOf,
+): ConnectAnswer {
   const missing = [edge.from, edge.to].find((id) => dag.nodes.every((node) => node.id !== id));
   if (missing !== undefined) return refuse(`There is no ${missing} here.`);
   if (edge.from === edge.to) {

@@ -128,7 +128,8 @@ function edgeProblems(body: DagShape, signatureOf: SignatureOf): readonly DagPro
     const binding = JSON.stringify([to, parameter]);
     const times = (bindings.get(binding) ?? 0) + 1;
     bindings.set(binding, times);
-    if (times === 2 && !mayJoin) problems.push({ type: 'parameter-bound-twice', node: to, parameter });
+    if (times === 2 && !mayJoin)
+      problems.push({ type: 'parameter-bound-twice', node: to, parameter });
   }
   return problems;
 }
@@ -143,7 +144,9 @@ export function describeDagProblem(problem: DagProblem): string {
   return `${wrong}; ${remedy}.`;
 }
 
-function sentenceParts(problem: Exclude<DagProblem, { type: 'invalid-condition' }>): readonly [wrong: string, remedy: string] {
+function sentenceParts(
+  problem: Exclude<DagProblem, { type: 'invalid-condition' }>,
+): readonly [wrong: string, remedy: string] {
   switch (problem.type) {
     case 'dag-cycle':
       return 'node' in problem

@@ -63,7 +63,9 @@ function DagFields({ form: { dag, names }, functions, onChange }: DagFieldsProps
             label="Function"
             choices={functions.map((id) => ({ id, label: id }))}
             value={calleeOf(node)}
-            onChange={(name) => change({ nodes: nodes.with(at, { ...node, dag: undefined, function: name }) })}
+            onChange={(name) =>
+              change({ nodes: nodes.with(at, { ...node, dag: undefined, function: name }) })
+            }
           />
           <RemoveButton
             what={`node ${at + 1}`}
@@ -88,7 +90,12 @@ function DagFields({ form: { dag, names }, functions, onChange }: DagFieldsProps
               onChange={set('from')}
             />
             <Select label="To" choices={nodeChoices} value={edge.to} onChange={set('to')} />
-            <Field label="Parameter" isMono value={edge.parameter ?? ''} onChange={set('parameter')} />
+            <Field
+              label="Parameter"
+              isMono
+              value={edge.parameter ?? ''}
+              onChange={set('parameter')}
+            />
             <RemoveButton
               what={`edge ${at + 1}`}
               onPress={() => change({ edges: edges.toSpliced(at, 1) })}

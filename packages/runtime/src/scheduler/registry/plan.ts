@@ -96,7 +96,11 @@ export function makePlan(target: Target, registry: Registry, space?: SpaceId): R
   const dag = 'dag' in target ? registry.dag(target.dag) : dagOfFunction(target.function, registry);
   if (dag === undefined) return fail(notFound(target));
   // A function may have been replaced since the DAG was registered.
-  const planned = planDag(dag, (name) => registry.function(name), (name) => registry.dag(name));
+  const planned = planDag(
+    dag,
+    (name) => registry.function(name),
+    (name) => registry.dag(name),
+  );
   if (!planned.ok) return planned;
   const definitions = new Map(
     planned.value

@@ -418,7 +418,13 @@ export class Registrar {
   ): Change | Failure {
     // A rename brings its version, and must work also for a DAG that a changed function has broken.
     const isRename = input.version > 0 && input.id !== undefined;
-    const [problem] = isRename ? [] : validateDag(input, (name) => registry.function(name), (name) => registry.dag(name));
+    const [problem] = isRename
+      ? []
+      : validateDag(
+          input,
+          (name) => registry.function(name),
+          (name) => registry.dag(name),
+        );
     if (problem !== undefined) return { ...problem, detail: describeDagProblem(problem) };
     const version = isRename ? input.version : registry.nextDagVersion(input.name);
     const dag = { ...input, version };

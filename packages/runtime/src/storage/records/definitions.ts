@@ -3,7 +3,14 @@
  * keyspaces `functions` and `dags`.
  */
 import * as z from 'zod';
-import { type Capsule, type Dag, type DagEdge, type DagNode, type FunctionDefinition, valueOf } from '@stormglass/core';
+import {
+  type Capsule,
+  type Dag,
+  type DagEdge,
+  type DagNode,
+  type FunctionDefinition,
+  valueOf,
+} from '@stormglass/core';
 import { type FieldsOf, storedLevel } from './fields.ts';
 
 const saved = {
