@@ -23,7 +23,12 @@ function OuterDag() {
   if (outer === undefined) return null;
   return (
     <>
-      <Link href={subDagAddress(outer, from.slice(0, -1))} className={`${styles['outer'] ?? ''} ellipsis`} title={`Back to ${outer}`} data-testid="outer-dag">
+      <Link
+        href={subDagAddress(outer, from.slice(0, -1))}
+        className={`${styles['outer'] ?? ''} ellipsis`}
+        title={`Back to ${outer}`}
+        data-testid="outer-dag"
+      >
         {outer}
       </Link>
       <span aria-hidden>/</span>

@@ -35,7 +35,8 @@ function SaveProblem({ problem }: { readonly problem: Problem }) {
   const { nodes } = useDocument();
   const functionName = textOf(problem['function']);
   const node = nodes.find(
-    ({ id, function: used }) => id === textOf(problem['node']) || (used !== undefined && used === functionName),
+    ({ id, function: used }) =>
+      id === textOf(problem['node']) || (used !== undefined && used === functionName),
   );
   const show =
     node === undefined

@@ -145,7 +145,9 @@ function useFocusReturn(region: CanvasRef): void {
   useEffect(
     () =>
       interactionStore.subscribe(({ interaction }, before) => {
-        const wasOpen = !['idle', 'dragging-link', 'picking-target'].includes(before.interaction.kind);
+        const wasOpen = !['idle', 'dragging-link', 'picking-target'].includes(
+          before.interaction.kind,
+        );
         if (interaction.kind !== 'idle' || !wasOpen) return;
         requestAnimationFrame(() => {
           const { selectedNode } = selectionStore.getState();
@@ -185,7 +187,9 @@ export function CanvasKeys({ region }: { readonly region: CanvasRef }) {
       code: enter,
       'next-output': onSelected(walkOutputs),
       'add-output': onSelected((node) => interact({ kind: 'adding-output', node })),
-      'edit-port': onSelected((node) => interact({ kind: 'editing-port', node, parameter: undefined })),
+      'edit-port': onSelected((node) =>
+        interact({ kind: 'editing-port', node, parameter: undefined }),
+      ),
       options: onSelected(enterOptions),
       remove: removeSelection,
       'select-all': selectAll,

@@ -60,7 +60,9 @@ export function pasteOf(
   }));
   // Conditions are tried first, since they allow joins. The edges are added in their own order.
   const fitting: DagEdge[] = [];
-  for (const edge of edges.toSorted((a, b) => Number(a.when === undefined) - Number(b.when === undefined))) {
+  for (const edge of edges.toSorted(
+    (a, b) => Number(a.when === undefined) - Number(b.when === undefined),
+  )) {
     const tried = { ...after, edges: [...after.edges, ...fitting] };
     if (refusalOf(tried, callees, edge) === undefined) fitting.push(edge);
   }

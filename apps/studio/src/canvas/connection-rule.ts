@@ -19,8 +19,14 @@ export function refusalOf(
   edge: DagEdge,
 ): Refusal | undefined {
   const hasSubDag = document.nodes.some(({ dag }) => dag !== undefined);
-  const verdict = canConnect(hasSubDag ? withCalleeKeys(document) : document, signatureIn(callees), edge);
+  const verdict = canConnect(
+    hasSubDag ? withCalleeKeys(document) : document,
+    signatureIn(callees),
+    edge,
+  );
   if (verdict.ok) return undefined;
   const { reason, cycle: [first, ...rest] = [] } = verdict;
-  return first === undefined ? { reason, path: [] } : { reason, path: [...rest, first], backEdge: edge };
+  return first === undefined
+    ? { reason, path: [] }
+    : { reason, path: [...rest, first], backEdge: edge };
 }

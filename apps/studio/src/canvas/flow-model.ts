@@ -2,7 +2,13 @@
  * The document's graph model, turned into what React Flow draws. Pure; unchanged nodes and edges keep their
  * identity.
  */
-import { calleeOf, type DagEdge, type DagNode, type NodeId, type NodePlace } from '@stormglass/core';
+import {
+  calleeOf,
+  type DagEdge,
+  type DagNode,
+  type NodeId,
+  type NodePlace,
+} from '@stormglass/core';
 import { type Edge, type Node, Position } from '@xyflow/react';
 import { calleeKey, type Callees } from '../document/callees.ts';
 import { type DagDocument, edgeKey, type EdgeKey } from '../document/document.ts';
@@ -86,7 +92,10 @@ function describe({ node, ports, after, outputs, options, problem }: FunctionNod
 
 function describeEdge(edge: DagEdge): string {
   const { from, to, parameter } = edge;
-  const ends = parameter === undefined ? `${to} comes after ${from}` : `${from} feeds ${to}, parameter ${parameter}`;
+  const ends =
+    parameter === undefined
+      ? `${to} comes after ${from}`
+      : `${from} feeds ${to}, parameter ${parameter}`;
   return outputId(edge) === RESULT_PORT ? ends : `${ends}, by the output ${outputText(edge)}`;
 }
 
@@ -96,7 +105,8 @@ function handlesOf({ ports, outputs }: NodeFace): NonNullable<FlowNode['handles'
   return [
     ...ports.map(({ name }, row) => target(name, row)),
     ...outputs.map(
-      ({ id, row }) => ({ id, type: 'source', position: Position.Right, ...portBox('right', row) }) as const,
+      ({ id, row }) =>
+        ({ id, type: 'source', position: Position.Right, ...portBox('right', row) }) as const,
     ),
     target(AFTER_PORT, TITLE_ROW),
   ];
@@ -127,7 +137,11 @@ function buildNode(model: GraphNode<DagNode>, input: FlowInput, survey: Survey):
   const { node, place, isSink } = model;
   const callee = input.callees?.get(calleeKey(node));
   const outgoing = survey.outgoing.get(node.id);
-  const face = nodeFaceOf(model, callee, outputsAmong(input.document.outputs?.get(node.id), outgoing));
+  const face = nodeFaceOf(
+    model,
+    callee,
+    outputsAmong(input.document.outputs?.get(node.id), outgoing),
+  );
   const data: FunctionNodeData = {
     ...face,
     node,
@@ -217,7 +231,9 @@ export function createFlowModel(): (input: FlowInput) => Flow {
         const id = before?.id ?? edgeKey(edge);
         const [problem, isSelected] = [survey.problems.edges.get(id), input.selectedEdges.has(id)];
         const isSame =
-          before?.selected === isSelected && before.data?.index === index && before.data.problem === problem;
+          before?.selected === isSelected &&
+          before.data?.index === index &&
+          before.data.problem === problem;
         return [edge, isSame ? before : flowEdge({ edge, index, problem }, isSelected)];
       }),
     );

@@ -17,7 +17,8 @@ export function flowProblemsOf(document: Pick<DagDocument, 'nodes' | 'edges'>): 
       const text = describeDagProblem(problem);
       nodes.set(problem.node, text);
       for (const edge of document.edges)
-        if (edge.to === problem.node && edge.parameter === problem.parameter) edges.set(edgeKey(edge), text);
+        if (edge.to === problem.node && edge.parameter === problem.parameter)
+          edges.set(edgeKey(edge), text);
     }
     if (problem.type !== 'invalid-condition') continue;
     if ('node' in problem) nodes.set(problem.node, describeDagProblem(problem));

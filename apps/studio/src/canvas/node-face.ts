@@ -42,7 +42,10 @@ export interface NodeFace {
   readonly ports: readonly PortModel[];
   readonly outputs: readonly OutputModel[];
   /** The last rows. */
-  readonly options: readonly { readonly kind: 'retry' | 'time' | 'repeat'; readonly text: string }[];
+  readonly options: readonly {
+    readonly kind: 'retry' | 'time' | 'repeat';
+    readonly text: string;
+  }[];
   readonly rows: number;
 }
 
@@ -75,8 +78,12 @@ function portsOf({ node, ports, inputs }: GraphNode<DagNode>, callee: Callee | u
 function optionsOf({ retry, timeoutMs, repeat }: DagNode): NodeFace['options'] {
   const options: NodeFace['options'][number][] = [];
   if (retry !== undefined)
-    options.push({ kind: 'retry', text: `up to ${countText(retry.maxRetries, 'retry', 'retries')}` });
-  if (timeoutMs !== undefined) options.push({ kind: 'time', text: `at most ${timeoutMs / 1000} s` });
+    options.push({
+      kind: 'retry',
+      text: `up to ${countText(retry.maxRetries, 'retry', 'retries')}`,
+    });
+  if (timeoutMs !== undefined)
+    options.push({ kind: 'time', text: `at most ${timeoutMs / 1000} s` });
   if (repeat !== undefined)
     options.push({ kind: 'repeat', text: `while ${shortExpression(repeat.while)}` });
   return options;

@@ -35,9 +35,7 @@ function fittedViewport(nodes: readonly FlowNode[], { width, height }: Size): Vi
   const top = Math.min(...nodes.map(({ position }) => position.y));
   const right = Math.max(...nodes.map(({ position }) => position.x)) + NODE_WIDTH;
   const bottom = Math.max(
-    ...nodes.map(
-      ({ position, data }) => position.y + heightWithRun(data.rows, data.usesCloud),
-    ),
+    ...nodes.map(({ position, data }) => position.y + heightWithRun(data.rows, data.usesCloud)),
   );
   const bounds = { x: left, y: top, width: right - left, height: bottom - top };
   return getViewportForBounds(bounds, width, height, MIN_ZOOM, 1, PADDING);

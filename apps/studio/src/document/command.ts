@@ -11,7 +11,15 @@ import { setOutput, type SetOutput } from './commands/set-output.ts';
 import type { DagDocument } from './document.ts';
 import { configure, type Configure } from './commands/configure.ts';
 
-export type Command = AddNode | Configure | Connect | MoveNodes | Remove | RenameNode | SetOptions | SetOutput;
+export type Command =
+  | AddNode
+  | Configure
+  | Connect
+  | MoveNodes
+  | Remove
+  | RenameNode
+  | SetOptions
+  | SetOutput;
 
 /** One undo step: its label and its commands in order. */
 export interface Gesture {

@@ -53,7 +53,12 @@ export function lacksPlaces(detail: DagBody): boolean {
 
 export type NodeOptions = Omit<DagNode, 'id' | 'function' | 'dag'>;
 
-export const optionsOf = ({ id: _id, function: _function, dag: _dag, ...options }: DagNode): NodeOptions => options;
+export const optionsOf = ({
+  id: _id,
+  function: _function,
+  dag: _dag,
+  ...options
+}: DagNode): NodeOptions => options;
 
 /** A node with only the fields that are set, in one order, so that equal nodes have equal texts. */
 export function nodeBody(node: DagNode): DagNode {
@@ -82,7 +87,9 @@ function withoutUndefined<T extends object>(fields: T): T {
 export function toDagBody(document: DagDocument): DagBody {
   return {
     nodes: document.nodes.map(nodeBody),
-    edges: document.edges.map(({ from, to, parameter, when, value }) => withoutUndefined({ from, to, parameter, when, value })),
+    edges: document.edges.map(({ from, to, parameter, when, value }) =>
+      withoutUndefined({ from, to, parameter, when, value }),
+    ),
     layout: Object.fromEntries(document.places),
     ...(document.consistency === undefined ? {} : { consistency: document.consistency }),
     ...(document.timeoutMs === undefined ? {} : { timeoutMs: document.timeoutMs }),

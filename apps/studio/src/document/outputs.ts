@@ -45,7 +45,10 @@ export const outputText = ({ when, value }: Output): string =>
   shortExpression([when, value].filter((part) => part !== undefined).join(' → ')) || 'result';
 
 /** The plain result, the outputs that were added, and those that the edges leave. */
-export function outputsAmong(added: readonly Output[] = [], edges: readonly Output[] = []): Output[] {
+export function outputsAmong(
+  added: readonly Output[] = [],
+  edges: readonly Output[] = [],
+): Output[] {
   const distinct = new Map([{}, ...added, ...edges].map((one) => [outputId(one), outputOf(one)]));
   const rank = (output: Output) => OUTPUT_KINDS.indexOf(outputKindOf(output));
   return [...distinct.values()].toSorted((a, b) => rank(a) - rank(b));

@@ -23,7 +23,9 @@ export function renameCallee(kind: 'function' | 'dag', from: string, to: string)
   });
   const inStored = ({ history, saved }: StoredDocument): StoredDocument => ({
     history: rewriteHistory(history, inDocument(history.base), (command) =>
-      command.type === 'add-node' ? { ...renamed(command), type: command.type, place: command.place } : command,
+      command.type === 'add-node'
+        ? { ...renamed(command), type: command.type, place: command.place }
+        : command,
     ),
     saved: saved && { ...saved, document: inDocument(saved.document) },
   });

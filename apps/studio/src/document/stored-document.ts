@@ -47,7 +47,11 @@ const commandChecks: {
       objective: objective ?? undefined,
     }).success,
   connect: ({ edge }) =>
-    isRecord(edge) && isText(edge['from']) && isText(edge['to']) && isTextIfAny(edge['parameter']) && isOutputIfAny(edge),
+    isRecord(edge) &&
+    isText(edge['from']) &&
+    isText(edge['to']) &&
+    isTextIfAny(edge['parameter']) &&
+    isOutputIfAny(edge),
   remove: (value) => isTexts(value['nodes']) && isTexts(value['edges']),
   'move-nodes': ({ places }) =>
     Array.isArray(places) &&

@@ -8,14 +8,36 @@ export interface Choice {
   readonly choose: () => void;
 }
 
-export function Choices({ label, choices }: { readonly label: string; readonly choices: readonly Choice[] }) {
+export function Choices({
+  label,
+  choices,
+}: {
+  readonly label: string;
+  readonly choices: readonly Choice[];
+}) {
   return (
     // oxlint-disable-next-line jsx-a11y/no-autofocus -- the list was just opened, and is all that its popover has
-    <Menu aria-label={label} autoFocus="first" shouldFocusWrap escapeKeyBehavior="none" className={styles['choices'] ?? ''}>
+    <Menu
+      aria-label={label}
+      autoFocus="first"
+      shouldFocusWrap
+      escapeKeyBehavior="none"
+      className={styles['choices'] ?? ''}
+    >
       {choices.map(({ title, hint, choose }) => (
-        <MenuItem key={title} id={title} textValue={title} className={styles['choice'] ?? ''} onAction={choose}>
+        <MenuItem
+          key={title}
+          id={title}
+          textValue={title}
+          className={styles['choice'] ?? ''}
+          onAction={choose}
+        >
           <Text slot="label">{title}</Text>
-          {hint !== undefined && <Text slot="description" className={styles['quiet'] ?? ''}>{hint}</Text>}
+          {hint !== undefined && (
+            <Text slot="description" className={styles['quiet'] ?? ''}>
+              {hint}
+            </Text>
+          )}
         </MenuItem>
       ))}
     </Menu>

@@ -18,7 +18,15 @@ interface ExpressionInputProps {
   readonly onSubmit: () => void;
 }
 
-export function ExpressionInput({ node, label, example, text, problem, onChange, onSubmit }: ExpressionInputProps) {
+export function ExpressionInput({
+  node,
+  label,
+  example,
+  text,
+  problem,
+  onChange,
+  onSubmit,
+}: ExpressionInputProps) {
   const id = useId();
   const input = useRef<HTMLInputElement>(null);
   const [active, setActive] = useState(-1);

@@ -24,7 +24,8 @@ export function KeptField({ value, check, onKeep, ...field }: KeptFieldProps) {
   const { text } = draft;
   const problem = text.trim() === '' ? undefined : check(text);
   function keep() {
-    if (problem === undefined && text !== kept) onKeep(text.trim() === '' ? undefined : text.trim());
+    if (problem === undefined && text !== kept)
+      onKeep(text.trim() === '' ? undefined : text.trim());
   }
   function keepOnKey({ key, ctrlKey, metaKey }: KeyboardEvent) {
     if (key === 'Enter' || (key === 's' && (ctrlKey || metaKey))) keep();

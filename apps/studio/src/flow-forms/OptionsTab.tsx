@@ -18,9 +18,15 @@ interface NodeProps {
   readonly node: DagNode;
 }
 
+const TIMEOUT_MAX_MS = 600_000;
+
 function change(node: DagNode, subject: string, changed: NodeOptions): void {
   const options = { ...optionsOf(node), ...changed };
-  performGesture(`Change the ${subject} of ${node.id}`, { type: 'set-options', id: node.id, options });
+  performGesture(`Change the ${subject} of ${node.id}`, {
+    type: 'set-options',
+    id: node.id,
+    options,
+  });
 }
 
 function RetryFields({ node }: NodeProps) {
@@ -35,7 +41,9 @@ function RetryFields({ node }: NodeProps) {
           placeholder="none"
           value={retry?.maxRetries}
           check={(text) => countError(text, 0, FLOW_LIMITS.retriesMax)}
-          onKeep={(text = '0') => set(Number(text) === 0 ? undefined : { ...retry, maxRetries: Number(text) })}
+          onKeep={(text = '0') =>
+            set(Number(text) === 0 ? undefined : { ...retry, maxRetries: Number(text) })
+          }
         />
         <KeptField
           label="Time-out of a call (ms)"
@@ -82,7 +90,11 @@ function RepeatFields({ node }: NodeProps) {
       <KeptField
         label="Repeat while"
         placeholder="runs once"
-        hint={each === undefined ? 'A condition about the last round, such as result.pending' : 'A node that goes through a list cannot also repeat.'}
+        hint={
+          each === undefined
+            ? 'A condition about the last round, such as result.pending'
+            : 'A node that goes through a list cannot also repeat.'
+        }
         isDisabled={each !== undefined}
         value={repeat?.while}
         check={(text) => optionsProblem({ repeat: { while: text } })}
@@ -122,8 +134,14 @@ export function OptionsTab({ node }: NodeProps) {
           <h3 className={styles['heading']}>A fixed value, or each item of a list</h3>
           <div className={styles['buttons']}>
             {ports.map((parameter) => (
-              <Button key={parameter} size="small" onPress={() => interact({ kind: 'editing-port', node: node.id, parameter })}>
-                <code className="ellipsis" title={parameter}>{parameter}</code>
+              <Button
+                key={parameter}
+                size="small"
+                onPress={() => interact({ kind: 'editing-port', node: node.id, parameter })}
+              >
+                <code className="ellipsis" title={parameter}>
+                  {parameter}
+                </code>
               </Button>
             ))}
           </div>

@@ -38,13 +38,18 @@ function Condition({ node, output }: OutputProps) {
   const set = (when: string | undefined) => putOutput(node, output, withWhen(output, when));
   function choose(next: OutputKind) {
     if (next === kind) return;
-    if (next === 'when') interact({ kind: 'editing-output', node, output, field: 'when', text: 'result.' });
+    if (next === 'when')
+      interact({ kind: 'editing-output', node, output, field: 'when', text: 'result.' });
     else set(next === 'always' ? undefined : next);
   }
   return (
     <section className={styles['section']}>
       <h3 className={styles['heading']}>Goes on</h3>
-      <ToggleButtonGroup aria-label="Goes on" selectedKeys={[kind]} className={styles['kinds'] ?? ''}>
+      <ToggleButtonGroup
+        aria-label="Goes on"
+        selectedKeys={[kind]}
+        className={styles['kinds'] ?? ''}
+      >
         {KINDS.map(([id, title]) => (
           <ToggleButton key={id} id={id} onPress={() => choose(id)}>
             {title}
@@ -58,7 +63,11 @@ function Condition({ node, output }: OutputProps) {
         <KeptField
           label="Condition"
           placeholder={kind === 'when' ? 'always' : 'any error'}
-          hint={kind === 'error' ? "error alone catches all; error.name == 'Busy' only some." : undefined}
+          hint={
+            kind === 'error'
+              ? "error alone catches all; error.name == 'Busy' only some."
+              : undefined
+          }
           value={output.when}
           check={(when) => outputProblem({ when }, 'when')}
           onKeep={(when) => set(when ?? (kind === 'error' ? 'error' : undefined))}
@@ -78,15 +87,23 @@ function Targets({ node, output }: OutputProps) {
   return (
     <section className={styles['section']}>
       <h3 className={styles['heading']}>To</h3>
-      {edges.length === 0 && <p className={styles['quiet']}>Nowhere yet. An output without an edge is not saved.</p>}
+      {edges.length === 0 && (
+        <p className={styles['quiet']}>Nowhere yet. An output without an edge is not saved.</p>
+      )}
       {edges.map((edge) => {
         const label = `Disconnect ${node} from ${edge.to}`;
         return (
           <div key={edgeKey(edge)} className={styles['target']}>
             <p>
-              <strong>{edge.to}</strong> {edge.parameter === undefined ? 'comes after' : <code>{edge.parameter}</code>}
+              <strong>{edge.to}</strong>{' '}
+              {edge.parameter === undefined ? 'comes after' : <code>{edge.parameter}</code>}
             </p>
-            <IconButton label={label} onPress={() => performGesture(label, { type: 'remove', nodes: [], edges: [edgeKey(edge)] })}>
+            <IconButton
+              label={label}
+              onPress={() =>
+                performGesture(label, { type: 'remove', nodes: [], edges: [edgeKey(edge)] })
+              }
+            >
               <X size={16} aria-hidden />
             </IconButton>
           </div>
@@ -94,7 +111,8 @@ function Targets({ node, output }: OutputProps) {
       })}
       <div className={styles['buttons']}>
         <Button size="small" onPress={connect}>
-          <Plus size={14} aria-hidden /> {edges.length === 0 ? 'Connect' : 'Connect to another'} <kbd aria-hidden>C</kbd>
+          <Plus size={14} aria-hidden /> {edges.length === 0 ? 'Connect' : 'Connect to another'}{' '}
+          <kbd aria-hidden>C</kbd>
         </Button>
       </div>
     </section>
@@ -102,7 +120,8 @@ function Targets({ node, output }: OutputProps) {
 }
 
 export function OutputForm({ node, output }: OutputProps) {
-  const [whole, part] = outputKindOf(output) === 'error' ? ['error', 'message'] : ['result', 'items'];
+  const [whole, part] =
+    outputKindOf(output) === 'error' ? ['error', 'message'] : ['result', 'items'];
   return (
     <div className={styles['scroll']} data-testid="output-form">
       <Condition node={node} output={output} />
@@ -111,7 +130,9 @@ export function OutputForm({ node, output }: OutputProps) {
         <KeptField
           label="It carries"
           placeholder={`the whole ${whole}`}
-          hint={output.value === undefined ? `${whole}.${part} would carry only that part.` : undefined}
+          hint={
+            output.value === undefined ? `${whole}.${part} would carry only that part.` : undefined
+          }
           value={output.value}
           check={(value) => outputProblem({ ...output, value }, 'value')}
           onKeep={(value) => putOutput(node, output, { ...output, value })}

@@ -2,7 +2,12 @@
 import type { NodeId } from '@stormglass/core';
 import { useState } from 'react';
 import { putOutput } from '../canvas/gestures.ts';
-import { interact, type Interaction, showNote, stopInteraction } from '../canvas/interaction-store.ts';
+import {
+  interact,
+  type Interaction,
+  showNote,
+  stopInteraction,
+} from '../canvas/interaction-store.ts';
 import { type Output, outputKindOf } from '../document/outputs.ts';
 import { type Choice, Choices } from './Choices.tsx';
 import { outputProblem } from './expression-problem.ts';
@@ -39,8 +44,16 @@ const EXAMPLES = {
   value: { result: 'result.items', error: 'error.message' },
 };
 
-export function OutputPopover({ node, output, field, text: given }: Extract<Interaction, { kind: 'editing-output' }>) {
-  const about = given === undefined && output !== undefined && outputKindOf(output) === 'error' ? 'error' : 'result';
+export function OutputPopover({
+  node,
+  output,
+  field,
+  text: given,
+}: Extract<Interaction, { kind: 'editing-output' }>) {
+  const about =
+    given === undefined && output !== undefined && outputKindOf(output) === 'error'
+      ? 'error'
+      : 'result';
   const first = given ?? output?.[field] ?? `${about}.`;
   const [text, setText] = useState(first);
   const problem = outputProblem({ ...output, [field]: text }, field);
@@ -55,7 +68,15 @@ export function OutputPopover({ node, output, field, text: given }: Extract<Inte
         if (problem === undefined && text !== first) submit();
       }}
     >
-      <ExpressionInput node={node} label={label} example={EXAMPLES[field][about]} text={text} problem={problem} onChange={setText} onSubmit={submit} />
+      <ExpressionInput
+        node={node}
+        label={label}
+        example={EXAMPLES[field][about]}
+        text={text}
+        problem={problem}
+        onChange={setText}
+        onSubmit={submit}
+      />
       {problem === undefined && <WouldHave node={node} output={typed} />}
       <PopoverFoot action="Keep" isDisabled={problem !== undefined} onPress={submit} />
     </NodePopover>

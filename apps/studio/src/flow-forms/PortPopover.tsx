@@ -22,7 +22,12 @@ function EachFields({ node, form, error, onChange }: EachFieldsProps) {
   return (
     <>
       <label className={styles['check']}>
-        <input type="checkbox" checked={form.isEach} disabled={node.repeat !== undefined} onChange={({ target }) => onChange({ isEach: target.checked })} />
+        <input
+          type="checkbox"
+          checked={form.isEach}
+          disabled={node.repeat !== undefined}
+          onChange={({ target }) => onChange({ isEach: target.checked })}
+        />
         Run for each item of a list
       </label>
       <p className={styles['quiet']}>
@@ -32,9 +37,20 @@ function EachFields({ node, form, error, onChange }: EachFieldsProps) {
       </p>
       {form.isEach && (
         <>
-          <Field label="Concurrency: items side by side" inputMode="numeric" placeholder={String(FLOW_LIMITS.concurrencyDefault)} value={form.concurrency} error={error} onChange={(concurrency) => onChange({ concurrency })} />
+          <Field
+            label="Concurrency: items side by side"
+            inputMode="numeric"
+            placeholder={String(FLOW_LIMITS.concurrencyDefault)}
+            value={form.concurrency}
+            error={error}
+            onChange={(concurrency) => onChange({ concurrency })}
+          />
           <label className={styles['check']}>
-            <input type="checkbox" checked={form.continueOnError} onChange={({ target }) => onChange({ continueOnError: target.checked })} />
+            <input
+              type="checkbox"
+              checked={form.continueOnError}
+              onChange={({ target }) => onChange({ continueOnError: target.checked })}
+            />
             Continue when an item fails
           </label>
         </>
@@ -83,7 +99,13 @@ function PortFields({ node, port }: { readonly node: DagNode; readonly port: str
   );
 }
 
-export function PortPopover({ node, parameter }: { readonly node: DagNode; readonly parameter: string | undefined }) {
+export function PortPopover({
+  node,
+  parameter,
+}: {
+  readonly node: DagNode;
+  readonly parameter: string | undefined;
+}) {
   const ports = usePorts(node);
   const port = parameter ?? (ports.length === 1 ? ports[0] : undefined);
   if (port !== undefined) return <PortFields key={port} node={node} port={port} />;
@@ -93,7 +115,11 @@ export function PortPopover({ node, parameter }: { readonly node: DagNode; reado
   }));
   return (
     <NodePopover node={node.id} label={`Ports of ${node.id}`}>
-      {ports.length === 0 ? <p>{node.id} has no parameters.</p> : <Choices label="Ports" choices={choices} />}
+      {ports.length === 0 ? (
+        <p>{node.id} has no parameters.</p>
+      ) : (
+        <Choices label="Ports" choices={choices} />
+      )}
     </NodePopover>
   );
 }

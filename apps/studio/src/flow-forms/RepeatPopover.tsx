@@ -35,10 +35,22 @@ export function RepeatPopover({ backEdge }: { readonly backEdge: DagEdge }) {
     <NodePopover node={backEdge.from} label={`Repeat ${names}`}>
       {refusal === undefined && (
         <>
-          <ExpressionInput node={backEdge.from} label={`Repeat ${names} while`} example="result.pending" text={text} problem={problem} onChange={setText} onSubmit={() => void submit()} />
+          <ExpressionInput
+            node={backEdge.from}
+            label={`Repeat ${names} while`}
+            example="result.pending"
+            text={text}
+            problem={problem}
+            onChange={setText}
+            onSubmit={() => void submit()}
+          />
           <p>
             {ids.length > 1 && 'The nodes move into a new DAG, which is saved now. '}
-            {backEdge.parameter !== undefined && <>Each further round gets the last result as <code>{backEdge.parameter}</code>. </>}
+            {backEdge.parameter !== undefined && (
+              <>
+                Each further round gets the last result as <code>{backEdge.parameter}</code>.{' '}
+              </>
+            )}
             After {FLOW_LIMITS.roundsDefault} rounds it fails; Options has that limit.
           </p>
         </>
@@ -48,7 +60,11 @@ export function RepeatPopover({ backEdge }: { readonly backEdge: DagEdge }) {
           {refusal ?? failure}
         </p>
       )}
-      <PopoverFoot action="Repeat" isDisabled={(refusal ?? problem) !== undefined} onPress={() => void submit()} />
+      <PopoverFoot
+        action="Repeat"
+        isDisabled={(refusal ?? problem) !== undefined}
+        onPress={() => void submit()}
+      />
     </NodePopover>
   );
 }

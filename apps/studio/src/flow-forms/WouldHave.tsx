@@ -15,7 +15,9 @@ export function WouldHave({ node, output }: { readonly node: NodeId; readonly ou
   const [nowMs] = useState(Date.now);
   if (outcomes === undefined) return <p className={styles['quiet']}>{problem?.detail}</p>;
   if (outcomes.length === 0)
-    return <p className={styles['quiet']}>After a run, this shows what the output would have done.</p>;
+    return (
+      <p className={styles['quiet']}>After a run, this shows what the output would have done.</p>
+    );
   return (
     <table className={styles['runs']} data-testid="would-have">
       <caption>In recent runs</caption>

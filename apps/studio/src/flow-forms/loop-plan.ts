@@ -11,7 +11,8 @@ import { outputKindOf } from '../document/outputs.ts';
 function reached(start: NodeId, edges: readonly DagEdge[], near: 'from' | 'to'): Set<NodeId> {
   const nodes = new Set([start]);
   for (const node of nodes)
-    for (const edge of edges) if (edge[near] === node) nodes.add(near === 'from' ? edge.to : edge.from);
+    for (const edge of edges)
+      if (edge[near] === node) nodes.add(near === 'from' ? edge.to : edge.from);
   return nodes;
 }
 
@@ -23,7 +24,12 @@ export function loopOf(document: DagDocument, backEdge: DagEdge): DagDocument {
 }
 
 /** A sub-DAG has one port for all its open ports of one name. */
-function sharedPortRefusal(document: DagDocument, loop: DagDocument, callees: Callees | undefined, backEdge: DagEdge): string | undefined {
+function sharedPortRefusal(
+  document: DagDocument,
+  loop: DagDocument,
+  callees: Callees | undefined,
+  backEdge: DagEdge,
+): string | undefined {
   const open = openPorts(loop, (node) => signatureIn(callees)(calleeKey(node)));
   const feedOf = ({ node, name }: (typeof open)[number]) =>
     [...document.edges, backEdge]
@@ -37,20 +43,32 @@ function sharedPortRefusal(document: DagDocument, loop: DagDocument, callees: Ca
   }
   const joining = document.edges.find(
     ({ from, to, parameter }) =>
-      !loop.places.has(from) && loop.edges.some((inner) => inner.to === to && inner.parameter === parameter),
+      !loop.places.has(from) &&
+      loop.edges.some((inner) => inner.to === to && inner.parameter === parameter),
   );
-  return joining && `${joining.to} joins an edge from ${joining.from} with one inside the loop. Disconnect one of them.`;
+  return (
+    joining &&
+    `${joining.to} joins an edge from ${joining.from} with one inside the loop. Disconnect one of them.`
+  );
 }
 
 /** Why the loop cannot be repeated as it is drawn, and what to do. */
-export function loopRefusal(document: DagDocument, callees: Callees | undefined, backEdge: DagEdge): string | undefined {
+export function loopRefusal(
+  document: DagDocument,
+  callees: Callees | undefined,
+  backEdge: DagEdge,
+): string | undefined {
   const { from: last, value } = backEdge;
   const loop = loopOf(document, backEdge);
   if (value !== undefined)
     return `A round gets the whole result of the one before. Draw the edge from an output of ${last} that carries all of it.`;
   if (loop.nodes.length === 1)
-    return loop.nodes[0]?.each === undefined ? undefined : `${last} goes through a list, so it cannot also repeat.`;
-  const leaving = document.edges.find(({ from, to }) => from !== last && loop.places.has(from) && !loop.places.has(to));
+    return loop.nodes[0]?.each === undefined
+      ? undefined
+      : `${last} goes through a list, so it cannot also repeat.`;
+  const leaving = document.edges.find(
+    ({ from, to }) => from !== last && loop.places.has(from) && !loop.places.has(to),
+  );
   return leaving === undefined
     ? sharedPortRefusal(document, loop, callees, backEdge)
     : `Only the result of ${last} can leave the loop, but ${leaving.from} leads to ${leaving.to}. Disconnect those first.`;
@@ -63,8 +81,13 @@ export const whileOf = (backEdge: DagEdge): string | undefined =>
 /** The loop as a DAG of its own, with its top left corner at the origin. */
 export function roundOf(loop: DagDocument): DagDocument {
   const places = [...loop.places.values()];
-  const [left, top] = [Math.min(...places.map(({ x }) => x)), Math.min(...places.map(({ y }) => y))];
-  const moved = [...loop.places].map(([id, { x, y }]) => [id, { x: x - left, y: y - top }] as const);
+  const [left, top] = [
+    Math.min(...places.map(({ x }) => x)),
+    Math.min(...places.map(({ y }) => y)),
+  ];
+  const moved = [...loop.places].map(
+    ([id, { x, y }]) => [id, { x: x - left, y: y - top }] as const,
+  );
   return { ...loop, places: new Map(moved) };
 }
 
@@ -90,6 +113,9 @@ export function repeatCommands(
   return [
     { type: 'remove', nodes: [...loop.places.keys()], edges: outer.map(edgeKey) },
     { type: 'add-node', ...round, repeat, place: loop.places.get(backEdge.to) ?? { x: 0, y: 0 } },
-    ...outer.map((edge): Command => ({ type: 'connect', edge: { ...edge, from: named(edge.from), to: named(edge.to) } })),
+    ...outer.map((edge): Command => ({
+      type: 'connect',
+      edge: { ...edge, from: named(edge.from), to: named(edge.to) },
+    })),
   ];
 }

@@ -41,7 +41,9 @@ export function portErrorsOf(node: DagNode, port: string, form: PortForm) {
   const { argumentsLengthMax: lengthMax, concurrencyMax } = FLOW_LIMITS;
   const typed = readTyped(form.fixed);
   const isLong = JSON.stringify(argumentsOf(node, port, form.fixed)).length > lengthMax;
-  const lengthError = isLong ? `A node’s fixed values have at most ${lengthMax} characters.` : undefined;
+  const lengthError = isLong
+    ? `A node’s fixed values have at most ${lengthMax} characters.`
+    : undefined;
   return {
     fixed: typed.kind === 'refused' ? typed.reason : lengthError,
     concurrency: form.isEach ? countError(form.concurrency, 1, concurrencyMax) : undefined,
@@ -50,7 +52,6 @@ export function portErrorsOf(node: DagNode, port: string, form: PortForm) {
 
 /** A node has one `each`, so it moves here from another port. */
 export function withPortForm(node: DagNode, port: string, form: PortForm): NodeOptions {
-
   const options = { ...optionsOf(node), arguments: argumentsOf(node, port, form.fixed) };
   if (!form.isEach && node.each !== port) return options;
   return {

@@ -22,10 +22,17 @@ function unusedName(outer: DagName, taken: ReadonlySet<DagName>): DagName {
 }
 
 /** Resolves to an error message, or to `undefined` on success. */
-export async function repeatNodes(backend: Backend, backEdge: DagEdge, condition: string): Promise<string | undefined> {
+export async function repeatNodes(
+  backend: Backend,
+  backEdge: DagEdge,
+  condition: string,
+): Promise<string | undefined> {
   const document = getDocument();
   if (backEdge.from === backEdge.to) {
-    performGesture(`Repeat ${backEdge.from}`, ...repeatCommands(document, backEdge, condition, undefined));
+    performGesture(
+      `Repeat ${backEdge.from}`,
+      ...repeatCommands(document, backEdge, condition, undefined),
+    );
     return undefined;
   }
   const loop = loopOf(document, backEdge);
@@ -36,9 +43,13 @@ export async function repeatNodes(backend: Backend, backEdge: DagEdge, condition
   const saved = await putDag(backend, dag, toDagBody(roundOf(loop)), ifUnchanged(undefined));
   if (!saved.ok) return saved.problem.detail;
   await loadDags(backend);
-  if (getDocument() !== document) return `The nodes are saved as ${dag}, but this DAG has changed meanwhile.`;
+  if (getDocument() !== document)
+    return `The nodes are saved as ${dag}, but this DAG has changed meanwhile.`;
   const id = unusedNodeId(document, 'round');
-  performGesture(`Repeat ${loop.nodes.length} nodes`, ...repeatCommands(document, backEdge, condition, { id, dag }));
+  performGesture(
+    `Repeat ${loop.nodes.length} nodes`,
+    ...repeatCommands(document, backEdge, condition, { id, dag }),
+  );
   selectNode(id);
   showNote(`The nodes are now the DAG ${dag}. Enter opens it.`);
   return undefined;

@@ -43,7 +43,10 @@ async function loadOutcomes(
 export function usePastOutcomes(node: NodeId) {
   const backend = useBackend();
   const dag = useOpenDocument(({ name }) => name);
-  const ids = idsOverTime(useOpenDocument(({ history }) => history), node);
+  const ids = idsOverTime(
+    useOpenDocument(({ history }) => history),
+    node,
+  );
   const ended = useRun((run) => (run.outcome === undefined ? undefined : run.invocation));
   return useRequest(['outcomes', dag, ids, ended], () => loadOutcomes(backend, dag, ids));
 }

@@ -23,7 +23,9 @@ const valueText = (value: unknown): string =>
 
 function valueOf(text: string, subject: ConditionSubject): unknown {
   const parsed = parseCondition(text);
-  return parsed.ok && parsed.condition.about !== 'else' ? parsed.condition.evaluate(subject) : undefined;
+  return parsed.ok && parsed.condition.about !== 'else'
+    ? parsed.condition.evaluate(subject)
+    : undefined;
 }
 
 function isTaken(output: Output, siblings: readonly Output[], subject: ConditionSubject): boolean {
@@ -36,7 +38,11 @@ function isTaken(output: Output, siblings: readonly Output[], subject: Condition
 const PATH = /\b(?:result|error)(?:\.[A-Za-z_$][\w$]*|\[\d+\]|\["(?:[^"\\]|\\.)*"\])*/u;
 
 /** @param siblings the node's outputs that have an edge: only those count for `else` */
-export function verdictOf(output: Output, siblings: readonly Output[], { subject }: PastOutcome): Verdict {
+export function verdictOf(
+  output: Output,
+  siblings: readonly Output[],
+  { subject }: PastOutcome,
+): Verdict {
   if (typeof subject === 'string') return { isTaken: undefined, text: subject };
   const root = 'error' in subject ? 'error' : 'result';
   const [named] = [output.when, output.value, ...siblings.map(({ when }) => when)]
@@ -68,13 +74,18 @@ export function membersFor(text: string, outcomes: readonly PastOutcome[]): read
   if (holder === undefined) return [];
   const entries =
     outcomes
-      .map(({ subject }) => (typeof subject === 'string' ? [] : entriesOf(valueOf(holder, subject))))
-      .find((found) => found.length > 0) ?? entriesOf(holder === 'error' ? ERROR_MEMBERS : undefined);
+      .map(({ subject }) =>
+        typeof subject === 'string' ? [] : entriesOf(valueOf(holder, subject)),
+      )
+      .find((found) => found.length > 0) ??
+    entriesOf(holder === 'error' ? ERROR_MEMBERS : undefined);
   return entries
     .filter(([name]) => name.startsWith(begun) && name !== begun)
     .slice(0, MEMBERS_MAX)
     .map(([name, value]) => ({
-      path: /^[A-Za-z_$][\w$]*$/u.test(name) ? `${holder}.${name}` : `${holder}[${JSON.stringify(name)}]`,
+      path: /^[A-Za-z_$][\w$]*$/u.test(name)
+        ? `${holder}.${name}`
+        : `${holder}[${JSON.stringify(name)}]`,
       text: value === undefined ? '' : valueText(value),
     }));
 }

@@ -41,7 +41,9 @@ export function graphModelOf<Node extends Named, Edge extends DagEdge>(
   return nodes.map((node) => {
     const byPort = Map.groupBy(incoming.get(node.id) ?? [], ({ parameter }) => parameter);
     const declared = new Set(parametersOf?.(node));
-    const names = [...new Set([...declared, ...byPort.keys()])].filter((name) => name !== undefined);
+    const names = [...new Set([...declared, ...byPort.keys()])].filter(
+      (name) => name !== undefined,
+    );
     return {
       node,
       place: placeOf(node) ?? ORIGIN,

@@ -28,7 +28,9 @@ export function NodeInspector({ node, edges, codeTab, optionsTab }: NodeInspecto
       onSelect={openTab}
       items={[
         { id: 'code', title: 'Code', content: codeTab },
-        ...(optionsTab === undefined ? [] : [{ id: 'options', title: 'Options', content: optionsTab } as const]),
+        ...(optionsTab === undefined
+          ? []
+          : [{ id: 'options', title: 'Options', content: optionsTab } as const]),
         {
           id: 'inputs',
           title: 'Inputs',

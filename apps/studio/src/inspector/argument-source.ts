@@ -24,7 +24,9 @@ export function argumentRowsOf(
   edges: readonly DagEdge[],
 ): readonly ArgumentRow[] {
   const feeding = new Map(
-    edges.flatMap(({ from, to, parameter }) => to === node && parameter !== undefined ? [[parameter, from]] : []),
+    edges.flatMap(({ from, to, parameter }) =>
+      to === node && parameter !== undefined ? [[parameter, from]] : [],
+    ),
   );
   const recorded = Object.entries(run.arguments ?? {}).map(([parameter, text]): ArgumentRow => {
     const from = feeding.get(parameter);

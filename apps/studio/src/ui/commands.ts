@@ -44,7 +44,11 @@ export const commands = {
   connect: { title: 'Connect the result or the output', scope: 'canvas', keys: ['c'] },
   rename: { title: 'Rename', scope: 'canvas', keys: ['F2'] },
   code: { title: 'Open the code, sub-DAG or condition', scope: 'canvas', keys: ['Enter'] },
-  'add-output': { title: 'Add an output: when, else, on error', scope: 'canvas', keys: ['+', 'Shift++'] },
+  'add-output': {
+    title: 'Add an output: when, else, on error',
+    scope: 'canvas',
+    keys: ['+', 'Shift++'],
+  },
   'next-output': { title: 'Next output', scope: 'canvas', keys: ['o'] },
   'edit-port': { title: 'Port: each, fixed value', scope: 'canvas', keys: ['e'] },
   options: { title: 'Retry, time-out, repeat', scope: 'canvas', keys: ['r'] },

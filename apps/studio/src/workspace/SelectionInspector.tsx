@@ -35,8 +35,8 @@ function SubDagCode({ dag }: { readonly dag: string }) {
   return (
     <div className={styles['subDag']}>
       <p>
-        This node runs the DAG <strong>{dag}</strong>, in the same session and commit. Its ports are the
-        open ports of that DAG.
+        This node runs the DAG <strong>{dag}</strong>, in the same session and commit. Its ports are
+        the open ports of that DAG.
       </p>
       <Button onPress={() => openSubDag({ dag })}>Open the DAG</Button>
     </div>
@@ -80,7 +80,11 @@ function OpenOutput({ node, output }: { readonly node: string; readonly output: 
           {node}
         </h2>
         <span className={styles['inspectorKind']}>output</span>
-        <IconButton label="Delete this output" shortcut={commands.remove.keys[0]} onPress={() => removeOutput(node, output)}>
+        <IconButton
+          label="Delete this output"
+          shortcut={commands.remove.keys[0]}
+          onPress={() => removeOutput(node, output)}
+        >
           <Trash2 size={16} aria-hidden />
         </IconButton>
         <IconButton label="Close" onPress={clearSelection}>
@@ -101,7 +105,10 @@ function NodeHead({ of }: { readonly of: DagNode }) {
       <h2 className={styles['inspectorTitle']} title={node}>
         {node}
       </h2>
-      <span className={styles['inspectorKind']} title={`${of.dag === undefined ? 'Function' : 'DAG'} ${callee}`}>
+      <span
+        className={styles['inspectorKind']}
+        title={`${of.dag === undefined ? 'Function' : 'DAG'} ${callee}`}
+      >
         {callee === node ? null : <code>{callee}</code>}
       </span>
       <WidenButton />
@@ -152,7 +159,8 @@ export function SelectionInspector() {
   const { nodes, edges } = document;
   const output = selectedOutput(document, selection);
   const node = nodes.find(({ id }) => id === selectedNode);
-  if (node !== undefined && output !== undefined) return <OpenOutput node={node.id} output={output} />;
+  if (node !== undefined && output !== undefined)
+    return <OpenOutput node={node.id} output={output} />;
   if (node !== undefined) {
     return (
       <>
@@ -160,8 +168,18 @@ export function SelectionInspector() {
         <NodeInspector
           edges={edges}
           node={node.id}
-          codeTab={node.dag === undefined ? <NodeCode node={node.id} functionName={node.function} /> : <SubDagCode dag={node.dag} />}
-          optionsTab={<Suspense><OptionsTab key={node.id} node={node} /></Suspense>}
+          codeTab={
+            node.dag === undefined ? (
+              <NodeCode node={node.id} functionName={node.function} />
+            ) : (
+              <SubDagCode dag={node.dag} />
+            )
+          }
+          optionsTab={
+            <Suspense>
+              <OptionsTab key={node.id} node={node} />
+            </Suspense>
+          }
         />
       </>
     );

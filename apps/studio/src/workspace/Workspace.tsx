@@ -102,6 +102,9 @@ export function Workspace({ dag }: { readonly dag: DagName }) {
                 </Region>
               )}
             </Canvas>
+            <Region>
+              <NodePopovers />
+            </Region>
             <CanvasHead library={library} inspector={inspector} />
           </section>
         </Dock>

@@ -16,14 +16,23 @@ export function PickTargetHint() {
     <Panel position="bottom-center" className={styles['hint'] ?? ''} data-testid="picking-target">
       <span>
         {offers === 'back' ? 'Repeating up to' : 'Connecting from'} <strong>{from}</strong>
-        {output !== 'result' && <>, <code>{output}</code>,</>}
+        {output !== 'result' && (
+          <>
+            , <code>{output}</code>,
+          </>
+        )}
         {target?.parameter !== undefined && (
           <>
             {offers === 'back' ? ' from' : ' to'} <code>{target.parameter}</code> of{' '}
             <strong>{target.node}</strong>
           </>
         )}
-        {offers === 'after' && <> to <strong>{target?.node}</strong>, which comes after it</>}
+        {offers === 'after' && (
+          <>
+            {' '}
+            to <strong>{target?.node}</strong>, which comes after it
+          </>
+        )}
       </span>
       <span className={styles['keys']}>
         arrows or digits choose · <kbd>Enter</kbd> connects · <kbd>Esc</kbd> leaves

@@ -81,7 +81,12 @@ function QuickAddList({ adding }: { readonly adding: Adding }) {
     const problem = option.isNew ? await createFunction(backend, option.name) : undefined;
     setError(problem);
     if (problem !== undefined) return;
-    const id = addNodeOf(backend, option.isDag ? { dag: option.name } : { function: option.name }, adding.place, adding.link);
+    const id = addNodeOf(
+      backend,
+      option.isDag ? { dag: option.name } : { function: option.name },
+      adding.place,
+      adding.link,
+    );
     stopInteraction();
     requestAnimationFrame(() => reveal(id));
   }
@@ -141,7 +146,11 @@ function QuickAddList({ adding }: { readonly adding: Adding }) {
             tabIndex={-1}
             aria-selected={index === active}
             className={styles['option']}
-            data-testid={option.isNew ? 'quick-add-new' : `quick-add-${option.isDag ? 'dag-' : ''}${option.name}`}
+            data-testid={
+              option.isNew
+                ? 'quick-add-new'
+                : `quick-add-${option.isDag ? 'dag-' : ''}${option.name}`
+            }
             onPointerMove={() => setActive(index)}
             onMouseDown={(event) => event.preventDefault()}
             onClick={() => void choose(option)}

@@ -26,7 +26,8 @@ const parametersOf = (document: DagDocument, callees: Callees, node: NodeId): Li
 /** Free parameters come before those in which the link would join another edge. */
 function freeFirst({ edges }: DagDocument, targets: readonly LinkTarget[]): LinkTarget[] {
   const isBound = ({ node, parameter }: LinkTarget) =>
-    parameter !== undefined && edges.some((edge) => edge.to === node && edge.parameter === parameter);
+    parameter !== undefined &&
+    edges.some((edge) => edge.to === node && edge.parameter === parameter);
   return [...targets.filter((target) => !isBound(target)), ...targets.filter(isBound)];
 }
 

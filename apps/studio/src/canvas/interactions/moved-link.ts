@@ -26,7 +26,11 @@ export function finishLink(edge: DagEdge): void {
       { type: 'remove', nodes: [], edges: [edgeKey(before)] },
       { type: 'connect', edge },
     );
-    announce(edge.parameter === undefined ? `Now ${edge.to} comes after ${edge.from}.` : `Now ${edge.from} feeds ${edge.parameter} of ${edge.to}.`);
+    announce(
+      edge.parameter === undefined
+        ? `Now ${edge.to} comes after ${edge.from}.`
+        : `Now ${edge.from} feeds ${edge.parameter} of ${edge.to}.`,
+    );
   }
 }
 

@@ -86,7 +86,8 @@ function finishOnNode(
   const edge = edges[refusals.indexOf(undefined)];
   const loop = refusals.find((refusal) => refusal?.backEdge !== undefined);
   if (edge !== undefined) finishLink(edge);
-  else refuse(region, event, loop ?? { reason: `Nothing of ${node} can take this link.`, path: [] });
+  else
+    refuse(region, event, loop ?? { reason: `Nothing of ${node} can take this link.`, path: [] });
 }
 
 /** One click on a port begins a link, the second ends it. React Flow connects what is allowed. */
@@ -96,7 +97,11 @@ function finishClick(backend: Backend, region: CanvasRef, event: PointerLike): v
   stopInteraction();
   if (interaction.kind !== 'dragging-link' || to === undefined) return;
   const edge = edgeBetween(interaction.from, to);
-  if (edge === undefined || documentForLink().edges.some((other) => edgeKey(other) === edgeKey(edge))) return;
+  if (
+    edge === undefined ||
+    documentForLink().edges.some((other) => edgeKey(other) === edgeKey(edge))
+  )
+    return;
   const refusal = refusalOf(documentForLink(), getCallees(backend), edge);
   if (refusal !== undefined) refuse(region, event, refusal);
 }
@@ -116,7 +121,10 @@ export function useConnecting(region: CanvasRef) {
     return {
       isValidConnection: (ends: Ends) => {
         const edge = edgeOf(ends);
-        return edge !== undefined && refusalOf(documentForLink(), getCallees(backend), edge) === undefined;
+        return (
+          edge !== undefined &&
+          refusalOf(documentForLink(), getCallees(backend), edge) === undefined
+        );
       },
       onConnectStart: start,
       onClickConnectStart: start,

@@ -23,10 +23,14 @@ export function useLibraryDrop() {
         if (name === '') return;
         event.preventDefault();
         const point = screenToFlowPosition({ x: event.clientX, y: event.clientY });
-        addNodeOf(backend, { function: name }, {
-          x: point.x - NODE_WIDTH / 2,
-          y: point.y - HEADER_HEIGHT / 2,
-        });
+        addNodeOf(
+          backend,
+          { function: name },
+          {
+            x: point.x - NODE_WIDTH / 2,
+            y: point.y - HEADER_HEIGHT / 2,
+          },
+        );
       },
     }),
     [backend, screenToFlowPosition],

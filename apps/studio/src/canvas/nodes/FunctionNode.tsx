@@ -76,8 +76,14 @@ function NodeTitle({ data }: Pick<FlowNode, 'data'>) {
         </span>
       )}
       {callee === id || isRenaming ? null : (
-        <span className={styles['function']} title={`${node.dag === undefined ? 'Function' : 'DAG'} ${callee}`}>
-          <span className="ellipsis" style={{ flexBasis: `${Math.min(callee.length, NAME_LENGTH_MIN)}ch` }}>
+        <span
+          className={styles['function']}
+          title={`${node.dag === undefined ? 'Function' : 'DAG'} ${callee}`}
+        >
+          <span
+            className="ellipsis"
+            style={{ flexBasis: `${Math.min(callee.length, NAME_LENGTH_MIN)}ch` }}
+          >
             {callee}
           </span>
         </span>
@@ -123,7 +129,12 @@ function FunctionNodeView({ id, data, selected }: NodeProps<FlowNode>) {
             <div key={row} className={styles['row']}>
               {port && <PortRow key={port.name} node={id} port={port} row={row} />}
               {output && (
-                <OutputRow key={output.id} node={id} model={output} isConnected={connected.has(output.id)} />
+                <OutputRow
+                  key={output.id}
+                  node={id}
+                  model={output}
+                  isConnected={connected.has(output.id)}
+                />
               )}
             </div>
           );
@@ -131,7 +142,14 @@ function FunctionNodeView({ id, data, selected }: NodeProps<FlowNode>) {
         {options.map(({ kind, text }) => {
           const Icon = OPTION_ICONS[kind];
           return (
-            <button key={kind} type="button" tabIndex={-1} className={styles['option']} title={text} onClick={() => openTab('options')}>
+            <button
+              key={kind}
+              type="button"
+              tabIndex={-1}
+              className={styles['option']}
+              title={text}
+              onClick={() => openTab('options')}
+            >
               <Icon size={12} aria-hidden />
               <span className="ellipsis">{text}</span>
             </button>

@@ -39,7 +39,13 @@ export function OutputRow({ node, model, isConnected }: OutputRowProps) {
           result
         </span>
       ) : (
-        <button type="button" tabIndex={-1} className={styles['outputButton']} data-testid={`output-${node}-${text}`} onClick={open}>
+        <button
+          type="button"
+          tabIndex={-1}
+          className={styles['outputButton']}
+          data-testid={`output-${node}-${text}`}
+          onClick={open}
+        >
           <span className={styles['tag']} title={text}>
             {text}
           </span>

@@ -9,7 +9,12 @@ import { getCallees } from '../../document/callee-store.ts';
 import { edgeKey } from '../../document/document.ts';
 import { refusalOf } from '../connection-rule.ts';
 import { AFTER_PORT } from '../flow-model.ts';
-import { interact, type Interaction, type LinkTarget, useInteraction } from '../interaction-store.ts';
+import {
+  interact,
+  type Interaction,
+  type LinkTarget,
+  useInteraction,
+} from '../interaction-store.ts';
 import { linkEdge } from '../interactions/link-targets.ts';
 import { documentForLink, grabEdgeEnd } from '../interactions/moved-link.ts';
 import type { PortModel } from '../node-face.ts';
@@ -21,7 +26,9 @@ type Fit = 'fits' | 'refused' | undefined;
 function fitOf(backend: Backend, interaction: Interaction, target: LinkTarget): Fit {
   if (interaction.kind === 'dragging-link' && interaction.from.kind === 'result') {
     const edge = linkEdge(interaction.from, target);
-    return refusalOf(documentForLink(), getCallees(backend), edge) === undefined ? 'fits' : 'refused';
+    return refusalOf(documentForLink(), getCallees(backend), edge) === undefined
+      ? 'fits'
+      : 'refused';
   }
   if (interaction.kind !== 'picking-target') return undefined;
   return pickIndexOf(interaction, target) === -1 ? 'refused' : 'fits';
@@ -51,7 +58,13 @@ function PickNumber(target: LinkTarget) {
 }
 
 /** The end of the edges that a node comes after. */
-export function TitlePort({ node, after }: { readonly node: string; readonly after: readonly DagEdge[] }) {
+export function TitlePort({
+  node,
+  after,
+}: {
+  readonly node: string;
+  readonly after: readonly DagEdge[];
+}) {
   const fit = useLinkFit({ node, parameter: undefined });
   const isDragging = useInteraction(({ interaction }) => interaction.kind === 'dragging-link');
   const last = after.at(-1);
@@ -69,7 +82,9 @@ export function TitlePort({ node, after }: { readonly node: string; readonly aft
         data-fit={fit}
         data-testid={`after-${node}`}
       />
-      {fit === 'fits' && isDragging && <span className={styles['after']}>comes after, without data</span>}
+      {fit === 'fits' && isDragging && (
+        <span className={styles['after']}>comes after, without data</span>
+      )}
       {fit === 'fits' && <PickNumber node={node} parameter={undefined} />}
     </>
   );

@@ -22,7 +22,9 @@ export function remove(document: DagDocument, command: Remove): DagDocument {
     ...document,
     nodes: document.nodes.filter((node) => !nodes.has(node.id)),
     edges,
-    ...(document.outputs && { outputs: new Map([...document.outputs].filter(([id]) => !nodes.has(id))) }),
+    ...(document.outputs && {
+      outputs: new Map([...document.outputs].filter(([id]) => !nodes.has(id))),
+    }),
     places: new Map([...document.places].filter(([id]) => !nodes.has(id))),
   };
 }

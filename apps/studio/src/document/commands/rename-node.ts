@@ -22,7 +22,9 @@ export function renameNode(document: DagDocument, { from, to }: RenameNode): Dag
         ? { ...edge, from: named(edge.from), to: named(edge.to) }
         : edge,
     ),
-    ...(document.outputs && { outputs: new Map([...document.outputs].map(([id, outputs]) => [named(id), outputs])) }),
+    ...(document.outputs && {
+      outputs: new Map([...document.outputs].map(([id, outputs]) => [named(id), outputs])),
+    }),
     places: new Map([...document.places].map(([id, place]) => [named(id), place])),
   };
 }

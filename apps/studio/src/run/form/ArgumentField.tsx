@@ -41,7 +41,9 @@ export function ArgumentField({ field, text, error, onChange }: ArgumentFieldPro
         <Input
           className={styles['input'] ?? ''}
           data-testid={`argument-${field.node}-${field.parameter}`}
-          placeholder={isMissing ? '' : field.isRequired ? 'JSON or text' : (field.defaultText ?? 'default')}
+          placeholder={
+            isMissing ? '' : field.isRequired ? 'JSON or text' : (field.defaultText ?? 'default')
+          }
           title={'JSON, plain text, or {"$ref": "key"} to read it from the store'}
           autoComplete="off"
           spellCheck={false}

@@ -2,12 +2,7 @@
  * The form before a run: which parameters have to be given, what the typed text means, and the body to
  * send. Pure.
  */
-import type {
-  DagDetail,
-  DagInvocationBody,
-  NodeRun,
-  Problem,
-} from '@stormglass/contract';
+import type { DagDetail, DagInvocationBody, NodeRun, Problem } from '@stormglass/contract';
 import { type NodeId, openPorts, parseJsonText } from '@stormglass/core';
 import { calleeKey, type Callees, signatureIn } from '../../document/callees.ts';
 import { fieldId } from '../../document/run-form-store.ts';

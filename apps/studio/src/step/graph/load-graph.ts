@@ -24,8 +24,9 @@ export async function loadGraph(backend: Backend, trace: InvocationTrace): Promi
   const savedPlaces = new Map(Object.entries(dag?.layout ?? {}));
   const { height } = FULL_NODE;
   const functions = program.ok ? program.value.functions : [];
-  const byPort = edgesByPort({ nodes, edges }, (node) =>
-    functions.find((one) => one.name === node.function)?.parameters,
+  const byPort = edgesByPort(
+    { nodes, edges },
+    (node) => functions.find((one) => one.name === node.function)?.parameters,
   );
   const places =
     nodes.length === 1 || nodes.every(({ id }) => savedPlaces.has(id))
