@@ -79,7 +79,7 @@ export class BundleImporter {
 
   async take(body: Body, options: ImportOptions): Promise<Result<BundleImported>> {
     const { cluster, catalog, batches } = this.#deps;
-    const refusal = refusalDuringUpgrade(cluster, 'Bundles') ?? this.#checkLists(body);
+    const refusal = refusalDuringUpgrade(cluster, 'Bundles', 19) ?? this.#checkLists(body);
     if (refusal !== undefined) return fail(refusal);
     const built: Built[] = [];
     const taken = await batches.write(() => this.#plan(body, options, built), options);

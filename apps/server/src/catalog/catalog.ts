@@ -17,6 +17,7 @@ import {
   type Failure,
   type FunctionDefinition,
   functionsCalledBy,
+  isFlow,
   MAIN_SPACE,
   NAME_PATTERN,
   oneAtATime,
@@ -206,7 +207,7 @@ export class Catalog {
       for (const { definitions, draft, precondition } of all) {
         const conflict =
           this.conflictOf(definitions.kind, draft.name, precondition) ??
-          this.#refusalOfObjective(draft);
+          this.#refusalDuringUpgrade(draft);
         if (conflict !== undefined) return fail(conflict);
       }
       const saved = new Map(
@@ -279,8 +280,13 @@ export class Catalog {
     return artifactBytesOf(drafts) - artifactBytesOf(replaced);
   }
 
-  #refusalOfObjective({ objective }: DagDraft | FunctionDraft): Failure | undefined {
-    return objective && refusalDuringUpgrade(this.#cluster, 'Objectives');
+  #refusalDuringUpgrade(draft: DagDraft | FunctionDraft): Failure | undefined {
+    const cluster = this.#cluster;
+    const ofFlow =
+      'nodes' in draft && isFlow(draft)
+        ? refusalDuringUpgrade(cluster, 'Conditions, retries, lists and sub-DAGs')
+        : undefined;
+    return ofFlow ?? (draft.objective && refusalDuringUpgrade(cluster, 'Objectives', 19));
   }
 
   async #refusalOfArtifact(draft: FunctionDraft): Promise<Failure | undefined> {
@@ -438,7 +444,7 @@ export class Catalog {
   ): Promise<Result<Saved<T>>> {
     const conflict =
       this.conflictOf(definitions.kind, definition.name, precondition) ??
-      this.#refusalOfObjective(definition);
+      this.#refusalDuringUpgrade(definition);
     const registered = conflict === undefined ? await definitions.put(definition) : fail(conflict);
     if (!registered.ok) return registered;
     const { version, created } = registered.value;

@@ -113,9 +113,9 @@ export function makeFunctionDrafter(deps: Dependencies): FunctionDrafter {
     const draft = withNeeds(definition, body.needs);
     const refusal =
       refusalOfSize(draft) ??
-      (draft.needs && refusalDuringUpgrade(cluster, '`needs`')) ??
+      (draft.needs && refusalDuringUpgrade(cluster, '`needs`', 19)) ??
       ((plan ?? draft.entry ?? env) &&
-        refusalDuringUpgrade(cluster, 'Imports, `env`, and forms other than the default export'));
+        refusalDuringUpgrade(cluster, 'Imports, `env`, and forms other than the default export', 19));
     if (refusal !== undefined) return fail(refusal);
     if (plan === undefined) return succeed(draft);
     const buildNow = () => build(deps, { draft, plan }, body, options);

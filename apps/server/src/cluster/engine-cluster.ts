@@ -13,7 +13,6 @@ import {
   type EngineMeter,
   type Machine,
   type MachineEnd,
-  PROTOCOL_VERSION,
   type ReadyMachine,
   type Store,
 } from '@stormglass/runtime';
@@ -209,7 +208,7 @@ async function startOn(
   const supervisor = await host.openSupervisor({
     machine: id,
     engineClock: clock,
-    isUpgrading: () => machine.view().protocol < PROTOCOL_VERSION,
+    clusterProtocol: () => machine.view().protocol,
     storageNodes: ring.nodes,
     era: founding.era,
     placeholderKey: signer.placeholderKey,

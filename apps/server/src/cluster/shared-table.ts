@@ -139,7 +139,7 @@ export class SharedTable<T> {
       const changes = this.#encode(new Map(decided.value));
       if (changes.length === 0) return succeed(undefined);
       const refusal =
-        refusalDuringUpgrade(this.#deps.cluster, this.#definition.title) ??
+        refusalDuringUpgrade(this.#deps.cluster, this.#definition.title, 19) ??
         (await this.#save(changes).catch(failureOfRefusal));
       if (refusal !== undefined) return fail(refusal);
       this.#apply(changes, false);

@@ -13,12 +13,17 @@ export function upgradeOf({ protocol, upgradeAtMs }: ClusterView): Pick<ClusterS
   return { upgrade: { from: protocol, to: PROTOCOL_VERSION, endsAt } };
 }
 
-/** The reason to refuse a new feature while the cluster speaks an older protocol. `what` begins a sentence. */
+/**
+ * The reason to refuse a feature while the cluster speaks an older protocol.
+ * @param what begins a sentence
+ * @param needed the protocol that brought the feature
+ */
 export function refusalDuringUpgrade(
   { machines }: Pick<Cluster, 'machines'>,
   what: string,
+  needed = PROTOCOL_VERSION,
 ): Failure | undefined {
-  if (machines === undefined || machines.view().protocol >= PROTOCOL_VERSION) return undefined;
+  if (machines === undefined || machines.view().protocol >= needed) return undefined;
   return {
     type: 'unavailable',
     detail: `${what} cannot be used until the cluster's upgrade has ended, ten minutes after its last older machine has left.`,

@@ -42,7 +42,7 @@ export async function followController(
     return result.ok ? { port: result.value, apiPort } : { refusal: result.failure.detail };
   });
   const controller = machines.controller();
-  const mayAsk = refusalDuringUpgrade({ machines }, 'Endpoints') === undefined;
+  const mayAsk = refusalDuringUpgrade({ machines }, 'Endpoints', 19) === undefined;
   if (
     mayAsk &&
     controller !== undefined &&
@@ -70,7 +70,7 @@ export class MachinePorts implements EndpointsAccess {
   }
 
   readonly open = async (): Promise<Result<undefined>> => {
-    const refusal = refusalDuringUpgrade({ machines: this.#machines }, 'HTTP endpoints');
+    const refusal = refusalDuringUpgrade({ machines: this.#machines }, 'HTTP endpoints', 19);
     const own = refusal === undefined ? await this.#own.open() : fail(refusal);
     if (!own.ok) return own;
     const [detail] = await this.#openAll(false);
@@ -106,7 +106,7 @@ export class MachinePorts implements EndpointsAccess {
   /** Resolves with the refusals. A machine that cannot be reached is asked again later. */
   async #openAll(isNeeded: boolean): Promise<readonly string[]> {
     const machines = this.#machines;
-    if (refusalDuringUpgrade({ machines }, 'Endpoints') !== undefined) return [];
+    if (refusalDuringUpgrade({ machines }, 'Endpoints', 19) !== undefined) return [];
     const members = new Map(
       machines.view().machines.map((one) => [`${one.id} ${one.incarnation}`, one]),
     );

@@ -296,7 +296,7 @@ export class BlockStore {
     for (const { text, runs } of rows) {
       const program = parseProgram(String(text));
       if (kind === 'dag' && program.kind !== 'dag') continue;
-      const version = (kind === 'dag' ? [program] : program.functions).find(
+      const version = (kind === 'dag' ? [program, ...program.subDags] : program.functions).find(
         (one) => one.id === id,
       )?.version;
       if (version !== undefined) counts.set(version, (counts.get(version) ?? 0) + Number(runs));

@@ -3,12 +3,14 @@
  */
 import type { IncomingHttpHeaders } from 'node:http';
 import { CONTRACT_HEADER, releasedValues } from '@stormglass/contract';
+import type { Dag } from '@stormglass/core';
 
 /** An operation that uses this file lists the header, which also puts it into `Vary`. */
 export const contractHeader = {
   name: 'Stormglass-Contract',
   description:
-    "The client's contract version. Without it, rows with a value that is newer than version 16 are left out.",
+    "The client's contract version. Without it, rows with a value that is newer than version 16 are left out. " +
+    "Below 18, so are DAGs with a sub-DAG or an edge without a parameter.",
 };
 
 type Enumeration = keyof typeof releasedValues;
@@ -22,7 +24,18 @@ const isReadable = (
   headers[CONTRACT_HEADER] !== undefined ||
   releasedValues[enumeration].some((released) => released === value);
 
-interface Row {
+/** The first version whose clients take a node without `function`, and an edge without `parameter`. */
+const FLOWS_CONTRACT = 18;
+
+const hasReadableShapes = (headers: IncomingHttpHeaders, { nodes = [], edges = [] }: Graph): boolean =>
+  Number(headers[CONTRACT_HEADER]) >= FLOWS_CONTRACT ||
+  (nodes.every((node) => node.dag === undefined) &&
+    edges.every((edge) => edge.parameter !== undefined));
+
+type Graph = Partial<Pick<Dag, 'nodes' | 'edges'>>;
+
+interface Row extends Graph {
+  readonly graph?: Graph | undefined;
   readonly status?: string | undefined;
   readonly consistency?: string | undefined;
 }
@@ -32,8 +45,10 @@ export const readableRows = <T extends Row>(
   rows: readonly T[],
 ): T[] =>
   rows.filter(
-    ({ status, consistency }) =>
-      isReadable(headers, 'status', status) && isReadable(headers, 'consistency', consistency),
+    (row) =>
+      isReadable(headers, 'status', row.status) &&
+      isReadable(headers, 'consistency', row.consistency) &&
+      hasReadableShapes(headers, row.graph ?? row),
   );
 
 /**

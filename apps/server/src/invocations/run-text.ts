@@ -27,11 +27,13 @@ export function headOf(catalog: Catalog, run: RunRecord): object {
     retry: retry && { at: new Date(retry.atMs).toISOString(), error: problemOf(retry.failure) },
     consistency,
     dagVersion: program.kind === 'dag' ? program.version : undefined,
-    functionVersions: Object.fromEntries(
-      program.functions.map(({ name, version }) => [name, version]),
-    ),
+    functionVersions: versionsOf(program.functions),
+    subDagVersions: program.subDags.length > 0 ? versionsOf(program.subDags) : undefined,
   };
 }
+
+const versionsOf = (references: Program['functions']): Record<string, number> =>
+  Object.fromEntries(references.map(({ name, version }) => [name, version]));
 
 async function sinceThen(catalog: Catalog, program: Program): Promise<object> {
   const newest = catalog.of(program.kind).newest(program);

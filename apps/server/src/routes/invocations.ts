@@ -170,7 +170,16 @@ async function sourcesOf(
     };
     details.push({ ...functionDetailOf(definition), name: reference.name, current });
   }
-  return { dag: dag && { ...dagDetailOf(dag), name: program.name }, functions: details };
+  const subDags: NonNullable<InvocationProgram['subDags']> = [];
+  for (const reference of program.subDags) {
+    const subDag = await dags.version(reference);
+    if (subDag !== undefined) subDags.push({ ...dagDetailOf(subDag), name: reference.name });
+  }
+  return {
+    dag: dag && { ...dagDetailOf(dag), name: program.name },
+    subDags: subDags.length > 0 ? subDags : undefined,
+    functions: details,
+  };
 }
 
 export function invocationRoutes(context: ServerContext): readonly Endpoint[] {

@@ -44,7 +44,7 @@ async function answerReplicas(
   key: Key,
   count?: number | null,
 ): Promise<HttpAnswer> {
-  const tooEarly = refusalDuringUpgrade(cluster, 'Replicas');
+  const tooEarly = refusalDuringUpgrade(cluster, 'Replicas', 19);
   if (tooEarly !== undefined) return refuseFailure(tooEarly);
   const found = await cluster.gateway.replicas(key, count).catch(failureOfRefusal);
   if (found === undefined) return missingKey(key);

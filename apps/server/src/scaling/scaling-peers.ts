@@ -62,7 +62,7 @@ export class ScalingPeers {
   }
 
   #isUpgrading(): boolean {
-    return refusalDuringUpgrade(this.#cluster, 'Scaling') !== undefined;
+    return refusalDuringUpgrade(this.#cluster, 'Scaling', 19) !== undefined;
   }
 
   #others(): readonly MachineId[] {

@@ -130,7 +130,7 @@ export class ScalingRecords {
     table: SharedTable<T>,
     decide: () => Result<TableChanges<T>>,
   ): Promise<Result<undefined>> {
-    const refusal = refusalDuringUpgrade(this.#cluster, 'The settings of scaling');
+    const refusal = refusalDuringUpgrade(this.#cluster, 'The settings of scaling', 19);
     return refusal === undefined ? table.change(decide) : fail(refusal);
   }
 }

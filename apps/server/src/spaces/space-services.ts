@@ -158,7 +158,7 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
     onBug,
   });
   const replicasMax = () =>
-    refusalDuringUpgrade(cluster, 'Replicas') === undefined ? cluster.ring.nodes.length : 1;
+    refusalDuringUpgrade(cluster, 'Replicas', 19) === undefined ? cluster.ring.nodes.length : 1;
   const examples = makeExampleCatalog(
     { catalog, gateway: cluster.gateway, replicasMax },
     analyzeFunction,

@@ -162,7 +162,7 @@ export class ApiKeys {
     const { cluster, cipher, nowMs } = this.#deps;
     const listed = this.#listedIn(body);
     if (!listed.ok) return listed;
-    const refusal = refusalDuringUpgrade(cluster, TABLE.title);
+    const refusal = refusalDuringUpgrade(cluster, TABLE.title, 19);
     if (refusal !== undefined) return fail(refusal);
     const id = newKeyId();
     const encrypted = await cipher.encrypt(secret, this.#contextOf(id));

@@ -195,7 +195,7 @@ export class Triggers {
       if (failure !== undefined) return { ...failure, trigger: body.name };
     }
     if (bodies.length === 0) return undefined;
-    return this.#setFailure(bodies) ?? refusalDuringUpgrade(this.#deps.cluster, 'Triggers');
+    return this.#setFailure(bodies) ?? refusalDuringUpgrade(this.#deps.cluster, 'Triggers', 19);
   }
 
   put(

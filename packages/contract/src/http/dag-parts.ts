@@ -42,7 +42,7 @@ export const dagEdgeBody = z.strictObject({
   to: z.string(),
   parameter: z.string().optional(),
   ...edgeOptions,
-});
+}).pipe(dagEdge);
 
 const wholeNumber = (min: number, max: number) => z.number().int().min(min).max(max);
 

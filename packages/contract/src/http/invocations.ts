@@ -97,6 +97,8 @@ export const invocationStatus = z.object({
   dagVersion: z.number().optional(),
   /** Keyed by the names that the functions had at the time of the run. */
   functionVersions: z.record(z.string(), z.number()).optional(),
+  /** Likewise, at any depth. Absent if the DAG has none. */
+  subDagVersions: z.record(z.string(), z.number()).optional(),
   /** The number of later versions of the DAG, or single function, that differ from the one before. */
   behind: z.number().optional(),
   /** The name at the time of the run, if it differs from the current one in `dag` or `function`. */
@@ -131,6 +133,8 @@ export type HistoryStatus = z.infer<typeof historyStatus>;
 export const invocationProgram = z.object({
   /** Absent for a single function. */
   dag: dagDetail.optional(),
+  /** At any depth, under the names that they had. Absent if the DAG has none. */
+  subDags: z.array(dagDetail).optional(),
   /** `current` is absent where the function has been deleted. */
   functions: z.array(
     functionDetail.extend({
@@ -189,6 +193,7 @@ const traceHead = invocationStatus.pick({
   consistency: true,
   dagVersion: true,
   functionVersions: true,
+  subDagVersions: true,
 });
 
 export const invocationTrace = traceHead.extend({

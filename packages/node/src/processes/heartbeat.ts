@@ -30,7 +30,7 @@ export interface HeartbeatOptions {
   /** Pings pass its corrections on. */
   readonly engineClock?: EngineClock | undefined;
   /** Pings pass its result on. */
-  readonly isUpgrading?: (() => boolean) | undefined;
+  readonly clusterProtocol?: (() => number) | undefined;
   /** Called for a worker that has exceeded a time-out at two checks in a row. */
   readonly onSilent: (worker: SupervisedWorker) => void;
 }
@@ -88,7 +88,7 @@ export class Heartbeat {
     const { workers, heartbeatTimeoutMs = HEARTBEAT_TIMEOUT_MS, onSilent } = this.#options;
     const nowMs = performance.now();
     const engineTime = this.#options.engineClock?.time;
-    const isUpgrading = this.#options.isUpgrading?.();
+    const clusterProtocol = this.#options.clusterProtocol?.();
     for (const worker of workers.values()) {
       const { connection, process } = worker;
       if (connection === undefined || process === undefined) continue;
@@ -100,7 +100,7 @@ export class Heartbeat {
       // reports in between.
       if (isSilent && connection.isSuspect) onSilent(worker);
       connection.isSuspect = isSilent;
-      connection.socket.send({ type: 'ping', number: UNAWAITED, engineTime, isUpgrading });
+      connection.socket.send({ type: 'ping', number: UNAWAITED, engineTime, clusterProtocol });
     }
   }
 }

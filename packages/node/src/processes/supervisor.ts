@@ -69,8 +69,8 @@ export interface SupervisorOptions {
   readonly machine?: MachineId | undefined;
   /** Only with an engine. The workers show its time. */
   readonly engineClock?: EngineClock | undefined;
-  /** Only with an engine. The workers' roles get it as a port. */
-  readonly isUpgrading?: (() => boolean) | undefined;
+  /** Only with an engine. It tells the workers' roles whether the cluster is upgrading. */
+  readonly clusterProtocol?: (() => number) | undefined;
   /** Without `engineClock`: when the cluster started, on the machine's monotonic clock. */
   readonly startedAtNs?: bigint | undefined;
   /** The wall time at `startedAtNs`. By default each worker reads the system time. */
@@ -123,7 +123,7 @@ export class Supervisor {
     this.#ids = new WorkerIds(options.machine);
     this.#heartbeat = new Heartbeat({
       engineClock: options.engineClock,
-      isUpgrading: options.isUpgrading,
+      clusterProtocol: options.clusterProtocol,
       workers: this.#workers,
       heartbeatTimeoutMs: options.heartbeatTimeoutMs,
       onSilent: ({ id, process: silent }) => {
@@ -369,7 +369,7 @@ export class Supervisor {
       startedAtWallMs: this.#options.startedAtWallMs,
       machine: this.#options.machine,
       engineTime: this.#options.engineClock?.time,
-      isUpgrading: this.#options.isUpgrading?.(),
+      clusterProtocol: this.#options.clusterProtocol?.(),
       peers: others.flatMap((other) => other.peer ?? []),
     });
     for (const other of others) other.socket.send({ type: 'peer-joined', peer });

@@ -137,7 +137,7 @@ class WelcomedWorker {
   readonly #knowledge: CausalKnowledge;
   readonly #log: Log;
   readonly #engineClock: EngineClock | undefined;
-  #isUpgrading: boolean;
+  #clusterProtocol: number;
   readonly #inbox = new Inbox({
     nowMs: () => performance.now(),
     afterReading: afterNextRead,
@@ -157,7 +157,7 @@ class WelcomedWorker {
       this.#engineClock ?? systemClock(BigInt(welcome.startedAtNs), welcome.startedAtWallMs);
     this.#worker = worker;
     this.#machine = welcome.machine;
-    this.#isUpgrading = welcome.isUpgrading ?? false;
+    this.#clusterProtocol = welcome.clusterProtocol ?? PROTOCOL_VERSION;
     this.#knowledge = knowledge;
     this.#log = log;
     this.#server = server;
@@ -201,7 +201,7 @@ class WelcomedWorker {
           random: systemRandom(),
           transport: this.#transport,
           events: this.#outbox,
-          isUpgrading: () => this.#isUpgrading,
+          isUpgrading: (needed = PROTOCOL_VERSION) => this.#clusterProtocol < needed,
         },
       },
       (host) => this.#guard.wrap(host),
@@ -221,7 +221,7 @@ class WelcomedWorker {
         return true;
       case 'ping':
         if (frame.engineTime !== undefined) this.#engineClock?.adopt(frame.engineTime);
-        this.#isUpgrading = frame.isUpgrading ?? this.#isUpgrading;
+        this.#clusterProtocol = frame.clusterProtocol ?? this.#clusterProtocol;
         this.#server.send({ type: 'pong', number: frame.number, stats: this.#stats() });
         return true;
       case 'events-ack':

@@ -127,7 +127,7 @@ export class CloudApi {
     const { space, writeBudget } = call.local;
     const expires = request.type === 'put' && request.ttlMs !== undefined;
     const refused =
-      expires && this.#options.ports.isUpgrading?.() === true
+      expires && this.#options.ports.isUpgrading?.(19) === true
         ? TTL_DURING_UPGRADE
         : writeBudget?.take(request);
     if (refused !== undefined) reply(doneOr(refused));
@@ -423,7 +423,7 @@ export class CloudApi {
         cancels.delete(cancel);
         if (listed.ok) {
           const keys = listed.value;
-          if (ports.isUpgrading?.() !== true) {
+          if (ports.isUpgrading?.(19) !== true) {
             call.traceBudget?.listed({
               prefix,
               after,

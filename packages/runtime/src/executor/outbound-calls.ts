@@ -188,7 +188,7 @@ export class OutboundCalls {
 
   #emit(call: Call, { request: { method, url }, startedUs }: Fetch, ending: Ending): void {
     const { events, clock, isUpgrading } = this.#ports;
-    if (isUpgrading?.() === true || call.traceBudget?.take('fetch.finished') !== true) return;
+    if (isUpgrading?.(19) === true || call.traceBudget?.take('fetch.finished') !== true) return;
     const { space, invocation, attempt } = call.local;
     const { node, worker, executor } = call;
     events.emit({

@@ -46,7 +46,7 @@ export class OutboundRequests {
       if (!this.#isClosed) this.#ports.transport.send(asked.from, message);
     };
     if (ask.type === 'abort') void this.#runs.get(asked.invocation)?.abort(asked);
-    else if (service === undefined || this.#ports.isUpgrading?.() === true) {
+    else if (service === undefined || this.#ports.isUpgrading?.(19) === true) {
       const refused = { request, outcome: service === undefined ? UNCONNECTED : UPGRADING };
       answer(
         ask.type === 'hmac'

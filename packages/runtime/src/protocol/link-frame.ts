@@ -117,8 +117,8 @@ const linkWelcome = z.object({
   /** Only with an engine. The worker then follows `engineTime`, and ignores the two fields above. */
   machine: z.string().optional(),
   engineTime: engineTime.optional(),
-  /** See `Ports.isUpgrading`. A `ping` tells when it is over. */
-  isUpgrading: z.boolean().optional(),
+  /** For `Ports.isUpgrading`. A `ping` tells when it rises. */
+  clusterProtocol: z.number().optional(),
   peers: z.array(peer),
 });
 
@@ -209,7 +209,7 @@ const linkPing = z.object({
   type: z.literal('ping'),
   number: z.number(),
   engineTime: engineTime.optional(),
-  isUpgrading: z.boolean().optional(),
+  clusterProtocol: z.number().optional(),
 });
 const linkPong = z.object({
   type: z.literal('pong'),

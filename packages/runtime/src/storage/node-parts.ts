@@ -120,7 +120,7 @@ export function buildNodeParts(
   const address = storageAddress(id);
   // Older machines may hold this node next, or have its caches.
   const deltaSizes = (): DeltaSizes | undefined =>
-    ports.isUpgrading?.() === true ? undefined : (options.deltaSizes ?? DELTA_SIZES);
+    ports.isUpgrading?.(19) === true ? undefined : (options.deltaSizes ?? DELTA_SIZES);
   // Two failures are harmless: those after `close`, and refused clean-up, which the next start repeats.
   const failed = (cause: unknown): void => {
     if (!isClosed() && !(cause instanceof StoreRefusal)) options.onStoreFailure(cause);

@@ -9,6 +9,7 @@ import {
   type DagEdge,
   type DagNode,
   type FunctionDefinition,
+  isFlow,
   valueOf,
 } from '@stormglass/core';
 import { type FieldsOf, storedLevel } from './fields.ts';
@@ -92,9 +93,14 @@ export const storedFunction: z.ZodType<FunctionDefinition> = z.object({
   needs: z.array(z.string()).readonly().optional(),
 } satisfies FieldsOf<Omit<FunctionDefinition, 'space'>>);
 
-/** JSON has no maps, so a DAG's layout is stored as pairs. */
-export const encodeDag = (dag: Dag): string =>
-  JSON.stringify({ ...dag, layout: dag.layout && [...dag.layout] });
+/**
+ * JSON has no maps, so a DAG's layout is stored as pairs. A flow has `flowNodes` in place of `nodes`: a
+ * release before format 9 would drop its conditions and run every branch, but now finds no DAG.
+ */
+export function encodeDag(dag: Dag): string {
+  const hidden = isFlow(dag) && { nodes: undefined, flowNodes: dag.nodes };
+  return JSON.stringify({ ...dag, ...hidden, layout: dag.layout && [...dag.layout] });
+}
 
 export const encodeFunction = (definition: FunctionDefinition): string =>
   JSON.stringify(definition);
@@ -112,6 +118,9 @@ const parseStored = (capsule: Capsule): unknown => {
   if (text === undefined) return undefined;
   const stored: unknown = JSON.parse(text);
   if (typeof stored !== 'object' || stored === null) return stored;
-  if (!('layout' in stored) || !Array.isArray(stored.layout)) return stored;
-  return { ...stored, layout: new Map(stored.layout) };
+  return {
+    ...stored,
+    ...('flowNodes' in stored && { nodes: stored.flowNodes }),
+    ...('layout' in stored && Array.isArray(stored.layout) && { layout: new Map(stored.layout) }),
+  };
 };

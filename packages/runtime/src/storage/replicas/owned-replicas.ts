@@ -224,7 +224,7 @@ export class OwnedReplicas {
   }
 
   #mayReplicate(key: Key): boolean {
-    const isUpgrading = this.#context.ports.isUpgrading?.() === true;
+    const isUpgrading = this.#context.ports.isUpgrading?.(19) === true;
     return !isUpgrading && spaceOf(key) === MAIN_SPACE && hasValue(this.#values.durable(key));
   }
 
