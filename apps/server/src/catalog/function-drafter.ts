@@ -115,7 +115,11 @@ export function makeFunctionDrafter(deps: Dependencies): FunctionDrafter {
       refusalOfSize(draft) ??
       (draft.needs && refusalDuringUpgrade(cluster, '`needs`', 19)) ??
       ((plan ?? draft.entry ?? env) &&
-        refusalDuringUpgrade(cluster, 'Imports, `env`, and forms other than the default export', 19));
+        refusalDuringUpgrade(
+          cluster,
+          'Imports, `env`, and forms other than the default export',
+          19,
+        ));
     if (refusal !== undefined) return fail(refusal);
     if (plan === undefined) return succeed(draft);
     const buildNow = () => build(deps, { draft, plan }, body, options);

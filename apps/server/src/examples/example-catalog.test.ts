@@ -157,6 +157,7 @@ test.each([
   ['weather', 'weather:seattle:ranking'],
   ['likes', 'likes:storm'],
   ['shop', 'shop:stock:tea'],
+  ['order', 'order:price:tea'],
 ])('%s keeps out of the way of a user who has %s', async (id, key) => {
   await using server = await makeTestApp();
   const get = async (path: string) => (await server.send('GET', `/api/v1/${path}`)).json();
@@ -196,6 +197,19 @@ test('shop: two orders at once succeed, and the stock falls by one', async () =>
   expect((await server.send('GET', '/api/v1/keys/shop:stock:tea')).json().value).toBe(4_999);
 });
 
+test('order: a large one is reviewed and shipped, and a refused one gives its items back', async () => {
+  await using server = await makeTestApp();
+  const run = await open(server, 'order');
+  const held = async () => (await server.send('GET', '/api/v1/keys/order:held:tea')).json().value;
+  expect((await run()).result).toBe('Ada gets 3 parcels. Paid 588 EUR, confirmed at check 3.');
+  expect(await held()).toBe(2);
+  const refused = async (card: string, tea: number) =>
+    (await run({ take: { customer: 'Bo', card, basket: { tea } } })).result;
+  expect(await refused('expired', 1)).toBe('Not sold: The card has expired.');
+  expect(await refused('valid', 1_000)).toBe('Not sold: Orders above 2000 need a contract.');
+  expect(await held()).toBe(2);
+});
+
 test('an example that is not there', async () => {
   await using server = await makeTestApp();
   const answer = await server.send('POST', '/api/v1/examples/nothing/install');
@@ -208,8 +222,8 @@ test('nodes of an example stand apart', async () => {
   for (const { id } of examples) {
     await server.send('POST', `/api/v1/examples/${id}/install`);
   }
-  const { dags } = (await server.send('GET', '/api/v1/dags')).json();
-  expect(dags).toHaveLength(examples.length);
+  const { dags } = (await server.send('GET', '/api/v1/bundle')).json();
+  expect(dags.length).toBeGreaterThanOrEqual(examples.length);
   for (const { nodes, layout } of dags) {
     const places = nodes.map((node: { id: string }) => layout[node.id]);
     for (const [index, a] of places.entries()) {

@@ -10,6 +10,7 @@ import { keyPrefixOf } from './example-sources.ts';
 import { gossip } from './gossip/gossip.ts';
 import { installExample, type Destination } from './install-example.ts';
 import { likes } from './likes/likes.ts';
+import { order } from './order/order.ts';
 import { retwis } from './retwis/retwis.ts';
 import { shop } from './shop/shop.ts';
 import { timeline } from './timeline/timeline.ts';
@@ -28,6 +29,7 @@ export interface ExampleCatalog {
 const definitions: readonly ExampleDefinition[] = [
   composition,
   shop,
+  order,
   weather,
   timeline,
   likes,

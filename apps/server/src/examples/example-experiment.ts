@@ -10,6 +10,7 @@ export async function exampleExperiment(example: ExampleDefinition): Promise<Exp
     stormglass: 1,
     title: example.title,
     dag: { ...example.body, name: example.dag },
+    dags: Object.entries(example.subDags ?? {}).map(([name, body]) => ({ ...body, name })),
     functions: [...sourcesOf(example)].map(([name, source]) => ({ name, source })),
     arguments: example.arguments,
     data: (await example.entries()).map(([key, value]) => ({ key, value })),

@@ -10,7 +10,7 @@ export const contractHeader = {
   name: 'Stormglass-Contract',
   description:
     "The client's contract version. Without it, rows with a value that is newer than version 16 are left out. " +
-    "Below 18, so are DAGs with a sub-DAG or an edge without a parameter.",
+    'Below 18, so are DAGs with a sub-DAG or an edge without a parameter.',
 };
 
 type Enumeration = keyof typeof releasedValues;
@@ -27,7 +27,10 @@ const isReadable = (
 /** The first version whose clients take a node without `function`, and an edge without `parameter`. */
 const FLOWS_CONTRACT = 18;
 
-const hasReadableShapes = (headers: IncomingHttpHeaders, { nodes = [], edges = [] }: Graph): boolean =>
+export const hasReadableShapes = (
+  headers: IncomingHttpHeaders,
+  { nodes = [], edges = [] }: Graph,
+): boolean =>
   Number(headers[CONTRACT_HEADER]) >= FLOWS_CONTRACT ||
   (nodes.every((node) => node.dag === undefined) &&
     edges.every((edge) => edge.parameter !== undefined));
@@ -35,7 +38,6 @@ const hasReadableShapes = (headers: IncomingHttpHeaders, { nodes = [], edges = [
 type Graph = Partial<Pick<Dag, 'nodes' | 'edges'>>;
 
 interface Row extends Graph {
-  readonly graph?: Graph | undefined;
   readonly status?: string | undefined;
   readonly consistency?: string | undefined;
 }
@@ -48,7 +50,7 @@ export const readableRows = <T extends Row>(
     (row) =>
       isReadable(headers, 'status', row.status) &&
       isReadable(headers, 'consistency', row.consistency) &&
-      hasReadableShapes(headers, row.graph ?? row),
+      hasReadableShapes(headers, row),
   );
 
 /**

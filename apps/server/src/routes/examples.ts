@@ -5,7 +5,7 @@ import { exampleInstallBody, exampleInstalled, exampleList } from '@stormglass/c
 import { answerResult, json, refuse } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
 import { problemFor } from '../http/problem-document.ts';
-import { contractHeader, readableRows } from '../http/released-clients.ts';
+import { contractHeader, hasReadableShapes, readableRows } from '../http/released-clients.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Examples';
@@ -20,7 +20,12 @@ export function exampleRoutes({ examples }: ServerContext): readonly Endpoint[] 
       headers: [contractHeader],
       answers: { 200: { description: 'All of them, easiest first.', schema: exampleList } },
       problems: [],
-      handle: ({ headers }) => json(200, { examples: readableRows(headers, examples.list) }),
+      handle: ({ headers }) => {
+        const rows = readableRows(headers, examples.list).map((row) =>
+          hasReadableShapes(headers, row.graph ?? {}) ? row : { ...row, graph: undefined },
+        );
+        return json(200, { examples: rows });
+      },
     }),
     bodyEndpoint({
       method: 'POST',

@@ -315,7 +315,8 @@ function putRoute(context: MachineContext): Endpoint {
         const errors = [{ field: '/value', message }];
         return refuse(problemFor('invalid-request', `value: ${message}`, { errors }));
       }
-      const tooEarly = ttlMs === undefined ? ttlMs : refusalDuringUpgrade(context.cluster, 'ttlMs', 19);
+      const tooEarly =
+        ttlMs === undefined ? ttlMs : refusalDuringUpgrade(context.cluster, 'ttlMs', 19);
       if (tooEarly !== undefined) return refuseFailure(tooEarly);
       const text = typeof value === 'string' ? value : JSON.stringify(value);
       return writeKey(context, input, { method: 'PUT', key, value: text, ttlMs });

@@ -37,12 +37,14 @@ export const dagEdge: z.ZodType<DagEdge, DagEdge> = z.union([
   z.object({ from: z.string(), to: z.string(), ...edgeOptions }),
 ]);
 
-export const dagEdgeBody = z.strictObject({
-  from: z.string(),
-  to: z.string(),
-  parameter: z.string().optional(),
-  ...edgeOptions,
-}).pipe(dagEdge);
+export const dagEdgeBody = z
+  .strictObject({
+    from: z.string(),
+    to: z.string(),
+    parameter: z.string().optional(),
+    ...edgeOptions,
+  })
+  .pipe(dagEdge);
 
 const wholeNumber = (min: number, max: number) => z.number().int().min(min).max(max);
 

@@ -173,9 +173,27 @@ test('[DAG5] a parameter that loses its default breaks a DAG, unless an edge fil
     { id: 'a', function: 'f' },
     { id: 'b', function: 'g' },
   ];
-  expect(breaksDag({ nodes, edges: [] }, optional, strict)).toBe(true);
-  expect(breaksDag({ nodes, edges: [edge('a b y')] }, optional, strict)).toBe(false);
-  expect(breaksDag({ nodes, edges: [] }, strict, optional)).toBe(false);
+  expect(
+    breaksDag(
+      { nodes, edges: [] },
+      () => optional,
+      () => strict,
+    ),
+  ).toBe(true);
+  expect(
+    breaksDag(
+      { nodes, edges: [edge('a b y')] },
+      () => optional,
+      () => strict,
+    ),
+  ).toBe(false);
+  expect(
+    breaksDag(
+      { nodes, edges: [] },
+      () => strict,
+      () => optional,
+    ),
+  ).toBe(false);
 });
 
 test('[DAG1] each problem is one sentence that says what to do', () => {

@@ -59,7 +59,13 @@ test('planning is linear', () => {
 
 test('checking a changed function with many parameters is linear', () => {
   const { counter, definition, dag } = watch(() => [0, 1]);
-  expect(breaksDag(dag, definition, definition)).toBe(false);
+  expect(
+    breaksDag(
+      dag,
+      () => definition,
+      () => ({ ...definition }),
+    ),
+  ).toBe(false);
   expect(counter.reads).toBeLessThan(READS_MAX);
 });
 

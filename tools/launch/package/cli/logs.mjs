@@ -17,12 +17,12 @@ const LATE_POLLS = 8;
  * @typedef {{ invocations: Run[], cursor?: string }} RunPage
  * @typedef {{ kind: string, name: string }} Target
  * @typedef {{ time: string, invocation: string, node: string, level: string, text: string }} Line
- * @typedef {{ kind: string, seq: number, at: number, node?: string, level: string, text: string }} Event
+ * @typedef {{ kind: string, seq: number, at: number, node?: string, function?: string, level: string, text: string }} Event
  * @typedef {object} Trace
  * @property {string} status
  * @property {string} [dag]
  * @property {string} [clusterStartedAt]
- * @property {{ id: string, function: string }[]} nodes
+ * @property {{ id: string, function?: string, dag?: string }[]} nodes
  * @property {Event[]} events
  */
 
@@ -144,15 +144,20 @@ class LogReader {
     await this.#showOpen();
   }
 
-  /** A function also runs in the DAGs that use it, and each of those has a list of its own. */
+  /** A function also runs in the DAGs that use it, at any depth, and each of those has a list of its own. */
   async #addLists() {
     const target = this.#target;
     const filters = [target === undefined ? '' : `${target.kind}=${target.name}`];
     if (target?.kind === 'function') {
       /** @type {{ dags: { name: string, nodes: Trace['nodes'] }[] }} */
       const { dags } = await this.#server.get('/dags');
-      const users = dags.filter(({ nodes }) => nodes.some((one) => one.function === target.name));
-      filters.push(...users.map(({ name }) => `dag=${name}`));
+      /** @param {(node: Trace['nodes'][number]) => boolean} uses */
+      const namesOf = (uses) =>
+        dags.filter(({ nodes }) => nodes.some(uses)).map(({ name }) => name);
+      const users = new Set(namesOf((node) => node.function === target.name));
+      for (const inner of users)
+        for (const outer of namesOf(({ dag }) => dag === inner)) users.add(outer);
+      filters.push(...[...users].map((name) => `dag=${name}`));
     }
     for (const filter of filters)
       if (!this.#lists.has(filter))
@@ -203,8 +208,11 @@ class LogReader {
    */
   async #showLines(invocation, { dag, nodes, events, clusterStartedAt = '' }, shown) {
     const only = dag !== undefined && this.#target?.kind === 'function' && this.#target.name;
+    // A nested call is no node of the DAG, so only its start names its function.
+    const started = events.filter(({ kind }) => kind === 'function.started');
+    const calls = [...nodes, ...started.map((event) => ({ ...event, id: event.node }))];
     const others = new Set(
-      nodes.filter((one) => only && one.function !== only).map(({ id }) => id),
+      calls.filter((one) => only && one.function !== only).map(({ id }) => id),
     );
     for (const { kind, seq, at, node = '', level, text } of events) {
       // An accepted run goes on after a restart, where `seq` begins anew.

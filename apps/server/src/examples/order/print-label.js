@@ -1,0 +1,4 @@
+// Runs once for each parcel.
+export default function printLabel(item) {
+  return `${item.count} × ${item.name}`;
+}
