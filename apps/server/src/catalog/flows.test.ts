@@ -62,6 +62,7 @@ test('a flow is returned as it was saved, and each mistake gets its problem', as
     [node({ repeat: { while: 'result', into: 'y' } }), { type: 'unknown-parameter' }],
     [{ nodes: [{ id: 'a', dag: 'middle', each: 'y' }] }, { type: 'unknown-parameter' }],
     [{ nodes: [{ id: 'a', dag: 'none' }] }, { type: 'unknown-dag', node: 'a', dag: 'none' }],
+    [edge({ wen: 'error' }), invalid('edges/0/wen: there is no such field')],
     [node({ dag: 'inner' }), invalid('either "function" or "dag"')],
     [node({ each: 'x', repeat: { while: 'result' } }), invalid('either "each" or "repeat"')],
     [node({ retry: { maxRetries: 101 } }), invalid('nodes/0/retry/maxRetries')],
@@ -111,7 +112,7 @@ test('nodes follow renames, and a change of parameters names the DAGs that it br
   });
   const source = 'export default (x, step = 1) => x + step';
   expect(await server.call('PUT', 'functions/plus', { source })).toMatchObject({
-    breaks: ['again', 'core', 'middle', 'outer'],
+    breaks: ['middle', 'outer', 'core', 'again'],
   });
   expect(await server.call('POST', 'dags/middle/invocations', {})).toMatchObject({
     type: 'unknown-parameter',

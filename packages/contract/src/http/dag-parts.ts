@@ -37,14 +37,12 @@ export const dagEdge: z.ZodType<DagEdge, DagEdge> = z.union([
   z.object({ from: z.string(), to: z.string(), ...edgeOptions }),
 ]);
 
-export const dagEdgeBody = z
-  .strictObject({
-    from: z.string(),
-    to: z.string(),
-    parameter: z.string().optional(),
-    ...edgeOptions,
-  })
-  .pipe(dagEdge);
+const dagEdgeBody = z.strictObject({
+  from: z.string(),
+  to: z.string(),
+  parameter: z.string().optional(),
+  ...edgeOptions,
+});
 
 const wholeNumber = (min: number, max: number) => z.number().int().min(min).max(max);
 
@@ -77,7 +75,7 @@ const defaults = z
 const needsEach = (field: string) => ({ path: [field], error: 'expected only beside "each"' });
 
 /** A single object with checks, because a union could not say which field is wrong. */
-export const dagNodeBody = withoutWaits(
+const dagNodeBody = withoutWaits(
   {
     id: z.string().regex(NAME_PATTERN),
     function: z.string().optional(),
@@ -122,5 +120,8 @@ export const dagNodeBody = withoutWaits(
   .refine(
     (node) => node.each !== undefined || node.continueOnError !== true,
     needsEach('continueOnError'),
-  )
-  .pipe(dagNode);
+  );
+
+// The pipes give the lists their exact types. A pipe straight into a union would forgive unknown fields.
+export const dagNodesBody = z.array(dagNodeBody).max(2_000).pipe(z.array(dagNode));
+export const dagEdgesBody = z.array(dagEdgeBody).max(10_000).pipe(z.array(dagEdge));

@@ -3,12 +3,12 @@
  */
 import * as z from 'zod';
 import { consistencyLevels, type DagNode } from '@stormglass/core';
-import { dagEdge, dagEdgeBody, dagNode, dagNodeBody, runTimeoutMs } from './dag-parts.ts';
+import { dagEdge, dagEdgesBody, dagNode, dagNodesBody, runTimeoutMs } from './dag-parts.ts';
 import { objective, shownObjective } from './scaling.ts';
 
 export const dagBody = z.strictObject({
-  nodes: z.array(dagNodeBody).max(2_000),
-  edges: z.array(dagEdgeBody).max(10_000).default([]),
+  nodes: dagNodesBody,
+  edges: dagEdgesBody.default([]),
   consistency: z.enum(consistencyLevels).optional(),
   timeoutMs: runTimeoutMs.optional(),
   objective: objective.optional(),

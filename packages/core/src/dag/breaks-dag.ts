@@ -8,6 +8,7 @@ import { hasDefault, portsNamedBy, type Signature, type SignatureOf } from './si
 /** True where an edge or a node loses its parameter, or arguments that fitted before would be refused. */
 export function breaksDag(dag: DagShape, before: SignatureOf, after: SignatureOf): boolean {
   let edgesInto: ReadonlyMap<string, DagShape['edges']> | undefined;
+  const changes = new Map<Signature, ReturnType<typeof changeOf>>();
   return dag.nodes.some((node) => {
     const [old, next] = [before(node), after(node)];
     if (old === undefined || next === undefined || old === next) return false;
@@ -19,13 +20,16 @@ export function breaksDag(dag: DagShape, before: SignatureOf, after: SignatureOf
     if (!fits(next)) return true;
     // The DAG was already broken, and this change repairs it.
     if (!fits(old)) return false;
+    const change = changes.get(old) ?? changeOf(old, next);
+    changes.set(old, change);
     const isFilled = (name: string): boolean => connected.has(name) || hasDefault(node, name);
-    return (
-      old.parameters.some(({ name }) => parameterOf(next, name) === undefined) ||
-      next.parameters.some(
-        ({ name, required }) =>
-          required && parameterOf(old, name)?.required !== true && !isFilled(name),
-      )
-    );
+    return change.hasLostParameter || !change.newlyRequired.every(isFilled);
   });
 }
+
+const changeOf = (old: Signature, next: Signature) => ({
+  hasLostParameter: old.parameters.some(({ name }) => parameterOf(next, name) === undefined),
+  newlyRequired: next.parameters
+    .filter(({ name, required }) => required && parameterOf(old, name)?.required !== true)
+    .map(({ name }) => name),
+});

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { breaksDag } from './breaks-dag.ts';
 import { canConnect } from './can-connect.ts';
 import { type DagShape, sinksOf, sourcesOf, topologicalOrder } from './dag-shape.ts';
-import type { DagEdge, DagProblem } from './dag.ts';
+import type { DagEdge, DagNode, DagProblem } from './dag.ts';
 import { describeDagProblem, validateDag } from './validate-dag.ts';
 
 const required = (name: string) => ({ name, required: true });
@@ -173,27 +173,13 @@ test('[DAG5] a parameter that loses its default breaks a DAG, unless an edge fil
     { id: 'a', function: 'f' },
     { id: 'b', function: 'g' },
   ];
-  expect(
-    breaksDag(
-      { nodes, edges: [] },
-      () => optional,
-      () => strict,
-    ),
-  ).toBe(true);
-  expect(
-    breaksDag(
-      { nodes, edges: [edge('a b y')] },
-      () => optional,
-      () => strict,
-    ),
-  ).toBe(false);
-  expect(
-    breaksDag(
-      { nodes, edges: [] },
-      () => strict,
-      () => optional,
-    ),
-  ).toBe(false);
+  const only = (signature: typeof strict) => (node: DagNode) =>
+    node.function === 'g' ? signature : functions.get('f');
+  expect(breaksDag({ nodes, edges: [] }, only(optional), only(strict))).toBe(true);
+  expect(breaksDag({ nodes, edges: [edge('a b y')] }, only(optional), only(strict))).toBe(false);
+  expect(breaksDag({ nodes, edges: [] }, only(strict), only(optional))).toBe(false);
+  const withDefault = nodes.map((node) => ({ ...node, arguments: { y: 1 } }));
+  expect(breaksDag({ nodes: withDefault, edges: [] }, only(optional), only(strict))).toBe(false);
 });
 
 test('[DAG1] each problem is one sentence that says what to do', () => {
