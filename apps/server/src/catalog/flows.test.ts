@@ -63,6 +63,8 @@ test('a flow is returned as it was saved, and each mistake gets its problem', as
     [{ nodes: [{ id: 'a', dag: 'middle', each: 'y' }] }, { type: 'unknown-parameter' }],
     [{ nodes: [{ id: 'a', dag: 'none' }] }, { type: 'unknown-dag', node: 'a', dag: 'none' }],
     [edge({ wen: 'error' }), invalid('edges/0/wen: there is no such field')],
+    [node({ arguments: { x: ['\uD800'] } }), invalid('well-formed')],
+    [node({ arguments: { x: 'x'.repeat(70_000) } }), invalid('at most 65536')],
     [node({ dag: 'inner' }), invalid('either "function" or "dag"')],
     [node({ each: 'x', repeat: { while: 'result' } }), invalid('either "each" or "repeat"')],
     [node({ retry: { maxRetries: 101 } }), invalid('nodes/0/retry/maxRetries')],

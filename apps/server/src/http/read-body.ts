@@ -152,7 +152,9 @@ function countMembers(
     // Long strings, such as a source or a session token, are allowed only at the top level.
     if (isInner && !isOnPath && !limits.hasInnerTexts) checkName(member);
     const leadsToValue = isOnPath && !(name === '*' && isReference(member));
-    const within = !isInner && TEXT_FIELDS.has(key) ? { ...limits, hasInnerTexts: true } : limits;
+    // Inner `arguments` are the defaults of a DAG's node.
+    const hasTexts = isInner ? key === 'arguments' : TEXT_FIELDS.has(key);
+    const within = hasTexts ? { ...limits, hasInnerTexts: true } : limits;
     remaining = countMembers(member, leadsToValue ? rest : undefined, within, remaining, true);
   }
   return remaining;

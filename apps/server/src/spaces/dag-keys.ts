@@ -43,6 +43,8 @@ interface DagUsage {
   readonly recent: readonly RunRecord[];
   readonly sources: readonly string[];
   readonly inputs: Original['arguments'];
+  /** The `arguments` of its nodes. */
+  readonly defaults: readonly Readonly<Record<string, unknown>>[];
 }
 
 /** The keys in a run's trace: from the history's thread, or else from the event log. */
@@ -66,7 +68,7 @@ async function tracedKeysOf(
 
 async function select(
   services: SpaceServices,
-  { recent, sources, inputs = {} }: DagUsage,
+  { recent, sources, inputs = {}, defaults }: DagUsage,
 ): Promise<Selection> {
   const selection: Selection = { keys: new Set(), prefixes: new Set() };
   let length = 0;
@@ -82,7 +84,9 @@ async function select(
     const { text = '', more } = groups ?? {};
     if (isKey(text)) selection[more === undefined ? 'keys' : 'prefixes'].add(text);
   }
-  for (const input of Object.values(inputs).flatMap((node) => Object.values(node))) {
+  for (const input of [...Object.values(inputs), ...defaults].flatMap((node) =>
+    Object.values(node),
+  )) {
     if (isReference(input) && typeof input.$ref === 'string') selection.keys.add(input.$ref);
   }
   return selection;

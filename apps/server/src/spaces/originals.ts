@@ -33,7 +33,12 @@ export async function originalOfDag(
     text === '' || text.length > SPACE_BOUNDS.bodyBytes
       ? examples.list.find((example) => example.dag === dag.name)?.arguments
       : JSON.parse(text);
-  const keys = withData ? await keysOfDag(services, { recent, sources, inputs }) : succeed([]);
+  const defaults = [dag, ...subDags].flatMap(({ nodes }) =>
+    nodes.flatMap((node) => node.arguments ?? []),
+  );
+  const keys = withData
+    ? await keysOfDag(services, { recent, sources, inputs, defaults })
+    : succeed([]);
   if (!keys.ok) return keys;
   return succeed({ dag, subDags, functions, keys: keys.value, arguments: inputs });
 }

@@ -62,10 +62,23 @@ function isPlainOrKey(value: unknown): boolean {
   return Object.keys(value).length > 1 || (typeof value.$ref === 'string' && isKey(value.$ref));
 }
 
+/** Defaults travel as MessagePack, which would rename such a field and mend such a text. */
+function travelsUnchanged(value: unknown): boolean {
+  if (typeof value === 'string') return value.isWellFormed();
+  if (typeof value !== 'object' || value === null) return true;
+  return Object.entries(value).every(
+    ([name, member]) => name !== '__proto__' && name.isWellFormed() && travelsUnchanged(member),
+  );
+}
+
 const defaults = z
   .record(
     z.string(),
     z.unknown().refine(isPlainOrKey, `"$ref" takes a key of 1 to ${KEY_LENGTH_MAX} characters`),
+  )
+  .refine(
+    travelsUnchanged,
+    'expected well-formed text, and no field "__proto__" (use "$ref" for those)',
   )
   .refine(
     (values) => JSON.stringify(values).length <= FLOW_LIMITS.argumentsLengthMax,
