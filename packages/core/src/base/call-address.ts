@@ -1,18 +1,22 @@
 /**
- * The address of a running function, as `cloud.id` returns it: executor, attempt and node. It is unique to
+ * The address of a running function, as `cloud.id` returns it: executor, attempt and call. It is unique to
  * the call, so a message for one call never reaches the next on the same executor (X7).
  */
+import { pathOfCallName } from './call-id.ts';
 import type { ExecutorId, InvocationId, NodeId } from './ids.ts';
 
 export interface CallPlace {
   readonly executor: ExecutorId;
   readonly invocation: InvocationId;
   readonly attempt: number;
+  /** The call's path, which for a node of the run's own DAG is its id. */
   readonly node: NodeId;
+  /** The name of its `CallId`, if that is not the path. */
+  readonly name?: string | undefined;
 }
 
-export const callAddress = ({ executor, invocation, attempt, node }: CallPlace): string =>
-  `${executor}#${invocation}.${attempt}.${node}`;
+export const callAddress = ({ executor, invocation, attempt, node, name }: CallPlace): string =>
+  `${executor}#${invocation}.${attempt}.${name ?? node}`;
 
 const PATTERN = /^(?<executor>[^#]+)#(?<invocation>[^.]+)\.(?<attempt>\d+)\.(?<node>[^.]+)$/u;
 
@@ -20,5 +24,6 @@ const PATTERN = /^(?<executor>[^#]+)#(?<invocation>[^.]+)\.(?<attempt>\d+)\.(?<n
 export const parseCallAddress = (address: string): CallPlace | undefined => {
   const { executor, invocation, attempt, node } = PATTERN.exec(address)?.groups ?? {};
   if (executor === undefined || invocation === undefined || node === undefined) return undefined;
-  return { executor, invocation, attempt: Number(attempt), node };
+  const place = { executor, invocation, attempt: Number(attempt), node };
+  return node.includes('~') ? { ...place, node: pathOfCallName(node), name: node } : place;
 };

@@ -470,7 +470,7 @@ export class CloudApi {
   ): void {
     const base = call.session;
     const trace = call.traceBudget?.take('cache.read', keys.length) ?? false;
-    const { node, local } = call;
+    const { path: node, local } = call;
     const message: MessageOf<'cache.get'> = {
       type: 'cache.get',
       request: this.#nextCacheRequest(),
@@ -487,14 +487,14 @@ export class CloudApi {
     this.#reportIfBulk(call, keys.length, 0);
     this.#gets.send(this.#cache, message, (result) => {
       // The call has ended, so the reply and its session are discarded.
-      if (call.local.calls.get(call.node) !== call) return;
+      if (!call.local.calls.has(call)) return;
       if (!this.#joinSession(call, base, result.session)) return;
       if (result.restart !== undefined) this.#options.restart(call, result.restart);
       else if (result.failure !== undefined) reply({ status: 'refused', failure: result.failure });
       else {
         this.#withValues(result.found, valuesOf, {
           local: call.local,
-          isWaiting: () => call.local.calls.get(call.node) === call,
+          isWaiting: () => call.local.calls.has(call),
           take: (values) => {
             const bytes = values.reduce((sum, value) => sum + (value?.length ?? 0), 0);
             this.#reportIfBulk(call, 0, bytes);
@@ -511,7 +511,7 @@ export class CloudApi {
   }
 
   #sendWrite(
-    { local, node, executor, session }: Call,
+    { local, path: node, executor, session }: Call,
     key: Key,
     write: WriteOperation,
     trace: boolean,
@@ -572,7 +572,7 @@ export class CloudApi {
     call.session = merged.session;
     const [conflict] = merged.conflicts;
     if (conflict === undefined) return true;
-    const cause = `${call.node} read ${conflict} in versions that do not go together.`;
+    const cause = `${call.path} read ${conflict} in versions that do not go together.`;
     this.#options.restart(call, reasonOf(merged, cause));
     return false;
   }
@@ -587,7 +587,7 @@ export class CloudApi {
       type: 'scheduler.flush',
       invocation,
       attempt,
-      node: call.node,
+      node: call.path,
       from: address,
       flush,
       session,

@@ -3,6 +3,7 @@
  * triggers received, and the calls running here.
  */
 import {
+  type CallId,
   type DagEdge,
   type DagNode,
   decodeSessionToken,
@@ -45,11 +46,11 @@ import type { TraceBudget } from './trace-budget.ts';
 import { type Trigger, TriggerInbox } from './trigger-inbox.ts';
 
 /** A function of the attempt that runs on this executor. */
-export interface Call {
+export interface Call extends CallId {
   readonly local: LocalAttempt;
-  readonly node: NodeId;
   readonly worker: WorkerId;
   readonly executor: ExecutorId;
+  /** The call's address. */
   readonly id: string;
   readonly definition: FunctionDefinition;
   readonly mailbox: Mailbox;
@@ -138,7 +139,7 @@ export class LocalAttempt {
   readonly writeBudget: WriteBudget | undefined;
   readonly cpuBudget: CpuBudget | undefined;
   readonly inbox: TriggerInbox;
-  readonly calls = new Map<NodeId, Call>();
+  readonly calls = new Set<Call>();
   /** Nodes placed on this executor that have not finished. */
   nodesLeft: number;
   /** Nodes whose triggers are complete and whose call has not begun. */

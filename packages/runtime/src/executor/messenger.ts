@@ -240,7 +240,7 @@ export class Messenger {
       space: call.local.space,
       invocation: call.local.invocation,
       attempt: call.local.attempt,
-      node: call.node,
+      node: call.path,
       worker: call.worker,
       executor: call.executor,
       from: mail.from,

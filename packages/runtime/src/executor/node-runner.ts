@@ -11,6 +11,7 @@ import {
 } from '@stormglass/contract';
 import {
   callAddress,
+  callIdOf,
   copyOfText,
   emptySession,
   type EncodedValue,
@@ -232,8 +233,8 @@ export class NodeRunner {
     const { invocation, attempt } = local;
     const place = { space: local.space, invocation, attempt, node, worker, executor };
     const call: Call = {
+      ...callIdOf(node),
       local,
-      node,
       worker,
       executor,
       id: callAddress({ executor, invocation, attempt, node }),
@@ -253,7 +254,7 @@ export class NodeRunner {
       onWritten: undefined,
     };
     local.starting.delete(node);
-    local.calls.set(node, call);
+    local.calls.add(call);
     this.#running += 1;
     this.#utilisation.begin();
     messenger.open(call);
@@ -297,7 +298,7 @@ export class NodeRunner {
 
   #onFinished(call: Call, outcome: Outcome): void {
     const { local, node } = call;
-    if (local.calls.get(node) !== call) return;
+    if (!local.calls.has(call)) return;
     if (outcome.status === 'cut-off') {
       this.#emitFinished(call, { status: 'cancelled' });
       this.#close(call);
@@ -342,7 +343,7 @@ export class NodeRunner {
   #onReturned(call: Call, value: EncodedValue | undefined): void {
     const { local, node } = call;
     const { store } = local.start;
-    if (local.calls.get(node) !== call) return;
+    if (!local.calls.has(call)) return;
     if (store === undefined || !local.isSink(node)) {
       this.#succeed(call, value, undefined);
       return;
@@ -354,7 +355,7 @@ export class NodeRunner {
 
   #succeed(call: Call, value: EncodedValue | undefined, failure: Failure | undefined): void {
     const { local, node } = call;
-    if (local.calls.get(node) !== call) return;
+    if (!local.calls.has(call)) return;
     if (failure !== undefined) {
       this.#emitFinished(call, { status: 'failed', failure });
       this.#close(call);
@@ -441,7 +442,7 @@ export class NodeRunner {
   }
 
   #close(call: Call): void {
-    if (!call.local.calls.delete(call.node)) return;
+    if (!call.local.calls.delete(call)) return;
     this.#running -= 1;
     this.#utilisation.end();
     this.#options.effects.forget(call);
@@ -541,7 +542,7 @@ const originOf = (call: Call) => ({
   space: call.local.space,
   invocation: call.local.invocation,
   attempt: call.local.attempt,
-  node: call.node,
+  node: call.path,
   worker: call.worker,
   executor: call.executor,
 });

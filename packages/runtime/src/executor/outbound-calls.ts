@@ -162,7 +162,7 @@ export class OutboundCalls {
   }
 
   #message(call: Call, request: number, ask: OutboundAsk): MessageOf<'scheduler.outbound'> {
-    const { local, node, session } = call;
+    const { local, path: node, session } = call;
     return {
       type: 'scheduler.outbound',
       request,
@@ -190,7 +190,7 @@ export class OutboundCalls {
     const { events, clock, isUpgrading } = this.#ports;
     if (isUpgrading?.() === true || call.traceBudget?.take('fetch.finished') !== true) return;
     const { space, invocation, attempt } = call.local;
-    const { node, worker, executor } = call;
+    const { path: node, worker, executor } = call;
     events.emit({
       kind: 'fetch.finished',
       space,
