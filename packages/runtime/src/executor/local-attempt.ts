@@ -6,6 +6,7 @@ import {
   type CallId,
   type DagEdge,
   type DagNode,
+  decideNode,
   decodeSessionToken,
   type Dependencies,
   type EncodedValue,
@@ -20,6 +21,7 @@ import {
   MAIN_SPACE,
   must,
   NO_DEPENDENCIES,
+  type NodeDecision,
   type NodeId,
   type ProtocolStrategies,
   type Result,
@@ -84,8 +86,7 @@ export type ArgumentSource =
 
 interface Neighbours {
   readonly outgoing: ReadonlyMap<NodeId, ReadonlyMap<NodeId, readonly DagEdge[]>>;
-  /** Node → parameter → the node whose result it is. */
-  readonly incoming: ReadonlyMap<NodeId, ReadonlyMap<string, NodeId>>;
+  readonly incoming: ReadonlyMap<NodeId, readonly DagEdge[]>;
   readonly upstream: ReadonlyMap<NodeId, ReadonlySet<NodeId>>;
 }
 
@@ -96,7 +97,7 @@ const neighboursIn = (edges: readonly DagEdge[]): Neighbours => {
   const before = neighboursByEdges.get(edges);
   if (before !== undefined) return before;
   const outgoing = new Map<NodeId, Map<NodeId, DagEdge[]>>();
-  const incoming = new Map<NodeId, Map<string, NodeId>>();
+  const incoming = Map.groupBy(edges, ({ to }) => to);
   const upstream = new Map<NodeId, Set<NodeId>>();
   for (const edge of edges) {
     const targets = outgoing.get(edge.from) ?? new Map<NodeId, DagEdge[]>();
@@ -104,7 +105,6 @@ const neighboursIn = (edges: readonly DagEdge[]): Neighbours => {
     parallel.push(edge);
     targets.set(edge.to, parallel);
     outgoing.set(edge.from, targets);
-    incoming.set(edge.to, (incoming.get(edge.to) ?? new Map()).set(edge.parameter, edge.from));
     upstream.set(edge.to, (upstream.get(edge.to) ?? new Set()).add(edge.from));
   }
   const neighbours = { outgoing, incoming, upstream };
@@ -251,15 +251,27 @@ export class LocalAttempt {
     );
   }
 
+  /** @param triggers by upstream node, all of them */
+  decide(node: NodeId, triggers: ReadonlyMap<NodeId, Trigger>): NodeDecision {
+    const incoming = (this.#incoming.get(node) ?? []).map(({ from, parameter }) => ({
+      parameter,
+      isTaken: true,
+      value: triggers.get(from)?.value,
+    }));
+    return decideNode(incoming, () => true);
+  }
+
   /**
    * Where each argument comes from, in parameter order: an upstream result, a literal, or a key to read
    * first. An unbound parameter gets `undefined`, and so its default.
    */
-  argumentSources(node: NodeId, triggers: ReadonlyMap<NodeId, Trigger>): readonly ArgumentSource[] {
+  argumentSources(
+    node: NodeId,
+    fromEdges: ReadonlyMap<string, EncodedValue | undefined>,
+  ): readonly ArgumentSource[] {
     const args = this.start.arguments.get(node);
     return this.definitionOf(node).parameters.map(({ name: parameter }) => {
-      const upstream = this.#incoming.get(node)?.get(parameter);
-      if (upstream !== undefined) return { parameter, value: triggers.get(upstream)?.value };
+      if (fromEdges.has(parameter)) return { parameter, value: fromEdges.get(parameter) };
       const argument = args?.get(parameter);
       if (argument === undefined) return { parameter, value: undefined };
       return 'ref' in argument

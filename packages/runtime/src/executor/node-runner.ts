@@ -10,6 +10,7 @@ import {
   type VersionVectors,
 } from '@stormglass/contract';
 import {
+  assert,
   callAddress,
   callIdOf,
   copyOfText,
@@ -184,7 +185,9 @@ export class NodeRunner {
     session: Session,
     triggers: ReadonlyMap<NodeId, Trigger>,
   ): void {
-    const sources = local.argumentSources(node, triggers);
+    const decision = local.decide(node, triggers);
+    assert(decision.kind === 'run', 'every edge is taken');
+    const sources = local.argumentSources(node, decision.values);
     const timer = new CallTimer(
       this.#options.ports.clock,
       triggers.values(),
