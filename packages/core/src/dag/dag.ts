@@ -5,16 +5,81 @@ import type { ConsistencyLevel } from '../base/consistency-level.ts';
 import type { DagName, ExecutorId, FunctionName, NodeId, WorkerId } from '../base/ids.ts';
 import { qualify, type SpaceId } from '../base/space.ts';
 
-export interface DagNode {
-  readonly id: NodeId;
-  readonly function: FunctionName;
+/** Further calls after a failure, within one attempt. */
+export interface Retry {
+  readonly maxRetries: number;
+  /** The pause before the first retry. It doubles with each further one. */
+  readonly delayMs?: number | undefined;
+  /** A condition about `error`. If absent, every failure is retried. */
+  readonly when?: string | undefined;
 }
+
+/** Further rounds of a node, for as long as a condition holds of the last one. */
+export interface Repeat {
+  readonly while: string;
+  /** The most rounds. */
+  readonly max?: number | undefined;
+  /** The parameter that gets the last round's result. */
+  readonly into?: string | undefined;
+}
+
+interface NodeOptions {
+  readonly id: NodeId;
+  /** Defaults by port: JSON values or `{"$ref": key}`. A taken edge or the caller wins. */
+  readonly arguments?: Readonly<Record<string, unknown>> | undefined;
+  /** Replaces the function's own, for each call. */
+  readonly timeoutMs?: number | undefined;
+  readonly retry?: Retry | undefined;
+  /** The port that gets one element of its list at a time. Never together with `repeat`. */
+  readonly each?: string | undefined;
+  readonly concurrency?: number | undefined;
+  readonly continueOnError?: boolean | undefined;
+  readonly repeat?: Repeat | undefined;
+}
+
+export interface FunctionNode extends NodeOptions {
+  readonly function: FunctionName;
+  readonly dag?: undefined;
+}
+
+/** Runs another DAG in the caller's session. Its ports are that DAG's open ports. */
+export interface SubDagNode extends NodeOptions {
+  readonly dag: DagName;
+  readonly function?: undefined;
+}
+
+export type DagNode = FunctionNode | SubDagNode;
+
+/** The name of the function or the DAG that a node runs. */
+export const calleeOf = (node: DagNode): string =>
+  node.dag === undefined ? node.function : node.dag;
 
 export interface DagEdge {
   readonly from: NodeId;
   readonly to: NodeId;
-  readonly parameter: string;
+  /** If absent, the edge only orders its nodes. */
+  readonly parameter?: string | undefined;
+  /** A condition, or `else`. If absent, the edge is taken when `from` succeeds. */
+  readonly when?: string | undefined;
+  /** The expression that travels. If absent, the whole result or error does. */
+  readonly value?: string | undefined;
 }
+
+/** Whether it has a condition, a retry, a nested call or another field that a plain DAG lacks. */
+export const isFlow = ({ nodes, edges }: Pick<Dag, 'nodes' | 'edges'>): boolean =>
+  edges.some((edge) => edge.parameter === undefined || (edge.when ?? edge.value) !== undefined) ||
+  nodes.some((node) => FLOW_FIELDS.some((field) => node[field] !== undefined));
+
+const FLOW_FIELDS = [
+  'dag',
+  'arguments',
+  'timeoutMs',
+  'retry',
+  'each',
+  'concurrency',
+  'continueOnError',
+  'repeat',
+] as const satisfies readonly (keyof DagNode)[];
 
 /** Where the author put a node on the canvas, in canvas pixels. */
 export interface NodePlace {
@@ -48,7 +113,7 @@ export interface Dag extends Saved {
   readonly timeoutMs?: number | undefined;
   readonly objective?: Objective | undefined;
   readonly layout?: ReadonlyMap<NodeId, NodePlace> | undefined;
-  /** The id of each node's function when this version was saved: a name may later be reused. */
+  /** The id of each node's function or sub-DAG when this version was saved: a name may later be reused. */
   readonly functionIds?: readonly string[] | undefined;
 }
 
@@ -128,6 +193,8 @@ export const functionVersionId = ({
 
 export type DagProblem =
   | { readonly type: 'dag-cycle'; readonly cycle: readonly NodeId[] }
+  /** The DAG would contain itself through `node`. `cycle` names DAGs, beginning with it. */
+  | { readonly type: 'dag-cycle'; readonly cycle: readonly DagName[]; readonly node: NodeId }
   | { readonly type: 'unknown-function'; readonly node: NodeId; readonly function: FunctionName }
   | { readonly type: 'unknown-node'; readonly node: NodeId; readonly edge: number }
   | {
@@ -136,6 +203,22 @@ export type DagProblem =
       readonly parameter: string;
       readonly edge: number;
     }
+  | {
+      readonly type: 'unknown-parameter';
+      readonly node: NodeId;
+      readonly parameter: string;
+      readonly field: 'arguments' | 'each' | 'into';
+    }
+  | { readonly type: 'unknown-dag'; readonly node: NodeId; readonly dag: DagName }
+  | ({
+      readonly type: 'invalid-condition';
+      readonly field: 'when' | 'value' | 'while';
+      readonly reason: string;
+      /** The position in the condition, from 0. */
+      readonly at: number;
+    } & ({ readonly edge: number } | { readonly node: NodeId }))
+  /** Sub-DAGs lie too deep inside each other. */
+  | { readonly type: 'invalid-request'; readonly depth: number }
   | { readonly type: 'duplicate-node'; readonly node: NodeId }
   | { readonly type: 'parameter-bound-twice'; readonly node: NodeId; readonly parameter: string };
 
