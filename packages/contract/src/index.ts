@@ -314,6 +314,7 @@ export {
   judgeUpdates,
   type UpdateVerdicts,
 } from './events/lost-updates.ts';
+export { droppedWritesOf, dropsWrite } from './events/dropped-writes.ts';
 export { isStaleRead, type ReportedState } from './events/stale-read.ts';
 export { down, type Down } from './live/down.ts';
 export { up, type Up } from './live/up.ts';

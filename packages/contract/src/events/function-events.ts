@@ -1,9 +1,12 @@
 /**
- * A node's function started, finished, or triggered the next node. Emitted by executors.
+ * A node's function started, finished, is retried, was skipped, or triggered the next node. Emitted by executors.
  */
 import * as z from 'zod';
 import { versionVector, versionVectors } from '../values/version-vector.ts';
 import { ofInvocation, ofNode } from './envelope.ts';
+
+/** Counts the retries of a call, from 1; absent for the first call. */
+const retry = z.number().optional();
 
 export const functionStarted = z.object({
   kind: z.literal('function.started'),
@@ -11,6 +14,7 @@ export const functionStarted = z.object({
   function: z.string(),
   /** JSON text of each argument, cut at {@link PREVIEW_LENGTH_MAX} characters. */
   arguments: z.record(z.string(), z.string()).optional(),
+  retry,
 });
 
 export const functionFinished = z.object({
@@ -32,6 +36,29 @@ export const functionFinished = z.object({
       column: z.number().optional(),
     })
     .optional(),
+  retry,
+  /** The attempt has dropped the writes that were made at this path or below it, apart from `flushed`. */
+  dropped: z.literal(true).optional(),
+  /** With `dropped`: the versions that flushes have made durable. */
+  flushed: versionVectors.optional(),
+});
+
+export const functionSkipped = z.object({
+  kind: z.literal('function.skipped'),
+  ...ofNode,
+  /** `no-edge-taken`, `no-after-edge-taken`, or `missing-parameter` with `parameter`. */
+  because: z.string(),
+  parameter: z.string().optional(),
+});
+
+/** A call has failed, and is made again after `delayMs`. */
+export const functionRetried = z.object({
+  kind: z.literal('function.retried'),
+  ...ofNode,
+  /** Counts from 1. */
+  retry: z.number(),
+  delayMs: z.number(),
+  error: z.object({ type: z.string(), name: z.string(), message: z.string() }),
 });
 
 /** The session metadata that travels to the next node. */
@@ -49,6 +76,10 @@ export const functionTriggered = z.object({
   writes: versionVectors.optional(),
   /** The total, if `writes` is truncated. */
   writeCount: z.number().optional(),
+  /** Whether an edge between the two nodes is taken. If absent, all are. */
+  taken: z.boolean().optional(),
+  /** With `taken`: the indices of the taken edges among those of the DAG. */
+  edges: z.array(z.number()).optional(),
 });
 
 export const PREVIEW_LENGTH_MAX = 2_000;

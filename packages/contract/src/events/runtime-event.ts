@@ -12,7 +12,13 @@ import {
 } from './cache-events.ts';
 import { envelope } from './envelope.ts';
 import { fetchFinished } from './fetch-events.ts';
-import { functionFinished, functionStarted, functionTriggered } from './function-events.ts';
+import {
+  functionFinished,
+  functionRetried,
+  functionSkipped,
+  functionStarted,
+  functionTriggered,
+} from './function-events.ts';
 import { invocationFinished, invocationStarted } from './invocation-events.ts';
 import {
   clusterChanged,
@@ -31,6 +37,8 @@ const runtimeEvents = [
   functionStarted,
   functionFinished,
   functionTriggered,
+  functionSkipped,
+  functionRetried,
   cacheRead,
   cacheWrite,
   cacheUpdate,

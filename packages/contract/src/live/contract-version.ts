@@ -61,6 +61,8 @@ export const versionOfKind: Readonly<Record<EventKind, number>> = {
   'fetch.finished': 15,
   'keys.listed': 15,
   'storage.replicated': 15,
+  'function.skipped': 18,
+  'function.retried': 18,
 };
 
 /** The version that added the event's kind, its `change`, or the newest of its actions. */

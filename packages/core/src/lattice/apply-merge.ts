@@ -5,9 +5,9 @@ import type { WriterId } from '../base/ids.ts';
 import type { Dependencies } from '../clock/dependencies.ts';
 import type { HybridTimestamp } from '../clock/hybrid-clock.ts';
 import { clockOf, countOf } from '../clock/vector-clock.ts';
-import { isDeleted, versionOf } from './capsule-view.ts';
+import { epochOf, isDeleted, versionOf } from './capsule-view.ts';
 import type { Capsule, CounterShare, MapField, MergedMetadata, MergeOperand } from './capsule.ts';
-import { addToShare, NO_SHARE } from './counter-capsule.ts';
+import { addToShare, joinShares, NO_SHARE } from './counter-capsule.ts';
 import type { LatticeMismatch } from './join-capsules.ts';
 import { partOf, withTombstonesOf } from './kinds.ts';
 
@@ -75,6 +75,21 @@ function mergedInto(held: Capsule | undefined, operand: MergeOperand, by: MergeS
     case 'max':
       return { kind: 'max', ...metadata, max: operand.max };
   }
+}
+
+/**
+ * A writer's share of a counter before its next merge. It follows from the session's own write and the cached
+ * version alone: whoever remembered it elsewhere would bring a dropped addition back.
+ */
+export function shareBefore(
+  writer: WriterId,
+  own: Capsule | undefined,
+  cached: Capsule | undefined,
+): CounterShare {
+  const [mine, theirs] = [partOf(own, 'counter'), partOf(cached, 'counter')];
+  if (own === undefined) return shareOf(theirs, writer);
+  const share = shareOf(mine, writer);
+  return epochOf(mine) === epochOf(theirs) ? joinShares(share, shareOf(theirs, writer)) : share;
 }
 
 const shareOf = (held: Capsule | undefined, writer: WriterId): CounterShare =>

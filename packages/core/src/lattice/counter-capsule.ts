@@ -7,7 +7,7 @@ import { joinMerged } from './merged-metadata.ts';
 
 export const NO_SHARE: CounterShare = { up: 0, down: 0 };
 
-function joinShares(a: CounterShare, b: CounterShare): CounterShare {
+export function joinShares(a: CounterShare, b: CounterShare): CounterShare {
   if (a.up >= b.up && a.down >= b.down) return a;
   return { up: Math.max(a.up, b.up), down: Math.max(a.down, b.down) };
 }

@@ -17,6 +17,7 @@ import { lacksBase } from '../lattice/delta.ts';
 import { joinCapsules, type LatticeMismatch } from '../lattice/join-capsules.ts';
 import { registerWrite, type RegisterWriteInput } from '../lattice/write-register.ts';
 import { decideRead } from './decide-read.ts';
+import { withoutWritesSince } from './drop-writes.ts';
 import { type MergedSessions, mergeSessions } from './merge-sessions.ts';
 import type { ReadDecision, ReadInput } from './read-decision.ts';
 import { type ReadToRecord, recordRead, recordWrite, type WriteToRecord } from './session-steps.ts';
@@ -32,6 +33,8 @@ export interface ProtocolStrategies {
   readonly recordWrite: (session: Session, write: WriteToRecord) => Session;
   /** Joins sessions at a fan-in, at several sinks, and after overlapping requests (defects 7 and 11). */
   readonly mergeSessions: (sessions: readonly Session[]) => MergedSessions;
+  /** The session with which an attempt goes on after a failed call. */
+  readonly withoutWritesSince: (before: Session, after: Session) => Session;
   /** The session that a trigger carries. Its read requirements must be transitively closed. */
   readonly sessionOfTrigger: (session: Session) => Session;
   /** The id under which a cache keeps an attempt's pins and writer slots (defect 13). */
@@ -69,6 +72,7 @@ export const correctedProtocol: ProtocolStrategies = {
   recordRead,
   recordWrite,
   mergeSessions,
+  withoutWritesSince,
   sessionOfTrigger: (session) => session,
   attemptId: attemptIdOf,
   pinnedVersion: (pinned) => pinned,

@@ -32,6 +32,12 @@ export interface ReadRequirement {
   readonly holders: readonly CacheId[];
 }
 
+/** The part of a session that no failed call takes back: all that was read and flushed. */
+export interface Lasting {
+  readonly writes: ReadonlyMap<Key, Capsule>;
+  readonly causalContext: Dependencies;
+}
+
 export interface Session {
   readonly invocation: InvocationId;
   readonly attempt: number;
@@ -56,6 +62,8 @@ export interface Session {
    * commits with or after them, and fails to commit if one of them does. Absent if there are none.
    */
   readonly commitsAfter?: readonly AttemptId[] | undefined;
+  /** Present while a node runs whose writes may be dropped; see `droppable`. */
+  readonly lasting?: Lasting | undefined;
 }
 
 /** Session steps copy the maps that they change, so all empty sessions can share these constants. */

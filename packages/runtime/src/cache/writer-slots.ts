@@ -7,9 +7,7 @@
  */
 import {
   type Capsule,
-  type CounterShare,
   COUNTS_PER_INCARNATION,
-  type HybridTimestamp,
   InFlightMap,
   type Key,
   type NodeId,
@@ -43,16 +41,12 @@ export interface WriterSlot {
   pending: number;
   /** Counter of a dot that may be durable although the cached version lacks it; otherwise 0. */
   uncertain: number;
-  /** The writer's share of a counter as of its last dot. */
-  counter: { readonly epoch: HybridTimestamp; readonly share: CounterShare } | undefined;
 }
 
 export interface Dot {
   readonly writer: WriterId;
   readonly counter: number;
 }
-
-const ZERO_SHARE: CounterShare = { up: 0, down: 0 };
 
 export class WriterSlots {
   readonly #writerIds: WriterId[];
@@ -120,15 +114,15 @@ export class WriterSlots {
     return this.#lastCounter;
   }
 
-  /** The writer's share of a counter in this epoch. Each delete starts a new epoch. */
-  totalOf(
-    { counter, writer }: WriterSlot,
-    epoch: HybridTimestamp,
-    cached: Capsule | undefined,
-  ): CounterShare {
-    if (counter !== undefined) return counter.epoch === epoch ? counter.share : ZERO_SHARE;
-    if (cached?.kind !== 'counter') return ZERO_SHARE;
-    return (cached.epoch === epoch ? cached.shares.get(writer) : undefined) ?? ZERO_SHARE;
+  /**
+   * Takes back the dots of an attempt's dropped write, so that its slots serve the next call.
+   * @param kept the version of the session's write without it
+   */
+  drop(attempt: object, key: Key, dropped: VectorClock, kept: VectorClock): void {
+    for (const slot of this.#slots.get(key) ?? []) {
+      if (slot?.owner.attempt === attempt && slot.pending === dropped.get(slot.writer))
+        slot.pending = kept.get(slot.writer) ?? 0;
+    }
   }
 
   /**
@@ -183,13 +177,11 @@ export class WriterSlots {
     );
     const known = slots[index];
     if (known !== undefined) {
-      // The previous owner's share, if committed, is in the cached version.
-      if (known.pending === 0) known.counter = undefined;
       if (known.uncertain <= (view.cached.get(writer) ?? 0)) known.uncertain = 0;
       known.owner = owner;
       return known;
     }
-    const taken: WriterSlot = { key, writer, owner, pending: 0, uncertain: 0, counter: undefined };
+    const taken: WriterSlot = { key, writer, owner, pending: 0, uncertain: 0 };
     slots[index] = taken;
     this.#slots.set(key, slots);
     return taken;

@@ -56,6 +56,16 @@ export class CallTimer {
     return this.#awaitedOutside > 0;
   }
 
+  /** What the triggers have brought, which a skipped node passes on. */
+  get timesBefore(): Pick<Trigger, 'time' | 'nodeTimes'> {
+    return { time: this.#before, nodeTimes: this.#nodesBefore };
+  }
+
+  /** A retry's time-out is not excused by the stalls of the calls before it. */
+  forgetStalls(): void {
+    this.#longestStallUs = 0;
+  }
+
   setWaitsForInstance(waits: boolean): void {
     this.#instanceWaitUs = this.instanceWaitUs();
     this.#instanceSinceUs = waits ? this.#clock.nowUs() : undefined;

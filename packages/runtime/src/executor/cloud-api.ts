@@ -14,10 +14,13 @@ import {
   localFailure,
   type NodeId,
   type ProtocolStrategies,
+  recordFlush,
   type Session,
   siblingsOf,
   traitsOfRequest,
+  undroppable,
   valueOf,
+  versionOf,
   type WorkerId,
 } from '@stormglass/core';
 import {
@@ -225,8 +228,31 @@ export class CloudApi {
   }
 
   /** Lets later calls of the function read the writes of an invocation's only call before the commit. */
-  exposeWrites({ node, session }: Call): void {
+  exposeWrites(node: NodeId, session: Session): void {
     this.#options.ports.transport.send(this.#cache, { type: 'cache.returned', node, session });
+  }
+
+  /**
+   * Begins no further access of a call whose function has ended, and calls `then` when its session has the
+   * answers to those under way.
+   */
+  settle(call: Call, then: () => void): void {
+    call.pipeline?.clear();
+    call.keyOrder?.close();
+    call.onWritten = undefined;
+    call.onSettled = then;
+    if (call.unanswered === 0) then();
+  }
+
+  /** Frees the writer slots of the writes that `whole` has and `kept` lacks. */
+  releaseWrites(kept: Session, whole: Session): void {
+    const { invocation, attempt } = whole;
+    const writes = [...whole.writes].flatMap(([key, capsule]) => {
+      const left = kept.writes.get(key);
+      return left === capsule ? [] : [{ key, dropped: versionOf(capsule), kept: versionOf(left) }];
+    });
+    const message = { type: 'cache.drop', invocation, attempt, writes } as const;
+    this.#options.ports.transport.send(this.#cache, message);
   }
 
   /** Has the cache drop the stable reads of a finished session. `then` may run before this returns. */
@@ -485,7 +511,7 @@ export class CloudApi {
       keys: [...keys],
     };
     this.#reportIfBulk(call, keys.length, 0);
-    this.#gets.send(this.#cache, message, (result) => {
+    const onResult = (result: GetResult): void => {
       // The call has ended, so the reply and its session are discarded.
       if (!call.local.calls.has(call)) return;
       if (!this.#joinSession(call, base, result.session)) return;
@@ -502,7 +528,8 @@ export class CloudApi {
           },
         });
       }
-    });
+    };
+    this.#gets.send(this.#cache, message, awaited(call, onResult));
   }
 
   /** Gets and writes share one sequence: the simulator's recorder pairs replies by number alone. */
@@ -511,12 +538,13 @@ export class CloudApi {
   }
 
   #sendWrite(
-    { local, path: node, executor, session }: Call,
+    call: Call,
     key: Key,
     write: WriteOperation,
     trace: boolean,
     then: (result: WriteResult) => void,
   ): void {
+    const { local, path: node, executor, session } = call;
     const message: MessageOf<'cache.write'> = {
       type: 'cache.write',
       request: this.#nextCacheRequest(),
@@ -529,7 +557,7 @@ export class CloudApi {
       key,
       write,
     };
-    this.#writes.send(this.#cache, message, then);
+    this.#writes.send(this.#cache, message, awaited(call, then));
   }
 
   #write(call: Call, key: Key, write: WriteOperation, reply: Reply): void {
@@ -582,7 +610,7 @@ export class CloudApi {
     const { ports, address } = this.#options;
     const flush = this.#flushes.nextNumber();
     const flushedWrites = (call.flushedWrites ??= new FlushedWrites(call.session));
-    const session = flushedWrites.withoutFlushed(call.session);
+    const session = flushedWrites.withoutFlushed(undroppable(call.session));
     const message: MessageOf<'scheduler.flush'> = {
       type: 'scheduler.flush',
       invocation,
@@ -597,11 +625,14 @@ export class CloudApi {
     this.#flushes.start(
       flush,
       () => ports.transport.send(SCHEDULER, message),
-      (failure) => {
+      awaited(call, (failure) => {
         cancels.delete(cancel);
         if (failure === undefined) flushedWrites.noteDurable(session, call.session);
+        // `unavailable` leaves the outcome open, and a write that may be durable cannot be dropped.
+        if (failure === undefined || failure.type === 'unavailable')
+          call.session = recordFlush(call.session, session);
         reply(doneOr(failure));
-      },
+      }),
       { retryMs: REQUEST_RETRY_MS },
     );
   }
@@ -611,6 +642,17 @@ export class CloudApi {
     this.#cancels.set(call, cancels);
     return cancels;
   }
+}
+
+/** Counts a request of the call as unanswered until `take` has had its answer. */
+function awaited<Answer>(call: Call, take: (answer: Answer) => void): (answer: Answer) => void {
+  call.unanswered += 1;
+  return (answer) => {
+    const { onSettled } = call;
+    call.unanswered -= 1;
+    take(answer);
+    if (call.unanswered === 0) onSettled?.();
+  };
 }
 
 /** The other values are picked in the first step, since they depend on the session as it is then. */

@@ -4,12 +4,10 @@
  */
 import {
   type CallId,
-  type DagEdge,
   type DagNode,
   decideNode,
   decodeSessionToken,
   type Dependencies,
-  type EncodedValue,
   type ExecutorId,
   fail,
   type Failure,
@@ -23,6 +21,7 @@ import {
   NO_DEPENDENCIES,
   type NodeDecision,
   type NodeId,
+  parameterOf,
   type ProtocolStrategies,
   type Result,
   type Session,
@@ -36,12 +35,16 @@ import {
 } from '@stormglass/core';
 import { runLimitsOf } from '../limits.ts';
 import type { CpuBudget } from '../ports/function-host.ts';
+import type { Cancel } from '../ports/timers.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
+import type { Argument } from '../protocol/to-executor.ts';
 import type { StepQueue } from '../turns/step-queue.ts';
+import { withDefaults } from './argument-sources.ts';
 import type { CallTimer } from './call-timer.ts';
 import type { FlushedWrites } from './flushed-writes.ts';
 import type { KeyOrder } from './key-order.ts';
 import type { Mailbox } from './mailbox.ts';
+import { type Neighbours, neighboursIn, NO_OUTGOING, type Outgoing } from './neighbours.ts';
 import type { PutPipeline } from './put-pipeline.ts';
 import { WriteBudget } from './space-requests.ts';
 import type { TraceBudget } from './trace-budget.ts';
@@ -78,39 +81,22 @@ export interface Call extends CallId {
   bulkShare: number;
   /** Set when the function returns with writes pending; called when all are done or one is refused. */
   onWritten: ((failure: Failure | undefined) => void) | undefined;
+  /** Reads, writes and flushes that are sent and not answered. */
+  unanswered: number;
+  /** Set when the function has ended and the call waits for those answers. */
+  onSettled: (() => void) | undefined;
 }
 
-export type ArgumentSource =
-  | { readonly parameter: string; readonly value: EncodedValue | undefined }
-  | { readonly parameter: string; readonly ref: Key };
+/** Memoised by node list, which the attempts of one plan share. */
+const nodeIndexes = new WeakMap<readonly DagNode[], ReadonlyMap<NodeId, DagNode>>();
 
-interface Neighbours {
-  readonly outgoing: ReadonlyMap<NodeId, ReadonlyMap<NodeId, readonly DagEdge[]>>;
-  readonly incoming: ReadonlyMap<NodeId, readonly DagEdge[]>;
-  readonly upstream: ReadonlyMap<NodeId, ReadonlySet<NodeId>>;
+function nodesById(nodes: readonly DagNode[]): ReadonlyMap<NodeId, DagNode> {
+  const known = nodeIndexes.get(nodes);
+  if (known !== undefined) return known;
+  const index = new Map(nodes.map((node) => [node.id, node]));
+  nodeIndexes.set(nodes, index);
+  return index;
 }
-
-/** Memoised by edge list, which the attempts of one plan share. */
-const neighboursByEdges = new WeakMap<readonly DagEdge[], Neighbours>();
-
-const neighboursIn = (edges: readonly DagEdge[]): Neighbours => {
-  const before = neighboursByEdges.get(edges);
-  if (before !== undefined) return before;
-  const outgoing = new Map<NodeId, Map<NodeId, DagEdge[]>>();
-  const incoming = Map.groupBy(edges, ({ to }) => to);
-  const upstream = new Map<NodeId, Set<NodeId>>();
-  for (const edge of edges) {
-    const targets = outgoing.get(edge.from) ?? new Map<NodeId, DagEdge[]>();
-    const parallel = targets.get(edge.to) ?? [];
-    parallel.push(edge);
-    targets.set(edge.to, parallel);
-    outgoing.set(edge.from, targets);
-    upstream.set(edge.to, (upstream.get(edge.to) ?? new Set()).add(edge.from));
-  }
-  const neighbours = { outgoing, incoming, upstream };
-  neighboursByEdges.set(edges, neighbours);
-  return neighbours;
-};
 
 const FOREIGN_TOKEN: Failure = {
   type: 'invalid-session',
@@ -142,8 +128,10 @@ export class LocalAttempt {
   readonly calls = new Set<Call>();
   /** Nodes placed on this executor that have not finished. */
   nodesLeft: number;
-  /** Nodes whose triggers are complete and whose call has not begun. */
-  readonly starting = new Set<NodeId>();
+  /** Nodes whose triggers are complete and that have not finished, also during a back-off. */
+  readonly underWay = new Set<NodeId>();
+  /** Cancels each back-off that runs. */
+  readonly backOffs = new Set<Cancel>();
   /** A failure or restart was sent to the scheduler, so remaining calls do not count as progress. */
   hasReported = false;
   /** The attempt was cancelled; no further call starts. */
@@ -227,7 +215,7 @@ export class LocalAttempt {
 
   /** Whether the attempt makes progress here, or is about to. */
   get isBusy(): boolean {
-    return !this.hasReported && (this.calls.size > 0 || this.starting.size > 0);
+    return !this.hasReported && (this.calls.size > 0 || this.underWay.size > 0);
   }
 
   /** Functions of the attempt that have finished here. */
@@ -235,9 +223,11 @@ export class LocalAttempt {
     return this.#definitions.size - this.nodesLeft;
   }
 
-  /** Whether the invocation runs one function, and nothing else. */
+  /** Whether the invocation makes one call, and nothing else. */
   get isOneCall(): boolean {
-    return this.start.nodes.length === 1;
+    const { nodes } = this.start;
+    const only = nodes.length === 1 ? nodes[0] : undefined;
+    return only !== undefined && (only.retry ?? only.each ?? only.repeat ?? only.dag) === undefined;
   }
 
   get trace(): boolean {
@@ -253,55 +243,35 @@ export class LocalAttempt {
 
   /** @param triggers by upstream node, all of them */
   decide(node: NodeId, triggers: ReadonlyMap<NodeId, Trigger>): NodeDecision {
-    const incoming = (this.#incoming.get(node) ?? []).map(({ from, parameter }) => ({
-      parameter,
-      isTaken: true,
-      value: triggers.get(from)?.value,
-    }));
-    return decideNode(incoming, () => true);
-  }
-
-  /**
-   * Where each argument comes from, in parameter order: an upstream result, a literal, or a key to read
-   * first. An unbound parameter gets `undefined`, and so its default.
-   */
-  argumentSources(
-    node: NodeId,
-    fromEdges: ReadonlyMap<string, EncodedValue | undefined>,
-  ): readonly ArgumentSource[] {
-    const args = this.start.arguments.get(node);
-    return this.definitionOf(node).parameters.map(({ name: parameter }) => {
-      if (fromEdges.has(parameter)) return { parameter, value: fromEdges.get(parameter) };
-      const argument = args?.get(parameter);
-      if (argument === undefined) return { parameter, value: undefined };
-      return 'ref' in argument
-        ? { parameter, ref: argument.ref }
-        : { parameter, value: argument.value };
+    const incoming = (this.#incoming.get(node) ?? []).map(({ from, parameter, index }) => {
+      const { taken, value } = must(triggers.get(from), `${from} has triggered ${node}`);
+      const brought = taken === undefined ? { value } : taken.find(({ edge }) => edge === index);
+      return { parameter, isTaken: brought !== undefined, value: brought?.value };
     });
+    return decideNode(
+      incoming,
+      (parameter) =>
+        parameterOf(this.definitionOf(node), parameter)?.required === true &&
+        this.argumentsOf(node)?.has(parameter) !== true,
+    );
   }
 
-  /** The failure for a required parameter that refers to a key without a value, if there is one. */
-  absentReference(
-    node: NodeId,
-    sources: readonly ArgumentSource[],
-    values: readonly (EncodedValue | undefined)[],
-  ): Failure | undefined {
-    const { parameters } = this.definitionOf(node);
-    for (const [index, source] of sources.entries()) {
-      if (!('ref' in source) || values[index] !== undefined || parameters[index]?.required !== true)
-        continue;
-      const { parameter, ref: key } = source;
-      const detail =
-        `${parameter} of ${node} refers to the key ${JSON.stringify(key)}, which has no value. ` +
-        'Write the key first, or give the parameter a default.';
-      return { type: 'missing-argument', detail, node, parameter, key };
-    }
-    return undefined;
+  /** The caller's arguments for the node, and its defaults. */
+  argumentsOf(node: NodeId): ReadonlyMap<string, Argument> | undefined {
+    return withDefaults(this.nodeOf(node), this.start.arguments.get(node), this.space);
   }
 
-  /** Target node → the edges from `node` to it. */
-  outgoing(node: NodeId): ReadonlyMap<NodeId, readonly DagEdge[]> {
-    return this.#outgoing.get(node) ?? new Map();
+  nodeOf(node: NodeId): DagNode {
+    return must(nodesById(this.start.nodes).get(node), `${node} is a node of the DAG`);
+  }
+
+  outgoing(node: NodeId): Outgoing {
+    return this.#outgoing.get(node) ?? NO_OUTGOING;
+  }
+
+  cancelBackOffs(): void {
+    for (const cancel of this.backOffs) cancel();
+    this.backOffs.clear();
   }
 
   /** Nodes on `executor` that wait for one of `nodes`. */
@@ -321,12 +291,14 @@ export class LocalAttempt {
    * result is stored.
    */
   keysReadAfter(from: NodeId, to: NodeId): ReadonlySet<Key> | undefined {
-    const { edges, arguments: args, store, session } = this.start;
+    const { edges, store, session } = this.start;
     if (store !== undefined) return undefined;
     const withoutCloud = (this.#withoutCloud ??= new Set(this.start.withoutCloud));
     const keysOf = (node: NodeId): readonly Key[] | undefined =>
       withoutCloud.has(node)
-        ? [...(args.get(node)?.values() ?? [])].flatMap((one) => ('ref' in one ? [one.ref] : []))
+        ? [...(this.argumentsOf(node)?.values() ?? [])].flatMap((one) =>
+            'ref' in one ? [one.ref] : [],
+          )
         : undefined;
     // Where branches join, the reads of each are checked against the requirements of the others.
     const withBranches = levelTraits[session.level].readsFormCut;
@@ -335,11 +307,9 @@ export class LocalAttempt {
 
   /** Whether the final session comes from a single node. */
   get hasOneSink(): boolean {
-    return this.start.nodes.length - this.#outgoing.size === 1;
-  }
-
-  isSink(node: NodeId): boolean {
-    return !this.#outgoing.has(node);
+    let sinks = this.start.nodes.length;
+    for (const { isSink } of this.#outgoing.values()) if (!isSink) sinks -= 1;
+    return sinks === 1;
   }
 
   definitionOf(node: NodeId): FunctionDefinition {

@@ -38,6 +38,7 @@ export class TriggerInbox {
 /** A chain would otherwise keep every intermediate result until its attempt ends. */
 function withoutValues(triggers: ReadonlyMap<NodeId, Trigger>): Map<NodeId, Trigger> {
   const kept = new Map<NodeId, Trigger>();
-  for (const [from, trigger] of triggers) kept.set(from, { ...trigger, value: undefined });
+  for (const [from, trigger] of triggers)
+    kept.set(from, { ...trigger, value: undefined, taken: undefined });
   return kept;
 }

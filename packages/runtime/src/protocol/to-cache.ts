@@ -3,7 +3,7 @@
  */
 import * as z from 'zod';
 import type { MergeOperand } from '@stormglass/core';
-import { capsule, capsuleOrAbsent } from './values/capsule.ts';
+import { capsule, capsuleOrAbsent, vectorClock } from './values/capsule.ts';
 import { keyedWrites } from './values/packed-writes.ts';
 import { session } from './values/session.ts';
 
@@ -65,6 +65,14 @@ const cacheWriteRequest = z.object({
   ...requester,
   key: z.string(),
   write: writeOperation,
+});
+
+/** The attempt goes on without these writes. `kept` is the version of the session's write that stays. */
+const cacheDrop = z.object({
+  type: z.literal('cache.drop'),
+  invocation: z.string(),
+  attempt: z.number(),
+  writes: z.array(z.object({ key: z.string(), dropped: vectorClock, kept: vectorClock })),
 });
 
 /** A put of this key will follow: fetch it unless it is held. May be answered with `cache.other-kind`. */
@@ -184,6 +192,7 @@ export const toCache = [
   cacheGet,
   cachePin,
   cacheWriteRequest,
+  cacheDrop,
   cachePrefetch,
   cachePeek,
   cacheList,

@@ -3,6 +3,7 @@
  */
 import * as z from 'zod';
 import { capsuleOrAbsent } from './values/capsule.ts';
+import { caughtFailures } from './values/caught-failures.ts';
 import { dagEdge, dagNode, functionDefinition, schedule } from './values/dag.ts';
 import { failure } from './values/failure.ts';
 import { fetchOutcome, hmacOutcome } from './values/outbound.ts';
@@ -60,7 +61,7 @@ const executorStart = z.object({
 });
 
 /**
- * An upstream result. May arrive before `executor.start`, and more than once. Its session may leave
+ * An upstream node has ended. May arrive before `executor.start`, and more than once. Its session may leave
  * out what nothing downstream can need: see `scheduler.session`.
  */
 const executorTrigger = z.object({
@@ -71,6 +72,12 @@ const executorTrigger = z.object({
   to: z.string(),
   /** JSON text; absent when the function returned nothing. */
   value: z.string().optional(),
+  /**
+   * The taken edges between the two nodes, by their index, each with the JSON text that it carries. If
+   * absent, all are taken and carry `value`.
+   */
+  taken: z.array(z.object({ edge: z.number(), value: z.string().optional() })).optional(),
+  caught: caughtFailures.optional(),
   session,
   time: pathTime.optional(),
   /** With `arrivedUs` in the start: when the upstream node ended. */

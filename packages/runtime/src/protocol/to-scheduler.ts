@@ -3,6 +3,7 @@
  */
 import * as z from 'zod';
 import { consistencyLevels } from '@stormglass/core';
+import { caughtFailures } from './values/caught-failures.ts';
 import { failure } from './values/failure.ts';
 import { nodeTimes } from './values/node-times.ts';
 import { outboundAsk } from './values/outbound.ts';
@@ -22,6 +23,9 @@ const schedulerSink = z.object({
   sessionToken: z.string().optional(),
   ...ofAttempt,
   value: z.string().optional(),
+  /** The sink was skipped, or has failed and taken an error edge. */
+  hasNoResult: z.boolean().optional(),
+  caught: caughtFailures.optional(),
   session,
   time: pathTime.optional(),
   nodeTimes: nodeTimes.optional(),

@@ -245,16 +245,30 @@ function placeholderOf(call: string, name: unknown): string {
   );
 }
 
-/** @param id a call's address, which ends in `#invocation.attempt.node` */
+/** @param id a call's address, which ends in `#invocation.attempt.path`; a retried part of the path has `~n` */
 function invocationAt(id: string) {
   const start = indexOf(id, '#') + 1;
   const idEnd = indexOf(id, '.', start);
   const attemptEnd = indexOf(id, '.', idEnd + 1);
+  let node = '';
+  let retry = 0;
+  let isInRetry = false;
+  for (let index = attemptEnd + 1; index < id.length; index += 1) {
+    const character = slice(id, index, index + 1);
+    if (character === '~') isInRetry = true;
+    else if (isInRetry && character >= '0' && character <= '9')
+      retry = retry * 10 + toNumber(character);
+    else {
+      isInRetry = false;
+      retry = 0;
+      node += character;
+    }
+  }
   return {
     id: slice(id, start, idEnd),
-    node: slice(id, attemptEnd + 1),
+    node,
     attempt: toNumber(slice(id, idEnd + 1, attemptEnd)),
-    retry: 0,
+    retry,
   };
 }
 

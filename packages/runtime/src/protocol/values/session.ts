@@ -52,4 +52,5 @@ export const session: z.ZodType<Session> = z.object({
   participants: z.array(z.string()),
   reportedBy: z.array(z.string()).optional(),
   commitsAfter: z.array(z.string()).optional(),
+  lasting: z.object({ writes: writesByKey, causalContext: dependencies }).optional(),
 });

@@ -524,10 +524,12 @@ export class Invocations {
     const { session, conflicts, mismatches } = merged;
     const [conflict] = conflicts;
     const [mismatched] = mismatches;
+    const { unhandled } = invocation.attempt.results;
     if (conflict !== undefined) {
       const cause = `Two sinks read ${conflict} in versions that do not go together.`;
       this.#restart(invocation, reasonOf(merged, cause), session.participants);
-    } else if (mismatched !== undefined) {
+    } else if (unhandled !== undefined) this.#fail(invocation, unhandled);
+    else if (mismatched !== undefined) {
       this.#fail(invocation, {
         type: 'lattice-mismatch',
         key: mismatched,

@@ -12,6 +12,11 @@ import {
 } from '@stormglass/core';
 import { RESULTS_LENGTH_MAX } from '../../limits.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
+import {
+  type CaughtFailures,
+  firstUnhandled,
+  joinCaught,
+} from '../../protocol/values/caught-failures.ts';
 import type { Pieces } from '../../turns/pieces.ts';
 import { SessionMerger, turnsToMerge, withoutKeys } from './session-merger.ts';
 
@@ -27,6 +32,9 @@ export class SinkResults {
   readonly #sinks: readonly NodeId[];
   /** Sink → JSON text of its result. */
   readonly #values = new Map<NodeId, string | undefined>();
+  /** The sinks in `#values` that were skipped or have failed. */
+  #withoutResult: Set<NodeId> | undefined;
+  #caught: CaughtFailures | undefined;
   /** Characters in `#values`. */
   #length = 0;
   readonly #sinkSessions: Session[] = [];
@@ -51,6 +59,11 @@ export class SinkResults {
     return this.#values.size === this.#sinks.length;
   }
 
+  /** Once all sinks have reported: a failure whose handlers were all skipped. */
+  get unhandled(): Failure | undefined {
+    return firstUnhandled(this.#caught);
+  }
+
   /** Whether {@link merge} takes several turns. */
   get isLarge(): boolean {
     return this.#merger !== undefined;
@@ -68,7 +81,10 @@ export class SinkResults {
   /** The results so far, in the order of the plan's sinks. */
   values(): Map<NodeId, string | undefined> {
     const ordered = new Map<NodeId, string | undefined>();
-    for (const sink of this.#sinks) if (this.has(sink)) ordered.set(sink, this.#values.get(sink));
+    for (const sink of this.#sinks) {
+      if (this.has(sink) && this.#withoutResult?.has(sink) !== true)
+        ordered.set(sink, this.#values.get(sink));
+    }
     return ordered;
   }
 
@@ -84,6 +100,8 @@ export class SinkResults {
   addSink(message: MessageOf<'scheduler.sink'>, merging: Merging): Failure | undefined {
     const { node, value, session } = message;
     this.#values.set(node, value);
+    if (message.hasNoResult === true) (this.#withoutResult ??= new Set()).add(node);
+    this.#caught = joinCaught(this.#caught, message.caught);
     this.#length += value?.length ?? 0;
     if (this.#length > RESULTS_LENGTH_MAX) {
       // Otherwise the values would be saved with the answer.

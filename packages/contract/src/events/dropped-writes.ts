@@ -1,0 +1,49 @@
+/**
+ * Finds the writes that failed calls have taken back. Whatever reads a trace must treat them as never made.
+ */
+import type { VersionVector } from '../values/version-vector.ts';
+import type { RuntimeEvent } from './runtime-event.ts';
+
+type Of<Kind extends RuntimeEvent['kind']> = Extract<RuntimeEvent, { kind: Kind }>;
+type Write = Pick<Of<'cache.write'>, 'invocation' | 'attempt' | 'node' | 'key' | 'version'>;
+
+const isAtOrBelow = (path: string, outer: string): boolean =>
+  path.startsWith(outer) && ['', '/', '['].includes(path.charAt(outer.length));
+
+const isCovered = (version: VersionVector, by: VersionVector): boolean =>
+  Object.entries(version).every(([writer, count]) => (by[writer] ?? 0) >= count);
+
+/** Whether the end of a call drops this write, which came before it and was not dropped earlier. */
+export function dropsWrite(finished: Of<'function.finished'>, write: Write): boolean {
+  const { invocation, attempt, node = '', dropped, flushed = {} } = finished;
+  if (dropped !== true || write.invocation !== invocation || write.attempt !== attempt)
+    return false;
+  if (!isAtOrBelow(write.node ?? '', node)) return false;
+  const durable = Object.hasOwn(flushed, write.key) ? flushed[write.key] : undefined;
+  return durable === undefined || !isCovered(write.version, durable);
+}
+
+/** The `cache.write` events whose writes were dropped. The events are in the order of the log. */
+export function droppedWritesOf<Event extends RuntimeEvent>(events: Iterable<Event>): Set<Event> {
+  const dropped = new Set<Event>();
+  /** The writes not yet judged, by attempt and by their path and each path above it. */
+  const below = new Map<string, { readonly event: Event; readonly write: Write }[]>();
+  for (const event of events) {
+    const known: RuntimeEvent = event;
+    if (known.kind === 'cache.write') {
+      const { invocation, attempt, node = '' } = known;
+      for (const { index } of `${node}/`.matchAll(/[/[]/gu)) {
+        const place = `${invocation}.${attempt}.${node.slice(0, index)}`;
+        const writes = below.get(place) ?? [];
+        writes.push({ event, write: known });
+        below.set(place, writes);
+      }
+    } else if (known.kind === 'function.finished' && known.dropped === true) {
+      const place = `${known.invocation}.${known.attempt}.${known.node}`;
+      for (const one of below.get(place) ?? [])
+        if (dropsWrite(known, one.write)) dropped.add(one.event);
+      below.delete(place);
+    }
+  }
+  return dropped;
+}

@@ -1,0 +1,38 @@
+/**
+ * The rules of a node's `retry`: which failures it repeats, and after what pause.
+ */
+import type { Failure } from '../base/failure.ts';
+import { conditionOf } from './condition.ts';
+import type { Retry } from './dag.ts';
+import { FLOW_LIMITS } from './flow-limits.ts';
+import { errorOfFailure } from './taken-edges.ts';
+
+/** The share by which a pause varies, so that runs that failed together do not retry together. */
+const JITTER = 0.2;
+
+/** @param retry the number of the retry that would follow, from 1 */
+export function isRetried({ maxRetries, when }: Retry, retry: number, failure: Failure): boolean {
+  if (retry > maxRetries) return false;
+  const condition = when === undefined ? undefined : conditionOf(when);
+  if (condition === undefined || condition.about === 'else') return true;
+  return Boolean(condition.evaluate({ error: errorOfFailure(failure) }));
+}
+
+/**
+ * @param retry counts from 1
+ * @param draw uniform between 0 and 1
+ */
+export function backOffMs({ delayMs }: Retry, retry: number, draw: number): number {
+  const { retryDelayDefaultMs, retryDelayMaxMs } = FLOW_LIMITS;
+  const meanMs = Math.min((delayMs ?? retryDelayDefaultMs) * 2 ** (retry - 1), retryDelayMaxMs);
+  return Math.round(meanMs * (1 + JITTER * (2 * draw - 1)));
+}
+
+/** The longest that a call of `callMs` can take with all its retries and their pauses. */
+export function longestWithRetriesMs(policy: Retry | undefined, callMs: number): number {
+  let totalMs = callMs;
+  if (policy === undefined) return totalMs;
+  for (let retry = 1; retry <= policy.maxRetries; retry += 1)
+    totalMs += backOffMs(policy, retry, 1) + callMs;
+  return totalMs;
+}

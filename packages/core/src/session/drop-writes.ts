@@ -1,0 +1,52 @@
+/**
+ * Takes the writes of failed calls out of a session (docs/protocol.md#flows). The causal context cannot tell
+ * afterwards which of its dots were read and which were written, and a dependency on a dropped dot would make
+ * readers wait for ever. So a session that may lose writes notes beside it what has to stay.
+ */
+import { joinDependencies, NO_DEPENDENCIES } from '../clock/dependencies.ts';
+import { joinLasting, joinWrites } from './merge-sessions.ts';
+import type { Lasting, Session } from './session.ts';
+
+const NOTHING: Lasting = { writes: new Map(), causalContext: NO_DEPENDENCIES };
+
+/** The session from which calls begin whose writes may be dropped. */
+export const droppable = (session: Session): Session =>
+  session.lasting === undefined ? { ...session, lasting: NOTHING } : session;
+
+/** Ends {@link droppable}: the session's writes now share the fate of the attempt. */
+export function undroppable(session: Session): Session {
+  if (session.lasting === undefined) return session;
+  const { lasting: _lasting, ...rest } = session;
+  return rest;
+}
+
+/** @param flushed the writes of a flush that has taken effect, or may have, with their causal context */
+export const recordFlush = (session: Session, flushed: Lasting): Session =>
+  session.lasting === undefined
+    ? session
+    : { ...session, lasting: joinLasting(session.lasting, flushed) };
+
+/**
+ * The session `before`, with all that was read and flushed since.
+ * @param after follows from `droppable(before)`
+ */
+export function withoutWritesSince(before: Session, after: Session): Session {
+  const { lasting = NOTHING } = after;
+  const writes = joinWrites(before.writes, lasting.writes, new Set());
+  // A key that was read only as a dropped write counts as unread, so a put replaces what its cache holds.
+  const unread = new Set(
+    after.writes
+      .keys()
+      .filter((key) => !writes.has(key) && !before.inheritedContext.has(key))
+      .filter((key) => after.inheritedContext.has(key)),
+  );
+  return {
+    ...after,
+    writes,
+    causalContext: joinDependencies(before.causalContext, lasting.causalContext),
+    inheritedContext:
+      unread.size === 0
+        ? after.inheritedContext
+        : new Map(after.inheritedContext.entries().filter(([key]) => !unread.has(key))),
+  };
+}

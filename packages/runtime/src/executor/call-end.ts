@@ -1,0 +1,33 @@
+/**
+ * How a call ends, and which of its failures retries and error edges can catch.
+ */
+import type { EncodedValue, Failure, ProblemType, Session } from '@stormglass/core';
+
+export type CallOutcome =
+  /** `value` is absent when the function returned nothing. */
+  | { readonly status: 'returned'; readonly value: EncodedValue | undefined }
+  /** The failure names the call's path and its function. */
+  | { readonly status: 'failed'; readonly failure: Failure; readonly isCatchable: boolean }
+  /** The call was aborted, or its attempt is cancelled or restarts. */
+  | { readonly status: 'stopped' };
+
+export interface CallEnd {
+  readonly outcome: CallOutcome;
+  readonly session: Session;
+}
+
+/** Stops a call, unless it has ended. Its session then has all that it has read, written and flushed. */
+export type Abort = () => void;
+
+export const STOPPED: CallOutcome = { status: 'stopped' };
+
+/** These concern the platform, the run or a commit. A handler would take them for the function's. */
+const UNCAUGHT: ReadonlySet<ProblemType> = new Set([
+  'unavailable',
+  'overloaded',
+  'cancelled',
+  'storage-full',
+  'key-deleted',
+]);
+
+export const isCatchable = ({ type }: Failure): boolean => !UNCAUGHT.has(type);

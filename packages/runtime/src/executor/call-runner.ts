@@ -1,0 +1,413 @@
+/**
+ * Runs one call of a function from a session: resolves its arguments, serves its requests, and gives its
+ * outcome with the session after it. It tells the scheduler nothing but the need for a restart.
+ */
+import {
+  callAddress,
+  type CallId,
+  droppable,
+  type EncodedValue,
+  type ExecutorId,
+  type Failure,
+  type FunctionDefinition,
+  type Key,
+  localFailure,
+  type NodeId,
+  type ProtocolStrategies,
+  type Session,
+  type WorkerId,
+} from '@stormglass/core';
+import { CALLS_PER_EXECUTOR_MAX, STARVED_ATTEMPTS_MAX } from '../limits.ts';
+import type { CloudReply, CloudRequest, FunctionHost, Outcome } from '../ports/function-host.ts';
+import type { Ports } from '../ports/ports.ts';
+import type { DecodedValues } from '../ports/value-decoder.ts';
+import { SCHEDULER } from '../protocol/address.ts';
+import { lostReason, type RestartReason } from '../protocol/values/restart-reason.ts';
+import { absentReference, type ArgumentSource } from './argument-sources.ts';
+import { type Abort, type CallEnd, type CallOutcome, isCatchable, STOPPED } from './call-end.ts';
+import { emitFinished, emitStarted, originOf, type TracedOutcome } from './call-events.ts';
+import { type CallTimer, waitOf } from './call-timer.ts';
+import type { CloudApi } from './cloud-api.ts';
+import type { EffectGate } from './effect-gate.ts';
+import type { Call, LocalAttempt } from './local-attempt.ts';
+import { Mailbox } from './mailbox.ts';
+import type { Messenger } from './messenger.ts';
+import type { OutboundCalls } from './outbound-calls.ts';
+import { TraceBudget } from './trace-budget.ts';
+import { Utilisation } from './utilisation.ts';
+
+/** A host's timer may fire so much before the run's deadline. */
+const DEADLINE_SLACK_US = 5_000;
+
+const CANCELLED: TracedOutcome = { status: 'cancelled' };
+
+interface CallRunnerOptions {
+  readonly executor: ExecutorId;
+  readonly worker: WorkerId;
+  readonly ports: Ports;
+  readonly host: FunctionHost;
+  readonly cloud: CloudApi;
+  readonly effects: EffectGate;
+  readonly messenger: Messenger;
+  readonly outbound: OutboundCalls;
+  readonly strategies: ProtocolStrategies;
+}
+
+export interface CallSpec {
+  readonly id: CallId;
+  readonly definition: FunctionDefinition;
+  /** In the order of the definition's parameters. */
+  readonly sources: readonly ArgumentSource[];
+  readonly timer: CallTimer;
+  /** Replaces the definition's. */
+  readonly timeoutMs?: number | undefined;
+  /** Whether the attempt may go on after a failure of the call. */
+  readonly mayDrop: boolean;
+  /** The key that the result is also written to. */
+  readonly store?: Key | undefined;
+}
+
+/** A call from the reading of its arguments to its end. */
+interface Run {
+  readonly local: LocalAttempt;
+  readonly spec: CallSpec;
+  readonly before: Session;
+  readonly then: (end: CallEnd) => void;
+  /** Absent while the arguments are read. */
+  call: Call | undefined;
+  /** The function runs no more, or will not begin. */
+  isOver: boolean;
+}
+
+interface CallInput {
+  readonly values: readonly (EncodedValue | undefined)[];
+  readonly decoded?: DecodedValues | undefined;
+}
+
+export class CallRunner {
+  readonly #options: CallRunnerOptions;
+  readonly #cloud: CloudApi;
+  readonly #runs = new Map<Call, Run>();
+  readonly #waiting: { readonly local: LocalAttempt; readonly begin: () => void }[] = [];
+  readonly #utilisation: Utilisation;
+
+  constructor(options: CallRunnerOptions) {
+    this.#options = options;
+    this.#utilisation = new Utilisation(options.ports.clock);
+    this.#cloud = options.cloud;
+  }
+
+  /** The share of the last period in which calls ran or waited here. */
+  utilisation(): number {
+    return this.#utilisation.share();
+  }
+
+  /** Calls `begin` when the executor has room for a call, unless the attempt is cancelled by then. */
+  whenFree(local: LocalAttempt, begin: () => void): void {
+    if (local.isCancelled) return;
+    if (this.#runs.size < CALLS_PER_EXECUTOR_MAX) begin();
+    else this.#waiting.push({ local, begin });
+  }
+
+  /**
+   * `then` runs once, possibly before this returns; but not if the attempt is cancelled before the function
+   * begins. With `mayDrop`, the session of a failure that can be caught lacks the call's writes.
+   */
+  run(local: LocalAttempt, spec: CallSpec, session: Session, then: (end: CallEnd) => void): Abort {
+    const before = spec.mayDrop ? droppable(session) : session;
+    const run: Run = { local, spec, before, then, call: undefined, isOver: false };
+    this.#resolve(run);
+    return () => this.#abort(run);
+  }
+
+  /**
+   * The session `before` with what was read and flushed until `after`, which follows from
+   * `droppable(before)`. All calls between the two must have ended.
+   */
+  drop(before: Session, after: Session): Session {
+    const kept = this.#options.strategies.withoutWritesSince(before, after);
+    if (kept.writes !== after.writes) this.#cloud.releaseWrites(kept, after);
+    return kept;
+  }
+
+  /** Asks the scheduler for a new attempt. */
+  restart(
+    local: LocalAttempt,
+    node: NodeId,
+    session: Session,
+    reason: RestartReason,
+    isCutOff?: boolean,
+  ): void {
+    local.hasReported = true;
+    this.#options.ports.transport.send(SCHEDULER, {
+      type: 'scheduler.restart',
+      invocation: local.invocation,
+      attempt: local.attempt,
+      node,
+      reason,
+      participants: [...session.participants],
+      isCutOff,
+    });
+  }
+
+  cancelAll(local: LocalAttempt): void {
+    local.isCancelled = true;
+    local.cancelBackOffs();
+    for (const call of local.calls) {
+      this.#options.host.cancel(call.id);
+      this.#end(call, CANCELLED, STOPPED);
+    }
+  }
+
+  #abort(run: Run): void {
+    const { call, isOver } = run;
+    run.isOver = true;
+    if (isOver || call === undefined || !this.#runs.has(call)) return;
+    this.#options.host.cancel(call.id);
+    this.#cloud.settle(call, () => this.#end(call, CANCELLED, STOPPED));
+  }
+
+  #resolve(run: Run): void {
+    const { local, spec, before } = run;
+    const { id, sources, timer } = spec;
+    const keys = sources.flatMap((source) => ('ref' in source ? [source.ref] : []));
+    if (keys.length === 0) {
+      const values = sources.map((source) => ('ref' in source ? undefined : source.value));
+      this.#call(run, before, { values });
+      return;
+    }
+    timer.begin('reading');
+    this.#cloud.readArguments(local, id.path, before, keys, (result) => {
+      timer.end('reading');
+      const { session } = result;
+      if (result.restart !== undefined) {
+        this.restart(local, id.node, session, result.restart);
+        this.#endUncalled(run, STOPPED, session);
+        return;
+      }
+      if (result.failure !== undefined) {
+        this.#endUncalled(run, this.#failed(run, result.failure), session);
+        return;
+      }
+      this.#cloud.withArgumentValues(local, result, keys, (read) => {
+        const found = read.values();
+        const values = sources.map((source) =>
+          'ref' in source ? found.next().value : source.value,
+        );
+        const absent = absentReference(id.path, spec.definition.parameters, sources, values);
+        if (absent === undefined) {
+          const refs = sources.map((source) => ('ref' in source ? source.ref : undefined));
+          this.#call(run, session, { values, decoded: this.#cloud.decodedValuesOf(refs, values) });
+        } else this.#endUncalled(run, this.#failed(run, absent), session);
+      });
+    });
+  }
+
+  #endUncalled(run: Run, outcome: CallOutcome, session: Session): void {
+    const isAborted = run.isOver;
+    run.isOver = true;
+    this.#beginNext();
+    run.then({ outcome: isAborted ? STOPPED : outcome, session });
+  }
+
+  #call(run: Run, session: Session, { values, decoded }: CallInput): void {
+    const { local, spec } = run;
+    if (local.isCancelled) return;
+    if (run.isOver) {
+      this.#endUncalled(run, STOPPED, session);
+      return;
+    }
+    const { executor, worker, ports, host, effects, messenger } = this.#options;
+    const { invocation, attempt } = local;
+    const { timer, timeoutMs } = spec;
+    const { node, path, retry, name } = spec.id;
+    const call: Call = {
+      node,
+      path,
+      retry,
+      name,
+      local,
+      worker,
+      executor,
+      id: callAddress({ executor, invocation, attempt, node: path, name }),
+      definition: timeoutMs === undefined ? spec.definition : { ...spec.definition, timeoutMs },
+      mailbox: new Mailbox(ports.timers),
+      startedUs: ports.clock.nowUs(),
+      timer,
+      session,
+      traceBudget: local.trace
+        ? new TraceBudget(ports.events, originOf({ local, path, worker, executor }))
+        : undefined,
+      readGroup: 0,
+      writesWaiting: 0,
+      keyOrder: undefined,
+      flushedWrites: undefined,
+      waitedPuts: 0,
+      pipeline: undefined,
+      bulkShare: 0,
+      onWritten: undefined,
+      unanswered: 0,
+      onSettled: undefined,
+    };
+    run.call = call;
+    local.calls.add(call);
+    this.#runs.set(call, run);
+    this.#utilisation.begin();
+    messenger.open(call);
+    emitStarted(ports, call, values);
+    const leftMs = Math.max(1, (local.deadlineUs - call.startedUs) / 1_000);
+    host.start(
+      {
+        id: call.id,
+        definition: call.definition,
+        arguments: values,
+        decodedArguments: decoded,
+        leftMs,
+        sliceMs: local.start.sliceMs,
+        cpuBudget: local.cpuBudget,
+        meter: timer,
+      },
+      {
+        request: (request, reply) => this.#onRequest(call, request, reply),
+        log: (level, text) => call.traceBudget?.log(level, text),
+        finished: (outcome) => {
+          run.isOver = true;
+          // A message that the function has not awaited is still sent, unless the next attempt will send it.
+          if (outcome.status === 'cut-off' || isLost(outcome)) this.#onFinished(run, call, outcome);
+          else effects.afterHeld(call, () => this.#onFinished(run, call, outcome));
+        },
+      },
+    );
+  }
+
+  /** Most requests are answered at once, and those read no clock. */
+  #onRequest(call: Call, request: CloudRequest, reply: (reply: CloudReply) => void): void {
+    let isAnswered = false;
+    let isAwaited = false;
+    this.#cloud.onRequest(call, request, (answer) => {
+      isAnswered = true;
+      if (isAwaited) call.timer.end(waitOf(request));
+      if (call.onSettled === undefined) reply(answer);
+    });
+    isAwaited = !isAnswered;
+    if (isAwaited) call.timer.begin(waitOf(request));
+  }
+
+  #onFinished(run: Run, call: Call, outcome: Outcome): void {
+    const { local } = call;
+    if (!this.#runs.has(call)) return;
+    if (outcome.status === 'cut-off') {
+      const { name } = call.definition;
+      const isLong = outcome.isStarved !== true || local.attempt > STARVED_ATTEMPTS_MAX;
+      const cause = isLong
+        ? `${name} computes for long: it gets a worker of its own.`
+        : `The machine was too busy for ${name}.`;
+      this.#close(call, CANCELLED, false);
+      this.restart(local, call.node, call.session, lostReason(cause), isLong);
+      run.then({ outcome: STOPPED, session: call.session });
+    } else if (outcome.status === 'returned') {
+      this.#cloud.whenWritten(call, (refused) => {
+        if (refused === undefined) this.#onReturned(run, call, outcome);
+        else this.#fail(run, call, refused);
+      });
+    } else if (isLost(outcome)) {
+      this.#close(call, outcome, false);
+      this.restart(local, call.node, call.session, lostReason(outcome.failure.detail));
+      run.then({ outcome: STOPPED, session: call.session });
+    } else this.#fail(run, call, this.#excuse(call, outcome.failure));
+  }
+
+  /** A time-out is not the function's if storage has stalled the call for most of its time. */
+  #excuse({ timer, startedUs, definition }: Call, failure: Failure): Failure {
+    if (failure.type !== 'timeout') return failure;
+    const stalledUs = timer.stalledUs();
+    if (stalledUs <= (this.#options.ports.clock.nowUs() - startedUs) / 2) return failure;
+    const waited = `${definition.name} waited ${Math.round(stalledUs / 1_000)} ms for storage`;
+    return { type: 'unavailable', detail: `${waited}, and its time ran out. Try again.` };
+  }
+
+  #onReturned(run: Run, call: Call, outcome: Extract<Outcome, { status: 'returned' }>): void {
+    const { store } = run.spec;
+    if (!this.#runs.has(call)) return;
+    // The dropping of an outer call must know of every flush, also of one that was not awaited.
+    const end = (): void =>
+      call.session.lasting === undefined
+        ? this.#end(call, outcome, outcome)
+        : this.#cloud.settle(call, () => this.#end(call, outcome, outcome));
+    if (store === undefined) end();
+    else {
+      this.#cloud.storeResult(call, store, outcome.value ?? 'null', (failure) => {
+        if (failure === undefined) end();
+        else this.#fail(run, call, failure);
+      });
+    }
+  }
+
+  #fail(run: Run, call: Call, failure: Failure): void {
+    const traced = { status: 'failed', failure } as const;
+    const outcome = this.#failed(run, failure);
+    if (!this.#runs.has(call)) return;
+    if (call.session.lasting === undefined || !outcome.isCatchable) {
+      this.#end(call, traced, outcome);
+      return;
+    }
+    // A flush that is under way may still take effect, and a late reply may hold a pin or a writer slot.
+    this.#cloud.settle(call, () => {
+      // A request that has asked for a restart gets no reply, so the failure may be only its time-out.
+      if (call.local.hasReported) this.#end(call, traced, STOPPED);
+      else if (!run.spec.mayDrop) this.#end(call, traced, outcome);
+      else if (this.#runs.has(call)) {
+        const session = this.drop(run.before, call.session);
+        this.#close(call, traced, true);
+        run.then({ outcome, session });
+      }
+    });
+  }
+
+  #failed({ local, spec }: Run, failure: Failure): Extract<CallOutcome, { status: 'failed' }> {
+    const leftUs = local.deadlineUs - this.#options.ports.clock.nowUs();
+    const isRunOver = failure.type === 'timeout' && leftUs < DEADLINE_SLACK_US;
+    const named = { ...failure, node: spec.id.path, function: spec.definition.name };
+    return {
+      status: 'failed',
+      failure: localFailure(local.space, named),
+      isCatchable: !isRunOver && isCatchable(failure),
+    };
+  }
+
+  #end(call: Call, traced: TracedOutcome, outcome: CallOutcome): void {
+    const run = this.#runs.get(call);
+    if (run === undefined) return;
+    this.#close(call, traced, false);
+    run.then({ outcome, session: call.session });
+  }
+
+  #close(call: Call, traced: TracedOutcome, isDropped: boolean): void {
+    const { ports, effects, messenger, outbound } = this.#options;
+    // The next attempt of a cancelled call takes its requests over.
+    if (traced.status !== 'cancelled') outbound.traceUnanswered(call);
+    call.traceBudget?.close();
+    emitFinished(ports, call, traced, isDropped);
+    call.local.calls.delete(call);
+    this.#runs.delete(call);
+    this.#utilisation.end();
+    effects.forget(call);
+    messenger.close(call);
+    outbound.forget(call);
+    this.#cloud.forget(call);
+    this.#beginNext();
+  }
+
+  #beginNext(): void {
+    if (this.#runs.size >= CALLS_PER_EXECUTOR_MAX) return;
+    let next = this.#waiting.shift();
+    while (next?.local.isCancelled === true) next = this.#waiting.shift();
+    next?.begin();
+  }
+}
+
+/** The function threw nothing: another call broke the shared isolate, so the attempt may run again. */
+const isLost = (outcome: Outcome): boolean =>
+  outcome.status === 'failed' &&
+  outcome.failure.type === 'unavailable' &&
+  outcome.failure.error === undefined;
