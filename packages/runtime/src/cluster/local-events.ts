@@ -66,6 +66,7 @@ function withLocalNames(event: EmittedEvent, space: SpaceId): EmittedEvent {
       return {
         ...event,
         error: event.error && { ...event.error, message: localText(space, event.error.message) },
+        ...(event.flushed && { flushed: byLocalName(event.flushed) }),
       };
     case 'invocation.started':
       return { ...event, cause: event.cause && localText(space, event.cause) };

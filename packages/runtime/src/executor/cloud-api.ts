@@ -247,11 +247,11 @@ export class CloudApi {
   /** Frees the writer slots of the writes that `whole` has and `kept` lacks. */
   releaseWrites(kept: Session, whole: Session): void {
     const { invocation, attempt } = whole;
-    const writes = [...whole.writes].flatMap(([key, capsule]) => {
+    const versions = [...whole.writes].flatMap(([key, capsule]) => {
       const left = kept.writes.get(key);
       return left === capsule ? [] : [{ key, dropped: versionOf(capsule), kept: versionOf(left) }];
     });
-    const message = { type: 'cache.drop', invocation, attempt, writes } as const;
+    const message = { type: 'cache.drop', invocation, attempt, versions } as const;
     this.#options.ports.transport.send(this.#cache, message);
   }
 

@@ -72,7 +72,7 @@ const cacheDrop = z.object({
   type: z.literal('cache.drop'),
   invocation: z.string(),
   attempt: z.number(),
-  writes: z.array(z.object({ key: z.string(), dropped: vectorClock, kept: vectorClock })),
+  versions: z.array(z.object({ key: z.string(), dropped: vectorClock, kept: vectorClock })),
 });
 
 /** A put of this key will follow: fetch it unless it is held. May be answered with `cache.other-kind`. */

@@ -10,6 +10,7 @@ import {
   type FunctionName,
   functionVersionId,
   type Labels,
+  longestWithRetriesMs,
   type NodeId,
   planDag,
   type Result,
@@ -140,17 +141,19 @@ export function makePlan(target: Target, registry: Registry, space?: SpaceId): R
 /** The time that a run gets beside that of its functions, so that a function's own time-out comes first. */
 const TIMEOUT_MARGIN_MS = 5_000;
 
-/** The time in which every function on the longest path can use all of its own `timeoutMs`. */
+/** The time in which every function on the longest path can use all of its `timeoutMs` and retries. */
 function timeNeeded(
-  { edges }: Dag,
+  { nodes, edges }: Dag,
   order: readonly NodeId[],
   definitionOf: (node: NodeId) => FunctionDefinition | undefined,
 ): number {
   const edgesInto = Map.groupBy(edges, ({ to }) => to);
+  const byId = new Map(nodes.map((node) => [node.id, node]));
   const endsMs = new Map<NodeId, number>();
   for (const node of order) {
     const before = (edgesInto.get(node) ?? []).map(({ from }) => endsMs.get(from) ?? 0);
-    endsMs.set(node, Math.max(0, ...before) + (definitionOf(node)?.timeoutMs ?? 0));
+    const { retry, timeoutMs = definitionOf(node)?.timeoutMs ?? 0 } = byId.get(node) ?? {};
+    endsMs.set(node, Math.max(0, ...before) + longestWithRetriesMs(retry, timeoutMs));
   }
   const neededMs = Math.max(0, ...endsMs.values()) + TIMEOUT_MARGIN_MS;
   return Math.min(Math.max(INVOCATION_TIMEOUT_MS_DEFAULT, neededMs), INVOCATION_TIMEOUT_MS_MAX);
