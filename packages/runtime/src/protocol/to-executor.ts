@@ -2,9 +2,10 @@
  * Messages to executors.
  */
 import * as z from 'zod';
+import { dagEdge, dagNode } from '@stormglass/contract';
 import { capsuleOrAbsent } from './values/capsule.ts';
 import { caughtFailures } from './values/caught-failures.ts';
-import { dagEdge, dagNode, functionDefinition, schedule } from './values/dag.ts';
+import { functionDefinition, schedule } from './values/dag.ts';
 import { failure } from './values/failure.ts';
 import { fetchOutcome, hmacOutcome } from './values/outbound.ts';
 import { restartReason } from './values/restart-reason.ts';
