@@ -7,7 +7,7 @@ import { ATTEMPTS_MAX, STORE_TIMEOUT_MS } from '@stormglass/runtime';
 import type { SimHistory } from '../history/history.ts';
 import type { DisturbanceEntry, WaitedEntry } from '../history/service-entries.ts';
 import type { Scenario } from '../schedule/scenario.ts';
-import { isSpaceRun } from '../schedule/tries.ts';
+import { isFlowRun, isSpaceRun } from '../schedule/tries.ts';
 import type { Violation } from './violation.ts';
 
 /**
@@ -95,6 +95,9 @@ function hang(request: WaitedEntry, { spans, recoveryUs }: Faults): readonly Vio
 function unexcusedFailure(request: WaitedEntry, faults: Faults): readonly Violation[] {
   const { failure, atUs } = request;
   if (failure === undefined || OWN_DOING.has(failure.type)) return [];
+  // `checkFlows` judges whether a call of the flow has failed like this.
+  const isOfCall = failure.type === 'timeout' || failure.type === 'function-failed';
+  if (isOfCall && isFlowRun(request.invocation)) return [];
   const alarm = (kind: string, why: string): readonly Violation[] => [
     { kind, sentence: `${nameOf(request)} got ${failure.type} ${why}: ${failure.detail}` },
   ];
@@ -128,6 +131,8 @@ function hasPersisted({ run, invocation, failure, atUs, sinceUs }: WaitedEntry):
     return true;
   // A later try that joins a run has seen only the end of it.
   if (run.invocation !== invocation) return true;
+  // A node of a flow may have a time-out far below that of storage.
+  if (isFlowRun(invocation) && failure?.detail.includes('its time ran out') === true) return true;
   const patienceMs = isSpaceRun(invocation) ? SPACE_LIMITS.timeoutMs : STORE_TIMEOUT_MS;
   return run.attempts >= ATTEMPTS_MAX || atUs - sinceUs >= patienceMs * 1000;
 }

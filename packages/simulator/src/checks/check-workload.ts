@@ -6,14 +6,20 @@ import type { Scenario, InvokeStep } from '../schedule/scenario.ts';
 import { additionsIn, COUNTER } from '../workload/drawn-plan.ts';
 import { checkExpiries } from './check-expiries.ts';
 import { checkFetches } from './check-fetches.ts';
+import { checkFlows } from './check-flows.ts';
 import { findViolations } from './check-history.ts';
 import { checkLists } from './check-lists.ts';
 import { checkLiveness } from './check-liveness.ts';
 import { checkSpace } from './check-space.ts';
 import { outcomesOf } from './outcomes.ts';
 import type { Violation } from './violation.ts';
+import { withoutDroppedWrites } from './without-dropped-writes.ts';
 
-export const violationsIn = (history: SimHistory, scenario: Scenario): readonly Violation[] => [
+export const violationsIn = (history: SimHistory, scenario: Scenario): readonly Violation[] =>
+  violationsOfKept(withoutDroppedWrites(history), scenario);
+
+const violationsOfKept = (history: SimHistory, scenario: Scenario): readonly Violation[] => [
+  ...checkFlows(history, scenario),
   ...findViolations(history, scenario),
   ...checkCounter(history, scenario).map((sentence) => ({ kind: 'counter' as const, sentence })),
   ...checkExpiries(history, scenario),

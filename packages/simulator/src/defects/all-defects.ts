@@ -2,6 +2,7 @@
  * Every defect that the simulation has to find.
  */
 import type { Defect } from './defect.ts';
+import { flowDefects } from './flow-defects.ts';
 import { livenessDefects } from './liveness-defects.ts';
 import { machineDefects } from './machine-defects.ts';
 import { putDefects } from './put-defects.ts';
@@ -26,4 +27,5 @@ export const allDefects: readonly Defect[] = [
   ...livenessDefects,
   ...replicaDefects,
   ...requestDefects,
+  ...flowDefects,
 ];

@@ -27,6 +27,8 @@ export interface Defect {
   readonly hasCompactions?: boolean | undefined;
   /** Whether only the gets, scans and writes that a sweep adds for clients can show it. */
   readonly hasRequests?: boolean | undefined;
+  /** Whether only schedules with flows can show it. */
+  readonly hasFlows?: boolean | undefined;
   /** Whether finding it takes more schedules than the test suite runs. */
   readonly isRare?: boolean | undefined;
 }

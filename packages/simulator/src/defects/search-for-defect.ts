@@ -6,6 +6,7 @@ import { violationsOf } from '../run/run-schedule.ts';
 import type { Scenario, SeededSchedule } from '../schedule/scenario.ts';
 import { shrinkSchedule, type ShrunkSchedule } from '../shrink/shrink-schedule.ts';
 import { withCompactions } from '../workload/draw-compactions.ts';
+import { withFlows } from '../workload/with-flows.ts';
 import { withReplicas } from '../workload/with-replicas.ts';
 import { withRequests } from '../workload/with-requests.ts';
 import { drawMachinesScenario } from '../workload/machines-workload.ts';
@@ -26,8 +27,9 @@ export interface Found {
 
 function scenarioFor(defect: Defect, seed: string): Scenario {
   const { level, hasMachines, hasReplicas, hasCompactions } = defect;
-  const drawn =
+  const plain =
     hasMachines === true ? drawMachinesScenario(seed, level) : drawScenario(seed, level);
+  const drawn = defect.hasFlows === true ? withFlows(seed, level, plain) : plain;
   const scenario = hasReplicas === true ? withReplicas(seed, level, drawn) : drawn;
   const whole = hasCompactions === true ? withCompactions(seed, scenario) : scenario;
   return defect.hasRequests === true ? withRequests(seed, whole) : whole;

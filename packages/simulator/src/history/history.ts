@@ -19,7 +19,7 @@ import type {
   NodeId,
   WorkerId,
 } from '@stormglass/core';
-import type { WriteOperation } from '@stormglass/runtime';
+import type { Outcome, WriteOperation } from '@stormglass/runtime';
 import { hashOfPlainData } from './plain-data-hash.ts';
 import type { ServiceEntry } from './service-entries.ts';
 
@@ -79,6 +79,15 @@ export interface CalledEntry {
   readonly call: string;
   readonly function: FunctionName;
   readonly values: readonly (string | undefined)[];
+}
+
+/** How a function has ended, unless it was cancelled. */
+export interface EndedEntry {
+  readonly kind: 'ended';
+  readonly atUs: number;
+  /** `cloud.id` of the call. */
+  readonly call: string;
+  readonly outcome: Outcome;
 }
 
 /** An answer on its way to a client; a second one for an invocation would be a second entry. */
@@ -263,6 +272,7 @@ export type HistoryEntry =
   | AttemptEntry
   | SeenEntry
   | CalledEntry
+  | EndedEntry
   | AnswerEntry
   | AskedEntry
   | FoundEntry
@@ -287,6 +297,7 @@ export type SimHistory = readonly HistoryEntry[];
 
 /** Kinds left out of the hash, because other entries carry the same information. */
 const repeating: ReadonlySet<HistoryEntry['kind']> = new Set([
+  'ended',
   'found',
   'get-result',
   'write-result',

@@ -16,6 +16,7 @@ import {
   type CloudRequest,
   type FunctionCall,
   type MessageOf,
+  type Outcome,
   parseAddress,
   type RoleMessage,
 } from '@stormglass/runtime';
@@ -161,6 +162,8 @@ export class MessageRecorder {
 export const observerOf = (record: (entry: HistoryEntry) => void, nowUs: () => number) => ({
   called: ({ id: call, definition, arguments: values }: FunctionCall): void =>
     record({ kind: 'called', atUs: nowUs(), call, function: definition.name, values }),
+  ended: (call: string, outcome: Outcome): void =>
+    record({ kind: 'ended', atUs: nowUs(), call, outcome }),
   replied: (call: string, request: CloudRequest, reply: CloudReply): void => {
     if (reply.status === 'fetched' && request.type === 'fetch') {
       const { outcome } = reply;

@@ -11,6 +11,7 @@ export function entryBesideSpace(entry: HistoryEntry): HistoryEntry | undefined 
   if ('invocation' in entry) return isSpaceRun(entry.invocation) ? undefined : entry;
   const place = 'call' in entry ? parseCallAddress(entry.call) : undefined;
   if (place === undefined || !isSpaceRun(place.invocation)) return entry;
+  if (entry.kind === 'ended') return undefined;
   const { invocation, attempt } = place;
   return { kind: 'space-call', atUs: entry.atUs, invocation, attempt };
 }

@@ -10,6 +10,7 @@ const FUNCTION_MEMORY_MB = 64;
 export const definitionOf = ({
   name,
   parameters,
+  required = [],
   usesCloud = true,
   needs,
 }: ScenarioFunction): FunctionDefinition => ({
@@ -18,7 +19,10 @@ export const definitionOf = ({
   language: 'javascript',
   source: '',
   javascript: '',
-  parameters: parameters.map((parameter) => ({ name: parameter, required: false })),
+  parameters: parameters.map((parameter) => ({
+    name: parameter,
+    required: required.includes(parameter),
+  })),
   ...(usesCloud ? { cloudPosition: parameters.length } : {}),
   ...(needs && { needs }),
   timeoutMs: FUNCTION_TIMEOUT_MS,

@@ -36,6 +36,8 @@ export interface ScenarioWorker {
 export interface ScenarioFunction {
   readonly name: FunctionName;
   readonly parameters: readonly string[];
+  /** The parameters without a default; by default none. */
+  readonly required?: readonly string[] | undefined;
   /** Default true. If false, the script must not make `cloud` requests. */
   readonly usesCloud?: boolean | undefined;
   /** The labels that its machine must have. */

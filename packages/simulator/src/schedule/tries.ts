@@ -20,3 +20,9 @@ export const SPACE_RUN = 'space-';
 
 export const isSpaceRun = (invocation: InvocationId | undefined): boolean =>
   invocation?.startsWith(SPACE_RUN) === true;
+
+/** The name of each drawn flow, and of each of its invocations, begins with this. */
+export const FLOW = 'flow-';
+
+export const isFlowRun = (invocation: InvocationId | undefined): boolean =>
+  invocation?.startsWith(FLOW) === true;

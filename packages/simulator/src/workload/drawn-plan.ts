@@ -37,6 +37,9 @@ type Action =
     }
   | { readonly list: string; readonly limit: number; readonly after?: Key }
   | { readonly fetch: string; readonly method: string }
+  /** The first `calls` calls of each attempt throw an error of this name here, or time out before. */
+  | { readonly fail: string; readonly calls: number; readonly afterMs?: number }
+  | { readonly result: unknown }
   | { readonly workMs: number };
 
 /** The member that a merge adds to a set, a map or a maximum. */
@@ -79,7 +82,8 @@ export const perform: ScenarioFunction = {
   name: 'perform',
   parameters: ['home', 'plan', 'left', 'right', 'given'],
   *script(_home, plan) {
-    const again = repetitionOf(yield* callId());
+    const call = yield* callId();
+    const again = repetitionOf(call);
     let performed = 0;
     for (const action of actionsIn(plan)) {
       if ('get' in action) yield* get(action.get);
@@ -92,6 +96,8 @@ export const perform: ScenarioFunction = {
       else if ('merge' in action) yield* merge(action.merge, operandOf(action.member, again));
       else if ('list' in action) yield* list(action.list, action.limit, action.after);
       else if ('fetch' in action) yield* fetchUrl(performed, action.method, action.fetch);
+      else if ('fail' in action) yield* failEarlyCalls(action, retryOf(call));
+      else if ('result' in action) return action.result;
       else yield* work(action.workMs);
       performed += 1;
     }
@@ -104,6 +110,24 @@ export const performOnLabelled: ScenarioFunction = {
   name: 'performOnLabelled',
   needs: [LABEL],
 };
+
+/** It is skipped when no edge brings it `left`. */
+export const performWithLeft: ScenarioFunction = {
+  ...perform,
+  name: 'performWithLeft',
+  required: ['left'],
+};
+
+export const retryOf = (call: string): number => Number(/~(\d+)$/u.exec(call)?.[1] ?? 0);
+
+function* failEarlyCalls(
+  { fail: name, calls, afterMs }: Extract<Action, { fail: string }>,
+  retry: number,
+): ReturnType<typeof work> {
+  if (retry >= calls) return;
+  if (afterMs !== undefined) yield* work(afterMs);
+  throw Object.assign(new Error(`Call ${retry} was to fail.`), { name });
+}
 
 function operandOf(member: Member | undefined, again: string): MergeOperand {
   if (member === undefined) return { kind: 'counter', add: 1 };
@@ -131,18 +155,19 @@ function* reuse(
   }
 }
 
-/** A suffix that keeps written values unique across attempts and client retries. */
+/** A suffix that keeps written values unique across attempts, retries and clients' tries. */
 function repetitionOf(call: string): string {
   const place = parseCallAddress(call);
   if (place === undefined) return '';
   const { invocation, attempt } = place;
   const isFirst = attempt === 1 && stepOfTry(invocation) === invocation;
-  return isFirst ? '' : ` of ${invocation}.${attempt}`;
+  const retry = retryOf(call) === 0 ? '' : ` in retry ${retryOf(call)}`;
+  return isFirst ? retry : ` of ${invocation}.${attempt}${retry}`;
 }
 
 /** How much a plan adds to {@link COUNTER}. */
 export const additionsIn = (plan: unknown): number =>
-  actionsIn(plan).filter((action) => 'add' in action).length;
+  actionsIn(plan).filter((action) => 'add' in action && action.add === COUNTER).length;
 
 /** The keys of a scenario, repeated by weight: two or three uniform keys, or three at about zipf 1. */
 export const drawKeys = (random: Random): readonly Key[] =>

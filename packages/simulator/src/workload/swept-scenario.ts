@@ -15,6 +15,7 @@ import {
   withLists,
   withSpace,
 } from './with-features.ts';
+import { withFlows } from './with-flows.ts';
 import { withReplicas } from './with-replicas.ts';
 import { withRequests } from './with-requests.ts';
 import { NARROW, WIDE } from './workload-shapes.ts';
@@ -28,6 +29,7 @@ const UPGRADE_ENDS_AT_MS = 200;
 const SHARES = {
   'wide DAGs': [0.15, 0],
   upgrade: [0.05, 0],
+  flows: [0.25, 0.25],
   replicas: [0.2, 0.4],
   'hot keys': [0.08, 0.15],
   'lent workers': [0, 0.25],
@@ -57,9 +59,12 @@ export function drawSweptScenario(
   const add = (name: keyof typeof SHARES, feature: Feature): void => {
     if (has(name)) scenario = feature(random.fork(name), level, scenario);
   };
-  // During an upgrade `fetch` is refused.
+  // During an upgrade flows and `fetch` are refused.
   if (has('upgrade')) scenario = { ...scenario, upgradeEndsAtMs: UPGRADE_ENDS_AT_MS };
-  else add('fetch', withFetches);
+  else {
+    if (has('flows')) scenario = withFlows(seed, level, scenario);
+    add('fetch', withFetches);
+  }
   add('lists', withLists);
   add('space', withSpace);
   add('lent workers', withLentWorkers);

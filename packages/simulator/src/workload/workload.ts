@@ -23,6 +23,7 @@ import {
   drawTurn,
   perform,
   performOnLabelled,
+  performWithLeft,
   type PlanStyle,
 } from './drawn-plan.ts';
 import { homeOf, settleHomesOn, stayHome, stayHomeDagOn } from './home-keys.ts';
@@ -58,6 +59,7 @@ export const workloadFunctions: readonly ScenarioFunction[] = [
   stayHome,
   perform,
   performOnLabelled,
+  performWithLeft,
 ];
 
 /** Equal seeds and levels give equal scenarios. */

@@ -17,6 +17,7 @@ import type {
   FunctionHost,
   CloudReply,
   CloudRequest,
+  Outcome,
   Random,
 } from '@stormglass/runtime';
 import { drawInteger, type Range } from './draws.ts';
@@ -27,6 +28,7 @@ import type { SimLifetime } from './sim-lifetime.ts';
 /** Observes all arguments and replies that user code receives. */
 export interface FunctionObserver {
   readonly called: (call: FunctionCall) => void;
+  readonly ended?: ((call: string, outcome: Outcome) => void) | undefined;
   readonly replied: (call: string, request: CloudRequest, reply: CloudReply) => void;
 }
 
@@ -167,16 +169,20 @@ export class SimFunctionHost implements FunctionHost {
   }
 
   #return(call: Call, value: unknown): void {
-    this.#end(call);
     const encoded: EncodedValue | undefined =
       value === undefined ? undefined : JSON.stringify(value);
-    call.listener.finished({ status: 'returned', value: encoded });
+    this.#finish(call, { status: 'returned', value: encoded });
   }
 
   #fail(call: Call, type: Failure['type'], detail: string, error?: Failure['error']): void {
-    this.#end(call);
     const failure: Failure = { type, detail, function: call.definition.name, error };
-    call.listener.finished({ status: 'failed', failure });
+    this.#finish(call, { status: 'failed', failure });
+  }
+
+  #finish(call: Call, outcome: Outcome): void {
+    this.#end(call);
+    this.#options.observe?.ended?.(call.id, outcome);
+    call.listener.finished(outcome);
   }
 
   #end(call: Call): void {
