@@ -25,7 +25,11 @@ import type { RunSummary } from './run-summaries.ts';
 /** The start and end of a run. */
 const outlineKinds: ReadonlySet<EventKind> = new Set(['invocation.started', 'invocation.finished']);
 /** The progress of nodes, needed only until their run ends. */
-const progressKinds: ReadonlySet<EventKind> = new Set(['function.started', 'function.finished']);
+const progressKinds: ReadonlySet<EventKind> = new Set([
+  'function.started',
+  'function.finished',
+  'function.skipped',
+]);
 /** The kinds that contribute to per-node detail. */
 const kindsOfNodes: ReadonlySet<EventKind> = new Set([
   ...progressKinds,

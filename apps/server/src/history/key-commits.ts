@@ -109,7 +109,10 @@ export class CommitReader {
         keyTextOf,
       ),
       byRun: Map.groupBy(
-        eventsOfKinds(store, block, ['function.triggered', 'events.omitted']),
+        [
+          ...eventsOfKinds(store, block, ['function.triggered', 'events.omitted']),
+          ...dropsIn(store, block),
+        ],
         ({ invocation }) => invocation,
       ),
     };
@@ -117,7 +120,7 @@ export class CommitReader {
     return index;
   }
 
-  /** The accesses of the key, the triggers and the omissions of those of the runs that have ended. */
+  /** The accesses of the key, the triggers, drops and omissions of those of the runs that have ended. */
   #eventsOfRuns(ids: readonly InvocationId[], block: number, keyText: string) {
     const runs = ids.flatMap((id) => this.runOf(id) ?? []);
     const wanted = new Set<InvocationId | undefined>(runs.map(({ run }) => run.id));
@@ -144,6 +147,7 @@ export class CommitReader {
       (one) =>
         inLogOrder(one, merge) < 0 &&
         (one.kind === 'cache.write' ||
+          one.kind === 'function.finished' ||
           (hasReads && !hasOmissions && one.kind !== 'storage.merged')),
     );
     const write = committedWriteOf(

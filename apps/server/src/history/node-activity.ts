@@ -15,7 +15,7 @@ import {
 } from './stored-events.ts';
 
 export interface NodeActivity {
-  /** One for each attempt that reached the node. */
+  /** One for each attempt that reached the node, and for each retry. */
   calls: number;
   errors: number;
   readonly durationsUs: number[];
@@ -25,7 +25,7 @@ export interface NodeActivity {
 export interface RunActivity {
   readonly run: LocatedRun['run'];
   readonly nodes: Map<string, NodeActivity>;
-  /** One entry for each trigger. */
+  /** One entry for each trigger of a taken edge. */
   readonly edges: { readonly from: string; readonly to: string }[];
   /** For each put, the key as JSON text. */
   readonly puts: string[];
@@ -50,6 +50,7 @@ const NODE = /"node":"([^"]*)"/u;
 const EDGE = /"from":"([^"]*)","to":"([^"]*)"/u;
 const DURATION = /"durationUs":([\d.]+)/u;
 const FAILED = '"status":"failed"';
+const NOT_TAKEN = '"taken":false';
 const PUT = '"operation":"put"';
 const HIT = '"outcome":"hit"';
 
@@ -68,7 +69,7 @@ function addEvent(activity: RunActivity, event: StoredEvent): void {
   if (kind === 'cache.write' && text.includes(PUT)) activity.puts.push(keyTextOf(event));
   if (kind === 'function.triggered') {
     const [, from = '', to = ''] = EDGE.exec(text) ?? [];
-    activity.edges.push({ from, to });
+    if (!text.includes(NOT_TAKEN)) activity.edges.push({ from, to });
     return;
   }
   const node = nodeOf(activity, event);

@@ -37,6 +37,8 @@ export interface RunRecord {
   readonly arguments: string;
   /** `result`, `results` or `error`; empty where there is none. */
   readonly outputField: string;
+  /** With `result`, if the DAG has several sinks: the one that has succeeded. */
+  readonly onlySink?: string | undefined;
   /** JSON text in pieces. Large values are pieces of their own, because joining copies them. */
   readonly output: readonly string[];
   readonly session: string;
@@ -52,7 +54,8 @@ const UNIT = '\u001F';
 
 const headText = (run: RunRecord): string =>
   `${run.id} ${run.ordinal} ${run.consistency} ${run.status} ${run.startedAtMs} ${run.durationUs} ` +
-  `${run.attempts} ${run.workers.join(',')} ${Number(run.isTraced)} ${run.firstBlock} ${run.outputField} ` +
+  `${run.attempts} ${run.workers.join(',')} ${Number(run.isTraced)} ${run.firstBlock} ` +
+  `${run.outputField}${run.onlySink === undefined ? '' : `:${run.onlySink}`} ` +
   `${Number(run.isAccepted)}${run.trigger === undefined ? '' : ` ${run.trigger}`}` +
   `${UNIT}${run.program.text}${UNIT}`;
 
@@ -77,6 +80,7 @@ export function parseRuns(text: string): readonly RunRecord[] {
     const word = (at: number): string => words[at] ?? '';
     const program = programs.get(programText) ?? parseProgram(programText);
     programs.set(programText, program);
+    const [outputField = '', onlySink] = word(10).split(':');
     return {
       id: word(0),
       ordinal: Number(word(1)),
@@ -88,7 +92,8 @@ export function parseRuns(text: string): readonly RunRecord[] {
       workers: word(7) === '' ? [] : word(7).split(','),
       isTraced: word(8) === '1',
       firstBlock: Number(word(9)),
-      outputField: word(10),
+      outputField,
+      ...(onlySink !== undefined && { onlySink }),
       isAccepted: word(11) === '1',
       ...(words.length > 12 && { trigger: word(12) }),
       program,

@@ -1,7 +1,13 @@
 /**
  * Finds events in blocks. Lines are selected by text search and parsed on demand.
  */
-import { type EventKind, eventKinds, type EventRecord, encodedEntry } from '@stormglass/contract';
+import {
+  droppedWritesOf,
+  type EventKind,
+  eventKinds,
+  type EventRecord,
+  encodedEntry,
+} from '@stormglass/contract';
 import type { InvocationId, Key } from '@stormglass/core';
 // The history's thread loads only the limits, and none of the roles.
 import {
@@ -186,7 +192,11 @@ export function eventsOfRun(
     .filter(({ invocation }) => invocation === id);
 }
 
-/** The write events of the key that the merge's run emitted before that merge. */
+/** The ends of the calls whose writes were dropped. */
+export const dropsIn = (store: BlockStore, block: number): readonly StoredEvent[] =>
+  eventsWith(store, block, '"dropped":true').filter(({ kind }) => kind === 'function.finished');
+
+/** The write events of the key that the merge's run emitted before that merge, and did not drop. */
 export function writesBehind(
   store: BlockStore,
   merged: StoredEvent,
@@ -196,12 +206,17 @@ export function writesBehind(
   if (invocation === undefined) return [];
   const first = store.find(invocation)?.run.firstBlock ?? block;
   const field = keyField(key);
-  return [first, ...[...store.withTerm(invocation, first + 1, block)].toReversed()]
+  const blocks = [first, ...[...store.withTerm(invocation, first + 1, block)].toReversed()];
+  const isEarlier = (event: StoredEvent): boolean =>
+    event.invocation === invocation && event.seq < merged.seq;
+  const writes = blocks
     .flatMap((one) => eventsWith(store, one, field))
-    .filter(
-      (event) =>
-        event.kind === 'cache.write' && event.invocation === invocation && event.seq < merged.seq,
-    );
+    .filter((event) => event.kind === 'cache.write' && isEarlier(event));
+  const drops = blocks.flatMap((one) => dropsIn(store, one)).filter(isEarlier);
+  if (drops.length === 0) return writes;
+  const inOrder = [...writes, ...drops].toSorted((a, b) => a.seq - b.seq);
+  const dropped = droppedWritesOf(inOrder.map(({ record }) => record()));
+  return writes.filter(({ record }) => !dropped.has(record()));
 }
 
 /** A search blocks appends, so after this time it returns a result marked as partial. */

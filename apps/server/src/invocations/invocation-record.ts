@@ -88,19 +88,23 @@ export function finishedEvent(
   };
 }
 
-type Output = Pick<RunRecord, 'outputField' | 'output'>;
+type Output = Pick<RunRecord, 'outputField' | 'output' | 'onlySink'>;
 const NO_OUTPUT: Output = { outputField: '', output: [] };
 
 /** Small results are joined into pieces of up to this many characters. */
 const JOINED_RESULT_LENGTH_MAX = 64 * 1024;
 
-/** `error` for a failure, `result` for one sink, `results` for several. Undefined results are left out. */
-export function outputOf({ failure, results }: InvocationAnswer): Output {
+/**
+ * `error` for a failure, `result` if one sink has succeeded, else `results`. Undefined results are left out.
+ */
+export function outputOf({ failure, results, hasOtherSinks = false }: InvocationAnswer): Output {
   if (failure !== undefined)
     return { outputField: 'error', output: [JSON.stringify(problemOf(failure))] };
-  if (results.size === 1) {
-    const { value } = results.values().next();
-    return value === undefined ? NO_OUTPUT : { outputField: 'result', output: [value] };
+  if (results.size <= 1) {
+    const [onlySink, value] = results.entries().next().value ?? [];
+    if (value !== undefined)
+      return { outputField: 'result', output: [value], ...(hasOtherSinks && { onlySink }) };
+    if (!hasOtherSinks) return NO_OUTPUT;
   }
   const output: string[] = [];
   let text = '{';
@@ -118,6 +122,10 @@ export function outputOf({ failure, results }: InvocationAnswer): Output {
   output.push(`${text}}`);
   return { outputField: 'results', output };
 }
+
+/** The field `results` beside a `result` that is the only one of several sinks; otherwise nothing. */
+export const resultsBeside = ({ onlySink, output }: Output): readonly string[] =>
+  onlySink === undefined ? [] : [`,"results":{"${onlySink}":`, ...output, '}'];
 
 function parametersText(parameters: ReadonlyMap<string, Argument> | undefined): string {
   let text = '';
@@ -142,7 +150,7 @@ function argumentsText({ target, arguments: args }: InvocationRecord): string {
 
 export function runOf(record: InvocationRecord, isAccepted = false): RunRecord {
   const { answer } = record;
-  const { outputField, output } = answer === undefined ? NO_OUTPUT : outputOf(answer);
+  const { outputField, output, onlySink } = answer === undefined ? NO_OUTPUT : outputOf(answer);
   return {
     id: record.id,
     ordinal: record.ordinal,
@@ -160,6 +168,7 @@ export function runOf(record: InvocationRecord, isAccepted = false): RunRecord {
     arguments: argumentsText(record),
     outputField,
     output,
+    ...(onlySink !== undefined && { onlySink }),
     session: answer?.sessionToken ?? '',
     retry: answer === undefined ? record.retry : undefined,
   };

@@ -535,6 +535,7 @@ export class InvocationService {
       attempts,
       durationUs,
       results,
+      ...(answer.hasOtherSinks === true && { hasOtherSinks: true }),
       sessionToken,
       failure,
       workers,

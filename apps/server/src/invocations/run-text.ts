@@ -7,6 +7,7 @@ import type { Catalog } from '../catalog/catalog.ts';
 import type { Program } from '../catalog/program.ts';
 import { beginningOf, type RunRecord } from '../history/run-record.ts';
 import { problemOf } from '../http/problem-document.ts';
+import { resultsBeside } from './invocation-record.ts';
 
 /** The field `dag` or `function`, with the current name. */
 export const targetField = (
@@ -73,7 +74,8 @@ export async function statusText(
   };
   const input = field('arguments', 'argumentsPreview', [run.arguments]);
   const output = field(run.outputField, 'resultPreview', run.output);
-  return [head.slice(0, -1), ...input, ...output, '}'];
+  const results = totalLength(run.output) <= lengthMax ? resultsBeside(run) : [];
+  return [head.slice(0, -1), ...input, ...output, ...results, '}'];
 }
 
 const UNTRACED = 'It ran with "trace": "off".';
@@ -102,6 +104,8 @@ export function missingOfTrace(
   if (kinds[0] !== 'invocation.started') return FIRST_GONE;
   if (status !== 'running' && !kinds.includes('invocation.finished'))
     return isOfThisStart ? ON_THEIR_WAY : CUT_OFF;
-  const ends = kinds.filter((kind) => kind === 'function.finished').length;
+  const ends = kinds.filter(
+    (kind) => kind === 'function.finished' || kind === 'function.skipped',
+  ).length;
   return status === 'succeeded' && ends < nodes ? LEFT_OUT : undefined;
 }

@@ -29,7 +29,7 @@ import {
 import { problemOf } from '../http/problem-document.ts';
 import { traceparentHeader } from '../http/traceparent.ts';
 import { bindDagArguments, bindFunctionArguments } from '../invocations/bind-arguments.ts';
-import { outputOf } from '../invocations/invocation-record.ts';
+import { outputOf, resultsBeside } from '../invocations/invocation-record.ts';
 import {
   type BoundRequest,
   inTraceOf,
@@ -53,10 +53,12 @@ function rawArguments(body: unknown): unknown {
 }
 
 function resultText(answer: InvocationAnswer): readonly string[] {
-  const { outputField, output } = outputOf(answer);
+  const whole = outputOf(answer);
+  const { outputField, output } = whole;
   return [
     `{"invocation":"${answer.invocation}"${outputField === '' ? '' : `,"${outputField}":`}`,
     ...output,
+    ...resultsBeside(whole),
     `,"consistency":"${answer.consistency}","durationMs":${answer.durationUs / 1_000},` +
       `"attempts":${answer.attempts},"session":${JSON.stringify(answer.sessionToken)}}`,
   ];
@@ -171,7 +173,12 @@ function bindDag(
     const detail = `No DAG is called ${name}. PUT /api/v1/dags/${name} first.`;
     return fail(catalog.dags.damageOf(name) ?? { type: 'dag-not-found', detail, dag: name });
   }
-  const bound = bindDagArguments(dag, rawArguments(rawBody), catalog.functions.named, catalog.dags.named);
+  const bound = bindDagArguments(
+    dag,
+    rawArguments(rawBody),
+    catalog.functions.named,
+    catalog.dags.named,
+  );
   return bound.ok ? succeed(requestOf({ kind: 'dag', dag }, bound.value, options)) : bound;
 }
 

@@ -2,6 +2,7 @@
  * A write that reached storage, put together from its merge and the events of its run.
  */
 import { coversVersion, joinVersions, type VersionVector } from '../values/version-vector.ts';
+import { droppedWritesOf } from './dropped-writes.ts';
 import type { EventRecord } from './runtime-event.ts';
 
 type Of<Kind> = Extract<EventRecord, { kind: Kind }>;
@@ -68,15 +69,16 @@ function operationOf({ expired, siblings, lattice }: Of<'storage.merged'>) {
   return lattice === undefined ? 'put' : 'merge';
 }
 
-/** @param events the reads, writes and triggers of the merge's run, in the order of the log */
+/** @param events the reads, writes, drops and triggers of the merge's run, in the order of the log */
 export function committedWriteOf(
   merged: Of<'storage.merged'>,
   events: readonly EventRecord[],
 ): CommittedWrite {
   const { key, invocation, incoming, storage, before, replaces, after, etag, siblings } = merged;
+  const dropped = droppedWritesOf(events);
   const writes = events
     .filter((one) => one.kind === 'cache.write')
-    .filter((one) => one.key === key && coversVersion(incoming, one.version));
+    .filter((one) => one.key === key && coversVersion(incoming, one.version) && !dropped.has(one));
   // Parallel branches commit the join of their writes, which equals none of them.
   const write = writes.findLast(({ version }) => coversVersion(version, incoming)) ?? writes.at(-1);
   const own = merged.values?.find(

@@ -24,8 +24,9 @@ export function dropsWrite(finished: Of<'function.finished'>, write: Write): boo
 }
 
 /** The `cache.write` events whose writes were dropped. The events are in the order of the log. */
-export function droppedWritesOf<Event extends RuntimeEvent>(events: Iterable<Event>): Set<Event> {
+export function droppedWritesOf<Event extends RuntimeEvent>(events: readonly Event[]): Set<Event> {
   const dropped = new Set<Event>();
+  if (!events.some((one) => 'dropped' in one)) return dropped;
   /** The writes not yet judged, by attempt and by their path and each path above it. */
   const below = new Map<string, { readonly event: Event; readonly write: Write }[]>();
   for (const event of events) {

@@ -36,9 +36,9 @@ export type FunctionInvocationBody = z.input<typeof functionInvocationBody>;
 
 export const invocationResult = z.object({
   invocation: z.string(),
-  /** With one sink. Absent when the sink returned nothing. */
+  /** If exactly one sink has succeeded. Absent when it returned nothing. */
   result: z.unknown().optional(),
-  /** With several sinks: sink → value. */
+  /** With several sinks: sink → value, for those that have succeeded. */
   results: z.record(z.string(), z.unknown()).optional(),
   consistency: z.enum(consistencyLevels),
   durationMs: z.number(),

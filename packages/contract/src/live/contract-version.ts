@@ -28,8 +28,10 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  * 16: a gossip names its `key`, its `replicas` and the value after it.
  * 17: `watch-traffic` and `traffic`; `unsubscribe`.
  *     A read may say `allSiblings`, and a merge names its `incomingEtag`.
+ * 18: flows. `function.skipped` and `function.retried`; a trigger says `taken`, a call its `retry`,
+ *     and a failed one that its writes are `dropped`.
  */
-export const CONTRACT_VERSION = 17;
+export const CONTRACT_VERSION = 18;
 
 /** The oldest version still served: all its frames and fields still exist, with the same meaning. */
 export const CONTRACT_VERSION_MIN = 4;

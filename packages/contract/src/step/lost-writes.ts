@@ -3,6 +3,7 @@
  * branch without having seen it.
  */
 import { isCausal } from '@stormglass/core';
+import { droppedWritesOf } from '../events/dropped-writes.ts';
 import { callOf } from './causes.ts';
 import { causalPastOf } from './happened-before.ts';
 import type { Moment } from './steps.ts';
@@ -28,7 +29,8 @@ export function lossesOf(moments: readonly Moment[]): ReadonlyMap<Moment, Loss> 
   };
   /** By key, the writes that no later one has seen. */
   const rivals = new Map<string, readonly Moment[]>();
-  for (const moment of moments.filter(({ isOwn }) => isOwn)) {
+  const dropped = droppedWritesOf(moments.map(({ record }) => record));
+  for (const moment of moments.filter(({ isOwn, record }) => isOwn && !dropped.has(record))) {
     const { record, key, version = {} } = moment;
     if (record.kind === 'invocation.started') {
       if (isCausal(record.consistency)) break;

@@ -4,6 +4,7 @@
  * `foldClusterView` drives it for the server's image and the live view, and adds workers and storage.
  */
 import { machineOfWorker, type NodeId, setOwn } from '@stormglass/core';
+import { dropsWrite } from '../events/dropped-writes.ts';
 import type { EventKind, EventRecord } from '../events/runtime-event.ts';
 import { coversVersion } from '../values/version-vector.ts';
 import {
@@ -69,6 +70,7 @@ class RunFold {
       this.#edit(record.to).triggeredBy.push(record);
     } else if ('node' in record && record.node !== undefined) {
       applyToNode(this.#edit(record.node), record);
+      if (record.kind === 'function.finished' && record.dropped === true) this.#markDropped(record);
     }
     return true;
   }
@@ -162,8 +164,16 @@ class RunFold {
     const merges = Map.groupBy(this.#merges, ({ key }) => key);
     const isLost = ({ key, version }: WriteRecord) =>
       !(merges.get(key) ?? []).some(({ incoming }) => coversVersion(incoming, version));
-    for (const [node, { writes }] of this.#drafts)
-      this.#edit(node).uncommitted = new Set(writes.filter(isLost));
+    for (const [node, { writes, uncommitted = [] }] of this.#drafts)
+      this.#edit(node).uncommitted = new Set([...uncommitted, ...writes.filter(isLost)]);
+  }
+
+  #markDropped(finished: RecordOf<'function.finished'>): void {
+    for (const [node, { writes, uncommitted = [] }] of this.#drafts) {
+      if (!node.startsWith(finished.node ?? '')) continue;
+      const dropped = writes.filter((write) => dropsWrite(finished, write));
+      if (dropped.length > 0) this.#edit(node).uncommitted = new Set([...uncommitted, ...dropped]);
+    }
   }
 }
 
@@ -176,6 +186,9 @@ function applyToNode(draft: Draft, record: EventRecord): void {
       draft.worker = record.worker;
       draft.executor = record.executor ?? draft.executor;
       draft.arguments = record.arguments;
+      break;
+    case 'function.skipped':
+      draft.status = 'skipped';
       break;
     case 'function.finished':
       draft.status = record.status;
@@ -262,6 +275,7 @@ const imagedKinds: ReadonlySet<EventKind> = new Set<EventKind>([
   'invocation.finished',
   'function.started',
   'function.finished',
+  'function.skipped',
   'cache.read',
   'cache.write',
 ]);

@@ -29,7 +29,7 @@ export interface NodeError {
 
 export interface NodeRun {
   readonly node: NodeId;
-  /** `skipped`: the invocation ended before this node's turn. */
+  /** `skipped`: the edges into it were not taken, or the invocation ended before its turn. */
   readonly status: NodeStatus;
   readonly attempt: number;
   /** Why there is more than one attempt. */
@@ -47,7 +47,7 @@ export interface NodeRun {
   readonly error?: NodeError | undefined;
   readonly reads: readonly ReadRecord[];
   readonly writes: readonly WriteRecord[];
-  /** If the run did not succeed: the node's writes that were discarded. Flushed writes are durable. */
+  /** The node's writes that a failed call dropped, or a failed run discarded. Flushed writes are durable. */
   readonly uncommitted?: ReadonlySet<ReadRecord | WriteRecord> | undefined;
   readonly logs: readonly LogRecord[];
   /** Its requests to other services, in the order in which they ended. */

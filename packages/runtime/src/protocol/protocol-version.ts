@@ -36,6 +36,7 @@
  *     The run queue: `isAccepted`, `isAbandoned`, `reportsStart`, `stalledUs`, `waitsOutside`, `refusal`.
  *     A start no longer says `isUntried`. A get may say `allSiblings`.
  * 20: flows. An edge may have a condition; a node may retry, repeat, go through a list or run a DAG.
+ *     A trigger names its `taken` edges and the `caught` failures; a sink may have no result; `cache.drop`.
  */
 export const PROTOCOL_VERSION = 20;
 

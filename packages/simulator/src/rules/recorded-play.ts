@@ -4,6 +4,7 @@
  */
 import { type EventRecord, type InvocationTrace, isRepeatedMerge } from '@stormglass/contract';
 import {
+  droppedWritesOf,
   type Experiment,
   experiment as experimentSchema,
   type LabAccess,
@@ -39,7 +40,8 @@ function stateOf({ siblings: count = 1, preview, values }: Of<'cache.read' | 'st
 
 /** The accesses of the attempt that counted, and the merges of each commit as one group. */
 function stepsOf({ events }: InvocationTrace): EventRecord[][] {
-  const own = events.filter(({ of }) => of === undefined);
+  const dropped = droppedWritesOf(events);
+  const own = events.filter((one) => one.of === undefined && !dropped.has(one));
   const attempt = own.findLast((one) => one.kind === 'invocation.started')?.attempt;
   const steps: EventRecord[][] = [];
   for (const event of own) {

@@ -17,8 +17,10 @@ export const invocationAnswer = z.object({
   consistency: z.enum(consistencyLevels),
   attempts: z.number(),
   durationUs: z.number(),
-  /** Sink → JSON text of its result, in the order of the DAG's nodes. */
+  /** The sinks that have succeeded, each with the JSON text of its result, in the order of the DAG. */
   results: z.map(z.string(), z.string().optional()),
+  /** Set if `results` leaves out some of several sinks. */
+  hasOtherSinks: z.boolean().optional(),
   sessionToken: z.string(),
   failure: failure.optional(),
   /** The workers on which any attempt was placed. */

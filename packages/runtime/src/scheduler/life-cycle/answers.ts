@@ -108,6 +108,7 @@ export class Answers {
       attempts: attempt.number,
       durationUs: this.#options.ports.clock.nowUs() - startedUs,
       results: attempt.results.values(),
+      ...(attempt.results.hasOtherSinks && { hasOtherSinks: true }),
       sessionToken,
       failure,
       workers,

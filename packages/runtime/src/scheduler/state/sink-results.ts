@@ -59,6 +59,11 @@ export class SinkResults {
     return this.#values.size === this.#sinks.length;
   }
 
+  /** Whether {@link values} leaves out some of several sinks, which were skipped or have failed. */
+  get hasOtherSinks(): boolean {
+    return this.#withoutResult !== undefined && this.#sinks.length > 1;
+  }
+
   /** Once all sinks have reported: a failure whose handlers were all skipped. */
   get unhandled(): Failure | undefined {
     return firstUnhandled(this.#caught);

@@ -50,6 +50,7 @@ export const storedAnswer = z.object({
   attempts: z.number(),
   durationUs: z.number(),
   results: z.map(z.string(), z.string().optional()),
+  hasOtherSinks: z.boolean().optional(),
   sessionToken: z.string(),
   failure: failure.optional(),
   workers: z.array(z.string()).readonly().optional(),
