@@ -5,7 +5,7 @@
  * takes effect once and can be looked up even if every process dies in between. It waits for capacity
  * instead of being refused. Its record stays until the history has the run, or the service evicts it.
  */
-import { consistencyLevels, type InvocationId, MAIN_SPACE } from '@stormglass/core';
+import { allLevels, type InvocationId, MAIN_SPACE } from '@stormglass/core';
 import { nodeTimers, storedCodec } from '@stormglass/node';
 import {
   acceptedIdentity,
@@ -50,7 +50,7 @@ const acceptedInvocation = z.object({
   target,
   /** Milliseconds since 1970. */
   startedAtMs: z.number(),
-  consistency: z.enum(consistencyLevels),
+  consistency: z.enum(allLevels),
   trigger: z.string().optional(),
   /** Absent once the invocation has ended. */
   request: z

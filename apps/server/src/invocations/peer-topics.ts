@@ -1,7 +1,7 @@
 /**
  * The calls about invocations between controller and machines (docs/protocol.md#the-controller).
  */
-import { consistencyLevels } from '@stormglass/core';
+import { allLevels } from '@stormglass/core';
 import { storedCodec } from '@stormglass/node';
 import { earlierAttempts, storedAnswer, storedIdentity } from '@stormglass/runtime';
 import * as z from 'zod';
@@ -54,7 +54,7 @@ const assignment = z.object({
   target: z.union([z.object({ dag: z.string() }), z.object({ function: z.string() })]),
   arguments: storedArguments,
   identity: storedIdentity,
-  consistency: z.enum(consistencyLevels).optional(),
+  consistency: z.enum(allLevels).optional(),
   sessionToken: z.string().optional(),
   store: z.string().optional(),
   timeoutMs: z.number().optional(),

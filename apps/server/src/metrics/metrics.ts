@@ -47,6 +47,7 @@ export class Metrics {
     'overloaded',
     'unavailable',
     'no-placement',
+    'serialization-failure',
     'storage-full',
     'internal',
   ]);

@@ -2,7 +2,7 @@
  * `GET /api/v1/invocations`: finds runs.
  */
 import { invocationList, invocationStatus } from '@stormglass/contract';
-import { consistencyLevels, KEY_LENGTH_MAX } from '@stormglass/core';
+import { allLevels, KEY_LENGTH_MAX } from '@stormglass/core';
 import * as z from 'zod';
 import { idOf } from '../catalog/definitions.ts';
 import type { DefinitionKind } from '../catalog/program.ts';
@@ -71,7 +71,7 @@ const listQuery = pageQuery.extend({
   function: z.string().optional(),
   trigger: several((value) => value !== '', 'the name of a trigger').optional(),
   status: oneOf(statuses),
-  consistency: oneOf(consistencyLevels),
+  consistency: oneOf(allLevels),
   worker: several((value) => value !== '', 'a worker such as w1').optional(),
   version: several((value) => /^\d{1,9}$/u.test(value), 'a whole number')
     .transform((values) => values.map(Number))
@@ -150,7 +150,7 @@ export function invocationListRoute(context: ServerContext): Endpoint {
       const filter = {
         ...rest,
         status: rest.status ?? readableValues(headers, 'status', statuses),
-        consistency: rest.consistency ?? readableValues(headers, 'consistency', consistencyLevels),
+        consistency: rest.consistency ?? readableValues(headers, 'consistency', allLevels),
         targets,
         before: cursor,
       };

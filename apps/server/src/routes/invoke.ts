@@ -136,6 +136,8 @@ const problems: readonly ProblemType[] = [
   'cancelled',
   'overloaded',
   'no-placement',
+  'not-serializable',
+  'serialization-failure',
 ];
 
 const answers = {

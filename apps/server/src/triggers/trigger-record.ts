@@ -2,7 +2,7 @@
  * A trigger as it is stored.
  */
 import { triggerDetail } from '@stormglass/contract';
-import { consistencyLevels } from '@stormglass/core';
+import { allLevels } from '@stormglass/core';
 import * as z from 'zod';
 
 const triggerRecord = z.object({
@@ -21,7 +21,7 @@ const triggerRecord = z.object({
   schedule: triggerDetail.shape.schedule,
   /** JSON text. */
   arguments: z.string().optional(),
-  consistency: z.enum(consistencyLevels).optional(),
+  consistency: z.enum(allLevels).optional(),
   enabled: z.boolean(),
 });
 export type Trigger = z.infer<typeof triggerRecord>;

@@ -1,6 +1,6 @@
 /** The choices of Send traffic for each DAG, stored across reloads. */
 import type { DagDetail, Example } from '@stormglass/contract';
-import { consistencyLevels, type DagName } from '@stormglass/core';
+import { allLevels, type DagName } from '@stormglass/core';
 import * as z from 'zod';
 import { formOf, openForm } from '../document/run-form-store.ts';
 import { type ArgumentField, typedTexts } from '../run/form/invocation-form.ts';
@@ -13,7 +13,7 @@ const storedSettings = z
   .object({
     callers: z.int().min(1).max(CALLERS_MAX),
     seconds: z.literal(SECONDS_CHOICES),
-    level: z.enum(consistencyLevels),
+    level: z.enum(allLevels),
     inputs: z.array(z.tuple([z.string(), z.string()])),
   })
   .partial();

@@ -39,6 +39,8 @@ export const cacheRead = z.object({
   together: z.number().optional(),
   /** The function asked with `cloud.siblings`, and so got every concurrent value. */
   allSiblings: z.boolean().optional(),
+  /** The read of `cloud.update` or `cloud.putIfAbsent`. At `serializable` all reads are validated. */
+  validated: z.boolean().optional(),
   /** If the read went to storage: the request's `arrival` number there, as in `storage.merged`. */
   arrival: z.number().optional(),
   /** The cache or storage node that served the version. */
@@ -60,6 +62,8 @@ export const cacheWrite = z.object({
   before: versionVector.optional(),
   operation: z.enum(['put', 'delete', 'merge']),
   ttlMs: z.number().optional(),
+  /** The put of `cloud.update` or `cloud.putIfAbsent`. */
+  validated: z.boolean().optional(),
   lattice,
   /** The amount that a merge adds to a counter. Its `preview` is the writer's whole share. */
   added: z.number().optional(),

@@ -1,9 +1,11 @@
 /**
- * An attempt of an invocation was placed; an invocation ended. Emitted by the scheduler.
+ * An attempt of an invocation was placed; its commit was refused; an invocation ended. Emitted by the
+ * scheduler.
  */
 import * as z from 'zod';
-import { consistencyLevels } from '@stormglass/core';
+import { allLevels } from '@stormglass/core';
 import { ofInvocation } from './envelope.ts';
+import { versionVector } from '../values/version-vector.ts';
 
 export const invocationStarted = z.object({
   kind: z.literal('invocation.started'),
@@ -11,7 +13,7 @@ export const invocationStarted = z.object({
   /** The DAG, or `function:<name>` for the invocation of a single function. */
   dag: z.string(),
   dagVersion: z.number(),
-  consistency: z.enum(consistencyLevels),
+  consistency: z.enum(allLevels),
   /** `machine` is the lender of a lent worker. Other workers run on the machine that has the run. */
   schedule: z.record(
     z.string(),
@@ -23,6 +25,19 @@ export const invocationStarted = z.object({
   heardFrom: z.array(z.string()).optional(),
   /** The request's header of W3C Trace Context. */
   traceparent: z.string().optional(),
+});
+
+/** The attempt has lost its validation. Nothing of it is committed. */
+export const commitRefused = z.object({
+  kind: z.literal('commit.refused'),
+  ...ofInvocation,
+  key: z.string(),
+  /** The version that the attempt saw; absent if it only merged into the key. */
+  read: versionVector.optional(),
+  /** The durable version at the key's owner. */
+  found: versionVector,
+  /** The key has another version, another commit is about to write it, or another run has locked it. */
+  because: z.enum(['changed', 'prepared', 'locked']),
 });
 
 export const invocationFinished = z.object({

@@ -13,7 +13,7 @@ import {
 import { envelope } from './envelope.ts';
 import { fetchFinished } from './fetch-events.ts';
 import { functionFinished, functionStarted, functionTriggered } from './function-events.ts';
-import { invocationFinished, invocationStarted } from './invocation-events.ts';
+import { commitRefused, invocationFinished, invocationStarted } from './invocation-events.ts';
 import {
   clusterChanged,
   eventsOmitted,
@@ -27,6 +27,7 @@ import { storageGossip, storageMerged, storageReplicated } from './storage-event
 
 const runtimeEvents = [
   invocationStarted,
+  commitRefused,
   invocationFinished,
   functionStarted,
   functionFinished,

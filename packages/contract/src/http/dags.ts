@@ -2,7 +2,7 @@
  * Bodies of `/api/v1/dags` (docs/http.md).
  */
 import * as z from 'zod';
-import { consistencyLevels } from '@stormglass/core';
+import { allLevels } from '@stormglass/core';
 import { objective, shownObjective } from './scaling.ts';
 
 const name = z.string().regex(/^[A-Za-z_][A-Za-z0-9_-]{0,63}$/u);
@@ -13,7 +13,7 @@ export const dagBody = z.strictObject({
     .array(z.strictObject({ from: z.string(), to: z.string(), parameter: z.string() }))
     .max(10_000)
     .default([]),
-  consistency: z.enum(consistencyLevels).optional(),
+  consistency: z.enum(allLevels).optional(),
   timeoutMs: z.number().int().min(1).max(600_000).optional(),
   objective: objective.optional(),
   layout: z.record(z.string(), z.strictObject({ x: z.number(), y: z.number() })).optional(),
@@ -35,7 +35,7 @@ export const dagDetail = z.object({
   edges: z.array(z.object({ from: z.string(), to: z.string(), parameter: z.string() })),
   sources: z.array(z.string()),
   sinks: z.array(z.string()),
-  consistency: z.enum(consistencyLevels).optional(),
+  consistency: z.enum(allLevels).optional(),
   timeoutMs: z.number().optional(),
   objective: shownObjective.optional(),
   layout: z.record(z.string(), z.object({ x: z.number(), y: z.number() })).optional(),

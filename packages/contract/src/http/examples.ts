@@ -2,7 +2,7 @@
  * Bodies of `/api/v1/examples`: the DAGs that come with the server.
  */
 import * as z from 'zod';
-import { consistencyLevels } from '@stormglass/core';
+import { allLevels } from '@stormglass/core';
 import { dagDetail } from './dags.ts';
 
 export const example = z.object({
@@ -19,7 +19,7 @@ export const example = z.object({
    * text stands for the call's number.
    */
   traffic: z.record(z.string(), z.record(z.string(), z.string())).optional(),
-  consistency: z.enum(consistencyLevels).optional(),
+  consistency: z.enum(allLevels).optional(),
   /** The DAG's shape, for a picture before it is installed. */
   graph: dagDetail.pick({ nodes: true, edges: true, layout: true }).optional(),
 });

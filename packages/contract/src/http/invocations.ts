@@ -2,7 +2,7 @@
  * Bodies of invocations and their traces (docs/http.md).
  */
 import * as z from 'zod';
-import { consistencyLevels, isKey, KEY_LENGTH_MAX } from '@stormglass/core';
+import { allLevels, isKey, KEY_LENGTH_MAX } from '@stormglass/core';
 import { eventRecord } from '../events/runtime-event.ts';
 import { versionVector } from '../values/version-vector.ts';
 import { dagDetail } from './dags.ts';
@@ -13,7 +13,7 @@ import { problem } from './problem.ts';
 const keyText = z.string().min(1).max(KEY_LENGTH_MAX).refine(isKey, 'expected well-formed text');
 
 const options = {
-  consistency: z.enum(consistencyLevels).optional(),
+  consistency: z.enum(allLevels).optional(),
   session: z.string().optional(),
   store: keyText.optional(),
   timeoutMs: z.number().int().min(1).max(600_000).optional(),
@@ -40,7 +40,7 @@ export const invocationResult = z.object({
   result: z.unknown().optional(),
   /** With several sinks: sink → value. */
   results: z.record(z.string(), z.unknown()).optional(),
-  consistency: z.enum(consistencyLevels),
+  consistency: z.enum(allLevels),
   durationMs: z.number(),
   attempts: z.number(),
   session: z.string(),
@@ -80,7 +80,7 @@ export const invocationStatus = z.object({
   status: z.enum(['running', 'succeeded', 'failed', 'cancelled']),
   /** The last fault of the platform while an accepted run is `running`, and when the pause after it ends. */
   retry: z.object({ at: z.string(), error: problem }).optional(),
-  consistency: z.enum(consistencyLevels),
+  consistency: z.enum(allLevels),
   /** ISO 8601. */
   startedAt: z.string(),
   durationMs: z.number().optional(),

@@ -82,6 +82,8 @@ export const problemTypes = {
   'worker-not-found': { status: 404, title: 'There is no such worker' },
   'machine-not-found': { status: 404, title: 'There is no such machine' },
   'no-placement': { status: 503, title: 'No machine has the labels that a function needs' },
+  'not-serializable': { status: 422, title: 'The run does something that cannot be validated' },
+  'serialization-failure': { status: 503, title: 'Other writers kept changing a key of the run' },
   'no-engine': { status: 409, title: 'This server is not a machine of a cluster' },
   'lesson-not-found': { status: 404, title: 'There is no such lesson' },
   'lesson-untrue': { status: 400, title: 'The lesson has a mistake or states something untrue' },

@@ -2,7 +2,7 @@
  * Bodies of `/api/v1/triggers` (docs/triggers.md).
  */
 import * as z from 'zod';
-import { consistencyLevels } from '@stormglass/core';
+import { allLevels } from '@stormglass/core';
 
 export const triggerMethods = [
   'GET',
@@ -50,7 +50,7 @@ export const triggerBody = z.strictObject({
   schedule: scheduleTrigger.optional(),
   /** As in an invocation: parameter → value for a function, node → parameter → value for a DAG. */
   arguments: z.record(z.string(), z.unknown()).optional(),
-  consistency: z.enum(consistencyLevels).optional(),
+  consistency: z.enum(allLevels).optional(),
   /** By default true. */
   enabled: z.boolean().optional(),
   // These let the body of a GET be sent back in a PUT, and are ignored.
@@ -83,7 +83,7 @@ export const triggerDetail = z.object({
     ])
     .optional(),
   arguments: z.record(z.string(), z.unknown()).optional(),
-  consistency: z.enum(consistencyLevels).optional(),
+  consistency: z.enum(allLevels).optional(),
   enabled: z.boolean(),
   /** The address of an HTTP endpoint. Path parameters stay as `{name}`. */
   url: z.string().optional(),

@@ -3,7 +3,7 @@
  * Lab all have this shape (docs/lab.md).
  */
 import * as z from 'zod';
-import { capsuleKinds, consistencyLevels, isKey } from '@stormglass/core';
+import { capsuleKinds, allLevels, isKey } from '@stormglass/core';
 import { dagBody } from '../http/dags.ts';
 import { functionArtifact, functionBody } from '../http/functions.ts';
 import { recordedResponse } from '../http/recorded-response.ts';
@@ -18,7 +18,7 @@ const RUNS_MAX = 64;
 
 const name = z.string().regex(/^[\w-]{1,64}$/u, 'expected letters, digits, "_" or "-"');
 const key = z.string().refine(isKey, 'expected a key');
-const level = z.enum(consistencyLevels);
+const level = z.enum(allLevels);
 /**
  * Node → worker. A search varies the nodes that it leaves out. In a play they follow an upstream node, and
  * each new branch takes the next worker.

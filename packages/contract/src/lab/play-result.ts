@@ -3,7 +3,7 @@
  * that runs users' code.
  */
 import * as z from 'zod';
-import { capsuleKinds, consistencyLevels } from '@stormglass/core';
+import { capsuleKinds, allLevels } from '@stormglass/core';
 import { eventRecord } from '../events/runtime-event.ts';
 import { versionVector } from '../values/version-vector.ts';
 import { labMove } from './move.ts';
@@ -86,7 +86,7 @@ const labRunState = z.object({
   /** Also the `invocation` of its events. */
   name: z.string(),
   status: z.enum(['planned', 'running', 'succeeded', 'failed']),
-  level: z.enum(consistencyLevels),
+  level: z.enum(allLevels),
   /** The number of the newest attempt. Accesses of earlier attempts were discarded. */
   attempts: z.number(),
   /** Node → worker. */

@@ -2,7 +2,7 @@
  * The options and the outcome of a search for a way that breaks a rule (docs/lab.md#search).
  */
 import * as z from 'zod';
-import { consistencyLevels } from '@stormglass/core';
+import { allLevels } from '@stormglass/core';
 import { type Experiment, grain, labSetup } from './experiment.ts';
 import { blindSpot, labAccess, labStep } from './play-result.ts';
 
@@ -98,7 +98,7 @@ export const searchResult = z.object({
    * `failed`: the rule threw.
    */
   status: z.enum(['searching', 'complete', 'sampled', 'failed']),
-  level: z.enum(consistencyLevels),
+  level: z.enum(allLevels),
   grain,
   /** An estimate, unless the search is complete. Until there is a find: how many it will try at most. */
   ways: z.number(),

@@ -61,10 +61,12 @@ export const versionOfKind: Readonly<Record<EventKind, number>> = {
   'fetch.finished': 15,
   'keys.listed': 15,
   'storage.replicated': 15,
+  'commit.refused': 18,
 };
 
-/** The version that added the event's kind, its `change`, or the newest of its actions. */
+/** The version that added the event's kind, its `change`, its level, or the newest of its actions. */
 export function versionOfEvent(event: RuntimeEvent): number {
+  if (event.kind === 'invocation.started' && event.consistency === 'serializable') return 18;
   if (event.kind === 'cluster.changed' && isMachineChange(event.change)) return 14;
   if (event.kind === 'cluster.changed' && event.change === 'compacted') return 15;
   if (event.kind === 'plan.made' && event.actions.some(({ type }) => type !== 'workers')) return 15;

@@ -2,7 +2,7 @@
  * The view of the cluster, which `foldClusterView` builds from events alone.
  */
 import * as z from 'zod';
-import { consistencyLevels } from '@stormglass/core';
+import { allLevels } from '@stormglass/core';
 
 export const nodeView = z.object({
   worker: z.string().optional(),
@@ -20,7 +20,7 @@ export type NodeView = z.infer<typeof nodeView>;
 export const invocationView = z.object({
   invocation: z.string(),
   dag: z.string(),
-  consistency: z.enum(consistencyLevels),
+  consistency: z.enum(allLevels),
   status: z.enum(['running', 'succeeded', 'failed', 'cancelled']),
   attempt: z.number(),
   startedAt: z.number(),

@@ -53,6 +53,18 @@ export const cloudMembers = {
     example: "await cloud.put('user:ann', { city: 'Oslo' })",
     request: { hasEffect: false, isMail: false, step: 'put', verb: 'writes' },
   },
+  update: {
+    type: '(key: string, change: (value: Value | undefined) => Value, options?: { ttlMs?: number }): Promise<Value>',
+    description:
+      'Puts change(value) and returns it. No update is lost, at any level: if the key has changed by the commit, the run starts again.',
+    example: "await cloud.update('visits', (count = 0) => count + 1)",
+  },
+  putIfAbsent: {
+    type: '(key: string, value: Value, options?: { ttlMs?: number }): Promise<boolean>',
+    description:
+      'Puts the value unless the key has one. Of all callers exactly one gets true, at any level.',
+    example: "await cloud.putIfAbsent('name:ann', { id: 7 })",
+  },
   merge: {
     type: '(key: string, lattice: Lattice): Promise<void>',
     description:

@@ -2,6 +2,8 @@
  * The consistency levels and the one table of their traits (docs/protocol.md#levels). Code asks for a
  * trait and never compares level names. The levels are not totally ordered by strength.
  */
+
+/** The levels at which storage never refuses a commit for what its run has read. */
 export const consistencyLevels = [
   'lww',
   'repeatable-read',
@@ -10,7 +12,10 @@ export const consistencyLevels = [
   'causal',
   'causal-cut',
 ] as const;
-export type ConsistencyLevel = (typeof consistencyLevels)[number];
+
+/** Every level that a run may have. */
+export const allLevels = [...consistencyLevels, 'serializable'] as const;
+export type ConsistencyLevel = (typeof allLevels)[number];
 
 interface LevelTraits {
   /** The session records the version of each key that it reads. */
@@ -29,6 +34,8 @@ interface LevelTraits {
   readonly repeatsReads: boolean;
   /** No version that an attempt reads depends on a newer version of another key that it reads. */
   readonly readsFormCut: boolean;
+  /** At the commit, every key that the attempt has read or put must still have the version that it saw. */
+  readonly validatesAll: boolean;
 }
 
 export const levelTraits: Readonly<Record<ConsistencyLevel, LevelTraits>> = {
@@ -41,6 +48,7 @@ export const levelTraits: Readonly<Record<ConsistencyLevel, LevelTraits>> = {
     pinsVersions: false,
     repeatsReads: false,
     readsFormCut: false,
+    validatesAll: false,
   },
   'repeatable-read': {
     recordsReads: true,
@@ -51,6 +59,7 @@ export const levelTraits: Readonly<Record<ConsistencyLevel, LevelTraits>> = {
     pinsVersions: true,
     repeatsReads: true,
     readsFormCut: false,
+    validatesAll: false,
   },
   'single-key-causal': {
     recordsReads: true,
@@ -61,6 +70,7 @@ export const levelTraits: Readonly<Record<ConsistencyLevel, LevelTraits>> = {
     pinsVersions: false,
     repeatsReads: false,
     readsFormCut: false,
+    validatesAll: false,
   },
   'multi-key-causal': {
     recordsReads: true,
@@ -71,6 +81,7 @@ export const levelTraits: Readonly<Record<ConsistencyLevel, LevelTraits>> = {
     pinsVersions: false,
     repeatsReads: false,
     readsFormCut: false,
+    validatesAll: false,
   },
   causal: {
     recordsReads: true,
@@ -81,6 +92,7 @@ export const levelTraits: Readonly<Record<ConsistencyLevel, LevelTraits>> = {
     pinsVersions: true,
     repeatsReads: false,
     readsFormCut: false,
+    validatesAll: false,
   },
   'causal-cut': {
     recordsReads: true,
@@ -91,6 +103,18 @@ export const levelTraits: Readonly<Record<ConsistencyLevel, LevelTraits>> = {
     pinsVersions: true,
     repeatsReads: true,
     readsFormCut: true,
+    validatesAll: false,
+  },
+  serializable: {
+    recordsReads: true,
+    isCausal: true,
+    ordersPerKeyOnly: false,
+    ordersAcrossKeys: true,
+    bindsLaterReads: true,
+    pinsVersions: true,
+    repeatsReads: true,
+    readsFormCut: true,
+    validatesAll: true,
   },
 };
 

@@ -60,6 +60,8 @@ const problemSlugs = [
   'unavailable',
   'lattice-mismatch',
   'key-deleted',
+  'not-serializable',
+  'serialization-failure',
   'value-too-large',
   'key-not-found',
   'trigger-not-found',

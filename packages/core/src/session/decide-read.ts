@@ -52,6 +52,7 @@ const deciders: Readonly<Record<ConsistencyLevel, (input: ReadInput) => ReadDeci
     decideLocally(input, 'multi-key-causal/cut', 'multi-key-causal/admit'),
   causal: decideCausal,
   'causal-cut': decideCausalCut,
+  serializable: decideCausalCut,
 };
 
 const serveOwn = (own: Capsule): ReadDecision => ({
@@ -95,10 +96,16 @@ function decideRepeatableRead(input: ReadInput): ReadDecision {
   return withClocks(decision, input, read?.version);
 }
 
+/** Only a refused commit of an earlier attempt can require a version. */
 function firstRepeatableRead(input: ReadInput): ReadDecision {
-  const { local, pinned } = input;
+  const { key, session, local, pinned, storeAsked } = input;
   if (pinned !== undefined) return serve(pinned, 'pin', 'repeatable-read/pinned');
   if (local === undefined) return { kind: 'fetch-store', rule: 'repeatable-read/first-store' };
+  if (!coversRequired(local, session.readRequirements.get(key)?.clock ?? EMPTY_CLOCK)) {
+    return storeAsked
+      ? { kind: 'restart', rule: 'causal/unmet' }
+      : { kind: 'fetch-store', rule: 'repeatable-read/first-store' };
+  }
   return serveLocal(input, local, 'repeatable-read/first-local', 'repeatable-read/first-store');
 }
 

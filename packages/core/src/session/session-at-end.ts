@@ -22,6 +22,7 @@ export const reportsAllReads = ({ level, reads }: Session): boolean =>
  */
 export function sessionAtEnd(session: Session, unstable?: Dependencies): Session {
   const { reads, inheritedContext, writes } = session;
+  if (levelTraits[session.level].validatesAll) return session;
   if (unstable === undefined && reportsAllReads(session)) return session;
   if (Math.max(reads.size, inheritedContext.size) <= SEEN_KEYS_MAX) return session;
   const lastReads = lastOf(reads, writes.keys());

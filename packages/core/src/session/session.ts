@@ -56,6 +56,13 @@ export interface Session {
    * commits with or after them, and fails to commit if one of them does. Absent if there are none.
    */
   readonly commitsAfter?: readonly AttemptId[] | undefined;
+  /**
+   * The versions that the commit validates beside those in `reads`: of the keys of `cloud.update`, and at
+   * `serializable` of the keys that were put unread. Absent if there are none.
+   */
+  readonly validated?: ReadonlyMap<Key, VectorClock> | undefined;
+  /** A validated key that two branches have put, neither knowing of the other. The attempt must not commit. */
+  readonly putSideBySide?: Key | undefined;
 }
 
 /** Session steps copy the maps that they change, so all empty sessions can share these constants. */
@@ -86,4 +93,5 @@ export const isEmptySession = (session: Session): boolean =>
   session.readRequirements.size === 0 &&
   session.inheritedContext.size === 0 &&
   session.participants.length === 0 &&
-  session.reportedBy === undefined;
+  session.reportedBy === undefined &&
+  session.validated === undefined;

@@ -14,6 +14,7 @@ import {
   dependenciesOf,
   isCausal,
   isMismatch,
+  isValidating,
   joinCapsules,
   type Key,
   type NodeId,
@@ -52,7 +53,8 @@ export class SpeculativeWrites {
    * @returns whether the write is exposed
    */
   add(node: NodeId, session: Session, isInCut: (key: Key, clock: VectorClock) => boolean): boolean {
-    if (!isCausal(session.level) || session.writes.size !== 1) return false;
+    if (!isCausal(session.level) || session.writes.size !== 1 || isValidating(session))
+      return false;
     for (const [key, capsule] of writesToCommit(session)) {
       if (capsule.kind !== 'register') return false;
       const dependencies = dependenciesOf(capsule);

@@ -10,7 +10,9 @@ import {
   type EncodedValue,
   type ExecutorId,
   type Failure,
+  isValidating,
   type Key,
+  levelTraits,
   localFailure,
   type NodeId,
   type ProtocolStrategies,
@@ -59,15 +61,24 @@ const PIPELINED_LENGTH_MAX = 64 * 1024;
 /** The keys of a list that its event names. */
 const LISTED_KEYS_TRACED_MAX = 10;
 
-const TTL_DURING_UPGRADE: Failure = {
-  type: 'unavailable',
-  detail: "ttlMs cannot be used until the cluster's upgrade has ended.",
+const LIST_NOT_SERIALIZABLE: Failure = {
+  type: 'not-serializable',
+  detail:
+    'cloud.list cannot be used at serializable: a key that appears meanwhile would pass unseen. ' +
+    'Keep the names in a set or map, and read that.',
+};
+
+const FLUSH_NOT_SERIALIZABLE: Failure = {
+  type: 'not-serializable',
+  detail:
+    'cloud.flush cannot be used at serializable, or after cloud.update or cloud.putIfAbsent: ' +
+    'such writes commit only once the run is validated, at its end.',
 };
 
 type List = Extract<CloudRequest, { type: 'list' }>;
 type Replacement = Extract<CloudRequest, { type: 'put' | 'delete' }>;
-/** The fields of a get that only its events need. */
-type Traced = Pick<MessageOf<'cache.get'>, 'together' | 'allSiblings'>;
+/** The fields of a get that say how the function asked. */
+type Asked = Pick<MessageOf<'cache.get'>, 'together' | 'allSiblings' | 'isValidated'>;
 type Get = Extract<CloudRequest, { type: 'get' }>;
 type EffectRequest = Extract<CloudRequest, { type: CloudRequestType<{ hasEffect: true }> }>;
 type Reply = (reply: CloudReply) => void;
@@ -125,11 +136,9 @@ export class CloudApi {
 
   onRequest(call: Call, request: CloudRequest, reply: Reply): void {
     const { space, writeBudget } = call.local;
-    const expires = request.type === 'put' && request.ttlMs !== undefined;
     const refused =
-      expires && this.#options.ports.isUpgrading?.() === true
-        ? TTL_DURING_UPGRADE
-        : writeBudget?.take(request);
+      (this.#options.ports.isUpgrading?.() === true ? refusalInUpgrade(request) : undefined) ??
+      writeBudget?.take(request);
     if (refused !== undefined) reply(doneOr(refused));
     else {
       this.#accept(call, qualifyRequest(space, request), (answer) =>
@@ -340,7 +349,8 @@ export class CloudApi {
         );
         break;
       case 'list':
-        if (call.keyOrder === undefined) this.#list(call, request, reply);
+        if (levelTraits[call.session.level].validatesAll) reply(doneOr(LIST_NOT_SERIALIZABLE));
+        else if (call.keyOrder === undefined) this.#list(call, request, reply);
         else call.keyOrder.flush(() => this.#list(call, request, reply));
         break;
       case 'put':
@@ -451,20 +461,25 @@ export class CloudApi {
 
   #read(
     call: Call,
-    { keys, isWithPrevious, allSiblings }: Omit<Get, 'type'> & Pick<Traced, 'allSiblings'>,
+    {
+      keys,
+      isWithPrevious,
+      allSiblings,
+      isValidated,
+    }: Omit<Get, 'type'> & Pick<Asked, 'allSiblings'>,
     reply: Reply,
     valuesOf: ValuesOf,
   ): void {
     if (isWithPrevious !== true) call.readGroup += 1;
-    const traced = { together: call.readGroup, allSiblings };
-    if (call.keyOrder === undefined) this.#sendRead(call, keys, traced, reply, valuesOf);
-    else call.keyOrder.read(keys, () => this.#sendRead(call, keys, traced, reply, valuesOf));
+    const asked = { together: call.readGroup, allSiblings, isValidated };
+    if (call.keyOrder === undefined) this.#sendRead(call, keys, asked, reply, valuesOf);
+    else call.keyOrder.read(keys, () => this.#sendRead(call, keys, asked, reply, valuesOf));
   }
 
   #sendRead(
     call: Call,
     keys: readonly Key[],
-    { together, allSiblings }: Traced,
+    { together, allSiblings, isValidated }: Asked,
     reply: Reply,
     valuesOf: ValuesOf,
   ): void {
@@ -482,6 +497,7 @@ export class CloudApi {
       isOnlyCall: local.isOneCall,
       together,
       ...(allSiblings === true && { allSiblings }),
+      ...(isValidated === true && { isValidated }),
       keys: [...keys],
     };
     this.#reportIfBulk(call, keys.length, 0);
@@ -578,6 +594,10 @@ export class CloudApi {
   }
 
   #flush(call: Call, reply: Reply): void {
+    if (isValidating(call.session)) {
+      reply(doneOr(FLUSH_NOT_SERIALIZABLE));
+      return;
+    }
     const { invocation, attempt } = call.local;
     const { ports, address } = this.#options;
     const flush = this.#flushes.nextNumber();
@@ -635,9 +655,21 @@ const hasEffect = (request: CloudRequest): request is EffectRequest =>
 
 function operationOf(request: Replacement): WriteOperation {
   if (request.type === 'delete') return { type: 'delete' };
-  const { type, value, ttlMs } = request;
+  const { type, value, ttlMs, isValidated } = request;
+  if (isValidated === true) return { type, value, ttlMs, isValidated };
   return ttlMs === undefined ? { type, value } : { type, value, ttlMs };
 }
+
+/** The refusal of a request that an older machine could not carry out. */
+function refusalInUpgrade(request: CloudRequest): Failure | undefined {
+  if (request.type === 'put' && request.ttlMs !== undefined) return notYet('ttlMs');
+  return 'isValidated' in request ? notYet('cloud.update and cloud.putIfAbsent') : undefined;
+}
+
+const notYet = (subject: string): Failure => ({
+  type: 'unavailable',
+  detail: `${subject} cannot be used until the cluster's upgrade has ended.`,
+});
 
 const doneOr = (failure: Failure | undefined): CloudReply =>
   failure === undefined ? { status: 'done' } : { status: 'refused', failure };

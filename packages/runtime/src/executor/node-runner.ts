@@ -19,6 +19,7 @@ import {
   type Failure,
   isCausal,
   isEmptySession,
+  isValidating,
   must,
   type NodeId,
   type ProtocolStrategies,
@@ -28,6 +29,7 @@ import {
   sessionForKeys,
   setOwn,
   versionOf,
+  versionsToValidate,
   type WorkerId,
 } from '@stormglass/core';
 import {
@@ -465,6 +467,7 @@ export class NodeRunner {
       nodeTimes: call?.timer.nodeTimes(call.definition),
       participants: [...session.participants],
       commitsAfter: session.commitsAfter && [...session.commitsAfter],
+      validated: versionsToValidate(session),
     });
   }
 
@@ -568,7 +571,8 @@ function summaryOf(
   } = session;
   const hasOnlyRead = writes.size === 0 && reads.size > 0 && commitsAfter === undefined;
   const isShort = causalContext.size + readRequirements.size <= KEYS_PER_TURN_MAX;
-  if (clusterStart === undefined || !hasOnlyRead || !isShort) return { session };
+  if (clusterStart === undefined || !hasOnlyRead || !isShort || isValidating(session))
+    return { session };
   return {
     session: { ...emptySession(invocation, attempt, level), participants },
     sessionToken: encodeSessionToken(session, clusterStart),

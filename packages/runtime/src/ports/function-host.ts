@@ -25,12 +25,24 @@ export type CloudRequest =
   | { readonly type: 'abort'; readonly id: number };
 
 type MethodRequest = RequestsWith<{
-  /** `isWithPrevious`: nothing was awaited since the read before, as in `Promise.all`. */
-  get: { readonly keys: readonly Key[]; readonly isWithPrevious?: true };
+  /**
+   * `isWithPrevious`: nothing was awaited since the read before, as in `Promise.all`. `isValidated`, here and
+   * in a put: the request is a half of `cloud.update` or `cloud.putIfAbsent`.
+   */
+  get: {
+    readonly keys: readonly Key[];
+    readonly isWithPrevious?: true;
+    readonly isValidated?: true;
+  };
   siblings: { readonly key: Key; readonly isWithPrevious?: true };
   /** Answered as `values`: the JSON text of each key. */
   list: { readonly prefix: string; readonly after?: Key | undefined; readonly limit: number };
-  put: { readonly key: Key; readonly value: EncodedValue; readonly ttlMs?: number };
+  put: {
+    readonly key: Key;
+    readonly value: EncodedValue;
+    readonly ttlMs?: number;
+    readonly isValidated?: true;
+  };
   delete: { readonly key: Key };
   merge: { readonly key: Key; readonly operand: MergeOperand };
   flush: unknown;

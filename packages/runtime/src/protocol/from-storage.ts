@@ -7,6 +7,7 @@ import { failure } from './values/failure.ts';
 import { invocationAnswer, idempotentResult } from './values/request-identity.ts';
 import { keyedCapsule } from './values/packed-writes.ts';
 import { keyspace, term } from './to-storage.ts';
+import { conflict } from './values/conflict.ts';
 
 const getResult = z.object({
   type: z.literal('storage.get-result'),
@@ -46,7 +47,7 @@ const writeResult = z.object({
   from: z.string(),
   /** The versions after the join, in the order of the request. */
   versions: z.array(z.tuple([z.string(), vectorClock])),
-  failure: failure.optional(),
+  failure: z.union([conflict, failure]).optional(),
   /** Another invocation's answer for the same idempotency key. The commit was not applied. */
   earlier: invocationAnswer.optional(),
   /** A part needs the owners of its commit's keys. In the answer to a commit: it went to them. */

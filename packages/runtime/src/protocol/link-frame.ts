@@ -4,7 +4,7 @@
  */
 import * as z from 'zod';
 import { compiledOnUse } from '@stormglass/contract';
-import { consistencyLevels, emptySession } from '@stormglass/core';
+import { allLevels, emptySession } from '@stormglass/core';
 import { SCHEDULER } from './address.ts';
 import { roleMessage } from './role-message.ts';
 import { threadReport } from './thread-report.ts';
@@ -153,7 +153,7 @@ const linkResult = z
     type: z.literal('result'),
     invocation: z.string(),
     attempt: z.number(),
-    level: z.enum(consistencyLevels),
+    level: z.enum(allLevels),
     node: z.string(),
     value: z.string().optional(),
     time: pathTime.optional(),

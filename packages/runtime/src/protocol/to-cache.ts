@@ -14,8 +14,16 @@ const mergeOperand: z.ZodType<MergeOperand> = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('max'), max: z.number() }),
 ]);
 
+/** The access is one of `cloud.update` or `cloud.putIfAbsent`. */
+const isValidated = z.boolean().optional();
+
 export const writeOperation = z.discriminatedUnion('type', [
-  z.object({ type: z.literal('put'), value: z.string(), ttlMs: z.number().optional() }),
+  z.object({
+    type: z.literal('put'),
+    value: z.string(),
+    ttlMs: z.number().optional(),
+    isValidated,
+  }),
   z.object({ type: z.literal('delete') }),
   z.object({ type: z.literal('merge'), operand: mergeOperand }),
 ]);
@@ -43,6 +51,7 @@ const cacheGet = z.object({
   together: z.number().optional(),
   /** For the `cache.read` event: the function asked with `cloud.siblings`. */
   allSiblings: z.boolean().optional(),
+  isValidated,
 });
 
 /**

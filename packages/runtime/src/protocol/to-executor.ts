@@ -50,6 +50,8 @@ const executorStart = z.object({
    * restarts on a dedicated worker. If absent, only the function's time-out applies.
    */
   sliceMs: z.number().optional(),
+  /** The calls run one after another, because an earlier attempt put a validated key side by side. */
+  isSequential: z.boolean().optional(),
   /** The attempt has filled the worker's window, so the scheduler waits for `scheduler.started`. */
   reportsStart: z.boolean().optional(),
   /** When the run arrived. Present if its nodes are timed, because a function has an objective. */

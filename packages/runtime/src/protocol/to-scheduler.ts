@@ -2,7 +2,7 @@
  * Messages to the scheduler from executors, caches, the worker supervisor and the gateway.
  */
 import * as z from 'zod';
-import { consistencyLevels } from '@stormglass/core';
+import { allLevels } from '@stormglass/core';
 import { failure } from './values/failure.ts';
 import { nodeTimes } from './values/node-times.ts';
 import { outboundAsk } from './values/outbound.ts';
@@ -12,6 +12,7 @@ import { earlierAttempts, restartReason } from './values/restart-reason.ts';
 import { session } from './values/session.ts';
 import { requestIdentity } from './values/request-identity.ts';
 import { argumentMap } from './to-executor.ts';
+import { dependencies } from './values/capsule.ts';
 
 const ofAttempt = { invocation: z.string(), attempt: z.number(), node: z.string() };
 
@@ -56,6 +57,8 @@ const schedulerFailed = z.object({
   participants: z.array(z.string()),
   /** Attempts whose uncommitted writes this attempt has read. */
   commitsAfter: z.array(z.string()).optional(),
+  /** The failure stands only if these keys still have these versions. */
+  validated: dependencies.optional(),
 });
 
 /** The attempt cannot be completed consistently: run the DAG again. */
@@ -238,7 +241,7 @@ const schedulerTakeFamily = z.object({
 });
 
 const invokeOptions = {
-  consistency: z.enum(consistencyLevels).optional(),
+  consistency: z.enum(allLevels).optional(),
   /** The client's token of an earlier session. */
   sessionToken: z.string().optional(),
   store: z.string().optional(),

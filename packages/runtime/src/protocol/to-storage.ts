@@ -66,6 +66,10 @@ const writeCondition = z.object({
   ifNoneMatch: entityTags.optional(),
   /** A delete of a counter, set, map or maximum must cover every merge so far. */
   ifAllSeen: z.boolean().optional(),
+  /** The run whose commit is validated. No other run may have locked the key, or validated its write. */
+  validatedBy: z.string().optional(),
+  /** With `validatedBy`: the key must have this version, and no prepared write. Absent for a blind merge. */
+  ifVersion: vectorClock.optional(),
 });
 export type WriteCondition = z.infer<typeof writeCondition>;
 
@@ -143,6 +147,37 @@ const storagePrepare = z.object({
   isRestored: z.boolean().optional(),
 });
 
+/**
+ * The second round of a validated commit: each key must have this version, and no prepared write. Answered
+ * with `storage.write-result`. The recipient keeps nothing.
+ */
+const storageValidate = z.object({
+  type: z.literal('storage.validate'),
+  request: z.number(),
+  from: z.string(),
+  reads: dependencies,
+  term,
+});
+
+/**
+ * Queues a run for the locks of keys, or renews its place. Answered with `storage.write-result`, which has
+ * the keys' versions, once the run holds them all.
+ */
+const storageLock = z.object({
+  type: z.literal('storage.lock'),
+  request: z.number(),
+  from: z.string(),
+  invocation: z.string(),
+  keys: z.array(z.string()),
+});
+
+/** Ends the `storage.lock` with this number. Not answered: if the message is lost, the locks lapse. */
+const storageUnlock = z.object({
+  type: z.literal('storage.unlock'),
+  lock: z.number(),
+  from: z.string(),
+});
+
 /** Ends the promises of an aborted commit. Answered with `storage.write-result`. */
 const storageRelease = z.object({
   type: z.literal('storage.release'),
@@ -215,6 +250,8 @@ const storageCommit = z.object({
   ordinal: z.number(),
   writes: keyedWrites,
   conditions,
+  /** The keys that a validated commit has only read, with the versions that they must still have. */
+  reads: dependencies.optional(),
   artifactBytes,
   idempotentResult: idempotentResult.optional(),
   trace: z.boolean(),
@@ -301,6 +338,9 @@ export const toStorage = [
   storageUnsubscribe,
   storageMerge,
   storagePrepare,
+  storageValidate,
+  storageLock,
+  storageUnlock,
   storageRelease,
   storageReopen,
   storageReopened,

@@ -52,6 +52,8 @@ import { Expiries } from './values/expiries.ts';
 import { NodeValues } from './values/node-values.ts';
 import { Merges } from './writes/merges.ts';
 import { Prepares } from './writes/prepares.ts';
+import { KeyLocks } from './admission/key-locks.ts';
+import { Validation } from './writes/validation.ts';
 
 export interface StorageNodeOptions {
   readonly id: StorageId;
@@ -102,6 +104,8 @@ export interface NodeParts {
   readonly reopening: Reopening;
   readonly rollCall: RollCall;
   readonly stability: Stability;
+  readonly locks: KeyLocks;
+  readonly validation: Validation;
   readonly prepares: Prepares;
   readonly merges: Merges;
   readonly gets: Gets;
@@ -249,7 +253,10 @@ export function buildNodeParts(
     records: values.records,
   });
   const promises = new KindPromises();
+  const locks = new KeyLocks(timers);
+  const validation = new Validation({ ports, values, admission, expiries, replication, locks });
   const prepares = new Prepares({
+    validation,
     values,
     promises,
     admission,
@@ -278,6 +285,7 @@ export function buildNodeParts(
     promises,
     stability,
     prepares,
+    validation,
     nextArrival,
     onMerges,
   });
@@ -307,6 +315,8 @@ export function buildNodeParts(
     reopening,
     rollCall,
     stability,
+    locks,
+    validation,
     prepares,
     merges,
     gets,

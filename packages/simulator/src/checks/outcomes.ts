@@ -11,6 +11,7 @@ const UNRECORDED: ReadonlySet<string> = new Set<ProblemType>([
   'unavailable',
   'overloaded',
   'no-placement',
+  'serialization-failure',
   'storage-full',
   'space-full',
 ]);

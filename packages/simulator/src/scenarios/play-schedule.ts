@@ -69,7 +69,7 @@ export async function playSchedule(text: string, options: PlayOptions): Promise<
 const SEEDS = ['1', '2', '3'];
 
 /** An expected value for each level. */
-export type AtEveryLevel<T> = Readonly<Record<ConsistencyLevel, T>>;
+export type AtEveryLevel<T> = Readonly<Record<(typeof consistencyLevels)[number], T>>;
 
 /**
  * Plays a schedule at every level with several seeds.

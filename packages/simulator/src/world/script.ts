@@ -79,6 +79,29 @@ export function* put(key: Key, value: unknown, ttlMs?: number): ScriptRun<void> 
   yield { type: 'put', key, value: JSON.stringify(value), ...(ttlMs !== undefined && { ttlMs }) };
 }
 
+/** As `cloud.update`. */
+export function* update(key: Key, change: (value: unknown) => unknown, ttlMs?: number): ScriptRun {
+  const [before] = yield* valuesOf({ type: 'get', keys: [key], isValidated: true });
+  const after = change(before);
+  yield validatedPut(key, after, ttlMs);
+  return after;
+}
+
+/** As `cloud.putIfAbsent`. */
+export function* putIfAbsent(key: Key, value: unknown, ttlMs?: number): ScriptRun<boolean> {
+  const [before] = yield* valuesOf({ type: 'get', keys: [key], isValidated: true });
+  if (before === undefined) yield validatedPut(key, value, ttlMs);
+  return before === undefined;
+}
+
+const validatedPut = (key: Key, value: unknown, ttlMs: number | undefined): CloudRequest => ({
+  type: 'put',
+  key,
+  value: JSON.stringify(value),
+  isValidated: true,
+  ...(ttlMs !== undefined && { ttlMs }),
+});
+
 export function* remove(key: Key): ScriptRun<void> {
   yield { type: 'delete', key };
 }

@@ -60,6 +60,7 @@ const OF_THE_SERVICE: ReadonlySet<ProblemType> = new Set([
   'internal',
   'overloaded',
   'no-placement',
+  'serialization-failure',
   'storage-full',
   'unavailable',
 ]);

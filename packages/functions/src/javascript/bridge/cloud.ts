@@ -30,6 +30,7 @@ import {
   TypeErrorConstructor,
 } from './primordials.ts';
 import { withCode } from './refusal.ts';
+import { inTurn } from './updates.ts';
 
 /** In characters. Must equal `KEY_LENGTH_MAX` of core, which the bridge cannot import. */
 const KEY_LENGTH_MAX = 1024;
@@ -170,16 +171,19 @@ function optionsOf(call: string, options: unknown, first: string, second: string
 const isCount = (value: unknown, max: number): value is number =>
   typeof value === 'number' && value >= 1 && value <= max && value % 1 === 0;
 
-function put(slot: number, key: unknown, value: unknown, options: unknown): Promise<void> {
-  checkKey('cloud.put', key);
-  // Any other third argument is ignored, since functions that pass one have always worked.
+function ttlOf(call: string, options: unknown): number | undefined {
+  // Any other third argument is ignored, since functions that pass one to a put have always worked.
   const hasTtl = typeof options === 'object' && options !== null && 'ttlMs' in options;
   const ttlMs = hasTtl ? options.ttlMs : undefined;
-  if (ttlMs !== undefined && !isCount(ttlMs, TTL_MS_MAX)) {
-    throw new TypeErrorConstructor(
-      'cloud.put: ttlMs is a whole number of milliseconds, from 1 to 100 years.',
-    );
-  }
+  if (ttlMs === undefined || isCount(ttlMs, TTL_MS_MAX)) return ttlMs;
+  throw new TypeErrorConstructor(
+    `${call}: ttlMs is a whole number of milliseconds, from 1 to 100 years.`,
+  );
+}
+
+function put(slot: number, key: unknown, value: unknown, options: unknown): Promise<void> {
+  checkKey('cloud.put', key);
+  const ttlMs = ttlOf('cloud.put', options);
   const text = encodeDefined('cloud.put', 'the value', value);
   return sendRequest(
     slot,
@@ -187,6 +191,39 @@ function put(slot: number, key: unknown, value: unknown, options: unknown): Prom
     ttlMs === undefined ? texts(key, text) : [key, text, ttlMs],
     readNothing,
   );
+}
+
+function update(slot: number, key: unknown, change: unknown, options: unknown): Promise<unknown> {
+  checkKey('cloud.update', key);
+  if (typeof change !== 'function') {
+    throw new TypeErrorConstructor(
+      'cloud.update: the second argument is a function from the old value to the new one.',
+    );
+  }
+  const ttlMs = ttlOf('cloud.update', options);
+  return inTurn(slot, key, async () => {
+    const before = await sendRequest(slot, 'get-validated', texts(key), readOne);
+    const after = await (change as (value: unknown) => unknown)(before);
+    const text = encodeDefined('cloud.update', 'the new value', after);
+    await sendRequest(slot, 'put-validated', [key, text, ttlMs], readNothing);
+    return after;
+  });
+}
+
+function putIfAbsent(
+  slot: number,
+  key: unknown,
+  value: unknown,
+  options: unknown,
+): Promise<boolean> {
+  checkKey('cloud.putIfAbsent', key);
+  const ttlMs = ttlOf('cloud.putIfAbsent', options);
+  const text = encodeDefined('cloud.putIfAbsent', 'the value', value);
+  return inTurn(slot, key, async () => {
+    if ((await sendRequest(slot, 'get-validated', texts(key), readOne)) !== undefined) return false;
+    await sendRequest(slot, 'put-validated', [key, text, ttlMs], readNothing);
+    return true;
+  });
 }
 
 function checkBound(subject: string, text: unknown): asserts text is string {
@@ -276,6 +313,10 @@ export function makeCloud(slot: number, id: string): Record<keyof typeof cloudMe
     },
     list: (prefix: unknown = '', options?: unknown) => listKeys(slot, prefix, options),
     put: (key: unknown, value: unknown, options?: unknown) => put(slot, key, value, options),
+    update: (key: unknown, change: unknown, options?: unknown) =>
+      update(slot, key, change, options),
+    putIfAbsent: (key: unknown, value: unknown, options?: unknown) =>
+      putIfAbsent(slot, key, value, options),
     delete: (key: unknown) => {
       checkKey('cloud.delete', key);
       return sendRequest(slot, 'delete', texts(key), readNothing);

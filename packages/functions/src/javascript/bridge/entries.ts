@@ -25,6 +25,7 @@ import {
 } from './primordials.ts';
 import { refusalType } from './refusal.ts';
 import { thrownText } from './thrown.ts';
+import { awaitsUpdates } from './updates.ts';
 
 export { connectLeaves } from './decode.ts';
 
@@ -77,6 +78,7 @@ function settleThrown(slot: number, thrown: unknown): void {
 }
 
 function settleResult(slot: number, result: unknown): void {
+  if (awaitsUpdates(slot, () => settleResult(slot, result))) return;
   let text: string | undefined;
   try {
     text = encode('The result', result);
@@ -146,6 +148,7 @@ export function start(
       follow(slot, new PromiseConstructor((resolve) => resolve(result)));
       return undefined;
     }
+    if (awaitsUpdates(slot, () => settleResult(slot, result))) return undefined;
     return encode('The result', result) ?? true;
   } catch (error) {
     settleThrown(slot, error);

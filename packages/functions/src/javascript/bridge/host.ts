@@ -23,9 +23,17 @@ export type DirectReply =
 
 /**
  * A method of `cloud`, as the bridge names it to the host. `-too` marks a read that belongs to the one
- * before it, and `-many` an operand that crosses as one JSON array. `abort` gives up a `fetch`.
+ * before it, `-many` an operand that crosses as one JSON array, and `-validated` a half of an update. `abort`
+ * gives up a `fetch`.
  */
-export type Operation = CloudRequestType | 'get-too' | 'siblings-too' | 'merge-many' | 'abort';
+export type Operation =
+  | CloudRequestType
+  | 'get-too'
+  | 'siblings-too'
+  | 'merge-many'
+  | 'get-validated'
+  | 'put-validated'
+  | 'abort';
 
 export interface HostCalls {
   readonly request: (

@@ -63,12 +63,19 @@ function fetchedTexts(outcome: FetchOutcome): [string, ...string[]] {
   return ['response', JSON.stringify(head), body];
 }
 
+function parsePut([key, value, ttlMs]: readonly unknown[]): Extract<CloudRequest, { type: 'put' }> {
+  const put = { type: 'put', key: asText(key), value: asText(value) } as const;
+  return ttlMs === undefined ? put : { ...put, ttlMs: asNumber(ttlMs) };
+}
+
 export function parseRequest(type: Operation, values: readonly unknown[]): CloudRequest {
   switch (type) {
     case 'get':
       return { type, keys: values.map(asText) };
     case 'get-too':
       return { type: 'get', keys: values.map(asText), isWithPrevious: true };
+    case 'get-validated':
+      return { type: 'get', keys: [asText(values[0])], isValidated: true };
     case 'siblings-too':
       return { type: 'siblings', key: asText(values[0]), isWithPrevious: true };
     case 'siblings':
@@ -81,10 +88,10 @@ export function parseRequest(type: Operation, values: readonly unknown[]): Cloud
         after: values[1] === '' ? undefined : asText(values[1]),
         limit: asNumber(values[2] ?? KEY_PAGE_SIZE_DEFAULT),
       };
-    case 'put': {
-      const put = { type, key: asText(values[0]), value: asText(values[1]) };
-      return values[2] === undefined ? put : { ...put, ttlMs: asNumber(values[2]) };
-    }
+    case 'put':
+      return parsePut(values);
+    case 'put-validated':
+      return { ...parsePut(values), isValidated: true };
     case 'merge':
       return {
         type,

@@ -3,7 +3,7 @@
  */
 import * as z from 'zod';
 import type { Dag, FunctionDefinition, Schedule } from '@stormglass/core';
-import { consistencyLevels } from '@stormglass/core';
+import { allLevels } from '@stormglass/core';
 
 export const dagEdge = z.object({ from: z.string(), to: z.string(), parameter: z.string() });
 export const dagNode = z.object({ id: z.string(), function: z.string() });
@@ -27,7 +27,7 @@ export const dag: z.ZodType<Dag> = z.object({
   nodes: z.array(dagNode),
   edges: z.array(dagEdge),
   functionIds: z.array(z.string()).optional(),
-  consistency: z.enum(consistencyLevels).optional(),
+  consistency: z.enum(allLevels).optional(),
   timeoutMs: z.number().optional(),
   objective: objective.optional(),
   layout: z.map(z.string(), z.object({ x: z.number(), y: z.number() })).optional(),

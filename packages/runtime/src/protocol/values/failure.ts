@@ -31,6 +31,7 @@ const faultsOfThePlatform: ReadonlySet<ProblemType> = new Set([
   'unavailable',
   'overloaded',
   'no-placement',
+  'serialization-failure',
   'storage-full',
   'damaged-record',
 ]);

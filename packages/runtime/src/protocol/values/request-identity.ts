@@ -2,7 +2,7 @@
  * Message schemas for idempotent requests and for the answer of an invocation.
  */
 import * as z from 'zod';
-import { consistencyLevels } from '@stormglass/core';
+import { allLevels } from '@stormglass/core';
 import { failure } from './failure.ts';
 
 /** An idempotency key with a digest per part of the request, to detect reuse of the key. */
@@ -14,7 +14,7 @@ export type RequestIdentity = z.infer<typeof requestIdentity>;
 
 export const invocationAnswer = z.object({
   invocation: z.string(),
-  consistency: z.enum(consistencyLevels),
+  consistency: z.enum(allLevels),
   attempts: z.number(),
   durationUs: z.number(),
   /** Sink → JSON text of its result, in the order of the DAG's nodes. */

@@ -2,12 +2,7 @@
  * Message schema of a session.
  */
 import * as z from 'zod';
-import {
-  consistencyLevels,
-  type ReadRequirement,
-  type Session,
-  type SessionRead,
-} from '@stormglass/core';
+import { allLevels, type ReadRequirement, type Session, type SessionRead } from '@stormglass/core';
 import { isVectorClock } from '../../encoding/capsule-guards.ts';
 import { dependencies } from './capsule.ts';
 import { writesByKey } from './packed-writes.ts';
@@ -40,7 +35,7 @@ const isMapOf =
 export const session: z.ZodType<Session> = z.object({
   invocation: z.string(),
   attempt: z.number(),
-  level: z.enum(consistencyLevels),
+  level: z.enum(allLevels),
   reads: z.custom<Session['reads']>(isMapOf(isRead), 'Expected reads'),
   readRequirements: z.custom<Session['readRequirements']>(
     isMapOf(isRequirement),
@@ -52,4 +47,6 @@ export const session: z.ZodType<Session> = z.object({
   participants: z.array(z.string()),
   reportedBy: z.array(z.string()).optional(),
   commitsAfter: z.array(z.string()).optional(),
+  validated: dependencies.optional(),
+  putSideBySide: z.string().optional(),
 });

@@ -10,13 +10,16 @@ import {
   type CacheId,
   type Capsule,
   commitIdOf,
+  type Dependencies,
   type Failure,
   hasSeen,
   InFlightMap,
   isCausal,
+  isValidating,
   type Key,
   must,
   type Session,
+  versionsToValidate,
   writesToCommit,
 } from '@stormglass/core';
 import {
@@ -39,6 +42,9 @@ import type { Pieces } from '../../turns/pieces.ts';
 import { needsParts, partsOfWrites } from '../../turns/write-parts.ts';
 import { type Invocation, isUnrecorded } from '../state/invocation.ts';
 import type { ReplicaRoutes } from './replica-routes.ts';
+import { validateReads } from '../../messaging/validate-reads.ts';
+import { type Conflict, isConflict } from '../../protocol/values/conflict.ts';
+import { isKeyOfOwnRecord, ownRecordOf, withValidation } from './validated-commit.ts';
 
 type WritesByKey = ReadonlyMap<Key, Capsule>;
 
@@ -104,6 +110,8 @@ export interface CommitsOptions {
     answer?: InvocationAnswer,
   ) => void;
   readonly onFailed: (invocation: Invocation, failure: Failure) => void;
+  /** The attempt has lost the validation of the versions `seen`. */
+  readonly onRefused: (invocation: Invocation, conflict: Conflict, seen: Dependencies) => void;
   /** The request was answered before: by another invocation, or by this one on another machine. */
   readonly onEarlier: (invocation: Invocation, session: Session, earlier: InvocationAnswer) => void;
   /** The attempt has read a write that will never be committed. */
@@ -139,6 +147,35 @@ export class Commits {
   ): void {
     if (commitsAfter === undefined) run();
     else this.#advance([{ invocation, attempt: attemptOf(invocation), commitsAfter, run }]);
+  }
+
+  /** Validates an attempt that saves nothing. Calls `then`, or else `onRefused`. */
+  whenValid(invocation: Invocation, seen: Dependencies | undefined, then: () => void): void {
+    if (seen === undefined) {
+      then();
+      return;
+    }
+    const { ring, requests } = this.#options;
+    validateReads(
+      seen,
+      {
+        ownerOf: (key) => ring.ownerOf('user', key),
+        ask: (owner, reads, onAnswer) =>
+          requests.send(
+            storageAddress(owner),
+            { type: 'storage.validate', request: requests.nextNumber(), from: SCHEDULER, reads },
+            (reply) => onAnswer('failure' in reply ? reply.failure : undefined),
+            { retryMs: REQUEST_RETRY_MS },
+          ),
+      },
+      (failure) => (failure === undefined ? then() : this.#onFailure(invocation, failure, seen)),
+    );
+  }
+
+  #onFailure(invocation: Invocation, failure: Failure, seen: Dependencies | undefined): void {
+    if (seen !== undefined && isConflict(failure))
+      this.#options.onRefused(invocation, failure, seen);
+    else this.#options.onFailed(invocation, failure);
   }
 
   /** The current attempt has ended without a commit. Attempts that read its writes are lost too. */
@@ -281,7 +318,9 @@ export class Commits {
   #commit(complete: Complete, pipelining: Pipelining): void {
     const { invocation, session } = complete;
     if (!needsCommit(complete)) {
-      this.#options.onCommitted(invocation, session, session.writes);
+      this.whenValid(invocation, versionsToValidate(session), () =>
+        this.#options.onCommitted(invocation, session, session.writes),
+      );
       return;
     }
     const { pieces, writesPerPartMax = WRITES_PER_TURN_MAX } = this.#options;
@@ -310,11 +349,8 @@ export class Commits {
     { key, follows }: Pipelining,
     answer?: InvocationAnswer,
   ): void {
-    const plain = this.#nextCommit(invocation, writes, answer);
-    const conditions = conditionsOf({ invocation, session });
-    // Only the owner judges a condition, and keeps commits that follow each other in order.
-    const needsOwners = (conditions ?? session.commitsAfter) !== undefined;
-    const commit = needsOwners ? { ...plain, conditions } : this.#withReplicas(plain, writes);
+    const seen = versionsToValidate(session);
+    const commit = this.#finalCommit({ invocation, session }, writes, seen, answer);
     // Only a single write at a causal level can be read early by other attempts.
     const id = isCausal(session.level) && writes.size === 1 ? attemptIdOf(session) : undefined;
     const sent: Sent = {
@@ -330,7 +366,7 @@ export class Commits {
       ({ failure, earlier }) => {
         if (id !== undefined) this.#sent.delete(id);
         if (earlier !== undefined) this.#options.onEarlier(invocation, session, earlier);
-        else if (failure !== undefined) this.#options.onFailed(invocation, failure);
+        else if (failure !== undefined) this.#onFailure(invocation, failure, seen);
         else {
           if (id !== undefined) this.#committed.add(id);
           const next = id === undefined ? NO_WAITERS : this.#waitingFor(id);
@@ -344,6 +380,24 @@ export class Commits {
     if (id === undefined || this.#sent.get(id) !== sent) return;
     // Waiters that write the same key need not wait for the reply.
     this.#advance(this.#waitingFor(id));
+  }
+
+  #finalCommit(
+    { invocation, session }: Complete,
+    writes: WritesByKey,
+    seen: Dependencies | undefined,
+    answer: InvocationAnswer | undefined,
+  ): MessageOf<'storage.commit'> {
+    const plain = this.#nextCommit(invocation, writes, answer);
+    const conditions = conditionsOf({ invocation, session });
+    if (seen !== undefined) {
+      const commit = withValidation({ ...plain, conditions }, session, seen);
+      const needsRecord = answer === undefined && this.#options.ordinalBase > 0;
+      return needsRecord ? { ...commit, idempotentResult: ownRecordOf(commit, session) } : commit;
+    }
+    // Only the owner judges a condition, and keeps commits that follow each other in order.
+    const needsOwners = (conditions ?? session.commitsAfter) !== undefined;
+    return needsOwners ? { ...plain, conditions } : this.#withReplicas(plain, writes);
   }
 
   /** @param answer becomes durable with the writes, if the request has an idempotency key */
@@ -386,10 +440,12 @@ export class Commits {
     follows = NO_ATTEMPTS,
   ): void {
     const { ports, requests, ring, routes } = this.#options;
-    // An idempotency record is looked up at the owner of its key, so that node has to coordinate.
     const { idempotentResult, replicas } = commit;
+    const recordKey = idempotentResult?.identity.key;
+    const isOwnRecord = recordKey !== undefined && isKeyOfOwnRecord(recordKey);
+    // A request's record is looked up at the owner of its key, so that node has to coordinate.
     const key = must(
-      idempotentResult?.identity.key ?? commit.writes[0]?.[0],
+      (isOwnRecord ? undefined : recordKey) ?? commit.writes[0]?.[0],
       'there is something to commit',
     );
     const replica = idempotentResult === undefined ? replicas?.get(key) : undefined;
@@ -405,6 +461,8 @@ export class Commits {
     const onReply = (reply: StorageReply): void => {
       if (reply.type !== 'storage.write-result') return;
       const { failure } = reply;
+      if (isOwnRecord && failure === undefined)
+        ports.transport.send(to, { type: 'storage.discard-answer', key: recordKey });
       // The owner announces the replicas again, if the key still has any.
       if (reply.isElsewhere === true)
         for (const named of replicas?.keys() ?? []) routes.set(named, []);
@@ -466,9 +524,10 @@ const NO_WAITERS: readonly Waiting[] = [];
 const dependenciesOf = (one: Waiting): readonly AttemptId[] =>
   ('run' in one ? one.commitsAfter : one.session.commitsAfter) ?? NO_ATTEMPTS;
 
-/** The commit's key, if it writes exactly one key and no idempotency record. */
+/** The commit's key, if it writes exactly one key, is not validated, and has no idempotency record. */
 const onlyKeyOf = (one: Waiting): Key | undefined => {
   if ('run' in one || one.invocation.request.identity !== undefined) return undefined;
+  if (isValidating(one.session)) return undefined;
   const { writes } = one.session;
   const [key] = writes.keys();
   return writes.size === 1 ? key : undefined;

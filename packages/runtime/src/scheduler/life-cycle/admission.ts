@@ -5,6 +5,7 @@ import {
   fail,
   type Failure,
   invocationLevel,
+  levelTraits,
   mayBeSessionToken,
   type Result,
   succeed,
@@ -56,6 +57,15 @@ export const admit = (
     timeoutMs: request.timeoutMs ?? plan.timeoutMs,
   });
 };
+
+/** An older machine would commit without validating. */
+export const refusalInUpgrade = ({ level }: InvocationTerms, ports: Ports): Failure | undefined =>
+  levelTraits[level].validatesAll && ports.isUpgrading?.() === true
+    ? {
+        type: 'unavailable',
+        detail: `${level} cannot be used until the cluster's upgrade has ended.`,
+      }
+    : undefined;
 
 /** Replies to a request that was not accepted and so had no effect. */
 export const refuse = (

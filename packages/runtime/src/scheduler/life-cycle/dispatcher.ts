@@ -110,6 +110,7 @@ export class Dispatcher {
         sessionToken: isPlain ? request.sessionToken : longTokenOf(invocation),
         timeoutMs,
         sliceMs,
+        isSequential: invocation.isSequential ? true : undefined,
         reportsStart: reportsStart ? true : undefined,
         arrivedUs: plan.hasTimedNodes ? invocation.startedUs : undefined,
         store: request.store,

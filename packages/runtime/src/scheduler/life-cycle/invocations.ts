@@ -8,6 +8,7 @@ import {
   attemptIdOf,
   type CacheId,
   type Capsule,
+  type Dependencies,
   type Failure,
   type FunctionDefinition,
   InFlightMap,
@@ -21,10 +22,17 @@ import {
   type ProtocolStrategies,
   type Schedule,
   type Session,
+  sideBySideKeyOf,
   type SpaceId,
   type WorkerId,
 } from '@stormglass/core';
-import { ATTEMPTS_MAX, CONFLICTS_MAX, ENDED_ATTEMPTS_MAX, INVOCATIONS_MAX } from '../../limits.ts';
+import {
+  ATTEMPTS_MAX,
+  CONFLICTS_MAX,
+  ENDED_ATTEMPTS_MAX,
+  INVOCATIONS_MAX,
+  LOST_VALIDATIONS_MAX,
+} from '../../limits.ts';
 import { RecentSet } from '../../messaging/recent-set.ts';
 import type { Requests } from '../../messaging/requests.ts';
 import type { Ownership } from '../../ports/ownership.ts';
@@ -51,6 +59,7 @@ import {
   isUnderWay,
   placementUnderWay,
   scheduleOf,
+  WAITING,
 } from '../state/attempt.ts';
 import {
   deadlineUsOf,
@@ -72,6 +81,16 @@ import { type Circumstances, givenEffects, platformFailureOf, timeoutDetail } fr
 import { OwnFaults } from './own-faults.ts';
 import { RetiredVersions } from './retired-versions.ts';
 import { SpaceTurns } from './space-turns.ts';
+import { RunLocks } from '../commit/run-locks.ts';
+import type { Conflict } from '../../protocol/values/conflict.ts';
+import {
+  causeOfConflict,
+  causeOfSideBySide,
+  gaveUp,
+  lostAgain,
+  refusedEvent,
+  stillSideBySide,
+} from './lost-validations.ts';
 
 type Writable<Fields> = { -readonly [Name in keyof Fields]: Fields[Name] };
 
@@ -135,6 +154,7 @@ export class Invocations {
   readonly #dispatcher: Dispatcher;
   readonly #watch: AttemptWatch;
   readonly #commits: Commits;
+  readonly #locks: RunLocks;
   readonly #answers: Answers;
   readonly #circumstances: Circumstances;
   readonly #ownFaults: OwnFaults;
@@ -176,6 +196,7 @@ export class Invocations {
     this.#circumstances = options;
     this.#ownFaults = new OwnFaults(options, () => this.#inFlight.values());
     this.#retired = new RetiredVersions(options);
+    this.#locks = new RunLocks(options);
     this.#commits = new Commits({
       ports,
       ring: options.ring,
@@ -188,6 +209,7 @@ export class Invocations {
       makeAnswer: (...made) => this.#answers.ofSuccess(...made),
       onCommitted: (...committed) => this.#succeed(...committed),
       onFailed: (invocation, failure) => this.#fail(invocation, failure),
+      onRefused: (...refused) => this.#onRefused(...refused),
       onEarlier: (invocation, session, earlier) => {
         this.#stop(invocation, session.participants);
         this.#close(invocation, earlier);
@@ -208,6 +230,7 @@ export class Invocations {
   close(): void {
     this.queue.close();
     this.#watch.close();
+    this.#locks.close();
     this.#merging.pieces.close();
   }
 
@@ -374,7 +397,12 @@ export class Invocations {
   /** No attempt begins until {@link resume}, and the time-outs of those that wait stand still. */
   pause(): void {
     this.#parked ??= new Map();
-    for (const invocation of this.inFlight()) {
+    const invocations = [...this.#inFlight.values()];
+    // A lock's answer has versions, which must not cross a compaction.
+    for (const { attempt } of invocations)
+      if (attempt.state.status === 'locking') attempt.state = WAITING;
+    for (const invocation of invocations) {
+      this.#locks.release(invocation.id);
       if (invocation.attempt.state.status === 'waiting')
         this.#park(invocation, this.#ports.clock.nowUs());
     }
@@ -524,6 +552,7 @@ export class Invocations {
     const { session, conflicts, mismatches } = merged;
     const [conflict] = conflicts;
     const [mismatched] = mismatches;
+    const sideBySide = sideBySideKeyOf(session);
     if (conflict !== undefined) {
       const cause = `Two sinks read ${conflict} in versions that do not go together.`;
       this.#restart(invocation, reasonOf(merged, cause), session.participants);
@@ -533,7 +562,8 @@ export class Invocations {
         key: mismatched,
         detail: `Two branches wrote ${mismatched} as lattices of different kinds.`,
       });
-    } else {
+    } else if (sideBySide !== undefined) this.#runInSequence(invocation, sideBySide);
+    else {
       const { attempt, request } = invocation;
       const line = this.queue.lineOf(invocation);
       const commits = session.writes.size > 0 || request.identity !== undefined;
@@ -555,6 +585,42 @@ export class Invocations {
     if (invocation === undefined) return;
     invocation.attempt.stoppedBy = message.node;
     this.#restart(invocation, message.reason, message.participants);
+  }
+
+  #runInSequence(invocation: Owned, key: Key): void {
+    if (invocation.isSequential) this.#fail(invocation, stillSideBySide(key));
+    else {
+      invocation.isSequential = true;
+      this.#repeat(invocation, causeOfSideBySide(key));
+    }
+  }
+
+  /** The attempt has lost its validation. The next begins when the run has the locks of its keys. */
+  #onRefused(invocation: Owned, conflict: Conflict, seen: Dependencies): void {
+    if (invocation.request.trace) this.#ports.events.emit(refusedEvent(invocation, conflict, seen));
+    const lost = lostAgain(invocation, conflict, seen);
+    invocation.lost = lost;
+    if (lost.count === LOST_VALIDATIONS_MAX) {
+      this.#fail(invocation, gaveUp(lost));
+      return;
+    }
+    invocation.moves += 1;
+    if (this.#replaceAttempt(invocation, lostReason(causeOfConflict(conflict)), [])) {
+      if (this.#parked === undefined) this.#beginWithLocks(invocation, lost.keys);
+      else this.#begin(invocation);
+    }
+    this.queue.dispatch();
+  }
+
+  #beginWithLocks(invocation: Owned, keys: ReadonlySet<Key>): void {
+    invocation.attempt.state = { status: 'locking' };
+    this.#watch.begin(invocation);
+    this.#locks.take(invocation.id, keys, (versions) => {
+      invocation.minimumVersions = joinDependencies(invocation.minimumVersions, versions);
+      invocation.attempt.state = WAITING;
+      invocation.waitingSinceUs = this.#ports.clock.nowUs();
+      this.#begin(invocation);
+    });
   }
 
   /** Restarts an attempt that `moves.ts` wants elsewhere. The attempt limit does not count it. */
@@ -688,7 +754,21 @@ export class Invocations {
     if (message.time !== undefined) this.queue.lineOf(invocation).onResult(message.time, false);
     const failure = this.#ownFaults.judge(invocation, message.node, message.failure);
     // The failure may stem from an uncommitted write. If that write is lost, the attempt restarts instead.
-    this.#commits.whenCommitted(invocation, message, () => this.#fail(invocation, failure));
+    this.#commits.whenCommitted(invocation, message, () =>
+      this.#failIfValid(invocation, message.validated, failure),
+    );
+  }
+
+  /** A failure may stem from a stale read, so it is validated like a result. */
+  #failIfValid(invocation: Owned, seen: Dependencies | undefined, failure: Failure): void {
+    const { state } = invocation.attempt;
+    if (seen === undefined || !('placement' in state) || isPlatformFault(failure)) {
+      this.#fail(invocation, failure);
+      return;
+    }
+    invocation.attempt.state = { status: 'committing', placement: state.placement };
+    this.#dispatcher.cancel(invocation);
+    this.#commits.whenValid(invocation, seen, () => this.#fail(invocation, failure));
   }
 
   cancel(id: InvocationId): void {
@@ -735,6 +815,8 @@ export class Invocations {
   /** With an idempotency key, a permanent failure becomes durable before the reply. */
   #answerFailure(invocation: Invocation, failure: Failure): void {
     const answer = this.#answers.ofFailure(invocation, failure);
+    // The failure may take a save, during which no lock must begin another attempt.
+    this.#locks.release(invocation.id);
     const { identity } = invocation.request;
     if (identity === undefined || isTransient(failure) || isUnrecorded(invocation, true))
       this.#close(invocation, answer);
@@ -744,6 +826,7 @@ export class Invocations {
   #close(invocation: Invocation, answer: InvocationAnswer): void {
     const { id, plan } = invocation;
     this.#watch.end(invocation);
+    this.#locks.release(id);
     if (this.#inFlight.delete(id)) {
       this.#retired.onEnded(plan);
       this.queue.lineOf(invocation).underWay -= 1;

@@ -11,6 +11,7 @@ import { deadlineUsOf, type Invocation, requestedDeadlineUs } from '../state/inv
 import { workersOf } from '../state/placement.ts';
 import type { Fleet } from '../workers/fleet.ts';
 import { overloaded } from './admission.ts';
+import { lateForLocks } from './lost-validations.ts';
 
 /** A worker ends a call at the run's deadline too, by a timer that may fire this much earlier. */
 const EARLY_US = 20_000;
@@ -38,7 +39,8 @@ export function platformFailureOf(
   invocation: Invocation,
   { ports, fleet, history, hadOutageSince }: Circumstances,
 ): Failure | undefined {
-  const { attempt, request, plan, startedUs, timeoutMs, wasCutOff } = invocation;
+  const { attempt, request, plan, startedUs, timeoutMs, wasCutOff, lost } = invocation;
+  if (lost !== undefined && attempt.state.status === 'locking') return lateForLocks(lost);
   if (attempt.state.status === 'waiting')
     return overloaded(request, `No worker was free for it within ${timeoutMs} ms.`);
   // The queue has cost an accepted invocation no time, and nor has an outage while it was there.
@@ -47,6 +49,7 @@ export function platformFailureOf(
   const nowUs = ports.clock.nowUs();
   // Before the run's deadline, the limit that was reached is the function's own or its space's.
   if (nowUs < requestedDeadlineUs(invocation) - EARLY_US) return undefined;
+  if (lost !== undefined) return lateForLocks(lost);
   const waitedUs = invocation.waitedUs - freeUs + heldUpUs(invocation, fleet, nowUs);
   // A function that may loop would have used up any time, so it is excused only if it has lost half of it.
   const share = wasCutOff || history.isUntried(plan) ? 1 / 2 : 1 / 10;

@@ -1,7 +1,7 @@
 /**
  * One try at running an invocation's DAG.
  *
- *     waiting ─▶ (pinning) ─▶ running ─▶ (merging) ─▶ committing ─▶ ended
+ *     (locking) ─▶ waiting ─▶ (pinning) ─▶ running ─▶ (merging) ─▶ committing ─▶ ended
  *
  * A restart or a failure ends it from any state.
  */
@@ -15,6 +15,8 @@ import type { Placement } from './placement.ts';
 import { SinkResults } from './sink-results.ts';
 
 export type AttemptState =
+  /** The attempt before it has lost its validation, so the run waits for the locks of its keys. */
+  | { readonly status: 'locking' }
   /** For its space's turn, or for a worker. */
   | { readonly status: 'waiting' }
   /** A cache pins the keys that earlier attempts read in conflicting versions. */
@@ -50,7 +52,7 @@ export interface Attempt {
   readonly commits: CommitLog;
 }
 
-const WAITING: AttemptState = { status: 'waiting' };
+export const WAITING: AttemptState = { status: 'waiting' };
 const NOT_PLACED: Schedule = new Map();
 
 const newAttempt = (

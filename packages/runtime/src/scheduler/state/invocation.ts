@@ -54,6 +54,18 @@ export interface Invocation extends InvocationTerms {
   readonly conflictKeys: ReadonlySet<Key>;
   /** Clocks that reads must cover, accumulated from earlier attempts. */
   readonly minimumVersions: Dependencies;
+  /** Absent until an attempt has lost its validation. */
+  readonly lost: LostValidations | undefined;
+  /** An attempt has put a validated key side by side, so the later ones run their calls one after another. */
+  readonly isSequential: boolean;
+}
+
+export interface LostValidations {
+  readonly count: number;
+  /** The key of the last refusal. */
+  readonly key: Key;
+  /** The keys that the run locks: all that it has validated or lost on. */
+  readonly keys: ReadonlySet<Key>;
 }
 
 const NO_WORKERS: readonly WorkerId[] = [];
@@ -85,6 +97,8 @@ export const openInvocation = (
   hasOutbound: false,
   conflictKeys: NO_KEYS,
   minimumVersions: NO_DEPENDENCIES,
+  lost: undefined,
+  isSequential: false,
 });
 
 /** Whether the server will send the invocation again, so that this failure is not its end. */

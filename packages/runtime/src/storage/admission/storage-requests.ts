@@ -4,6 +4,7 @@
 import {
   type Capsule,
   capsuleOfParts,
+  type Dependencies,
   type Failure,
   type InvocationId,
   type Key,
@@ -21,6 +22,8 @@ export interface MergeRequest {
   readonly keyspace: Keyspace;
   readonly writes: readonly (readonly [Key, Capsule])[];
   readonly conditions?: ReadonlyMap<Key, WriteCondition> | undefined;
+  /** The keys that a validated commit has only read, if this node checks them in the turn of its merge. */
+  readonly reads?: Dependencies | undefined;
   readonly invocation?: InvocationId | undefined;
   /** The id under which the writes were prepared, if they were. */
   readonly commit?: string | undefined;
@@ -51,6 +54,11 @@ export interface PrepareRequest {
   readonly offers: readonly KindOffer[];
   readonly route?: Route;
 }
+
+/** Whether the condition is about the key's value, of which a replica may have a part. */
+export const needsWholeValue = (condition: WriteCondition | undefined): boolean =>
+  condition !== undefined &&
+  (condition.validatedBy === undefined || condition.ifVersion !== undefined);
 
 /** The prepare request for one part of a commit. */
 export const prepareRequestOf = (

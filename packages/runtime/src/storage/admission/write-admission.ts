@@ -16,6 +16,7 @@ import {
   lateMergeFailure,
   type MapField,
   mapSum,
+  must,
   nextExpiryMs,
   NO_DEPENDENCIES,
   partOf,
@@ -103,10 +104,18 @@ export interface WriteAdmissionOptions {
   readonly keyBytesMax: number | undefined;
 }
 
+interface Promised {
+  readonly keys: readonly Key[];
+  /** The keys whose versions were validated. All of a restored promise, which names no conditions. */
+  readonly validated: ReadonlySet<Key> | undefined;
+  readonly bytes: number;
+  onReleased?: (() => void)[];
+}
+
 export class WriteAdmission {
   readonly #options: WriteAdmissionOptions;
   readonly #keyBytesMax: number;
-  readonly #byCommit = new InFlightMap<string, { readonly keys: Key[]; readonly bytes: number }>();
+  readonly #byCommit = new InFlightMap<string, Promised>();
   /** Key → commit id → prepared write. */
   readonly #byKey = new InFlightMap<Key, Map<string, Capsule>>();
   readonly #measured = new WeakMap<Capsule, number>();
@@ -156,7 +165,9 @@ export class WriteAdmission {
     if (this.#byCommit.has(commit)) return undefined;
     const writes = new Map<Key, Capsule>();
     let bytes = 0;
+    let validated: Set<Key> | undefined;
     for (const { key, capsule, condition } of offers) {
+      if (isRestored || condition?.ifVersion !== undefined) (validated ??= new Set()).add(key);
       const unmet = capsule && condition && this.#checkCondition(key, capsule, condition);
       if (unmet !== undefined) return unmet;
       const held = this.#options.heldOf(key);
@@ -176,7 +187,7 @@ export class WriteAdmission {
         (this.#byKey.get(key) ?? new Map<string, Capsule>()).set(commit, capsule),
       );
     }
-    this.#byCommit.set(commit, { keys: [...writes.keys()], bytes });
+    this.#byCommit.set(commit, { keys: [...writes.keys()], validated, bytes });
     this.#unsavedBytes += bytes;
     return undefined;
   }
@@ -191,6 +202,29 @@ export class WriteAdmission {
       const commits = this.#byKey.get(key);
       commits?.delete(commit);
       if (commits?.size === 0) this.#byKey.delete(key);
+    }
+    for (const then of promised.onReleased ?? []) then();
+  }
+
+  hasPromised(commit: string): boolean {
+    return this.#byCommit.has(commit);
+  }
+
+  /** Whether a commit has validated the key and prepared its write. */
+  isValidated(key: Key): boolean {
+    const commits = this.#byKey.get(key)?.keys();
+    return commits?.some((id) => this.#byCommit.get(id)?.validated?.has(key) === true) === true;
+  }
+
+  /** Calls back when the writes of these keys that are prepared by now are merged or aborted. */
+  whenReleased(keys: readonly Key[], then: () => void): void {
+    const commits = new Set(keys.flatMap((key) => [...(this.#byKey.get(key)?.keys() ?? [])]));
+    if (commits.size === 0) then();
+    for (const commit of commits) {
+      (must(this.#byCommit.get(commit), `${commit} has prepared`).onReleased ??= []).push(() => {
+        commits.delete(commit);
+        if (commits.size === 0) then();
+      });
     }
   }
 

@@ -11,7 +11,7 @@ import { commitIdOf, type Failure, InFlightMap, type Key, type StorageId } from 
 import { IdempotencyQueue } from '../../idempotency/idempotency-queue.ts';
 import { differingParts, isSameRun, keyReused } from '../../idempotency/request-identity.ts';
 import type { IdempotencyStore } from './idempotency-store.ts';
-import { REQUEST_RETRY_MS } from '../../limits.ts';
+import { KEYS_PER_TURN_MAX, REQUEST_RETRY_MS } from '../../limits.ts';
 import { RecentSet } from '../../messaging/recent-set.ts';
 import { Requests } from '../../messaging/requests.ts';
 import type { Ports } from '../../ports/ports.ts';
@@ -32,6 +32,7 @@ import {
   prepareRequestOf,
 } from '../admission/storage-requests.ts';
 import { diskBytesOf } from '../admission/write-admission.ts';
+import { validateReads } from '../../messaging/validate-reads.ts';
 
 export interface CommitCoordinatorOptions {
   readonly address: Address;
@@ -91,8 +92,7 @@ export class CommitCoordinator {
   }
 
   commit(message: MessageOf<'storage.commit'>): void {
-    const { invocation, attempt, ordinal, writes, trace, idempotentResult, conditions, follows } =
-      message;
+    const { invocation, attempt, ordinal, writes, idempotentResult, follows } = message;
     if (follows?.every((id) => this.#inFlight.has(id) || this.#committed.has(id)) === false) return;
     const record = {
       invocation,
@@ -104,9 +104,9 @@ export class CommitCoordinator {
     };
     const { ownerOf, writesPerPartMax, work } = this.#options;
     const known = this.#inFlight.get(commitIdOf(record));
-    const commit =
-      known ??
-      new Commit({ record, trace, idempotentResult, conditions, ownerOf, writesPerPartMax, work });
+    const { trace, conditions, reads } = message;
+    const terms = { trace, idempotentResult, conditions, reads };
+    const commit = known ?? new Commit({ record, ...terms, ownerOf, writesPerPartMax, work });
     commit.requesters.set(message.from, message.request);
     if (known !== undefined) return;
     const refused = this.#refused.of(commit.id);
@@ -223,7 +223,8 @@ export class CommitCoordinator {
 
   /** @param follows earlier commits of the same key; if one of them is refused, this commit is void */
   #decide(commit: Commit, follows?: readonly string[]): void {
-    const { id, mergeHere } = this.#options;
+    const { id, mergeHere, ownerOf } = this.#options;
+    const { reads } = commit;
     const encoded =
       commit.idempotentResult === undefined
         ? undefined
@@ -232,7 +233,9 @@ export class CommitCoordinator {
     const isAllHere =
       !commit.isLarge &&
       commit.parts.length <= 1 &&
-      commit.parts.every(({ owner }) => owner === id);
+      commit.parts.every(({ owner }) => owner === id) &&
+      (reads === undefined ||
+        (reads.size <= KEYS_PER_TURN_MAX && reads.keys().every((key) => ownerOf(key) === id)));
     if (isAllHere) {
       const records = encoded === undefined ? [] : [encoded.entry];
       const isVoid = follows && (() => follows.some((one) => this.#refused.of(one) !== undefined));
@@ -281,12 +284,25 @@ export class CommitCoordinator {
       });
     };
     this.#forEachPart(commit, prepare, (refused) => {
-      if (refused === undefined) then(recordBytes);
+      if (refused === undefined) this.#validate(commit, () => then(recordBytes));
       else if (refused === ELSEWHERE) {
         this.#releaseAll(commit);
         this.#reroute(commit);
       } else this.#abort(commit, refused);
     });
+  }
+
+  /** The second round. It follows the first, so that of two commits that cross, one sees the other's promise. */
+  #validate(commit: Commit, then: () => void): void {
+    validateReads(
+      commit.reads,
+      {
+        ownerOf: this.#options.ownerOf,
+        ask: (owner, reads, onResult) =>
+          this.#send(owner, { type: 'storage.validate', ...this.#header(), reads }, onResult),
+      },
+      (refused) => (refused === undefined ? then() : this.#abort(commit, refused)),
+    );
   }
 
   /** Each try names the owner's newest term. */
@@ -397,10 +413,10 @@ export class CommitCoordinator {
     return { request: this.#requests.nextNumber(), from, term };
   }
 
-  /** Retries until the owner replies; both requests are idempotent. */
+  /** Retries until the owner replies; these requests are idempotent. */
   #send(
     owner: StorageId,
-    message: MessageOf<'storage.merge' | 'storage.release'>,
+    message: MessageOf<'storage.merge' | 'storage.release' | 'storage.validate'>,
     onResult: OnResult = () => undefined,
   ): void {
     this.#requests.send(storageAddress(owner), message, onResult, { retryMs: REQUEST_RETRY_MS });

@@ -16,6 +16,7 @@ interface CommitOptions {
   readonly trace: boolean;
   readonly idempotentResult?: IdempotentResult | undefined;
   readonly conditions?: MergeRequest['conditions'];
+  readonly reads?: MergeRequest['reads'];
   readonly ownerOf: (key: Key) => StorageId;
   readonly writesPerPartMax: number | undefined;
   readonly work: OpenWork;
@@ -36,6 +37,8 @@ export class Commit {
   readonly id: string;
   readonly idempotentResult: IdempotentResult | undefined;
   readonly conditions: MergeRequest['conditions'];
+  /** The keys that a validated commit has only read. */
+  readonly reads: MergeRequest['reads'];
   /** One part per owner. A large commit may have several per owner, and has none before {@link cut}. */
   readonly parts: CommitPart[] = [];
   /** The writes exceed one turn's limits, so the parts are processed sequentially. */
@@ -58,6 +61,7 @@ export class Commit {
     this.id = commitIdOf(record);
     this.idempotentResult = options.idempotentResult;
     this.conditions = options.conditions;
+    this.reads = options.reads;
     this.isLarge = needsParts(record.writes, writesPerPartMax);
     if (!this.isLarge) this.#makeParts();
   }
@@ -121,6 +125,7 @@ export class Commit {
       commit: part?.id,
       route: (part ?? this.parts[0])?.route,
       conditions: part === undefined ? this.conditions : undefined,
+      reads: part === undefined ? this.reads : undefined,
       trace: this.#options.trace,
     };
   }

@@ -15,12 +15,17 @@ import {
 import { type Address, SCHEDULER, storageAddress } from '../../protocol/address.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import type { ReplicaList } from '../records/replica-list.ts';
-import type { MergeRequest, PrepareRequest } from '../admission/storage-requests.ts';
+import {
+  type MergeRequest,
+  needsWholeValue,
+  type PrepareRequest,
+} from '../admission/storage-requests.ts';
 import { HotKeys } from './hot-keys.ts';
 import { whyNotJoinable } from './joinable.ts';
 import { type HolderOf, nodesForReplicas } from './place-replicas.ts';
 import type { ReplicaContext } from './replica-context.ts';
 import { type KeyOwner, type OwnedValues, ReplicatedKey, type Wanted } from './replicated-key.ts';
+import type { WriteCondition } from '../../protocol/to-storage.ts';
 
 export interface OwnedReplicasOptions {
   readonly values: OwnedValues;
@@ -129,7 +134,7 @@ export class OwnedReplicas {
     return request.writes.some(([key, incoming]) => {
       const known = this.#keys.get(key);
       if (known === undefined) return false;
-      if (this.#needsRecall(known, incoming, request.conditions?.has(key), again)) return true;
+      if (this.#needsRecall(known, incoming, request.conditions?.get(key), again)) return true;
       // A commit that follows another must not overtake it.
       if (request.isVoid !== undefined && known.waiting.length > 0) {
         known.waiting.push(again);
@@ -148,7 +153,7 @@ export class OwnedReplicas {
     if (this.#keys.size === 0 || isRestored === true) return false;
     return offers.some(({ key, capsule, condition }) => {
       const known = this.#keys.get(key);
-      return known && capsule && this.#needsRecall(known, capsule, condition !== undefined, retry);
+      return known && capsule && this.#needsRecall(known, capsule, condition, retry);
     });
   }
 
@@ -203,13 +208,12 @@ export class OwnedReplicas {
   #needsRecall(
     known: ReplicatedKey,
     incoming: Capsule,
-    hasCondition: boolean | undefined,
+    condition: WriteCondition | undefined,
     retry: () => void,
   ): boolean {
-    const why =
-      hasCondition === true
-        ? 'A write with a condition needs the whole value.'
-        : whyNotJoinable(this.#values.newest(known.key), incoming);
+    const why = needsWholeValue(condition)
+      ? 'A write with a condition needs the whole value.'
+      : whyNotJoinable(this.#values.newest(known.key), incoming);
     if (why === undefined) return false;
     known.pause(why);
     if (known.tenure === undefined) return false;

@@ -1,7 +1,7 @@
 /**
  * Holds back the messages that a starting storage node cannot handle yet.
  */
-import { MAIN_SPACE, spaceOf } from '@stormglass/core';
+import { type Key, MAIN_SPACE, spaceOf } from '@stormglass/core';
 import type { RoleMessage } from '../../protocol/role-message.ts';
 
 /**
@@ -11,6 +11,9 @@ import type { RoleMessage } from '../../protocol/role-message.ts';
  * - `measuring` the spaces: it takes the writes of `main`.
  */
 export type Stage = 'loading' | 'reopening' | 'measuring' | 'open';
+
+const holdsWrite = (stage: Stage, key: Key = ''): boolean =>
+  stage === 'reopening' || spaceOf(key) !== MAIN_SPACE;
 
 function mustWait(message: RoleMessage, stage: Exclude<Stage, 'open'>): boolean {
   if (stage === 'loading') return true;
@@ -23,9 +26,14 @@ function mustWait(message: RoleMessage, stage: Exclude<Stage, 'open'>): boolean 
       return true;
     case 'storage.release':
       return stage === 'reopening';
+    // Unlike a get, these rest on the promises. They may also expire a key, which is a write.
+    case 'storage.validate':
+      return holdsWrite(stage, message.reads.keys().next().value);
+    case 'storage.lock':
+      return holdsWrite(stage, message.keys[0]);
     case 'storage.merge':
     case 'storage.commit':
-      return stage === 'reopening' || spaceOf(message.writes[0]?.[0] ?? '') !== MAIN_SPACE;
+      return holdsWrite(stage, message.writes[0]?.[0]);
     case 'storage.usage':
       return message.spaces.some((space) => space !== MAIN_SPACE);
     default:

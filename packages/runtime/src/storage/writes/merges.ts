@@ -31,6 +31,7 @@ import type { Replication } from '../replicas/replication.ts';
 import type { Saved } from '../values/group-commit.ts';
 import type { NodeValues } from '../values/node-values.ts';
 import type { Prepares } from './prepares.ts';
+import type { Validation } from './validation.ts';
 
 /** Ends a commit whose predecessor was refused. Its waiting requesters get no reply. */
 const VOID: Failure = { type: 'unavailable', detail: 'A commit that it counts on was refused.' };
@@ -48,6 +49,7 @@ interface MergesParts {
   readonly stability: Stability;
   readonly replication: Replication;
   readonly prepares: Prepares;
+  readonly validation: Validation;
   readonly nextArrival: () => number;
   readonly onMerges: ((role: 'owner' | 'replica', writes: number) => void) | undefined;
 }
@@ -72,7 +74,12 @@ export class Merges {
       end();
     };
     if (role === 'owner') {
-      this.#mergeOwned(request, done);
+      const { reads } = request;
+      if (reads === undefined) this.#mergeOwned(request, done);
+      else
+        this.#parts.validation.withCurrent([...reads.keys()], () =>
+          this.#mergeOwned(request, done),
+        );
       return;
     }
     this.#parts.replication.held.merge(request, (failure) => {
@@ -85,6 +92,7 @@ export class Merges {
 
   #mergeOwned(request: MergeRequest, done: Parameters<Merge>[1]): void {
     const storeKeys = request.writes.map(([key]) => storeKeyOf(request.keyspace, key));
+    for (const key of request.reads?.keys() ?? []) storeKeys.push(storeKeyOf('user', key));
     const isUser = request.keyspace === 'user';
     const { events } = this.#parts.ports;
     const { invocation: by, isExpiry = false } = request;
@@ -98,6 +106,11 @@ export class Merges {
       if (request.commit !== undefined) this.#parts.prepares.release(request.commit);
       if (request.isVoid?.() === true) {
         done([], VOID);
+        return;
+      }
+      const conflict = this.#conflictOf(request);
+      if (conflict !== undefined) {
+        done([], conflict);
         return;
       }
       const unmet = this.#parts.admission.checkConditions(request);
@@ -144,6 +157,16 @@ export class Merges {
         done(failure === undefined ? versions : [], failure),
       );
     });
+  }
+
+  /** Both rounds of a validated commit whose keys are all this node's. */
+  #conflictOf({ conditions, reads }: MergeRequest): Failure | undefined {
+    const { validation } = this.#parts;
+    for (const [key, condition] of conditions ?? []) {
+      const conflict = validation.checkWrite(key, condition);
+      if (conflict !== undefined) return conflict;
+    }
+    return validation.checkReads(reads);
   }
 
   /** A large merge emits its events over several turns, all stamped with a time before the first push. */

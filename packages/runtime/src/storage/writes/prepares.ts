@@ -9,12 +9,14 @@ import type { WriteAdmission } from '../admission/write-admission.ts';
 import { storeKeyOf } from '../records/store-key.ts';
 import type { Replication } from '../replicas/replication.ts';
 import type { NodeValues } from '../values/node-values.ts';
+import type { Validation } from './validation.ts';
 
 interface PreparesParts {
   readonly values: NodeValues;
   readonly promises: KindPromises;
   readonly admission: WriteAdmission;
   readonly replication: Replication;
+  readonly validation: Validation;
   readonly onReleased: (commit: string) => void;
 }
 
@@ -58,6 +60,12 @@ export class Prepares {
       done(undefined);
       return;
     }
+    const conflict = this.#conflictOf(request);
+    if (conflict !== undefined) {
+      this.#parts.promises.take({ ...request, offers: [] }, this.#parts.values.heldOf);
+      done(conflict);
+      return;
+    }
     const failure =
       this.#parts.promises.take(request, this.#parts.values.heldOf) ??
       this.#parts.admission.promise(request);
@@ -76,6 +84,17 @@ export class Prepares {
     this.#parts.promises.release(commit);
     this.#parts.admission.release(commit);
     this.#parts.replication.held.release(commit);
+  }
+
+  #conflictOf({ commit, offers }: PrepareRequest): Failure | undefined {
+    const { admission, validation } = this.#parts;
+    // A copy of a granted prepare would meet its own promise.
+    if (admission.hasPromised(commit)) return undefined;
+    for (const { key, condition } of offers) {
+      const conflict = validation.checkWrite(key, condition);
+      if (conflict !== undefined) return conflict;
+    }
+    return undefined;
   }
 
   /** Whether the answer to the offer may rest on a write that a crash could still undo. */

@@ -1,0 +1,63 @@
+/**
+ * The part of a session that storage validates at the commit (docs/protocol.md#validation).
+ */
+import { levelTraits } from '../base/consistency-level.ts';
+import type { Key } from '../base/ids.ts';
+import { covers, type VectorClock } from '../clock/vector-clock.ts';
+import { joinEntries, writableMap } from '../collections/grown-map.ts';
+import type { Capsule } from '../lattice/capsule.ts';
+import type { Session } from './session.ts';
+
+type Validating = Pick<Session, 'level' | 'validated'>;
+
+/** Whether the session's commit is validated. */
+export const isValidating = ({ level, validated }: Validating): boolean =>
+  validated !== undefined || levelTraits[level].validatesAll;
+
+/** Of two different versions that a session has seen, one that storage cannot have any more. */
+const staler = (a: VectorClock, b: VectorClock): VectorClock => (covers(b, a) ? a : b);
+
+/** Notes that the key must still have this version at the commit. */
+export function recordValidated(session: Session, key: Key, version: VectorClock): Session {
+  const { validated = new Map<Key, VectorClock>() } = session;
+  const before = validated.get(key);
+  if (before !== undefined && staler(before, version) === before) return session;
+  return { ...session, validated: writableMap(validated, false).set(key, version) };
+}
+
+/** The `validated` of two merged sessions, as fields to spread over the first. */
+export function validatedByEither(a: Session, b: Session): Pick<Session, 'validated'> {
+  if (b.validated === undefined) return {};
+  return { validated: a.validated ? joinEntries(a.validated, b.validated, staler) : b.validated };
+}
+
+/** By key, the version that storage must still have. `undefined` if the commit is not validated. */
+export function versionsToValidate(session: Session): Map<Key, VectorClock> | undefined {
+  if (!isValidating(session)) return undefined;
+  const versions = new Map(session.validated);
+  if (!levelTraits[session.level].validatesAll) return versions;
+  for (const [key, { version, isAhead }] of session.reads) {
+    if (isAhead !== true) versions.set(key, staler(versions.get(key) ?? version, version));
+  }
+  return versions;
+}
+
+/** Whether a session's own writes of a validated key are siblings, so that one would be lost. */
+export const isPutSideBySide = (
+  { level, validated }: Validating,
+  key: Key,
+  own: Capsule,
+): boolean =>
+  own.kind === 'register' &&
+  own.writes.length > 1 &&
+  (levelTraits[level].validatesAll || validated?.has(key) === true);
+
+/** A validated key that the session's branches have put side by side, if there is one. */
+export function sideBySideKeyOf(session: Session): Key | undefined {
+  if (!isValidating(session)) return undefined;
+  // Large sessions are merged a few keys at a time, which leaves no mark.
+  return (
+    session.putSideBySide ??
+    session.writes.entries().find(([key, own]) => isPutSideBySide(session, key, own))?.[0]
+  );
+}

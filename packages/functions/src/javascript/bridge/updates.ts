@@ -1,0 +1,57 @@
+/**
+ * Keeps a call's updates of one key in order. An update is a read and a put with user code in between, so
+ * two that overlap would read the same value, and the end of the call would cut off one that is not awaited.
+ */
+import { PromiseConstructor } from './primordials.ts';
+
+interface OpenUpdates {
+  readonly slot: number;
+  /** By key, the function that hands the key on when its last update ends. */
+  readonly last: Record<string, { next: (() => void) | undefined } | undefined>;
+  count: number;
+  onEnded: (() => void) | undefined;
+}
+
+/** An instance serves one call at a time. */
+let open: OpenUpdates | undefined;
+
+function updatesOf(slot: number): OpenUpdates {
+  if (open?.slot === slot) return open;
+  const last = { __proto__: null } as unknown as OpenUpdates['last'];
+  open = { slot, last, count: 0, onEnded: undefined };
+  return open;
+}
+
+/** Runs `update` once the call's earlier updates of the key have ended. */
+export async function inTurn<Value>(
+  slot: number,
+  key: string,
+  update: () => Promise<Value>,
+): Promise<Value> {
+  const updates = updatesOf(slot);
+  const before = updates.last[key];
+  const own: NonNullable<typeof before> = { next: undefined };
+  updates.last[key] = own;
+  updates.count += 1;
+  try {
+    if (before !== undefined)
+      await new PromiseConstructor<void>((resolve) => (before.next = resolve));
+    return await update();
+  } finally {
+    if (own.next === undefined) delete updates.last[key];
+    else own.next();
+    updates.count -= 1;
+    const { onEnded } = updates;
+    if (updates.count === 0) {
+      updates.onEnded = undefined;
+      onEnded?.();
+    }
+  }
+}
+
+/** Whether the call has updates under way. If so, `then` runs after the last. */
+export function awaitsUpdates(slot: number, then: () => void): boolean {
+  if (open?.slot !== slot || open.count === 0) return false;
+  open.onEnded = then;
+  return true;
+}

@@ -1,0 +1,38 @@
+/**
+ * The second round of a validated commit, as its sender sees it: a coordinator, or the scheduler of a run
+ * that saves nothing.
+ */
+import type { Dependencies, Failure, Key, StorageId, VectorClock } from '@stormglass/core';
+import { KEYS_PER_TURN_MAX } from '../limits.ts';
+
+/** Sends `storage.validate` until it is answered. `then` may run before this returns. */
+type Ask = (owner: StorageId, reads: Dependencies, then: (failure?: Failure) => void) => void;
+
+/** Asks the owners of all keys at once. `done` gets the first refusal, when all have answered. */
+export function validateReads(
+  reads: Dependencies | undefined,
+  { ownerOf, ask }: { readonly ownerOf: (key: Key) => StorageId; readonly ask: Ask },
+  done: (failure: Failure | undefined) => void,
+): void {
+  let left = 1;
+  let first: Failure | undefined;
+  const onAnswer = (failure?: Failure): void => {
+    first ??= failure;
+    left -= 1;
+    if (left === 0) done(first);
+  };
+  const byOwner = new Map<StorageId, Map<Key, VectorClock>>();
+  const send = (owner: StorageId, part: Dependencies): void => {
+    left += 1;
+    byOwner.delete(owner);
+    ask(owner, part, onAnswer);
+  };
+  for (const [key, version] of reads ?? []) {
+    const owner = ownerOf(key);
+    const part = (byOwner.get(owner) ?? new Map<Key, VectorClock>()).set(key, version);
+    byOwner.set(owner, part);
+    if (part.size === KEYS_PER_TURN_MAX) send(owner, part);
+  }
+  for (const [owner, part] of byOwner) send(owner, part);
+  onAnswer();
+}

@@ -1,0 +1,55 @@
+/**
+ * The fields that make a commit a validated one (docs/protocol.md#validation).
+ */
+import {
+  commitIdOf,
+  type Dependencies,
+  type Key,
+  levelTraits,
+  type Session,
+} from '@stormglass/core';
+import type { MessageOf } from '../../protocol/role-message.ts';
+import type { WriteCondition } from '../../protocol/to-storage.ts';
+import type { IdempotentResult } from '../../protocol/values/request-identity.ts';
+
+type Commit = MessageOf<'storage.commit'>;
+
+/**
+ * Puts a condition on each validated write, and lists the keys that were only read. Below `serializable`,
+ * the run's other writes keep the conditions that they have.
+ */
+export function withValidation(
+  commit: Commit,
+  { level, writes }: Session,
+  seen: Dependencies,
+): Commit {
+  const conditions = new Map<Key, WriteCondition>(commit.conditions);
+  const reads = new Map(seen);
+  for (const key of writes.keys()) {
+    if (reads.delete(key) || levelTraits[level].validatesAll)
+      conditions.set(key, { validatedBy: commit.invocation, ifVersion: seen.get(key) });
+  }
+  return { ...commit, conditions, ...(reads.size > 0 && { reads }) };
+}
+
+/** No header can contain a line break, so no client's key begins like this. */
+const OWN_RECORD_PREFIX = 'commit\n';
+
+export const isKeyOfOwnRecord = (key: string): boolean => key.startsWith(OWN_RECORD_PREFIX);
+
+/**
+ * An idempotency record for a commit whose request has none. Repeated after a take-over, the commit would
+ * fail against its own writes, and its run would take effect twice. Only the coordinator reads the record,
+ * so it has no results.
+ */
+export const ownRecordOf = (commit: Commit, { level }: Session): IdempotentResult => ({
+  identity: { key: `${OWN_RECORD_PREFIX}${commitIdOf(commit)}`, digests: new Map() },
+  answer: {
+    invocation: commit.invocation,
+    consistency: level,
+    attempts: commit.attempt,
+    durationUs: 0,
+    results: new Map(),
+    sessionToken: '',
+  },
+});

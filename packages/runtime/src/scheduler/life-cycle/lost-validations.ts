@@ -1,0 +1,69 @@
+/**
+ * The event and the failures of a run whose commit cannot be validated.
+ */
+import { type RuntimeEvent, toVersionVector } from '@stormglass/contract';
+import { type Dependencies, type Failure, type Key, localName } from '@stormglass/core';
+import type { Conflict } from '../../protocol/values/conflict.ts';
+import type { Invocation, LostValidations } from '../state/invocation.ts';
+
+const quoted = (key: Key): string => JSON.stringify(localName(key));
+
+const REASONS = {
+  changed: 'had changed since the run saw it',
+  prepared: 'was being written by another commit',
+  locked: 'was locked by a run that had lost before',
+} as const;
+
+export const causeOfConflict = ({ key, because }: Conflict): string =>
+  `Its commit was refused: ${quoted(key)} ${REASONS[because]}.`;
+
+export const lostAgain = (
+  { lost }: Invocation,
+  { key }: Conflict,
+  seen: Dependencies,
+): LostValidations => ({
+  count: (lost?.count ?? 0) + 1,
+  key,
+  keys: new Set([...(lost?.keys ?? []), ...seen.keys(), key]),
+});
+
+export function refusedEvent(
+  { id, attempt, plan }: Invocation,
+  { key, found, because }: Conflict,
+  seen: Dependencies,
+): RuntimeEvent {
+  const read = seen.get(key);
+  return {
+    kind: 'commit.refused',
+    space: plan.space,
+    invocation: id,
+    attempt: attempt.number,
+    key,
+    read: read && toVersionVector(read),
+    found: toVersionVector(found),
+    because,
+  };
+}
+
+export const gaveUp = ({ count, key }: LostValidations): Failure => ({
+  type: 'serialization-failure',
+  key,
+  detail:
+    `The run lost ${count} validations, the last on ${quoted(key)}, and committed nothing. Try again. ` +
+    'Plain writes of a key wait for no lock, so let its other writers use cloud.update too.',
+});
+
+export const lateForLocks = ({ key }: LostValidations): Failure => ({
+  type: 'serialization-failure',
+  key,
+  detail: `The run's time ran out while it took turns with others at ${quoted(key)}. It committed nothing. Try again.`,
+});
+
+export const causeOfSideBySide = (key: Key): string =>
+  `Two of its calls put ${quoted(key)} side by side, so they now run one after another.`;
+
+export const stillSideBySide = (key: Key): Failure => ({
+  type: 'not-serializable',
+  key,
+  detail: `Two calls of the run put ${quoted(key)} side by side, so one write would be lost. Await each in turn.`,
+});

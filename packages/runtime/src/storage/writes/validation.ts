@@ -1,0 +1,145 @@
+/**
+ * A key's owner compares the versions that a validated commit has seen with its own
+ * (docs/protocol.md#validation). The first round is a part of a prepare or of a one-turn commit.
+ */
+import {
+  clocksEqual,
+  type Dependencies,
+  type Failure,
+  type Key,
+  nextExpiryMs,
+  type VectorClock,
+  versionOf,
+} from '@stormglass/core';
+import type { Ports } from '../../ports/ports.ts';
+import type { MessageOf } from '../../protocol/role-message.ts';
+import type { WriteCondition } from '../../protocol/to-storage.ts';
+import type { Conflict } from '../../protocol/values/conflict.ts';
+import type { KeyLocks } from '../admission/key-locks.ts';
+import type { WriteAdmission } from '../admission/write-admission.ts';
+import { storeKeyOf } from '../records/store-key.ts';
+import type { Replication } from '../replicas/replication.ts';
+import type { Expiries } from '../values/expiries.ts';
+import type { NodeValues } from '../values/node-values.ts';
+
+interface ValidationParts {
+  readonly ports: Ports;
+  readonly values: NodeValues;
+  readonly admission: WriteAdmission;
+  readonly expiries: Expiries;
+  readonly replication: Replication;
+  readonly locks: KeyLocks;
+}
+
+const userKeyOf = (key: Key): string => storeKeyOf('user', key);
+
+export class Validation {
+  readonly #parts: ValidationParts;
+
+  constructor(parts: ValidationParts) {
+    this.#parts = parts;
+  }
+
+  /** The first round, for one written key. The key must be in memory. */
+  checkWrite(key: Key, condition: WriteCondition | undefined): Conflict | undefined {
+    if (condition?.validatedBy === undefined) return undefined;
+    const { validatedBy, ifVersion } = condition;
+    const { locks, admission } = this.#parts;
+    if (ifVersion !== undefined) this.#expireIfDue(key);
+    const stale = ifVersion && this.#checkRead(key, ifVersion);
+    if (stale !== undefined) return stale;
+    if (admission.isValidated(key)) return this.#conflict(key, 'prepared');
+    const holder = locks.holderOf(key) ?? validatedBy;
+    return holder === validatedBy ? undefined : this.#conflict(key, 'locked');
+  }
+
+  /** The second round. The keys must be in memory. */
+  checkReads(reads: Dependencies | undefined): Conflict | undefined {
+    for (const [key, version] of reads ?? []) {
+      const conflict = this.#checkRead(key, version);
+      if (conflict !== undefined) return conflict;
+    }
+    return undefined;
+  }
+
+  onValidate({ reads }: MessageOf<'storage.validate'>, reply: (failure?: Failure) => void): void {
+    this.withCurrent([...reads.keys()], () => reply(this.checkReads(reads)));
+  }
+
+  /** Answers with the keys' versions once the run holds the locks, and what was prepared before is durable. */
+  onLock(
+    { from, request, invocation, keys }: MessageOf<'storage.lock'>,
+    reply: (versions: [Key, VectorClock][]) => void,
+  ): void {
+    const { locks, admission, values, ports } = this.#parts;
+    const answer = (): void =>
+      this.withCurrent(keys, () => reply(keys.map((key) => [key, this.#durableVersionOf(key)])));
+    const afterSaves = (): void => {
+      const isSaving = keys.some((key) => values.groupCommit.pending(userKeyOf(key)) !== undefined);
+      if (isSaving) values.groupCommit.save([], [], answer);
+      else answer();
+    };
+    // A promise ends just before its write is joined, in the same turn.
+    const onHeld = (): void =>
+      admission.whenReleased(keys, () => ports.timers.atTurnEnd(afterSaves));
+    locks.lock({ id: `${from} ${request}`, invocation, keys, onHeld });
+  }
+
+  /**
+   * Runs `then` when the keys are in memory, with every write that their replicas have acknowledged, and
+   * without the values that are due.
+   */
+  withCurrent(keys: readonly Key[], then: () => void): void {
+    const { replication, values } = this.#parts;
+    const load = (): void =>
+      values.durable.withLoaded(keys.map(userKeyOf), () => {
+        for (const key of keys) this.#expireIfDue(key);
+        then();
+      });
+    let left = 1;
+    const onCollected = (): void => {
+      left -= 1;
+      if (left === 0) load();
+    };
+    for (const key of keys) {
+      if (!replication.owned.has(key)) continue;
+      left += 1;
+      replication.owned.collect(key, onCollected);
+    }
+    onCollected();
+  }
+
+  /** The tombstone counts at once, as a pending write. */
+  #expireIfDue(key: Key): void {
+    if (this.#isDue(key)) this.#parts.expiries.expire(userKeyOf(key), () => undefined);
+  }
+
+  #checkRead(key: Key, version: VectorClock): Conflict | undefined {
+    const { values, admission } = this.#parts;
+    // The delete of a due value may have been held back.
+    if (!clocksEqual(versionOf(values.heldOf(key)), version) || this.#isDue(key))
+      return this.#conflict(key, 'changed');
+    return admission.promisedOf(key).length > 0 ? this.#conflict(key, 'prepared') : undefined;
+  }
+
+  #isDue(key: Key): boolean {
+    const dueMs = nextExpiryMs(this.#parts.values.heldOf(key));
+    return dueMs < Infinity && dueMs <= this.#parts.ports.clock.wallMs();
+  }
+
+  /** A pending write may still be lost, so no later attempt must be bound to its version. */
+  #durableVersionOf(key: Key): VectorClock {
+    return versionOf(this.#parts.values.durable.get(userKeyOf(key)));
+  }
+
+  #conflict(key: Key, because: Conflict['because']): Conflict {
+    const found = this.#durableVersionOf(key);
+    return {
+      type: 'serialization-failure',
+      detail: 'The commit was refused.',
+      key,
+      because,
+      found,
+    };
+  }
+}
