@@ -173,6 +173,7 @@ export {
   type SecretDetail,
   secretList,
 } from './http/secrets.ts';
+export { dagEdge, dagNode } from './http/dag-parts.ts';
 export { dagBody, type DagBody, dagDetail, type DagDetail, dagList } from './http/dags.ts';
 export {
   type Example,
@@ -314,6 +315,7 @@ export {
   judgeUpdates,
   type UpdateVerdicts,
 } from './events/lost-updates.ts';
+export { droppedWritesOf, dropsWrite } from './events/dropped-writes.ts';
 export { isStaleRead, type ReportedState } from './events/stale-read.ts';
 export { down, type Down } from './live/down.ts';
 export { up, type Up } from './live/up.ts';

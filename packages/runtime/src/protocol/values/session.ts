@@ -47,6 +47,7 @@ export const session: z.ZodType<Session> = z.object({
   participants: z.array(z.string()),
   reportedBy: z.array(z.string()).optional(),
   commitsAfter: z.array(z.string()).optional(),
+  lasting: z.object({ writes: writesByKey, causalContext: dependencies }).optional(),
   validated: dependencies.optional(),
   putSideBySide: z.string().optional(),
 });

@@ -10,6 +10,7 @@ import {
   type FunctionName,
   functionVersionId,
   type Labels,
+  longestWithRetriesMs,
   type NodeId,
   planDag,
   type Result,
@@ -96,18 +97,23 @@ export function makePlan(target: Target, registry: Registry, space?: SpaceId): R
   const dag = 'dag' in target ? registry.dag(target.dag) : dagOfFunction(target.function, registry);
   if (dag === undefined) return fail(notFound(target));
   // A function may have been replaced since the DAG was registered.
-  const planned = planDag(dag, (name) => registry.function(name));
+  const planned = planDag(
+    dag,
+    (name) => registry.function(name),
+    (name) => registry.dag(name),
+  );
   if (!planned.ok) return planned;
   const definitions = new Map(
-    Array.from(planned.value.values(), ({ definition }) => [
-      definition.name,
-      { ...definition, space },
-    ]),
+    planned.value
+      .values()
+      .flatMap(({ definition }) =>
+        definition === undefined ? [] : [[definition.name, { ...definition, space }] as const],
+      ),
   );
   const versions = new Map([...definitions].map(([name, { version }]) => [name, version]));
   const order = topologicalOrder(dag);
   const withoutCloud = dag.nodes.flatMap(({ id, function: name }) =>
-    definitions.get(name)?.cloudPosition === undefined ? [id] : [],
+    name !== undefined && definitions.get(name)?.cloudPosition === undefined ? [id] : [],
   );
   const sinks = sinksOf(dag);
   const { nodes, edges } = dag;
@@ -139,17 +145,19 @@ export function makePlan(target: Target, registry: Registry, space?: SpaceId): R
 /** The time that a run gets beside that of its functions, so that a function's own time-out comes first. */
 const TIMEOUT_MARGIN_MS = 5_000;
 
-/** The time in which every function on the longest path can use all of its own `timeoutMs`. */
+/** The time in which every function on the longest path can use all of its `timeoutMs` and retries. */
 function timeNeeded(
-  { edges }: Dag,
+  { nodes, edges }: Dag,
   order: readonly NodeId[],
   definitionOf: (node: NodeId) => FunctionDefinition | undefined,
 ): number {
   const edgesInto = Map.groupBy(edges, ({ to }) => to);
+  const byId = new Map(nodes.map((node) => [node.id, node]));
   const endsMs = new Map<NodeId, number>();
   for (const node of order) {
     const before = (edgesInto.get(node) ?? []).map(({ from }) => endsMs.get(from) ?? 0);
-    endsMs.set(node, Math.max(0, ...before) + (definitionOf(node)?.timeoutMs ?? 0));
+    const { retry, timeoutMs = definitionOf(node)?.timeoutMs ?? 0 } = byId.get(node) ?? {};
+    endsMs.set(node, Math.max(0, ...before) + longestWithRetriesMs(retry, timeoutMs));
   }
   const neededMs = Math.max(0, ...endsMs.values()) + TIMEOUT_MARGIN_MS;
   return Math.min(Math.max(INVOCATION_TIMEOUT_MS_DEFAULT, neededMs), INVOCATION_TIMEOUT_MS_MAX);
