@@ -30,6 +30,7 @@ import {
   spaceOf,
   startSession,
   succeed,
+  topologicalOrder,
   unreadableToken,
   type WorkerId,
 } from '@stormglass/core';
@@ -44,7 +45,13 @@ import type { CallTimer } from './call-timer.ts';
 import type { FlushedWrites } from './flushed-writes.ts';
 import type { KeyOrder } from './key-order.ts';
 import type { Mailbox } from './mailbox.ts';
-import { type Neighbours, neighboursIn, NO_OUTGOING, type Outgoing } from './neighbours.ts';
+import {
+  inSequence,
+  type Neighbours,
+  neighboursIn,
+  NO_OUTGOING,
+  type Outgoing,
+} from './neighbours.ts';
 import type { PutPipeline } from './put-pipeline.ts';
 import { WriteBudget } from './space-requests.ts';
 import type { TraceBudget } from './trace-budget.ts';
@@ -141,6 +148,7 @@ export class LocalAttempt {
   readonly #definitions: ReadonlyMap<NodeId, FunctionDefinition>;
   readonly #outgoing: Neighbours['outgoing'];
   readonly #incoming: Neighbours['incoming'];
+  readonly #upstream: Neighbours['upstream'];
   #token: Result<SessionToken> | undefined;
   #continued: Session | undefined;
   #withoutCloud: ReadonlySet<NodeId> | undefined;
@@ -165,7 +173,10 @@ export class LocalAttempt {
     this.deadlineUs = deadlineUs;
     this.#definitions = definitions;
     this.nodesLeft = definitions.size;
-    const { outgoing, incoming, upstream } = neighboursIn(start.edges);
+    const drawn = neighboursIn(start.edges);
+    const { outgoing, incoming, upstream } =
+      start.isSequential === true ? inSequence(drawn, topologicalOrder(start)) : drawn;
+    this.#upstream = upstream;
     this.inbox = new TriggerInbox(upstream, strategies);
     this.#outgoing = outgoing;
     this.#incoming = incoming;
@@ -237,7 +248,7 @@ export class LocalAttempt {
   /** Nodes without an incoming edge that are placed on `executor`. */
   sourcesOn(executor: string): readonly DagNode[] {
     return this.start.nodes.filter(
-      ({ id }) => !this.#incoming.has(id) && this.start.schedule.get(id)?.executor === executor,
+      ({ id }) => !this.#upstream.has(id) && this.start.schedule.get(id)?.executor === executor,
     );
   }
 
@@ -291,8 +302,8 @@ export class LocalAttempt {
    * result is stored.
    */
   keysReadAfter(from: NodeId, to: NodeId): ReadonlySet<Key> | undefined {
-    const { edges, store, session } = this.start;
-    if (store !== undefined) return undefined;
+    const { edges, store, session, isSequential } = this.start;
+    if (store !== undefined || isSequential === true) return undefined;
     const withoutCloud = (this.#withoutCloud ??= new Set(this.start.withoutCloud));
     const keysOf = (node: NodeId): readonly Key[] | undefined =>
       withoutCloud.has(node)

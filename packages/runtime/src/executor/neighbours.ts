@@ -13,6 +13,8 @@ export interface Outgoing {
   readonly edges: readonly NumberedEdge[];
   /** Each gets one trigger, however many edges lead to it. */
   readonly targets: readonly NodeId[];
+  /** The target that no edge leads to; see {@link inSequence}. */
+  readonly hidden?: NodeId;
   /** Each edge takes the whole result to a parameter, without a condition. */
   readonly isPlain: boolean;
   readonly hasErrorEdge: boolean;
@@ -56,4 +58,21 @@ export function neighboursIn(edges: readonly DagEdge[]): Neighbours {
   };
   neighboursByEdges.set(edges, neighbours);
   return neighbours;
+}
+
+/**
+ * Makes each node wait for the one before it in `order`, and take its session. These hidden edges are only
+ * among the targets and the upstream nodes, so they decide nothing about whether a node runs.
+ */
+export function inSequence(neighbours: Neighbours, order: readonly NodeId[]): Neighbours {
+  const outgoing = new Map(neighbours.outgoing);
+  const upstream = new Map(neighbours.upstream);
+  for (const [index, from] of order.entries()) {
+    const to = order[index + 1];
+    const own = outgoing.get(from) ?? NO_OUTGOING;
+    if (to === undefined || own.targets.includes(to)) continue;
+    outgoing.set(from, { ...own, targets: [...own.targets, to], hidden: to });
+    upstream.set(to, new Set(upstream.get(to)).add(from));
+  }
+  return { ...neighbours, outgoing, upstream };
 }

@@ -297,7 +297,9 @@ export class NodeRunner {
     // Emit all events first: a trigger on this worker starts its function before `send` returns.
     if (local.trace && ports.events.isListening('function.triggered')) {
       const origin = { local, path: node, worker, executor: self };
-      for (const one of targets) emitTriggered(ports, origin, one.target, one);
+      const { hidden } = local.outgoing(node);
+      for (const one of targets)
+        if (one.target !== hidden) emitTriggered(ports, origin, one.target, one);
     }
     let { time, nodeTimes } = end;
     const sentUs = local.start.arrivedUs === undefined ? undefined : ports.clock.nowUs();
@@ -346,6 +348,7 @@ export class NodeRunner {
       participants: [...session.participants],
       commitsAfter: session.commitsAfter && [...session.commitsAfter],
       validated: versionsToValidate(session),
+      putSideBySide: session.putSideBySide,
     });
   }
 }

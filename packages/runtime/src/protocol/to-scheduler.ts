@@ -63,6 +63,7 @@ const schedulerFailed = z.object({
   commitsAfter: z.array(z.string()).optional(),
   /** The failure stands only if these keys still have these versions. */
   validated: dependencies.optional(),
+  putSideBySide: z.string().optional(),
 });
 
 /** The attempt cannot be completed consistently: run the DAG again. */

@@ -51,6 +51,7 @@ export class SimControl {
       strategies: planted?.strategies,
       incarnation,
       clusterStart: clusterStart + compactions,
+      hasTakeOvers: true,
       place: deps.steering.place,
       replicaFor: deps.steering.replicaFor,
       writesPerPartMax: deps.scenario.writesPerPartMax,

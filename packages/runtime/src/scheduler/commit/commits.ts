@@ -95,6 +95,7 @@ export interface CommitsOptions {
   readonly writesPerPartMax: number | undefined;
   /** Is added to the ordinal of each commit; see `ordinalBaseOf`. */
   readonly ordinalBase: number;
+  readonly hasTakeOvers: boolean;
   /** Whether the attempt runs, or is being committed. */
   readonly isAlive: (attempt: AttemptId) => boolean;
   /** Makes the answer for the idempotency record. `then` runs in a later turn if the session is large. */
@@ -392,7 +393,7 @@ export class Commits {
     const conditions = conditionsOf({ invocation, session });
     if (seen !== undefined) {
       const commit = withValidation({ ...plain, conditions }, session, seen);
-      const needsRecord = answer === undefined && this.#options.ordinalBase > 0;
+      const needsRecord = answer === undefined && this.#options.hasTakeOvers;
       return needsRecord ? { ...commit, idempotentResult: ownRecordOf(commit, session) } : commit;
     }
     // Only the owner judges a condition, and keeps commits that follow each other in order.

@@ -30,10 +30,10 @@ export interface Remainder {
 
 /** The attempt's schedule without the worker; `undefined` if the attempt must restart. */
 export const remainderWithout = (
-  { plan, level, attempt: { state, results } }: Invocation,
+  { plan, level, isSequential, attempt: { state, results } }: Invocation,
   worker: WorkerId,
 ): Remainder | undefined => {
-  if (state.status !== 'running' || needsItsPins(level)) return undefined;
+  if (state.status !== 'running' || needsItsPins(level) || isSequential) return undefined;
   const { schedule } = state.placement;
   const lost = new Set(schedule.keys().filter((node) => schedule.get(node)?.worker === worker));
   const isUnfinished = plan.sinks.some((sink) => lost.has(sink) && !results.has(sink));

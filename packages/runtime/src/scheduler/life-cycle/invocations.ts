@@ -24,6 +24,7 @@ import {
   type Session,
   sideBySideKeyOf,
   type SpaceId,
+  versionsToValidate,
   type WorkerId,
 } from '@stormglass/core';
 import {
@@ -121,6 +122,7 @@ export interface InvocationsOptions {
   readonly strategies: ProtocolStrategies;
   readonly clusterStart: () => number | undefined;
   readonly ordinalBase: number;
+  readonly hasTakeOvers: boolean;
   /** Whether the engine or a machine has been unreachable since then. Absent without an engine. */
   readonly hadOutageSince?: ((sinceUs: number) => boolean) | undefined;
   /** Milliseconds without a sign of progress after which an attempt is given up. */
@@ -205,6 +207,7 @@ export class Invocations {
       pieces,
       writesPerPartMax: options.writesPerPartMax,
       ordinalBase: options.ordinalBase,
+      hasTakeOvers: options.hasTakeOvers,
       isAlive: (attempt) => this.#mayCommit(attempt),
       makeAnswer: (...made) => this.#answers.ofSuccess(...made),
       onCommitted: (...committed) => this.#succeed(...committed),
@@ -557,15 +560,16 @@ export class Invocations {
     if (conflict !== undefined) {
       const cause = `Two sinks read ${conflict} in versions that do not go together.`;
       this.#restart(invocation, reasonOf(merged, cause), session.participants);
-    } else if (unhandled !== undefined) this.#fail(invocation, unhandled);
+    } else if (sideBySide !== undefined) this.#runInSequence(invocation, sideBySide);
+    else if (unhandled !== undefined)
+      this.#failIfValid(invocation, versionsToValidate(session), unhandled);
     else if (mismatched !== undefined) {
       this.#fail(invocation, {
         type: 'lattice-mismatch',
         key: mismatched,
         detail: `Two branches wrote ${mismatched} as lattices of different kinds.`,
       });
-    } else if (sideBySide !== undefined) this.#runInSequence(invocation, sideBySide);
-    else {
+    } else {
       const { attempt, request } = invocation;
       const line = this.queue.lineOf(invocation);
       const commits = session.writes.size > 0 || request.identity !== undefined;
@@ -754,6 +758,10 @@ export class Invocations {
     invocation.attempt.stoppedBy = message.node;
     this.#noteResult(invocation, message);
     if (message.time !== undefined) this.queue.lineOf(invocation).onResult(message.time, false);
+    if (message.putSideBySide !== undefined) {
+      this.#runInSequence(invocation, message.putSideBySide);
+      return;
+    }
     const failure = this.#ownFaults.judge(invocation, message.node, message.failure);
     // The failure may stem from an uncommitted write. If that write is lost, the attempt restarts instead.
     this.#commits.whenCommitted(invocation, message, () =>
