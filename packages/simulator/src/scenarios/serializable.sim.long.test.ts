@@ -1,0 +1,92 @@
+// Validated commits while storage nodes are taken over, machines die and the cluster is compacted.
+import { expect, test } from 'vitest';
+import { hostsOf, type MachineFault } from '../schedule/machines-plan.ts';
+import type { PlannedFault } from '../schedule/planned-fault.ts';
+import { CALM_SCENARIO, type ClientStep, type InvokeStep } from '../schedule/scenario.ts';
+import {
+  ACCOUNTS,
+  BEGIN_MS,
+  calling,
+  type Play,
+  playTransactions,
+  times,
+} from '../testkit/transactions.ts';
+
+const SERIAL = 'serializable';
+const SEEDS = times(Number(process.env['SEEDS'] ?? 8), (index) => index + 1);
+
+/** Buyers, transfers, audits, claims and counts at once. Every rule that they show must hold. */
+async function expectSerial(seed: number, world: Partial<Play>, hasKeys: boolean) {
+  const once = (step: InvokeStep): ClientStep =>
+    hasKeys ? { ...step, idempotencyKey: step.invocation } : step;
+  const clients = times(12, (index) =>
+    [
+      calling('buy', `buy${index}`, SERIAL, [index]),
+      calling('transfer', `move${index}`, SERIAL, [ACCOUNTS[index % 4], ACCOUNTS[(index + 1) % 4]]),
+      calling('leave', `leave${index}`, SERIAL, [`d${index}`, `d${index ^ 1}`]),
+      calling('count', `count${index}`, 'lww', ['visits']),
+      calling('audit', `audit${index}`, SERIAL),
+      calling('claim', `claim${index}`, 'causal', ['name', index]),
+    ].map(once),
+  );
+  const stored = { stock: 5, ...Object.fromEntries(ACCOUNTS.map((name) => [name, 5])) };
+  const played = await playTransactions(
+    { ...world, stored, clients },
+    { seed: String(seed), keepsEvents: false, turnsMax: 2_000_000 },
+  );
+  const count = (prefix: string): number => played.resultsOf(prefix).filter(Boolean).length;
+  expect(played.failures).toEqual([]);
+  expect([count('buy'), played.valueOf('stock'), played.valueOf('sold')]).toEqual([5, 0, 5]);
+  expect(played.resultsOf('audit')).toEqual(times(12, () => 20));
+  expect(ACCOUNTS.map((name) => played.valueOf(name))).toEqual([5, 5, 5, 5]);
+  expect([new Set(played.resultsOf('count')).size, played.valueOf('visits')]).toEqual([12, 12]);
+  expect([count('leave'), count('claim')]).toEqual([6, 1]);
+  return played;
+}
+
+// Without idempotency keys, so that only the commit's own record keeps a repeated commit from counting twice.
+test.each(SEEDS)(
+  '[VAL11] storage nodes are taken over in the middle of commits, seed %i',
+  async (seed) => {
+    const faults = times(6, (index): PlannedFault => ({
+      id: `crash ${index}`,
+      kind: 'crash',
+      machine: `s${1 + ((index + seed) % 3)}`,
+      when: { atDelivery: 25 + ((seed * 7) % 40) + index * 45 },
+      restartAfterMs: 5,
+    }));
+    const network = { ...CALM_SCENARIO.network, duplicateShare: 0.05 };
+    const played = await expectSerial(seed, { faults, network }, false);
+    expect(played.faults['storage crash']).toBeGreaterThan(2);
+  },
+);
+
+test.each(SEEDS)(
+  '[VAL12] a compaction meets runs that hold or await locks, seed %i',
+  async (seed) => {
+    const faults: PlannedFault[] = [
+      { id: 'compaction', kind: 'compaction', atMs: BEGIN_MS + 5 * seed },
+    ];
+    const played = await expectSerial(seed, { faults }, false);
+    expect(played.faults['compaction']).toBe(1);
+  },
+);
+
+test.each(SEEDS)('[VAL11] machines die with their locks and commits, seed %i', async (seed) => {
+  const faults = hostsOf(2).map((host, index): MachineFault => ({
+    id: `crash of ${host}`,
+    kind: 'crash',
+    host,
+    atMs: BEGIN_MS + index * 4_500,
+    afterMessages: 10 + ((seed * 37) % 300),
+    isSilent: seed % 2 === 0,
+    restartAfterMs: 1_000,
+  }));
+  const storages = times(6, (index) => `s${index + 1}`);
+  const played = await expectSerial(
+    seed,
+    { storages, machines: { count: 3, leaseMs: 4_000, faults } },
+    true,
+  );
+  expect(played.faults['machine crash']).toBeGreaterThan(0);
+});

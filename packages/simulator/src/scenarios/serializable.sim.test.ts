@@ -1,0 +1,232 @@
+// Validated commits on one server: the level `serializable`, `cloud.update` and `cloud.putIfAbsent`.
+import { allLevels, type ConsistencyLevel, siblingsOf } from '@stormglass/core';
+import { describe, expect, test } from 'vitest';
+import type { ClientStep, ScenarioDag } from '../schedule/scenario.ts';
+import { ACCOUNTS, calling, playTransactions as play, times } from '../testkit/transactions.ts';
+import { flush, get, list, merge, put, putIfAbsent, update, work } from '../world/script.ts';
+
+const SERIAL = 'serializable';
+const wait = (durationMs: number): ClientStep => ({ do: 'wait', durationMs });
+const trues = (results: readonly unknown[]): number => results.filter(Boolean).length;
+
+describe('runs that compete', () => {
+  const buy = (level: ConsistencyLevel, storages: readonly string[]) =>
+    play({
+      storages,
+      stored: { stock: 10 },
+      clients: times(40, (index) => [calling('buy', `b${index}`, level, [index])]),
+    });
+
+  test.each([[['s1']], [['s1', 's2', 's3']]])(
+    '[VAL1] [VAL6] forty buyers get ten items, each within two attempts, on the nodes %j',
+    async (storages) => {
+      const played = await buy(SERIAL, storages);
+      expect([played.failures, trues(played.resultsOf('b'))]).toEqual([[], 10]);
+      expect([played.valueOf('stock'), played.valueOf('sold')]).toEqual([0, 10]);
+      expect(Math.max(...played.answers.map(({ attempts }) => attempts))).toBe(2);
+    },
+  );
+
+  test('[VAL1] of two runs that each read what the other writes, one sees the other', async () => {
+    const leaving = async (level: ConsistencyLevel): Promise<number> => {
+      const pairs = times(6, (index) => [`x${index}`, `y${index}`]);
+      const clients = pairs.flatMap((pair) =>
+        [pair, pair.toReversed()].map((keys) => [calling('leave', `l${keys[0]}`, level, keys)]),
+      );
+      return trues((await play({ clients }, { isStrict: true })).resultsOf('l'));
+    };
+    expect([await leaving('causal-cut'), await leaving(SERIAL)]).toEqual([12, 6]);
+  });
+
+  test('[VAL1] transfers in both directions keep the sum, also for those who only read', async () => {
+    const transfers = times(8, (index) => [
+      calling('transfer', `t${index}`, SERIAL, [ACCOUNTS[index % 4], ACCOUNTS[3 - (index % 4)]]),
+      calling('audit', `a${index}`, SERIAL),
+    ]);
+    const stored = Object.fromEntries(ACCOUNTS.map((name) => [name, 5]));
+    const played = await play({ stored, clients: transfers });
+    expect(played.resultsOf('a')).toEqual(times(8, () => 20));
+    expect(ACCOUNTS.map((name) => played.valueOf(name))).toEqual([5, 5, 5, 5]);
+  });
+
+  test.each(allLevels)(
+    '[VAL3] at %s no update is lost, and one caller gets a name',
+    async (level) => {
+      const played = await play({
+        clients: times(5, (index) => [
+          calling('count', `c${index}`, level, ['visits']),
+          calling('claim', `n${index}`, level, ['name', index]),
+        ]),
+      });
+      expect(new Set(played.resultsOf('c'))).toEqual(new Set([1, 2, 3, 4, 5]));
+      expect(siblingsOf(played.capsuleOf('visits')!).map(({ value }) => value)).toEqual(['5']);
+      const winners = played.answers.filter(({ result }) => result === true);
+      expect(winners.map(({ invocation }) => invocation)).toEqual([
+        `n${Number(played.valueOf('name'))}`,
+      ]);
+    },
+  );
+
+  test('[VAL4] merges into a key that nobody has read never conflict', async () => {
+    const played = await play({
+      scripts: {
+        *like() {
+          for (const key of ['p', 'q', 'r']) yield* merge(key, { kind: 'counter', add: 1 });
+        },
+      },
+      clients: times(8, (index) => [calling('like', `l${index}`, SERIAL)]),
+    });
+    expect([played.refusals, played.valueOf('q')]).toEqual([[], 8]);
+  });
+
+  test('[VAL1] puts of a key that nobody has read leave no siblings', async () => {
+    const played = await play({
+      scripts: { set: (value) => put('k', value) },
+      clients: times(6, (index) => [calling('set', `s${index}`, SERIAL, [index])]),
+    });
+    expect([played.failures, siblingsOf(played.capsuleOf('k')!).length]).toEqual([[], 1]);
+  });
+});
+
+describe('a key changes while a run works', () => {
+  const scripts = {
+    *look(mustExist: unknown) {
+      const value = yield* get('k');
+      yield* work(20);
+      if (value === undefined && mustExist === true) throw new Error('k is missing');
+      return value ?? 'absent';
+    },
+    expiring: () => putIfAbsent('k', 'lease', 30),
+  };
+
+  test.each([
+    ['only reads', false],
+    ['throws', true],
+  ])(
+    '[VAL2] a run that %s is validated too, and the trace says why it ran again',
+    async (_, mustExist) => {
+      const played = await play({
+        scripts,
+        clients: [
+          [calling('look', 'look', SERIAL, [mustExist])],
+          [wait(10), { do: 'put', key: 'k', value: 'new' }],
+        ],
+      });
+      expect(played.answers).toMatchObject([{ result: 'new', attempts: 2 }]);
+      expect(played.refusals).toMatchObject([{ attempt: 1, key: 'k', because: 'changed' }]);
+      const [{ read, found } = {}] = played.refusals;
+      expect([read, Object.keys(found ?? {}).length]).toEqual([{}, 1]);
+    },
+  );
+
+  test('[VAL2] a run that throws on what is current fails at once', async () => {
+    const played = await play({ scripts, clients: [[calling('look', 'look', SERIAL, [true])]] });
+    expect(played.answers).toMatchObject([{ failure: 'function-failed', attempts: 1 }]);
+  });
+
+  test('[VAL5] a value that has become due counts as deleted', async () => {
+    const played = await play({
+      scripts,
+      clients: [
+        [
+          calling('expiring', 'first', 'lww'),
+          wait(15),
+          calling('look', 'look', SERIAL),
+          calling('expiring', 'second', 'lww'),
+        ],
+      ],
+    });
+    expect(played.answers.map(({ result }) => result)).toEqual([true, 'absent', true]);
+  });
+
+  test('[VAL5] a read is compared with the merges at all replicas', async () => {
+    const played = await play({
+      scripts: { ...scripts, add: () => merge('k', { kind: 'counter', add: 1 }) },
+      clients: [
+        [
+          calling('add', 'first', 'lww'),
+          { do: 'replicate', key: 'k', count: 3 },
+          wait(50),
+          ...times(3, (index) => [
+            calling('add', `add${index}`, 'lww'),
+            calling('look', `look${index}`, SERIAL),
+          ]).flat(),
+        ],
+      ],
+    });
+    expect(played.resultsOf('look')).toEqual([2, 3, 4]);
+    expect(played.events.some(({ kind }) => kind === 'storage.gossip')).toBe(true);
+  });
+
+  test('[VAL7] plain puts are never refused, and the run gives up after six validations', async () => {
+    const puts = times(40, (value): ClientStep[] => [{ do: 'put', key: 'k', value }, wait(5)]);
+    const played = await play({
+      scripts,
+      clients: [[calling('look', 'look', SERIAL)], puts.flat()],
+    });
+    expect(played.answers).toMatchObject([{ failure: 'serialization-failure', attempts: 6 }]);
+    expect(played.valueOf('k')).toBe(39);
+  });
+});
+
+describe('within one run', () => {
+  const fork: ScenarioDag = {
+    name: 'fork',
+    nodes: ['left', 'right', 'join'].map((id) => ({ id, function: 'step' })),
+    edges: [
+      { from: 'left', to: 'join', parameter: 'a' },
+      { from: 'right', to: 'join', parameter: 'b' },
+    ],
+  };
+  const none = new Map(Object.entries({ a: { value: null }, b: { value: null } }));
+
+  test.each(['lww', SERIAL] as const)(
+    '[VAL8] at %s, branches that update one key run one after another',
+    async (level) => {
+      const args = new Map(['left', 'right'].map((node) => [node, none]));
+      const played = await play(
+        {
+          scripts: { step: () => update('k', (count = 0) => Number(count) + 1) },
+          dags: [fork],
+          clients: [[{ do: 'invoke', invocation: 'run', dag: 'fork', level, arguments: args }]],
+        },
+        { isStrict: true },
+      );
+      expect(played.answers).toMatchObject([{ result: 3, attempts: 2 }]);
+      expect(played.valueOf('k')).toBe(3);
+    },
+  );
+
+  test('[VAL9] a list and a flush are refused, and so is a flush after an update', async () => {
+    const played = await play({
+      scripts: {
+        lists: () => list('', 10),
+        *flushes(updates) {
+          if (updates === true) yield* update('k', () => 1);
+          yield* flush();
+        },
+      },
+      clients: [
+        [
+          calling('lists', '1', SERIAL),
+          calling('flushes', '2', SERIAL),
+          calling('flushes', '3', 'causal', [true]),
+        ],
+      ],
+    });
+    expect(played.failures).toEqual(times(3, () => 'not-serializable'));
+    expect(played.valueOf('k')).toBeUndefined();
+  });
+});
+
+test('[VAL10] the level and the methods are refused until an upgrade has ended', async () => {
+  const calls = (name: string): ClientStep[] => [
+    calling('audit', `${name}1`, SERIAL),
+    calling('count', `${name}2`, 'lww', ['k']),
+  ];
+  const played = await play({
+    upgradeEndsAtMs: 1_000,
+    clients: [[...calls('before'), wait(1_000), ...calls('after')]],
+  });
+  expect([played.failures, played.valueOf('k')]).toEqual([['unavailable', 'unavailable'], 1]);
+});
