@@ -11,11 +11,14 @@ const FILE = fileURLToPath(
   new URL('../../../../tools/launch/package/cli/template/stormglass.d.ts', import.meta.url),
 );
 
-/** A method that returns values takes their type as an argument. */
+/** A method that returns values takes their type as an argument. So does the change of an update. */
 function signatureOf(type: string): string {
   const at = type.indexOf('): ');
   const result = type.slice(at).replaceAll(/\bValue\b/gu, 'T');
-  const generic = result === type.slice(at) ? type : `<T = Value>${type.slice(0, at)}${result}`;
+  const parameters = type
+    .slice(0, at)
+    .replace('Value | undefined) => Value', 'T | undefined) => T | Promise<T>');
+  const generic = result === type.slice(at) ? type : `<T = Value>${parameters}${result}`;
   return generic
     .replaceAll(/: (?=\w+\[\])/gu, ': readonly ')
     .replaceAll('...values: readonly', '...values:')

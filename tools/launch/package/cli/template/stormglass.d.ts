@@ -38,6 +38,17 @@ interface Cloud {
    */
   put(key: string, value: Cloud.Value, options?: { ttlMs?: number }): Promise<void>;
   /**
+   * Puts change(value) and returns it. No update is lost, at any level: if the key has changed by the
+   * commit, the run starts again.
+   * @example await cloud.update('visits', (count = 0) => count + 1)
+   */
+  update<T = Cloud.Value>(key: string, change: (value: T | undefined) => T | Promise<T>, options?: { ttlMs?: number }): Promise<T>;
+  /**
+   * Puts the value unless the key has one. Of all callers exactly one gets true, at any level.
+   * @example await cloud.putIfAbsent('name:ann', { id: 7 })
+   */
+  putIfAbsent(key: string, value: Cloud.Value, options?: { ttlMs?: number }): Promise<boolean>;
+  /**
    * Joins a lattice value into a key without reading it first. Make one with cloud.lattice.
    * @example await cloud.merge('following:ann', cloud.lattice.set(['ben']))
    */

@@ -396,6 +396,32 @@ function describeRequests({ define, openStage }: Suite): void {
     ]);
   });
 
+  test('updates of one key take turns, and a call ends after those that it has not awaited', async () => {
+    const stage = openStage();
+    const source = `export default async (cloud) => {
+      const add = () => cloud.update('n', async (count = 0) => count + 1);
+      const failed = cloud.update('n', () => undefined).catch(({ name }) => name);
+      const claim = (owner) => cloud.putIfAbsent('name', owner, { ttlMs: 5 });
+      const answers = await Promise.all([failed, add(), add(), claim(null), claim('ben')]);
+      add();
+      return answers;
+    }`;
+    const stored = new Map<string, string>();
+    const result = await stage.result(define(source), {
+      answer: (request, reply) => {
+        if (request.type === 'put') stored.set(request.key, request.value);
+        reply(
+          request.type === 'get' ? value(stored.get(request.keys[0] ?? '')) : { status: 'done' },
+        );
+      },
+    });
+    expect([result, stored.get('n')]).toEqual([['TypeError', 1, 2, true, false], '3']);
+    expect(stage.requests.filter((request) => !('isValidated' in request))).toEqual([]);
+    expect(stage.requests.filter((request) => 'ttlMs' in request)).toMatchObject([
+      { key: 'name', value: 'null', ttlMs: 5 },
+    ]);
+  });
+
   test.each([
     [
       'cloud.get("")',
@@ -406,6 +432,8 @@ function describeRequests({ define, openStage }: Suite): void {
     ['cloud.put("\\ud800", 1)', 'this is one with half of a surrogate pair'],
     ['cloud.get(["a", null])', 'a key is a non-empty string'],
     ['cloud.get(Array(10001).fill("k"))', 'these are 10001 keys; at most 10000 in one call'],
+    ['cloud.update("k", 1)', 'cloud.update: the second argument is a function'],
+    ['cloud.putIfAbsent("k")', 'cloud.putIfAbsent: the value is undefined'],
     ['cloud.siblings()', 'cloud.siblings: a key'],
     ['cloud.put("k", undefined)', 'cloud.put: the value is undefined; use null'],
     ['cloud.put("k", { f() {} })', 'cloud.put: the value at .f is a function'],
