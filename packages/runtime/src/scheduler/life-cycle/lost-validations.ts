@@ -28,14 +28,13 @@ export const lostAgain = (
 });
 
 export function refusedEvent(
-  { id, attempt, plan }: Invocation,
+  { id, attempt }: Invocation,
   { key, found, because }: Conflict,
   seen: Dependencies,
 ): RuntimeEvent {
   const read = seen.get(key);
   return {
     kind: 'commit.refused',
-    space: plan.space,
     invocation: id,
     attempt: attempt.number,
     key,
