@@ -36,7 +36,7 @@ export const commitRefused = z.object({
   read: versionVector.optional(),
   /** The durable version at the key's owner. */
   found: versionVector,
-  /** The key has another version, another commit is about to write it, or another run has locked it. */
+  /** The key has another version, a write of it is under way, or another run has locked it. */
   because: z.enum(['changed', 'prepared', 'locked']),
 });
 

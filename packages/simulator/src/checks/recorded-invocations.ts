@@ -2,7 +2,7 @@
  * The invocations of a simulation, with attempts and answers, in the checkers' format.
  */
 import type { Attempt, Invocation } from '@stormglass/checker';
-import type { InvocationId } from '@stormglass/core';
+import { type ConsistencyLevel, type InvocationId } from '@stormglass/core';
 import type { AttemptEntry, SimHistory } from '../history/history.ts';
 import { type Scenario, dagEdges } from '../schedule/scenario.ts';
 import { stepOfTry } from '../schedule/tries.ts';
@@ -46,7 +46,7 @@ export function invocationsOf(history: SimHistory, scenario: Scenario): readonly
         const hasLost = done !== undefined && done !== id;
         invocations.set(id, {
           id,
-          level: step.level,
+          level: checkedAs(step.level),
           continues,
           edges: edgesOf(scenario, step.dag),
           // One try takes effect, and the answer names it.
@@ -66,7 +66,7 @@ export function invocationsOf(history: SimHistory, scenario: Scenario): readonly
     const received = answers.get(id) ?? [];
     invocations.set(id, {
       id,
-      level: first.level,
+      level: checkedAs(first.level),
       edges: edgesOf(scenario, first.dag),
       attempts: attemptsOf(attempts, received[0]),
       asked: received.length,
@@ -132,3 +132,6 @@ export function refusedAttempts(
   );
   return abandonedAttempts(invocations).difference(new Set(flushed));
 }
+
+/** A serializable run reads as at `causal-cut`. */
+const checkedAs = (level: ConsistencyLevel) => (level === 'serializable' ? 'causal-cut' : level);

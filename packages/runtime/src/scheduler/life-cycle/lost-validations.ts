@@ -10,7 +10,7 @@ const quoted = (key: Key): string => JSON.stringify(localName(key));
 
 const REASONS = {
   changed: 'had changed since the run saw it',
-  prepared: 'was being written by another commit',
+  prepared: 'was just being written',
   locked: 'was locked by a run that had lost before',
 } as const;
 

@@ -116,10 +116,13 @@ export class Validation {
 
   #checkRead(key: Key, version: VectorClock): Conflict | undefined {
     const { values, admission } = this.#parts;
+    if (!clocksEqual(versionOf(values.heldOf(key)), version)) {
+      const isPending = clocksEqual(this.#durableVersionOf(key), version);
+      return this.#conflict(key, isPending ? 'prepared' : 'changed');
+    }
     // The delete of a due value may have been held back.
-    if (!clocksEqual(versionOf(values.heldOf(key)), version) || this.#isDue(key))
-      return this.#conflict(key, 'changed');
-    return admission.promisedOf(key).length > 0 ? this.#conflict(key, 'prepared') : undefined;
+    const isWritten = admission.promisedOf(key).length > 0 || this.#isDue(key);
+    return isWritten ? this.#conflict(key, 'prepared') : undefined;
   }
 
   #isDue(key: Key): boolean {

@@ -26,6 +26,7 @@ const forbiddenBy: { readonly [L in ConsistencyLevel]: readonly AnomalyKind[] } 
   'multi-key-causal': ['single-key', 'one-cache'],
   causal: ['single-key', 'one-cache', 'session'],
   'causal-cut': ['single-key', 'one-cache', 'session', 'read-set'],
+  serializable: ['single-key', 'one-cache', 'session', 'read-set'],
 };
 
 /** Numbers of executions. */
@@ -118,6 +119,7 @@ function summarize(anomalies: Anomalies): AnomalyCounts {
       'multi-key-causal': any('multi-key-causal'),
       causal: any('causal'),
       'causal-cut': any('causal-cut'),
+      serializable: any('serializable'),
     },
   };
 }
