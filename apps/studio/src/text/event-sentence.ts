@@ -57,6 +57,7 @@ const describers: { readonly [K in EventKind]: (record: RecordOf<K>, isOwn: bool
         `The run starts: ${countText(workers.length, 'node')} on ${countText(new Set(workers).size, 'worker')}`,
       ];
     },
+    'commit.refused': ({ key }) => ['The commit is refused because of ', { key }],
     'invocation.finished': ({ status, durationUs, error }) => {
       const after = `after ${durationText(durationUs)}`;
       if (status === 'succeeded') return [`The client has the answer ${after}`];

@@ -30,6 +30,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     A read may say `allSiblings`, and a merge names its `incomingEtag`.
  * 18: flows. `function.skipped` and `function.retried`; a trigger says `taken`, a call its `retry`,
  *     and a failed one that its writes are `dropped`.
+ *     The level `serializable`; `commit.refused`; a read or write may say `validated`.
  */
 export const CONTRACT_VERSION = 18;
 

@@ -153,6 +153,14 @@ const events: { readonly [K in EventKind]: fc.Arbitrary<Extract<RuntimeEvent, { 
     durationUs: fc.nat(),
     replayed: fc.boolean(),
   }),
+  'commit.refused': fc.record({
+    kind: fc.constant('commit.refused'),
+    invocation,
+    attempt: amount,
+    key: name,
+    found: fc.constant({}),
+    because: fc.constant('locked'),
+  }),
   'keys.listed': fc.record({
     kind: fc.constant('keys.listed'),
     ...ofNode,
@@ -225,6 +233,7 @@ test('[VW2] a record that changes nothing returns the same view, and nothing is 
     'message.sent',
     'message.received',
     'fetch.finished',
+    'commit.refused',
     'keys.listed',
     'log',
     'events.omitted',

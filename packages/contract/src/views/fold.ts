@@ -205,6 +205,7 @@ function applyToNode(draft: Draft, record: EventRecord): void {
     case 'cache.write':
       draft.writes.push(record);
       break;
+    case 'commit.refused':
     case 'log':
       draft.logs.push(record);
       break;

@@ -37,6 +37,7 @@
  *     A start no longer says `isUntried`. A get may say `allSiblings`.
  * 20: flows. An edge may have a condition; a node may retry, repeat, go through a list or run a DAG.
  *     A trigger names its `taken` edges and the `caught` failures; a sink may have no result; `cache.drop`.
+ *     Validated commits: `serializable`, `storage.validate`, `storage.lock`, and `isSequential` in a start.
  */
 export const PROTOCOL_VERSION = 20;
 

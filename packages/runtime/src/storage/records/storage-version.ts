@@ -31,6 +31,7 @@
  *    A key may have a list of replicas, and a store the values of those that it holds.
  *    A function may need labels.
  * 9: a DAG may be a flow, which is stored so that earlier releases cannot read it; a run names its sub-DAGs.
+ *    A level may be `serializable`.
  */
 export const STORAGE_VERSION = 9;
 
