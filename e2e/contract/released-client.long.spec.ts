@@ -12,7 +12,7 @@ import {
   releasedValues,
   versionOfKind,
 } from '@stormglass/contract';
-import { consistencyLevels } from '@stormglass/core';
+import { allLevels } from '@stormglass/core';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { ApiDriver } from '../api-driver.ts';
 import { expect, test } from '../contract-fixture.ts';
@@ -62,7 +62,7 @@ const contract16 = recorded(16);
 /** The values that lists and the status leave out for a request that names no version. */
 const newerValues = new Set<unknown>([
   ...invocationStatus.shape.status.options,
-  ...consistencyLevels,
+  ...allLevels,
   ...condition.shape.type.options,
 ]).difference(new Set(Object.values(releasedValues).flat()));
 
@@ -151,6 +151,12 @@ test('the examples at every level give only released frames, traces and lists', 
   }
   // Gossip itself calls `cloud.list`, which came after that client, and an answer about one run is whole.
   expect([...refusedBy11]).toEqual(['gossip']);
+  await api.putFunction('visit', `export default (cloud) => cloud.update('n', (n = 0) => n + 1)`);
+  const nodes = [{ id: 'visit', function: 'visit' }];
+  await api.putDag('visits', { nodes, edges: [], consistency: 'serializable' });
+  const visits = await Promise.all(Array.from({ length: 8 }, () => api.invokeDag('visits', {})));
+  expect(new Set(visits.map(({ result }) => result)).size).toBe(8);
+  last = (await api.invokeFunction('visit', {})).invocation;
   await stream.untilEvent(
     'the end of the last run',
     ({ kind, invocation }) => kind === 'invocation.finished' && invocation === last,

@@ -307,6 +307,7 @@ export { CONTRACT_HEADER, releasedValues } from './http/released-values.ts';
 export {
   CONTRACT_VERSION,
   CONTRACT_VERSION_MIN,
+  CONTRACT_VERSION_OF_SERIALIZABLE,
   CONTRACT_VERSION_UNNAMED,
   versionOfEvent,
   versionOfKind,

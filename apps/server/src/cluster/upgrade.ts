@@ -2,7 +2,7 @@
  * During a rolling upgrade, machines of the release before would misread what only this one knows.
  */
 import type { ClusterStatus } from '@stormglass/contract';
-import type { Failure } from '@stormglass/core';
+import { type ConsistencyLevel, type Failure } from '@stormglass/core';
 import { type ClusterView, PROTOCOL_VERSION } from '@stormglass/runtime';
 import type { Cluster } from './cluster.ts';
 
@@ -24,3 +24,10 @@ export function refusalDuringUpgrade(
     detail: `${what} cannot be used until the cluster's upgrade has ended, ten minutes after its last older machine has left.`,
   };
 }
+
+/** An older machine could neither read nor run what has the level `serializable`. */
+export const refusalOfLevel = (
+  cluster: Parameters<typeof refusalDuringUpgrade>[0],
+  level: ConsistencyLevel | undefined,
+): Failure | undefined =>
+  level === 'serializable' ? refusalDuringUpgrade(cluster, 'The level serializable') : undefined;

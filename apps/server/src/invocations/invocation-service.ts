@@ -52,6 +52,7 @@ import {
   RESULT_CHARACTERS_RETAINED_MAX,
   runOf,
 } from './invocation-record.ts';
+import { refusalOfLevel } from '../cluster/upgrade.ts';
 
 /** A request whose target exists and whose arguments fit the target. */
 export interface BoundRequest extends Omit<
@@ -354,6 +355,8 @@ export class InvocationService {
       this.#pending.size + this.#accepting > SPACE_LIMITS.waitingRuns
     )
       return fail(spaceFull('runs'));
+    const tooEarly = refusalOfLevel(this.#deps.cluster, bound.value.consistency);
+    if (tooEarly !== undefined) return fail(tooEarly);
     if (!isAsync) return bound;
     // The scheduler would refuse the token only after the 202, which its caller may never look behind.
     const { sessionToken } = bound.value;

@@ -105,6 +105,20 @@ test('so is a change of the machines, for a viewer from before there were any', 
   expect(seqs(subscribe({ protocol: 14 }, 0)())).toEqual([1, 2]);
 });
 
+test('so is the start of a serializable run, which an image leaves out too', () => {
+  const { log, subscribe } = makeLog(10);
+  for (const consistency of ['serializable', 'lww'] as const) {
+    const run = { invocation: consistency, attempt: 1, dag: 'serializable', dagVersion: 1 };
+    log.append(logEntry(0, { kind: 'invocation.started', ...run, consistency, schedule: {} }));
+  }
+  const older = subscribe({ protocol: 17 }, 0);
+  expect([older(), seqs(older())]).toEqual([{ type: 'gap', from: 1, to: 1, newer: true }, [2]]);
+  expect(seqs(subscribe({ kinds: ['invocation.started'] }, 0)())).toEqual([2]);
+  expect(seqs(subscribe({ protocol: 18 }, 0)())).toEqual([1, 2]);
+  const inImage = (protocol: number) => subscribe({ protocol }, 99)().view.invocations.length;
+  expect([inImage(17), inImage(18)]).toEqual([1, 2]);
+});
+
 test('a long replay comes in frames of bounded size', () => {
   const { log, subscribe } = makeLog(5_000);
   for (let count = 0; count < RECORDS_IN_FRAME_MAX * 2 + 1; count += 1)

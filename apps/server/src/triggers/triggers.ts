@@ -21,7 +21,7 @@ import type { Definition, DefinitionKind } from '../catalog/program.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { prefixOfTable, SharedTable, type TableDependencies } from '../cluster/shared-table.ts';
 import { boundReached, boundsOf } from '../cluster/space-bounds.ts';
-import { refusalDuringUpgrade } from '../cluster/upgrade.ts';
+import { refusalDuringUpgrade, refusalOfLevel } from '../cluster/upgrade.ts';
 import { digestOf, isReference } from '../http/read-body.ts';
 import type { BoundRequest } from '../invocations/invocation-service.ts';
 import { checkTrigger, isRecord, type NamedBody, type Targets } from './check-trigger.ts';
@@ -190,7 +190,8 @@ export class Triggers {
     for (const body of bodies) {
       const checked = checkTrigger(body, targets);
       const failure = checked.ok
-        ? body.schedule && (await this.#schedules?.check(body.schedule))
+        ? (refusalOfLevel(this.#deps.cluster, body.consistency) ??
+          (body.schedule && (await this.#schedules?.check(body.schedule))))
         : checked.failure;
       if (failure !== undefined) return { ...failure, trigger: body.name };
     }

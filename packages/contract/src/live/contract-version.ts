@@ -40,6 +40,9 @@ export const CONTRACT_VERSION_MIN = 4;
 /** The version of a viewer that names none: the last one in which it could not. */
 export const CONTRACT_VERSION_UNNAMED = 11;
 
+/** Older viewers get neither the start of a serializable run, nor the run in an image. */
+export const CONTRACT_VERSION_OF_SERIALIZABLE = 18;
+
 /** The version that added each kind of event. Earlier ones count as 4, the oldest version served. */
 export const versionOfKind: Readonly<Record<EventKind, number>> = {
   'invocation.started': 4,
@@ -71,7 +74,8 @@ export const versionOfKind: Readonly<Record<EventKind, number>> = {
 
 /** The version that added the event's kind, its `change`, its level, or the newest of its actions. */
 export function versionOfEvent(event: RuntimeEvent): number {
-  if (event.kind === 'invocation.started' && event.consistency === 'serializable') return 18;
+  if (event.kind === 'invocation.started' && event.consistency === 'serializable')
+    return CONTRACT_VERSION_OF_SERIALIZABLE;
   if (event.kind === 'cluster.changed' && isMachineChange(event.change)) return 14;
   if (event.kind === 'cluster.changed' && event.change === 'compacted') return 15;
   if (event.kind === 'plan.made' && event.actions.some(({ type }) => type !== 'workers')) return 15;
