@@ -13,7 +13,7 @@ import {
 } from '../testkit/transactions.ts';
 
 const SERIAL = 'serializable';
-const SEEDS = times(Number(process.env['SEEDS'] ?? 8), (index) => index + 1);
+const SEEDS = times(8, (index) => index + 1);
 
 /** Buyers, transfers, audits, claims and counts at once. Every rule that they show must hold. */
 async function expectSerial(seed: number, world: Partial<Play>, hasKeys: boolean) {

@@ -96,7 +96,6 @@ describe('a key changes while a run works', () => {
       if (value === undefined && mustExist === true) throw new Error('k is missing');
       return value ?? 'absent';
     },
-    expiring: () => putIfAbsent('k', 'lease', 30),
   };
 
   test.each([
@@ -124,38 +123,40 @@ describe('a key changes while a run works', () => {
     expect(played.answers).toMatchObject([{ failure: 'function-failed', attempts: 1 }]);
   });
 
-  test('[VAL5] a value that has become due counts as deleted', async () => {
+  test('[VAL5] a value that is due counts as deleted, also between two sweeps', async () => {
     const played = await play({
-      scripts,
+      storages: ['s1'],
+      scripts: { ...scripts, lease: (key, ttlMs) => putIfAbsent(String(key), 1, Number(ttlMs)) },
       clients: [
+        [calling('lease', 'earlier', 'lww', ['other', 10])],
         [
-          calling('expiring', 'first', 'lww'),
+          calling('lease', 'first', 'lww', ['k', 30]),
           wait(15),
           calling('look', 'look', SERIAL),
-          calling('expiring', 'second', 'lww'),
+          calling('lease', 'second', 'lww', ['k', 30]),
         ],
       ],
     });
-    expect(played.answers.map(({ result }) => result)).toEqual([true, 'absent', true]);
+    expect(played.answers.map(({ result }) => result)).toEqual([true, true, 'absent', true]);
   });
 
-  test('[VAL5] a read is compared with the merges at all replicas', async () => {
-    const played = await play({
-      scripts: { ...scripts, add: () => merge('k', { kind: 'counter', add: 1 }) },
-      clients: [
-        [
-          calling('add', 'first', 'lww'),
-          { do: 'replicate', key: 'k', count: 3 },
-          wait(50),
-          ...times(3, (index) => [
-            calling('add', `add${index}`, 'lww'),
-            calling('look', `look${index}`, SERIAL),
-          ]).flat(),
+  test('[VAL5] a read is compared with a merge that only a replica has', async () => {
+    const played = await play(
+      {
+        scripts: { ...scripts, add: () => merge('k', { kind: 'counter', add: 1 }) },
+        clients: [
+          [
+            calling('add', 'first', 'lww'),
+            { do: 'replicate', key: 'k', count: 2 },
+            wait(100),
+            calling('add', 'second', 'lww'),
+          ],
+          [wait(95), calling('look', 'look', SERIAL)],
         ],
-      ],
-    });
-    expect(played.resultsOf('look')).toEqual([2, 3, 4]);
-    expect(played.events.some(({ kind }) => kind === 'storage.gossip')).toBe(true);
+      },
+      { steering: { replicaFor: (_key, _writer, nodes) => nodes.at(-1) } },
+    );
+    expect(played.answers.at(-1)).toMatchObject({ result: 2, attempts: 2 });
   });
 
   test('[VAL7] plain puts are never refused, and the run gives up after six validations', async () => {
