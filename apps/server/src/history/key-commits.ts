@@ -7,7 +7,7 @@ import { copyOfText, type InvocationId } from '@stormglass/core';
 import { LRUCache } from 'lru-cache';
 import type { BlockStore, EndedRun } from './block-store.ts';
 import { isSettled } from './stale-reads.ts';
-import { blocksOfRuns, eventsWith, keyTextOf, type StoredEvent } from './stored-events.ts';
+import { dropsIn, blocksOfRuns, eventsWith, keyTextOf, type StoredEvent } from './stored-events.ts';
 
 export interface Commit extends CommittedWrite, Pick<StoredEvent, 'block' | 'epochMs' | 'timeUs'> {
   /** The id of its run's DAG or function, once the run has ended. */

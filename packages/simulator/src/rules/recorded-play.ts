@@ -2,9 +2,13 @@
  * Recorded runs in the form of a play, so that the Lab's rules judge them and its stories tell them. Values
  * are those of the previews, and each access and each commit is a step.
  */
-import { type EventRecord, type InvocationTrace, isRepeatedMerge } from '@stormglass/contract';
 import {
   droppedWritesOf,
+  type EventRecord,
+  type InvocationTrace,
+  isRepeatedMerge,
+} from '@stormglass/contract';
+import {
   type Experiment,
   experiment as experimentSchema,
   type LabAccess,
