@@ -69,7 +69,13 @@ const describers: { readonly [K in EventKind]: (record: RecordOf<K>, isOwn: bool
         return [`${node} fails${error === undefined ? '' : `: ${stripAnsi(error.message)}`}`];
       return [`${node} is ${status === 'succeeded' ? 'done' : 'cancelled'}`];
     },
-    'function.triggered': ({ from, to }) => [`${from} hands its result to ${to}`],
+    'function.triggered': ({ from, to, taken }) => [
+      taken === false ? `${from} takes no edge to ${to}` : `${from} hands its result to ${to}`,
+    ],
+    'function.skipped': ({ node }) => [`${node} is skipped`],
+    'function.retried': ({ node, delayMs }) => [
+      `${node} is retried after ${durationText(delayMs * 1_000)}`,
+    ],
     'cache.read': (read) => [
       `${read.node ?? 'The run'} reads `,
       { key: read.key },
