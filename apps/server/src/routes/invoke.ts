@@ -138,6 +138,8 @@ const problems: readonly ProblemType[] = [
   'cancelled',
   'overloaded',
   'no-placement',
+  'not-serializable',
+  'serialization-failure',
 ];
 
 const answers = {

@@ -2,14 +2,14 @@
  * Bodies of `/api/v1/dags` (docs/http.md).
  */
 import * as z from 'zod';
-import { consistencyLevels, type DagNode } from '@stormglass/core';
+import { allLevels, type DagNode } from '@stormglass/core';
 import { dagEdge, dagEdgesBody, dagNode, dagNodesBody, runTimeoutMs } from './dag-parts.ts';
 import { objective, shownObjective } from './scaling.ts';
 
 export const dagBody = z.strictObject({
   nodes: dagNodesBody,
   edges: dagEdgesBody.default([]),
-  consistency: z.enum(consistencyLevels).optional(),
+  consistency: z.enum(allLevels).optional(),
   timeoutMs: runTimeoutMs.optional(),
   objective: objective.optional(),
   layout: z.record(z.string(), z.strictObject({ x: z.number(), y: z.number() })).optional(),
@@ -31,7 +31,7 @@ export const dagDetail = z.object({
   edges: z.array(dagEdge),
   sources: z.array(z.string()),
   sinks: z.array(z.string()),
-  consistency: z.enum(consistencyLevels).optional(),
+  consistency: z.enum(allLevels).optional(),
   timeoutMs: z.number().optional(),
   objective: shownObjective.optional(),
   layout: z.record(z.string(), z.object({ x: z.number(), y: z.number() })).optional(),

@@ -10,7 +10,9 @@ import {
   type EncodedValue,
   type ExecutorId,
   type Failure,
+  isValidating,
   type Key,
+  levelTraits,
   localFailure,
   type NodeId,
   type ProtocolStrategies,
@@ -62,15 +64,24 @@ const PIPELINED_LENGTH_MAX = 64 * 1024;
 /** The keys of a list that its event names. */
 const LISTED_KEYS_TRACED_MAX = 10;
 
-const TTL_DURING_UPGRADE: Failure = {
-  type: 'unavailable',
-  detail: "ttlMs cannot be used until the cluster's upgrade has ended.",
+const LIST_NOT_SERIALIZABLE: Failure = {
+  type: 'not-serializable',
+  detail:
+    'cloud.list cannot be used at serializable: a key that appears meanwhile would pass unseen. ' +
+    'Keep the names in a set or map, and read that.',
+};
+
+const FLUSH_NOT_SERIALIZABLE: Failure = {
+  type: 'not-serializable',
+  detail:
+    'cloud.flush cannot be used at serializable, or after cloud.update or cloud.putIfAbsent: ' +
+    'such writes commit only once the run is validated, at its end.',
 };
 
 type List = Extract<CloudRequest, { type: 'list' }>;
 type Replacement = Extract<CloudRequest, { type: 'put' | 'delete' }>;
-/** The fields of a get that only its events need. */
-type Traced = Pick<MessageOf<'cache.get'>, 'together' | 'allSiblings'>;
+/** The fields of a get that say how the function asked. */
+type Asked = Pick<MessageOf<'cache.get'>, 'together' | 'allSiblings' | 'isValidated'>;
 type Get = Extract<CloudRequest, { type: 'get' }>;
 type EffectRequest = Extract<CloudRequest, { type: CloudRequestType<{ hasEffect: true }> }>;
 type Reply = (reply: CloudReply) => void;
@@ -128,11 +139,7 @@ export class CloudApi {
 
   onRequest(call: Call, request: CloudRequest, reply: Reply): void {
     const { space, writeBudget } = call.local;
-    const expires = request.type === 'put' && request.ttlMs !== undefined;
-    const refused =
-      expires && this.#options.ports.isUpgrading?.(19) === true
-        ? TTL_DURING_UPGRADE
-        : writeBudget?.take(request);
+    const refused = refusalInUpgrade(request, this.#options.ports) ?? writeBudget?.take(request);
     if (refused !== undefined) reply(doneOr(refused));
     else {
       this.#accept(call, qualifyRequest(space, request), (answer) =>
@@ -366,7 +373,8 @@ export class CloudApi {
         );
         break;
       case 'list':
-        if (call.keyOrder === undefined) this.#list(call, request, reply);
+        if (levelTraits[call.session.level].validatesAll) reply(doneOr(LIST_NOT_SERIALIZABLE));
+        else if (call.keyOrder === undefined) this.#list(call, request, reply);
         else call.keyOrder.flush(() => this.#list(call, request, reply));
         break;
       case 'put':
@@ -477,20 +485,25 @@ export class CloudApi {
 
   #read(
     call: Call,
-    { keys, isWithPrevious, allSiblings }: Omit<Get, 'type'> & Pick<Traced, 'allSiblings'>,
+    {
+      keys,
+      isWithPrevious,
+      allSiblings,
+      isValidated,
+    }: Omit<Get, 'type'> & Pick<Asked, 'allSiblings'>,
     reply: Reply,
     valuesOf: ValuesOf,
   ): void {
     if (isWithPrevious !== true) call.readGroup += 1;
-    const traced = { together: call.readGroup, allSiblings };
-    if (call.keyOrder === undefined) this.#sendRead(call, keys, traced, reply, valuesOf);
-    else call.keyOrder.read(keys, () => this.#sendRead(call, keys, traced, reply, valuesOf));
+    const asked = { together: call.readGroup, allSiblings, isValidated };
+    if (call.keyOrder === undefined) this.#sendRead(call, keys, asked, reply, valuesOf);
+    else call.keyOrder.read(keys, () => this.#sendRead(call, keys, asked, reply, valuesOf));
   }
 
   #sendRead(
     call: Call,
     keys: readonly Key[],
-    { together, allSiblings }: Traced,
+    { together, allSiblings, isValidated }: Asked,
     reply: Reply,
     valuesOf: ValuesOf,
   ): void {
@@ -508,6 +521,7 @@ export class CloudApi {
       isOnlyCall: local.isOneCall,
       together,
       ...(allSiblings === true && { allSiblings }),
+      ...(isValidated === true && { isValidated }),
       keys: [...keys],
     };
     this.#reportIfBulk(call, keys.length, 0);
@@ -606,6 +620,10 @@ export class CloudApi {
   }
 
   #flush(call: Call, reply: Reply): void {
+    if (isValidating(call.session)) {
+      reply(doneOr(FLUSH_NOT_SERIALIZABLE));
+      return;
+    }
     const { invocation, attempt } = call.local;
     const { ports, address } = this.#options;
     const flush = this.#flushes.nextNumber();
@@ -677,9 +695,23 @@ const hasEffect = (request: CloudRequest): request is EffectRequest =>
 
 function operationOf(request: Replacement): WriteOperation {
   if (request.type === 'delete') return { type: 'delete' };
-  const { type, value, ttlMs } = request;
+  const { type, value, ttlMs, isValidated } = request;
+  if (isValidated === true) return { type, value, ttlMs, isValidated };
   return ttlMs === undefined ? { type, value } : { type, value, ttlMs };
 }
+
+/** The refusal of a request that an older machine could not carry out. */
+function refusalInUpgrade(request: CloudRequest, { isUpgrading }: Ports): Failure | undefined {
+  if (isUpgrading?.() !== true) return undefined;
+  if (request.type === 'put' && request.ttlMs !== undefined && isUpgrading(19))
+    return notYet('ttlMs');
+  return 'isValidated' in request ? notYet('cloud.update and cloud.putIfAbsent') : undefined;
+}
+
+const notYet = (subject: string): Failure => ({
+  type: 'unavailable',
+  detail: `${subject} cannot be used until the cluster's upgrade has ended.`,
+});
 
 const doneOr = (failure: Failure | undefined): CloudReply =>
   failure === undefined ? { status: 'done' } : { status: 'refused', failure };

@@ -11,6 +11,7 @@ import {
   type Failure,
   isCausal,
   isEmptySession,
+  isValidating,
   must,
   type NodeId,
   type NodeOutcome,
@@ -22,6 +23,7 @@ import {
   type SkipReason,
   takenEdges,
   undroppable,
+  versionsToValidate,
   type WorkerId,
 } from '@stormglass/core';
 import { KEYS_PER_TURN_MAX, runLimitsOf } from '../limits.ts';
@@ -295,7 +297,9 @@ export class NodeRunner {
     // Emit all events first: a trigger on this worker starts its function before `send` returns.
     if (local.trace && ports.events.isListening('function.triggered')) {
       const origin = { local, path: node, worker, executor: self };
-      for (const one of targets) emitTriggered(ports, origin, one.target, one);
+      const { hidden } = local.outgoing(node);
+      for (const one of targets)
+        if (one.target !== hidden) emitTriggered(ports, origin, one.target, one);
     }
     let { time, nodeTimes } = end;
     const sentUs = local.start.arrivedUs === undefined ? undefined : ports.clock.nowUs();
@@ -343,6 +347,8 @@ export class NodeRunner {
       nodeTimes,
       participants: [...session.participants],
       commitsAfter: session.commitsAfter && [...session.commitsAfter],
+      validated: versionsToValidate(session),
+      putSideBySide: session.putSideBySide,
     });
   }
 }
@@ -376,7 +382,8 @@ function summaryOf(
   } = session;
   const hasOnlyRead = writes.size === 0 && reads.size > 0 && commitsAfter === undefined;
   const isShort = causalContext.size + readRequirements.size <= KEYS_PER_TURN_MAX;
-  if (clusterStart === undefined || !hasOnlyRead || !isShort) return { session };
+  if (clusterStart === undefined || !hasOnlyRead || !isShort || isValidating(session))
+    return { session };
   return {
     session: { ...emptySession(invocation, attempt, level), participants },
     sessionToken: encodeSessionToken(session, clusterStart),
