@@ -307,6 +307,7 @@ export { CONTRACT_HEADER, releasedValues } from './http/released-values.ts';
 export {
   CONTRACT_VERSION,
   CONTRACT_VERSION_MIN,
+  CONTRACT_VERSION_OF_SERIALIZABLE,
   CONTRACT_VERSION_UNNAMED,
   versionOfEvent,
   versionOfKind,
@@ -324,6 +325,7 @@ export {
   judgeUpdates,
   type UpdateVerdicts,
 } from './events/lost-updates.ts';
+export { droppedWritesOf, dropsWrite } from './events/dropped-writes.ts';
 export { isStaleRead, type ReportedState } from './events/stale-read.ts';
 export { down, type Down } from './live/down.ts';
 export { up, type Up } from './live/up.ts';

@@ -2,7 +2,7 @@
  * During a rolling upgrade, machines of the release before would misread what only this one knows.
  */
 import type { ClusterStatus } from '@stormglass/contract';
-import type { Failure } from '@stormglass/core';
+import { type ConsistencyLevel, type Failure } from '@stormglass/core';
 import { type ClusterView, PROTOCOL_VERSION } from '@stormglass/runtime';
 import type { Cluster } from './cluster.ts';
 
@@ -13,14 +13,26 @@ export function upgradeOf({ protocol, upgradeAtMs }: ClusterView): Pick<ClusterS
   return { upgrade: { from: protocol, to: PROTOCOL_VERSION, endsAt } };
 }
 
-/** The reason to refuse a new feature while the cluster speaks an older protocol. `what` begins a sentence. */
+/**
+ * The reason to refuse a feature while the cluster speaks an older protocol.
+ * @param what begins a sentence
+ * @param needed the protocol that brought the feature
+ */
 export function refusalDuringUpgrade(
   { machines }: Pick<Cluster, 'machines'>,
   what: string,
+  needed = PROTOCOL_VERSION,
 ): Failure | undefined {
-  if (machines === undefined || machines.view().protocol >= PROTOCOL_VERSION) return undefined;
+  if (machines === undefined || machines.view().protocol >= needed) return undefined;
   return {
     type: 'unavailable',
     detail: `${what} cannot be used until the cluster's upgrade has ended, ten minutes after its last older machine has left.`,
   };
 }
+
+/** An older machine could neither read nor run what has the level `serializable`. */
+export const refusalOfLevel = (
+  cluster: Parameters<typeof refusalDuringUpgrade>[0],
+  level: ConsistencyLevel | undefined,
+): Failure | undefined =>
+  level === 'serializable' ? refusalDuringUpgrade(cluster, 'The level serializable') : undefined;

@@ -7,6 +7,7 @@ import type { Catalog } from '../catalog/catalog.ts';
 import type { Program } from '../catalog/program.ts';
 import { beginningOf, type RunRecord } from '../history/run-record.ts';
 import { problemOf } from '../http/problem-document.ts';
+import { resultsBeside } from './invocation-record.ts';
 
 /** The field `dag` or `function`, with the current name. */
 export const targetField = (
@@ -27,11 +28,13 @@ export function headOf(catalog: Catalog, run: RunRecord): object {
     retry: retry && { at: new Date(retry.atMs).toISOString(), error: problemOf(retry.failure) },
     consistency,
     dagVersion: program.kind === 'dag' ? program.version : undefined,
-    functionVersions: Object.fromEntries(
-      program.functions.map(({ name, version }) => [name, version]),
-    ),
+    functionVersions: versionsOf(program.functions),
+    subDagVersions: program.subDags.length > 0 ? versionsOf(program.subDags) : undefined,
   };
 }
+
+const versionsOf = (references: Program['functions']): Record<string, number> =>
+  Object.fromEntries(references.map(({ name, version }) => [name, version]));
 
 async function sinceThen(catalog: Catalog, program: Program): Promise<object> {
   const newest = catalog.of(program.kind).newest(program);
@@ -73,7 +76,8 @@ export async function statusText(
   };
   const input = field('arguments', 'argumentsPreview', [run.arguments]);
   const output = field(run.outputField, 'resultPreview', run.output);
-  return [head.slice(0, -1), ...input, ...output, '}'];
+  const results = totalLength(run.output) <= lengthMax ? resultsBeside(run) : [];
+  return [head.slice(0, -1), ...input, ...output, ...results, '}'];
 }
 
 const UNTRACED = 'It ran with "trace": "off".';
@@ -102,6 +106,8 @@ export function missingOfTrace(
   if (kinds[0] !== 'invocation.started') return FIRST_GONE;
   if (status !== 'running' && !kinds.includes('invocation.finished'))
     return isOfThisStart ? ON_THEIR_WAY : CUT_OFF;
-  const ends = kinds.filter((kind) => kind === 'function.finished').length;
+  const ends = kinds.filter(
+    (kind) => kind === 'function.finished' || kind === 'function.skipped',
+  ).length;
   return status === 'succeeded' && ends < nodes ? LEFT_OUT : undefined;
 }

@@ -12,8 +12,14 @@ import {
 } from './cache-events.ts';
 import { envelope } from './envelope.ts';
 import { fetchFinished } from './fetch-events.ts';
-import { functionFinished, functionStarted, functionTriggered } from './function-events.ts';
-import { invocationFinished, invocationStarted } from './invocation-events.ts';
+import {
+  functionFinished,
+  functionRetried,
+  functionSkipped,
+  functionStarted,
+  functionTriggered,
+} from './function-events.ts';
+import { commitRefused, invocationFinished, invocationStarted } from './invocation-events.ts';
 import {
   clusterChanged,
   eventsOmitted,
@@ -27,10 +33,13 @@ import { storageGossip, storageMerged, storageReplicated } from './storage-event
 
 const runtimeEvents = [
   invocationStarted,
+  commitRefused,
   invocationFinished,
   functionStarted,
   functionFinished,
   functionTriggered,
+  functionSkipped,
+  functionRetried,
   cacheRead,
   cacheWrite,
   cacheUpdate,

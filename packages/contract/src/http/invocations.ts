@@ -2,7 +2,7 @@
  * Bodies of invocations and their traces (docs/http.md).
  */
 import * as z from 'zod';
-import { consistencyLevels, isKey, KEY_LENGTH_MAX } from '@stormglass/core';
+import { allLevels, isKey, KEY_LENGTH_MAX } from '@stormglass/core';
 import { eventRecord } from '../events/runtime-event.ts';
 import { versionVector } from '../values/version-vector.ts';
 import { dagDetail } from './dags.ts';
@@ -13,7 +13,7 @@ import { problem } from './problem.ts';
 const keyText = z.string().min(1).max(KEY_LENGTH_MAX).refine(isKey, 'expected well-formed text');
 
 const options = {
-  consistency: z.enum(consistencyLevels).optional(),
+  consistency: z.enum(allLevels).optional(),
   session: z.string().optional(),
   store: keyText.optional(),
   timeoutMs: z.number().int().min(1).max(600_000).optional(),
@@ -36,11 +36,11 @@ export type FunctionInvocationBody = z.input<typeof functionInvocationBody>;
 
 export const invocationResult = z.object({
   invocation: z.string(),
-  /** With one sink. Absent when the sink returned nothing. */
+  /** If exactly one sink has succeeded. Absent when it returned nothing. */
   result: z.unknown().optional(),
-  /** With several sinks: sink → value. */
+  /** With several sinks: sink → value, for those that have succeeded. */
   results: z.record(z.string(), z.unknown()).optional(),
-  consistency: z.enum(consistencyLevels),
+  consistency: z.enum(allLevels),
   durationMs: z.number(),
   attempts: z.number(),
   session: z.string(),
@@ -80,7 +80,7 @@ export const invocationStatus = z.object({
   status: z.enum(['running', 'succeeded', 'failed', 'cancelled']),
   /** The last fault of the platform while an accepted run is `running`, and when the pause after it ends. */
   retry: z.object({ at: z.string(), error: problem }).optional(),
-  consistency: z.enum(consistencyLevels),
+  consistency: z.enum(allLevels),
   /** ISO 8601. */
   startedAt: z.string(),
   durationMs: z.number().optional(),
@@ -97,6 +97,8 @@ export const invocationStatus = z.object({
   dagVersion: z.number().optional(),
   /** Keyed by the names that the functions had at the time of the run. */
   functionVersions: z.record(z.string(), z.number()).optional(),
+  /** Likewise, at any depth. Absent if the DAG has none. */
+  subDagVersions: z.record(z.string(), z.number()).optional(),
   /** The number of later versions of the DAG, or single function, that differ from the one before. */
   behind: z.number().optional(),
   /** The name at the time of the run, if it differs from the current one in `dag` or `function`. */
@@ -131,6 +133,8 @@ export type HistoryStatus = z.infer<typeof historyStatus>;
 export const invocationProgram = z.object({
   /** Absent for a single function. */
   dag: dagDetail.optional(),
+  /** At any depth, under the names that they had. Absent if the DAG has none. */
+  subDags: z.array(dagDetail).optional(),
   /** `current` is absent where the function has been deleted. */
   functions: z.array(
     functionDetail.extend({
@@ -189,6 +193,7 @@ const traceHead = invocationStatus.pick({
   consistency: true,
   dagVersion: true,
   functionVersions: true,
+  subDagVersions: true,
 });
 
 export const invocationTrace = traceHead.extend({

@@ -28,14 +28,20 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  * 16: a gossip names its `key`, its `replicas` and the value after it.
  * 17: `watch-traffic` and `traffic`; `unsubscribe`.
  *     A read may say `allSiblings`, and a merge names its `incomingEtag`.
+ * 18: flows. `function.skipped` and `function.retried`; a trigger says `taken`, a call its `retry`,
+ *     and a failed one that its writes are `dropped`.
+ *     The level `serializable`; `commit.refused`; a read or write may say `validated`.
  */
-export const CONTRACT_VERSION = 17;
+export const CONTRACT_VERSION = 18;
 
 /** The oldest version still served: all its frames and fields still exist, with the same meaning. */
 export const CONTRACT_VERSION_MIN = 4;
 
 /** The version of a viewer that names none: the last one in which it could not. */
 export const CONTRACT_VERSION_UNNAMED = 11;
+
+/** Older viewers get neither the start of a serializable run, nor the run in an image. */
+export const CONTRACT_VERSION_OF_SERIALIZABLE = 18;
 
 /** The version that added each kind of event. Earlier ones count as 4, the oldest version served. */
 export const versionOfKind: Readonly<Record<EventKind, number>> = {
@@ -61,10 +67,15 @@ export const versionOfKind: Readonly<Record<EventKind, number>> = {
   'fetch.finished': 15,
   'keys.listed': 15,
   'storage.replicated': 15,
+  'function.skipped': 18,
+  'function.retried': 18,
+  'commit.refused': 18,
 };
 
-/** The version that added the event's kind, its `change`, or the newest of its actions. */
+/** The version that added the event's kind, its `change`, its level, or the newest of its actions. */
 export function versionOfEvent(event: RuntimeEvent): number {
+  if (event.kind === 'invocation.started' && event.consistency === 'serializable')
+    return CONTRACT_VERSION_OF_SERIALIZABLE;
   if (event.kind === 'cluster.changed' && isMachineChange(event.change)) return 14;
   if (event.kind === 'cluster.changed' && event.change === 'compacted') return 15;
   if (event.kind === 'plan.made' && event.actions.some(({ type }) => type !== 'workers')) return 15;

@@ -32,6 +32,12 @@ export interface ReadRequirement {
   readonly holders: readonly CacheId[];
 }
 
+/** The part of a session that no failed call takes back: all that was read and flushed. */
+export interface Lasting {
+  readonly writes: ReadonlyMap<Key, Capsule>;
+  readonly causalContext: Dependencies;
+}
+
 export interface Session {
   readonly invocation: InvocationId;
   readonly attempt: number;
@@ -56,6 +62,15 @@ export interface Session {
    * commits with or after them, and fails to commit if one of them does. Absent if there are none.
    */
   readonly commitsAfter?: readonly AttemptId[] | undefined;
+  /** Present while a node runs whose writes may be dropped; see `droppable`. */
+  readonly lasting?: Lasting | undefined;
+  /**
+   * The versions that the commit validates beside those in `reads`: of the keys of `cloud.update`, and at
+   * `serializable` of the keys that were put unread. Absent if there are none.
+   */
+  readonly validated?: ReadonlyMap<Key, VectorClock> | undefined;
+  /** A validated key that two branches have put, neither knowing of the other. The attempt must not commit. */
+  readonly putSideBySide?: Key | undefined;
 }
 
 /** Session steps copy the maps that they change, so all empty sessions can share these constants. */
@@ -86,4 +101,5 @@ export const isEmptySession = (session: Session): boolean =>
   session.readRequirements.size === 0 &&
   session.inheritedContext.size === 0 &&
   session.participants.length === 0 &&
-  session.reportedBy === undefined;
+  session.reportedBy === undefined &&
+  session.validated === undefined;

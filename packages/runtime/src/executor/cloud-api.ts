@@ -10,14 +10,19 @@ import {
   type EncodedValue,
   type ExecutorId,
   type Failure,
+  isValidating,
   type Key,
+  levelTraits,
   localFailure,
   type NodeId,
   type ProtocolStrategies,
+  recordFlush,
   type Session,
   siblingsOf,
   traitsOfRequest,
+  undroppable,
   valueOf,
+  versionOf,
   type WorkerId,
 } from '@stormglass/core';
 import {
@@ -59,15 +64,24 @@ const PIPELINED_LENGTH_MAX = 64 * 1024;
 /** The keys of a list that its event names. */
 const LISTED_KEYS_TRACED_MAX = 10;
 
-const TTL_DURING_UPGRADE: Failure = {
-  type: 'unavailable',
-  detail: "ttlMs cannot be used until the cluster's upgrade has ended.",
+const LIST_NOT_SERIALIZABLE: Failure = {
+  type: 'not-serializable',
+  detail:
+    'cloud.list cannot be used at serializable: a key that appears meanwhile would pass unseen. ' +
+    'Keep the names in a set or map, and read that.',
+};
+
+const FLUSH_NOT_SERIALIZABLE: Failure = {
+  type: 'not-serializable',
+  detail:
+    'cloud.flush cannot be used at serializable, or after cloud.update or cloud.putIfAbsent: ' +
+    'such writes commit only once the run is validated, at its end.',
 };
 
 type List = Extract<CloudRequest, { type: 'list' }>;
 type Replacement = Extract<CloudRequest, { type: 'put' | 'delete' }>;
-/** The fields of a get that only its events need. */
-type Traced = Pick<MessageOf<'cache.get'>, 'together' | 'allSiblings'>;
+/** The fields of a get that say how the function asked. */
+type Asked = Pick<MessageOf<'cache.get'>, 'together' | 'allSiblings' | 'isValidated'>;
 type Get = Extract<CloudRequest, { type: 'get' }>;
 type EffectRequest = Extract<CloudRequest, { type: CloudRequestType<{ hasEffect: true }> }>;
 type Reply = (reply: CloudReply) => void;
@@ -125,11 +139,7 @@ export class CloudApi {
 
   onRequest(call: Call, request: CloudRequest, reply: Reply): void {
     const { space, writeBudget } = call.local;
-    const expires = request.type === 'put' && request.ttlMs !== undefined;
-    const refused =
-      expires && this.#options.ports.isUpgrading?.() === true
-        ? TTL_DURING_UPGRADE
-        : writeBudget?.take(request);
+    const refused = refusalInUpgrade(request, this.#options.ports) ?? writeBudget?.take(request);
     if (refused !== undefined) reply(doneOr(refused));
     else {
       this.#accept(call, qualifyRequest(space, request), (answer) =>
@@ -225,8 +235,31 @@ export class CloudApi {
   }
 
   /** Lets later calls of the function read the writes of an invocation's only call before the commit. */
-  exposeWrites({ node, session }: Call): void {
+  exposeWrites(node: NodeId, session: Session): void {
     this.#options.ports.transport.send(this.#cache, { type: 'cache.returned', node, session });
+  }
+
+  /**
+   * Begins no further access of a call whose function has ended, and calls `then` when its session has the
+   * answers to those under way.
+   */
+  settle(call: Call, then: () => void): void {
+    call.pipeline?.clear();
+    call.keyOrder?.close();
+    call.onWritten = undefined;
+    call.onSettled = then;
+    if (call.unanswered === 0) then();
+  }
+
+  /** Frees the writer slots of the writes that `whole` has and `kept` lacks. */
+  releaseWrites(kept: Session, whole: Session): void {
+    const { invocation, attempt } = whole;
+    const versions = [...whole.writes].flatMap(([key, capsule]) => {
+      const left = kept.writes.get(key);
+      return left === capsule ? [] : [{ key, dropped: versionOf(capsule), kept: versionOf(left) }];
+    });
+    const message = { type: 'cache.drop', invocation, attempt, versions } as const;
+    this.#options.ports.transport.send(this.#cache, message);
   }
 
   /** Has the cache drop the stable reads of a finished session. `then` may run before this returns. */
@@ -340,7 +373,8 @@ export class CloudApi {
         );
         break;
       case 'list':
-        if (call.keyOrder === undefined) this.#list(call, request, reply);
+        if (levelTraits[call.session.level].validatesAll) reply(doneOr(LIST_NOT_SERIALIZABLE));
+        else if (call.keyOrder === undefined) this.#list(call, request, reply);
         else call.keyOrder.flush(() => this.#list(call, request, reply));
         break;
       case 'put':
@@ -423,7 +457,7 @@ export class CloudApi {
         cancels.delete(cancel);
         if (listed.ok) {
           const keys = listed.value;
-          if (ports.isUpgrading?.() !== true) {
+          if (ports.isUpgrading?.(19) !== true) {
             call.traceBudget?.listed({
               prefix,
               after,
@@ -451,26 +485,31 @@ export class CloudApi {
 
   #read(
     call: Call,
-    { keys, isWithPrevious, allSiblings }: Omit<Get, 'type'> & Pick<Traced, 'allSiblings'>,
+    {
+      keys,
+      isWithPrevious,
+      allSiblings,
+      isValidated,
+    }: Omit<Get, 'type'> & Pick<Asked, 'allSiblings'>,
     reply: Reply,
     valuesOf: ValuesOf,
   ): void {
     if (isWithPrevious !== true) call.readGroup += 1;
-    const traced = { together: call.readGroup, allSiblings };
-    if (call.keyOrder === undefined) this.#sendRead(call, keys, traced, reply, valuesOf);
-    else call.keyOrder.read(keys, () => this.#sendRead(call, keys, traced, reply, valuesOf));
+    const asked = { together: call.readGroup, allSiblings, isValidated };
+    if (call.keyOrder === undefined) this.#sendRead(call, keys, asked, reply, valuesOf);
+    else call.keyOrder.read(keys, () => this.#sendRead(call, keys, asked, reply, valuesOf));
   }
 
   #sendRead(
     call: Call,
     keys: readonly Key[],
-    { together, allSiblings }: Traced,
+    { together, allSiblings, isValidated }: Asked,
     reply: Reply,
     valuesOf: ValuesOf,
   ): void {
     const base = call.session;
     const trace = call.traceBudget?.take('cache.read', keys.length) ?? false;
-    const { node, local } = call;
+    const { path: node, local } = call;
     const message: MessageOf<'cache.get'> = {
       type: 'cache.get',
       request: this.#nextCacheRequest(),
@@ -482,19 +521,20 @@ export class CloudApi {
       isOnlyCall: local.isOneCall,
       together,
       ...(allSiblings === true && { allSiblings }),
+      ...(isValidated === true && { isValidated }),
       keys: [...keys],
     };
     this.#reportIfBulk(call, keys.length, 0);
-    this.#gets.send(this.#cache, message, (result) => {
+    const onResult = (result: GetResult): void => {
       // The call has ended, so the reply and its session are discarded.
-      if (call.local.calls.get(call.node) !== call) return;
+      if (!call.local.calls.has(call)) return;
       if (!this.#joinSession(call, base, result.session)) return;
       if (result.restart !== undefined) this.#options.restart(call, result.restart);
       else if (result.failure !== undefined) reply({ status: 'refused', failure: result.failure });
       else {
         this.#withValues(result.found, valuesOf, {
           local: call.local,
-          isWaiting: () => call.local.calls.get(call.node) === call,
+          isWaiting: () => call.local.calls.has(call),
           take: (values) => {
             const bytes = values.reduce((sum, value) => sum + (value?.length ?? 0), 0);
             this.#reportIfBulk(call, 0, bytes);
@@ -502,7 +542,8 @@ export class CloudApi {
           },
         });
       }
-    });
+    };
+    this.#gets.send(this.#cache, message, awaited(call, onResult));
   }
 
   /** Gets and writes share one sequence: the simulator's recorder pairs replies by number alone. */
@@ -511,12 +552,13 @@ export class CloudApi {
   }
 
   #sendWrite(
-    { local, node, executor, session }: Call,
+    call: Call,
     key: Key,
     write: WriteOperation,
     trace: boolean,
     then: (result: WriteResult) => void,
   ): void {
+    const { local, path: node, executor, session } = call;
     const message: MessageOf<'cache.write'> = {
       type: 'cache.write',
       request: this.#nextCacheRequest(),
@@ -529,7 +571,7 @@ export class CloudApi {
       key,
       write,
     };
-    this.#writes.send(this.#cache, message, then);
+    this.#writes.send(this.#cache, message, awaited(call, then));
   }
 
   #write(call: Call, key: Key, write: WriteOperation, reply: Reply): void {
@@ -572,22 +614,26 @@ export class CloudApi {
     call.session = merged.session;
     const [conflict] = merged.conflicts;
     if (conflict === undefined) return true;
-    const cause = `${call.node} read ${conflict} in versions that do not go together.`;
+    const cause = `${call.path} read ${conflict} in versions that do not go together.`;
     this.#options.restart(call, reasonOf(merged, cause));
     return false;
   }
 
   #flush(call: Call, reply: Reply): void {
+    if (isValidating(call.session)) {
+      reply(doneOr(FLUSH_NOT_SERIALIZABLE));
+      return;
+    }
     const { invocation, attempt } = call.local;
     const { ports, address } = this.#options;
     const flush = this.#flushes.nextNumber();
     const flushedWrites = (call.flushedWrites ??= new FlushedWrites(call.session));
-    const session = flushedWrites.withoutFlushed(call.session);
+    const session = flushedWrites.withoutFlushed(undroppable(call.session));
     const message: MessageOf<'scheduler.flush'> = {
       type: 'scheduler.flush',
       invocation,
       attempt,
-      node: call.node,
+      node: call.path,
       from: address,
       flush,
       session,
@@ -597,11 +643,14 @@ export class CloudApi {
     this.#flushes.start(
       flush,
       () => ports.transport.send(SCHEDULER, message),
-      (failure) => {
+      awaited(call, (failure) => {
         cancels.delete(cancel);
         if (failure === undefined) flushedWrites.noteDurable(session, call.session);
+        // `unavailable` leaves the outcome open, and a write that may be durable cannot be dropped.
+        if (failure === undefined || failure.type === 'unavailable')
+          call.session = recordFlush(call.session, session);
         reply(doneOr(failure));
-      },
+      }),
       { retryMs: REQUEST_RETRY_MS },
     );
   }
@@ -611,6 +660,17 @@ export class CloudApi {
     this.#cancels.set(call, cancels);
     return cancels;
   }
+}
+
+/** Counts a request of the call as unanswered until `take` has had its answer. */
+function awaited<Answer>(call: Call, take: (answer: Answer) => void): (answer: Answer) => void {
+  call.unanswered += 1;
+  return (answer) => {
+    const { onSettled } = call;
+    call.unanswered -= 1;
+    take(answer);
+    if (call.unanswered === 0) onSettled?.();
+  };
 }
 
 /** The other values are picked in the first step, since they depend on the session as it is then. */
@@ -635,9 +695,23 @@ const hasEffect = (request: CloudRequest): request is EffectRequest =>
 
 function operationOf(request: Replacement): WriteOperation {
   if (request.type === 'delete') return { type: 'delete' };
-  const { type, value, ttlMs } = request;
+  const { type, value, ttlMs, isValidated } = request;
+  if (isValidated === true) return { type, value, ttlMs, isValidated };
   return ttlMs === undefined ? { type, value } : { type, value, ttlMs };
 }
+
+/** The refusal of a request that an older machine could not carry out. */
+function refusalInUpgrade(request: CloudRequest, { isUpgrading }: Ports): Failure | undefined {
+  if (isUpgrading?.() !== true) return undefined;
+  if (request.type === 'put' && request.ttlMs !== undefined && isUpgrading(19))
+    return notYet('ttlMs');
+  return 'isValidated' in request ? notYet('cloud.update and cloud.putIfAbsent') : undefined;
+}
+
+const notYet = (subject: string): Failure => ({
+  type: 'unavailable',
+  detail: `${subject} cannot be used until the cluster's upgrade has ended.`,
+});
 
 const doneOr = (failure: Failure | undefined): CloudReply =>
   failure === undefined ? { status: 'done' } : { status: 'refused', failure };

@@ -4,7 +4,7 @@
  */
 import * as z from 'zod';
 import { compiledOnUse } from '@stormglass/contract';
-import { consistencyLevels, emptySession } from '@stormglass/core';
+import { allLevels, emptySession } from '@stormglass/core';
 import { SCHEDULER } from './address.ts';
 import { roleMessage } from './role-message.ts';
 import { threadReport } from './thread-report.ts';
@@ -117,8 +117,8 @@ const linkWelcome = z.object({
   /** Only with an engine. The worker then follows `engineTime`, and ignores the two fields above. */
   machine: z.string().optional(),
   engineTime: engineTime.optional(),
-  /** See `Ports.isUpgrading`. A `ping` tells when it is over. */
-  isUpgrading: z.boolean().optional(),
+  /** For `Ports.isUpgrading`. A `ping` tells when it rises. */
+  clusterProtocol: z.number().optional(),
   peers: z.array(peer),
 });
 
@@ -153,7 +153,7 @@ const linkResult = z
     type: z.literal('result'),
     invocation: z.string(),
     attempt: z.number(),
-    level: z.enum(consistencyLevels),
+    level: z.enum(allLevels),
     node: z.string(),
     value: z.string().optional(),
     time: pathTime.optional(),
@@ -209,7 +209,7 @@ const linkPing = z.object({
   type: z.literal('ping'),
   number: z.number(),
   engineTime: engineTime.optional(),
-  isUpgrading: z.boolean().optional(),
+  clusterProtocol: z.number().optional(),
 });
 const linkPong = z.object({
   type: z.literal('pong'),

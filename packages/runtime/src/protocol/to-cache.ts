@@ -3,7 +3,7 @@
  */
 import * as z from 'zod';
 import type { MergeOperand } from '@stormglass/core';
-import { capsule, capsuleOrAbsent } from './values/capsule.ts';
+import { capsule, capsuleOrAbsent, vectorClock } from './values/capsule.ts';
 import { keyedWrites } from './values/packed-writes.ts';
 import { session } from './values/session.ts';
 
@@ -14,8 +14,16 @@ const mergeOperand: z.ZodType<MergeOperand> = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('max'), max: z.number() }),
 ]);
 
+/** The access is one of `cloud.update` or `cloud.putIfAbsent`. */
+const isValidated = z.boolean().optional();
+
 export const writeOperation = z.discriminatedUnion('type', [
-  z.object({ type: z.literal('put'), value: z.string(), ttlMs: z.number().optional() }),
+  z.object({
+    type: z.literal('put'),
+    value: z.string(),
+    ttlMs: z.number().optional(),
+    isValidated,
+  }),
   z.object({ type: z.literal('delete') }),
   z.object({ type: z.literal('merge'), operand: mergeOperand }),
 ]);
@@ -43,6 +51,7 @@ const cacheGet = z.object({
   together: z.number().optional(),
   /** For the `cache.read` event: the function asked with `cloud.siblings`. */
   allSiblings: z.boolean().optional(),
+  isValidated,
 });
 
 /**
@@ -65,6 +74,14 @@ const cacheWriteRequest = z.object({
   ...requester,
   key: z.string(),
   write: writeOperation,
+});
+
+/** The attempt goes on without these writes. `kept` is the version of the session's write that stays. */
+const cacheDrop = z.object({
+  type: z.literal('cache.drop'),
+  invocation: z.string(),
+  attempt: z.number(),
+  versions: z.array(z.object({ key: z.string(), dropped: vectorClock, kept: vectorClock })),
 });
 
 /** A put of this key will follow: fetch it unless it is held. May be answered with `cache.other-kind`. */
@@ -184,6 +201,7 @@ export const toCache = [
   cacheGet,
   cachePin,
   cacheWriteRequest,
+  cacheDrop,
   cachePrefetch,
   cachePeek,
   cacheList,

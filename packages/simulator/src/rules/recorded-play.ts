@@ -2,7 +2,12 @@
  * Recorded runs in the form of a play, so that the Lab's rules judge them and its stories tell them. Values
  * are those of the previews, and each access and each commit is a step.
  */
-import { type EventRecord, type InvocationTrace, isRepeatedMerge } from '@stormglass/contract';
+import {
+  droppedWritesOf,
+  type EventRecord,
+  type InvocationTrace,
+  isRepeatedMerge,
+} from '@stormglass/contract';
 import {
   type Experiment,
   experiment as experimentSchema,
@@ -39,7 +44,8 @@ function stateOf({ siblings: count = 1, preview, values }: Of<'cache.read' | 'st
 
 /** The accesses of the attempt that counted, and the merges of each commit as one group. */
 function stepsOf({ events }: InvocationTrace): EventRecord[][] {
-  const own = events.filter(({ of }) => of === undefined);
+  const dropped = droppedWritesOf(events);
+  const own = events.filter((one) => one.of === undefined && !dropped.has(one));
   const attempt = own.findLast((one) => one.kind === 'invocation.started')?.attempt;
   const steps: EventRecord[][] = [];
   for (const event of own) {

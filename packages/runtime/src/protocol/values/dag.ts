@@ -4,7 +4,7 @@
 import * as z from 'zod';
 import { dagEdge, dagNode } from '@stormglass/contract';
 import type { Dag, FunctionDefinition, Schedule } from '@stormglass/core';
-import { consistencyLevels } from '@stormglass/core';
+import { allLevels } from '@stormglass/core';
 
 const saved = {
   id: z.string().optional(),
@@ -25,7 +25,7 @@ export const dag: z.ZodType<Dag> = z.object({
   nodes: z.array(dagNode),
   edges: z.array(dagEdge),
   functionIds: z.array(z.string()).optional(),
-  consistency: z.enum(consistencyLevels).optional(),
+  consistency: z.enum(allLevels).optional(),
   timeoutMs: z.number().optional(),
   objective: objective.optional(),
   layout: z.map(z.string(), z.object({ x: z.number(), y: z.number() })).optional(),

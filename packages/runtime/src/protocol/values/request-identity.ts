@@ -2,7 +2,7 @@
  * Message schemas for idempotent requests and for the answer of an invocation.
  */
 import * as z from 'zod';
-import { consistencyLevels } from '@stormglass/core';
+import { allLevels } from '@stormglass/core';
 import { failure } from './failure.ts';
 
 /** An idempotency key with a digest per part of the request, to detect reuse of the key. */
@@ -14,11 +14,13 @@ export type RequestIdentity = z.infer<typeof requestIdentity>;
 
 export const invocationAnswer = z.object({
   invocation: z.string(),
-  consistency: z.enum(consistencyLevels),
+  consistency: z.enum(allLevels),
   attempts: z.number(),
   durationUs: z.number(),
-  /** Sink → JSON text of its result, in the order of the DAG's nodes. */
+  /** The sinks that have succeeded, each with the JSON text of its result, in the order of the DAG. */
   results: z.map(z.string(), z.string().optional()),
+  /** Set if `results` leaves out some of several sinks. */
+  hasOtherSinks: z.boolean().optional(),
   sessionToken: z.string(),
   failure: failure.optional(),
   /** The workers on which any attempt was placed. */
