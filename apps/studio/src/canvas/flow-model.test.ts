@@ -1,7 +1,7 @@
 import type { FunctionSummary } from '@stormglass/contract';
 import { describe, expect, test } from 'vitest';
 import type { DagDocument } from '../document/document.ts';
-import { createFlowModel, type FlowInput } from './flow-model.ts';
+import { AFTER_PORT, createFlowModel, type FlowInput } from './flow-model.ts';
 import { RESULT_PORT } from '../document/outputs.ts';
 import { NODE_WIDTH, nodeHeight } from './node-geometry.ts';
 
@@ -50,12 +50,13 @@ describe('the flow model', () => {
       ['x', 'target'],
       ['limit', 'target'],
       [RESULT_PORT, 'source'],
+      [AFTER_PORT, 'target'],
     ]);
     expect(
       square?.data.ports.map(({ name, isRequired, from }) => [name, isRequired, from]),
     ).toStrictEqual([
-      ['x', true, 'inc'],
-      ['limit', false, undefined],
+      ['x', true, ['inc']],
+      ['limit', false, []],
     ]);
   });
 
@@ -90,8 +91,8 @@ describe('the flow model', () => {
   });
 
   test('an edge to a parameter that is gone stays visible and says so', () => {
-    const functions = new Map([...(input.functions ?? []), ['square', summary('square', ['y'])]]);
-    const [, square] = createFlowModel()({ ...input, functions }).nodes;
+    const callees = new Map([...(input.callees ?? []), ['square', summary('square', ['y'])]]);
+    const [, square] = createFlowModel()({ ...input, callees }).nodes;
     expect(square?.data.ports.map(({ name, isGone }) => [name, isGone])).toStrictEqual([
       ['y', false],
       ['x', true],
@@ -100,11 +101,45 @@ describe('the flow model', () => {
   });
 
   test('a function that is not registered is a problem, but not while functions are loading', () => {
-    const none = createFlowModel()({ ...input, functions: new Map() });
+    const none = createFlowModel()({ ...input, callees: new Map() });
     expect(none.nodes[0]?.data.problem).toBe('There is no function increment yet.');
-    const loading = createFlowModel()({ ...input, functions: undefined });
+    const loading = createFlowModel()({ ...input, callees: undefined });
     expect(loading.nodes[0]?.data.problem).toBeUndefined();
     expect(loading.nodes[1]?.data.ports.map(({ isGone }) => isGone)).toStrictEqual([false]);
+  });
+
+  const withEdges = (...edges: DagDocument['edges']) =>
+    createFlowModel()({ ...input, document: { ...document, edges } });
+
+  test('edges with one condition leave one output, in a row that has room for it', () => {
+    const when = "result.kind == 'result.long enough'";
+    const { nodes, edges } = withEdges(
+      { from: 'sq', to: 'inc', when: 'error' },
+      { from: 'sq', to: 'inc', when },
+      { from: 'sq', to: 'inc', parameter: 'x', when },
+    );
+    const outputs = nodes[1]?.data.outputs ?? [];
+    expect(outputs.map(({ text, row }) => [text, row])).toStrictEqual([
+      ['result', 0],
+      ["kind == 'result.long enough'", 2],
+      ['error', 3],
+    ]);
+    expect(edges.map((edge) => [edge.sourceHandle, edge.targetHandle])).toStrictEqual([
+      [outputs[2]?.id, AFTER_PORT],
+      [outputs[1]?.id, AFTER_PORT],
+      [outputs[1]?.id, 'x'],
+    ]);
+  });
+
+  test('a bad condition, and a join without any, show on their node and edges', () => {
+    const edge = { from: 'inc', to: 'sq', parameter: 'x' };
+    const bad = withEdges(edge, { ...edge, when: 'total > 1' });
+    const text = 'The output to sq is invalid. `total` is not known here. Say result.total.';
+    expect(bad.nodes.map(({ data }) => data.problem)).toStrictEqual([text, undefined]);
+    expect(bad.edges.map(({ data }) => data?.problem)).toStrictEqual([undefined, text]);
+    const twice = withEdges(edge, { ...edge, value: 'result.a' });
+    expect(twice.nodes[1]?.data.problem).toContain('more than one edge');
+    expect(twice.edges[0]?.data?.problem).toContain('more than one edge');
   });
 
   test('a screen reader hears the name, the function and where each input comes from', () => {

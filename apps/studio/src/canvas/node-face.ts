@@ -1,7 +1,7 @@
 /**
  * The rows of a node on the canvas: ports on the left, outputs on the right, options below. Pure.
  */
-import { type DagNode, hasDefault, type NodeId } from '@stormglass/core';
+import { type DagNode, hasDefault, type NodeId, portsNamedBy } from '@stormglass/core';
 import type { Callee } from '../document/callees.ts';
 import { edgeKey, type EdgeKey } from '../document/document.ts';
 import {
@@ -56,8 +56,8 @@ const lengthOf = ({ name, isEach, isRequired, fixed }: PortModel): number =>
   name.length + (isEach ? 6 : 0) + (fixed === undefined ? (isRequired ? 0 : 7) : fixed.length + 2);
 
 function portsOf({ node, ports, inputs }: GraphNode<DagNode>, callee: Callee | undefined) {
-  const named = [...Object.keys(node.arguments ?? {}), node.each ?? [], node.repeat?.into ?? []];
-  const names = new Set([...ports.map(({ name }) => name), ...named.flat()]);
+  const named = portsNamedBy(node).map(([, port]) => port);
+  const names = new Set([...ports.map(({ name }) => name), ...named]);
   const declared = new Set(callee?.parameters);
   const optional = new Set(callee?.optional);
   const edges = Map.groupBy(inputs, ({ parameter }) => parameter);

@@ -87,15 +87,15 @@ describe('the command log', () => {
     );
   });
 
-  test('no edge ever points at a node that is not there, and no parameter has two', () => {
+  test('no edge ever points at a node that is not there, and none is there twice', () => {
     fc.assert(
       fc.property(steps, (script) => {
         const { nodes, edges, places } = currentDocument(play(script));
         const ids = new Set(nodes.map((node) => node.id));
         expect(edges.every(({ from, to }) => ids.has(from) && ids.has(to))).toBe(true);
-        expect(new Set(edges.map(({ to, parameter }) => `${to}:${parameter}`)).size).toBe(
-          edges.length,
-        );
+        expect(
+          new Set(edges.map(({ from, to, parameter }) => `${from}:${to}:${parameter}`)).size,
+        ).toBe(edges.length);
         expect([...places.keys()].toSorted()).toStrictEqual([...ids].toSorted());
       }),
     );

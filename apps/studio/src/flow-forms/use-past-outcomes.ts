@@ -14,7 +14,7 @@ const RUNS_MAX = 5;
 function subjectOf({ events }: InvocationTrace, ids: readonly NodeId[]): PastOutcome['subject'] {
   const end = events
     .filter((event) => event.kind === 'function.finished')
-    .findLast(({ node }) => ids.includes(node));
+    .findLast(({ node }) => ids.some((id) => id === node));
   if (end === undefined || end.status === 'cancelled') return 'did not run';
   if (end.error !== undefined) {
     const { name, message, type } = end.error;

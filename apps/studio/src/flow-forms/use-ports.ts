@@ -1,11 +1,10 @@
 /** The names of a node's ports. */
-import type { DagNode } from '@stormglass/core';
+import { type DagNode, portsNamedBy } from '@stormglass/core';
 import { useCallees } from '../document/callee-store.ts';
 import { calleeKey } from '../document/callees.ts';
 
 /** With the ports that only an option still names, so that the option can be taken away. */
 export function usePorts(node: DagNode): readonly string[] {
   const declared = useCallees()?.get(calleeKey(node))?.parameters ?? [];
-  const named = [Object.keys(node.arguments ?? {}), node.each ?? [], node.repeat?.into ?? []];
-  return [...new Set([...declared, ...named.flat()])];
+  return [...new Set([...declared, ...portsNamedBy(node).map(([, port]) => port)])];
 }

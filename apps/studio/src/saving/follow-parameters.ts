@@ -14,7 +14,7 @@ export interface ParameterRenames {
 
 type Graph = Pick<DagDocument, 'nodes' | 'edges'>;
 
-export const calls = ({ nodes }: Graph, node: NodeId, name: FunctionName): boolean =>
+const calls = ({ nodes }: Graph, node: NodeId, name: FunctionName): boolean =>
   nodes.some((one) => one.id === node && one.function === name);
 
 function inEdge(graph: Graph, edge: DagEdge, renames: ParameterRenames): DagEdge {

@@ -8,7 +8,7 @@ import {
   putFunction,
 } from '@stormglass/client';
 import type { FunctionDetail, Problem } from '@stormglass/contract';
-import type { DagName, FunctionName } from '@stormglass/core';
+import { type DagName, type FunctionName, portsNamedBy } from '@stormglass/core';
 import type { Backend } from '../backend/backend.ts';
 import { documentStore, getDocument } from '../document/document-store.ts';
 import { renamedNames } from '../document/renamed-names.ts';
@@ -22,7 +22,7 @@ import {
   sameCode,
   setDraft,
 } from '../document/function-store.ts';
-import { calls, followParameters, type ParameterRenames } from './follow-parameters.ts';
+import { followParameters, type ParameterRenames } from './follow-parameters.ts';
 import { promptUser } from './question-store.ts';
 
 const draftOf = (backend: Backend, name: FunctionName) =>
@@ -51,7 +51,7 @@ async function mayReplace(
 }
 
 /**
- * The broken DAGs to warn about. The open DAG follows renames, so it counts only if an edge loses its port.
+ * The broken DAGs to warn about. The open DAG follows renames, so it counts only if an edge or option loses its port.
  */
 function dagsToWarnAbout(
   breaks: readonly DagName[],
@@ -59,12 +59,13 @@ function dagsToWarnAbout(
   parameters: readonly string[],
 ): readonly DagName[] {
   const document = getDocument();
-  const losesPort = document.edges.some(
-    ({ to, parameter }) =>
-      calls(document, to, renames.function) &&
-      !renames.names.has(parameter) &&
-      !parameters.includes(parameter),
-  );
+  const named = document.nodes
+    .filter((node) => node.function === renames.function)
+    .flatMap((node) => [
+      ...document.edges.flatMap(({ to, parameter }) => (to === node.id ? (parameter ?? []) : [])),
+      ...portsNamedBy(node).map(([, port]) => port),
+    ]);
+  const losesPort = named.some((port) => !renames.names.has(port) && !parameters.includes(port));
   return breaks.filter((dag) => losesPort || dag !== documentStore.getState().name);
 }
 

@@ -6,6 +6,7 @@ import { useEffect } from 'react';
 import { changeQuery } from '../address/use-address-query.ts';
 import { HEADER_HEIGHT, portMiddle } from '../canvas/node-geometry.ts';
 import { keepRoomAtLeft, useFit } from '../canvas/viewport.ts';
+import { useDags } from '../document/callee-store.ts';
 import { useDocument } from '../document/document-store.ts';
 import { useFunctions } from '../document/function-store.ts';
 import { clearSelection } from '../document/selection-store.ts';
@@ -78,13 +79,18 @@ export function TriggerPills({ dag }: { readonly dag: DagName }) {
   const { shown = [], chosen } = useTriggers({ kind: 'dag', name: dag });
   const document = useDocument();
   const functions = useFunctions((state) => state.functions);
+  const dags = useDags(document.nodes.some((node) => node.dag !== undefined));
   const nodes = useNodes().toSorted((a, b) => a.position.x - b.position.x);
   const [first] = nodes;
   useRoom(shown.length > 0 && first !== undefined);
   if (first === undefined) return null;
   const { x, y } = first.position;
   const places = new Map(nodes.map(({ id, position }) => [id, position]));
-  const ports = openPortsOf(document, (name) => functions?.get(name));
+  const ports = openPortsOf(
+    document,
+    (name) => functions?.get(name),
+    (name) => dags?.get(name),
+  );
   const pills = shown.slice(0, PILLS_MAX);
   const endsOf = (trigger: TriggerDetail): readonly NodePlace[] => {
     const ends = ports.flatMap((port) => {

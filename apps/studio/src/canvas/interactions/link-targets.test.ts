@@ -2,7 +2,7 @@ import type { FunctionSummary } from '@stormglass/contract';
 import { describe, expect, test } from 'vitest';
 import type { DagDocument } from '../../document/document.ts';
 import { refusalOf } from '../connection-rule.ts';
-import { edgeToNode, targetsOf } from './link-targets.ts';
+import { edgesToNode, targetsOf } from './link-targets.ts';
 
 const summary = (name: string, ...parameters: string[]): [string, FunctionSummary] => [
   name,
@@ -32,25 +32,40 @@ const document: DagDocument = {
 };
 
 describe('where a link may end', () => {
-  test('only free parameters downstream are offered', () => {
-    expect(targetsOf(document, functions, 'a')).toStrictEqual([{ node: 'c', parameter: 'right' }]);
-    expect(targetsOf(document, functions, 'c')).toStrictEqual([]);
+  const [a, c] = [{ node: 'a' }, { node: 'c' }];
+
+  test('only free parameters downstream are offered, until a condition allows joins', () => {
+    const [right, left] = ['right', 'left'].map((parameter) => ({ node: 'c', parameter }));
+    expect(targetsOf(document, functions, a, 'parameter')).toStrictEqual([right]);
+    expect(targetsOf(document, functions, c, 'parameter')).toStrictEqual([]);
+    expect(targetsOf(document, functions, { ...a, when: 'else' }, 'parameter')).toStrictEqual([
+      right,
+      { node: 'b', parameter: 'x' },
+      left,
+    ]);
   });
 
-  test('a link dropped on a node takes its first free parameter', () => {
-    const from = { kind: 'result', node: 'a' } as const;
-    expect(edgeToNode(document, functions, from, 'c')).toStrictEqual({
-      from: 'a',
-      to: 'c',
-      parameter: 'right',
-    });
-    expect(edgeToNode(document, functions, from, 'b')).toBeUndefined();
+  test('titles lie downstream, and loops lead upstream', () => {
+    const nodesOf = (kind: 'after' | 'back') =>
+      targetsOf(document, functions, { node: 'b' }, kind).map(({ node }) => node);
+    expect([nodesOf('after'), nodesOf('back')]).toStrictEqual([['c'], ['a', 'b']]);
+  });
+
+  test('a link dropped on a node tries its free parameters first, and on the title none', () => {
+    const from = { kind: 'result', node: 'a', when: 'error' } as const;
+    const edge = { from: 'a', to: 'c', when: 'error' };
+    expect(edgesToNode(document, functions, from, { ...c, isOnTitle: false })).toStrictEqual([
+      { ...edge, parameter: 'right' },
+      { ...edge, parameter: 'left' },
+    ]);
+    expect(edgesToNode(document, functions, from, { ...c, isOnTitle: true })).toStrictEqual([edge]);
   });
 
   test('a link drawn backwards from a parameter takes the result', () => {
     const from = { kind: 'parameter', node: 'c', parameter: 'right' } as const;
-    expect(edgeToNode(document, functions, from, 'a')?.parameter).toBe('right');
-    expect(edgeToNode(document, functions, from, 'c')).toBeUndefined();
+    expect(edgesToNode(document, functions, from, { ...a, isOnTitle: true })).toStrictEqual([
+      { from: 'a', to: 'c', parameter: 'right' },
+    ]);
   });
 });
 

@@ -1,5 +1,5 @@
 /** How a program calls the open DAG: its URL, and a `curl` line of the run form. */
-import type { DagDetail, FunctionSummary } from '@stormglass/contract';
+import type { DagDetail } from '@stormglass/contract';
 import { useStore } from 'zustand';
 import {
   BASE_PATH,
@@ -11,6 +11,7 @@ import { useBackend } from '../../backend/backend.ts';
 import { useRun } from '../../backend/run-store.ts';
 import { useAuth } from '../../backend/use-rights.ts';
 import { formOf, runFormStore } from '../../document/run-form-store.ts';
+import type { Callees } from '../../document/callees.ts';
 import { Button } from '../../ui/Button.tsx';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 import { Dialog } from '../../ui/Dialog.tsx';
@@ -22,7 +23,7 @@ import styles from './CallDialog.module.css';
 
 interface CallDialogProps {
   readonly dag: DagDetail;
-  readonly functions: ReadonlyMap<string, FunctionSummary>;
+  readonly functions: Callees;
   readonly isSaved: boolean;
   readonly onClose: () => void;
 }

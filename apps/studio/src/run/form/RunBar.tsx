@@ -1,7 +1,7 @@
 /**
  * The form for the next run: arguments, level, options and the Run button.
  */
-import type { DagDetail, FunctionSummary, Problem } from '@stormglass/contract';
+import type { DagDetail, Problem } from '@stormglass/contract';
 import type { ConsistencyLevel } from '@stormglass/core';
 import { Play } from 'lucide-react';
 import { lazy, Suspense, useEffect, useEffectEvent, useMemo, useState } from 'react';
@@ -10,6 +10,7 @@ import { useLocation } from 'wouter';
 import { useStore } from 'zustand';
 import { useBackend } from '../../backend/backend.ts';
 import { useOfferedCommands } from '../../ui/commands.ts';
+import type { Callees } from '../../document/callees.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Shortcut } from '../../ui/Shortcut.tsx';
 import { argumentFieldsOf, type FieldErrors, textsOfRun } from './invocation-form.ts';
@@ -23,7 +24,7 @@ import styles from './RunBar.module.css';
 
 interface RunBarProps {
   readonly dag: DagDetail;
-  readonly functions: ReadonlyMap<string, FunctionSummary>;
+  readonly functions: Callees;
   readonly prepare: RunRequest['prepare'];
 }
 
