@@ -36,7 +36,7 @@ import { storedCodec } from '@stormglass/node';
 import { ignoreRefusal, storedDag, storedFunction } from '@stormglass/runtime';
 import * as z from 'zod';
 import { type Cluster, dropDamagedRecords } from '../cluster/cluster.ts';
-import { refusalDuringUpgrade } from '../cluster/upgrade.ts';
+import { refusalDuringUpgrade, refusalOfLevel } from '../cluster/upgrade.ts';
 import {
   Definitions,
   etagOfDefinition,
@@ -286,7 +286,10 @@ export class Catalog {
       'nodes' in draft && isFlow(draft)
         ? refusalDuringUpgrade(cluster, 'Conditions, retries, lists and sub-DAGs')
         : undefined;
-    return ofFlow ?? (draft.objective && refusalDuringUpgrade(cluster, 'Objectives', 19));
+    const ofLevel = 'nodes' in draft ? refusalOfLevel(cluster, draft.consistency) : undefined;
+    return (
+      ofFlow ?? ofLevel ?? (draft.objective && refusalDuringUpgrade(cluster, 'Objectives', 19))
+    );
   }
 
   async #refusalOfArtifact(draft: FunctionDraft): Promise<Failure | undefined> {

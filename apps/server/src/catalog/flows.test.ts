@@ -176,7 +176,7 @@ test('a released client gets only the DAGs and pictures that it can read', async
   expect(await withoutPicture(CONTRACT_VERSION)).toEqual([]);
 });
 
-test('during an upgrade from protocol 19 a flow is refused, and all else is saved', async () => {
+test('during an upgrade from protocol 19 a flow and the new level are refused, and all else is saved', async () => {
   const cluster = await startTestCluster();
   await using server = await start({ cluster });
   Object.assign(cluster, { machines: { view: () => ({ protocol: 19 }) } });
@@ -186,6 +186,7 @@ test('during an upgrade from protocol 19 a flow is refused, and all else is save
   expect(await server.call('PUT', 'dags/new', inner)).toMatchObject(unavailable);
   expect(await bundled(middle)).toMatchObject(unavailable);
   const plain = { nodes: [{ id: 'a', function: 'add' }], objective: { p95Ms: 10 } };
+  expect(await bundled({ ...plain, consistency: 'serializable' })).toMatchObject(unavailable);
   expect(await bundled(plain)).toMatchObject({ created: ['dags/new'] });
   Object.assign(cluster, { machines: undefined });
 });
