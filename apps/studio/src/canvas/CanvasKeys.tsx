@@ -30,17 +30,14 @@ import {
 } from './interaction-store.ts';
 import { duplicateSelected, useClipboard } from './interactions/use-clipboard.ts';
 import { startPicking, usePickingKeys } from './interactions/use-picking-keys.ts';
+import { focusNode } from './focus-node.ts';
+import { clearPlace } from './placement.ts';
 import { nudge } from './nudge.ts';
 import { useTidy } from './layout/tidy.ts';
 import { walk, type WalkDirection } from './walk.ts';
 import { useNoMiddlePaste } from './interactions/use-no-middle-paste.ts';
 
 type CanvasRef = RefObject<HTMLDivElement | null>;
-
-function focusNode(region: HTMLElement | null, node: NodeId): void {
-  const element = region?.querySelector(`.react-flow__node[data-id="${CSS.escape(node)}"]`);
-  if (element instanceof HTMLElement) element.focus({ preventScroll: true });
-}
 
 /** The focused node, which need not be selected, as after Tab. */
 function focusedNode(region: HTMLElement | null): NodeId | undefined {
@@ -69,6 +66,15 @@ function walkOutputs(node: NodeId): void {
   selectOutput(node, next && outputId(next));
   if (outputs.length === 1) showNote(`${node} has only its result. Press + to add an output.`);
   else announce(`Output ${outputText(next ?? {})} of ${node}.`);
+}
+
+/** A node that is added while an output is selected goes beside that, connected. */
+function atSelectedOutput() {
+  const { selectedNode: node = '' } = selectionStore.getState();
+  const [output, place] = [selectedOutput(), getDocument().places.get(node)];
+  if (output === undefined || place === undefined) return undefined;
+  const link = { kind: 'result', node, ...output } as const;
+  return { link, place: clearPlace(getDocument(), place) };
 }
 
 function removeSelection(): void {
@@ -135,13 +141,13 @@ function useWalk(region: CanvasRef) {
     const next = there ?? (selectedNode === undefined ? start : undefined);
     if (next === undefined) return;
     selectNode(next);
-    requestAnimationFrame(() => focusNode(region.current, next));
+    requestAnimationFrame(() => focusNode(next));
     reveal(next);
   };
 }
 
 /** Returns the focus to the selected node when a list, a field or a popover closes. */
-function useFocusReturn(region: CanvasRef): void {
+function useFocusReturn(): void {
   useEffect(
     () =>
       interactionStore.subscribe(({ interaction }, before) => {
@@ -152,10 +158,10 @@ function useFocusReturn(region: CanvasRef): void {
         requestAnimationFrame(() => {
           const { selectedNode } = selectionStore.getState();
           if (document.activeElement !== document.body) return;
-          if (selectedNode !== undefined) focusNode(region.current, selectedNode);
+          if (selectedNode !== undefined) focusNode(selectedNode);
         });
       }),
-    [region],
+    [],
   );
 }
 
@@ -166,7 +172,7 @@ export function CanvasKeys({ region }: { readonly region: CanvasRef }) {
   const tidyAll = useTidy();
   const go = useWalk(region);
   const { middle } = usePlaceInView();
-  useFocusReturn(region);
+  useFocusReturn();
   usePickingKeys(region);
   useClipboard(region);
   useNoMiddlePaste();
@@ -180,7 +186,7 @@ export function CanvasKeys({ region }: { readonly region: CanvasRef }) {
       'nudge-left': () => nudge(-1, 0),
       'nudge-up': () => nudge(0, -1),
       'nudge-down': () => nudge(0, 1),
-      'quick-add': () => interact({ kind: 'adding', ...middle(), link: undefined }),
+      'quick-add': () => interact({ kind: 'adding', ...middle(), link: undefined, ...atSelectedOutput() }),
       connect: () => startConnecting(backend),
       rename: renameSelected,
       disconnect: () => disconnectInputs(selectionStore.getState().nodes),

@@ -1,11 +1,15 @@
 /** A field of the inspector whose text goes into the document on Enter, on saving, or when the focus leaves. */
+import type { NodeId } from '@stormglass/core';
 import { type KeyboardEvent, useId, useState } from 'react';
+import { focusNode } from '../canvas/focus-node.ts';
 import { Field } from '../ui/Field.tsx';
 import type { ExpressionProblem } from './expression-problem.ts';
 import { ProblemAt } from './ProblemAt.tsx';
 import styles from './Forms.module.css';
 
 interface KeptFieldProps {
+  /** Esc drops the typed text; without any, it leads back to this node. */
+  readonly node: NodeId;
   readonly label: string;
   readonly value: string | number | undefined;
   readonly placeholder: string;
@@ -16,7 +20,7 @@ interface KeptFieldProps {
   readonly onKeep: (text: string | undefined) => void;
 }
 
-export function KeptField({ value, check, onKeep, ...field }: KeptFieldProps) {
+export function KeptField({ node, value, check, onKeep, ...field }: KeptFieldProps) {
   const id = useId();
   const kept = value?.toString() ?? '';
   const [draft, setDraft] = useState({ kept, text: kept });
@@ -27,8 +31,13 @@ export function KeptField({ value, check, onKeep, ...field }: KeptFieldProps) {
     if (problem === undefined && text !== kept)
       onKeep(text.trim() === '' ? undefined : text.trim());
   }
-  function keepOnKey({ key, ctrlKey, metaKey }: KeyboardEvent) {
+  function keepOnKey(event: KeyboardEvent) {
+    const { key, ctrlKey, metaKey } = event;
     if (key === 'Enter' || (key === 's' && (ctrlKey || metaKey))) keep();
+    if (key !== 'Escape') return;
+    event.preventDefault();
+    if (text === kept) focusNode(node);
+    else setDraft({ kept, text: kept });
   }
   return (
     <div className={styles['kept']} onKeyDownCapture={keepOnKey}>

@@ -2,6 +2,7 @@
 import type { NodeId } from '@stormglass/core';
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react';
 import { Dialog, Popover } from 'react-aria-components';
+import { nodeElement } from '../canvas/focus-node.ts';
 import { stopInteraction } from '../canvas/interaction-store.ts';
 import styles from './Forms.module.css';
 
@@ -16,9 +17,7 @@ interface NodePopoverProps {
 const never = () => false;
 
 export function NodePopover({ node, label, onLeave, children }: NodePopoverProps) {
-  const [anchor] = useState(() => ({
-    current: document.querySelector(`.react-flow__node[data-id="${CSS.escape(node)}"]`),
-  }));
+  const [anchor] = useState(() => ({ current: nodeElement(node) }));
   const box = useRef<HTMLElement>(null);
   const leave = useEffectEvent(({ target }: Event) => {
     if (target instanceof Node && box.current?.contains(target) === true) return;

@@ -3,6 +3,7 @@ import type { NodeId } from '@stormglass/core';
 import { Plus, X } from 'lucide-react';
 import { ToggleButton, ToggleButtonGroup } from 'react-aria-components';
 import { useBackend } from '../backend/backend.ts';
+import { focusNode } from '../canvas/focus-node.ts';
 import { putOutput } from '../canvas/gestures.ts';
 import { interact } from '../canvas/interaction-store.ts';
 import { startPicking } from '../canvas/interactions/use-picking-keys.ts';
@@ -60,7 +61,7 @@ function Condition({ node, output }: OutputProps) {
         After {node}, {KINDS.find(([id]) => id === kind)?.[2]}.
       </p>
       {(kind === 'when' || kind === 'error') && (
-        <KeptField
+        <KeptField node={node}
           label="Condition"
           placeholder={kind === 'when' ? 'always' : 'any error'}
           hint={
@@ -81,7 +82,7 @@ function Targets({ node, output }: OutputProps) {
   const backend = useBackend();
   const edges = useDocument().edges.filter((edge) => leaves(edge, node, output));
   function connect() {
-    document.querySelector<HTMLElement>('[data-canvas]')?.focus();
+    focusNode(node);
     startPicking(backend, node, output);
   }
   return (
@@ -127,7 +128,7 @@ export function OutputForm({ node, output }: OutputProps) {
       <Condition node={node} output={output} />
       <Targets node={node} output={output} />
       <section className={styles['section']}>
-        <KeptField
+        <KeptField node={node}
           label="It carries"
           placeholder={`the whole ${whole}`}
           hint={
