@@ -27,6 +27,7 @@ const WRITES_SHOWN_MAX = 64;
 
 type FinishedEvent = Extract<RuntimeEvent, { kind: 'function.finished' }>;
 type Origin = Pick<Call, 'local' | 'path' | 'worker' | 'executor'>;
+type TracedCall = Origin & Pick<Call, 'definition' | 'retry' | 'startedUs' | 'session'>;
 
 export type TracedOutcome =
   | Exclude<Outcome, { status: 'cut-off' }>
@@ -43,7 +44,7 @@ export const originOf = ({ local, path, worker, executor }: Origin) => ({
 
 export function emitStarted(
   { events }: Ports,
-  call: Call,
+  call: TracedCall,
   values: readonly (EncodedValue | undefined)[],
 ): void {
   if (!call.local.trace || !events.isListening('function.started')) return;
@@ -64,7 +65,7 @@ export function emitStarted(
 /** @param isDropped the attempt may go on, but without the call's writes */
 export function emitFinished(
   { events, clock }: Ports,
-  call: Call,
+  call: TracedCall,
   outcome: TracedOutcome,
   isDropped: boolean,
 ): void {

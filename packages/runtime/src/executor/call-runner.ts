@@ -206,6 +206,16 @@ export class CallRunner {
   #endUncalled(run: Run, outcome: CallOutcome, session: Session): void {
     const isAborted = run.isOver;
     run.isOver = true;
+    // The run may go on, and then its end does not name this failure.
+    if (outcome.status === 'failed' && session.lasting !== undefined && !isAborted) {
+      const { ports, worker, executor } = this.#options;
+      const { local, spec } = run;
+      const startedUs = ports.clock.nowUs();
+      const { id, definition } = spec;
+      const call = { ...id, local, worker, executor, definition, startedUs, session };
+      emitStarted(ports, call, []);
+      emitFinished(ports, call, outcome, false);
+    }
     this.#beginNext();
     run.then({ outcome: isAborted ? STOPPED : outcome, session });
   }

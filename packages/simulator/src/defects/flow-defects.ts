@@ -36,7 +36,7 @@ const rememberedShares: Plant = () => {
 export const flowDefects: readonly Defect[] = [
   {
     name: 'dropped-dots',
-    source: 'ADR 33',
+    source: 'ADR 34',
     what: 'the causal context keeps the dots of dropped writes',
     level: 'causal',
     hasFlows: true,
@@ -49,7 +49,7 @@ export const flowDefects: readonly Defect[] = [
   },
   {
     name: 'dropped-share',
-    source: 'ADR 33',
+    source: 'ADR 34',
     what: "a writer slot keeps a counter's share, so a retry brings a dropped addition back",
     level: 'lww',
     hasFlows: true,

@@ -1,0 +1,57 @@
+import { expect, test } from 'vitest';
+import type { Failure } from '../base/failure.ts';
+import type { DagEdge } from './dag.ts';
+import { backOffMs, isRetried } from './retry.ts';
+import { type NodeOutcome, takenEdges } from './taken-edges.ts';
+
+const edge = (to: string, fields: Partial<DagEdge>): DagEdge => ({
+  from: 'f',
+  to,
+  parameter: 'x',
+  ...fields,
+});
+const EDGES = [
+  edge('always', { value: 'result.n' }),
+  edge('large', { when: 'result.n > 1' }),
+  edge('other', { when: 'else', parameter: undefined }),
+  edge('busy', { when: "error.name == 'Busy'", value: 'error.node' }),
+  edge('any', { when: 'error' }),
+];
+const TIMEOUT: Failure = { type: 'timeout', detail: 'Late.', node: 'f' };
+const BUSY: Failure = { ...TIMEOUT, error: { name: 'Busy', message: 'Later.', stack: '' } };
+
+test.each<[NodeOutcome, Record<string, string | undefined>]>([
+  [
+    { status: 'returned', value: '{"n":2}' },
+    { always: '2', large: '{"n":2}' },
+  ],
+  [
+    { status: 'returned', value: undefined },
+    { always: undefined, other: undefined },
+  ],
+  [
+    { status: 'failed', failure: TIMEOUT },
+    { any: '{"name":"timeout","message":"Late.","type":"timeout","node":"f"}' },
+  ],
+  [
+    { status: 'failed', failure: BUSY },
+    { busy: '"f"', any: '{"name":"Busy","message":"Later.","type":"timeout","node":"f"}' },
+  ],
+  [{ status: 'skipped' }, {}],
+])('the edges that %j takes', (outcome, taken) => {
+  const found = Array.from(takenEdges(EDGES, outcome), ([{ to }, value]) => [to, value]);
+  expect(found).toEqual(Object.entries(taken));
+});
+
+test('a result is not parsed unless an edge asks about it', () => {
+  const edges = [edge('g', {}), edge('any', { when: 'error' })];
+  expect([...takenEdges(edges, { status: 'returned', value: '{' }).values()]).toEqual(['{']);
+});
+
+test('a retry needs its condition, and its pause doubles up to a minute, within a fifth', () => {
+  const retry = { maxRetries: 2, when: "error.name == 'Busy'" };
+  expect([1, 2, 3].map((number) => isRetried(retry, number, BUSY))).toEqual([true, true, false]);
+  expect(isRetried(retry, 1, TIMEOUT)).toBe(false);
+  expect([1, 2, 100].map((number) => backOffMs(retry, number, 0.5))).toEqual([200, 400, 60_000]);
+  expect([0, 1].map((draw) => backOffMs(retry, 1, draw))).toEqual([160, 240]);
+});
