@@ -5,7 +5,7 @@ import type { DagName } from '@stormglass/core';
 import { useLocation } from 'wouter';
 import { triggersAddress } from '../address/addresses.ts';
 import { useBackend } from '../backend/backend.ts';
-import { addFunctionNode } from '../canvas/gestures.ts';
+import { addNodeOf } from '../canvas/gestures.ts';
 import { showNote } from '../canvas/interaction-store.ts';
 import { usePlaceInView, useReveal } from '../canvas/viewport.ts';
 import { getDocument } from '../document/document-store.ts';
@@ -38,7 +38,7 @@ export function useEditorEntries(dag: DagName): ScreenEntries {
       kind: 'function' as const,
       title: `Add ${name}`,
       run: () => {
-        const id = addFunctionNode(backend, name, next());
+        const id = addNodeOf(backend, { function: name }, next());
         requestAnimationFrame(() => reveal(id));
       },
     })),

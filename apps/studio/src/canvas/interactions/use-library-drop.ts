@@ -5,7 +5,7 @@ import { useReactFlow } from '@xyflow/react';
 import { type DragEvent, useMemo } from 'react';
 import { useBackend } from '../../backend/backend.ts';
 import { FUNCTION_DRAG_TYPE } from '../../library/function-drag.ts';
-import { addFunctionNode } from '../gestures.ts';
+import { addNodeOf } from '../gestures.ts';
 import { HEADER_HEIGHT, NODE_WIDTH } from '../node-geometry.ts';
 
 export function useLibraryDrop() {
@@ -23,10 +23,14 @@ export function useLibraryDrop() {
         if (name === '') return;
         event.preventDefault();
         const point = screenToFlowPosition({ x: event.clientX, y: event.clientY });
-        addFunctionNode(backend, name, {
-          x: point.x - NODE_WIDTH / 2,
-          y: point.y - HEADER_HEIGHT / 2,
-        });
+        addNodeOf(
+          backend,
+          { function: name },
+          {
+            x: point.x - NODE_WIDTH / 2,
+            y: point.y - HEADER_HEIGHT / 2,
+          },
+        );
       },
     }),
     [backend, screenToFlowPosition],
