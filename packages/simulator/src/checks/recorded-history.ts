@@ -127,6 +127,17 @@ function recordStart(
         returned.noteNames(capsule);
         break;
       }
+      case 'read-beneath': {
+        const { atUs, key, version } = entry;
+        sessionAt(sessions, entry).operations.push({
+          kind: 'read',
+          atUs,
+          key,
+          version,
+          isPick: false,
+        });
+        break;
+      }
       case 'called':
         returned.onCalled(entry);
         break;

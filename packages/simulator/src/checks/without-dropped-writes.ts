@@ -35,5 +35,14 @@ export function withoutDroppedWrites(history: SimHistory): SimHistory {
     if (keys.some((key) => key !== undefined && call.written.has(key))) call.entries.push(entry);
   }
   const dropped = new Set(calls.flatMap(({ hasFailed, entries }) => (hasFailed ? entries : [])));
-  return dropped.size === 0 ? history : history.filter((entry) => !dropped.has(entry));
+  if (dropped.size === 0) return history;
+  return history.flatMap((entry) => (dropped.has(entry) ? remainderOf(entry) : [entry]));
+}
+
+/** A later put replaces the siblings that were read beside a dropped put. */
+function remainderOf(entry: HistoryEntry): readonly HistoryEntry[] {
+  if (entry.kind !== 'get-result') return [];
+  const { atUs, invocation, attempt, node, key, capsule, beneath: version } = entry;
+  if (version === undefined || capsule === 'absent' || capsule.kind !== 'register') return [];
+  return [{ kind: 'read-beneath', atUs, invocation, attempt, node, key, version }];
 }

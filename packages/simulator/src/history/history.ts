@@ -17,6 +17,7 @@ import type {
   InvocationId,
   Key,
   NodeId,
+  VectorClock,
   WorkerId,
 } from '@stormglass/core';
 import type { Outcome, WriteOperation } from '@stormglass/runtime';
@@ -198,6 +199,15 @@ export interface GetResultEntry extends CallSite {
   readonly isTogether: boolean;
   readonly key: Key;
   readonly capsule: CapsuleOrAbsent;
+  /** If the session has written the key: a version that this read has newly recorded beneath that write. */
+  readonly beneath?: VectorClock | undefined;
+}
+
+/** The remainder of a read that returned a dropped write: the session has still seen the version beneath. */
+interface ReadBeneathEntry extends CallSite {
+  readonly kind: 'read-beneath';
+  readonly key: Key;
+  readonly version: VectorClock;
 }
 
 /** A function's write, with the session's pending capsule for the key afterwards. */
@@ -283,6 +293,7 @@ export type HistoryEntry =
   | ServedEntry
   | LeftoverEntry
   | GetResultEntry
+  | ReadBeneathEntry
   | WriteResultEntry
   | FlushEntry
   | SentEntry

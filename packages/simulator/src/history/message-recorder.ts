@@ -4,8 +4,11 @@
  */
 import {
   type CapsuleOrAbsent,
+  covers,
   type Key,
   ordersAcrossKeys,
+  type Session,
+  type VectorClock,
   withDependencies,
   withoutKey,
 } from '@stormglass/core';
@@ -105,7 +108,7 @@ export class MessageRecorder {
 
   #onGetResult(
     pending: CacheRequest | undefined,
-    { found, failure, restart }: MessageOf<'cache.get-result'>,
+    { found, failure, restart, session }: MessageOf<'cache.get-result'>,
   ): void {
     // A failed answer delivers no values to the function.
     if (pending?.type !== 'cache.get' || failure !== undefined || restart !== undefined) return;
@@ -122,6 +125,7 @@ export class MessageRecorder {
         key,
         capsule,
         isTogether: index > 0,
+        ...(session.writes.has(key) && { beneath: newlyRead(pending.session, session, key) }),
       });
     }
   }
@@ -156,6 +160,13 @@ export class MessageRecorder {
       this.#record({ kind: 'sent', atUs: this.#nowUs(), key: key satisfies Key, capsule });
     }
   }
+}
+
+function newlyRead(before: Session, after: Session, key: Key): VectorClock | undefined {
+  const [earlier, read] = [before.reads.get(key), after.reads.get(key)];
+  if (read === undefined || read.isAhead === true) return undefined;
+  const isKnown = earlier !== undefined && earlier.isAhead !== true;
+  return isKnown && covers(earlier.version, read.version) ? undefined : read.version;
 }
 
 /** Records the arguments and values that user code receives. */
