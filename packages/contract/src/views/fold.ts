@@ -205,7 +205,6 @@ function applyToNode(draft: Draft, record: EventRecord): void {
     case 'cache.write':
       draft.writes.push(record);
       break;
-    case 'commit.refused':
     case 'log':
       draft.logs.push(record);
       break;

@@ -179,6 +179,7 @@ describe('within one run', () => {
       { from: 'right', to: 'join', parameter: 'b' },
     ],
   };
+  const step = () => update('k', (count = 0) => Number(count) + 1);
   const none = new Map(Object.entries({ a: { value: null }, b: { value: null } }));
 
   test.each(['lww', SERIAL] as const)(
@@ -187,7 +188,7 @@ describe('within one run', () => {
       const args = new Map(['left', 'right'].map((node) => [node, none]));
       const played = await play(
         {
-          scripts: { step: () => update('k', (count = 0) => Number(count) + 1) },
+          scripts: { step },
           dags: [fork],
           clients: [[{ do: 'invoke', invocation: 'run', dag: 'fork', level, arguments: args }]],
         },
@@ -197,6 +198,39 @@ describe('within one run', () => {
       expect(played.valueOf('k')).toBe(3);
     },
   );
+
+  test('[VAL2] [VAL8] the read of a failed call is validated, and hidden edges make no skipped node run', async () => {
+    const flow: ScenarioDag = {
+      name: 'flow',
+      nodes: [
+        { id: 'check', function: 'check' },
+        ...['yes', 'no', 'always'].map((id) => ({ id, function: 'step' })),
+      ],
+      edges: [
+        { from: 'check', to: 'yes' },
+        { from: 'check', to: 'no', when: 'error' },
+      ],
+    };
+    const args = new Map(flow.nodes.map(({ id }) => [id, none]));
+    const played = await play({
+      scripts: {
+        step,
+        *check() {
+          const isOpen = yield* get('open');
+          yield* work(20);
+          if (isOpen === undefined) throw new Error('closed');
+        },
+      },
+      dags: [flow],
+      clients: [
+        [{ do: 'invoke', invocation: 'run', dag: 'flow', level: SERIAL, arguments: args }],
+        [wait(30), { do: 'put', key: 'open', value: true }],
+      ],
+    });
+    expect(played.refusals).toMatchObject([{ attempt: 2, key: 'open' }]);
+    expect(played.answers[0]?.results.map(([node]) => node)).toEqual(['yes', 'always']);
+    expect(played.valueOf('k')).toBe(2);
+  });
 
   test('[VAL9] a list and a flush are refused, and so is a flush after an update', async () => {
     const played = await play({
