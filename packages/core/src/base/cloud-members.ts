@@ -77,6 +77,13 @@ export const cloudMembers = {
     description: 'Makers of values that join by themselves.',
     example: "await cloud.merge('likes', cloud.lattice.counter(1))",
   },
+  invoke: {
+    type: '(name: string, values?: Record<string, Value | undefined>): Promise<Value | undefined>',
+    description:
+      'Calls the function of this name, or else the DAG, in this session, with values by parameter. If it fails, its writes are dropped and its error is thrown here.',
+    example: "await cloud.invoke('double', { number: 21 })",
+    request: { hasEffect: false, isMail: false, step: 'invoke', verb: 'invokes' },
+  },
   id: {
     type: ': string',
     description: 'This invocation’s address, unique for each call of a function.',

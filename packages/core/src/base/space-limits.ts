@@ -18,6 +18,8 @@ export const SPACE_LIMITS = {
   /** Running time of one attempt. Waiting for a turn or a worker does not count. */
   timeoutMs: 2_000,
   memoryMb: 32,
+  /** Nested calls of one attempt. */
+  calls: 100,
 } as const;
 
 const DETAILS = {
@@ -27,6 +29,7 @@ const DETAILS = {
   bytes: '16 MB. Delete some keys, or functions that import packages.',
   deleted:
     'too many deleted keys are remembered. Use their names again, or ask the owner to compact the cluster.',
+  calls: '100 nested calls in a run. Use a shorter list, or fewer rounds.',
   runs: 'one run at a time, and too many wait already. Try again in a moment.',
 } as const;
 

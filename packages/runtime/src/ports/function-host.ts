@@ -9,6 +9,7 @@ import type {
   FunctionDefinition,
   Key,
   MergeOperand,
+  ThrownError,
 } from '@stormglass/core';
 import type { FetchOutcome, FetchRequest, HmacOutcome } from '../protocol/values/outbound.ts';
 import type { DecodedValues } from './value-decoder.ts';
@@ -34,6 +35,8 @@ type MethodRequest = RequestsWith<{
   delete: { readonly key: Key };
   merge: { readonly key: Key; readonly operand: MergeOperand };
   flush: unknown;
+  /** Answered as `values` with the result, as `threw`, or as `refused` with a failure of the platform. */
+  invoke: { readonly name: string; readonly values: ReadonlyMap<string, EncodedValue> };
   /** Answered as `done` after this time, never at once. */
   sleep: { readonly delayMs: number };
   send: { readonly to: string; readonly message: EncodedValue };
@@ -54,6 +57,8 @@ export type CloudReply =
   | { readonly status: 'message'; readonly from: string; readonly message: EncodedValue }
   | { readonly status: 'signed'; readonly outcome: HmacOutcome }
   | { readonly status: 'fetched'; readonly outcome: FetchOutcome }
+  /** The error that an invoked function has thrown. */
+  | { readonly status: 'threw'; readonly error: ThrownError }
   /** `recv` timed out. */
   | { readonly status: 'none' }
   /** Thrown inside the function as an error whose `code` is the failure's type. */
@@ -88,6 +93,8 @@ export interface FunctionCall {
   readonly decodedArguments?: DecodedValues | undefined;
   /** Time until the invocation's deadline; caps the function's own time-out. */
   readonly leftMs?: number | undefined;
+  /** The calls that wait for this one in `cloud.invoke`. They keep their instances, so it must not wait for those. */
+  readonly callers?: number | undefined;
   /** Longest uninterrupted computation before the call is cut off. By default only the time-out applies. */
   readonly sliceMs?: number | undefined;
   /** Once this is used up, the call is cut off instead of being started or resumed. */

@@ -47,6 +47,7 @@ function blindSpotOf(request: CloudRequest): BlindSpot | undefined {
     case 'merge':
     case 'delete':
     case 'flush':
+    case 'invoke':
     case 'sleep':
     case 'hmac':
     case 'abort':

@@ -93,6 +93,17 @@ export function* fetchUrl(id: number, method: string, url: string): ScriptRun<vo
   yield { type: 'fetch', id, request };
 }
 
+/** Returns the callee's result, or throws its error. */
+export function* invoke(name: string, values: Readonly<Record<string, unknown>>): ScriptRun {
+  const given = Object.entries(values).filter(([, value]) => value !== undefined);
+  const texts = new Map(given.map(([parameter, value]) => [parameter, JSON.stringify(value)]));
+  const reply = yield { type: 'invoke', name, values: texts };
+  if (reply.status === 'threw') {
+    throw Object.assign(new Error(reply.error.message), { name: reply.error.name });
+  }
+  return reply.status === 'values' ? decode(reply.values[0]) : undefined;
+}
+
 /** Commits what the session has written so far. */
 export function* flush(): ScriptRun<void> {
   yield { type: 'flush' };

@@ -17,6 +17,7 @@ import {
 import { lattice } from './lattice.ts';
 import { operandOf } from './operand.ts';
 import {
+  ErrorConstructor,
   indexOf,
   isArray,
   isFinite,
@@ -29,7 +30,7 @@ import {
   toText,
   TypeErrorConstructor,
 } from './primordials.ts';
-import { withCode } from './refusal.ts';
+import { asThrown, withCode } from './refusal.ts';
 
 /** In characters. Must equal `KEY_LENGTH_MAX` of core, which the bridge cannot import. */
 const KEY_LENGTH_MAX = 1024;
@@ -43,6 +44,9 @@ const KEYS_PER_GET_MAX = 10_000;
 /** The stack has no room for many more arguments, so a larger operand crosses as one JSON array. */
 const OPERAND_TEXTS_MAX = 20_000;
 const HMAC_LENGTH_MAX = 16 * 1024 * 1024;
+const NAME_LENGTH_MAX = 64;
+/** Bounded because all values of an invoke are arguments of one call into the host. */
+const VALUES_PER_INVOKE_MAX = 1_000;
 
 function checkKey(call: string, key: unknown): asserts key is string {
   let found: string = typeof key;
@@ -224,6 +228,36 @@ function sleep(slot: number, delayMs: unknown): Promise<void> {
   throw new TypeErrorConstructor('cloud.sleep takes a number of milliseconds, 0 or more.');
 }
 
+function invoke(slot: number, name: unknown, given: unknown): Promise<unknown> {
+  if (typeof name !== 'string' || name === '' || name.length > NAME_LENGTH_MAX) {
+    throw new TypeErrorConstructor(
+      'cloud.invoke: the first argument is the name of a function or a DAG.',
+    );
+  }
+  const isObject = typeof given === 'object' && given !== null && !isArray(given);
+  const parameters = isObject ? keysOf(given) : undefined;
+  if (parameters === undefined || parameters.length > VALUES_PER_INVOKE_MAX) {
+    throw new TypeErrorConstructor(
+      'cloud.invoke: the second argument is an object with a value for each parameter.',
+    );
+  }
+  const values = list<string>();
+  values[0] = name;
+  for (let index = 0; index < parameters.length; index += 1) {
+    const parameter = parameters[index] ?? '';
+    const value = (given as Readonly<Record<string, unknown>>)[parameter];
+    const text = encode(`cloud.invoke: ${parameter}`, value);
+    if (text === undefined) continue;
+    values[values.length] = parameter;
+    values[values.length] = text;
+  }
+  const callSite = new ErrorConstructor();
+  return sendRequest(slot, 'invoke', values, (tag, reply) => {
+    if (tag === 'threw') throw asThrown(callSite, reply[0] ?? '', reply[1] ?? '', reply[2]);
+    return readOne(tag, reply);
+  });
+}
+
 /** Rejects as `fetch` does, with a `TypeError` that has a `code`. */
 function hmac(slot: number, name: unknown, text: unknown): Promise<string> {
   placeholderOf('cloud.hmac', name);
@@ -282,6 +316,7 @@ export function makeCloud(slot: number, id: string): Record<keyof typeof cloudMe
     },
     merge: (key: unknown, value: unknown, options?: unknown) => merge(slot, key, value, options),
     flush: () => sendRequest(slot, 'flush', texts(), readNothing),
+    invoke: (name: unknown, values: unknown = {}) => invoke(slot, name, values),
     send: (to: unknown, message: unknown) => send(slot, to, message),
     recv: (options: unknown) => receive(slot, options),
     sleep: (delayMs: unknown) => sleep(slot, delayMs),

@@ -24,6 +24,14 @@ export function withCode(error: Error, code: string, message: string): Error {
   return error;
 }
 
+/** Makes an error that was created earlier look like the one that an invoked function has thrown. */
+export function asThrown(error: Error, name: string, message: string, code?: string): Error {
+  define(error, 'name', name);
+  define(error, 'message', message);
+  if (code !== undefined) define(error, 'code', code);
+  return error;
+}
+
 /** Fills in an error created earlier, so that its stack shows where the request was made. */
 export function asRefusal(error: Error, type: string, detail: string): Error {
   types.set(error, type);

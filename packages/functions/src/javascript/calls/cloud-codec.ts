@@ -98,6 +98,8 @@ export function parseRequest(type: Operation, values: readonly unknown[]): Cloud
     }
     case 'flush':
       return { type };
+    case 'invoke':
+      return { type, name: asText(values[0]), values: new Map(pairs(values.slice(1).map(asText))) };
     case 'sleep':
       return { type, delayMs: asNumber(values[0]) };
     case 'send':
@@ -128,6 +130,8 @@ export function replyTexts(reply: CloudReply): [string, ...(string | undefined)[
         : fetchedTexts(reply.outcome);
     case 'fetched':
       return fetchedTexts(reply.outcome);
+    case 'threw':
+      return ['threw', reply.error.name, reply.error.message, reply.error.code];
     case 'refused':
       return ['refused', reply.failure.type, reply.failure.detail];
     default:

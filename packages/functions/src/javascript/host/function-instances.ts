@@ -90,6 +90,13 @@ export class FunctionInstances<Call> {
     return this.#claimedMb() + this.definition.memoryMb <= this.#heapsMbMax ? 'new' : undefined;
   }
 
+  /** The sandbox for an instance beyond the limit. */
+  extraRoom(): Sandbox | 'new' {
+    const hasRoom = ({ isSeparate, isRetired, hasHeapLeft }: Sandbox): boolean =>
+      !isSeparate && !isRetired && hasHeapLeft;
+    return this.#sandboxes.keys().find(hasRoom) ?? 'new';
+  }
+
   /** The heap limits of the serving sandboxes plus the measured memory of the retired ones. */
   #claimedMb(): number {
     const { memoryMb } = this.definition;

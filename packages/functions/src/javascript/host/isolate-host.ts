@@ -5,7 +5,8 @@
  *
  * A call has an instance of its function to itself until it ends, so no other call sees its module
  * variables. If all instances are busy, more are opened between other work; at the limit, calls
- * wait.
+ * wait. A callee of `cloud.invoke` goes first, and may exceed the limit: its callers hold instances until
+ * it has ended.
  *
  * Limits are enforced in four ways:
  * - Computing: each entry is limited to the call's remaining time. V8 stops the code at an arbitrary
@@ -130,6 +131,8 @@ class ActiveCall {
   isInterrupted = false;
   /** The call stalled in an instance with dropped requests, and begins again in one without. */
   isRerun = false;
+  /** Its instance was opened beyond the limit. */
+  isExtra = false;
   /** The listener must not be called any more. */
   isOver = false;
   lastRefusal: Failure | undefined;
@@ -179,6 +182,10 @@ class ActiveCall {
       });
     }
     return undefined;
+  }
+
+  get callers(): number {
+    return this.call.callers ?? 0;
   }
 
   /** Whether the suspended call can never go on, perhaps because it awaits what an earlier call left. */
@@ -244,6 +251,8 @@ class IsolateHost implements FunctionHost {
   readonly #instanceWaitMs: number;
   /** Functions that wait for an instance because other functions' calls fill the pool. */
   readonly #starved = new Set<FunctionInstances<ActiveCall>>();
+  /** The calls that have callers. */
+  readonly #callees = new Set<ActiveCall>();
   readonly #hostCalls: Omit<SandboxCalls, 'placeholder'>;
   readonly #placeholderOf: PlaceholderOf;
   readonly #entryLimit = new EntryLimit();
@@ -305,6 +314,7 @@ class IsolateHost implements FunctionHost {
     const active = new ActiveCall(this.#lastSlot, { call, listener, instances });
     this.#calls.set(active.slot, active);
     this.#slots.set(id, active.slot);
+    if (active.callers > 0) this.#callees.add(active);
     gate.advance(() => this.#run(active));
   };
 
@@ -393,7 +403,7 @@ class IsolateHost implements FunctionHost {
   }
 
   #grow(instances: FunctionInstances<ActiveCall>): void {
-    const [first] = instances.waiting;
+    const first = this.#nextWaiting(instances);
     if (first === undefined) return;
     const instance = first.takeIdleInstance() ?? this.#open(first);
     if (instance !== undefined) {
@@ -403,18 +413,38 @@ class IsolateHost implements FunctionHost {
     if (instance !== undefined || first.isOver) this.#growLater(instances);
   }
 
+  /** The call with the most callers, and among equals the one that came first. */
+  #nextWaiting({ waiting }: FunctionInstances<ActiveCall>): ActiveCall | undefined {
+    let [next] = waiting;
+    if (this.#callees.size === 0) return next;
+    for (const active of waiting) if (active.callers > (next?.callers ?? 0)) next = active;
+    return next;
+  }
+
+  /**
+   * The sandbox for the call's new instance; `undefined` at a limit. The deepest callee of the worker always
+   * gets one, so some call can always end, and the limits are exceeded by one instance for each level.
+   */
+  #roomFor(active: ActiveCall): Sandbox | 'new' | undefined {
+    const { instances, callers } = active;
+    const room = instances.roomFor();
+    if (room !== undefined && this.#pool.makeRoom(instances)) return room;
+    const isAhead = (other: ActiveCall): boolean =>
+      other.instance !== undefined && other.callers >= callers;
+    active.isExtra = callers > 0 && !this.#callees.values().some(isAhead);
+    if (active.isExtra) return room ?? instances.extraRoom();
+    if (room !== undefined || callers > 0) this.#starved.add(instances);
+    return undefined;
+  }
+
   /**
    * Opens an instance and evaluates the function's module. Returns `undefined` if a limit is reached,
    * or if the module fails, which also fails the call.
    */
   #open(active: ActiveCall): Instance | undefined {
     const { instances, call } = active;
-    const room = instances.roomFor();
+    const room = this.#roomFor(active);
     if (room === undefined) return undefined;
-    if (!this.#pool.makeRoom(instances)) {
-      this.#starved.add(instances);
-      return undefined;
-    }
     const sandbox = room === 'new' ? this.#makeSandbox(call.definition) : room;
     const instance = sandbox.open(active.slot);
     this.coldStarts += 1;
@@ -537,7 +567,8 @@ class IsolateHost implements FunctionHost {
    * retryable, and the function's new instances get their own isolates.
    */
   #blame(active: ActiveCall, failure: Failure): Failure {
-    if (failure.type !== 'memory-limit') return failure;
+    // A failure with a node is that of a callee.
+    if (failure.type !== 'memory-limit' || failure.node !== undefined) return failure;
     const sandbox = active.instance?.sandbox;
     const isShared = sandbox?.isCrowded === true || this.#callsIn(sandbox).length > 1;
     if (isShared) active.instances.separate();
@@ -605,6 +636,7 @@ class IsolateHost implements FunctionHost {
     active.instances.calls -= 1;
     active.instances.waiting.delete(active);
     this.#calls.delete(active.slot);
+    this.#callees.delete(active);
     this.#slots.delete(active.call.id);
   }
 
@@ -614,7 +646,7 @@ class IsolateHost implements FunctionHost {
     if (instance === undefined) return;
     active.instance = undefined;
     this.#dropTickets(active, instance);
-    if (end === 'interrupted' || instance.sandbox.isRetired) instances.discard(instance);
+    if (end === 'interrupted' || instance.sandbox.isRetired || active.isExtra) instances.discard(instance);
     instance.isBusy = false;
     this.#pool.trim(instances);
     if (instances.waiting.size > 0) gate.advance(() => this.#grow(instances));
