@@ -309,6 +309,19 @@ describe('instances', () => {
     await Promise.all(first);
   });
 
+  test('[HOST18] callees end although their callers hold every instance', async () => {
+    const stage = openStage({ instanceWaitMs: 60_000, memoryLimit: { heapsMbMax: 32 } });
+    const replies = new PendingReplies();
+    const first = Array.from({ length: 3 }, () => stage.run(heavy, { answer: replies.answer }));
+    await expect.poll(() => replies.pending.length, LATER).toBe(3);
+    const waiting = stage.run(heavy, { id: 'waiting' });
+    const callees = Array.from({ length: 3 }, () => stage.result(heavy, { callers: 1 }));
+    expect(await Promise.all(callees)).toEqual([2 ** 20, 2 ** 20, 2 ** 20]);
+    expect(stage.outcomes.has('waiting')).toBe(false);
+    while (replies.pending.length > 0) replies.next({ status: 'none' });
+    await Promise.all([...first, waiting]);
+  });
+
   test('[HOST4] calls that exhaust a shared heap can be retried, each in its own isolate', async () => {
     const stage = openStage();
     const replies = new PendingReplies();

@@ -22,6 +22,7 @@ export interface StageCall {
   readonly answer?: RequestHandler;
   readonly leftMs?: number;
   readonly sliceMs?: number;
+  readonly callers?: number;
 }
 
 /** A host that records the requests, log lines and outcomes of its calls. */
@@ -50,6 +51,7 @@ export class HostStage {
           decodedArguments: call.decodedArguments,
           leftMs,
           sliceMs,
+          callers: call.callers,
         },
         {
           request: (request, reply) => {
