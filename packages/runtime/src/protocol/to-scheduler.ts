@@ -105,6 +105,29 @@ const schedulerOutbound = z.object({
   commitsAfter: z.array(z.string()).optional(),
 });
 
+/** Asks for the callee of a `cloud.invoke`. Answered with `executor.resolved`; may arrive more than once. */
+const schedulerResolve = z.object({
+  type: z.literal('scheduler.resolve'),
+  request: z.number(),
+  from: z.string(),
+  ...ofAttempt,
+  executor: z.string(),
+  name: z.string(),
+  /** An earlier answer has named a definition that the executor lacks. */
+  hasLostDefinitions: z.boolean().optional(),
+});
+
+/**
+ * A nested call of a limited space is about to begin. Answered with `executor.call-counted`, unless it is one
+ * too many, which fails the run. May arrive more than once.
+ */
+const schedulerCountCall = z.object({
+  type: z.literal('scheduler.count-call'),
+  request: z.number(),
+  from: z.string(),
+  ...ofAttempt,
+});
+
 /** An executor has handled an `executor.start` that asked for this report. */
 const schedulerStarted = z.object({
   type: z.literal('scheduler.started'),
@@ -316,6 +339,8 @@ export const toScheduler = [
   schedulerRestart,
   schedulerFlush,
   schedulerEffect,
+  schedulerResolve,
+  schedulerCountCall,
   schedulerOutbound,
   schedulerStarted,
   schedulerProgress,

@@ -13,6 +13,7 @@ import {
 } from '@stormglass/core';
 import { ATTEMPTS_MAX } from '../../limits.ts';
 import { executorAddress } from '../../protocol/address.ts';
+import { isShareId } from '../../protocol/values/shares.ts';
 import type { Ports } from '../../ports/ports.ts';
 import type { Invocation } from '../state/invocation.ts';
 
@@ -37,7 +38,8 @@ export const remainderWithout = (
   const { schedule } = state.placement;
   const lost = new Set(schedule.keys().filter((node) => schedule.get(node)?.worker === worker));
   const isUnfinished = plan.sinks.some((sink) => lost.has(sink) && !results.has(sink));
-  if (isUnfinished) return undefined;
+  // Nothing tells whether a share of a list has been answered.
+  if (isUnfinished || lost.values().some(isShareId)) return undefined;
   return { lost, schedule: new Map([...schedule].filter(([node]) => !lost.has(node))) };
 };
 

@@ -469,6 +469,11 @@ export class Invocations {
     invocation.hasComputed = true;
   }
 
+  /** The invocation has come to use further functions, through `cloud.invoke`. */
+  replacePlan(invocation: Owned, plan: Invocation['plan']): void {
+    invocation.plan = plan;
+  }
+
   /** From now on, a move would repeat something that the attempt has done. */
   noteEffect(invocation: Owned): void {
     invocation.attempt.hasEffects = true;
@@ -667,6 +672,7 @@ export class Invocations {
   ): void {
     const { number: attempt, state } = invocation.attempt;
     this.#placer.shares.onOutcome(invocation, undefined);
+    this.#dispatcher.releaseShares(invocation);
     const notice = { caches: session.participants, committed, final: true, attempt };
     this.#commits.notifyCaches(invocation, notice, () => {
       const computedUs =

@@ -115,6 +115,11 @@ function candidatesOf(
   );
 }
 
+/** Whether the executor is full, or has work and reports that it is mostly in use. */
+export const isBusy = (executor: ExecutorState, nowUs: number): boolean =>
+  executor.load >= BUSY_LOAD ||
+  (executor.load > 0 && (utilisationOf(executor, nowUs) ?? 0) > UTILISATION_MAX);
+
 /** `undefined` without a recent report: the executor then counts as neither busy nor idle. */
 const utilisationOf = ({ report }: ExecutorState, nowUs: number): number | undefined =>
   report !== undefined && nowUs - report.atUs <= 2 * UTILISATION_PERIOD_MS * 1_000

@@ -23,6 +23,7 @@ import { type Placement, workersOf } from '../state/placement.ts';
 import type { Fleet, WorkerState } from '../workers/fleet.ts';
 import { BulkCalls, hasBulkWork } from './bulk-calls.ts';
 import type { FunctionHistory } from './function-history.ts';
+import { withShares } from './list-shares.ts';
 import { placeByLocality, type PlacementRequest } from './locality.ts';
 import type { RemoteNodes } from './remote-nodes.ts';
 import { SpaceShares } from './space-shares.ts';
@@ -182,15 +183,26 @@ export class Placer {
     if (needs.limits.isLimited && needs.isAlone && !this.shares.askToReserve(invocation))
       return undefined;
     const { plan, request } = invocation;
-    const schedule = this.remote.has(plan)
+    const ofNodes = this.remote.has(plan)
       ? this.remote.place(plan, {
           local: (part) => this.#onThisMachine(part, request, needs),
           remote: (part, among) =>
             this.#byLocality(part, refsOf(request), { among, paced: needs.paced }),
         })
       : this.#onThisMachine(plan, request, needs);
-    if (schedule === undefined) return undefined;
+    if (ofNodes === undefined) return undefined;
+    const schedule = this.#withShares(ofNodes, plan, needs);
     return { schedule, sliceMs: this.#sliceFor(schedule, needs) };
+  }
+
+  /** A limited space has only short lists, which are no reason to take further workers. */
+  #withShares(schedule: Schedule, plan: Plan, { isAlone }: Needs): Schedule {
+    if (plan.lists.length === 0 || plan.limits.isLimited) return schedule;
+    return withShares(schedule, plan.lists, {
+      workersFor: (node) => this.remote.lentWorkersFor(plan, node) ?? this.#fleet.freeWorkers(),
+      spared: isAlone ? this.#sparedWorker() : undefined,
+      nowUs: this.#options.ports.clock.nowUs(),
+    });
   }
 
   #onThisMachine(plan: Plan, request: Invocation['request'], needs: Needs): Schedule | undefined {

@@ -11,7 +11,7 @@ import {
 } from '@stormglass/core';
 import { definitionAt, type Plan } from '../registry/plan.ts';
 import type { Borrowing } from '../workers/borrowing.ts';
-import type { ExecutorState } from '../workers/fleet.ts';
+import type { ExecutorState, WorkerState } from '../workers/fleet.ts';
 
 /** Nodes with the same needs, in topological order. */
 interface Group {
@@ -51,6 +51,26 @@ export class RemoteNodes {
     if (plan.needs === undefined) return [];
     const all = this.#splitOf(plan).groups.map(({ needs }) => needs);
     return all.filter((needs) => this.#borrowing.freeWorkers(needs).length === 0);
+  }
+
+  /** The free lent workers that fit a node; `undefined` if the node runs on this machine. */
+  lentWorkersFor(plan: Plan, node: NodeId): readonly WorkerState[] | undefined {
+    const needs = plan.needs?.get(node) ?? [];
+    if (hasAllLabels(this.#labels, needs)) return undefined;
+    const workers = this.#borrowing.freeWorkers(needs);
+    for (const { id } of workers) this.#borrowing.noteUsed(id);
+    return workers;
+  }
+
+  /** The failure of a plan that a call on this worker invokes, if the worker lacks one of its labels. */
+  refusalOn({ lender }: WorkerState, { definitions }: Plan): Failure | undefined {
+    const labels = lender?.labels ?? this.#labels;
+    const unfit = definitions.values().find(({ needs = [] }) => !hasAllLabels(labels, needs));
+    if (unfit === undefined) return undefined;
+    const detail =
+      `${unfit.name} needs ${unfit.needs?.join(',')}, which the worker of its caller lacks. ` +
+      'Give the caller the same needs.';
+    return { type: 'no-placement', detail, function: unfit.name };
   }
 
   /** The failure of a plan with a function that no machine can run. */

@@ -2,14 +2,17 @@
  * The scheduler's view of workers and executors: their reports, which may be stale, and its own count of
  * placed nodes.
  */
-import type {
-  ExecutorId,
-  InvocationId,
-  Key,
-  Labels,
-  MachineId,
-  NodeId,
-  WorkerId,
+import {
+  type ExecutorId,
+  type FunctionDefinition,
+  functionVersionId,
+  type InvocationId,
+  type Key,
+  type Labels,
+  type MachineId,
+  type NodeId,
+  qualify,
+  type WorkerId,
 } from '@stormglass/core';
 import { BUSY_REPORT_TTL_MS } from '../../limits.ts';
 import { SendWindow } from './send-window.ts';
@@ -165,6 +168,19 @@ export class Fleet {
     const state = this.#workers.get(worker);
     if (state !== undefined) state.isDraining = true;
     this.revision += 1;
+  }
+
+  /** Records that the executor is about to run these functions, and returns those that it must be sent. */
+  takeUnsent(executor: ExecutorState, definitions: Iterable<FunctionDefinition>): FunctionDefinition[] {
+    const unsent: FunctionDefinition[] = [];
+    for (const definition of definitions) {
+      this.warm(executor, qualify(definition.space, definition.name));
+      const version = functionVersionId(definition);
+      if (executor.definitions.has(version)) continue;
+      executor.definitions.add(version);
+      unsent.push(definition);
+    }
+    return unsent;
   }
 
   /** Definitions were lost on the way: send all of them again. */

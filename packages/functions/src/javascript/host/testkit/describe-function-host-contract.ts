@@ -287,6 +287,24 @@ function describeRequests({ define, openStage }: Suite): void {
     expect(stage.requests).toEqual([{ type: 'get', keys: ['key'] }]);
   });
 
+  test('cloud.invoke passes values by name, and gives the result or throws the error', async () => {
+    const stage = openStage();
+    const invokes = define(`export default async (cloud) => [
+      await cloud.invoke('g', { a: [1], b: undefined }),
+      await cloud.invoke('h').catch((error) => [error instanceof Error, error.name, error.message, error.code]),
+    ]`);
+    const error = { name: 'Busy', message: 'later', stack: '', code: 'E1' };
+    const replies: CloudReply[] = [value('2'), { status: 'threw', error }];
+    const answer: RequestHandler = (_request, reply) => reply(replies.shift() ?? value(undefined));
+    expect(await stage.result(invokes, { answer })).toEqual([2, [true, 'Busy', 'later', 'E1']]);
+    expect(stage.requests).toEqual([
+      { type: 'invoke', name: 'g', values: new Map([['a', '[1]']]) },
+      { type: 'invoke', name: 'h', values: new Map() },
+    ]);
+    const byPosition = define("export default (cloud) => cloud.invoke('g', [1])");
+    expect(await stage.failure(byPosition)).toMatchObject({ error: { name: 'TypeError' } });
+  });
+
   test('a miss is answered later', async () => {
     const stage = openStage();
     const replies = new PendingReplies();

@@ -1,0 +1,78 @@
+/**
+ * The scheduler's part in nested calls: it finds the callees of `cloud.invoke`, and counts the nested calls
+ * of limited spaces. Neither waits in the run queue.
+ */
+import { type Failure, type FunctionDefinition, spaceFull } from '@stormglass/core';
+import type { Ports } from '../../ports/ports.ts';
+import type { MessageOf } from '../../protocol/role-message.ts';
+import type { RemoteNodes } from '../placement/remote-nodes.ts';
+import { type Plans, withInvoked } from '../registry/plan.ts';
+import type { Attempt } from '../state/attempt.ts';
+import type { Fleet } from '../workers/fleet.ts';
+import type { Invocations } from './invocations.ts';
+import type { Moves } from './moves.ts';
+
+export interface NestedCallsOptions {
+  readonly ports: Ports;
+  readonly fleet: Fleet;
+  readonly plans: Plans;
+  readonly remote: RemoteNodes;
+  readonly invocations: Invocations;
+  readonly moves: Moves;
+}
+
+export class NestedCalls {
+  readonly #options: NestedCallsOptions;
+  /** The requests that each attempt has made, so that a repeated one counts once. */
+  readonly #counted = new WeakMap<Attempt, Set<string>>();
+
+  constructor(options: NestedCallsOptions) {
+    this.#options = options;
+  }
+
+  onCount(message: MessageOf<'scheduler.count-call'>): void {
+    const { ports, invocations } = this.#options;
+    const invocation = invocations.current(message);
+    if (invocation === undefined) return;
+    const { request, from, attempt, node } = message;
+    const counted = this.#counted.get(invocation.attempt) ?? new Set();
+    this.#counted.set(invocation.attempt, counted.add(`${from} ${request}`));
+    if (counted.size <= invocation.plan.limits.nestedCalls) {
+      ports.transport.send(from, { type: 'executor.call-counted', request });
+      return;
+    }
+    const failure = { ...spaceFull('calls'), node };
+    const failed = { invocation: invocation.id, attempt, node, failure, participants: [] };
+    invocations.onFailed({ type: 'scheduler.failed', ...failed });
+  }
+
+  onResolve(message: MessageOf<'scheduler.resolve'>): void {
+    const { ports, fleet, plans, remote, invocations, moves } = this.#options;
+    const { request, from, name } = message;
+    const invocation = invocations.current(message);
+    const executor = fleet.executor(message.executor);
+    const worker = executor && fleet.worker(executor.worker);
+    if (invocation === undefined || executor === undefined || worker === undefined) return;
+    const refuse = (failure: Failure): void =>
+      ports.transport.send(from, { type: 'executor.resolved', request, outcome: { failure } });
+    const found = plans.ofCallee(invocation.plan.space, name);
+    if (!found.ok) {
+      refuse(found.failure);
+      return;
+    }
+    const callee = found.value;
+    const refusal = remote.refusalOn(worker, callee);
+    if (refusal !== undefined) {
+      refuse(refusal);
+      return;
+    }
+    invocations.replacePlan(invocation, withInvoked(invocation.plan, name, callee));
+    // A cut-off in the callee's isolate would repeat the effects that the attempt has had.
+    if (invocation.attempt.hasEffects && !moves.allowEffect(message)) return;
+    if (message.hasLostDefinitions === true) fleet.forgetDefinitions(executor.id);
+    const definitions: FunctionDefinition[] = fleet.takeUnsent(executor, callee.definitions.values());
+    const { versions, subDags } = callee.start;
+    const outcome = { dag: callee.asSubDag, subDags, versions, definitions };
+    ports.transport.send(from, { type: 'executor.resolved', request, outcome });
+  }
+}
