@@ -3,8 +3,10 @@
  * triggers received, and the calls running here.
  */
 import {
+  type CallId,
   type DagEdge,
   type DagNode,
+  decideNode,
   decodeSessionToken,
   type Dependencies,
   type EncodedValue,
@@ -19,6 +21,7 @@ import {
   MAIN_SPACE,
   must,
   NO_DEPENDENCIES,
+  type NodeDecision,
   type NodeId,
   type ProtocolStrategies,
   type Result,
@@ -45,11 +48,11 @@ import type { TraceBudget } from './trace-budget.ts';
 import { type Trigger, TriggerInbox } from './trigger-inbox.ts';
 
 /** A function of the attempt that runs on this executor. */
-export interface Call {
+export interface Call extends CallId {
   readonly local: LocalAttempt;
-  readonly node: NodeId;
   readonly worker: WorkerId;
   readonly executor: ExecutorId;
+  /** The call's address. */
   readonly id: string;
   readonly definition: FunctionDefinition;
   readonly mailbox: Mailbox;
@@ -83,8 +86,7 @@ export type ArgumentSource =
 
 interface Neighbours {
   readonly outgoing: ReadonlyMap<NodeId, ReadonlyMap<NodeId, readonly DagEdge[]>>;
-  /** Node → parameter → the node whose result it is. */
-  readonly incoming: ReadonlyMap<NodeId, ReadonlyMap<string, NodeId>>;
+  readonly incoming: ReadonlyMap<NodeId, readonly DagEdge[]>;
   readonly upstream: ReadonlyMap<NodeId, ReadonlySet<NodeId>>;
 }
 
@@ -95,7 +97,7 @@ const neighboursIn = (edges: readonly DagEdge[]): Neighbours => {
   const before = neighboursByEdges.get(edges);
   if (before !== undefined) return before;
   const outgoing = new Map<NodeId, Map<NodeId, DagEdge[]>>();
-  const incoming = new Map<NodeId, Map<string, NodeId>>();
+  const incoming = Map.groupBy(edges, ({ to }) => to);
   const upstream = new Map<NodeId, Set<NodeId>>();
   for (const edge of edges) {
     const targets = outgoing.get(edge.from) ?? new Map<NodeId, DagEdge[]>();
@@ -103,7 +105,6 @@ const neighboursIn = (edges: readonly DagEdge[]): Neighbours => {
     parallel.push(edge);
     targets.set(edge.to, parallel);
     outgoing.set(edge.from, targets);
-    incoming.set(edge.to, (incoming.get(edge.to) ?? new Map()).set(edge.parameter, edge.from));
     upstream.set(edge.to, (upstream.get(edge.to) ?? new Set()).add(edge.from));
   }
   const neighbours = { outgoing, incoming, upstream };
@@ -138,7 +139,7 @@ export class LocalAttempt {
   readonly writeBudget: WriteBudget | undefined;
   readonly cpuBudget: CpuBudget | undefined;
   readonly inbox: TriggerInbox;
-  readonly calls = new Map<NodeId, Call>();
+  readonly calls = new Set<Call>();
   /** Nodes placed on this executor that have not finished. */
   nodesLeft: number;
   /** Nodes whose triggers are complete and whose call has not begun. */
@@ -250,15 +251,27 @@ export class LocalAttempt {
     );
   }
 
+  /** @param triggers by upstream node, all of them */
+  decide(node: NodeId, triggers: ReadonlyMap<NodeId, Trigger>): NodeDecision {
+    const incoming = (this.#incoming.get(node) ?? []).map(({ from, parameter }) => ({
+      parameter,
+      isTaken: true,
+      value: triggers.get(from)?.value,
+    }));
+    return decideNode(incoming, () => true);
+  }
+
   /**
    * Where each argument comes from, in parameter order: an upstream result, a literal, or a key to read
    * first. An unbound parameter gets `undefined`, and so its default.
    */
-  argumentSources(node: NodeId, triggers: ReadonlyMap<NodeId, Trigger>): readonly ArgumentSource[] {
+  argumentSources(
+    node: NodeId,
+    fromEdges: ReadonlyMap<string, EncodedValue | undefined>,
+  ): readonly ArgumentSource[] {
     const args = this.start.arguments.get(node);
     return this.definitionOf(node).parameters.map(({ name: parameter }) => {
-      const upstream = this.#incoming.get(node)?.get(parameter);
-      if (upstream !== undefined) return { parameter, value: triggers.get(upstream)?.value };
+      if (fromEdges.has(parameter)) return { parameter, value: fromEdges.get(parameter) };
       const argument = args?.get(parameter);
       if (argument === undefined) return { parameter, value: undefined };
       return 'ref' in argument

@@ -10,7 +10,9 @@ import {
   type VersionVectors,
 } from '@stormglass/contract';
 import {
+  assert,
   callAddress,
+  callIdOf,
   copyOfText,
   emptySession,
   type EncodedValue,
@@ -183,7 +185,9 @@ export class NodeRunner {
     session: Session,
     triggers: ReadonlyMap<NodeId, Trigger>,
   ): void {
-    const sources = local.argumentSources(node, triggers);
+    const decision = local.decide(node, triggers);
+    assert(decision.kind === 'run', 'every edge is taken');
+    const sources = local.argumentSources(node, decision.values);
     const timer = new CallTimer(
       this.#options.ports.clock,
       triggers.values(),
@@ -232,8 +236,8 @@ export class NodeRunner {
     const { invocation, attempt } = local;
     const place = { space: local.space, invocation, attempt, node, worker, executor };
     const call: Call = {
+      ...callIdOf(node),
       local,
-      node,
       worker,
       executor,
       id: callAddress({ executor, invocation, attempt, node }),
@@ -253,7 +257,7 @@ export class NodeRunner {
       onWritten: undefined,
     };
     local.starting.delete(node);
-    local.calls.set(node, call);
+    local.calls.add(call);
     this.#running += 1;
     this.#utilisation.begin();
     messenger.open(call);
@@ -297,7 +301,7 @@ export class NodeRunner {
 
   #onFinished(call: Call, outcome: Outcome): void {
     const { local, node } = call;
-    if (local.calls.get(node) !== call) return;
+    if (!local.calls.has(call)) return;
     if (outcome.status === 'cut-off') {
       this.#emitFinished(call, { status: 'cancelled' });
       this.#close(call);
@@ -342,7 +346,7 @@ export class NodeRunner {
   #onReturned(call: Call, value: EncodedValue | undefined): void {
     const { local, node } = call;
     const { store } = local.start;
-    if (local.calls.get(node) !== call) return;
+    if (!local.calls.has(call)) return;
     if (store === undefined || !local.isSink(node)) {
       this.#succeed(call, value, undefined);
       return;
@@ -354,7 +358,7 @@ export class NodeRunner {
 
   #succeed(call: Call, value: EncodedValue | undefined, failure: Failure | undefined): void {
     const { local, node } = call;
-    if (local.calls.get(node) !== call) return;
+    if (!local.calls.has(call)) return;
     if (failure !== undefined) {
       this.#emitFinished(call, { status: 'failed', failure });
       this.#close(call);
@@ -441,7 +445,7 @@ export class NodeRunner {
   }
 
   #close(call: Call): void {
-    if (!call.local.calls.delete(call.node)) return;
+    if (!call.local.calls.delete(call)) return;
     this.#running -= 1;
     this.#utilisation.end();
     this.#options.effects.forget(call);
@@ -541,7 +545,7 @@ const originOf = (call: Call) => ({
   space: call.local.space,
   invocation: call.local.invocation,
   attempt: call.local.attempt,
-  node: call.node,
+  node: call.path,
   worker: call.worker,
   executor: call.executor,
 });
