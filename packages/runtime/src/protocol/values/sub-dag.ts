@@ -1,0 +1,34 @@
+/**
+ * A DAG that runs inside another, as executors get it.
+ */
+import * as z from 'zod';
+import { dagEdge, dagNode } from '@stormglass/contract';
+import {
+  consistencyLevels,
+  type DagName,
+  type DagNode,
+  type FunctionName,
+  functionsCalledBy,
+  withSubDags,
+} from '@stormglass/core';
+
+export const subDag = z.object({
+  nodes: z.array(dagNode).readonly(),
+  edges: z.array(dagEdge).readonly(),
+  /** Its open ports, by name. */
+  parameters: z.array(z.object({ name: z.string(), required: z.boolean() })).readonly(),
+  consistency: z.enum(consistencyLevels).optional(),
+});
+export type SubDag = z.infer<typeof subDag>;
+export type SubDags = ReadonlyMap<DagName, SubDag>;
+
+/** Whether the node makes nested calls, instead of one call of a function. */
+export const isNesting = ({ dag, each, repeat }: DagNode): boolean =>
+  dag !== undefined || each !== undefined || repeat !== undefined;
+
+/** The functions that a node may call, at any depth. */
+export function functionsIn(node: DagNode, subDags: SubDags | undefined): readonly FunctionName[] {
+  if (node.dag === undefined) return [node.function];
+  const inside = withSubDags([node.dag], (name) => subDags?.get(name));
+  return [...new Set(inside.values().flatMap((dag) => functionsCalledBy(dag)))];
+}

@@ -1,0 +1,38 @@
+/**
+ * The time-out of a run whose DAG and request set none.
+ */
+import { type Dag, type DagPlan, type NodeId, type PlannedNode, topologicalOrder } from '@stormglass/core';
+import { INVOCATION_TIMEOUT_MS_DEFAULT, INVOCATION_TIMEOUT_MS_MAX } from '../../limits.ts';
+
+/** The time that a run gets beside that of its functions, so that a function's own time-out comes first. */
+const TIMEOUT_MARGIN_MS = 5_000;
+
+/** The time in which every call on the longest path can use all of its own `timeoutMs`. */
+export function timeNeeded(dag: Dag, plan: DagPlan): number {
+  const neededMs = longestPathMs(dag, plan, new Map()) + TIMEOUT_MARGIN_MS;
+  return Math.min(Math.max(INVOCATION_TIMEOUT_MS_DEFAULT, neededMs), INVOCATION_TIMEOUT_MS_MAX);
+}
+
+/** @param known the times of the sub-DAGs so far, since many nodes may run the same one */
+function longestPathMs(dag: Dag, plan: DagPlan, known: Map<Dag, number>): number {
+  const edgesInto = Map.groupBy(dag.edges, ({ to }) => to);
+  const endsMs = new Map<NodeId, number>();
+  for (const id of topologicalOrder(dag)) {
+    const before = (edgesInto.get(id) ?? []).map(({ from }) => endsMs.get(from) ?? 0);
+    const planned = plan.get(id);
+    endsMs.set(id, Math.max(0, ...before) + (planned === undefined ? 0 : nodeMs(planned, known)));
+  }
+  const longestMs = Math.max(0, ...endsMs.values());
+  known.set(dag, longestMs);
+  return longestMs;
+}
+
+function nodeMs({ node, definition, subDag }: PlannedNode, known: Map<Dag, number>): number {
+  if (node.each !== undefined || node.repeat !== undefined) return INVOCATION_TIMEOUT_MS_MAX;
+  const callMs =
+    node.timeoutMs ??
+    (subDag === undefined
+      ? definition.timeoutMs
+      : (known.get(subDag.dag) ?? longestPathMs(subDag.dag, subDag.plan, known)));
+  return callMs;
+}
