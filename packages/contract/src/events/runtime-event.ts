@@ -19,7 +19,7 @@ import {
   functionStarted,
   functionTriggered,
 } from './function-events.ts';
-import { invocationFinished, invocationStarted } from './invocation-events.ts';
+import { commitRefused, invocationFinished, invocationStarted } from './invocation-events.ts';
 import {
   clusterChanged,
   eventsOmitted,
@@ -33,6 +33,7 @@ import { storageGossip, storageMerged, storageReplicated } from './storage-event
 
 const runtimeEvents = [
   invocationStarted,
+  commitRefused,
   invocationFinished,
   functionStarted,
   functionFinished,

@@ -63,6 +63,8 @@ const problemSlugs = [
   'unavailable',
   'lattice-mismatch',
   'key-deleted',
+  'not-serializable',
+  'serialization-failure',
   'value-too-large',
   'key-not-found',
   'trigger-not-found',
