@@ -1,0 +1,56 @@
+/**
+ * The functions and sub-DAGs that nodes run, in the versions of one plan.
+ */
+import {
+  type DagNode,
+  type FunctionDefinition,
+  type FunctionName,
+  functionVersionId,
+  must,
+  type SpaceId,
+} from '@stormglass/core';
+import type { SubDag, SubDags } from '../protocol/values/sub-dag.ts';
+
+export interface Callees {
+  readonly functions: ReadonlyMap<FunctionName, FunctionDefinition>;
+  readonly subDags: SubDags | undefined;
+}
+
+/** A function version that this executor was never sent, or has lost. */
+export interface MissingDefinition {
+  readonly missing: string;
+}
+
+export const functionOf = ({ functions }: Callees, name: FunctionName): FunctionDefinition =>
+  must(functions.get(name), `${name} has come with its definition`);
+
+export const subDagOf = ({ subDags }: Callees, name: string): SubDag =>
+  must(subDags?.get(name), `${name} has come with the plan`);
+
+export const parametersOf = (callees: Callees, node: DagNode): FunctionDefinition['parameters'] =>
+  node.dag === undefined
+    ? functionOf(callees, node.function).parameters
+    : subDagOf(callees, node.dag).parameters;
+
+/** The definitions that an executor has been sent. */
+export class Definitions {
+  readonly #byVersion = new Map<string, FunctionDefinition>();
+
+  add(definitions: readonly FunctionDefinition[]): void {
+    for (const definition of definitions)
+      this.#byVersion.set(functionVersionId(definition), definition);
+  }
+
+  delete(versionId: string): void {
+    this.#byVersion.delete(versionId);
+  }
+
+  find(
+    space: SpaceId | undefined,
+    name: FunctionName,
+    versions: ReadonlyMap<FunctionName, number>,
+  ): FunctionDefinition | MissingDefinition {
+    const id = functionVersionId({ space, name, version: versions.get(name) ?? 0 });
+    return this.#byVersion.get(id) ?? { missing: id };
+  }
+}

@@ -1,0 +1,158 @@
+/**
+ * Runs one share of a list on this executor. A chain takes the next free item when its last has ended, and
+ * keeps its session, so clocks grow with the number of chains and not with the list.
+ *
+ * Items begin in their order, and a failure stops only later ones. So the failure of a list is always that of
+ * its first failing item, however the list is shared.
+ */
+import {
+  type EncodedValue,
+  errorOfFailure,
+  type Failure,
+  must,
+  nestedCallId,
+  type Session,
+} from '@stormglass/core';
+import { COMPOSED_LENGTH_MAX } from '../../limits.ts';
+import type { MessageOf } from '../../protocol/role-message.ts';
+import type { CallEnd } from '../call-end.ts';
+import { type RunStep, type Step, Steps, withValue } from './frame.ts';
+
+/** Every `shares`th item of a list, beginning at the index `share`. */
+export type Share = Pick<MessageOf<'executor.share'>, 'share' | 'shares' | 'items' | 'chains'>;
+
+export interface ShareEnd {
+  /** One for each item, unless one has failed or the share was stopped. */
+  readonly results: EncodedValue[];
+  readonly failed: MessageOf<'executor.share-ended'>['failed'];
+  /** The attempt is over, or the share was aborted. */
+  readonly isStopped: boolean;
+  /** One for each chain. */
+  readonly sessions: readonly Session[];
+}
+
+export interface ListCall {
+  /** The node's own call. */
+  readonly step: Step;
+  readonly port: string;
+  readonly continuesOnError: boolean;
+  readonly runItem: RunStep;
+}
+
+export const resultsTooLarge = (path: string): Failure => ({
+  type: 'value-too-large',
+  node: path,
+  detail: `The results of ${path} take more than ${COMPOSED_LENGTH_MAX / 2 ** 20} MB as JSON. Return less.`,
+});
+
+interface Chain {
+  readonly steps: Steps;
+  /** The index in the list of its latest item. */
+  index: number;
+}
+
+export class Chains {
+  readonly #list: ListCall;
+  readonly #share: Share;
+  readonly #then: (end: ShareEnd) => void;
+  readonly #running = new Set<Chain>();
+  readonly #sessions: Session[] = [];
+  readonly #results: EncodedValue[] = [];
+  #length = 0;
+  #begun = 0;
+  /** Items beyond this index of the list are not needed. */
+  #lastIndex = Infinity;
+  #failed: ShareEnd['failed'];
+  #isStopped = false;
+
+  constructor(list: ListCall, share: Share, then: (end: ShareEnd) => void) {
+    const { step } = list;
+    const frame = { ...step.frame, width: step.frame.width * share.chains };
+    this.#list = { ...list, step: { ...step, frame } };
+    this.#share = share;
+    this.#then = then;
+  }
+
+  start(session: Session): void {
+    const chains = Array.from({ length: this.#share.chains }, () => ({
+      steps: new Steps(),
+      index: -1,
+    }));
+    for (const chain of chains) this.#running.add(chain);
+    for (const chain of chains) this.#next(chain, session);
+  }
+
+  /** Stops the items beyond this index of the list. */
+  stopAfter(index: number): void {
+    this.#lastIndex = Math.min(this.#lastIndex, index);
+    for (const chain of [...this.#running]) if (chain.index > index) chain.steps.abort();
+  }
+
+  abort(): void {
+    this.#isStopped = true;
+    this.stopAfter(-1);
+  }
+
+  #next(chain: Chain, session: Session): void {
+    const { step, port, continuesOnError, runItem } = this.#list;
+    const { share, shares, items } = this.#share;
+    const at = this.#begun;
+    const index = share + at * shares;
+    if (at === items.length || index > this.#lastIndex) {
+      this.#end(chain, session);
+      return;
+    }
+    this.#begun += 1;
+    chain.index = index;
+    const item = {
+      frame: step.frame,
+      id: nestedCallId(step.id, `[${index}]`),
+      sources: withValue(step.sources, port, must(items[at], 'an item')),
+      mayDrop: continuesOnError,
+    };
+    chain.steps.next(() =>
+      runItem(item, session, (end) => {
+        chain.index = -1;
+        if (index <= this.#lastIndex) this.#take(at, index, end);
+        this.#next(chain, end.session);
+      }),
+    );
+  }
+
+  #take(at: number, index: number, { outcome }: CallEnd): void {
+    if (outcome.status === 'stopped') {
+      this.abort();
+      return;
+    }
+    if (outcome.status === 'failed' && !(outcome.isCatchable && this.#list.continuesOnError)) {
+      this.#fail(outcome.isCatchable ? index : -1, outcome);
+      return;
+    }
+    const result =
+      outcome.status === 'failed'
+        ? JSON.stringify({ error: errorOfFailure(outcome.failure) })
+        : (outcome.value ?? 'null');
+    this.#results[at] = result;
+    this.#length += result.length;
+    if (this.#length > COMPOSED_LENGTH_MAX)
+      this.#fail(index, { failure: resultsTooLarge(this.#list.step.id.path), isCatchable: true });
+  }
+
+  /** @param index -1 for a failure that ends the run, and so goes before all others */
+  #fail(index: number, { failure, isCatchable }: Omit<NonNullable<ShareEnd['failed']>, 'index'>): void {
+    this.#failed = { index, failure, isCatchable };
+    this.stopAfter(index);
+  }
+
+  #end(chain: Chain, session: Session): void {
+    this.#running.delete(chain);
+    this.#sessions.push(session);
+    if (this.#running.size > 0) return;
+    this.#then({
+      results: this.#lastIndex === Infinity ? this.#results : [],
+      failed: this.#failed,
+      isStopped: this.#isStopped,
+      sessions: this.#sessions,
+    });
+  }
+}

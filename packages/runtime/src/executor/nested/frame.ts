@@ -1,0 +1,70 @@
+/**
+ * The surroundings of a nested call, which it hands on to the calls inside it.
+ */
+import type { CallId, Failure, Session } from '@stormglass/core';
+import type { ArgumentSource } from '../argument-sources.ts';
+import type { Abort, CallEnd, CallOutcome } from '../call-end.ts';
+import type { CallTimer } from '../call-timer.ts';
+import type { Callees } from '../callees.ts';
+import type { LocalAttempt, Nesting } from '../local-attempt.ts';
+
+export interface Frame extends Nesting {
+  readonly local: LocalAttempt;
+  readonly callees: Callees;
+  /** The timer of the outermost call on this executor, which takes the times of those inside it. */
+  readonly timer: CallTimer;
+  /** How many chains of items run side by side around the call. */
+  readonly width: number;
+}
+
+/** A call that is about to be made. */
+export interface Step {
+  readonly frame: Frame;
+  readonly id: CallId;
+  /** In the order of the callee's parameters. */
+  readonly sources: readonly ArgumentSource[];
+  /** Whether the attempt may go on after a failure of the call. */
+  readonly mayDrop: boolean;
+}
+
+/** `then` runs once, possibly before this returns, unless the attempt ends first. */
+export type RunStep = (step: Step, session: Session, then: (end: CallEnd) => void) => Abort;
+
+export const NOTHING_TO_ABORT: Abort = () => undefined;
+
+/** The outcome of a node that has failed for what it was given, or for what its calls have returned. */
+export const failedAt = ({ path }: CallId, failure: Failure): CallOutcome => ({
+  status: 'failed',
+  failure: { ...failure, node: path },
+  isCatchable: true,
+});
+
+export const withValue = (
+  sources: readonly ArgumentSource[],
+  parameter: string,
+  value: string | undefined,
+): readonly ArgumentSource[] =>
+  sources.map((source) => (source.parameter === parameter ? { parameter, value } : source));
+
+/** Keeps the abort of the latest of several steps that follow each other, each of which may end at once. */
+export class Steps {
+  isAborted = false;
+  #abort: Abort | undefined;
+  #begun = 0;
+
+  readonly abort: Abort = () => {
+    if (this.isAborted) return;
+    this.isAborted = true;
+    this.#abort?.();
+  };
+
+  next(begin: () => Abort): void {
+    this.#begun += 1;
+    const begun = this.#begun;
+    this.#abort = undefined;
+    const abort = begin();
+    if (begun !== this.#begun) return;
+    this.#abort = abort;
+    if (this.isAborted) abort();
+  }
+}

@@ -1,0 +1,320 @@
+/**
+ * Runs nested calls: the nodes with `each`, `repeat` or `dag`, and the callees of `cloud.invoke`. All run whole
+ * on this executor, apart from the shares of a list, and none waits for room on it.
+ */
+import {
+  calleeOf,
+  type CallId,
+  callIdOf,
+  type DagNode,
+  droppable,
+  type EncodedValue,
+  type ExecutorId,
+  type Failure,
+  FLOW_LIMITS,
+  type Key,
+  levelTraits,
+  must,
+  type ProtocolStrategies,
+  type Session,
+  type SubDagNode,
+  type WorkerId,
+} from '@stormglass/core';
+import { DEADLINE_SLACK_US, runLimitsOf } from '../../limits.ts';
+import type { Ports } from '../../ports/ports.ts';
+import { executorAddress } from '../../protocol/address.ts';
+import type { MessageOf } from '../../protocol/role-message.ts';
+import { shareIdOf } from '../../protocol/values/shares.ts';
+import { Pieces } from '../../turns/pieces.ts';
+import { absentReference, type ArgumentSource } from '../argument-sources.ts';
+import { type Abort, type CallEnd, isCatchable, STOPPED } from '../call-end.ts';
+import { originOf } from '../call-events.ts';
+import type { CallRunner } from '../call-runner.ts';
+import { CallTally } from '../call-tally.ts';
+import { CallTimer } from '../call-timer.ts';
+import { type Definitions, functionOf, parametersOf, subDagOf } from '../callees.ts';
+import type { CloudApi } from '../cloud-api.ts';
+import { type Call, type Callings, type LocalAttempt, OUTERMOST } from '../local-attempt.ts';
+import { Retries } from '../retries.ts';
+import { TraceBudget } from '../trace-budget.ts';
+import { Chains, type ListCall } from './chains.ts';
+import { failedAt, type Frame, NOTHING_TO_ABORT, type RunStep, type Step, Steps } from './frame.ts';
+import { Invokes, tooDeep } from './invokes.ts';
+import { type Join, joinWith } from './join.ts';
+import { DealtList, itemsOf } from './lists.ts';
+import { OuterCall } from './outer-call.ts';
+import { runRounds } from './rounds.ts';
+import { SchedulerRequests } from './scheduler-requests.ts';
+import { SubDagRun } from './sub-dag-run.ts';
+
+/** Calls that end at once begin the next on their stack. Beyond this depth it begins in a later turn. */
+const STACKED_CALLS_MAX = 16;
+
+interface NestedRunnerOptions {
+  readonly executor: ExecutorId;
+  readonly worker: WorkerId;
+  readonly incarnation: number;
+  readonly ports: Ports;
+  readonly calls: CallRunner;
+  readonly cloud: CloudApi;
+  readonly strategies: ProtocolStrategies;
+  readonly definitions: Definitions;
+}
+
+/** A node of the run's own DAG that makes nested calls. */
+interface OutermostCall extends Pick<Step, 'sources' | 'mayDrop'> {
+  readonly node: DagNode;
+  readonly timer: CallTimer;
+  /** The key that the result is also written to. */
+  readonly store: Key | undefined;
+}
+
+type Then = (end: CallEnd) => void;
+
+export class NestedRunner {
+  readonly requests: SchedulerRequests;
+  readonly #options: NestedRunnerOptions;
+  readonly #retries: Retries;
+  readonly #pieces: Pieces;
+  readonly #join: Join;
+  #stacked = 0;
+
+  constructor(options: NestedRunnerOptions) {
+    this.#options = options;
+    this.requests = new SchedulerRequests(options);
+    this.#retries = new Retries(options);
+    this.#pieces = new Pieces(options.ports.timers);
+    this.#join = joinWith(options.strategies, options.calls);
+  }
+
+  close(): void {
+    this.requests.close();
+    this.#pieces.close();
+  }
+
+  run(local: LocalAttempt, call: OutermostCall, session: Session, then: Then): void {
+    const { node, timer, store, sources, mayDrop } = call;
+    const frame = this.#outermostFrame(local, timer, new CallTally(local.traceRoom));
+    this.#runNode(node, { frame, id: callIdOf(node.id), sources, mayDrop, store }, session, then);
+  }
+
+  /** The server of the call's `cloud.invoke` requests. */
+  callingsOf(call: Call): Callings {
+    const { calls, strategies } = this.#options;
+    const runnerOf = (node: DagNode): RunStep => this.#nestedNode(node);
+    return new Invokes({ calls, strategies, requests: this.requests, runnerOf }, call);
+  }
+
+  /** Runs a share of another executor's list, and answers with its results. */
+  runShare(local: LocalAttempt, message: MessageOf<'executor.share'>, then: () => void): void {
+    const { ports } = this.#options;
+    const { invocation, attempt, node, share, from } = message;
+    if (local.shares.has(node)) return;
+    const tally = new CallTally({ left: message.traceRoom });
+    const frame = this.#outermostFrame(local, new CallTimer(ports.clock, [], undefined), tally);
+    const sources = message.sources.map(({ parameter, value, ref }) =>
+      ref === undefined ? { parameter, value } : { parameter, ref },
+    );
+    const step = { frame, id: callIdOf(node), sources, mayDrop: false };
+    const chains = new Chains(this.#listOf(local.nodeOf(node), step), message, (end) => {
+      const { session, outcome } = this.#join(local, step.id, end.sessions);
+      local.underWay.delete(shareIdOf(node, share));
+      if (end.isStopped || outcome?.status === 'stopped') return;
+      const mismatch = outcome?.status === 'failed' && { index: -1, failure: outcome.failure, isCatchable: false };
+      ports.transport.send(executorAddress(from), {
+        type: 'executor.share-ended',
+        invocation,
+        attempt,
+        node,
+        share,
+        results: end.results,
+        failed: mismatch || end.failed,
+        traceRoom: tally.room.left,
+        omittedCalls: tally.omitted,
+        session,
+      });
+      then();
+    });
+    local.shares.set(node, chains);
+    local.underWay.add(shareIdOf(node, share));
+    chains.start(message.session);
+  }
+
+  #outermostFrame(local: LocalAttempt, timer: CallTimer, tally: CallTally): Frame {
+    return { ...OUTERMOST, local, callees: local.callees, timer, tally, width: 1, isTraced: local.trace };
+  }
+
+  /** Runs a node of a sub-DAG, or a callee. */
+  #nestedNode(node: DagNode): RunStep {
+    return this.#admitted((step, session, then) => this.#runNode(node, step, session, then));
+  }
+
+  /** Runs an item or a round of a node. */
+  #nestedCall(node: DagNode): RunStep {
+    return this.#admitted((step, session, then) => this.#withRetries(node, step, session, then));
+  }
+
+  /** Counts a nested call, for the trace and for its space's limit, before it begins. */
+  #admitted(run: RunStep): RunStep {
+    return (given, session, then) => {
+      const { local, tally, isTraced } = given.frame;
+      if (local.isCancelled || local.hasReported) return NOTHING_TO_ABORT;
+      const isOmitted = local.trace && !tally.take();
+      const step = isOmitted && isTraced ? { ...given, frame: { ...given.frame, isTraced: false } } : given;
+      const isCounted = runLimitsOf(local.space).nestedCalls !== Infinity;
+      if (!isCounted && this.#stacked < STACKED_CALLS_MAX) {
+        this.#stacked += 1;
+        try {
+          return run(step, session, then);
+        } finally {
+          this.#stacked -= 1;
+        }
+      }
+      const steps = new Steps();
+      const begin = (): void => {
+        if (steps.isAborted) then({ outcome: STOPPED, session });
+        else if (!local.isCancelled) steps.next(() => run(step, session, then));
+      };
+      if (isCounted) this.requests.count(local, step.id, begin);
+      else this.#pieces.later(begin);
+      return steps.abort;
+    };
+  }
+
+  #runNode(node: DagNode, step: Step, session: Session, then: Then): Abort {
+    const { each, repeat } = node;
+    if (each === undefined && repeat === undefined) return this.#withRetries(node, step, session, then);
+    const outer = this.#outerCall(node, step, session, then);
+    if (repeat === undefined) return this.#runList(node, step, outer);
+    outer.start();
+    return runRounds(step, repeat, this.#nestedCall(node), outer.before, outer.end);
+  }
+
+  #withRetries(node: DagNode, step: Step, session: Session, then: Then): Abort {
+    const { retry } = node;
+    if (retry === undefined) return this.#runOnce(node, step, session, then);
+    const { frame, id } = step;
+    const timer = new CallTimer(this.#options.ports.clock, [], undefined);
+    // The trace has the failure before a retry, and so must have what came of it.
+    const retried = { ...frame, isTraced: frame.local.trace && node.dag === undefined ? true : frame.isTraced };
+    const once = (call: CallId, from: Session, end: Then): Abort =>
+      this.#runOnce(node, { ...step, frame: call.retry > 0 ? retried : frame, id: call, mayDrop: true }, from, end);
+    return this.#retries.run(frame.local, { id, retry, timer }, session, once, (end) => {
+      frame.timer.absorb(timer, frame.width);
+      then(end);
+    });
+  }
+
+  #runOnce(node: DagNode, step: Step, session: Session, then: Then): Abort {
+    if (node.dag !== undefined) return this.#runSubDag(node, step, this.#outerCall(node, step, session, then));
+    const { frame, id, sources, mayDrop } = step;
+    const timer = new CallTimer(this.#options.ports.clock, [], undefined);
+    const definition = functionOf(frame.callees, node.function);
+    const spec = { id, definition, sources, timer, timeoutMs: node.timeoutMs, mayDrop, nesting: frame };
+    return this.#options.calls.run(frame.local, spec, session, (end) => {
+      frame.timer.absorb(timer, frame.width);
+      then(end);
+    });
+  }
+
+  #outerCall(node: DagNode, step: Step, session: Session, then: Then): OuterCall {
+    return new OuterCall(this.#options, node, step, session, then);
+  }
+
+  #listOf(node: DagNode, step: Step): ListCall & Pick<DagNode, 'concurrency'> {
+    const { each, continueOnError, concurrency } = node;
+    const port = must(each, `${node.id} goes through a list`);
+    const continuesOnError = continueOnError === true;
+    return { step, port, concurrency, continuesOnError, runItem: this.#nestedCall(node) };
+  }
+
+  #runList(node: DagNode, step: Step, outer: OuterCall): Abort {
+    const { ports, executor } = this.#options;
+    const list = this.#listOf(node, step);
+    const steps = new Steps();
+    this.#withValueOf(step, list.port, outer, (text, session) => {
+      const items = itemsOf(step.id.path, list.port, text);
+      outer.start(items.ok ? items.value.length : undefined);
+      if (steps.isAborted) outer.end({ outcome: STOPPED, session });
+      else if (!items.ok) outer.end({ outcome: failedAt(step.id, items.failure), session });
+      else {
+        const options = { ports, executor, join: this.#join };
+        steps.next(() => new DealtList(options, list, items.value, outer.end).start(session));
+      }
+    });
+    return steps.abort;
+  }
+
+  /** Passes on the value of a port, which may have to be read first. If that fails, it ends the call. */
+  #withValueOf(
+    { frame, id, sources }: Step,
+    port: string,
+    outer: OuterCall,
+    then: (value: EncodedValue | undefined, session: Session) => void,
+  ): void {
+    const { cloud, calls } = this.#options;
+    const { local, isTraced } = frame;
+    const source = must(sources.find(({ parameter }) => parameter === port), `${port} is a port`);
+    if (!('ref' in source)) {
+      then(source.value, outer.before);
+      return;
+    }
+    const keys = [source.ref];
+    cloud.readArguments(local, { path: id.path, isTraced }, outer.before, keys, (result) => {
+      const { session, restart, failure } = result;
+      if (restart !== undefined) {
+        calls.restart(local, id.node, session, restart);
+        outer.end({ outcome: STOPPED, session });
+      } else if (failure !== undefined) outer.refuse(failure, session);
+      else {
+        cloud.withArgumentValues(local, result, keys, (values) => {
+          const absent = absentReference(id.path, [{ name: port, required: true }], [source], values);
+          if (absent === undefined) then(values[0], session);
+          else outer.refuse(absent, session);
+        });
+      }
+    });
+  }
+
+  #runSubDag(node: SubDagNode, step: Step, outer: OuterCall): Abort {
+    const { ports, worker, executor } = this.#options;
+    const { frame, id } = step;
+    const { local } = frame;
+    const dag = subDagOf(frame.callees, node.dag);
+    const refusal = frame.depth >= FLOW_LIMITS.nestingMax ? tooDeep(node.dag) : levelRefusal(node.dag, dag, outer.before);
+    if (refusal !== undefined) {
+      outer.refuse(refusal, outer.before);
+      return NOTHING_TO_ABORT;
+    }
+    const { timeoutMs = Infinity } = node;
+    const ownDeadlineUs = ports.clock.nowUs() + timeoutMs * 1_000;
+    const inner = { ...frame, depth: frame.depth + 1, deadlineUs: Math.min(frame.deadlineUs, ownDeadlineUs) };
+    const detail = `The DAG ${node.dag} ran longer than ${timeoutMs} ms.`;
+    const timedOut = failedAt(id, { type: 'timeout', detail, dag: node.dag });
+    const runnerOf = (one: DagNode): RunStep => (innerStep, session, then) =>
+      this.#nestedNode(one)(innerStep, session, (end) => {
+        // The host may end a call at the deadline before the timer fires, and no error edge must catch that.
+        const isLate = end.outcome.status === 'failed' && ownDeadlineUs - ports.clock.nowUs() < DEADLINE_SLACK_US;
+        if (isLate) run.stop(timedOut);
+        then(end);
+      });
+    const options = { ports, worker, executor, join: this.#join, runnerOf };
+    const cancel = node.timeoutMs === undefined ? undefined : ports.timers.after(node.timeoutMs, () => run.stop(timedOut));
+    if (cancel !== undefined) local.cancels.add(cancel);
+    const run = new SubDagRun(options, { ...step, frame: inner }, dag, (end) => {
+      cancel?.();
+      if (cancel !== undefined) local.cancels.delete(cancel);
+      outer.end(end);
+    });
+    outer.start();
+    run.start(outer.before);
+    return () => run.stop(STOPPED);
+  }
+}
+
+function levelRefusal(name: string, { consistency }: SubDag, { level }: Session): Failure | undefined {
+  if (consistency === undefined || !levelTraits[consistency].validatesAll || levelTraits[level].validatesAll)
+    return undefined;
+  const detail = `The DAG ${name} is serializable, and this run is at ${level}. Run it at serializable.`;
+  return { type: 'not-serializable', detail, dag: name };
+}

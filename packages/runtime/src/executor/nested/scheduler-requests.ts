@@ -1,0 +1,126 @@
+/**
+ * The requests that nested calls make of the scheduler: for a callee of `cloud.invoke`, and in a limited space
+ * for leave to begin.
+ */
+import {
+  type CallId,
+  type DagNode,
+  type ExecutorId,
+  fail,
+  type FunctionDefinition,
+  type Result,
+  succeed,
+} from '@stormglass/core';
+import { REQUEST_RETRY_MS } from '../../limits.ts';
+import { Requests } from '../../messaging/requests.ts';
+import type { Ports } from '../../ports/ports.ts';
+import { executorAddress, SCHEDULER } from '../../protocol/address.ts';
+import type { MessageOf } from '../../protocol/role-message.ts';
+import type { Callees, Definitions } from '../callees.ts';
+import type { LocalAttempt } from '../local-attempt.ts';
+
+/** A function or DAG that `cloud.invoke` runs like a node. */
+export interface Invoked {
+  readonly node: DagNode;
+  readonly callees: Callees;
+}
+
+type Reply = MessageOf<'executor.resolved' | 'executor.call-counted'>;
+type Request = MessageOf<'scheduler.resolve' | 'scheduler.count-call'>;
+type Take = (invoked: Result<Invoked>) => void;
+
+interface SchedulerRequestsOptions {
+  readonly ports: Ports;
+  readonly executor: ExecutorId;
+  readonly incarnation: number;
+  readonly definitions: Definitions;
+}
+
+export class SchedulerRequests {
+  readonly #options: SchedulerRequestsOptions;
+  readonly #requests: Requests<Reply>;
+  /** By name, the answer or those that wait for it. An attempt asks once for each name. */
+  readonly #invoked = new WeakMap<LocalAttempt, Map<string, Result<Invoked> | Take[]>>();
+
+  constructor(options: SchedulerRequestsOptions) {
+    this.#options = options;
+    this.#requests = new Requests(options.ports, options.incarnation);
+  }
+
+  onReply(reply: Reply): void {
+    // The scheduler counts them as sent, also if the attempt has ended meanwhile.
+    if ('outcome' in reply && 'definitions' in reply.outcome)
+      this.#options.definitions.add(reply.outcome.definitions);
+    this.#requests.onReply(reply.request, reply);
+  }
+
+  close(): void {
+    this.#requests.close();
+  }
+
+  /** `then` does not run if the call is one too many. */
+  count(local: LocalAttempt, id: CallId, then: () => void): void {
+    this.#send(local, { type: 'scheduler.count-call', ...this.#fieldsOf(local, id) }, then);
+  }
+
+  resolve(local: LocalAttempt, caller: CallId, name: string, then: Take): void {
+    const byName = this.#invoked.get(local) ?? new Map<string, Result<Invoked> | Take[]>();
+    this.#invoked.set(local, byName);
+    const known = byName.get(name);
+    if (Array.isArray(known)) known.push(then);
+    else if (known !== undefined) then(known);
+    else {
+      const waiting = [then];
+      byName.set(name, waiting);
+      this.#ask(local, caller, { name }, (invoked) => {
+        byName.set(name, invoked);
+        for (const take of waiting) take(invoked);
+      });
+    }
+  }
+
+  #ask(
+    local: LocalAttempt,
+    caller: CallId,
+    asked: Pick<MessageOf<'scheduler.resolve'>, 'name' | 'hasLostDefinitions'>,
+    then: Take,
+  ): void {
+    const { executor, definitions } = this.#options;
+    const fields = { ...this.#fieldsOf(local, caller), ...asked, executor };
+    this.#send(local, { type: 'scheduler.resolve', ...fields }, (reply) => {
+      if (reply.type !== 'executor.resolved') return;
+      const { outcome } = reply;
+      if ('failure' in outcome) {
+        then(fail(outcome.failure));
+        return;
+      }
+      const functions = new Map<string, FunctionDefinition>();
+      for (const name of outcome.versions.keys()) {
+        const found = definitions.find(local.space, name, outcome.versions);
+        if ('missing' in found) {
+          this.#ask(local, caller, { ...asked, hasLostDefinitions: true }, then);
+          return;
+        }
+        functions.set(name, found);
+      }
+      const { name } = asked;
+      const node = outcome.subDags === undefined ? { id: name, function: name } : { id: name, dag: name };
+      then(succeed({ node, callees: { functions, subDags: outcome.subDags } }));
+    });
+  }
+
+  #fieldsOf({ invocation, attempt }: LocalAttempt, { path }: CallId) {
+    const from = executorAddress(this.#options.executor);
+    return { request: this.#requests.nextNumber(), from, invocation, attempt, node: path };
+  }
+
+  #send(local: LocalAttempt, message: Request, then: (reply: Reply) => void): void {
+    const cancel = (): void => this.#requests.cancel(message.request);
+    local.cancels.add(cancel);
+    const onReply = (reply: Reply): void => {
+      local.cancels.delete(cancel);
+      then(reply);
+    };
+    this.#requests.send(SCHEDULER, message, onReply, { retryMs: REQUEST_RETRY_MS });
+  }
+}
