@@ -2,14 +2,14 @@
  * Bodies of `/api/v1/dags` (docs/http.md).
  */
 import * as z from 'zod';
-import { allLevels } from '@stormglass/core';
+import { consistencyLevels, type DagNode } from '@stormglass/core';
 import { dagEdge, dagEdgeBody, dagNode, dagNodeBody, runTimeoutMs } from './dag-parts.ts';
 import { objective, shownObjective } from './scaling.ts';
 
 export const dagBody = z.strictObject({
   nodes: z.array(dagNodeBody).max(2_000),
   edges: z.array(dagEdgeBody).max(10_000).default([]),
-  consistency: z.enum(allLevels).optional(),
+  consistency: z.enum(consistencyLevels).optional(),
   timeoutMs: runTimeoutMs.optional(),
   objective: objective.optional(),
   layout: z.record(z.string(), z.strictObject({ x: z.number(), y: z.number() })).optional(),
@@ -21,7 +21,7 @@ export const dagBody = z.strictObject({
   sinks: z.array(z.string()).optional(),
   etag: z.string().optional(),
 });
-export type DagBody = z.input<typeof dagBody>;
+export type DagBody = Omit<z.input<typeof dagBody>, 'nodes'> & { nodes: DagNode[] };
 
 export const dagDetail = z.object({
   name: z.string(),
@@ -31,7 +31,7 @@ export const dagDetail = z.object({
   edges: z.array(dagEdge),
   sources: z.array(z.string()),
   sinks: z.array(z.string()),
-  consistency: z.enum(allLevels).optional(),
+  consistency: z.enum(consistencyLevels).optional(),
   timeoutMs: z.number().optional(),
   objective: shownObjective.optional(),
   layout: z.record(z.string(), z.object({ x: z.number(), y: z.number() })).optional(),
