@@ -23,7 +23,7 @@ type Envelope = Pick<LinkFrameOf<'message'>, 'to' | 'causes'>;
 /** The fields that all starts of one registered DAG share. */
 type Plan = Pick<
   Start,
-  'space' | 'dag' | 'nodes' | 'edges' | 'withoutCloud' | 'versions' | 'clusterStart'
+  'space' | 'dag' | 'nodes' | 'edges' | 'subDags' | 'withoutCloud' | 'versions' | 'clusterStart'
 >;
 
 /** The wire frame of an `executor.start`. Only the server sends it, so it has no schema. */
@@ -40,8 +40,17 @@ export interface ShortStart extends Envelope {
     };
 }
 
-function planOf({ space, dag, nodes, edges, withoutCloud, versions, clusterStart }: Start): Plan {
-  return { space, dag, nodes, edges, withoutCloud, versions, clusterStart };
+function planOf({
+  space,
+  dag,
+  nodes,
+  edges,
+  subDags,
+  withoutCloud,
+  versions,
+  clusterStart,
+}: Start): Plan {
+  return { space, dag, nodes, edges, subDags, withoutCloud, versions, clusterStart };
 }
 
 /** Compares by identity, since the scheduler puts the same objects into every start of a plan. */
@@ -50,6 +59,7 @@ const hasPlan = (start: Start, plan: Plan): boolean =>
   start.dag === plan.dag &&
   start.nodes === plan.nodes &&
   start.edges === plan.edges &&
+  start.subDags === plan.subDags &&
   start.withoutCloud === plan.withoutCloud &&
   start.versions === plan.versions &&
   start.clusterStart === plan.clusterStart;
@@ -75,6 +85,7 @@ export class PlanEncoder {
       dag: undefined,
       nodes: undefined,
       edges: undefined,
+      subDags: undefined,
       withoutCloud: undefined,
       versions: undefined,
       clusterStart: undefined,
@@ -116,13 +127,14 @@ export class PlanDecoder {
     const { schedule, session } = start.message;
     if (plan !== undefined) this.#plans[number] = { plan, schedules: new Map() };
     const known = must(this.#plans[number], 'a plan is sent before its number');
-    const { space, dag, nodes, edges, withoutCloud, versions, clusterStart } = known.plan;
+    const { space, dag, nodes, edges, subDags, withoutCloud, versions, clusterStart } = known.plan;
     const message: Start = {
       ...start.message,
       space,
       dag,
       nodes,
       edges,
+      subDags,
       withoutCloud,
       versions,
       clusterStart,

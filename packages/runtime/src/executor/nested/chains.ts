@@ -113,7 +113,8 @@ export class Chains {
     chain.steps.next(() =>
       runItem(item, session, (end) => {
         chain.index = -1;
-        if (index <= this.#lastIndex) this.#take(at, index, end);
+        const isFatal = end.outcome.status === 'failed' && !end.outcome.isCatchable;
+        if (index <= this.#lastIndex || isFatal) this.#take(at, index, end);
         this.#next(chain, end.session);
       }),
     );
@@ -139,7 +140,10 @@ export class Chains {
   }
 
   /** @param index -1 for a failure that ends the run, and so goes before all others */
-  #fail(index: number, { failure, isCatchable }: Omit<NonNullable<ShareEnd['failed']>, 'index'>): void {
+  #fail(
+    index: number,
+    { failure, isCatchable }: Omit<NonNullable<ShareEnd['failed']>, 'index'>,
+  ): void {
     this.#failed = { index, failure, isCatchable };
     this.stopAfter(index);
   }

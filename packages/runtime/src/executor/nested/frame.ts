@@ -1,7 +1,7 @@
 /**
  * The surroundings of a nested call, which it hands on to the calls inside it.
  */
-import type { CallId, Failure, Session } from '@stormglass/core';
+import type { CallId, Failure, Key, Session } from '@stormglass/core';
 import type { ArgumentSource } from '../argument-sources.ts';
 import type { Abort, CallEnd, CallOutcome } from '../call-end.ts';
 import type { CallTimer } from '../call-timer.ts';
@@ -25,6 +25,8 @@ export interface Step {
   readonly sources: readonly ArgumentSource[];
   /** Whether the attempt may go on after a failure of the call. */
   readonly mayDrop: boolean;
+  /** The key that the result is also written to. */
+  readonly store?: Key | undefined;
 }
 
 /** `then` runs once, possibly before this returns, unless the attempt ends first. */

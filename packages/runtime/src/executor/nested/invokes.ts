@@ -39,7 +39,10 @@ export const tooDeep = (name: string): Failure => ({
   detail: `With ${name}, calls would lie more than ${FLOW_LIMITS.nestingMax} deep inside each other.`,
 });
 
-function misfitOf({ name, values }: Request, parameters: readonly Parameter[]): Failure | undefined {
+function misfitOf(
+  { name, values }: Request,
+  parameters: readonly Parameter[],
+): Failure | undefined {
   const unknown = values.keys().find((given) => parameters.every((one) => one.name !== given));
   if (unknown !== undefined) {
     const known = parameters.map((one) => one.name).join(', ') || 'none';
@@ -48,7 +51,11 @@ function misfitOf({ name, values }: Request, parameters: readonly Parameter[]): 
   }
   const missing = parameters.find((one) => one.required && !values.has(one.name))?.name;
   if (missing === undefined) return undefined;
-  return { type: 'missing-argument', detail: `${name} needs a value for ${missing}.`, parameter: missing };
+  return {
+    type: 'missing-argument',
+    detail: `${name} needs a value for ${missing}.`,
+    parameter: missing,
+  };
 }
 
 const replyOfFailure = (failure: Failure): CloudReply =>
@@ -124,7 +131,8 @@ export class Invokes implements Callings {
   }
 
   #inTurn(run: () => void): void {
-    if (this.#call.local.start.isSequential === true && this.#running.size > 0) this.#waiting.push(run);
+    if (this.#call.local.start.isSequential === true && this.#running.size > 0)
+      this.#waiting.push(run);
     else run();
   }
 
@@ -155,7 +163,9 @@ export class Invokes implements Callings {
       this.#waiting.shift()?.();
       answer(reply);
     });
-    steps.next(() => this.#options.runnerOf(node)({ frame, id, sources, mayDrop: true }, before, onEnd));
+    steps.next(() =>
+      this.#options.runnerOf(node)({ frame, id, sources, mayDrop: true }, before, onEnd),
+    );
   }
 
   /** Joins the callee's session into its caller's. Returns no reply if the caller cannot go on. */
@@ -167,11 +177,13 @@ export class Invokes implements Callings {
       return undefined;
     }
     const kept = outcome.status === 'stopped' ? calls.drop(before, session) : session;
-    const merged = strategies.mergeSessions(call.session === before ? [kept] : [call.session, kept]);
+    const merged = strategies.mergeSessions(
+      call.session === before ? [kept] : [call.session, kept],
+    );
     const [conflict] = merged.conflicts;
     const [key] = merged.mismatches;
     call.session = before.lasting === undefined ? undroppable(merged.session) : merged.session;
-    if (call.flushedWrites !== undefined) call.flushedWrites.noteChanges(before, kept);
+    call.flushedWrites?.noteChanges(before, kept);
     if (conflict !== undefined) {
       const cause = `${id.path} and its caller read ${conflict} in versions that do not go together.`;
       calls.restart(call.local, call.node, call.session, reasonOf(merged, cause));

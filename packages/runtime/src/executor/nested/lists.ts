@@ -25,10 +25,15 @@ import { failedAt } from './frame.ts';
 import type { Join } from './join.ts';
 
 /** The JSON text of each element. */
-export function itemsOf(path: string, port: string, text: EncodedValue | undefined): Result<string[]> {
+export function itemsOf(
+  path: string,
+  port: string,
+  text: EncodedValue | undefined,
+): Result<string[]> {
   const list: unknown = text?.trimStart().startsWith('[') === true ? JSON.parse(text) : undefined;
   if (!Array.isArray(list)) {
-    const shown = text === undefined ? 'nothing' : text.length > 40 ? `${text.slice(0, 40)}…` : text;
+    const shown =
+      text === undefined ? 'nothing' : text.length > 40 ? `${text.slice(0, 40)}…` : text;
     const detail = `${path} goes through the list in ${port}, but got ${shown}.`;
     return fail({ type: 'not-a-list', detail, parameter: port });
   }
@@ -58,6 +63,8 @@ export class DealtList {
   readonly #then: (end: CallEnd) => void;
   readonly #ends = new Map<number, ShareEnd>();
   #own: Chains | undefined;
+  /** The room that the shares have used beyond one call for each item, once all have ended. */
+  #roomUsed = 0;
 
   constructor(
     options: ListsOptions,
@@ -67,7 +74,8 @@ export class DealtList {
   ) {
     const { frame, id } = list.step;
     const { schedule, isSequential } = frame.local.start;
-    const concurrency = isSequential === true ? 1 : (list.concurrency ?? FLOW_LIMITS.concurrencyDefault);
+    const concurrency =
+      isSequential === true ? 1 : (list.concurrency ?? FLOW_LIMITS.concurrencyDefault);
     this.#options = options;
     this.#list = list;
     this.#items = items;
@@ -119,18 +127,20 @@ export class DealtList {
     this.#take(share, { results, failed, isStopped: false, sessions: [session] });
   }
 
-  /** Takes the trace's room for the shares, which give back what they leave. */
+  /** Divides the trace's room among the shares. Other nodes keep what the items alone do not need. */
   #shareRoom(shares: number): (share: number) => number {
     const { room } = this.#list.step.frame.tally;
     const { left } = room;
-    if (shares > 1) room.left = 0;
+    if (shares > 1) {
+      room.left = Math.max(0, left - this.#items.length);
+      this.#roomUsed = room.left;
+    }
     return (share) => partOf(left, share, shares);
   }
 
   #addTally(left: number, omitted: number): void {
-    const { tally } = this.#list.step.frame;
-    tally.room.left += left;
-    tally.omitted += omitted;
+    this.#roomUsed -= left;
+    this.#list.step.frame.tally.omitted += omitted;
   }
 
   #shareOf(share: number, shares: number): Share {
@@ -147,6 +157,8 @@ export class DealtList {
       return;
     }
     if (shares > 1) {
+      const { room } = frame.tally;
+      room.left = Math.max(0, room.left - this.#roomUsed);
       frame.local.lists.delete(id.node);
       frame.local.underWay.add(id.node);
     }
@@ -159,9 +171,16 @@ export class DealtList {
   #stopAfter(index: number): void {
     const { frame, id } = this.#list.step;
     const { invocation, attempt } = frame.local;
-    const limit = { type: 'executor.share-limit', invocation, attempt, node: id.node, index } as const;
+    const limit = {
+      type: 'executor.share-limit',
+      invocation,
+      attempt,
+      node: id.node,
+      index,
+    } as const;
     this.#others.forEach((executor, at) => {
-      if (!this.#ends.has(at + 1)) this.#options.ports.transport.send(executorAddress(executor), limit);
+      if (!this.#ends.has(at + 1))
+        this.#options.ports.transport.send(executorAddress(executor), limit);
     });
     this.#own?.stopAfter(index);
   }
@@ -169,7 +188,9 @@ export class DealtList {
   #outcomeOf(ends: readonly ShareEnd[]): CallOutcome {
     const { id } = this.#list.step;
     if (ends.some(({ isStopped }) => isStopped)) return STOPPED;
-    const [first] = ends.flatMap(({ failed }) => failed ?? []).toSorted((a, b) => a.index - b.index);
+    const [first] = ends
+      .flatMap(({ failed }) => failed ?? [])
+      .toSorted((a, b) => a.index - b.index);
     if (first !== undefined)
       return { status: 'failed', failure: first.failure, isCatchable: first.isCatchable };
     const results = this.#items.map((_, index) =>

@@ -3,11 +3,9 @@
  * on this executor, apart from the shares of a list, and none waits for room on it.
  */
 import {
-  calleeOf,
   type CallId,
   callIdOf,
   type DagNode,
-  droppable,
   type EncodedValue,
   type ExecutorId,
   type Failure,
@@ -25,18 +23,17 @@ import type { Ports } from '../../ports/ports.ts';
 import { executorAddress } from '../../protocol/address.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import { shareIdOf } from '../../protocol/values/shares.ts';
+import type { SubDag } from '../../protocol/values/sub-dag.ts';
 import { Pieces } from '../../turns/pieces.ts';
-import { absentReference, type ArgumentSource } from '../argument-sources.ts';
-import { type Abort, type CallEnd, isCatchable, STOPPED } from '../call-end.ts';
-import { originOf } from '../call-events.ts';
+import { absentReference } from '../argument-sources.ts';
+import { type Abort, type CallEnd, STOPPED } from '../call-end.ts';
 import type { CallRunner } from '../call-runner.ts';
 import { CallTally } from '../call-tally.ts';
 import { CallTimer } from '../call-timer.ts';
-import { type Definitions, functionOf, parametersOf, subDagOf } from '../callees.ts';
+import { type Definitions, functionOf, subDagOf } from '../callees.ts';
 import type { CloudApi } from '../cloud-api.ts';
 import { type Call, type Callings, type LocalAttempt, OUTERMOST } from '../local-attempt.ts';
 import { Retries } from '../retries.ts';
-import { TraceBudget } from '../trace-budget.ts';
 import { Chains, type ListCall } from './chains.ts';
 import { failedAt, type Frame, NOTHING_TO_ABORT, type RunStep, type Step, Steps } from './frame.ts';
 import { Invokes, tooDeep } from './invokes.ts';
@@ -120,7 +117,11 @@ export class NestedRunner {
       const { session, outcome } = this.#join(local, step.id, end.sessions);
       local.underWay.delete(shareIdOf(node, share));
       if (end.isStopped || outcome?.status === 'stopped') return;
-      const mismatch = outcome?.status === 'failed' && { index: -1, failure: outcome.failure, isCatchable: false };
+      const mismatch = outcome?.status === 'failed' && {
+        index: -1,
+        failure: outcome.failure,
+        isCatchable: false,
+      };
       ports.transport.send(executorAddress(from), {
         type: 'executor.share-ended',
         invocation,
@@ -141,7 +142,15 @@ export class NestedRunner {
   }
 
   #outermostFrame(local: LocalAttempt, timer: CallTimer, tally: CallTally): Frame {
-    return { ...OUTERMOST, local, callees: local.callees, timer, tally, width: 1, isTraced: local.trace };
+    return {
+      ...OUTERMOST,
+      local,
+      callees: local.callees,
+      timer,
+      tally,
+      width: 1,
+      isTraced: local.trace,
+    };
   }
 
   /** Runs a node of a sub-DAG, or a callee. */
@@ -157,10 +166,13 @@ export class NestedRunner {
   /** Counts a nested call, for the trace and for its space's limit, before it begins. */
   #admitted(run: RunStep): RunStep {
     return (given, session, then) => {
-      const { local, tally, isTraced } = given.frame;
+      const { local, tally } = given.frame;
       if (local.isCancelled || local.hasReported) return NOTHING_TO_ABORT;
-      const isOmitted = local.trace && !tally.take();
-      const step = isOmitted && isTraced ? { ...given, frame: { ...given.frame, isTraced: false } } : given;
+      const isTraced = local.trace && tally.take();
+      const step =
+        isTraced === given.frame.isTraced
+          ? given
+          : { ...given, frame: { ...given.frame, isTraced } };
       const isCounted = runLimitsOf(local.space).nestedCalls !== Infinity;
       if (!isCounted && this.#stacked < STACKED_CALLS_MAX) {
         this.#stacked += 1;
@@ -183,7 +195,8 @@ export class NestedRunner {
 
   #runNode(node: DagNode, step: Step, session: Session, then: Then): Abort {
     const { each, repeat } = node;
-    if (each === undefined && repeat === undefined) return this.#withRetries(node, step, session, then);
+    if (each === undefined && repeat === undefined)
+      return this.#withRetries(node, step, session, then);
     const outer = this.#outerCall(node, step, session, then);
     if (repeat === undefined) return this.#runList(node, step, outer);
     outer.start();
@@ -196,9 +209,14 @@ export class NestedRunner {
     const { frame, id } = step;
     const timer = new CallTimer(this.#options.ports.clock, [], undefined);
     // The trace has the failure before a retry, and so must have what came of it.
-    const retried = { ...frame, isTraced: frame.local.trace && node.dag === undefined ? true : frame.isTraced };
+    const retried = { ...frame, isTraced: frame.local.trace };
     const once = (call: CallId, from: Session, end: Then): Abort =>
-      this.#runOnce(node, { ...step, frame: call.retry > 0 ? retried : frame, id: call, mayDrop: true }, from, end);
+      this.#runOnce(
+        node,
+        { ...step, frame: call.retry > 0 ? retried : frame, id: call, mayDrop: true },
+        from,
+        end,
+      );
     return this.#retries.run(frame.local, { id, retry, timer }, session, once, (end) => {
       frame.timer.absorb(timer, frame.width);
       then(end);
@@ -206,11 +224,20 @@ export class NestedRunner {
   }
 
   #runOnce(node: DagNode, step: Step, session: Session, then: Then): Abort {
-    if (node.dag !== undefined) return this.#runSubDag(node, step, this.#outerCall(node, step, session, then));
+    if (node.dag !== undefined)
+      return this.#runSubDag(node, step, this.#outerCall(node, step, session, then));
     const { frame, id, sources, mayDrop } = step;
     const timer = new CallTimer(this.#options.ports.clock, [], undefined);
     const definition = functionOf(frame.callees, node.function);
-    const spec = { id, definition, sources, timer, timeoutMs: node.timeoutMs, mayDrop, nesting: frame };
+    const spec = {
+      id,
+      definition,
+      sources,
+      timer,
+      timeoutMs: node.timeoutMs,
+      mayDrop,
+      nesting: frame,
+    };
     return this.#options.calls.run(frame.local, spec, session, (end) => {
       frame.timer.absorb(timer, frame.width);
       then(end);
@@ -254,7 +281,10 @@ export class NestedRunner {
   ): void {
     const { cloud, calls } = this.#options;
     const { local, isTraced } = frame;
-    const source = must(sources.find(({ parameter }) => parameter === port), `${port} is a port`);
+    const source = must(
+      sources.find(({ parameter }) => parameter === port),
+      `${port} is a port`,
+    );
     if (!('ref' in source)) {
       then(source.value, outer.before);
       return;
@@ -268,7 +298,12 @@ export class NestedRunner {
       } else if (failure !== undefined) outer.refuse(failure, session);
       else {
         cloud.withArgumentValues(local, result, keys, (values) => {
-          const absent = absentReference(id.path, [{ name: port, required: true }], [source], values);
+          const absent = absentReference(
+            id.path,
+            [{ name: port, required: true }],
+            [source],
+            values,
+          );
           if (absent === undefined) then(values[0], session);
           else outer.refuse(absent, session);
         });
@@ -281,25 +316,39 @@ export class NestedRunner {
     const { frame, id } = step;
     const { local } = frame;
     const dag = subDagOf(frame.callees, node.dag);
-    const refusal = frame.depth >= FLOW_LIMITS.nestingMax ? tooDeep(node.dag) : levelRefusal(node.dag, dag, outer.before);
+    const refusal =
+      frame.depth >= FLOW_LIMITS.nestingMax
+        ? tooDeep(node.dag)
+        : levelRefusal(node.dag, dag, outer.before);
     if (refusal !== undefined) {
       outer.refuse(refusal, outer.before);
       return NOTHING_TO_ABORT;
     }
     const { timeoutMs = Infinity } = node;
     const ownDeadlineUs = ports.clock.nowUs() + timeoutMs * 1_000;
-    const inner = { ...frame, depth: frame.depth + 1, deadlineUs: Math.min(frame.deadlineUs, ownDeadlineUs) };
+    const inner = {
+      ...frame,
+      depth: frame.depth + 1,
+      deadlineUs: Math.min(frame.deadlineUs, ownDeadlineUs),
+    };
     const detail = `The DAG ${node.dag} ran longer than ${timeoutMs} ms.`;
     const timedOut = failedAt(id, { type: 'timeout', detail, dag: node.dag });
-    const runnerOf = (one: DagNode): RunStep => (innerStep, session, then) =>
-      this.#nestedNode(one)(innerStep, session, (end) => {
-        // The host may end a call at the deadline before the timer fires, and no error edge must catch that.
-        const isLate = end.outcome.status === 'failed' && ownDeadlineUs - ports.clock.nowUs() < DEADLINE_SLACK_US;
-        if (isLate) run.stop(timedOut);
-        then(end);
-      });
+    const runnerOf =
+      (one: DagNode): RunStep =>
+      (innerStep, session, then) =>
+        this.#nestedNode(one)(innerStep, session, (end) => {
+          // The host may end a call at the deadline before the timer fires, and no error edge must catch that.
+          const isLate =
+            end.outcome.status === 'failed' &&
+            ownDeadlineUs - ports.clock.nowUs() < DEADLINE_SLACK_US;
+          if (isLate) run.stop(timedOut);
+          then(end);
+        });
     const options = { ports, worker, executor, join: this.#join, runnerOf };
-    const cancel = node.timeoutMs === undefined ? undefined : ports.timers.after(node.timeoutMs, () => run.stop(timedOut));
+    const cancel =
+      node.timeoutMs === undefined
+        ? undefined
+        : ports.timers.after(node.timeoutMs, () => run.stop(timedOut));
     if (cancel !== undefined) local.cancels.add(cancel);
     const run = new SubDagRun(options, { ...step, frame: inner }, dag, (end) => {
       cancel?.();
@@ -312,8 +361,16 @@ export class NestedRunner {
   }
 }
 
-function levelRefusal(name: string, { consistency }: SubDag, { level }: Session): Failure | undefined {
-  if (consistency === undefined || !levelTraits[consistency].validatesAll || levelTraits[level].validatesAll)
+function levelRefusal(
+  name: string,
+  { consistency }: SubDag,
+  { level }: Session,
+): Failure | undefined {
+  if (
+    consistency === undefined ||
+    !levelTraits[consistency].validatesAll ||
+    levelTraits[level].validatesAll
+  )
     return undefined;
   const detail = `The DAG ${name} is serializable, and this run is at ${level}. Run it at serializable.`;
   return { type: 'not-serializable', detail, dag: name };

@@ -38,7 +38,13 @@ export class OuterCall {
   #items: number | undefined;
   #isAnnounced = false;
 
-  constructor(options: OuterCallOptions, node: DagNode, step: Step, session: Session, then: (end: CallEnd) => void) {
+  constructor(
+    options: OuterCallOptions,
+    node: DagNode,
+    step: Step,
+    session: Session,
+    then: (end: CallEnd) => void,
+  ) {
     this.before = step.mayDrop ? droppable(session) : session;
     this.#options = options;
     this.#node = node;
@@ -56,7 +62,10 @@ export class OuterCall {
   /** Ends the call before any nested call has begun. */
   refuse(failure: Failure, session: Session): void {
     const named = { ...failure, node: this.#step.id.path };
-    this.end({ outcome: { status: 'failed', failure: named, isCatchable: isCatchable(failure) }, session });
+    this.end({
+      outcome: { status: 'failed', failure: named, isCatchable: isCatchable(failure) },
+      session,
+    });
   }
 
   readonly end = (end: CallEnd): void => {
@@ -82,8 +91,14 @@ export class OuterCall {
       const call = this.#traced(session);
       if (!frame.isTraced) frame.tally.omitted -= 1;
       this.#announce(session);
-      if (id.path === id.node) new TraceBudget(ports.events, originOf(call)).omitCalls(frame.tally.omitted);
-      emitFinished(ports, call, outcome.status === 'stopped' ? { status: 'cancelled' } : outcome, isDropped);
+      if (id.path === id.node)
+        new TraceBudget(ports.events, originOf(call)).omitCalls(frame.tally.omitted);
+      emitFinished(
+        ports,
+        call,
+        outcome.status === 'stopped' ? { status: 'cancelled' } : outcome,
+        isDropped,
+      );
     }
     this.#then({ outcome, session });
   }
@@ -103,6 +118,14 @@ export class OuterCall {
     const { frame, id, sources } = this.#step;
     const parameters = sources.map(({ parameter }) => ({ name: parameter }));
     const definition = { name: calleeOf(this.#node), parameters };
-    return { ...id, local: frame.local, worker, executor, definition, session, startedUs: this.#startedUs };
+    return {
+      ...id,
+      local: frame.local,
+      worker,
+      executor,
+      definition,
+      session,
+      startedUs: this.#startedUs,
+    };
   }
 }

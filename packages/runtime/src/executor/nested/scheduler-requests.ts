@@ -104,7 +104,8 @@ export class SchedulerRequests {
         functions.set(name, found);
       }
       const { name } = asked;
-      const node = outcome.subDags === undefined ? { id: name, function: name } : { id: name, dag: name };
+      const node =
+        outcome.subDags === undefined ? { id: name, function: name } : { id: name, dag: name };
       then(succeed({ node, callees: { functions, subDags: outcome.subDags } }));
     });
   }

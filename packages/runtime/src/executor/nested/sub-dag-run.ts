@@ -130,8 +130,15 @@ export class SubDagRun {
   #begin(node: DagNode): void {
     const { frame } = this.#step;
     const id = this.#idOf(node.id);
-    const upstream = Array.from(this.#neighbours.upstream.get(node.id) ?? [], (from) => this.#endOf(from).session);
-    const { session, outcome } = this.#options.join(frame.local, id, upstream.length > 0 ? upstream : [this.#firstSession]);
+    const upstream = Array.from(
+      this.#neighbours.upstream.get(node.id) ?? [],
+      (from) => this.#endOf(from).session,
+    );
+    const { session, outcome } = this.#options.join(
+      frame.local,
+      id,
+      upstream.length > 0 ? upstream : [this.#firstSession],
+    );
     if (outcome !== undefined) {
       this.stop(outcome);
       return;
@@ -144,7 +151,9 @@ export class SubDagRun {
         const { taken } = this.#endOf(edge.from);
         return { parameter: edge.parameter, isTaken: taken.has(edge), value: taken.get(edge) };
       }),
-      (port) => given?.has(port) !== true && parameters.some(({ name, required }) => name === port && required),
+      (port) =>
+        given?.has(port) !== true &&
+        parameters.some(({ name, required }) => name === port && required),
     );
     if (decision.kind === 'skip') {
       this.#skip(node.id, decision, session);
@@ -181,7 +190,8 @@ export class SubDagRun {
     this.#passOn(node, { outcome: { status: 'skipped' }, session, taken: new Map() });
     for (const { from } of this.#neighbours.incoming.get(node) ?? []) {
       const { outcome, taken } = this.#endOf(from);
-      const isSkipped = ({ to }: NumberedEdge): boolean => this.#ends.get(to)?.outcome.status === 'skipped';
+      const isSkipped = ({ to }: NumberedEdge): boolean =>
+        this.#ends.get(to)?.outcome.status === 'skipped';
       if (outcome.status === 'failed' && taken.keys().every(isSkipped))
         this.stop({ ...outcome, isCatchable: true });
     }
@@ -211,14 +221,21 @@ export class SubDagRun {
       const arrived = (this.#arrived.get(to) ?? 0) + 1;
       this.#arrived.set(to, arrived);
       if (arrived === this.#neighbours.upstream.get(to)?.size)
-        this.#ready.push(must(this.#dag.nodes.find(({ id }) => id === to), 'a node'));
+        this.#ready.push(
+          must(
+            this.#dag.nodes.find(({ id }) => id === to),
+            'a node',
+          ),
+        );
     }
   }
 
   #traceTrigger(from: NodeId, to: NodeId, { session, taken: all }: NodeEnd): void {
     const { ports } = this.#options;
     if (!this.#step.frame.isTraced || !ports.events.isListening('function.triggered')) return;
-    const taken = [...all].flatMap(([edge, value]) => (edge.to === to ? [{ edge: edge.index, value }] : []));
+    const taken = [...all].flatMap(([edge, value]) =>
+      edge.to === to ? [{ edge: edge.index, value }] : [],
+    );
     emitTriggered(ports, this.#originOf(from), this.#idOf(to).path, { session, taken });
   }
 
@@ -234,10 +251,15 @@ export class SubDagRun {
       const { outcome } = this.#endOf(id);
       return outcome.status === 'returned' ? [{ id, value: outcome.value }] : [];
     });
-    if (results.length === 1 || sinks.length === 1) return { status: 'returned', value: results[0]?.value };
-    const fields = results.flatMap(({ id, value }) => (value === undefined ? [] : `${JSON.stringify(id)}:${value}`));
+    if (results.length === 1 || sinks.length === 1)
+      return { status: 'returned', value: results[0]?.value };
+    const fields = results.flatMap(({ id, value }) =>
+      value === undefined ? [] : `${JSON.stringify(id)}:${value}`,
+    );
     const value = `{${fields.join()}}`;
     const { id } = this.#step;
-    return value.length > COMPOSED_LENGTH_MAX ? failedAt(id, resultsTooLarge(id.path)) : { status: 'returned', value };
+    return value.length > COMPOSED_LENGTH_MAX
+      ? failedAt(id, resultsTooLarge(id.path))
+      : { status: 'returned', value };
   }
 }

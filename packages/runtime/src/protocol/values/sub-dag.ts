@@ -4,10 +4,11 @@
 import * as z from 'zod';
 import { dagEdge, dagNode } from '@stormglass/contract';
 import {
-  consistencyLevels,
+  allLevels,
   type DagName,
   type DagNode,
   type FunctionName,
+  type FunctionNode,
   functionsCalledBy,
   withSubDags,
 } from '@stormglass/core';
@@ -17,14 +18,16 @@ export const subDag = z.object({
   edges: z.array(dagEdge).readonly(),
   /** Its open ports, by name. */
   parameters: z.array(z.object({ name: z.string(), required: z.boolean() })).readonly(),
-  consistency: z.enum(consistencyLevels).optional(),
+  consistency: z.enum(allLevels).optional(),
 });
 export type SubDag = z.infer<typeof subDag>;
 export type SubDags = ReadonlyMap<DagName, SubDag>;
 
-/** Whether the node makes nested calls, instead of one call of a function. */
-export const isNesting = ({ dag, each, repeat }: DagNode): boolean =>
-  dag !== undefined || each !== undefined || repeat !== undefined;
+type PlainNode = FunctionNode & { readonly each?: undefined; readonly repeat?: undefined };
+
+/** Whether the node calls its function itself, and not in nested calls. */
+export const isOneFunction = (node: DagNode): node is PlainNode =>
+  node.dag === undefined && node.each === undefined && node.repeat === undefined;
 
 /** The functions that a node may call, at any depth. */
 export function functionsIn(node: DagNode, subDags: SubDags | undefined): readonly FunctionName[] {

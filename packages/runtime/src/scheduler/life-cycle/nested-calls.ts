@@ -2,11 +2,11 @@
  * The scheduler's part in nested calls: it finds the callees of `cloud.invoke`, and counts the nested calls
  * of limited spaces. Neither waits in the run queue.
  */
-import { type Failure, type FunctionDefinition, spaceFull } from '@stormglass/core';
+import { type Failure, spaceFull } from '@stormglass/core';
 import type { Ports } from '../../ports/ports.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import type { RemoteNodes } from '../placement/remote-nodes.ts';
-import { type Plans, withInvoked } from '../registry/plan.ts';
+import { type Plans, subDagsOfInvoked, withInvoked } from '../registry/plan.ts';
 import type { Attempt } from '../state/attempt.ts';
 import type { Fleet } from '../workers/fleet.ts';
 import type { Invocations } from './invocations.ts';
@@ -70,9 +70,12 @@ export class NestedCalls {
     // A cut-off in the callee's isolate would repeat the effects that the attempt has had.
     if (invocation.attempt.hasEffects && !moves.allowEffect(message)) return;
     if (message.hasLostDefinitions === true) fleet.forgetDefinitions(executor.id);
-    const definitions: FunctionDefinition[] = fleet.takeUnsent(executor, callee.definitions.values());
-    const { versions, subDags } = callee.start;
-    const outcome = { dag: callee.asSubDag, subDags, versions, definitions };
+    const definitions = fleet.takeUnsent(executor, callee.definitions.values());
+    const outcome = {
+      subDags: subDagsOfInvoked(callee),
+      versions: callee.start.versions,
+      definitions,
+    };
     ports.transport.send(from, { type: 'executor.resolved', request, outcome });
   }
 }

@@ -36,7 +36,9 @@ export function withShares(
       .flatMap(({ executors }) => executors.toSorted((a, b) => a.load - b.load).slice(0, 1))
       .toSorted((a, b) => a.load - b.load)
       .slice(0, concurrency - 1)
-      .forEach(({ id: executor, worker }, at) => places.set(shareIdOf(id, at + 1), { worker, executor }));
+      .forEach(({ id: executor, worker }, at) =>
+        places.set(shareIdOf(id, at + 1), { worker, executor }),
+      );
   }
   return places;
 }

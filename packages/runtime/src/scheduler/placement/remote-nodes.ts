@@ -2,6 +2,7 @@
  * Places the nodes whose functions need labels that this machine lacks, on workers that others have lent.
  */
 import {
+  calleeOf,
   type Failure,
   hasAllLabels,
   type Labels,
@@ -9,7 +10,7 @@ import {
   type NodeId,
   type Schedule,
 } from '@stormglass/core';
-import { definitionAt, type Plan } from '../registry/plan.ts';
+import type { Plan } from '../registry/plan.ts';
 import type { Borrowing } from '../workers/borrowing.ts';
 import type { ExecutorState, WorkerState } from '../workers/fleet.ts';
 
@@ -80,7 +81,12 @@ export class RemoteNodes {
     const group = groups.find(({ needs }) => this.#borrowing.lendersOf(needs).length === 0);
     if (group === undefined) return undefined;
     const node = must(group.order[0], 'a group has a node');
-    const { name } = must(definitionAt(plan, node), 'a node has a function');
+    const name = calleeOf(
+      must(
+        plan.dag.nodes.find(({ id }) => id === node),
+        'a node',
+      ),
+    );
     const [list, them] = [group.needs.join(','), group.needs.length === 1 ? 'it' : 'them all'];
     const detail = `${name} needs ${list}, and no machine has ${them}. Start one with LABELS=${list}.`;
     return { type: 'no-placement', detail, function: name, node };

@@ -1,13 +1,20 @@
 /**
  * The time-out of a run whose DAG and request set none.
  */
-import { type Dag, type DagPlan, type NodeId, type PlannedNode, topologicalOrder } from '@stormglass/core';
+import {
+  type Dag,
+  type DagPlan,
+  longestWithRetriesMs,
+  type NodeId,
+  type PlannedNode,
+  topologicalOrder,
+} from '@stormglass/core';
 import { INVOCATION_TIMEOUT_MS_DEFAULT, INVOCATION_TIMEOUT_MS_MAX } from '../../limits.ts';
 
 /** The time that a run gets beside that of its functions, so that a function's own time-out comes first. */
 const TIMEOUT_MARGIN_MS = 5_000;
 
-/** The time in which every call on the longest path can use all of its own `timeoutMs`. */
+/** The time in which every call on the longest path can use all of its `timeoutMs` and retries. */
 export function timeNeeded(dag: Dag, plan: DagPlan): number {
   const neededMs = longestPathMs(dag, plan, new Map()) + TIMEOUT_MARGIN_MS;
   return Math.min(Math.max(INVOCATION_TIMEOUT_MS_DEFAULT, neededMs), INVOCATION_TIMEOUT_MS_MAX);
@@ -34,5 +41,5 @@ function nodeMs({ node, definition, subDag }: PlannedNode, known: Map<Dag, numbe
     (subDag === undefined
       ? definition.timeoutMs
       : (known.get(subDag.dag) ?? longestPathMs(subDag.dag, subDag.plan, known)));
-  return callMs;
+  return longestWithRetriesMs(node.retry, callMs);
 }

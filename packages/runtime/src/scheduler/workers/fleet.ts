@@ -171,7 +171,10 @@ export class Fleet {
   }
 
   /** Records that the executor is about to run these functions, and returns those that it must be sent. */
-  takeUnsent(executor: ExecutorState, definitions: Iterable<FunctionDefinition>): FunctionDefinition[] {
+  takeUnsent(
+    executor: ExecutorState,
+    definitions: Iterable<FunctionDefinition>,
+  ): FunctionDefinition[] {
     const unsent: FunctionDefinition[] = [];
     for (const definition of definitions) {
       this.warm(executor, qualify(definition.space, definition.name));
