@@ -31,6 +31,7 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  * 18: flows. `function.skipped` and `function.retried`; a trigger says `taken`, a call its `retry`,
  *     and a failed one that its writes are `dropped`.
  *     The level `serializable`; `commit.refused`; a read or write may say `validated`.
+ *     Nested calls: `node` may be a path; a start may have `items` or `dag`; `events.omitted` counts `calls`.
  */
 export const CONTRACT_VERSION = 18;
 

@@ -38,6 +38,7 @@
  * 20: flows. An edge may have a condition; a node may retry, repeat, go through a list or run a DAG.
  *     A trigger names its `taken` edges and the `caught` failures; a sink may have no result; `cache.drop`.
  *     Validated commits: `serializable`, `storage.validate`, `storage.lock`, and `isSequential` in a start.
+ *     Nested calls: a start's `subDags`, the shares of a list, `scheduler.resolve` and `scheduler.count-call`.
  */
 export const PROTOCOL_VERSION = 20;
 

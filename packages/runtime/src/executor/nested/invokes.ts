@@ -35,7 +35,7 @@ export interface InvokesOptions {
 }
 
 export const tooDeep = (name: string): Failure => ({
-  type: 'invalid-request',
+  type: 'function-failed',
   detail: `With ${name}, calls would lie more than ${FLOW_LIMITS.nestingMax} deep inside each other.`,
 });
 
@@ -62,6 +62,13 @@ const replyOfFailure = (failure: Failure): CloudReply =>
   failure.type === 'function-failed' && failure.error !== undefined
     ? { status: 'threw', error: failure.error }
     : { status: 'refused', failure };
+
+/** A wrong name or argument is a mistake of the caller's code. Uncaught, it must not blame the run's request. */
+function replyOfMistake(failure: Failure): CloudReply {
+  if (failure.type === 'no-placement') return { status: 'refused', failure };
+  const error = { name: 'Error', message: failure.detail, stack: '', code: failure.type };
+  return { status: 'threw', error };
+}
 
 const replyOfResult = (value: EncodedValue | undefined): CloudReply => ({
   status: 'values',
@@ -106,7 +113,7 @@ export class Invokes implements Callings {
           ? misfitOf(request, parametersOf(invoked.value.callees, invoked.value.node))
           : invoked.failure;
         const id = nestedCallId(call, `/${name}[${count}]`);
-        if (failure !== undefined) answer({ status: 'refused', failure });
+        if (failure !== undefined) answer(replyOfMistake(failure));
         else if (invoked.ok) this.#inTurn(() => this.#run(id, invoked.value, request, answer));
       });
     if ((call.nesting?.depth ?? 0) >= FLOW_LIMITS.nestingMax)

@@ -3,6 +3,7 @@
  * the fleet knows.
  */
 import {
+  calleeOf,
   type DagEdge,
   type DagNode,
   type Key,
@@ -63,7 +64,7 @@ export const placeByLocality = (request: PlacementRequest, fleet: Fleet): Schedu
   const loads = candidates.map(({ load }) => load);
   const continued = new Set<NodeId>();
   const edgesInto = Map.groupBy(request.edges, ({ to }) => to);
-  const functions = new Map(request.nodes.map((node) => [node.id, node.function]));
+  const functions = new Map(request.nodes.map((node) => [node.id, calleeOf(node)]));
   let rank: number[] = [];
   let highest: number[] = [];
   for (const node of request.order) {
