@@ -280,7 +280,7 @@ test('during an upgrade no objective is saved, and no other machine is asked', a
   const machines = must(cluster.machines, 'it has joined');
   await send('GET', SCALING);
   const view = machines.view();
-  vi.spyOn(machines, 'view').mockReturnValue({ ...view, protocol: view.protocol - 1 });
+  vi.spyOn(machines, 'view').mockReturnValue({ ...view, protocol: 18 });
   const call = vi.spyOn(machines.peers, 'call');
   const objective = { p99Ms: 50 };
   expect((await send('PUT', SCALING, { objective })).statusCode).toBe(503);

@@ -37,7 +37,7 @@ export const dagEdge: z.ZodType<DagEdge, DagEdge> = z.union([
   z.object({ from: z.string(), to: z.string(), ...edgeOptions }),
 ]);
 
-export const dagEdgeBody = z.strictObject({
+const dagEdgeBody = z.strictObject({
   from: z.string(),
   to: z.string(),
   parameter: z.string().optional(),
@@ -62,10 +62,23 @@ function isPlainOrKey(value: unknown): boolean {
   return Object.keys(value).length > 1 || (typeof value.$ref === 'string' && isKey(value.$ref));
 }
 
+/** Defaults travel as MessagePack, which would rename such a field and mend such a text. */
+function travelsUnchanged(value: unknown): boolean {
+  if (typeof value === 'string') return value.isWellFormed();
+  if (typeof value !== 'object' || value === null) return true;
+  return Object.entries(value).every(
+    ([name, member]) => name !== '__proto__' && name.isWellFormed() && travelsUnchanged(member),
+  );
+}
+
 const defaults = z
   .record(
     z.string(),
     z.unknown().refine(isPlainOrKey, `"$ref" takes a key of 1 to ${KEY_LENGTH_MAX} characters`),
+  )
+  .refine(
+    travelsUnchanged,
+    'expected well-formed text, and no field "__proto__" (use "$ref" for those)',
   )
   .refine(
     (values) => JSON.stringify(values).length <= FLOW_LIMITS.argumentsLengthMax,
@@ -75,7 +88,7 @@ const defaults = z
 const needsEach = (field: string) => ({ path: [field], error: 'expected only beside "each"' });
 
 /** A single object with checks, because a union could not say which field is wrong. */
-export const dagNodeBody = withoutWaits(
+const dagNodeBody = withoutWaits(
   {
     id: z.string().regex(NAME_PATTERN),
     function: z.string().optional(),
@@ -120,5 +133,8 @@ export const dagNodeBody = withoutWaits(
   .refine(
     (node) => node.each !== undefined || node.continueOnError !== true,
     needsEach('continueOnError'),
-  )
-  .pipe(dagNode);
+  );
+
+// The pipes give the lists their exact types. A pipe straight into a union would forgive unknown fields.
+export const dagNodesBody = z.array(dagNodeBody).max(2_000).pipe(z.array(dagNode));
+export const dagEdgesBody = z.array(dagEdgeBody).max(10_000).pipe(z.array(dagEdge));

@@ -100,6 +100,8 @@ const COMPARISONS = new Map<string, (left: unknown, right: unknown) => boolean>(
   ['>=', (left, right) => order(left, right) >= 0],
 ]);
 
+const isTruthy: (value: unknown) => boolean = Boolean;
+
 const memberOf = (holder: unknown, name: string): unknown =>
   holder === null || holder === undefined
     ? undefined
@@ -148,7 +150,7 @@ class Parser {
     const right = this.#or();
     return (subject) => {
       const value = left(subject);
-      return Boolean(value) ? value : right(subject);
+      return isTruthy(value) ? value : right(subject);
     };
   }
 
@@ -158,7 +160,7 @@ class Parser {
     const right = this.#and();
     return (subject) => {
       const value = left(subject);
-      return Boolean(value) ? right(subject) : value;
+      return isTruthy(value) ? right(subject) : value;
     };
   }
 
@@ -174,7 +176,7 @@ class Parser {
   #side(): Evaluate {
     if (this.#skips('!')) {
       const operand = this.#side();
-      return (subject) => !Boolean(operand(subject));
+      return (subject) => !isTruthy(operand(subject));
     }
     if (this.#skips('(')) {
       const inner = this.#or();

@@ -141,9 +141,7 @@ export class CloudApi {
 
   onRequest(call: Call, request: CloudRequest, reply: Reply): void {
     const { space, writeBudget } = call.local;
-    const refused =
-      (this.#options.ports.isUpgrading?.() === true ? refusalInUpgrade(request) : undefined) ??
-      writeBudget?.take(request);
+    const refused = refusalInUpgrade(request, this.#options.ports) ?? writeBudget?.take(request);
     if (refused !== undefined) reply(doneOr(refused));
     else {
       this.#accept(call, qualifyRequest(space, request), (answer) =>
@@ -481,7 +479,7 @@ export class CloudApi {
         cancels.delete(cancel);
         if (listed.ok) {
           const keys = listed.value;
-          if (ports.isUpgrading?.() !== true) {
+          if (ports.isUpgrading?.(19) !== true) {
             call.traceBudget?.listed({
               prefix,
               after,
@@ -722,8 +720,10 @@ function operationOf(request: Replacement): WriteOperation {
 }
 
 /** The refusal of a request that an older machine could not carry out. */
-function refusalInUpgrade(request: CloudRequest): Failure | undefined {
-  if (request.type === 'put' && request.ttlMs !== undefined) return notYet('ttlMs');
+function refusalInUpgrade(request: CloudRequest, { isUpgrading }: Ports): Failure | undefined {
+  if (isUpgrading?.() !== true) return undefined;
+  if (request.type === 'put' && request.ttlMs !== undefined && isUpgrading(19))
+    return notYet('ttlMs');
   if (request.type === 'invoke') return notYet('cloud.invoke');
   return 'isValidated' in request ? notYet('cloud.update and cloud.putIfAbsent') : undefined;
 }
