@@ -93,7 +93,7 @@ export const cloudMembers = {
     type: '(name: string, values?: Record<string, Value | undefined>): Promise<Value | undefined>',
     description:
       'Calls the function of this name, or else the DAG, in this session, with values by parameter. If it fails, its writes are dropped and its error is thrown here.',
-    example: "await cloud.invoke('double', { number: 21 })",
+    example: 'await cloud.invoke(name, { n: n - 1 })',
     request: { hasEffect: false, isMail: false, step: 'invoke', verb: 'invokes' },
   },
   id: {

@@ -646,7 +646,8 @@ class IsolateHost implements FunctionHost {
     if (instance === undefined) return;
     active.instance = undefined;
     this.#dropTickets(active, instance);
-    if (end === 'interrupted' || instance.sandbox.isRetired || active.isExtra) instances.discard(instance);
+    if (end === 'interrupted' || instance.sandbox.isRetired || active.isExtra)
+      instances.discard(instance);
     instance.isBusy = false;
     this.#pool.trim(instances);
     if (instances.waiting.size > 0) gate.advance(() => this.#grow(instances));

@@ -69,6 +69,12 @@ interface Cloud {
    */
   readonly lattice: Cloud.Lattices;
   /**
+   * Calls the function of this name, or else the DAG, in this session, with values by parameter. If
+   * it fails, its writes are dropped and its error is thrown here.
+   * @example await cloud.invoke(name, { n: n - 1 })
+   */
+  invoke<T = Cloud.Value>(name: string, values?: Record<string, Cloud.Value | undefined>): Promise<T | undefined>;
+  /**
    * This invocation’s address, unique for each call of a function.
    * @example await cloud.send(cloud.id, 'a note to myself')
    */
