@@ -484,7 +484,9 @@ const studioFolders: Readonly<Record<string, readonly string[]>> = {
   editor: ['document', 'saving', 'library', 'canvas', 'bundles', 'objective'],
   cluster: ['run/result'],
   triggers: ['document', 'graph', 'page', 'run/form', 'canvas'],
+  'flow-forms': ['document', 'canvas', 'run/form'],
   workspace: [
+    'flow-forms',
     'triggers',
     'document',
     'library',

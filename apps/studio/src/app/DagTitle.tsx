@@ -3,6 +3,8 @@
  */
 import { lazy, Suspense, useState } from 'react';
 import { Button as AriaButton } from 'react-aria-components';
+import { Link, useSearch } from 'wouter';
+import { outerDagsOf, subDagAddress } from '../address/addresses.ts';
 import { useOpenDocument } from '../document/document-store.ts';
 import { TypeAhead } from '../ui/TypeAhead.tsx';
 import styles from '../page/TopBar.module.css';
@@ -13,6 +15,26 @@ export async function loadRenameField() {
 }
 
 const RenameField = lazy(loadRenameField);
+
+/** The way back from a sub-DAG. */
+function OuterDag() {
+  const from = outerDagsOf(useSearch());
+  const outer = from.at(-1);
+  if (outer === undefined) return null;
+  return (
+    <>
+      <Link
+        href={subDagAddress(outer, from.slice(0, -1))}
+        className={`${styles['outer'] ?? ''} ellipsis`}
+        title={`Back to ${outer}`}
+        data-testid="outer-dag"
+      >
+        {outer}
+      </Link>
+      <span aria-hidden>/</span>
+    </>
+  );
+}
 
 export function DagTitle() {
   const name = useOpenDocument((open) => open.name);
@@ -28,6 +50,7 @@ export function DagTitle() {
   }
   return (
     <div className={styles['title']}>
+      <OuterDag />
       <h1 className={styles['heading']} title={name}>
         <AriaButton
           className={styles['name'] ?? ''}

@@ -7,7 +7,7 @@ import type { Backend } from '../backend/backend.ts';
 import { selectNode } from './selection-store.ts';
 import { runStoreOf } from '../backend/run-store.ts';
 
-export type InspectorTab = 'code' | 'inputs' | 'reads' | 'why';
+export type InspectorTab = 'code' | 'options' | 'inputs' | 'reads' | 'why';
 
 const inspectorTabStore = createStore<{ readonly tab: InspectorTab }>(() => ({
   tab: 'code',
@@ -17,6 +17,24 @@ export const useInspectorTab = (): InspectorTab => useStore(inspectorTabStore, (
 
 export function openTab(tab: InspectorTab): void {
   inspectorTabStore.setState({ tab });
+}
+
+let isFocusOwed = false;
+
+/** Opens the tab of options, which takes the focus as soon as it has loaded. */
+export function openOptions(): void {
+  isFocusOwed = true;
+  openTab('options');
+}
+
+/** Calls back whenever the options are to take the focus, at once if they are already. Returns the way to stop. */
+export function onOptionsOpened(focus: () => void): () => void {
+  const pay = () => {
+    if (isFocusOwed) focus();
+    isFocusOwed = false;
+  };
+  pay();
+  return inspectorTabStore.subscribe(pay);
 }
 
 /** Selects a read or write and its node, and opens the tab that explains it. */
