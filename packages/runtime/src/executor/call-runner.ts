@@ -17,7 +17,7 @@ import {
   type Session,
   type WorkerId,
 } from '@stormglass/core';
-import { CALLS_PER_EXECUTOR_MAX, STARVED_ATTEMPTS_MAX } from '../limits.ts';
+import { CALLS_PER_EXECUTOR_MAX, DEADLINE_SLACK_US, STARVED_ATTEMPTS_MAX } from '../limits.ts';
 import type { CloudReply, CloudRequest, FunctionHost, Outcome } from '../ports/function-host.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { DecodedValues } from '../ports/value-decoder.ts';
@@ -29,15 +29,12 @@ import { emitFinished, emitStarted, originOf, type TracedOutcome } from './call-
 import { type CallTimer, waitOf } from './call-timer.ts';
 import type { CloudApi } from './cloud-api.ts';
 import type { EffectGate } from './effect-gate.ts';
-import type { Call, LocalAttempt } from './local-attempt.ts';
+import type { Call, LocalAttempt, Nesting } from './local-attempt.ts';
 import { Mailbox } from './mailbox.ts';
 import type { Messenger } from './messenger.ts';
 import type { OutboundCalls } from './outbound-calls.ts';
 import { TraceBudget } from './trace-budget.ts';
 import { Utilisation } from './utilisation.ts';
-
-/** A host's timer may fire so much before the run's deadline. */
-const DEADLINE_SLACK_US = 5_000;
 
 const CANCELLED: TracedOutcome = { status: 'cancelled' };
 
@@ -65,6 +62,8 @@ export interface CallSpec {
   readonly mayDrop: boolean;
   /** The key that the result is also written to. */
   readonly store?: Key | undefined;
+  /** Absent for a node of the run's own DAG. */
+  readonly nesting?: Nesting | undefined;
 }
 
 /** A call from the reading of its arguments to its end. */
@@ -75,6 +74,8 @@ interface Run {
   readonly then: (end: CallEnd) => void;
   /** Absent while the arguments are read. */
   call: Call | undefined;
+  /** The arguments of a call that is not traced, in case it fails. */
+  untraced: CallInput['values'] | undefined;
   /** The function runs no more, or will not begin. */
   isOver: boolean;
 }
@@ -115,7 +116,15 @@ export class CallRunner {
    */
   run(local: LocalAttempt, spec: CallSpec, session: Session, then: (end: CallEnd) => void): Abort {
     const before = spec.mayDrop ? droppable(session) : session;
-    const run: Run = { local, spec, before, then, call: undefined, isOver: false };
+    const run: Run = {
+      local,
+      spec,
+      before,
+      then,
+      call: undefined,
+      untraced: undefined,
+      isOver: false,
+    };
     this.#resolve(run);
     return () => this.#abort(run);
   }
@@ -150,9 +159,16 @@ export class CallRunner {
     });
   }
 
+  /** Ends a call with the failure of one of its callees, which nothing may catch. */
+  failRun(call: Call, failure: Failure): void {
+    this.#options.host.cancel(call.id);
+    const outcome = { status: 'failed', failure } as const;
+    this.#end(call, outcome, { ...outcome, isCatchable: false });
+  }
+
   cancelAll(local: LocalAttempt): void {
     local.isCancelled = true;
-    local.cancelBackOffs();
+    local.cancelWaits();
     for (const call of local.calls) {
       this.#options.host.cancel(call.id);
       this.#end(call, CANCELLED, STOPPED);
@@ -162,7 +178,12 @@ export class CallRunner {
   #abort(run: Run): void {
     const { call, isOver } = run;
     run.isOver = true;
-    if (isOver || call === undefined || !this.#runs.has(call)) return;
+    if (call === undefined || !this.#runs.has(call)) return;
+    if (isOver) {
+      // A function that has returned may still wait for its callees.
+      call.callings?.abort();
+      return;
+    }
     this.#options.host.cancel(call.id);
     this.#cloud.settle(call, () => this.#end(call, CANCELLED, STOPPED));
   }
@@ -177,7 +198,8 @@ export class CallRunner {
       return;
     }
     timer.begin('reading');
-    this.#cloud.readArguments(local, id.path, before, keys, (result) => {
+    const reader = { path: id.path, isTraced: spec.nesting?.isTraced ?? local.trace };
+    this.#cloud.readArguments(local, reader, before, keys, (result) => {
       timer.end('reading');
       const { session } = result;
       if (result.restart !== undefined) {
@@ -229,7 +251,8 @@ export class CallRunner {
     }
     const { executor, worker, ports, host, effects, messenger } = this.#options;
     const { invocation, attempt } = local;
-    const { timer, timeoutMs } = spec;
+    const { timer, timeoutMs, nesting } = spec;
+    const isTraced = nesting?.isTraced ?? local.trace;
     const { node, path, retry, name } = spec.id;
     const call: Call = {
       node,
@@ -245,7 +268,9 @@ export class CallRunner {
       startedUs: ports.clock.nowUs(),
       timer,
       session,
-      traceBudget: local.trace
+      nesting,
+      callings: undefined,
+      traceBudget: isTraced
         ? new TraceBudget(ports.events, originOf({ local, path, worker, executor }))
         : undefined,
       readGroup: 0,
@@ -264,8 +289,10 @@ export class CallRunner {
     this.#runs.set(call, run);
     this.#utilisation.begin();
     messenger.open(call);
-    emitStarted(ports, call, values);
-    const leftMs = Math.max(1, (local.deadlineUs - call.startedUs) / 1_000);
+    if (isTraced) emitStarted(ports, call, values);
+    else if (local.trace) run.untraced = values;
+    const deadlineUs = Math.min(local.deadlineUs, nesting?.deadlineUs ?? Infinity);
+    const leftMs = Math.max(1, (deadlineUs - call.startedUs) / 1_000);
     host.start(
       {
         id: call.id,
@@ -273,6 +300,7 @@ export class CallRunner {
         arguments: values,
         decodedArguments: decoded,
         leftMs,
+        callers: nesting?.callers,
         sliceMs: local.start.sliceMs,
         cpuBudget: local.cpuBudget,
         meter: timer,
@@ -299,7 +327,8 @@ export class CallRunner {
       if (isAwaited) call.timer.end(waitOf(request));
       if (call.onSettled === undefined) reply(answer);
     });
-    isAwaited = !isAnswered;
+    // A callee brings its own times.
+    isAwaited = !isAnswered && request.type !== 'invoke';
     if (isAwaited) call.timer.begin(waitOf(request));
   }
 
@@ -313,7 +342,7 @@ export class CallRunner {
         ? `${name} computes for long: it gets a worker of its own.`
         : `The machine was too busy for ${name}.`;
       this.#close(call, CANCELLED, false);
-      this.restart(local, call.node, call.session, lostReason(cause), isLong);
+      this.restart(local, call.path, call.session, lostReason(cause), isLong);
       run.then({ outcome: STOPPED, session: call.session });
     } else if (outcome.status === 'returned') {
       this.#cloud.whenWritten(call, (refused) => {
@@ -397,7 +426,13 @@ export class CallRunner {
     // The next attempt of a cancelled call takes its requests over.
     if (traced.status !== 'cancelled') outbound.traceUnanswered(call);
     call.traceBudget?.close();
-    emitFinished(ports, call, traced, isDropped);
+    const untraced = this.#runs.get(call)?.untraced;
+    if (untraced !== undefined && traced.status === 'failed' && call.nesting !== undefined) {
+      call.nesting.tally.omitted -= 1;
+      emitStarted(ports, call, untraced);
+    }
+    if (untraced === undefined || traced.status === 'failed')
+      emitFinished(ports, call, traced, isDropped);
     call.local.calls.delete(call);
     this.#runs.delete(call);
     this.#utilisation.end();

@@ -41,7 +41,7 @@ export class EffectGate {
       from: this.#from,
       invocation,
       attempt,
-      node: call.node,
+      node: call.path,
     };
     const open = (): void => {
       // A step may add further ones, which stay behind those that were held before.

@@ -16,6 +16,13 @@ export class FlushedWrites {
     this.#unflushed.add(key);
   }
 
+  /** Notes the writes of a callee, from its session before and after. */
+  noteChanges(before: Session, after: Session): void {
+    if (after.writes === before.writes) return;
+    for (const [key, capsule] of after.writes)
+      if (before.writes.get(key) !== capsule) this.#unflushed.add(key);
+  }
+
   /** The session for a flush. It includes the writes of earlier flushes that have no answer yet. */
   withoutFlushed(session: Session): Session {
     const writes = new Map<Key, Capsule>();

@@ -34,14 +34,16 @@ import {
   unreadableToken,
   type WorkerId,
 } from '@stormglass/core';
-import { runLimitsOf } from '../limits.ts';
-import type { CpuBudget } from '../ports/function-host.ts';
+import { NESTED_CALLS_TRACED_MAX, runLimitsOf } from '../limits.ts';
+import type { CloudReply, CloudRequest, CpuBudget } from '../ports/function-host.ts';
 import type { Cancel } from '../ports/timers.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
 import type { Argument } from '../protocol/to-executor.ts';
 import type { StepQueue } from '../turns/step-queue.ts';
 import { withDefaults } from './argument-sources.ts';
+import type { CallTally, TraceRoom } from './call-tally.ts';
 import type { CallTimer } from './call-timer.ts';
+import { type Callees, parametersOf } from './callees.ts';
 import type { FlushedWrites } from './flushed-writes.ts';
 import type { KeyOrder } from './key-order.ts';
 import type { Mailbox } from './mailbox.ts';
@@ -57,6 +59,33 @@ import { WriteBudget } from './space-requests.ts';
 import type { TraceBudget } from './trace-budget.ts';
 import { type Trigger, TriggerInbox } from './trigger-inbox.ts';
 
+/** Where a nested call stands. */
+export interface Nesting {
+  /** The sub-DAGs and invokes around it. */
+  readonly depth: number;
+  /** The functions that wait for it in `cloud.invoke`. */
+  readonly callers: number;
+  /** When the first of the sub-DAGs around it times out, in microseconds since the cluster started. */
+  readonly deadlineUs: number;
+  /** If not, it has events only if it fails. */
+  readonly isTraced: boolean;
+  readonly tally: CallTally;
+}
+
+export const OUTERMOST = { depth: 0, callers: 0, deadlineUs: Infinity } as const;
+
+/** The `cloud.invoke` requests of one call. */
+export interface Callings {
+  readonly invoke: (
+    request: Extract<CloudRequest, { type: 'invoke' }>,
+    reply: (reply: CloudReply) => void,
+  ) => void;
+  /** Calls `then` once every request is answered or aborted. */
+  readonly whenIdle: (then: () => void) => void;
+  /** Stops the callees, and drops their writes. */
+  readonly abort: () => void;
+}
+
 /** A function of the attempt that runs on this executor. */
 export interface Call extends CallId {
   readonly local: LocalAttempt;
@@ -69,7 +98,11 @@ export interface Call extends CallId {
   readonly startedUs: number;
   readonly timer: CallTimer;
   session: Session;
-  /** `undefined` if the invocation is not traced. */
+  /** `undefined` for a node of the run's own DAG. */
+  readonly nesting: Nesting | undefined;
+  /** Made at the first `cloud.invoke`. */
+  callings: Callings | undefined;
+  /** `undefined` if the call is not traced. */
   readonly traceBudget: TraceBudget | undefined;
   /** Counts the groups of reads that the function asked for together. */
   readGroup: number;
@@ -92,6 +125,20 @@ export interface Call extends CallId {
   unanswered: number;
   /** Set when the function has ended and the call waits for those answers. */
   onSettled: (() => void) | undefined;
+}
+
+/** Counts a request of the call as unanswered until `take` has had its answer. */
+export function awaited<Answer>(
+  call: Call,
+  take: (answer: Answer) => void,
+): (answer: Answer) => void {
+  call.unanswered += 1;
+  return (answer) => {
+    const { onSettled } = call;
+    call.unanswered -= 1;
+    take(answer);
+    if (call.unanswered === 0) onSettled?.();
+  };
 }
 
 /** Memoised by node list, which the attempts of one plan share. */
@@ -125,6 +172,14 @@ function cpuBudgetOf(
   return { leftMs: (cpuMs * nodesHere) / onWorker.length };
 }
 
+interface AwaitedList {
+  readonly onShareEnded: (message: MessageOf<'executor.share-ended'>) => void;
+}
+
+interface RunningShare {
+  readonly stopAfter: (index: number) => void;
+}
+
 export class LocalAttempt {
   readonly start: MessageOf<'executor.start'>;
   /** `undefined` for `main`, which has no write budget either. */
@@ -133,7 +188,11 @@ export class LocalAttempt {
   readonly cpuBudget: CpuBudget | undefined;
   readonly inbox: TriggerInbox;
   readonly calls = new Set<Call>();
-  /** Nodes placed on this executor that have not finished. */
+  readonly callees: Callees;
+  readonly traceRoom: TraceRoom = { left: NESTED_CALLS_TRACED_MAX };
+  /** A call here has used `cloud.invoke`. */
+  hasInvoked = false;
+  /** Nodes and shares of lists placed on this executor that have not finished. */
   nodesLeft: number;
   /** Nodes whose triggers are complete and that have not finished, also during a back-off. */
   readonly underWay = new Set<NodeId>();
@@ -145,17 +204,20 @@ export class LocalAttempt {
   isCancelled = false;
   /** When the invocation times out, in microseconds since the cluster started. */
   readonly deadlineUs: number;
-  readonly #definitions: ReadonlyMap<NodeId, FunctionDefinition>;
+  readonly #nodesHere: number;
   readonly #outgoing: Neighbours['outgoing'];
   readonly #incoming: Neighbours['incoming'];
   readonly #upstream: Neighbours['upstream'];
+  #cancels: Set<Cancel> | undefined;
+  #lists: Map<NodeId, AwaitedList> | undefined;
+  #shares: Map<NodeId, RunningShare> | undefined;
   #token: Result<SessionToken> | undefined;
   #continued: Session | undefined;
   #withoutCloud: ReadonlySet<NodeId> | undefined;
 
   constructor(
     start: MessageOf<'executor.start'>,
-    definitions: ReadonlyMap<NodeId, FunctionDefinition>,
+    { callees, nodesHere }: { readonly callees: Callees; readonly nodesHere: number },
     {
       strategies,
       deadlineUs,
@@ -169,10 +231,11 @@ export class LocalAttempt {
     this.start = start;
     this.space = start.space;
     this.writeBudget = runLimitsOf(start.space).isLimited ? new WriteBudget() : undefined;
-    this.cpuBudget = cpuBudgetOf(start, worker, definitions.size);
+    this.cpuBudget = cpuBudgetOf(start, worker, nodesHere);
     this.deadlineUs = deadlineUs;
-    this.#definitions = definitions;
-    this.nodesLeft = definitions.size;
+    this.callees = callees;
+    this.#nodesHere = nodesHere;
+    this.nodesLeft = nodesHere;
     const drawn = neighboursIn(start.edges);
     const { outgoing, incoming, upstream } =
       start.isSequential === true ? inSequence(drawn, topologicalOrder(start)) : drawn;
@@ -180,6 +243,21 @@ export class LocalAttempt {
     this.inbox = new TriggerInbox(upstream, strategies);
     this.#outgoing = outgoing;
     this.#incoming = incoming;
+  }
+
+  /** Cancels each timer and request of a nested call. */
+  get cancels(): Set<Cancel> {
+    return (this.#cancels ??= new Set());
+  }
+
+  /** The lists of nodes here that wait for their shares. */
+  get lists(): Map<NodeId, AwaitedList> {
+    return (this.#lists ??= new Map());
+  }
+
+  /** The shares that have come for lists of nodes elsewhere. */
+  get shares(): Map<NodeId, RunningShare> {
+    return (this.#shares ??= new Map());
   }
 
   get invocation(): InvocationId {
@@ -231,13 +309,13 @@ export class LocalAttempt {
 
   /** Functions of the attempt that have finished here. */
   get finished(): number {
-    return this.#definitions.size - this.nodesLeft;
+    return this.#nodesHere - this.nodesLeft;
   }
 
   /** Whether the invocation makes one call, and nothing else. */
   get isOneCall(): boolean {
     const { nodes } = this.start;
-    const only = nodes.length === 1 ? nodes[0] : undefined;
+    const only = nodes.length === 1 && !this.hasInvoked ? nodes[0] : undefined;
     return only !== undefined && (only.retry ?? only.each ?? only.repeat ?? only.dag) === undefined;
   }
 
@@ -262,8 +340,8 @@ export class LocalAttempt {
     return decideNode(
       incoming,
       (parameter) =>
-        parameterOf(this.definitionOf(node), parameter)?.required === true &&
-        this.argumentsOf(node)?.has(parameter) !== true,
+        parameterOf({ parameters: parametersOf(this.callees, this.nodeOf(node)) }, parameter)
+          ?.required === true && this.argumentsOf(node)?.has(parameter) !== true,
     );
   }
 
@@ -280,9 +358,11 @@ export class LocalAttempt {
     return this.#outgoing.get(node) ?? NO_OUTGOING;
   }
 
-  cancelBackOffs(): void {
+  cancelWaits(): void {
     for (const cancel of this.backOffs) cancel();
     this.backOffs.clear();
+    for (const cancel of this.#cancels ?? []) cancel();
+    this.#cancels = undefined;
   }
 
   /** Nodes on `executor` that wait for one of `nodes`. */
@@ -321,9 +401,5 @@ export class LocalAttempt {
     let sinks = this.start.nodes.length;
     for (const { isSink } of this.#outgoing.values()) if (!isSink) sinks -= 1;
     return sinks === 1;
-  }
-
-  definitionOf(node: NodeId): FunctionDefinition {
-    return must(this.#definitions.get(node), `${node} is placed here with its definition`);
   }
 }

@@ -39,6 +39,7 @@
  *     `welcome` and `ping` name the cluster's protocol.
  *     A trigger names its `taken` edges and the `caught` failures; a sink may have no result; `cache.drop`.
  *     Validated commits: `serializable`, `storage.validate`, `storage.lock`, and `isSequential` in a start.
+ *     Nested calls: a start's `subDags`, the shares of a list, `scheduler.resolve` and `scheduler.count-call`.
  */
 export const PROTOCOL_VERSION = 20;
 

@@ -6,9 +6,7 @@ import {
   emptySession,
   type ExecutorId,
   type FunctionDefinition,
-  functionVersionId,
   must,
-  qualify,
   type Schedule,
   type Session,
   startSession,
@@ -18,7 +16,8 @@ import type { Ports } from '../../ports/ports.ts';
 import { cacheAddress, executorAddress, SCHEDULER } from '../../protocol/address.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import type { ArgumentMap } from '../../protocol/to-executor.ts';
-import type { Plan } from '../registry/plan.ts';
+import { isShareId, takesPart } from '../../protocol/values/shares.ts';
+import { definitionsIn, type Plan } from '../registry/plan.ts';
 import { scheduleOf } from '../state/attempt.ts';
 import { deadlineUsOf, type Invocation } from '../state/invocation.ts';
 import { executorsOf, type Placement, workersOf } from '../state/placement.ts';
@@ -38,8 +37,13 @@ export class Dispatcher {
   }
 
   /** Emits `invocation.started`. */
-  announce({ id, plan, request, level, attempt }: Invocation, { schedule }: Placement): void {
+  announce(
+    { id, plan, request, level, attempt }: Invocation,
+    { schedule: places }: Placement,
+  ): void {
     if (!request.trace) return;
+    const schedule =
+      plan.lists.length === 0 ? places : new Map([...places].filter(([node]) => !isShareId(node)));
     this.#options.ports.events.emit({
       kind: 'invocation.started',
       space: plan.space,
@@ -83,7 +87,7 @@ export class Dispatcher {
     const clusterStart = this.#options.clusterStart();
     const { id, attempt, level, plan, request, minimumVersions } = invocation;
     const { schedule, sliceMs, reportsStart } = placement;
-    const { dag, nodes, edges, withoutCloud, versions } = plan.start;
+    const { dag, nodes, edges, subDags, withoutCloud, versions } = plan.start;
     const isPlain = pinned === undefined && minimumVersions.size === 0;
     const session = isPlain
       ? emptySession(id, attempt.number, level)
@@ -97,6 +101,7 @@ export class Dispatcher {
         dag,
         nodes,
         edges,
+        subDags,
         withoutCloud,
         versions,
         clusterStart,
@@ -131,6 +136,13 @@ export class Dispatcher {
     }
   }
 
+  /** Ends a committed attempt on the executors of its shares, of which a short list has left some waiting. */
+  releaseShares(invocation: Invocation): void {
+    const { plan, attempt } = invocation;
+    if (plan.lists.length > 0 && scheduleOf(attempt).keys().some(isShareId))
+      this.cancel(invocation);
+  }
+
   #withLenders(schedule: Schedule): Schedule {
     return new Map(
       Array.from(schedule, ([node, place]) => {
@@ -153,17 +165,9 @@ export class Dispatcher {
   #unsentDefinitions(plan: Plan, schedule: Schedule, executor: ExecutorId): FunctionDefinition[] {
     const { fleet } = this.#options;
     const state = must(fleet.executor(executor), `${executor} was just chosen`);
-    const unsent: FunctionDefinition[] = [];
-    for (const { id, function: name } of plan.dag.nodes) {
-      if (name === undefined || schedule.get(id)?.executor !== executor) continue;
-      const definition = must(plan.definitions.get(name), `${name} is part of the plan`);
-      fleet.warm(state, qualify(plan.space, name));
-      const version = functionVersionId(definition);
-      if (state.definitions.has(version)) continue;
-      state.definitions.add(version);
-      unsent.push(definition);
-    }
-    return unsent;
+    return plan.dag.nodes.flatMap((node) =>
+      takesPart(schedule, node, executor) ? fleet.takeUnsent(state, definitionsIn(plan, node)) : [],
+    );
   }
 }
 

@@ -79,7 +79,8 @@ export class RunQueue {
     this.#wake?.cancel();
   }
 
-  lineOf({ plan, request }: Pick<Invocation, 'plan' | 'request'>): Line {
+  lineOf({ plan: used, request }: Pick<Invocation, 'plan' | 'request'>): Line {
+    const plan = used.registered ?? used;
     const isAccepted = request.isAccepted === true;
     const byPlan = isAccepted ? this.#ofAccepted : this.#ofCalls;
     return byPlan.get(plan) ?? this.#open(plan, isAccepted, byPlan);
