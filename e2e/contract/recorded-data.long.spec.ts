@@ -239,3 +239,25 @@ testRecorded(
     expect((await api.key('likes')).value).toBe(30);
   },
 );
+
+// Both DAGs have run once, and the sub-DAG of the example `order` has been renamed since.
+testRecorded(
+  'format 9: a flow, its versions and its run, and the level serializable',
+  9,
+  async (api) => {
+    const [{ invocation, arguments: args }] = (await read(api, 'invocations?dag=order'))
+      .invocations;
+    const program = await read(api, `invocations/${invocation}/program`);
+    expect(program.subDags).toMatchObject([{ name: 'shipping', nodes: [{ each: 'item' }, {}] }]);
+    expect(program.dag.edges).toContainEqual({ from: 'take', to: 'charge', when: 'else' });
+    expect((await read(api, 'dags/order')).nodes).toContainEqual({ id: 'ship', dag: 'dispatch' });
+    expect((await api.invokeDag('order', args)).result).toMatch(/^Ada gets 3 parcels/u);
+    const expired = { take: { ...args.take, card: 'expired' } };
+    expect((await api.invokeDag('order', expired)).result).toBe('Not sold: The card has expired.');
+    expect((await api.key('order:held:tea')).value).toBe(4);
+    expect(await api.invokeDag('visits', {})).toMatchObject({
+      result: 2,
+      consistency: 'serializable',
+    });
+  },
+);

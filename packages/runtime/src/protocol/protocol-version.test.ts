@@ -19,6 +19,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   17: '01c7c8b7',
   18: 'a3684888',
   19: '1f45ab61',
+  20: '90f43f8f',
 };
 
 /** Versions that have since gained optional fields, which a released peer both ignores and may leave out. */

@@ -15,6 +15,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   6: '3b96218d',
   7: '3b96218d',
   8: 'e933d7cb',
+  9: '7ae55aa7',
 };
 
 test('the record schemas are those of this storage version', () => {
