@@ -52,6 +52,8 @@ export const eventsOmitted = z.object({
   messages: z.number(),
   /** Absent if the trace has every `fetch`. */
   requests: z.number().optional(),
+  /** The nested calls at or below `node` that have no events. Absent if there are none. */
+  calls: z.number().optional(),
 });
 
 /** The changes that only a cluster on an engine has. `id` is the machine, the storage node or `controller`. */

@@ -66,6 +66,16 @@ export class CallTimer {
     this.#longestStallUs = 0;
   }
 
+  /**
+   * Adds the times of a nested call that has ended.
+   * @param width how many ran side by side, whose waits count once
+   */
+  absorb(inner: CallTimer, width: number): void {
+    this.computedMs += inner.computedMs;
+    for (const wait of ['reading', 'storing', 'outside'] as const)
+      this.#waitedUs[wait] += Math.round(inner.#waitedUs[wait] / width);
+  }
+
   setWaitsForInstance(waits: boolean): void {
     this.#instanceWaitUs = this.instanceWaitUs();
     this.#instanceSinceUs = waits ? this.#clock.nowUs() : undefined;
@@ -113,7 +123,10 @@ export class CallTimer {
   }
 
   /** Those that the triggers have brought, and this call's if its function has an objective. */
-  nodeTimes({ name, objective }: FunctionDefinition): NodeTimes | undefined {
+  nodeTimes({
+    name,
+    objective,
+  }: Pick<FunctionDefinition, 'name' | 'objective'>): NodeTimes | undefined {
     if (this.#readyUs === undefined || objective === undefined) return this.#nodesBefore;
     const path = this.#after(NO_PATH, name);
     // `#readyUs` may be by another machine's clock.

@@ -3,6 +3,7 @@
  * runs, has it called, and sends the session along every edge, and from a sink to the scheduler.
  */
 import {
+  calleeOf,
   callIdOf,
   emptySession,
   type EncodedValue,
@@ -26,20 +27,24 @@ import {
   versionsToValidate,
   type WorkerId,
 } from '@stormglass/core';
-import { KEYS_PER_TURN_MAX, runLimitsOf } from '../limits.ts';
+import { KEYS_PER_TURN_MAX, NESTED_CALLS_TRACED_MAX, runLimitsOf } from '../limits.ts';
 import type { Ports } from '../ports/ports.ts';
 import { executorAddress, SCHEDULER } from '../protocol/address.ts';
+import type { MessageOf } from '../protocol/role-message.ts';
 import { type CaughtFailures, joinCaught } from '../protocol/values/caught-failures.ts';
 import { withoutWork } from '../protocol/values/path-time.ts';
 import { reasonOf } from '../protocol/values/restart-reason.ts';
+import { isOneFunction } from '../protocol/values/sub-dag.ts';
 import { argumentSources } from './argument-sources.ts';
 import type { CallEnd } from './call-end.ts';
-import { emitTriggered, originOf } from './call-events.ts';
+import { emitSkipped, emitTriggered } from './call-events.ts';
 import type { CallRunner } from './call-runner.ts';
 import { CallTimer } from './call-timer.ts';
+import { functionOf, parametersOf } from './callees.ts';
 import type { CloudApi } from './cloud-api.ts';
 import type { LocalAttempt } from './local-attempt.ts';
 import type { NumberedEdge } from './neighbours.ts';
+import type { NestedRunner } from './nested/nested-runner.ts';
 import { Retries } from './retries.ts';
 import type { Trigger } from './trigger-inbox.ts';
 
@@ -48,6 +53,7 @@ interface NodeRunnerOptions {
   readonly worker: WorkerId;
   readonly ports: Ports;
   readonly calls: CallRunner;
+  readonly nested: NestedRunner;
   readonly cloud: CloudApi;
   readonly strategies: ProtocolStrategies;
   /** Called when all of the attempt's nodes on this executor have finished. */
@@ -117,6 +123,10 @@ export class NodeRunner {
     this.#decide(local, node, merged.session, triggers);
   }
 
+  startShare(local: LocalAttempt, share: MessageOf<'executor.share'>): void {
+    this.#options.nested.runShare(local, share, () => this.#countDown(local));
+  }
+
   #startSource(local: LocalAttempt, node: NodeId, triggers: Triggers): void {
     const { session, sessionToken } = local.start;
     const first = local.firstSession();
@@ -149,14 +159,7 @@ export class NodeRunner {
 
   #skip({ local, node, timer, caught }: ReadyNode, session: Session, reason: SkipReason): void {
     const { ports, worker, executor } = this.#options;
-    if (local.trace && ports.events.isListening('function.skipped')) {
-      ports.events.emit({
-        kind: 'function.skipped',
-        ...originOf({ local, path: node, worker, executor }),
-        because: reason.because,
-        ...('parameter' in reason && { parameter: reason.parameter }),
-      });
-    }
+    emitSkipped(ports, { local, path: node, worker, executor }, reason);
     this.#finish(local, node);
     const outcome = { status: 'skipped' } as const;
     this.#passOn(local, node, { outcome, session, caught, taken: NO_EDGES, ...timer.timesBefore });
@@ -168,12 +171,19 @@ export class NodeRunner {
     fromEdges: ReadonlyMap<string, EncodedValue | undefined>,
   ): void {
     const { local, node, timer } = ready;
-    const { retry, timeoutMs } = local.nodeOf(node);
+    const drawn = local.nodeOf(node);
+    const { retry, timeoutMs } = drawn;
     const { isSink, hasErrorEdge } = local.outgoing(node);
-    const definition = local.definitionOf(node);
-    const sources = argumentSources(definition.parameters, fromEdges, local.argumentsOf(node));
-    const mayDrop = hasErrorEdge || retry !== undefined;
+    const parameters = parametersOf(local.callees, drawn);
+    const sources = argumentSources(parameters, fromEdges, local.argumentsOf(node));
     const store = isSink ? local.start.store : undefined;
+    if (!isOneFunction(drawn)) {
+      const call = { node: drawn, sources, timer, store, mayDrop: hasErrorEdge };
+      this.#options.nested.run(local, call, first, (end) => this.#onEnd(ready, end));
+      return;
+    }
+    const definition = functionOf(local.callees, drawn.function);
+    const mayDrop = hasErrorEdge || retry !== undefined;
     this.#retries.run(
       local,
       { id: callIdOf(node), retry, timer },
@@ -194,7 +204,10 @@ export class NodeRunner {
       return;
     }
     const session = undroppable(end.session);
-    const definition = local.definitionOf(node);
+    const drawn = local.nodeOf(node);
+    const definition = !isOneFunction(drawn)
+      ? { name: calleeOf(drawn) }
+      : functionOf(local.callees, drawn.function);
     const time = timer.path(definition.name);
     const nodeTimes = timer.nodeTimes(definition);
     const { edges, isPlain } = local.outgoing(node);
@@ -217,6 +230,10 @@ export class NodeRunner {
 
   #finish(local: LocalAttempt, node: NodeId): void {
     local.underWay.delete(node);
+    this.#countDown(local);
+  }
+
+  #countDown(local: LocalAttempt): void {
     local.nodesLeft -= 1;
     if (local.nodesLeft === 0) this.#options.onAttemptDone(local);
   }
@@ -302,6 +319,7 @@ export class NodeRunner {
         if (one.target !== hidden) emitTriggered(ports, origin, one.target, one);
     }
     let { time, nodeTimes } = end;
+    const { left } = local.traceRoom;
     const sentUs = local.start.arrivedUs === undefined ? undefined : ports.clock.nowUs();
     for (const { target, executor, session, taken } of targets) {
       ports.transport.send(executorAddress(executor), {
@@ -317,6 +335,7 @@ export class NodeRunner {
         nodeTimes,
         ...(taken && { taken }),
         ...(caught && { caught }),
+        ...(left < NESTED_CALLS_TRACED_MAX && { traceRoom: left }),
       });
       time &&= withoutWork(time);
       nodeTimes = undefined;
@@ -325,7 +344,7 @@ export class NodeRunner {
 
   /** Fails the run before the node is called. */
   #fail(local: LocalAttempt, node: NodeId, session: Session, failure: Failure): void {
-    const named = { ...failure, node, function: local.definitionOf(node).name };
+    const named = { ...failure, node, function: local.nodeOf(node).function };
     this.#report(local, node, session, named, {});
   }
 

@@ -26,7 +26,7 @@ const countOf = {
   'fetch.finished': 'requests',
 } as const satisfies Readonly<Record<AccessKind, keyof OmittedEvent>>;
 
-type Counts = Pick<OmittedEvent, (typeof countOf)[AccessKind]>;
+type Counts = Pick<OmittedEvent, (typeof countOf)[AccessKind] | 'calls'>;
 
 const LINES_OMITTED = 'Log lines are left out here: they come faster than the server takes them.';
 
@@ -66,6 +66,13 @@ export class TraceBudget {
       this.#events.emit({ kind: 'keys.listed', ...this.#origin, ...facts });
   }
 
+  /** @param calls all the nested calls of this one that the trace lacks so far */
+  omitCalls(calls: number): void {
+    if (calls === (this.#omitted.calls ?? 0)) return;
+    this.#omitted.calls = calls;
+    this.#noteOmitted();
+  }
+
   /** Emits the final counts when the call ends. */
   close(): void {
     if (this.#hasUnreported) this.#emit();
@@ -82,6 +89,10 @@ export class TraceBudget {
 
   #omit(kind: AccessKind, accesses: number): void {
     this.#omitted[countOf[kind]] = (this.#omitted[countOf[kind]] ?? 0) + accesses;
+    this.#noteOmitted();
+  }
+
+  #noteOmitted(): void {
     this.#hasUnreported = true;
     if (this.#hasBegun) return;
     // Report the first omission at once, for live viewers.

@@ -22,6 +22,7 @@ export interface StageCall {
   readonly answer?: RequestHandler;
   readonly leftMs?: number;
   readonly sliceMs?: number;
+  readonly callers?: number;
 }
 
 /** A host that records the requests, log lines and outcomes of its calls. */
@@ -50,6 +51,7 @@ export class HostStage {
           decodedArguments: call.decodedArguments,
           leftMs,
           sliceMs,
+          callers: call.callers,
         },
         {
           request: (request, reply) => {
@@ -283,6 +285,24 @@ function describeRequests({ define, openStage }: Suite): void {
     });
     expect(outcome).toEqual({ status: 'returned', value: '{"a":1}' });
     expect(stage.requests).toEqual([{ type: 'get', keys: ['key'] }]);
+  });
+
+  test('cloud.invoke passes values by name, and gives the result or throws the error', async () => {
+    const stage = openStage();
+    const invokes = define(`export default async (cloud) => [
+      await cloud.invoke('g', { a: [1], b: undefined }),
+      await cloud.invoke('h').catch((error) => [error instanceof Error, error.name, error.message, error.code]),
+    ]`);
+    const error = { name: 'Busy', message: 'later', stack: '', code: 'E1' };
+    const replies: CloudReply[] = [value('2'), { status: 'threw', error }];
+    const answer: RequestHandler = (_request, reply) => reply(replies.shift() ?? value(undefined));
+    expect(await stage.result(invokes, { answer })).toEqual([2, [true, 'Busy', 'later', 'E1']]);
+    expect(stage.requests).toEqual([
+      { type: 'invoke', name: 'g', values: new Map([['a', '[1]']]) },
+      { type: 'invoke', name: 'h', values: new Map() },
+    ]);
+    const byPosition = define("export default (cloud) => cloud.invoke('g', [1])");
+    expect(await stage.failure(byPosition)).toMatchObject({ error: { name: 'TypeError' } });
   });
 
   test('a miss is answered later', async () => {
