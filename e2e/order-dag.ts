@@ -9,7 +9,8 @@ const SOURCES = {
   reserve: 'export default (item) => `${item} reserved`',
   approve: 'export default (question) => ({ ok: question.total < 1000 })',
   charge: 'export default (order, reserved, currency) => ({ reserved, currency, checks: 0 })',
-  settle: 'export default (payment) => ({ ...payment, checks: payment.checks + 1, pending: payment.checks < 2 })',
+  settle:
+    'export default (payment) => ({ ...payment, checks: payment.checks + 1, pending: payment.checks < 2 })',
   ship: 'export default (payment) => payment',
   release: 'export default (why) => ({ released: why })',
 };
@@ -17,9 +18,13 @@ const SOURCES = {
 type Names = (node: string) => string;
 
 /** Saves the functions and the sub-DAG. The answer gives the name of what each node calls. */
-export async function saveOrderParts(api: ApiDriver, unique: (prefix: string) => string): Promise<Names> {
+export async function saveOrderParts(
+  api: ApiDriver,
+  unique: (prefix: string) => string,
+): Promise<Names> {
   const suffix = unique('');
-  for (const [node, source] of Object.entries(SOURCES)) await api.putFunction(node + suffix, source);
+  for (const [node, source] of Object.entries(SOURCES))
+    await api.putFunction(node + suffix, source);
   await api.putDag(`shipping${suffix}`, { nodes: [{ id: 'label', function: `ship${suffix}` }] });
   return (node) => (node === 'ship' ? 'shipping' : node) + suffix;
 }
@@ -29,8 +34,18 @@ export const orderDagOf = (nameOf: Names) => ({
     { id: 'take', function: nameOf('take') },
     { id: 'reserve', function: nameOf('reserve'), each: 'item', concurrency: 4 },
     { id: 'approve', function: nameOf('approve') },
-    { id: 'charge', function: nameOf('charge'), arguments: { currency: 'EUR' }, timeoutMs: 5000, retry: { maxRetries: 3, delayMs: 200, when: "error.name == 'Busy'" } },
-    { id: 'settle', function: nameOf('settle'), repeat: { while: 'result.pending', into: 'payment' } },
+    {
+      id: 'charge',
+      function: nameOf('charge'),
+      arguments: { currency: 'EUR' },
+      timeoutMs: 5000,
+      retry: { maxRetries: 3, delayMs: 200, when: "error.name == 'Busy'" },
+    },
+    {
+      id: 'settle',
+      function: nameOf('settle'),
+      repeat: { while: 'result.pending', into: 'payment' },
+    },
     { id: 'ship', dag: nameOf('ship') },
     { id: 'release', function: nameOf('release') },
   ],
@@ -88,7 +103,9 @@ async function addNodes(studio: StudioDriver, nameOf: Names) {
   for (const node of Object.keys(SOURCES)) {
     await studio.press('n');
     await studio.type(nameOf(node));
-    await expect(studio.page.getByRole('option', { selected: true })).not.toContainText('new function');
+    await expect(studio.page.getByRole('option', { selected: true })).not.toContainText(
+      'new function',
+    );
     await keep(studio, nameOf(node));
     await studio.press('F2');
     await studio.type(node);

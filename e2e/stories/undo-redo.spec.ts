@@ -1,9 +1,12 @@
 /**
- * Every edit can be undone and redone, also after a reload.
+ * Every edit can be undone and redone, also after a reload. So can the parts of a flow.
  */
+import { getDag, unwrap } from '@stormglass/client';
+import { expectAccessible } from '../accessibility.ts';
+import { drawOrderDag, orderDagOf, saveOrderParts } from '../order-dag.ts';
 import { expect, test } from '../studio-fixture.ts';
 
-test('add, link, move, delete: back and forth', async ({ api, studio, unique }) => {
+test('add, link, move, delete: back and forth', async ({ api, page, studio, unique }) => {
   const [source, target] = [unique('source'), unique('target')];
   await api.putFunction(source, 'export default () => 1');
   await api.putFunction(target, 'export default (x) => x');
@@ -40,4 +43,29 @@ test('add, link, move, delete: back and forth', async ({ api, studio, unique }) 
   await studio.undo();
   await studio.expectNodes(source, target);
   await studio.expectLinks(1);
+
+  await test.step('a flow is drawn by keyboard alone, and keeps every field', async () => {
+    const [nameOf, dag] = [await saveOrderParts(api, unique), unique('order')];
+    await api.putDag(dag, { nodes: [] });
+    await studio.switchToDag(dag);
+    await drawOrderDag(studio, nameOf);
+    await studio.reload();
+    await studio.press('Control+z');
+    await studio.expectLinks(9);
+    await studio.press('Control+y', 'Control+s');
+    await studio.expectSaved();
+    const { nodes, edges } = await unwrap(getDag(api.client, dag));
+    expect({ nodes, edges }).toEqual(orderDagOf(nameOf));
+
+    await studio.press('1');
+    await studio.setArgument('take', 'order', '{"total": 870, "items": ["tea", "cup"]}');
+    await studio.run();
+    await studio.expectSucceeded('approve', 'ship');
+    await studio.selectNode('take');
+    await studio.press('o', 'o', 'Enter');
+    await expect(page.getByRole('dialog').getByTestId('would-have')).toContainText('870taken');
+    await page.getByTestId('expression').fill('result.total = 5');
+    await expect(page.getByRole('dialog').getByRole('alert')).toContainText('At character 14');
+    await expectAccessible(page, 'a condition with its error');
+  });
 });

@@ -47,9 +47,10 @@ export const edgeTypes = { function: FunctionEdge };
 /** Below this many nodes an overview would only repeat the picture. */
 const MINIMAP_NODES_MIN = 16;
 
-/** A click without Shift reduces a multiple selection to the clicked node. */
+/** A click without Shift reduces a multiple selection, or that of an output, to the clicked node. */
 function pickOne({ shiftKey }: { readonly shiftKey: boolean }, { id }: FlowNode): void {
-  if (!shiftKey && selectionStore.getState().nodes.size > 1) selectNode(id);
+  const { nodes, output } = selectionStore.getState();
+  if (!shiftKey && (nodes.size > 1 || output !== undefined)) selectNode(id);
 }
 
 const panButtons = [1, 2];

@@ -186,7 +186,8 @@ export function CanvasKeys({ region }: { readonly region: CanvasRef }) {
       'nudge-left': () => nudge(-1, 0),
       'nudge-up': () => nudge(0, -1),
       'nudge-down': () => nudge(0, 1),
-      'quick-add': () => interact({ kind: 'adding', ...middle(), link: undefined, ...atSelectedOutput() }),
+      'quick-add': () =>
+        interact({ kind: 'adding', ...middle(), link: undefined, ...atSelectedOutput() }),
       connect: () => startConnecting(backend),
       rename: renameSelected,
       disconnect: () => disconnectInputs(selectionStore.getState().nodes),

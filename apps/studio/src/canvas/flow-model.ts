@@ -6,6 +6,7 @@ import {
   calleeOf,
   type DagEdge,
   type DagNode,
+  isFlow,
   type NodeId,
   type NodePlace,
 } from '@stormglass/core';
@@ -25,7 +26,7 @@ export interface FunctionNodeData extends NodeFace, Record<string, unknown> {
   readonly node: DagNode;
   /** The edges that the node comes after. */
   readonly after: readonly DagEdge[];
-  /** The ids of the outputs that an edge leaves. */
+  /** The ids of the outputs that an edge leaves. Empty in a plain DAG, whose nodes have only one. */
   readonly connected: ReadonlySet<string>;
   readonly isSink: boolean;
   readonly usesCloud: boolean;
@@ -123,12 +124,14 @@ const sameKey = (a: readonly unknown[], b: readonly unknown[]): boolean =>
 /** The facts about a document that take a pass over all of it. A drag does not change them. */
 interface Survey {
   readonly document: DagDocument;
+  readonly isFlow: boolean;
   readonly problems: FlowProblems;
   readonly outgoing: ReadonlyMap<NodeId, readonly DagEdge[]>;
 }
 
 const surveyOf = (document: DagDocument): Survey => ({
   document,
+  isFlow: isFlow(document),
   problems: flowProblemsOf(document),
   outgoing: Map.groupBy(document.edges, ({ from }) => from),
 });
@@ -146,7 +149,7 @@ function buildNode(model: GraphNode<DagNode>, input: FlowInput, survey: Survey):
     ...face,
     node,
     after: model.inputs.filter(({ parameter }) => parameter === undefined),
-    connected: new Set(outgoing?.map(outputId)),
+    connected: new Set(survey.isFlow ? outgoing?.map(outputId) : []),
     isSink,
     usesCloud: callee?.usesCloud ?? false,
     problem: problemOf(node, face, input) ?? survey.problems.nodes.get(node.id),
@@ -181,6 +184,7 @@ function keyOf(model: GraphNode<DagNode>, input: FlowInput, survey: Survey): rea
     input.selectedNodes.has(node.id),
     input.tabStop === node.id,
     input.functionProblems.get(calleeKey(node)),
+    survey.isFlow,
     survey.problems.nodes.get(node.id),
     input.document.outputs?.get(node.id),
     ...model.inputs,

@@ -85,6 +85,7 @@ export const useInteraction = <T>(select: (state: CanvasState) => T): T =>
   useStore(interactionStore, select);
 
 const REFUSAL_SHOWN_MS = 4_000;
+const OFFER_SHOWN_MS = 20_000;
 let refusalTimer: ReturnType<typeof setTimeout> | undefined;
 
 export function interact(interaction: Interaction): void {
@@ -120,10 +121,10 @@ function clearRefusalUnlessTaken({ target }: Event): void {
   if (!(target instanceof Element && target.closest('[data-offer]') !== null)) clearRefusal();
 }
 
-/** Clears the refusal at the next pointer press, or after a time to read it unless it offers something. */
+/** Clears the refusal after a time to read it, or at the next pointer press beside its offer. */
 export function letRefusalFade(): void {
   clearTimeout(refusalTimer);
   window.addEventListener('pointerdown', clearRefusalUnlessTaken, true);
-  if (interactionStore.getState().refusal?.backEdge === undefined)
-    refusalTimer = setTimeout(clearRefusal, REFUSAL_SHOWN_MS);
+  const isOffer = interactionStore.getState().refusal?.backEdge !== undefined;
+  refusalTimer = setTimeout(clearRefusal, isOffer ? OFFER_SHOWN_MS : REFUSAL_SHOWN_MS);
 }

@@ -36,7 +36,8 @@ function RetryFields({ node }: NodeProps) {
     <section className={styles['section']}>
       <h3 className={styles['heading']}>If a call fails or takes too long</h3>
       <div className={styles['pair']}>
-        <KeptField node={node.id}
+        <KeptField
+          node={node.id}
           label="Retries"
           placeholder="none"
           value={retry?.maxRetries}
@@ -45,7 +46,8 @@ function RetryFields({ node }: NodeProps) {
             set(Number(text) === 0 ? undefined : { ...retry, maxRetries: Number(text) })
           }
         />
-        <KeptField node={node.id}
+        <KeptField
+          node={node.id}
           label="Time-out of a call (ms)"
           placeholder={node.dag === undefined ? 'the function’s' : 'none'}
           value={node.timeoutMs}
@@ -55,7 +57,8 @@ function RetryFields({ node }: NodeProps) {
       </div>
       {retry !== undefined && (
         <>
-          <KeptField node={node.id}
+          <KeptField
+            node={node.id}
             label="Pause before the first retry (ms)"
             placeholder={String(FLOW_LIMITS.retryDelayDefaultMs)}
             hint="It doubles with each further retry, up to a minute."
@@ -63,7 +66,8 @@ function RetryFields({ node }: NodeProps) {
             check={(text) => countError(text, 0, FLOW_LIMITS.retryDelayMaxMs)}
             onKeep={(text = '') => set({ ...retry, delayMs: countOf(text) })}
           />
-          <KeptField node={node.id}
+          <KeptField
+            node={node.id}
             label="Retry only when"
             placeholder="any error"
             hint="For example error.name == 'Busy'"
@@ -87,7 +91,8 @@ function RepeatFields({ node }: NodeProps) {
   return (
     <section className={styles['section']}>
       <h3 className={styles['heading']}>Rounds</h3>
-      <KeptField node={node.id}
+      <KeptField
+        node={node.id}
         label="Repeat while"
         placeholder="runs once"
         hint={
@@ -102,7 +107,8 @@ function RepeatFields({ node }: NodeProps) {
       />
       {repeat !== undefined && (
         <div className={styles['pair']}>
-          <KeptField node={node.id}
+          <KeptField
+            node={node.id}
             label="Most rounds"
             placeholder={String(FLOW_LIMITS.roundsDefault)}
             value={repeat.max}

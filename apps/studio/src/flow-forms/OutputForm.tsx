@@ -61,7 +61,8 @@ function Condition({ node, output }: OutputProps) {
         After {node}, {KINDS.find(([id]) => id === kind)?.[2]}.
       </p>
       {(kind === 'when' || kind === 'error') && (
-        <KeptField node={node}
+        <KeptField
+          node={node}
           label="Condition"
           placeholder={kind === 'when' ? 'always' : 'any error'}
           hint={
@@ -128,7 +129,8 @@ export function OutputForm({ node, output }: OutputProps) {
       <Condition node={node} output={output} />
       <Targets node={node} output={output} />
       <section className={styles['section']}>
-        <KeptField node={node}
+        <KeptField
+          node={node}
           label="It carries"
           placeholder={`the whole ${whole}`}
           hint={
