@@ -3,7 +3,7 @@
  */
 import type { DagEdge } from '@stormglass/core';
 import { Handle, Position } from '@xyflow/react';
-import { memo } from 'react';
+import { memo, type MouseEvent } from 'react';
 import { type Backend, useBackend } from '../../backend/backend.ts';
 import { getCallees } from '../../document/callee-store.ts';
 import { edgeKey } from '../../document/document.ts';
@@ -102,9 +102,14 @@ interface PortRowProps {
 function PortRowView({ node, port, row }: PortRowProps) {
   const { name, fixed } = port;
   const fit = useLinkFit({ node, parameter: name });
+  function edit(event: MouseEvent) {
+    if (event.shiftKey) return;
+    event.preventDefault();
+    interact({ kind: 'editing-port', node, parameter: name });
+  }
   const isOptional = !port.isRequired && fixed === undefined && !port.isEach;
   return (
-    <div className={styles['port']} data-fit={fit} data-gone={port.isGone}>
+    <div className={styles['port']} data-fit={fit} data-gone={port.isGone} onContextMenu={edit}>
       <Handle
         type="target"
         id={port.name}
@@ -122,9 +127,7 @@ function PortRowView({ node, port, row }: PortRowProps) {
         tabIndex={-1}
         className={styles['portButton']}
         data-testid={`port-name-${node}-${name}`}
-        onClick={({ shiftKey }) => {
-          if (!shiftKey) interact({ kind: 'editing-port', node, parameter: name });
-        }}
+        onClick={edit}
       >
         <span className={styles['portName']} title={port.isRequired ? name : `${name}, optional`}>
           {name}
