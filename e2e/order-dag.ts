@@ -1,4 +1,4 @@
-/** An order DAG with a branch, a list, retries, a loop, a sub-DAG and an error path, drawn by keyboard alone. */
+/** An order DAG with a branch, a list, retries, a loop, a sub-DAG and an error path, drawn by keyboard. */
 import { expect } from '@playwright/test';
 import type { ApiDriver } from './api-driver.ts';
 import type { StudioDriver } from './studio-driver.ts';

@@ -27,7 +27,7 @@ export function openOptions(): void {
   openTab('options');
 }
 
-/** Calls back whenever the options are to take the focus, at once if they are already. Returns the way to stop. */
+/** Calls `focus` for each {@link openOptions}, also one that came before. The answer unsubscribes. */
 export function onOptionsOpened(focus: () => void): () => void {
   const pay = () => {
     if (isFocusOwed) focus();

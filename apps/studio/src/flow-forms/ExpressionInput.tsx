@@ -1,4 +1,4 @@
-/** The focused field of a popover for a condition or a part: it completes paths, and shows the parser's error. */
+/** A popover's field for a condition or a part. It completes paths, and shows the parser's error. */
 import type { NodeId } from '@stormglass/core';
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
 import type { ExpressionProblem } from './expression-problem.ts';

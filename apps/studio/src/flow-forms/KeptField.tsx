@@ -1,4 +1,4 @@
-/** A field of the inspector whose text goes into the document on Enter, on saving, or when the focus leaves. */
+/** An inspector's field whose text goes into the document on Enter, on saving, or when the focus leaves. */
 import type { NodeId } from '@stormglass/core';
 import { type KeyboardEvent, useId, useState } from 'react';
 import { focusNode } from '../canvas/focus-node.ts';

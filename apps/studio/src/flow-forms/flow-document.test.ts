@@ -119,7 +119,7 @@ describe('repeating nodes', () => {
   });
 
   test('a loop that would change what the DAG does is refused', () => {
-    expect(loopRefusal(chain(link('b', 'd', 'y')), callees, back)).toContain('b leads to d');
+    expect(loopRefusal(chain(link('b', 'd', 'y')), callees, back)).toContain('Disconnect b from d');
     expect(loopRefusal(chain(link('a', 'c')), callees, back)).toContain('c joins an edge from a');
     expect(loopRefusal(chain(), callees, { ...back, value: 'result.a' })).toContain('whole result');
     const ordered = { ...chain(), edges: [link('a', 'b'), { from: 'b', to: 'c' }] };

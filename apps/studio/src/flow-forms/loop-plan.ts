@@ -39,7 +39,7 @@ function sharedPortRefusal(
   for (const [name, [first, ...others]] of Map.groupBy(open, (port) => port.name)) {
     const other = others.find((port) => first !== undefined && feedOf(port) !== feedOf(first));
     if (other !== undefined)
-      return `${first?.node} and ${other.node} would share one port ${name}. Rename one of the two parameters.`;
+      return `${first?.node} and ${other.node} would share one port ${name}. Rename one of them.`;
   }
   const joining = document.edges.find(
     ({ from, to, parameter }) =>
@@ -61,7 +61,7 @@ export function loopRefusal(
   const { from: last, value } = backEdge;
   const loop = loopOf(document, backEdge);
   if (value !== undefined)
-    return `A round gets the whole result of the one before. Draw the edge from an output of ${last} that carries all of it.`;
+    return `A round gets the whole result of the one before. Use an output that carries all of it.`;
   if (loop.nodes.length === 1)
     return loop.nodes[0]?.each === undefined
       ? undefined
@@ -71,7 +71,7 @@ export function loopRefusal(
   );
   return leaving === undefined
     ? sharedPortRefusal(document, loop, callees, backEdge)
-    : `Only the result of ${last} can leave the loop, but ${leaving.from} leads to ${leaving.to}. Disconnect those first.`;
+    : `Only ${last} can lead out of the loop. Disconnect ${leaving.from} from ${leaving.to} first.`;
 }
 
 /** The condition of the output that the edge leaves, as the first guess for `while`. */

@@ -1,4 +1,4 @@
-/** Repeats the nodes of a loop. Several are first saved as a new DAG, since a node can only run a saved one. */
+/** Repeats the nodes of a loop. Several are first saved as a new DAG: a node runs only a saved one. */
 import { ifUnchanged, listDags, putDag } from '@stormglass/client';
 import type { DagEdge, DagName } from '@stormglass/core';
 import type { Backend } from '../backend/backend.ts';

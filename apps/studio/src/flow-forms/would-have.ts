@@ -68,7 +68,7 @@ function entriesOf(holder: unknown): [string, unknown][] {
   return typeof holder === 'object' && holder !== null ? Object.entries(holder) : [];
 }
 
-/** The completions of a path that is being typed at the end of `text`, from the newest outcome that has any. */
+/** The completions of the path at the end of `text`, from the newest outcome that has any. */
 export function membersFor(text: string, outcomes: readonly PastOutcome[]): readonly Member[] {
   const [, holder, begun = ''] = TYPED_PATH.exec(text) ?? [];
   if (holder === undefined) return [];

@@ -1,5 +1,5 @@
 /**
- * Adding by typing: a name finds a function or a DAG, or makes a new function, at the place where the list opened.
+ * Adding by typing: a name finds a function or a DAG, or makes a new function where the list opened.
  */
 import { withSubDags } from '@stormglass/core';
 import { Plus, Workflow } from 'lucide-react';
