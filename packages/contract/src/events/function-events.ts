@@ -1,5 +1,5 @@
 /**
- * A node's function started, finished, is retried, was skipped, or triggered the next node. Emitted by executors.
+ * A node started, finished, is retried, was skipped, or triggered the next node. Emitted by executors.
  */
 import * as z from 'zod';
 import { versionVector, versionVectors } from '../values/version-vector.ts';

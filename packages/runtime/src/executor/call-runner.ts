@@ -71,7 +71,7 @@ interface Run {
   readonly local: LocalAttempt;
   readonly spec: CallSpec;
   readonly before: Session;
-  readonly then: (end: CallEnd) => void;
+  readonly onEnd: (end: CallEnd) => void;
   /** Absent while the arguments are read. */
   call: Call | undefined;
   /** The arguments of a call that is not traced, in case it fails. */
@@ -239,7 +239,7 @@ export class CallRunner {
       emitFinished(ports, call, outcome, false);
     }
     this.#beginNext();
-    run.then({ outcome: isAborted ? STOPPED : outcome, session });
+    run.onEnd({ outcome: isAborted ? STOPPED : outcome, session });
   }
 
   #call(run: Run, session: Session, { values, decoded }: CallInput): void {
@@ -343,7 +343,7 @@ export class CallRunner {
         : `The machine was too busy for ${name}.`;
       this.#close(call, CANCELLED, false);
       this.restart(local, call.path, call.session, lostReason(cause), isLong);
-      run.then({ outcome: STOPPED, session: call.session });
+      run.onEnd({ outcome: STOPPED, session: call.session });
     } else if (outcome.status === 'returned') {
       this.#cloud.whenWritten(call, (refused) => {
         if (refused === undefined) this.#onReturned(run, call, outcome);
@@ -352,7 +352,7 @@ export class CallRunner {
     } else if (isLost(outcome)) {
       this.#close(call, outcome, false);
       this.restart(local, call.node, call.session, lostReason(outcome.failure.detail));
-      run.then({ outcome: STOPPED, session: call.session });
+      run.onEnd({ outcome: STOPPED, session: call.session });
     } else this.#fail(run, call, this.#excuse(call, outcome.failure));
   }
 
@@ -398,7 +398,7 @@ export class CallRunner {
       else if (this.#runs.has(call)) {
         const session = this.drop(run.before, call.session);
         this.#close(call, traced, true);
-        run.then({ outcome, session });
+        run.onEnd({ outcome, session });
       }
     });
   }
@@ -418,7 +418,7 @@ export class CallRunner {
     const run = this.#runs.get(call);
     if (run === undefined) return;
     this.#close(call, traced, false);
-    run.then({ outcome, session: call.session });
+    run.onEnd({ outcome, session: call.session });
   }
 
   #close(call: Call, traced: TracedOutcome, isDropped: boolean): void {

@@ -56,7 +56,7 @@ export class CallTimer {
     return this.#awaitedOutside > 0;
   }
 
-  /** What the triggers have brought, which a skipped node passes on. */
+  /** The times that the triggers have brought, which a skipped node passes on. */
   get timesBefore(): Pick<Trigger, 'time' | 'nodeTimes'> {
     return { time: this.#before, nodeTimes: this.#nodesBefore };
   }

@@ -72,7 +72,7 @@ interface ReadyNode {
   readonly caught: CaughtFailures | undefined;
 }
 
-/** What a node passes on, whether it has returned, has failed or was skipped. */
+/** The end of a node as its successors get it, whether it has returned, has failed or was skipped. */
 interface NodeEnd extends Times {
   readonly outcome: NodeOutcome;
   readonly session: Session;
