@@ -56,7 +56,7 @@ export interface FlowInput {
   readonly heights: ReadonlyMap<NodeId, number>;
   /** The one node in the tab order. */
   readonly tabStop: NodeId | undefined;
-  /** Problems by function, from the last save. */
+  /** Problems by callee, such as those of a function's last save. */
   readonly functionProblems: ReadonlyMap<string, string>;
 }
 

@@ -1,11 +1,14 @@
 /**
  * React Flow's nodes, edges and change handlers. A drag is local state until it ends as one command.
  */
-import type { NodeId, NodePlace } from '@stormglass/core';
+import { dagsCalledBy, type NodeId, type NodePlace } from '@stormglass/core';
 import type { EdgeChange, NodeChange } from '@xyflow/react';
 import { useCallback, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { useCallees, useDags } from '../document/callee-store.ts';
+import { calleeKey } from '../document/callees.ts';
+import type { DagDocument } from '../document/document.ts';
+import { hasDraft } from '../document/open-document.ts';
 import { useDocument } from '../document/document-store.ts';
 import { selectionStore, selectMany } from '../document/selection-store.ts';
 import { useFunctions } from '../document/function-store.ts';
@@ -82,6 +85,15 @@ function useDraggedPlaces() {
   return { dragged, follow, finish };
 }
 
+/** Saving a DAG does not save its sub-DAGs, so a run would pass over their drafts unnoticed. */
+const subDagDrafts = (document: DagDocument) =>
+  dagsCalledBy(document)
+    .filter(hasDraft)
+    .map(
+      (dag) =>
+        [calleeKey({ dag }), `${dag} has unsaved changes. Runs use its saved version.`] as const,
+    );
+
 export function useCanvasFlow() {
   const [model] = useState(createFlowModel);
   const { dragged, follow, finish } = useDraggedPlaces();
@@ -93,8 +105,12 @@ export function useCanvasFlow() {
   const problems = useFunctions((state) => state.problems);
 
   const functionProblems = useMemo(
-    () => new Map([...problems].map(([name, problem]) => [name, problem.detail])),
-    [problems],
+    () =>
+      new Map([
+        ...[...problems].map(([name, problem]) => [name, problem.detail] as const),
+        ...subDagDrafts(document),
+      ]),
+    [problems, document],
   );
   const tabStop = selection.selectedNode ?? document.nodes[0]?.id;
   const { nodes, edges } = useMemo(

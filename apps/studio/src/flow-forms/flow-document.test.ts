@@ -122,6 +122,9 @@ describe('repeating nodes', () => {
     expect(loopRefusal(chain(link('b', 'd', 'y')), callees, back)).toContain('Disconnect b from d');
     expect(loopRefusal(chain(link('a', 'c')), callees, back)).toContain('c joins an edge from a');
     expect(loopRefusal(chain(), callees, { ...back, value: 'result.a' })).toContain('whole result');
+    expect(loopRefusal(chain({ from: 'a', to: 'c' }), callees, back)).toContain(
+      'Disconnect a from c',
+    );
     const ordered = { ...chain(), edges: [link('a', 'b'), { from: 'b', to: 'c' }] };
     expect(loopRefusal(ordered, callees, back)).toContain('b and c would share one port x');
   });

@@ -66,6 +66,15 @@ export function loopRefusal(
     return loop.nodes[0]?.each === undefined
       ? undefined
       : `${last} goes through a list, so it cannot also repeat.`;
+  const gate = document.edges.find(
+    ({ from, to, parameter }) =>
+      parameter === undefined &&
+      to !== backEdge.to &&
+      loop.places.has(to) &&
+      !loop.places.has(from),
+  );
+  if (gate !== undefined)
+    return `Only ${backEdge.to} can come after a node outside. Disconnect ${gate.from} from ${gate.to} first.`;
   const leaving = document.edges.find(
     ({ from, to }) => from !== last && loop.places.has(from) && !loop.places.has(to),
   );

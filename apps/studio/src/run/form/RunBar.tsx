@@ -16,7 +16,7 @@ import { Shortcut } from '../../ui/Shortcut.tsx';
 import { argumentFieldsOf, type FieldErrors, textsOfRun } from './invocation-form.ts';
 import { levelWords } from '../../text/levels.ts';
 import { ProblemNote } from '../result/ProblemNote.tsx';
-import { runAddress } from '../../address/addresses.ts';
+import { outerDagsQuery, runAddress } from '../../address/addresses.ts';
 import { changeForm, formOf, openForm, runFormStore } from '../../document/run-form-store.ts';
 import { useRun } from '../../backend/run-store.ts';
 import { type RunRequest, startRun } from './start-run.ts';
@@ -86,7 +86,8 @@ function RunForm({ dag, functions, prepare }: RunBarProps) {
       prepare,
     });
     setIsStarting(false);
-    if (start.status === 'started') navigate(runAddress(start.dag, start.invocation));
+    if (start.status === 'started')
+      navigate(runAddress(start.dag, start.invocation) + outerDagsQuery());
     else if (start.status === 'refused') setProblem(start.problem);
     else if (start.status === 'incomplete') {
       setErrors(start.errors);

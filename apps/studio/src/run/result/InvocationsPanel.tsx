@@ -17,7 +17,7 @@ import { Mark } from '../marks/Mark.tsx';
 import { StateMark } from '../marks/StateMark.tsx';
 import type { MarkKind } from '../marks/mark-shapes.ts';
 import { ProblemNote } from './ProblemNote.tsx';
-import { runAddress } from '../../address/addresses.ts';
+import { outerDagsQuery, runAddress } from '../../address/addresses.ts';
 import { useRun } from '../../backend/run-store.ts';
 import { statusWords } from '../../text/status-words.ts';
 import { inputText, outputText, shortId } from '../../text/run-texts.ts';
@@ -151,7 +151,7 @@ function InvocationLink({ dag, entry, isShown }: InvocationLinkProps) {
   const { invocation, status, durationUs, startedAtMs, attempts, reads, record } = entry;
   return (
     <Link
-      href={runAddress(dag, invocation)}
+      href={runAddress(dag, invocation) + outerDagsQuery()}
       className={styles['entry']}
       aria-current={isShown ? 'true' : undefined}
       data-testid={`invocation-${invocation}`}
