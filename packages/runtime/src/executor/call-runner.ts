@@ -120,7 +120,7 @@ export class CallRunner {
       local,
       spec,
       before,
-      then,
+      onEnd: then,
       call: undefined,
       untraced: undefined,
       isOver: false,
