@@ -334,3 +334,22 @@ test('a value expires, and a function lists the keys that are left', async ({ ap
   const refused = await putKey(api.client, long, 2, { ttlMs: 0 });
   expect(refused).toMatchObject({ problem: { type: 'invalid-request' } });
 });
+
+test('at serializable, forty buyers get ten items', async ({ api, unique }) => {
+  const [buy, stock] = [unique('buy'), unique('stock')];
+  await api.putFunction(
+    buy,
+    `export default async (key, cloud) => {
+      const left = (await cloud.get(key)) ?? 10
+      if (left > 0) await cloud.put(key, left - 1)
+      return left
+    }`,
+  );
+  const answers = await Promise.all(
+    Array.from({ length: 40 }, () =>
+      api.invokeFunction(buy, { key: stock }, { consistency: 'serializable' }),
+    ),
+  );
+  const bought = answers.map(({ result }) => Number(result)).filter((left) => left > 0);
+  expect(bought.toSorted((a, b) => a - b)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);
+});

@@ -232,6 +232,24 @@ describe('within one run', () => {
     expect(played.valueOf('k')).toBe(2);
   });
 
+  test.each(['lww', SERIAL] as const)(
+    '[VAL8] at %s, so do the items of a list and the branches of their sub-DAG, beside a rival',
+    async (level) => {
+      const all = { id: 'all', dag: 'fork', each: 'a', arguments: { a: [1, 2, 3], b: 0 } };
+      const played = await play({
+        scripts: { step },
+        dags: [fork, { name: 'list', nodes: [all], edges: [] }],
+        clients: ['one', 'two'].map((invocation) => [
+          { do: 'invoke', invocation, dag: 'list', level },
+        ]),
+      });
+      expect(played.resultsOf('')).toEqual([
+        [3, 6, 9],
+        [12, 15, 18],
+      ]);
+    },
+  );
+
   test('[VAL9] a list and a flush are refused, and so is a flush after an update', async () => {
     const played = await play({
       scripts: {
