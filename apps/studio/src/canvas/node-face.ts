@@ -52,8 +52,17 @@ export interface NodeFace {
 /** The characters that a port and an output can share in one row. A tag's padding counts as two. */
 const ROW_LENGTH = 23;
 
-const lengthOf = ({ name, isEach, isRequired, fixed }: PortModel): number =>
-  name.length + (isEach ? 6 : 0) + (fixed === undefined ? (isRequired ? 0 : 7) : fixed.length + 2);
+/** The characters that a port's name and its fixed value can share, also from afar. */
+const PORT_LENGTH = 14;
+
+/** A value that would be cut is only mentioned. */
+export const fixedTag = ({ name, fixed }: PortModel): string | undefined =>
+  fixed !== undefined && fixed.length > Math.max(5, PORT_LENGTH - name.length) ? 'fixed' : fixed;
+
+function lengthOf(port: PortModel): number {
+  const tag = fixedTag(port) ?? (port.isRequired ? undefined : 'optional');
+  return port.name.length + (port.isEach ? 6 : 0) + (tag === undefined ? 0 : tag.length + 2);
+}
 
 function portsOf({ node, ports, inputs }: GraphNode<DagNode>, callee: Callee | undefined) {
   const named = portsNamedBy(node).map(([, port]) => port);

@@ -17,7 +17,7 @@ import {
 } from '../interaction-store.ts';
 import { linkEdge } from '../interactions/link-targets.ts';
 import { documentForLink, grabEdgeEnd } from '../interactions/moved-link.ts';
-import type { PortModel } from '../node-face.ts';
+import { fixedTag, type PortModel } from '../node-face.ts';
 import { portMiddle, TITLE_ROW } from '../node-geometry.ts';
 import styles from './FunctionNode.module.css';
 
@@ -135,7 +135,7 @@ function PortRowView({ node, port, row }: PortRowProps) {
         {port.isEach && <span className={styles['each']}>each</span>}
         {fixed !== undefined && (
           <span className={styles['fixed']} title={fixed}>
-            {fixed}
+            {fixedTag(port)}
           </span>
         )}
         {isOptional && name.length <= roomBesideOptional(row) && (
