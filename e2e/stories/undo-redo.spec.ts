@@ -46,9 +46,10 @@ test('add, link, move, delete: back and forth', async ({ api, page, studio, uniq
 
   await test.step('a flow is drawn by keyboard alone, and keeps every field', async () => {
     const [nameOf, dag] = [await saveOrderParts(api, unique), unique('order')];
-    await api.putDag(dag, { nodes: [] });
-    await studio.switchToDag(dag);
+    await studio.open();
+    await studio.startEmpty();
     await drawOrderDag(studio, nameOf);
+    await studio.renameDag(dag);
     await studio.reload();
     await studio.press('Control+z');
     await studio.expectLinks(9);
