@@ -13,7 +13,7 @@ import {
 } from './requirement.ts';
 import { describeOp, violation, type Violation } from './violation.ts';
 
-const checkedLevels: ReadonlySet<string> = new Set(['multi-key-causal', 'causal', 'causal-cut']);
+const checkedLevels: ReadonlySet<string> = new Set(['multi-key-causal', 'causal', 'causal-cut', 'serializable']);
 
 export function checkDependencies(evidence: Evidence, show: ShowVersion): readonly Violation[] {
   const { indexed, graph, order } = evidence;

@@ -10,6 +10,7 @@ import { checkOwnWrites } from './check-own-writes.ts';
 import { checkReadCut } from './check-read-cut.ts';
 import { checkRepeatableRead } from './check-repeatable-read.ts';
 import { checkReturnedValues } from './check-returned-values.ts';
+import { checkSerializable } from './check-serializable.ts';
 import { checkSessionCausality } from './check-session-causality.ts';
 import { checkSiblings } from './check-siblings.ts';
 import { checkStamps } from './check-stamps.ts';
@@ -43,7 +44,7 @@ export function checkHistory(
   for (const attempt of indexed.attempts) {
     found.push(...checkOwnWrites(indexed, evidence.replacement, attempt));
     found.push(...checkStamps(indexed, attempt));
-    const isCut = attempt.level === 'causal-cut';
+    const isCut = attempt.level === 'causal-cut' || attempt.level === 'serializable';
     if (attempt.level === 'repeatable-read' || (isCut && isCutPinned)) {
       found.push(...checkRepeatableRead(indexed, attempt));
     }
@@ -51,7 +52,7 @@ export function checkHistory(
       found.push(...checkReadCut(evidence, attempt, showVersion));
     }
   }
-  found.push(...checkReturnedValues(indexed), ...checkSiblings(evidence));
+  found.push(...checkReturnedValues(indexed), ...checkSiblings(evidence), ...checkSerializable(evidence));
   found.push(...checkSessionCausality(evidence), ...checkDependencies(evidence, showVersion));
   for (const invocation of history.invocations) {
     found.push(...checkAnswers(invocation, history.isComplete), ...checkCommits(invocation));

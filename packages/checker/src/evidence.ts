@@ -23,6 +23,7 @@ const trackings: Readonly<Record<Level, Tracking>> = {
   'multi-key-causal': 'execution',
   causal: 'session',
   'causal-cut': 'session',
+  serializable: 'session',
 };
 
 /** Returns a cycle instead if the operations have no topological order. */

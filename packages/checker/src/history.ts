@@ -10,6 +10,7 @@ export const levels = [
   'multi-key-causal',
   'causal',
   'causal-cut',
+  'serializable',
 ] as const;
 
 export type Level = (typeof levels)[number];
@@ -49,6 +50,8 @@ interface OfOperation {
   readonly status?: Status | undefined;
   /** Any clock of the recorder; never used to order operations, only shown. */
   readonly atUs?: number | undefined;
+  /** Whether the commit validates it at any level, as for `cloud.update` and `cloud.putIfAbsent`. */
+  readonly isValidated?: boolean | undefined;
 }
 
 export interface ReadOperation extends OfOperation {
@@ -137,6 +140,8 @@ export interface RecordedAnswer {
   readonly attempt?: number | undefined;
   /** The results as one text. A repeated request must get the same text. */
   readonly results?: string | undefined;
+  /** The node whose error is the answer. Its reads and those upstream of it count as validated. */
+  readonly thrownBy?: string | undefined;
 }
 
 export interface Invocation {
@@ -150,6 +155,9 @@ export interface Invocation {
   /** How often a client asked for it, under one idempotency key. */
   readonly asked: number;
   readonly answers: readonly RecordedAnswer[];
+  /** When it was first requested, and first answered. All invocations must use one clock. */
+  readonly begunAtUs?: number | undefined;
+  readonly answeredAtUs?: number | undefined;
 }
 
 /** The state of one key in one place. */

@@ -83,6 +83,7 @@ const operation: Reader<Operation> = objectOf((fields): Operation => {
     key: fields.need('key', text),
     status: fields.optional('status', status),
     atUs: fields.optional('atUs', finite),
+    isValidated: fields.optional('isValidated', flag),
   };
   if (kind === 'read') {
     return {
@@ -142,6 +143,7 @@ const answer: Reader<RecordedAnswer> = objectOf((fields) => ({
   status: fields.need('status', oneOf('ok', 'failed')),
   attempt: fields.optional('attempt', count),
   results: fields.optional('results', text),
+  thrownBy: fields.optional('thrownBy', text),
 }));
 
 const invocation: Reader<Invocation> = objectOf((fields) => ({
@@ -152,6 +154,8 @@ const invocation: Reader<Invocation> = objectOf((fields) => ({
   attempts: fields.need('attempts', listOf(attempt)),
   asked: fields.optional('asked', count) ?? 1,
   answers: fields.optional('answers', listOf(answer)) ?? [],
+  begunAtUs: fields.optional('begunAtUs', finite),
+  answeredAtUs: fields.optional('answeredAtUs', finite),
 }));
 
 const cacheEntry: Reader<CacheEntry> = objectOf((fields) => ({

@@ -7,7 +7,7 @@ import { ATTEMPTS_MAX, STORE_TIMEOUT_MS } from '@stormglass/runtime';
 import type { SimHistory } from '../history/history.ts';
 import type { DisturbanceEntry, WaitedEntry } from '../history/service-entries.ts';
 import type { Scenario } from '../schedule/scenario.ts';
-import { isFlowRun, isSpaceRun } from '../schedule/tries.ts';
+import { isFlowRun, isSpaceRun, isTransaction } from '../schedule/tries.ts';
 import type { Violation } from './violation.ts';
 
 /**
@@ -98,6 +98,7 @@ function unexcusedFailure(request: WaitedEntry, faults: Faults): readonly Violat
   // `checkFlows` judges whether a call of the flow has failed like this.
   const isOfCall = failure.type === 'timeout' || failure.type === 'function-failed';
   if (isOfCall && isFlowRun(request.invocation)) return [];
+  if (failure.type === 'function-failed' && isTransaction(request.invocation)) return [];
   const alarm = (kind: string, why: string): readonly Violation[] => [
     { kind, sentence: `${nameOf(request)} got ${failure.type} ${why}: ${failure.detail}` },
   ];

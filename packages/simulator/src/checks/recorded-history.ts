@@ -107,7 +107,7 @@ function recordStart(
     switch (entry.kind) {
       case 'get-result': {
         const { id, operations } = sessionAt(sessions, entry);
-        const { atUs, key, capsule, isTogether } = entry;
+        const { atUs, key, capsule, isTogether, isValidated } = entry;
         const reader = `${entry.invocation}.${entry.attempt}`;
         const { values, state, version, isPick } = show(key, capsule, reader);
         const read: OpenRead = {
@@ -115,6 +115,7 @@ function recordStart(
           atUs,
           key,
           isTogether,
+          isValidated,
           values,
           state,
           version,
@@ -138,7 +139,8 @@ function recordStart(
       case 'write-result': {
         const { id, operations } = sessionAt(sessions, entry);
         const write = writes.recordWrite(entry, `${id}[${operations.length}]`);
-        operations.push(write);
+        const isValidated = entry.write.type === 'put' && entry.write.isValidated === true;
+        operations.push(isValidated ? { ...write, isValidated } : write);
         own.note(entry);
         names.set(entry, write.value);
         returned.noteNames(entry.capsule);

@@ -2,8 +2,8 @@
  * The invocations of a simulation, with attempts and answers, in the checkers' format.
  */
 import type { Attempt, Invocation } from '@stormglass/checker';
-import { type ConsistencyLevel, type InvocationId } from '@stormglass/core';
-import type { AttemptEntry, SimHistory } from '../history/history.ts';
+import { type InvocationId, type NodeId, parseCallAddress } from '@stormglass/core';
+import type { AnswerEntry, AttemptEntry, SimHistory } from '../history/history.ts';
 import { type Scenario, dagEdges } from '../schedule/scenario.ts';
 import { stepOfTry } from '../schedule/tries.ts';
 import { lostAttemptsIn } from './lost-attempts.ts';
@@ -12,6 +12,7 @@ import { lostAttemptsIn } from './lost-attempts.ts';
 export function invocationsOf(history: SimHistory, scenario: Scenario): readonly Invocation[] {
   const starts = new Map<InvocationId, AttemptEntry[]>();
   const answers = new Map<InvocationId, (Invocation['answers'][number] & { attempt: number })[]>();
+  const answeredAtUs = new Map<InvocationId, number>();
   for (const entry of history) {
     if (entry.kind === 'attempt') {
       const known = starts.get(entry.invocation);
@@ -20,7 +21,9 @@ export function invocationsOf(history: SimHistory, scenario: Scenario): readonly
     } else if (entry.kind === 'answer') {
       const { invocation, attempts: attempt, results, failure } = entry;
       const status = failure === undefined ? ('ok' as const) : ('failed' as const);
-      const answer = { status, attempt, results: JSON.stringify([results, failure]) };
+      const thrownBy = throwerOf(history, entry);
+      const answer = { status, attempt, results: JSON.stringify([results, failure]), thrownBy };
+      if (!answeredAtUs.has(invocation)) answeredAtUs.set(invocation, entry.atUs);
       const known = answers.get(invocation);
       if (known === undefined) answers.set(invocation, [answer]);
       else known.push(answer);
@@ -46,7 +49,7 @@ export function invocationsOf(history: SimHistory, scenario: Scenario): readonly
         const hasLost = done !== undefined && done !== id;
         invocations.set(id, {
           id,
-          level: checkedAs(step.level),
+          level: step.level,
           continues,
           edges: edgesOf(scenario, step.dag),
           // One try takes effect, and the answer names it.
@@ -66,14 +69,18 @@ export function invocationsOf(history: SimHistory, scenario: Scenario): readonly
     const received = answers.get(id) ?? [];
     invocations.set(id, {
       id,
-      level: checkedAs(first.level),
+      level: first.level,
       edges: edgesOf(scenario, first.dag),
       attempts: attemptsOf(attempts, received[0]),
       asked: received.length,
       answers: received,
     });
   }
-  return [...invocations.values()];
+  return Array.from(invocations.values(), (one) => ({
+    ...one,
+    begunAtUs: starts.get(one.id)?.[0]?.atUs,
+    answeredAtUs: answeredAtUs.get(one.id),
+  }));
 }
 
 /** First try → its retries that appear in the history. */
@@ -133,5 +140,14 @@ export function refusedAttempts(
   return abandonedAttempts(invocations).difference(new Set(flushed));
 }
 
-/** A serializable run reads as at `causal-cut`. */
-const checkedAs = (level: ConsistencyLevel) => (level === 'serializable' ? 'causal-cut' : level);
+/** The node whose error is this answer. Of several that have failed, the history does not tell which. */
+function throwerOf(history: SimHistory, answer: AnswerEntry): NodeId | undefined {
+  if (answer.failure !== 'function-failed') return undefined;
+  const failed = history.flatMap((entry) => {
+    const isFailure = entry.kind === 'ended' && entry.outcome.status === 'failed';
+    const site = isFailure ? parseCallAddress(entry.call) : undefined;
+    const isOwn = site?.invocation === answer.invocation && site.attempt === answer.attempts;
+    return isOwn ? [site.node] : [];
+  });
+  return new Set(failed).size === 1 ? failed[0] : undefined;
+}

@@ -1,8 +1,9 @@
 /**
  * The hooks for planting a defect: replaced protocol decisions, and wrappers around roles and ports.
  */
-import type { ProtocolStrategies } from '@stormglass/core';
+import type { Key, ProtocolStrategies } from '@stormglass/core';
 import type {
+  Address,
   Engine,
   FunctionHost,
   Machine,
@@ -20,12 +21,19 @@ export interface Interceptor {
   readonly receive: (message: RoleMessage, pass: (message: RoleMessage) => void) => void;
 }
 
+interface InterceptedNode {
+  readonly address: Address;
+  readonly ownerOf: (key: Key) => Address;
+  /** Whether it restarts while the other nodes run. */
+  readonly isAlone: boolean;
+}
+
 export interface Planted {
   readonly strategies?: ProtocolStrategies | undefined;
   /** Wraps each executor's function host. */
   readonly host?: ((host: FunctionHost) => FunctionHost) | undefined;
   /** Called for each storage node that starts. */
-  readonly interceptStorage?: ((ports: Ports) => Interceptor) | undefined;
+  readonly interceptStorage?: ((ports: Ports, node: InterceptedNode) => Interceptor) | undefined;
   /** Wraps the store of each storage node that starts. */
   readonly store?: ((store: Store) => Store) | undefined;
   /** Wraps the roles that a single server compacts. */

@@ -67,7 +67,8 @@ export class SimStorage {
       delayUs: scenario.diskUs,
     });
     const ports = deps.portsOf(storageAddress(id), this.lifetime);
-    const interceptor = planted?.interceptStorage?.(ports);
+    const interceptor = planted?.interceptStorage?.(ports, {
+ address: storageAddress(id), ownerOf: (key) => storageAddress(ring.ownerOf(key)), isAlone: start.isAlone });
     const node = new StorageNode({
       id,
       incarnation,

@@ -13,6 +13,7 @@ import { sessionDefects } from './session-defects.ts';
 import { startDefects } from './start-defects.ts';
 import { storeDefects } from './store-defects.ts';
 import { takeOverDefects } from './take-over-defects.ts';
+import { validationDefects } from './validation-defects.ts';
 import { valueDefects } from './value-defects.ts';
 
 export const allDefects: readonly Defect[] = [
@@ -28,4 +29,5 @@ export const allDefects: readonly Defect[] = [
   ...replicaDefects,
   ...requestDefects,
   ...flowDefects,
+  ...validationDefects,
 ];

@@ -29,6 +29,8 @@ export interface Defect {
   readonly hasRequests?: boolean | undefined;
   /** Whether only schedules with flows can show it. */
   readonly hasFlows?: boolean | undefined;
+  /** Whether only schedules with contending transactions can show it. */
+  readonly hasTransactions?: boolean | undefined;
   /** Whether finding it takes more schedules than the test suite runs. */
   readonly isRare?: boolean | undefined;
 }

@@ -9,6 +9,7 @@ import { withCompactions } from '../workload/draw-compactions.ts';
 import { withFlows } from '../workload/with-flows.ts';
 import { withReplicas } from '../workload/with-replicas.ts';
 import { withRequests } from '../workload/with-requests.ts';
+import { withTransactions } from '../workload/with-transactions.ts';
 import { drawMachinesScenario } from '../workload/machines-workload.ts';
 import { drawScenario } from '../workload/workload.ts';
 import type { Defect } from './defect.ts';
@@ -29,7 +30,8 @@ function scenarioFor(defect: Defect, seed: string): Scenario {
   const { level, hasMachines, hasReplicas, hasCompactions } = defect;
   const plain =
     hasMachines === true ? drawMachinesScenario(seed, level) : drawScenario(seed, level);
-  const drawn = defect.hasFlows === true ? withFlows(seed, level, plain) : plain;
+  const flowing = defect.hasFlows === true ? withFlows(seed, level, plain) : plain;
+  const drawn = defect.hasTransactions === true ? withTransactions(seed, level, flowing) : flowing;
   const scenario = hasReplicas === true ? withReplicas(seed, level, drawn) : drawn;
   const whole = hasCompactions === true ? withCompactions(seed, scenario) : scenario;
   return defect.hasRequests === true ? withRequests(seed, whole) : whole;

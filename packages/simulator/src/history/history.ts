@@ -196,6 +196,8 @@ export interface GetResultEntry extends CallSite {
   readonly kind: 'get-result';
   /** Whether it was batched with the previous entry. */
   readonly isTogether: boolean;
+  /** Set for the read of `cloud.update` or `cloud.putIfAbsent`. */
+  readonly isValidated?: boolean | undefined;
   readonly key: Key;
   readonly capsule: CapsuleOrAbsent;
 }

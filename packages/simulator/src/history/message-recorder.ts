@@ -122,6 +122,7 @@ export class MessageRecorder {
         key,
         capsule,
         isTogether: index > 0,
+        ...(pending.isValidated === true && { isValidated: true }),
       });
     }
   }

@@ -26,3 +26,9 @@ export const FLOW = 'flow-';
 
 export const isFlowRun = (invocation: InvocationId | undefined): boolean =>
   invocation?.startsWith(FLOW) === true;
+
+/** The name of each drawn transaction begins with this. */
+export const TRANSACTION = 'txn-';
+
+export const isTransaction = (invocation: InvocationId | undefined): boolean =>
+  invocation?.startsWith(TRANSACTION) === true;

@@ -14,9 +14,11 @@ import {
   list,
   merge,
   put,
+  putIfAbsent,
   RefusedRequest,
   remove,
   siblings,
+  update,
   work,
 } from '../world/script.ts';
 
@@ -26,6 +28,8 @@ type Action =
   | { readonly getAll: readonly Key[] }
   | { readonly siblings: Key }
   | { readonly put: Key; readonly value: string; readonly ttlMs?: number }
+  | { readonly update: Key; readonly value: string; readonly ttlMs?: number }
+  | { readonly claim: Key; readonly value: string; readonly ttlMs?: number }
   | { readonly remove: Key }
   | { readonly add: Key }
   | { readonly merge: Key; readonly member: Member }
@@ -73,6 +77,8 @@ export const plansOf = (step: ClientStep): readonly unknown[] =>
 export const keysWrittenBy = (plan: unknown): readonly Key[] =>
   actionsIn(plan).flatMap((action) => {
     if ('put' in action) return [action.put];
+    if ('update' in action) return [action.update];
+    if ('claim' in action) return [action.claim];
     if ('reuse' in action) return [action.reuse];
     return 'merge' in action ? [action.merge] : [];
   });
@@ -91,6 +97,8 @@ export const perform: ScenarioFunction = {
       else if ('siblings' in action) yield* siblings(action.siblings);
       else if ('remove' in action) yield* remove(action.remove);
       else if ('put' in action) yield* put(action.put, `${action.value}${again}`, action.ttlMs);
+      else if ('update' in action) yield* update(action.update, () => `${action.value}${again}`, action.ttlMs);
+      else if ('claim' in action) yield* putIfAbsent(action.claim, `${action.value}${again}`, action.ttlMs);
       else if ('reuse' in action) yield* reuse(action, again);
       else if ('add' in action) yield* merge(action.add, { kind: 'counter', add: 1 });
       else if ('merge' in action) yield* merge(action.merge, operandOf(action.member, again));

@@ -1,7 +1,7 @@
 /**
  * The scenario of a seed in a sweep. The seed decides about machines, replicas and each further feature.
  */
-import type { ConsistencyLevel } from '@stormglass/core';
+import { type ConsistencyLevel, levelTraits } from '@stormglass/core';
 import type { Scenario } from '../schedule/scenario.ts';
 import { drawChance } from '../world/draws.ts';
 import { seededRandom } from '../world/seeded-random.ts';
@@ -18,6 +18,7 @@ import {
 import { withFlows } from './with-flows.ts';
 import { withReplicas } from './with-replicas.ts';
 import { withRequests } from './with-requests.ts';
+import { withTransactions } from './with-transactions.ts';
 import { NARROW, WIDE } from './workload-shapes.ts';
 import { drawScenario } from './workload.ts';
 
@@ -30,6 +31,7 @@ const SHARES = {
   'wide DAGs': [0.15, 0],
   upgrade: [0.05, 0],
   flows: [0.25, 0.25],
+  transactions: [0.15, 0.15],
   replicas: [0.2, 0.4],
   'hot keys': [0.08, 0.15],
   'lent workers': [0, 0.25],
@@ -59,10 +61,13 @@ export function drawSweptScenario(
   const add = (name: keyof typeof SHARES, feature: Feature): void => {
     if (has(name)) scenario = feature(random.fork(name), level, scenario);
   };
-  // During an upgrade flows and `fetch` are refused.
-  if (has('upgrade')) scenario = { ...scenario, upgradeEndsAtMs: UPGRADE_ENDS_AT_MS };
+  const { validatesAll } = levelTraits[level];
+  // During an upgrade flows, validated commits and `fetch` are refused.
+  if (has('upgrade') && !validatesAll) scenario = { ...scenario, upgradeEndsAtMs: UPGRADE_ENDS_AT_MS };
   else {
     if (has('flows')) scenario = withFlows(seed, level, scenario);
+    if (has('transactions') || (validatesAll && drawChance(random.fork('contended'), 0.6)))
+      scenario = withTransactions(seed, level, scenario);
     add('fetch', withFetches);
   }
   add('lists', withLists);

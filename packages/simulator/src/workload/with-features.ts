@@ -2,7 +2,7 @@
  * Gives a drawn scenario the features that only some programs use: hot keys, lent workers, a limited space,
  * `fetch` and `cloud.list`. Each draws from a stream of its own.
  */
-import type { ConsistencyLevel } from '@stormglass/core';
+import { type ConsistencyLevel, levelTraits } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
 import { hostsOf } from '../schedule/machines-plan.ts';
 import type { ClientStep, InvokeStep, Scenario, ScenarioArgument } from '../schedule/scenario.ts';
@@ -123,7 +123,9 @@ export const withFetches: Feature = (random, _level, scenario) => {
  * Each of three clients puts a key of its own and may delete it, and lists the keys of all between these
  * steps.
  */
-export const withLists: Feature = (random, level, scenario) => {
+export const withLists: Feature = (random, asked, scenario) => {
+  // Nothing validates a range, so a serializable run may not list.
+  const level = levelTraits[asked].validatesAll ? 'causal-cut' : asked;
   const list = (): unknown => ({
     list: LISTED,
     limit: drawOne(random, [1, 2, 100, 100]),

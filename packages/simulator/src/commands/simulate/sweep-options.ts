@@ -5,7 +5,7 @@ import { randomInt } from 'node:crypto';
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import type { Grain } from '@stormglass/contract/lab';
-import { type ConsistencyLevel, consistencyLevels, MACHINES_MAX } from '@stormglass/core';
+import { allLevels, type ConsistencyLevel, MACHINES_MAX } from '@stormglass/core';
 
 export interface SweepOptions {
   readonly firstSeed: number;
@@ -42,7 +42,7 @@ const USAGE = `Usage: npm run simulate -- [options]
   --seed 1            the first seed; with --minutes, default a new one
   --schedules 200     how many at each level, one a seed
   --minutes N         sweep for this long instead, and shrink nothing
-  --level L           may be repeated; default all: ${consistencyLevels.join(', ')}
+  --level L           may be repeated; default all: ${allLevels.join(', ')}
   --machines N        every schedule has N machines on an engine (1 to ${MACHINES_MAX - 2}),
                       or with 0 a single server; default: every eighth seed has two to four
   --replicas          every schedule gives its keys replicas, and recalls them
@@ -62,7 +62,7 @@ const USAGE = `Usage: npm run simulate -- [options]
 const NEW_SEEDS_MAX = 1e12;
 
 const isLevel = (text: string): text is ConsistencyLevel =>
-  consistencyLevels.some((level) => level === text);
+  allLevels.some((level) => level === text);
 
 /** Prints the usage and returns `undefined` if an option's value is invalid. */
 export function sweepOptionsFrom(commandLine: readonly string[]): SweepOptions | undefined {
@@ -96,7 +96,7 @@ export function sweepOptionsFrom(commandLine: readonly string[]): SweepOptions |
   const threads = countOf(values.threads);
   const machines =
     values.machines === undefined ? undefined : (countOf(values.machines) ?? Infinity);
-  const { level: names = [...consistencyLevels] } = values;
+  const { level: names = [...allLevels] } = values;
   const levels = names.filter(isLevel);
   const isLevels = levels.length === names.length;
   const grain = (['call', 'access'] as const).find((name) => name === values.grain);
