@@ -4,7 +4,7 @@ import type { DagEdge, DagNode } from '@stormglass/core';
 import { useCallback, useMemo, useState } from 'react';
 import { isWithPresenter, useClass } from '../../class/class-store.ts';
 import { fitEnlarged, fitGraph, type NodeSize } from '../../graph/fit-graph.ts';
-import { type GraphNode, inputsOf } from '../../graph/graph-model.ts';
+import type { GraphNode } from '../../graph/graph-model.ts';
 import { GraphPicture, type NodeLook } from '../../graph/GraphPicture.tsx';
 import type { WireLook } from '../../graph/WireLine.tsx';
 import { versionTextInRun } from '../../run/marks/access-versions.ts';
@@ -77,7 +77,7 @@ export function StepGraph({ graph, scene, lead, moves, isPresenting = false }: S
     const { id } = placed.node;
     const run = view.nodes.get(id);
     const access = accesses.get(id);
-    const state = nodeStateOf(run, calls.get(id), inputsOf(placed), head);
+    const state = nodeStateOf(run, calls.get(id), placed.inputs, head);
     const stateRow = <StateRow {...state} worker={run?.worker} attempt={attempt} />;
     const accessMark = access && <Mark kind={markOf(access) ?? 'hit'} size={14} isSpoken />;
     return {
