@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { checkHistory } from './check-history.ts';
-import type { Invocation, Level, Operation, RecordedHistory } from './history.ts';
+import type { Invocation, Level, Operation, RecordedHistory, WriteOperation } from './history.ts';
 import { historyOf, operations, runsHistory } from './testkit/compose-history.ts';
 
 const classesOf = (history: RecordedHistory): readonly string[] =>
@@ -60,20 +60,21 @@ test('[SER1] a run of unknown outcome counts once its write was read', () => {
   expect(classesOf(changed(serial(`${skew} | [r x1]`), unknown))).toEqual(REFUSED);
 });
 
+const put = (writer: string, ...replaced: string[]): WriteOperation => ({
+  kind: 'write',
+  key: 'x',
+  value: writer,
+  effect: { kind: 'put' },
+  dot: { writer, count: 1 },
+  context: new Map(replaced.map((one) => [one, 1])),
+});
+
 test('[SER1] versions order merges and blind puts', () => {
-  const put = (writer: string, ...replaced: string[]): Operation => ({
-    kind: 'write',
-    key: 'x',
-    value: writer,
-    effect: { kind: 'put' },
-    dot: { writer, count: 1 },
-    context: new Map(replaced.map((one) => [one, 1])),
-  });
   const of = (...runs: Operation[][]) =>
     classesOf(historyOf(runs.map((f, n) => ({ id: `i${n}`, level: 'serializable', nodes: { f } }))));
   expect(of([put('a')], [put('b', 'a')])).toEqual([]);
   expect(of([put('a')], [put('b')])).toEqual(REFUSED);
-  const add: Operation = { ...put('a'), kind: 'write', value: 'a', effect: { kind: 'max', value: 1 } };
+  const add: Operation = { ...put('a'), effect: { kind: 'max', value: 1 } };
   const sum = (...seen: string[]): Operation => ({
     kind: 'read',
     key: 'x',
@@ -113,4 +114,17 @@ test('[EX13] a plain put may stand beside a validated one that it overlaps', () 
   const history = serial('[r x0, w x1] | [r x0, w x2]');
   expect(classesOf(changed(history, { level: 'causal' }))).toEqual([]);
   expect(classesOf(history)).toEqual(REFUSED);
+});
+
+test('[EX14] a blind validated put replaces what its session has not read', () => {
+  const at = (level: Level) =>
+    classesOf(
+      historyOf([
+        { id: 'reader', level, nodes: { f: operations('r x0') } },
+        { id: 'other', level, nodes: { f: [put('a')] } },
+        { id: 'blind', level, nodes: { f: [put('b', 'a')] }, continues: 'reader' },
+      ]),
+    );
+  expect(at('serializable')).toEqual([]);
+  expect(at('causal-cut')).toEqual(['lost-update']);
 });

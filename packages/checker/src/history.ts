@@ -132,6 +132,8 @@ export type Session = FunctionSession | ClientSession;
 export interface Attempt {
   readonly number: number;
   readonly status: 'committed' | 'abandoned' | 'unknown';
+  /** In place of the invocation's edges, if the attempt ordered its nodes further. */
+  readonly edges?: Invocation['edges'] | undefined;
 }
 
 export interface RecordedAnswer {

@@ -135,9 +135,11 @@ class Builder {
       else placed.push({ node, session: index });
     }
     for (const invocation of invocations) {
-      const shape = shapeOf(invocation, byAttempt.get(invocation.id));
+      const shapeBy = (edges: Invocation['edges']): Shape => shapeOf(edges, byAttempt.get(invocation.id));
+      const drawn = shapeBy(invocation.edges);
       for (const attempt of invocation.attempts) {
         const placed = byAttempt.get(invocation.id)?.get(attempt.number) ?? [];
+        const shape = attempt.edges === undefined ? drawn : shapeBy(attempt.edges);
         this.#addAttempt(invocation, attempt, { placed, shape });
       }
     }
@@ -281,7 +283,7 @@ type Shape = Pick<IndexedAttempt, 'ancestors' | 'sources' | 'nodes'>;
 
 /** The DAG of an invocation. Nodes without edges are found through their sessions. */
 function shapeOf(
-  { edges }: Invocation,
+  edges: Invocation['edges'],
   placed: ReadonlyMap<number, readonly { readonly node: string }[]> | undefined,
 ): Shape {
   const sources = new Map<string, string[]>();

@@ -137,6 +137,7 @@ const session: Reader<Session> = objectOf((fields): Session => {
 const attempt: Reader<Attempt> = objectOf((fields) => ({
   number: fields.need('number', count),
   status: fields.need('status', oneOf('committed', 'abandoned', 'unknown')),
+  edges: fields.optional('edges', listOf(pairOf(text))),
 }));
 
 const answer: Reader<RecordedAnswer> = objectOf((fields) => ({

@@ -13,21 +13,18 @@ import {
   versionOf,
 } from '@stormglass/core';
 import type { CallSite, SimHistory, WriteResultEntry } from '../history/history.ts';
-import { dagEdges, nodeAndAncestors, type Scenario } from '../schedule/scenario.ts';
+import { nodeAndAncestors, type Scenario } from '../schedule/scenario.ts';
+import { type AttemptEdges, attemptEdgesIn } from './attempt-edges.ts';
 
 const placeOf = ({ invocation, attempt }: CallSite, key: Key): string =>
   `${invocation}.${attempt} ${key}`;
 
 export class OwnWrites {
-  readonly #scenario: Scenario;
-  readonly #dags: ReadonlyMap<string, string>;
+  readonly #edgesOf: AttemptEdges;
   readonly #writes = new Map<string, readonly WriteResultEntry[]>();
 
   constructor(history: SimHistory, scenario: Scenario) {
-    this.#scenario = scenario;
-    this.#dags = new Map(
-      history.flatMap((entry) => (entry.kind === 'attempt' ? [[entry.invocation, entry.dag]] : [])),
-    );
+    this.#edgesOf = attemptEdgesIn(history, scenario);
   }
 
   note(write: WriteResultEntry): void {
@@ -39,8 +36,7 @@ export class OwnWrites {
   before(site: CallSite, key: Key): readonly WriteResultEntry[] {
     const writes = this.#writes.get(placeOf(site, key));
     if (writes === undefined) return [];
-    const edges = dagEdges(this.#scenario, this.#dags.get(site.invocation));
-    const upstream = nodeAndAncestors(site.node, edges);
+    const upstream = nodeAndAncestors(site.node, this.#edgesOf(site));
     return writes.filter(({ node }) => upstream.has(node));
   }
 }

@@ -2,10 +2,11 @@
  * The invocations of a simulation, with attempts and answers, in the checkers' format.
  */
 import type { Attempt, Invocation } from '@stormglass/checker';
-import { type InvocationId, type NodeId, parseCallAddress } from '@stormglass/core';
+import { type DagEdge, type InvocationId, type NodeId, parseCallAddress } from '@stormglass/core';
 import type { AnswerEntry, AttemptEntry, SimHistory } from '../history/history.ts';
 import { type Scenario, dagEdges } from '../schedule/scenario.ts';
 import { stepOfTry } from '../schedule/tries.ts';
+import { attemptEdgesIn } from './attempt-edges.ts';
 import { lostAttemptsIn } from './lost-attempts.ts';
 
 /** All invocations of the scenario's clients, answered or not, and those started by `steer`. */
@@ -51,7 +52,7 @@ export function invocationsOf(history: SimHistory, scenario: Scenario): readonly
           id,
           level: step.level,
           continues,
-          edges: edgesOf(scenario, step.dag),
+          edges: pairsOf(dagEdges(scenario, step.dag)),
           // One try takes effect, and the answer names it.
           attempts: attemptsOf(starts.get(id) ?? [], hasLost ? 'none' : received[0], lost),
           // A client that timed out or lost the server is owed no answer.
@@ -70,14 +71,20 @@ export function invocationsOf(history: SimHistory, scenario: Scenario): readonly
     invocations.set(id, {
       id,
       level: first.level,
-      edges: edgesOf(scenario, first.dag),
+      edges: pairsOf(dagEdges(scenario, first.dag)),
       attempts: attemptsOf(attempts, received[0]),
       asked: received.length,
       answers: received,
     });
   }
+  const edgesIn = attemptEdgesIn(history, scenario);
+  const withHiddenEdges = ({ id: invocation, edges }: Invocation, attempt: Attempt): Attempt => {
+    const all = edgesIn({ invocation, attempt: attempt.number });
+    return all.length > edges.length ? { ...attempt, edges: pairsOf(all) } : attempt;
+  };
   return Array.from(invocations.values(), (one) => ({
     ...one,
+    attempts: one.attempts.map((attempt) => withHiddenEdges(one, attempt)),
     begunAtUs: starts.get(one.id)?.[0]?.atUs,
     answeredAtUs: answeredAtUs.get(one.id),
   }));
@@ -116,8 +123,8 @@ function attemptsOf(
   });
 }
 
-const edgesOf = (scenario: Scenario, dag: string): Invocation['edges'] =>
-  dagEdges(scenario, dag).map(({ from, to }) => [from, to] as const);
+const pairsOf = (edges: readonly DagEdge[]): Invocation['edges'] =>
+  edges.map(({ from, to }) => [from, to] as const);
 
 /** As `invocation.attempt`. */
 export const abandonedAttempts = (invocations: readonly Invocation[]): ReadonlySet<string> =>

@@ -60,6 +60,15 @@ export interface AttemptEntry {
   readonly placement: Readonly<Record<NodeId, WorkerId>>;
 }
 
+/** An attempt runs its nodes one after another, in this order. */
+interface SequenceEntry {
+  readonly kind: 'sequence';
+  readonly atUs: number;
+  readonly invocation: InvocationId;
+  readonly attempt: number;
+  readonly order: readonly NodeId[];
+}
+
 /** The values that a `cloud` call returned to a function. */
 export interface SeenEntry {
   readonly kind: 'seen';
@@ -282,6 +291,7 @@ export type HistoryEntry =
   | ReadEntry
   | WriteEntry
   | AttemptEntry
+  | SequenceEntry
   | SeenEntry
   | CalledEntry
   | EndedEntry

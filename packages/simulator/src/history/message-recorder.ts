@@ -9,6 +9,7 @@ import {
   ordersAcrossKeys,
   type Session,
   type VectorClock,
+  topologicalOrder,
   withDependencies,
   withoutKey,
 } from '@stormglass/core';
@@ -61,6 +62,13 @@ export class MessageRecorder {
       case 'storage.commit':
         if (parseAddress(message.from).role === CLIENT) this.#onSent(message.writes);
         break;
+      case 'executor.start': {
+        if (message.isSequential !== true) break;
+        const { invocation, attempt } = message.session;
+        const order = topologicalOrder(message);
+        this.#record({ kind: 'sequence', atUs: this.#nowUs(), invocation, attempt, order });
+        break;
+      }
       case 'scheduler.flush':
       case 'executor.flushed': {
         const { invocation, attempt, node } = message;
