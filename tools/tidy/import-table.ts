@@ -472,6 +472,7 @@ const studioFolders: Readonly<Record<string, readonly string[]>> = {
   runs: ['page', 'run/marks'],
   worker: ['page', 'cluster'],
   settings: ['page'],
+  live: ['graph', 'page', 'canvas'],
   versions: ['document', 'graph', 'page', 'saving', 'canvas'],
   lab: [
     'bar',

@@ -6,6 +6,8 @@ import { withoutSpace } from './space-address.ts';
 
 export const dagAddress = (dag: DagName): string => `/d/${encodeURIComponent(dag)}`;
 
+export const liveAddress = (dag: DagName): string => `${dagAddress(dag)}/live`;
+
 export const runAddress = (dag: DagName, invocation: InvocationId): string =>
   `${dagAddress(dag)}/r/${encodeURIComponent(invocation)}`;
 

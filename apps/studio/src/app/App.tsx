@@ -90,6 +90,11 @@ const StepScreen = lazy(async () => {
   return { default: component };
 });
 
+const LiveScreen = lazy(async () => {
+  const { LiveScreen: component } = await import('../live/LiveScreen.tsx');
+  return { default: component };
+});
+
 const LabScreen = lazy(async () => {
   const { LabScreen: component } = await import('../lab/LabScreen.tsx');
   return { default: component };
@@ -185,6 +190,13 @@ function ServerScreens() {
         {({ id }) => (
           <Region>
             <WorkerScreen id={id} />
+          </Region>
+        )}
+      </Route>
+      <Route path="/d/:name/live">
+        {({ name }) => (
+          <Region>
+            <LiveScreen key={name} name={name} />
           </Region>
         )}
       </Route>

@@ -1,5 +1,6 @@
 /** An edge in a picture of a graph. */
 import type { VersionVector } from '@stormglass/contract';
+import type { NodePlace } from '@stormglass/core';
 import { memo } from 'react';
 import type { Wire } from './fit-graph.ts';
 import { Traveller } from './Traveller.tsx';
@@ -16,20 +17,30 @@ export interface WireLook {
   /** The difference from another version. */
   readonly change?: string;
   readonly title?: string;
+  /** In pixels. */
+  readonly width?: number | undefined;
 }
 
-function WireLineView({
-  wire: { start, end },
-  version,
-  ...look
-}: WireLook & { readonly wire: Wire }) {
+function curveOf(start: NodePlace, end: NodePlace): string {
   const across = end.x - start.x;
   const pull = across > 0 ? across / 2 : 24;
-  const path = `M${start.x} ${start.y}C${start.x + pull} ${start.y} ${end.x - pull} ${end.y} ${end.x} ${end.y}`;
+  return `C${start.x + pull} ${start.y} ${end.x - pull} ${end.y} ${end.x} ${end.y}`;
+}
+
+function pathOf({ start, end, detour }: Wire): string {
+  const begin = `M${start.x} ${start.y}`;
+  if (detour === undefined) return begin + curveOf(start, end);
+  const { y, fromX, toX } = detour;
+  return `${begin}${curveOf(start, { x: fromX, y })}H${toX}${curveOf({ x: toX, y }, end)}`;
+}
+
+function WireLineView({ wire, version, ...look }: WireLook & { readonly wire: Wire }) {
+  const { start, end } = wire;
+  const path = pathOf(wire);
   return (
     <g data-sent={look.isSent} data-change={look.change}>
       {look.title !== undefined && <title>{look.title}</title>}
-      <path d={path} />
+      <path d={path} style={{ strokeWidth: look.width }} />
       <circle cx={start.x} cy={start.y} r={4} />
       {look.change === undefined ? (
         <circle cx={end.x} cy={end.y} r={4} />

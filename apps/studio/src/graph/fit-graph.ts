@@ -11,10 +11,18 @@ export interface NodeSize extends Box {
   readonly form: 'full' | 'compact' | 'line' | 'sketch';
 }
 
+/** A level stretch of a wire, which passes nodes. */
+export interface Detour {
+  readonly y: number;
+  readonly fromX: number;
+  readonly toX: number;
+}
+
 export interface Wire<Edge = DagEdge> {
   readonly edge: Edge;
   readonly start: NodePlace;
   readonly end: NodePlace;
+  readonly detour?: Detour | undefined;
 }
 
 /** All lengths are those before the zoom. */

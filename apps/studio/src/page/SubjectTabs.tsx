@@ -6,6 +6,7 @@ import {
   dagLabAddress,
   dagRacesAddress,
   listedRunAddress,
+  liveAddress,
   newestStepAddress,
   runLabAddress,
   type Subject,
@@ -18,7 +19,7 @@ import { BarLink, LongLabel } from './TopBar.tsx';
 
 interface SubjectTabsProps {
   readonly subject: Subject;
-  readonly current: 'Edit' | 'Step' | 'Triggers' | 'Versions';
+  readonly current: 'Edit' | 'Live' | 'Step' | 'Triggers' | 'Versions';
   /** The run that is shown. Without one, Step takes the newest. */
   readonly invocation?: string | undefined;
   /** A function is edited beside a DAG: the one from which the page was opened. */
@@ -39,6 +40,9 @@ function tabsOf(props: SubjectTabsProps, mayChange: boolean) {
     ...(edit === undefined
       ? []
       : [{ id: 'Edit', title: editTitle, href: run || absence !== 'deleted' ? edit : undefined }]),
+    ...(kind === 'dag'
+      ? [{ id: 'Live', title: 'Live', href: absence ? undefined : liveAddress(name) }]
+      : []),
     { id: 'Step', title: 'Step', href: run || absence === undefined ? step : undefined },
     {
       id: 'Triggers',

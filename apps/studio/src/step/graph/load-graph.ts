@@ -3,7 +3,7 @@ import { getProgram } from '@stormglass/client';
 import type { FunctionDetail, InvocationTrace } from '@stormglass/contract';
 import type { DagEdge, DagNode, NodePlace } from '@stormglass/core';
 import type { Backend } from '../../backend/backend.ts';
-import { requestLayout } from '../../canvas/layout/request-layout.ts';
+import { placeNodes } from '../../canvas/layout/place-nodes.ts';
 import { edgesByPort, graphModelOf } from '../../graph/graph-model.ts';
 import { FULL_NODE } from './node-sizes.ts';
 
@@ -21,24 +21,12 @@ export async function loadGraph(backend: Backend, trace: InvocationTrace): Promi
   const program = await getProgram(backend, trace.invocation);
   const dag = program.ok ? program.value.dag : undefined;
   const { nodes, edges } = dag ?? trace;
-  const savedPlaces = new Map(Object.entries(dag?.layout ?? {}));
-  const { height } = FULL_NODE;
   const functions = program.ok ? program.value.functions : [];
   const byPort = edgesByPort({ nodes, edges }, (name) =>
     functions.find((one) => one.name === name),
   );
-  const places =
-    nodes.length === 1 || nodes.every(({ id }) => savedPlaces.has(id))
-      ? savedPlaces
-      : await requestLayout({
-          nodes: nodes.map(({ id }) => ({ id, height })),
-          edges: byPort,
-        }).catch(() => savedPlaces);
   return {
-    nodes: nodes.map((node, at) => ({
-      ...node,
-      ...(places.get(node.id) ?? { x: 0, y: at * 2 * height }),
-    })),
+    nodes: await placeNodes({ nodes, edges: byPort, layout: dag?.layout }, FULL_NODE.height),
     edges,
     functions,
     isFromTrace: !program.ok,

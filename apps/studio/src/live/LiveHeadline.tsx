@@ -1,0 +1,45 @@
+/** The band at the top of the Live view. */
+import type { DagTraffic } from '@stormglass/contract';
+import { Fragment } from 'react';
+import { Link } from 'wouter';
+import { FigureLink } from './FigureLink.tsx';
+import { basisText, headlineOf, silenceText, totalsOf } from './headline.ts';
+import styles from './Live.module.css';
+
+interface LiveHeadlineProps {
+  readonly traffic: DagTraffic;
+  /** Why the figures no longer change. */
+  readonly interruption: string | undefined;
+}
+
+export function LiveHeadline({ traffic, interruption }: LiveHeadlineProps) {
+  const { tone, figure, subject, ending, why } = headlineOf(traffic);
+  const warning = interruption ?? silenceText(traffic);
+  return (
+    <>
+      <h2 data-tone={tone} data-testid="live-headline">
+        <FigureLink figure={figure} part="worst" />
+        {subject !== undefined && (
+          <>
+            {` ${subject.preposition} `}
+            <code>{subject.name}</code>
+          </>
+        )}
+        {ending === '.' ? ending : ` ${ending}`} {why !== undefined && <Link href={why}>Why?</Link>}
+      </h2>
+      <div className={styles['totals']}>
+        <p data-testid="live-totals">
+          {totalsOf(traffic).map((total, at) => (
+            <Fragment key={at}>
+              {at > 0 && ' · '}
+              <FigureLink figure={total} />
+            </Fragment>
+          ))}
+        </p>
+        <p data-testid="live-basis">
+          <mark role="status">{warning}</mark> {basisText(traffic)}
+        </p>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,142 @@
+/** The Live view: a steady picture of all runs of a DAG in the last minutes. */
+import { type ApiResult, getDag, isCurrent } from '@stormglass/client';
+import type { DagTraffic } from '@stormglass/contract';
+import { useEffect, useState } from 'react';
+import { Link, Redirect } from 'wouter';
+import { useStore } from 'zustand';
+import { liveAddress, runsAddress } from '../address/addresses.ts';
+import { changeQuery, useAddressQuery } from '../address/use-address-query.ts';
+import { type Backend, useBackend } from '../backend/backend.ts';
+import { reloadQueries, useRequest } from '../backend/queries.ts';
+import { placeNodes } from '../canvas/layout/place-nodes.ts';
+import { Page } from '../page/Page.tsx';
+import { RetryNotice } from '../page/RetryNotice.tsx';
+import { FindRaces, SubjectTabs } from '../page/SubjectTabs.tsx';
+import { TopBar } from '../page/TopBar.tsx';
+import { usePresenting } from '../page/use-presenting.ts';
+import { useCommandKeys } from '../ui/commands.ts';
+import { Select } from '../ui/Select.tsx';
+import { usePageTitle } from '../ui/use-page-title.ts';
+import { spanText } from './figures.ts';
+import { HotKeys } from './HotKeys.tsx';
+import { FULL_NODE, LiveGraph, type PlacedDag } from './LiveGraph.tsx';
+import { LiveHeadline } from './LiveHeadline.tsx';
+import { SeriesCharts } from './SeriesCharts.tsx';
+import { type Watched, watchWhileVisible } from './traffic-watch.ts';
+import page from '../page/Page.module.css';
+import styles from './Live.module.css';
+
+const SPANS = [60, 300, 1_800].map((seconds) => ({
+  id: String(seconds),
+  label: `Last ${spanText(seconds)}`,
+}));
+
+type NamedDag = PlacedDag & { readonly name: string };
+
+async function loadDag(backend: Backend, name: string): Promise<ApiResult<NamedDag>> {
+  const dag = await getDag(backend, name);
+  if (!dag.ok) return dag;
+  const nodes = await placeNodes(dag.value, FULL_NODE.height);
+  return { ok: true, value: { name: dag.value.name, nodes, edges: dag.value.edges } };
+}
+
+/** Changes when the DAG is saved with other nodes or edges, renamed, deleted or restored. */
+const shapeOf = ({ traffic, problem }: Watched): string =>
+  JSON.stringify([
+    problem?.status === 404,
+    traffic?.dag,
+    traffic?.nodes.map(({ id }) => id),
+    traffic?.edges.map(({ from, to }) => [from, to]),
+  ]);
+
+function useWatched(dag: string, seconds: number): Watched {
+  const backend = useBackend();
+  const [watched, setWatched] = useState<Watched>({});
+  useEffect(
+    () =>
+      watchWhileVisible(backend, { dag, seconds }, document, (change) =>
+        setWatched((before) => ({ ...before, ...change })),
+      ),
+    [backend, dag, seconds],
+  );
+  const shape = (watched.traffic ?? watched.problem) && shapeOf(watched);
+  // Events are paused, so the figures are the only sign that the DAG has changed.
+  useEffect(() => {
+    if (shape !== undefined) void reloadQueries(backend);
+  }, [backend, shape]);
+  return watched;
+}
+
+function Panels({ traffic }: { readonly traffic: DagTraffic }) {
+  if (traffic.runs > 0) {
+    return (
+      <>
+        <HotKeys traffic={traffic} />
+        <SeriesCharts traffic={traffic} />
+      </>
+    );
+  }
+  return (
+    <section className={styles['empty']} aria-label="No traffic" data-region>
+      <h2>Call this DAG, and watch its caches warm up</h2>
+      <p>
+        Each node then shows its calls, errors and cache hits, and the most read keys show their
+        version in every cache. Runs from triggers and programs count too.
+      </p>
+      <Link href={runsAddress({ dag: traffic.dag })}>Earlier runs</Link>
+    </section>
+  );
+}
+
+export function LiveScreen({ name }: { readonly name: string }) {
+  const backend = useBackend();
+  const chosen = useAddressQuery()['seconds'];
+  const span = SPANS.find(({ id }) => id === chosen)?.id ?? '60';
+  const { value: dag, problem } = useRequest(['placed DAG', name], () => loadDag(backend, name));
+  const { traffic, problem: trafficProblem } = useWatched(name, Number(span));
+  const isConnected = useStore(backend.connection, isCurrent);
+  const presenting = usePresenting();
+  useCommandKeys({ leave: () => changeQuery({ present: undefined }) });
+  usePageTitle(`Traffic of ${name}`);
+  if (problem !== undefined && (dag === undefined || problem.status === 404)) {
+    return (
+      <Page title={`Traffic of ${name}`} section="DAGs">
+        <RetryNotice problem={problem} />
+        <Link href="/">All DAGs</Link>
+      </Page>
+    );
+  }
+  if (dag !== undefined && dag.name !== name) return <Redirect replace to={liveAddress(dag.name)} />;
+  const interruption = isConnected ? trafficProblem?.detail : 'Not connected: these figures are old.';
+  return (
+    <div className={page['screen']} data-presenting={presenting}>
+      <TopBar
+        section="DAGs"
+        title={name}
+        tabs={<SubjectTabs subject={{ kind: 'dag', name }} current="Live" />}
+      >
+        <FindRaces dag={name} />
+        <Select
+          label="Time shown"
+          isLabelHidden
+          choices={SPANS}
+          value={span}
+          onChange={(id) => changeQuery({ seconds: id === '60' ? undefined : id })}
+        />
+      </TopBar>
+      <main className={styles['main']}>
+        <div className={styles['headline']} data-region>
+          {traffic === undefined ? (
+            <p role="status">{trafficProblem?.detail ?? 'Counting runs…'}</p>
+          ) : (
+            <LiveHeadline traffic={traffic} interruption={interruption} />
+          )}
+        </div>
+        {dag !== undefined && (
+          <LiveGraph dag={dag} traffic={traffic} isPresenting={presenting === true} />
+        )}
+        <div className={styles['panels']}>{dag && traffic && <Panels traffic={traffic} />}</div>
+      </main>
+    </div>
+  );
+}

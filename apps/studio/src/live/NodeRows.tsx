@@ -1,0 +1,70 @@
+/** The figures inside one node of the Live view. */
+import { Link } from 'wouter';
+import { FigureLink } from './FigureLink.tsx';
+import type { CalledNode, NodeFigures } from './node-figures.ts';
+import styles from './LiveGraph.module.css';
+
+function ReadBar({ bar }: Pick<CalledNode, 'bar'>) {
+  if (bar.length === 0) return <div className={styles['bar']} />;
+  return (
+    <div className={styles['bar']} role="img" aria-label={bar.map(({ text }) => text).join(', ')}>
+      {bar.map(({ kind, count, text, href = '' }) => (
+        // The keyboard has the links below the bar, which are large enough to be targets.
+        <Link
+          key={kind}
+          href={href}
+          title={text}
+          tabIndex={-1}
+          aria-hidden
+          data-part={kind}
+          style={{ flexGrow: count }}
+        />
+      ))}
+    </div>
+  );
+}
+
+interface NodeRowsProps {
+  readonly figures: NodeFigures;
+  /** A compact node has one row, in which errors take the place of the p95. */
+  readonly isCompact: boolean;
+}
+
+export function NodeRows({ figures, isCompact }: NodeRowsProps) {
+  if (figures.status !== 'called') return <p className={styles['row']}>{figures.text}</p>;
+  const { rate, p95, errors, bar, hits, rest, lost } = figures;
+  const showsErrors = isCompact && errors.href !== undefined;
+  return (
+    <>
+      <p className={styles['row']}>
+        <FigureLink figure={rate} part="rate" title="Calls a second, over the last five seconds">
+          <b>{rate.text}</b>/s
+        </FigureLink>
+        {showsErrors && (
+          <FigureLink figure={errors} part="errors" title={errors.text}>
+            errors
+          </FigureLink>
+        )}
+        {p95 !== undefined && !showsErrors && (
+          <FigureLink figure={p95} part="p95" title="95 of 100 calls took at most this long">
+            {!isCompact && <small>p95 </small>}
+            {p95.text}
+          </FigureLink>
+        )}
+      </p>
+      {!isCompact && (
+        <p className={styles['row']}>
+          <FigureLink figure={errors} part="errors" />
+        </p>
+      )}
+      <ReadBar bar={bar} />
+      {!isCompact && (
+        <p className={styles['row']}>
+          <FigureLink figure={hits ?? { text: 'no reads' }} part="hits" />
+          {rest !== undefined && <FigureLink figure={rest} part={rest.kind} />}
+        </p>
+      )}
+      {lost !== undefined && <FigureLink figure={lost} part="lost" title={lost.title} />}
+    </>
+  );
+}
