@@ -2,7 +2,7 @@
  * The studio's only source of data. Components get it from the context and pass it to plain functions,
  * so that two parts of one page can show different clusters.
  */
-import type { Client, ConnectionStore } from '@stormglass/client';
+import type { Client, ConnectionStore, LiveStream } from '@stormglass/client';
 import type {
   EventKind,
   EventRecord,
@@ -54,6 +54,8 @@ export interface Backend extends Client {
     kinds: readonly EventKind[],
     listener: (events: readonly DatedEvent[]) => void,
   ) => () => void;
+  readonly watchTraffic: LiveStream['watchTraffic'];
+  readonly pauseEvents: LiveStream['pauseEvents'];
   readonly connection: ConnectionStore;
   /** Reconnects without waiting for the back-off. */
   readonly retryNow: () => void;

@@ -7,7 +7,7 @@ import type { Conflict, EventRecord, Timeline } from '@stormglass/contract';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { type Backend, perBackend, useBackend } from './backend.ts';
-import { type RunState, runStoreOf, shownStatus } from './run-store.ts';
+import { DWELL_MS, type RunState, runStoreOf, shownStatus } from './run-store.ts';
 
 export interface RunConflicts {
   /** `undefined` until the run has ended and its trace has loaded. */
@@ -18,8 +18,9 @@ export interface RunConflicts {
 }
 
 const NONE: RunConflicts = { timeline: undefined, conflicts: [], kinds: new Map() };
-/** Longer than the view's interval, so that following a busy DAG loads no traces. */
 const REST_MS = 250;
+/** Longer than following stays on a run, so that following a busy DAG loads no traces. */
+const BUSY_REST_MS = 1.5 * DWELL_MS;
 
 /** Siblings show in the event itself, so they are marked while the run is still going on. */
 export const conflictKindOf = (
@@ -54,6 +55,7 @@ const conflictStoreOf = perBackend((backend) => {
   const run = runStoreOf(backend).state;
   let wanted: string | undefined;
   let timer: ReturnType<typeof setTimeout> | undefined;
+  let endedAtMs = Number.NEGATIVE_INFINITY;
   const load = async (invocation: string) => {
     // Without the server the run keeps the marks of its own events.
     const loaded = await loadConflicts(backend, invocation).catch(() => NONE);
@@ -65,7 +67,10 @@ const conflictStoreOf = perBackend((backend) => {
     wanted = invocation;
     clearTimeout(timer);
     if (store.getState().timeline !== undefined) store.setState(NONE);
-    if (invocation !== undefined) timer = setTimeout(() => void load(invocation), REST_MS);
+    if (invocation === undefined) return;
+    const isBusy = state.chosen === undefined && performance.now() - endedAtMs < BUSY_REST_MS;
+    endedAtMs = performance.now();
+    timer = setTimeout(() => void load(invocation), isBusy ? BUSY_REST_MS : REST_MS);
   };
   run.subscribe(follow);
   follow(run.getState());

@@ -9,7 +9,7 @@ import type {
 import { expect, test } from 'vitest';
 import { createStore } from 'zustand/vanilla';
 import { applyMessages, INITIAL_LIVE_STATE, type LiveState } from './live-store.ts';
-import { RunStore, shownStatus, VIEW_INTERVAL_MS } from './run-store.ts';
+import { DWELL_MS, RunStore, shownStatus, VIEW_INTERVAL_MS } from './run-store.ts';
 
 const record = (seq: number, event: RuntimeEvent): EventRecord => ({ seq, at: seq, ...event });
 const started = (seq: number, invocation: string): EventRecord =>
@@ -135,7 +135,7 @@ test('a run whose end fell into a gap takes its status from the trace', async ()
   expect(run.state.getState().nodes.get('a')?.status).toBe('succeeded');
 });
 
-test('following shows the newest invocation of the DAG, and another one when it starts', () => {
+test('following shows the newest invocation of the DAG, and a long one while it runs', () => {
   const { run, receiveEvents, pass } = start();
   run.show('d', undefined);
   expect(run.state.getState().invocation).toBeUndefined();
@@ -143,6 +143,10 @@ test('following shows the newest invocation of the DAG, and another one when it 
   expect(run.state.getState().invocation).toBe('i1');
   pass(VIEW_INTERVAL_MS);
   receiveEvents(started(2, 'i2'));
+  pass(DWELL_MS);
+  expect(run.state.getState().invocation).toBe('i1');
+  receiveEvents(ran(3, 'i2'));
+  pass(VIEW_INTERVAL_MS);
   expect(run.state.getState().invocation).toBe('i2');
   run.setFollow(false);
   expect(run.state.getState().invocation).toBeUndefined();
@@ -276,15 +280,41 @@ test('updates come at most once per interval', () => {
   expect(run.state.getState().records).toHaveLength(101);
 });
 
-test('following a large DAG stays with each run for a while, and ends at the newest', () => {
+const whole = (seq: number, invocation: string) => [
+  started(seq, invocation),
+  ran(seq + 1, invocation),
+  finished(seq + 2, invocation),
+];
+
+test('under traffic, following goes from one finished run to the newest finished one', () => {
   const { run, receiveEvents, pass } = start();
-  const place = { worker: 'w1', executor: 'w1/e1' };
-  const schedule = Object.fromEntries(Array.from({ length: 100 }, (_, at) => [`n${at}`, place]));
+  const shown = () => [run.state.getState().invocation, shownStatus(run.state.getState())];
   run.show('d', undefined);
-  receiveEvents({ ...started(1, 'i1'), schedule } as EventRecord);
-  receiveEvents(started(2, 'i2'), started(3, 'i3'));
-  pass(500);
-  expect(run.state.getState().invocation).toBe('i1');
-  pass(500);
-  expect(run.state.getState().invocation).toBe('i3');
+  receiveEvents(...whole(1, 'i1'));
+  receiveEvents(...whole(4, 'i2'), ...whole(7, 'i3'), started(10, 'i4'));
+  pass(DWELL_MS / 2);
+  expect(shown()).toEqual(['i1', 'succeeded']);
+  pass(DWELL_MS / 2);
+  expect(shown()).toEqual(['i3', 'succeeded']);
+  receiveEvents(ran(11, 'i4'), started(12, 'i5'));
+  pass(DWELL_MS);
+  expect(shown()).toEqual(['i3', 'succeeded']);
+  receiveEvents(ran(13, 'i5'), finished(14, 'i5'), finished(15, 'i4'));
+  pass(VIEW_INTERVAL_MS);
+  expect(shown()).toEqual(['i5', 'succeeded']);
+});
+
+test('following keeps a finished run until the trace of one from a gap has loaded', async () => {
+  const { run, receiveEvents, pass, skip, traces, settle, requested } = start();
+  run.show('d', undefined);
+  receiveEvents(...whole(1, 'i1'));
+  receiveEvents(started(4, 'i2'));
+  traces.set('i2', trace('i2', ...whole(4, 'i2')));
+  skip(5, 9);
+  pass(VIEW_INTERVAL_MS);
+  pass(DWELL_MS);
+  expect(run.state.getState()).toMatchObject({ invocation: 'i1', summary: { invocation: 'i1' } });
+  await settle();
+  expect(run.state.getState()).toMatchObject({ invocation: 'i2', summary: { status: 'succeeded' } });
+  expect(requested.filter((one) => one === 'trace i2')).toHaveLength(1);
 });

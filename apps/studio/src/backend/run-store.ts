@@ -18,6 +18,7 @@ import { useStore } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { perBackend, useBackend } from './backend.ts';
 import type { LiveSource, LiveState } from './live-store.ts';
+import { newerFinishedRun } from './next-run.ts';
 import { pageTimers, throttle, type Timers } from './throttle.ts';
 
 export interface RunState {
@@ -64,9 +65,11 @@ const INITIAL_RUN_STATE: RunState = {
 type RunStatus = InvocationStatus['status'];
 
 export const VIEW_INTERVAL_MS = 100;
-/** Switching runs redraws every node, so following stays on each run for a time that grows with the DAG. */
-const DWELL_PER_NODE_MS = 10;
-const DWELL_MAX_MS = 2_000;
+/**
+ * Following stays on a run for this long, so that it can be read. A run that has not ended replaces it only
+ * after it has been the newest for as long, and has something to show.
+ */
+export const DWELL_MS = 1_000;
 
 type Known = Pick<RunState, 'summary' | 'outcome' | 'trace'>;
 
@@ -93,12 +96,11 @@ export interface RunStoreDependencies extends Timers {
 
 /** The requests already made for an invocation, so that a failed one is not repeated on every refresh. */
 interface Requested {
-  readonly invocation: InvocationId | undefined;
   readonly trace: boolean;
   readonly outcome: boolean;
 }
 
-const NOTHING_REQUESTED: Requested = { invocation: undefined, trace: false, outcome: false };
+const NOTHING_REQUESTED: Requested = { trace: false, outcome: false };
 
 export class RunStore {
   readonly state: StoreApi<RunState> = createStore(() => INITIAL_RUN_STATE);
@@ -106,6 +108,8 @@ export class RunStore {
   readonly #deps: RunStoreDependencies;
   readonly #refreshSoon: () => void;
   #shownSinceMs = 0;
+  /** The DAG's newest run while following has not gone on to it, and whether its trace is loading. */
+  #waiting: { invocation: InvocationId; sinceMs: number; isLoading?: true } | undefined;
   readonly #cursor = new RunCursor();
   #requested = NOTHING_REQUESTED;
   /** The status from which `nodes` was last derived. */
@@ -186,28 +190,48 @@ export class RunStore {
   #chooseInvocation(mayDwell: boolean): InvocationId | undefined {
     const { dag, chosen, follow, invocation: shown } = this.state.getState();
     const newest = dag === undefined ? undefined : this.#live.getState().newestOf.get(dag);
-    const invocation = chosen ?? (follow ? newest : undefined);
-    if (shown !== invocation) {
-      if (mayDwell && this.#isDwelling()) {
-        this.#refreshSoon();
-        return shown;
-      }
-      this.#shownSinceMs = this.#deps.nowMs();
-      this.#recordsBeforeRestart = [];
-      this.state.setState({ ...NOTHING_SHOWN, invocation });
-    }
-    if (this.#requested.invocation !== invocation)
-      this.#requested = { ...NOTHING_REQUESTED, invocation };
+    const followed = () => (mayDwell ? this.#followed(newest) : newest);
+    const invocation = chosen ?? (follow ? followed() : undefined);
+    if (shown !== invocation) this.#replace(invocation);
     return invocation;
   }
 
-  #isDwelling(): boolean {
-    const { invocation = '', nodes } = this.state.getState();
-    const dwellMs = Math.min(DWELL_MAX_MS, nodes.size * DWELL_PER_NODE_MS);
-    return (
-      this.#live.getState().invocations.has(invocation) &&
-      this.#deps.nowMs() - this.#shownSinceMs < dwellMs
-    );
+  #replace(invocation: InvocationId | undefined, trace?: InvocationTrace): void {
+    this.#shownSinceMs = this.#deps.nowMs();
+    this.#recordsBeforeRestart = [];
+    this.#requested = { ...NOTHING_REQUESTED, trace: trace !== undefined };
+    this.state.setState({ ...NOTHING_SHOWN, invocation, trace });
+  }
+
+  /** The run to show now, on the way to the newest. An empty run never replaces one that shows something. */
+  #followed(newest: InvocationId | undefined): InvocationId | undefined {
+    const { invocation: shown, summary, isLoading } = this.state.getState();
+    if (newest === undefined || newest === shown) return newest;
+    if (summary === undefined) return isLoading ? shown : newest;
+    const [live, nowMs] = [this.#live.getState(), this.#deps.nowMs()];
+    if (this.#waiting?.invocation !== newest) this.#waiting = { invocation: newest, sinceMs: nowMs };
+    if (this.#waiting.isLoading === true) return shown;
+    this.#refreshSoon();
+    if (nowMs - this.#shownSinceMs < DWELL_MS) return shown;
+    const finished = newerFinishedRun(live, summary);
+    if (finished !== undefined) return finished;
+    if (nowMs - this.#waiting.sinceMs < DWELL_MS) return shown;
+    const streamed = live.invocations.get(newest);
+    if (streamed?.isComplete === true)
+      return streamed.records.some(({ kind }) => kind === 'function.started') ? newest : shown;
+    this.#waiting.isLoading = true;
+    void this.#followWithTrace(newest);
+    return shown;
+  }
+
+  /** Loads first, because the nodes would be empty meanwhile. */
+  async #followWithTrace(invocation: InvocationId): Promise<void> {
+    const response = await this.#deps.loadTrace(invocation);
+    const { dag = '', chosen, follow } = this.state.getState();
+    const isNewest = this.#live.getState().newestOf.get(dag) === invocation;
+    if (!response.ok || !isNewest || !follow || chosen !== undefined) return;
+    this.#replace(invocation, response.value);
+    this.#refresh();
   }
 
   #loadMissing(invocation: InvocationId, isStreamed: boolean): void {
@@ -233,7 +257,7 @@ export class RunStore {
         ? { isLoading: false, trace: response.value, problem: undefined }
         : { isLoading: false, problem: response.problem },
     );
-    this.#refresh();
+    this.#refresh(true);
     this.#watchEnd();
   }
 

@@ -23,6 +23,8 @@ interface Size {
 }
 
 let roomAtLeft = 0;
+/** Below this zoom the text in that room could not be read, so the last nodes are left out of view. */
+const LEFT_ZOOM_MIN = 0.62;
 
 /** Makes a fitted view include what is drawn up to this many canvas pixels left of the nodes. */
 export function keepRoomAtLeft(width: number): void {
@@ -40,7 +42,11 @@ function fittedViewport(nodes: readonly FlowNode[], { width, height }: Size): Vi
     ),
   );
   const bounds = { x: left, y: top, width: right - left, height: bottom - top };
-  return getViewportForBounds(bounds, width, height, MIN_ZOOM, 1, PADDING);
+  const all = getViewportForBounds(bounds, width, height, MIN_ZOOM, 1, PADDING);
+  if (roomAtLeft === 0 || all.zoom >= LEFT_ZOOM_MIN) return all;
+  const first = nodes.find(({ position }) => position.x - roomAtLeft === left)?.position.y ?? top;
+  const zoom = LEFT_ZOOM_MIN;
+  return { x: MARGIN.x - left * zoom, y: height / 2 - first * zoom, zoom };
 }
 
 /** While `isFitted`, the view is refitted on every resize. Panning, zooming or dragging ends that. */

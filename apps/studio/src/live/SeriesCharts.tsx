@@ -76,7 +76,7 @@ export function SeriesCharts({ traffic }: { readonly traffic: DagTraffic }) {
       <p className={styles['axis']}>
         <span>{seconds === 60 ? `1 ${spanText(seconds)}` : spanText(seconds)} ago</span>
         {failed > 0 && <span data-part="failed">failed</span>}
-        {gapsOf(series).length > 0 && <span data-part="gap">silent machine</span>}
+        {gapsOf(series).length > 0 && <span data-part="gap">runs missing</span>}
         <span data-part="provisional">provisional</span>
         <span>now</span>
       </p>

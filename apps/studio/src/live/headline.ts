@@ -111,11 +111,13 @@ export function totalsOf(traffic: DagTraffic): readonly Figure[] {
 
 /** The runs on which the figures of nodes and keys rest. */
 export function basisText(traffic: DagTraffic): string {
-  const { runs, judged, untraced } = traffic;
+  const { runs, judged, untraced, truncated = 0 } = traffic;
   if (runs === 0) return '';
   if (judged === 0)
     return untraced === runs ? 'No run is traced: nodes and keys are unknown' : 'No run is counted yet';
   const unknown = untraced > 0 ? `${countText(untraced, 'untraced run')} left out` : undefined;
+  if (!isSampled(traffic) && truncated > 0)
+    return `${countText(truncated, 'trace')} cut short: there were more reads${unknown ? `; ${unknown}` : ''}`;
   if (!isSampled(traffic)) return unknown ? `Nodes and keys: ${unknown}` : 'Every run is counted';
   const step = (runs - untraced) / judged;
   const sample = step < 1.5 ? `${shareText(1, step)} of the runs` : `1 run in ${Math.round(step)}`;

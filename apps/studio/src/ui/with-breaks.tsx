@@ -1,5 +1,6 @@
-/** Lets a name in camel case wrap between its words, rather than inside one. */
+/** Lets a name in camel case, or a key with separators, wrap between its words rather than inside one. */
 export const withBreaks = (name: string) =>
   name
-    .split(/(?<=[a-z_])(?=[A-Z])/u)
-    .flatMap((word, at) => (at === 0 ? word : [<wbr key={at} />, word]));
+    .split(/(?<=[a-z_])(?=[A-Z])|(?<=[:/.])/u)
+    .flatMap((word, at) => (at === 0 ? word : [<wbr key={at} />, word]))
+    .concat(/[:/.]$/u.test(name) ? [<wbr key="end" />] : []);

@@ -32,6 +32,8 @@ export function connectToServer(url: string, space?: string): Backend {
     stream,
     live: createLiveStore(stream),
     replay: (kinds, listener) => replayEvents({ url, space, kinds }, listener),
+    watchTraffic: stream.watchTraffic,
+    pauseEvents: stream.pauseEvents,
     connection: stream.connection,
     retryNow: stream.retryNow,
     clock,

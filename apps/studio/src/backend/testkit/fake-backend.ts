@@ -23,6 +23,8 @@ export function fakeBackend({ request }: Client): Backend & { emit(message: Down
     request,
     stream,
     live: createLiveStore(stream, { nextFrame: (draw) => draw() }),
+    watchTraffic: () => () => undefined,
+    pauseEvents: () => () => undefined,
     connection: createStore(() => CONNECTED),
     retryNow: () => undefined,
     clock: createStore<ClusterClock>(() => ({ offsetMs: 0, epochMs: 0 })),

@@ -5,6 +5,7 @@
 import { Button, Tooltip, TooltipTrigger } from 'react-aria-components';
 import type { Conflict, VersionVector } from '@stormglass/contract';
 import { Version } from '../../clock-glyph/Version.tsx';
+import { withBreaks } from '../../ui/with-breaks.tsx';
 import { AccessDetail } from './AccessDetail.tsx';
 import type { Access } from './access-chips.ts';
 import { Mark } from './Mark.tsx';
@@ -56,9 +57,9 @@ export function AccessChip(props: AccessChipProps) {
         <span className={styles['key']}>
           <Mark kind={conflict ?? mark} />
           <span aria-hidden className={styles['start']}>
-            {start}
+            {withBreaks(start)}
           </span>
-          <span aria-hidden>{end}</span>
+          <span aria-hidden>{withBreaks(end)}</span>
           <span className="visually-hidden">
             {`${access.key}, ${words}${conflict === undefined ? '' : `, ${markShapes[conflict].words}`},`}
           </span>

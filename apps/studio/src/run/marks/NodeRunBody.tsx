@@ -18,6 +18,8 @@ import { markShapes } from './mark-shapes.ts';
 import { StateMark } from './StateMark.tsx';
 import { failureWord, statusWords } from '../../text/status-words.ts';
 import { useRunningDuration } from '../../backend/use-running-duration.ts';
+import { useRun } from '../../backend/run-store.ts';
+import { useSteadyHeight } from './use-steady-height.ts';
 import styles from './NodeRunBody.module.css';
 
 const useChips = deferredModule(() => import('./AccessChip.tsx'));
@@ -31,9 +33,11 @@ export function NodeRunBody({ node, isSink }: NodeRunBodyProps) {
   const run = useNodeRun(node);
   // Asked for without a run too, so that the chips have loaded when the first run comes.
   useChips();
+  const ref = useSteadyHeight(useRun(({ chosen }) => chosen === undefined));
   if (run === undefined) return null;
   return (
     <div
+      ref={ref}
       className={styles['body']}
       data-testid={`node-${node}-status`}
       data-status={run.status}
