@@ -591,6 +591,7 @@ const serverFolderZones: readonly Zone[] = [
   'catalog',
   'examples',
   'history',
+  'traffic',
   'scaling',
   'invocations',
   'metrics',
