@@ -3,6 +3,7 @@
  */
 import { expectAccessible } from '../accessibility.ts';
 import type { ApiDriver } from '../api-driver.ts';
+import { expectLegible } from '../legibility.ts';
 import { keyPath } from '../raw-http.ts';
 import { coldTest as test, expect } from '../cold-fixture.ts';
 import { spaceTest } from '../studio-fixture.ts';
@@ -113,6 +114,31 @@ test('a stale read is found among 400 runs', async ({ api, page, studio }) => {
   await expectAccessible(page, 'worker');
   await cached.click();
   await expect(page).toHaveURL(/\/keys\/price/u);
+
+  await test.step('Live counts the runs of a DAG, and a figure opens its runs', async () => {
+    await api.putFunction(
+      'sell',
+      `export default async (cloud, count) => {
+        if (count > (await cloud.get('price'))) throw new Error('too many')
+      }`,
+    );
+    await api.putDag('till', { nodes: [{ id: 'sell', function: 'sell' }], edges: [] });
+    await studio.openDag('till');
+    await page.getByRole('link', { name: 'Live', exact: true }).click();
+    await expect(page.getByTestId('live-headline')).toHaveText('No runs in the last minute.');
+    const node = page.getByTestId('live-node-sell');
+    const box = await node.boundingBox();
+    for (const count of [1, 2, 99, 3])
+      await api.http.invokeDag('till', { arguments: { sell: { count } } });
+    await expect(page.getByTestId('live-headline')).toHaveText('1 of 4 runs failed at sell.');
+    await expect(page.getByTestId('live-basis')).toHaveText('Every run is counted');
+    await expect(page.getByTestId('live-key-price')).toContainText(/18 .*the same/u);
+    expect(await node.boundingBox()).toEqual(box);
+    await expectAccessible(page, 'Live');
+    await expectLegible(page, 'Live');
+    await node.getByRole('link', { name: '1 error' }).press('Enter');
+    await expect(page.getByRole('row', { name: 'till' })).toHaveText([/count: 99/u]);
+  });
 });
 
 spaceTest(

@@ -473,7 +473,7 @@ const studioFolders: Readonly<Record<string, readonly string[]>> = {
   runs: ['page', 'run/marks'],
   worker: ['page', 'cluster'],
   settings: ['page'],
-  live: ['graph', 'page', 'canvas'],
+  live: ['graph', 'page', 'canvas', 'traffic'],
   versions: ['document', 'graph', 'page', 'saving', 'canvas'],
   lab: [
     'bar',

@@ -315,6 +315,9 @@ test('following keeps a finished run until the trace of one from a gap has loade
   pass(DWELL_MS);
   expect(run.state.getState()).toMatchObject({ invocation: 'i1', summary: { invocation: 'i1' } });
   await settle();
-  expect(run.state.getState()).toMatchObject({ invocation: 'i2', summary: { status: 'succeeded' } });
+  expect(run.state.getState()).toMatchObject({
+    invocation: 'i2',
+    summary: { status: 'succeeded' },
+  });
   expect(requested.filter((one) => one === 'trace i2')).toHaveLength(1);
 });

@@ -209,7 +209,8 @@ export class RunStore {
     if (newest === undefined || newest === shown) return newest;
     if (summary === undefined) return isLoading ? shown : newest;
     const [live, nowMs] = [this.#live.getState(), this.#deps.nowMs()];
-    if (this.#waiting?.invocation !== newest) this.#waiting = { invocation: newest, sinceMs: nowMs };
+    if (this.#waiting?.invocation !== newest)
+      this.#waiting = { invocation: newest, sinceMs: nowMs };
     if (this.#waiting.isLoading === true) return shown;
     this.#refreshSoon();
     if (nowMs - this.#shownSinceMs < DWELL_MS) return shown;

@@ -13,7 +13,12 @@ interface FigureLinkProps {
   readonly children?: ReactNode;
 }
 
-export function FigureLink({ figure: { text, href }, part, title, children = text }: FigureLinkProps) {
+export function FigureLink({
+  figure: { text, href },
+  part,
+  title,
+  children = text,
+}: FigureLinkProps) {
   return href === undefined ? (
     <span data-part={part}>{children}</span>
   ) : (

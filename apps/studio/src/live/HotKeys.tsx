@@ -4,6 +4,7 @@ import { Link } from 'wouter';
 import { keyAddress, workerAddress } from '../address/addresses.ts';
 import { Version } from '../clock-glyph/Version.tsx';
 import { shortValue } from '../text/short-value.ts';
+import { withBreaks } from '../ui/with-breaks.tsx';
 import { FigureLink } from './FigureLink.tsx';
 import { type CacheCell, type HeldVersion, type KeyRow, keyTableOf } from './key-rows.ts';
 import styles from './Live.module.css';
@@ -37,7 +38,7 @@ function Row({ row: { key, reads, hasLostUpdates, store, caches } }: { readonly 
     <tr data-testid={`live-key-${key}`}>
       <th scope="row" data-lost={hasLostUpdates || undefined}>
         <Link href={keyAddress(key)} className={styles['figure'] ?? ''}>
-          <code>{key}</code>
+          <code>{withBreaks(key)}</code>
         </Link>
       </th>
       <td>
@@ -72,7 +73,7 @@ export function HotKeys({ traffic }: { readonly traffic: DagTraffic }) {
         </p>
       ) : (
         <div className={styles['scroller']}>
-          <table className={styles['keys']} style={{ minWidth: 400 + 120 * workers.length }}>
+          <table className={styles['keys']} style={{ minWidth: 340 + 110 * workers.length }}>
             <thead>
               <tr>
                 <th scope="col">Key</th>

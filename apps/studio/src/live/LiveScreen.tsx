@@ -8,12 +8,15 @@ import { liveAddress, runsAddress } from '../address/addresses.ts';
 import { changeQuery, useAddressQuery } from '../address/use-address-query.ts';
 import { type Backend, useBackend } from '../backend/backend.ts';
 import { reloadQueries, useRequest } from '../backend/queries.ts';
+import { useMayChange } from '../backend/use-rights.ts';
 import { placeNodes } from '../canvas/layout/place-nodes.ts';
 import { Page } from '../page/Page.tsx';
 import { RetryNotice } from '../page/RetryNotice.tsx';
 import { FindRaces, SubjectTabs } from '../page/SubjectTabs.tsx';
-import { TopBar } from '../page/TopBar.tsx';
+import { LongLabel, TopBar } from '../page/TopBar.tsx';
 import { usePresenting } from '../page/use-presenting.ts';
+import { SendTraffic } from '../traffic/SendTraffic.tsx';
+import { TrafficPanel } from '../traffic/TrafficPanel.tsx';
 import { useCommandKeys } from '../ui/commands.ts';
 import { Select } from '../ui/Select.tsx';
 import { usePageTitle } from '../ui/use-page-title.ts';
@@ -67,24 +70,28 @@ function useWatched(dag: string, seconds: number): Watched {
   return watched;
 }
 
-function Panels({ traffic }: { readonly traffic: DagTraffic }) {
-  if (traffic.runs > 0) {
-    return (
-      <>
-        <HotKeys traffic={traffic} />
-        <SeriesCharts traffic={traffic} />
-      </>
-    );
-  }
+function NoTraffic({ dag }: { readonly dag: string }) {
   return (
     <section className={styles['empty']} aria-label="No traffic" data-region>
-      <h2>Call this DAG, and watch its caches warm up</h2>
+      <h2>{useMayChange() ? 'Send traffic' : 'Wait for a call'}, and watch the caches warm up</h2>
       <p>
         Each node then shows its calls, errors and cache hits, and the most read keys show their
-        version in every cache. Runs from triggers and programs count too.
+        version in every cache. Calls from triggers and programs count too.
       </p>
-      <Link href={runsAddress({ dag: traffic.dag })}>Earlier runs</Link>
+      <Link href={runsAddress({ dag })}>Earlier runs</Link>
     </section>
+  );
+}
+
+function Panels({ traffic }: { readonly traffic: DagTraffic }) {
+  return (
+    <>
+      {traffic.runs > 0 ? <HotKeys traffic={traffic} /> : <NoTraffic dag={traffic.dag} />}
+      <div className={styles['send']} data-region>
+        <TrafficPanel dag={traffic.dag} />
+      </div>
+      <SeriesCharts traffic={traffic} />
+    </>
   );
 }
 
@@ -106,8 +113,11 @@ export function LiveScreen({ name }: { readonly name: string }) {
       </Page>
     );
   }
-  if (dag !== undefined && dag.name !== name) return <Redirect replace to={liveAddress(dag.name)} />;
-  const interruption = isConnected ? trafficProblem?.detail : 'Not connected: these figures are old.';
+  if (dag !== undefined && dag.name !== name)
+    return <Redirect replace to={liveAddress(dag.name)} />;
+  const interruption = isConnected
+    ? trafficProblem?.detail
+    : 'Not connected: these figures are old.';
   return (
     <div className={page['screen']} data-presenting={presenting}>
       <TopBar
@@ -116,9 +126,13 @@ export function LiveScreen({ name }: { readonly name: string }) {
         tabs={<SubjectTabs subject={{ kind: 'dag', name }} current="Live" />}
       >
         <FindRaces dag={name} />
+        <SendTraffic dag={name} variant="plain">
+          <LongLabel>Send traffic</LongLabel>
+        </SendTraffic>
         <Select
           label="Time shown"
           isLabelHidden
+          size="small"
           choices={SPANS}
           value={span}
           onChange={(id) => changeQuery({ seconds: id === '60' ? undefined : id })}

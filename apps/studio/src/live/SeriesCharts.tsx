@@ -2,7 +2,7 @@
 import type { DagTraffic } from '@stormglass/contract';
 import type { ReactNode } from 'react';
 import { FigureLink } from './FigureLink.tsx';
-import { isSampled, rateText, runsOf, shareText, spanText } from './figures.ts';
+import { isRecentUnknown, isSampled, rateText, runsOf, shareText, spanText } from './figures.ts';
 import { gapsOf, hitShareOf, type Lines, linesOf, recentOf, runsScaleOf } from './series-lines.ts';
 import styles from './Live.module.css';
 
@@ -49,11 +49,13 @@ function Chart({ title, figure, top, series, children }: ChartProps) {
 
 export function SeriesCharts({ traffic }: { readonly traffic: DagTraffic }) {
   const { series, seconds, failed } = traffic;
-  const { runsPerSecond, reads } = recentOf(series);
+  const { runsPerSecond, reads } = recentOf(traffic);
   const scale = runsScaleOf(series);
   const hits = `${isSampled(traffic) ? 'about ' : ''}${shareText(reads.hits, reads.all)}`;
-  const noHits = traffic.untraced > 0 && runsPerSecond > 0 ? 'unknown' : 'no reads now';
-  const failures = linesOf(series, (second) => (second.failed > 0 ? second.failed / scale : undefined));
+  const noHits = isRecentUnknown(traffic) ? 'unknown' : 'no reads now';
+  const failures = linesOf(series, (second) =>
+    second.failed > 0 ? second.failed / scale : undefined,
+  );
   return (
     <section className={styles['panel']} aria-label="Over time" data-region>
       <Chart

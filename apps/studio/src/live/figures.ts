@@ -38,9 +38,19 @@ export function rateText(perSecond: number): string {
   return String(perSecond < 10 ? Number(perSecond.toFixed(1)) : Math.round(perSecond));
 }
 
-/** A rate that needs traces, with `≈` if it comes from a sample. */
-export const tracedRateText = (traffic: DagTraffic, perSecond: number): string =>
-  isSampled(traffic) && perSecond > 0 ? `≈${rateText(rounded(perSecond))}` : rateText(perSecond);
+/** The seconds over which rates are taken. */
+export const recentSecondsOf = ({ series }: DagTraffic) => series.slice(-5);
+
+/** Runs ended in the last seconds, but none of them was counted: they are untraced, or the history lags. */
+export const isRecentUnknown = (traffic: DagTraffic): boolean =>
+  recentSecondsOf(traffic).some(({ runs }) => runs > 0) &&
+  traffic.nodes.every(({ callsPerSecond = 0 }) => callsPerSecond === 0);
+
+/** A rate that needs traces, with `≈` if it comes from a sample, and `?` if it is unknown. */
+export function tracedRateText(traffic: DagTraffic, perSecond: number): string {
+  if (perSecond === 0) return isRecentUnknown(traffic) ? '?' : '0';
+  return isSampled(traffic) ? `≈${rateText(rounded(perSecond))}` : rateText(perSecond);
+}
 
 /** Never rounds a few to none, or most to all. */
 export function shareText(part: number, whole: number): string {

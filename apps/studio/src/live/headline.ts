@@ -71,7 +71,11 @@ export function headlineOf(traffic: DagTraffic): Headline {
   if (lost !== undefined) return lostUpdatesHeadline(traffic, lost);
   if (failed > 0) return failuresHeadline(traffic);
   if (runs === 0)
-    return { tone: 'calm', figure: { text: 'No runs' }, ending: `in the last ${spanText(seconds)}.` };
+    return {
+      tone: 'calm',
+      figure: { text: 'No runs' },
+      ending: `in the last ${spanText(seconds)}.`,
+    };
   const { hits, stale, all } = readsOf(nodes);
   if (stale > 0) {
     const text = capitalized(tracedCountText(traffic, stale, 'read'));
@@ -114,7 +118,9 @@ export function basisText(traffic: DagTraffic): string {
   const { runs, judged, untraced, truncated = 0 } = traffic;
   if (runs === 0) return '';
   if (judged === 0)
-    return untraced === runs ? 'No run is traced: nodes and keys are unknown' : 'No run is counted yet';
+    return untraced === runs
+      ? 'No run is traced: nodes and keys are unknown'
+      : 'No run is counted yet';
   const unknown = untraced > 0 ? `${countText(untraced, 'untraced run')} left out` : undefined;
   if (!isSampled(traffic) && truncated > 0)
     return `${countText(truncated, 'trace')} cut short: there were more reads${unknown ? `; ${unknown}` : ''}`;

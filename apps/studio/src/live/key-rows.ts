@@ -32,17 +32,15 @@ export function keyTableOf(traffic: DagTraffic) {
       ? { worker, status: 'same' }
       : { worker, status: 'differs', held, behind: held.behind ?? 0 };
   };
-  const rows = keys.map(
-    (one): KeyRow => ({
-      key: one.key,
-      reads: {
-        text: `${tracedRateText(traffic, one.readsPerSecond)}/s`,
-        href: runsOf(traffic, { read: one.key }),
-      },
-      hasLostUpdates: one.lostUpdates > 0,
-      store: one.store,
-      caches: workers.map((worker) => cellOf(one, worker)),
-    }),
-  );
+  const rows = keys.map((one): KeyRow => ({
+    key: one.key,
+    reads: {
+      text: `${tracedRateText(traffic, one.readsPerSecond)}/s`,
+      href: runsOf(traffic, { read: one.key }),
+    },
+    hasLostUpdates: one.lostUpdates > 0,
+    store: one.store,
+    caches: workers.map((worker) => cellOf(one, worker)),
+  }));
   return { workers, rows };
 }

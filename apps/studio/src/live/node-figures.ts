@@ -33,7 +33,9 @@ export interface CalledNode {
   readonly lost: (Figure & { readonly title: string }) | undefined;
 }
 
-export type NodeFigures = CalledNode | { readonly status: 'idle' | 'unknown'; readonly text: string };
+export type NodeFigures =
+  | CalledNode
+  | { readonly status: 'idle' | 'unknown'; readonly text: string };
 
 /** From this count on, a share takes less room. */
 const LONG_COUNT = 1_000;

@@ -1,6 +1,6 @@
 /** The lines of the Live view's charts: a point for each second, from 0 to 1 on both axes. Pure. */
 import type { DagTraffic } from '@stormglass/contract';
-import { readsOf } from './figures.ts';
+import { readsOf, recentSecondsOf } from './figures.ts';
 
 type Second = DagTraffic['series'][number];
 
@@ -60,11 +60,9 @@ export function runsScaleOf(series: readonly Second[]): number {
   return unit * ([1, 2, 5].find((times) => times * unit >= most) ?? 10);
 }
 
-const RECENT_SECONDS = 5;
-
 /** Runs a second and reads over the last five seconds, like the rates on the nodes. */
-export function recentOf(series: readonly Second[]) {
-  const recent = series.slice(-RECENT_SECONDS);
+export function recentOf(traffic: DagTraffic) {
+  const recent = recentSecondsOf(traffic);
   const runs = recent.reduce((sum, second) => sum + second.runs, 0);
   return { runsPerSecond: runs / Math.max(1, recent.length), reads: readsOf(recent) };
 }

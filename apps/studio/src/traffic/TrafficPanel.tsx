@@ -27,7 +27,6 @@ function StartOrStop({ dag, onStart }: { readonly dag: DagName; readonly onStart
   );
 }
 
-/** @public */
 export function TrafficPanel({ dag }: { readonly dag: DagName }) {
   const backend = useBackend();
   const { plan, problem, change } = usePlan(dag);

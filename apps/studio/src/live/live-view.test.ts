@@ -1,0 +1,202 @@
+import type { DagTraffic, TrafficKey } from '@stormglass/contract';
+import { expect, test } from 'vitest';
+import { rateText, shareText } from './figures.ts';
+import { basisText, headlineOf, silenceText, totalsOf } from './headline.ts';
+import { keyTableOf } from './key-rows.ts';
+import { nodeFiguresOf, wireWidthsOf } from './node-figures.ts';
+import { gapsOf, hitShareOf, linesOf, runsScaleOf } from './series-lines.ts';
+import { type Watched, watchWhileVisible } from './traffic-watch.ts';
+
+const AT = '2026-11-23T10:00:00.000Z';
+const second = (runs: number, more = {}) => ({ at: AT, runs, failed: 0, ...more });
+const reserve = {
+  id: 'reserve',
+  calls: 100,
+  callsPerSecond: 11.2,
+  errors: 0,
+  p95Ms: 14,
+  hits: 100,
+};
+const held = (etag: string) => ({ etag, version: { w1: 1 } });
+const key = (name: string, more: Partial<TrafficKey> = {}): TrafficKey => ({
+  key: name,
+  reads: 100,
+  readsPerSecond: 18,
+  updates: 99,
+  lostUpdates: 0,
+  caches: [],
+  ...more,
+});
+const trafficWith = (more: Partial<DagTraffic> = {}): DagTraffic => ({
+  dag: 'shop',
+  seconds: 60,
+  runs: 100,
+  failed: 0,
+  judged: 100,
+  untraced: 0,
+  series: [second(100)],
+  nodes: [reserve],
+  edges: [],
+  keys: [],
+  ...more,
+});
+const filtersOf = (href = '') => Object.fromEntries(new URLSearchParams(href.split('?')[1]));
+
+function sentenceOf(more: Partial<DagTraffic>): string {
+  const { figure, subject, ending } = headlineOf(trafficWith(more));
+  return [figure.text, subject?.preposition, subject?.name, ending].filter(Boolean).join(' ');
+}
+
+test('the headline names lost updates, else failures, else stale reads, else hits', () => {
+  const nodes = [{ ...reserve, errors: 22, stale: 25 }];
+  const keys = [key('a'), key('stock', { lostUpdates: 66 })];
+  expect(sentenceOf({ keys, failed: 22, nodes })).toBe('66 of 99 updates of stock were lost.');
+  expect(sentenceOf({ failed: 22, nodes })).toBe('22 of 100 runs failed at reserve .');
+  expect(sentenceOf({ nodes })).toBe('25 reads were stale.');
+  expect(sentenceOf({ nodes, judged: 10 })).toBe('About 25 reads were stale.');
+  expect(sentenceOf({})).toBe('100 % of the reads hit a cache.');
+  expect(sentenceOf({ runs: 0, judged: 0 })).toBe('No runs in the last minute.');
+});
+
+test('lost updates are a lower bound after an incomplete search, and open their runs and story', () => {
+  const keys = [key('stock', { lostUpdates: 3, incomplete: true, lostUpdateRun: 'i7' })];
+  const { figure, why } = headlineOf(trafficWith({ keys }));
+  expect(figure.text).toBe('At least 3 of 99 updates');
+  expect(filtersOf(figure.href)).toEqual({
+    dag: 'shop',
+    from: AT,
+    'lost-update': 'true',
+    wrote: 'stock',
+  });
+  expect(why).toMatch(/i7.*key=stock/u);
+});
+
+test.each([
+  [{}, 'Every run is counted'],
+  [{ judged: 10 }, 'Estimated from 1 run in 10'],
+  [{ judged: 80 }, 'Estimated from 80 % of the runs'],
+  [{ judged: 60, untraced: 40 }, 'Nodes and keys: 40 untraced runs left out'],
+  [{ judged: 6, untraced: 40 }, 'Estimated from 1 run in 10; 40 untraced runs left out'],
+  [{ judged: 0, untraced: 100 }, 'No run is traced: nodes and keys are unknown'],
+  [{ truncated: 2 }, '2 traces cut short: there were more reads'],
+])('the page says what it counted: %o', (more, text) => {
+  expect(basisText(trafficWith(more))).toBe(text);
+});
+
+test('the totals stay exact in a sample', () => {
+  const totals = totalsOf(trafficWith({ runs: 12_345, failed: 7, p95Ms: 38.2, judged: 1_000 }));
+  expect(totals.map(({ text }) => text)).toEqual(['12,345 runs', '7 failed', 'p95 38 ms']);
+  expect(filtersOf(totals[1]?.href)).toMatchObject({ status: 'failed' });
+});
+
+test("a node's figures each open that node's runs", () => {
+  const nodes = [{ ...reserve, errors: 22, hits: 70, misses: 5, stale: 25 }];
+  const figures = nodeFiguresOf(trafficWith({ nodes }), 'reserve');
+  if (figures.status !== 'called') throw new Error(figures.text);
+  const { rate, errors, hits, rest, bar } = figures;
+  expect([rate, errors, hits, rest].map((one) => one?.text)).toEqual([
+    '11',
+    '22 errors',
+    '70 % hits',
+    '25 stale',
+  ]);
+  expect([errors, ...bar].map(({ href }) => filtersOf(href))).toMatchObject(
+    ['error', 'hit', 'miss', 'stale'].map((nodeHad) => ({ node: 'reserve', nodeHad })),
+  );
+});
+
+test('a sample claims neither exact counts nor the absence of errors', () => {
+  const sampled = (errors: number) =>
+    nodeFiguresOf(trafficWith({ judged: 10, nodes: [{ ...reserve, errors }] }), 'reserve');
+  expect(sampled(1_234)).toMatchObject({
+    rate: { text: '≈11' },
+    errors: { text: 'about 1,200 errors' },
+  });
+  expect(sampled(0)).toMatchObject({ errors: { text: 'no errors seen' } });
+});
+
+test('untraced runs are unknown, never zero', () => {
+  const untraced = { judged: 0, untraced: 100, nodes: [{ id: 'reserve' }] };
+  expect(nodeFiguresOf(trafficWith(untraced), 'reserve').status).toBe('unknown');
+  expect(sentenceOf(untraced)).toBe('100 runs ended, and none failed. Reads are unknown.');
+  const lately = { judged: 50, untraced: 50, nodes: [{ ...reserve, callsPerSecond: 0 }] };
+  expect(nodeFiguresOf(trafficWith(lately), 'reserve')).toMatchObject({ rate: { text: '?' } });
+  const stopped = trafficWith({ ...lately, series: [second(0)] });
+  expect(nodeFiguresOf(stopped, 'reserve')).toMatchObject({ rate: { text: '0' } });
+});
+
+test('rates are short, and a share rounds neither to none nor to all', () => {
+  expect([0.2, 9.96, 999.6, 1_240].map(rateText)).toEqual(['0.2', '10', '1k', '1.2k']);
+  expect([0, 1, 999, 1_000].map((part) => shareText(part, 1_000))).toEqual([
+    '0 %',
+    '<1 %',
+    '99 %',
+    '100 %',
+  ]);
+});
+
+test('an edge is wider the more calls it carries', () => {
+  const edges = [10, 5].map((callsPerSecond, at) => ({ from: 'a', to: `b${at}`, callsPerSecond }));
+  const widthOf = wireWidthsOf(trafficWith({ edges }));
+  expect(['b0', 'b1', 'idle'].map((to) => widthOf('a', to))).toEqual([7, 4.25, 1.5]);
+});
+
+test('each cache is compared with the store, and a silent one is unknown', () => {
+  const caches = [
+    { worker: 'w10', ...held('old'), behind: 2 },
+    { worker: 'w2', ...held('new') },
+  ];
+  const keys = [key('stock', { store: held('new'), caches }), key('other')];
+  const { workers, rows } = keyTableOf(trafficWith({ keys, silentWorkers: ['w3'] }));
+  expect(workers).toEqual(['w2', 'w3', 'w10']);
+  expect(rows.map((row) => row.caches)).toMatchObject([
+    [{ status: 'same' }, { status: 'unknown' }, { status: 'differs', behind: 2 }],
+    [{ status: 'absent' }, { status: 'unknown' }, { status: 'absent' }],
+  ]);
+});
+
+test('a silent machine is named and leaves a gap, and provisional seconds continue the line', () => {
+  const series = [
+    second(1, { misses: 1 }),
+    second(1, { hits: 1, incomplete: true }),
+    second(1, { hits: 1, incomplete: true }),
+    second(1, { hits: 1, misses: 1 }),
+    second(23, { hits: 1, provisional: true }),
+  ];
+  expect(linesOf(series, hitShareOf)).toEqual({
+    settled: 'M0 1L0 1M0.75 0.5L0.75 0.5',
+    provisional: 'M0.75 0.5L1 0',
+  });
+  expect(gapsOf(series)).toEqual([{ from: 0.125, to: 0.625 }]);
+  expect(runsScaleOf(series)).toBe(50);
+  expect(silenceText(trafficWith({ silentMachines: ['m2'] }))).toMatch(/^Machine m2 is silent/u);
+});
+
+test('only a visible page watches, and events pause until the page is left', () => {
+  const calls: string[] = [];
+  const changes: Watched[] = [];
+  const page = Object.assign(new EventTarget(), { hidden: true });
+  const setHidden = (hidden: boolean) =>
+    Object.assign(page, { hidden }).dispatchEvent(new Event('visibilitychange'));
+  const begin = (name: string) => {
+    calls.push(name);
+    return () => void calls.push(`end ${name}`);
+  };
+  const leave = watchWhileVisible(
+    {
+      pauseEvents: () => begin('pause'),
+      watchTraffic: (_subject, listener) => {
+        listener({ traffic: trafficWith() });
+        return begin('watch');
+      },
+    },
+    { dag: 'shop', seconds: 60 },
+    page,
+    (change) => changes.push(change),
+  );
+  for (const hidden of [false, true, false]) setHidden(hidden);
+  leave();
+  setHidden(false);
+  expect(calls).toEqual(['pause', 'watch', 'end watch', 'watch', 'end watch', 'end pause']);
+  expect(changes.map(({ traffic }) => traffic?.dag)).toEqual(['shop', 'shop']);
+});
