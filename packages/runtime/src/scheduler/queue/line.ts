@@ -55,6 +55,7 @@ export class Line {
   readonly #inStorage = new WeakSet<Attempt>();
   #inStorageCount = 0;
   readonly #stored = new RecentCount(STORAGE_WAIT_MS);
+  #heldByStorageMs = Number.NEGATIVE_INFINITY;
   /** The work by which calls are paced; 0 if the last one did all its work at once. */
   #pacedMs = 0;
   readonly #pacedUntilMs = new Map<WorkerId, number>();
@@ -68,16 +69,6 @@ export class Line {
   /** How long the next call is expected to hold a worker's thread. */
   get workMs(): number {
     return Math.max(this.plan.limits.workMsMin, this.#workMs, this.#computingMs);
-  }
-
-  /**
-   * How much of a window the next call takes. A paced call takes little: a worker that is busy with earlier
-   * ones is slow to report its start, and would be idle while it waits.
-   */
-  get windowMs(): number {
-    return this.isPaced && !this.plan.limits.isLimited
-      ? Math.min(this.workMs, WINDOW_MS / 4)
-      : this.workMs;
   }
 
   get isPaced(): boolean {
@@ -108,6 +99,11 @@ export class Line {
   /** Whether further calls would only wait for storage. */
   isHeldByStorage(nowMs: number): boolean {
     return this.#inStorageCount >= IN_STORAGE_MIN && this.#inStorageCount >= this.#stored.at(nowMs);
+  }
+
+  /** Whether storage is the limit. Each commit lifts the hold for a moment, so that alone does not tell. */
+  isLimitedByStorage(nowMs: number): boolean {
+    return this.isHeldByStorage(nowMs) || nowMs - this.#heldByStorageMs < STORAGE_WAIT_MS;
   }
 
   onBegun(attempt: Attempt, { schedule, sliceMs = Infinity, placedUs }: Placement): void {
@@ -157,6 +153,7 @@ export class Line {
   }
 
   onEnded(attempt: Attempt, nowMs: number): void {
+    if (this.isHeldByStorage(nowMs)) this.#heldByStorageMs = nowMs;
     if (this.#leaveStorage(attempt)) this.#stored.add(nowMs);
   }
 
