@@ -146,6 +146,33 @@ test('a stale read is found among 400 runs', async ({ api, page, studio }) => {
     await node.getByRole('link', { name: '1 error' }).press('Enter');
     await expect(page.getByRole('row', { name: 'till' })).toHaveText([/count: 99/u]);
   });
+
+  await test.step('Send traffic leads to Live, which tells of lost updates', async () => {
+    await api.putKey('visits', 0);
+    await api.putFunction(
+      'visit',
+      `export default async (cloud) => {
+        const visits = await cloud.get('visits')
+        await cloud.sleep(50)
+        await cloud.put('visits', visits + 1)
+      }`,
+    );
+    await api.putDag('door', {
+      consistency: 'lww',
+      nodes: [{ id: 'visit', function: 'visit' }],
+      edges: [],
+    });
+    await studio.openDag('door');
+    await page.getByTestId('send-traffic').click();
+    await page.getByRole('dialog').getByRole('button', { name: /^Send/u }).click();
+    await expect(page).toHaveURL(/\/d\/door\/live$/u);
+    const headline = page.getByTestId('live-headline');
+    await expect(headline).toContainText(/\d+ of \d+ updates of visits were lost/u);
+    await page.getByRole('main').getByRole('button', { name: /^Stop/u }).click();
+    await headline.getByRole('link', { name: 'Why?' }).click();
+    await expect(page).toHaveURL(/\/why\?key=visits$/u);
+    await expect(page.getByRole('main')).toContainText(/lost update/iu);
+  });
 });
 
 spaceTest(

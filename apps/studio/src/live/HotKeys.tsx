@@ -11,29 +11,35 @@ import styles from './Live.module.css';
 
 const CACHE_WORDS = { same: 'the same', absent: 'not cached', unknown: 'unknown' };
 
-function Held({ held: { preview, version } }: { readonly held: HeldVersion }) {
+type Compared = Pick<KeyRow, 'versions'>;
+
+function Held({ held: { preview, version }, versions }: Compared & { readonly held: HeldVersion }) {
   return (
     <>
       {preview !== undefined && <b title={preview}>{shortValue(preview)}</b>}{' '}
-      <Version version={version} />
+      <Version version={version} among={versions} />
     </>
   );
 }
 
-function Cache({ cell }: { readonly cell: CacheCell }) {
+function Cache({ cell, versions }: Compared & { readonly cell: CacheCell }) {
   if (cell.status !== 'differs')
     return <td data-status={cell.status}>{CACHE_WORDS[cell.status]}</td>;
   return (
     <td data-status={cell.behind > 0 ? 'behind' : 'differs'}>
       <span className={styles['held']}>
-        <Held held={cell.held} />
+        <Held held={cell.held} versions={versions} />
         {cell.behind > 0 && <span> {cell.behind} behind</span>}
       </span>
     </td>
   );
 }
 
-function Row({ row: { key, reads, hasLostUpdates, store, caches } }: { readonly row: KeyRow }) {
+function Row({
+  row: { key, reads, hasLostUpdates, store, versions, caches },
+}: {
+  readonly row: KeyRow;
+}) {
   return (
     <tr data-testid={`live-key-${key}`}>
       <th scope="row" data-lost={hasLostUpdates || undefined}>
@@ -48,11 +54,11 @@ function Row({ row: { key, reads, hasLostUpdates, store, caches } }: { readonly 
         <td data-status="absent">no value</td>
       ) : (
         <td>
-          <Held held={store} />
+          <Held held={store} versions={versions} />
         </td>
       )}
       {caches.map((cell) => (
-        <Cache key={cell.worker} cell={cell} />
+        <Cache key={cell.worker} cell={cell} versions={versions} />
       ))}
     </tr>
   );

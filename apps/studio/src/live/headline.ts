@@ -1,6 +1,6 @@
 /** The top of the Live view: the worst thing in a sentence, the exact totals, and what was counted. Pure. */
 import type { DagTraffic, TrafficKey } from '@stormglass/contract';
-import { listedRunAddress } from '../address/addresses.ts';
+import { whyAddress } from '../address/addresses.ts';
 import { countText } from '../text/format-amount.ts';
 import {
   type Figure,
@@ -39,10 +39,7 @@ function lostUpdatesHeadline(traffic: DagTraffic, worst: TrafficKey): Headline {
     },
     subject: { preposition: 'of', name: key },
     ending: `${lostUpdates === 1 ? 'was' : 'were'} lost${others > 0 ? `, and some of ${countText(others, 'other key')}` : ''}.`,
-    why:
-      invocation === undefined
-        ? undefined
-        : listedRunAddress({ dag: traffic.dag, invocation }, { t: 'live', key }),
+    why: invocation === undefined ? undefined : whyAddress(invocation, key),
   };
 }
 

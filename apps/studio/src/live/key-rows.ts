@@ -1,5 +1,5 @@
 /** The table of the hottest keys: each key's version in the store, and how each cache compares. Pure. */
-import type { DagTraffic, TrafficKey } from '@stormglass/contract';
+import type { DagTraffic, TrafficKey, VersionVector } from '@stormglass/contract';
 import { type Figure, runsOf, tracedRateText } from './figures.ts';
 
 export type HeldVersion = NonNullable<TrafficKey['store']>;
@@ -14,6 +14,8 @@ export interface KeyRow {
   readonly reads: Figure;
   readonly hasLostUpdates: boolean;
   readonly store: HeldVersion | undefined;
+  /** The versions in the store and in all caches, so that each shows the entries that differ. */
+  readonly versions: readonly VersionVector[];
   /** In the order of the table's workers. */
   readonly caches: readonly CacheCell[];
 }
@@ -40,6 +42,7 @@ export function keyTableOf(traffic: DagTraffic) {
     },
     hasLostUpdates: one.lostUpdates > 0,
     store: one.store,
+    versions: [one.store, ...one.caches].flatMap((held) => (held ? [held.version] : [])),
     caches: workers.map((worker) => cellOf(one, worker)),
   }));
   return { workers, rows };

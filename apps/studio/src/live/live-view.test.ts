@@ -68,7 +68,7 @@ test('lost updates are a lower bound after an incomplete search, and open their 
     'lost-update': 'true',
     wrote: 'stock',
   });
-  expect(why).toMatch(/i7.*key=stock/u);
+  expect(why).toMatch(/^\/runs\/i7\/why\?key=stock/u);
 });
 
 test.each([
