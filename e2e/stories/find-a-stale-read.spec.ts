@@ -164,7 +164,7 @@ test('a stale read is found among 400 runs', async ({ api, page, studio }) => {
     });
     await studio.openDag('door');
     await page.getByTestId('send-traffic').click();
-    await page.getByRole('dialog').getByRole('button', { name: /^Send/u }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Start' }).click();
     await expect(page).toHaveURL(/\/d\/door\/live$/u);
     const headline = page.getByTestId('live-headline');
     await expect(headline).toContainText(/\d+ of \d+ updates of visits were lost/u);
