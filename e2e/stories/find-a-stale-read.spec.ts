@@ -135,8 +135,7 @@ test('a stale read is found among 400 runs', async ({ api, page, studio }) => {
     await expect(page.getByTestId('live-headline')).toHaveText('No runs in the last minute.');
     const node = page.getByTestId('live-node-sell');
     const box = await node.boundingBox();
-    for (const count of [1, 2, 99, 3])
-      await api.http.invokeDag('till', { arguments: { sell: { count } } });
+    for (const count of [1, 2, 99, 3]) await api.http.invokeDag('till', { sell: { count } });
     await expect(page.getByTestId('live-headline')).toHaveText('1 of 4 runs failed at sell.');
     await expect(page.getByTestId('live-basis')).toHaveText('Every run is counted');
     await expect(page.getByTestId('live-key-price')).toContainText(/18 .*the same/u);
