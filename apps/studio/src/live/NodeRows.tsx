@@ -7,7 +7,7 @@ import styles from './LiveGraph.module.css';
 function ReadBar({ bar }: Pick<CalledNode, 'bar'>) {
   if (bar.length === 0) return <div className={styles['bar']} />;
   return (
-    <div className={styles['bar']} role="img" aria-label={bar.map(({ text }) => text).join(', ')}>
+    <div className={styles['bar']} role="group" aria-label={bar.map(({ text }) => text).join(', ')}>
       {bar.map(({ kind, count, text, href = '' }) => (
         // The keyboard has the links below the bar, which are large enough to be targets.
         <Link
