@@ -92,6 +92,11 @@ const StepScreen = lazy(async () => {
   return { default: component };
 });
 
+const LiveScreen = lazy(async () => {
+  const { LiveScreen: component } = await import('../live/LiveScreen.tsx');
+  return { default: component };
+});
+
 const WhyScreen = lazy(async () => {
   const { WhyScreen: component } = await import('../why/WhyScreen.tsx');
   return { default: component };
@@ -213,6 +218,13 @@ function ServerScreens() {
         {({ id }) => (
           <Region>
             <WorkerScreen id={id} />
+          </Region>
+        )}
+      </Route>
+      <Route path="/d/:name/live">
+        {({ name }) => (
+          <Region>
+            <LiveScreen key={name} name={name} />
           </Region>
         )}
       </Route>
