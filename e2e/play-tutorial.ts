@@ -111,6 +111,25 @@ async function repair({ page }: StudioDriver): Promise<void> {
   await expect(page.getByTestId('step-sentence')).toContainText(nextBlock());
 }
 
+async function sendTraffic({ page }: StudioDriver, onPicture: OnPicture): Promise<void> {
+  const { nextBlock, label } = read('under real traffic');
+  await page.getByRole('link', { name: label('Edit'), exact: true }).click();
+  await page.getByRole('button', { name: label('Send traffic') }).click();
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: label('Start') })
+    .click();
+  const headline = page.getByTestId('live-headline');
+  await expect(headline).toContainText(nextBlock().replace('…', ''), { timeout: 30_000 });
+  await expect(page.getByTestId('live-totals')).toContainText('none failed');
+  await onPicture('live');
+  const sent = page.getByRole('group', { name: 'Sent traffic' });
+  await sent.getByRole('button', { name: label('Stop') }).click();
+  await expect(sent).toHaveAttribute('data-status', 'ended');
+  await headline.getByRole('link', { name: label('Why?') }).click();
+  await expect(page.getByText(/lost update/iu).first()).toBeVisible();
+}
+
 export async function playTutorial(studio: StudioDriver, onPicture: OnPicture): Promise<void> {
   await writeFunctions(studio);
   await connect(studio, onPicture);
@@ -118,4 +137,5 @@ export async function playTutorial(studio: StudioDriver, onPicture: OnPicture): 
   await step(studio, onPicture);
   await loseAnUpdate(studio, onPicture);
   await repair(studio);
+  await sendTraffic(studio, onPicture);
 }

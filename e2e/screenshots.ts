@@ -1,6 +1,7 @@
 /**
- * Takes the manual's pictures anew: `node e2e/screenshots.ts [readme] [tutorial]`, after the studio is built. Each
- * set has a server of its own over an empty folder, and every picture is of something that really ran on it.
+ * Takes the manual's pictures anew: `node e2e/screenshots.ts [live] [readme] [tutorial]`, after the studio is
+ * built. Each set has a server of its own over an empty folder, and every picture is of something that
+ * really ran on it.
  */
 import type { Browser, Page } from '@playwright/test';
 import { getDag, getFunction, unwrap } from '@stormglass/client';
@@ -120,6 +121,23 @@ async function takeReadme(browser: Browser, baseURL: string): Promise<void> {
   }
 }
 
+/** The shop under traffic, long enough for the charts to show the caches warm up. */
+async function takeLive(browser: Browser, baseURL: string): Promise<void> {
+  const page = await browser.newPage({ viewport: SIZE, baseURL });
+  await page.goto('/');
+  await page.getByTestId('example-shop').click();
+  await page.getByRole('button', { name: 'Start', exact: true }).click();
+  await page
+    .getByRole('group', { name: 'Sent traffic' })
+    .getByText(/^2\d of/u)
+    .waitFor({ timeout: 60_000 });
+  for (const colorScheme of schemes) {
+    await page.emulateMedia({ colorScheme });
+    await take(page, `live-${colorScheme}`);
+  }
+  await page.close();
+}
+
 async function takeTutorial(browser: Browser, baseURL: string): Promise<void> {
   const page = await browser.newPage({ viewport: TUTORIAL_SIZE, reducedMotion: 'reduce', baseURL });
   await playTutorial(new StudioDriver(page), (name) => take(page, `tutorial-${name}`));
@@ -127,6 +145,7 @@ async function takeTutorial(browser: Browser, baseURL: string): Promise<void> {
 }
 
 const sets = new Map([
+  ['live', takeLive],
   ['readme', takeReadme],
   ['tutorial', takeTutorial],
 ]);
@@ -137,7 +156,7 @@ async function main(names: readonly string[]): Promise<void> {
   try {
     for (const name of names.length > 0 ? names : sets.keys()) {
       const takeSet = sets.get(name);
-      if (takeSet === undefined) throw new Error(`The sets are ${[...sets.keys()].join(' and ')}.`);
+      if (takeSet === undefined) throw new Error(`The sets are ${[...sets.keys()].join(', ')}.`);
       const server = await ServerProcess.start();
       try {
         await takeSet(browser, server.url);

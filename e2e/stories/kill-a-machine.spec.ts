@@ -40,4 +40,10 @@ test('the controller is killed in the strip, its storage nodes move, and runs go
   await studio.setArgument('increment', 'x', '9');
   await studio.run();
   await studio.expectResult(100);
+
+  await test.step('the next controller tells of the outage', async () => {
+    await page.getByTestId('cluster-strip').getByRole('link').first().click();
+    await expect(page.getByTestId('headline')).toContainText(`${id} was lost`);
+    await expectAccessible(page, 'the nodes after an outage');
+  });
 });

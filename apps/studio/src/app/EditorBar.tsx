@@ -4,6 +4,8 @@
 import { lazy, Suspense, useState } from 'react';
 import { useStore } from 'zustand';
 import { Redo2, Terminal, Undo2 } from 'lucide-react';
+import { useLocation } from 'wouter';
+import { liveAddress } from '../address/addresses.ts';
 import { useBackend } from '../backend/backend.ts';
 import { useFunctions } from '../document/function-store.ts';
 import { selectionStore } from '../document/selection-store.ts';
@@ -123,6 +125,7 @@ function SaveButton() {
 }
 
 export function EditorBar({ dag }: { readonly dag: string }) {
+  const [, navigate] = useLocation();
   const isTriggersShown = useIsTriggersShown();
   const shown = useRun((run) => run.invocation);
   const isOnServer = useOpenDocument((open) => open.saved !== undefined);
@@ -148,7 +151,7 @@ export function EditorBar({ dag }: { readonly dag: string }) {
       <FindRaces dag={dag} />
       <ToLab dag={dag} />
       {isOpen && (
-        <SendTraffic dag={dag} variant="plain">
+        <SendTraffic dag={dag} variant="plain" onStart={() => navigate(liveAddress(dag))}>
           <LongLabel>Send traffic</LongLabel>
         </SendTraffic>
       )}

@@ -11,7 +11,7 @@ import { useBackend } from '../backend/backend.ts';
 import { Button } from '../ui/Button.tsx';
 import { Dialog } from '../ui/Dialog.tsx';
 import { namesText } from '../text/event-sentence.ts';
-import { dagAddress } from '../address/addresses.ts';
+import { dagAddress, liveAddress } from '../address/addresses.ts';
 import { Thumbnail } from '../graph/Thumbnail.tsx';
 import { fillForm } from './example-arguments.ts';
 import styles from './StartScreen.module.css';
@@ -33,7 +33,10 @@ function ExampleCard({ example }: { readonly example: Example }) {
 
   function show(installed: ExampleInstalled) {
     fillForm(installed.dag, example);
-    navigate(dagAddress(installed.dag), { state: noteOf(example, installed) });
+    const note = noteOf(example, installed);
+    // Only the editor shows a note.
+    const isLive = example.traffic !== undefined && note === null;
+    navigate((isLive ? liveAddress : dagAddress)(installed.dag), { state: note });
   }
 
   async function open(restoreKeys = false) {

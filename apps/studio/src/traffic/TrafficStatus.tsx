@@ -1,7 +1,7 @@
 /** The state of sent traffic with *Stop*, in the top bar of every page. Loaded lazily. */
 import { X } from 'lucide-react';
 import { Link } from 'wouter';
-import { dagAddress } from '../address/addresses.ts';
+import { liveAddress } from '../address/addresses.ts';
 import { useBackend } from '../backend/backend.ts';
 import { Button, IconButton } from '../ui/Button.tsx';
 import { dismissTraffic } from './send-traffic.ts';
@@ -22,7 +22,7 @@ export function TrafficStatus() {
       data-status={status}
       data-failed={lastFailure !== undefined || undefined}
     >
-      <Link href={dagAddress(dag)} className="ellipsis" title={dag}>
+      <Link href={liveAddress(dag)} className="ellipsis" title={dag}>
         {dag}
       </Link>
       <span className={styles['progress']}>{progressText(traffic)}</span>
