@@ -113,7 +113,7 @@ async function repair({ page }: StudioDriver): Promise<void> {
 
 async function sendTraffic({ page }: StudioDriver, onPicture: OnPicture): Promise<void> {
   const { nextBlock, label } = read('under real traffic');
-  await page.getByRole('link', { name: label('Edit'), exact: true }).click();
+  await page.getByRole('link', { name: label('Back to Edit') }).click();
   await page.getByRole('button', { name: label('Send traffic') }).click();
   await page
     .getByRole('dialog')
