@@ -6,10 +6,10 @@ import { withoutSpace } from './space-address.ts';
 
 export const dagAddress = (dag: DagName): string => `/d/${encodeURIComponent(dag)}`;
 
+export const liveAddress = (dag: DagName): string => `${dagAddress(dag)}/live`;
+
 /** The editor with the dialog of the DAG's settings open. */
 export const dagSettingsAddress = (dag: DagName): string => `${dagAddress(dag)}?open=settings`;
-
-export const liveAddress = (dag: DagName): string => `${dagAddress(dag)}/live`;
 
 export const runAddress = (dag: DagName, invocation: InvocationId): string =>
   `${dagAddress(dag)}/r/${encodeURIComponent(invocation)}`;

@@ -2,9 +2,9 @@
  * The bar at the top of a DAG: its name, its places, undo and saving.
  */
 import { lazy, Suspense, useState } from 'react';
+import { useLocation } from 'wouter';
 import { useStore } from 'zustand';
 import { Redo2, Terminal, Undo2 } from 'lucide-react';
-import { useLocation } from 'wouter';
 import { liveAddress } from '../address/addresses.ts';
 import { useBackend } from '../backend/backend.ts';
 import { useFunctions } from '../document/function-store.ts';
@@ -151,7 +151,7 @@ export function EditorBar({ dag }: { readonly dag: string }) {
       <FindRaces dag={dag} />
       <ToLab dag={dag} />
       {isOpen && (
-        <SendTraffic dag={dag} variant="plain" onStart={() => navigate(liveAddress(dag))}>
+        <SendTraffic dag={dag} variant="plain" onStart={(name) => navigate(liveAddress(name))}>
           <LongLabel>Send traffic</LongLabel>
         </SendTraffic>
       )}
