@@ -127,7 +127,7 @@ async function sendTraffic({ page }: StudioDriver, onPicture: OnPicture): Promis
   await sent.getByRole('button', { name: label('Stop') }).click();
   await expect(sent).toHaveAttribute('data-status', 'ended');
   await headline.getByRole('link', { name: label('Why?') }).click();
-  await expect(page.getByText(/lost update/iu).first()).toBeVisible();
+  await expect(page.getByRole('main')).toContainText('This run missed a write of welcome');
 }
 
 export async function playTutorial(studio: StudioDriver, onPicture: OnPicture): Promise<void> {

@@ -225,7 +225,7 @@ export class StudioDriver {
     await this.page.getByTestId('new-function').click();
     await this.page.getByTestId('new-function-name').fill(name);
     await this.page.getByTestId('create-function').click();
-    await expect(this.page.getByTestId(`library-item-${name}`)).toBeVisible();
+    await this.page.getByTestId(`library-item-${name}`).waitFor();
     await expect(this.#code()).toBeVisible();
   }
 

@@ -77,9 +77,9 @@ test('a caller waits as long as Retry-After says, and a call that was put off is
   );
   await vi.advanceTimersByTimeAsync(CALL_MS + 1_999);
   expect(bodies).toHaveLength(1);
-  expect(traffic()).toMatchObject({ waits: 1, failed: 0 });
+  expect(traffic()).toMatchObject({ pauses: 1, failed: 0 });
   await vi.advanceTimersByTimeAsync(2_000);
-  expect(traffic()).toMatchObject({ status: 'sending', waits: 2, failed: 2 });
+  expect(traffic()).toMatchObject({ status: 'sending', pauses: 2, failed: 2 });
   expect(traffic()?.lastFailure).toBe('function-failed');
 });
 

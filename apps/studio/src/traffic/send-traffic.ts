@@ -34,9 +34,9 @@ function counted(traffic: Traffic, result: ApiResult<unknown>, tookMs: number): 
   const longestMs = Math.max(traffic.longestMs, tookMs);
   if (result.ok) return { ...traffic, longestMs, answered: traffic.answered + 1 };
   const { problem, retryAfterMs } = result;
-  const waits = traffic.waits + (retryAfterMs === undefined ? 0 : 1);
-  if (retryAfterMs !== undefined && isPutOff(problem)) return { ...traffic, waits };
-  return { ...traffic, longestMs, waits, failed: traffic.failed + 1, lastFailure: problem.detail };
+  const pauses = traffic.pauses + (retryAfterMs === undefined ? 0 : 1);
+  if (retryAfterMs !== undefined && isPutOff(problem)) return { ...traffic, pauses };
+  return { ...traffic, longestMs, pauses, failed: traffic.failed + 1, lastFailure: problem.detail };
 }
 
 const latestOf = perBackend(() => ({ requests: new AbortController() }));
@@ -70,7 +70,7 @@ export async function sendTraffic(
     elapsedMs: 0,
     answered: 0,
     failed: 0,
-    waits: 0,
+    pauses: 0,
     longestMs: 0,
     stop,
   };

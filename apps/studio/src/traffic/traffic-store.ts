@@ -16,7 +16,7 @@ export interface Traffic {
   /** Calls that ended with a problem, apart from those that the server put off for lack of capacity. */
   readonly failed: number;
   /** Pauses that a `Retry-After` asked for. */
-  readonly waits: number;
+  readonly pauses: number;
   /** The longest time that a call took to succeed or fail. */
   readonly longestMs: number;
   readonly lastFailure?: string;

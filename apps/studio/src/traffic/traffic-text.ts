@@ -9,10 +9,10 @@ export function progressText({ status, elapsedMs, durationMs }: Traffic): string
     : `ended after ${seconds} s`;
 }
 
-/** Failures and waits are named only if there were any. */
-export const countsText = ({ answered, failed, waits }: Traffic): string =>
+/** Failures and pauses are named only if there were any. */
+export const countsText = ({ answered, failed, pauses }: Traffic): string =>
   [
     countText(answered, 'answer'),
     ...(failed > 0 ? [countText(failed, 'failure')] : []),
-    ...(waits > 0 ? [countText(waits, 'wait')] : []),
+    ...(pauses > 0 ? [countText(pauses, 'pause')] : []),
   ].join(' · ');
