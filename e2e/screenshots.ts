@@ -121,16 +121,18 @@ async function takeReadme(browser: Browser, baseURL: string): Promise<void> {
   }
 }
 
-/** The shop under traffic, long enough for the charts to show the caches warm up. */
+/** Waits for twenty seconds of sent traffic, in which the charts show the caches warm up. */
+async function fillCharts(page: Page): Promise<void> {
+  const sent = page.getByRole('group', { name: 'Sent traffic' });
+  await sent.getByText(/^2\d of/u).waitFor({ timeout: 60_000 });
+}
+
 async function takeLive(browser: Browser, baseURL: string): Promise<void> {
   const page = await browser.newPage({ viewport: SIZE, baseURL });
   await page.goto('/');
   await page.getByTestId('example-shop').click();
   await page.getByRole('button', { name: 'Start', exact: true }).click();
-  await page
-    .getByRole('group', { name: 'Sent traffic' })
-    .getByText(/^2\d of/u)
-    .waitFor({ timeout: 60_000 });
+  await fillCharts(page);
   for (const colorScheme of schemes) {
     await page.emulateMedia({ colorScheme });
     await take(page, `live-${colorScheme}`);
@@ -140,7 +142,10 @@ async function takeLive(browser: Browser, baseURL: string): Promise<void> {
 
 async function takeTutorial(browser: Browser, baseURL: string): Promise<void> {
   const page = await browser.newPage({ viewport: TUTORIAL_SIZE, reducedMotion: 'reduce', baseURL });
-  await playTutorial(new StudioDriver(page), (name) => take(page, `tutorial-${name}`));
+  await playTutorial(new StudioDriver(page), async (name) => {
+    if (name === 'live') await fillCharts(page);
+    await take(page, `tutorial-${name}`);
+  });
   await page.close();
 }
 
