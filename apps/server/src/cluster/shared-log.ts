@@ -65,7 +65,7 @@ export class SharedLog<T> {
     return members.map(({ id }) => id).filter((id) => id !== this.#machines?.self);
   }
 
-  /** Asks all, since some may be as new as this machine. An entry that was sent meanwhile is the newer one. */
+  /** Asks all, since some may be as new as this machine. An entry sent meanwhile is the newer one. */
   async #copy(): Promise<void> {
     const { name, entriesMax } = this.#definition;
     const copyFrom = async (id: string): Promise<void> => {

@@ -1,4 +1,4 @@
-/** The form of an objective, for all calls, a DAG or a function: its texts from the objective, and back. Pure. */
+/** The form of an objective of the cluster, a DAG or a function: its texts, and their parsing. Pure. */
 import { type Objective, objective } from '@stormglass/contract';
 
 export interface ObjectiveForm {

@@ -38,6 +38,14 @@ export function TrafficPanel({ dag }: { readonly dag: DagName }) {
       {problem?.detail}
       {plan !== undefined && (
         <>
+          {/* First, because a projector shows only the top of the panel. */}
+          <StartOrStop
+            dag={dag}
+            onStart={() => {
+              if (inputErrors(plan).size > 0) setEditing(true);
+              else void sendTraffic(backend, dag, plan);
+            }}
+          />
           <div className={styles['rows']}>
             <PlanSelects plan={plan} onChange={change} />
             {plan.fields.length > 0 && (
@@ -49,13 +57,6 @@ export function TrafficPanel({ dag }: { readonly dag: DagName }) {
               </div>
             )}
           </div>
-          <StartOrStop
-            dag={dag}
-            onStart={() => {
-              if (inputErrors(plan).size > 0) setEditing(true);
-              else void sendTraffic(backend, dag, plan);
-            }}
-          />
           <Dialog
             title="Send traffic"
             isOpen={isEditing}

@@ -1,4 +1,4 @@
-/** The traffic that this tab sends or last sent. It lives outside the screens, so it outlasts each of them. */
+/** The traffic that this tab sends or last sent. It lives outside the screens, so it outlasts them. */
 import type { DagName } from '@stormglass/core';
 import { createStore, useStore } from 'zustand';
 import { perBackend, useBackend } from '../backend/backend.ts';
