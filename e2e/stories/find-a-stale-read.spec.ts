@@ -177,6 +177,9 @@ spaceTest(
       const story = page.getByRole('article', { name: 'Lost update of stock' });
       await expect(story).toContainText(`This run missed a write of take ${other}`);
       await expect(story).toContainText('and both write stock = 4');
+      await expect(
+        story.getByRole('group', { name: 'Concurrent writes' }).getByTestId('write-card'),
+      ).toHaveText([/^4the other run.*read none$/u, /^4this run.*read none$/u]);
       await expectAccessible(page, 'the story of a lost update');
       await story.getByRole('button', { name: 'Open both in the Lab' }).click();
       await expect(page.getByTestId('replay-report')).toContainText('As in the recording');

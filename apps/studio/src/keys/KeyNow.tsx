@@ -54,7 +54,8 @@ export function KeyNow({ name, now, updates, children }: KeyNowProps) {
   const detail = now?.detail;
   const siblings = detail?.siblings ?? [];
   const text = detail === undefined ? 'absent' : (JSON.stringify(detail.value) ?? 'nothing');
-  const isShort = siblings.length <= 1 && text.length <= HEADING_LENGTH_MAX;
+  const fitsHeading = text.length <= HEADING_LENGTH_MAX;
+  const isShort = siblings.length <= 1 && fitsHeading;
   const kind =
     detail?.kind === 'register' ? 'register' : `${detail?.kind}, changed only by merging`;
   const lost = lostUpdatesText(updates);
@@ -63,13 +64,17 @@ export function KeyNow({ name, now, updates, children }: KeyNowProps) {
       <div className={styles['head']}>
         <h2>
           <code>{name}</code>
-          {now !== undefined && isShort && (
+          {now !== undefined && fitsHeading && (
             <>
               {' '}
               <span>is</span> {text}
             </>
           )}
-          {siblings.length > 1 && <span> has {siblings.length} concurrent values</span>}
+          {siblings.length > 1 && (
+            <span>
+              {fitsHeading ? ', one of' : ' has'} {siblings.length} concurrent values
+            </span>
+          )}
         </h2>
         {lost !== undefined && (
           <Link

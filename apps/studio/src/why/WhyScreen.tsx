@@ -5,6 +5,8 @@ import { keyAddress, listedRunAddress, runsAddress, subjectOf } from '../address
 import { useAddressQuery } from '../address/use-address-query.ts';
 import { nowOf, useBackend } from '../backend/backend.ts';
 import { useRequest } from '../backend/queries.ts';
+import { pictureLegend } from '../clock-glyph/picture-legend.ts';
+import { VersionPicture } from '../clock-glyph/VersionPicture.tsx';
 import { RaceEvents } from '../lab/races/RaceEvents.tsx';
 import { Page } from '../page/Page.tsx';
 import { RetryNotice } from '../page/RetryNotice.tsx';
@@ -26,7 +28,7 @@ interface CardProps {
 }
 
 function FindingCard({ finding, opened, isFirst }: CardProps) {
-  const { name, story, remedy, key } = finding;
+  const { name, story, remedy, key, writes = [] } = finding;
   const runs = story.runs.map((run) => ({
     ...run,
     label: run.name === opened ? 'this run' : 'the other run',
@@ -49,6 +51,12 @@ function FindingCard({ finding, opened, isFirst }: CardProps) {
         <p>
           <SentenceView sentence={story.ending} />
         </p>
+        {writes.length > 0 && (
+          <section className={styles['picture']} aria-label="The two writes">
+            <VersionPicture writes={writes} />
+            <p className={page['quiet']}>{pictureLegend(writes)}</p>
+          </section>
+        )}
       </div>
       <div>
         <p>{remedy}</p>

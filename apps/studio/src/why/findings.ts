@@ -1,17 +1,20 @@
 /** The lost updates and skews of a recorded run, each told as Find races tells a race. Pure. */
 import {
   committedWritesOf,
+  compareVersions,
   type InvocationStatus,
   type InvocationTrace,
 } from '@stormglass/contract';
 import type { Witness } from '@stormglass/contract/lab';
 import type { Key } from '@stormglass/core';
 import { type Recording, recordingOf, skewsBetween } from '@stormglass/simulator/recorded';
+import type { PictureWrite } from '../clock-glyph/VersionPicture.tsx';
 import { inputsOfRun } from '../lab/open/run-inputs.ts';
 import { raceStory, type RaceStory } from '../lab/races/race-story.ts';
 import { anomalyTitle, remedyText } from '../lab/races/race-text.ts';
 import { valueText } from '../lab/schedule-grid/cells.ts';
 import type { Sentence } from '../text/event-sentence.ts';
+import { shortValue } from '../text/short-value.ts';
 
 export interface TracedRun {
   readonly status: InvocationStatus;
@@ -27,6 +30,8 @@ export interface Finding {
   /** `undefined` if that write had no traced run, or the history has forgotten it. */
   readonly writer: InvocationStatus | undefined;
   readonly key: Key;
+  /** The two writes of a lost update, after the version that both had read, if there is one. */
+  readonly writes?: readonly PictureWrite[];
 }
 
 const AFTERWARDS = 'After these commits';
@@ -49,10 +54,14 @@ function storyOf(
   };
 }
 
+const lastWriteOf = ({ events }: InvocationTrace, key: Key) =>
+  committedWritesOf(events.filter(({ of }) => of === undefined))
+    .get(key)
+    ?.at(-1);
+
 /** The run's last committed write of the key, after the read that it followed. */
 function witnessesOf({ play }: Recording, { trace }: TracedRun, key: Key): Witness[] {
-  const own = trace.events.filter(({ of }) => of === undefined);
-  const { read, event } = committedWritesOf(own).get(key)?.at(-1) ?? {};
+  const { read, event } = lastWriteOf(trace, key) ?? {};
   return [read?.seq, event?.seq].flatMap((seq) =>
     play.accesses
       .filter(
@@ -76,6 +85,33 @@ function oneSidedTitle(run: TracedRun, own: readonly Witness[], missed?: Witness
     : [...head, ', without having seen another run’s ', stateOf(missed), '.'];
 }
 
+function pictureOf(run: TracedRun, key: Key, other: TracedRun | undefined): PictureWrite[] {
+  const own = lastWriteOf(run.trace, key);
+  const missed = other && lastWriteOf(other.trace, key);
+  if (own === undefined || missed === undefined) return [];
+  const writes = [missed, own].map((write): PictureWrite => {
+    const { version, preview, operation, read, event } = write;
+    const id = write === own ? 'this run' : 'the other run';
+    const got = read?.etag === undefined ? 'none' : shortValue(read.preview ?? 'it');
+    return {
+      id,
+      version,
+      value: operation === 'delete' ? 'deleted' : preview && shortValue(preview),
+      by: event === undefined ? id : `${id}, on ${event.worker}`,
+      // Neither saw the other, and tagged writes stand side by side only if they name the same read.
+      read: own.read?.version,
+      note: read === undefined ? 'did not read it' : `read ${got}`,
+      isLost: write === own,
+    };
+  });
+  // Two different reads are left out, because the traces do not tell how one led to the other.
+  const { read } = own;
+  if (read?.etag === undefined || missed.read === undefined) return writes;
+  if (compareVersions(read.version, missed.read.version) !== 'same') return writes;
+  const value = read.preview && shortValue(read.preview);
+  return [{ id: 'read', version: read.version, value, by: 'read by both' }, ...writes];
+}
+
 export function lostUpdateOf(run: TracedRun, key: Key, other: TracedRun | undefined): Finding {
   const runs = other === undefined ? [run] : [other, run];
   const recording = recordingOf(runs.map(({ trace }) => trace));
@@ -85,7 +121,16 @@ export function lostUpdateOf(run: TracedRun, key: Key, other: TracedRun | undefi
   const isMutual = others.length === 2 && others[1]?.access?.operation === 'put';
   const title = isMutual ? told.story.title : oneSidedTitle(run, own, others.at(-1));
   const story = { ...told.story, title };
-  return { ...told, name: 'Lost update', story, reader: run.status, writer: other?.status, key };
+  const writes = pictureOf(run, key, other);
+  return {
+    ...told,
+    name: 'Lost update',
+    story,
+    reader: run.status,
+    writer: other?.status,
+    key,
+    writes,
+  };
 }
 
 /** `undefined` if the two runs are too long to be compared. */

@@ -175,6 +175,15 @@ function sourceOf({ records }: PlayResult, access: LabAccess | LabList): string 
   return record.outcome === 'miss' ? 'from the store' : `from ${record.from ?? worker}’s cache`;
 }
 
+/** Of several siblings `cloud.get` returns one, and `cloud.siblings` all. */
+function accessText(access: LabAccess | LabList): Sentence {
+  const { siblings, operation } = access;
+  if (siblings.length <= 1) return deedOf(access);
+  return operation === 'get'
+    ? say`${deedOf(access)}, one of ${siblings.length.toString()} siblings,`
+    : deedOf({ ...access, value: siblings });
+}
+
 /** The accesses of the keys by attempts that counted, each writer's commit, and the clients' writes. */
 function eventsOf(play: PlayResult, deeds: readonly Deed[], keys: readonly string[]): StoryEvent[] {
   const accesses = accessesAndLists(play).filter(
@@ -209,7 +218,7 @@ function eventsOf(play: PlayResult, deeds: readonly Deed[], keys: readonly strin
         .map((access) => ({
           step,
           run: access.run,
-          sentence: say`${access.node} ${deedOf(access.siblings.length > 1 ? { ...access, value: access.siblings } : access)}`,
+          sentence: say`${access.node} ${accessText(access)}`,
           source: sourceOf(play, access),
           isWitness: isWitness(access),
         })),
