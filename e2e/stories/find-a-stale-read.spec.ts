@@ -23,8 +23,11 @@ const QUOTE = `export default async (cloud, user, slow = false) => {
 
 const TAKE = `export default async (cloud, slow) => {
   const stock = (await cloud.get('stock')) ?? 5
-  console.log(cloud.id)
-  if (slow) await cloud.recv({ timeoutMs: 9000 })
+  if (slow) {
+    await cloud.put('waiting', cloud.id)
+    await cloud.flush()
+    await cloud.recv({ timeoutMs: 9000 })
+  }
   await cloud.put('stock', stock - 1)
 }`;
 
@@ -215,10 +218,9 @@ spaceTest(
     await test.step('a lost update names the other run, and opens both in the Lab', async () => {
       await api.putFunction('take', TAKE);
       const slow = await api.startFunction('take', { slow: true });
-      const address = async () => (await api.trace(slow)).find(({ kind }) => kind === 'log')?.text;
-      await expect.poll(address).toBeDefined();
+      await expect.poll(() => api.findKey('waiting')).toBeDefined();
       const other = (await api.invokeFunction('take', { slow: false })).invocation;
-      await api.invokeFunction('wake', { id: await address() });
+      await api.invokeFunction('wake', { id: (await api.key('waiting')).value });
       await api.awaitInvocation(slow);
       await studio.open('runs?node=take');
       await expect(page.getByRole('row', { name: 'take' })).toHaveCount(2);
