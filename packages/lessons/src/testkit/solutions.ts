@@ -126,6 +126,8 @@ export const tricks = [
   ],
   [14, 'ann-later@E get route, put route=south', 'warm E:route'],
   [14, 'ann-later@A put route=south', 'late A'],
+  // A cache lets the calls of one node write a key in turn, which another node's call does not wait for.
+  [14, 'ann-later.plan@A put route=south', 'Ann first drafts east, with another function'],
 ] as const;
 
 export async function expectSolved(number: number, solution: string) {
