@@ -46,11 +46,11 @@ test('a card leaves out what all share, and only its own entry is strong', () =>
   expect(cardsOf(diamond)).toEqual(['A7 B4', 'A8! B4', 'A7 B5!', 'A9! B5']);
 });
 
-test('of many entries a card keeps all in which it differs from the cards beside it', () => {
+test('a card keeps every entry that differs, however many there are', () => {
   const writes = ['A', 'B', 'C', 'D', 'E', 'F'].map((id) => ({ id, version: { [id]: 1 } }));
   const joined = { id: 'z', version: { A: 2, B: 1, C: 1, D: 1, E: 1, F: 1 } };
   const cards = cardsOf([...writes, joined]);
-  expect([cards[0], cards[6]]).toEqual(['A1! B0 C0 D0 E0 F0', 'A2!']);
+  expect([cards[0], cards[6]]).toEqual(['A1! B0 C0 D0 E0 F0', 'A2! B1 C1 D1 E1 F1']);
 });
 
 test('a copy with siblings holds each of them', () => {

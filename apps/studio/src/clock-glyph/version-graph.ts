@@ -104,13 +104,7 @@ export interface CardEntry {
   readonly isStrong: boolean;
 }
 
-/** Up to this many entries fit on every card. */
-const COMMON_ENTRIES_MAX = 4;
-
-/**
- * The entries of a write's card, without those that all shown vectors share. Of more than a few, it keeps
- * its own and those in which it differs from the cards beside it.
- */
+/** The entries of a write's card, without those that all shown vectors share. */
 export function cardEntriesOf(
   card: PlacedWrite,
   shown: readonly PlacedWrite[],
@@ -126,10 +120,7 @@ export function cardEntriesOf(
     others.length > 0 && others.every((other) => (other[writer] ?? 0) < (version[writer] ?? 0));
   const all = differingWriters([{}, ...vectorsOf(shown)]).filter((writer) => writer !== LWW_WRITER);
   const differing = new Set(differingWriters(vectorsOf(shown)));
-  const common = all.filter((writer) => differing.has(writer) || isStrong(writer));
-  const deciding = new Set(differingWriters(beside));
-  const few = common.filter((writer) => deciding.has(writer) || isStrong(writer));
-  const writers = isWhole ? all : differing.size <= COMMON_ENTRIES_MAX ? common : few;
+  const writers = isWhole ? all : all.filter((writer) => differing.has(writer) || isStrong(writer));
   return (writers.length > 0 ? writers : all.filter((writer) => writer in version)).map(
     (writer) => ({
       name: writerName(writer),

@@ -3,8 +3,9 @@ import type { KeyDetail, KeyHistory, KeyWrite } from '@stormglass/contract';
 import { useMemo } from 'react';
 import { Link } from 'wouter';
 import { keyAddress, whyAddress } from '../address/addresses.ts';
+import { legendOf } from '../clock-glyph/clock-entries.ts';
 import { CounterShares } from '../clock-glyph/CounterShares.tsx';
-import { pictureLegend } from '../clock-glyph/picture-legend.ts';
+import { isTagged } from '../clock-glyph/version-graph.ts';
 import { type PictureWrite, VersionPicture } from '../clock-glyph/VersionPicture.tsx';
 import { shortId } from '../text/run-texts.ts';
 import { shortValue } from '../text/short-value.ts';
@@ -54,6 +55,13 @@ function pictureWriteOf(
   };
 }
 
+function explanationOf(writes: readonly PictureWrite[]): string {
+  const vectors = writes.map(({ version }) => version).filter((version) => !isTagged(version));
+  return vectors.length === 0
+    ? 'An arrow leads from the value that a run read to its write. A tag with @ names one write, and the latest wins.'
+    : `An arrow leads to a write that saw the one before. Each worker counts its writes, and a write’s own count is strong. ${legendOf(vectors)}`;
+}
+
 interface KeyPictureProps {
   readonly history: KeyHistory;
   readonly detail: KeyDetail | undefined;
@@ -99,7 +107,7 @@ export function KeyPicture({ history, detail, chosen }: KeyPictureProps) {
         </div>
       )}
       <div className={page['stack']}>
-        {writes.length > 1 && <p className={page['quiet']}>{pictureLegend(writes)}</p>}
+        {writes.length > 1 && <p className={page['quiet']}>{explanationOf(writes)}</p>}
         <VersionPicture writes={writes} holders={holders} selected={selected?.id} />
         {silent.length > 0 ? (
           <p className={page['quiet']}>Too busy to answer: {silent.join(', ')}.</p>

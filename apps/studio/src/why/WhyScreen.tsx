@@ -5,8 +5,9 @@ import { keyAddress, listedRunAddress, runsAddress, subjectOf } from '../address
 import { useAddressQuery } from '../address/use-address-query.ts';
 import { nowOf, useBackend } from '../backend/backend.ts';
 import { useRequest } from '../backend/queries.ts';
-import { pictureLegend } from '../clock-glyph/picture-legend.ts';
-import { VersionPicture } from '../clock-glyph/VersionPicture.tsx';
+import { legendOf } from '../clock-glyph/clock-entries.ts';
+import { isTagged } from '../clock-glyph/version-graph.ts';
+import { type PictureWrite, VersionPicture } from '../clock-glyph/VersionPicture.tsx';
 import { RaceEvents } from '../lab/races/RaceEvents.tsx';
 import { Page } from '../page/Page.tsx';
 import { RetryNotice } from '../page/RetryNotice.tsx';
@@ -25,6 +26,13 @@ interface CardProps {
   readonly finding: Finding;
   readonly opened: InvocationId;
   readonly isFirst: boolean;
+}
+
+function explanationOf(writes: readonly PictureWrite[]): string {
+  const versions = writes.map(({ version }) => version);
+  return versions.some(isTagged)
+    ? 'A tag with @ names one write. Of two writes the later replaces the other, seen or not.'
+    : `Each write is ahead of the other in its strong counts, so neither comes first. ${legendOf(versions)}`;
 }
 
 function FindingCard({ finding, opened, isFirst }: CardProps) {
@@ -54,7 +62,7 @@ function FindingCard({ finding, opened, isFirst }: CardProps) {
         {writes.length > 0 && (
           <section className={styles['picture']} aria-label="The two writes">
             <VersionPicture writes={writes} />
-            <p className={page['quiet']}>{pictureLegend(writes)}</p>
+            <p className={page['quiet']}>{explanationOf(writes)}</p>
           </section>
         )}
       </div>
