@@ -30,7 +30,7 @@ interface VersionProps {
 function Writer({ name, entry, isMerged }: VersionProps) {
   const { invocation, unrecorded, siblings } = entry;
   if (unrecorded === true && isMerged === true && siblings > 0)
-    return 'first seen; joined from replicas, or merged by an untraced run';
+    return 'first seen; joined from replicas, or its merge is not in the history';
   if (unrecorded === true)
     return siblings === 0 ? 'found absent' : 'first seen; its write is not in the history';
   if (entry.expired === true) return siblings === 0 ? 'expired' : 'left when another value expired';
