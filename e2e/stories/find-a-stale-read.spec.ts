@@ -24,7 +24,7 @@ const QUOTE = `export default async (cloud, user, slow = false) => {
 const TAKE = `export default async (cloud, slow) => {
   const stock = (await cloud.get('stock')) ?? 5
   if (slow) {
-    await cloud.put('waiting', cloud.id)
+    await cloud.put('taking', cloud.id)
     await cloud.flush()
     await cloud.recv({ timeoutMs: 9000 })
   }
@@ -175,6 +175,32 @@ test('a stale read is found among 400 runs', async ({ api, page, studio }) => {
     await expect(page).toHaveURL(/\/why\?key=visits$/u);
     await expect(page.getByRole('main')).toContainText(/lost update/iu);
   });
+
+  await test.step('a lost update names the other run, and opens both in the Lab', async () => {
+    await api.putFunction('take', TAKE);
+    const slow = await api.startFunction('take', { slow: true });
+    await expect.poll(() => api.findKey('taking')).toBeDefined();
+    const other = (await api.invokeFunction('take', { slow: false })).invocation;
+    await api.invokeFunction('wake', { id: (await api.key('taking')).value });
+    await api.awaitInvocation(slow);
+    await studio.open('runs?node=take');
+    await expect(page.getByRole('row', { name: 'take' })).toHaveCount(2);
+    await page.getByRole('button', { name: 'Remove the filter by node' }).click();
+    await page.getByRole('checkbox', { name: 'a lost update' }).click();
+    await expect(page).toHaveURL('runs?lost-update=true');
+    await expect(page.getByRole('row', { name: 'take' })).toHaveCount(1);
+    await page.getByRole('link', { name: 'lost update stock' }).click();
+    const story = page.getByRole('article', { name: 'Lost update of stock' });
+    await expect(story).toContainText(`This run missed a write of take ${other}`);
+    await expect(story).toContainText('and both write stock = 4');
+    await expect(
+      story.getByRole('group', { name: 'Concurrent writes' }).getByTestId('write-card'),
+    ).toHaveText([/^4the other run.*read none$/u, /^4this run.*read none$/u]);
+    await expectAccessible(page, 'the story of a lost update');
+    await story.getByRole('button', { name: 'Open both in the Lab' }).click();
+    await expect(page.getByTestId('replay-report')).toContainText('As in the recording');
+    await expect(page.getByText('The rule is broken')).toBeVisible();
+  });
 });
 
 spaceTest(
@@ -213,31 +239,5 @@ spaceTest(
       await studio.find(text, 'user: "ann"');
       await expect(page).toHaveURL(`d/checkout/r/${invocation}`);
     }
-
-    await test.step('a lost update names the other run, and opens both in the Lab', async () => {
-      await api.putFunction('take', TAKE);
-      const slow = await api.startFunction('take', { slow: true });
-      await expect.poll(() => api.findKey('waiting')).toBeDefined();
-      const other = (await api.invokeFunction('take', { slow: false })).invocation;
-      await api.invokeFunction('wake', { id: (await api.key('waiting')).value });
-      await api.awaitInvocation(slow);
-      await studio.open('runs?node=take');
-      await expect(page.getByRole('row', { name: 'take' })).toHaveCount(2);
-      await page.getByRole('button', { name: 'Remove the filter by node' }).click();
-      await page.getByRole('checkbox', { name: 'a lost update' }).click();
-      await expect(page).toHaveURL('runs?lost-update=true');
-      await expect(page.getByRole('row', { name: 'take' })).toHaveCount(1);
-      await page.getByRole('link', { name: 'lost update stock' }).click();
-      const story = page.getByRole('article', { name: 'Lost update of stock' });
-      await expect(story).toContainText(`This run missed a write of take ${other}`);
-      await expect(story).toContainText('and both write stock = 4');
-      await expect(
-        story.getByRole('group', { name: 'Concurrent writes' }).getByTestId('write-card'),
-      ).toHaveText([/^4the other run.*read none$/u, /^4this run.*read none$/u]);
-      await expectAccessible(page, 'the story of a lost update');
-      await story.getByRole('button', { name: 'Open both in the Lab' }).click();
-      await expect(page.getByTestId('replay-report')).toContainText('As in the recording');
-      await expect(page.getByText('The rule is broken')).toBeVisible();
-    });
   },
 );
