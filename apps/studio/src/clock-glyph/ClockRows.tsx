@@ -1,4 +1,4 @@
-/** Versions as rows, with a column for each writer in which they differ. The largest count of a column is boxed. */
+/** Versions as rows, with a column for each writer in which they differ. A column’s largest is boxed. */
 import { joinVersions, type VersionVector } from '@stormglass/contract';
 import { isTimestamp, versionEntriesOf, withoutEras, writeCountText } from '@stormglass/core';
 import type { ReactNode } from 'react';

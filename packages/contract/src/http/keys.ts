@@ -32,7 +32,7 @@ export const keyDetail = z.object({
   etag: z.string().optional(),
   dependencies: versionVectors,
   kind: z.enum(['register', 'counter', 'set', 'map', 'max']),
-  /** Of a counter: each writer's increments less its decrements. They add up to the value. */
+  /** A counter's shares: each writer's increments less its decrements. They add up to the value. */
   shares: z.array(z.object({ writer: z.string(), amount: z.number() })).optional(),
   expiresAt,
 });
