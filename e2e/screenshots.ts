@@ -49,7 +49,9 @@ async function installWatched(api: ApiDriver): Promise<void> {
   await api.putFunction('slowWarmth', slow);
   const { nodes, edges, layout } = await unwrap(getDag(api.client, 'weather'));
   await api.putDag(WATCHED_DAG, {
-    nodes: nodes.map((node) => (node.id === 'warmth' ? { ...node, dag: undefined, function: 'slowWarmth' } : node)),
+    nodes: nodes.map((node) =>
+      node.id === 'warmth' ? { ...node, dag: undefined, function: 'slowWarmth' } : node,
+    ),
     edges,
     consistency: 'causal',
     ...(layout === undefined ? {} : { layout }),

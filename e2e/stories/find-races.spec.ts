@@ -46,7 +46,8 @@ test('races are found against the DAG itself, and against the writers of its key
       'Two runs of booking both read seats:LH42 = 1, and both write seats:LH42 = 0.',
     );
     await expect(race.getByRole('cell', { name: 'returns "booked"' })).toHaveCount(2);
-    await expect(race).toContainText('No level prevents it.');
+    await expect(race).toContainText('Serializable prevents it.');
+    await expect(race).toContainText('cloud.update');
     await expectAccessible(page, 'a race');
     await expectLegible(page, 'a race');
 
@@ -149,7 +150,7 @@ test('races are found against the DAG itself, and against the writers of its key
       const skew = skews.filter({ hasText: 'booking:a:ann = true' });
       await expect(skew).toContainText('Two runs of room both list no key under booking:a:.');
       await expect(skew).toContainText('booking:a:ben = true');
-      await expect(skew).toContainText('No level prevents it.');
+      await expect(skew).toContainText('No level prevents it. At Serializable, its runs fail.');
     }
   });
 

@@ -13,7 +13,12 @@ import {
 } from './requirement.ts';
 import { describeOp, violation, type Violation } from './violation.ts';
 
-const checkedLevels: ReadonlySet<string> = new Set(['multi-key-causal', 'causal', 'causal-cut', 'serializable']);
+const checkedLevels: ReadonlySet<string> = new Set([
+  'multi-key-causal',
+  'causal',
+  'causal-cut',
+  'serializable',
+]);
 
 export function checkDependencies(evidence: Evidence, show: ShowVersion): readonly Violation[] {
   const { indexed, graph, order } = evidence;

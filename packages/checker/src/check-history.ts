@@ -52,7 +52,11 @@ export function checkHistory(
       found.push(...checkReadCut(evidence, attempt, showVersion));
     }
   }
-  found.push(...checkReturnedValues(indexed), ...checkSiblings(evidence), ...checkSerializable(evidence));
+  found.push(
+    ...checkReturnedValues(indexed),
+    ...checkSiblings(evidence),
+    ...checkSerializable(evidence),
+  );
   found.push(...checkSessionCausality(evidence), ...checkDependencies(evidence, showVersion));
   for (const invocation of history.invocations) {
     found.push(...checkAnswers(invocation, history.isComplete), ...checkCommits(invocation));

@@ -71,7 +71,9 @@ const put = (writer: string, ...replaced: string[]): WriteOperation => ({
 
 test('[SER1] versions order merges and blind puts', () => {
   const of = (...runs: Operation[][]) =>
-    classesOf(historyOf(runs.map((f, n) => ({ id: `i${n}`, level: 'serializable', nodes: { f } }))));
+    classesOf(
+      historyOf(runs.map((f, n) => ({ id: `i${n}`, level: 'serializable', nodes: { f } }))),
+    );
   expect(of([put('a')], [put('b', 'a')])).toEqual([]);
   expect(of([put('a')], [put('b')])).toEqual(REFUSED);
   const add: Operation = { ...put('a'), effect: { kind: 'max', value: 1 } };

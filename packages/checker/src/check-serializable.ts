@@ -68,7 +68,9 @@ function transactionsOf(indexed: IndexedHistory): readonly Transaction[] {
       (attempt.status === 'unknown' &&
         attempt.operations.some(({ id }) => readByOthers.has(id)) &&
         attempt.operations.every(({ operation }) => operation.status === undefined));
-    const all = (hasEffect ? attempt.operations : behindError(indexed, attempt)).filter(isValidated);
+    const all = (hasEffect ? attempt.operations : behindError(indexed, attempt)).filter(
+      isValidated,
+    );
     const reads = all.filter((op) => !op.isWrite && !readsOwnValue(indexed, attempt, op));
     const writes = hasEffect ? all.filter(({ isWrite }) => isWrite) : [];
     return all.length === 0 ? [] : [{ attempt, reads, writes, later: new Map() }];

@@ -6,7 +6,12 @@ import { type Evidence, isBelow } from './evidence.ts';
 import { NO_ATTEMPT, type Op, isAfterOwnWrite } from './indexed-history.ts';
 import { describeOp, violation, type Violation } from './violation.ts';
 
-const checkedLevels: ReadonlySet<string> = new Set(['multi-key-causal', 'causal', 'causal-cut', 'serializable']);
+const checkedLevels: ReadonlySet<string> = new Set([
+  'multi-key-causal',
+  'causal',
+  'causal-cut',
+  'serializable',
+]);
 
 export function checkSessionCausality(evidence: Evidence): readonly Violation[] {
   const { indexed, past } = evidence;

@@ -135,7 +135,8 @@ class Builder {
       else placed.push({ node, session: index });
     }
     for (const invocation of invocations) {
-      const shapeBy = (edges: Invocation['edges']): Shape => shapeOf(edges, byAttempt.get(invocation.id));
+      const shapeBy = (edges: Invocation['edges']): Shape =>
+        shapeOf(edges, byAttempt.get(invocation.id));
       const drawn = shapeBy(invocation.edges);
       for (const attempt of invocation.attempts) {
         const placed = byAttempt.get(invocation.id)?.get(attempt.number) ?? [];

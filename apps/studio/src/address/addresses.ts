@@ -59,6 +59,9 @@ export const dagLabAddress = (dag: DagName): string => `/lab${queryText({ dag })
 
 export const dagRacesAddress = (dag: DagName): string => `/lab${queryText({ dag, find: 'races' })}`;
 
+export const dagConcurrentAddress = (dag: DagName): string =>
+  `/lab${queryText({ dag, find: 'concurrent' })}`;
+
 /** The Lab with a recorded run. `t` and `key` in the query mean the same as in Step. */
 export const runLabAddress = (run: InvocationId, query: Query = {}): string =>
   `/lab${queryText({ run, ...query })}`;

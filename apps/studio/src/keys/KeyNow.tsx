@@ -7,6 +7,7 @@ import { CopyButton } from '../ui/CopyButton.tsx';
 import { writtenText } from '../run/marks/written-text.ts';
 import { runsAddress } from '../address/addresses.ts';
 import { ExpiryBadge } from './ExpiryBadge.tsx';
+import { lostUpdateRemedy } from '../text/levels.ts';
 import { lostUpdatesText } from './key-picture.ts';
 import page from '../page/Page.module.css';
 import styles from './Keys.module.css';
@@ -85,6 +86,7 @@ export function KeyNow({ name, now, updates, children }: KeyNowProps) {
           </Link>
         )}
       </div>
+      {lost !== undefined && <p className={page['quiet']}>{lostUpdateRemedy}</p>}
       {siblings.length > 1 && (
         <div className={styles['siblings']}>
           {siblings.map(({ value, writer, timestamp, expiresAt }) => (

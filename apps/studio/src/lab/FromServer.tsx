@@ -28,7 +28,7 @@ async function load(
   if (run === undefined) {
     const withData = await withServerData(sources, await dagExperiment(backend, dag));
     const experiment = await withServerReplicas(sources, withData);
-    const view = find === 'races' ? ({ mode: 'races' } as const) : {};
+    const view = { mode: (['races', 'concurrent'] as const).find((mode) => mode === find) };
     return { experiment: { ...experiment, view }, origin: { editHref: dagAddress(dag) } };
   }
   const status = await answerOf(getInvocation(backend, run));

@@ -18,6 +18,7 @@ const modes = [
   ['compare', 'Compare'],
   ['search', 'Search'],
   ['races', 'Races'],
+  ['concurrent', 'Concurrent'],
 ] as const;
 
 const waysBack = [
@@ -32,6 +33,7 @@ function Modes({ current }: { readonly current: LabMode }) {
     'lab-compare': () => changeView({ mode: 'compare' }),
     'lab-search': () => changeView({ mode: 'search' }),
     'lab-races': () => changeView({ mode: 'races' }),
+    'lab-concurrent': () => changeView({ mode: 'concurrent' }),
   });
   return (
     <div role="group" aria-label="Mode" onMouseDownCapture={keepFocus} className={barTabs}>

@@ -11,6 +11,7 @@ import { Notice } from '../ui/Notice.tsx';
 import { Region } from '../ui/Region.tsx';
 import { usePageTitle } from '../ui/use-page-title.ts';
 import { CompareScreen } from './compare/CompareScreen.tsx';
+import { ConcurrentScreen } from './concurrent/ConcurrentScreen.tsx';
 import { Consent } from './Consent.tsx';
 import { type LabMode, labStore, type OpenLab } from './lab-store.ts';
 import { LabBar } from './LabBar.tsx';
@@ -33,6 +34,7 @@ const screens: Record<LabMode, ComponentType<{ readonly experiment: Experiment }
   compare: CompareScreen,
   search: SearchScreen,
   races: RacesScreen,
+  concurrent: ConcurrentScreen,
 };
 
 const modeOf = ({ experiment }: OpenLab): LabMode => experiment.view.mode ?? 'play';

@@ -13,20 +13,24 @@ interface LiveHeadlineProps {
 }
 
 export function LiveHeadline({ traffic, interruption }: LiveHeadlineProps) {
-  const { tone, figure, subject, ending, why } = headlineOf(traffic);
+  const { tone, figure, subject, ending, why, remedy } = headlineOf(traffic);
   const warning = interruption ?? silenceText(traffic);
   return (
     <>
-      <h2 data-tone={tone} data-testid="live-headline">
-        <FigureLink figure={figure} part="worst" />
-        {subject !== undefined && (
-          <>
-            {` ${subject.preposition} `}
-            <code>{subject.name}</code>
-          </>
-        )}
-        {ending === '.' ? ending : ` ${ending}`} {why !== undefined && <Link href={why}>Why?</Link>}
-      </h2>
+      <div className={styles['verdict']}>
+        <h2 data-tone={tone} data-testid="live-headline">
+          <FigureLink figure={figure} part="worst" />
+          {subject !== undefined && (
+            <>
+              {` ${subject.preposition} `}
+              <code>{subject.name}</code>
+            </>
+          )}
+          {ending === '.' ? ending : ` ${ending}`}{' '}
+          {why !== undefined && <Link href={why}>Why?</Link>}
+        </h2>
+        {remedy !== undefined && <p>{remedy}</p>}
+      </div>
       <div className={styles['totals']}>
         <p data-testid="live-totals">
           {totalsOf(traffic).map((total, at) => (

@@ -1,5 +1,6 @@
 /** The top of the Live view: the worst thing in a sentence, the exact totals, and what was counted. Pure. */
 import type { DagTraffic, TrafficKey } from '@stormglass/contract';
+import { lostUpdateRemedy } from '../text/levels.ts';
 import { whyAddress } from '../address/addresses.ts';
 import { countText } from '../text/format-amount.ts';
 import {
@@ -23,6 +24,7 @@ export interface Headline {
   readonly ending: string;
   /** The story of a lost update. */
   readonly why?: string | undefined;
+  readonly remedy?: string;
 }
 
 const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
@@ -40,6 +42,7 @@ function lostUpdatesHeadline(traffic: DagTraffic, worst: TrafficKey): Headline {
     subject: { preposition: 'of', name: key },
     ending: `${lostUpdates === 1 ? 'was' : 'were'} lost${others > 0 ? `, and some of ${countText(others, 'other key')}` : ''}.`,
     why: invocation === undefined ? undefined : whyAddress(invocation, key),
+    remedy: lostUpdateRemedy,
   };
 }
 

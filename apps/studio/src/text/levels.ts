@@ -1,7 +1,7 @@
 /**
- * Descriptions of the six consistency levels, which are not totally ordered (docs/protocol.md#levels).
+ * Descriptions of the consistency levels, which are not totally ordered (docs/protocol.md#levels).
  */
-import type { ConsistencyLevel } from '@stormglass/core';
+import { type ConsistencyLevel, levelTraits } from '@stormglass/core';
 
 export interface LevelWords {
   readonly level: ConsistencyLevel;
@@ -9,7 +9,7 @@ export interface LevelWords {
   /** One sentence: what it promises, and about what. */
   readonly sentence: string;
   /** One answer for each of {@link levelQuestions}. */
-  readonly answers: readonly [Guarantee, Guarantee, Guarantee];
+  readonly answers: readonly [Guarantee, Guarantee, Guarantee, Guarantee];
 }
 
 /** `part`: only within one key or one cache. */
@@ -19,6 +19,7 @@ export const levelQuestions = [
   'A key read twice is the same',
   'Concurrent writes are kept',
   'Causes come before effects',
+  'Only one run can win',
 ] as const;
 
 export const levels: readonly LevelWords[] = [
@@ -26,41 +27,58 @@ export const levels: readonly LevelWords[] = [
     level: 'lww',
     words: 'Last writer wins',
     sentence: 'The write with the latest clock wins. Reads promise nothing to each other.',
-    answers: ['no', 'no', 'no'],
+    answers: ['no', 'no', 'no', 'no'],
   },
   {
     level: 'repeatable-read',
     words: 'Repeatable read',
     sentence: 'One key at a time: every function of a run reads the same version of it.',
-    answers: ['yes', 'no', 'no'],
+    answers: ['yes', 'no', 'no', 'no'],
   },
   {
     level: 'single-key-causal',
     words: 'Single-key causal',
     sentence: 'One key at a time: no concurrent write is lost, both values are kept.',
-    answers: ['no', 'yes', 'part'],
+    answers: ['no', 'yes', 'part', 'no'],
   },
   {
     level: 'multi-key-causal',
     words: 'Multi-key causal',
     sentence: 'One cache at a time: it never holds an effect without its cause.',
-    answers: ['no', 'yes', 'part'],
+    answers: ['no', 'yes', 'part', 'no'],
   },
   {
     level: 'causal',
     words: 'Causal',
     sentence: 'Along the whole run, on every worker: never an effect before its cause.',
-    answers: ['no', 'yes', 'yes'],
+    answers: ['no', 'yes', 'yes', 'no'],
   },
   {
     level: 'causal-cut',
     words: 'Causal cut',
     sentence: 'As Causal, and nothing read later reveals that an earlier read was already stale.',
-    answers: ['yes', 'yes', 'yes'],
+    answers: ['yes', 'yes', 'yes', 'no'],
+  },
+  {
+    level: 'serializable',
+    words: 'Serializable',
+    sentence:
+      'Runs act as if one came after the other. A run whose reads are outdated starts again.',
+    answers: ['yes', 'yes', 'yes', 'yes'],
   },
 ];
 
-/** Explains which values a put replaces at the four levels that keep concurrent writes. */
+/** The levels that a lesson offers: those that never refuse a commit, and any other that it names. */
+export const levelsOfLesson = (
+  named: readonly (string | undefined)[] = [],
+): readonly LevelWords[] =>
+  levels.filter(({ level }) => !levelTraits[level].validatesAll || named.includes(level));
+
+/** The three ways to lose no update. */
+export const lostUpdateRemedy =
+  'To lose none, merge into a counter or set with cloud.merge, change the key with cloud.update, or run at Serializable.';
+
+/** Explains which values a put replaces at the levels that keep concurrent writes. */
 export const putRule =
   'Where concurrent writes are kept, a put replaces what its run has read of the key, else what its cache ' +
   'holds. Puts one after the other leave one value; only those made at the same time stand side by side.';

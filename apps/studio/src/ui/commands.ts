@@ -100,6 +100,7 @@ export const commands = {
   'lab-compare': { title: 'Compare levels', scope: 'lab', keys: ['Alt+2'] },
   'lab-search': { title: 'Break a rule', scope: 'lab', keys: ['Alt+3'] },
   'lab-races': { title: 'Find races', scope: 'lab', keys: ['Alt+4'] },
+  'lab-concurrent': { title: 'Concurrent runs', scope: 'lab', keys: ['Alt+5'] },
   'first-choice': { title: 'First choice', scope: 'lab', keys: ['Enter'] },
   choose: {
     title: 'Choice 1 to 9',

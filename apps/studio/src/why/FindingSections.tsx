@@ -26,6 +26,7 @@ export function FindingSections({ invocation }: { readonly invocation: Invocatio
         <p>
           <OtherRun finding={finding} opened={invocation} />
         </p>
+        <p>{finding.remedy}</p>
         <div>
           <OpenBoth finding={finding} />
           <Link href={whyAddress(invocation, finding.key)}>The whole story</Link>

@@ -174,10 +174,10 @@ export const experiment = z.object({
   /** The state of the screen. The engine ignores it. */
   view: z
     .object({
-      mode: z.enum(['play', 'compare', 'search', 'races']).optional(),
+      mode: z.enum(['play', 'compare', 'search', 'races', 'concurrent']).optional(),
       step: z.number().int().min(0).optional(),
       key: z.string().optional(),
-      /** The level that Compare shows beside `level`. */
+      /** The level that Compare and Concurrent runs show beside `level`. */
       otherLevel: level.optional(),
       /** The step that Compare shows; by default its first difference. */
       comparedStep: z.number().int().min(0).optional(),

@@ -1,7 +1,7 @@
 /**
  * Plays an anomaly at each level and compares it with its table.
  */
-import { consistencyLevels } from '@stormglass/core';
+import { allLevels } from '@stormglass/core';
 import { type Claim, isTrue } from '../format/claim.ts';
 import type { Anomaly, LevelVerdict } from '../format/lesson.ts';
 import { cellOf } from '../read/read-anomalies.ts';
@@ -20,7 +20,7 @@ function verdictOf(claim: Claim, facts: StoryFacts): LevelVerdict {
 export async function checkAnomaly(anomaly: Anomaly, findings: Findings): Promise<void> {
   const { claim, schedule, verdicts, lineNumber, rowLineNumber } = anomaly;
   findings.checkNames(claim, lineNumber, schedule);
-  for (const level of consistencyLevels) {
+  for (const level of allLevels) {
     const stated = verdicts[level];
     if (stated === undefined) continue;
     const played = await findings.play(schedule, lineNumber, (lines) => playStory(lines, level));

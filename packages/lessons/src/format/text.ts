@@ -3,7 +3,7 @@
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import { type ConsistencyLevel, consistencyLevels } from '@stormglass/core';
+import { type ConsistencyLevel, allLevels, consistencyLevels } from '@stormglass/core';
 
 export interface Line {
   readonly text: string;
@@ -58,7 +58,7 @@ export const quoted = (text: string): string =>
 /** Accepts a level's id or its name on screen, in any case. */
 export function levelNamed(name: string): ConsistencyLevel | undefined {
   const id = singleSpaced(name).toLowerCase().replaceAll(/[ _]/gu, '-');
-  return id === 'last-writer-wins' ? 'lww' : consistencyLevels.find((level) => level === id);
+  return id === 'last-writer-wins' ? 'lww' : allLevels.find((level) => level === id);
 }
 
 export const unknownLevel = (name: string): string =>

@@ -11,8 +11,8 @@ import { readClaim, readLevel, readPlainBlock } from './read-notation.ts';
 import { type Line, quoted, type Report } from '../format/text.ts';
 
 const verdicts: readonly LevelVerdict[] = ['yes', 'no', 'both kept', 'starts again', 'refused'];
-/** A level that is added later may be missing, so that existing lessons stay valid. */
-const requiredLevels = consistencyLevels.slice(0, 6);
+/** The column of `serializable` is optional. */
+const requiredLevels = consistencyLevels;
 
 export const cellOf = (verdict: LevelVerdict): string =>
   verdict === 'yes' || verdict === 'no' ? verdict : `no, ${verdict}`;

@@ -4,7 +4,7 @@
  * whole edited program. Leaving a part out never removes it.
  */
 import { remedyFor as notationRemedy } from '@stormglass/contract/notation';
-import type { ConsistencyLevel } from '@stormglass/core';
+import { type ConsistencyLevel, consistencyLevels, levelTraits } from '@stormglass/core';
 import type { LessonProblem, Task } from '../format/lesson.ts';
 import { levelNameIn, partOf, runOf, runsOf, SETUP } from '../format/program-parts.ts';
 import { levelNamed, quoted, unknownLevel } from '../format/text.ts';
@@ -113,6 +113,14 @@ function mistakeIn(task: Task, line: string, before: readonly string[]): string 
     return `${quoted(line)} is no line of a program. ${remedyFor(task, line)}`;
   const level = levelNameIn(line);
   if (level !== undefined && levelNamed(level) === undefined) return unknownLevel(level);
+  const named = level === undefined ? undefined : levelNamed(level);
+  // It would solve nearly every task, so only a task that begins at this level may keep it.
+  if (
+    named !== undefined &&
+    levelTraits[named].validatesAll &&
+    !task.program.includes(`level ${named}`)
+  )
+    return `This task is to be solved without ${named}. Use one of ${consistencyLevels.join(', ')}.`;
   if (line.endsWith(' &')) return 'The search chooses the order of the lines. Remove "&".';
   if (runOf(line) !== undefined) return undefined;
   const other = before.find((each) => each !== line && slotOf(each) === slotOf(line));

@@ -3,7 +3,7 @@
  * to recover (docs/protocol.md#progress).
  */
 import { type ProblemType, SPACE_LIMITS } from '@stormglass/core';
-import { ATTEMPTS_MAX, STORE_TIMEOUT_MS } from '@stormglass/runtime';
+import { ATTEMPTS_MAX, LOST_VALIDATIONS_MAX, STORE_TIMEOUT_MS } from '@stormglass/runtime';
 import type { SimHistory } from '../history/history.ts';
 import type { DisturbanceEntry, WaitedEntry } from '../history/service-entries.ts';
 import type { Scenario } from '../schedule/scenario.ts';
@@ -27,7 +27,12 @@ const OWN_DOING: ReadonlySet<ProblemType> = new Set([
   'space-full',
 ]);
 /** The problems that are answered with 503. */
-const NOT_NOW: ReadonlySet<ProblemType> = new Set(['unavailable', 'overloaded', 'no-placement']);
+const NOT_NOW: ReadonlySet<ProblemType> = new Set([
+  'unavailable',
+  'overloaded',
+  'no-placement',
+  'serialization-failure',
+]);
 
 type Span = Pick<DisturbanceEntry, 'atUs' | 'untilUs' | 'isFull'>;
 
@@ -99,6 +104,9 @@ function unexcusedFailure(request: WaitedEntry, faults: Faults): readonly Violat
   const isOfCall = failure.type === 'timeout' || failure.type === 'function-failed';
   if (isOfCall && isFlowRun(request.invocation)) return [];
   if (failure.type === 'function-failed' && isTransaction(request.invocation)) return [];
+  // Plain writers never wait, so they can overtake every attempt.
+  const hasLostAll = (request.run?.attempts ?? 0) >= LOST_VALIDATIONS_MAX;
+  if (failure.type === 'serialization-failure' && hasLostAll) return [];
   const alarm = (kind: string, why: string): readonly Violation[] => [
     { kind, sentence: `${nameOf(request)} got ${failure.type} ${why}: ${failure.detail}` },
   ];

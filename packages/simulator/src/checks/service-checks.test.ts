@@ -71,6 +71,16 @@ test('[SIM16] the random loss of messages excuses a wait, but no time-out', () =
   expect(kindsOf(checkLiveness([waited(0, 30, 'timeout')], lossy))).toEqual(['timeout']);
 });
 
+test('[SIM19] a run loses its validation for good only after six attempts, or in a fault', () => {
+  const after = (attempts, ...faults) =>
+    kindsOf(
+      checkLiveness([...faults, waited(0, 10, 'serialization-failure', { attempts })], CLUSTER),
+    );
+  expect(after(6)).toEqual([]);
+  expect(after(5, fault(1, 9))).toEqual([]);
+  expect(after(5)).toEqual(['needless-failure']);
+});
+
 describe('lists', () => {
   const call = 'w1/e1#lister.1.n1';
   const called = { kind: 'called', call };

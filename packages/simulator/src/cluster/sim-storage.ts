@@ -68,7 +68,10 @@ export class SimStorage {
     });
     const ports = deps.portsOf(storageAddress(id), this.lifetime);
     const interceptor = planted?.interceptStorage?.(ports, {
- address: storageAddress(id), ownerOf: (key) => storageAddress(ring.ownerOf(key)), isAlone: start.isAlone });
+      address: storageAddress(id),
+      ownerOf: (key) => storageAddress(ring.ownerOf('user', key)),
+      isAlone: start.isAlone,
+    });
     const node = new StorageNode({
       id,
       incarnation,

@@ -53,7 +53,10 @@ function overlookingPromises(ports: Ports, isBlind: () => boolean): Interceptor 
     return read && clocksEqual(read, failure.found) ? { ...message, failure: undefined } : message;
   };
   return {
-    ports: { ...ports, transport: { send: (to, one) => ports.transport.send(to, granted(to, one)) } },
+    ports: {
+      ...ports,
+      transport: { send: (to, one) => ports.transport.send(to, granted(to, one)) },
+    },
     receive: (message, pass) => {
       if (message.type === 'storage.validate' && isBlind())
         rounds.set(`${message.from} ${message.request}`, message.reads);
@@ -99,7 +102,8 @@ function withoutOwnRecord(message: RoleMessage): RoleMessage {
 function withoutReadsOfReaders(message: RoleMessage): RoleMessage {
   if (message.type === 'storage.commit' && message.writes.length === 0)
     return { ...message, reads: undefined };
-  const isOfRun = message.type === 'storage.validate' && parseAddress(message.from).role !== 'storage';
+  const isOfRun =
+    message.type === 'storage.validate' && parseAddress(message.from).role !== 'storage';
   return isOfRun ? { ...message, reads: new Map() } : message;
 }
 

@@ -144,7 +144,16 @@ export class FootprintRecorder {
       case 'storage.scan':
         this.#footprint.add('store', 'read');
         break;
+      case 'storage.validate':
+        for (const key of message.reads.keys()) this.#footprint.add(`stored ${key}`, 'read');
+        break;
+      case 'storage.lock':
+      case 'storage.unlock':
+        // Locks decide which commit is refused, so they are ordered like commits.
+        this.#footprint.add('store', 'write');
+        break;
       case 'storage.commit':
+        for (const key of message.reads?.keys() ?? []) this.#footprint.add(`stored ${key}`, 'read');
         this.#footprint.add(`run ${message.invocation}`, 'write');
         this.#onCommit(
           message.writes.map(([key]) => key),

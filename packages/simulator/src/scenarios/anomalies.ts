@@ -2,7 +2,7 @@
  * The anomaly schedules S1 to S17 (docs/anomaly-matrix.md). Each verdict is derived from the outcome alone,
  * without knowing what a level promises.
  */
-import { keptBoth, lastSeen, ofRun, saw, type Anomaly } from './anomaly.ts';
+import { keptBoth, lastSeen, ofRun, saw, type Anomaly, unlessRestarted } from './anomaly.ts';
 import { committedTo, joinInOrder, orders } from './write-orders.ts';
 
 export const anomalies: readonly Anomaly[] = [
@@ -17,7 +17,7 @@ export const anomalies: readonly Anomaly[] = [
       p@A put n=n+1
       q@B put n=n+2
       r@C all n`,
-    verdict: keptBoth('r', 'n', [11, 12]),
+    verdict: unlessRestarted('q', saw('r', 'n', [13]), keptBoth('r', 'n', [11, 12])),
   },
   {
     number: 'S2',
@@ -145,7 +145,10 @@ export const anomalies: readonly Anomaly[] = [
       q@B put b=0
       r@C get a
       r@C get b`,
-    verdict: ofRun('r', (o) => saw('r', 'a', 0)(o) && saw('r', 'b', 0)(o)),
+    verdict: ofRun(
+      'q',
+      (o) => lastSeen(o, 'q', 'a') === 1 && saw('r', 'a', 0)(o) && saw('r', 'b', 0)(o),
+    ),
   },
   {
     number: 'S8',
@@ -233,7 +236,7 @@ export const anomalies: readonly Anomaly[] = [
       p@A put k=a
       q@B put k=b
       r@C all k`,
-    verdict: keptBoth('r', 'k', ['a', 'b']),
+    verdict: unlessRestarted('q', saw('r', 'k', ['b']), keptBoth('r', 'k', ['a', 'b'])),
   },
   {
     number: 'S11',

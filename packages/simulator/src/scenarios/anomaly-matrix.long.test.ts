@@ -1,7 +1,7 @@
 // The anomaly schedules S1 to S17: their verdicts at every level, and the generated page.
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { consistencyLevels } from '@stormglass/core';
+import { allLevels } from '@stormglass/core';
 import { describe, expect, test } from 'vitest';
 import { anomalies } from './anomalies.ts';
 import type { Verdict } from './anomaly.ts';
@@ -10,7 +10,7 @@ import { playSchedule } from './play-schedule.ts';
 
 const page = fileURLToPath(new URL('../../../../docs/anomaly-matrix.md', import.meta.url));
 
-const everywhere = (verdict: Verdict): readonly Verdict[] => consistencyLevels.map(() => verdict);
+const everywhere = (verdict: Verdict): readonly Verdict[] => allLevels.map(() => verdict);
 
 /** In the order of the levels: lww, repeatable-read, single-key-, multi-key-causal, causal, cut. */
 const expected: Readonly<Record<string, readonly Verdict[]>> = {
@@ -58,7 +58,7 @@ describe('anomalies', () => {
     for (const { number, schedule, clocks } of anomalies) {
       // A disk that goes back in time loses what was acknowledged: no promise survives that.
       if (schedule.includes('restore')) continue;
-      for (const level of consistencyLevels) {
+      for (const level of allLevels) {
         const outcome = await playSchedule(schedule, { level, clocks });
         expect(outcome.violations(), `${number} at ${level}`).toEqual([]);
       }

@@ -1,7 +1,7 @@
 /**
  * Builds docs/anomaly-matrix.md by playing every anomaly schedule at every level.
  */
-import { assert, type ConsistencyLevel, consistencyLevels } from '@stormglass/core';
+import { assert, allLevels, type ConsistencyLevel } from '@stormglass/core';
 import { anomalies } from './anomalies.ts';
 import type { Anomaly, Verdict } from './anomaly.ts';
 import { playSchedule } from './play-schedule.ts';
@@ -24,7 +24,7 @@ const modelledLevels: readonly ConsistencyLevel[] = [
 
 export async function playAnomaly(anomaly: Anomaly): Promise<AnomalyRow> {
   const verdicts = new Map<ConsistencyLevel, Verdict>();
-  for (const level of consistencyLevels) verdicts.set(level, await verdictAt(anomaly, level));
+  for (const level of allLevels) verdicts.set(level, await verdictAt(anomaly, level));
   return { anomaly, verdicts };
 }
 
@@ -55,8 +55,8 @@ export async function anomalyMatrix(): Promise<string> {
   const rows: AnomalyRow[] = [];
   for (const anomaly of anomalies) rows.push(await playAnomaly(anomaly));
   const table = [
-    ['', 'Anomaly', ...consistencyLevels],
-    ['---', '---', ...consistencyLevels.map(() => '---')],
+    ['', 'Anomaly', ...allLevels],
+    ['---', '---', ...allLevels.map(() => '---')],
     ...rows.map(({ anomaly, verdicts }) => [anomaly.number, anomaly.name, ...verdicts.values()]),
   ].map((cells) => `| ${cells.join(' | ')} |`);
   const different = rows.filter((row) => differences(row).length > 0);

@@ -36,7 +36,7 @@ export const ofRun =
   (run: string, isAnomalous: (outcome: Outcome) => boolean) =>
   (outcome: Outcome): Verdict => {
     const failure = outcome.failure(run);
-    if (failure === 'unavailable') return 'UNAV';
+    if (failure === 'unavailable' || failure === 'serialization-failure') return 'UNAV';
     if (failure !== undefined) throw new Error(`${run} failed: ${failure}`);
     if (isAnomalous(outcome)) return 'x';
     return outcome.attempts(run) > 1 ? 'ok (restart)' : 'ok';
@@ -56,3 +56,9 @@ export const keptBoth = (run: string, key: string, both: readonly unknown[]) => 
   return (outcome: Outcome): Verdict =>
     JSON.stringify(lastSeen(outcome, run, key)) === JSON.stringify(both) ? 'both kept' : 'x';
 };
+
+/** `ok (restart)` if the run started again, and the outcome is that of one run after the other. */
+export const unlessRestarted =
+  (run: string, isSerial: (outcome: Outcome) => boolean, otherwise: Anomaly['verdict']) =>
+  (outcome: Outcome): Verdict =>
+    outcome.attempts(run) > 1 && isSerial(outcome) ? 'ok (restart)' : otherwise(outcome);

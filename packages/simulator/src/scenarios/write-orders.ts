@@ -17,7 +17,12 @@ import type { Outcome } from './outcome.ts';
 export const committedTo = (outcome: Outcome, key: Key): readonly Capsule[] => {
   const found = outcome
     .messages(({ message }) => message.type === 'storage.commit')
-    .flatMap(({ message }) => (message.type === 'storage.commit' ? message.writes : []))
+    .flatMap(({ message }) =>
+      // The commit of an earlier attempt was refused.
+      message.type === 'storage.commit' && message.attempt === outcome.attempts(message.invocation)
+        ? message.writes
+        : [],
+    )
     .flatMap(([written, capsule]) => (written === key ? [capsule] : []));
   assert(found.length === 3, `Three writes of ${key} were sent, not ${found.length}`);
   return found;

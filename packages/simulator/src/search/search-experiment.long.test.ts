@@ -304,3 +304,19 @@ test.each([
   const result = await search(twice, { rule: ruleAgainst('unequalReread'), level });
   expect(conclusionOf(result)).toBe(conclusion);
 });
+
+test.each([
+  ['a get and a put', INCREMENT, 'causal-cut', 'broken'],
+  ['a get and a put', INCREMENT, 'serializable', 'holds'],
+  ['cloud.update', `(cloud) => cloud.update('k', (k) => k + 1)`, 'lww', 'holds'],
+  [
+    'cloud.putIfAbsent',
+    `(cloud) => cloud.put('k', (await cloud.putIfAbsent('first', 1)) ? 1 : 2)`,
+    'causal',
+    'holds',
+  ],
+] as const)('two runs count to 2 with %s: %#', async (_, source, level, conclusion) => {
+  const twice = experimentOf({ a: source }, [], { data, runs: [{ name: 'other', dag: 'test' }] });
+  const rule = ruleOf(`runs.some(({ status }) => status !== 'succeeded') || keys.k === 2`);
+  expect(conclusionOf(await search(twice, { level, rule }))).toBe(conclusion);
+});

@@ -97,8 +97,10 @@ export const perform: ScenarioFunction = {
       else if ('siblings' in action) yield* siblings(action.siblings);
       else if ('remove' in action) yield* remove(action.remove);
       else if ('put' in action) yield* put(action.put, `${action.value}${again}`, action.ttlMs);
-      else if ('update' in action) yield* update(action.update, () => `${action.value}${again}`, action.ttlMs);
-      else if ('claim' in action) yield* putIfAbsent(action.claim, `${action.value}${again}`, action.ttlMs);
+      else if ('update' in action)
+        yield* update(action.update, () => `${action.value}${again}`, action.ttlMs);
+      else if ('claim' in action)
+        yield* putIfAbsent(action.claim, `${action.value}${again}`, action.ttlMs);
       else if ('reuse' in action) yield* reuse(action, again);
       else if ('add' in action) yield* merge(action.add, { kind: 'counter', add: 1 });
       else if ('merge' in action) yield* merge(action.merge, operandOf(action.member, again));

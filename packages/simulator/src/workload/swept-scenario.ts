@@ -63,7 +63,8 @@ export function drawSweptScenario(
   };
   const { validatesAll } = levelTraits[level];
   // During an upgrade flows, validated commits and `fetch` are refused.
-  if (has('upgrade') && !validatesAll) scenario = { ...scenario, upgradeEndsAtMs: UPGRADE_ENDS_AT_MS };
+  if (has('upgrade') && !validatesAll)
+    scenario = { ...scenario, upgradeEndsAtMs: UPGRADE_ENDS_AT_MS };
   else {
     if (has('flows')) scenario = withFlows(seed, level, scenario);
     if (has('transactions') || (validatesAll && drawChance(random.fork('contended'), 0.6)))

@@ -39,7 +39,10 @@ function drawTransaction(random: Random, keys: readonly Key[], label: string): r
     [{ get: TALLY }, { add: TALLY }, { get: x }],
     [{ add: TALLY }, { update: x, ...write }],
     [{ update: x, ...write }],
-    [{ update: x, ...write }, { update: y, value: `${label}.more` }],
+    [
+      { update: x, ...write },
+      { update: y, value: `${label}.more` },
+    ],
     [{ claim: x, ...write }],
     [{ claim: x, ...write }, { remove: y }],
     [{ getAll: [...keys, TALLY] }],
@@ -48,7 +51,11 @@ function drawTransaction(random: Random, keys: readonly Key[], label: string): r
 }
 
 /** The clients begin in bursts, so that their commits cross while the faults last. */
-export function withTransactions(seed: string, level: ConsistencyLevel, scenario: Scenario): Scenario {
+export function withTransactions(
+  seed: string,
+  level: ConsistencyLevel,
+  scenario: Scenario,
+): Scenario {
   const random = seededRandom(`${seed}/transactions`);
   const keys = drawOne(random, KEY_SETS);
   const burstsAtMs =

@@ -11,7 +11,7 @@ import {
   type SearchResult,
   withWay,
 } from '@stormglass/contract/lab';
-import { type ConsistencyLevel, consistencyLevels, must } from '@stormglass/core';
+import { allLevels, type ConsistencyLevel, must } from '@stormglass/core';
 import { createStore } from 'zustand/vanilla';
 import { messageOf } from '../open/sources.ts';
 import { type RaceStory, raceStory } from './race-story.ts';
@@ -192,7 +192,7 @@ export class RaceFinder {
 
   async #tryLevels(): Promise<void> {
     for (const { way, anomaly, pairing, levels } of this.store.getState().races) {
-      for (const level of consistencyLevels.filter((one) => levels[one] === undefined)) {
+      for (const level of allLevels.filter((one) => levels[one] === undefined)) {
         const experiment = { ...pairing.experiment, level, rule: ruleAgainst(anomaly) };
         // A level that cannot be searched stays without a result, and is shown as not tried.
         const searched = await this.#tools.search(experiment, hasFind).catch(() => undefined);

@@ -1,4 +1,4 @@
-import { consistencyLevels } from '@stormglass/core';
+import { allLevels } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { preventionText, racesHeadline } from './race-text.ts';
 
@@ -6,12 +6,17 @@ const holds = { status: 'complete', broken: 0, unjudged: 0, unfinished: 0, isCon
 const broken = { ...holds, broken: 1 };
 const sampled = { ...holds, status: 'sampled' };
 const levelsWith = (others) => ({
-  levels: { ...Object.fromEntries(consistencyLevels.map((level) => [level, broken])), ...others },
+  levels: { ...Object.fromEntries(allLevels.map((level) => [level, broken])), ...others },
 });
 
 test.each([
   [{}, 'No level prevents it.'],
   [{ causal: holds, 'causal-cut': holds }, 'Causal and Causal cut prevent it.'],
+  [{ serializable: holds }, 'Serializable prevents it.'],
+  [
+    { serializable: { ...holds, tried: 6, unjudged: 6, unfinished: 6 } },
+    'No level prevents it. At Serializable, its runs fail.',
+  ],
   [{ causal: sampled }, 'A sample of ways did not show it at Causal.'],
   [{ causal: undefined }, 'Some levels have no verdict.'],
 ])('only a complete search says that a level prevents a race: %#', (others, text) => {

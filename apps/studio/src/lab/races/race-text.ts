@@ -6,9 +6,9 @@ import {
   type Conclusion,
   type Witness,
 } from '@stormglass/contract/lab';
-import { type ConsistencyLevel, consistencyLevels } from '@stormglass/core';
+import { allLevels, type ConsistencyLevel } from '@stormglass/core';
 import { countText } from '../../text/format-amount.ts';
-import { levelWords } from '../../text/levels.ts';
+import { levelWords, lostUpdateRemedy } from '../../text/levels.ts';
 import { isLostUpdate } from '../search/related-lesson.ts';
 import type { Race, RaceReport } from './race-finder.ts';
 
@@ -34,7 +34,7 @@ export function anomalyTitle({ anomaly, witnesses }: Find): string {
 /** The advice that helps at every level. */
 const remedies: Readonly<Record<AnomalyName, string>> = {
   writeSkew:
-    'No level locks a key between a read and a write. If the changes only have to add up, merge them into a counter or a set with cloud.merge, without reading first. If a limit must hold, let one run at a time decide, or write from the client with If-Match.',
+    'Where only one run may win, run them all at Serializable. Or keep what is decided together in one key, and change that with cloud.update.',
   lostWrite:
     'Where concurrent writes are kept, read them with cloud.siblings and put one value back. Or use cloud.merge, or a key for each writer.',
   olderRead: 'At any level you can read the key once, and pass its value along an edge.',
@@ -44,22 +44,28 @@ const remedies: Readonly<Record<AnomalyName, string>> = {
   readSkew: 'Values that must be seen together can also share one key.',
 };
 
-/** A client's If-Match guards one key, and cannot guard the keys that a list has not found. */
+/** Nothing validates the keys that a list has not found. */
 const LIST_REMEDY =
-  'No level locks a prefix between a list and a write. Keep what must be decided together in one key, and write that from the client with If-Match or If-None-Match. Or let one run at a time decide.';
+  'No level locks a prefix between a list and a write, and Serializable refuses cloud.list. Keep the names in a set or a map, and read that at Serializable. Or claim one key with cloud.putIfAbsent.';
 
-export const remedyText = ({ anomaly, witnesses }: Find): string =>
-  anomaly === 'writeSkew' && witnesses.some(({ access }) => access?.operation === 'list')
-    ? LIST_REMEDY
-    : remedies[anomaly];
+export function remedyText({ anomaly, witnesses }: Find): string {
+  if (anomaly !== 'writeSkew') return remedies[anomaly];
+  if (witnesses.some(({ access }) => access?.operation === 'list')) return LIST_REMEDY;
+  return isLostUpdate({ witnesses }) ? lostUpdateRemedy : remedies.writeSkew;
+}
 
 /** Only a complete search says that a level prevents a race. */
 export function preventionText({ levels }: Pick<Race, 'levels'>, isSearching: boolean): string {
   const at = (wanted: Conclusion): ConsistencyLevel[] =>
-    consistencyLevels.filter((level) => levels[level] && conclusionOf(levels[level]) === wanted);
+    allLevels.filter((level) => levels[level] && conclusionOf(levels[level]) === wanted);
   const [holding, sampled, broken] = [at('holds'), at('not-found'), at('broken')];
-  if (broken.length === consistencyLevels.length) return 'No level prevents it.';
-  const isOpen = holding.length + sampled.length + broken.length < consistencyLevels.length;
+  if (broken.length === allLevels.length) return 'No level prevents it.';
+  // A run that lists or flushes fails at `serializable`, in every way.
+  const { serializable } = levels;
+  const isRefused = serializable !== undefined && serializable.unfinished >= serializable.tried;
+  if (isRefused && broken.length === allLevels.length - 1)
+    return 'No level prevents it. At Serializable, its runs fail.';
+  const isOpen = holding.length + sampled.length + broken.length < allLevels.length;
   const names = (some: readonly ConsistencyLevel[]) =>
     all.format(some.map((one) => levelWords(one)));
   return [

@@ -1,4 +1,4 @@
-import { consistencyLevels } from '@stormglass/core';
+import { allLevels } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { lessonOnAnomaly, lessonOnRemedy, lessonTitles } from './related-lesson.ts';
 
@@ -31,9 +31,10 @@ test.for([
   ['broken holds broken broken broken holds', 'one-trip-two-prices'],
   ['broken broken broken broken broken holds', 'a-causal-cut'],
   ['broken searching holds holds holds holds', undefined],
-  ['broken broken broken broken broken broken', undefined],
+  ['broken broken broken broken broken broken holds', 'nobody-at-the-light'],
+  ['broken broken broken broken broken broken broken', undefined],
 ])('a rule with the levels %s leads to %s', ([conclusions, lesson]) => {
-  const at = (level) => conclusions.split(' ')[consistencyLevels.indexOf(level)];
+  const at = (level) => conclusions.split(' ')[allLevels.indexOf(level)];
   expect(lessonOnRemedy(at)).toBe(lesson);
 });
 

@@ -1,6 +1,6 @@
 /** The shipped lesson that tells of a find. Pure. */
 import type { AnomalyName, Conclusion, Verdict } from '@stormglass/contract/lab';
-import { type ConsistencyLevel, consistencyLevels } from '@stormglass/core';
+import { allLevels, type ConsistencyLevel } from '@stormglass/core';
 
 export const lessonTitles = {
   'one-trip-two-prices': 'One trip, two prices',
@@ -31,6 +31,7 @@ const onLevel: Readonly<Partial<Record<ConsistencyLevel, LessonId>>> = {
   'multi-key-causal': 'an-answer-without-a-question',
   causal: 'an-answer-without-a-question',
   'causal-cut': 'a-causal-cut',
+  serializable: 'nobody-at-the-light',
 };
 
 /**
@@ -56,6 +57,6 @@ export function lessonOnAnomaly({ witnesses }: Pick<Verdict, 'witnesses'>): Less
 export function lessonOnRemedy(
   conclusionAt: (level: ConsistencyLevel) => Conclusion | undefined,
 ): LessonId | undefined {
-  const level = consistencyLevels.find((each) => conclusionAt(each) !== 'broken');
+  const level = allLevels.find((each) => conclusionAt(each) !== 'broken');
   return level !== undefined && conclusionAt(level) === 'holds' ? onLevel[level] : undefined;
 }

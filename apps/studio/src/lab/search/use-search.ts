@@ -3,7 +3,7 @@
  * to Play does not repeat the search.
  */
 import type { Experiment, SearchResult } from '@stormglass/contract/lab';
-import { type ConsistencyLevel, consistencyLevels } from '@stormglass/core';
+import { allLevels, type ConsistencyLevel } from '@stormglass/core';
 import { useEffect, useEffectEvent, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
@@ -51,8 +51,7 @@ async function searchLevels(experiment: Experiment): Promise<void> {
   const { signal } = running;
   const own = await searchLevel(experiment, false, signal);
   if (own !== undefined && own.status !== 'failed') {
-    for (const level of consistencyLevels)
-      await searchLevel({ ...experiment, level }, true, signal);
+    for (const level of allLevels) await searchLevel({ ...experiment, level }, true, signal);
   }
   if (!signal.aborted) store.setState({ status: 'done' });
 }

@@ -7,7 +7,7 @@ export interface LabExample {
   readonly summary: string;
   readonly load: () => Promise<{ readonly experiment: unknown }>;
   /** The most telling mode comes first. */
-  readonly modes: readonly Exclude<LabMode, 'races'>[];
+  readonly modes: readonly Exclude<LabMode, 'races' | 'concurrent'>[];
   /** The schedule with which Compare opens. */
   readonly compared?: readonly string[];
 }

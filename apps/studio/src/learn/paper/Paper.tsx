@@ -4,7 +4,7 @@ import { type Lesson, type PlayedStory, writesOf } from '@stormglass/lessons';
 import { useMemo } from 'react';
 import { QrCode } from '../../class/invite/QrCode.tsx';
 import { Mark } from '../../run/marks/Mark.tsx';
-import { levels, levelWords } from '../../text/levels.ts';
+import { levelsOfLesson, levelWords } from '../../text/levels.ts';
 import { StormGlass } from '../../ui/StormGlass.tsx';
 import { TouchButton } from '../../ui/TouchButton.tsx';
 import { usePageTitle } from '../../ui/use-page-title.ts';
@@ -68,7 +68,7 @@ export function Paper({ lesson, onLeave }: PaperProps) {
         <section>
           <h2>At which levels does it go wrong? Write yes or no.</h2>
           <ul className={styles['levels']}>
-            {levels.map(({ words }) => (
+            {levelsOfLesson().map(({ words }) => (
               <li key={words}>
                 <b>{words}</b>
               </li>

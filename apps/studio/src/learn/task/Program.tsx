@@ -1,7 +1,7 @@
 /** A task's program, to read or to change. The lines that are fixed are grey. */
 import { applySolution, type Lesson, mayChangeLine, type Task } from '@stormglass/lessons';
 import { type Ref, useState } from 'react';
-import { levels } from '../../text/levels.ts';
+import { levelsOfLesson } from '../../text/levels.ts';
 import { useCommandKeys } from '../../ui/commands.ts';
 import { TouchButton } from '../../ui/TouchButton.tsx';
 import { Phrase } from '../prose/Prose.tsx';
@@ -16,7 +16,9 @@ const NOTATION = [
   '`count key 1` adds to a counter. `flush` saves the writes so far.',
   '`ben after ann` waits for a run. `ben continues ann` also takes its session.',
   '`maybe …` happens at any time, or never. `warm A:key` leaves a copy on A. `late A` delays its updates.',
-  `\`level\` is one of ${levels.map(({ level }) => `\`${level}\``).join(', ')}.`,
+  `\`level\` is one of ${levelsOfLesson()
+    .map(({ level }) => `\`${level}\``)
+    .join(', ')}.`,
 ];
 
 const fixedLines = (task: Task) => task.program.filter((line) => !mayChangeLine(task, line));

@@ -147,6 +147,7 @@ function RunForm({ dag, functions, prepare }: RunBarProps) {
               }}
             />
             <RunOptions
+              dag={name}
               form={form}
               hasSession={session !== undefined}
               onChange={(change) => {

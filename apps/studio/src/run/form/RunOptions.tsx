@@ -1,18 +1,21 @@
-/** The less common run options: continuing a session, and running without a trace. */
-import { SlidersHorizontal } from 'lucide-react';
+/** The less common run options: continuing a session, running without a trace, and concurrent runs. */
+import { Columns2, SlidersHorizontal } from 'lucide-react';
 import { Dialog, DialogTrigger, Popover, Switch } from 'react-aria-components';
+import { Link } from 'wouter';
+import { dagConcurrentAddress } from '../../address/addresses.ts';
 import { IconButton } from '../../ui/Button.tsx';
 import type { RunForm } from '../../document/run-form-store.ts';
 import styles from './RunOptions.module.css';
 
 interface RunOptionsProps {
+  readonly dag: string;
   readonly form: RunForm;
   /** Whether the shown run has ended and left a session to continue. */
   readonly hasSession: boolean;
   readonly onChange: (change: Partial<RunForm>) => void;
 }
 
-export function RunOptions({ form, hasSession, onChange }: RunOptionsProps) {
+export function RunOptions({ dag, form, hasSession, onChange }: RunOptionsProps) {
   const isUnusual = form.continuesSession || !form.traces;
   return (
     <DialogTrigger>
@@ -48,6 +51,16 @@ export function RunOptions({ form, hasSession, onChange }: RunOptionsProps) {
               ? 'Every read, write and trigger appears here.'
               : 'Nothing but the result is kept of the next run.'}
           </Option>
+          <div className={styles['option']}>
+            <Link href={dagConcurrentAddress(dag)} className={styles['link'] ?? ''}>
+              <Columns2 size={16} aria-hidden />
+              Concurrent runs
+            </Link>
+            <p className={styles['note']}>
+              Many runs at once, at two levels side by side. The Lab plays them on a copy of the
+              data.
+            </p>
+          </div>
         </Dialog>
       </Popover>
     </DialogTrigger>

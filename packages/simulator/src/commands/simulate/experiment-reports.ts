@@ -18,7 +18,7 @@ import {
   type Verdict,
   verdictText,
 } from '@stormglass/contract/lab';
-import { consistencyLevels } from '@stormglass/core';
+import { allLevels } from '@stormglass/core';
 import { callInIsolate } from './call-in-isolate.ts';
 import type { SweepOptions } from './sweep-options.ts';
 
@@ -110,7 +110,7 @@ async function search(experiment: Experiment, isAtAllLevels: boolean): Promise<n
   print([`At ${own.level}: ${levelText(own)}`, ...searchLines(own)]);
   const others =
     isAtAllLevels && own.status !== 'failed'
-      ? consistencyLevels.filter((level) => level !== own.level)
+      ? allLevels.filter((level) => level !== own.level)
       : [];
   for (const level of others) {
     const other = await call('search', [{ ...experiment, level }, { isBrief: true }]);

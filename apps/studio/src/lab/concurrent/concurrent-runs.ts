@@ -1,0 +1,137 @@
+/** Many runs of one DAG that begin together: their experiment, and a summary of its play. Pure. */
+import {
+  type Experiment,
+  formatMove,
+  type LabAccess,
+  type LabKey,
+  type LabRun,
+  type LabRunState,
+  type Observation,
+} from '@stormglass/contract/lab';
+import { canonicalJson, type ConsistencyLevel } from '@stormglass/core';
+
+export interface Crowd {
+  readonly count: number;
+  /** The input that gets each run's number, from 1, in place of its value. */
+  readonly numbered?: Input | undefined;
+}
+
+interface Input {
+  readonly node: string;
+  readonly parameter: string;
+}
+
+export const inputsOf = ({ arguments: given }: Experiment): Input[] =>
+  Object.entries(given).flatMap(([node, values]) =>
+    Object.keys(values).map((parameter) => ({ node, parameter })),
+  );
+
+/** All runs start before the first access. The seed orders everything after that. */
+export function crowdExperiment(
+  experiment: Experiment,
+  { count, numbered }: Crowd,
+  level: ConsistencyLevel,
+): Experiment {
+  const given = experiment.arguments;
+  const argumentsOf = (number: number): LabRun['arguments'] =>
+    numbered === undefined
+      ? given
+      : { ...given, [numbered.node]: { ...given[numbered.node], [numbered.parameter]: number } };
+  const runs = Array.from({ length: count - 1 }, (_, index) => ({
+    name: `run${index + 2}`,
+    dag: experiment.dag.name,
+    arguments: argumentsOf(index + 2),
+  }));
+  const schedule = runs.map(({ name }) => formatMove({ kind: 'start', run: name })).join('\n');
+  const recorded = { stamps: undefined, retryPlacements: undefined, setup: undefined, writes: [] };
+  return { ...experiment, ...recorded, level, arguments: argumentsOf(1), runs, schedule, view: {} };
+}
+
+/** The runs that ended alike. */
+export interface Ending {
+  readonly status: LabRunState['status'];
+  /** The results as JSON, or the error's detail. */
+  readonly text: string;
+  readonly runs: readonly { readonly name: string; readonly isLost: boolean }[];
+}
+
+export interface CrowdSummary {
+  /** The most frequent comes first. */
+  readonly endings: readonly Ending[];
+  /** The keys that several runs have written, the most written first. */
+  readonly keys: readonly LabKey[];
+  /** The largest group of runs that have read one version of a key, and have each put the key. */
+  readonly clash:
+    | { readonly key: string; readonly value: unknown; readonly runs: number }
+    | undefined;
+  readonly lostUpdates: number;
+  readonly restarted: number;
+  readonly attemptsMax: number;
+}
+
+const byLength = <Item>(groups: Iterable<Item[]>): Item[][] =>
+  [...groups].toSorted((a, b) => b.length - a.length);
+
+/** The first read of each key that a run has put afterwards. */
+function updatesIn(accesses: readonly LabAccess[]): LabAccess[] {
+  const byRunAndKey = Map.groupBy(accesses, ({ run, key }) => `${run} ${key}`);
+  return [...byRunAndKey.values()].flatMap(([first, ...later]) =>
+    (first?.operation === 'get' || first?.operation === 'argument') &&
+    later.some(({ operation }) => operation === 'put')
+      ? [first]
+      : [],
+  );
+}
+
+function endingText({ status, results, error }: LabRunState, sinks: readonly string[]): string {
+  if (status !== 'succeeded') return error?.detail ?? 'has not ended';
+  return sinks
+    .filter((sink) => sink in results)
+    .map((sink) => JSON.stringify(results[sink]) ?? 'nothing')
+    .join(', ');
+}
+
+export function summaryOf(
+  { dag: { nodes, edges } }: Experiment,
+  { runs, accesses, keys }: Observation,
+): CrowdSummary {
+  const committed = new Map(
+    runs.flatMap(({ name, status, attempts }) =>
+      status === 'succeeded' ? [[name, attempts]] : [],
+    ),
+  );
+  const kept = accesses.filter(({ run, attempt }) => committed.get(run) === attempt);
+  // Two workers can issue one timestamp, so the value tells such versions apart.
+  const clashes = byLength(
+    Map.groupBy(updatesIn(kept), ({ key, version, value }) =>
+      canonicalJson([key, version, value ?? null]),
+    ).values(),
+  ).filter(({ length }) => length > 1);
+  // One update of each version counts. The store's value descends from at most one.
+  const lost = new Set(clashes.flatMap((same) => same.slice(1).map(({ run }) => run)));
+  const sinks = nodes.map(({ id }) => id).filter((id) => edges.every(({ from }) => from !== id));
+  const ended = runs.map((run) => ({ ...run, text: endingText(run, sinks) }));
+  const endings = byLength(Map.groupBy(ended, ({ status, text }) => `${status} ${text}`).values());
+  const writes = kept.filter(({ operation }) => ['put', 'merge', 'delete'].includes(operation));
+  const shared = byLength(Map.groupBy(writes, ({ key }) => key).values()).filter(
+    (same) => new Set(same.map(({ run }) => run)).size > 1,
+  );
+  const [clashing = []] = clashes;
+  const [read] = clashing;
+  return {
+    endings: endings.flatMap((same) =>
+      same.slice(0, 1).map(({ status, text }) => ({
+        status,
+        text,
+        runs: same
+          .map(({ name }) => ({ name, isLost: lost.has(name) }))
+          .toSorted((a, b) => Number(a.isLost) - Number(b.isLost)),
+      })),
+    ),
+    keys: shared.flatMap(([first]) => keys.filter(({ key }) => key === first?.key)),
+    clash: read && { key: read.key, value: read.value, runs: clashing.length },
+    lostUpdates: lost.size,
+    restarted: runs.filter(({ attempts }) => attempts > 1).length,
+    attemptsMax: Math.max(...runs.map(({ attempts }) => attempts)),
+  };
+}
