@@ -15,6 +15,10 @@ export const functionStarted = z.object({
   /** JSON text of each argument, cut at {@link PREVIEW_LENGTH_MAX} characters. */
   arguments: z.record(z.string(), z.string()).optional(),
   retry,
+  /** The node runs this sub-DAG, which `function` names too. */
+  dag: z.string().optional(),
+  /** The length of the list that the node goes through. */
+  items: z.number().optional(),
 });
 
 export const functionFinished = z.object({

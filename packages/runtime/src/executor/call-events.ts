@@ -14,6 +14,7 @@ import {
   type NodeId,
   type Session,
   setOwn,
+  type SkipReason,
   versionOf,
 } from '@stormglass/core';
 import { ACCESSES_TRACED_MAX } from '../limits.ts';
@@ -28,6 +29,14 @@ const WRITES_SHOWN_MAX = 64;
 type FinishedEvent = Extract<RuntimeEvent, { kind: 'function.finished' }>;
 type Origin = Pick<Call, 'local' | 'path' | 'worker' | 'executor'>;
 type TracedCall = Origin & Pick<Call, 'definition' | 'retry' | 'startedUs' | 'session'>;
+
+/** The call of a function, or one that consists of nested calls. */
+export interface TracedCall extends Origin, Pick<Call, 'retry' | 'startedUs' | 'session'> {
+  readonly definition: {
+    readonly name: string;
+    readonly parameters: readonly { readonly name: string }[];
+  };
+}
 
 export type TracedOutcome =
   | Exclude<Outcome, { status: 'cut-off' }>
@@ -46,6 +55,7 @@ export function emitStarted(
   { events }: Ports,
   call: TracedCall,
   values: readonly (EncodedValue | undefined)[],
+  nested?: { readonly dag?: string; readonly items?: number },
 ): void {
   if (!call.local.trace || !events.isListening('function.started')) return;
   const previews: Record<string, string> = {};
@@ -59,6 +69,17 @@ export function emitStarted(
     function: call.definition.name,
     arguments: previews,
     ...(call.retry > 0 && { retry: call.retry }),
+    ...nested,
+  });
+}
+
+export function emitSkipped({ events }: Ports, origin: Origin, reason: SkipReason): void {
+  if (!origin.local.trace || !events.isListening('function.skipped')) return;
+  events.emit({
+    kind: 'function.skipped',
+    ...originOf(origin),
+    because: reason.because,
+    ...('parameter' in reason && { parameter: reason.parameter }),
   });
 }
 

@@ -2,6 +2,7 @@
  * Places the nodes whose functions need labels that this machine lacks, on workers that others have lent.
  */
 import {
+  calleeOf,
   type Failure,
   hasAllLabels,
   type Labels,
@@ -9,9 +10,9 @@ import {
   type NodeId,
   type Schedule,
 } from '@stormglass/core';
-import { definitionAt, type Plan } from '../registry/plan.ts';
+import type { Plan } from '../registry/plan.ts';
 import type { Borrowing } from '../workers/borrowing.ts';
-import type { ExecutorState } from '../workers/fleet.ts';
+import type { ExecutorState, WorkerState } from '../workers/fleet.ts';
 
 /** Nodes with the same needs, in topological order. */
 interface Group {
@@ -53,6 +54,26 @@ export class RemoteNodes {
     return all.filter((needs) => this.#borrowing.freeWorkers(needs).length === 0);
   }
 
+  /** The free lent workers that fit a node; `undefined` if the node runs on this machine. */
+  lentWorkersFor(plan: Plan, node: NodeId): readonly WorkerState[] | undefined {
+    const needs = plan.needs?.get(node) ?? [];
+    if (hasAllLabels(this.#labels, needs)) return undefined;
+    const workers = this.#borrowing.freeWorkers(needs);
+    for (const { id } of workers) this.#borrowing.noteUsed(id);
+    return workers;
+  }
+
+  /** The failure of a plan that a call on this worker invokes, if the worker lacks one of its labels. */
+  refusalOn({ lender }: WorkerState, { definitions }: Plan): Failure | undefined {
+    const labels = lender?.labels ?? this.#labels;
+    const unfit = definitions.values().find(({ needs = [] }) => !hasAllLabels(labels, needs));
+    if (unfit === undefined) return undefined;
+    const detail =
+      `${unfit.name} needs ${unfit.needs?.join(',')}, which the worker of its caller lacks. ` +
+      'Give the caller the same needs.';
+    return { type: 'no-placement', detail, function: unfit.name };
+  }
+
   /** The failure of a plan with a function that no machine can run. */
   refusalOf(plan: Plan): Failure | undefined {
     if (plan.needs === undefined) return undefined;
@@ -60,7 +81,12 @@ export class RemoteNodes {
     const group = groups.find(({ needs }) => this.#borrowing.lendersOf(needs).length === 0);
     if (group === undefined) return undefined;
     const node = must(group.order[0], 'a group has a node');
-    const { name } = must(definitionAt(plan, node), 'a node has a function');
+    const name = calleeOf(
+      must(
+        plan.dag.nodes.find(({ id }) => id === node),
+        'a node',
+      ),
+    );
     const [list, them] = [group.needs.join(','), group.needs.length === 1 ? 'it' : 'them all'];
     const detail = `${name} needs ${list}, and no machine has ${them}. Start one with LABELS=${list}.`;
     return { type: 'no-placement', detail, function: name, node };

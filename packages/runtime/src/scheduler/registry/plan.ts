@@ -4,14 +4,20 @@
 import {
   artifactBytesOf,
   type Dag,
+  type DagName,
+  type DagNode,
+  type DagPlan,
   fail,
   type Failure,
   type FunctionDefinition,
   type FunctionName,
   functionVersionId,
   type Labels,
-  longestWithRetriesMs,
+  must,
   type NodeId,
+  openPorts,
+  type Parameter,
+  parametersOfPorts,
   planDag,
   type Result,
   sinksOf,
@@ -19,14 +25,11 @@ import {
   succeed,
   topologicalOrder,
 } from '@stormglass/core';
-import {
-  INVOCATION_TIMEOUT_MS_DEFAULT,
-  INVOCATION_TIMEOUT_MS_MAX,
-  type RunLimits,
-  runLimitsOf,
-} from '../../limits.ts';
+import { type RunLimits, runLimitsOf } from '../../limits.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
+import { functionsIn, type SubDag } from '../../protocol/values/sub-dag.ts';
 import type { Registries, Registry } from './registry.ts';
+import { timeNeeded } from './time-needed.ts';
 
 export interface Plan {
   /** `undefined` for `main`. */
@@ -42,6 +45,14 @@ export interface Plan {
   readonly artifactBytes: number;
   /** The nodes whose functions need labels, in topological order. Absent if there are none. */
   readonly needs: ReadonlyMap<NodeId, Labels> | undefined;
+  /** The `each` nodes whose items run side by side. */
+  readonly lists: readonly DagNode[];
+  /** The open ports of a DAG; `undefined` for a function. */
+  readonly parameters: readonly Parameter[] | undefined;
+  /** By name, the callees of a run's `cloud.invoke`, which `versionIds` includes. */
+  readonly invoked?: ReadonlyMap<string, Plan>;
+  /** With `invoked`: the plan that the run began with. */
+  readonly registered?: Plan;
   /** It is a DAG of `main`, and one of its functions has an objective. */
   readonly hasTimedNodes: boolean;
   /** The time-out of an invocation that sets none. */
@@ -52,7 +63,7 @@ export interface Plan {
   /** The fields of `executor.start` that all invocations share. */
   readonly start: Pick<
     MessageOf<'executor.start'>,
-    'dag' | 'nodes' | 'edges' | 'withoutCloud' | 'versions'
+    'dag' | 'nodes' | 'edges' | 'subDags' | 'withoutCloud' | 'versions'
   >;
 }
 
@@ -75,7 +86,17 @@ export class Plans {
     this.#registries = registries;
   }
 
-  of({ space, target }: MessageOf<'scheduler.invoke'>): Result<Plan> {
+  /** The plan of a `cloud.invoke`: for the function of this name, or else the DAG. */
+  ofCallee(space: SpaceId | undefined, name: string): Result<Plan> {
+    const registry = this.#registries.of(space);
+    if (registry.function(name) !== undefined)
+      return this.of({ space, target: { function: name } });
+    if (registry.dag(name) !== undefined) return this.of({ space, target: { dag: name } });
+    const detail = `There is no function or DAG ${name}. Register it first.`;
+    return fail({ type: 'function-not-found', detail, function: name });
+  }
+
+  of({ space, target }: Pick<MessageOf<'scheduler.invoke'>, 'space' | 'target'>): Result<Plan> {
     const registry = this.#registries.of(space);
     let plans = this.#plans.get(registry);
     if (plans?.revision !== registry.revision) {
@@ -103,13 +124,7 @@ export function makePlan(target: Target, registry: Registry, space?: SpaceId): R
     (name) => registry.dag(name),
   );
   if (!planned.ok) return planned;
-  const definitions = new Map(
-    planned.value
-      .values()
-      .flatMap(({ definition }) =>
-        definition === undefined ? [] : [[definition.name, { ...definition, space }] as const],
-      ),
-  );
+  const { definitions, subDags } = contentsOf(planned.value, space);
   const versions = new Map([...definitions].map(([name, { version }]) => [name, version]));
   const order = topologicalOrder(dag);
   const withoutCloud = dag.nodes.flatMap(({ id, function: name }) =>
@@ -117,7 +132,14 @@ export function makePlan(target: Target, registry: Registry, space?: SpaceId): R
   );
   const sinks = sinksOf(dag);
   const { nodes, edges } = dag;
-  const start = { dag: label, nodes: [...nodes], edges: [...edges], withoutCloud, versions };
+  const start = {
+    dag: label,
+    nodes: [...nodes],
+    edges: [...edges],
+    subDags,
+    withoutCloud,
+    versions,
+  };
   const versionIds = Array.from(definitions.values(), (one) => functionVersionId(one));
   const limits = runLimitsOf(space);
   const artifactBytes = limits.isLimited ? artifactBytesOf(registry.functions()) : 0;
@@ -129,59 +151,101 @@ export function makePlan(target: Target, registry: Registry, space?: SpaceId): R
     definitions,
     versionIds,
     artifactBytes,
-    needs: needsOf(order, (node) => planned.value.get(node)?.definition),
+    needs: needsOf(order, { definitions, start }),
+    lists: nodes.filter(({ each, concurrency }) => each !== undefined && concurrency !== 1),
+    parameters:
+      'dag' in target
+        ? parametersOfPorts(openPorts(dag, ({ id }) => planned.value.get(id)))
+        : undefined,
     hasTimedNodes:
       'dag' in target &&
       space === undefined &&
       definitions.values().some(({ objective }) => objective !== undefined),
-    timeoutMs:
-      dag.timeoutMs ?? timeNeeded(dag, order, (node) => planned.value.get(node)?.definition),
+    timeoutMs: dag.timeoutMs ?? timeNeeded(dag, planned.value),
     sinks,
     order,
     start,
   });
 }
 
-/** The time that a run gets beside that of its functions, so that a function's own time-out comes first. */
-const TIMEOUT_MARGIN_MS = 5_000;
-
-/** The time in which every function on the longest path can use all of its `timeoutMs` and retries. */
-function timeNeeded(
-  { nodes, edges }: Dag,
-  order: readonly NodeId[],
-  definitionOf: (node: NodeId) => FunctionDefinition | undefined,
-): number {
-  const edgesInto = Map.groupBy(edges, ({ to }) => to);
-  const byId = new Map(nodes.map((node) => [node.id, node]));
-  const endsMs = new Map<NodeId, number>();
-  for (const node of order) {
-    const before = (edgesInto.get(node) ?? []).map(({ from }) => endsMs.get(from) ?? 0);
-    const { retry, timeoutMs = definitionOf(node)?.timeoutMs ?? 0 } = byId.get(node) ?? {};
-    endsMs.set(node, Math.max(0, ...before) + longestWithRetriesMs(retry, timeoutMs));
+/** The functions and sub-DAGs of a plan, at any depth. */
+function contentsOf(plan: DagPlan, space: SpaceId | undefined) {
+  const definitions = new Map<FunctionName, FunctionDefinition>();
+  const subDags = new Map<DagName, SubDag>();
+  const plans = new Set([plan]);
+  for (const inner of plans) {
+    for (const { definition, subDag, parameters } of inner.values()) {
+      if (subDag === undefined) definitions.set(definition.name, { ...definition, space });
+      else {
+        const { name, nodes, edges, consistency } = subDag.dag;
+        subDags.set(name, { nodes, edges, parameters, consistency });
+        plans.add(subDag.plan);
+      }
+    }
   }
-  const neededMs = Math.max(0, ...endsMs.values()) + TIMEOUT_MARGIN_MS;
-  return Math.min(Math.max(INVOCATION_TIMEOUT_MS_DEFAULT, neededMs), INVOCATION_TIMEOUT_MS_MAX);
+  return { definitions, subDags: subDags.size === 0 ? undefined : subDags };
 }
+
+/** The definitions of the functions that a node may call. */
+export const definitionsIn = (
+  { definitions, start }: Pick<Plan, 'definitions' | 'start'>,
+  node: DagNode,
+): readonly FunctionDefinition[] =>
+  functionsIn(node, start.subDags).map((name) =>
+    must(definitions.get(name), `${name} is part of the plan`),
+  );
 
 function needsOf(
   order: readonly NodeId[],
-  definitionOf: (node: NodeId) => FunctionDefinition | undefined,
+  plan: Pick<Plan, 'definitions' | 'start'>,
 ): Plan['needs'] {
+  if (plan.definitions.values().every(({ needs }) => needs === undefined)) return undefined;
+  const nodes = new Map(plan.start.nodes.map((node) => [node.id, node]));
   const needs = new Map<NodeId, Labels>();
-  for (const node of order) {
-    const labels = definitionOf(node)?.needs;
-    if (labels !== undefined) needs.set(node, labels);
+  for (const id of order) {
+    const inside = definitionsIn(plan, must(nodes.get(id), `${id} is a node`));
+    const labels = new Set(inside.flatMap((definition) => definition.needs ?? []));
+    if (labels.size > 0) needs.set(id, [...labels]);
   }
-  return needs.size === 0 ? undefined : needs;
+  return needs;
 }
 
-/** The function that a node calls; `undefined` if the plan has no such node. */
-export function definitionAt(
-  { dag, definitions }: Plan,
-  node: NodeId,
-): FunctionDefinition | undefined {
-  const name = dag.nodes.find(({ id }) => id === node)?.function;
-  return name === undefined ? undefined : definitions.get(name);
+/** The plan of a run that has come to use a further function or DAG, through `cloud.invoke`. */
+export function withInvoked(plan: Plan, name: string, callee: Plan): Plan {
+  if (plan.invoked?.get(name) === callee) return plan;
+  return {
+    ...plan,
+    registered: plan.registered ?? plan,
+    invoked: new Map(plan.invoked).set(name, callee),
+    versionIds: [...new Set([...plan.versionIds, ...callee.versionIds])],
+  };
+}
+
+/** The function that the call at a path runs; `undefined` if the plan has none there. */
+export function definitionAt(plan: Plan, path: string): FunctionDefinition | undefined {
+  let owner: Plan | undefined = plan;
+  /** The nodes among which the next part of the path is found; none after a function. */
+  let nodes: readonly DagNode[] | undefined = plan.dag.nodes;
+  let name: FunctionName | undefined;
+  for (const part of path.replaceAll(/\[\d+\]/gu, '').split('/')) {
+    if (nodes === undefined) {
+      owner = plan.invoked?.get(part);
+      name = owner?.parameters === undefined ? part : undefined;
+      nodes = name === undefined ? owner?.dag.nodes : undefined;
+      continue;
+    }
+    const node: DagNode | undefined = nodes.find(({ id }) => id === part);
+    name = node?.function;
+    nodes = node?.dag === undefined ? undefined : owner?.start.subDags?.get(node.dag)?.nodes;
+  }
+  return name === undefined ? undefined : owner?.definitions.get(name);
+}
+
+/** An invoked DAG with the DAGs inside it; `undefined` for a function. */
+export function subDagsOfInvoked({ dag, parameters, start }: Plan): Plan['start']['subDags'] {
+  if (parameters === undefined) return undefined;
+  const { name, nodes, edges, consistency } = dag;
+  return new Map(start.subDags).set(name, { nodes, edges, parameters, consistency });
 }
 
 function dagOfFunction(name: FunctionName, registry: Registry): Dag | undefined {
