@@ -31,7 +31,10 @@ function scenarioFor(defect: Defect, seed: string): Scenario {
   const plain =
     hasMachines === true ? drawMachinesScenario(seed, level) : drawScenario(seed, level);
   const flowing = defect.hasFlows === true ? withFlows(seed, level, plain) : plain;
-  const drawn = defect.hasTransactions === true ? withTransactions(seed, level, flowing) : flowing;
+  const drawn =
+    defect.hasTransactions === true
+      ? withTransactions(seed, level, { ...flowing, clients: [] })
+      : flowing;
   const scenario = hasReplicas === true ? withReplicas(seed, level, drawn) : drawn;
   const whole = hasCompactions === true ? withCompactions(seed, scenario) : scenario;
   return defect.hasRequests === true ? withRequests(seed, whole) : whole;

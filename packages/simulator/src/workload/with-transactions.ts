@@ -4,6 +4,7 @@
  */
 import type { ConsistencyLevel, Key } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
+import type { PlannedFault } from '../schedule/planned-fault.ts';
 import type { ClientStep, Scenario } from '../schedule/scenario.ts';
 import { TRANSACTION } from '../schedule/tries.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
@@ -23,61 +24,92 @@ const KEY_SETS: readonly (readonly Key[])[] = [
 const times = <Item>(length: number, make: (index: number) => Item): Item[] =>
   Array.from({ length }, (_, index) => make(index));
 
-function drawTransaction(random: Random, keys: readonly Key[], label: string): readonly unknown[] {
+/** Most transactions of a scenario are of one mix, since each fault of a commit needs a certain pair. */
+const MIXES = ['skews', 'merges', 'all', 'all'] as const;
+type Mix = (typeof MIXES)[number];
+
+function drawTransaction(
+  random: Random,
+  { keys, mix }: { readonly keys: readonly Key[]; readonly mix: Mix },
+  label: string,
+): readonly unknown[] {
   const first = drawInteger(random, { min: 0, max: keys.length - 1 });
   const [x, y] = drawOne(random, [
     [keys[first], keys[(first + 1) % keys.length]],
     [keys[(first + 1) % keys.length], keys[first]],
   ]);
   const write = { value: label, ...(drawChance(random, 0.1) && { ttlMs: 20 }) };
-  const plan = drawOne<readonly unknown[]>(random, [
-    [{ get: x }, { put: y, ...write }],
-    [{ get: x }, { put: y, ...write }],
-    [{ get: x }, { add: TALLY }],
-    [{ get: TALLY }, { put: x, ...write }],
-    [{ add: TALLY }, { put: x, ...write }],
-    [{ get: TALLY }, { add: TALLY }, { get: x }],
-    [{ add: TALLY }, { update: x, ...write }],
-    [{ update: x, ...write }],
-    [
-      { update: x, ...write },
-      { update: y, value: `${label}.more` },
+  const [put, add] = [{ put: y, ...write }, { add: TALLY }];
+  const plans: Readonly<Record<Mix, readonly (readonly unknown[])[]>> = {
+    skews: [[{ get: x }, put]],
+    merges: [
+      [{ get: keys.at(-1) }, add],
+      [{ get: TALLY }, add, { ...put, put: keys.at(-1) }],
     ],
-    [{ claim: x, ...write }],
-    [{ claim: x, ...write }, { remove: y }],
-    [{ getAll: [...keys, TALLY] }],
-  ]);
+    all: [
+      [{ get: x }, put],
+      [{ get: x }, add],
+      [{ get: TALLY }, put],
+      [add, put],
+      [{ get: TALLY }, add, { get: x }],
+      [add, { update: x, ...write }],
+      [{ update: x, ...write }],
+      [
+        { update: x, ...write },
+        { update: y, value: `${label}.more` },
+      ],
+      [{ claim: x, ...write }],
+      [{ claim: x, ...write }, { remove: y }],
+      [{ getAll: [...keys, TALLY] }],
+    ],
+  };
+  const plan = drawOne(random, plans[drawChance(random, 0.8) ? mix : 'all']);
   return drawChance(random, 0.1) ? [...plan, { fail: 'Refused', calls: 1 }] : plan;
 }
 
-/** The clients begin in bursts, so that their commits cross while the faults last. */
+/** The clients begin each round together, so that their commits cross while the faults last. */
 export function withTransactions(
   seed: string,
   level: ConsistencyLevel,
   scenario: Scenario,
 ): Scenario {
   const random = seededRandom(`${seed}/transactions`);
-  const keys = drawOne(random, KEY_SETS);
-  const burstsAtMs =
-    scenario.machines === undefined
-      ? [110]
-      : [0, drawInteger(random, { min: 0, max: 2.2 * scenario.machines.leaseMs })];
-  const clients = times(4, (client) =>
-    burstsAtMs.flatMap((durationMs, burst): readonly ClientStep[] => [
-      { do: 'wait', durationMs, isFromStart: true },
-      ...times(6 / burstsAtMs.length, (round): ClientStep => {
-        const invocation = `${TRANSACTION}${client}-${burst}${round}`;
-        const plan = { value: drawTransaction(random, keys, invocation) };
-        return {
+  const { machines, storages, faults } = scenario;
+  const style = { keys: drawOne(random, KEY_SETS), mix: drawOne(random, MIXES) };
+  const laterMs = drawInteger(random, { min: 200, max: 2.2 * (machines?.leaseMs ?? 100) });
+  const roundsAtMs = times(6, (round) =>
+    machines === undefined ? 110 + 70 * round : 70 * (round % 3) + (round < 3 ? 0 : laterMs),
+  );
+  const clients = times(3, (client) =>
+    roundsAtMs.flatMap((durationMs, round): readonly ClientStep[] => {
+      const invocation = `${TRANSACTION}${client}-${round}`;
+      const plan = { value: drawTransaction(random, style, invocation) };
+      return [
+        { do: 'wait', durationMs, isFromStart: true },
+        {
           do: 'invoke',
           invocation,
           dag: CROWD_DAG.name,
           arguments: new Map([['n1', new Map([['plan', plan]])]]),
           level,
           idempotencyKey: drawChance(random, 0.3) ? invocation : undefined,
-        };
-      }),
-    ]),
+        },
+      ];
+    }),
   );
-  return { ...scenario, clients: [...scenario.clients, ...clients] };
+  // A take-over early in a round meets a commit between its prepare and its merge.
+  const takeOvers = (machines === undefined && drawChance(random, 0.5) ? roundsAtMs : []).map(
+    (atMs, round): PlannedFault => ({
+      id: `take-over in round ${round + 1}`,
+      kind: 'crash',
+      machine: drawOne(random, storages),
+      when: { atMs: atMs + drawInteger(random, { min: 1, max: 15 }) },
+      restartAfterMs: 0,
+    }),
+  );
+  return {
+    ...scenario,
+    clients: [...scenario.clients, ...clients],
+    faults: [...faults, ...takeOvers],
+  };
 }
