@@ -20,6 +20,7 @@ interface Run {
   readonly durationMs?: number;
   readonly isTraced?: boolean;
   readonly fails?: boolean;
+  readonly attempts?: number;
   readonly outcome?: string;
   /** The version of `stock` that `load` reads; by default the stored one. */
   readonly reads?: number;
@@ -72,7 +73,7 @@ class History {
 
   /** Adds the run's record. The returned function adds its events. */
   record(run: Run): () => void {
-    const { dag = 'shop', durationMs = 1, isTraced = true, fails = false } = run;
+    const { dag = 'shop', durationMs = 1, isTraced = true, fails = false, attempts = 1 } = run;
     this.#runs += 1;
     const id = `r${String(this.#runs).padStart(6, '0')}`;
     const firstBlock = this.#block.id;
@@ -80,7 +81,7 @@ class History {
     this.#block.addRun({
       ...{ id, ordinal: this.#runs, firstBlock, startedAtMs: EPOCH_MS + (firstBlock - 1) * 1_000 },
       program: makeProgram('dag', { id: dag, name: dag, version: 1 }, []),
-      ...{ consistency: 'lww', status: fails ? 'failed' : 'succeeded', attempts: 1, isTraced },
+      ...{ consistency: 'lww', status: fails ? 'failed' : 'succeeded', attempts, isTraced },
       ...{ durationUs: durationMs * 1_000, workers: ['w1'], isAccepted: false, session: '' },
       ...{ arguments: '{}', outputField: 'result', output: ['1'] },
     });
@@ -203,6 +204,13 @@ test('untraced runs are counted, and their nodes are unknown', () => {
   expect(traffic.nodes).toEqual([{ id: 'load' }, { id: 'save' }]);
   expect(traffic.series.at(-1)?.hits).toBeUndefined();
   expect(history.second([{}]).traffic().nodes[0]).toMatchObject({ calls: 1, hits: 1 });
+});
+
+test('a run that failed before its first attempt is not taken for a call of the nodes', () => {
+  const history = new History();
+  history.record({ fails: true, attempts: 0 });
+  const traffic = history.second([{}]).traffic();
+  expect(traffic).toMatchObject({ runs: 2, failed: 1, judged: 2, nodes: [{ calls: 1 }, {}] });
 });
 
 test('a busy second is sampled, and weighs as much as its runs', () => {

@@ -4,7 +4,7 @@
  */
 import { crc32 } from 'node:zlib';
 import { copyOfText } from '@stormglass/core';
-import type { BlockStore } from './block-store.ts';
+import type { BlockStore, EndedRun } from './block-store.ts';
 import { DurationHistogram } from './duration-histogram.ts';
 import { activitiesOf, type RunActivity } from './node-activity.ts';
 import { LOGGED_LATE_MS } from './stale-reads.ts';
@@ -22,7 +22,7 @@ const EVENTS_AWAITED_MS = 15_000;
 const hashOf = (id: string): number => Math.imul(crc32(id), 0x9e_37_79_b1);
 
 /** The hash of an id tells nothing about its run, and is the same for every viewer and controller. */
-function sampleOf(runs: readonly LocatedRun[]): readonly LocatedRun[] {
+function sampleOf(runs: readonly EndedRun[]): readonly EndedRun[] {
   if (runs.length <= JUDGED_PER_SECOND_MAX) return runs;
   const hashes = Uint32Array.from(runs, ({ run }) => hashOf(run.id));
   const hashMax = hashes.toSorted()[JUDGED_PER_SECOND_MAX - 1] ?? 0;
@@ -43,6 +43,8 @@ export class TrafficSecond {
   truncated = 0;
   /** The sampled runs whose events have not been found yet. */
   #awaited: readonly LocatedRun[];
+  /** The runs that failed before their first attempt. They reached no node, and may have no event. */
+  readonly #unstarted: ReadonlySet<string>;
   /** The judged runs, until their marks have settled. */
   #activities: readonly RunActivity[] = [];
   #judgedAtMs: number | undefined;
@@ -61,7 +63,11 @@ export class TrafficSecond {
     this.failed = ended.filter(({ run }) => run.status === 'failed').length;
     this.traced = traced.length;
     this.p95Ms = this.durations.p95Ms();
-    this.#awaited = sampleOf(traced).map(({ block, run: { id, firstBlock, startedAtMs } }) => ({
+    const sample = sampleOf(traced);
+    this.#unstarted = new Set(
+      sample.flatMap(({ run }) => (run.attempts === 0 ? copyOfText(run.id) : [])),
+    );
+    this.#awaited = sample.map(({ block, run: { id, firstBlock, startedAtMs } }) => ({
       block,
       run: { id: copyOfText(id), firstBlock, startedAtMs },
     }));
@@ -79,7 +85,9 @@ export class TrafficSecond {
   }
 
   judge(store: BlockStore, nowMs: number): void {
-    const found = activitiesOf(store, this.#awaited).filter(({ hasEnd }) => hasEnd);
+    const found = activitiesOf(store, this.#awaited).filter(
+      ({ run, hasEnd }) => hasEnd || this.#unstarted.has(run.id),
+    );
     const ids = new Set(found.map(({ run }) => run.id));
     const activities = [...this.#activities, ...found];
     const ageMs = this.#ageMs(nowMs);

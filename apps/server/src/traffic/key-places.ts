@@ -14,18 +14,21 @@ import type { Cluster } from '../cluster/cluster.ts';
 import type { RunHistory } from '../history/history.ts';
 import { unlessSlow } from './unless-slow.ts';
 
-type Places = Pick<TrafficKey, 'store' | 'caches'>;
+type Places = Pick<TrafficKey, 'store' | 'silentStore' | 'caches'>;
 
-async function storedVersion({ gateway }: Cluster, key: Key): Promise<Places['store']> {
-  const capsule = await unlessSlow(gateway.get(key, 'any').catch(ignoreRefusal));
-  if (capsule === undefined || isDeleted(capsule)) return undefined;
+async function storedVersion({ gateway }: Cluster, key: Key): Promise<Omit<Places, 'caches'>> {
+  const asked = gateway.get(key, 'any').then((capsule) => ({ capsule }), ignoreRefusal);
+  const answer = await unlessSlow(asked);
+  if (answer === undefined) return { silentStore: true };
+  const { capsule } = answer;
+  if (capsule === undefined || isDeleted(capsule)) return {};
   const version = toVersionVector(versionOf(capsule));
-  return { etag: etagOf(capsule), version, preview: valuePreviewOf(capsule) };
+  return { store: { etag: etagOf(capsule), version, preview: valuePreviewOf(capsule) } };
 }
 
 /** Asks the store first, so that a cache which lacks that version has really been behind. */
 async function askPlaces(cluster: Cluster, workers: readonly WorkerId[], key: Key) {
-  const store = await storedVersion(cluster, key);
+  const { store, silentStore } = await storedVersion(cluster, key);
   const answers = await Promise.all(
     workers.map(async (worker) => ({ worker, answer: await cluster.gateway.peek(worker, key) })),
   );
@@ -34,7 +37,7 @@ async function askPlaces(cluster: Cluster, workers: readonly WorkerId[], key: Ke
   );
   const silent = answers.filter(({ answer }) => answer === undefined).map(({ worker }) => worker);
   const cached = caches.map(({ etag }) => etag).filter((etag) => etag !== store?.etag);
-  return { store, caches, silent, query: { key, stored: store?.etag, cached } };
+  return { store, silentStore, caches, silent, query: { key, stored: store?.etag, cached } };
 }
 
 /** The places of each key, in the same order, and the workers that did not answer in time. */
@@ -45,13 +48,14 @@ export async function placesOfKeys(
 ): Promise<{ readonly places: readonly Places[]; readonly silent: readonly WorkerId[] }> {
   const asked = await Promise.all(keys.map((key) => askPlaces(cluster, workers, key)));
   if (asked.some(({ query }) => query.cached.length > 0)) await unlessSlow(cluster.whenLogged());
-  const places = asked.map(async ({ store, caches, query }): Promise<Places> => {
+  const places = asked.map(async ({ store, silentStore, caches, query }): Promise<Places> => {
     const states =
       query.cached.length === 0
         ? undefined
         : await history.reader()?.cachedStates(query, history.nowMs());
     return {
       store,
+      silentStore,
       caches: caches.map((held) => {
         if (held.etag === store?.etag) return { ...held, preview: store.preview, behind: 0 };
         const { preview, behind } = states?.get(held.etag) ?? {};

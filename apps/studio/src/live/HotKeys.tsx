@@ -10,6 +10,7 @@ import { type CacheCell, type HeldVersion, type KeyRow, keyTableOf } from './key
 import styles from './Live.module.css';
 
 const CACHE_WORDS = { same: 'the same', absent: 'not cached', unknown: 'unknown' };
+const STORE_WORDS = { absent: 'no value', unknown: 'unknown' };
 
 type Compared = Pick<KeyRow, 'versions'>;
 
@@ -50,8 +51,8 @@ function Row({
       <td>
         <FigureLink figure={reads} />
       </td>
-      {store === undefined ? (
-        <td data-status="absent">no value</td>
+      {typeof store === 'string' ? (
+        <td data-status={store}>{STORE_WORDS[store]}</td>
       ) : (
         <td>
           <Held held={store} versions={versions} />

@@ -27,9 +27,11 @@ export interface Headline {
 
 const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
+const aboutText = (traffic: DagTraffic): string => (isSampled(traffic) ? 'About ' : '');
+
 function lostUpdatesHeadline(traffic: DagTraffic, worst: TrafficKey): Headline {
   const { key, updates, lostUpdates, incomplete, lostUpdateRun: invocation } = worst;
-  const doubt = incomplete === true ? 'At least ' : '';
+  const doubt = incomplete === true ? 'At least ' : aboutText(traffic);
   const others = traffic.keys.filter((one) => one !== worst && one.lostUpdates > 0).length;
   return {
     tone: 'danger',
@@ -47,6 +49,26 @@ const mostOf = <T>(items: readonly T[], countOf: (item: T) => number | undefined
   items
     .filter((item) => (countOf(item) ?? 0) > 0)
     .toSorted((a, b) => (countOf(b) ?? 0) - (countOf(a) ?? 0))[0];
+
+/** The server also judges keys that are too seldom read to be listed. Only the nodes tell of those. */
+function unlistedLossHeadline(traffic: DagTraffic): Headline | undefined {
+  const losses = traffic.nodes.flatMap(({ lostUpdates = [] }) => lostUpdates);
+  const totals = Array.from(
+    Map.groupBy(losses, ({ key }) => key),
+    ([key, ofKey]) => ({ key, count: ofKey.reduce((sum, { updates }) => sum + updates, 0) }),
+  );
+  const worst = mostOf(totals, ({ count }) => count);
+  if (worst === undefined) return undefined;
+  return {
+    tone: 'danger',
+    figure: {
+      text: capitalized(tracedCountText(traffic, worst.count, 'update')),
+      href: runsOf(traffic, { 'lost-update': true, wrote: worst.key }),
+    },
+    subject: { preposition: 'of', name: worst.key },
+    ending: `${worst.count === 1 ? 'was' : 'were'} lost.`,
+  };
+}
 
 function failuresHeadline(traffic: DagTraffic): Headline {
   const { runs, failed, nodes } = traffic;
@@ -66,6 +88,8 @@ export function headlineOf(traffic: DagTraffic): Headline {
   const { runs, failed, judged, seconds, nodes, keys } = traffic;
   const lost = mostOf(keys, ({ lostUpdates }) => lostUpdates);
   if (lost !== undefined) return lostUpdatesHeadline(traffic, lost);
+  const unlisted = unlistedLossHeadline(traffic);
+  if (unlisted !== undefined) return unlisted;
   if (failed > 0) return failuresHeadline(traffic);
   if (runs === 0)
     return {
@@ -84,7 +108,7 @@ export function headlineOf(traffic: DagTraffic): Headline {
   }
   const href = runsOf(traffic);
   if (all > 0) {
-    const text = `${isSampled(traffic) ? 'About ' : ''}${shareText(hits, all)} of the reads`;
+    const text = `${aboutText(traffic)}${shareText(hits, all)} of the reads`;
     return { tone: 'calm', figure: { text, href }, ending: 'hit a cache.' };
   }
   return {

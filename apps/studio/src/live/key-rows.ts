@@ -13,7 +13,7 @@ export interface KeyRow {
   readonly key: string;
   readonly reads: Figure;
   readonly hasLostUpdates: boolean;
-  readonly store: HeldVersion | undefined;
+  readonly store: HeldVersion | 'absent' | 'unknown';
   /** The versions in the store and in all caches, so that each shows the entries that differ. */
   readonly versions: readonly VersionVector[];
   /** In the order of the table's workers. */
@@ -41,7 +41,7 @@ export function keyTableOf(traffic: DagTraffic) {
       href: runsOf(traffic, { read: one.key }),
     },
     hasLostUpdates: one.lostUpdates > 0,
-    store: one.store,
+    store: one.store ?? (one.silentStore === true ? 'unknown' : 'absent'),
     versions: [one.store, ...one.caches].flatMap((held) => (held ? [held.version] : [])),
     caches: workers.map((worker) => cellOf(one, worker)),
   }));

@@ -58,6 +58,23 @@ test('the headline names lost updates, else failures, else stale reads, else hit
   expect(sentenceOf({ runs: 0, judged: 0 })).toBe('No runs in the last minute.');
 });
 
+test('lost updates are in the headline also if their key is not listed, and a sample says so', () => {
+  const node = { ...reserve, lostUpdates: [{ key: 'stock', updates: 4 }] };
+  expect(sentenceOf({ nodes: [node, node], keys: [key('a')] })).toBe(
+    '8 updates of stock were lost.',
+  );
+  const sampled = { judged: 10, nodes: [node], keys: [key('stock', { lostUpdates: 4 })] };
+  expect(sentenceOf(sampled)).toBe('About 4 of 99 updates of stock were lost.');
+  expect(nodeFiguresOf(trafficWith(sampled), 'reserve')).toMatchObject({
+    lost: { text: '≈4 lost' },
+  });
+});
+
+test('a store that does not answer is not said to lack the key', () => {
+  const { rows } = keyTableOf(trafficWith({ keys: [key('a', { silentStore: true }), key('b')] }));
+  expect(rows.map(({ store }) => store)).toEqual(['unknown', 'absent']);
+});
+
 test('lost updates are a lower bound after an incomplete search, and open their runs and story', () => {
   const keys = [key('stock', { lostUpdates: 3, incomplete: true, lostUpdateRun: 'i7' })];
   const { figure, why } = headlineOf(trafficWith({ keys }));

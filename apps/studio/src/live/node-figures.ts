@@ -44,7 +44,7 @@ function lostOf(traffic: DagTraffic, { id, lostUpdates = [] }: TrafficNode): Cal
   const updates = lostUpdates.reduce((sum, one) => sum + one.updates, 0);
   if (updates === 0) return undefined;
   return {
-    text: `${updates.toLocaleString('en')} lost`,
+    text: `${isSampled(traffic) ? '≈' : ''}${updates.toLocaleString('en')} lost`,
     title: `Lost updates of ${lostUpdates.map(({ key }) => key).join(', ')}`,
     href: runsOf(traffic, { 'lost-update': true, node: id }),
   };

@@ -69,6 +69,8 @@ const trafficKey = z.object({
   lostUpdateRun: z.string().optional(),
   /** Absent if the store lacks the key, or did not answer. */
   store: heldVersion.optional(),
+  /** The store did not answer, so it may have the key all the same. */
+  silentStore: z.boolean().optional(),
   /** The caches that have the key. `behind` counts the stored versions that a cache has not got yet. */
   caches: z.array(heldVersion.extend({ worker: z.string(), behind: z.number().optional() })),
 });
