@@ -33,6 +33,8 @@ test.each(['follow', 'edit', 'present', 'owner'] as const)(
       [{ type: 'follow' }, 'follow'],
       [{ type: 'here', status: 'aside' }, 'follow'],
       [{ type: 'watch', invocation: 'x' }, 'follow'],
+      [{ type: 'watch-traffic', dags: [] }, 'follow'],
+      [{ type: 'unsubscribe' }, 'follow'],
       [{ type: 'subscribe' }, 'follow'],
       [{ type: 'subscribe', space: 'class' }, 'follow'],
       [{ type: 'lead', at }, 'present'],

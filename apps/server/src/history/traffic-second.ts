@@ -14,7 +14,7 @@ import { TrafficTally } from './traffic-tally.ts';
 /** The most runs of one second whose events are read. */
 export const JUDGED_PER_SECOND_MAX = 200;
 /** After this time the log has all changes that a read of the second can have missed. */
-export const SETTLED_MS = 2 * LOGGED_LATE_MS;
+const SETTLED_MS = 2 * LOGGED_LATE_MS;
 /** A run whose events have not come by then stays unjudged. */
 const EVENTS_AWAITED_MS = 15_000;
 

@@ -16,7 +16,8 @@ async function sendSlowly(
   // A turn of the queue that an earlier request has set would come before the counter, and go uncounted.
   await new Promise(setImmediate);
   let nowMs = performance.now();
-  const clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 10));
+  // Longer than the longest slice.
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 300));
   let turns = 0;
   const count = (): void => {
     turns += 1;

@@ -26,7 +26,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   14: 'bd4a4265',
   15: '2f17f10a',
   16: '38ba74b6',
-  17: '89cbfd75',
+  17: '09a68142',
 };
 
 /** FNV-1a over UTF-16 code units. */

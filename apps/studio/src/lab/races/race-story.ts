@@ -175,7 +175,7 @@ function sourceOf({ records }: PlayResult, access: LabAccess | LabList): string 
   return record.outcome === 'miss' ? 'from the store' : `from ${record.from ?? worker}’s cache`;
 }
 
-/** Of several siblings `cloud.get` returns one, and `cloud.siblings` all. */
+/** `cloud.get` returns one of several siblings, and `cloud.siblings` all. */
 function accessText(access: LabAccess | LabList): Sentence {
   const { siblings, operation } = access;
   if (siblings.length <= 1) return deedOf(access);
