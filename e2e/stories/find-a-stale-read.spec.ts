@@ -183,7 +183,7 @@ test('a stale read is found among 400 runs', async ({ api, page, studio }) => {
     const other = (await api.invokeFunction('take', { slow: false })).invocation;
     await api.invokeFunction('wake', { id: (await api.key('taking')).value });
     await api.awaitInvocation(slow);
-    await studio.open('runs?node=take');
+    await page.goto('runs?node=take');
     await expect(page.getByRole('row', { name: 'take' })).toHaveCount(2);
     await page.getByRole('button', { name: 'Remove the filter by node' }).click();
     await page.getByRole('checkbox', { name: 'a lost update' }).click();

@@ -11,6 +11,7 @@ import { JointMerge } from './joint-merge.ts';
 import { type FeedTarget, type LogBatch, LogFeed } from './log-feed.ts';
 import { type LogItem, readItems, writeItems } from './log-items.ts';
 import { ReplacedBudget } from './replaced-budget.ts';
+import { within } from './within.ts';
 
 const OPEN = 'log.open';
 const OFFER = 'log.offer';
@@ -36,13 +37,6 @@ interface Collecting {
   readonly merge: JointMerge;
   readonly output: JointOutput;
   readonly stops: readonly (() => void)[];
-}
-
-async function atMostForAWhile(work: Promise<unknown>): Promise<void> {
-  const { promise, resolve } = Promise.withResolvers<void>();
-  const timer = setTimeout(resolve, WAIT_MS_MAX);
-  await Promise.race([work, promise]);
-  clearTimeout(timer);
 }
 
 export class JointLog {
@@ -125,7 +119,7 @@ export class JointLog {
    */
   readonly whenLogged = async (): Promise<void> => {
     if (this.#collecting === undefined) return;
-    await atMostForAWhile(Promise.all(this.#members.map(({ id }) => this.#ask(id, FLUSH))));
+    await within(WAIT_MS_MAX, Promise.all(this.#members.map(({ id }) => this.#ask(id, FLUSH))));
   };
 
   /** Logs what has happened so far. The machines keep all later events for the next controller. */
@@ -140,7 +134,7 @@ export class JointLog {
   async close(): Promise<void> {
     await this.stopCollecting();
     if (this.#controller !== undefined && this.#controller !== this.#options.links.self.id)
-      await atMostForAWhile(this.#flush());
+      await within(WAIT_MS_MAX, this.#flush());
     this.#feed.feed(undefined);
   }
 

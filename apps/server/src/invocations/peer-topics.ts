@@ -6,6 +6,7 @@ import { storedCodec } from '@stormglass/node';
 import { earlierAttempts, storedAnswer, storedIdentity } from '@stormglass/runtime';
 import * as z from 'zod';
 import { ignoreUnreachable } from '../cluster/machines.ts';
+import { within } from '../event-log/within.ts';
 import { storedArguments } from './durable-queue.ts';
 
 export const TOPICS = {
@@ -81,12 +82,6 @@ export const encoded = z.instanceof(Uint8Array);
 const PEER_TIMEOUT_MS = 2_000;
 
 /** Resolves with `undefined` if the machine cannot be reached, or does not answer in time. */
-export async function unlessSilent<T>(answer: Promise<T>): Promise<T | undefined> {
-  const late = Promise.withResolvers<undefined>();
-  const timer = setTimeout(() => late.resolve(undefined), PEER_TIMEOUT_MS);
-  try {
-    return await Promise.race([answer.catch(ignoreUnreachable), late.promise]);
-  } finally {
-    clearTimeout(timer);
-  }
+export function unlessSilent<T>(answer: Promise<T>): Promise<T | undefined> {
+  return within(PEER_TIMEOUT_MS, answer.catch(ignoreUnreachable));
 }
