@@ -3,6 +3,7 @@
  */
 import { expectAccessible } from '../accessibility.ts';
 import type { ApiDriver } from '../api-driver.ts';
+import { expectLegible } from '../legibility.ts';
 import { keyPath } from '../raw-http.ts';
 import { coldTest as test, expect } from '../cold-fixture.ts';
 import { spaceTest } from '../studio-fixture.ts';
@@ -22,8 +23,11 @@ const QUOTE = `export default async (cloud, user, slow = false) => {
 
 const TAKE = `export default async (cloud, slow) => {
   const stock = (await cloud.get('stock')) ?? 5
-  console.log(cloud.id)
-  if (slow) await cloud.recv({ timeoutMs: 9000 })
+  if (slow) {
+    await cloud.put('taking', cloud.id)
+    await cloud.flush()
+    await cloud.recv({ timeoutMs: 9000 })
+  }
   await cloud.put('stock', stock - 1)
 }`;
 
@@ -120,6 +124,83 @@ test('a stale read is found among 400 runs', async ({ api, page, studio }) => {
   await expectAccessible(page, 'worker');
   await cached.click();
   await expect(page).toHaveURL(/\/keys\/price/u);
+
+  await test.step('Live counts the runs of a DAG, and a figure opens its runs', async () => {
+    await api.putFunction(
+      'sell',
+      `export default async (cloud, count) => {
+        if (count > (await cloud.get('price'))) throw new Error('too many')
+      }`,
+    );
+    await api.putDag('till', { nodes: [{ id: 'sell', function: 'sell' }], edges: [] });
+    await studio.openDag('till');
+    await page.getByRole('link', { name: 'Live', exact: true }).click();
+    await expect(page.getByTestId('live-headline')).toHaveText('No runs in the last minute.');
+    const node = page.getByTestId('live-node-sell');
+    const box = await node.boundingBox();
+    for (const count of [1, 2, 99, 3]) await api.http.invokeDag('till', { sell: { count } });
+    await expect(page.getByTestId('live-headline')).toHaveText('1 of 4 runs failed at sell.');
+    await expect(page.getByTestId('live-basis')).toHaveText('Every run is counted');
+    await expect(page.getByTestId('live-key-price')).toContainText(/18 .*the same/u);
+    expect(await node.boundingBox()).toEqual(box);
+    await expectAccessible(page, 'Live');
+    await expectLegible(page, 'Live');
+    await node.getByRole('link', { name: '1 error' }).press('Enter');
+    await expect(page.getByRole('row', { name: 'till' })).toHaveText([/count: 99/u]);
+  });
+
+  await test.step('Send traffic leads to Live, which tells of lost updates', async () => {
+    await api.putKey('visits', 0);
+    await api.putFunction(
+      'visit',
+      `export default async (cloud) => {
+        const visits = await cloud.get('visits')
+        await cloud.sleep(50)
+        await cloud.put('visits', visits + 1)
+      }`,
+    );
+    await api.putDag('door', {
+      consistency: 'lww',
+      nodes: [{ id: 'visit', function: 'visit' }],
+      edges: [],
+    });
+    await studio.openDag('door');
+    await page.getByTestId('send-traffic').click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Start' }).click();
+    await expect(page).toHaveURL(/\/d\/door\/live$/u);
+    const headline = page.getByTestId('live-headline');
+    await expect(headline).toContainText(/\d+ of \d+ updates of visits were lost/u);
+    await page.getByRole('main').getByRole('button', { name: /^Stop/u }).click();
+    await headline.getByRole('link', { name: 'Why?' }).click();
+    await expect(page).toHaveURL(/\/why\?key=visits$/u);
+    await expect(page.getByRole('main')).toContainText(/lost update/iu);
+  });
+
+  await test.step('a lost update names the other run, and opens both in the Lab', async () => {
+    await api.putFunction('take', TAKE);
+    const slow = await api.startFunction('take', { slow: true });
+    await expect.poll(() => api.findKey('taking')).toBeDefined();
+    const other = (await api.invokeFunction('take', { slow: false })).invocation;
+    await api.invokeFunction('wake', { id: (await api.key('taking')).value });
+    await api.awaitInvocation(slow);
+    await page.goto('runs?node=take');
+    await expect(page.getByRole('row', { name: 'take' })).toHaveCount(2);
+    await page.getByRole('button', { name: 'Remove the filter by node' }).click();
+    await page.getByRole('checkbox', { name: 'a lost update' }).click();
+    await expect(page).toHaveURL('runs?lost-update=true');
+    await expect(page.getByRole('row', { name: 'take' })).toHaveCount(1);
+    await page.getByRole('link', { name: 'lost update stock' }).click();
+    const story = page.getByRole('article', { name: 'Lost update of stock' });
+    await expect(story).toContainText(`This run missed a write of take ${other}`);
+    await expect(story).toContainText('and both write stock = 4');
+    await expect(
+      story.getByRole('group', { name: 'Concurrent writes' }).getByTestId('write-card'),
+    ).toHaveText([/^4the other run.*read none$/u, /^4this run.*read none$/u]);
+    await expectAccessible(page, 'the story of a lost update');
+    await story.getByRole('button', { name: 'Open both in the Lab' }).click();
+    await expect(page.getByTestId('replay-report')).toContainText('As in the recording');
+    await expect(page.getByText('The rule is broken')).toBeVisible();
+  });
 });
 
 spaceTest(
@@ -158,29 +239,5 @@ spaceTest(
       await studio.find(text, 'user: "ann"');
       await expect(page).toHaveURL(`d/checkout/r/${invocation}`);
     }
-
-    await test.step('a lost update names the other run, and opens both in the Lab', async () => {
-      await api.putFunction('take', TAKE);
-      const slow = await api.startFunction('take', { slow: true });
-      const address = async () => (await api.trace(slow)).find(({ kind }) => kind === 'log')?.text;
-      await expect.poll(address).toBeDefined();
-      const other = (await api.invokeFunction('take', { slow: false })).invocation;
-      await api.invokeFunction('wake', { id: await address() });
-      await api.awaitInvocation(slow);
-      await studio.open('runs?node=take');
-      await expect(page.getByRole('row', { name: 'take' })).toHaveCount(2);
-      await page.getByRole('button', { name: 'Remove the filter by node' }).click();
-      await page.getByRole('checkbox', { name: 'a lost update' }).click();
-      await expect(page).toHaveURL('runs?lost-update=true');
-      await expect(page.getByRole('row', { name: 'take' })).toHaveCount(1);
-      await page.getByRole('link', { name: 'lost update stock' }).click();
-      const story = page.getByRole('article', { name: 'Lost update of stock' });
-      await expect(story).toContainText(`This run missed a write of take ${other}`);
-      await expect(story).toContainText('and both write stock = 4');
-      await expectAccessible(page, 'the story of a lost update');
-      await story.getByRole('button', { name: 'Open both in the Lab' }).click();
-      await expect(page.getByTestId('replay-report')).toContainText('As in the recording');
-      await expect(page.getByText('The rule is broken')).toBeVisible();
-    });
   },
 );

@@ -13,6 +13,8 @@ export const subDagAddress = (dag: DagName, from: readonly DagName[]): string =>
 export const outerDagsOf = (search: string): readonly DagName[] =>
   new URLSearchParams(search).get('from')?.split(',') ?? [];
 
+export const liveAddress = (dag: DagName): string => `${dagAddress(dag)}/live`;
+
 /** The editor with the dialog of the DAG's settings open. */
 export const dagSettingsAddress = (dag: DagName): string => `${dagAddress(dag)}?open=settings`;
 

@@ -26,8 +26,8 @@ const fingerprints: Readonly<Record<number, string>> = {
   14: 'bd4a4265',
   15: '2f17f10a',
   16: '38ba74b6',
-  17: '89cbfd75',
-  18: '6ead910a',
+  17: '619faffe',
+  18: 'd3e54068',
 };
 
 /** FNV-1a over UTF-16 code units. */
