@@ -337,7 +337,7 @@ export { type KeyThreads, keyThreadsOf } from './step/key-threads.ts';
 export { type Staleness, stalenessOf, writesBehind } from './step/read-origin.ts';
 export { savedBy } from './step/replicas.ts';
 export type { Moment, Step } from './step/steps.ts';
-export { type Call, headOf, type Timeline, timelineOf } from './step/timeline.ts';
+export { type Call, headOf, placeOf, type Timeline, timelineOf } from './step/timeline.ts';
 export { compiledOnUse, nested } from './values/compiled-schema.ts';
 export { thrownError } from './values/thrown-error.ts';
 export {
@@ -368,6 +368,7 @@ export {
 export {
   type InvocationSummary,
   type LogRecord,
+  type CallRun,
   type NodeRun,
   nodesAfter,
   type NodeStatus,

@@ -2,9 +2,12 @@
  * The direct causes of each event: the edges of happened-before. Causality follows a call, its results and
  * messages, and the versions of a key. Running on the same machine is not a cause.
  */
+import { isNestedPath } from '@stormglass/core';
+import { droppedWritesOf } from '../events/dropped-writes.ts';
 import type { EventRecord } from '../events/runtime-event.ts';
 import type { RecordOf } from '../views/run-view.ts';
 import { Multimap } from './multimap.ts';
+import { NestedFlow } from './nested-flow.ts';
 import { VersionFlow } from './version-flow.ts';
 
 const callId = (of: { invocation: string; attempt: number }, node: string | undefined): string =>
@@ -23,7 +26,8 @@ interface Attempt {
   readonly open: Set<string | undefined>;
   /** By node, the index of each end that triggered no other node and so went to the scheduler. */
   readonly ends: Map<string | undefined, number>;
-  readonly crashes: number[];
+  /** Crashes of its workers, and the refusal of its commit. */
+  readonly setbacks: number[];
 }
 
 type Found = readonly (number | undefined)[];
@@ -33,6 +37,9 @@ class ControlFlow {
   readonly #attempts = new Map<string | undefined, Attempt>();
   readonly #starts = new Map<string, number>();
   readonly #lastOfCall = new Map<string, number>();
+  readonly #nested = new Map<string, NestedFlow>();
+  /** The indexes of the ends of nested calls. */
+  readonly #ended = new Set<number>();
   readonly #triggers = new Multimap<number>();
   readonly #mail = new Multimap<number>();
   readonly #merges = new Multimap<number>();
@@ -45,12 +52,19 @@ class ControlFlow {
         return this.#finish(record);
       case 'function.triggered':
         this.#attemptOf(record)?.ends.delete(record.from);
+        this.#attemptOf(record)?.open.delete(record.from);
         this.#triggers.add(callId(record, record.to), index);
         return [this.#lastOfCall.get(callId(record, record.from))];
       case 'function.finished':
-        this.#attemptOf(record)?.ends.set(record.node, index);
-        if (record.status === 'succeeded') this.#attemptOf(record)?.open.delete(record.node);
+      case 'function.skipped':
+        return this.#endCall(record, index);
+      case 'function.retried':
+        this.#attemptOf(record)?.ends.delete(record.node);
+        this.#nestedOf(record).resume(record.node ?? '', this.#lastOfCall.get(callOf(record) ?? ''));
         return this.#continueCall(record, index);
+      case 'commit.refused':
+        this.#attemptOf(record)?.setbacks.push(index);
+        return [...(this.#attemptOf(record)?.ends.values() ?? [])];
       case 'message.sent':
         this.#mail.add(`${record.from} ${record.to}`, index);
         return this.#continueCall(record, index);
@@ -81,11 +95,39 @@ class ControlFlow {
 
   #continueCall(record: EventRecord, index: number): Found {
     const call = callOf(record);
-    if (call === undefined) return [];
+    if (call === undefined || !('node' in record)) return [];
+    const { node = '' } = record;
     const triggers = this.#triggers.get(call).splice(0);
     const last = this.#lastOfCall.get(call);
     this.#lastOfCall.set(call, index);
-    return triggers.length > 0 ? [last, ...triggers] : [last ?? this.#starts.get(call)];
+    if (triggers.length > 0) return [last, ...triggers];
+    const nested = this.#nestedOf(record);
+    // The path of a nested call comes again when a call above it is retried.
+    const isNew = last === undefined || (record.kind === 'function.started' && this.#ended.delete(last));
+    if (isNew && isNestedPath(node)) return nested.begin(node, record.executor);
+    return [last ?? this.#starts.get(call), ...nested.takeReturned(node)];
+  }
+
+  #endCall(record: RecordOf<'function.finished' | 'function.skipped'>, index: number): Found {
+    const { node = '', executor } = record;
+    const causes = this.#continueCall(record, index);
+    if (isNestedPath(node)) {
+      this.#nestedOf(record).end(node, { index, executor });
+      this.#ended.add(index);
+      return causes;
+    }
+    this.#attemptOf(record)?.ends.set(node, index);
+    if (record.kind === 'function.skipped' || record.status === 'succeeded')
+      this.#attemptOf(record)?.open.delete(node);
+    return causes;
+  }
+
+  #nestedOf(of: { invocation: string; attempt: number }): NestedFlow {
+    const attempt = callId(of, '');
+    const nested =
+      this.#nested.get(attempt) ?? new NestedFlow((path) => this.#lastOfCall.get(callId(of, path)));
+    this.#nested.set(attempt, nested);
+    return nested;
   }
 
   #start(record: RecordOf<'invocation.started'>, start: number): Found {
@@ -97,16 +139,16 @@ class ControlFlow {
       record,
       open: new Set(nodes),
       ends: new Map(),
-      crashes: [],
+      setbacks: [],
     });
     return before === undefined ? [] : this.#giveUp(before, record.heardFrom);
   }
 
-  #giveUp({ record, start, crashes }: Attempt, heardFrom: readonly string[] = []): Found {
+  #giveUp({ record, start, setbacks }: Attempt, heardFrom: readonly string[] = []): Found {
     const calls = heardFrom.map((node) => callId(record, node));
     // A node whose inputs conflict requests a restart before it has any event of its own.
     const reports = calls.flatMap((call) => this.#lastOfCall.get(call) ?? this.#triggers.get(call));
-    return [start, ...crashes, ...reports];
+    return [start, ...setbacks, ...reports];
   }
 
   #finish({ invocation, status, heardFrom }: RecordOf<'invocation.finished'>): Found {
@@ -119,9 +161,9 @@ class ControlFlow {
   }
 
   #crash(worker: string, index: number): Found {
-    return [...this.#attempts.values()].flatMap(({ record, crashes }) => {
+    return [...this.#attempts.values()].flatMap(({ record, setbacks }) => {
       const hit = Object.entries(record.schedule).filter(([, place]) => place.worker === worker);
-      if (hit.length > 0) crashes.push(index);
+      if (hit.length > 0) setbacks.push(index);
       return hit.map(([node]) => this.#lastOfCall.get(callId(record, node)));
     });
   }
@@ -134,7 +176,7 @@ class ControlFlow {
  */
 export function causesOf(records: readonly EventRecord[]): readonly (readonly number[])[] {
   const control = new ControlFlow();
-  const versions = new VersionFlow();
+  const versions = new VersionFlow(droppedWritesOf(records));
   return records.map((record, index) =>
     [...control.causesOf(record, index), ...versions.causesOf(record, index)].filter(
       (cause) => cause !== undefined,

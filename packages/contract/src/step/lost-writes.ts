@@ -3,7 +3,6 @@
  * branch without having seen it.
  */
 import { isCausal } from '@stormglass/core';
-import { droppedWritesOf } from '../events/dropped-writes.ts';
 import { callOf } from './causes.ts';
 import { causalPastOf } from './happened-before.ts';
 import type { Moment } from './steps.ts';
@@ -18,7 +17,7 @@ export interface Loss {
 export function lossesOf(moments: readonly Moment[]): ReadonlyMap<Moment, Loss> {
   const losses = new Map<Moment, Loss>();
   const firstOfCall = new Map<string | undefined, Moment>();
-  // Memoized by a call's first moment: all moments of a call have the same upstream nodes.
+  // Memoized by a call's first moment: its upstream calls change only when a callee returns.
   const causalPasts = new Map<Moment, ReadonlySet<Moment>>();
   const upstreamOf = (moment: Moment): ReadonlySet<Moment> => {
     if (moment.record.kind === 'storage.merged') return new Set(moment.causes);
@@ -29,15 +28,17 @@ export function lossesOf(moments: readonly Moment[]): ReadonlyMap<Moment, Loss> 
   };
   /** By key, the writes that no later one has seen. */
   const rivals = new Map<string, readonly Moment[]>();
-  const dropped = droppedWritesOf(moments.map(({ record }) => record));
-  for (const moment of moments.filter(({ isOwn, record }) => isOwn && !dropped.has(record))) {
+  for (const moment of moments.filter(({ isOwn, isDropped }) => isOwn && !isDropped)) {
     const { record, key, version = {} } = moment;
     if (record.kind === 'invocation.started') {
       if (isCausal(record.consistency)) break;
       rivals.clear();
     }
     const call = callOf(record);
-    if (!firstOfCall.has(call)) firstOfCall.set(call, moment);
+    const isJoin =
+      record.kind === 'function.started' ||
+      moment.causes.some((cause) => cause.record.kind === 'function.finished');
+    if (isJoin || !firstOfCall.has(call)) firstOfCall.set(call, moment);
     if (key === undefined) continue;
     const writes = rivals.get(key) ?? [];
     const isSeen = (write: Moment) =>

@@ -20,6 +20,8 @@ export interface Moment {
   /** Set for a read, write, push, merge or gossip. */
   readonly key: string | undefined;
   readonly version: VersionVector | undefined;
+  /** A write that a failed call has taken back, at this or a later step. */
+  readonly isDropped: boolean;
   /** A read that lacks a write which storage already had. */
   isStale: boolean;
   /** The position in `Timeline.moments`. */
@@ -49,6 +51,8 @@ function trackOf({ record }: Moment): string | undefined {
       return `call ${callOf(record)}`;
     case 'function.started':
     case 'function.finished':
+    case 'function.skipped':
+    case 'function.retried':
     case 'function.triggered':
       return `executor ${record.executor}`;
     case 'storage.merged':
@@ -59,6 +63,7 @@ function trackOf({ record }: Moment): string | undefined {
       // A fetch shows as its read, and a commit as its merges.
       return record.via === undefined ? record.kind : undefined;
     case 'storage.gossip':
+    case 'commit.refused':
     case 'invocation.started':
     case 'invocation.finished':
       return record.kind;

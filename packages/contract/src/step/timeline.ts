@@ -1,16 +1,18 @@
 /**
  * A run as Step shows it: its events in the order of time, linked to their causes and grouped into steps.
  */
+import { isNestedPath, topNodeOf } from '@stormglass/core';
+import { droppedWritesOf } from '../events/dropped-writes.ts';
 import type { EventRecord } from '../events/runtime-event.ts';
 import type { HeldBefore } from '../http/invocations.ts';
-import { callOf, causesOf } from './causes.ts';
+import { causesOf } from './causes.ts';
 import { type Loss, lossesOf } from './lost-writes.ts';
 import { Multimap } from './multimap.ts';
 import { stalenessOf } from './read-origin.ts';
 import { replicasIn, savedBy } from './replicas.ts';
 import { BEFORE_THE_RUN, groupIntoSteps, type Moment, type Step } from './steps.ts';
 
-/** One node in one attempt. */
+/** One node in one attempt on one worker, with its retries and nested calls. Only a list has several workers. */
 export interface Call {
   readonly node: string;
   readonly worker: string;
@@ -94,6 +96,7 @@ function momentsOf({ invocation, events }: Trace): readonly Moment[] {
   const isOwn = (record: EventRecord) => 'invocation' in record && record.invocation === invocation;
   const startUs = events.find(isOwn)?.at ?? 0;
   const links = causesOf(events);
+  const dropped = droppedWritesOf(events);
   const moments: Moment[] = [];
   for (const [index, record] of events.entries()) {
     const causes = (links[index] ?? [])
@@ -110,6 +113,7 @@ function momentsOf({ invocation, events }: Trace): readonly Moment[] {
       isOwn: isOwn(record),
       key,
       version,
+      isDropped: dropped.has(record),
       isStale: false,
       index,
       step: BEFORE_THE_RUN,
@@ -129,20 +133,42 @@ function accessOf(record: EventRecord): Pick<Moment, 'key' | 'version'> {
   }
 }
 
+/** Names the {@link Call} that an event belongs to. */
+export function placeOf(record: EventRecord): string | undefined {
+  if (record.kind !== 'function.triggered' && !('node' in record && 'worker' in record)) return undefined;
+  const path = record.kind === 'function.triggered' ? record.from : (record.node ?? '');
+  return `${record.invocation} ${record.attempt} ${topNodeOf(path)} ${record.worker}`;
+}
+
+/** The end after which no call among these moments is under way or waits for its retry. */
+function lastEndOf(moments: Step): Moment | undefined {
+  const open = new Set<string | undefined>();
+  let last: Moment | undefined;
+  for (const moment of moments) {
+    const { record } = moment;
+    if (record.kind === 'function.started' || record.kind === 'function.retried') open.add(record.node);
+    if (record.kind !== 'function.finished' && record.kind !== 'function.skipped') continue;
+    if (isNestedPath(record.node ?? '')) open.delete(record.node);
+    else open.clear();
+    last = moment;
+  }
+  return open.size === 0 ? last : undefined;
+}
+
 function callsOf(moments: readonly Moment[], breaks: readonly Moment[]): readonly Call[] {
   const ofCalls = moments.filter(({ isOwn, record }) => isOwn && 'node' in record);
-  return [...Map.groupBy(ofCalls, ({ record }) => callOf(record)).values()].flatMap(
+  return [...Map.groupBy(ofCalls, ({ record }) => placeOf(record)).values()].flatMap(
     ([first, ...rest]): Call[] => {
       if (first === undefined || !('node' in first.record)) return [];
       const { node = '', worker, attempt } = first.record;
       const all: Step = [first, ...rest];
       const end =
-        all.findLast(({ record }) => record.kind === 'function.finished') ??
+        lastEndOf(all) ??
         breaks.find(
           ({ index, record }) =>
             index > first.index && (record.kind !== 'cluster.changed' || record.id === worker),
         );
-      return [{ node, worker, attempt, moments: all, end }];
+      return [{ node: topNodeOf(node), worker, attempt, moments: all, end }];
     },
   );
 }

@@ -41,11 +41,18 @@ export class VersionFlow {
   readonly #saved = new Multimap<Indexed<VersionVector>>();
   /** Pushes, by worker and key. */
   readonly #updates = new Multimap<Indexed<Update>>();
+  readonly #dropped: ReadonlySet<EventRecord>;
+
+  /** @param dropped the writes that nothing stems from */
+  constructor(dropped: ReadonlySet<EventRecord>) {
+    this.#dropped = dropped;
+  }
 
   causesOf(record: EventRecord, index: number): readonly (number | undefined)[] {
     switch (record.kind) {
       case 'cache.write':
-        this.#writes.add(`${record.invocation} ${record.key}`, { index, record });
+        if (!this.#dropped.has(record))
+ this.#writes.add(`${record.invocation} ${record.key}`, { index, record });
         return [];
       case 'storage.merged': {
         const before = this.#save(`${record.storage} ${record.key}`, record.after, index);

@@ -3,7 +3,7 @@
  * wins, and late records of an earlier one change nothing. `RunCursor` drives it for the editor and Step;
  * `foldClusterView` drives it for the server's image and the live view, and adds workers and storage.
  */
-import { machineOfWorker, type NodeId, setOwn } from '@stormglass/core';
+import { isNestedPath, machineOfWorker, type NodeId, setOwn, topNodeOf } from '@stormglass/core';
 import { dropsWrite } from '../events/dropped-writes.ts';
 import type { EventKind, EventRecord } from '../events/runtime-event.ts';
 import { coversVersion } from '../values/version-vector.ts';
@@ -15,10 +15,12 @@ import {
   type WorkerView,
 } from './cluster-view.ts';
 import {
+  type CallRun,
   hasEnded,
   type InvocationSummary,
   type LogRecord,
   type NodeRun,
+  type OmittedRecord,
   outcomeCountsOf,
   type ReadRecord,
   type RecordOf,
@@ -28,7 +30,10 @@ import {
   type WriteRecord,
 } from './run-view.ts';
 
-type Draft = { -readonly [K in keyof NodeRun]: NodeRun[K] } & {
+type Mutable<T> = { -readonly [K in keyof T]: T[K] };
+
+type Draft = Mutable<Omit<NodeRun, 'nested'>> & {
+  nested?: Map<string, CallRun>;
   reads: ReadRecord[];
   writes: WriteRecord[];
   logs: LogRecord[];
@@ -43,6 +48,8 @@ class RunFold {
   #imaged: InvocationView['nodes'] = {};
   readonly #drafts = new Map<NodeId, Draft>();
   readonly #merges: RecordOf<'storage.merged'>[] = [];
+  /** The newest count of each call, by path. */
+  readonly #omitted = new Map<string, OmittedRecord>();
   #published: RunView['nodes'] = new Map();
   /** Drafts that have changed since the last `view()`. */
   readonly #changed = new Set<Draft>();
@@ -66,10 +73,13 @@ class RunFold {
     } else if (record.kind === 'storage.merged') {
       this.#merges.push(record);
     } else if (record.kind === 'function.triggered') {
+      if (isNestedPath(record.from)) return true;
       this.#edit(record.from).triggers.push(record);
       this.#edit(record.to).triggeredBy.push(record);
     } else if ('node' in record && record.node !== undefined) {
-      applyToNode(this.#edit(record.node), record);
+      const draft = this.#edit(topNodeOf(record.node));
+      if (record.kind === 'events.omitted') this.#countOmitted(draft, record.node, record);
+      else applyToNode(draft, record.node, record);
       if (record.kind === 'function.finished' && record.dropped === true) this.#markDropped(record);
     }
     return true;
@@ -91,7 +101,11 @@ class RunFold {
     if (this.#summary === undefined) return undefined;
     const { invocation, dag, consistency, status, attempt, startedAt, durationUs } = this.#summary;
     const nodes = { ...this.#imaged };
-    for (const [id, draft] of this.#drafts) setOwn(nodes, id, imageOf(draft, this.#imagedNode(id)));
+    for (const [id, draft] of this.#drafts) {
+      // An image has no such status, and would infer from the run's end that the node has succeeded.
+      if (draft.skipped === undefined) setOwn(nodes, id, imageOf(draft, this.#imagedNode(id)));
+      else Reflect.deleteProperty(nodes, id);
+    }
     return { invocation, dag, consistency, status, attempt, startedAt, durationUs, nodes };
   }
 
@@ -134,6 +148,7 @@ class RunFold {
     this.#imaged = {};
     this.#published = new Map();
     this.#drafts.clear();
+    this.#omitted.clear();
     this.#changed.clear();
     for (const [node, place] of Object.entries(record.schedule))
       Object.assign(this.#edit(node), place);
@@ -150,8 +165,10 @@ class RunFold {
       if (hasEnded(known.status)) continue;
       const draft = this.#edit(node);
       draft.status = statusAfter(status, draft.status);
+      for (const [path, call] of draft.nested ?? [])
+        draft.nested?.set(path, { ...call, status: statusAfter(status, call.status) });
       if (status === 'succeeded') continue;
-      if (error?.node === node) {
+      if (error?.node !== undefined && topNodeOf(error.node) === node) {
         draft.status = 'failed';
         draft.error = { type: error.type, name: error.type, message: error.detail };
       }
@@ -169,35 +186,89 @@ class RunFold {
   }
 
   #markDropped(finished: RecordOf<'function.finished'>): void {
-    for (const [node, { writes, uncommitted = [] }] of this.#drafts) {
-      if (!node.startsWith(finished.node ?? '')) continue;
-      const dropped = writes.filter((write) => dropsWrite(finished, write));
-      if (dropped.length > 0) this.#edit(node).uncommitted = new Set([...uncommitted, ...dropped]);
-    }
+    const draft = this.#edit(topNodeOf(finished.node ?? ''));
+    const dropped = draft.writes.filter((write) => dropsWrite(finished, write));
+    if (dropped.length > 0) draft.uncommitted = new Set([...(draft.uncommitted ?? []), ...dropped]);
+  }
+
+  /** A call's later count supersedes its earlier one, and a node has the sum of its calls. */
+  #countOmitted(draft: Draft, path: string, record: OmittedRecord): void {
+    const [sum, before] = [draft.omitted, this.#omitted.get(path)];
+    this.#omitted.set(path, record);
+    const total = (field: 'reads' | 'writes' | 'messages' | 'requests' | 'calls'): number =>
+      (sum?.[field] ?? 0) - (before?.[field] ?? 0) + (record[field] ?? 0);
+    draft.omitted =
+      sum === before
+        ? record
+        : {
+            ...record,
+            reads: total('reads'),
+            writes: total('writes'),
+            messages: total('messages'),
+            requests: total('requests'),
+            calls: total('calls'),
+          };
   }
 }
 
-function applyToNode(draft: Draft, record: EventRecord): void {
+type CallRecord = RecordOf<
+  'function.started' | 'function.skipped' | 'function.retried' | 'function.finished'
+>;
+
+function applyToCall(call: Mutable<CallRun>, record: CallRecord): void {
+  if (record.kind === 'function.skipped') {
+    call.status = 'skipped';
+    call.skipped = record;
+    return;
+  }
+  if (record.kind === 'function.retried') {
+    call.status = 'running';
+    call.retries = [...(call.retries ?? []), record];
+    call.error = undefined;
+    call.durationUs = undefined;
+    return;
+  }
+  call.function = record.function;
+  call.worker = record.worker;
+  call.executor = record.executor ?? call.executor;
+  if (record.kind === 'function.started') {
+    call.status = 'running';
+    call.startedAt = record.at;
+    call.arguments = record.arguments;
+    if (record.items !== undefined) call.items = record.items;
+  } else {
+    call.status = record.status;
+    call.durationUs = record.durationUs;
+    call.result = record.result;
+    call.error = record.error;
+  }
+}
+
+function applyToNested(draft: Draft, path: string, record: CallRecord): void {
+  const known = draft.nested?.get(path);
+  const isFirst =
+    record.kind === 'function.skipped' ||
+    (record.kind === 'function.started' && record.retry === undefined);
+  const call: CallRun = isFirst || !known ? { node: path, status: 'waiting' } : { ...known };
+  applyToCall(call, record);
+  (draft.nested ??= new Map()).set(path, call);
+}
+
+/** A retry makes its nested calls anew. */
+function forgetCallsBelow({ nested }: Draft, outer: string): void {
+  for (const path of nested?.keys() ?? [])
+    if (path.startsWith(`${outer}/`) || path.startsWith(`${outer}[`)) nested?.delete(path);
+}
+
+function applyToNode(draft: Draft, path: string, record: EventRecord): void {
   switch (record.kind) {
     case 'function.started':
-      draft.status = 'running';
-      draft.function = record.function;
-      draft.startedAt = record.at;
-      draft.worker = record.worker;
-      draft.executor = record.executor ?? draft.executor;
-      draft.arguments = record.arguments;
-      break;
     case 'function.skipped':
-      draft.status = 'skipped';
-      break;
+    case 'function.retried':
     case 'function.finished':
-      draft.status = record.status;
-      draft.function = record.function;
-      draft.durationUs = record.durationUs;
-      draft.worker = record.worker;
-      draft.executor = record.executor ?? draft.executor;
-      draft.result = record.result;
-      draft.error = record.error;
+      if (record.kind === 'function.retried') forgetCallsBelow(draft, path);
+      if (path === draft.node) applyToCall(draft, record);
+      else applyToNested(draft, path, record);
       break;
     case 'cache.read':
       draft.reads.push(record);
@@ -211,9 +282,6 @@ function applyToNode(draft: Draft, record: EventRecord): void {
     case 'fetch.finished':
       draft.requests.push(record);
       break;
-    case 'events.omitted':
-      draft.omitted = record;
-      break;
     default:
       break;
   }
@@ -221,6 +289,7 @@ function applyToNode(draft: Draft, record: EventRecord): void {
 
 const copyOf = (draft: Draft): NodeRun => ({
   ...draft,
+  ...(draft.nested && { nested: new Map(draft.nested) }),
   reads: [...draft.reads],
   writes: [...draft.writes],
   logs: [...draft.logs],
@@ -276,6 +345,7 @@ const imagedKinds: ReadonlySet<EventKind> = new Set<EventKind>([
   'function.started',
   'function.finished',
   'function.skipped',
+  'function.retried',
   'cache.read',
   'cache.write',
 ]);

@@ -27,13 +27,18 @@ export interface NodeError {
   readonly column?: number | undefined;
 }
 
-export interface NodeRun {
+/** A node's call or a nested one, as of its newest retry. */
+export interface CallRun {
+  /** For a nested call, its path. */
   readonly node: NodeId;
   /** `skipped`: the edges into it were not taken, or the invocation ended before its turn. */
   readonly status: NodeStatus;
-  readonly attempt: number;
-  /** Why there is more than one attempt. */
-  readonly cause?: string | undefined;
+  /** Absent if the invocation ended before its turn. */
+  readonly skipped?: RecordOf<'function.skipped'> | undefined;
+  /** One for each failure after which it was called again. */
+  readonly retries?: readonly RecordOf<'function.retried'>[] | undefined;
+  /** The length of the list that it goes through. */
+  readonly items?: number | undefined;
   readonly function?: string | undefined;
   readonly worker?: string | undefined;
   readonly executor?: string | undefined;
@@ -45,6 +50,15 @@ export interface NodeRun {
   /** JSON text of the return value, truncated by the server when long. */
   readonly result?: string | undefined;
   readonly error?: NodeError | undefined;
+}
+
+/** Reads, writes, logs and requests include those of the node's nested calls. */
+export interface NodeRun extends CallRun {
+  readonly attempt: number;
+  /** Why there is more than one attempt. */
+  readonly cause?: string | undefined;
+  /** The nested calls that the trace has, at any depth, by path and in the order of their starts. */
+  readonly nested?: ReadonlyMap<string, CallRun> | undefined;
   readonly reads: readonly ReadRecord[];
   readonly writes: readonly WriteRecord[];
   /** The node's writes that a failed call dropped, or a failed run discarded. Flushed writes are durable. */
@@ -87,7 +101,7 @@ export interface RunView {
 }
 
 export const hasEnded = (node: NodeStatus): boolean =>
-  node === 'succeeded' || node === 'failed' || node === 'cancelled';
+  node !== 'waiting' && node !== 'running';
 
 /**
  * Infers the status of a node that has no end event. If the run succeeded, so did the node; otherwise the

@@ -29,3 +29,18 @@ export const retriedCallId = (first: CallId, retry: number): CallId =>
   retry === 0 ? first : { ...first, retry, name: `${first.name}~${retry}` };
 
 export const pathOfCallName = (name: string): string => name.replaceAll(/~\d+/gu, '');
+
+/** The node of the run's own DAG that a path begins with. */
+export function topNodeOf(path: string): NodeId {
+  const end = path.search(/[/[]/u);
+  return end === -1 ? path : path.slice(0, end);
+}
+
+export const isNestedPath = (path: string): boolean => topNodeOf(path) !== path;
+
+/**
+ * The paths above this one, the nearest first. Not each is a call: `take/price[0]` is the first call of
+ * `price` that `take` invokes, and nothing runs as `take/price`.
+ */
+export const outerPathsOf = (path: string): string[] =>
+  Array.from(path.matchAll(/[/[]/gu), ({ index }) => path.slice(0, index)).toReversed();
