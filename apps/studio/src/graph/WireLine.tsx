@@ -8,6 +8,8 @@ import { WireLabel } from './WireLabel.tsx';
 export interface WireLook {
   /** In a run, a wire is dotted until its result is sent. */
   readonly isSent?: boolean;
+  /** The run has decided not to take it. */
+  readonly isPassedOver?: boolean;
   /** The result travels at this step. */
   readonly isCurrent?: boolean;
   /** The text of the version that travelled. It is shown where it covers no node. */
@@ -26,7 +28,7 @@ function WireLineView({
   const pull = across > 0 ? across / 2 : 24;
   const path = `M${start.x} ${start.y}C${start.x + pull} ${start.y} ${end.x - pull} ${end.y} ${end.x} ${end.y}`;
   return (
-    <g data-sent={look.isSent} data-change={look.change}>
+    <g data-sent={look.isSent} data-passed-over={look.isPassedOver} data-change={look.change}>
       {look.title !== undefined && <title>{look.title}</title>}
       <path d={path} />
       <circle cx={start.x} cy={start.y} r={4} />

@@ -26,8 +26,14 @@ interface InputsTabProps {
 }
 
 export function InputsTab({ node, run, edges }: InputsTabProps) {
+  const record = useRun(({ outcome }) => outcome);
   if (run === undefined) return <NoRunYet what="arguments and its result" />;
-  const rows = argumentRowsOf(node, run, edges);
+  if (run.skipped !== undefined)
+    return <p className={styles['empty']}>{node} was skipped, so it has no arguments and no result.</p>;
+  const inputs = record?.dag === undefined ? undefined : record.arguments;
+  const given = inputs && Object.entries(inputs).find(([id]) => id === run.node)?.[1];
+  const rows = argumentRowsOf(node, run, edges, inputs && Object.assign({}, given));
+  const triggers = run.triggers.filter(({ taken }) => taken !== false);
   return (
     <div className={styles['tab']}>
       <h3 className={styles['heading']}>Arguments</h3>
@@ -43,8 +49,8 @@ export function InputsTab({ node, run, edges }: InputsTabProps) {
       ))}
       <h3 className={styles['heading']}>Result</h3>
       <ResultView run={run} />
-      {run.triggers.length > 0 && <h3 className={styles['heading']}>Sent on to</h3>}
-      {run.triggers.map((trigger) => (
+      {triggers.length > 0 && <h3 className={styles['heading']}>Sent on to</h3>}
+      {triggers.map((trigger) => (
         <TriggerView key={trigger.seq} trigger={trigger} />
       ))}
       {run.requests.length > 0 && <h3 className={styles['heading']}>Requests</h3>}

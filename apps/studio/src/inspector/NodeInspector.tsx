@@ -42,7 +42,7 @@ export function NodeInspector({ node, edges, codeTab, optionsTab }: NodeInspecto
           badge: reads === 0 ? undefined : reads,
           content: <ReadsTab node={node} run={run} />,
         },
-        { id: 'why', title: 'Why', content: <WhyTab node={node} run={run} /> },
+        { id: 'why', title: 'Why', content: <WhyTab edges={edges} node={node} run={run} /> },
       ]}
     />
   );

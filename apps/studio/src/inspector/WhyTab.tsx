@@ -1,6 +1,6 @@
-/** Step's explanation of a read, for the reads of one node. */
+/** Why a node of a flow went the way it did, and Step's explanation of each of its reads. */
 import { type NodeRun, type ReadRecord, timelineOf } from '@stormglass/contract';
-import type { NodeId } from '@stormglass/core';
+import type { DagEdge, NodeId } from '@stormglass/core';
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { useMemo } from 'react';
 import { Link, useLocation } from 'wouter';
@@ -12,6 +12,7 @@ import { Why, type WhyMoves } from '../step/panel/Why.tsx';
 import { SentenceView } from '../step/SentenceView.tsx';
 import { stepSentence } from '../step/step-sentence.ts';
 import { IconButton } from '../ui/Button.tsx';
+import { FlowReport, hasFlowReport } from './FlowReport.tsx';
 import { NoRunYet } from './NoRunYet.tsx';
 import panelStyles from '../step/panel/Panel.module.css';
 import styles from './Inspector.module.css';
@@ -21,7 +22,22 @@ interface WhyTabProps {
   readonly run: NodeRun | undefined;
 }
 
-export function WhyTab({ node, run }: WhyTabProps) {
+export function WhyTab({ node, run, edges }: WhyTabProps & { readonly edges: readonly DagEdge[] }) {
+  const isReadChosen = useRun(({ selectedSeq }) => run?.reads.some(({ seq }) => seq === selectedSeq));
+  if (run === undefined || !hasFlowReport(run)) return <WhyReads node={node} run={run} />;
+  const report = <FlowReport run={run} edges={edges} />;
+  if (run.reads.length === 0) return report;
+  // A read that was asked about must not be hidden below a long list.
+  return (
+    <>
+      {isReadChosen !== true && report}
+      <WhyReads node={node} run={run} />
+      {isReadChosen === true && report}
+    </>
+  );
+}
+
+function WhyReads({ node, run }: WhyTabProps) {
   const backend = useBackend();
   const selectedSeq = useRun((state) => state.selectedSeq);
   if (run === undefined) return <NoRunYet what="reads, each with its reason" />;

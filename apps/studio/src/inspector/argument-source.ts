@@ -2,7 +2,8 @@
  * Where each argument of a node came from. Pure.
  */
 import type { NodeRun } from '@stormglass/contract';
-import type { DagEdge, NodeId } from '@stormglass/core';
+import { type DagEdge, isErrorEdge, type NodeId } from '@stormglass/core';
+import { takesEdge } from '../text/flow-texts.ts';
 import { prettyJson } from '../text/sink-results.ts';
 
 export interface ArgumentRow {
@@ -14,37 +15,46 @@ export interface ArgumentRow {
   readonly from: NodeId | undefined;
 }
 
+const sourceOf = (edge: DagEdge): string =>
+  `${edge.value ?? (isErrorEdge(edge) ? 'error' : 'result')} of ${edge.from}`;
+
 /**
  * Arguments that the run recorded; parameters that an edge feeds but nothing arrived at yet come after
  * them.
+ * @param given the run's arguments for this node, if they are known
  */
 export function argumentRowsOf(
   node: NodeId,
-  run: Pick<NodeRun, 'arguments'>,
+  run: Pick<NodeRun, 'arguments'> & Partial<Pick<NodeRun, 'triggeredBy'>>,
   edges: readonly DagEdge[],
+  given?: Readonly<Record<string, unknown>>,
 ): readonly ArgumentRow[] {
-  const feeding = new Map(
-    edges.flatMap(({ from, to, parameter }) =>
-      to === node && parameter !== undefined ? [[parameter, from]] : [],
-    ),
-  );
+  // Of several edges into one port, the first that is taken brings the value.
+  const feeding = new Map<string, DagEdge>();
+  for (const [index, edge] of edges.entries()) {
+    if (edge.to !== node || edge.parameter === undefined || feeding.has(edge.parameter)) continue;
+    const trigger = run.triggeredBy?.find(({ from }) => from === edge.from);
+    if (trigger === undefined || takesEdge(trigger, index)) feeding.set(edge.parameter, edge);
+  }
+  const givenAs = (parameter: string): string =>
+    given === undefined || Object.hasOwn(given, parameter) ? 'given to the run' : 'fixed in the DAG';
   const recorded = Object.entries(run.arguments ?? {}).map(([parameter, text]): ArgumentRow => {
-    const from = feeding.get(parameter);
+    const edge = feeding.get(parameter);
     return {
       parameter,
       text: prettyJson(text),
-      source: from === undefined ? 'given to the run' : `result of ${from}`,
-      from,
+      source: edge === undefined ? givenAs(parameter) : sourceOf(edge),
+      from: edge?.from,
     };
   });
   const known = new Set(recorded.map((row) => row.parameter));
   const awaited = [...feeding]
     .filter(([parameter]) => !known.has(parameter))
-    .map(([parameter, from]): ArgumentRow => ({
+    .map(([parameter, edge]): ArgumentRow => ({
       parameter,
       text: undefined,
-      source: `result of ${from}`,
-      from,
+      source: sourceOf(edge),
+      from: edge.from,
     }));
   return [...recorded, ...awaited];
 }

@@ -1,5 +1,4 @@
 /** The graph that a run ran, with the editor's nodes. They can be selected, and nothing else. */
-import type { FunctionDetail } from '@stormglass/contract';
 import type { NodeId } from '@stormglass/core';
 import { Background, ReactFlow } from '@xyflow/react';
 import { useMemo, useRef, useState } from 'react';
@@ -15,6 +14,7 @@ import {
 import { createFlowModel, type FlowEdge, type FlowNode } from '../canvas/flow-model.ts';
 import { applySelection } from '../canvas/use-canvas-flow.ts';
 import { useTheme } from '../design/theme.ts';
+import type { Callees } from '../document/callees.ts';
 import type { DagDocument } from '../document/document.ts';
 import { useSelectedNode } from '../document/selection-store.ts';
 import { useNoPageZoom } from '../ui/use-no-page-zoom.ts';
@@ -22,14 +22,15 @@ import canvasStyles from '../canvas/Canvas.module.css';
 
 interface PastCanvasProps {
   readonly document: DagDocument;
-  readonly functions: ReadonlyMap<string, FunctionDetail>;
+  readonly callees: Callees;
+  readonly hasDags: boolean;
 }
 
-function flowOf({ document, functions }: PastCanvasProps, selected: NodeId | undefined) {
+function flowOf({ document, callees, hasDags }: PastCanvasProps, selected: NodeId | undefined) {
   const { nodes, edges } = createFlowModel()({
     document,
-    callees: functions,
-    hasDags: false,
+    callees,
+    hasDags,
     selectedNodes: new Set(selected === undefined ? [] : [selected]),
     selectedEdges: new Set(),
     dragged: new Map(),
@@ -47,14 +48,14 @@ function flowOf({ document, functions }: PastCanvasProps, selected: NodeId | und
   };
 }
 
-export function PastCanvas({ document, functions }: PastCanvasProps) {
+export function PastCanvas({ document, callees, hasDags }: PastCanvasProps) {
   const region = useRef<HTMLDivElement>(null);
   const [isReady, setReady] = useState(false);
   const selected = useSelectedNode();
   const theme = useTheme();
   const flow = useMemo(
-    () => flowOf({ document, functions }, selected),
-    [document, functions, selected],
+    () => flowOf({ document, callees, hasDags }, selected),
+    [document, callees, hasDags, selected],
   );
   const start = useStartViewport(region, flow.nodes);
   const detail = useDetail(region, start);

@@ -13,18 +13,10 @@ import styles from './Past.module.css';
 
 const CodeEditor = lazy(loadCodeEditor);
 
-export function PastNode({
-  node,
-  ran,
-  edges,
-}: {
-  readonly edges: readonly DagEdge[];
-  readonly node: NodeId;
-  readonly ran: FunctionDetail;
-}) {
+function PastCode({ node, ran }: { readonly node: NodeId; readonly ran: FunctionDetail }) {
   const { name, version, source, language } = ran;
   const thrown = useThrown(node, name, version);
-  const code = (
+  return (
     <div className={styles['code']}>
       <Suspense>
         <CodeEditor
@@ -37,14 +29,33 @@ export function PastNode({
       </Suspense>
     </div>
   );
+}
+
+interface PastNodeProps {
+  readonly edges: readonly DagEdge[];
+  readonly node: NodeId;
+  /** A node has run either a function or a sub-DAG. */
+  readonly ran: FunctionDetail | undefined;
+  readonly subDag: string | undefined;
+}
+
+export function PastNode({ node, ran, subDag, edges }: PastNodeProps) {
+  const name = ran?.name ?? subDag;
+  const note = ran === undefined ? 'read-only' : `v${ran.version}, read-only`;
+  const code =
+    ran === undefined ? (
+      <p className={editorStyles['subDag']}>This node ran the DAG {subDag}.</p>
+    ) : (
+      <PastCode node={node} ran={ran} />
+    );
   return (
     <>
       <div className={editorStyles['inspectorHead']}>
         <h2 className={editorStyles['inspectorTitle']} title={node}>
           {node}
         </h2>
-        <span className={editorStyles['inspectorKind']} title={`${name} v${version}, read-only`}>
-          <code>{name}</code> <span>v{version}, read-only</span>
+        <span className={editorStyles['inspectorKind']} title={`${name} ${note}`}>
+          <code>{name}</code> <span>{note}</span>
         </span>
         <IconButton label="Close" onPress={clearSelection}>
           <X size={16} aria-hidden />

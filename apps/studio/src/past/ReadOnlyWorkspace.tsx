@@ -9,6 +9,7 @@ import { useBackend } from '../backend/backend.ts';
 import { Dock } from '../workspace/Dock.tsx';
 import { layoutRequestOf } from '../canvas/layout/request-layout.ts';
 import { tidyLayout } from '../canvas/layout/tidy-layout.ts';
+import { calleesOf } from '../document/callees.ts';
 import { fromDagBody, lacksPlaces } from '../document/document.ts';
 import { clearSelection, useSelectedNode } from '../document/selection-store.ts';
 import { RunOverview } from '../run/result/RunOverview.tsx';
@@ -29,16 +30,18 @@ function onResize(listener: () => void): () => void {
 export interface Program {
   readonly dag?: DagDetail | undefined;
   readonly functions: readonly FunctionDetail[];
+  readonly subDags?: readonly DagDetail[] | undefined;
 }
 
-function pictureOf({ dag, functions: ran }: Program) {
+function pictureOf({ dag, functions: ran, subDags = [] }: Program) {
   const functions = new Map(ran.map((detail) => [detail.name, detail]));
+  const callees = calleesOf(functions, new Map(subDags.map((one) => [one.name, one])));
   const document = fromDagBody(
     dag ?? { nodes: ran.map(({ name }) => ({ id: name, function: name })) },
   );
-  if (dag === undefined || !lacksPlaces(dag)) return { functions, document };
-  const places = new Map(tidyLayout(layoutRequestOf(document, functions, new Map())));
-  return { functions, document: { ...document, places } };
+  if (dag === undefined || !lacksPlaces(dag)) return { functions, callees, document };
+  const places = new Map(tidyLayout(layoutRequestOf(document, callees, new Map())));
+  return { functions, callees, document: { ...document, places } };
 }
 
 interface ReadOnlyWorkspaceProps {
@@ -83,7 +86,7 @@ export function ReadOnlyWorkspace(props: ReadOnlyWorkspaceProps) {
               data-region
             >
               <ReactFlowProvider key={invocation}>
-                <PastCanvas {...picture} />
+                <PastCanvas document={picture.document} callees={picture.callees} hasDags={program.subDags !== undefined} />
               </ReactFlowProvider>
             </section>
           </Dock>
@@ -94,10 +97,10 @@ export function ReadOnlyWorkspace(props: ReadOnlyWorkspaceProps) {
         />
         <Panel minSize={isNarrow ? 160 : 264} defaultSize={isNarrow ? '45%' : '30%'}>
           <section className={editorStyles['inspector']} aria-label="Inspector" data-region>
-            {node === undefined || ran === undefined ? (
+            {node === undefined ? (
               <RunOverview dag={isDeleted ? undefined : dag} />
             ) : (
-              <PastNode node={node.id} ran={ran} edges={picture.document.edges} />
+              <PastNode node={node.id} ran={ran} subDag={node.dag} edges={picture.document.edges} />
             )}
           </section>
         </Panel>

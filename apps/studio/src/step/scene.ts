@@ -90,8 +90,8 @@ export const leadOf = (timeline: Timeline, step: Step, followed: string | undefi
       isConflict(timeline, moment),
   ) ?? headOf(step, followed);
 
-export const markOf = ({ isStale, record }: Moment): MarkKind | undefined =>
-  isStale ? 'stale' : markOfEvent(record);
+export const markOf = ({ isStale, isDropped, record }: Moment): MarkKind | undefined =>
+  isStale ? 'stale' : markOfEvent(record, isDropped);
 
 /** The keys of the run: those with a conflict first, then the busiest. */
 export function rankedKeys(timeline: Timeline): readonly string[] {

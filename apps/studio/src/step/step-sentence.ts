@@ -15,9 +15,11 @@ import {
   eventSentence,
   namesText,
   type Sentence,
+  skipReason,
   staleSentence,
 } from '../text/event-sentence.ts';
 import { ageText, durationText } from '../text/format-amount.ts';
+import { failureWord } from '../text/status-words.ts';
 import type { Pair } from './scene.ts';
 
 /** `head` is the event that stands for its step. */
@@ -44,11 +46,21 @@ export function stepSentence(
         ? [`${node} reads ${step.length} keys together`]
         : plain;
     }
-    case 'function.finished': {
-      if (record.status !== 'succeeded') return plain;
-      const next = step.flatMap((one) =>
-        one.record.kind === 'function.triggered' ? one.record.to : [],
+    case 'cache.write':
+      return head.isDropped ? [...plain, ', which a failure drops'] : plain;
+    case 'function.skipped': {
+      const arrived = head.causes.flatMap((cause) =>
+        cause.record.kind === 'function.triggered' ? cause.record : [],
       );
+      return [`${record.node} is skipped: ${skipReason(record, arrived)}`];
+    }
+    case 'function.finished': {
+      const next = step.flatMap((one) =>
+        one.record.kind === 'function.triggered' && one.record.taken !== false ? one.record.to : [],
+      );
+      if (record.status === 'failed' && next.length > 0)
+        return [`${record.node} fails with ${failureWord(record)}, which goes to ${namesText(next)}`];
+      if (record.status !== 'succeeded') return plain;
       if (next.length > 0) return [...plain, ` and hands its result to ${namesText(next)}`];
       const isLast = timeline.calls.every(
         ({ end }) => end !== undefined && end.index <= head.index,
@@ -115,6 +127,9 @@ const actionNames: Partial<Record<EventKind, string>> = {
   'storage.gossip': 'gossip',
   'function.started': 'start',
   'function.finished': 'end',
+  'function.skipped': 'skip',
+  'function.retried': 'retry',
+  'commit.refused': 'refusal',
   'function.triggered': 'hand-over',
   'invocation.started': 'start',
   'invocation.finished': 'end',

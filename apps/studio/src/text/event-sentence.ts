@@ -2,7 +2,7 @@
  * One sentence for each event, for the events table, Step's headline and screen readers. A new event kind
  * does not compile until it has a sentence. Pure.
  */
-import type { EventKind, EventRecord, ReadRecord, RecordOf } from '@stormglass/contract';
+import type { EventKind, EventRecord, ReadRecord, RecordOf, TriggerRecord } from '@stormglass/contract';
 import { parseCallAddress } from '@stormglass/core';
 import stripAnsi from 'strip-ansi';
 import { fetchText } from './fetch-text.ts';
@@ -46,6 +46,23 @@ function writeVerb({ operation, lattice, added }: RecordOf<'cache.write'>): stri
   return lattice === 'counter' || lattice === 'set' ? 'adds to' : writeVerbs[operation];
 }
 
+/** @param arrived the triggers into the node, if they are known */
+export function skipReason(
+  { because, parameter }: RecordOf<'function.skipped'>,
+  arrived: readonly TriggerRecord[] = [],
+): string {
+  if (because === 'missing-parameter') return `no edge brought its ${parameter}`;
+  if (because === 'no-after-edge-taken') return 'no edge that it comes after was taken';
+  const senders = arrived.length === 0 ? 'to it' : `from ${namesText(arrived.map(({ from }) => from))}`;
+  return `no edge ${senders} was taken`;
+}
+
+const refusals = {
+  changed: ' has changed since the run read it',
+  prepared: ' is being written by another run',
+  locked: ' is locked by another run',
+} as const;
+
 const nodeAt = (address: string): string => parseCallAddress(address)?.node ?? address;
 
 const describers: { readonly [K in EventKind]: (record: RecordOf<K>, isOwn: boolean) => Sentence } =
@@ -57,25 +74,29 @@ const describers: { readonly [K in EventKind]: (record: RecordOf<K>, isOwn: bool
         `The run starts: ${countText(workers.length, 'node')} on ${countText(new Set(workers).size, 'worker')}`,
       ];
     },
-    'commit.refused': ({ key }) => ['The commit is refused because of ', { key }],
+    'commit.refused': ({ key, because }) => ['The commit is refused: ', { key }, refusals[because]],
     'invocation.finished': ({ status, durationUs, error }) => {
       const after = `after ${durationText(durationUs)}`;
       if (status === 'succeeded') return [`The client has the answer ${after}`];
       if (status === 'cancelled') return [`The run is cancelled ${after}`];
       return [`The run fails ${after}${error === undefined ? '' : `: ${stripAnsi(error.detail)}`}`];
     },
-    'function.started': ({ node, worker }) => [`${node} starts on ${worker}`],
+    'function.started': ({ node, worker, retry, items }) => [
+      `${node} starts${retry === undefined ? '' : ' again'} on ${worker}`,
+      ...(items === undefined ? [] : [`, with ${countText(items, 'item')}`]),
+    ],
     'function.finished': ({ node, status, error }) => {
       if (status === 'failed')
         return [`${node} fails${error === undefined ? '' : `: ${stripAnsi(error.message)}`}`];
       return [`${node} is ${status === 'succeeded' ? 'done' : 'cancelled'}`];
     },
-    'function.triggered': ({ from, to, taken }) => [
-      taken === false ? `${from} takes no edge to ${to}` : `${from} hands its result to ${to}`,
-    ],
-    'function.skipped': ({ node }) => [`${node} is skipped`],
-    'function.retried': ({ node, delayMs }) => [
-      `${node} is retried after ${durationText(delayMs * 1_000)}`,
+    'function.triggered': ({ from, to, taken }) => {
+      if (taken === undefined) return [`${from} hands its result to ${to}`];
+      return [`${from} takes ${taken ? 'an' : 'no'} edge to ${to}`];
+    },
+    'function.skipped': (record) => [`${record.node} is skipped: ${skipReason(record)}`],
+    'function.retried': ({ node, delayMs, retry, error }) => [
+      `${node} waits ${durationText(delayMs * 1_000)} for retry ${retry}, after ${error.name}`,
     ],
     'cache.read': (read) => [
       `${read.node ?? 'The run'} reads `,
@@ -148,10 +169,11 @@ function planWords(action: RecordOf<'plan.made'>['actions'][number]): string {
 
 /** `Counted, but not told one by one: 12 reads and 1 write` */
 export function omittedWords(
-  record: Pick<RecordOf<'events.omitted'>, 'reads' | 'writes' | 'messages' | 'requests'>,
+  record: Pick<RecordOf<'events.omitted'>, 'reads' | 'writes' | 'messages' | 'requests' | 'calls'>,
 ): string {
-  const { reads, writes, messages, requests = 0 } = record;
+  const { reads, writes, messages, requests = 0, calls = 0 } = record;
   const parts = [
+...(calls > 0 ? [countText(calls, 'nested call')] : []),
     ...(reads > 0 ? [countText(reads, 'read')] : []),
     ...(writes > 0 ? [countText(writes, 'write')] : []),
     ...(messages > 0 ? [countText(messages, 'message')] : []),

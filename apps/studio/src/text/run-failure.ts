@@ -38,7 +38,7 @@ export function runFailureOf(
   if (summary?.status !== 'failed' && problem === undefined) return undefined;
   // If several nodes failed, report the one that ended the run.
   const node = textOf(problem?.['node']) ?? summary?.error?.node;
-  const failed = [...nodes.values()].find(
+  const failed = [...nodes.values()].flatMap((run) => [run, ...(run.nested?.values() ?? [])]).find(
     (run) => run.status === 'failed' && run.node === (node ?? run.node),
   );
   // Prefer the problem, which exists even without a trace. The event arrives earlier and is the fallback.

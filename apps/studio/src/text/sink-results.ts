@@ -16,7 +16,8 @@ export function sinkResultsOf(
   outcome: InvocationStatus | undefined,
   nodes: ReadonlyMap<NodeId, NodeRun>,
 ): readonly SinkResult[] {
-  const sinks = [...nodes.values()].filter((run) => run.triggers.length === 0);
+  const sinks = [...nodes.values()].filter(
+({ triggers, status }) => triggers.length === 0 && status !== 'skipped');
   if (outcome?.results !== undefined) {
     return Object.entries(outcome.results).map(([node, value]) => whole(node, value));
   }

@@ -1,7 +1,7 @@
 /**
  * The word for each state, next to its shape. Pure.
  */
-import type { NodeRun, NodeStatus } from '@stormglass/contract';
+import type { CallRun, NodeRun, NodeStatus } from '@stormglass/contract';
 
 export const statusWords: Readonly<Record<NodeStatus, string>> = {
   waiting: 'waiting',
@@ -18,3 +18,7 @@ export function failureWord(run: Pick<NodeRun, 'error'>): string {
   if (error === undefined) return 'failed';
   return error.type === 'function-failed' ? error.name : error.type.replaceAll('-', ' ');
 }
+
+/** A call that its edges have skipped was reached, unlike one whose run ended before its turn. */
+export const callWord = (run: Pick<CallRun, 'status' | 'skipped'>): string =>
+  run.skipped === undefined ? statusWords[run.status] : 'skipped';

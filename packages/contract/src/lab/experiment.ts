@@ -21,7 +21,7 @@ const key = z.string().refine(isKey, 'expected a key');
 const level = z.enum(allLevels);
 /**
  * Node → worker. A search varies the nodes that it leaves out. In a play they follow an upstream node, and
- * each new branch takes the next worker.
+ * each new branch takes the next worker. `reserve#1` and so on are further workers for the items of `reserve`.
  */
 const placement = z.record(z.string(), name);
 /** Node → parameter → value. A value `{"$ref": key}` is read from the store. */
@@ -146,7 +146,7 @@ export const experiment = z.object({
   retryPlacements: z.array(placement).optional(),
   /** For a recorded run: the clocks at each of its writes, in order. */
   stamps: z.array(writeStamp).max(LAB_STEPS_MAX).optional(),
-  /** Further DAGs, for `runs`. */
+  /** Further DAGs: sub-DAGs, callees of `cloud.invoke`, and those of `runs`. */
   dags: z.array(labDag).default([]),
   runs: z.array(labRun).max(RUNS_MAX).default([]),
   /**

@@ -52,6 +52,8 @@ export const labAccess = z.object({
   seq: z.number().optional(),
   /** For a write: the step of the `cloud.flush` that committed it before its run ended. */
   flushedStep: z.number().optional(),
+  /** A write that a failed call has taken back, or a read of such a write. */
+  isDropped: z.literal(true).optional(),
 });
 export type LabAccess = z.infer<typeof labAccess>;
 

@@ -2,8 +2,9 @@
  * The steps that can come next on a stage, and the one that the seed picks.
  */
 import { formatMove, type LabChoice, type Move } from '@stormglass/contract/lab';
-import type { Key, NodeId } from '@stormglass/core';
+import type { Key } from '@stormglass/core';
 import { seededRandom } from '../world/seeded-random.ts';
+import type { Calls } from './ancestors.ts';
 import { type GatedCall, isRead } from './gated-call.ts';
 import type { Run } from './run.ts';
 import type { Stage } from './stage.ts';
@@ -15,13 +16,14 @@ export const choiceOf = (move: Move): LabChoice => ({
 });
 
 /** The keys that a run has written in its current attempt, optionally only through some nodes. */
-export function keysWritten({ recorder }: Stage, run: Run, nodes?: ReadonlySet<NodeId>): Key[] {
+export function keysWritten({ recorder }: Stage, run: Run, nodes?: Calls): Key[] {
   return recorder.accesses
     .filter(
       (access) =>
         access.run === run.name &&
         access.attempt === run.attempt &&
         !isRead(access.operation) &&
+        access.isDropped !== true &&
         (nodes?.has(access.node) ?? true),
     )
     .map(({ key }) => key);
@@ -48,7 +50,7 @@ export const writeChoices = ({ writes }: Stage): LabChoice[] =>
     choiceOf({ kind: 'write', key }),
   );
 
-/** Offers to let time pass if a call waits for a reply, gossip is lost, or a run has no other way forward. */
+/** Offers to let time pass if a call waits for a reply or its retry, gossip is lost, or a run has no other way forward. */
 export function waitChoices(stage: Stage): LabChoice[] {
   const calls = stage.calls();
   const messages = stage.gate.choices(false).map(({ move }) => move);
@@ -59,7 +61,7 @@ export function waitChoices(stage: Stage): LabChoice[] {
   const isWaiting =
     stage.hasLostGossip ||
     calls.some(({ unanswered }) => unanswered.size > 0) ||
-    stage.runs.some(isStalled);
+    stage.runs.some((run) => isStalled(run) || (!run.hasEnded && run.backingOff.size > 0));
   return isWaiting ? [choiceOf({ kind: 'wait' })] : [];
 }
 

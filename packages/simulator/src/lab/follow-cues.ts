@@ -10,7 +10,7 @@ import {
   type LabStep,
   MAIN_RUN,
 } from '@stormglass/contract/lab';
-import { must, type NodeId, versionOf } from '@stormglass/core';
+import { must, type NodeId, topNodeOf, versionOf } from '@stormglass/core';
 import { seededLine } from './choices.ts';
 import { updatesIn } from '../world/sim-network.ts';
 import type { Run } from './run.ts';
@@ -22,13 +22,16 @@ const STEPS_PER_CUE_MAX = 200;
 function nextLineOf(stage: Stage, run: Run, node: NodeId): string | undefined {
   const call = stage.call(run, node);
   if (call?.move !== undefined) return formatMove(call.move);
+  if (run.backingOff.has(node)) return 'wait';
+  // A skipped node has no cue, so the triggers that lead through it are taken here.
+  const awaited = run.nodeAndAncestors(topNodeOf(node));
   const name = `${run.name}.${node}`;
   const message = stage.gate
     .choices(false)
     .find(({ move }) =>
       move.kind === 'mail'
         ? move.to === name || move.from === name
-        : move.kind === 'trigger' && move.to === node,
+        : move.kind === 'trigger' && awaited.has(move.to),
     );
   return message?.line ?? (call !== undefined && call.unanswered.size > 0 ? 'wait' : undefined);
 }

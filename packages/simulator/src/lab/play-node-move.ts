@@ -3,7 +3,7 @@
  * else, so the line is aligned with the lines after it: a step that a later line names is left to that line.
  */
 import { formatMove, type Move, type NodeMove, verbOf } from '@stormglass/contract/lab';
-import type { NodeId } from '@stormglass/core';
+import { isNestedPath, type NodeId, topNodeOf } from '@stormglass/core';
 import { type GatedCall, isEnd, isMail, isRead } from './gated-call.ts';
 import { type MoveOutcome, skipped } from './move-outcome.ts';
 import type { Run } from './run.ts';
@@ -39,7 +39,7 @@ export async function playNodeMove(
 ): Promise<MoveOutcome> {
   const run = stage.run(move.run);
   if (run === undefined) return skipped(`There is no run ${move.run}.`);
-  if (!run.placement.has(move.node))
+  if (!run.placement.has(topNodeOf(move.node)))
     return skipped(`The run ${run.name} has no node ${move.node}.`);
   if (stage.call(run, move.node)?.next === undefined) await catchUp(stage, run, move.node, later);
   const call = stage.call(run, move.node);
@@ -75,7 +75,7 @@ async function catchUp(
     if ((move.kind !== 'mail' && move.kind !== 'trigger') || isNamed(move)) return false;
     return move.kind === 'mail'
       ? move.to === name || move.from === name
-      : move.run === run.name && move.to === node;
+      : move.run === run.name && move.to === topNodeOf(node);
   });
   await stage.time.settle();
 }
@@ -83,9 +83,13 @@ async function catchUp(
 function whyNotReady(stage: Stage, run: Run, node: NodeId): string {
   if (run.status === 'planned') return `${node} cannot come before the start of ${run.name}.`;
   if (run.results.has(node)) return `${node} has already returned.`;
+  if (run.skipped.has(node) || run.skipped.has(topNodeOf(node))) return `${node} was skipped.`;
+  if (run.status === 'succeeded') return `The run has ended without ${node}.`;
+  if (run.backingOff.has(node)) return `${node} waits for its retry, which a step \`wait\` brings.`;
   if (run.hasEnded) return `The run has failed: ${run.state().error?.detail}`;
   if (stage.call(run, node) !== undefined) return `${node} is still waiting for an answer.`;
-  const missing = run.upstreamOf(node).filter((upstream) => !run.results.has(upstream));
+  const missing = run.upstreamOf(node).filter((upstream) => !run.results.has(upstream) && !run.skipped.has(upstream));
+  if (missing.length === 0 && isNestedPath(node)) return `${topNodeOf(node)} has not called ${node}.`;
   if (missing.length === 0) return `A result that ${node} needs has not reached it.`;
   const order = `${node} cannot come before ${missing.join(' and ')}.`;
   return run.attempt > 1 ? `The run has restarted, and ${order}` : order;
@@ -98,7 +102,7 @@ async function playCall(stage: Stage, call: GatedCall): Promise<void> {
     const hasSent = stage.gate.deliverAll(({ choice: { move } }) =>
       move.kind === 'mail'
         ? move.from === `${run.name}.${node}`
-        : move.kind === 'trigger' && move.run === run.name && move.from === node,
+        : move.kind === 'trigger' && move.run === run.name && move.from === topNodeOf(node),
     );
     if (hasSent) await stage.time.settle();
   } while (call.next !== undefined && call.next.operation !== 'sleep');

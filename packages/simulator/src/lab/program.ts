@@ -18,7 +18,9 @@ import {
   must,
   type NodeId,
   topologicalOrder,
-  calleeOf,
+  hasDefault,
+  isFlow,
+  signaturesOf,
   validateDag,
   type WorkerId,
 } from '@stormglass/core';
@@ -55,6 +57,8 @@ export interface Program extends Definitions {
   readonly runs: readonly RunPlan[];
   readonly data: InitialData;
   readonly stamps: Experiment['stamps'];
+  /** Whether a call may be skipped, retried or nested. */
+  readonly hasFlows: boolean;
   readonly hasLateNotices: boolean;
   readonly splitsUpdates: boolean;
   readonly seed: string;
@@ -92,9 +96,8 @@ export function programOf(experiment: Experiment, code: LabCode): Program {
     experiment.functions.map((source) => [source.name, definitionOf(source, code)]),
   );
 
-  const dags = new Map(
-    [...experiment.dags, dag].map((one) => [one.name, checkedDag(one, functions)]),
-  );
+  const dags = new Map([...experiment.dags, dag].map((one) => [one.name, dagOf(one)]));
+  for (const one of dags.values()) checkDag(one, { functions, dags });
   const runs: LabRun[] = [
     { name: MAIN_RUN, dag: dag.name, arguments: experiment.arguments, placement },
     ...experiment.runs,
@@ -127,6 +130,9 @@ export function programOf(experiment: Experiment, code: LabCode): Program {
     answers: new Map(Object.entries(experiment.answers ?? {})),
     responses: experiment.responses ?? [],
     stamps: experiment.stamps,
+    hasFlows:
+      dags.values().some(isFlow) ||
+      experiment.functions.some((one) => JSON.stringify(one).includes('invoke')),
     hasLateNotices: experiment.setup?.hasLateNotices ?? false,
     splitsUpdates: experiment.setup?.splitsUpdates ?? false,
     ...storageOf(experiment),
@@ -163,15 +169,19 @@ function cachesOf({ caches, setup, workers }: Experiment): Experiment['caches'] 
   );
 }
 
-function checkedDag(
-  { name, version = 1, nodes, edges, timeoutMs }: LabDag,
-  functions: Definitions['functions'],
-): Dag {
+const dagOf = ({ name, version = 1, nodes, edges, timeoutMs }: LabDag): Dag => ({
+  name,
+  version,
+  nodes,
+  edges,
+  timeoutMs,
+});
+
+function checkDag({ name, nodes, edges }: Dag, { functions, dags }: Definitions): void {
   demand(nodes.length > 0, `The DAG ${name} has no nodes.`);
-  const [problem] = validateDag({ nodes, edges }, (id) => functions.get(id));
+  const [problem] = validateDag({ name, nodes, edges }, (id) => functions.get(id), (id) => dags.get(id));
   if (problem !== undefined)
     throw new Error(`The DAG ${name} cannot run: ${describeDagProblem(problem)}`);
-  return { name, version, nodes, edges, timeoutMs };
 }
 
 function dagOfRun(run: LabRun, { functions, dags }: Definitions): Dag {
@@ -195,7 +205,7 @@ function planRun(
   const dag = dagOfRun(run, definitions);
   for (const node of Object.keys({ ...run.arguments, ...run.placement })) {
     demand(
-      dag.nodes.some(({ id }) => id === node),
+      dag.nodes.some(({ id, each }) => id === node || (each !== undefined && node.startsWith(`${id}#`))),
       `The run ${run.name} has no node ${node}.`,
     );
   }
@@ -239,14 +249,16 @@ function place(
     else followed.add(upstream);
     placement.set(node, fixed.get(node) ?? must(worker, 'a worker'));
   }
+  for (const [id, worker] of Object.entries(run.placement ?? {})) placement.set(id, worker);
   return placement;
 }
 
-function bindArguments(dag: Dag, run: LabRun, { functions }: Definitions): ArgumentMap {
+function bindArguments(dag: Dag, run: LabRun, { functions, dags }: Definitions): ArgumentMap {
+  const signatureOf = signaturesOf((name) => functions.get(name), (name) => dags.get(name));
   const byNode = new Map(Object.entries(run.arguments));
   return new Map(
     dag.nodes.map((node) => {
-      const { parameters } = must(functions.get(calleeOf(node)), calleeOf(node));
+      const { parameters } = must(signatureOf(node), 'the signature of a valid node');
       const fromEdges = new Set(
         dag.edges.filter(({ to }) => to === node.id).map(({ parameter }) => parameter),
       );
@@ -262,7 +274,7 @@ function bindArguments(dag: Dag, run: LabRun, { functions }: Definitions): Argum
       }
       for (const { name, required } of parameters) {
         demand(
-          !required || bound.has(name) || fromEdges.has(name),
+          !required || bound.has(name) || fromEdges.has(name) || hasDefault(node, name),
           `${node.id} needs a value for ${name}.`,
         );
       }

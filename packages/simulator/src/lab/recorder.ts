@@ -1,7 +1,7 @@
 /**
  * Records a play: its events, its costs, and the whole values that pass between executors and caches.
  */
-import { type EventRecord, publicEventOf, toVersionVector } from '@stormglass/contract';
+import { dropsWrite, type EventKind, type EventRecord, publicEventOf, type RuntimeEvent, toVersionVector } from '@stormglass/contract';
 import type { BlindSpot, LabAccess, LabKey, LabList, Observation } from '@stormglass/contract/lab';
 import {
   type Capsule,
@@ -54,6 +54,13 @@ function blindSpotOf(request: CloudRequest): BlindSpot | undefined {
   }
 }
 
+const FLOW_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
+  'function.started',
+  'function.finished',
+  'function.skipped',
+  'function.retried',
+]);
+
 export class Recorder {
   readonly records: EventRecord[] = [];
   readonly accesses: LabAccess[] = [];
@@ -70,12 +77,17 @@ export class Recorder {
   readonly #values = new Map<EncodedValue, unknown>();
   readonly #keys = new WeakMap<ReadonlyMap<Key, Capsule>, LabKey[]>();
 
-  constructor(clock: Clock) {
+  /** @param onFlowEvent gets the events that steer a flow, whether they are recorded or not */
+  constructor(clock: Clock, onFlowEvent: ((event: RuntimeEvent) => void) | undefined) {
+    const isFollowed = (kind: EventKind): boolean => onFlowEvent !== undefined && FLOW_KINDS.has(kind);
     this.sink = {
-      isListening: () => this.isTraced,
-      emit: (event, at = clock.nowUs()) => {
-        if (this.isTraced)
-          this.#record({ ...publicEventOf(event), seq: this.records.length + 1, at });
+      isListening: (kind) => this.isTraced || isFollowed(kind),
+      emit: (emitted, at = clock.nowUs()) => {
+        if (!this.sink.isListening(emitted.kind)) return;
+        const event = publicEventOf(emitted);
+        if (this.isTraced) this.#record({ ...event, seq: this.records.length + 1, at });
+        if (isFollowed(event.kind)) onFlowEvent?.(event);
+        if (event.kind === 'function.finished' && event.dropped === true) this.#onDropped(event);
       },
     };
   }
@@ -143,8 +155,18 @@ export class Recorder {
     const nodes = run.nodeAndAncestors(node);
     for (const [index, access] of this.accesses.entries()) {
       const isOwn = access.run === run.name && access.attempt === attempt && nodes.has(access.node);
-      if (isOwn && !isRead(access.operation))
+      if (isOwn && !isRead(access.operation) && access.isDropped !== true)
         this.accesses[index] = { flushedStep: this.step, ...access };
+    }
+  }
+
+  #onDropped(finished: Extract<RuntimeEvent, { kind: 'function.finished' }>): void {
+    const dropped = new Set<string>();
+    for (const [index, access] of this.accesses.entries()) {
+      const { run, attempt, key, version } = access;
+      const state = JSON.stringify([run, attempt, key, version]);
+      if (!isRead(access.operation) && dropsWrite(finished, { ...access, invocation: run })) dropped.add(state);
+      if (dropped.has(state)) this.accesses[index] = { ...access, isDropped: true };
     }
   }
 

@@ -1,21 +1,27 @@
 /**
  * The progress of one run of an experiment.
  */
+import { PREVIEW_LENGTH_MAX, type RuntimeEvent } from '@stormglass/contract';
 import type { LabRunState } from '@stormglass/contract/lab';
-import type { EncodedValue, NodeId, WorkerId } from '@stormglass/core';
+import { type EncodedValue, isFlow, type NodeId, outerPathsOf, topNodeOf, type WorkerId } from '@stormglass/core';
 import type { Gateway, InvocationAnswer, PlaceAttempt } from '@stormglass/runtime';
 import { placeAsPlanned } from '../cluster/planned-placement.ts';
-import { nodeAndAncestors } from '../schedule/scenario.ts';
+import { callAndAncestors, type Calls } from './ancestors.ts';
 import type { RunPlan } from './program.ts';
 
 export class Run {
   readonly name: string;
   readonly plan: RunPlan;
-  /** The results of the nodes that have returned in this attempt. */
+  /** The results of the calls that have returned in this attempt, by path. */
   readonly results = new Map<NodeId, unknown>();
+  /** Of a flow: the nodes of this attempt that were skipped, and the calls that wait for their retry. */
+  readonly skipped = new Set<NodeId>();
+  readonly backingOff = new Set<NodeId>();
   status: LabRunState['status'] = 'planned';
   attempt = 0;
   placement: ReadonlyMap<NodeId, WorkerId>;
+  /** The calls of functions whose result is noted, and whose event is still to come. */
+  readonly #returned = new Set<NodeId>();
   #answer: InvocationAnswer | undefined;
 
   constructor(plan: RunPlan) {
@@ -32,18 +38,21 @@ export class Run {
     return this.status === 'running' && this.attempt === attempt;
   }
 
-  upstreamOf(node: NodeId): NodeId[] {
+  upstreamOf(path: string): NodeId[] {
+    const node = topNodeOf(path);
     return [
       ...new Set(this.plan.dag.edges.filter(({ to }) => to === node).map(({ from }) => from)),
     ];
   }
 
-  nodeAndAncestors(node: NodeId): ReadonlySet<NodeId> {
-    return nodeAndAncestors(node, this.plan.dag.edges);
+  nodeAndAncestors(node: NodeId): Calls {
+    return callAndAncestors(node, this.plan.dag.edges);
   }
 
-  isSink(node: NodeId): boolean {
-    return this.plan.dag.edges.every(({ from }) => from !== node);
+  /** Whether the run may end with this call. In a flow, all that follows it may be skipped. */
+  mayEndWith(path: string): boolean {
+    const { dag } = this.plan;
+    return isFlow(dag) || dag.edges.every(({ from }) => from !== topNodeOf(path));
   }
 
   /** Resolves when the run has ended. */
@@ -70,12 +79,31 @@ export class Run {
     if (placed === undefined || awaitsWorker) return undefined;
     this.attempt = attempt;
     this.results.clear();
+    this.skipped.clear();
+    this.backingOff.clear();
     this.placement = new Map([...placed.schedule].map(([node, { worker }]) => [node, worker]));
     return placed;
   }
 
   noteResult(node: NodeId, value: EncodedValue | undefined): void {
+    this.#returned.add(node);
     this.results.set(node, value === undefined ? undefined : JSON.parse(value));
+  }
+
+  /** Follows what executors decide by themselves: skips, retries, and the ends of lists, loops and sub-DAGs. */
+  noteEvent(event: RuntimeEvent): void {
+    if (!('node' in event && 'attempt' in event) || event.attempt !== this.attempt) return;
+    const { node = '' } = event;
+    if (event.kind === 'function.skipped') this.skipped.add(node);
+    if (event.kind === 'function.retried') this.backingOff.add(node);
+    if (event.kind === 'function.started') this.backingOff.delete(node);
+    if (event.kind !== 'function.finished') return;
+    for (const path of this.backingOff)
+      if (outerPathsOf(path).includes(node)) this.backingOff.delete(path);
+    if (event.status !== 'succeeded' || this.#returned.delete(node)) return;
+    // An event has only the beginning of a long result.
+    const isWhole = (event.result?.length ?? 0) < PREVIEW_LENGTH_MAX;
+    this.results.set(node, isWhole && event.result !== undefined ? JSON.parse(event.result) : event.result);
   }
 
   state(): LabRunState {

@@ -85,7 +85,7 @@ function keysToCommit(stage: Stage, { run }: GatedCall): string[] {
 /** Whether the call only has to return, and commits nothing by it. */
 const endsSilently = (stage: Stage, call: GatedCall): boolean =>
   call.next?.operation === 'return' &&
-  (!call.run.isSink(call.node) || keysToCommit(stage, call).length === 0);
+  (!call.run.mayEndWith(call.node) || keysToCommit(stage, call).length === 0);
 
 /**
  * Two cases in which the last unfinished run goes on without branching: the node that joins its branches,
@@ -102,8 +102,10 @@ function forcedInLastRun(
   const { run, node, next } = call;
   if (stage.runs.some((other) => other !== run && !other.hasEnded)) return undefined;
   if (grain === 'call' && run.attempt > 1 && stage.writes.size === 0) return stepOf(call, grain);
-  if (run.results.size < run.placement.size - 1 || run.upstreamOf(node).length < 2)
-    return undefined;
+  const isLast = run.plan.dag.nodes.every(({ id }) => id === node || run.results.has(id));
+  if (!isLast || run.upstreamOf(node).length < 2) return undefined;
+  // Its callees run beside it.
+  if (stage.calls().length > 1) return undefined;
   // Any key may change what a list finds.
   if (next.operation === 'list') return undefined;
   const contested = new Set(

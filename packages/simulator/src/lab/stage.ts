@@ -52,7 +52,10 @@ export class Stage {
   constructor(program: Program, code: LabCode) {
     this.program = program;
     this.time = new LabTime(program.data.startMs, () => this.#functions.untilQuiet());
-    this.recorder = new Recorder(this.time.clock);
+    this.recorder = new Recorder(
+      this.time.clock,
+      program.hasFlows ? (event) => this.run('invocation' in event ? event.invocation : undefined)?.noteEvent(event) : undefined,
+    );
     this.runs = program.runs.map((plan) => new Run(plan));
     this.writes = new Set(program.data.writes);
     this.#functions = new code.PageFunctions();
@@ -109,7 +112,7 @@ export class Stage {
   }
 
   start(run: Run): void {
-    void run.invoke(this.cluster.client, this.run(run.plan.continues), this.recorder.isTraced);
+    void run.invoke(this.cluster.client, this.run(run.plan.continues), this.recorder.isTraced || this.program.hasFlows);
   }
 
   /** Lets the call make its next access. */

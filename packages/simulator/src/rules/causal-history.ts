@@ -6,6 +6,7 @@ import { coversVersion, type VersionVectors } from '@stormglass/contract';
 import { type Experiment, type LabAccess, type LabList, MAIN_RUN } from '@stormglass/contract/lab';
 import { compareTexts, LWW_WRITER } from '@stormglass/core';
 import { isRead } from '../lab/gated-call.ts';
+import { callAndAncestors } from '../lab/ancestors.ts';
 import type { PlayedWay } from './played-way.ts';
 import { same } from './same.ts';
 
@@ -80,14 +81,12 @@ function sessionTest(
     run === MAIN_RUN
       ? experiment.dag
       : [experiment.dag, ...experiment.dags].find(({ name }) => name === planOf(run)?.dag);
-  const nodes = new Set([node]);
-  for (const one of nodes)
-    for (const { from, to } of dag?.edges ?? []) if (to === one) nodes.add(from);
+  const calls = callAndAncestors(node, dag?.edges ?? []);
   const continued = new Set([planOf(run)?.continues]);
   for (const one of continued) continued.add(planOf(one)?.continues);
   return (other) =>
     other.run === run
-      ? nodes.has(other.node)
+      ? calls.has(other.node)
       : continued.has(other.run) && other.committedStep < Infinity;
 }
 

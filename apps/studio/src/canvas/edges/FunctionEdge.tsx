@@ -15,6 +15,7 @@ import { PORT_SIZE } from '../node-geometry.ts';
 import { useRun } from '../../backend/run-store.ts';
 import { useInteraction } from '../interaction-store.ts';
 import { deferredModule } from '../../ui/deferred-module.ts';
+import { takesEdge } from '../../text/flow-texts.ts';
 import styles from './FunctionEdge.module.css';
 
 const useVersions = deferredModule(() => import('./EdgeVersions.tsx'));
@@ -50,6 +51,7 @@ function FunctionEdgeView({
     selectionStore,
     ({ selectedNode, output }) => selectedNode === source && output === sourceHandleId,
   );
+  const isTaken = trigger && takesEdge(trigger, data?.index ?? 0);
   const versions = useVersions();
   const [path, labelX, labelY] = getBezierPath({
     sourceX,
@@ -64,12 +66,13 @@ function FunctionEdgeView({
     <>
       <g
         data-delivered={isInRun ? trigger !== undefined : undefined}
+        data-taken={isTaken}
         data-error={(data !== undefined && isErrorEdge(data.edge)) || undefined}
         data-problem={data?.problem !== undefined || undefined}
       >
         {data?.problem !== undefined && <title>{data.problem}</title>}
         <BaseEdge path={path} interactionWidth={20} className={styles[state] ?? ''} />
-        {trigger && versions && (
+        {isTaken === true && trigger && versions && (
           <versions.EdgeVersions
             trigger={trigger}
             start={{ x: sourceX - PORT_SIZE / 2, y: sourceY }}

@@ -1,6 +1,6 @@
 /** A run's graph at a step, with each node's last access of the followed key and the versions sent. */
 import { keyThreadsOf, timelineOf } from '@stormglass/contract';
-import type { DagEdge } from '@stormglass/core';
+import { type DagEdge, topNodeOf } from '@stormglass/core';
 import { useCallback, useMemo } from 'react';
 import { fitGraph, type NodeSize } from '../../graph/fit-graph.ts';
 import type { GraphNode } from '../../graph/graph-model.ts';
@@ -10,6 +10,7 @@ import { versionTextInRun } from '../../run/marks/access-versions.ts';
 import { Mark } from '../../run/marks/Mark.tsx';
 import { type Graph, modelOf } from '../../step/graph/load-graph.ts';
 import { versionSentBy } from '../../step/graph/node-states.ts';
+import { takesEdge } from '../../text/flow-texts.ts';
 import { levelWords } from '../../text/levels.ts';
 import type { Box } from '../../ui/use-box.ts';
 import { markOfAccess } from '../schedule-grid/cells.ts';
@@ -49,20 +50,23 @@ export function SmallGraph({ graph, run, side: { play, level }, step, followed }
   const started = new Set(
     moments.flatMap(({ record }) => (record.kind === 'function.started' ? record.node : [])),
   );
-  const current = move?.kind === 'node' && status !== 'skipped' ? move.node : undefined;
+  const current = move?.kind === 'node' && status !== 'skipped' ? topNodeOf(move.node) : undefined;
   const nodeLook = ({ node: { id } }: GraphNode): NodeLook => {
-    const access = accesses.findLast(({ node }) => node === id);
+    const access = accesses.findLast(({ node }) => topNodeOf(node) === id);
     return {
       status: started.has(id) ? undefined : 'waiting',
       isCurrent: id === current,
       mark: access && <Mark kind={markOfAccess(play, access)} size={13} isSpoken />,
     };
   };
-  const wireLook = ({ from, to }: DagEdge): WireLook => {
+  const wireLook = (edge: DagEdge): WireLook => {
+    const { from, to } = edge;
     const trigger = moments.find(
       ({ record }) =>
         record.kind === 'function.triggered' && record.from === from && record.to === to,
     );
+    if (trigger?.record.kind === 'function.triggered' && !takesEdge(trigger.record, graph.edges.indexOf(edge)))
+      return { isPassedOver: true };
     return {
       isSent: trigger !== undefined,
       version:

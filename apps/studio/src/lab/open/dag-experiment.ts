@@ -2,6 +2,7 @@
 import type { Experiment } from '@stormglass/contract/lab';
 import { canonicalJson } from '@stormglass/core';
 import type { Backend } from '../../backend/backend.ts';
+import { calleesOf } from '../../document/callees.ts';
 import { formOf, openForm } from '../../document/run-form-store.ts';
 import {
   type ArgumentField,
@@ -52,12 +53,15 @@ async function withRunsOf(backend: Backend, fresh: Experiment, last: Experiment)
 }
 
 export async function dagExperiment(backend: Backend, name: string): Promise<Experiment> {
-  const { graph, functions } = await loadTarget(backend, { dag: name });
+  const { graph, functions, subDags } = await loadTarget(backend, { dag: name });
   const { nodes, edges = [] } = graph;
   openForm(name);
   const fields = argumentFieldsOf(
     { nodes, edges },
-    new Map(functions.map((one) => [one.name, one])),
+    calleesOf(
+      new Map(functions.map((one) => [one.name, one])),
+      new Map([...subDags].map(([dag, body]) => [dag, { nodes: body.nodes, edges: body.edges ?? [] }])),
+    ),
   );
   const inputs = await inputsOf(backend, name, fields);
   // People find a bug, mend it in Edit, and come back to search again.
@@ -66,7 +70,7 @@ export async function dagExperiment(backend: Backend, name: string): Promise<Exp
   const fresh = checkedExperiment({
     rule: last?.rule,
     responses: last?.responses ?? (mayFetch ? await lastResponses(backend, name) : undefined),
-    ...programOf(name, graph, functions),
+    ...programOf(name, graph, { functions, subDags }),
     arguments: inputs,
     level: formOf(name).level ?? graph.consistency ?? 'lww',
   });

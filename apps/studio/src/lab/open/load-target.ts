@@ -2,7 +2,6 @@
 import { getFunction, getInvocation, listInvocations, previewFunction } from '@stormglass/client';
 import type { DagBody } from '@stormglass/contract';
 import type { Experiment } from '@stormglass/contract/lab';
-import { functionsCalledBy } from '@stormglass/core';
 import type { Backend } from '../../backend/backend.ts';
 import { findLastRun } from '../../backend/last-run.ts';
 import { documentOf, documentStore } from '../../document/document-store.ts';
@@ -12,6 +11,7 @@ import { fetchDag } from '../../document/open-document.ts';
 import { hasChanges, readStored } from '../../document/stored-document.ts';
 import { currentDocument } from '../../document/undo-history.ts';
 import type { RunTarget } from '../run-dag.ts';
+import { type Callees, loadCallees } from './load-callees.ts';
 import { programOf } from './program.ts';
 import { inputsOfRun } from './run-inputs.ts';
 import { answerOf, checkedExperiment } from './sources.ts';
@@ -43,33 +43,34 @@ async function loadFunction(backend: Backend, name: string): Promise<RunnableFun
   };
 }
 
-export interface LoadedTarget {
+export interface LoadedTarget extends Callees {
   readonly target: RunTarget;
   /** For a function, one node with the function's name. */
   readonly graph: DagBody;
-  readonly functions: readonly RunnableFunction[];
 }
 
 export async function loadTarget(backend: Backend, target: RunTarget): Promise<LoadedTarget> {
   const { dag, function: alone = '' } = target;
   const graph =
     dag === undefined ? { nodes: [{ id: alone, function: alone }] } : await loadGraph(backend, dag);
-  const names = functionsCalledBy(graph);
-  const functions = await Promise.all(names.map((one) => loadFunction(backend, one)));
-  return { target, graph, functions };
+  const callees = await loadCallees(
+    { function: (name) => loadFunction(backend, name), dag: (name) => loadGraph(backend, name) },
+    graph,
+  );
+  return { target, graph, ...callees };
 }
 
 /** Adds the graph and code that the experiment lacks. What it has, perhaps edited in the Lab, stays. */
 export function withTarget(
   known: Experiment,
-  { target, graph, functions }: LoadedTarget,
+  { target, graph, functions, subDags }: LoadedTarget,
 ): Experiment {
   const lacking = functions.filter(({ name }) => known.functions.every((one) => one.name !== name));
-  const added = checkedExperiment(programOf(target.dag ?? known.dag.name, graph, lacking));
-  const hasDag = [known.dag, ...known.dags].some(({ name }) => name === added.dag.name);
+  const added = checkedExperiment(programOf(target.dag ?? known.dag.name, graph, { functions: lacking, subDags }));
+  const names = new Set([known.dag, ...known.dags].map(({ name }) => name));
   return {
     ...known,
-    dags: hasDag ? known.dags : [...known.dags, added.dag],
+    dags: [...known.dags, ...[added.dag, ...added.dags].filter(({ name }) => !names.has(name))],
     functions: [...known.functions, ...added.functions],
   };
 }

@@ -1,15 +1,24 @@
 /** The graph and code of an experiment, without the fields that would only lengthen its link. */
 import type { DagBody } from '@stormglass/contract';
 import type { ExperimentInput } from '@stormglass/contract/lab';
-import type { RunnableFunction } from './with-artifact.ts';
+import type { Callees } from './load-callees.ts';
+
+const labDagOf = (name: string, { nodes, edges, layout, timeoutMs }: DagBody) => ({
+  name,
+  nodes,
+  edges,
+  layout,
+  timeoutMs,
+});
 
 export const programOf = (
   dagName: string,
-  { nodes, edges, layout, timeoutMs: dagTimeoutMs }: DagBody,
-  functions: readonly RunnableFunction[],
+  graph: DagBody,
+  { functions, subDags }: Callees,
 ): ExperimentInput => ({
   stormglass: 1,
-  dag: { name: dagName, nodes, edges, layout, timeoutMs: dagTimeoutMs },
+  dag: labDagOf(dagName, graph),
+  dags: [...subDags].flatMap(([name, body]) => (name === dagName ? [] : labDagOf(name, body))),
   functions: functions.map(({ name, source, language, timeoutMs, files, env, artifact }) => ({
     name,
     source,

@@ -43,6 +43,19 @@ function dependenciesOf(
   return Object.fromEntries(joined);
 }
 
+/** A list is dealt to its workers in turn, so its first items name them. */
+function sharesOf(records: Timeline['ownRecords'], attempt: number, node: string) {
+  const workerOf = (item: number) =>
+    records
+      .values()
+      .filter((record) => record.kind === 'function.started')
+      .find((record) => record.attempt === attempt && record.node === `${node}[${item}]`)?.worker;
+  const workers: string[] = [];
+  for (let next = workerOf(0); next !== undefined && !workers.includes(next); next = workerOf(workers.length))
+    workers.push(next);
+  return workers.map((worker, share) => [`${node}#${share}`, worker] as const).slice(1);
+}
+
 /** @param spareWorkers fill up a run on one worker, so that there is another after a crash */
 export function recordedSetup(
   { ownRecords, moments }: Timeline,
@@ -51,8 +64,13 @@ export function recordedSetup(
 ): Setup {
   const [placement = {}, ...retryPlacements] = ownRecords
     .filter((record) => record.kind === 'invocation.started')
-    .map(({ schedule }) =>
-      Object.fromEntries(Object.entries(schedule).map(([node, { worker }]) => [node, worker])),
+    .map(({ schedule, attempt }) =>
+      Object.fromEntries(
+        Object.entries(schedule).flatMap(([node, { worker }]) => [
+          [node, worker] as const,
+          ...sharesOf(ownRecords, attempt, node),
+        ]),
+      ),
     );
   const used = new Set([placement, ...retryPlacements].flatMap((one) => Object.values(one)));
   for (const spare of spareWorkers) if (used.size < spareWorkers.length) used.add(spare);

@@ -2,7 +2,7 @@
  * Turns a recorded run into an experiment. The recording supplies the initial state, the clocks and the
  * order. The production roles then decide every read, and the outcome is compared with the recording.
  */
-import { getCluster, getProgram, getTrace } from '@stormglass/client';
+import { getCluster, getDag, getFunction, getProgram, getTrace } from '@stormglass/client';
 import {
   type InvocationStatus,
   type InvocationTrace,
@@ -11,11 +11,12 @@ import {
   timelineOf,
 } from '@stormglass/contract';
 import { type Experiment, LAB_STEPS_MAX } from '@stormglass/contract/lab';
-import { wallMsOf } from '@stormglass/core';
+import { isNestedPath, wallMsOf } from '@stormglass/core';
 import type { Comparison, ReplayReport } from '../replay-report.ts';
 import { compareReplay } from './compare-replay.ts';
 import { cuesOf, type Timing } from './cues.ts';
 import { keyPastsOf } from './key-past.ts';
+import { loadCallees } from './load-callees.ts';
 import { inputsOfRun } from './run-inputs.ts';
 import { programOf } from './program.ts';
 import { loadResponses } from './recorded-responses.ts';
@@ -32,20 +33,30 @@ export interface Replay {
   readonly report: ReplayReport;
 }
 
+/** The history does not pin the callees of `cloud.invoke`, so they are today's. */
 export async function loadProgram(
   { client }: Sources,
   status: InvocationStatus,
+  invoked: readonly string[] = [],
 ): Promise<Experiment> {
-  const [{ dag, functions }, { storage }] = await Promise.all([
+  const [{ dag, functions, subDags = [] }, { storage }] = await Promise.all([
     answerOf(getProgram(client, status.invocation)),
     answerOf(getCluster(client)),
   ]);
   const name = dag?.name ?? functions[0]?.name ?? '';
-  const runnable = await Promise.all(
-    functions.map((one) => withArtifact(client, one, one.current?.name)),
-  );
+  const graph = dag ?? { nodes: [{ id: name, function: name }] };
+  const loaders = {
+    function: async (wanted: string) => {
+      const ran = functions.find((one) => one.name === wanted);
+      return ran === undefined
+        ? withArtifact(client, await answerOf(getFunction(client, wanted)))
+        : withArtifact(client, ran, ran.current?.name);
+    },
+    dag: async (wanted: string) =>
+      subDags.find((one) => one.name === wanted) ?? answerOf(getDag(client, wanted)),
+  };
   return checkedExperiment({
-    ...programOf(name, dag ?? { nodes: [{ id: name, function: name }] }, runnable),
+    ...programOf(name, graph, await loadCallees(loaders, graph, invoked)),
     arguments: inputsOfRun({ ...status, function: name }),
     level: status.consistency,
     storages: storage.map(({ id }) => id),
@@ -157,10 +168,11 @@ export async function replayRun(
   run: InvocationStatus,
   seq?: number,
 ): Promise<Replay> {
-  const [trace, code] = await Promise.all([
-    answerOf(getTrace(sources.client, run.invocation, { with: 'keys' })),
-    loadProgram(sources, run),
-  ]);
+  const trace = await answerOf(getTrace(sources.client, run.invocation, { with: 'keys' }));
+  const called = trace.events.flatMap((event) =>
+    event.kind === 'function.started' && event.of === undefined && isNestedPath(event.node ?? '') ? event.function : [],
+  );
+  const code = await loadProgram(sources, run, [...new Set(called)]);
   const program = { ...code, responses: await loadResponses(sources.client, trace) };
   const reason = whyIncomplete(trace);
   if (reason !== undefined) {

@@ -18,6 +18,8 @@ const timelines = new WeakMap<PlayResult, Map<string, Timeline>>();
 const sharedKinds = new Set<EventRecord['kind']>([
   'function.started',
   'function.finished',
+  'function.skipped',
+  'function.retried',
   'function.triggered',
   'cache.read',
   'cache.write',

@@ -1,5 +1,6 @@
 /** The form for the inputs of one run. */
 import type { Experiment, LabDag, PlayResult } from '@stormglass/contract/lab';
+import { calleesOf } from '../../document/callees.ts';
 import { fieldId } from '../../document/run-form-store.ts';
 import { argumentFieldsOf, argumentsOf, typedText } from '../../run/form/invocation-form.ts';
 import { Field } from '../../ui/Field.tsx';
@@ -13,6 +14,7 @@ export function inputFormOf(
   signatures: PlayResult['signatures'] | undefined,
   inputs: Experiment['arguments'],
   edits: Texts = new Map(),
+  dags: readonly LabDag[] = [],
 ) {
   const existing = Object.entries(inputs).flatMap(([node, values]) =>
     Object.entries(values).map(([parameter, value]) => ({
@@ -26,7 +28,7 @@ export function inputFormOf(
   const fields =
     signatures === undefined
       ? existing
-      : argumentFieldsOf(dag, new Map(signatures.map((one) => [one.name, one])));
+      : argumentFieldsOf(dag, calleesOf(new Map(signatures.map((one) => [one.name, one])), new Map(dags.map((one) => [one.name, one]))));
   const texts: Texts = new Map([...existing.map(({ id, text }) => [id, text] as const), ...edits]);
   const parsed = argumentsOf(fields, texts);
   return {

@@ -51,7 +51,7 @@ interface RunsPartProps extends PartProps {
 
 export function RunsPart({ experiment, signatures, onChange }: RunsPartProps) {
   const formOf = (run: LabRun & { readonly texts?: Texts }) =>
-    inputFormOf(dagOfRun(experiment, run), signatures, run.arguments, run.texts);
+    inputFormOf(dagOfRun(experiment, run), signatures, run.arguments, run.texts, experiment.dags);
   const [{ runs, names, level, store, answers }, edit] = usePart(
     () => ({
       runs: allRuns(experiment).map((run) => ({ ...run, texts: formOf(run).texts })),

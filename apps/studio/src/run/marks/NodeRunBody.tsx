@@ -16,7 +16,10 @@ import { countText, durationText } from '../../text/format-amount.ts';
 import { Mark } from './Mark.tsx';
 import { markShapes } from './mark-shapes.ts';
 import { StateMark } from './StateMark.tsx';
-import { failureWord, statusWords } from '../../text/status-words.ts';
+import { capital, namesText, skipReason } from '../../text/event-sentence.ts';
+import { handlersOf, retriesText, stackOf } from '../../text/flow-texts.ts';
+import { useRun } from '../../backend/run-store.ts';
+import { callWord, failureWord } from '../../text/status-words.ts';
 import { useRunningDuration } from '../../backend/use-running-duration.ts';
 import styles from './NodeRunBody.module.css';
 
@@ -37,10 +40,12 @@ export function NodeRunBody({ node, isSink }: NodeRunBodyProps) {
       className={styles['body']}
       data-testid={`node-${node}-status`}
       data-status={run.status}
+      data-skipped={run.skipped !== undefined || undefined}
       data-attempt={run.attempt}
       data-timed={isTimed(run.status) || undefined}
     >
       <StateLine run={run} />
+      <FlowLine run={run} />
       <Counts run={run} />
       <AccessStripView node={node} run={run} />
       {isSink && run.result !== undefined && (
@@ -64,6 +69,40 @@ export function NodeRunBody({ node, isSink }: NodeRunBodyProps) {
 
 /** For these statuses the mark and duration suffice, so the word may be hidden. */
 const isTimed = (status: NodeStatus): boolean => status === 'running' || status === 'succeeded';
+
+/** Why the node was skipped, or else its nested calls, its retries and who has handled its failure. */
+function FlowLine({ run }: { readonly run: NodeRun }) {
+  const handlers = useRun(({ nodes }) => namesText(handlersOf(run, nodes)));
+  if (run.skipped !== undefined) {
+    const reason = capital(skipReason(run.skipped, run.triggeredBy));
+    return <p className={styles['reason']}>{reason}.</p>;
+  }
+  const stack = stackOf(run);
+  const retries = run.retries?.length ?? 0;
+  if (stack === undefined && retries === 0 && handlers === '') return null;
+  return (
+    <button
+      type="button"
+      tabIndex={-1}
+      className={`${styles['flow'] ?? ''} nodrag`}
+      data-testid={`node-${run.node}-flow`}
+      title="Show its calls"
+      onClick={() => {
+        selectNode(run.node);
+        openTab('why');
+      }}
+    >
+      {stack && <b>{stack.text}</b>}
+      {stack && stack.failed > 0 && <span className={styles['failed']}>{stack.failed} failed</span>}
+      {retries > 0 && <span className={styles['attempt']}>{retriesText(retries)}</span>}
+      {handlers !== '' && (
+        <span>
+          handled<span className={styles['handlers']}> by {handlers}</span>
+        </span>
+      )}
+    </button>
+  );
+}
 
 /** Read and write counts, which replace all chips but one when zoomed out. */
 function Counts({ run }: { readonly run: NodeRun }) {
@@ -91,7 +130,7 @@ function Counts({ run }: { readonly run: NodeRun }) {
             </span>
           ),
       )}
-      {run.executor !== undefined && <span className={styles['executor']}>{run.executor}</span>}
+      {run.executor !== undefined && run.skipped === undefined && <span className={styles['executor']}>{run.executor}</span>}
     </button>
   );
 }
@@ -117,7 +156,7 @@ function StateLine({ run }: { readonly run: NodeRun }) {
         </span>
       ))}
       <span className={styles['word']}>
-        {run.status === 'failed' ? failureWord(run) : statusWords[run.status]}
+        {run.status === 'failed' ? failureWord(run) : callWord(run)}
       </span>
       {durationUs !== undefined && (
         <span className={styles['duration']}>{durationText(durationUs)}</span>
@@ -129,7 +168,7 @@ function StateLine({ run }: { readonly run: NodeRun }) {
           {run.attempt}
         </span>
       )}
-      {run.executor !== undefined && (
+      {run.executor !== undefined && run.skipped === undefined && (
         <span className={styles['executor']}>
           <span className="visually-hidden">on executor</span> {run.executor}
         </span>

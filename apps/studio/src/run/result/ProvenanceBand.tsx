@@ -12,6 +12,7 @@ import { useBackend } from '../../backend/backend.ts';
 import { Button, IconButton } from '../../ui/Button.tsx';
 import { CancelButton } from './CancelButton.tsx';
 import { countText, durationText } from '../../text/format-amount.ts';
+import { flowSummaryOf } from '../../text/flow-texts.ts';
 import { shortId } from '../../text/run-texts.ts';
 import { levelWords } from '../../text/levels.ts';
 import { Mark } from '../marks/Mark.tsx';
@@ -122,6 +123,7 @@ function RunWords({ run }: { readonly run: RunState }) {
   const durationUs = shownDurationUs(run) ?? runningUs;
   const status = shownStatus(run);
   const counts = useMemo(() => outcomeCountsOf(nodes.values()), [nodes]);
+  const { ran, handled } = useMemo(() => flowSummaryOf(nodes), [nodes]);
   return (
     <>
       <span>
@@ -132,6 +134,13 @@ function RunWords({ run }: { readonly run: RunState }) {
         <span>
           {status !== 'failed' && statusWords[status]}
           {durationUs === undefined ? '' : ` ${durationText(durationUs)}`}
+        </span>
+      )}
+      {ran !== undefined && <span>{ran}</span>}
+      {handled !== undefined && (
+        <span className={styles['handled']}>
+          <StateMark status="failed" size={12} />
+          {handled}
         </span>
       )}
       {summary !== undefined && summary.attempt > 1 && (

@@ -2,7 +2,7 @@
  * A run's events as a virtualised, filterable table. It is the accessible form of the canvas and the lanes.
  */
 import type { EventRecord, NodeRun } from '@stormglass/contract';
-import type { NodeId } from '@stormglass/core';
+import { type NodeId, topNodeOf } from '@stormglass/core';
 import { useDeferredValue, useEffect, useEffectEvent, useMemo, useState } from 'react';
 import type { RunConflicts } from '../../backend/run-conflicts.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -218,7 +218,7 @@ function Spacer({ height }: { readonly height: number }) {
 }
 
 const isUncommitted = (record: EventRecord, nodes: ReadonlyMap<NodeId, NodeRun>): boolean =>
-  record.kind === 'cache.write' && nodes.get(record.node ?? '')?.uncommitted?.has(record) === true;
+  record.kind === 'cache.write' && nodes.get(topNodeOf(record.node ?? ''))?.uncommitted?.has(record) === true;
 
 function isShown(record: EventRecord, group: Filter): boolean {
   if (group === 'all') return true;

@@ -31,7 +31,7 @@ export interface EventRow {
   readonly before?: VersionVector | undefined;
 }
 
-/** `isUncommitted`: a write of a run that did not succeed, which is not kept. */
+/** `isUncommitted`: a write of a call or run that did not succeed, which is not kept. */
 export function eventRowOf(
   record: EventRecord,
   isUncommitted = false,
@@ -99,6 +99,12 @@ function particularsOf(record: EventRecord): Omit<EventRow, 'sentence'> {
         state: record.status,
         detail: record.error?.name ?? durationText(record.durationUs),
       };
+    case 'function.skipped':
+      return { state: 'skipped' };
+    case 'function.retried':
+      return { state: 'waiting' };
+    case 'commit.refused':
+      return { state: 'failed' };
     case 'function.triggered':
       return { node: record.from, detail: `${bytesText(record.bytes)}${payloadText(record)}` };
     case 'cache.read':
@@ -161,7 +167,7 @@ export function housekeepingWords(records: readonly EventRecord[]): string {
 export const eventGroups = {
   reads: ['cache.read', 'keys.listed'],
   writes: ['cache.write', 'storage.merged'],
-  functions: ['function.started', 'function.finished', 'function.triggered'],
+  functions: ['function.started', 'function.finished', 'function.skipped', 'function.retried', 'function.triggered'],
   caches: [
     'cache.update',
     'cache.evicted',
@@ -174,6 +180,7 @@ export const eventGroups = {
   requests: ['fetch.finished'],
   run: [
     'invocation.started',
+    'commit.refused',
     'invocation.finished',
     'events.omitted',
     'cluster.changed',

@@ -1,6 +1,6 @@
 /** The run's graph at the current step. A click on a node jumps to its call. */
 import { type Moment, RunCursor } from '@stormglass/contract';
-import type { DagEdge, DagNode } from '@stormglass/core';
+import { calleeOf, type DagEdge, type DagNode, topNodeOf } from '@stormglass/core';
 import { useCallback, useMemo, useState } from 'react';
 import { isWithPresenter, useClass } from '../../class/class-store.ts';
 import { fitEnlarged, fitGraph, type NodeSize } from '../../graph/fit-graph.ts';
@@ -9,6 +9,7 @@ import { GraphPicture, type NodeLook } from '../../graph/GraphPicture.tsx';
 import type { WireLook } from '../../graph/WireLine.tsx';
 import { versionTextInRun } from '../../run/marks/access-versions.ts';
 import { Mark } from '../../run/marks/Mark.tsx';
+import { takesEdge } from '../../text/flow-texts.ts';
 import type { Box } from '../../ui/use-box.ts';
 import type { Moves } from '../moves.ts';
 import { lettersOf, markOf, type Scene } from '../scene.ts';
@@ -27,7 +28,7 @@ interface StepGraphProps {
   readonly isPresenting?: boolean;
 }
 
-const nodeOf = ({ isOwn, record }: Moment) => (isOwn && 'node' in record ? record.node : undefined);
+const nodeOf = ({ isOwn, record }: Moment) => (isOwn && 'node' in record ? topNodeOf(record.node ?? '') : undefined);
 
 export function StepGraph({ graph, scene, lead, moves, isPresenting = false }: StepGraphProps) {
   const { timeline, head, followed } = scene;
@@ -53,7 +54,8 @@ export function StepGraph({ graph, scene, lead, moves, isPresenting = false }: S
   const { calls, triggers } = useMemo(
     () => ({
       calls: new Map(
-        timeline.calls.filter((call) => call.attempt === attempt).map((call) => [call.node, call]),
+        // A list has calls on further workers, which begin after the node's own.
+timeline.calls.filter((call) => call.attempt === attempt).toReversed().map((call) => [call.node, call]),
       ),
       triggers: new Map(
         timeline.moments.flatMap((moment) => {
@@ -81,7 +83,7 @@ export function StepGraph({ graph, scene, lead, moves, isPresenting = false }: S
     const stateRow = <StateRow {...state} worker={run?.worker} attempt={attempt} />;
     const accessMark = access && <Mark kind={markOf(access) ?? 'hit'} size={14} isSpoken />;
     return {
-      note: placed.node.function,
+      note: calleeOf(placed.node),
       status: state.status,
       isCurrent: nodeOf(lead ?? head) === id,
       testId: `step-node-${id}`,
@@ -105,9 +107,12 @@ export function StepGraph({ graph, scene, lead, moves, isPresenting = false }: S
       ),
     };
   };
-  const wireLook = ({ from, to }: DagEdge): WireLook => {
+  const wireLook = (edge: DagEdge): WireLook => {
+    const { from, to } = edge;
     const trigger = triggers.get(`${from} ${to}`);
     const isSent = trigger !== undefined && trigger.step <= head.step;
+    if (isSent && trigger.record.kind === 'function.triggered' && !takesEdge(trigger.record, graph.edges.indexOf(edge)))
+      return { isPassedOver: true };
     return {
       isSent,
       isCurrent: trigger?.step === head.step,

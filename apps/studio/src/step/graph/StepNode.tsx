@@ -24,7 +24,7 @@ export const StateRow = memo(({ status, word, detail, worker, attempt }: StateRo
     <span>
       <b>{word}</b> {detail}
     </span>
-    {status !== 'waiting' && <small>{worker}</small>}
+    {status !== 'waiting' && status !== 'skipped' && <small>{worker}</small>}
   </p>
 ));
 
@@ -73,14 +73,15 @@ function Access({ access, timeline }: { readonly access: Moment; readonly timeli
   const isForeign = isRead && record.rule !== 'session/own-write' && causes.some(isOfAnotherRun);
   const value = accessValueText(record);
   const verb = isRead ? 'read' : record.operation === 'merge' ? 'merged' : 'wrote';
-  const remark = access.isStale ? 'stale' : isForeign ? 'of another run' : undefined;
+  const origin = access.isStale ? 'stale' : isForeign ? 'of another run' : undefined;
+  const remark = access.isDropped ? 'dropped' : origin;
   return (
     <p
       className={styles['access']}
       title={[verb, value, remark, ...versionsOfAccess(record, timeline).map(shownText)].join(' ')}
     >
       <Mark kind={markOf(access) ?? 'hit'} size={14} />
-      <span className={styles['deed']}>
+      <span className={styles['deed']} data-dropped={access.isDropped || undefined}>
         <span>{verb}</span> <code>{value}</code> <small>{remark}</small>
       </span>
       <AccessVersions access={record} timeline={timeline} />

@@ -8,10 +8,11 @@ import {
   type RunView,
   type VersionVector,
 } from '@stormglass/contract';
-import type { DagEdge } from '@stormglass/core';
+import { type DagEdge, topNodeOf } from '@stormglass/core';
 import { namesText } from '../../text/event-sentence.ts';
 import { durationText } from '../../text/format-amount.ts';
-import { statusWords } from '../../text/status-words.ts';
+import { retriesText, stackOf } from '../../text/flow-texts.ts';
+import { callWord } from '../../text/status-words.ts';
 import { isCrash, type Scene } from '../scene.ts';
 
 export interface NodeState {
@@ -41,10 +42,11 @@ export function nodeStateOf(
     };
   }
   const soFarUs = status === 'running' ? head.record.at - startedAt : durationUs;
+  const time = soFarUs === undefined || soFarUs <= 0 ? '' : durationText(soFarUs);
   return {
     status,
-    word: statusWords[status],
-    detail: soFarUs === undefined || soFarUs <= 0 ? '' : durationText(soFarUs),
+    word: callWord(run),
+    detail: stackOf(run)?.text ?? (run.retries && retriesText(run.retries.length)) ?? time,
   };
 }
 
@@ -55,7 +57,7 @@ export function lastAccessesOf({ timeline, followed = '', head }: Scene, { summa
     const { record, isOwn, step } = moment;
     if (step > head.step) break;
     if (isOwn && 'node' in record && record.attempt === summary?.attempt)
-      last.set(record.node, moment);
+      last.set(topNodeOf(record.node ?? ''), moment);
   }
   return last;
 }

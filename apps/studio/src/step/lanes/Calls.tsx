@@ -1,5 +1,5 @@
 /** Draws calls as bars on their workers' lanes, and marks attempt starts, crashes and the end of the run. */
-import type { Moment } from '@stormglass/contract';
+import type { Call, Moment } from '@stormglass/contract';
 import { Skull } from 'lucide-react';
 import { isCrash } from '../scene.ts';
 import type { Drawing } from './Marks.tsx';
@@ -59,6 +59,14 @@ function CallName({ name, x, y, width, height }: CallNameProps) {
   );
 }
 
+/** The items or rounds of a node share one bar on each worker, which counts them. */
+function labelOf({ node, moments }: Call): string {
+  const paths = moments.flatMap(({ record }) =>
+    record.kind === 'function.started' && /^[^/[]+\[\d+\]$/u.test(record.node ?? '') ? [record.node] : [],
+  );
+  return paths.length === 0 ? node : `${node} ×${new Set(paths).size}`;
+}
+
 export function CallBars({ scene: { timeline }, layout, view }: Drawing) {
   const newest = Math.max(
     ...timeline.breaks.map(({ record }) => ('attempt' in record ? record.attempt : 0)),
@@ -67,18 +75,20 @@ export function CallBars({ scene: { timeline }, layout, view }: Drawing) {
     .filter(({ from, to }) => view.shows(from, to))
     .map((bar) => {
       const {
-        call: { node, attempt, end, moments },
+        call: { attempt, worker, end, moments },
         y,
         height,
       } = bar;
+      const node = labelOf(bar.call);
       const { left, right } = view.edgesOf(bar);
       const textX = Math.max(left, GUTTER) + (right - left > 60 ? 6 : 2);
       const isLost = (moments[0].isOwn && attempt < newest) || (end !== undefined && isCrash(end));
       return (
         <g
-          key={`${attempt} ${node}`}
+          key={`${attempt} ${worker} ${node}`}
           className={styles['call']}
           data-lost={isLost || undefined}
+          data-skipped={end?.record.kind === 'function.skipped' || undefined}
           data-failed={
             (end?.record.kind === 'function.finished' && end.record.status === 'failed') ||
             undefined

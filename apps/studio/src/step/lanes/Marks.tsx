@@ -112,12 +112,14 @@ const Access = memo(({ moment, lane, isFollowed, isLabelled }: AccessProps) => {
         y={!isFollowed && lane.kind === 'cache' ? 15 : 0}
         size={isFollowed ? 15 : 8}
       />
+      {moment.isDropped && <path d={`M-10 ${isFollowed ? 0 : 15}h20`} className={styles['strike']} />}
       {isLabelled && (
         <text
           x={isOutside ? -14 : 0}
           y={isOutside ? 4 : -13}
           textAnchor={isOutside ? 'end' : 'middle'}
           className={styles['version']}
+          textDecoration={moment.isDropped ? 'line-through' : undefined}
         >
           {labelOf(moment)}
         </text>

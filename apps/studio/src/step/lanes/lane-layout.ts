@@ -1,5 +1,5 @@
 /** The vertical layout of a run's swimlanes and call bars. Pure. */
-import { type Call, callOf, type Moment, type Timeline } from '@stormglass/contract';
+import { type Call, type Moment, placeOf, type Timeline } from '@stormglass/contract';
 
 export interface Lane {
   readonly kind: 'outside' | 'calls' | 'cache' | 'storage';
@@ -114,7 +114,7 @@ export function laneLayoutOf(timeline: Timeline, isLow: boolean, machines?: Mach
     for (const [row, track] of tracks.entries()) {
       for (const [at, call] of track.entries()) {
         const [from, to] = [call.moments[0].step, call.end?.step ?? timeline.steps.length - 1];
-        bars.set(callOf(call.moments[0].record), {
+        bars.set(placeOf(call.moments[0].record), {
           call,
           from,
           to,
@@ -147,7 +147,7 @@ export function laneLayoutOf(timeline: Timeline, isLow: boolean, machines?: Mach
       return outside;
     return 'worker' in record ? laneAt(record.worker) : client;
   };
-  const barOf = ({ record }: Moment) => bars.get(callOf(record));
+  const barOf = ({ record }: Moment) => bars.get(placeOf(record));
   const yOf = (moment: Moment): number =>
     ((moment.key === undefined ? barOf(moment) : undefined) ?? laneOf(moment)).y;
   return {

@@ -1,5 +1,5 @@
 /** The source that a node ran, as it was at the time of the run, at the line of the current event. */
-import type { Moment } from '@stormglass/contract';
+import { causalPastOf, type Moment } from '@stormglass/contract';
 import { TouchButton } from '../../ui/TouchButton.tsx';
 import type { Graph } from '../graph/load-graph.ts';
 import type { Scene } from '../scene.ts';
@@ -14,6 +14,14 @@ export function currentNode({ timeline, head }: Scene): string | undefined {
   return (
     (record !== undefined && 'node' in record ? record.node : undefined) ?? timeline.calls[0]?.node
   );
+}
+
+/** Only the start of a nested call names its function. It is among the causes of the call's events. */
+function functionAt(head: Moment, path: string | undefined): string | undefined {
+  for (const { record } of [head, ...causalPastOf(head)])
+    if (record.kind === 'function.started' && record.node === path)
+      return record.dag === undefined ? record.function : undefined;
+  return undefined;
 }
 
 /** The lines that a projector shows on each side of the marked ones. */
@@ -34,8 +42,9 @@ interface NodeCodeProps {
   readonly isExcerpt: boolean;
 }
 
-export function NodeCode({ graph, node, head: { record, isOwn }, isExcerpt }: NodeCodeProps) {
-  const name = graph.nodes.find(({ id }) => id === node)?.function;
+export function NodeCode({ graph, node, head, isExcerpt }: NodeCodeProps) {
+  const { record, isOwn } = head;
+  const name = graph.nodes.find(({ id }) => id === node)?.function ?? functionAt(head, node);
   const ran = graph.functions?.find((one) => one.name === name);
   if (ran === undefined) return null;
   const isOfNode = isOwn && 'node' in record && record.node === node;

@@ -56,6 +56,14 @@ export function Why({ scene, moves }: WhyProps) {
       ) : (
         <Access scene={scene} moves={moves} name={head.key} values={values} />
       )}
+      {head.isDropped && (
+        <Section title="Why it is dropped">
+          <p className={styles['why']}>
+            Its call fails, or one that contains it. A failed call leaves nothing, so nobody else ever sees
+            this write.
+          </p>
+        </Section>
+      )}
       <Lost scene={scene} moves={moves} />
       {record.kind === 'cache.read' && (
         <Reason scene={scene} moves={moves} read={record} values={values} />
@@ -275,6 +283,24 @@ function Facts({ head: { record, causes } }: { readonly head: Moment }) {
           texts={[['', record.error.stack ?? record.error.message]]}
         />
       );
+    case 'function.retried':
+      return <Texts title={`Why ${record.node} is retried`} texts={[[record.error.name, record.error.message]]} />;
+    case 'commit.refused': {
+      const { key, read, found } = record;
+      return (
+        <Section title="Why the commit is refused">
+          {read !== undefined && (
+            <p>
+              The run read <code>{key}</code> as <Version version={read} among={[found]} />.
+            </p>
+          )}
+          <p>
+            Storage has <Version version={found} among={read === undefined ? [] : [read]} />.
+          </p>
+          <p className={styles['why']}>Nothing of this attempt is committed.</p>
+        </Section>
+      );
+    }
     case 'invocation.started': {
       const byWorker = Map.groupBy(Object.entries(record.schedule), ([, { worker }]) => worker);
       return (

@@ -1,0 +1,61 @@
+/** Loads what a program calls, at any depth: functions, sub-DAGs, and the callees of `cloud.invoke`. */
+import type { DagBody } from '@stormglass/contract';
+import { dagsCalledBy, functionsCalledBy } from '@stormglass/core';
+import type { RunnableFunction } from './with-artifact.ts';
+
+export interface Callees {
+  readonly functions: readonly RunnableFunction[];
+  readonly subDags: ReadonlyMap<string, DagBody>;
+}
+
+interface Loaders {
+  readonly function: (name: string) => Promise<RunnableFunction>;
+  readonly dag: (name: string) => Promise<DagBody>;
+}
+
+/** The names that the code spells out. Others are computed, and only a trace knows them. */
+const invokedBy = ({ source, files = {} }: RunnableFunction): string[] =>
+  [source, ...Object.values(files)].flatMap((text) =>
+    Array.from(text.matchAll(/\.invoke\(\s*['"`]([\w-]+)['"`]/gu), ([, name = '']) => name),
+  );
+
+/** @param invoked further names of functions or DAGs */
+export async function loadCallees(
+  load: Loaders,
+  graph: DagBody,
+  invoked: readonly string[] = [],
+): Promise<Callees> {
+  const functions = new Map<string, Promise<RunnableFunction>>();
+  const dags = new Map<string, Promise<DagBody>>();
+  const addFunction = async (name: string): Promise<void> => {
+    if (functions.has(name)) return;
+    const loading = load.function(name);
+    functions.set(name, loading);
+    await Promise.all(invokedBy(await loading).map(addInvoked));
+  };
+  const addDag = async (name: string): Promise<void> => {
+    if (dags.has(name)) return;
+    const loading = load.dag(name);
+    dags.set(name, loading);
+    await addGraph(await loading);
+  };
+  // A name that is neither fails its call in the Lab, as it does on the server.
+  const addInvoked = (name: string): Promise<void> =>
+    addFunction(name).catch(() => addDag(name)).catch(() => undefined);
+  const addGraph = async (one: DagBody): Promise<void> => {
+    await Promise.all([...functionsCalledBy(one).map(addFunction), ...dagsCalledBy(one).map(addDag)]);
+  };
+  await addGraph(graph);
+  await Promise.all(invoked.map(addInvoked));
+  return { functions: [...(await loaded(functions)).values()], subDags: await loaded(dags) };
+}
+
+async function loaded<T>(loading: ReadonlyMap<string, Promise<T>>): Promise<Map<string, T>> {
+  const found = new Map<string, T>();
+  for (const [name, one] of loading)
+    await one.then(
+      (value) => found.set(name, value),
+      () => undefined,
+    );
+  return found;
+}
