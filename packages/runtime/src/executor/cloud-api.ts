@@ -49,7 +49,7 @@ import type { EffectGate } from './effect-gate.ts';
 import { FlushedWrites } from './flushed-writes.ts';
 import type { KeyLister } from './key-lister.ts';
 import { KeyOrder } from './key-order.ts';
-import type { Call, LocalAttempt } from './local-attempt.ts';
+import { awaited, type Call, type Callings, type LocalAttempt } from './local-attempt.ts';
 import type { Messenger } from './messenger.ts';
 import type { OutboundCalls } from './outbound-calls.ts';
 import { PutPipeline } from './put-pipeline.ts';
@@ -84,6 +84,7 @@ type Replacement = Extract<CloudRequest, { type: 'put' | 'delete' }>;
 type Asked = Pick<MessageOf<'cache.get'>, 'together' | 'allSiblings' | 'isValidated'>;
 type Get = Extract<CloudRequest, { type: 'get' }>;
 type EffectRequest = Extract<CloudRequest, { type: CloudRequestType<{ hasEffect: true }> }>;
+type Writer = Pick<Call, 'local' | 'path' | 'session'>;
 type Reply = (reply: CloudReply) => void;
 type Values = readonly (EncodedValue | undefined)[];
 type ValuesOf = (found: readonly CapsuleOrAbsent[]) => Values;
@@ -110,6 +111,7 @@ interface CloudApiOptions {
   readonly decodedValueOf: DecodedValueOf | undefined;
   readonly address: Address;
   readonly strategies: ProtocolStrategies;
+  readonly callingsOf: (call: Call) => Callings;
   /** Restarts an attempt that cannot continue consistently. The pending request gets no reply. */
   readonly restart: (call: Call, reason: RestartReason) => void;
 }
@@ -166,7 +168,7 @@ export class CloudApi {
   /** Reads the keys that a node's arguments refer to. `then` may run before this returns. */
   readArguments(
     local: LocalAttempt,
-    node: NodeId,
+    { path: node, isTraced }: { readonly path: string; readonly isTraced: boolean },
     session: Session,
     keys: Key[],
     then: (result: GetResult) => void,
@@ -178,7 +180,7 @@ export class CloudApi {
       executor: this.#options.executor,
       node,
       session,
-      trace: local.trace,
+      trace: isTraced,
       isOnlyCall: local.isOneCall,
       together: 0,
       keys,
@@ -207,9 +209,17 @@ export class CloudApi {
     });
   }
 
-  /** Calls `then` once all writes of a returned function, awaited or not, are done, or one is refused. */
-  whenWritten(call: Call, then: (failure: Failure | undefined) => void): void {
+  /**
+   * Calls `done` once all writes and callees of a returned function, awaited or not, have ended, or a write is
+   * refused.
+   */
+  whenWritten(call: Call, done: (failure: Failure | undefined) => void): void {
     const { pipeline } = call;
+    const then = (failure: Failure | undefined): void => {
+      if (failure === undefined && call.callings !== undefined)
+        call.callings.whenIdle(() => done(undefined));
+      else done(failure);
+    };
     const afterOthers = (): void => {
       if (call.writesWaiting === 0 || pipeline?.failure !== undefined) then(pipeline?.failure);
       else call.onWritten = then;
@@ -234,6 +244,12 @@ export class CloudApi {
     });
   }
 
+  /** Like {@link storeResult}, for a sink that consists of nested calls. */
+  store(writer: Writer, key: Key, value: EncodedValue, then: (result: WriteResult) => void): void {
+    const message = this.#writeMessage(writer, key, { type: 'put', value }, writer.local.trace);
+    this.#writes.send(this.#cache, message, then);
+  }
+
   /** Lets later calls of the function read the writes of an invocation's only call before the commit. */
   exposeWrites(node: NodeId, session: Session): void {
     this.#options.ports.transport.send(this.#cache, { type: 'cache.returned', node, session });
@@ -247,6 +263,8 @@ export class CloudApi {
     call.pipeline?.clear();
     call.keyOrder?.close();
     call.onWritten = undefined;
+    call.onSettled = () => undefined;
+    call.callings?.abort();
     call.onSettled = then;
     if (call.unanswered === 0) then();
   }
@@ -300,6 +318,7 @@ export class CloudApi {
     call.pipeline?.clear();
     call.keyOrder?.close();
     call.lists?.clear();
+    call.callings?.abort();
     for (const cancel of this.#cancels.get(call) ?? []) cancel();
     this.#cancels.delete(call);
   }
@@ -383,6 +402,9 @@ export class CloudApi {
         break;
       case 'merge':
         this.#write(call, request.key, { type: 'merge', operand: request.operand }, reply);
+        break;
+      case 'invoke':
+        (call.callings ??= this.#options.callingsOf(call)).invoke(request, reply);
         break;
       case 'sleep':
         this.#sleep(call, request.delayMs, reply);
@@ -558,12 +580,21 @@ export class CloudApi {
     trace: boolean,
     then: (result: WriteResult) => void,
   ): void {
-    const { local, path: node, executor, session } = call;
-    const message: MessageOf<'cache.write'> = {
+    const message = this.#writeMessage(call, key, write, trace);
+    this.#writes.send(this.#cache, message, awaited(call, then));
+  }
+
+  #writeMessage(
+    { local, path: node, session }: Writer,
+    key: Key,
+    write: WriteOperation,
+    trace: boolean,
+  ): MessageOf<'cache.write'> {
+    return {
       type: 'cache.write',
       request: this.#nextCacheRequest(),
       from: this.#options.address,
-      executor,
+      executor: this.#options.executor,
       node,
       session,
       trace,
@@ -571,7 +602,6 @@ export class CloudApi {
       key,
       write,
     };
-    this.#writes.send(this.#cache, message, awaited(call, then));
   }
 
   #write(call: Call, key: Key, write: WriteOperation, reply: Reply): void {
@@ -662,17 +692,6 @@ export class CloudApi {
   }
 }
 
-/** Counts a request of the call as unanswered until `take` has had its answer. */
-function awaited<Answer>(call: Call, take: (answer: Answer) => void): (answer: Answer) => void {
-  call.unanswered += 1;
-  return (answer) => {
-    const { onSettled } = call;
-    call.unanswered -= 1;
-    take(answer);
-    if (call.unanswered === 0) onSettled?.();
-  };
-}
-
 /** The other values are picked in the first step, since they depend on the session as it is then. */
 function* valuesInSteps(
   found: readonly CapsuleOrAbsent[],
@@ -705,6 +724,7 @@ function refusalInUpgrade(request: CloudRequest, { isUpgrading }: Ports): Failur
   if (isUpgrading?.() !== true) return undefined;
   if (request.type === 'put' && request.ttlMs !== undefined && isUpgrading(19))
     return notYet('ttlMs');
+  if (request.type === 'invoke') return notYet('cloud.invoke');
   return 'isValidated' in request ? notYet('cloud.update and cloud.putIfAbsent') : undefined;
 }
 

@@ -12,6 +12,7 @@ import { restartReason } from './values/restart-reason.ts';
 import { nodeTimes } from './values/node-times.ts';
 import { pathTime } from './values/path-time.ts';
 import { session } from './values/session.ts';
+import { subDag } from './values/sub-dag.ts';
 
 /** A literal as JSON text, or the key that it is read from. */
 export const argument = z.union([z.object({ value: z.string() }), z.object({ ref: z.string() })]);
@@ -34,6 +35,8 @@ const executorStart = z.object({
   dag: z.string(),
   nodes: z.array(dagNode),
   edges: z.array(dagEdge),
+  /** The DAGs that its nodes run, at any depth. Absent if there are none. */
+  subDags: z.map(z.string(), subDag).optional(),
   schedule,
   arguments: argumentMap,
   /** Nodes whose functions take no `cloud` parameter, and so read only the keys in their arguments. */
@@ -81,12 +84,83 @@ const executorTrigger = z.object({
    */
   taken: z.array(z.object({ edge: z.number(), value: z.string().optional() })).optional(),
   caught: caughtFailures.optional(),
+  /** The nested calls that the trace can still take, if it has some. */
+  traceRoom: z.number().optional(),
   session,
   time: pathTime.optional(),
   /** With `arrivedUs` in the start: when the upstream node ended. */
   sentUs: z.number().optional(),
   /** Only one successor of a node gets them, so that each counts once. */
   nodeTimes: nodeTimes.optional(),
+});
+
+const ofList = { invocation: z.string(), attempt: z.number(), node: z.string() };
+
+/**
+ * A share of an `each` node's list: every `shares`th item, from the index `share` on. Answered with
+ * `executor.share-ended`. May arrive before `executor.start`, and more than once.
+ */
+const executorShare = z.object({
+  type: z.literal('executor.share'),
+  ...ofList,
+  /** The node's own executor. */
+  from: z.string(),
+  share: z.number(),
+  shares: z.number(),
+  /** JSON texts. */
+  items: z.array(z.string()),
+  /** How many of them run side by side. */
+  chains: z.number(),
+  /** The node's arguments, in the order of its parameters. The list is left out. */
+  sources: z.array(
+    z.object({ parameter: z.string(), value: z.string().optional(), ref: z.string().optional() }),
+  ),
+  /** The nested calls that it may add to the trace. */
+  traceRoom: z.number(),
+  session,
+});
+
+const executorShareEnded = z.object({
+  type: z.literal('executor.share-ended'),
+  ...ofList,
+  share: z.number(),
+  /** JSON texts. Empty if an item of the list has failed. */
+  results: z.array(z.string()),
+  /** The share's first failing item, by its index in the list. */
+  failed: z.object({ index: z.number(), failure, isCatchable: z.boolean() }).optional(),
+  /** The room that it has left, and the calls for which there was none. */
+  traceRoom: z.number(),
+  omittedCalls: z.number(),
+  session,
+});
+
+/** A hint that the item at `index` has failed, so that later ones are not needed. */
+const executorShareLimit = z.object({
+  type: z.literal('executor.share-limit'),
+  ...ofList,
+  index: z.number(),
+});
+
+/** The scheduler's answer to `scheduler.resolve`. */
+const executorResolved = z.object({
+  type: z.literal('executor.resolved'),
+  request: z.number(),
+  outcome: z.union([
+    z.object({ failure }),
+    z.object({
+      /** The invoked DAG and those inside it. Absent for a function. */
+      subDags: z.map(z.string(), subDag).optional(),
+      versions: z.map(z.string(), z.number()),
+      /** Those that this executor has not been sent before. */
+      definitions: z.array(functionDefinition),
+    }),
+  ]),
+});
+
+/** The scheduler's answer to `scheduler.count-call`. */
+const executorCallCounted = z.object({
+  type: z.literal('executor.call-counted'),
+  request: z.number(),
 });
 
 /** The attempt is over: stop what still runs, forget the rest. */
@@ -213,6 +287,11 @@ export const toExecutor = [
   cacheOtherKind,
   executorStart,
   executorTrigger,
+  executorShare,
+  executorShareEnded,
+  executorShareLimit,
+  executorResolved,
+  executorCallCounted,
   executorCancel,
   executorLost,
   cacheGetResult,

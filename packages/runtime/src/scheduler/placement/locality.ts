@@ -3,6 +3,7 @@
  * the fleet knows.
  */
 import {
+  calleeOf,
   type DagEdge,
   type DagNode,
   type Key,
@@ -63,7 +64,7 @@ export const placeByLocality = (request: PlacementRequest, fleet: Fleet): Schedu
   const loads = candidates.map(({ load }) => load);
   const continued = new Set<NodeId>();
   const edgesInto = Map.groupBy(request.edges, ({ to }) => to);
-  const functions = new Map(request.nodes.map((node) => [node.id, node.function]));
+  const functions = new Map(request.nodes.map((node) => [node.id, calleeOf(node)]));
   let rank: number[] = [];
   let highest: number[] = [];
   for (const node of request.order) {
@@ -114,6 +115,11 @@ function candidatesOf(
     (executor) => executor.worker !== spared && !paced?.has(executor.worker) && hasRoom(executor),
   );
 }
+
+/** Whether the executor is full, or has work and reports that it is mostly in use. */
+export const isBusy = (executor: ExecutorState, nowUs: number): boolean =>
+  executor.load >= BUSY_LOAD ||
+  (executor.load > 0 && (utilisationOf(executor, nowUs) ?? 0) > UTILISATION_MAX);
 
 /** `undefined` without a recent report: the executor then counts as neither busy nor idle. */
 const utilisationOf = ({ report }: ExecutorState, nowUs: number): number | undefined =>
