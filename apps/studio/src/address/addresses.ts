@@ -6,6 +6,8 @@ import { withoutSpace } from './space-address.ts';
 
 export const dagAddress = (dag: DagName): string => `/d/${encodeURIComponent(dag)}`;
 
+export const liveAddress = (dag: DagName): string => `${dagAddress(dag)}/live`;
+
 /** A DAG that was opened from others, the outermost first. Its title leads back to them. */
 export const subDagAddress = (dag: DagName, from: readonly DagName[]): string =>
   dagAddress(dag) + queryText({ from: from.length === 0 ? undefined : from.join(',') });

@@ -1,4 +1,4 @@
-/** The traffic that this tab sends or last sent. It lives outside the screens, so it outlasts each of them. */
+/** The traffic that this tab sends or last sent. It lives outside the screens, so it outlasts them. */
 import type { DagName } from '@stormglass/core';
 import { createStore, useStore } from 'zustand';
 import { perBackend, useBackend } from '../backend/backend.ts';
@@ -16,7 +16,7 @@ export interface Traffic {
   /** Calls that ended with a problem, apart from those that the server put off for lack of capacity. */
   readonly failed: number;
   /** Pauses that a `Retry-After` asked for. */
-  readonly waits: number;
+  readonly pauses: number;
   /** The longest time that a call took to succeed or fail. */
   readonly longestMs: number;
   readonly lastFailure?: string;

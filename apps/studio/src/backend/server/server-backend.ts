@@ -30,6 +30,8 @@ export function connectToServer(url: string, space?: string): Backend {
     space,
     stream,
     live: createLiveStore(stream),
+    watchTraffic: stream.watchTraffic,
+    pauseEvents: stream.pauseEvents,
     connection: stream.connection,
     retryNow: stream.retryNow,
     clock,

@@ -21,6 +21,8 @@ import { handlersOf, retriesText, stackOf } from '../../text/flow-texts.ts';
 import { useRun } from '../../backend/run-store.ts';
 import { callWord, failureWord } from '../../text/status-words.ts';
 import { useRunningDuration } from '../../backend/use-running-duration.ts';
+import { useRun } from '../../backend/run-store.ts';
+import { useSteadyHeight } from './use-steady-height.ts';
 import styles from './NodeRunBody.module.css';
 
 const useChips = deferredModule(() => import('./AccessChip.tsx'));
@@ -34,9 +36,11 @@ export function NodeRunBody({ node, isSink }: NodeRunBodyProps) {
   const run = useNodeRun(node);
   // Asked for without a run too, so that the chips have loaded when the first run comes.
   useChips();
+  const ref = useSteadyHeight(useRun(({ chosen }) => chosen === undefined));
   if (run === undefined) return null;
   return (
     <div
+      ref={ref}
       className={styles['body']}
       data-testid={`node-${node}-status`}
       data-status={run.status}
