@@ -3,7 +3,7 @@
  * tests them, so a figure and its list of runs agree.
  */
 import type { EventKind } from '@stormglass/contract';
-import type { InvocationId } from '@stormglass/core';
+import { type InvocationId, isNestedPath, outerPathsOf, topNodeOf } from '@stormglass/core';
 import type { BlockStore } from './block-store.ts';
 import { type RecordedRead, staleAmong } from './stale-reads.ts';
 import {
@@ -15,11 +15,14 @@ import {
 } from './stored-events.ts';
 
 export interface NodeActivity {
-  /** One for each attempt that reached the node, and for each retry. */
+  /** Calls of functions, in all attempts: the node's own, its nested ones, and their retries. */
   calls: number;
   errors: number;
+  /** Of the node as a whole. */
   readonly durationsUs: number[];
   readonly reads: RecordedRead[];
+  /** By path, whether its newest start counts as a call. That of a list, a loop or a sub-DAG does not. */
+  readonly starts: Map<string, boolean>;
 }
 
 export interface RunActivity {
@@ -27,6 +30,8 @@ export interface RunActivity {
   readonly nodes: Map<string, NodeActivity>;
   /** One entry for each trigger of a taken edge. */
   readonly edges: { readonly from: string; readonly to: string }[];
+  /** One entry for each taken edge that a trigger names by its index. */
+  readonly branches: { readonly from: string; readonly to: string; readonly index: number }[];
   /** For each put, the key as JSON text. */
   readonly puts: string[];
   /** The history has the run's last event. */
@@ -49,17 +54,38 @@ const KINDS: ReadonlySet<string> = new Set<EventKind>([
 const NODE = /"node":"([^"]*)"/u;
 const EDGE = /"from":"([^"]*)","to":"([^"]*)"/u;
 const DURATION = /"durationUs":([\d.]+)/u;
+const TAKEN_EDGES = /"edges":\[([\d,]+)\]/u;
+const OMITTED_CALLS = /"calls":(\d+)/u;
 const FAILED = '"status":"failed"';
 const NOT_TAKEN = '"taken":false';
 const PUT = '"operation":"put"';
 const HIT = '"outcome":"hit"';
 
-function nodeOf({ nodes }: RunActivity, { text }: StoredEvent): NodeActivity | undefined {
-  const id = NODE.exec(text)?.[1];
-  if (id === undefined) return undefined;
-  const node = nodes.get(id) ?? { calls: 0, errors: 0, durationsUs: [], reads: [] };
+function nodeOf({ nodes }: RunActivity, id: string): NodeActivity {
+  const node = nodes.get(id) ?? {
+    calls: 0,
+    errors: 0,
+    durationsUs: [],
+    reads: [],
+    starts: new Map(),
+  };
   nodes.set(id, node);
   return node;
+}
+
+function addStart(node: NodeActivity, path: string): void {
+  const [outer = ''] = outerPathsOf(path);
+  if (node.starts.get(outer) === true) node.starts.set(outer, false);
+  else node.calls += 1;
+  node.starts.set(path, true);
+}
+
+function addTrigger({ edges, branches }: RunActivity, { text }: StoredEvent): void {
+  const [, from = '', to = ''] = EDGE.exec(text) ?? [];
+  if (text.includes(NOT_TAKEN) || isNestedPath(from)) return;
+  edges.push({ from, to });
+  for (const index of TAKEN_EDGES.exec(text)?.[1]?.split(',') ?? [])
+    branches.push({ from, to, index: Number(index) });
 }
 
 function addEvent(activity: RunActivity, event: StoredEvent): void {
@@ -68,17 +94,20 @@ function addEvent(activity: RunActivity, event: StoredEvent): void {
   if (kind === 'invocation.finished') activity.hasEnd = true;
   if (kind === 'cache.write' && text.includes(PUT)) activity.puts.push(keyTextOf(event));
   if (kind === 'function.triggered') {
-    const [, from = '', to = ''] = EDGE.exec(text) ?? [];
-    if (!text.includes(NOT_TAKEN)) activity.edges.push({ from, to });
+    addTrigger(activity, event);
     return;
   }
-  const node = nodeOf(activity, event);
-  if (node === undefined) return;
-  if (kind === 'function.started') node.calls += 1;
+  const path = NODE.exec(text)?.[1];
+  if (path === undefined) return;
+  const node = nodeOf(activity, topNodeOf(path));
+  if (kind === 'function.started') addStart(node, path);
+  if (kind === 'events.omitted') node.calls += Number(OMITTED_CALLS.exec(text)?.[1] ?? 0);
   if (kind === 'cache.read') node.reads.push({ event, sinceMs: activity.run.startedAtMs });
   if (kind === 'function.finished') {
-    node.durationsUs.push(Number(DURATION.exec(text)?.[1] ?? 0));
-    if (text.includes(FAILED)) node.errors += 1;
+    if (!isNestedPath(path)) node.durationsUs.push(Number(DURATION.exec(text)?.[1] ?? 0));
+    // The failure of a list is mostly that of an item, which is counted already.
+    if (text.includes(FAILED) && (node.starts.get(path) !== false || node.errors === 0))
+      node.errors += 1;
   }
   // A node that takes its worker down reports no end of its own.
   if (kind === 'invocation.finished') node.errors = Math.max(node.errors, 1);
@@ -92,7 +121,15 @@ export function activitiesOf(
   const activities = new Map<InvocationId, RunActivity>(
     runs.map(({ run }) => [
       run.id,
-      { run, nodes: new Map(), edges: [], puts: [], hasEnd: false, isTruncated: false },
+      {
+        run,
+        nodes: new Map(),
+        edges: [],
+        branches: [],
+        puts: [],
+        hasEnd: false,
+        isTruncated: false,
+      },
     ]),
   );
   for (const block of blocksOfRuns(store, runs).toSorted((a, b) => a - b)) {

@@ -17,7 +17,12 @@ const KEYS_JUDGED_MAX = 10;
 /** The nodes and edges that the figures are wanted for. */
 export interface TrafficGraph {
   readonly nodes: readonly string[];
-  readonly edges: readonly { readonly from: string; readonly to: string }[];
+  readonly edges: readonly {
+    readonly from: string;
+    readonly to: string;
+    /** The indices of the edges between the two nodes, if a run may take only some of them. */
+    readonly branches?: readonly number[] | undefined;
+  }[];
 }
 
 /** The part of the answer that the history knows. */
@@ -140,10 +145,15 @@ export function* trafficFigures(
       ...nodeFigures(id, all, recent),
       ...lostUpdatesAt(id, updates),
     })),
-    edges: graph.edges.map((edge) => ({
+    edges: graph.edges.map(({ branches, ...edge }) => ({
       ...edge,
       calls: all && Math.round(all.edges.get(edgeName(edge)) ?? 0),
       callsPerSecond: all && recent && rateOf(recent.edges.get(edgeName(edge))),
+      branches: branches?.map((index) => ({
+        index,
+        calls: all && Math.round(all.edges.get(edgeName({ ...edge, index })) ?? 0),
+        callsPerSecond: all && recent && rateOf(recent.edges.get(edgeName({ ...edge, index }))),
+      })),
     })),
     keys: hottest.map(([keyText, reads]) => ({
       key: keyOf(keyText),

@@ -19,7 +19,16 @@ interface NodeTally {
   readonly reads: ReadCounts;
 }
 
-export const edgeName = ({ from, to }: { from: string; to: string }): string => `${from} ${to}`;
+/** With an index it names one edge, and without one all edges between the two nodes. */
+export const edgeName = ({
+  from,
+  to,
+  index,
+}: {
+  from: string;
+  to: string;
+  index?: number;
+}): string => (index === undefined ? `${from} ${to}` : `${from} ${to} ${index}`);
 
 const READ_KINDS = ['hit', 'miss', 'stale'] as const;
 
@@ -69,7 +78,7 @@ export class TrafficTally {
         increase(tally.keys, keyTextOf(read.event), 1);
       }
     }
-    for (const edge of activities.flatMap(({ edges }) => edges))
+    for (const edge of activities.flatMap(({ edges, branches }) => [...edges, ...branches]))
       increase(tally.edges, edgeName(edge), 1);
     for (const keyText of activities.flatMap(putsOfReadKeys)) increase(tally.puts, keyText, 1);
     tally.keys = new Map(largest(tally.keys, KEYS_MAX));

@@ -1,6 +1,7 @@
 /**
- * Turns the events of runs into OpenTelemetry spans: one for a run, one below it for each call of a node,
- * and one below that for each `fetch`. Names of keys leave the server this way, but no values.
+ * Turns the events of runs into OpenTelemetry spans: one for a run, one below it for each call of a node
+ * and each retry, and one below that for each nested call and `fetch`.
+ * Names of keys leave the server this way, but no values.
  */
 import {
   type Attributes,
@@ -13,7 +14,7 @@ import {
   type Tracer,
 } from '@opentelemetry/api';
 import type { LogEntry, RuntimeEvent } from '@stormglass/contract';
-import { type InvocationId, MAIN_SPACE, type SpaceId } from '@stormglass/core';
+import { type InvocationId, MAIN_SPACE, outerPathsOf, type SpaceId } from '@stormglass/core';
 import { LRUCache } from 'lru-cache';
 import type { Answered } from './machine-tracing.ts';
 import { callerOf, type RunIds } from './run-context.ts';
@@ -31,7 +32,7 @@ const FUNCTION_LABEL = 'function:';
 
 interface Run {
   readonly span: Span;
-  /** The calls under way, by attempt and node. */
+  /** The calls under way, by attempt and path. */
   readonly calls: Map<string, Span>;
   lastAt: number;
   endedAt: number | undefined;
@@ -41,6 +42,12 @@ const callOf = ({ attempt, node }: { attempt: number; node?: string | undefined 
   `${attempt} ${node}`;
 
 const under = (span: Span) => trace.setSpan(ROOT_CONTEXT, span);
+
+/** The span of the nearest call above this one, or else that of the run. */
+const parentOf = (run: Run, { attempt, node = '' }: Parameters<typeof callOf>[0]): Span =>
+  outerPathsOf(node)
+    .map((outer) => run.calls.get(callOf({ attempt, node: outer })))
+    .find((span) => span !== undefined) ?? run.span;
 
 function markFailed(span: Span, type: string, message: string): void {
   span.setAttribute('error.type', type).setStatus({ code: SpanStatusCode.ERROR, message });
@@ -123,6 +130,19 @@ export class RunSpans {
         'stormglass.attempt': event.attempt,
         'stormglass.cause': event.cause,
       });
+    else if (event.kind === 'function.skipped')
+      note(parentOf(run, event), 'skip', {
+        'stormglass.node': event.node,
+        'stormglass.cause': event.because,
+      });
+    else if (event.kind === 'function.retried')
+      note(parentOf(run, event), 'retry', {
+        'stormglass.node': event.node,
+        'stormglass.retry': event.retry,
+        'stormglass.delay_ms': event.delayMs,
+      });
+    else if (event.kind === 'commit.refused')
+      note(run.span, 'refusal', { 'stormglass.key': event.key, 'stormglass.cause': event.because });
     else if (event.kind === 'cache.read')
       note(run.calls.get(callOf(event)), 'read', {
         'stormglass.key': event.key,
@@ -149,12 +169,18 @@ export class RunSpans {
   #startCall(run: Run, event: EventOf<'function.started'>, at: number): void {
     const attributes = {
       'stormglass.node': event.node,
-      'stormglass.function': event.function,
+      [event.dag === undefined ? 'stormglass.function' : 'stormglass.dag']: event.function,
+      'stormglass.retry': event.retry,
+      'stormglass.items': event.items,
       'stormglass.worker': event.worker,
       'stormglass.attempt': event.attempt,
     };
     const options = { startTime: this.#timeOf(at), attributes };
-    const span = this.#tracer.startSpan(event.node ?? event.function, options, under(run.span));
+    const span = this.#tracer.startSpan(
+      event.node ?? event.function,
+      options,
+      under(parentOf(run, event)),
+    );
     run.calls.set(callOf(event), span);
   }
 

@@ -32,8 +32,15 @@ interface TrafficDependencies {
 
 function graphOf({ nodes, edges }: Dag): TrafficGraph {
   // Two nodes have an edge for each parameter, and one trigger for all of them.
-  const distinct = new Map(edges.map(({ from, to }) => [edgeName({ from, to }), { from, to }]));
-  return { nodes: nodes.map(({ id }) => id), edges: [...distinct.values()] };
+  const pairs = Map.groupBy(edges.entries(), ([, edge]) => edgeName(edge));
+  return {
+    nodes: nodes.map(({ id }) => id),
+    edges: [...pairs.values()].flatMap((alike) => {
+      const isBranch = alike.length > 1 && alike.some(([, { when }]) => when !== undefined);
+      const branches = isBranch ? alike.map(([index]) => index) : undefined;
+      return alike.slice(0, 1).map(([, { from, to }]) => ({ from, to, branches }));
+    }),
+  };
 }
 
 export class TrafficReader {

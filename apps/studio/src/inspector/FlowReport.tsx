@@ -51,7 +51,8 @@ export function FlowReport({ run, edges }: FlowReportProps) {
   );
 }
 
-const outcomeWord = (call: CallRun): string => (call.status === 'failed' ? failureWord(call) : callWord(call));
+const outcomeWord = (call: CallRun): string =>
+  call.status === 'failed' ? failureWord(call) : callWord(call);
 
 function Retries({ run }: { readonly run: CallRun }) {
   const { retries = [] } = run;

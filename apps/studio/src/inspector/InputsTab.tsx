@@ -29,7 +29,9 @@ export function InputsTab({ node, run, edges }: InputsTabProps) {
   const record = useRun(({ outcome }) => outcome);
   if (run === undefined) return <NoRunYet what="arguments and its result" />;
   if (run.skipped !== undefined)
-    return <p className={styles['empty']}>{node} was skipped, so it has no arguments and no result.</p>;
+    return (
+      <p className={styles['empty']}>{node} was skipped, so it has no arguments and no result.</p>
+    );
   const inputs = record?.dag === undefined ? undefined : record.arguments;
   const given = inputs && Object.entries(inputs).find(([id]) => id === run.node)?.[1];
   const rows = argumentRowsOf(node, run, edges, inputs && Object.assign({}, given));

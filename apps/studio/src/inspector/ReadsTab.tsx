@@ -101,7 +101,10 @@ function AccessRow({ access, run, isSelected }: AccessRowProps) {
       <AccessPreview access={access} isCompact={!isValueShown} />
       <div className={styles['line']}>
         <span className={styles['quiet']}>
-          {[...(access.node === run.node ? [] : [access.node]), ...accessWords(access, isUncommitted)].map((words, index, all) => (
+          {[
+            ...(access.node === run.node ? [] : [access.node]),
+            ...accessWords(access, isUncommitted),
+          ].map((words, index, all) => (
             <span key={words} className={styles['piece']}>
               {words}
               {index < all.length - 1 ? ' · ' : ''}

@@ -23,7 +23,9 @@ interface WhyTabProps {
 }
 
 export function WhyTab({ node, run, edges }: WhyTabProps & { readonly edges: readonly DagEdge[] }) {
-  const isReadChosen = useRun(({ selectedSeq }) => run?.reads.some(({ seq }) => seq === selectedSeq));
+  const isReadChosen = useRun(({ selectedSeq }) =>
+    run?.reads.some(({ seq }) => seq === selectedSeq),
+  );
   if (run === undefined || !hasFlowReport(run)) return <WhyReads node={node} run={run} />;
   const report = <FlowReport run={run} edges={edges} />;
   if (run.reads.length === 0) return report;

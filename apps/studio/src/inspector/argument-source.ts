@@ -37,7 +37,9 @@ export function argumentRowsOf(
     if (trigger === undefined || takesEdge(trigger, index)) feeding.set(edge.parameter, edge);
   }
   const givenAs = (parameter: string): string =>
-    given === undefined || Object.hasOwn(given, parameter) ? 'given to the run' : 'fixed in the DAG';
+    given === undefined || Object.hasOwn(given, parameter)
+      ? 'given to the run'
+      : 'fixed in the DAG';
   const recorded = Object.entries(run.arguments ?? {}).map(([parameter, text]): ArgumentRow => {
     const edge = feeding.get(parameter);
     return {

@@ -57,7 +57,7 @@ export function LiveGraph({ dag, traffic, isPresenting }: LiveGraphProps) {
           label="The traffic of each node"
           className={styles['graph']}
           nodeLook={nodeLook}
-          wireLook={({ from, to }) => ({ width: widthOf?.(from, to) })}
+          wireLook={(edge) => ({ width: widthOf?.(edge.from, edge.to, dag.edges.indexOf(edge)) })}
         />
       </div>
       <p className={styles['legend']} aria-hidden>

@@ -105,9 +105,19 @@ export function nodeFiguresOf(traffic: DagTraffic, id: string): NodeFigures {
 const WIRE_WIDTH = { idle: 1.5, busiest: 7 };
 
 /** The width of each edge in pixels, by its calls a second beside those of the busiest edge. */
-export function wireWidthsOf({ edges }: DagTraffic): (from: string, to: string) => number {
-  const rates = new Map(edges.map((edge) => [`${edge.from} ${edge.to}`, edge.callsPerSecond ?? 0]));
+export function wireWidthsOf({
+  edges,
+}: DagTraffic): (from: string, to: string, index?: number) => number {
+  const rates = new Map(
+    edges.flatMap(({ from, to, callsPerSecond = 0, branches = [] }) => [
+      [`${from} ${to}`, callsPerSecond] as const,
+      ...branches.map((one) => [`${from} ${to} ${one.index}`, one.callsPerSecond ?? 0] as const),
+    ]),
+  );
   const most = Math.max(Number.MIN_VALUE, ...rates.values());
   const { idle, busiest } = WIRE_WIDTH;
-  return (from, to) => idle + (busiest - idle) * ((rates.get(`${from} ${to}`) ?? 0) / most);
+  return (from, to, index) => {
+    const rate = rates.get(`${from} ${to} ${index}`) ?? rates.get(`${from} ${to}`) ?? 0;
+    return idle + (busiest - idle) * (rate / most);
+  };
 }

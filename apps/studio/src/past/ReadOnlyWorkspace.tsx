@@ -86,7 +86,11 @@ export function ReadOnlyWorkspace(props: ReadOnlyWorkspaceProps) {
               data-region
             >
               <ReactFlowProvider key={invocation}>
-                <PastCanvas document={picture.document} callees={picture.callees} hasDags={program.subDags !== undefined} />
+                <PastCanvas
+                  document={picture.document}
+                  callees={picture.callees}
+                  hasDags={program.subDags !== undefined}
+                />
               </ReactFlowProvider>
             </section>
           </Dock>

@@ -59,7 +59,9 @@ export function stepSentence(
         one.record.kind === 'function.triggered' && one.record.taken !== false ? one.record.to : [],
       );
       if (record.status === 'failed' && next.length > 0)
-        return [`${record.node} fails with ${failureWord(record)}, which goes to ${namesText(next)}`];
+        return [
+          `${record.node} fails with ${failureWord(record)}, which goes to ${namesText(next)}`,
+        ];
       if (record.status !== 'succeeded') return plain;
       if (next.length > 0) return [...plain, ` and hands its result to ${namesText(next)}`];
       const isLast = timeline.calls.every(

@@ -2,7 +2,13 @@
  * One sentence for each event, for the events table, Step's headline and screen readers. A new event kind
  * does not compile until it has a sentence. Pure.
  */
-import type { EventKind, EventRecord, ReadRecord, RecordOf, TriggerRecord } from '@stormglass/contract';
+import type {
+  EventKind,
+  EventRecord,
+  ReadRecord,
+  RecordOf,
+  TriggerRecord,
+} from '@stormglass/contract';
 import { parseCallAddress } from '@stormglass/core';
 import stripAnsi from 'strip-ansi';
 import { fetchText } from './fetch-text.ts';
@@ -53,7 +59,8 @@ export function skipReason(
 ): string {
   if (because === 'missing-parameter') return `no edge brought its ${parameter}`;
   if (because === 'no-after-edge-taken') return 'no edge that it comes after was taken';
-  const senders = arrived.length === 0 ? 'to it' : `from ${namesText(arrived.map(({ from }) => from))}`;
+  const senders =
+    arrived.length === 0 ? 'to it' : `from ${namesText(arrived.map(({ from }) => from))}`;
   return `no edge ${senders} was taken`;
 }
 
@@ -173,7 +180,7 @@ export function omittedWords(
 ): string {
   const { reads, writes, messages, requests = 0, calls = 0 } = record;
   const parts = [
-...(calls > 0 ? [countText(calls, 'nested call')] : []),
+    ...(calls > 0 ? [countText(calls, 'nested call')] : []),
     ...(reads > 0 ? [countText(reads, 'read')] : []),
     ...(writes > 0 ? [countText(writes, 'write')] : []),
     ...(messages > 0 ? [countText(messages, 'message')] : []),

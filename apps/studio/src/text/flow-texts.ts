@@ -42,7 +42,9 @@ export function flowSummaryOf(nodes: Nodes): { readonly ran?: string; readonly h
 }
 
 /** `37 of 120`, `3 rounds` or `2 calls`, and how many of them have failed. */
-export function stackOf(run: NodeRun): { readonly text: string; readonly failed: number } | undefined {
+export function stackOf(
+  run: NodeRun,
+): { readonly text: string; readonly failed: number } | undefined {
   const { nested = new Map<string, CallRun>(), items, status, node } = run;
   if (nested.size === 0 && items === undefined) return undefined;
   const calls = [...nested.values()].filter(({ skipped }) => skipped === undefined);
@@ -56,7 +58,9 @@ export function stackOf(run: NodeRun): { readonly text: string; readonly failed:
   }
   // The trace has every failed item, but not every other one.
   const done =
-    status === 'succeeded' ? items - failed : indexed.filter((call) => call.status === 'succeeded').length;
+    status === 'succeeded'
+      ? items - failed
+      : indexed.filter((call) => call.status === 'succeeded').length;
   const bound = status !== 'succeeded' && omitted > 0 ? 'at least ' : '';
   return { text: `${bound}${done.toLocaleString('en')} of ${items.toLocaleString('en')}`, failed };
 }
@@ -65,7 +69,8 @@ export function stackOf(run: NodeRun): { readonly text: string; readonly failed:
 export const listedCalls = ({ nested }: NodeRun): CallRun[] =>
   [...(nested?.values() ?? [])].toSorted(
     (a, b) =>
-      Number(b.status === 'failed') - Number(a.status === 'failed') || byPath.compare(a.node, b.node),
+      Number(b.status === 'failed') - Number(a.status === 'failed') ||
+      byPath.compare(a.node, b.node),
   );
 
 const byPath = new Intl.Collator('en', { numeric: true });

@@ -38,9 +38,9 @@ export function runFailureOf(
   if (summary?.status !== 'failed' && problem === undefined) return undefined;
   // If several nodes failed, report the one that ended the run.
   const node = textOf(problem?.['node']) ?? summary?.error?.node;
-  const failed = [...nodes.values()].flatMap((run) => [run, ...(run.nested?.values() ?? [])]).find(
-    (run) => run.status === 'failed' && run.node === (node ?? run.node),
-  );
+  const failed = [...nodes.values()]
+    .flatMap((run) => [run, ...(run.nested?.values() ?? [])])
+    .find((run) => run.status === 'failed' && run.node === (node ?? run.node));
   // Prefer the problem, which exists even without a trace. The event arrives earlier and is the fallback.
   const error = thrownError.safeParse(problem?.['error']).data ?? failed?.error;
   const type = problem?.type ?? summary?.error?.type ?? failed?.error?.type ?? 'failed';

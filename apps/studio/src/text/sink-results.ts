@@ -17,7 +17,8 @@ export function sinkResultsOf(
   nodes: ReadonlyMap<NodeId, NodeRun>,
 ): readonly SinkResult[] {
   const sinks = [...nodes.values()].filter(
-({ triggers, status }) => triggers.length === 0 && status !== 'skipped');
+    ({ triggers, status }) => triggers.length === 0 && status !== 'skipped',
+  );
   if (outcome?.results !== undefined) {
     return Object.entries(outcome.results).map(([node, value]) => whole(node, value));
   }

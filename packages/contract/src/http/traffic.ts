@@ -42,11 +42,15 @@ const trafficNode = z.object({
 });
 export type TrafficNode = z.infer<typeof trafficNode>;
 
+const edgeCalls = { calls: z.number().optional(), callsPerSecond: z.number().optional() };
+
+/** Counts the runs that took any edge between the two nodes. */
 const trafficEdge = z.object({
   from: z.string(),
   to: z.string(),
-  calls: z.number().optional(),
-  callsPerSecond: z.number().optional(),
+  ...edgeCalls,
+  /** If a run may take only some of those edges: each of them, by its index among the DAG's edges. */
+  branches: z.array(z.object({ index: z.number(), ...edgeCalls })).optional(),
 });
 
 const heldVersion = z.object({

@@ -60,7 +60,10 @@ class ControlFlow {
         return this.#endCall(record, index);
       case 'function.retried':
         this.#attemptOf(record)?.ends.delete(record.node);
-        this.#nestedOf(record).resume(record.node ?? '', this.#lastOfCall.get(callOf(record) ?? ''));
+        this.#nestedOf(record).resume(
+          record.node ?? '',
+          this.#lastOfCall.get(callOf(record) ?? ''),
+        );
         return this.#continueCall(record, index);
       case 'commit.refused':
         this.#attemptOf(record)?.setbacks.push(index);
@@ -103,7 +106,8 @@ class ControlFlow {
     if (triggers.length > 0) return [last, ...triggers];
     const nested = this.#nestedOf(record);
     // The path of a nested call comes again when a call above it is retried.
-    const isNew = last === undefined || (record.kind === 'function.started' && this.#ended.delete(last));
+    const isNew =
+      last === undefined || (record.kind === 'function.started' && this.#ended.delete(last));
     if (isNew && isNestedPath(node)) return nested.begin(node, record.executor);
     return [last ?? this.#starts.get(call), ...nested.takeReturned(node)];
   }

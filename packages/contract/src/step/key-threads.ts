@@ -13,7 +13,8 @@ const SEARCHED_MAX = 200;
 export function keyThreadsOf({ moments }: Timeline, key: string | undefined): KeyThreads {
   const threads: (readonly Moment[])[] = [];
   if (key === undefined) return threads;
-  const through = (cause: Moment) => (cause.key === key && !cause.isDropped ? [cause] : (threads[cause.index] ?? []));
+  const through = (cause: Moment) =>
+    cause.key === key && !cause.isDropped ? [cause] : (threads[cause.index] ?? []);
   for (const moment of moments) {
     // A new attempt inherits no versions from the previous one.
     const causes = moment.record.kind === 'invocation.started' ? [] : moment.causes;

@@ -135,7 +135,8 @@ function accessOf(record: EventRecord): Pick<Moment, 'key' | 'version'> {
 
 /** Names the {@link Call} that an event belongs to. */
 export function placeOf(record: EventRecord): string | undefined {
-  if (record.kind !== 'function.triggered' && !('node' in record && 'worker' in record)) return undefined;
+  if (record.kind !== 'function.triggered' && !('node' in record && 'worker' in record))
+    return undefined;
   const path = record.kind === 'function.triggered' ? record.from : (record.node ?? '');
   return `${record.invocation} ${record.attempt} ${topNodeOf(path)} ${record.worker}`;
 }
@@ -146,7 +147,8 @@ function lastEndOf(moments: Step): Moment | undefined {
   let last: Moment | undefined;
   for (const moment of moments) {
     const { record } = moment;
-    if (record.kind === 'function.started' || record.kind === 'function.retried') open.add(record.node);
+    if (record.kind === 'function.started' || record.kind === 'function.retried')
+      open.add(record.node);
     if (record.kind !== 'function.finished' && record.kind !== 'function.skipped') continue;
     if (isNestedPath(record.node ?? '')) open.delete(record.node);
     else open.clear();

@@ -52,7 +52,7 @@ export class VersionFlow {
     switch (record.kind) {
       case 'cache.write':
         if (!this.#dropped.has(record))
- this.#writes.add(`${record.invocation} ${record.key}`, { index, record });
+          this.#writes.add(`${record.invocation} ${record.key}`, { index, record });
         return [];
       case 'storage.merged': {
         const before = this.#save(`${record.storage} ${record.key}`, record.after, index);

@@ -100,8 +100,7 @@ export interface RunView {
   readonly nodes: ReadonlyMap<NodeId, NodeRun>;
 }
 
-export const hasEnded = (node: NodeStatus): boolean =>
-  node !== 'waiting' && node !== 'running';
+export const hasEnded = (node: NodeStatus): boolean => node !== 'waiting' && node !== 'running';
 
 /**
  * Infers the status of a node that has no end event. If the run succeeded, so did the node; otherwise the

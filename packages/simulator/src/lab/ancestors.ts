@@ -10,5 +10,7 @@ export type Calls = Pick<ReadonlySet<string>, 'has'>;
 export function callAndAncestors(path: string, edges: readonly DagEdge[]): Calls {
   const top = topNodeOf(path);
   const nodes = nodeAndAncestors(top, edges);
-  return { has: (other) => other === path || (topNodeOf(other) !== top && nodes.has(topNodeOf(other))) };
+  return {
+    has: (other) => other === path || (topNodeOf(other) !== top && nodes.has(topNodeOf(other))),
+  };
 }

@@ -88,8 +88,11 @@ function whyNotReady(stage: Stage, run: Run, node: NodeId): string {
   if (run.backingOff.has(node)) return `${node} waits for its retry, which a step \`wait\` brings.`;
   if (run.hasEnded) return `The run has failed: ${run.state().error?.detail}`;
   if (stage.call(run, node) !== undefined) return `${node} is still waiting for an answer.`;
-  const missing = run.upstreamOf(node).filter((upstream) => !run.results.has(upstream) && !run.skipped.has(upstream));
-  if (missing.length === 0 && isNestedPath(node)) return `${topNodeOf(node)} has not called ${node}.`;
+  const missing = run
+    .upstreamOf(node)
+    .filter((upstream) => !run.results.has(upstream) && !run.skipped.has(upstream));
+  if (missing.length === 0 && isNestedPath(node))
+    return `${topNodeOf(node)} has not called ${node}.`;
   if (missing.length === 0) return `A result that ${node} needs has not reached it.`;
   const order = `${node} cannot come before ${missing.join(' and ')}.`;
   return run.attempt > 1 ? `The run has restarted, and ${order}` : order;

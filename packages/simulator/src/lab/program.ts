@@ -179,7 +179,11 @@ const dagOf = ({ name, version = 1, nodes, edges, timeoutMs }: LabDag): Dag => (
 
 function checkDag({ name, nodes, edges }: Dag, { functions, dags }: Definitions): void {
   demand(nodes.length > 0, `The DAG ${name} has no nodes.`);
-  const [problem] = validateDag({ name, nodes, edges }, (id) => functions.get(id), (id) => dags.get(id));
+  const [problem] = validateDag(
+    { name, nodes, edges },
+    (id) => functions.get(id),
+    (id) => dags.get(id),
+  );
   if (problem !== undefined)
     throw new Error(`The DAG ${name} cannot run: ${describeDagProblem(problem)}`);
 }
@@ -205,7 +209,9 @@ function planRun(
   const dag = dagOfRun(run, definitions);
   for (const node of Object.keys({ ...run.arguments, ...run.placement })) {
     demand(
-      dag.nodes.some(({ id, each }) => id === node || (each !== undefined && node.startsWith(`${id}#`))),
+      dag.nodes.some(
+        ({ id, each }) => id === node || (each !== undefined && node.startsWith(`${id}#`)),
+      ),
       `The run ${run.name} has no node ${node}.`,
     );
   }
@@ -254,7 +260,10 @@ function place(
 }
 
 function bindArguments(dag: Dag, run: LabRun, { functions, dags }: Definitions): ArgumentMap {
-  const signatureOf = signaturesOf((name) => functions.get(name), (name) => dags.get(name));
+  const signatureOf = signaturesOf(
+    (name) => functions.get(name),
+    (name) => dags.get(name),
+  );
   const byNode = new Map(Object.entries(run.arguments));
   return new Map(
     dag.nodes.map((node) => {

@@ -1,7 +1,14 @@
 /**
  * Records a play: its events, its costs, and the whole values that pass between executors and caches.
  */
-import { dropsWrite, type EventKind, type EventRecord, publicEventOf, type RuntimeEvent, toVersionVector } from '@stormglass/contract';
+import {
+  dropsWrite,
+  type EventKind,
+  type EventRecord,
+  publicEventOf,
+  type RuntimeEvent,
+  toVersionVector,
+} from '@stormglass/contract';
 import type { BlindSpot, LabAccess, LabKey, LabList, Observation } from '@stormglass/contract/lab';
 import {
   type Capsule,
@@ -80,7 +87,8 @@ export class Recorder {
 
   /** @param onFlowEvent gets the events that steer a flow, whether they are recorded or not */
   constructor(clock: Clock, onFlowEvent: ((event: RuntimeEvent) => void) | undefined) {
-    const isFollowed = (kind: EventKind): boolean => onFlowEvent !== undefined && FLOW_KINDS.has(kind);
+    const isFollowed = (kind: EventKind): boolean =>
+      onFlowEvent !== undefined && FLOW_KINDS.has(kind);
     this.sink = {
       isListening: (kind) => this.isTraced || isFollowed(kind),
       emit: (emitted, at = clock.nowUs()) => {
@@ -166,7 +174,8 @@ export class Recorder {
     for (const [index, access] of this.accesses.entries()) {
       const { run, attempt, key, version } = access;
       const state = JSON.stringify([run, attempt, key, version]);
-      if (!isRead(access.operation) && dropsWrite(finished, { ...access, invocation: run })) dropped.add(state);
+      if (!isRead(access.operation) && dropsWrite(finished, { ...access, invocation: run }))
+        dropped.add(state);
       if (dropped.has(state)) this.accesses[index] = { ...access, isDropped: true };
     }
   }

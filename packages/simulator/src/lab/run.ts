@@ -3,7 +3,14 @@
  */
 import { PREVIEW_LENGTH_MAX, type RuntimeEvent } from '@stormglass/contract';
 import type { LabRunState } from '@stormglass/contract/lab';
-import { type EncodedValue, isFlow, type NodeId, outerPathsOf, topNodeOf, type WorkerId } from '@stormglass/core';
+import {
+  type EncodedValue,
+  isFlow,
+  type NodeId,
+  outerPathsOf,
+  topNodeOf,
+  type WorkerId,
+} from '@stormglass/core';
 import type { Gateway, InvocationAnswer, PlaceAttempt } from '@stormglass/runtime';
 import { placeAsPlanned } from '../cluster/planned-placement.ts';
 import { callAndAncestors, type Calls } from './ancestors.ts';
@@ -103,7 +110,10 @@ export class Run {
     if (event.status !== 'succeeded' || this.#returned.delete(node)) return;
     // An event has only the beginning of a long result.
     const isWhole = (event.result?.length ?? 0) < PREVIEW_LENGTH_MAX;
-    this.results.set(node, isWhole && event.result !== undefined ? JSON.parse(event.result) : event.result);
+    this.results.set(
+      node,
+      isWhole && event.result !== undefined ? JSON.parse(event.result) : event.result,
+    );
   }
 
   state(): LabRunState {

@@ -54,7 +54,10 @@ export class Stage {
     this.time = new LabTime(program.data.startMs, () => this.#functions.untilQuiet());
     this.recorder = new Recorder(
       this.time.clock,
-      program.hasFlows ? (event) => this.run('invocation' in event ? event.invocation : undefined)?.noteEvent(event) : undefined,
+      program.hasFlows
+        ? (event) =>
+            this.run('invocation' in event ? event.invocation : undefined)?.noteEvent(event)
+        : undefined,
     );
     this.runs = program.runs.map((plan) => new Run(plan));
     this.writes = new Set(program.data.writes);
@@ -112,7 +115,11 @@ export class Stage {
   }
 
   start(run: Run): void {
-    void run.invoke(this.cluster.client, this.run(run.plan.continues), this.recorder.isTraced || this.program.hasFlows);
+    void run.invoke(
+      this.cluster.client,
+      this.run(run.plan.continues),
+      this.recorder.isTraced || this.program.hasFlows,
+    );
   }
 
   /** Lets the call make its next access. */

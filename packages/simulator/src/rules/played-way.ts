@@ -74,7 +74,8 @@ export class PlayedWay {
   keptAccesses(): (LabAccess | LabList)[] {
     const attempts = new Map(this.end.runs.filter(isKept).map((run) => [run.name, run.attempts]));
     return accessesAndLists(this.end).filter(
-({ run, attempt, isDropped }) => attempts.get(run) === attempt && isDropped !== true);
+      ({ run, attempt, isDropped }) => attempts.get(run) === attempt && isDropped !== true,
+    );
   }
 
   #firstStep({ name }: LabRunState, isReached: (run: LabRunState) => boolean): number {

@@ -65,7 +65,10 @@ export function SmallGraph({ graph, run, side: { play, level }, step, followed }
       ({ record }) =>
         record.kind === 'function.triggered' && record.from === from && record.to === to,
     );
-    if (trigger?.record.kind === 'function.triggered' && !takesEdge(trigger.record, graph.edges.indexOf(edge)))
+    if (
+      trigger?.record.kind === 'function.triggered' &&
+      !takesEdge(trigger.record, graph.edges.indexOf(edge))
+    )
       return { isPassedOver: true };
     return {
       isSent: trigger !== undefined,

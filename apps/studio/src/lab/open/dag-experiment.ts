@@ -60,7 +60,9 @@ export async function dagExperiment(backend: Backend, name: string): Promise<Exp
     { nodes, edges },
     calleesOf(
       new Map(functions.map((one) => [one.name, one])),
-      new Map([...subDags].map(([dag, body]) => [dag, { nodes: body.nodes, edges: body.edges ?? [] }])),
+      new Map(
+        [...subDags].map(([dag, body]) => [dag, { nodes: body.nodes, edges: body.edges ?? [] }]),
+      ),
     ),
   );
   const inputs = await inputsOf(backend, name, fields);

@@ -41,9 +41,14 @@ export async function loadCallees(
   };
   // A name that is neither fails its call in the Lab, as it does on the server.
   const addInvoked = (name: string): Promise<void> =>
-    addFunction(name).catch(() => addDag(name)).catch(() => undefined);
+    addFunction(name)
+      .catch(() => addDag(name))
+      .catch(() => undefined);
   const addGraph = async (one: DagBody): Promise<void> => {
-    await Promise.all([...functionsCalledBy(one).map(addFunction), ...dagsCalledBy(one).map(addDag)]);
+    await Promise.all([
+      ...functionsCalledBy(one).map(addFunction),
+      ...dagsCalledBy(one).map(addDag),
+    ]);
   };
   await addGraph(graph);
   await Promise.all(invoked.map(addInvoked));

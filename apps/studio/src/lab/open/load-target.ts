@@ -66,7 +66,9 @@ export function withTarget(
   { target, graph, functions, subDags }: LoadedTarget,
 ): Experiment {
   const lacking = functions.filter(({ name }) => known.functions.every((one) => one.name !== name));
-  const added = checkedExperiment(programOf(target.dag ?? known.dag.name, graph, { functions: lacking, subDags }));
+  const added = checkedExperiment(
+    programOf(target.dag ?? known.dag.name, graph, { functions: lacking, subDags }),
+  );
   const names = new Set([known.dag, ...known.dags].map(({ name }) => name));
   return {
     ...known,

@@ -51,7 +51,11 @@ function sharesOf(records: Timeline['ownRecords'], attempt: number, node: string
       .filter((record) => record.kind === 'function.started')
       .find((record) => record.attempt === attempt && record.node === `${node}[${item}]`)?.worker;
   const workers: string[] = [];
-  for (let next = workerOf(0); next !== undefined && !workers.includes(next); next = workerOf(workers.length))
+  for (
+    let next = workerOf(0);
+    next !== undefined && !workers.includes(next);
+    next = workerOf(workers.length)
+  )
     workers.push(next);
   return workers.map((worker, share) => [`${node}#${share}`, worker] as const).slice(1);
 }

@@ -170,7 +170,9 @@ export async function replayRun(
 ): Promise<Replay> {
   const trace = await answerOf(getTrace(sources.client, run.invocation, { with: 'keys' }));
   const called = trace.events.flatMap((event) =>
-    event.kind === 'function.started' && event.of === undefined && isNestedPath(event.node ?? '') ? event.function : [],
+    event.kind === 'function.started' && event.of === undefined && isNestedPath(event.node ?? '')
+      ? event.function
+      : [],
   );
   const code = await loadProgram(sources, run, [...new Set(called)]);
   const program = { ...code, responses: await loadResponses(sources.client, trace) };

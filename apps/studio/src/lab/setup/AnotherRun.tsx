@@ -68,7 +68,9 @@ export function AnotherRun({ experiment: current, onTake, onClose }: AnotherRunP
   const [worker, setWorker] = useState(ANY_WORKER);
   const [edits, setEdits] = useState<Texts>();
   const dag = dagOfRun(prepared?.experiment ?? experiment, offer?.target);
-  const form = prepared && inputFormOf(dag, prepared.signatures, prepared.inputs, edits, prepared.experiment.dags);
+  const form =
+    prepared &&
+    inputFormOf(dag, prepared.signatures, prepared.inputs, edits, prepared.experiment.dags);
   async function add() {
     if (prepared === undefined || form === undefined) return 'Its code is not loaded.';
     const name = unusedRunName(experiment);

@@ -28,7 +28,13 @@ export function inputFormOf(
   const fields =
     signatures === undefined
       ? existing
-      : argumentFieldsOf(dag, calleesOf(new Map(signatures.map((one) => [one.name, one])), new Map(dags.map((one) => [one.name, one]))));
+      : argumentFieldsOf(
+          dag,
+          calleesOf(
+            new Map(signatures.map((one) => [one.name, one])),
+            new Map(dags.map((one) => [one.name, one])),
+          ),
+        );
   const texts: Texts = new Map([...existing.map(({ id, text }) => [id, text] as const), ...edits]);
   const parsed = argumentsOf(fields, texts);
   return {

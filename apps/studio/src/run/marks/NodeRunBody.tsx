@@ -134,7 +134,9 @@ function Counts({ run }: { readonly run: NodeRun }) {
             </span>
           ),
       )}
-      {run.executor !== undefined && run.skipped === undefined && <span className={styles['executor']}>{run.executor}</span>}
+      {run.executor !== undefined && run.skipped === undefined && (
+        <span className={styles['executor']}>{run.executor}</span>
+      )}
     </button>
   );
 }

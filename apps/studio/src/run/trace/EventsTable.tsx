@@ -218,7 +218,8 @@ function Spacer({ height }: { readonly height: number }) {
 }
 
 const isUncommitted = (record: EventRecord, nodes: ReadonlyMap<NodeId, NodeRun>): boolean =>
-  record.kind === 'cache.write' && nodes.get(topNodeOf(record.node ?? ''))?.uncommitted?.has(record) === true;
+  record.kind === 'cache.write' &&
+  nodes.get(topNodeOf(record.node ?? ''))?.uncommitted?.has(record) === true;
 
 function isShown(record: EventRecord, group: Filter): boolean {
   if (group === 'all') return true;

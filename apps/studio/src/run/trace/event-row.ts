@@ -167,7 +167,13 @@ export function housekeepingWords(records: readonly EventRecord[]): string {
 export const eventGroups = {
   reads: ['cache.read', 'keys.listed'],
   writes: ['cache.write', 'storage.merged'],
-  functions: ['function.started', 'function.finished', 'function.skipped', 'function.retried', 'function.triggered'],
+  functions: [
+    'function.started',
+    'function.finished',
+    'function.skipped',
+    'function.retried',
+    'function.triggered',
+  ],
   caches: [
     'cache.update',
     'cache.evicted',

@@ -28,7 +28,8 @@ interface StepGraphProps {
   readonly isPresenting?: boolean;
 }
 
-const nodeOf = ({ isOwn, record }: Moment) => (isOwn && 'node' in record ? topNodeOf(record.node ?? '') : undefined);
+const nodeOf = ({ isOwn, record }: Moment) =>
+  isOwn && 'node' in record ? topNodeOf(record.node ?? '') : undefined;
 
 export function StepGraph({ graph, scene, lead, moves, isPresenting = false }: StepGraphProps) {
   const { timeline, head, followed } = scene;
@@ -55,7 +56,10 @@ export function StepGraph({ graph, scene, lead, moves, isPresenting = false }: S
     () => ({
       calls: new Map(
         // A list has calls on further workers, which begin after the node's own.
-timeline.calls.filter((call) => call.attempt === attempt).toReversed().map((call) => [call.node, call]),
+        timeline.calls
+          .filter((call) => call.attempt === attempt)
+          .toReversed()
+          .map((call) => [call.node, call]),
       ),
       triggers: new Map(
         timeline.moments.flatMap((moment) => {
@@ -111,7 +115,11 @@ timeline.calls.filter((call) => call.attempt === attempt).toReversed().map((call
     const { from, to } = edge;
     const trigger = triggers.get(`${from} ${to}`);
     const isSent = trigger !== undefined && trigger.step <= head.step;
-    if (isSent && trigger.record.kind === 'function.triggered' && !takesEdge(trigger.record, graph.edges.indexOf(edge)))
+    if (
+      isSent &&
+      trigger.record.kind === 'function.triggered' &&
+      !takesEdge(trigger.record, graph.edges.indexOf(edge))
+    )
       return { isPassedOver: true };
     return {
       isSent,

@@ -62,7 +62,9 @@ function CallName({ name, x, y, width, height }: CallNameProps) {
 /** The items or rounds of a node share one bar on each worker, which counts them. */
 function labelOf({ node, moments }: Call): string {
   const paths = moments.flatMap(({ record }) =>
-    record.kind === 'function.started' && /^[^/[]+\[\d+\]$/u.test(record.node ?? '') ? [record.node] : [],
+    record.kind === 'function.started' && /^[^/[]+\[\d+\]$/u.test(record.node ?? '')
+      ? [record.node]
+      : [],
   );
   return paths.length === 0 ? node : `${node} ×${new Set(paths).size}`;
 }

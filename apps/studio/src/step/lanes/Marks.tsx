@@ -112,7 +112,9 @@ const Access = memo(({ moment, lane, isFollowed, isLabelled }: AccessProps) => {
         y={!isFollowed && lane.kind === 'cache' ? 15 : 0}
         size={isFollowed ? 15 : 8}
       />
-      {moment.isDropped && <path d={`M-10 ${isFollowed ? 0 : 15}h20`} className={styles['strike']} />}
+      {moment.isDropped && (
+        <path d={`M-10 ${isFollowed ? 0 : 15}h20`} className={styles['strike']} />
+      )}
       {isLabelled && (
         <text
           x={isOutside ? -14 : 0}

@@ -59,8 +59,8 @@ export function Why({ scene, moves }: WhyProps) {
       {head.isDropped && (
         <Section title="Why it is dropped">
           <p className={styles['why']}>
-            Its call fails, or one that contains it. A failed call leaves nothing, so nobody else ever sees
-            this write.
+            Its call fails, or one that contains it. A failed call leaves nothing, so nobody else
+            ever sees this write.
           </p>
         </Section>
       )}
@@ -284,7 +284,12 @@ function Facts({ head: { record, causes } }: { readonly head: Moment }) {
         />
       );
     case 'function.retried':
-      return <Texts title={`Why ${record.node} is retried`} texts={[[record.error.name, record.error.message]]} />;
+      return (
+        <Texts
+          title={`Why ${record.node} is retried`}
+          texts={[[record.error.name, record.error.message]]}
+        />
+      );
     case 'commit.refused': {
       const { key, read, found } = record;
       return (
