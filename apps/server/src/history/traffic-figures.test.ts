@@ -128,10 +128,10 @@ class History {
     return this;
   }
 
-  traffic(seconds = 60, isRepeated = true) {
+  traffic(seconds = 60, isRepeated = true, graph: Parameters<typeof trafficFigures>[2] = GRAPH) {
     const nowMs = EPOCH_MS + (this.#block.id - 1) * 1_000;
     const query = { dag: 'shop', last: nowMs / 1_000 - 1, seconds, nowMs, isRepeated };
-    const steps = trafficFigures(this.store, query, GRAPH);
+    const steps = trafficFigures(this.store, query, graph);
     for (;;) {
       const step = steps.next();
       if (step.done) return step.value;
@@ -187,6 +187,26 @@ test.each<[Partial<RunFilter>, number]>([
 ])('the filter %j finds the runs that the figure counts', (filter, runs) => {
   const targets = [{ kind: 'dag' as const, ids: ['shop'] }];
   expect(countRuns(mixed().store, { targets, ...filter }, [])).toEqual({ runs, exact: true });
+});
+
+test('nested calls count at their top node, and each of two edges by itself', () => {
+  const history = new History();
+  history.record({});
+  const emit = (kind: EventKind, fields: object) =>
+    history.emit(kind, { invocation: 'r000001', ...fields });
+  emit('function.started', { node: 'load', items: 3 });
+  for (const [item, status] of ['succeeded', 'succeeded', 'failed'].entries()) {
+    emit('function.started', { node: `load[${item}]` });
+    emit('function.finished', { node: `load[${item}]`, durationUs: 1, status });
+  }
+  emit('function.finished', { node: 'load', durationUs: 500, status: 'failed' });
+  emit('function.triggered', { from: 'load', to: 'save', taken: true, edges: [1] });
+  emit('invocation.finished', { status: 'succeeded' });
+  const edges = [{ from: 'load', to: 'save', branches: [0, 1] }];
+  expect(history.second().traffic(60, true, { nodes: ['load'], edges })).toMatchObject({
+    nodes: [{ calls: 3, errors: 1, p95Ms: 0.5 }],
+    edges: [{ calls: 1, branches: [{ calls: 0 }, { calls: 1 }] }],
+  });
 });
 
 test('p95 is that of all runs, not a mean of the seconds', () => {

@@ -58,6 +58,31 @@ test('a run continues its caller’s trace, with a span for each node and events
   expect(JSON.stringify(spans)).not.toContain('.345678');
 });
 
+test('a retry has a span beside the failed call, and a nested call one below its node', async () => {
+  const spans = await spansAfter(async (send) => {
+    const source =
+      'export default (x, cloud) => { if (!cloud.invocation.retry) throw new Error() }';
+    await send('PUT', '/api/v1/functions/flaky', { source });
+    const retry = { maxRetries: 1, delayMs: 0 };
+    const nodes = [{ id: 'a', function: 'flaky', each: 'x', retry }];
+    await send('PUT', '/api/v1/dags/list', { nodes });
+    await send('POST', '/api/v1/dags/list/invocations', { arguments: { a: { x: [1] } } });
+  });
+  const nameOf = (id) => spans.find(({ spanId }) => spanId === id)?.name;
+  expect(
+    spans.map((span) => [
+      span.name,
+      nameOf(span.parentSpanId),
+      attributesOf(span)['stormglass.retry'],
+    ]),
+  ).toEqual([
+    ['a[0]', 'a', undefined],
+    ['a[0]', 'a', 1],
+    ['a', 'run list', undefined],
+    ['run list', undefined, undefined],
+  ]);
+});
+
 test('an accepted run keeps its traceparent, and a failure marks node and run', async () => {
   const spans = await spansAfter(async (send) => {
     const source = 'export default (x) => { throw new RangeError("too large") }';

@@ -62,9 +62,9 @@ export function GraphPicture<Node extends Named, Edge extends DagEdge>(
         ))}
       </ul>
       <svg style={{ zoom }} width={width} height={height} className={styles['wires']} aria-hidden>
-        {wires.map((wire) => (
+        {wires.map((wire, at) => (
           <WireLine
-            key={`${wire.edge.from} ${wire.edge.to} ${wire.edge.parameter}`}
+            key={`${wire.edge.from} ${wire.edge.to} ${at}`}
             wire={wire}
             {...wireLook?.(wire.edge)}
           />
