@@ -27,7 +27,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   15: '2f17f10a',
   16: '38ba74b6',
   17: '09a68142',
-  18: '6ead910a',
+  18: '29622521',
 };
 
 /** FNV-1a over UTF-16 code units. */

@@ -8,8 +8,8 @@ import { openSession, playExperiment } from './play-experiment.ts';
 const functions = {
   take: `(cloud) => cloud.invoke('list')`,
   list: `() => [1, 2, 3]`,
-  hold: `async (item, cloud) => { await cloud.put('last', item); return item }`,
-  pay: `async (held, cloud) => { await cloud.put('paid', 1); throw new Error('no') }`,
+  hold: `(item, cloud) => { await cloud.put('last', item); return item }`,
+  pay: `(held, cloud) => { await cloud.put('paid', 1); throw new Error('no') }`,
   pass: `(x) => x`,
 };
 
