@@ -18,7 +18,6 @@ import { markShapes } from './mark-shapes.ts';
 import { StateMark } from './StateMark.tsx';
 import { capital, namesText, skipReason } from '../../text/event-sentence.ts';
 import { handlersOf, retriesText, stackOf } from '../../text/flow-texts.ts';
-import { useRun } from '../../backend/run-store.ts';
 import { callWord, failureWord } from '../../text/status-words.ts';
 import { useRunningDuration } from '../../backend/use-running-duration.ts';
 import { useRun } from '../../backend/run-store.ts';
