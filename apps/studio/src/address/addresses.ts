@@ -6,14 +6,22 @@ import { withoutSpace } from './space-address.ts';
 
 export const dagAddress = (dag: DagName): string => `/d/${encodeURIComponent(dag)}`;
 
+<<<<<<< HEAD
+=======
+export const liveAddress = (dag: DagName): string => `${dagAddress(dag)}/live`;
+
+>>>>>>> flows
 /** A DAG that was opened from others, the outermost first. Its title leads back to them. */
 export const subDagAddress = (dag: DagName, from: readonly DagName[]): string =>
   dagAddress(dag) + queryText({ from: from.length === 0 ? undefined : from.join(',') });
 
 export const outerDagsOf = (search: string): readonly DagName[] =>
   new URLSearchParams(search).get('from')?.split(',') ?? [];
+<<<<<<< HEAD
 
 export const liveAddress = (dag: DagName): string => `${dagAddress(dag)}/live`;
+=======
+>>>>>>> flows
 
 /** The editor with the dialog of the DAG's settings open. */
 export const dagSettingsAddress = (dag: DagName): string => `${dagAddress(dag)}?open=settings`;

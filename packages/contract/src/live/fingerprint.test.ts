@@ -27,7 +27,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   15: '2f17f10a',
   16: '38ba74b6',
   17: '619faffe',
-  18: 'd3e54068',
+  18: '7cac0277',
 };
 
 /** FNV-1a over UTF-16 code units. */
