@@ -20,6 +20,7 @@ interface Run {
   readonly durationMs?: number;
   readonly isTraced?: boolean;
   readonly fails?: boolean;
+  readonly attempts?: number;
   readonly outcome?: string;
   /** The version of `stock` that `load` reads; by default the stored one. */
   readonly reads?: number;
@@ -72,7 +73,7 @@ class History {
 
   /** Adds the run's record. The returned function adds its events. */
   record(run: Run): () => void {
-    const { dag = 'shop', durationMs = 1, isTraced = true, fails = false } = run;
+    const { dag = 'shop', durationMs = 1, isTraced = true, fails = false, attempts = 1 } = run;
     this.#runs += 1;
     const id = `r${String(this.#runs).padStart(6, '0')}`;
     const firstBlock = this.#block.id;
@@ -80,7 +81,7 @@ class History {
     this.#block.addRun({
       ...{ id, ordinal: this.#runs, firstBlock, startedAtMs: EPOCH_MS + (firstBlock - 1) * 1_000 },
       program: makeProgram('dag', { id: dag, name: dag, version: 1 }, []),
-      ...{ consistency: 'lww', status: fails ? 'failed' : 'succeeded', attempts: 1, isTraced },
+      ...{ consistency: 'lww', status: fails ? 'failed' : 'succeeded', attempts, isTraced },
       ...{ durationUs: durationMs * 1_000, workers: ['w1'], isAccepted: false, session: '' },
       ...{ arguments: '{}', outputField: 'result', output: ['1'] },
     });
@@ -128,10 +129,10 @@ class History {
     return this;
   }
 
-  traffic(seconds = 60, isRepeated = true) {
+  traffic(seconds = 60, isRepeated = true, graph: Parameters<typeof trafficFigures>[2] = GRAPH) {
     const nowMs = EPOCH_MS + (this.#block.id - 1) * 1_000;
     const query = { dag: 'shop', last: nowMs / 1_000 - 1, seconds, nowMs, isRepeated };
-    const steps = trafficFigures(this.store, query, GRAPH);
+    const steps = trafficFigures(this.store, query, graph);
     for (;;) {
       const step = steps.next();
       if (step.done) return step.value;
@@ -189,6 +190,26 @@ test.each<[Partial<RunFilter>, number]>([
   expect(countRuns(mixed().store, { targets, ...filter }, [])).toEqual({ runs, exact: true });
 });
 
+test('nested calls count at their top node, and each of two edges by itself', () => {
+  const history = new History();
+  history.record({});
+  const emit = (kind: EventKind, fields: object) =>
+    history.emit(kind, { invocation: 'r000001', ...fields });
+  emit('function.started', { node: 'load', items: 3 });
+  for (const [item, status] of ['succeeded', 'succeeded', 'failed'].entries()) {
+    emit('function.started', { node: `load[${item}]` });
+    emit('function.finished', { node: `load[${item}]`, durationUs: 1, status });
+  }
+  emit('function.finished', { node: 'load', durationUs: 500, status: 'failed' });
+  emit('function.triggered', { from: 'load', to: 'save', taken: true, edges: [1] });
+  emit('invocation.finished', { status: 'succeeded' });
+  const edges = [{ from: 'load', to: 'save', branches: [0, 1] }];
+  expect(history.second().traffic(60, true, { nodes: ['load'], edges })).toMatchObject({
+    nodes: [{ calls: 3, errors: 1, p95Ms: 0.5 }],
+    edges: [{ calls: 1, branches: [{ calls: 0 }, { calls: 1 }] }],
+  });
+});
+
 test('p95 is that of all runs, not a mean of the seconds', () => {
   const history = new History()
     .second(times(97, (at) => ({ durationMs: at + 1, isTraced: false })))
@@ -203,6 +224,13 @@ test('untraced runs are counted, and their nodes are unknown', () => {
   expect(traffic.nodes).toEqual([{ id: 'load' }, { id: 'save' }]);
   expect(traffic.series.at(-1)?.hits).toBeUndefined();
   expect(history.second([{}]).traffic().nodes[0]).toMatchObject({ calls: 1, hits: 1 });
+});
+
+test('a run that failed before its first attempt is not taken for a call of the nodes', () => {
+  const history = new History();
+  history.record({ fails: true, attempts: 0 });
+  const traffic = history.second([{}]).traffic();
+  expect(traffic).toMatchObject({ runs: 2, failed: 1, judged: 2, nodes: [{ calls: 1 }, {}] });
 });
 
 test('a busy second is sampled, and weighs as much as its runs', () => {

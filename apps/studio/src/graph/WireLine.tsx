@@ -9,6 +9,8 @@ import { WireLabel } from './WireLabel.tsx';
 export interface WireLook {
   /** In a run, a wire is dotted until its result is sent. */
   readonly isSent?: boolean;
+  /** The run has decided not to take it. */
+  readonly isPassedOver?: boolean;
   /** The result travels at this step. */
   readonly isCurrent?: boolean;
   /** The text of the version that travelled. It is shown where it covers no node. */
@@ -37,7 +39,7 @@ function WireLineView({ wire, version, ...look }: WireLook & { readonly wire: Wi
   const { start, end } = wire;
   const path = pathOf(wire);
   return (
-    <g data-sent={look.isSent} data-change={look.change}>
+    <g data-sent={look.isSent} data-passed-over={look.isPassedOver} data-change={look.change}>
       {look.title !== undefined && <title>{look.title}</title>}
       <path d={path} style={{ strokeWidth: look.width }} />
       <circle cx={start.x} cy={start.y} r={4} />
