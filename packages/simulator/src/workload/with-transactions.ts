@@ -17,7 +17,7 @@ const TALLY: Key = 'tally';
 /** The first set meets the other clients' plain puts, expiries and replicas. */
 const KEY_SETS: readonly (readonly Key[])[] = [
   ['a', 'b', 'c'],
-  ['a', 'x'],
+  ['x', 'a'],
   ['x', 'y', 'z'],
 ];
 
@@ -74,7 +74,9 @@ export function withTransactions(
   scenario: Scenario,
 ): Scenario {
   const random = seededRandom(`${seed}/transactions`);
-  const { machines, storages, faults } = scenario;
+  const { machines, faults } = scenario;
+  // Links keep their order, so a commit needs a third node to overtake another's prepare.
+  const storages = [...new Set([...scenario.storages, 's3'])];
   const style = { keys: drawOne(random, KEY_SETS), mix: drawOne(random, MIXES) };
   const laterMs = drawInteger(random, { min: 200, max: 2.2 * (machines?.leaseMs ?? 100) });
   const roundsAtMs = times(6, (round) =>
@@ -109,6 +111,7 @@ export function withTransactions(
   );
   return {
     ...scenario,
+    storages,
     clients: [...scenario.clients, ...clients],
     faults: [...faults, ...takeOvers],
   };
