@@ -2,7 +2,7 @@
  * The studio's only source of data. Components get it from the context and pass it to plain functions,
  * so that two parts of one page can show different clusters.
  */
-import type { Client, ConnectionStore } from '@stormglass/client';
+import type { Client, ConnectionStore, LiveStream } from '@stormglass/client';
 import type { PersonDetail, Problem, SpaceDetail } from '@stormglass/contract';
 import { createContext, use } from 'react';
 import type { StoreApi } from 'zustand/vanilla';
@@ -33,6 +33,8 @@ export interface Backend extends Client {
   readonly stream: LiveSource;
   /** The fold of `stream`, from `createLiveStore`. It must exist before the first message. */
   readonly live: StoreApi<LiveState>;
+  readonly watchTraffic: LiveStream['watchTraffic'];
+  readonly pauseEvents: LiveStream['pauseEvents'];
   readonly connection: ConnectionStore;
   /** Reconnects without waiting for the back-off. */
   readonly retryNow: () => void;
