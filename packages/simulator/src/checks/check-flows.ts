@@ -1,20 +1,38 @@
 /**
  * Compares every attempt of a drawn flow with the interpreter: its calls, their arguments, and its answer.
  */
-import { parseCallAddress } from '@stormglass/core';
+import { type DagEdge, must, parseCallAddress } from '@stormglass/core';
 import type { AnswerEntry, CalledEntry, EndedEntry, SimHistory } from '../history/history.ts';
 import type { InvokeStep, Scenario, ScenarioDag } from '../schedule/scenario.ts';
 import { isFlowRun, stepOfTry } from '../schedule/tries.ts';
 import { type PlayedFlow, playFlow, type SeenOutcome } from './flow-interpreter.ts';
+import { type FlowShape, sessionOfCall } from './nested-sessions.ts';
 import type { Violation } from './violation.ts';
 
-/** The parameters that edges lead into. */
-const FED = ['left', 'right'];
+/** The parameters that edges, lists and callers fill. */
+const FED = ['plan', 'left', 'right'];
 
 /** The calls of one attempt, by their name in it. */
 type Calls = Map<string, { readonly called: CalledEntry; ended?: EndedEntry }>;
 
-export function checkFlows(history: SimHistory, scenario: Scenario): readonly Violation[] {
+const REPLAYS_MAX = 2_000;
+
+/** The failures that the calls of a drawn flow can have. */
+export const OF_CALLS: ReadonlySet<string> = new Set([
+  'function-failed',
+  'timeout',
+  'not-a-list',
+  'too-many-rounds',
+]);
+
+interface CheckedFlows {
+  readonly violations: readonly Violation[];
+  /** By `invocation.attempt`. */
+  readonly shapes: ReadonlyMap<string, FlowShape>;
+}
+
+export function checkFlows(history: SimHistory, scenario: Scenario): CheckedFlows {
+  const shapes = new Map<string, FlowShape>();
   const steps = new Map(
     scenario.clients
       .flat()
@@ -24,7 +42,7 @@ export function checkFlows(history: SimHistory, scenario: Scenario): readonly Vi
           : [],
       ),
   );
-  if (steps.size === 0) return [];
+  if (steps.size === 0) return { violations: [], shapes };
   const sentences: string[] = [];
   const attempts = new Map<string, { readonly step: InvokeStep; readonly calls: Calls }>();
   const answers = new Map<string, AnswerEntry>();
@@ -47,24 +65,73 @@ export function checkFlows(history: SimHistory, scenario: Scenario): readonly Vi
   }
   for (const [id, { step, calls }] of attempts) {
     const dag = scenario.dags.find(({ name }) => name === step.dag);
-    if (dag === undefined || leftOut.has(id)) continue;
-    const { played, faults } = replay(scenario, dag, step, calls);
-    const answer = answers.get(id);
-    const wrong = answer && faultOfAnswer(answer, played);
-    sentences.push(...[...faults, ...(wrong ? [wrong] : [])].map((fault) => `${id} ${fault}`));
+    if (dag === undefined) continue;
+    const replayed = likeliestReplay((choices) =>
+      replay(scenario, { dag, step, calls, answer: answers.get(id) }, choices),
+    );
+    shapes.set(id, replayed.shape);
+    if (!leftOut.has(id)) sentences.push(...replayed.faults.map((fault) => `${id} ${fault}`));
   }
-  return sentences.map((sentence) => ({ kind: 'wrong-flow', sentence }));
+  return { violations: sentences.map((sentence) => ({ kind: 'wrong-flow', sentence })), shapes };
 }
 
+interface SeenAttempt {
+  readonly dag: ScenarioDag;
+  readonly step: InvokeStep;
+  readonly calls: Calls;
+  readonly answer: AnswerEntry | undefined;
+}
+
+interface Replay {
+  readonly faults: readonly string[];
+  readonly shape: FlowShape;
+  /** The number of options at each choice that it has made. */
+  readonly counts: readonly number[];
+}
+
+/** Tries the ways in which sub-DAGs may have failed, and returns one with the fewest faults. */
+function likeliestReplay(replayWith: (choices: readonly number[]) => Replay): Replay {
+  const open: (readonly number[])[] = [[]];
+  let best: Replay | undefined;
+  for (const choices of open) {
+    const tried = replayWith(choices);
+    if (best === undefined || tried.faults.length < best.faults.length) best = tried;
+    if (best.faults.length === 0 || open.length > REPLAYS_MAX) break;
+    for (const [at, count] of tried.counts.entries()) {
+      const before = Array.from({ length: at }, (_, index) => choices[index] ?? 0);
+      for (let option = 1; at >= choices.length && option < count; option += 1)
+        open.push([...before, option]);
+    }
+  }
+  return must(best, 'there is a first replay');
+}
+
+/** The interpreter does not know the sentences of the platform's own failures. */
+const textOf = (value: unknown): string | undefined =>
+  JSON.stringify(value, function (this: { type?: unknown }, name: string, field: unknown) {
+    return name === 'message' && (this.type === 'not-a-list' || this.type === 'too-many-rounds')
+      ? ''
+      : field;
+  });
+
+const decoded = (text: string | undefined): unknown =>
+  text === undefined ? undefined : JSON.parse(text);
+
 function replay(
-  { functions }: Scenario,
-  dag: ScenarioDag,
-  step: InvokeStep,
-  calls: Calls,
-): { readonly played: PlayedFlow; readonly faults: readonly string[] } {
+  { functions, dags }: Scenario,
+  { dag, step, calls, answer }: SeenAttempt,
+  choices: readonly number[],
+): Replay {
   const faults: string[] = [];
+  const counts: number[] = [];
+  const edges: DagEdge[] = [];
+  const failed = new Set<string>();
   const unexplained = new Set(calls.keys());
   const functionOf = (name: string | undefined) => functions.find((one) => one.name === name);
+  const expect = (subject: string, got: unknown, due: unknown): void => {
+    if (textOf(got) !== textOf(due))
+      faults.push(`${subject} ${textOf(got)}, and not ${textOf(due)}`);
+  };
   const played = playFlow(dag, {
     argumentsOf: (node) =>
       Object.fromEntries(
@@ -74,20 +141,33 @@ function replay(
         ]),
       ),
     requiredOf: (node) => functionOf(node.function)?.required ?? [],
-    call: (node, retry, values) => {
-      const name = retry === 0 ? node : `${node}~${retry}`;
+    dagOf: (name) => dags.find((one) => one.name === name),
+    choose: (count) => (count < 2 ? 0 : (choices[counts.push(count) - 1] ?? 0)),
+    expect,
+    failed: (name) => failed.add(name),
+    session: (name, after) => {
+      const to = sessionOfCall(name, step);
+      for (const from of after) if (from !== to) edges.push({ from, to });
+      return to;
+    },
+    call: ({ name, path }, values) => {
       const { called, ended } = calls.get(name) ?? {};
       if (called === undefined) return undefined;
       unexplained.delete(name);
       for (const parameter of FED) {
         const got = called.values[functionOf(called.function)?.parameters.indexOf(parameter) ?? -1];
-        const due = JSON.stringify(values[parameter]);
-        if (got !== due) faults.push(`gave ${name} ${got} as ${parameter}, and not ${due}`);
+        expect(`gave ${name} as ${parameter}`, decoded(got), values[parameter]);
       }
-      return ended && outcomeOf(node, ended);
+      return ended && outcomeOf(path, ended);
     },
   });
-  return { played, faults: [...faults, ...Array.from(unexplained, (name) => `called ${name}`)] };
+  faults.push(...Array.from(unexplained, (name) => `called ${name}`));
+  const wrong = answer && faultOfAnswer(answer, played);
+  return {
+    faults: wrong ? [...faults, wrong] : faults,
+    shape: { dag: dag.name, edges, failed },
+    counts,
+  };
 }
 
 function outcomeOf(node: string, { outcome }: EndedEntry): SeenOutcome | undefined {
@@ -103,14 +183,14 @@ function faultOfAnswer(
   { isComplete, unhandled, results: due }: PlayedFlow,
 ): string | undefined {
   if (failure !== undefined) {
-    const isOfCall = failure === 'function-failed' || failure === 'timeout';
-    return isOfCall && !unhandled.some(({ type }) => type === failure)
+    return OF_CALLS.has(failure) && !unhandled.some(({ type }) => type === failure)
       ? `failed with ${failure}, but has no such unhandled failure`
       : undefined;
   }
   if (!isComplete) return 'succeeded before all its nodes had ended';
   if (unhandled.length > 0) return `succeeded, but nothing handled ${unhandled[0]?.node}`;
-  const wanted = Array.from(due, ([node, result]) => [node, JSON.stringify(result)]);
-  const [got, right] = [JSON.stringify(results), JSON.stringify(wanted)];
+  const wanted = Array.from(due, ([node, result]) => [node, result]);
+  const given = results.map(([node, text]) => [node, decoded(text)]);
+  const [got, right] = [textOf(given), textOf(wanted)];
   return got === right ? undefined : `answered ${got}, and not ${right}`;
 }

@@ -8,6 +8,7 @@ import type { SimHistory } from '../history/history.ts';
 import type { DisturbanceEntry, WaitedEntry } from '../history/service-entries.ts';
 import type { Scenario } from '../schedule/scenario.ts';
 import { isFlowRun, isSpaceRun, isTransaction } from '../schedule/tries.ts';
+import { OF_CALLS } from './check-flows.ts';
 import type { Violation } from './violation.ts';
 
 /**
@@ -96,8 +97,7 @@ function unexcusedFailure(request: WaitedEntry, faults: Faults): readonly Violat
   const { failure, atUs } = request;
   if (failure === undefined || OWN_DOING.has(failure.type)) return [];
   // `checkFlows` judges whether a call of the flow has failed like this.
-  const isOfCall = failure.type === 'timeout' || failure.type === 'function-failed';
-  if (isOfCall && isFlowRun(request.invocation)) return [];
+  if (OF_CALLS.has(failure.type) && isFlowRun(request.invocation)) return [];
   if (failure.type === 'function-failed' && isTransaction(request.invocation)) return [];
   const alarm = (kind: string, why: string): readonly Violation[] => [
     { kind, sentence: `${nameOf(request)} got ${failure.type} ${why}: ${failure.detail}` },

@@ -11,15 +11,18 @@ import { findViolations } from './check-history.ts';
 import { checkLists } from './check-lists.ts';
 import { checkLiveness } from './check-liveness.ts';
 import { checkSpace } from './check-space.ts';
+import { withNestedSessions } from './nested-sessions.ts';
 import { outcomesOf } from './outcomes.ts';
 import type { Violation } from './violation.ts';
 import { withoutDroppedWrites } from './without-dropped-writes.ts';
 
-export const violationsIn = (history: SimHistory, scenario: Scenario): readonly Violation[] =>
-  violationsOfKept(withoutDroppedWrites(history), scenario);
+export function violationsIn(whole: SimHistory, drawn: Scenario): readonly Violation[] {
+  const { violations, shapes } = checkFlows(whole, drawn);
+  const { history, scenario } = withNestedSessions(whole, drawn, shapes);
+  return [...violations, ...violationsOfKept(withoutDroppedWrites(history), scenario)];
+}
 
 const violationsOfKept = (history: SimHistory, scenario: Scenario): readonly Violation[] => [
-  ...checkFlows(history, scenario),
   ...findViolations(history, scenario),
   ...checkCounter(history, scenario).map((sentence) => ({ kind: 'counter' as const, sentence })),
   ...checkExpiries(history, scenario),

@@ -40,7 +40,7 @@ export function withoutDroppedWrites(history: SimHistory): SimHistory {
 }
 
 /** A later put replaces the siblings that were read beside a dropped put. */
-function remainderOf(entry: HistoryEntry): readonly HistoryEntry[] {
+export function remainderOf(entry: HistoryEntry): readonly HistoryEntry[] {
   if (entry.kind !== 'get-result') return [];
   const { atUs, invocation, attempt, node, key, capsule, beneath: version } = entry;
   if (version === undefined || capsule === 'absent' || capsule.kind !== 'register') return [];

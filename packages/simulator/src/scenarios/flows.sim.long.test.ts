@@ -1,6 +1,6 @@
 // Random flows under all faults, judged by the interpreter and by the checkers of each level.
 import { droppedWritesOf } from '@stormglass/contract';
-import { consistencyLevels } from '@stormglass/core';
+import { allLevels, consistencyLevels } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { withoutDroppedWrites } from '../checks/without-dropped-writes.ts';
 import { runSchedule } from '../run/run-schedule.ts';
@@ -19,6 +19,15 @@ test.each(consistencyLevels)('random flows do what the interpreter says at %s', 
   }
   expect(kinds).toContain('function.skipped');
   expect(kinds).toContain('function.retried');
+});
+
+test.each(allLevels)('random nested calls do what the interpreter says at %s', async (level) => {
+  const seed = String(1 + allLevels.indexOf(level));
+  const scenario = withFlows(seed, level, drawScenario(seed, level), { isNested: true });
+  const { simulation, violations } = await runSchedule({ seed, scenario });
+  expect(violations).toEqual([]);
+  const calls = simulation!.history.filter((entry) => entry.kind === 'called');
+  expect(calls.some(({ call }) => call.includes('['))).toBe(true);
 });
 
 test('without faults, a trace calls dropped exactly the writes of the calls that have failed', async () => {

@@ -11,6 +11,7 @@ import {
   fetchUrl,
   get,
   getAll,
+  invoke,
   list,
   merge,
   put,
@@ -41,9 +42,20 @@ type Action =
     }
   | { readonly list: string; readonly limit: number; readonly after?: Key }
   | { readonly fetch: string; readonly method: string }
-  /** The first `calls` calls of each attempt throw an error of this name here, or time out before. */
-  | { readonly fail: string; readonly calls: number; readonly afterMs?: number }
-  | { readonly result: unknown }
+  /**
+   * The first `calls` retries or rounds throw an error of this name here, or time out before. With `at`, only
+   * that node of a sub-DAG does.
+   */
+  | {
+      readonly fail: string;
+      readonly calls: number;
+      readonly afterMs?: number;
+      readonly at?: string;
+    }
+  /** The callee's result, or the name of its error, becomes `invoked` in the caller's result. */
+  | { readonly invoke: string; readonly plan: unknown }
+  /** `n` falls with each round. */
+  | { readonly result: { readonly n: number } }
   | { readonly workMs: number };
 
 /** The member that a merge adds to a set, a map or a maximum. */
@@ -65,7 +77,10 @@ export const COUNTER: Key = 'added';
 const isAction = (value: unknown): value is Action => typeof value === 'object' && value !== null;
 
 const actionsIn = (plan: unknown): readonly Action[] =>
-  Array.isArray(plan) ? plan.filter(isAction) : [];
+  Array.isArray(plan) ? plan.flat().filter(isAction) : [];
+
+export const invokeIn = (plan: unknown): Extract<Action, { invoke: string }> | undefined =>
+  actionsIn(plan).find((action) => 'invoke' in action);
 
 /** The plans of an invocation's nodes; none for any other step. */
 export const plansOf = (step: ClientStep): readonly unknown[] =>
@@ -76,6 +91,7 @@ export const plansOf = (step: ClientStep): readonly unknown[] =>
 
 export const keysWrittenBy = (plan: unknown): readonly Key[] =>
   actionsIn(plan).flatMap((action) => {
+    if ('invoke' in action) return keysWrittenBy(action.plan);
     if ('put' in action) return [action.put];
     if ('update' in action) return [action.update];
     if ('claim' in action) return [action.claim];
@@ -91,21 +107,26 @@ export const perform: ScenarioFunction = {
     const call = yield* callId();
     const again = repetitionOf(call);
     let performed = 0;
+    let invoked: unknown;
     for (const action of actionsIn(plan)) {
       if ('get' in action) yield* get(action.get);
       else if ('getAll' in action) yield* getAll(action.getAll);
       else if ('siblings' in action) yield* siblings(action.siblings);
       else if ('remove' in action) yield* remove(action.remove);
       else if ('put' in action) yield* put(action.put, `${action.value}${again}`, action.ttlMs);
-      else if ('update' in action) yield* update(action.update, () => `${action.value}${again}`, action.ttlMs);
-      else if ('claim' in action) yield* putIfAbsent(action.claim, `${action.value}${again}`, action.ttlMs);
+      else if ('update' in action)
+        yield* update(action.update, () => `${action.value}${again}`, action.ttlMs);
+      else if ('claim' in action)
+        yield* putIfAbsent(action.claim, `${action.value}${again}`, action.ttlMs);
       else if ('reuse' in action) yield* reuse(action, again);
       else if ('add' in action) yield* merge(action.add, { kind: 'counter', add: 1 });
       else if ('merge' in action) yield* merge(action.merge, operandOf(action.member, again));
       else if ('list' in action) yield* list(action.list, action.limit, action.after);
       else if ('fetch' in action) yield* fetchUrl(performed, action.method, action.fetch);
-      else if ('fail' in action) yield* failEarlyCalls(action, retryOf(call));
-      else if ('result' in action) return action.result;
+      else if ('fail' in action) yield* failEarlyCalls(action, call);
+      else if ('invoke' in action) invoked = yield* invokeAndCatch(action, call);
+      else if ('result' in action)
+        return { n: action.result.n - sumOf(/\[(\d+)\]/gu, call), invoked };
       else yield* work(action.workMs);
       performed += 1;
     }
@@ -128,11 +149,32 @@ export const performWithLeft: ScenarioFunction = {
 
 export const retryOf = (call: string): number => Number(/~(\d+)$/u.exec(call)?.[1] ?? 0);
 
+const pathOf = (call: string): string => parseCallAddress(call)?.node ?? '';
+
+/** The sum of the numbers that the pattern finds in the call's name. */
+function sumOf(pattern: RegExp, call: string): number {
+  const { name, node = '' } = parseCallAddress(call) ?? {};
+  return (name ?? node).matchAll(pattern).reduce((sum, [, number]) => sum + Number(number), 0);
+}
+
+function* invokeAndCatch(
+  { invoke: name, plan }: Extract<Action, { invoke: string }>,
+  call: string,
+): ReturnType<typeof invoke> {
+  try {
+    return yield* invoke(name, { plan, left: pathOf(call) });
+  } catch (error) {
+    if (error instanceof RefusedRequest) return error.code;
+    return error instanceof Error ? error.name : undefined;
+  }
+}
+
 function* failEarlyCalls(
-  { fail: name, calls, afterMs }: Extract<Action, { fail: string }>,
-  retry: number,
+  { fail: name, calls, afterMs, at }: Extract<Action, { fail: string }>,
+  call: string,
 ): ReturnType<typeof work> {
-  if (retry >= calls) return;
+  const retry = sumOf(/[~[](\d+)/gu, call);
+  if (retry >= calls || (at !== undefined && !pathOf(call).includes(`/${at}`))) return;
   if (afterMs !== undefined) yield* work(afterMs);
   throw Object.assign(new Error(`Call ${retry} was to fail.`), { name });
 }
@@ -169,7 +211,8 @@ function repetitionOf(call: string): string {
   if (place === undefined) return '';
   const { invocation, attempt } = place;
   const isFirst = attempt === 1 && stepOfTry(invocation) === invocation;
-  const retry = retryOf(call) === 0 ? '' : ` in retry ${retryOf(call)}`;
+  const own = retryOf(call) === 0 ? '' : ` in retry ${retryOf(call)}`;
+  const retry = /[/[]/u.test(place.node) ? ` in ${place.name ?? place.node}` : own;
   return isFirst ? retry : ` of ${invocation}.${attempt}${retry}`;
 }
 

@@ -31,6 +31,8 @@ const SHARES = {
   'wide DAGs': [0.15, 0],
   upgrade: [0.05, 0],
   flows: [0.25, 0.25],
+  /** Of those with flows. */
+  'nested calls': [0.5, 0.5],
   transactions: [0.15, 0.15],
   replicas: [0.2, 0.4],
   'hot keys': [0.08, 0.15],
@@ -63,9 +65,11 @@ export function drawSweptScenario(
   };
   const { validatesAll } = levelTraits[level];
   // During an upgrade flows, validated commits and `fetch` are refused.
-  if (has('upgrade') && !validatesAll) scenario = { ...scenario, upgradeEndsAtMs: UPGRADE_ENDS_AT_MS };
+  if (has('upgrade') && !validatesAll)
+    scenario = { ...scenario, upgradeEndsAtMs: UPGRADE_ENDS_AT_MS };
   else {
-    if (has('flows')) scenario = withFlows(seed, level, scenario);
+    if (has('flows'))
+      scenario = withFlows(seed, level, scenario, { isNested: has('nested calls') });
     if (has('transactions') || (validatesAll && drawChance(random.fork('contended'), 0.6)))
       scenario = withTransactions(seed, level, scenario);
     add('fetch', withFetches);

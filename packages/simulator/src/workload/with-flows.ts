@@ -1,6 +1,6 @@
 /**
- * Gives a drawn scenario random DAGs with conditions, joins, error edges and retries, whose functions fail
- * between their reads and writes of the keys that all other clients use.
+ * Gives a drawn scenario random DAGs with conditions, joins, error edges, retries and nested calls, whose
+ * functions fail between their reads and writes of the keys that all other clients use.
  */
 import type { ConsistencyLevel, DagEdge, DagNode, Key } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
@@ -14,7 +14,7 @@ import type {
 import { FLOW } from '../schedule/tries.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 import { seededRandom } from '../world/seeded-random.ts';
-import { drawPlan, perform, performWithLeft, type PlanStyle } from './drawn-plan.ts';
+import { drawPlan, invokeIn, perform, performWithLeft, type PlanStyle } from './drawn-plan.ts';
 import { homeOf } from './home-keys.ts';
 import { mergedKindsOf } from './workload.ts';
 
@@ -61,8 +61,8 @@ function drawEdge(random: Random, from: string, to: string): DagEdge {
   };
 }
 
-function drawFlow(random: Random, name: string): ScenarioDag {
-  const count = drawInteger(random, { min: 2, max: 6 });
+function drawFlow(random: Random, name: string, nodesMax = 6): ScenarioDag {
+  const count = drawInteger(random, { min: 2, max: nodesMax });
   const nodes = times(count, (index) => drawNode(random, `n${index + 1}`));
   const edges = times(count - 1, (index) =>
     times(drawOne(random, [0, 1, 1, 1, 2, 2, 3]), () => {
@@ -74,6 +74,86 @@ function drawFlow(random: Random, name: string): ScenarioDag {
   if (edges.every(({ when }) => when === undefined))
     edges.push({ from: 'n1', to: 'n2', when: 'error', parameter: 'right' });
   return { name, nodes, edges };
+}
+
+/** The sub-DAGs of a scenario. Each may contain those before it. */
+const PARTS = [`${FLOW}part0`, `${FLOW}part1`];
+/** A list has one chain, or one for each item, so that the checkers know whose session an item continues. */
+const ITEMS_MAX = 4;
+
+/** Lets some nodes go through a list of plans, repeat, or run one of `parts`. */
+function withNesting(
+  random: Random,
+  dag: ScenarioDag,
+  parts: readonly string[],
+  isPart: boolean,
+): ScenarioDag {
+  const nodes = dag.nodes.map(
+    ({ function: drawn = '', dag: _dag, timeoutMs, ...node }): DagNode => {
+      const isFed = dag.edges.some(({ to, parameter }) => to === node.id && parameter === 'left');
+      const callee =
+        parts.length > 0 && drawChance(random, 0.3)
+          ? { dag: drawOne(random, parts) }
+          : { function: isPart && !isFed ? perform.name : drawn, timeoutMs };
+      const each = {
+        each: 'plan',
+        concurrency: drawOne(random, [1, ITEMS_MAX, ITEMS_MAX]),
+        continueOnError: drawChance(random, 0.4),
+      };
+      const repeat = {
+        while: drawOne(random, ['result.n > 1', "error.name == 'Busy'"]),
+        max: 2,
+        into: 'right',
+      };
+      const more = drawOne(random, [{}, { repeat }, ...(isPart ? [{}, {}] : [each, each])]);
+      return { ...node, ...callee, ...more };
+    },
+  );
+  return { ...dag, nodes };
+}
+
+/** The value of a node's `plan` in a flow with nested calls. */
+function drawNestedPlan(
+  random: Random,
+  dag: ScenarioDag,
+  node: DagNode,
+  { style, label }: { readonly style: PlanStyle; readonly label: string },
+): unknown {
+  // A callee's failure is always caught, and so is an item's with `continueOnError`.
+  const caught = { ...dag, edges: [{ from: node.id, to: '', when: 'error' }] };
+  const planOf = (
+    within: ScenarioDag,
+    isInPart: boolean,
+    name: string,
+    index: number,
+  ): unknown[] => [
+    // An item that ended at once would let its chain take the next.
+    { workMs: 1 },
+    ...drawFlowPlan(random, within, node, { style, label: name }).map((action) =>
+      typeof action === 'object' && action !== null && 'calls' in action
+        ? {
+            ...action,
+            calls: Number(action.calls) + index,
+            ...(isInPart && { at: drawOne(random, ['n1', 'n2']) }),
+          }
+        : action,
+    ),
+  ];
+  const callOf = (index: number): unknown[] => {
+    const within = node.continueOnError === true ? caught : dag;
+    const plan = planOf(within, node.dag !== undefined, `${label}.${index}`, index);
+    if (!drawChance(random, 0.25)) return plan;
+    const callee = drawOne(random, [perform.name, perform.name, ...PARTS.slice(0, 1)]);
+    const invoke = {
+      invoke: callee,
+      plan: planOf(caught, callee !== perform.name, `${label}.${index}i`, index),
+    };
+    return plan.toSpliced(drawInteger(random, { min: 1, max: plan.length - 1 }), 0, invoke);
+  };
+  if (node.each === undefined) return callOf(0);
+  return drawChance(random, 0.04)
+    ? label
+    : times(drawInteger(random, { min: 0, max: ITEMS_MAX }), callOf);
 }
 
 /** Nodes that can recover fail more often, so that most runs commit. */
@@ -106,19 +186,41 @@ function drawFlowPlan(
 }
 
 /** Draws from a stream of its own. */
-export function withFlows(seed: string, level: ConsistencyLevel, scenario: Scenario): Scenario {
+export function withFlows(
+  seed: string,
+  level: ConsistencyLevel,
+  scenario: Scenario,
+  { isNested = false } = {},
+): Scenario {
   const random = seededRandom(`${seed}/flows`);
   const isSingle = scenario.machines === undefined;
-  const dags = times(3, (index) => drawFlow(random.fork(`dag ${index}`), `${FLOW}${index}`));
-  const style = { keys: ['a', 'b'], reuseShare: 0.1, mergedKinds: mergedKindsOf(seed) };
+  const parts = (isNested ? PARTS : []).map((name, index) =>
+    withNesting(
+      random.fork(`in ${name}`),
+      drawFlow(random.fork(name), name, 3),
+      PARTS.slice(0, index),
+      true,
+    ),
+  );
+  const dags = times(3, (index) => {
+    const dag = drawFlow(random.fork(`dag ${index}`), `${FLOW}${index}`, isNested ? 4 : undefined);
+    return isNested ? withNesting(random.fork(`in dag ${index}`), dag, PARTS, false) : dag;
+  });
+  const style = {
+    keys: ['a', 'b'],
+    reuseShare: isNested ? 0.02 : 0.1,
+    mergedKinds: mergedKindsOf(seed),
+  };
   const invoke = (invocation: string): InvokeStep => {
     const dag = drawOne(random, dags);
     const args = dag.nodes.map((node) => {
       const label = `${invocation}.${node.id}`;
-      const given = new Map<string, ScenarioArgument>([
-        ['plan', { value: drawFlowPlan(random, dag, node, { style, label }) }],
-      ]);
-      if (isSingle) given.set('home', { ref: homeOf(drawOne(random, scenario.workers).id) });
+      const plan = (isNested ? drawNestedPlan : drawFlowPlan)(random, dag, node, { style, label });
+      const given = new Map<string, ScenarioArgument>([['plan', { value: plan }]]);
+      // The checkers attribute a read to the latest call at its path, and an argument is read before its call.
+      const isOneCall = (node.dag ?? node.each ?? node.repeat ?? invokeIn(plan)) === undefined;
+      if (isSingle && isOneCall)
+        given.set('home', { ref: homeOf(drawOne(random, scenario.workers).id) });
       if (drawChance(random, 0.1)) given.set('left', { value: label });
       return [node.id, given] as const;
     });
@@ -142,7 +244,7 @@ export function withFlows(seed: string, level: ConsistencyLevel, scenario: Scena
   return {
     ...scenario,
     functions: [...scenario.functions, performWithLeft],
-    dags: [...scenario.dags, ...dags],
+    dags: [...scenario.dags, ...parts, ...dags],
     clients: [...scenario.clients, ...clients],
   };
 }
