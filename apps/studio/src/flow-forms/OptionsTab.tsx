@@ -37,6 +37,7 @@ function RetryFields({ node }: NodeProps) {
       <h3 className={styles['heading']}>If a call fails or takes too long</h3>
       <div className={styles['pair']}>
         <KeptField
+          node={node.id}
           label="Retries"
           placeholder="none"
           value={retry?.maxRetries}
@@ -46,6 +47,7 @@ function RetryFields({ node }: NodeProps) {
           }
         />
         <KeptField
+          node={node.id}
           label="Time-out of a call (ms)"
           placeholder={node.dag === undefined ? 'the function’s' : 'none'}
           value={node.timeoutMs}
@@ -56,6 +58,7 @@ function RetryFields({ node }: NodeProps) {
       {retry !== undefined && (
         <>
           <KeptField
+            node={node.id}
             label="Pause before the first retry (ms)"
             placeholder={String(FLOW_LIMITS.retryDelayDefaultMs)}
             hint="It doubles with each further retry, up to a minute."
@@ -64,6 +67,7 @@ function RetryFields({ node }: NodeProps) {
             onKeep={(text = '') => set({ ...retry, delayMs: countOf(text) })}
           />
           <KeptField
+            node={node.id}
             label="Retry only when"
             placeholder="any error"
             hint="For example error.name == 'Busy'"
@@ -88,6 +92,7 @@ function RepeatFields({ node }: NodeProps) {
     <section className={styles['section']}>
       <h3 className={styles['heading']}>Rounds</h3>
       <KeptField
+        node={node.id}
         label="Repeat while"
         placeholder="runs once"
         hint={
@@ -103,6 +108,7 @@ function RepeatFields({ node }: NodeProps) {
       {repeat !== undefined && (
         <div className={styles['pair']}>
           <KeptField
+            node={node.id}
             label="Most rounds"
             placeholder={String(FLOW_LIMITS.roundsDefault)}
             value={repeat.max}
