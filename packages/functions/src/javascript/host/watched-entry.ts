@@ -11,7 +11,7 @@ const TEXT_BYTES = 2;
 const IS_AWAITED = 3;
 const HEAD_BYTES = 16;
 /** Space for the call id and the function name. Longer text is truncated. */
-const TEXT_BYTES_MAX = 1_024;
+const TEXT_BYTES_MAX = 2_048;
 /** Separates the call id from the function name; neither contains a line break. */
 const SEPARATOR = '\n';
 
