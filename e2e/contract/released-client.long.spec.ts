@@ -103,6 +103,9 @@ for (const { contract, released, exceptions } of [
     const isExcepted = (value: unknown) =>
       exceptions.includes(String(value)) || (contract === 11 && isWithheldFrom11(value));
     const whole = answersOf(text, isExcepted);
+    // The stream withholds the start of a serializable run from viewers before 18.
+    const frames = answersOf(text, (value) => isExcepted(value) || value === 'serializable');
+    whole.set(FRAMES, frames.get(FRAMES)!);
     const filtered = answersOf(text, (value) => isExcepted(value) || newerValues.has(value));
     const isNewerEvent = ({ properties }: JsonSchema) =>
       Object.entries(versionOfKind).some(

@@ -209,8 +209,8 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
       problems: ['invocation-not-found'],
       handle: (input) =>
         withRun(context, input, async ({ program }) => {
-          const { dag, functions } = await sourcesOf(catalog, program);
-          return jsonWithList(200, { dag }, 'functions', functions);
+          const { functions, ...dags } = await sourcesOf(catalog, program);
+          return jsonWithList(200, dags, 'functions', functions);
         }),
     }),
     bodyEndpoint({
