@@ -1,7 +1,7 @@
 // The anomaly schedules S1 to S17: their verdicts at every level, and the generated page.
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { consistencyLevels } from '@stormglass/core';
+import { allLevels } from '@stormglass/core';
 import { describe, expect, test } from 'vitest';
 import { anomalies } from './anomalies.ts';
 import type { Verdict } from './anomaly.ts';
@@ -10,22 +10,22 @@ import { playSchedule } from './play-schedule.ts';
 
 const page = fileURLToPath(new URL('../../../../docs/anomaly-matrix.md', import.meta.url));
 
-const everywhere = (verdict: Verdict): readonly Verdict[] => consistencyLevels.map(() => verdict);
+const everywhere = (verdict: Verdict): readonly Verdict[] => allLevels.map(() => verdict);
 
-/** In the order of the levels: lww, repeatable-read, single-key-, multi-key-causal, causal, cut. */
+/** In the order of the levels: lww, repeatable-read, single-key-, multi-key-causal, causal, cut, serializable. */
 const expected: Readonly<Record<string, readonly Verdict[]>> = {
-  'S1 lost update': ['x', 'x', 'both kept', 'both kept', 'both kept', 'both kept'],
-  'S2 non-repeatable read': ['x', 'ok', 'x', 'x', 'x', 'ok'],
-  'S3 going backwards': ['x', 'ok', 'x', 'x', 'ok', 'ok'],
-  'S4a photo first': ['x', 'x', 'x', 'ok', 'ok', 'ok'],
-  'S4b ACL first': ['x', 'x', 'x', 'x', 'x', 'ok (restart)'],
-  'S5 reply without its comment': ['x', 'x', 'x', 'ok', 'ok', 'ok'],
-  'S6a fractured read, second key first': ['x', 'x', 'x', 'ok', 'ok', 'ok'],
-  'S6b fractured read, first key first': ['x', 'x', 'x', 'ok', 'ok', 'ok'],
-  'S7 write skew': everywhere('x'),
+  'S1 lost update': ['x', 'x', 'both kept', 'both kept', 'both kept', 'both kept', 'ok (restart)'],
+  'S2 non-repeatable read': ['x', 'ok', 'x', 'x', 'x', 'ok', 'ok (restart)'],
+  'S3 going backwards': ['x', 'ok', 'x', 'x', 'ok', 'ok', 'ok'],
+  'S4a photo first': ['x', 'x', 'x', 'ok', 'ok', 'ok', 'ok'],
+  'S4b ACL first': ['x', 'x', 'x', 'x', 'x', 'ok (restart)', 'ok (restart)'],
+  'S5 reply without its comment': ['x', 'x', 'x', 'ok', 'ok', 'ok', 'ok'],
+  'S6a fractured read, second key first': ['x', 'x', 'x', 'ok', 'ok', 'ok', 'ok'],
+  'S6b fractured read, first key first': ['x', 'x', 'x', 'ok', 'ok', 'ok', 'ok'],
+  'S7 write skew': ['x', 'x', 'x', 'x', 'x', 'x', 'ok (restart)'],
   'S8 own write on the next executor': everywhere('ok'),
-  'S9a stale after fail-over': ['x', 'ok', 'x', 'x', 'ok', 'ok'],
-  'S9b fail-over, the session goes on': ['x', 'x', 'UNAV', 'UNAV', 'UNAV', 'UNAV'],
+  'S9a stale after fail-over': ['x', 'ok', 'x', 'x', 'ok', 'ok', 'UNAV'],
+  'S9b fail-over, the session goes on': ['x', 'x', 'UNAV', 'UNAV', 'UNAV', 'UNAV', 'UNAV'],
   'S9c fail-over, another session': everywhere('x'),
   'S9d fail-over, the upstream cache died too': [
     'x',
@@ -34,12 +34,21 @@ const expected: Readonly<Record<string, readonly Verdict[]>> = {
     'x',
     'ok (restart)',
     'ok (restart)',
+    'ok (restart)',
   ],
-  'S10 concurrent writes': ['x', 'x', 'both kept', 'both kept', 'both kept', 'both kept'],
+  'S10 concurrent writes': [
+    'x',
+    'x',
+    'both kept',
+    'both kept',
+    'both kept',
+    'both kept',
+    'ok (restart)',
+  ],
   'S11 clock skew': everywhere('ok'),
-  'S12 long fork': everywhere('x'),
-  'S13 transitive': ['x', 'x', 'x', 'ok', 'ok', 'ok'],
-  'S14 diamond': ['x', 'ok (restart)', 'x', 'x', 'ok', 'ok (restart)'],
+  'S12 long fork': ['x', 'x', 'x', 'x', 'x', 'x', 'ok (restart)'],
+  'S13 transitive': ['x', 'x', 'x', 'ok', 'ok', 'ok', 'ok'],
+  'S14 diamond': ['x', 'ok (restart)', 'x', 'x', 'ok', 'ok (restart)', 'ok (restart)'],
   'S15 retried function': everywhere('ok (restart)'),
   'S16 missed push': everywhere('ok'),
   'S17 swap': everywhere('ok'),
@@ -58,7 +67,7 @@ describe('anomalies', () => {
     for (const { number, schedule, clocks } of anomalies) {
       // A disk that goes back in time loses what was acknowledged: no promise survives that.
       if (schedule.includes('restore')) continue;
-      for (const level of consistencyLevels) {
+      for (const level of allLevels) {
         const outcome = await playSchedule(schedule, { level, clocks });
         expect(outcome.violations(), `${number} at ${level}`).toEqual([]);
       }
