@@ -70,15 +70,18 @@ function workerEndsIn(store: BlockStore, first: number, last: number): readonly 
     });
 }
 
-/** Whether the attempt running at the time of the crash had a node on the crashed worker. */
+/** Whether the attempt running at the time of the crash had a node, or an item of a list, on the crashed worker. */
 function hasHit({ event, worker }: WorkerEnd, own: readonly StoredEvent[]): boolean {
   const last = own
     .findLast(({ kind, seq }) => seq < event.seq && kind.startsWith('invocation.'))
     ?.record();
-  return (
-    last?.kind === 'invocation.started' &&
-    Object.values(last.schedule).some((place) => place.worker === worker)
-  );
+  if (last?.kind !== 'invocation.started') return false;
+  if (Object.values(last.schedule).some((place) => place.worker === worker)) return true;
+  return own.some((one) => {
+    if (one.kind !== 'function.started' || one.seq < last.seq || one.seq > event.seq) return false;
+    const started = one.record();
+    return started.kind === 'function.started' && started.worker === worker;
+  });
 }
 
 const inLogOrder = (a: EventRecord, b: EventRecord): number => a.seq - b.seq;

@@ -13,7 +13,9 @@ test('[NEST7] the 101st nested call fails a run of a limited space, and a repeat
   expect([stage.take('executor.call-counted').length, stage.take('invoked')]).toEqual([101, []]);
   count(101);
   expect(stage.take('executor.call-counted')).toEqual([]);
-  expect(stage.take('invoked')).toMatchObject([{ failure: { type: 'space-full', limit: 'calls' } }]);
+  expect(stage.take('invoked')).toMatchObject([
+    { failure: { type: 'space-full', limit: 'calls' } },
+  ]);
 });
 
 function invoking(needs?: readonly string[]) {
