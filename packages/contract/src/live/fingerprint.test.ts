@@ -27,7 +27,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   15: '2f17f10a',
   16: '38ba74b6',
   17: '89cbfd75',
-  18: '6ead910a',
+  18: 'a3e27588',
 };
 
 /** FNV-1a over UTF-16 code units. */

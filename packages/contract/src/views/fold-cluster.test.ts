@@ -62,6 +62,18 @@ const events: { readonly [K in EventKind]: fc.Arbitrary<Extract<RuntimeEvent, { 
     status,
     durationUs: amount,
   }),
+  'function.skipped': fc.record({
+    kind: fc.constant('function.skipped'),
+    ...ofNode,
+    because: name,
+  }),
+  'function.retried': fc.record({
+    kind: fc.constant('function.retried'),
+    ...ofNode,
+    retry: amount,
+    delayMs: amount,
+    error: fc.record({ type: name, name, message: name }),
+  }),
   'function.triggered': fc.record({
     kind: fc.constant('function.triggered'),
     ...ofAttempt,
