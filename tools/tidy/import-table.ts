@@ -505,6 +505,7 @@ const studioFolders: Readonly<Record<string, readonly string[]>> = {
   why: ['page', 'step', 'lab'],
   worker: ['page', 'cluster'],
   settings: ['page'],
+  live: ['graph', 'page', 'canvas', 'traffic'],
   versions: ['document', 'graph', 'page', 'saving', 'canvas'],
   lab: [
     'bar',

@@ -27,7 +27,6 @@ function StartOrStop({ dag, onStart }: { readonly dag: DagName; readonly onStart
   );
 }
 
-/** @public */
 export function TrafficPanel({ dag }: { readonly dag: DagName }) {
   const backend = useBackend();
   const { plan, problem, change } = usePlan(dag);
@@ -39,6 +38,14 @@ export function TrafficPanel({ dag }: { readonly dag: DagName }) {
       {problem?.detail}
       {plan !== undefined && (
         <>
+          {/* First, because a projector shows only the top of the panel. */}
+          <StartOrStop
+            dag={dag}
+            onStart={() => {
+              if (inputErrors(plan).size > 0) setEditing(true);
+              else void sendTraffic(backend, dag, plan);
+            }}
+          />
           <div className={styles['rows']}>
             <PlanSelects plan={plan} onChange={change} />
             {plan.fields.length > 0 && (
@@ -50,13 +57,6 @@ export function TrafficPanel({ dag }: { readonly dag: DagName }) {
               </div>
             )}
           </div>
-          <StartOrStop
-            dag={dag}
-            onStart={() => {
-              if (inputErrors(plan).size > 0) setEditing(true);
-              else void sendTraffic(backend, dag, plan);
-            }}
-          />
           <Dialog
             title="Send traffic"
             isOpen={isEditing}
