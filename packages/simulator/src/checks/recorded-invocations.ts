@@ -2,16 +2,18 @@
  * The invocations of a simulation, with attempts and answers, in the checkers' format.
  */
 import type { Attempt, Invocation } from '@stormglass/checker';
-import { type ConsistencyLevel, type InvocationId } from '@stormglass/core';
-import type { AttemptEntry, SimHistory } from '../history/history.ts';
+import { type DagEdge, type InvocationId, type NodeId, parseCallAddress } from '@stormglass/core';
+import type { AnswerEntry, AttemptEntry, SimHistory } from '../history/history.ts';
 import { type Scenario, dagEdges } from '../schedule/scenario.ts';
 import { stepOfTry } from '../schedule/tries.ts';
+import { attemptEdgesIn } from './attempt-edges.ts';
 import { lostAttemptsIn } from './lost-attempts.ts';
 
 /** All invocations of the scenario's clients, answered or not, and those started by `steer`. */
 export function invocationsOf(history: SimHistory, scenario: Scenario): readonly Invocation[] {
   const starts = new Map<InvocationId, AttemptEntry[]>();
   const answers = new Map<InvocationId, (Invocation['answers'][number] & { attempt: number })[]>();
+  const answeredAtUs = new Map<InvocationId, number>();
   for (const entry of history) {
     if (entry.kind === 'attempt') {
       const known = starts.get(entry.invocation);
@@ -20,7 +22,9 @@ export function invocationsOf(history: SimHistory, scenario: Scenario): readonly
     } else if (entry.kind === 'answer') {
       const { invocation, attempts: attempt, results, failure } = entry;
       const status = failure === undefined ? ('ok' as const) : ('failed' as const);
-      const answer = { status, attempt, results: JSON.stringify([results, failure]) };
+      const thrownBy = throwerOf(history, entry);
+      const answer = { status, attempt, results: JSON.stringify([results, failure]), thrownBy };
+      if (!answeredAtUs.has(invocation)) answeredAtUs.set(invocation, entry.atUs);
       const known = answers.get(invocation);
       if (known === undefined) answers.set(invocation, [answer]);
       else known.push(answer);
@@ -46,9 +50,9 @@ export function invocationsOf(history: SimHistory, scenario: Scenario): readonly
         const hasLost = done !== undefined && done !== id;
         invocations.set(id, {
           id,
-          level: checkedAs(step.level),
+          level: step.level,
           continues,
-          edges: edgesOf(scenario, step.dag),
+          edges: pairsOf(dagEdges(scenario, step.dag)),
           // One try takes effect, and the answer names it.
           attempts: attemptsOf(starts.get(id) ?? [], hasLost ? 'none' : received[0], lost),
           // A client that timed out or lost the server is owed no answer.
@@ -66,14 +70,24 @@ export function invocationsOf(history: SimHistory, scenario: Scenario): readonly
     const received = answers.get(id) ?? [];
     invocations.set(id, {
       id,
-      level: checkedAs(first.level),
-      edges: edgesOf(scenario, first.dag),
+      level: first.level,
+      edges: pairsOf(dagEdges(scenario, first.dag)),
       attempts: attemptsOf(attempts, received[0]),
       asked: received.length,
       answers: received,
     });
   }
-  return [...invocations.values()];
+  const edgesIn = attemptEdgesIn(history, scenario);
+  const withHiddenEdges = ({ id: invocation, edges }: Invocation, attempt: Attempt): Attempt => {
+    const all = edgesIn({ invocation, attempt: attempt.number });
+    return all.length > edges.length ? { ...attempt, edges: pairsOf(all) } : attempt;
+  };
+  return Array.from(invocations.values(), (one) => ({
+    ...one,
+    attempts: one.attempts.map((attempt) => withHiddenEdges(one, attempt)),
+    begunAtUs: starts.get(one.id)?.[0]?.atUs,
+    answeredAtUs: answeredAtUs.get(one.id),
+  }));
 }
 
 /** First try → its retries that appear in the history. */
@@ -109,8 +123,8 @@ function attemptsOf(
   });
 }
 
-const edgesOf = (scenario: Scenario, dag: string): Invocation['edges'] =>
-  dagEdges(scenario, dag).map(({ from, to }) => [from, to] as const);
+const pairsOf = (edges: readonly DagEdge[]): Invocation['edges'] =>
+  edges.map(({ from, to }) => [from, to] as const);
 
 /** As `invocation.attempt`. */
 export const abandonedAttempts = (invocations: readonly Invocation[]): ReadonlySet<string> =>
@@ -133,5 +147,14 @@ export function refusedAttempts(
   return abandonedAttempts(invocations).difference(new Set(flushed));
 }
 
-/** A serializable run reads as at `causal-cut`. */
-const checkedAs = (level: ConsistencyLevel) => (level === 'serializable' ? 'causal-cut' : level);
+/** The node whose error is this answer. Of several that have failed, the history does not tell which. */
+function throwerOf(history: SimHistory, answer: AnswerEntry): NodeId | undefined {
+  if (answer.failure !== 'function-failed') return undefined;
+  const failed = history.flatMap((entry) => {
+    const isFailure = entry.kind === 'ended' && entry.outcome.status === 'failed';
+    const site = isFailure ? parseCallAddress(entry.call) : undefined;
+    const isOwn = site?.invocation === answer.invocation && site.attempt === answer.attempts;
+    return isOwn ? [site.node] : [];
+  });
+  return new Set(failed).size === 1 ? failed[0] : undefined;
+}
