@@ -63,6 +63,19 @@ test('races are found against the DAG itself, and against the writers of its key
     await expect(shownRun).toHaveText('run2');
   });
 
+  await test.step('of twenty concurrent runs, only one books the last seat at Serializable', async () => {
+    await api.putKey('seats:LH42', 1);
+    await studio.openDag('booking');
+    await page.getByTestId('run-options').click();
+    await page.getByRole('link', { name: 'Concurrent runs' }).click();
+    await expect(page.getByRole('region', { name: 'At Causal' })).toContainText(
+      'lost updates among them',
+    );
+    const results = page.getByRole('region', { name: 'At Serializable' }).getByRole('listitem');
+    await expect(results).toHaveText(['1 "booked"', '19 "sold out"']);
+    await expectAccessible(page, 'concurrent runs');
+  });
+
   await test.step('a DAG that never ran asks for its inputs, and meets the writer of its key', async () => {
     await api.putKey('tier:gold', 'pro');
     await api.putKey('tier:none', 'free');

@@ -99,14 +99,14 @@ export function withTransactions(
       ];
     }),
   );
-  // A take-over early in a round meets a commit between its prepare and its merge.
+  // Some crashes meet a commit between its prepare and its merge, and last into the next round.
   const takeOvers = (machines === undefined && drawChance(random, 0.5) ? roundsAtMs : []).map(
-    (atMs, round): PlannedFault => ({
-      id: `take-over in round ${round + 1}`,
+    (_, round): PlannedFault => ({
+      id: `crash among transactions ${round + 1}`,
       kind: 'crash',
       machine: drawOne(random, storages),
-      when: { atMs: atMs + drawInteger(random, { min: 1, max: 15 }) },
-      restartAfterMs: 0,
+      when: { atDelivery: drawInteger(random, { min: 5, max: 100 }) },
+      restartAfterMs: drawOne(random, [0, 100, 200]),
     }),
   );
   return {

@@ -30,27 +30,26 @@ function summarize(stock: number, ...runs: number[][]) {
     })),
     accesses: runs.flatMap((seen, at) =>
       seen.flatMap((value, index) => {
-        const read = {
+        const access = (operation: string, left: number) => ({
           run: `r${at}`,
           attempt: index + 1,
-          key: 'stock',
-          value,
-          version: { w: 9 - value },
-        };
-        return ['get', ...(value === 0 ? [] : ['put'])].map((operation) => ({
-          ...read,
           operation,
-        }));
+          key: 'stock',
+          value: left,
+          version: { w: 9 - left },
+        });
+        return [access('get', value), ...(value === 0 ? [] : [access('put', value - 1)])];
       }),
     ),
-    keys: [{ key: 'stock', value: stock, siblings: [stock] }],
+    keys: [{ key: 'stock', value: stock, siblings: [stock], version: { w: 9 } }],
   });
 }
 
 const racing = { level: 'lww', summary: summarize(1, [2], [2], [2]) } as const;
 const inTurn = { level: 'serializable', summary: summarize(0, [2], [2, 1], [2, 0]) } as const;
 
-test('all but one of the runs that put from one version have lost their update', () => {
+test('an update is lost unless the last value descends from it', () => {
+  expect(summarize(1, [3], [3], [2], [2], [2]).lostUpdates).toBe(3);
   expect(racing.summary).toMatchObject({ lostUpdates: 2, restarted: 0 });
   expect(crowdStory(racing).slice(0, 2)).toEqual(['3 runs read ', { key: 'stock = 2' }]);
 });

@@ -1,4 +1,5 @@
 /** Many runs of one DAG that begin together: their experiment, and a summary of its play. Pure. */
+import { coversVersion } from '@stormglass/contract';
 import {
   type Experiment,
   formatMove,
@@ -72,15 +73,33 @@ export interface CrowdSummary {
 const byLength = <Item>(groups: Iterable<Item[]>): Item[][] =>
   [...groups].toSorted((a, b) => b.length - a.length);
 
-/** The first read of each key that a run has put afterwards. */
-function updatesIn(accesses: readonly LabAccess[]): LabAccess[] {
+/** A run's first read of a key, and its last put of it afterwards. */
+interface Update {
+  readonly read: LabAccess;
+  readonly put: LabAccess;
+}
+
+function updatesIn(accesses: readonly LabAccess[]): Update[] {
   const byRunAndKey = Map.groupBy(accesses, ({ run, key }) => `${run} ${key}`);
-  return [...byRunAndKey.values()].flatMap(([first, ...later]) =>
-    (first?.operation === 'get' || first?.operation === 'argument') &&
-    later.some(({ operation }) => operation === 'put')
-      ? [first]
-      : [],
-  );
+  return [...byRunAndKey.values()].flatMap(([read, ...later]) => {
+    const put = later.findLast(({ operation }) => operation === 'put');
+    const isRead = read?.operation === 'get' || read?.operation === 'argument';
+    return isRead && put !== undefined ? [{ read, put }] : [];
+  });
+}
+
+/** The updates of one key from which its value does not descend. */
+function lostOf(updates: readonly Update[], held: LabKey | undefined): ReadonlySet<Update> {
+  const lost = new Set(updates);
+  const sourceOf = ({ value, version }: Pick<LabAccess, 'value' | 'version'>) =>
+    [...lost].findLast(
+      ({ put }) =>
+        canonicalJson(put.value ?? null) === canonicalJson(value ?? null) &&
+        coversVersion(version, put.version),
+    );
+  for (let kept = held && sourceOf(held); kept !== undefined; kept = sourceOf(kept.read))
+    lost.delete(kept);
+  return lost;
 }
 
 function endingText({ status, results, error }: LabRunState, sinks: readonly string[]): string {
@@ -101,14 +120,21 @@ export function summaryOf(
     ),
   );
   const kept = accesses.filter(({ run, attempt }) => committed.get(run) === attempt);
+  const updates = updatesIn(kept);
   // Two workers can issue one timestamp, so the value tells such versions apart.
   const clashes = byLength(
-    Map.groupBy(updatesIn(kept), ({ key, version, value }) =>
-      canonicalJson([key, version, value ?? null]),
+    Map.groupBy(
+      updates.map(({ read }) => read),
+      ({ key, version, value }) => canonicalJson([key, version, value ?? null]),
     ).values(),
   ).filter(({ length }) => length > 1);
-  // One update of each version counts. The store's value descends from at most one.
-  const lost = new Set(clashes.flatMap((same) => same.slice(1).map(({ run }) => run)));
+  const lost = new Set(
+    [...new Set(clashes.map(([read]) => read?.key))].flatMap((key) => {
+      const ofKey = updates.filter(({ read }) => read.key === key);
+      const held = keys.find((one) => one.key === key);
+      return Array.from(lostOf(ofKey, held), ({ read }) => read.run);
+    }),
+  );
   const sinks = nodes.map(({ id }) => id).filter((id) => edges.every(({ from }) => from !== id));
   const ended = runs.map((run) => ({ ...run, text: endingText(run, sinks) }));
   const endings = byLength(Map.groupBy(ended, ({ status, text }) => `${status} ${text}`).values());
