@@ -31,7 +31,9 @@ export const useSelectedNode = (): NodeId | undefined =>
 
 export const clearSelection = (): void => selectionStore.setState(nothing, true);
 
-export function selectNode(node: NodeId): void {
+/** A nested call selects the node that it belongs to. */
+export function selectNode(path: string): void {
+  const node = topNodeOf(path);
   selectOutput(node, undefined);
 }
 

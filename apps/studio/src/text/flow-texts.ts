@@ -49,7 +49,7 @@ export function stackOf(
   if (nested.size === 0 && items === undefined) return undefined;
   const calls = [...nested.values()].filter(({ skipped }) => skipped === undefined);
   const indexed = calls.filter((call) => /^\[\d+\]$/u.test(call.node.slice(node.length)));
-  const counted = indexed.length > 0 ? indexed : calls;
+  const counted = indexed.length > 0 ? indexed : calls.filter((call) => call.items === undefined);
   const failed = counted.filter((call) => call.status === 'failed').length;
   const omitted = run.omitted?.calls ?? 0;
   if (items === undefined) {

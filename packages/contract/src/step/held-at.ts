@@ -57,9 +57,19 @@ export function heldAt(
   );
 }
 
+/** Without dropped writes and the reads of them, since no place keeps those. */
+function keptAccessesOf({ byKey }: Timeline, key: string): readonly Moment[] {
+  const accesses = byKey.get(key) ?? [];
+  if (!accesses.some(({ isDropped }) => isDropped)) return accesses;
+  return accesses.filter(
+    ({ isDropped, record }) =>
+      !isDropped && (record.kind !== 'cache.read' || record.rule !== 'session/own-write'),
+  );
+}
+
 /** Equal versions of a key have equal values, so any read or merge that ended at this one tells it. */
 function previewOf(timeline: Timeline, key: string, version: VersionVector): string | undefined {
-  for (const { record } of timeline.byKey.get(key) ?? []) {
+  for (const { record } of keptAccessesOf(timeline, key)) {
     const isWhole =
       record.kind === 'cache.read' || (record.kind === 'cache.write' && record.operation === 'put');
     const shown = isWhole ? record : savedBy(record);
@@ -86,7 +96,7 @@ function changesOf(timeline: Timeline, key: string): Multimap<Change> {
         ({ record }) => record.kind === 'storage.replicated' && record.key === key,
       )
     : [];
-  const moments = [...accesses, ...promotions, ...timeline.breaks].toSorted(
+  const moments = [...keptAccessesOf(timeline, key), ...promotions, ...timeline.breaks].toSorted(
     (a, b) => a.index - b.index,
   );
   const assume = (held: Timeline['before']) => {

@@ -1,6 +1,7 @@
-import { causalPastOf, RunCursor, timelineOf } from '@stormglass/contract';
+import { causalPastOf, heldAt, RunCursor, timelineOf } from '@stormglass/contract';
 import type { Experiment, ExperimentInput } from '@stormglass/contract/lab';
 import { describe, expect, test } from 'vitest';
+import { judgeExperiment } from '../rules/judge.ts';
 import { PlayedWay } from '../rules/played-way.ts';
 import { code, experimentOf } from '../testkit/lab-experiments.ts';
 import { openSession, playExperiment } from './play-experiment.ts';
@@ -72,6 +73,12 @@ describe('a flow in the Lab', () => {
     expect(kept.map(({ key }) => key)).toEqual(['last', 'last', 'last']);
   });
 
+  test('lets a rule ask about nested calls and skipped nodes', async () => {
+    const source = `export default ({ results }) => results['reserve[1]'] === 2 && !results.receipt`;
+    const judged = { ...order, schedule: lines.join('\n'), rule: { title: '', source } };
+    expect(await judgeExperiment(judged, code)).toMatchObject({ status: 'holds' });
+  });
+
   test('deals items to the further workers of a placement', async () => {
     const { accesses } = await finish(
       flow(
@@ -117,6 +124,7 @@ describe('the events of a flow', () => {
     expect(timeline.calls).toHaveLength(5);
     const dropped = timeline.moments.filter(({ isDropped }) => isDropped);
     expect(dropped.map(({ key }) => key)).toEqual(['paid', 'paid']);
+    expect(heldAt(timeline, 'paid', timeline.steps.length).size).toBe(0);
   });
 
   test('all come before its answer, and items of one chain lose no write', () => {

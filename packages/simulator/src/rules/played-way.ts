@@ -56,11 +56,13 @@ export class PlayedWay {
     return this.#firstStep(run, ({ status }) => status === 'succeeded' || status === 'failed');
   }
 
+  /** For a node that was skipped or whose failure was handled, the step at which its run succeeded. */
   returnStep(run: LabRunState, node: string): number {
     if (!isKept(run)) return Infinity;
     return this.#firstStep(
       run,
-      ({ attempts, results }) => attempts === run.attempts && Object.hasOwn(results, node),
+      ({ attempts, results, status }) =>
+        attempts === run.attempts && (status === 'succeeded' || Object.hasOwn(results, node)),
     );
   }
 

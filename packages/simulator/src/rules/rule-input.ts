@@ -77,12 +77,14 @@ export class RuleInput {
   }
 
   #runFields(path: string, run: LabRunState): Field[] {
+    // A placement also names the further workers of lists, and no nested calls.
+    const calls = new Set([
+      ...Object.keys(run.placement).filter((id) => !id.includes('#')),
+      ...Object.keys(run.results),
+    ]);
     const byNode = (name: string, get: (node: string, nodePath: string) => unknown): Field => {
       const own = pathTo(path, name);
-      const nodes = Object.keys(run.placement).map((node): Field => [
-        node,
-        () => get(node, pathTo(own, node)),
-      ]);
+      const nodes = [...calls].map((node): Field => [node, () => get(node, pathTo(own, node))]);
       return [name, () => this.#table(own, nodes)];
     };
     const atEnd = (name: 'status' | 'attempts'): Field => [

@@ -22,7 +22,10 @@ export function RunOutcomes({ played: { experiment, play } }: { readonly played:
       experiment,
       experiment.runs.find((run) => run.name === name),
     );
-    const sinks = nodes.filter(({ id }) => edges.every(({ from }) => from !== id));
+    // A skipped node has no entry.
+    const sinks = nodes.filter(
+      ({ id }) => Object.hasOwn(results, id) && edges.every(({ from }) => from !== id),
+    );
     return (
       <Texts
         key={name}

@@ -1,5 +1,6 @@
 /** Why a run failed: the problem in words, the line of the user's source, and the way to the code. */
 import { getProgram } from '@stormglass/client';
+import { topNodeOf } from '@stormglass/core';
 import stripAnsi from 'strip-ansi';
 import { Link } from 'wouter';
 import { useBackend } from '../../backend/backend.ts';
@@ -43,7 +44,7 @@ export function FailureReport({ failure }: { readonly failure: RunFailure }) {
             openTab('code');
           }}
         >
-          <span className="ellipsis">Open the code of {node}</span>
+          <span className="ellipsis">Open the code of {topNodeOf(node)}</span>
         </Button>
       )}
     </div>

@@ -233,6 +233,8 @@ function filtered(
 ): readonly EventRecord[] {
   if (group === 'all' && node === undefined) return records;
   return records.filter(
-    (record) => isShown(record, group) && (node === undefined || eventRowOf(record).node === node),
+    (record) =>
+      isShown(record, group) &&
+      (node === undefined || topNodeOf(eventRowOf(record).node ?? '') === node),
   );
 }

@@ -1,8 +1,9 @@
 /** The run's graph at the current step. A click on a node jumps to its call. */
 import { type Moment, RunCursor } from '@stormglass/contract';
-import { calleeOf, type DagEdge, type DagNode, topNodeOf } from '@stormglass/core';
+import { calleeOf, type DagEdge, type DagNode, isFlow, topNodeOf } from '@stormglass/core';
 import { useCallback, useMemo, useState } from 'react';
 import { isWithPresenter, useClass } from '../../class/class-store.ts';
+import { withDetours } from '../../graph/detours.ts';
 import { fitEnlarged, fitGraph, type NodeSize } from '../../graph/fit-graph.ts';
 import type { GraphNode } from '../../graph/graph-model.ts';
 import { GraphPicture, type NodeLook } from '../../graph/GraphPicture.tsx';
@@ -35,10 +36,13 @@ export function StepGraph({ graph, scene, lead, moves, isPresenting = false }: S
   const { timeline, head, followed } = scene;
   const isLed = useClass(isWithPresenter);
   const fit = useCallback(
-    (room: Box) =>
-      isPresenting
+    (room: Box) => {
+      const fitted = isPresenting
         ? fitEnlarged(modelOf(graph), room, ROOM_SIZES)
-        : fitGraph(modelOf(graph), room, isLed ? ROOM_SIZES : NODE_SIZES),
+        : fitGraph(modelOf(graph), room, isLed ? ROOM_SIZES : NODE_SIZES);
+      // The branches of a flow often lead past other nodes.
+      return isFlow(graph) ? withDetours(fitted) : fitted;
+    },
     [graph, isPresenting, isLed],
   );
   const [cursor] = useState(() => new RunCursor());

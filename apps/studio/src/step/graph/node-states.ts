@@ -46,7 +46,8 @@ export function nodeStateOf(
   return {
     status,
     word: callWord(run),
-    detail: stackOf(run)?.text ?? (run.retries && retriesText(run.retries.length)) ?? time,
+    detail:
+      stackOf(run)?.text ?? (run.retries && `after ${retriesText(run.retries.length)}`) ?? time,
   };
 }
 

@@ -82,6 +82,7 @@ export function CallBars({ scene: { timeline }, layout, view }: Drawing) {
         height,
       } = bar;
       const node = labelOf(bar.call);
+      const isSkipped = end?.record.kind === 'function.skipped';
       const { left, right } = view.edgesOf(bar);
       const textX = Math.max(left, GUTTER) + (right - left > 60 ? 6 : 2);
       const isLost = (moments[0].isOwn && attempt < newest) || (end !== undefined && isCrash(end));
@@ -90,13 +91,13 @@ export function CallBars({ scene: { timeline }, layout, view }: Drawing) {
           key={`${attempt} ${worker} ${node}`}
           className={styles['call']}
           data-lost={isLost || undefined}
-          data-skipped={end?.record.kind === 'function.skipped' || undefined}
+          data-skipped={isSkipped || undefined}
           data-failed={
             (end?.record.kind === 'function.finished' && end.record.status === 'failed') ||
             undefined
           }
         >
-          <title>{node}</title>
+          <title>{isSkipped ? `${node} is skipped` : node}</title>
           <rect
             x={left}
             y={y - height / 2}
@@ -104,7 +105,7 @@ export function CallBars({ scene: { timeline }, layout, view }: Drawing) {
             height={height}
             rx={5}
           />
-          {height >= LABELLED_HEIGHT_MIN && (
+          {height >= LABELLED_HEIGHT_MIN && !isSkipped && (
             <CallName name={node} x={textX} y={y} width={right - textX} height={height} />
           )}
           {isLost && <path d={`M${left} ${y}H${right}`} />}
