@@ -1,7 +1,7 @@
 /**
  * The selection, shared by canvas, inspector and run views. It is not part of the undo history.
  */
-import type { FunctionName, NodeId } from '@stormglass/core';
+import { type FunctionName, type NodeId, topNodeOf } from '@stormglass/core';
 import { createStore, useStore } from 'zustand';
 import type { EdgeKey } from './document.ts';
 

@@ -1,7 +1,7 @@
 import { causalPastOf, heldAt, RunCursor, timelineOf } from '@stormglass/contract';
 import type { Experiment, ExperimentInput } from '@stormglass/contract/lab';
 import { describe, expect, test } from 'vitest';
-import { judgeExperiment } from '../rules/judge.ts';
+import { judgeSchedule } from '../rules/judge-schedule.ts';
 import { PlayedWay } from '../rules/played-way.ts';
 import { code, experimentOf } from '../testkit/lab-experiments.ts';
 import { openSession, playExperiment } from './play-experiment.ts';
@@ -76,7 +76,7 @@ describe('a flow in the Lab', () => {
   test('lets a rule ask about nested calls and skipped nodes', async () => {
     const source = `export default ({ results }) => results['reserve[1]'] === 2 && !results.receipt`;
     const judged = { ...order, schedule: lines.join('\n'), rule: { title: '', source } };
-    expect(await judgeExperiment(judged, code)).toMatchObject({ status: 'holds' });
+    expect(await judgeSchedule(judged, code)).toMatchObject({ status: 'holds' });
   });
 
   test('deals items to the further workers of a placement', async () => {
