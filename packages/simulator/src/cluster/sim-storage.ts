@@ -67,7 +67,11 @@ export class SimStorage {
       delayUs: scenario.diskUs,
     });
     const ports = deps.portsOf(storageAddress(id), this.lifetime);
-    const interceptor = planted?.interceptStorage?.(ports);
+    const interceptor = planted?.interceptStorage?.(ports, {
+      address: storageAddress(id),
+      ownerOf: (key) => storageAddress(ring.ownerOf('user', key)),
+      isAlone: start.isAlone,
+    });
     const node = new StorageNode({
       id,
       incarnation,

@@ -60,6 +60,15 @@ export interface AttemptEntry {
   readonly placement: Readonly<Record<NodeId, WorkerId>>;
 }
 
+/** An attempt runs its nodes one after another, in this order. */
+interface SequenceEntry {
+  readonly kind: 'sequence';
+  readonly atUs: number;
+  readonly invocation: InvocationId;
+  readonly attempt: number;
+  readonly order: readonly NodeId[];
+}
+
 /** The values that a `cloud` call returned to a function. */
 export interface SeenEntry {
   readonly kind: 'seen';
@@ -197,6 +206,8 @@ export interface GetResultEntry extends CallSite {
   readonly kind: 'get-result';
   /** Whether it was batched with the previous entry. */
   readonly isTogether: boolean;
+  /** Set for the read of `cloud.update` or `cloud.putIfAbsent`. */
+  readonly isValidated?: boolean | undefined;
   readonly key: Key;
   readonly capsule: CapsuleOrAbsent;
   /** If the session has written the key: a version that this read has newly recorded beneath that write. */
@@ -280,6 +291,7 @@ export type HistoryEntry =
   | ReadEntry
   | WriteEntry
   | AttemptEntry
+  | SequenceEntry
   | SeenEntry
   | CalledEntry
   | EndedEntry
