@@ -61,6 +61,10 @@ test('add, link, move, delete: back and forth', async ({ api, page, studio, uniq
     await studio.setArgument('take', 'order', '{"total": 870, "items": ["tea", "cup"]}');
     await studio.run();
     await studio.expectSucceeded('approve', 'ship');
+    await studio.expectStatus('release', 'skipped');
+    await expect(page.getByTestId('provenance')).toContainText('6 of 7 nodes ran');
+    await expect(page.getByTestId('node-reserve-flow')).toHaveText('2 of 2');
+    await expect(page.getByTestId('node-settle-flow')).toHaveText('3 rounds');
     await studio.selectNode('take');
     await studio.press('o', 'o', 'Enter');
     await expect(page.getByRole('dialog').getByTestId('would-have')).toContainText('870taken');

@@ -99,7 +99,9 @@ export class FootprintRecorder {
   onAdvance(call: GatedCall): void {
     const { run, worker, next } = call;
     if (next === undefined) return;
-    this.#footprint.add(`run ${run.name}`, 'read');
+    // In a flow a failure may cancel other calls while the run goes on.
+    const mayCancel = next.operation === 'fail' && this.#stage.program.hasFlows;
+    this.#footprint.add(`run ${run.name}`, mayCancel ? 'write' : 'read');
     if (isMail(next.operation)) this.#footprint.add('mail', 'write');
     for (const key of next.keys) {
       // An earlier fetch by a concurrent call does not count, since the two may change places.

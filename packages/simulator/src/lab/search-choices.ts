@@ -2,7 +2,7 @@
  * The branches of a search: the open choices, less the orders that add nothing (docs/lab.md#ways).
  */
 import type { Grain, LabChoice } from '@stormglass/contract/lab';
-import { must, type WorkerId } from '@stormglass/core';
+import { isNestedPath, must, topNodeOf, type WorkerId } from '@stormglass/core';
 import {
   choiceOf,
   firstToWake,
@@ -82,10 +82,22 @@ function keysToCommit(stage: Stage, { run }: GatedCall): string[] {
   return [...keysWritten(stage, run), ...(store === undefined ? [] : [store])];
 }
 
+/** Whether this is a nested call, and another call of its node is under way. */
+const hasSibling = (stage: Stage, call: GatedCall): boolean =>
+  isNestedPath(call.node) &&
+  stage
+    .calls()
+    .some(
+      (other) =>
+        other !== call && other.run === call.run && topNodeOf(other.node) === topNodeOf(call.node),
+    );
+
 /** Whether the call only has to return, and commits nothing by it. */
 const endsSilently = (stage: Stage, call: GatedCall): boolean =>
   call.next?.operation === 'return' &&
-  (!call.run.mayEndWith(call.node) || keysToCommit(stage, call).length === 0);
+  (!call.run.mayEndWith(call.node) ||
+    hasSibling(stage, call) ||
+    keysToCommit(stage, call).length === 0);
 
 /**
  * Two cases in which the last unfinished run goes on without branching: the node that joins its branches,

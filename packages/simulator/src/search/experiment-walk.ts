@@ -136,6 +136,8 @@ export class FootprintWalk implements TracedWalk {
   readonly #stepOfLine = [-1];
   /** By `run.node`, the index of its last step. */
   readonly #lastSteps = new Map<string, number>();
+  /** By `run.node`, the index of the step after which its next one was first offered. */
+  readonly #enablingSteps = new Map<string, number>();
   #steps = -1;
   #choices = new Map<string, TracedChoice & LabChoice>();
 
@@ -205,10 +207,17 @@ export class FootprintWalk implements TracedWalk {
     const footprint = this.#recorder.ofDelivery(choice);
     if (move.kind === 'node') {
       const run = must(this.#walk.director.stage.run(move.run), 'the run of a call');
-      const causes = [...run.nodeAndAncestors(move.node)].flatMap(
-        (node) => this.#lastSteps.get(`${move.run}.${node}`) ?? [],
+      const [actor, prefix] = [`${move.run}.${move.node}`, `${move.run}.`];
+      const calls = run.nodeAndAncestors(move.node);
+      const causes = [...this.#lastSteps].flatMap(([other, step]) =>
+        other.startsWith(prefix) && calls.has(other.slice(prefix.length)) ? step : [],
       );
-      return { line, actor: `${move.run}.${move.node}`, causes, footprint };
+      // A nested call, and what a call does after one, follows the step that made it possible.
+      const isOffered = this.#choices.has(actor) && this.#lastSteps.get(actor) !== this.#steps - 1;
+      if (!isOffered) this.#enablingSteps.set(actor, this.#steps - 1);
+      if (this.#walk.director.stage.program.hasFlows)
+        causes.push(...[this.#enablingSteps.get(actor) ?? -1].filter((step) => step >= 0));
+      return { line, actor, causes, footprint };
     }
     if (sentAtStep === undefined) return { line, actor: line, causes: [], footprint };
     const causes = [this.#stepOfLine[sentAtStep] ?? -1];

@@ -3,7 +3,7 @@
  * only in some ways, so what matters is learnt from the ways tried so far.
  */
 import { type Experiment, type LabSetup, MAIN_RUN } from '@stormglass/contract/lab';
-import { compareTexts, type Key, must, type WorkerId } from '@stormglass/core';
+import { compareTexts, type Key, must, topNodeOf, type WorkerId } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
 import { isRead } from '../lab/gated-call.ts';
 import type { Hints } from './experiment-walk.ts';
@@ -109,7 +109,7 @@ export class Setups {
       }
     }
     for (const { run, node, key, operation } of accesses) {
-      const name = `${run}.${node}`;
+      const name = `${run}.${topNodeOf(node)}`;
       this.#openNodes.get(name)?.keys.add(key);
       this.#users.set(key, (this.#users.get(key) ?? new Set()).add(name));
       if (!isRead(operation)) this.#writtenKeys.add(key);

@@ -48,7 +48,7 @@ export const valueText = (value: unknown): string =>
 function cellValue(access: LabAccess): string {
   const { operation, value, siblings } = access;
   if (siblings.length > 1) return `→ ${siblings.map((one) => valueText(one)).join(' | ')}`;
-  return `${isRead(access) ? '→' : '←'} ${operation === 'merge' ? '+' : ''}${valueText(value)}`;
+  return `${isRead(access) ? '→' : '←'} ${operation === 'merge' && !(typeof value === 'number' && value < 0) ? '+' : ''}${valueText(value)}`;
 }
 
 const keysText = (keys: readonly string[]): string =>

@@ -295,11 +295,11 @@ function Facts({ head: { record, causes } }: { readonly head: Moment }) {
       return (
         <Section title="Why the commit is refused">
           {read !== undefined && (
-            <p>
+            <p className={styles['why']}>
               The run read <code>{key}</code> as <Version version={read} among={[found]} />.
             </p>
           )}
-          <p>
+          <p className={styles['why']}>
             Storage has <Version version={found} among={read === undefined ? [] : [read]} />.
           </p>
           <p className={styles['why']}>Nothing of this attempt is committed.</p>
