@@ -97,7 +97,7 @@ test('races are found against the DAG itself, and against the writers of its key
     const race = page.getByRole('article', { name: 'Non-repeatable read against setPlan' });
     await expect(race.getByRole('heading', { level: 3 })).toContainText('plan:7 = "free"');
     await expect(race.getByRole('heading', { level: 3 })).toContainText('plan:7 = "pro"');
-    await expect(race).toContainText('Repeatable read and Causal cut prevent it.');
+    await expect(race).toContainText('Repeatable read, Causal cut and Serializable prevent it.');
 
     await button(page, 'Add a run').click();
     await expect(page.getByLabel('setPlan.tier')).toHaveValue('gold');
