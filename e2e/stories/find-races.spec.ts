@@ -46,7 +46,8 @@ test('races are found against the DAG itself, and against the writers of its key
       'Two runs of booking both read seats:LH42 = 1, and both write seats:LH42 = 0.',
     );
     await expect(race.getByRole('cell', { name: 'returns "booked"' })).toHaveCount(2);
-    await expect(race).toContainText('No level prevents it.');
+    await expect(race).toContainText('Serializable prevents it.');
+    await expect(race).toContainText('cloud.update');
     await expectAccessible(page, 'a race');
     await expectLegible(page, 'a race');
 
@@ -60,6 +61,19 @@ test('races are found against the DAG itself, and against the writers of its key
     await expect(shownRun).toHaveText('main');
     await page.keyboard.press('ArrowRight');
     await expect(shownRun).toHaveText('run2');
+  });
+
+  await test.step('of twenty concurrent runs, only one books the last seat at Serializable', async () => {
+    await api.putKey('seats:LH42', 1);
+    await studio.openDag('booking');
+    await page.getByTestId('run-options').click();
+    await page.getByRole('link', { name: 'Concurrent runs' }).click();
+    await expect(page.getByRole('region', { name: 'At Causal' })).toContainText(
+      'lost updates among them',
+    );
+    const results = page.getByRole('region', { name: 'At Serializable' }).getByRole('listitem');
+    await expect(results).toHaveText(['1 "booked"', '19 "sold out"']);
+    await expectAccessible(page, 'concurrent runs');
   });
 
   await test.step('a DAG that never ran asks for its inputs, and meets the writer of its key', async () => {
@@ -83,7 +97,7 @@ test('races are found against the DAG itself, and against the writers of its key
     const race = page.getByRole('article', { name: 'Non-repeatable read against setPlan' });
     await expect(race.getByRole('heading', { level: 3 })).toContainText('plan:7 = "free"');
     await expect(race.getByRole('heading', { level: 3 })).toContainText('plan:7 = "pro"');
-    await expect(race).toContainText('Repeatable read and Causal cut prevent it.');
+    await expect(race).toContainText('Repeatable read, Causal cut and Serializable prevent it.');
 
     await button(page, 'Add a run').click();
     await expect(page.getByLabel('setPlan.tier')).toHaveValue('gold');
@@ -149,7 +163,7 @@ test('races are found against the DAG itself, and against the writers of its key
       const skew = skews.filter({ hasText: 'booking:a:ann = true' });
       await expect(skew).toContainText('Two runs of room both list no key under booking:a:.');
       await expect(skew).toContainText('booking:a:ben = true');
-      await expect(skew).toContainText('No level prevents it.');
+      await expect(skew).toContainText('No level prevents it. At Serializable, its runs fail.');
     }
   });
 

@@ -17,6 +17,8 @@ export const outerDagsQuery = (): string =>
 export const outerDagsOf = (search: string): readonly DagName[] =>
   new URLSearchParams(search).get('from')?.split(',') ?? [];
 
+export const liveAddress = (dag: DagName): string => `${dagAddress(dag)}/live`;
+
 /** The editor with the dialog of the DAG's settings open. */
 export const dagSettingsAddress = (dag: DagName): string => `${dagAddress(dag)}?open=settings`;
 
@@ -60,6 +62,9 @@ export const newestStepAddress = (subject: Subject): string => `${subjectPath(su
 export const dagLabAddress = (dag: DagName): string => `/lab${queryText({ dag })}`;
 
 export const dagRacesAddress = (dag: DagName): string => `/lab${queryText({ dag, find: 'races' })}`;
+
+export const dagConcurrentAddress = (dag: DagName): string =>
+  `/lab${queryText({ dag, find: 'concurrent' })}`;
 
 /** The Lab with a recorded run. `t` and `key` in the query mean the same as in Step. */
 export const runLabAddress = (run: InvocationId, query: Query = {}): string =>

@@ -7,6 +7,7 @@ import { CopyButton } from '../ui/CopyButton.tsx';
 import { writtenText } from '../run/marks/written-text.ts';
 import { runsAddress } from '../address/addresses.ts';
 import { ExpiryBadge } from './ExpiryBadge.tsx';
+import { lostUpdateRemedy } from '../text/levels.ts';
 import { lostUpdatesText } from './key-picture.ts';
 import page from '../page/Page.module.css';
 import styles from './Keys.module.css';
@@ -54,7 +55,8 @@ export function KeyNow({ name, now, updates, children }: KeyNowProps) {
   const detail = now?.detail;
   const siblings = detail?.siblings ?? [];
   const text = detail === undefined ? 'absent' : (JSON.stringify(detail.value) ?? 'nothing');
-  const isShort = siblings.length <= 1 && text.length <= HEADING_LENGTH_MAX;
+  const fitsHeading = text.length <= HEADING_LENGTH_MAX;
+  const isShort = siblings.length <= 1 && fitsHeading;
   const kind =
     detail?.kind === 'register' ? 'register' : `${detail?.kind}, changed only by merging`;
   const lost = lostUpdatesText(updates);
@@ -63,13 +65,17 @@ export function KeyNow({ name, now, updates, children }: KeyNowProps) {
       <div className={styles['head']}>
         <h2>
           <code>{name}</code>
-          {now !== undefined && isShort && (
+          {now !== undefined && fitsHeading && (
             <>
               {' '}
               <span>is</span> {text}
             </>
           )}
-          {siblings.length > 1 && <span> has {siblings.length} concurrent values</span>}
+          {siblings.length > 1 && (
+            <span>
+              {fitsHeading ? ', one of' : ' has'} {siblings.length} concurrent values
+            </span>
+          )}
         </h2>
         {lost !== undefined && (
           <Link
@@ -80,6 +86,7 @@ export function KeyNow({ name, now, updates, children }: KeyNowProps) {
           </Link>
         )}
       </div>
+      {lost !== undefined && <p className={page['quiet']}>{lostUpdateRemedy}</p>}
       {siblings.length > 1 && (
         <div className={styles['siblings']}>
           {siblings.map(({ value, writer, timestamp, expiresAt }) => (

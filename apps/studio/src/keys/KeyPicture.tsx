@@ -2,7 +2,7 @@
 import type { KeyDetail, KeyHistory, KeyWrite } from '@stormglass/contract';
 import { useMemo } from 'react';
 import { Link } from 'wouter';
-import { keyAddress } from '../address/addresses.ts';
+import { keyAddress, whyAddress } from '../address/addresses.ts';
 import { legendOf } from '../clock-glyph/clock-entries.ts';
 import { CounterShares } from '../clock-glyph/CounterShares.tsx';
 import { isTagged } from '../clock-glyph/version-graph.ts';
@@ -22,8 +22,10 @@ function Note({ name, write }: { readonly name: string; readonly write: KeyWrite
       {read === undefined ? 'did not read it' : `read ${value}`}
       {lostUpdate !== undefined && invocation !== undefined && (
         <p>
-          <Link href={`/runs/${invocation}/why?key=${encodeURIComponent(name)}`}>Lost update</Link>:
-          missed {lostUpdate.other === undefined ? 'a write' : `run ${shortId(lostUpdate.other)}`}
+          <Link href={whyAddress(invocation, name)}>Lost update</Link>:{' '}
+          <span className={styles['missed']}>
+            missed {lostUpdate.other === undefined ? 'a write' : `run ${shortId(lostUpdate.other)}`}
+          </span>
         </p>
       )}
     </>

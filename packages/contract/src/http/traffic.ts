@@ -42,11 +42,15 @@ const trafficNode = z.object({
 });
 export type TrafficNode = z.infer<typeof trafficNode>;
 
+const edgeCalls = { calls: z.number().optional(), callsPerSecond: z.number().optional() };
+
+/** Counts the runs that took any edge between the two nodes. */
 const trafficEdge = z.object({
   from: z.string(),
   to: z.string(),
-  calls: z.number().optional(),
-  callsPerSecond: z.number().optional(),
+  ...edgeCalls,
+  /** If a run may take only some of those edges: each of them, by its index among the DAG's edges. */
+  branches: z.array(z.object({ index: z.number(), ...edgeCalls })).optional(),
 });
 
 const heldVersion = z.object({
@@ -69,6 +73,8 @@ const trafficKey = z.object({
   lostUpdateRun: z.string().optional(),
   /** Absent if the store lacks the key, or did not answer. */
   store: heldVersion.optional(),
+  /** The store did not answer, so it may have the key all the same. */
+  silentStore: z.boolean().optional(),
   /** The caches that have the key. `behind` counts the stored versions that a cache has not got yet. */
   caches: z.array(heldVersion.extend({ worker: z.string(), behind: z.number().optional() })),
 });

@@ -21,7 +21,7 @@ const key = z.string().refine(isKey, 'expected a key');
 const level = z.enum(allLevels);
 /**
  * Node → worker. A search varies the nodes that it leaves out. In a play they follow an upstream node, and
- * each new branch takes the next worker.
+ * each new branch takes the next worker. `reserve#1` and so on are further workers for the items of `reserve`.
  */
 const placement = z.record(z.string(), name);
 /** Node → parameter → value. A value `{"$ref": key}` is read from the store. */
@@ -146,7 +146,7 @@ export const experiment = z.object({
   retryPlacements: z.array(placement).optional(),
   /** For a recorded run: the clocks at each of its writes, in order. */
   stamps: z.array(writeStamp).max(LAB_STEPS_MAX).optional(),
-  /** Further DAGs, for `runs`. */
+  /** Further DAGs: sub-DAGs, callees of `cloud.invoke`, and those of `runs`. */
   dags: z.array(labDag).default([]),
   runs: z.array(labRun).max(RUNS_MAX).default([]),
   /**
@@ -174,10 +174,10 @@ export const experiment = z.object({
   /** The state of the screen. The engine ignores it. */
   view: z
     .object({
-      mode: z.enum(['play', 'compare', 'search', 'races']).optional(),
+      mode: z.enum(['play', 'compare', 'search', 'races', 'concurrent']).optional(),
       step: z.number().int().min(0).optional(),
       key: z.string().optional(),
-      /** The level that Compare shows beside `level`. */
+      /** The level that Compare and Concurrent runs show beside `level`. */
       otherLevel: level.optional(),
       /** The step that Compare shows; by default its first difference. */
       comparedStep: z.number().int().min(0).optional(),

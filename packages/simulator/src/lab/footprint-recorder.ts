@@ -99,7 +99,9 @@ export class FootprintRecorder {
   onAdvance(call: GatedCall): void {
     const { run, worker, next } = call;
     if (next === undefined) return;
-    this.#footprint.add(`run ${run.name}`, 'read');
+    // In a flow a failure may cancel other calls while the run goes on.
+    const mayCancel = next.operation === 'fail' && this.#stage.program.hasFlows;
+    this.#footprint.add(`run ${run.name}`, mayCancel ? 'write' : 'read');
     if (isMail(next.operation)) this.#footprint.add('mail', 'write');
     for (const key of next.keys) {
       // An earlier fetch by a concurrent call does not count, since the two may change places.
@@ -144,7 +146,16 @@ export class FootprintRecorder {
       case 'storage.scan':
         this.#footprint.add('store', 'read');
         break;
+      case 'storage.validate':
+        for (const key of message.reads.keys()) this.#footprint.add(`stored ${key}`, 'read');
+        break;
+      case 'storage.lock':
+      case 'storage.unlock':
+        // Locks decide which commit is refused, so they are ordered like commits.
+        this.#footprint.add('store', 'write');
+        break;
       case 'storage.commit':
+        for (const key of message.reads?.keys() ?? []) this.#footprint.add(`stored ${key}`, 'read');
         this.#footprint.add(`run ${message.invocation}`, 'write');
         this.#onCommit(
           message.writes.map(([key]) => key),
