@@ -1,5 +1,5 @@
 /**
- * A program names the exact versions that a run used: of its DAG or function, and of all that the DAG contains.
+ * A program names the exact versions that a run used: of its DAG or function, and of the DAG's parts.
  */
 import type { Dag, FunctionDefinition, FunctionName } from '@stormglass/core';
 

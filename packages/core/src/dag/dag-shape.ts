@@ -20,7 +20,7 @@ export const sinksOf = ({ nodes, edges }: DagShape): readonly NodeId[] =>
   endsOf({ nodes, edges: edges.filter((edge) => !isErrorEdge(edge)) });
 
 /** The nodes that nothing waits for, in the order of the DAG. */
-export function endsOf(dag: DagShape): readonly NodeId[] {
+function endsOf(dag: DagShape): readonly NodeId[] {
   const origins = new Set(dag.edges.map((edge) => edge.from));
   return dag.nodes.map((node) => node.id).filter((id) => !origins.has(id));
 }

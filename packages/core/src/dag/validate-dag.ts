@@ -134,7 +134,7 @@ function edgeProblems(body: DagShape, signatureOf: SignatureOf): readonly DagPro
   return problems;
 }
 
-/** What is wrong, and what to do. */
+/** The problem in words, with its remedy. */
 export function describeDagProblem(problem: DagProblem): string {
   if (problem.type === 'invalid-condition') {
     const place = 'edge' in problem ? `edge ${problem.edge}` : problem.node;

@@ -17,7 +17,8 @@ const LATE_POLLS = 8;
  * @typedef {{ invocations: Run[], cursor?: string }} RunPage
  * @typedef {{ kind: string, name: string }} Target
  * @typedef {{ time: string, invocation: string, node: string, level: string, text: string }} Line
- * @typedef {{ kind: string, seq: number, at: number, node?: string, function?: string, level: string, text: string }} Event
+ * @typedef {{ node?: string, function?: string }} OfCall
+ * @typedef {OfCall & { kind: string, seq: number, at: number, level: string, text: string }} Event
  * @typedef {object} Trace
  * @property {string} status
  * @property {string} [dag]
