@@ -102,7 +102,9 @@ function unexcusedFailure(request: WaitedEntry, faults: Faults): readonly Violat
   if (failure === undefined || OWN_DOING.has(failure.type)) return [];
   // `checkFlows` judges whether a call of the flow has failed like this.
   const isOfCall = failure.type === 'timeout' || failure.type === 'function-failed';
-  if (isOfCall && isFlowRun(request.invocation)) return [];
+  // A node's time-out may be so short that slow messages use it up without any fault.
+  const isExcused = /waited \d{1,3} ms for storage, and its time/u.test(failure.detail);
+  if ((isOfCall || isExcused) && isFlowRun(request.invocation)) return [];
   if (failure.type === 'function-failed' && isTransaction(request.invocation)) return [];
   // Plain writers never wait, so they can overtake every attempt.
   const hasLostAll = (request.run?.attempts ?? 0) >= LOST_VALIDATIONS_MAX;
@@ -140,8 +142,6 @@ function hasPersisted({ run, invocation, failure, atUs, sinceUs }: WaitedEntry):
     return true;
   // A later try that joins a run has seen only the end of it.
   if (run.invocation !== invocation) return true;
-  // A node of a flow may have a time-out far below that of storage.
-  if (isFlowRun(invocation) && failure?.detail.includes('its time ran out') === true) return true;
   const patienceMs = isSpaceRun(invocation) ? SPACE_LIMITS.timeoutMs : STORE_TIMEOUT_MS;
   return run.attempts >= ATTEMPTS_MAX || atUs - sinceUs >= patienceMs * 1000;
 }
