@@ -28,7 +28,6 @@ const WRITES_SHOWN_MAX = 64;
 
 type FinishedEvent = Extract<RuntimeEvent, { kind: 'function.finished' }>;
 type Origin = Pick<Call, 'local' | 'path' | 'worker' | 'executor'>;
-type TracedCall = Origin & Pick<Call, 'definition' | 'retry' | 'startedUs' | 'session'>;
 
 /** The call of a function, or one that consists of nested calls. */
 export interface TracedCall extends Origin, Pick<Call, 'retry' | 'startedUs' | 'session'> {

@@ -8,6 +8,7 @@ import type { SimHistory } from '../history/history.ts';
 import type { DisturbanceEntry, WaitedEntry } from '../history/service-entries.ts';
 import type { Scenario } from '../schedule/scenario.ts';
 import { isFlowRun, isSpaceRun, isTransaction } from '../schedule/tries.ts';
+import { OF_CALLS } from './check-flows.ts';
 import type { Violation } from './violation.ts';
 
 /**
@@ -101,7 +102,7 @@ function unexcusedFailure(request: WaitedEntry, faults: Faults): readonly Violat
   const { failure, atUs } = request;
   if (failure === undefined || OWN_DOING.has(failure.type)) return [];
   // `checkFlows` judges whether a call of the flow has failed like this.
-  const isOfCall = failure.type === 'timeout' || failure.type === 'function-failed';
+  const isOfCall = OF_CALLS.has(failure.type);
   // A node's time-out may be so short that slow messages use it up without any fault.
   const isExcused = /waited \d{1,3} ms for storage, and its time/u.test(failure.detail);
   if ((isOfCall || isExcused) && isFlowRun(request.invocation)) return [];

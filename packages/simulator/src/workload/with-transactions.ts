@@ -17,7 +17,7 @@ const TALLY: Key = 'tally';
 /** The first set meets the other clients' plain puts, expiries and replicas. */
 const KEY_SETS: readonly (readonly Key[])[] = [
   ['a', 'b', 'c'],
-  ['a', 'x'],
+  ['x', 'a'],
   ['x', 'y', 'z'],
 ];
 
@@ -74,7 +74,9 @@ export function withTransactions(
   scenario: Scenario,
 ): Scenario {
   const random = seededRandom(`${seed}/transactions`);
-  const { machines, storages, faults } = scenario;
+  const { machines, faults } = scenario;
+  // Links keep their order, so a commit needs a third node to overtake another's prepare.
+  const storages = [...new Set([...scenario.storages, 's3'])];
   const style = { keys: drawOne(random, KEY_SETS), mix: drawOne(random, MIXES) };
   const laterMs = drawInteger(random, { min: 200, max: 2.2 * (machines?.leaseMs ?? 100) });
   const roundsAtMs = times(6, (round) =>
@@ -97,18 +99,19 @@ export function withTransactions(
       ];
     }),
   );
-  // A take-over early in a round meets a commit between its prepare and its merge.
+  // Some crashes meet a commit between its prepare and its merge, and last into the next round.
   const takeOvers = (machines === undefined && drawChance(random, 0.5) ? roundsAtMs : []).map(
-    (atMs, round): PlannedFault => ({
-      id: `take-over in round ${round + 1}`,
+    (_, round): PlannedFault => ({
+      id: `crash among transactions ${round + 1}`,
       kind: 'crash',
       machine: drawOne(random, storages),
-      when: { atMs: atMs + drawInteger(random, { min: 1, max: 15 }) },
-      restartAfterMs: 0,
+      when: { atDelivery: drawInteger(random, { min: 5, max: 100 }) },
+      restartAfterMs: drawOne(random, [0, 100, 200]),
     }),
   );
   return {
     ...scenario,
+    storages,
     clients: [...scenario.clients, ...clients],
     faults: [...faults, ...takeOvers],
   };
