@@ -8,6 +8,9 @@ import { expectLegible } from '../legibility.ts';
 import { expect, test } from '../studio-fixture.ts';
 import { switchTo } from '../switch-to.ts';
 
+/** A level prevents a race only when all ways are tried, and restarts make those many. */
+const EVERY_WAY = { timeout: 45_000 };
+
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const chain = (from: string, to: string, parameter: string) => ({
   nodes: [from, to].map((id) => ({ id, function: id })),
@@ -46,7 +49,7 @@ test('races are found against the DAG itself, and against the writers of its key
       'Two runs of booking both read seats:LH42 = 1, and both write seats:LH42 = 0.',
     );
     await expect(race.getByRole('cell', { name: 'returns "booked"' })).toHaveCount(2);
-    await expect(race).toContainText('Serializable prevents it.');
+    await expect(race).toContainText('Serializable prevents it.', EVERY_WAY);
     await expect(race).toContainText('cloud.update');
     await expectAccessible(page, 'a race');
     await expectLegible(page, 'a race');
@@ -97,7 +100,10 @@ test('races are found against the DAG itself, and against the writers of its key
     const race = page.getByRole('article', { name: 'Non-repeatable read against setPlan' });
     await expect(race.getByRole('heading', { level: 3 })).toContainText('plan:7 = "free"');
     await expect(race.getByRole('heading', { level: 3 })).toContainText('plan:7 = "pro"');
-    await expect(race).toContainText('Repeatable read, Causal cut and Serializable prevent it.');
+    await expect(race).toContainText(
+      'Repeatable read, Causal cut and Serializable prevent it.',
+      EVERY_WAY,
+    );
 
     await button(page, 'Add a run').click();
     await expect(page.getByLabel('setPlan.tier')).toHaveValue('gold');
@@ -163,7 +169,10 @@ test('races are found against the DAG itself, and against the writers of its key
       const skew = skews.filter({ hasText: 'booking:a:ann = true' });
       await expect(skew).toContainText('Two runs of room both list no key under booking:a:.');
       await expect(skew).toContainText('booking:a:ben = true');
-      await expect(skew).toContainText('No level prevents it. At Serializable, its runs fail.');
+      await expect(skew).toContainText(
+        'No level prevents it. At Serializable, its runs fail.',
+        EVERY_WAY,
+      );
     }
   });
 

@@ -107,8 +107,16 @@ export const withFetches: Feature = (random, _level, scenario) => {
     const method = drawOne(random, ['GET', 'POST']);
     return { value: plan.toSpliced(at, 0, { fetch: `https://example.com/${name}`, method }) };
   };
+  const nesting = new Set(
+    scenario.dags
+      .filter(({ nodes }) =>
+        nodes.some(({ each, repeat, dag }) => (each ?? repeat ?? dag) !== undefined),
+      )
+      .map(({ name }) => name),
+  );
   const vary = (step: ClientStep): ClientStep => {
-    if (step.do !== 'invoke') return step;
+    // Rounds and items would request one URL several times.
+    if (step.do !== 'invoke' || nesting.has(step.dag)) return step;
     const args = Array.from(step.arguments ?? [], ([node, parameters]) => {
       const plan = parameters.get('plan');
       const varied = plan && new Map(parameters).set('plan', withFetch(plan, node));

@@ -82,12 +82,15 @@ export function withTransactions(
   const roundsAtMs = times(6, (round) =>
     machines === undefined ? 110 + 70 * round : 70 * (round % 3) + (round < 3 ? 0 : laterMs),
   );
+  const hasCrashes = machines === undefined && drawChance(random, 0.4);
+  // Runs that conflict would all wait for locks at a crashed node, so with crashes the clients take turns.
+  const turnMs = hasCrashes ? 23 : 0;
   const clients = times(3, (client) =>
-    roundsAtMs.flatMap((durationMs, round): readonly ClientStep[] => {
+    roundsAtMs.flatMap((atMs, round): readonly ClientStep[] => {
       const invocation = `${TRANSACTION}${client}-${round}`;
       const plan = { value: drawTransaction(random, style, invocation) };
       return [
-        { do: 'wait', durationMs, isFromStart: true },
+        { do: 'wait', durationMs: atMs + turnMs * client, isFromStart: true },
         {
           do: 'invoke',
           invocation,
@@ -100,15 +103,13 @@ export function withTransactions(
     }),
   );
   // Some crashes meet a commit between its prepare and its merge, and last into the next round.
-  const takeOvers = (machines === undefined && drawChance(random, 0.5) ? roundsAtMs : []).map(
-    (_, round): PlannedFault => ({
-      id: `crash among transactions ${round + 1}`,
-      kind: 'crash',
-      machine: drawOne(random, storages),
-      when: { atDelivery: drawInteger(random, { min: 5, max: 100 }) },
-      restartAfterMs: drawOne(random, [0, 100, 200]),
-    }),
-  );
+  const takeOvers = (hasCrashes ? roundsAtMs : []).map((_, round): PlannedFault => ({
+    id: `crash among transactions ${round + 1}`,
+    kind: 'crash',
+    machine: drawOne(random, storages),
+    when: { atDelivery: drawInteger(random, { min: 5, max: 100 }) },
+    restartAfterMs: drawOne(random, [0, 100, 200]),
+  }));
   return {
     ...scenario,
     storages,
