@@ -1,7 +1,7 @@
 /**
  * A history in which each nested call is a node of its own, with edges from the calls whose sessions it
- * continues, and without the writes made inside a failed call. The ordinary rules then judge nested calls too.
- * Edges and failures are the interpreter's.
+ * continues, and without the writes made inside a failed call. The ordinary rules then judge nested calls
+ * too. Edges and failures are the interpreter's.
  */
 import { callAddress, type DagEdge, type Key, parseCallAddress } from '@stormglass/core';
 import type { HistoryEntry, SimHistory } from '../history/history.ts';
@@ -11,7 +11,7 @@ import { invokeIn } from '../workload/drawn-plan.ts';
 import { AFTER_INVOKE } from './flow-interpreter.ts';
 import { remainderOf } from './without-dropped-writes.ts';
 
-/** What the interpreter has found of one attempt. */
+/** The sessions and failures of one attempt, as the interpreter has found them. */
 export interface FlowShape {
   readonly dag: string;
   /** Between sessions. */

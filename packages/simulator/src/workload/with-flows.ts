@@ -217,7 +217,7 @@ export function withFlows(
       const label = `${invocation}.${node.id}`;
       const plan = (isNested ? drawNestedPlan : drawFlowPlan)(random, dag, node, { style, label });
       const given = new Map<string, ScenarioArgument>([['plan', { value: plan }]]);
-      // The checkers attribute a read to the latest call at its path, and an argument is read before its call.
+      // The checkers give a read to the latest call at its path, and an argument is read before its call.
       const isOneCall = (node.dag ?? node.each ?? node.repeat ?? invokeIn(plan)) === undefined;
       if (isSingle && isOneCall)
         given.set('home', { ref: homeOf(drawOne(random, scenario.workers).id) });

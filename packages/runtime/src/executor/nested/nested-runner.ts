@@ -337,7 +337,7 @@ export class NestedRunner {
       (one: DagNode): RunStep =>
       (innerStep, session, then) =>
         this.#nestedNode(one)(innerStep, session, (end) => {
-          // The host may end a call at the deadline before the timer fires, and no error edge must catch that.
+          // The host may end a call at the deadline before the timer fires. No error edge must catch that.
           const isLate =
             end.outcome.status === 'failed' &&
             ownDeadlineUs - ports.clock.nowUs() < DEADLINE_SLACK_US;
