@@ -142,6 +142,10 @@ function replay(
       ),
     requiredOf: (node) => functionOf(node.function)?.required ?? [],
     dagOf: (name) => dags.find((one) => one.name === name),
+    isLabelled: (name) =>
+      dags.some(
+        (one) => one.name === name && one.nodes.some((node) => functionOf(node.function)?.needs),
+      ),
     choose: (count) => (count < 2 ? 0 : (choices[counts.push(count) - 1] ?? 0)),
     expect,
     failed: (name) => failed.add(name),

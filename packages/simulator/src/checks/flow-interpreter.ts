@@ -28,6 +28,8 @@ export interface FlowWorld {
   /** `undefined` if the call has not ended. */
   readonly call: (at: Place, values: Values) => SeenOutcome | undefined;
   readonly dagOf: (name: string) => ScenarioDag | undefined;
+  /** Whether one of the DAG's own nodes needs a label. */
+  readonly isLabelled: (dag: string) => boolean;
   /** One of `count` failures that may each have ended a sub-DAG first. */
   readonly choose: (count: number) => number;
   readonly expect: (subject: string, got: unknown, due: unknown) => void;
@@ -214,6 +216,12 @@ class Interpreter {
     const { invoke: name, plan } = invoke;
     const callee =
       world.dagOf(name) === undefined ? { id: name, function: name } : { id: name, dag: name };
+    // Only the product knows whether the caller's worker has the label.
+    if (
+      member(state === 'open' ? undefined : state.result, 'invoked') === 'no-placement' &&
+      world.isLabelled(name)
+    )
+      return { state, last: [own] };
     const played = this.#once(callee, inside(at, `/${name}[0]`), { plan, left: at.path }, [own]);
     if (state !== 'open' && state.error === undefined) {
       const due =
