@@ -1,7 +1,7 @@
 /**
  * The selection, shared by canvas, inspector and run views. It is not part of the undo history.
  */
-import type { FunctionName, NodeId } from '@stormglass/core';
+import { type FunctionName, type NodeId, topNodeOf } from '@stormglass/core';
 import { createStore, useStore } from 'zustand';
 import type { EdgeKey } from './document.ts';
 
@@ -31,7 +31,9 @@ export const useSelectedNode = (): NodeId | undefined =>
 
 export const clearSelection = (): void => selectionStore.setState(nothing, true);
 
-export function selectNode(node: NodeId): void {
+/** A nested call selects the node that it belongs to. */
+export function selectNode(path: string): void {
+  const node = topNodeOf(path);
   selectOutput(node, undefined);
 }
 
