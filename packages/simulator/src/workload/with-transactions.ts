@@ -28,6 +28,9 @@ const times = <Item>(length: number, make: (index: number) => Item): Item[] =>
 const MIXES = ['skews', 'merges', 'all', 'all'] as const;
 type Mix = (typeof MIXES)[number];
 
+/** Of two such runs, one reads what the other writes as often as not. */
+const MIRRORED = { keys: ['x', 'y'], mix: 'skews' } as const;
+
 function drawTransaction(
   random: Random,
   { keys, mix }: { readonly keys: readonly Key[]; readonly mix: Mix },
@@ -77,12 +80,13 @@ export function withTransactions(
   const { machines, faults } = scenario;
   // Links keep their order, so a commit needs a third node to overtake another's prepare.
   const storages = [...new Set([...scenario.storages, 's3'])];
-  const style = { keys: drawOne(random, KEY_SETS), mix: drawOne(random, MIXES) };
   const laterMs = drawInteger(random, { min: 200, max: 2.2 * (machines?.leaseMs ?? 100) });
   const roundsAtMs = times(6, (round) =>
     machines === undefined ? 110 + 70 * round : 70 * (round % 3) + (round < 3 ? 0 : laterMs),
   );
   const hasCrashes = machines === undefined && drawChance(random, 0.4);
+  const drawn = { keys: drawOne(random, KEY_SETS), mix: drawOne(random, MIXES) };
+  const style = hasCrashes && drawChance(random, 0.6) ? MIRRORED : drawn;
   // Runs that conflict would all wait for locks at a crashed node, so with crashes the clients take turns.
   const turnMs = hasCrashes ? 23 : 0;
   const clients = times(3, (client) =>
@@ -107,8 +111,8 @@ export function withTransactions(
     id: `crash among transactions ${round + 1}`,
     kind: 'crash',
     machine: drawOne(random, storages),
-    when: { atDelivery: drawInteger(random, { min: 5, max: 100 }) },
-    restartAfterMs: drawOne(random, [0, 100, 200]),
+    when: { atDelivery: drawInteger(random, { min: 5, max: 60 }) },
+    restartAfterMs: drawOne(random, [0, 60, 60, 200]),
   }));
   return {
     ...scenario,
