@@ -27,6 +27,7 @@ test.each([
   [12, '# Tern; I would use causal', 'Line 2: "I would'],
   [12, 'level casual', 'Use one of lww'],
   [12, 'causal cut', 'Write "level causal-cut"'],
+  [11, 'level serializable', 'to be solved without serializable'],
   [4, 'count aboard 1', '"ann.count@A count aboard 1"'],
   [12, 'level causal; level causal-cut', 'Keep one'],
   [12, 'cleo.ask@C read audience', 'get'],
