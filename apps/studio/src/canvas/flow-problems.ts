@@ -1,5 +1,5 @@
 /**
- * What the server would refuse in a DAG's conditions and joins, by the node and the edge that have it. Pure.
+ * The problems of a DAG's conditions and joins, by the node and the edge that have them. Pure.
  */
 import { describeDagProblem, type NodeId, validateDag } from '@stormglass/core';
 import { type DagDocument, edgeKey, type EdgeKey } from '../document/document.ts';

@@ -11,7 +11,7 @@ import { type Output, outputId, outputText } from '../document/outputs.ts';
 import { clearSelection, selectNode, selectOutput } from '../document/selection-store.ts';
 import { unusedNodeId } from '../document/unused-node-id.ts';
 import { announce, type LinkEnd, showNote } from './interaction-store.ts';
-import { linkEdge } from './interactions/link-targets.ts';
+import { linkEdge } from './link-edge.ts';
 import { freeShift, onGrid } from './placement.ts';
 
 /** A new node takes the link in its first parameter. If it has none, it comes after. */

@@ -1,5 +1,5 @@
 /**
- * What an output would have done with the outcomes of recent runs, and the members that those offer. Pure.
+ * An output's verdicts on the outcomes of recent runs, and the members that those offer. Pure.
  */
 import { type ConditionSubject, parseCondition } from '@stormglass/core';
 import { type Output, outputKindOf } from '../document/outputs.ts';

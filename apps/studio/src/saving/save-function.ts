@@ -51,7 +51,7 @@ async function mayReplace(
 }
 
 /**
- * The broken DAGs to warn about. The open DAG follows renames, so it counts only if an edge or option loses its port.
+ * The broken DAGs to warn about. The open DAG follows renames, so it counts only if it loses a used port.
  */
 function dagsToWarnAbout(
   breaks: readonly DagName[],

@@ -4,18 +4,9 @@
 import type { DagEdge, NodeId } from '@stormglass/core';
 import { calleeKey, type Callees } from '../../document/callees.ts';
 import type { DagDocument } from '../../document/document.ts';
-import { type Output, outputOf } from '../../document/outputs.ts';
 import { refusalOf } from '../connection-rule.ts';
 import type { LinkEnd, LinkTarget, TargetKind } from '../interaction-store.ts';
-
-type Source = { readonly node: NodeId } & Output;
-
-export const linkEdge = (source: Source, { node, parameter }: LinkTarget): DagEdge => ({
-  from: source.node,
-  to: node,
-  ...(parameter === undefined ? {} : { parameter }),
-  ...outputOf(source),
-});
+import { linkEdge, type LinkSource } from '../link-edge.ts';
 
 const parametersOf = (document: DagDocument, callees: Callees, node: NodeId): LinkTarget[] =>
   document.nodes
@@ -35,7 +26,7 @@ function freeFirst({ edges }: DagDocument, targets: readonly LinkTarget[]): Link
 export function targetsOf(
   document: DagDocument,
   callees: Callees,
-  source: Source,
+  source: LinkSource,
   kind: TargetKind,
 ): readonly LinkTarget[] {
   const targets = document.nodes

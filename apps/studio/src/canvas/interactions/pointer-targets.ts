@@ -5,7 +5,7 @@ import type { DagEdge, NodeId } from '@stormglass/core';
 import { outputOfId } from '../../document/outputs.ts';
 import { AFTER_PORT } from '../flow-model.ts';
 import type { LinkEnd } from '../interaction-store.ts';
-import { linkEdge } from './link-targets.ts';
+import { linkEdge } from '../link-edge.ts';
 
 export type PointerLike = MouseEvent | TouchEvent;
 

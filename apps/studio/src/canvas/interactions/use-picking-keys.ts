@@ -19,7 +19,8 @@ import {
   stopInteraction,
   type TargetKind,
 } from '../interaction-store.ts';
-import { linkEdge, targetsOf } from './link-targets.ts';
+import { linkEdge } from '../link-edge.ts';
+import { targetsOf } from './link-targets.ts';
 
 type Picking = Extract<Interaction, { kind: 'picking-target' }>;
 

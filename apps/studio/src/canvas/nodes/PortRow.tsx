@@ -15,7 +15,7 @@ import {
   type LinkTarget,
   useInteraction,
 } from '../interaction-store.ts';
-import { linkEdge } from '../interactions/link-targets.ts';
+import { linkEdge } from '../link-edge.ts';
 import { documentForLink, grabEdgeEnd } from '../interactions/moved-link.ts';
 import { fixedTag, type PortModel } from '../node-face.ts';
 import { portMiddle, TITLE_ROW } from '../node-geometry.ts';
