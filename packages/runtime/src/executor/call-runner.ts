@@ -285,6 +285,7 @@ export class CallRunner {
       onSettled: undefined,
     };
     run.call = call;
+    timer.beginFunction();
     local.calls.add(call);
     this.#runs.set(call, run);
     this.#utilisation.begin();
@@ -359,7 +360,7 @@ export class CallRunner {
   /** A time-out is not the function's if storage has stalled the call for most of its time. */
   #excuse({ timer, startedUs, definition }: Call, failure: Failure): Failure {
     if (failure.type !== 'timeout') return failure;
-    const stalledUs = timer.stalledUs();
+    const stalledUs = timer.functionStalledUs();
     if (stalledUs <= (this.#options.ports.clock.nowUs() - startedUs) / 2) return failure;
     const waited = `${definition.name} waited ${Math.round(stalledUs / 1_000)} ms for storage`;
     return { type: 'unavailable', detail: `${waited}, and its time ran out. Try again.` };

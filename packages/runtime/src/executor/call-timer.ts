@@ -37,6 +37,8 @@ export class CallTimer {
   #awaited = 0;
   #awaitedOutside = 0;
   #longestStallUs = 0;
+  /** The longest stall since the function began. */
+  #ownStallUs = 0;
   #instanceWaitUs = 0;
   #instanceSinceUs: number | undefined;
   #sinceUs = 0;
@@ -97,6 +99,7 @@ export class CallTimer {
     const nowUs = this.#clock.nowUs();
     this.#waitedUs[wait] += nowUs - this.#sinceUs;
     this.#longestStallUs = Math.max(this.#longestStallUs, this.#stallUntil(nowUs));
+    this.#ownStallUs = Math.max(this.#ownStallUs, this.#stallUntil(nowUs));
     this.#sinceUs = nowUs;
     this.#awaited -= 1;
     if (wait === 'outside') this.#awaitedOutside -= 1;
@@ -108,6 +111,17 @@ export class CallTimer {
    */
   stalledUs(): number {
     const stalledUs = Math.max(this.#longestStallUs, this.#stallUntil(this.#clock.nowUs()));
+    return Math.max(0, stalledUs - this.computedMs * 1_000);
+  }
+
+  /** The function begins, and with it its time-out. */
+  beginFunction(): void {
+    this.#ownStallUs = 0;
+  }
+
+  /** Like {@link stalledUs}, without the reading of arguments, which uses none of the function's time. */
+  functionStalledUs(): number {
+    const stalledUs = Math.max(this.#ownStallUs, this.#stallUntil(this.#clock.nowUs()));
     return Math.max(0, stalledUs - this.computedMs * 1_000);
   }
 
