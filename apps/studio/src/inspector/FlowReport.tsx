@@ -120,7 +120,7 @@ function NestedCall({ call }: { readonly call: CallRun }) {
   return (
     <details open={status === 'failed'}>
       <summary>
-        <StateMark status={status} /> <code>{node}</code>
+        <StateMark status={status} /> <code title={node}>{node.replace(/^[^/[]+\//u, '')}</code>
         <span className={styles['quiet']}>{facts.filter(Boolean).join(' · ')}</span>
       </summary>
       {skipped && <p className={styles['quiet']}>Skipped: {skipReason(skipped)}.</p>}

@@ -60,7 +60,8 @@ export function waitChoices(stage: Stage): LabChoice[] {
     !messages.some((move) => move.kind === 'trigger' && move.run === run.name);
   const isWaiting =
     stage.hasLostGossip ||
-    calls.some(({ unanswered }) => unanswered.size > 0) ||
+    // A callee takes steps of its own.
+    calls.some(({ unanswered }) => unanswered.values().some(({ type }) => type !== 'invoke')) ||
     stage.runs.some((run) => isStalled(run) || (!run.hasEnded && run.backingOff.size > 0));
   return isWaiting ? [choiceOf({ kind: 'wait' })] : [];
 }

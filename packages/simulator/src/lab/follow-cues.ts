@@ -10,7 +10,7 @@ import {
   type LabStep,
   MAIN_RUN,
 } from '@stormglass/contract/lab';
-import { must, type NodeId, topNodeOf, versionOf } from '@stormglass/core';
+import { must, type NodeId, outerPathsOf, topNodeOf, versionOf } from '@stormglass/core';
 import { seededLine } from './choices.ts';
 import { updatesIn } from '../world/sim-network.ts';
 import type { Run } from './run.ts';
@@ -23,6 +23,18 @@ function nextLineOf(stage: Stage, run: Run, node: NodeId): string | undefined {
   const call = stage.call(run, node);
   if (call?.move !== undefined) return formatMove(call.move);
   if (run.backingOff.has(node)) return 'wait';
+  // `cloud.invoke` has no cue: a callee needs its caller's step, and a caller those of its callees.
+  const related = stage
+    .calls()
+    .filter((other) => other.run === run)
+    .find(
+      (other) =>
+        other.move !== undefined &&
+        (call === undefined
+          ? outerPathsOf(node).includes(other.node)
+          : outerPathsOf(other.node).includes(node)),
+    )?.move;
+  if (related !== undefined) return formatMove(related);
   // A skipped node has no cue, so the triggers that lead through it are taken here.
   const awaited = run.nodeAndAncestors(topNodeOf(node));
   const name = `${run.name}.${node}`;

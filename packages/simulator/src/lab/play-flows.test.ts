@@ -1,5 +1,10 @@
 import { causalPastOf, heldAt, RunCursor, timelineOf } from '@stormglass/contract';
-import { conclusionOf, type Experiment, type ExperimentInput } from '@stormglass/contract/lab';
+import {
+  conclusionOf,
+  type Experiment,
+  type ExperimentInput,
+  isCallEvent,
+} from '@stormglass/contract/lab';
 import { describe, expect, test } from 'vitest';
 import { judgeSchedule } from '../rules/judge-schedule.ts';
 import { PlayedWay } from '../rules/played-way.ts';
@@ -57,6 +62,16 @@ describe('a flow in the Lab', () => {
     });
     expect(played.keys).toMatchObject([{ key: 'last', value: 3 }]);
     expect(await playExperiment({ ...order, schedule: lines.join('\n') }, code)).toEqual(played);
+  });
+
+  test('follows the cues of its recording', async () => {
+    const counts = new Map<string, number>();
+    const cues = played.records.filter(isCallEvent).map(({ node = '' }) => {
+      counts.set(node, (counts.get(node) ?? 0) + 1);
+      return { kind: 'call', attempt: 1, node, events: counts.get(node)! } as const;
+    });
+    const replayed = await playExperiment(order, code, { cues: [...cues, { kind: 'end' }] });
+    expect(replayed.runs).toEqual(played.runs);
   });
 
   test('says why a line cannot happen', async () => {

@@ -135,7 +135,7 @@ export class Stage {
     const isServed = (): boolean =>
       call.unanswered
         .values()
-        .every(({ type }) => type === 'abort' || traitsOfRequest(type).isMail);
+        .every(({ type }) => type === 'abort' || type === 'invoke' || traitsOfRequest(type).isMail);
     if (!isServed()) await this.time.pass(BRIEF_WAIT_MS, isServed);
   }
 

@@ -317,6 +317,8 @@ test.each([
   ],
 ] as const)('two runs count to 2 with %s: %#', async (_, source, level, conclusion) => {
   const twice = experimentOf({ a: source }, [], { data, runs: [{ name: 'other', dag: 'test' }] });
-  const rule = ruleOf(`runs.some(({ status }) => status !== 'succeeded') || keys.k === 2`);
+  const rule = ruleOf(
+    `[runs.main, runs.other].some((run) => run.status !== 'succeeded') || keys.k === 2`,
+  );
   expect(conclusionOf(await search(twice, { level, rule }))).toBe(conclusion);
 });
