@@ -117,10 +117,10 @@ for (const { contract, released, exceptions } of [
     expect(released.size).toBeGreaterThan(50);
     expect(
       [...released].flatMap(([name, schema]) => {
-        const now = (mayHaveNewerValues(document, name) ? filtered : whole).get(name);
         // A bundle is whole too, since it would else lose work.
         const mayHaveFlows =
           mayHaveNewerValues(document, name) || /\/(?:bundle|export) /u.test(name);
+        const now = (mayHaveFlows ? filtered : whole).get(name);
         const isWithheld = (branch: JsonSchema) =>
           isNewerEvent(branch) || (mayHaveFlows && isFlowShape(branch));
         return now === undefined ? [`${name} is gone`] : misfits(now, schema, name, isWithheld);

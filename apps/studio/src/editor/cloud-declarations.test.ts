@@ -25,6 +25,12 @@ function signatureOf(type: string): string {
     .replaceAll(/\b(?=(?:Value|Lattice)\b)/gu, 'Cloud.');
 }
 
+/** A long signature has its parameters on a line of their own. */
+const linesOf = (signature: string): string[] =>
+  signature.length <= 100
+    ? [signature]
+    : signature.replace(/\((.*)\): /u, '(\n  $1,\n): ').split('\n');
+
 function declarationsOf(rows: Readonly<Record<string, CloudMember>>, indent: string): string {
   return Object.entries(rows)
     .flatMap(([name, row]) => {
@@ -37,7 +43,7 @@ function declarationsOf(rows: Readonly<Record<string, CloudMember>>, indent: str
       const signatures = isMethod(row)
         ? row.type.split('\n').map((type) => `${name}${signatureOf(type)};`)
         : [`readonly ${name}${name === 'lattice' ? ': Cloud.Lattices' : row.type};`];
-      return signatures.flatMap((signature) => [...comment, signature]);
+      return signatures.flatMap((signature) => [...comment, ...linesOf(signature)]);
     })
     .map((line) => `${indent}${line}\n`)
     .join('');

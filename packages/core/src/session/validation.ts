@@ -14,7 +14,7 @@ type Validating = Pick<Session, 'level' | 'validated'>;
 export const isValidating = ({ level, validated }: Validating): boolean =>
   validated !== undefined || levelTraits[level].validatesAll;
 
-/** Of two different versions that a session has seen, one that storage cannot have any more. */
+/** The stale one of two different versions that a session has seen: storage cannot have it any more. */
 const staler = (a: VectorClock, b: VectorClock): VectorClock => (covers(b, a) ? a : b);
 
 /** Notes that the key must still have this version at the commit. */

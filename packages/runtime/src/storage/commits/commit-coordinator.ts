@@ -292,7 +292,7 @@ export class CommitCoordinator {
     });
   }
 
-  /** The second round. It follows the first, so that of two commits that cross, one sees the other's promise. */
+  /** The second round follows the first, so that of two commits that cross, one sees the other's promise. */
   #validate(commit: Commit, then: () => void): void {
     validateReads(
       commit.reads,

@@ -66,7 +66,7 @@ export class Validation {
     this.withCurrent([...reads.keys()], () => reply(this.checkReads(reads)));
   }
 
-  /** Answers with the keys' versions once the run holds the locks, and what was prepared before is durable. */
+  /** Answers with the keys' versions once the run holds the locks, and the earlier writes are durable. */
   onLock(
     { from, request, invocation, keys }: MessageOf<'storage.lock'>,
     reply: (versions: [Key, VectorClock][]) => void,

@@ -42,7 +42,9 @@ interface Cloud {
    * commit, the run starts again.
    * @example await cloud.update('visits', (count = 0) => count + 1)
    */
-  update<T = Cloud.Value>(key: string, change: (value: T | undefined) => T | Promise<T>, options?: { ttlMs?: number }): Promise<T>;
+  update<T = Cloud.Value>(
+    key: string, change: (value: T | undefined) => T | Promise<T>, options?: { ttlMs?: number },
+  ): Promise<T>;
   /**
    * Puts the value unless the key has one. Of all callers exactly one gets true, at any level.
    * @example await cloud.putIfAbsent('name:ann', { id: 7 })
@@ -73,7 +75,9 @@ interface Cloud {
    * it fails, its writes are dropped and its error is thrown here.
    * @example await cloud.invoke(name, { n: n - 1 })
    */
-  invoke<T = Cloud.Value>(name: string, values?: Record<string, Cloud.Value | undefined>): Promise<T | undefined>;
+  invoke<T = Cloud.Value>(
+    name: string, values?: Record<string, Cloud.Value | undefined>,
+  ): Promise<T | undefined>;
   /**
    * This invocation’s address, unique for each call of a function.
    * @example await cloud.send(cloud.id, 'a note to myself')
@@ -94,7 +98,9 @@ interface Cloud {
    * The next message to this function, or undefined at the timeout.
    * @example const { from, message } = await cloud.recv()
    */
-  recv<T = Cloud.Value>(options?: { timeoutMs: number }): Promise<{ from: string, message: T } | undefined>;
+  recv<T = Cloud.Value>(
+    options?: { timeoutMs: number },
+  ): Promise<{ from: string, message: T } | undefined>;
   /**
    * Waits, within the time that the function may take.
    * @example await cloud.sleep(100)
