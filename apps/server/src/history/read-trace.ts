@@ -70,7 +70,7 @@ function workerEndsIn(store: BlockStore, first: number, last: number): readonly 
     });
 }
 
-/** Whether the attempt running at the time of the crash had a node, or an item of a list, on the crashed worker. */
+/** Whether the attempt running at the time of the crash had a node or an item on that worker. */
 function hasHit({ event, worker }: WorkerEnd, own: readonly StoredEvent[]): boolean {
   const last = own
     .findLast(({ kind, seq }) => seq < event.seq && kind.startsWith('invocation.'))

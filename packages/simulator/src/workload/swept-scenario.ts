@@ -31,7 +31,7 @@ const SHARES = {
   'wide DAGs': [0.15, 0],
   upgrade: [0.05, 0],
   flows: [0.25, 0.25],
-  /** Of those with flows. */
+  /** A share of the seeds with flows. */
   'nested calls': [0.5, 0.5],
   transactions: [0.15, 0.15],
   replicas: [0.2, 0.4],
