@@ -72,8 +72,9 @@ const newerValues = new Set<unknown>([
 
 /**
  * An answer about one run, DAG or trigger is always whole: only who uses a feature meets its values there.
+ * So is a bundle, which would else lose work.
  */
-const ABOUT_ONE = /\/(?:(?:dags|functions|triggers)\/\{name\}|invocations\/\{id\})/u;
+const ABOUT_ONE = /\/(?:(?:dags|functions|triggers)\/\{name\}|invocations\/\{id\}|bundle$)/u;
 
 function mayHaveNewerValues({ paths }: Document, answer: string): boolean {
   const [method = '', path = ''] = answer.split(' ');
@@ -118,9 +119,9 @@ for (const { contract, released, exceptions } of [
     expect(
       [...released].flatMap(([name, schema]) => {
         const now = (mayHaveNewerValues(document, name) ? filtered : whole).get(name);
-        // A bundle is whole too, since it would else lose work.
+        // The export of spaces is whole, like a bundle.
         const mayHaveFlows =
-          mayHaveNewerValues(document, name) || /\/(?:bundle|export) /u.test(name);
+          mayHaveNewerValues(document, name) || /\/export /u.test(name);
         const isWithheld = (branch: JsonSchema) =>
           isNewerEvent(branch) || (mayHaveFlows && isFlowShape(branch));
         return now === undefined ? [`${name} is gone`] : misfits(now, schema, name, isWithheld);
