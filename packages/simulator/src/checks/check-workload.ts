@@ -19,7 +19,12 @@ import { withoutDroppedWrites } from './without-dropped-writes.ts';
 export function violationsIn(whole: SimHistory, drawn: Scenario): readonly Violation[] {
   const { violations, shapes } = checkFlows(whole, drawn);
   const { history, scenario } = withNestedSessions(whole, drawn, shapes);
-  return [...violations, ...violationsOfKept(withoutDroppedWrites(history), scenario)];
+  return [
+    ...violations,
+    ...violationsOfKept(withoutDroppedWrites(history), scenario),
+    // It counts retries by the calls' addresses, which the sessions of nested calls have lost.
+    ...checkFetches(whole),
+  ];
 }
 
 const violationsOfKept = (history: SimHistory, scenario: Scenario): readonly Violation[] => [
@@ -28,7 +33,6 @@ const violationsOfKept = (history: SimHistory, scenario: Scenario): readonly Vio
   ...checkExpiries(history, scenario),
   ...checkLiveness(history, scenario),
   ...checkLists(history),
-  ...checkFetches(history),
   ...checkSpace(history, scenario),
 ];
 
