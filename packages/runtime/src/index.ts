@@ -58,6 +58,7 @@ export {
   hasRoomForMail,
   PUSH_BACKLOG_BYTES_MAX,
   STORE_TIMEOUT_MS,
+  ATTEMPT_TIMEOUT_MS_DEFAULT,
 } from './limits.ts';
 export { LinkDecoder, LinkEncoder, type LinkSide } from './link/link-codec.ts';
 export { SetsOf18 } from './link/sets-of-18.ts';

@@ -18,7 +18,7 @@ export interface NodeActivity {
   /** Calls of functions, in all attempts: the node's own, its nested ones, and their retries. */
   calls: number;
   errors: number;
-  /** Of the node as a whole. */
+  /** The node's own, without those of its nested calls. */
   readonly durationsUs: number[];
   readonly reads: RecordedRead[];
   /** By path, whether its newest start counts as a call. That of a list, a loop or a sub-DAG does not. */

@@ -34,7 +34,7 @@ export async function originalOfDag(
       ? examples.list.find((example) => example.dag === dag.name)?.arguments
       : JSON.parse(text);
   const defaults = [dag, ...subDags].flatMap(({ nodes }) =>
-    nodes.flatMap((node) => node.arguments ?? []),
+    nodes.map((node) => node.arguments ?? {}),
   );
   const keys = withData
     ? await keysOfDag(services, { recent, sources, inputs, defaults })

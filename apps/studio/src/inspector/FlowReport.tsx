@@ -1,4 +1,4 @@
-/** What a flow did at one node: why it was skipped, its retries, its nested calls, and the edges it took. */
+/** A flow's report on one node: why it was skipped, its retries, its nested calls, and the edges it took. */
 import type { CallRun, NodeRun } from '@stormglass/contract';
 import type { DagEdge } from '@stormglass/core';
 import { useState } from 'react';

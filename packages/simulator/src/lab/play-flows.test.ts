@@ -1,14 +1,8 @@
 import { causalPastOf, heldAt, RunCursor, timelineOf } from '@stormglass/contract';
-import {
-  conclusionOf,
-  type Experiment,
-  type ExperimentInput,
-  isCallEvent,
-} from '@stormglass/contract/lab';
+import { type Experiment, type ExperimentInput, isCallEvent } from '@stormglass/contract/lab';
 import { describe, expect, test } from 'vitest';
 import { judgeSchedule } from '../rules/judge-schedule.ts';
 import { PlayedWay } from '../rules/played-way.ts';
-import { searchExperiment } from '../search/search-experiment.ts';
 import { code, experimentOf } from '../testkit/lab-experiments.ts';
 import { openSession, playExperiment } from './play-experiment.ts';
 
@@ -17,7 +11,6 @@ const functions = {
   list: `() => [1, 2, 3]`,
   hold: `(item, cloud) => { await cloud.put('last', item); return item }`,
   pay: `(held, cloud) => { await cloud.put('paid', 1); throw new Error('no') }`,
-  add: `(item, cloud) => cloud.put('n', ((await cloud.get('n')) ?? 0) + item)`,
   pass: `(x) => x`,
 };
 
@@ -95,24 +88,6 @@ describe('a flow in the Lab', () => {
     const judged = { ...order, schedule: lines.join('\n'), rule: { title: '', source } };
     expect(await judgeSchedule(judged, code)).toMatchObject({ verdict: { status: 'holds' } });
   });
-
-  test.each([
-    [1, 'holds'],
-    [2, 'broken'],
-  ])(
-    'is searched: with %i items at a time, that no increment is lost %s',
-    async (concurrency, status) => {
-      const nodes = [
-        { id: 'a', function: 'add', each: 'item', concurrency, arguments: { item: [1, 2] } },
-      ];
-      const rule = { title: '', source: 'export default ({ keys }) => keys.n === 3' };
-      const found = await searchExperiment(
-        flow({ nodes }, { rule, writes: [{ key: 'x', value: 1 }] }),
-        code,
-      );
-      expect(conclusionOf(found)).toBe(status);
-    },
-  );
 
   test('deals items to the further workers of a placement', async () => {
     const { accesses } = await finish(

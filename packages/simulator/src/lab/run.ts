@@ -21,7 +21,7 @@ export class Run {
   readonly plan: RunPlan;
   /** The results of the calls that have returned in this attempt, by path. */
   readonly results = new Map<NodeId, unknown>();
-  /** Of a flow: the nodes of this attempt that were skipped, and the calls that wait for their retry. */
+  /** The nodes of this attempt that were skipped, and the calls that wait for their retry. */
   readonly skipped = new Set<NodeId>();
   readonly backingOff = new Set<NodeId>();
   status: LabRunState['status'] = 'planned';
@@ -97,7 +97,7 @@ export class Run {
     this.results.set(node, value === undefined ? undefined : JSON.parse(value));
   }
 
-  /** Follows what executors decide by themselves: skips, retries, and the ends of lists, loops and sub-DAGs. */
+  /** Follows what executors decide alone: skips, retries, and the ends of lists, loops and sub-DAGs. */
   noteEvent(event: RuntimeEvent): void {
     if (!('node' in event && 'attempt' in event) || event.attempt !== this.attempt) return;
     const { node = '' } = event;

@@ -12,7 +12,7 @@ const page = fileURLToPath(new URL('../../../../docs/anomaly-matrix.md', import.
 
 const everywhere = (verdict: Verdict): readonly Verdict[] => allLevels.map(() => verdict);
 
-/** In the order of the levels: lww, repeatable-read, single-key-, multi-key-causal, causal, cut, serializable. */
+/** In the order of `allLevels`. */
 const expected: Readonly<Record<string, readonly Verdict[]>> = {
   'S1 lost update': ['x', 'x', 'both kept', 'both kept', 'both kept', 'both kept', 'ok (restart)'],
   'S2 non-repeatable read': ['x', 'ok', 'x', 'x', 'x', 'ok', 'ok (restart)'],

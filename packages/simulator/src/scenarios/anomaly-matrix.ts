@@ -79,7 +79,8 @@ again. **both kept**: nothing is lost, the values stand side by side. **UNAV**: 
 
 A row judges one schedule, and another order or placement may show the same anomaly. S4a, S5, S6 and S13
 read on one worker, which multi-key-causal needs. And if a commit falls between the two reads of S6b,
-only causal-cut and serializable prevent the fractured read. Find races, in the Lab, tries the orders of your DAG.
+only causal-cut and serializable prevent the fractured read. Find races, in the Lab, tries the orders of
+your DAG.
 `;
 
 const BETWEEN = `

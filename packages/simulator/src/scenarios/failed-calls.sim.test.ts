@@ -8,7 +8,7 @@ import {
   dependenciesOf,
   versionOf,
 } from '@stormglass/core';
-import { ATTEMPT_TIMEOUT_MS_DEFAULT } from '@stormglass/runtime/limits';
+import { ATTEMPT_TIMEOUT_MS_DEFAULT } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import { runSimulation } from '../run/run-simulation.ts';
 import { CALM_SCENARIO, type ClientStep, FIXED_DELAYS } from '../schedule/scenario.ts';

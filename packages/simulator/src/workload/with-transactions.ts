@@ -28,7 +28,7 @@ const times = <Item>(length: number, make: (index: number) => Item): Item[] =>
 const MIXES = ['skews', 'merges', 'all', 'all'] as const;
 type Mix = (typeof MIXES)[number];
 
-/** Of two such runs, one reads what the other writes as often as not. */
+/** Runs in which one reads what another writes as often as not. */
 const MIRRORED = { keys: ['x', 'y'], mix: 'skews' } as const;
 
 function drawTransaction(
