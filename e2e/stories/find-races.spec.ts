@@ -167,7 +167,10 @@ test('races are found against the DAG itself, and against the writers of its key
       await switchTo(page, '/');
       await switchTo(page, '/lab?dag=room&find=races');
       const skew = skews.filter({ hasText: 'booking:a:ann = true' });
-      await expect(skew).toContainText('Two runs of room both list no key under booking:a:.');
+      await expect(skew).toContainText(
+        'Two runs of room both list no key under booking:a:.',
+        EVERY_WAY,
+      );
       await expect(skew).toContainText('booking:a:ben = true');
       await expect(skew).toContainText(
         'No level prevents it. At Serializable, its runs fail.',
