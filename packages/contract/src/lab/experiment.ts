@@ -21,7 +21,7 @@ const key = z.string().refine(isKey, 'expected a key');
 const level = z.enum(allLevels);
 /**
  * Node → worker. A search varies the nodes that it leaves out. In a play they follow an upstream node, and
- * each new branch takes the next worker. `reserve#1` and so on are further workers for the items of `reserve`.
+ * each new branch takes the next worker. `reserve#1` and so on are further workers for a list's items.
  */
 const placement = z.record(z.string(), name);
 /** Node → parameter → value. A value `{"$ref": key}` is read from the store. */

@@ -12,7 +12,7 @@ import { stalenessOf } from './read-origin.ts';
 import { replicasIn, savedBy } from './replicas.ts';
 import { BEFORE_THE_RUN, groupIntoSteps, type Moment, type Step } from './steps.ts';
 
-/** One node in one attempt on one worker, with its retries and nested calls. Only a list has several workers. */
+/** One node in one attempt on one worker, with its retries and nested calls. */
 export interface Call {
   readonly node: string;
   readonly worker: string;

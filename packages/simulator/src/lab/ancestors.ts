@@ -6,7 +6,7 @@ import { nodeAndAncestors } from '../schedule/scenario.ts';
 
 export type Calls = Pick<ReadonlySet<string>, 'has'>;
 
-/** The call itself, and all calls of the nodes upstream of its node. Nested calls of one node may be concurrent. */
+/** The call itself, and all calls of upstream nodes. Nested calls of one node may be concurrent. */
 export function callAndAncestors(path: string, edges: readonly DagEdge[]): Calls {
   const top = topNodeOf(path);
   const nodes = nodeAndAncestors(top, edges);

@@ -50,7 +50,7 @@ export const writeChoices = ({ writes }: Stage): LabChoice[] =>
     choiceOf({ kind: 'write', key }),
   );
 
-/** Offers to let time pass if a call waits for a reply or its retry, gossip is lost, or a run has no other way forward. */
+/** Offers to let time pass if a call waits for a reply or its retry, gossip is lost, or a run is stalled. */
 export function waitChoices(stage: Stage): LabChoice[] {
   const calls = stage.calls();
   const messages = stage.gate.choices(false).map(({ move }) => move);

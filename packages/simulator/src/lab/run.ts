@@ -97,7 +97,7 @@ export class Run {
     this.results.set(node, value === undefined ? undefined : JSON.parse(value));
   }
 
-  /** Follows what executors decide by themselves: skips, retries, and the ends of lists, loops and sub-DAGs. */
+  /** Follows what executors decide: skips, retries, and the ends of lists, loops and sub-DAGs. */
   noteEvent(event: RuntimeEvent): void {
     if (!('node' in event && 'attempt' in event) || event.attempt !== this.attempt) return;
     const { node = '' } = event;
