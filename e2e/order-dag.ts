@@ -121,7 +121,7 @@ async function drawCharge(studio: StudioDriver) {
   await studio.press('e');
   await expect(page.getByRole('menuitem', { name: 'order' })).toBeFocused();
   await studio.press('c', 'Enter');
-  await expect(page.getByLabel('Fixed value of currency')).toBeFocused();
+  await expect(page.getByLabel('Default of currency')).toBeFocused();
   await studio.type('EUR');
   await keep(studio, 'charge');
   await studio.press('r');
@@ -157,7 +157,7 @@ export async function drawOrderDag(studio: StudioDriver, nameOf: Names): Promise
   await goLeftTo(studio, 'reserve');
   await connect(studio, 'reserved of charge');
   await studio.press('e');
-  await expect(studio.page.getByLabel('Fixed value of item')).toBeFocused();
+  await expect(studio.page.getByLabel('Default of item')).toBeFocused();
   await studio.press('Tab', 'Space', 'Tab', '4');
   await keep(studio, 'reserve');
 

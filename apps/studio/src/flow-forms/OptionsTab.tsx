@@ -137,7 +137,7 @@ export function OptionsTab({ node }: NodeProps) {
       <RepeatFields node={node} />
       {ports.length > 0 && (
         <section className={styles['section']}>
-          <h3 className={styles['heading']}>A fixed value, or each item of a list</h3>
+          <h3 className={styles['heading']}>A default, or each item of a list</h3>
           <div className={styles['buttons']}>
             {ports.map((parameter) => (
               <Button

@@ -1,4 +1,4 @@
-/** The popover of a port: a fixed value, and `each`. */
+/** The popover of a port: a default, and `each`. */
 import { type DagNode, FLOW_LIMITS } from '@stormglass/core';
 import { type KeyboardEvent, useState } from 'react';
 import { announce, interact, stopInteraction } from '../canvas/interaction-store.ts';
@@ -80,7 +80,7 @@ function PortFields({ node, port }: { readonly node: DagNode; readonly port: str
     <NodePopover node={node.id} label={`Port ${port} of ${node.id}`} onLeave={keep}>
       <div className={styles['fields']} onKeyDownCapture={keepOnEnter}>
         <Field
-          label={`Fixed value of ${port}`}
+          label={`Default of ${port}`}
           // oxlint-disable-next-line jsx-a11y/no-autofocus -- the popover was just opened for this field
           autoFocus
           isMono

@@ -1,9 +1,10 @@
 /** The band at the top of the Live view. */
 import type { DagTraffic } from '@stormglass/contract';
-import { Fragment } from 'react';
+import { Fragment, useState } from 'react';
 import { Link } from 'wouter';
 import { FigureLink } from './FigureLink.tsx';
 import { basisText, headlineOf, silenceText, totalsOf } from './headline.ts';
+import { type NewestLoss, newestLossOf, noneLostText } from './none-lost.ts';
 import styles from './Live.module.css';
 
 interface LiveHeadlineProps {
@@ -14,6 +15,10 @@ interface LiveHeadlineProps {
 
 export function LiveHeadline({ traffic, interruption }: LiveHeadlineProps) {
   const { tone, figure, subject, ending, why, remedy } = headlineOf(traffic);
+  const [lossBefore, setLoss] = useState<NewestLoss>();
+  const loss = newestLossOf(traffic, subject?.name, lossBefore);
+  if (loss !== lossBefore) setLoss(loss);
+  const noneLost = noneLostText(traffic, loss);
   const warning = interruption ?? silenceText(traffic);
   return (
     <>
@@ -29,7 +34,11 @@ export function LiveHeadline({ traffic, interruption }: LiveHeadlineProps) {
           {ending === '.' ? ending : ` ${ending}`}{' '}
           {why !== undefined && <Link href={why}>Why?</Link>}
         </h2>
-        {remedy !== undefined && <p>{remedy}</p>}
+        {noneLost === undefined ? (
+          remedy !== undefined && <p>{remedy}</p>
+        ) : (
+          <p className={styles['noneLost']}>{noneLost}</p>
+        )}
       </div>
       <div className={styles['totals']}>
         <p data-testid="live-totals">

@@ -4,6 +4,7 @@ import { rateText, shareText } from './figures.ts';
 import { basisText, headlineOf, silenceText, totalsOf } from './headline.ts';
 import { keyTableOf } from './key-rows.ts';
 import { nodeFiguresOf, wireWidthsOf } from './node-figures.ts';
+import { newestLossOf, noneLostText } from './none-lost.ts';
 import { gapsOf, hitShareOf, linesOf, runsScaleOf } from './series-lines.ts';
 import { type Watched, watchWhileVisible } from './traffic-watch.ts';
 
@@ -68,6 +69,36 @@ test('lost updates are in the headline also if their key is not listed, and a sa
   expect(nodeFiguresOf(trafficWith(sampled), 'reserve')).toMatchObject({
     lost: { text: '≈4 lost' },
   });
+});
+
+test('no update is said to be lost only if there were updates and every run was judged', () => {
+  const keys = [key('stock')];
+  expect(noneLostText(trafficWith({ keys }))).toBe('No update was lost.');
+  const doubts: Partial<DagTraffic>[] = [
+    { judged: 10 },
+    { untraced: 1 },
+    { keys: [key('stock', { updates: 0 })] },
+    { keys: [key('stock', { incomplete: true })] },
+    { keys: [key('stock', { lostUpdates: 1 })] },
+    { nodes: [{ ...reserve, lostUpdates: [{ key: 'unlisted', updates: 1 }] }] },
+  ];
+  for (const doubt of doubts) expect(noneLostText(trafficWith({ keys, ...doubt }))).toBeUndefined();
+});
+
+test('the settled runs after the newest loss are counted, and a newer loss starts the count again', () => {
+  const lostBy = (run: string) => [key('stock', { lostUpdates: 3, lostUpdateRun: run })];
+  const loss = newestLossOf(trafficWith({ keys: lostBy('i7') }), 'stock', undefined);
+  const series = [
+    second(50),
+    second(30, { at: '2026-11-23T10:00:01.000Z' }),
+    second(20, { at: '2026-11-23T10:00:02.000Z', provisional: true }),
+  ];
+  const textAfter = (run: string) => {
+    const traffic = trafficWith({ keys: lostBy(run), series });
+    return noneLostText(traffic, newestLossOf(traffic, 'stock', loss));
+  };
+  expect(textAfter('i7')).toBe('Since then, 30 runs lost none.');
+  expect(textAfter('i8')).toBeUndefined();
 });
 
 test('a store that does not answer is not said to lack the key', () => {

@@ -50,7 +50,7 @@ export const commands = {
     keys: ['+', 'Shift++'],
   },
   'next-output': { title: 'Next output', scope: 'canvas', keys: ['o'] },
-  'edit-port': { title: 'Port: each, fixed value', scope: 'canvas', keys: ['e'] },
+  'edit-port': { title: 'Port: each, default', scope: 'canvas', keys: ['e'] },
   options: { title: 'Retry, time-out, repeat', scope: 'canvas', keys: ['r'] },
   disconnect: { title: 'Disconnect the parameters', scope: 'canvas', keys: ['x'] },
   remove: { title: 'Delete the selection', scope: 'canvas', keys: ['Delete', 'Backspace'] },

@@ -54,6 +54,7 @@ export function AccessChip(props: AccessChipProps) {
         data-key={access.key}
         data-version={version}
         data-conflict={conflict}
+        data-uncommitted={isUncommitted || undefined}
       >
         <span className={styles['key']}>
           <Mark kind={conflict ?? mark} />

@@ -121,7 +121,6 @@ const Access = memo(({ moment, lane, isFollowed, isLabelled }: AccessProps) => {
           y={isOutside ? 4 : -13}
           textAnchor={isOutside ? 'end' : 'middle'}
           className={styles['version']}
-          textDecoration={moment.isDropped ? 'line-through' : undefined}
         >
           {labelOf(moment)}
         </text>
