@@ -63,7 +63,7 @@ test('the refusal of an unknown level lists the valid ones', async ({ api, uniqu
   await api.putFunction(name, 'export default (x) => x');
   const answer = await api.http.send('POST', `/api/v1/functions/${name}/invocations`, {
     arguments: { x: 1 },
-    consistency: 'serializable',
+    consistency: 'eventual',
   });
   const problem = expectProblem(answer, 400, 'invalid-request');
   expect(JSON.stringify(problem)).toContain('repeatable-read');

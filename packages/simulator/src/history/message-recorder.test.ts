@@ -19,7 +19,12 @@ test('the answer to an untraced request is not taken for that to a crashed reque
       trace,
     });
   const answer = () =>
-    recorder.onDelivery(from, { type: 'cache.get-result', request: 1, found: ['absent'] });
+    recorder.onDelivery(from, {
+      type: 'cache.get-result',
+      request: 1,
+      found: ['absent'],
+      session: { writes: new Map() },
+    });
   ask('answered', true);
   answer();
   ask('crashed', true);

@@ -2,10 +2,12 @@
 import { type ConsistencyLevel, must } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { allDefects } from '../defects/all-defects.ts';
+import { flowDefects } from '../defects/flow-defects.ts';
 import { livenessDefects } from '../defects/liveness-defects.ts';
 import { machineDefects } from '../defects/machine-defects.ts';
 import { requestDefects } from '../defects/request-defects.ts';
 import { takeOverDefects } from '../defects/take-over-defects.ts';
+import { validationDefects } from '../defects/validation-defects.ts';
 import type { Outcome } from './outcome.ts';
 import { playSchedule, type PlayOptions } from './play-schedule.ts';
 
@@ -420,7 +422,7 @@ test('every defect has a schedule, or a reason', () => {
   // Schedules cannot express these defects. A repeated trigger needs a network fault (X4). A commit's
   // writes depend on themselves, which masks closure-without-itself. Schedules have no cluster restart
   // (early-start, forgotten-start), no slow disk (forgotten-commit-dependency), no sets, compaction,
-  // replicas, take-over, machines, outages or clients' requests for keys.
+  // replicas, take-over, machines, outages, flows, validated commits or clients' requests for keys.
   const elsewhere = [
     'repeated-triggers',
     'closure-without-itself',
@@ -431,9 +433,14 @@ test('every defect has a schedule, or a reason', () => {
     'compaction-with-a-commit-open',
     'no-collect',
     'no-recall',
-    ...[...takeOverDefects, ...machineDefects, ...requestDefects, ...livenessDefects].map(
-      ({ name }) => name,
-    ),
+    ...[
+      ...takeOverDefects,
+      ...machineDefects,
+      ...requestDefects,
+      ...livenessDefects,
+      ...flowDefects,
+      ...validationDefects,
+    ].map(({ name }) => name),
   ];
   const played = rows.map(({ defect }) => defect);
   expect([...played, ...elsewhere].toSorted()).toEqual(
