@@ -55,12 +55,21 @@ function nodesOf(
     : succeed([plannedFunction(definition)]);
 }
 
+/** By sub-DAG, its ports that lead to a handler. The paths to a sub-DAG multiply with each level. */
+const eventPorts = new WeakMap<object, ReadonlySet<string>>();
+
 function isEventOf({ definition, subDag }: PlannedNode, port: string): boolean {
   if (subDag === undefined) return definition.isHandler === true;
-  return subDag.ports.some(({ node, name }) => {
-    const inner = name === port ? subDag.plan.get(node) : undefined;
-    return inner !== undefined && isEventOf(inner, port);
-  });
+  let known = eventPorts.get(subDag);
+  if (known === undefined) {
+    const events = subDag.ports.filter(({ node, name }) => {
+      const inner = subDag.plan.get(node);
+      return inner !== undefined && isEventOf(inner, name);
+    });
+    known = new Set(events.map(({ name }) => name));
+    eventPorts.set(subDag, known);
+  }
+  return known.has(port);
 }
 
 /** Fails if a DAG no longer fits its functions. */

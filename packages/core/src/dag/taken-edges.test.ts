@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { Failure } from '../base/failure.ts';
 import type { DagEdge } from './dag.ts';
 import { backOffMs, isRetried } from './retry.ts';
@@ -54,4 +54,14 @@ test('a retry needs its condition, and its pause doubles up to a minute, within 
   expect(isRetried(retry, 1, TIMEOUT)).toBe(false);
   expect([1, 2, 100].map((number) => backOffMs(retry, number, 0.5))).toEqual([200, 400, 60_000]);
   expect([0, 1].map((draw) => backOffMs(retry, 1, draw))).toEqual([160, 240]);
+});
+
+test('edges that carry the same part of a result share one text, so that many take no more memory', () => {
+  const edges = ['result.list', '(result.list)', "result['list']"].map((value) =>
+    edge('to', { value }),
+  );
+  using stringify = vi.spyOn(JSON, 'stringify');
+  const taken = takenEdges(edges, { status: 'returned', value: '{"list":[1]}' });
+  expect(stringify).toHaveBeenCalledOnce();
+  expect([...taken.values()]).toEqual(['[1]', '[1]', '[1]']);
 });

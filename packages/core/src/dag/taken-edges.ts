@@ -42,6 +42,13 @@ export function takenEdges<Edge extends DagEdge>(
     const condition = conditionOf(text);
     return condition.about === 'else' ? undefined : condition.evaluate(subject);
   };
+  // Thousands of edges may carry one large part.
+  let texts: Map<unknown, EncodedValue | undefined> | undefined;
+  const textOf = (part: unknown): EncodedValue | undefined => {
+    texts ??= new Map();
+    if (!texts.has(part)) texts.set(part, JSON.stringify(part));
+    return texts.get(part);
+  };
   const about = isFailed ? 'error' : 'result';
   const held = new Set(
     outgoing.filter(
@@ -53,7 +60,7 @@ export function takenEdges<Edge extends DagEdge>(
     const isUsual = when === undefined || (held.size === 0 && conditionOf(when).about === 'else');
     if (!held.has(edge) && (isFailed || !isUsual)) continue;
     if (parameter === undefined) taken.set(edge, undefined);
-    else taken.set(edge, value === undefined ? whole : JSON.stringify(evaluate(value)));
+    else taken.set(edge, value === undefined ? whole : textOf(evaluate(value)));
   }
   return taken;
 }

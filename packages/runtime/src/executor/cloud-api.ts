@@ -6,6 +6,7 @@ import {
   type AttemptId,
   attemptIdOf,
   type CapsuleOrAbsent,
+  clocksEqual,
   type CloudRequestType,
   type EncodedValue,
   type ExecutorId,
@@ -551,6 +552,9 @@ export class CloudApi {
       // The call has ended, so the reply and its session are discarded.
       if (!call.local.calls.has(call)) return;
       if (!this.#joinSession(call, base, result.session)) return;
+      if (isValidated === true)
+        for (const key of keys)
+          (call.updates ??= new Map()).set(key, versionOf(base.writes.get(key)));
       if (result.restart !== undefined) this.#options.restart(call, result.restart);
       else if (result.failure !== undefined) reply({ status: 'refused', failure: result.failure });
       else {
@@ -610,6 +614,7 @@ export class CloudApi {
     call.writesWaiting += 1;
     call.keyOrder ??= new KeyOrder(this.#pieces);
     call.keyOrder.write(key, (end) => {
+      if (isOvertaken(call, key, write)) call.session = { ...call.session, putSideBySide: key };
       const base = call.session;
       this.#sendWrite(call, key, write, trace, ({ session, failure }) => {
         call.writesWaiting -= 1;
@@ -711,6 +716,12 @@ const isLong = (text: EncodedValue | undefined): text is EncodedValue =>
 
 const hasEffect = (request: CloudRequest): request is EffectRequest =>
   request.type !== 'abort' && traitsOfRequest(request.type).hasEffect;
+
+/** Whether the put of an update would replace a write, such as a callee's, that came after its read. */
+function isOvertaken({ updates, session }: Call, key: Key, write: WriteOperation): boolean {
+  const read = write.type === 'put' && write.isValidated === true ? updates?.get(key) : undefined;
+  return read !== undefined && !clocksEqual(read, versionOf(session.writes.get(key)));
+}
 
 function operationOf(request: Replacement): WriteOperation {
   if (request.type === 'delete') return { type: 'delete' };

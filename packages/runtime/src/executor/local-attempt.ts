@@ -32,6 +32,7 @@ import {
   succeed,
   topologicalOrder,
   unreadableToken,
+  type VectorClock,
   type WorkerId,
 } from '@stormglass/core';
 import { NESTED_CALLS_TRACED_MAX, runLimitsOf } from '../limits.ts';
@@ -112,6 +113,8 @@ export interface Call extends CallId {
   keyOrder: KeyOrder | undefined;
   /** Made at the first list. One runs at a time, since each keeps all storage nodes busy. */
   lists?: StepQueue;
+  /** Made at the first update. By key, the version of the session's own write when the update read it. */
+  updates?: Map<Key, VectorClock>;
   /** Made at the first flush. */
   flushedWrites: FlushedWrites | undefined;
   /** Puts and deletes that the cache could not answer at once. At `WAITED_PUTS_MAX` they get a pipeline. */

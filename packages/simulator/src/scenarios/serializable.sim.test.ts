@@ -3,7 +3,17 @@ import { allLevels, type ConsistencyLevel, siblingsOf } from '@stormglass/core';
 import { describe, expect, test } from 'vitest';
 import type { ClientStep, ScenarioDag } from '../schedule/scenario.ts';
 import { ACCOUNTS, calling, playTransactions as play, times } from '../testkit/transactions.ts';
-import { flush, get, list, merge, put, putIfAbsent, update, work } from '../world/script.ts';
+import {
+  flush,
+  get,
+  invoke,
+  list,
+  merge,
+  put,
+  putIfAbsent,
+  update,
+  work,
+} from '../world/script.ts';
 
 const SERIAL = 'serializable';
 const wait = (durationMs: number): ClientStep => ({ do: 'wait', durationMs });
@@ -246,6 +256,33 @@ describe('within one run', () => {
       expect(played.resultsOf('')).toEqual([
         [3, 6, 9],
         [12, 15, 18],
+      ]);
+    },
+  );
+
+  test.each(['lww', SERIAL] as const)(
+    '[VAL8] at %s, an update does not overwrite that of a callee which ends between its read and its put',
+    async (level) => {
+      const played = await play({
+        scripts: {
+          step,
+          *around() {
+            yield { type: 'get', keys: ['k'], isValidated: true };
+            yield* invoke('step', { a: 0, b: 0 });
+            yield { type: 'put', key: 'k', value: '1', isValidated: true };
+          },
+          *inTurn() {
+            yield* putIfAbsent('k', 0);
+            yield* putIfAbsent('k', 0);
+            yield* invoke('step', { a: 0, b: 0 });
+            return yield* step();
+          },
+        },
+        clients: [[calling('around', 'around', level), calling('inTurn', 'inTurn', level)]],
+      });
+      expect(played.answers).toMatchObject([
+        { failure: 'not-serializable' },
+        { result: 2, attempts: 1 },
       ]);
     },
   );

@@ -7,6 +7,7 @@ import { startScheduler } from '../../testkit/scheduler-stage.ts';
 const NO_INSTANCE = { type: 'overloaded', detail: 'All instances stayed busy.', function: 'f' };
 const NO_STORAGE = { type: 'unavailable', detail: 'Storage did not answer.' };
 const FULL_INBOX = unansweredMail('receiver');
+const NO_LABEL = { type: 'no-placement', detail: 'g needs gpu.' };
 
 /** Sends the invocation as the server does after each fault. Returns the last failure and its round. */
 function failAgain(failure, { hasNeighbour = false, hasOutage = false } = {}) {
@@ -34,6 +35,7 @@ test.each([
   ['a full inbox', FULL_INBOX, {}],
   ['a full inbox beside another run', FULL_INBOX, { hasNeighbour: true }],
   ['instances that it holds itself', NO_INSTANCE, {}],
+  ['a callee whose label its worker lacks', NO_LABEL, {}],
 ])('[SCHED31] an accepted invocation fails for good after ten times %s', (_, failure, around) => {
   expect(failAgain(failure, around)).toMatchObject({
     round: 10,

@@ -48,7 +48,8 @@ export class OwnFaults {
     if (this.#circumstances.hadOutageSince?.(invocation.startedUs) === true) return false;
     // A node is `overloaded` only for want of an instance.
     if (failure.type === 'overloaded') return !this.#hasNeighbour(invocation, node);
-    return isUnansweredMail(failure);
+    // A node reports `no-placement` only from `cloud.invoke`, and no further try is placed for the callee.
+    return failure.type === 'no-placement' || isUnansweredMail(failure);
   }
 
   /** Whether another run may hold the instances of the node's worker, so that this one waits its turn. */
