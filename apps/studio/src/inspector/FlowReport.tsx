@@ -1,4 +1,4 @@
-/** What a flow did at one node: why it was skipped, its retries, its nested calls, and the edges it took. */
+/** A flow's report on one node: why it was skipped, its retries, its nested calls, and the edges it took. */
 import type { CallRun, NodeRun } from '@stormglass/contract';
 import type { DagEdge } from '@stormglass/core';
 import { useState } from 'react';
@@ -120,7 +120,7 @@ function NestedCall({ call }: { readonly call: CallRun }) {
   return (
     <details open={status === 'failed'}>
       <summary>
-        <StateMark status={status} /> <code>{node}</code>
+        <StateMark status={status} /> <code title={node}>{node.replace(/^[^/[]+\//u, '')}</code>
         <span className={styles['quiet']}>{facts.filter(Boolean).join(' · ')}</span>
       </summary>
       {skipped && <p className={styles['quiet']}>Skipped: {skipReason(skipped)}.</p>}

@@ -50,7 +50,7 @@ export const writeChoices = ({ writes }: Stage): LabChoice[] =>
     choiceOf({ kind: 'write', key }),
   );
 
-/** Offers to let time pass if a call waits for a reply or its retry, gossip is lost, or a run has no other way forward. */
+/** Offers to let time pass if a call waits for a reply or a retry, gossip is lost, or a run is stuck. */
 export function waitChoices(stage: Stage): LabChoice[] {
   const calls = stage.calls();
   const messages = stage.gate.choices(false).map(({ move }) => move);
@@ -60,7 +60,8 @@ export function waitChoices(stage: Stage): LabChoice[] {
     !messages.some((move) => move.kind === 'trigger' && move.run === run.name);
   const isWaiting =
     stage.hasLostGossip ||
-    calls.some(({ unanswered }) => unanswered.size > 0) ||
+    // A callee takes steps of its own.
+    calls.some(({ unanswered }) => unanswered.values().some(({ type }) => type !== 'invoke')) ||
     stage.runs.some((run) => isStalled(run) || (!run.hasEnded && run.backingOff.size > 0));
   return isWaiting ? [choiceOf({ kind: 'wait' })] : [];
 }
