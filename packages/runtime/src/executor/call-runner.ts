@@ -17,9 +17,15 @@ import {
   type Session,
   type WorkerId,
 } from '@stormglass/core';
-import { CALLS_PER_EXECUTOR_MAX, DEADLINE_SLACK_US, STARVED_ATTEMPTS_MAX } from '../limits.ts';
+import {
+  CALLS_PER_EXECUTOR_MAX,
+  DEADLINE_SLACK_US,
+  SETTLE_MS_MAX,
+  STARVED_ATTEMPTS_MAX,
+} from '../limits.ts';
 import type { CloudReply, CloudRequest, FunctionHost, Outcome } from '../ports/function-host.ts';
 import type { Ports } from '../ports/ports.ts';
+import type { Cancel } from '../ports/timers.ts';
 import type { DecodedValues } from '../ports/value-decoder.ts';
 import { SCHEDULER } from '../protocol/address.ts';
 import { lostReason, type RestartReason } from '../protocol/values/restart-reason.ts';
@@ -78,6 +84,7 @@ interface Run {
   untraced: CallInput['values'] | undefined;
   /** The function runs no more, or will not begin. */
   isOver: boolean;
+  cancelSettling: Cancel | undefined;
 }
 
 interface CallInput {
@@ -124,6 +131,7 @@ export class CallRunner {
       call: undefined,
       untraced: undefined,
       isOver: false,
+      cancelSettling: undefined,
     };
     this.#resolve(run);
     return () => this.#abort(run);
@@ -185,7 +193,19 @@ export class CallRunner {
       return;
     }
     this.#options.host.cancel(call.id);
-    this.#cloud.settle(call, () => this.#end(call, CANCELLED, STOPPED));
+    this.#settle(run, call, () => this.#end(call, CANCELLED, STOPPED));
+  }
+
+  /** Waits for the answers to the call's requests. None comes if the cache has ended the attempt. */
+  #settle(run: Run, call: Call, then: () => void): void {
+    this.#cloud.settle(call, then);
+    if (!this.#runs.has(call)) return;
+    run.cancelSettling ??= this.#options.ports.timers.after(SETTLE_MS_MAX, () => {
+      const cause = `The cache did not answer ${call.path}.`;
+      if (!call.local.hasReported)
+        this.restart(call.local, call.node, call.session, lostReason(cause));
+      this.#end(call, CANCELLED, STOPPED);
+    });
   }
 
   #resolve(run: Run): void {
@@ -373,7 +393,7 @@ export class CallRunner {
     const end = (): void =>
       call.session.lasting === undefined
         ? this.#end(call, outcome, outcome)
-        : this.#cloud.settle(call, () => this.#end(call, outcome, outcome));
+        : this.#settle(run, call, () => this.#end(call, outcome, outcome));
     if (store === undefined) end();
     else {
       this.#cloud.storeResult(call, store, outcome.value ?? 'null', (failure) => {
@@ -392,7 +412,7 @@ export class CallRunner {
       return;
     }
     // A flush that is under way may still take effect, and a late reply may hold a pin or a writer slot.
-    this.#cloud.settle(call, () => {
+    this.#settle(run, call, () => {
       // A request that has asked for a restart gets no reply, so the failure may be only its time-out.
       if (call.local.hasReported) this.#end(call, traced, STOPPED);
       else if (!run.spec.mayDrop) this.#end(call, traced, outcome);
@@ -427,7 +447,8 @@ export class CallRunner {
     // The next attempt of a cancelled call takes its requests over.
     if (traced.status !== 'cancelled') outbound.traceUnanswered(call);
     call.traceBudget?.close();
-    const untraced = this.#runs.get(call)?.untraced;
+    const { untraced, cancelSettling } = this.#runs.get(call) ?? {};
+    cancelSettling?.();
     if (untraced !== undefined && traced.status === 'failed' && call.nesting !== undefined) {
       call.nesting.tally.omitted -= 1;
       emitStarted(ports, call, untraced);

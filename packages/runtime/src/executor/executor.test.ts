@@ -11,7 +11,7 @@ import {
   registerOf,
 } from '@stormglass/core';
 import { expect, test, vi } from 'vitest';
-import { BULK_KEYS_MIN, FETCHES_AT_ONCE_MAX, WAITED_PUTS_MAX } from '../limits.ts';
+import { BULK_KEYS_MIN, FETCHES_AT_ONCE_MAX, SETTLE_MS_MAX, WAITED_PUTS_MAX } from '../limits.ts';
 import type { CloudReply } from '../ports/function-host.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
 import { ExecutorStage } from '../testkit/executor-stage.ts';
@@ -319,4 +319,20 @@ test('[EXEC15] during an upgrade a put with ttlMs is refused, and others go on',
   expect(stage.take('cache.write').map(({ write }) => write)).toEqual([
     { type: 'put', value: '1' },
   ]);
+});
+
+test('a failed call whose cache never answers asks for a new attempt, and is not kept', () => {
+  const stage = new ExecutorStage('w1');
+  const nodes = [
+    { id: 'f', function: 'f', retry: { maxRetries: 1 } },
+    { id: 'g', function: 'g' },
+  ];
+  stage.start({ nodes, timeoutMs: 2 * SETTLE_MS_MAX });
+  stage.calls[0]!.request({ type: 'get', keys: ['k'] }, () => undefined);
+  stage.calls[0]!.finished({ status: 'failed', failure: { type: 'function-error', detail: 'no' } });
+  stage.advance(SETTLE_MS_MAX - 1);
+  expect(stage.executor.statistics().calls).toBe(1);
+  stage.advance(1);
+  expect(stage.take('scheduler.restart')).toHaveLength(1);
+  expect(stage.executor.statistics().calls).toBe(0);
 });

@@ -124,7 +124,7 @@ export class Invokes implements Callings {
   }
 
   whenIdle(then: () => void): void {
-    if (this.#unanswered === 0) then();
+    if (this.#unanswered === 0 || this.#isAborted) then();
     else this.#onIdle = then;
   }
 
