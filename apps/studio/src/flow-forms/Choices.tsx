@@ -16,7 +16,6 @@ export function Choices({
   readonly choices: readonly Choice[];
 }) {
   return (
-    // oxlint-disable-next-line jsx-a11y/no-autofocus -- the list was just opened to choose from
     <Menu
       aria-label={label}
       autoFocus="first"

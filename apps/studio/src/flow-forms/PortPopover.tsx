@@ -81,7 +81,6 @@ function PortFields({ node, port }: { readonly node: DagNode; readonly port: str
       <div className={styles['fields']} onKeyDownCapture={keepOnEnter}>
         <Field
           label={`Fixed value of ${port}`}
-          // oxlint-disable-next-line jsx-a11y/no-autofocus -- the popover was just opened for this field
           autoFocus
           isMono
           isSelectedAtFirst

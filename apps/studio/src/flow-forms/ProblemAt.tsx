@@ -18,10 +18,9 @@ export function ProblemAt({ id, text, problem: { reason, at } }: ProblemAtProps)
       </code>
       <p>
         <span className="visually-hidden">At character {at + 1}: </span>
-        {reason.split('`').map((part, index) =>
-          // oxlint-disable-next-line react/no-array-index-key -- the parts have no identity but their place
-          index % 2 === 0 ? part : <code key={index}>{part}</code>,
-        )}
+        {reason
+          .split('`')
+          .map((part, index) => (index % 2 === 0 ? part : <code key={index}>{part}</code>))}
         .
       </p>
     </div>

@@ -32,7 +32,6 @@ function replay(key: string, target: Element): void {
     if (target.dispatchEvent(event) && key === 'Enter') target.closest('form')?.requestSubmit();
     return;
   }
-  // oxlint-disable-next-line typescript/no-deprecated -- no other edit keeps the selection and undo
   document.execCommand(key === 'Backspace' ? 'delete' : 'insertText', false, key);
 }
 

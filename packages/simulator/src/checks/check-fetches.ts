@@ -26,7 +26,7 @@ export function checkFetches(history: SimHistory): readonly Violation[] {
         violations.push({ kind: 'sent-twice', sentence: `${invocation} has sent ${url} again` });
       else responses.set(`${invocation} ${url}`, [...bodies, body]);
     } else if (entry.kind === 'fetched') {
-      const { call, url, body = '' } = entry;
+      const { call, url, body } = entry;
       const { invocation, attempt } = parseCallAddress(call) ?? {};
       const bodies = responses.get(`${invocation} ${url}`) ?? [];
       const turn = bodies.indexOf(body);
