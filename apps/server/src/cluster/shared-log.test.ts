@@ -7,7 +7,7 @@ import { SharedLog } from './shared-log.ts';
 function makeMachines() {
   const handlers = new Map<string, PeerHandler>();
   const members = new Set<string>();
-  const start = (self: string, schema: z.ZodType<unknown> = z.number()) => {
+  const start = (self: string, schema: z.ZodType = z.number()) => {
     members.add(self);
     const peers = {
       call: async (to: string, topic: string, body: unknown) => {

@@ -31,10 +31,10 @@ const refusal = (type: string, status: number, retryAfterMs?: number): ApiResult
 function start(plan: Partial<TrafficPlan>, ...refusals: (ApiResult<never> | undefined)[]) {
   const bodies: DagInvocationBody[] = [];
   const backend = fakeBackend({
-    async request<T>(_method: string, _path: string, { body }: { readonly body?: unknown }) {
+    async request(_method: string, _path: string, { body }: { readonly body?: unknown }) {
       const n = bodies.push(body as DagInvocationBody);
       await new Promise((resolve) => setTimeout(resolve, CALL_MS));
-      return refusals[n - 1] ?? { ok: true, value: { session: `s${n}` } as T };
+      return refusals[n - 1] ?? { ok: true, value: { session: `s${n}` } };
     },
   });
   void sendTraffic(backend, 'shop', { ...PLAN, ...plan });
