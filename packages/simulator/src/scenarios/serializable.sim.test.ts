@@ -11,6 +11,7 @@ import {
   merge,
   put,
   putIfAbsent,
+  remove,
   update,
   work,
 } from '../world/script.ts';
@@ -307,6 +308,37 @@ describe('within one run', () => {
     expect(played.failures).toEqual(times(3, () => 'not-serializable'));
     expect(played.valueOf('k')).toBeUndefined();
   });
+
+  test.each([
+    ['lww', 'update', 'k', [1, 'not-serializable']],
+    ['causal', 'update', 'k', [1, 'not-serializable']],
+    ['causal', 'claim', 'k', [1, 'not-serializable']],
+    ['lww', 'update', 'other', [1, 1]],
+    ['causal', 'update', 'other', [1, 1]],
+  ] as const)(
+    '[VAL9] at %s, the %s of k after a flush of %s does not overwrite a rival unseen',
+    async (level, how, flushed, outcomes) => {
+      const played = await play({
+        scripts: {
+          *late() {
+            if (flushed !== 'k') yield* put(flushed, 0);
+            else yield* how === 'claim' ? remove('k') : put('k', 0);
+            yield* flush();
+            // Unflushed, this put comes after the rival's commit in the serial order.
+            if (flushed !== 'k') yield* put('k', 0);
+            yield* work(200);
+            return yield* how === 'claim' ? putIfAbsent('k', 1) : step();
+          },
+        },
+        clients: [
+          [calling('late', 'late', level)],
+          [wait(100), calling('count', 'rival', level, ['k'])],
+        ],
+      });
+      expect(played.answers.map(({ failure, result }) => failure ?? result)).toEqual(outcomes);
+      expect(siblingsOf(played.capsuleOf('k')!).map(({ value }) => value)).toEqual(['1']);
+    },
+  );
 });
 
 test('[VAL10] the level and the methods are refused until an upgrade has ended', async () => {

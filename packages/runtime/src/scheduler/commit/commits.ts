@@ -261,6 +261,7 @@ export class Commits {
       return;
     }
     commits.setFlush(message, { status: 'pending' });
+    commits.noteSent(session.writes.keys());
     const committed = writesToCommit(session);
     this.#send(
       this.#withReplicas(this.#nextCommit(invocation, committed), committed),

@@ -91,6 +91,7 @@ import {
   lostAgain,
   refusedEvent,
   stillSideBySide,
+  updatedAfterFlush,
 } from './lost-validations.ts';
 
 type Writable<Fields> = { -readonly [Name in keyof Fields]: Fields[Name] };
@@ -562,10 +563,13 @@ export class Invocations {
     const [mismatched] = mismatches;
     const { unhandled } = invocation.attempt.results;
     const sideBySide = sideBySideKeyOf(session);
+    // Its update has read the session's own write, which others may have replaced since the flush.
+    const flushed = invocation.attempt.commits.firstFlushedOf(session.validated?.keys());
     if (conflict !== undefined) {
       const cause = `Two sinks read ${conflict} in versions that do not go together.`;
       this.#restart(invocation, reasonOf(merged, cause), session.participants);
-    } else if (sideBySide !== undefined) this.#runInSequence(invocation, sideBySide);
+    } else if (flushed !== undefined) this.#fail(invocation, updatedAfterFlush(flushed));
+    else if (sideBySide !== undefined) this.#runInSequence(invocation, sideBySide);
     else if (unhandled !== undefined)
       this.#failIfValid(invocation, versionsToValidate(session), unhandled);
     else if (mismatched !== undefined) {

@@ -66,3 +66,11 @@ export const stillSideBySide = (key: Key): Failure => ({
   key,
   detail: `Two calls of the run put ${quoted(key)} side by side, so one write would be lost. Await each in turn.`,
 });
+
+export const updatedAfterFlush = (key: Key): Failure => ({
+  type: 'not-serializable',
+  key,
+  detail:
+    `cloud.update and cloud.putIfAbsent cannot be used on ${quoted(key)}, which the run has flushed: ` +
+    'a write of another run since then would be lost. Leave out the flush, or use another key.',
+});

@@ -29,6 +29,8 @@ export class CommitLog {
   #flushes: Map<string, Flush> | undefined;
   /** By node and key, the last write made durable. `many` once they no longer fit into one message. */
   #flushed: Map<NodeId, Map<Key, FlushedWrite>> | 'many' | undefined;
+  /** The keys of all flushes that were sent, however many. */
+  #sentKeys: Set<Key> | undefined;
 
   forNextAttempt(): CommitLog {
     const next = new CommitLog();
@@ -69,6 +71,17 @@ export class CommitLog {
 
   setFlush(id: FlushId, flush: Flush): void {
     (this.#flushes ??= new Map()).set(keyOf(id), flush);
+  }
+
+  noteSent(keys: Iterable<Key>): void {
+    this.#sentKeys ??= new Set();
+    for (const key of keys) this.#sentKeys.add(key);
+  }
+
+  /** The first of these keys that a flush has sent to storage. */
+  firstFlushedOf(keys: IteratorObject<Key> | undefined): Key | undefined {
+    const sent = this.#sentKeys;
+    return sent && keys?.find((key) => sent.has(key));
   }
 
   noteDurable(
