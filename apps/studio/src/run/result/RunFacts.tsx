@@ -17,9 +17,17 @@ function UsedKeys() {
   const nodes = useRun((run) => run.nodes);
   const accesses = useMemo(() => {
     const all = [...nodes.values()]
-      .flatMap(({ reads, writes }) => [...reads, ...writes])
-      .toSorted((a, b) => a.seq - b.seq);
-    return [...Map.groupBy(all, ({ key }) => key).values()].flatMap((ofKey) => ofKey.slice(0, 1));
+      .flatMap(({ reads, writes, uncommitted }) =>
+        [...reads, ...writes].map((access) => ({
+          access,
+          isDropped: uncommitted?.has(access) === true,
+        })),
+      )
+      // A dropped write stands for its key only if the run did nothing else with it.
+      .toSorted((a, b) => Number(a.isDropped) - Number(b.isDropped) || a.access.seq - b.access.seq);
+    return [...Map.groupBy(all, ({ access }) => access.key).values()].flatMap((ofKey) =>
+      ofKey.slice(0, 1),
+    );
   }, [nodes]);
   if (accesses.length === 0) return null;
   return (
@@ -28,11 +36,15 @@ function UsedKeys() {
         <strong>Keys</strong> {accesses.length}
       </summary>
       <ul aria-label="Keys of this run">
-        {accesses.slice(0, KEYS_SHOWN_MAX).map((access) => (
+        {accesses.slice(0, KEYS_SHOWN_MAX).map(({ access, isDropped }) => (
           <li key={access.key}>
-            <Mark kind={access.kind === 'cache.read' ? markOfRead(access) : markOfWrite(access)} />{' '}
+            <Mark
+              kind={
+                access.kind === 'cache.read' ? markOfRead(access) : markOfWrite(access, isDropped)
+              }
+            />{' '}
             <code title={`${access.key} ${accessPreview(access) ?? ''}`}>
-              <KeyLink access={access} /> {accessPreview(access)}
+              <KeyLink access={access} /> {isDropped ? 'not committed' : accessPreview(access)}
             </code>
           </li>
         ))}
