@@ -32,7 +32,7 @@ export interface ProtocolStrategies {
   /** Adds a write to the session (defect 10). */
   readonly recordWrite: (session: Session, write: WriteToRecord) => Session;
   /** Joins sessions at a fan-in, at several sinks, and after overlapping requests (defects 7 and 11). */
-  readonly mergeSessions: (sessions: readonly Session[]) => MergedSessions;
+  readonly mergeSessions: (sessions: readonly Session[], isOneCall?: boolean) => MergedSessions;
   /** The session with which an attempt goes on after a failed call. */
   readonly withoutWritesSince: (before: Session, after: Session) => Session;
   /** The session that a trigger carries. Its read requirements must be transitively closed. */

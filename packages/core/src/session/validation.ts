@@ -4,8 +4,10 @@
 import { levelTraits } from '../base/consistency-level.ts';
 import type { Key } from '../base/ids.ts';
 import { covers, type VectorClock } from '../clock/vector-clock.ts';
-import { joinEntries, writableMap } from '../collections/grown-map.ts';
+import { entriesToJoin, joinEntries, writableMap } from '../collections/grown-map.ts';
+import { versionOf } from '../lattice/capsule-view.ts';
 import type { Capsule } from '../lattice/capsule.ts';
+import { hasSeen } from './session-steps.ts';
 import type { Session } from './session.ts';
 
 type Validating = Pick<Session, 'level' | 'validated'>;
@@ -51,6 +53,26 @@ export const isPutSideBySide = (
   own.kind === 'register' &&
   own.writes.length > 1 &&
   (levelTraits[level].validatesAll || validated?.has(key) === true);
+
+/** A key that `reader` has read without a write that `writer` has. */
+function missedKeyOf(reader: Session, writer: Session): Key | undefined {
+  for (const [key, written] of entriesToJoin(reader.writes, writer.writes)) {
+    // A key that only the token has seen was not read by this run.
+    const isRead =
+      (reader.reads.has(key) || reader.validated?.has(key) === true) && hasSeen(reader, key);
+    if (isRead && !covers(versionOf(reader.writes.get(key)), versionOf(written))) return key;
+  }
+  return undefined;
+}
+
+/**
+ * At `serializable`, a key that shows that neither branch can have come first: each has read what the other
+ * has written. A read from before they parted counts for both.
+ */
+export function crossedKeyOf(a: Session, b: Session): Key | undefined {
+  if (!levelTraits[a.level].validatesAll || missedKeyOf(a, b) === undefined) return undefined;
+  return missedKeyOf(b, a);
+}
 
 /** A validated key that the session's branches have put side by side, if there is one. */
 export function sideBySideKeyOf(session: Session): Key | undefined {

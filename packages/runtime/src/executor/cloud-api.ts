@@ -645,7 +645,7 @@ export class CloudApi {
       call.session = next;
       return true;
     }
-    const merged = this.#options.strategies.mergeSessions([call.session, next]);
+    const merged = this.#options.strategies.mergeSessions([call.session, next], true);
     call.session = merged.session;
     const [conflict] = merged.conflicts;
     if (conflict === undefined) return true;

@@ -75,7 +75,7 @@ export const sessionDefects: readonly Defect[] = [
     what: 'branches that read a key in two versions are joined',
     level: 'repeatable-read',
     plant: withDecisions({
-      mergeSessions: (sessions) => ({ ...mergeSessions(sessions), conflicts: [] }),
+      mergeSessions: (...given) => ({ ...mergeSessions(...given), conflicts: [] }),
     }),
   },
   {

@@ -2,10 +2,17 @@
 import { allLevels, type ConsistencyLevel, siblingsOf } from '@stormglass/core';
 import { describe, expect, test } from 'vitest';
 import type { ClientStep, ScenarioDag } from '../schedule/scenario.ts';
-import { ACCOUNTS, calling, playTransactions as play, times } from '../testkit/transactions.ts';
+import {
+  ACCOUNTS,
+  calling,
+  type Play,
+  playTransactions as play,
+  times,
+} from '../testkit/transactions.ts';
 import {
   flush,
   get,
+  getAll,
   invoke,
   list,
   merge,
@@ -287,6 +294,58 @@ describe('within one run', () => {
       ]);
     },
   );
+
+  describe('[VAL8] calls side by side that read what the others write', () => {
+    const add = (key: string, amount: number) => merge(key, { kind: 'counter', add: amount });
+    const scripts: Play['scripts'] = {
+      fill: () => add('stock', 1),
+      *take(isLarge) {
+        if (isLarge === true) for (const index of times(110, String)) yield* add(index, 1);
+        if (Number(yield* get('stock')) > 0) yield* add('stock', -1);
+      },
+      blind: () => add('stock', -1),
+      look: () => getAll(['stock', 'other']),
+      leaveFirst: () => invoke('leave', { a: 'x', b: 'y' }),
+      leaveSecond: () => invoke('leave', { a: 'y', b: 'x' }),
+    };
+    const node = (id: string, name = id, a: unknown = 0) => ({
+      id,
+      function: name,
+      arguments: { a, b: 0 },
+    });
+    const pair = (left: string, right = left, a?: unknown) => [
+      node('left', left, a),
+      node('right', right, a),
+    ];
+    const items = (name: string) => [{ ...node('left', name, [1, 2, 3]), each: 'a' }];
+    const joined = ['left', 'right'].map((from) => ({ from, to: 'look' }));
+
+    test.each([
+      ['items', items('take'), [], 0, 2],
+      ['sinks', pair('take'), [], 0, 2],
+      ['large sinks', pair('take', 'take', true), [], 0, 2],
+      ['joined branches', [...pair('take'), node('look')], joined, 0, 2],
+      ['after a merge', [node('fill'), ...items('take')], [{ from: 'fill', to: 'left' }], 0, 2],
+      ['write skew', pair('leaveFirst', 'leaveSecond'), [], 1, 2],
+      ['blind merges', items('blind'), [], -2, 1],
+      ['reads', items('look'), [], 1, 1],
+      ['one reads, and so comes first', pair('take', 'blind'), [], -1, 1],
+    ])('%s', async (_, nodes, edges, stock, attempts) => {
+      const played = await play({
+        scripts,
+        dags: [{ name: 'shop', nodes, edges }],
+        clients: [
+          [
+            calling('fill', 'fill', SERIAL),
+            { do: 'invoke', invocation: 'run', dag: 'shop', level: SERIAL },
+          ],
+        ],
+      });
+      expect([played.failures, played.valueOf('stock')]).toEqual([[], stock]);
+      expect(played.answers.at(-1)?.attempts).toBe(attempts);
+      expect(played.valueOf('y')).toBeUndefined();
+    });
+  });
 
   test('[VAL9] a list and a flush are refused, and so is a flush after an update', async () => {
     const played = await play({

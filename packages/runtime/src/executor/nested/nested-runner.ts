@@ -97,7 +97,12 @@ export class NestedRunner {
 
   /** The server of the call's `cloud.invoke` requests. */
   callingsOf(call: Call): Callings {
-    const { calls, strategies } = this.#options;
+    const { calls, strategies: given } = this.#options;
+    // In a sequential attempt a callee overlaps only with its caller, which has chosen not to await it.
+    const strategies: ProtocolStrategies =
+      call.local.start.isSequential === true
+        ? { ...given, mergeSessions: (sessions) => given.mergeSessions(sessions, true) }
+        : given;
     const runnerOf = (node: DagNode): RunStep => this.#nestedNode(node);
     return new Invokes({ calls, strategies, requests: this.requests, runnerOf }, call);
   }

@@ -59,7 +59,7 @@ export const lateForLocks = ({ key }: LostValidations): Failure => ({
 });
 
 export const causeOfSideBySide = (key: Key): string =>
-  `Two of its calls put ${quoted(key)} side by side, so they now run one after another.`;
+  `Two of its calls used ${quoted(key)} side by side, so they now run one after another.`;
 
 export const stillSideBySide = (key: Key): Failure => ({
   type: 'not-serializable',

@@ -6,6 +6,7 @@
  */
 import {
   addDependency,
+  crossedKeyOf,
   emptySession,
   type Key,
   type MergedSessions,
@@ -123,6 +124,9 @@ export class SessionMerger {
   }
 
   *#mergeIn(session: Session): Steps {
+    // The one rule that relates different keys, which no part would show.
+    const crossed = crossedKeyOf({ ...this.#rest, ...this.#maps }, session);
+    if (crossed !== undefined) this.#rest = { ...this.#rest, putSideBySide: crossed };
     // Applied at the end: reads and requirements are checked against those of the other sessions only.
     const changes: { readonly apply: () => void; readonly turns: number }[] = [];
     for (const field of FIELDS) {
