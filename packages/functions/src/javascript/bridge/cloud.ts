@@ -31,7 +31,7 @@ import {
   TypeErrorConstructor,
 } from './primordials.ts';
 import { asThrown, withCode } from './refusal.ts';
-import { inTurn } from './updates.ts';
+import { callChange, inTurn } from './updates.ts';
 
 /** In characters. Must equal `KEY_LENGTH_MAX` of core, which the bridge cannot import. */
 const KEY_LENGTH_MAX = 1024;
@@ -207,7 +207,7 @@ function update(slot: number, key: unknown, change: unknown, options: unknown): 
   const ttlMs = ttlOf('cloud.update', options);
   return inTurn(slot, key, async () => {
     const before = await sendRequest(slot, 'get-validated', texts(key), readOne);
-    const after = await (change as (value: unknown) => unknown)(before);
+    const after = await callChange(key, change as (value: unknown) => unknown, before);
     const text = encodeDefined('cloud.update', 'the new value', after);
     await sendRequest(slot, 'put-validated', [key, text, ttlMs], readNothing);
     return after;

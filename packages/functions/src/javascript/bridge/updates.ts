@@ -2,7 +2,7 @@
  * Keeps a call's updates of one key in order. An update is a read and a put with user code in between, so
  * two that overlap would read the same value, and the end of the call would cut off one that is not awaited.
  */
-import { PromiseConstructor } from './primordials.ts';
+import { PromiseConstructor, TypeErrorConstructor } from './primordials.ts';
 
 interface OpenUpdates {
   readonly slot: number;
@@ -22,12 +22,34 @@ function updatesOf(slot: number): OpenUpdates {
   return open;
 }
 
+/** The key whose `change` is on the stack. After its first `await`, it looks like any other code. */
+let changing: string | undefined;
+
+export function callChange(
+  key: string,
+  change: (value: unknown) => unknown,
+  value: unknown,
+): unknown {
+  changing = key;
+  try {
+    return change(value);
+  } finally {
+    changing = undefined;
+  }
+}
+
 /** Runs `update` once the call's earlier updates of the key have ended. */
 export async function inTurn<Value>(
   slot: number,
   key: string,
   update: () => Promise<Value>,
 ): Promise<Value> {
+  if (key === changing) {
+    throw new TypeErrorConstructor(
+      'cloud.update: a key cannot be updated inside its own change, which would wait for itself. ' +
+        'Return the new value instead.',
+    );
+  }
   const updates = updatesOf(slot);
   const before = updates.last[key];
   const own: NonNullable<typeof before> = { next: undefined };

@@ -442,6 +442,17 @@ function describeRequests({ define, openStage }: Suite): void {
     ]);
   });
 
+  test('an update of a key inside its own change throws, and one of another key does not', async () => {
+    const source = `export default async (cloud) => {
+      const inside = (key) => cloud.update('n', async () => cloud.update(key, () => 1));
+      return [await inside('n').catch(({ message }) => message), await inside('m')];
+    }`;
+    const result = await openStage().result(define(source), {
+      answer: ({ type }, reply) => reply(type === 'get' ? value(undefined) : { status: 'done' }),
+    });
+    expect(result).toEqual([expect.stringContaining('inside its own change'), 1]);
+  });
+
   test.each([
     [
       'cloud.get("")',
