@@ -193,6 +193,8 @@ export class LocalAttempt {
   readonly calls = new Set<Call>();
   readonly callees: Callees;
   readonly traceRoom: TraceRoom = { left: NESTED_CALLS_TRACED_MAX };
+  /** Nested calls here that have begun and not ended. */
+  nestedUnderWay = 0;
   /** A call here has used `cloud.invoke`. */
   hasInvoked = false;
   /** Nodes and shares of lists placed on this executor that have not finished. */

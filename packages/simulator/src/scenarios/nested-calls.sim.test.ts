@@ -15,6 +15,7 @@ const scripts: Play['scripts'] = {
     if (Number(a) < 0) throw new Error(`item ${String(a)}`);
     return a;
   },
+  idle: (_a, b) => work(Number(b)),
   *slowFirst(a) {
     yield* work(a === -1 ? 50 : 1);
     return yield* invoke('item', { a });
@@ -59,6 +60,19 @@ function play(
     clients: [[calling('n', 'run', level, args)], ...others],
   });
 }
+
+test('[NEST8] too many calls under way fail the run, and nothing catches that', async () => {
+  const wide = { concurrency: 1000, continueOnError: true };
+  const played = await play(
+    [
+      { name: 'row', nodes: [{ id: 'row', function: 'idle', each: 'a', ...wide }], edges: [] },
+      { name: 'rows', nodes: [{ id: 'rows', dag: 'row', each: 'b', ...wide }], edges: [] },
+      dagOf({ function: undefined, dag: 'rows' }, CAUGHT),
+    ],
+    [times(1000, () => 0), times(11, () => 1)],
+  );
+  expect(played.failures).toEqual(['value-too-large']);
+});
 
 test('[NEST1] [NEST2] a list runs on both workers, and its failures leave neither writes nor clock entries', async () => {
   const list = times(60, (index) => (index % 3 === 1 ? -index : index));

@@ -18,7 +18,7 @@ import {
   type SubDagNode,
   type WorkerId,
 } from '@stormglass/core';
-import { DEADLINE_SLACK_US, runLimitsOf } from '../../limits.ts';
+import { DEADLINE_SLACK_US, NESTED_CALLS_UNDER_WAY_MAX, runLimitsOf } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
 import { executorAddress } from '../../protocol/address.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
@@ -26,7 +26,7 @@ import { shareIdOf } from '../../protocol/values/shares.ts';
 import type { SubDag } from '../../protocol/values/sub-dag.ts';
 import { Pieces } from '../../turns/pieces.ts';
 import { absentReference } from '../argument-sources.ts';
-import { type Abort, type CallEnd, STOPPED } from '../call-end.ts';
+import { type Abort, type CallEnd, type CallOutcome, STOPPED } from '../call-end.ts';
 import type { CallRunner } from '../call-runner.ts';
 import { CallTally } from '../call-tally.ts';
 import { CallTimer } from '../call-timer.ts';
@@ -168,11 +168,20 @@ export class NestedRunner {
     return this.#admitted((step, session, then) => this.#withRetries(node, step, session, then));
   }
 
-  /** Counts a nested call, for the trace and for its space's limit, before it begins. */
+  /** Counts a nested call, for the trace and for the limits, before it begins. */
   #admitted(run: RunStep): RunStep {
-    return (given, session, then) => {
+    return (given, session, onEnd) => {
       const { local, tally } = given.frame;
       if (local.isCancelled || local.hasReported) return NOTHING_TO_ABORT;
+      if (local.nestedUnderWay >= NESTED_CALLS_UNDER_WAY_MAX) {
+        onEnd({ outcome: tooManyAt(given.id), session });
+        return NOTHING_TO_ABORT;
+      }
+      local.nestedUnderWay += 1;
+      const then: Then = (end) => {
+        local.nestedUnderWay -= 1;
+        onEnd(end);
+      };
       const isTraced = local.trace && tally.take();
       const step =
         isTraced === given.frame.isTraced
@@ -364,6 +373,18 @@ export class NestedRunner {
     run.start(outer.before);
     return () => run.stop(STOPPED);
   }
+}
+
+/** Nothing catches it: which call is one too many depends on timing. */
+function tooManyAt({ path }: CallId): CallOutcome {
+  const detail =
+    `With ${path}, more than ${NESTED_CALLS_UNDER_WAY_MAX} nested calls would be under way at once. ` +
+    'Lower the concurrency, or await cloud.invoke in batches.';
+  return {
+    status: 'failed',
+    failure: { type: 'value-too-large', node: path, detail },
+    isCatchable: false,
+  };
 }
 
 function levelRefusal(
