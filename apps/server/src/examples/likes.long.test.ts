@@ -23,8 +23,8 @@ test('the trace of a like shows it at one replica, and then the gossip to the tw
         const trace = await send('GET', `/api/v1/invocations/${invocation}/trace?with=keys`);
         const timeline = timelineOf(invocationTrace.parse(trace.json()));
         const having = (value: number, step: number) =>
-          [...heldAt(timeline, 'likes:storm', step).values()].filter(
-            ({ preview }) => preview === String(value),
+          [...heldAt(timeline, 'likes:storm', step)].filter(
+            ([place, { preview }]) => /^s\d+$/u.test(place) && preview === String(value),
           ).length;
         const commit = timeline.moments.find(
           ({ isOwn, record }) => isOwn && 'isReplica' in record,

@@ -50,6 +50,19 @@ test('[REQ1] a read includes what was flushed, put, deleted or read before it', 
   expect(alarmsIn([puts(1, one), puts(2, stamped(null, 2)), scans(3, one)])).toEqual(['stale-get']);
 });
 
+test('[REQ1] two invocations that each delete a key and give it another kind may leave it deleted', () => {
+  const [noRegister, noCounter] = [stamped(null, 3), counter({}, { b: 1 }, 2)];
+  const reuses = (id, deleted, made) => [
+    begins(id),
+    writes(id, deleted),
+    writes(id, { ...made, tombstones: [deleted] }),
+    answered(id),
+  ];
+  const [toCounter, toRegister] = [reuses('i', noRegister, once), reuses('j', noCounter, two)];
+  expect(alarmsIn([toCounter, toRegister, scans(1)])).toEqual([]);
+  expect(alarmsIn([toCounter, scans(1)])).toEqual(['stale-get']);
+});
+
 test('[REQ1] after a start a read includes what storage held, and nothing that this had replaced', () => {
   const before = [puts(1, one), puts(2, two), restarts(two)];
   expect(alarmsIn([before, gets(3, two)])).toEqual([]);

@@ -91,13 +91,14 @@ export class KeyGeneration {
     return reasonOf(this.#told.find((one) => one.index < since && !covers(version, one.version)));
   }
 
-  /** A scan may leave the key out only if a delete or an expiry can have come after all that was told. */
+  /** A scan may leave the key out only if some delete or expiry can have come after each write told. */
   whyListed(since: number): string | undefined {
     const lasting = this.#told.filter((one) => one.index < since && one.lasting !== undefined);
-    const mayBeRemoved = this.#removals.some((removal) =>
-      lasting.every((one) => !covers(one.lasting ?? one.version, removal)),
+    return reasonOf(
+      lasting.findLast((one) =>
+        this.#removals.every((removal) => covers(one.lasting ?? one.version, removal)),
+      ),
     );
-    return mayBeRemoved ? undefined : reasonOf(lasting.at(-1));
   }
 
   /** The writes of a register, or the last merge of each writer. */
