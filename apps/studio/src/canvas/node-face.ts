@@ -57,7 +57,7 @@ const PORT_LENGTH = 14;
 
 /** A value that would be cut is only mentioned. */
 export const fixedTag = ({ name, fixed }: PortModel): string | undefined =>
-  fixed !== undefined && fixed.length > Math.max(5, PORT_LENGTH - name.length) ? 'fixed' : fixed;
+  fixed !== undefined && fixed.length > Math.max(5, PORT_LENGTH - name.length) ? 'default' : fixed;
 
 function lengthOf(port: PortModel): number {
   const tag = fixedTag(port) ?? (port.isRequired ? undefined : 'optional');

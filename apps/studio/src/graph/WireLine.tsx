@@ -11,6 +11,8 @@ export interface WireLook {
   readonly isSent?: boolean;
   /** The run has decided not to take it. */
   readonly isPassedOver?: boolean;
+  /** It is taken when its sender fails. */
+  readonly isError?: boolean;
   /** The result travels at this step. */
   readonly isCurrent?: boolean;
   /** The text of the version that travelled. It is shown where it covers no node. */
@@ -39,7 +41,12 @@ function WireLineView({ wire, version, ...look }: WireLook & { readonly wire: Wi
   const { start, end } = wire;
   const path = pathOf(wire);
   return (
-    <g data-sent={look.isSent} data-passed-over={look.isPassedOver} data-change={look.change}>
+    <g
+      data-sent={look.isSent}
+      data-passed-over={look.isPassedOver}
+      data-error={look.isError}
+      data-change={look.change}
+    >
       {look.title !== undefined && <title>{look.title}</title>}
       <path d={path} style={{ strokeWidth: look.width }} />
       <circle cx={start.x} cy={start.y} r={4} />

@@ -4,6 +4,7 @@ import type { DagEdge } from '@stormglass/core';
 import { useState } from 'react';
 import stripAnsi from 'strip-ansi';
 import { useRun } from '../backend/run-store.ts';
+import { useSkipCause } from '../document/use-node-run.ts';
 import { StateMark } from '../run/marks/StateMark.tsx';
 import { namesText, skipReason } from '../text/event-sentence.ts';
 import { handlersOf, listedCalls, retriesText, stackOf, takesEdge } from '../text/flow-texts.ts';
@@ -26,12 +27,13 @@ interface FlowReportProps {
 
 export function FlowReport({ run, edges }: FlowReportProps) {
   const handlers = useRun(({ nodes }) => namesText(handlersOf(run, nodes)));
+  const cause = useSkipCause(run);
   const { node, skipped, retries = [] } = run;
   return (
     <div className={styles['tab']} data-testid="flow-report">
       {skipped && (
         <h3 className={styles['verdict']}>
-          {node} was skipped: {skipReason(skipped, run.triggeredBy)}.
+          {node} was skipped: {cause ?? skipReason(skipped, run.triggeredBy)}.
         </h3>
       )}
       {handlers !== '' && (

@@ -39,7 +39,7 @@ export function argumentRowsOf(
   const givenAs = (parameter: string): string =>
     given === undefined || Object.hasOwn(given, parameter)
       ? 'given to the run'
-      : 'fixed in the DAG';
+      : 'default in the DAG';
   const recorded = Object.entries(run.arguments ?? {}).map(([parameter, text]): ArgumentRow => {
     const edge = feeding.get(parameter);
     return {

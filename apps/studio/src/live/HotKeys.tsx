@@ -80,7 +80,7 @@ export function HotKeys({ traffic }: { readonly traffic: DagTraffic }) {
         </p>
       ) : (
         <div className={styles['scroller']}>
-          <table className={styles['keys']} style={{ minWidth: 340 + 110 * workers.length }}>
+          <table className={styles['keys']} style={{ minWidth: 320 + 100 * workers.length }}>
             <thead>
               <tr>
                 <th scope="col">Key</th>

@@ -2,6 +2,8 @@
 import type { DagTraffic } from '@stormglass/contract';
 import { Fragment, useState } from 'react';
 import { Link } from 'wouter';
+import { dagSettingsAddress } from '../address/addresses.ts';
+import { useMayChange } from '../backend/use-rights.ts';
 import { FigureLink } from './FigureLink.tsx';
 import { basisText, headlineOf, silenceText, totalsOf } from './headline.ts';
 import { type NewestLoss, newestLossOf, noneLostText } from './none-lost.ts';
@@ -14,7 +16,8 @@ interface LiveHeadlineProps {
 }
 
 export function LiveHeadline({ traffic, interruption }: LiveHeadlineProps) {
-  const { tone, figure, subject, ending, why, remedy } = headlineOf(traffic);
+  const { tone, figure, subject, ending, why, remedy, note } = headlineOf(traffic);
+  const mayChange = useMayChange();
   const [lossBefore, setLoss] = useState<NewestLoss>();
   const loss = newestLossOf(traffic, subject?.name, lossBefore);
   if (loss !== lossBefore) setLoss(loss);
@@ -34,10 +37,16 @@ export function LiveHeadline({ traffic, interruption }: LiveHeadlineProps) {
           {ending === '.' ? ending : ` ${ending}`}{' '}
           {why !== undefined && <Link href={why}>Why?</Link>}
         </h2>
-        {noneLost === undefined ? (
-          remedy !== undefined && <p>{remedy}</p>
-        ) : (
-          <p className={styles['noneLost']}>{noneLost}</p>
+        {noneLost === undefined && remedy !== undefined && (
+          <p>
+            {remedy}{' '}
+            {mayChange && <Link href={dagSettingsAddress(traffic.dag)}>Set the level</Link>}
+          </p>
+        )}
+        {(noneLost ?? note) !== undefined && (
+          <p>
+            <span className={styles['noneLost']}>{noneLost}</span> {note}
+          </p>
         )}
       </div>
       <div className={styles['totals']}>

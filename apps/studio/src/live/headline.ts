@@ -25,6 +25,8 @@ export interface Headline {
   /** The story of a lost update. */
   readonly why?: string | undefined;
   readonly remedy?: string;
+  /** Keeps the figure from being misread. */
+  readonly note?: string;
 }
 
 const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
@@ -107,6 +109,7 @@ export function headlineOf(traffic: DagTraffic): Headline {
       tone: 'warning',
       figure: { text, href: runsOf(traffic, { stale: true }) },
       ending: `${text.endsWith('s') ? 'were' : 'was'} stale.`,
+      note: 'At Serializable, an attempt with a stale read is refused and runs again.',
     };
   }
   const href = runsOf(traffic);

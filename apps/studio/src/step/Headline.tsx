@@ -1,5 +1,6 @@
 /** The current step as one sentence, with its position in the run. */
 import type { InvocationStatus, InvocationTrace } from '@stormglass/contract';
+import type { DagEdge } from '@stormglass/core';
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { useBackend } from '../backend/backend.ts';
@@ -16,6 +17,7 @@ import { pairSentence, stepSentence, timeText } from './step-sentence.ts';
 interface HeadlineProps {
   readonly scene: Scene;
   readonly trace: InvocationTrace;
+  readonly edges: readonly DagEdge[];
   readonly status: InvocationStatus | undefined;
   readonly isAtLive: boolean;
   readonly isPlaying: boolean;
@@ -26,6 +28,7 @@ interface HeadlineProps {
 export function Headline({
   scene,
   trace,
+  edges,
   status,
   isAtLive,
   isPlaying,
@@ -37,7 +40,8 @@ export function Headline({
   const isLost = useStore(backend.connection, (now) => now.status === 'reconnecting');
   const isRunning = trace.status === 'running';
   const isLive = isRunning && isAtLive && !isLost;
-  const sentence = pair === undefined ? stepSentence(timeline, head, followed) : pairSentence(pair);
+  const sentence =
+    pair === undefined ? stepSentence(timeline, head, followed, edges) : pairSentence(pair);
   const presenter = useClass((state) => (isWithPresenter(state) ? state.lead?.by : undefined));
   const spoken =
     presenter && `${presenter} goes to step ${head.step + 1}. ${sentenceText(sentence)}`;

@@ -108,6 +108,7 @@ export function Stepper({ run, timeline, head, keys, position, findings, onChang
       <Headline
         scene={scene}
         trace={run.trace}
+        edges={run.graph.edges}
         status={run.status}
         isAtLive={position.t === 'live'}
         isPlaying={player.isPlaying}

@@ -10,6 +10,7 @@ import {
   stalenessOf,
   type Timeline,
 } from '@stormglass/contract';
+import type { DagEdge } from '@stormglass/core';
 import {
   capital,
   eventSentence,
@@ -19,14 +20,33 @@ import {
   staleSentence,
 } from '../text/event-sentence.ts';
 import { ageText, durationText } from '../text/format-amount.ts';
+import { skipCause } from '../text/skip-cause.ts';
 import { failureWord } from '../text/status-words.ts';
 import type { Pair } from './scene.ts';
 
-/** `head` is the event that stands for its step. */
+/** The status with which a node had ended, in the attempt of the skip. */
+function statusBefore(
+  { calls }: Timeline,
+  attempt: number | undefined,
+  node: string,
+): string | undefined {
+  const last = calls
+    .filter((call) => call.node === node && call.attempt === attempt)
+    .flatMap(({ moments }) => moments.map(({ record }) => record))
+    .filter((record) => record.kind === 'function.finished' || record.kind === 'function.skipped')
+    .findLast((record) => record.node === node);
+  return last?.kind === 'function.skipped' ? 'skipped' : last?.status;
+}
+
+/**
+ * @param head the event that stands for its step
+ * @param edges those of the run's DAG, whose conditions explain a skip
+ */
 export function stepSentence(
   timeline: Timeline,
   head: Moment,
   followed: string | undefined,
+  edges: readonly DagEdge[] = [],
 ): Sentence {
   const { record, isOwn } = head;
   const step = timeline.steps[head.step] ?? [head];
@@ -52,7 +72,10 @@ export function stepSentence(
       const arrived = head.causes.flatMap((cause) =>
         cause.record.kind === 'function.triggered' ? cause.record : [],
       );
-      return [`${record.node} is skipped: ${skipReason(record, arrived)}`];
+      const reason =
+        skipCause(record, edges, (node) => statusBefore(timeline, record.attempt, node)) ??
+        skipReason(record, arrived);
+      return [`${record.node} is skipped: ${reason}`];
     }
     case 'function.finished': {
       const next = step.flatMap((one) =>

@@ -8,7 +8,7 @@ import stripAnsi from 'strip-ansi';
 import { useBackend } from '../../backend/backend.ts';
 import { selectNode, useSelectedNode } from '../../document/selection-store.ts';
 import { explainAccess, openTab } from '../../document/inspector-tab-store.ts';
-import { useNodeRun } from '../../document/use-node-run.ts';
+import { useNodeRun, useSkipCause } from '../../document/use-node-run.ts';
 import { deferredModule } from '../../ui/deferred-module.ts';
 import { conflictKindOf, useRunConflicts } from '../../backend/run-conflicts.ts';
 import { accessStripOf } from './access-chips.ts';
@@ -76,8 +76,9 @@ const isTimed = (status: NodeStatus): boolean => status === 'running' || status 
 /** Why the node was skipped, or else its nested calls, its retries and who has handled its failure. */
 function FlowLine({ run }: { readonly run: NodeRun }) {
   const handlers = useRun(({ nodes }) => namesText(handlersOf(run, nodes)));
+  const cause = useSkipCause(run);
   if (run.skipped !== undefined) {
-    const reason = capital(skipReason(run.skipped, run.triggeredBy));
+    const reason = cause ?? capital(skipReason(run.skipped, run.triggeredBy));
     return <p className={styles['reason']}>{reason}.</p>;
   }
   const stack = stackOf(run);

@@ -1,6 +1,13 @@
 /** The run's graph at the current step. A click on a node jumps to its call. */
 import { type Moment, RunCursor } from '@stormglass/contract';
-import { calleeOf, type DagEdge, type DagNode, isFlow, topNodeOf } from '@stormglass/core';
+import {
+  calleeOf,
+  type DagEdge,
+  type DagNode,
+  isErrorEdge,
+  isFlow,
+  topNodeOf,
+} from '@stormglass/core';
 import { useCallback, useMemo, useState } from 'react';
 import { isWithPresenter, useClass } from '../../class/class-store.ts';
 import { withDetours } from '../../graph/detours.ts';
@@ -14,6 +21,7 @@ import { takesEdge } from '../../text/flow-texts.ts';
 import type { Box } from '../../ui/use-box.ts';
 import type { Moves } from '../moves.ts';
 import { lettersOf, markOf, type Scene } from '../scene.ts';
+import { Conditions } from './Conditions.tsx';
 import { type Graph, modelOf } from './load-graph.ts';
 import { NODE_SIZES, ROOM_SIZES } from './node-sizes.ts';
 import { lastAccessesOf, nodeStateOf, versionSentBy } from './node-states.ts';
@@ -108,6 +116,7 @@ export function StepGraph({ graph, scene, lead, moves, isPresenting = false }: S
               timeline={timeline}
             />
           )}
+          <Conditions inputs={placed.inputs} />
           <Letters
             letters={letters.flatMap(([letter, moment]) => (nodeOf(moment) === id ? letter : []))}
           />
@@ -117,6 +126,7 @@ export function StepGraph({ graph, scene, lead, moves, isPresenting = false }: S
   };
   const wireLook = (edge: DagEdge): WireLook => {
     const { from, to } = edge;
+    const isError = isErrorEdge(edge);
     const trigger = triggers.get(`${from} ${to}`);
     const isSent = trigger !== undefined && trigger.step <= head.step;
     if (
@@ -124,8 +134,9 @@ export function StepGraph({ graph, scene, lead, moves, isPresenting = false }: S
       trigger.record.kind === 'function.triggered' &&
       !takesEdge(trigger.record, graph.edges.indexOf(edge))
     )
-      return { isPassedOver: true };
+      return { isError, isPassedOver: true };
     return {
+      isError,
       isSent,
       isCurrent: trigger?.step === head.step,
       version: isSent

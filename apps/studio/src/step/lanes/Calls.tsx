@@ -16,6 +16,8 @@ const TIGHT_LINE_HEIGHT = 9;
 const LABEL_STEPS = 4;
 /** Less of a name tells nothing, so it is left out. */
 const CHARACTERS_LEFT_MIN = 10;
+/** A word up to this much longer than its bar is narrowed, which reads better than a break within it. */
+const SQUEEZE_MAX = 1.3;
 
 function cutTo(text: string, length: number): string {
   if (text.length <= length) return text;
@@ -46,12 +48,24 @@ function CallName({ name, x, y, width, height }: CallNameProps) {
       </text>
     );
   const wordStarts = [...shown.matchAll(/(?<=[a-z])[A-Z]|(?<=[-_.])./gu)].map(({ index }) => index);
-  const split =
-    wordStarts.findLast((at) => at <= perLine && shown.length - at <= perLine) ??
-    Math.ceil(shown.length / 2);
+  const wordStart = wordStarts.findLast((at) => at <= perLine && shown.length - at <= perLine);
+  if (wordStart === undefined && shown.length <= perLine * SQUEEZE_MAX)
+    return (
+      <text
+        x={x}
+        y={y + 4}
+        data-tight
+        textLength={perLine * TIGHT_SCALE * CHARACTER_WIDTH}
+        lengthAdjust="spacingAndGlyphs"
+      >
+        {shown}
+      </text>
+    );
+  const split = wordStart ?? Math.ceil(shown.length / 2);
   return (
     <text x={x} y={y - 1} data-tight>
       {shown.slice(0, split)}
+      {wordStart === undefined && split < perLine && '-'}
       <tspan x={x} dy={TIGHT_LINE_HEIGHT}>
         {shown.slice(split)}
       </tspan>

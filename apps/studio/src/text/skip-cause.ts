@@ -1,0 +1,39 @@
+/** The conditions that kept a skipped node from running. Pure. */
+import type { RecordOf } from '@stormglass/contract';
+import type { DagEdge, NodeId } from '@stormglass/core';
+import { outputKindOf, shortExpression } from '../document/outputs.ts';
+import { namesText } from './event-sentence.ts';
+
+function causeOf(edge: DagEdge, senderStatus: string | undefined): string | undefined {
+  const { from, when = '' } = edge;
+  const kind = outputKindOf(edge);
+  if (senderStatus === 'skipped') return `${from} was skipped`;
+  if (senderStatus === 'failed' && kind !== 'error') return `${from} failed`;
+  if (senderStatus === 'succeeded' && kind === 'error') return `${from} had no error`;
+  if (senderStatus === undefined || kind === 'always') return undefined;
+  if (kind === 'else') return `another condition of ${from} was true`;
+  return `${shortExpression(when)} was false`;
+}
+
+/**
+ * `total > 500 was false` or `pay had no error`; `undefined` if an edge has no known cause.
+ *
+ * @param edges those of the DAG as it ran
+ */
+export function skipCause(
+  {
+    node,
+    because,
+    parameter,
+  }: Pick<RecordOf<'function.skipped'>, 'node' | 'because' | 'parameter'>,
+  edges: readonly DagEdge[],
+  statusOf: (node: NodeId) => string | undefined,
+): string | undefined {
+  const causes = edges
+    .filter((edge) => edge.to === node)
+    .filter((edge) => because === 'no-edge-taken' || edge.parameter === parameter)
+    .map((edge) => causeOf(edge, statusOf(edge.from)));
+  const known = causes.filter((cause) => cause !== undefined);
+  if (known.length === 0 || known.length < causes.length) return undefined;
+  return namesText([...new Set(known)]);
+}
