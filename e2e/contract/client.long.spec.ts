@@ -130,6 +130,7 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
     sdk.listExamples,
     sdk.listSpaces,
     sdk.getCluster,
+    sdk.getClusterHistory,
     sdk.getScaling,
     sdk.getScalingHistory,
     sdk.getHealth,

@@ -36,6 +36,7 @@ test.each([
   ['result.a && error.b', 12, 'only one of them'],
   ['(result', 7, '`)` is missing'],
   ['result[x]', 7, 'a number or a text'],
+  ['result.a AND result.b', 9, '`&&`'],
   ['1 < 2 < 3', 6, '`< 3` is left over'],
   ['('.repeat(100_000), 1_000, 'at most 1000'],
 ])('refusal %#', (text, at, reason) => {

@@ -121,6 +121,7 @@ class Parser {
   condition(): Condition {
     const evaluate = this.#or();
     const rest = this.#tokens[this.#next];
+    if (/^(?:and|or)$/iu.test(rest?.source ?? '')) this.#refuse('Say `&&` for and, `||` for or');
     if (rest !== undefined) this.#refuse(`\`${this.#text.slice(rest.at).trim()}\` is left over`);
     return { about: this.#root ?? 'result', evaluate, isConstant: this.#root === undefined };
   }
