@@ -4,15 +4,8 @@
 import { type DagNode, hasDefault, type NodeId, portsNamedBy } from '@stormglass/core';
 import type { Callee } from '../document/callees.ts';
 import { edgeKey, type EdgeKey } from '../document/document.ts';
-import {
-  type Output,
-  outputId,
-  type OutputKind,
-  outputKindOf,
-  outputText,
-  RESULT_PORT,
-  shortExpression,
-} from '../document/outputs.ts';
+import { type Output, outputId, outputText, RESULT_PORT } from '../document/outputs.ts';
+import { type OutputKind, outputKindOf, shortExpression } from '../text/conditions.ts';
 import type { GraphNode } from '../graph/graph-model.ts';
 import { countText } from '../text/format-amount.ts';
 

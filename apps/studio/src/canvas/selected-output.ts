@@ -2,7 +2,8 @@
 import type { NodeId } from '@stormglass/core';
 import { getDocument } from '../document/document-store.ts';
 import type { DagDocument } from '../document/document.ts';
-import { type Output, outputId, outputKindOf, outputsOf } from '../document/outputs.ts';
+import { type Output, outputId, outputsOf } from '../document/outputs.ts';
+import { outputKindOf } from '../text/conditions.ts';
 import { type Selection, selectionStore, selectOutput } from '../document/selection-store.ts';
 import { interact } from './interaction-store.ts';
 

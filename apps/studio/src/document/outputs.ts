@@ -2,19 +2,10 @@
  * A node's outputs. The format has conditions on edges; the editor shows the edges of one node that share
  * `when` and `value` as leaving one output. Pure.
  */
-import { type DagEdge, isErrorEdge, type NodeId } from '@stormglass/core';
+import type { DagEdge, NodeId } from '@stormglass/core';
+import { OUTPUT_KINDS, outputKindOf, shortExpression } from '../text/conditions.ts';
 
 export type Output = Pick<DagEdge, 'when' | 'value'>;
-
-/** In the order in which a node shows them. */
-const OUTPUT_KINDS = ['always', 'when', 'else', 'error'] as const;
-export type OutputKind = (typeof OUTPUT_KINDS)[number];
-
-export function outputKindOf(output: Output): OutputKind {
-  if (output.when === undefined) return 'always';
-  if (output.when.trim() === 'else') return 'else';
-  return isErrorEdge(output) ? 'error' : 'when';
-}
 
 export const outputOf = ({ when, value }: Output) => ({
   ...(when === undefined ? {} : { when }),
@@ -35,10 +26,6 @@ export function outputOfId(id: string): Output {
     value: fields.get('value') ?? undefined,
   });
 }
-
-/** An expression without the `result.` with which nearly all begin. Quoted texts stay whole. */
-export const shortExpression = (text: string): string =>
-  text.replaceAll(/('(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*")|(?<![\w$.])result\./gu, '$1');
 
 /** The output in a few words, as in `total > 500 → items`. */
 export const outputText = ({ when, value }: Output): string =>

@@ -8,7 +8,8 @@ import {
   showNote,
   stopInteraction,
 } from '../canvas/interaction-store.ts';
-import { type Output, outputKindOf } from '../document/outputs.ts';
+import { type Output } from '../document/outputs.ts';
+import { outputKindOf } from '../text/conditions.ts';
 import { type Choice, Choices } from './Choices.tsx';
 import { outputProblem } from './expression-problem.ts';
 import { ExpressionInput } from './ExpressionInput.tsx';

@@ -6,7 +6,7 @@ import { partOf } from '../canvas/clipboard.ts';
 import { calleeKey, type Callees, signatureIn } from '../document/callees.ts';
 import type { Command } from '../document/command.ts';
 import { type DagDocument, edgeKey, optionsOf } from '../document/document.ts';
-import { outputKindOf } from '../document/outputs.ts';
+import { outputKindOf } from '../text/conditions.ts';
 
 function reached(start: NodeId, edges: readonly DagEdge[], near: 'from' | 'to'): Set<NodeId> {
   const nodes = new Set([start]);

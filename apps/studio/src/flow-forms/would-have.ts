@@ -2,7 +2,8 @@
  * An output's verdicts on the outcomes of recent runs, and the members that those offer. Pure.
  */
 import { type ConditionSubject, parseCondition } from '@stormglass/core';
-import { type Output, outputKindOf } from '../document/outputs.ts';
+import { type Output } from '../document/outputs.ts';
+import { outputKindOf } from '../text/conditions.ts';
 
 export interface PastOutcome {
   readonly invocation: string;

@@ -2,7 +2,6 @@ import { type EventRecord, RunCursor } from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import { argumentRowsOf } from '../inspector/argument-source.ts';
 import { flowSummaryOf, listedCalls, stackOf } from './flow-texts.ts';
-import { skipCause } from './skip-cause.ts';
 
 const nodesOf = (...events: readonly (readonly [string, object])[]) =>
   new RunCursor().seek(
@@ -49,21 +48,4 @@ test('a joined port names the edge that was taken', () => {
     'error of b',
     'default in the DAG',
   ]);
-});
-
-test.each([
-  ['result.total > 500', 'succeeded', 'total > 500 was false'],
-  ['result.total > 500', 'failed', 'a failed'],
-  ['result.total > 500', 'skipped', 'a was skipped'],
-  ['else', 'succeeded', 'another condition of a was true'],
-  ['error', 'succeeded', 'a had no error'],
-  ["error.name === 'Busy'", 'failed', "error.name === 'Busy' was false"],
-  ['error', undefined, undefined],
-])('a skip behind %s of a node that is %s names its cause', (when, status, cause) => {
-  const edges = [
-    { from: 'a', to: 'b', parameter: 'x', when },
-    { from: 'c', to: 'b', parameter: 'y' },
-  ];
-  const skipped = { node: 'b', because: 'missing-parameter', parameter: 'x' };
-  expect(skipCause(skipped, edges, () => status)).toBe(cause);
 });

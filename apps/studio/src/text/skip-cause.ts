@@ -1,7 +1,7 @@
 /** The conditions that kept a skipped node from running. Pure. */
 import type { RecordOf } from '@stormglass/contract';
 import type { DagEdge, NodeId } from '@stormglass/core';
-import { outputKindOf, shortExpression } from '../document/outputs.ts';
+import { outputKindOf, shortExpression } from './conditions.ts';
 import { namesText } from './event-sentence.ts';
 
 function causeOf(edge: DagEdge, senderStatus: string | undefined): string | undefined {

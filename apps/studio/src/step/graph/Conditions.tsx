@@ -1,6 +1,6 @@
 /** The conditions of the edges into a node. They sit on its border, because wires can be very short. */
 import type { DagEdge } from '@stormglass/core';
-import { outputKindOf, shortExpression } from '../../document/outputs.ts';
+import { outputKindOf, shortExpression } from '../../text/conditions.ts';
 import styles from './StepGraph.module.css';
 
 export function Conditions({ inputs }: { readonly inputs: readonly DagEdge[] }) {

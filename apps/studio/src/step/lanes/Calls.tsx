@@ -17,7 +17,7 @@ const LABEL_STEPS = 4;
 /** Less of a name tells nothing, so it is left out. */
 const CHARACTERS_LEFT_MIN = 10;
 /** A word up to this much longer than its bar is narrowed, which reads better than a break within it. */
-const SQUEEZE_MAX = 1.3;
+const SQUEEZE_MAX = 1.4;
 
 function cutTo(text: string, length: number): string {
   if (text.length <= length) return text;
@@ -49,13 +49,13 @@ function CallName({ name, x, y, width, height }: CallNameProps) {
     );
   const wordStarts = [...shown.matchAll(/(?<=[a-z])[A-Z]|(?<=[-_.])./gu)].map(({ index }) => index);
   const wordStart = wordStarts.findLast((at) => at <= perLine && shown.length - at <= perLine);
-  if (wordStart === undefined && shown.length <= perLine * SQUEEZE_MAX)
+  if (wordStart === undefined && shown.length * TIGHT_SCALE * CHARACTER_WIDTH <= width * SQUEEZE_MAX)
     return (
       <text
         x={x}
         y={y + 4}
         data-tight
-        textLength={perLine * TIGHT_SCALE * CHARACTER_WIDTH}
+        textLength={width - 2}
         lengthAdjust="spacingAndGlyphs"
       >
         {shown}

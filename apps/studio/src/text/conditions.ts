@@ -1,0 +1,16 @@
+/** The kinds of an edge's condition, and its short text. Pure. */
+import { type DagEdge, isErrorEdge } from '@stormglass/core';
+
+/** In the order in which a node shows them. */
+export const OUTPUT_KINDS = ['always', 'when', 'else', 'error'] as const;
+export type OutputKind = (typeof OUTPUT_KINDS)[number];
+
+export function outputKindOf(output: Pick<DagEdge, 'when'>): OutputKind {
+  if (output.when === undefined) return 'always';
+  if (output.when.trim() === 'else') return 'else';
+  return isErrorEdge(output) ? 'error' : 'when';
+}
+
+/** An expression without the `result.` with which nearly all begin. Quoted texts stay whole. */
+export const shortExpression = (text: string): string =>
+  text.replaceAll(/('(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*")|(?<![\w$.])result\./gu, '$1');
