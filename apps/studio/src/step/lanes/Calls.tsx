@@ -49,15 +49,12 @@ function CallName({ name, x, y, width, height }: CallNameProps) {
     );
   const wordStarts = [...shown.matchAll(/(?<=[a-z])[A-Z]|(?<=[-_.])./gu)].map(({ index }) => index);
   const wordStart = wordStarts.findLast((at) => at <= perLine && shown.length - at <= perLine);
-  if (wordStart === undefined && shown.length * TIGHT_SCALE * CHARACTER_WIDTH <= width * SQUEEZE_MAX)
+  if (
+    wordStart === undefined &&
+    shown.length * TIGHT_SCALE * CHARACTER_WIDTH <= width * SQUEEZE_MAX
+  )
     return (
-      <text
-        x={x}
-        y={y + 4}
-        data-tight
-        textLength={width - 2}
-        lengthAdjust="spacingAndGlyphs"
-      >
+      <text x={x} y={y + 4} data-tight textLength={width - 2} lengthAdjust="spacingAndGlyphs">
         {shown}
       </text>
     );
