@@ -210,10 +210,10 @@ test('what was acknowledged survives the death of every process', async ({ ownSe
 
   await ownServer.start();
   expect((await api.key('last')).value).toBe('words');
-  for (const { version, dependencies: _, ...kept } of versions) {
+  for (const { version, dependencies: _, shares: _shares, ...kept } of versions) {
     const after = await api.key(kept.key);
     expect(after).toMatchObject(kept);
-    // No cache survived, so storage may drop dependencies and old clock entries.
+    // No cache survived, so storage may drop dependencies and old clock entries, and join shares.
     expect(Object.keys(after.version).length).toBeLessThanOrEqual(Object.keys(version).length);
     expect(after.dependencies).toEqual({});
   }
