@@ -2,7 +2,8 @@
 // Preact in place of React. `vite build -c light-pages.config.ts --mode learn` builds one of them alone.
 import { fileURLToPath } from 'node:url';
 import { build, defineConfig, type Plugin, type UserConfig } from 'vite';
-import { generateScopedName, precompressed, treeshake } from './size.config.ts';
+import { leanZod } from './lean-zod.config.ts';
+import { blank, generateScopedName, precompressed, treeshake } from './size.config.ts';
 
 const PAGES = ['learn', 'join'];
 const BUILT_IN = new URL('../../packages/lessons/src/commands/built-in.ts', import.meta.url);
@@ -23,6 +24,18 @@ const shippedLessons: Plugin = {
   },
 };
 
+/** The engine needs the traits of `cloud`'s members, but not the help that the editor shows for them. */
+const withoutEditorHelp: Plugin = {
+  name: 'without-editor-help',
+  transform: {
+    filter: { id: /\/core\/src\/base\/cloud-members\.ts$/u },
+    handler: (code) => ({
+      code: code.replaceAll(/\b(?:description|example):\s+(["'])(?:\\.|(?!\1).)*\1,?/gu, blank),
+      map: null,
+    }),
+  },
+};
+
 const configOf = (page: string, outDir = 'dist'): UserConfig => ({
   root: pathOf('.'),
   plugins: [shippedLessons, precompressed],
@@ -35,7 +48,15 @@ const configOf = (page: string, outDir = 'dist'): UserConfig => ({
     ],
   },
   css: { modules: { generateScopedName } },
-  worker: { rolldownOptions: { treeshake } },
+  worker: {
+    plugins: () => [leanZod, withoutEditorHelp],
+    rolldownOptions: {
+      // Drops unused schemas. Not for pages: they call `z.config`, and minified libraries have a `z` too.
+      treeshake: { ...treeshake, manualPureFunctions: ['z'] },
+      // Unlike a page's, a worker's script would keep its `@__PURE__` comments.
+      output: { comments: { annotation: false } },
+    },
+  },
   build: {
     // The last system of the iPhone 8 and X has this browser. `ui/polyfills.ts` adds built-ins.
     target: ['es2023', 'safari16.4'],

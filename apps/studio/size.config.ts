@@ -30,3 +30,6 @@ export const generateScopedName = (name: string, _file: string, css: string): st
 export const treeshake = {
   moduleSideEffects: (id: string) => (/\/packages\/\w+\/src\//u.test(id) ? false : undefined),
 };
+
+/** Replaces code by spaces. All else keeps its place, so source maps stay right. */
+export const blank = (code: string): string => code.replaceAll(/./gu, ' ');

@@ -4,6 +4,7 @@ import { defineConfig } from 'vite';
 import { labExamples } from './lab-examples.config.ts';
 import { labFrame } from './lab-frame.config.ts';
 import { lightPages } from './light-pages.config.ts';
+import { leanZod } from './lean-zod.config.ts';
 import { generateScopedName, precompressed, treeshake } from './size.config.ts';
 
 const server = { target: 'http://127.0.0.1:4600', ws: true };
@@ -31,7 +32,7 @@ const canvasModules = [
 export default defineConfig({
   // Chunks and workers find each other by relative addresses, so the build works below any path.
   base: './',
-  plugins: [react(), labExamples, labFrame, precompressed, lightPages],
+  plugins: [react(), leanZod, labExamples, labFrame, precompressed, lightPages],
   css: { modules: { generateScopedName } },
   server: { proxy },
   preview: { proxy },
