@@ -16,6 +16,8 @@ const UNUSED_CODE = [
   ),
   /^ {4}inst\._zod\.processJSONSchema = .*;$/gmu,
   /^ {12}jsonSchema: \{[^}]*\},$/gmu,
+  // Getters that describe a schema, such as `minLength`.
+  /(?<=util\.derived\(\{\n)(?= {4}(?:format|minValue): )(?: {4}.*\n)+/gu,
   // The memoizer guards against cycles in the input, and JSON has none.
   /^ {4}_ensureDefaultMemoizer\(\);$/gmu,
   // The pages' policy forbids `eval`, so `$ZodObjectJIT` would only fall back on `$ZodObject`.

@@ -30,7 +30,10 @@ const withoutEditorHelp: Plugin = {
   transform: {
     filter: { id: /\/core\/src\/base\/cloud-members\.ts$/u },
     handler: (code) => ({
-      code: code.replaceAll(/\b(?:description|example):\s+(["'])(?:\\.|(?!\1).)*\1,?/gu, blank),
+      code: code.replaceAll(
+        /\b(?:type|description|example):\s+(["'])(?:\\.|(?!\1).)*\1,?/gu,
+        blank,
+      ),
       map: null,
     }),
   },
@@ -53,6 +56,7 @@ const configOf = (page: string, outDir = 'dist'): UserConfig => ({
     rolldownOptions: {
       // Drops unused schemas. Not for pages: they call `z.config`, and minified libraries have a `z` too.
       treeshake: { ...treeshake, manualPureFunctions: ['z'] },
+      optimization: { inlineConst: { mode: 'all', pass: 3 } },
       // Unlike a page's, a worker's script would keep its `@__PURE__` comments.
       output: { comments: { annotation: false } },
     },
