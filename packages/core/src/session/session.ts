@@ -69,7 +69,7 @@ export interface Session {
    * `serializable` of the keys that were put unread. Absent if there are none.
    */
   readonly validated?: ReadonlyMap<Key, VectorClock> | undefined;
-  /** A validated key that two branches have used side by side in no serial order. The attempt must not commit. */
+  /** A validated key that two branches have used in no serial order. The attempt must not commit. */
   readonly putSideBySide?: Key | undefined;
 }
 

@@ -5,6 +5,9 @@ import { assert } from '@stormglass/core';
 import type { EventQueue } from './event-queue.ts';
 import { settlePromises } from './settle-promises.ts';
 
+/** A turn may overtake a long chain of promises. One that is further off would make it look like a hang. */
+const OVERTAKING_US_MAX = 1_000_000;
+
 /** Runs turns until `play` is over; returns how many. */
 export async function drive(
   queue: EventQueue,
@@ -23,6 +26,7 @@ export async function drive(
     assert(queue.runNext(), 'Nothing is left to happen, and a client still waits');
     turns += 1;
     if (queue.takePromise()) await settlePromises();
+    if (queue.hasPromiseBeforePause(OVERTAKING_US_MAX)) await settlePromises();
   }
   await play;
   return turns;

@@ -69,6 +69,13 @@ export class EventQueue {
     return hadPromise || this.#settlingWork > 0;
   }
 
+  /** Whether a promise was settled after {@link takePromise}, and no turn is due within `us`. */
+  hasPromiseBeforePause(us: number): boolean {
+    if (!this.#hasPromise) return false;
+    while (this.#heap.length > 0 && this.#heap[0]?.run === undefined) this.#removeFirst();
+    return (this.#heap[0]?.atUs ?? Infinity) - this.#nowUs > us;
+  }
+
   /** For work whose roles settle promises in turns of their own, which nobody notes. */
   async settleDuring<Result>(work: Promise<Result>): Promise<Result> {
     this.#settlingWork += 1;

@@ -14,6 +14,8 @@ import { WriterLink } from './WriterLink.tsx';
 import styles from './Panel.module.css';
 
 const LINES_MAX = 12;
+/** On a lower screen the card of the common read would push the reason out of sight. */
+const COMMON_READ_HEIGHT_MIN = 800;
 
 const linesOfValue = ({ preview, version }: ShownValue): readonly string[] =>
   preview === undefined
@@ -99,7 +101,7 @@ export function ConcurrentValues({ timeline, values, lost = [] }: ConcurrentValu
       </div>
     ),
   }));
-  if (read !== undefined)
+  if (read !== undefined && window.innerHeight >= COMMON_READ_HEIGHT_MIN)
     writes.unshift({
       id: 'read',
       version: read.version,
