@@ -145,9 +145,12 @@ test('the start of the Lab and a lesson can be read', async ({ page }) => {
   await inspect(page, 'a question');
   await page.setViewportSize(SIZES[2]!);
   const answer = page.getByRole('radio').first();
-  expect((await asked.last().boundingBox())!.y, 'the story comes first').toBeLessThan(
-    (await answer.boundingBox())!.y,
-  );
+  // The narrow layout replaces the rows.
+  await expect(async () => {
+    expect((await asked.last().boundingBox())!.y, 'the story comes first').toBeLessThan(
+      (await answer.boundingBox())!.y,
+    );
+  }).toPass();
   await page.goto('/learn/an-answer-without-a-question?step=6');
   await expect(page.getByRole('row').last()).toBeVisible();
   await inspect(page, 'a story at two levels');
