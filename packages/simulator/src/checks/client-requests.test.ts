@@ -93,6 +93,16 @@ test('[REQ2] a client gets no value of a failed invocation, and none that nobody
   expect(alarmsIn([scans(1, put)])).toEqual(['thin-air']);
 });
 
+test('[REQ2] an unanswered attempt may have committed, unless its commit was refused', () => {
+  const put = dotted('"x"', 'a 1');
+  const unanswered = [begins('i'), writes('i', put)];
+  const refused = { kind: 'commit-refused', atUs: 0, invocation: 'i', attempt: 1 };
+  const clients = [[{ do: 'invoke', invocation: 'i', dag: 'fan-in', level: 'causal' }]];
+  const lost = { kind: 'unanswered', atUs: 0, invocation: 'i', client: 0, why: 'server-lost' };
+  expect(alarmsIn([unanswered, lost, gets(1, put)], { clients })).toEqual([]);
+  expect(alarmsIn([unanswered, refused, lost, gets(1, put)], { clients })).toEqual(['failed-read']);
+});
+
 test('[REQ3] an acknowledged put survives a start, on whichever side of it the answer falls', () => {
   const [sent, answer] = [[asks(1, one), arrives(one)], acknowledged(1, one)];
   expect(alarmsIn([sent, restarts(one), answer, rests(one)])).toEqual([]);

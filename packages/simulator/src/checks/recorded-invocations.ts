@@ -31,7 +31,9 @@ export function invocationsOf(history: SimHistory, scenario: Scenario): readonly
     }
   }
   const tries = triesIn(history);
-  const lost = scenario.machines === undefined ? undefined : lostAttemptsIn(history);
+  const lost = new Set(scenario.machines === undefined ? [] : lostAttemptsIn(history));
+  for (const entry of history)
+    if (entry.kind === 'commit-refused') lost.add(`${entry.invocation}.${entry.attempt}`);
   const excused = new Set(
     history.filter((entry) => entry.kind === 'unanswered').map(({ invocation }) => invocation),
   );

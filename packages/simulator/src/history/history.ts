@@ -69,6 +69,14 @@ interface SequenceEntry {
   readonly order: readonly NodeId[];
 }
 
+/** An attempt has lost its validation, so it has not committed, whether or not its client hears more. */
+interface CommitRefusedEntry {
+  readonly kind: 'commit-refused';
+  readonly atUs: number;
+  readonly invocation: InvocationId;
+  readonly attempt: number;
+}
+
 /** The values that a `cloud` call returned to a function. */
 export interface SeenEntry {
   readonly kind: 'seen';
@@ -292,6 +300,7 @@ export type HistoryEntry =
   | WriteEntry
   | AttemptEntry
   | SequenceEntry
+  | CommitRefusedEntry
   | SeenEntry
   | CalledEntry
   | EndedEntry
@@ -342,9 +351,10 @@ export const recordedEvents: readonly RuntimeEvent['kind'][] = [
   'cache.read',
   'cache.write',
   'invocation.started',
+  'commit.refused',
 ];
 
-/** The history entry for a read, a write or the start of an attempt; otherwise `undefined`. */
+/** The history entry for a read, a write, or the start or refusal of an attempt; otherwise `undefined`. */
 export function entryOfEvent(atUs: number, event: EmittedEvent): HistoryEntry | undefined {
   switch (event.kind) {
     case 'cache.read': {
@@ -375,6 +385,8 @@ export function entryOfEvent(atUs: number, event: EmittedEvent): HistoryEntry | 
       );
       return { kind: 'attempt', atUs, invocation, attempt, dag, level, placement };
     }
+    case 'commit.refused':
+      return { kind: 'commit-refused', atUs, invocation: event.invocation, attempt: event.attempt };
     default:
       return undefined;
   }
