@@ -14,6 +14,9 @@ const PLACEHOLDER = /secret-((?:[A-Za-z0-9]|-[01]){1,64})--[0-9a-f]{32}/gu;
 export const placeholderText = (name: string, tag: string): string =>
   `secret-${name.replaceAll('-', '-1').replaceAll('_', '-0')}--${tag}`;
 
+const unescapedName = (name: string): string =>
+  name.replaceAll(/-[01]/gu, (escape) => (escape === '-0' ? '_' : '-'));
+
 /** For hosts without a server, where nothing is sent. */
 export const unsignedPlaceholderOf: PlaceholderOf = (_space, name) =>
   placeholderText(name, '0'.repeat(PLACEHOLDER_TAG_LENGTH));
@@ -24,8 +27,11 @@ export const replacePlaceholders = (
   replace: (placeholder: string, name: string) => string,
 ): string =>
   text.replaceAll(PLACEHOLDER, (placeholder, name: string) =>
-    replace(
-      placeholder,
-      name.replaceAll(/-[01]/gu, (escape) => (escape === '-0' ? '_' : '-')),
-    ),
+    replace(placeholder, unescapedName(name)),
   );
+
+/** The name in the first placeholder of a text. Its last digits may be lost, as by decoding base64. */
+export function secretNamedIn(text: string): string | undefined {
+  const name = /secret-((?:[A-Za-z0-9]|-[01]){1,64})--[0-9a-f]{30}/u.exec(text)?.[1];
+  return name === undefined ? undefined : unescapedName(name);
+}
