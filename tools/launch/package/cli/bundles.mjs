@@ -70,7 +70,7 @@ export async function exportSpace({ server, operands: [path = ''], options }) {
         'An import takes 16 MB and 50,000 keys, and this is more. `stormglass backup` has no limit.',
       );
   } else {
-    const plan = planFolder(new FolderReader(path), bundle);
+    const plan = planFolder(new FolderReader(path), bundle, options.env);
     const written = writeFolder(path, plan);
     for (const file of plan.replaced) await remark(`removed  ${file}`);
     for (const file of written) await remark(`wrote    ${file}`);

@@ -2,9 +2,11 @@
 import { parseArgs } from 'node:util';
 import { wrongUsage } from './command-failure.mjs';
 import { Server, URL_DEFAULT } from './server.mjs';
+import { findEnvironment } from './settings.mjs';
 
 const OPTIONS = /** @type {const} */ ({
   url: { type: 'string' },
+  env: { type: 'string' },
   space: { type: 'string' },
   json: { type: 'boolean' },
   help: { type: 'boolean', short: 'h' },
@@ -36,6 +38,7 @@ const OPTIONS = /** @type {const} */ ({
 
 const COMMON_OPTIONS = {
   '--url URL': `the server; default STORMGLASS_URL, or ${URL_DEFAULT}`,
+  '--env NAME': 'the server of this environment in stormglass.json',
   '--space NAME': 'default STORMGLASS_SPACE, or your own',
   '--json': 'print each answer or problem as one line of JSON',
   '-h, --help': '',
@@ -160,8 +163,8 @@ Exit codes: 0 done, 1 refused or failed, 2 wrong usage or unreadable input, 3 no
  */
 export function findCommand(args) {
   let at = 0;
-  while (/^--(?:url|space|json)(?:=|$)/u.test(args[at] ?? ''))
-    at += args[at] === '--url' || args[at] === '--space' ? 2 : 1;
+  while (/^--(?:url|env|space|json)(?:=|$)/u.test(args[at] ?? ''))
+    at += /^--(?:url|env|space)$/u.test(args[at] ?? '') ? 2 : 1;
   const name = args[at] ?? '';
   return isCommand(name) ? { name, args: args.toSpliced(at, 1) } : undefined;
 }
@@ -209,5 +212,9 @@ export function readCall(name, args, env) {
     if (operands[at] === undefined && !operand.startsWith('['))
       throw wrongUsage(`${operand} is missing.`);
   }
-  return { server: new Server(parsed.values, env), operands, options: parsed.values };
+  const options = parsed.values;
+  const folder = (expected[0] === '[FOLDER]' && operands[0]) || '.';
+  const environment = options.env === undefined ? undefined : findEnvironment(options.env, folder);
+  const server = new Server({ ...options, url: options.url ?? environment?.url }, env);
+  return { server, operands, options };
 }

@@ -22,7 +22,7 @@ const RETRY_MS = 500;
  * @param {boolean} isFirst
  */
 async function deployOnce(call, reader, isFirst) {
-  const bundle = new FolderBundle(reader);
+  const bundle = new FolderBundle(reader, call.options.env);
   try {
     await sendBundle(call, bundle.text, { onConflict: 'replace', enableTriggers: true }, isFirst);
   } catch (error) {

@@ -12,6 +12,14 @@ const IGNORED = /^[.#~]|~$|\.(?:d|test|spec)\.[cm]?[jt]s$|^(?:node_modules|__\w+
 /** @param {string} name of a file or a folder */
 export const isIgnored = (name) => IGNORED.test(name);
 
+/**
+ * Whether a JSON file is one of settings, which may have comments.
+ *
+ * @param {string} path
+ */
+export const mayHaveComments = (path) =>
+  !/^(?:dags|triggers)\/|(?:^|\/)package(?:-lock)?\.json$/u.test(path);
+
 /** @param {string} path */
 export const languageOf = (path) => (/\.[cm]?ts$/u.test(path) ? 'typescript' : 'javascript');
 

@@ -2,8 +2,14 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { unreadable } from './command-failure.mjs';
-import { isIgnored } from './folder-layout.mjs';
-import { decodeText, parseJsonObject } from './user-text.mjs';
+import { isIgnored, mayHaveComments } from './folder-layout.mjs';
+import {
+  decodeText,
+  isObject,
+  parseJsonObject,
+  placeOfField,
+  withoutComments,
+} from './user-text.mjs';
 
 /**
  * A folder's state is its names, so that an editor's swap file changes nothing.
@@ -31,6 +37,8 @@ export class FolderReader {
   #seen = new Map();
   /** @type {Map<string, string>} */
   #texts = new Map();
+  /** @type {Map<string, Record<string, unknown>>} */
+  #objects = new Map();
 
   /** @param {string} folder */
   constructor(folder) {
@@ -74,7 +82,45 @@ export class FolderReader {
    * @param {string} path
    */
   object(path) {
-    return this.kindOf(path) === 'file' ? parseJsonObject(this.text(path), path) : {};
+    if (this.kindOf(path) !== 'file') return {};
+    const object = this.#objects.get(path) ?? parseJsonObject(this.#json(path), path);
+    this.#objects.set(path, object);
+    return object;
+  }
+
+  /** @param {string} path */
+  #json(path) {
+    return mayHaveComments(path) ? withoutComments(this.text(path)) : this.text(path);
+  }
+
+  /**
+   * The place of a field in a JSON file.
+   *
+   * @param {string} file
+   * @param {readonly string[]} path
+   */
+  placeOf(file, path) {
+    return { file, ...placeOfField(this.#json(file), path) };
+  }
+
+  /**
+   * The object at a path in a JSON file; an empty one if the file or the field is missing.
+   *
+   * @param {string} file
+   * @param {readonly string[]} path
+   * @param {readonly string[]} [fields] refuses any other
+   * @returns {Record<string, unknown>}
+   */
+  objectAt(file, path, fields) {
+    const name = path.at(-1);
+    const { [name ?? '']: value = {} } =
+      name === undefined ? { '': this.object(file) } : this.objectAt(file, path.slice(0, -1));
+    if (!isObject(value))
+      throw unreadable(`"${name}" must be an object: { … }.`, this.placeOf(file, path));
+    const unknown = Object.keys(value).find((field) => fields?.includes(field) === false);
+    if (unknown === undefined) return value;
+    const detail = `There is no field "${unknown}" here, only ${fields?.join(', ')}.`;
+    throw unreadable(detail, this.placeOf(file, [...path, unknown]));
   }
 
   /** The state of all that was looked at, as it was then. */

@@ -11,6 +11,7 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { readCall } from './command-call.mjs';
 import { FolderReader } from './folder-reader.mjs';
 import { planFolder } from './plan-folder.mjs';
 import { FolderBundle } from './read-folder.mjs';
@@ -112,6 +113,48 @@ test.each([
   });
   const { file, line, column } = bundleIn(folder).locate({ type: '', detail: '', ...fields });
   expect(`${file} ${line} ${column}`).toBe(place);
+});
+
+const WITH_ENVIRONMENTS = {
+  'functions/a.js': F,
+  'functions/b.js': F,
+  'stormglass.json': `{
+    // For all functions
+    "env": {"BASE": "http://all/*", "MODE": "test", "OWN": "all"},
+    "environments": {"live": {"url": "https://live.example", "env": {"MODE": "live", "OWN": "live"}}},
+    "functions": {"b": {"env": {"OWN": "b"} /* wins */,},},
+  }`,
+};
+
+test("a function has the variables of all, then the environment's, then its own", () => {
+  const folder = folderWith(WITH_ENVIRONMENTS);
+  const live = JSON.parse(new FolderBundle(new FolderReader(folder), 'live').text);
+  expect(
+    [...read(folder).functions, ...live.functions].map(({ env }) => Object.values(env)),
+  ).toEqual([
+    ['http://all/*', 'test', 'all'],
+    ['http://all/*', 'test', 'b'],
+    ['http://all/*', 'live', 'live'],
+    ['http://all/*', 'live', 'b'],
+  ]);
+  const functions = live.functions.map((one: object) => ({
+    ...one,
+    timeoutMs: 10_000,
+    memoryMb: 64,
+  }));
+  const plan = planFolder(new FolderReader(folder), { ...live, functions }, 'live');
+  expect(writeFolder(folder, plan)).toEqual([]);
+});
+
+test('--env chooses the server, also from a folder further down', () => {
+  const folder = join(folderWith(WITH_ENVIRONMENTS), 'functions');
+  const call = (...args: string[]) =>
+    readCall('deploy', [folder, ...args], { STORMGLASS_URL: 'http://other' });
+  expect(call('--env', 'live')).toMatchObject({ server: { address: 'https://live.example' } });
+  expect(call('--env=live', '--url=host:1')).toMatchObject({
+    server: { address: 'http://host:1' },
+  });
+  expect(() => call('--env', 'life')).toThrow('no environment life, only live');
 });
 
 function bundled(name: string, files?: Record<string, string>, zod?: string) {

@@ -1,5 +1,6 @@
 // The files of a folder that deploys as a given bundle.
 import { posix } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { refused } from './command-failure.mjs';
 import {
   entryPathsOf,
@@ -8,7 +9,8 @@ import {
   MANIFEST_FILE,
   SETTINGS_FILE,
 } from './folder-layout.mjs';
-import { readDependencies, readSettings } from './read-folder.mjs';
+import { readDependencies } from './read-folder.mjs';
+import { readSettings } from './settings.mjs';
 
 /**
  * @typedef {import('./folder-reader.mjs').FolderReader} FolderReader
@@ -139,7 +141,7 @@ function* ownEntries(definition) {
 /**
  * @param {FolderReader} reader
  * @param {readonly BundledFunction[]} functions
- * @param {import('./read-folder.mjs').Settings} settings
+ * @param {import('./settings.mjs').FunctionSettings} settings
  */
 function layOutCode(reader, functions, settings) {
   const layout = new CodeLayout(reader);
@@ -163,30 +165,40 @@ function layOutCode(reader, functions, settings) {
 /**
  * @param {FolderReader} reader the folder as it is, whose own settings and dependencies stay
  * @param {Bundle} bundle
+ * @param {string} [environment] whose variables, like the shared ones, are no function's own
  * @returns {{ files: Map<string, string>, replaced: string[] }} `replaced` are sources of functions that
  * are at another path now
  */
-export function planFolder(reader, { functions, dags, triggers }) {
-  const settings = readSettings(reader);
+export function planFolder(reader, { functions, dags, triggers }, environment) {
+  const { functions: settings, environments, env: ofAll } = readSettings(reader);
+  const shared = { ...ofAll, ...environments.find(({ name }) => name === environment)?.env };
   const { files, entries } = layOutCode(reader, functions, settings);
   const versions = new Map(functions.flatMap((one) => Object.entries(one.packages ?? {})));
   for (const { name, timeoutMs, memoryMb, objective, env, needs, packages = {} } of functions) {
     const entry = entries.get(name) ?? '';
     const others = Object.entries(packages).filter(([one, exact]) => versions.get(one) !== exact);
+    const ownEnv = Object.entries(env ?? {}).filter(
+      ([one, value]) => !isDeepStrictEqual(shared[one], value),
+    );
     const own = {
       main: functionAt(entry) === name ? undefined : entry,
       timeoutMs: timeoutMs === DEFAULTS.timeoutMs ? undefined : timeoutMs,
       memoryMb: memoryMb === DEFAULTS.memoryMb ? undefined : memoryMb,
       objective,
-      env,
+      env:
+        ownEnv.length === 0 && Object.keys(shared).length > 0
+          ? undefined
+          : env && sortedTable(ownEnv),
       needs,
       packages: others.length === 0 ? undefined : sortedTable(others),
     };
     if (Object.values(own).every((value) => value === undefined)) settings.delete(name);
     else settings.set(name, own);
   }
-  if (settings.size > 0 || reader.kindOf(SETTINGS_FILE) === 'file')
-    files.set(SETTINGS_FILE, jsonFile({ functions: sortedTable(settings) }));
+  const planned = JSON.parse(JSON.stringify(sortedTable(settings)));
+  // Writing the file again would drop its comments.
+  if (!isDeepStrictEqual(planned, reader.objectAt(SETTINGS_FILE, ['functions'])))
+    files.set(SETTINGS_FILE, jsonFile({ ...reader.object(SETTINGS_FILE), functions: planned }));
   if (versions.size > 0) {
     const manifest = reader.kindOf(MANIFEST_FILE) === 'file' && reader.object(MANIFEST_FILE);
     const dependencies = { ...readDependencies(reader), ...Object.fromEntries(versions) };

@@ -3,60 +3,19 @@ import { posix } from 'node:path';
 import { unreadable } from './command-failure.mjs';
 import { functionAt, languageOf, MANIFEST_FILE, SETTINGS_FILE } from './folder-layout.mjs';
 import { importsOf } from './imports.mjs';
-import { isObject, placeOfField, withFields, wrongFieldOf } from './user-text.mjs';
+import { environmentNamed, readSettings } from './settings.mjs';
+import { isObject, withFields, wrongFieldOf } from './user-text.mjs';
 
 /**
  * @typedef {import('./folder-reader.mjs').FolderReader} FolderReader
  * @typedef {import('./command-failure.mjs').Problem} Problem
- * @typedef {Map<string, Record<string, unknown>>} Settings by function
+ * @typedef {import('./settings.mjs').FunctionSettings} Settings
  */
 
 const LISTS = ['functions', 'dags', 'triggers'];
-const SETTINGS = ['timeoutMs', 'memoryMb', 'objective', 'env', 'needs', 'packages', 'main'];
-
-/**
- * @param {FolderReader} reader
- * @param {string} file
- * @param {readonly string[]} path
- */
-const placeIn = (reader, file, path) => ({ file, ...placeOfField(reader.text(file), path) });
-
-/**
- * The object at a path in a JSON file; an empty one if the file or the field is missing.
- *
- * @param {FolderReader} reader
- * @param {string} file
- * @param {readonly string[]} path
- * @param {unknown} value
- * @param {readonly string[]} [fields] refuses any other
- */
-function objectAt(reader, file, path, value = {}, fields) {
-  if (!isObject(value))
-    throw unreadable(`"${path.at(-1)}" must be an object: { … }.`, placeIn(reader, file, path));
-  const unknown = Object.keys(value).find((field) => fields?.includes(field) === false);
-  if (unknown === undefined) return value;
-  const detail = `There is no field "${unknown}" here, only ${fields?.join(', ')}.`;
-  throw unreadable(detail, placeIn(reader, file, [...path, unknown]));
-}
-
-/**
- * @param {FolderReader} reader
- * @returns {Settings}
- */
-export function readSettings(reader) {
-  const whole = reader.object(SETTINGS_FILE);
-  const { functions } = objectAt(reader, SETTINGS_FILE, [], whole, ['functions']);
-  return new Map(
-    Object.entries(objectAt(reader, SETTINGS_FILE, ['functions'], functions)).map(([name, one]) => [
-      name,
-      objectAt(reader, SETTINGS_FILE, ['functions', name], one, SETTINGS),
-    ]),
-  );
-}
 
 /** @param {FolderReader} reader */
-export const readDependencies = (reader) =>
-  objectAt(reader, MANIFEST_FILE, ['dependencies'], reader.object(MANIFEST_FILE)['dependencies']);
+export const readDependencies = (reader) => reader.objectAt(MANIFEST_FILE, ['dependencies']);
 
 /**
  * The path of each function's source, by name.
@@ -82,7 +41,7 @@ function findEntries(reader, settings) {
       entries.set(name, posix.normalize(main));
     if (entries.has(name)) continue;
     const file = main === undefined ? `functions/${name}.js or .ts` : JSON.stringify(main);
-    const place = placeIn(reader, SETTINGS_FILE, ['functions', name]);
+    const place = reader.placeOf(SETTINGS_FILE, ['functions', name]);
     throw unreadable(`There is no file ${file}. Correct the name, or remove its settings.`, place);
   }
   return entries;
@@ -98,18 +57,30 @@ export class FolderBundle {
   #reader;
   #settings;
   #entries;
+  /** @type {string[][]} The paths in stormglass.json of the variables of all functions; the last wins. */
+  #sharedEnvs = [['env']];
   /** @type {Record<string, string[]>} The items of each list, as JSON text. */
   lists;
 
-  /** @param {FolderReader} reader */
-  constructor(reader) {
+  /**
+   * @param {FolderReader} reader
+   * @param {string} [environment]
+   */
+  constructor(reader, environment) {
     this.#reader = reader;
     if (LISTS.every((list) => reader.kindOf(list) !== 'folder')) {
       const what = reader.kindOf('.') === 'folder' ? 'has no folder functions/' : 'is no folder';
       const name = reader.folder === '.' ? 'This folder' : reader.folder;
       throw unreadable(`${name} ${what}. \`stormglass init\` starts one.`);
     }
-    this.#settings = readSettings(reader);
+    const { functions, environments } = readSettings(reader);
+    this.#settings = functions;
+    if (environment !== undefined)
+      this.#sharedEnvs.push([
+        'environments',
+        environmentNamed(environments, environment).name,
+        'env',
+      ]);
     this.#entries = findEntries(reader, this.#settings);
     const dependencies = readDependencies(reader);
     this.lists = {
@@ -134,21 +105,14 @@ export class FolderBundle {
    */
   #functionOf(name, entry, dependencies) {
     const reader = this.#reader;
-    const {
-      timeoutMs,
-      memoryMb,
-      objective,
-      env,
-      needs,
-      packages: own,
-    } = this.#settings.get(name) ?? {};
+    const { timeoutMs, memoryMb, objective, needs } = this.#settings.get(name) ?? {};
     const source = reader.text(entry);
     if (source.trim() === '')
       throw unreadable('The file is empty.', { file: entry, line: 1, column: 1 });
     const { files, packages } = importsOf(reader, entry);
     const ranges = {
       ...dependencies,
-      ...objectAt(reader, SETTINGS_FILE, ['functions', name, 'packages'], own),
+      ...reader.objectAt(SETTINGS_FILE, ['functions', name, 'packages']),
     };
     return {
       name,
@@ -157,12 +121,22 @@ export class FolderBundle {
       timeoutMs,
       memoryMb,
       objective,
-      env,
+      env:
+        tableOf(
+          this.#envsOf(name).flatMap((path) =>
+            Object.entries(reader.objectAt(SETTINGS_FILE, path)),
+          ),
+        ) ?? this.#settings.get(name)?.['env'],
       needs,
       // Other dependencies, such as Stormglass itself from git, are none of the server's business.
       packages: tableOf(Object.entries(ranges).filter(([one]) => packages.has(one))),
       files: tableOf(files),
     };
+  }
+
+  /** @param {string} name */
+  #envsOf(name) {
+    return [...this.#sharedEnvs, ['functions', name, 'env']];
   }
 
   /** @param {string} list */
@@ -215,7 +189,7 @@ export class FolderBundle {
       /^[a-z]+(?:\/\w+)+/u.exec(problem.detail)?.[0].split('/') ?? [],
       [FIELDS_OF_PROBLEMS.get(problem.type) ?? ''],
     ];
-    return placeIn(this.#reader, file, guesses.find(({ length }) => length > 0) ?? []);
+    return this.#reader.placeOf(file, guesses.find(({ length }) => length > 0) ?? []);
   }
 
   /**
@@ -229,12 +203,17 @@ export class FolderBundle {
     const isOfRange = dependency !== undefined && line === undefined;
     const path = isOfRange ? ['packages', dependency] : fieldPath;
     const [field = '', member = ''] = path;
+    const envPath = this.#envsOf(name).findLast((one) =>
+      Object.hasOwn(this.#reader.objectAt(SETTINGS_FILE, one), member),
+    );
+    if (field === 'env' && envPath !== undefined)
+      return this.#reader.placeOf(SETTINGS_FILE, [...envPath, member]);
     const setting = this.#settings.get(name)?.[field];
     const isOwn = isObject(setting) && member in setting;
     if (field === 'packages' && !isOwn && this.#reader.kindOf(MANIFEST_FILE) === 'file')
-      return placeIn(this.#reader, MANIFEST_FILE, ['dependencies', member]);
+      return this.#reader.placeOf(MANIFEST_FILE, ['dependencies', member]);
     if (setting !== undefined)
-      return placeIn(this.#reader, SETTINGS_FILE, ['functions', name, ...path]);
+      return this.#reader.placeOf(SETTINGS_FILE, ['functions', name, ...path]);
     return { file: file === undefined ? entry : posix.join(entry, '..', file), line, column };
   }
 }

@@ -56,6 +56,7 @@ export class Server {
       throw wrongUsage('STORMGLASS_TOKEN has a character that no token has.');
     /** Without the password that the URL may have for a proxy. */
     this.address = `${this.#url.origin}${prefix}`;
+    this.space = space;
   }
 
   /**

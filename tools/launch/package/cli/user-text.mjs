@@ -100,6 +100,22 @@ export function parseJson(text, file, advice = '') {
   }
 }
 
+const TEXT = String.raw`"(?:[^"\\\n]|\\.)*"`;
+const COMMENT = new RegExp(String.raw`${TEXT}|//.*|/\*[^]*?\*/`, 'gu');
+const LAST_COMMA = new RegExp(String.raw`${TEXT}|,(?=\s*[\]}])`, 'gu');
+
+/** @param {string} found */
+const blankUnlessText = (found) =>
+  found.startsWith('"') ? found : found.replaceAll(/[^\n]/gu, (one) => ' '.repeat(one.length));
+
+/**
+ * Blanks the comments and last commas that files of settings may have. All else keeps its place.
+ *
+ * @param {string} text
+ */
+export const withoutComments = (text) =>
+  text.replaceAll(COMMENT, blankUnlessText).replaceAll(LAST_COMMA, blankUnlessText);
+
 /**
  * @param {unknown} value
  * @returns {value is Record<string, unknown>}

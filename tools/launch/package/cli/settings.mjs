@@ -1,0 +1,73 @@
+// Reads stormglass.json: the settings of functions, the variables that they share, and the environments.
+import { dirname, join, relative, resolve } from 'node:path';
+import { unreadable, wrongUsage } from './command-failure.mjs';
+import { SETTINGS_FILE } from './folder-layout.mjs';
+import { FolderReader } from './folder-reader.mjs';
+
+/**
+ * @typedef {Map<string, Record<string, unknown>>} FunctionSettings by function
+ * @typedef {object} Environment
+ * @property {string} name
+ * @property {string} url
+ * @property {Record<string, unknown>} env
+ */
+
+const FIELDS = ['functions', 'env', 'environments', '$schema'];
+const FUNCTION_FIELDS = ['timeoutMs', 'memoryMb', 'objective', 'env', 'needs', 'packages', 'main'];
+
+/**
+ * @param {FolderReader} reader
+ * @param {string} [file]
+ */
+export function readSettings(reader, file = SETTINGS_FILE) {
+  reader.objectAt(file, [], FIELDS);
+  /** @param {string} field */
+  const namesIn = (field) => Object.keys(reader.objectAt(file, [field]));
+  /** @type {FunctionSettings} */
+  const functions = new Map(
+    namesIn('functions').map((name) => [
+      name,
+      reader.objectAt(file, ['functions', name], FUNCTION_FIELDS),
+    ]),
+  );
+  /** @type {Environment[]} */
+  const environments = namesIn('environments').map((name) => {
+    const path = ['environments', name];
+    const { url } = reader.objectAt(file, path, ['url', 'env']);
+    if (typeof url === 'string' && url !== '')
+      return { name, url, env: reader.objectAt(file, [...path, 'env']) };
+    const detail = `The environment ${name} needs a "url", the address of its server.`;
+    throw unreadable(detail, reader.placeOf(file, [...path, 'url']));
+  });
+  return { functions, env: reader.objectAt(file, ['env']), environments };
+}
+
+/**
+ * @param {readonly Environment[]} environments
+ * @param {string} name
+ */
+export function environmentNamed(environments, name) {
+  const found = environments.find((one) => one.name === name);
+  if (found !== undefined) return found;
+  const names = environments.map((one) => one.name).join(', ');
+  throw wrongUsage(`${SETTINGS_FILE} has no environment ${name}${names && `, only ${names}`}.`);
+}
+
+/**
+ * The environment that `--env` names, from the stormglass.json of the folder or the nearest one above it.
+ *
+ * @param {string} name
+ * @param {string} folder
+ */
+export function findEnvironment(name, folder) {
+  const reader = new FolderReader(folder);
+  for (let above = resolve(folder); ; above = dirname(above)) {
+    const file = relative(folder, join(above, SETTINGS_FILE));
+    if (reader.kindOf(file) === 'file')
+      return environmentNamed(readSettings(reader, file).environments, name);
+    if (above === dirname(above))
+      throw wrongUsage(
+        `--env names one of the "environments" in ${SETTINGS_FILE}, which is missing.`,
+      );
+  }
+}
