@@ -14,7 +14,7 @@ async function bundle(name: string): Promise<string> {
       write: false,
       target: 'es2024',
       rolldownOptions: {
-        input: fileURLToPath(new URL(`src/backend/simulator/frame/${name}`, import.meta.url)),
+        input: fileURLToPath(new URL(`src/base/backend/simulator/frame/${name}`, import.meta.url)),
         output: { format: 'iife', strict: true },
       },
     },

@@ -534,9 +534,52 @@ const studioFolders: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
+/** The studio's wings, lowest first, with their folders. `app` joins them into screens. */
+const studioWings: Readonly<Record<string, readonly string[]>> = {
+  base: [
+    'design',
+    'storage',
+    'ui',
+    'text',
+    'address',
+    'clock-glyph',
+    'diff',
+    'backend',
+    'graph',
+    'bar',
+    'document',
+    'run',
+    'class',
+    'spaces',
+    'traffic',
+    'page',
+  ],
+  author: [
+    'saving',
+    'library',
+    'bundles',
+    'canvas',
+    'objective',
+    'editor',
+    'triggers',
+    'flow-forms',
+    'versions',
+  ],
+  inspect: ['step', 'inspector', 'runs', 'live'],
+  operate: ['cluster', 'dashboard', 'keys', 'nodes', 'scaling', 'worker', 'settings'],
+  teach: ['lab', 'why', 'learn', 'join'],
+  app: ['workspace', 'past'],
+};
+
+function studioPath(folder: string): string {
+  const [top = folder] = folder.split('/');
+  const wing = Object.keys(studioWings).find((name) => studioWings[name]?.includes(top));
+  return wing === undefined ? folder : `${wing}/${folder}`;
+}
+
 /** `backend` stands for the interface only, without the implementations in its subfolders. */
 const studioPattern = (folder: string) =>
-  new RegExp(`^apps/studio/src/${folder}/${folder === 'backend' ? '[^/]+$' : ''}`, 'u');
+  new RegExp(`^apps/studio/src/${studioPath(folder)}/${folder === 'backend' ? '[^/]+$' : ''}`, 'u');
 
 const studioZone = (folder: string, imports: readonly string[]): Zone => ({
   name: `studio ${folder}`,
@@ -576,7 +619,7 @@ const studioZones: readonly Zone[] = [
   },
   {
     ...studioZone('backend/simulator', ['address', 'backend']),
-    pattern: /^apps\/studio\/src\/backend\/simulator\/[^/]+$/u,
+    pattern: /^apps\/studio\/src\/base\/backend\/simulator\/[^/]+$/u,
     outside: ['@stormglass/core', '@stormglass/contract/lab', 'zod'],
   },
   studioZone('backend/testkit', ['backend']),

@@ -60,10 +60,13 @@ describe('the table refuses', () => {
     ['apps/studio/src/main.tsx', '../../server/src/main.ts'],
     ['apps/studio/src/main.tsx', '@stormglass/node'],
     ['apps/studio/src/main.tsx', 'node:path'],
-    ['apps/studio/src/app/App.tsx', '../backend/server/server-backend.ts'],
-    ['apps/studio/src/canvas/Canvas.tsx', '../app/App.tsx'],
-    ['apps/studio/src/run/marks/Mark.tsx', '../../inspector/NodeInspector.tsx'],
-    ['apps/studio/src/inspector/WhyTab.tsx', '../canvas/interactions/interaction-store.ts'],
+    ['apps/studio/src/app/App.tsx', '../base/backend/server/server-backend.ts'],
+    ['apps/studio/src/author/canvas/Canvas.tsx', '../../app/App.tsx'],
+    ['apps/studio/src/base/run/marks/Mark.tsx', '../../../inspect/inspector/NodeInspector.tsx'],
+    [
+      'apps/studio/src/inspect/inspector/WhyTab.tsx',
+      '../../author/canvas/interactions/interaction-store.ts',
+    ],
     ['e2e/stories/run-a-dag.spec.ts', '../../apps/studio/src/main.tsx'],
     ['tools/launch/start.mjs', 'undici'],
     ['somewhere/else.ts', './neighbour.ts'],
@@ -82,7 +85,7 @@ describe('the table allows', () => {
     ['packages/runtime/src/cache/read.test.ts', '../memory/memory-store.ts'],
     ['packages/node/src/file-store.ts', 'node:fs'],
     ['apps/server/src/main.ts', '@stormglass/node'],
-    ['apps/studio/src/canvas/Canvas.tsx', '@xyflow/react'],
+    ['apps/studio/src/author/canvas/Canvas.tsx', '@xyflow/react'],
   ];
   test.each(allowed)('%s importing %s', (path, specifier) => {
     expect(importProblems(path, [specifier])).toEqual([]);

@@ -5,14 +5,14 @@ import { StrictMode } from 'react';
 import { I18nProvider } from 'react-aria-components';
 import { createRoot } from 'react-dom/client';
 import { type AroundNavHandler, Router } from 'wouter';
-import './design/tokens.css';
-import './design/base.css';
+import './base/design/tokens.css';
+import './base/design/base.css';
 // oxlint-disable-next-line import/no-unassigned-import -- it must run before the imports below define schemas
-import './backend/no-eval.ts';
+import './base/backend/no-eval.ts';
 import { guardComposition } from './app/guard-composition.ts';
-import { applyTheme } from './design/theme.ts';
-import { LabScreen } from './lab/LabScreen.tsx';
-import { Region } from './ui/Region.tsx';
+import { applyTheme } from './base/design/theme.ts';
+import { LabScreen } from './teach/lab/LabScreen.tsx';
+import { Region } from './base/ui/Region.tsx';
 
 /** There is only this page, wherever it is served, so every address keeps its path. */
 const onThisPage = (address: string): string => location.pathname + address.replace(/^[^?#]*/u, '');

@@ -5,20 +5,20 @@ import { StrictMode } from 'react';
 import { I18nProvider } from 'react-aria-components';
 import { createRoot } from 'react-dom/client';
 import { Router } from 'wouter';
-import './design/tokens.css';
-import './design/base.css';
+import './base/design/tokens.css';
+import './base/design/base.css';
 // oxlint-disable-next-line import/no-unassigned-import -- it must run before the imports below define schemas
-import './backend/no-eval.ts';
+import './base/backend/no-eval.ts';
 import { App } from './app/App.tsx';
-import { serverUrl } from './address/base-path.ts';
-import { spaceOfPath, spacePrefix } from './address/space-address.ts';
+import { serverUrl } from './base/address/base-path.ts';
+import { spaceOfPath, spacePrefix } from './base/address/space-address.ts';
 import { bindToSpace } from './app/bind-to-space.ts';
-import { keepPresenting } from './address/keep-presenting.ts';
-import { BackendContext } from './backend/backend.ts';
-import { connectToServer } from './backend/server/server-backend.ts';
-import { applyTheme } from './design/theme.ts';
+import { keepPresenting } from './base/address/keep-presenting.ts';
+import { BackendContext } from './base/backend/backend.ts';
+import { connectToServer } from './base/backend/server/server-backend.ts';
+import { applyTheme } from './base/design/theme.ts';
 import { guardComposition } from './app/guard-composition.ts';
-import { guardDrafts } from './storage/draft-storage.ts';
+import { guardDrafts } from './base/storage/draft-storage.ts';
 
 // Vite knows a loaded style sheet by its link's address, and a relative one changes with each navigation.
 // Without this twin it would load the sheet again, after the sheets that override it.

@@ -3,12 +3,12 @@
  */
 import { lazy, Suspense } from 'react';
 import { Route, Switch, useRoute, useSearchParams } from 'wouter';
-import { SEARCHING } from '../address/addresses.ts';
-import { useMayChange } from '../backend/use-rights.ts';
-import { BundleDrop } from '../bundles/BundleDrop.tsx';
+import { SEARCHING } from '../base/address/addresses.ts';
+import { useMayChange } from '../base/backend/use-rights.ts';
+import { BundleDrop } from '../author/bundles/BundleDrop.tsx';
 import { SignInGate } from './SignInGate.tsx';
-import { Region } from '../ui/Region.tsx';
-import { TypeAhead } from '../ui/TypeAhead.tsx';
+import { Region } from '../base/ui/Region.tsx';
+import { TypeAhead } from '../base/ui/TypeAhead.tsx';
 
 const loadEditor = async () => {
   const { EditorScreen } = await import('./EditorScreen.tsx');
@@ -28,87 +28,87 @@ const NotFound = lazy(async () => {
 });
 
 const RunsScreen = lazy(async () => {
-  const { RunsScreen: component } = await import('../runs/RunsScreen.tsx');
+  const { RunsScreen: component } = await import('../inspect/runs/RunsScreen.tsx');
   return { default: component };
 });
 
 const KeysScreen = lazy(async () => {
-  const { KeysScreen: component } = await import('../keys/KeysScreen.tsx');
+  const { KeysScreen: component } = await import('../operate/keys/KeysScreen.tsx');
   return { default: component };
 });
 
 const KeyScreen = lazy(async () => {
-  const { KeyScreen: component } = await import('../keys/KeyScreen.tsx');
+  const { KeyScreen: component } = await import('../operate/keys/KeyScreen.tsx');
   return { default: component };
 });
 
 const WorkerScreen = lazy(async () => {
-  const { WorkerScreen: component } = await import('../worker/WorkerScreen.tsx');
+  const { WorkerScreen: component } = await import('../operate/worker/WorkerScreen.tsx');
   return { default: component };
 });
 
 const NodesScreen = lazy(async () => {
-  const { NodesScreen: component } = await import('../nodes/NodesScreen.tsx');
+  const { NodesScreen: component } = await import('../operate/nodes/NodesScreen.tsx');
   return { default: component };
 });
 
 const ScalingScreen = lazy(async () => {
-  const { ScalingScreen: component } = await import('../scaling/ScalingScreen.tsx');
+  const { ScalingScreen: component } = await import('../operate/scaling/ScalingScreen.tsx');
   return { default: component };
 });
 
 const VersionsScreen = lazy(async () => {
-  const { VersionsScreen: component } = await import('../versions/VersionsScreen.tsx');
+  const { VersionsScreen: component } = await import('../author/versions/VersionsScreen.tsx');
   return { default: component };
 });
 
 const TriggersScreen = lazy(async () => {
-  const { TriggersScreen: component } = await import('../triggers/TriggersScreen.tsx');
+  const { TriggersScreen: component } = await import('../author/triggers/TriggersScreen.tsx');
   return { default: component };
 });
 
 const DeletedScreen = lazy(async () => {
-  const { DeletedScreen: component } = await import('../versions/DeletedScreen.tsx');
+  const { DeletedScreen: component } = await import('../author/versions/DeletedScreen.tsx');
   return { default: component };
 });
 
 const SettingsScreen = lazy(async () => {
-  const { SettingsScreen: component } = await import('../settings/SettingsScreen.tsx');
+  const { SettingsScreen: component } = await import('../operate/settings/SettingsScreen.tsx');
   return { default: component };
 });
 
 const RecordedRunScreen = lazy(async () => {
-  const { RecordedRunScreen: component } = await import('../past/RecordedRunScreen.tsx');
+  const { RecordedRunScreen: component } = await import('./past/RecordedRunScreen.tsx');
   return { default: component };
 });
 
 const ReadOnlyScreen = lazy(async () => {
-  const { ReadOnlyScreen: component } = await import('../past/ReadOnlyScreen.tsx');
+  const { ReadOnlyScreen: component } = await import('./past/ReadOnlyScreen.tsx');
   return { default: component };
 });
 
 const StepScreen = lazy(async () => {
-  const { StepScreen: component } = await import('../step/StepScreen.tsx');
+  const { StepScreen: component } = await import('../inspect/step/StepScreen.tsx');
   return { default: component };
 });
 
 const LiveScreen = lazy(async () => {
-  const { LiveScreen: component } = await import('../live/LiveScreen.tsx');
+  const { LiveScreen: component } = await import('../inspect/live/LiveScreen.tsx');
   return { default: component };
 });
 
 const WhyScreen = lazy(async () => {
-  const { WhyScreen: component } = await import('../why/WhyScreen.tsx');
+  const { WhyScreen: component } = await import('../teach/why/WhyScreen.tsx');
   return { default: component };
 });
 
 const FindingSections = lazy(async () => {
-  const { FindingSections: component } = await import('../why/FindingSections.tsx');
+  const { FindingSections: component } = await import('../teach/why/FindingSections.tsx');
   return { default: component };
 });
 
 const LabScreen = lazy(async () => {
-  const { LabScreen: component } = await import('../lab/LabScreen.tsx');
+  const { LabScreen: component } = await import('../teach/lab/LabScreen.tsx');
   return { default: component };
 });
 

@@ -4,10 +4,10 @@
 import { lazy, Suspense, useState } from 'react';
 import { Button as AriaButton } from 'react-aria-components';
 import { Link, useSearch } from 'wouter';
-import { outerDagsOf, subDagAddress } from '../address/addresses.ts';
-import { useOpenDocument } from '../document/document-store.ts';
-import { TypeAhead } from '../ui/TypeAhead.tsx';
-import styles from '../page/TopBar.module.css';
+import { outerDagsOf, subDagAddress } from '../base/address/addresses.ts';
+import { useOpenDocument } from '../base/document/document-store.ts';
+import { TypeAhead } from '../base/ui/TypeAhead.tsx';
+import styles from '../base/page/TopBar.module.css';
 
 export async function loadRenameField() {
   const { RenameField: component } = await import('./RenameField.tsx');

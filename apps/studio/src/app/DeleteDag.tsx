@@ -2,12 +2,12 @@
 import { type ApiResult, deleteDag, ifUnchanged, orAbsent, type Seen } from '@stormglass/client';
 import { dagDetail, type DagDetail } from '@stormglass/contract';
 import type { DagName } from '@stormglass/core';
-import { useBackend } from '../backend/backend.ts';
-import { closeDocument } from '../document/document-store.ts';
-import { setLessonOf } from '../document/lesson-origin.ts';
-import { removeStored } from '../document/stored-document.ts';
-import { GuardedDialog } from '../saving/GuardedDialog.tsx';
-import { dagText } from '../diff/dag-changes.ts';
+import { useBackend } from '../base/backend/backend.ts';
+import { closeDocument } from '../base/document/document-store.ts';
+import { setLessonOf } from '../base/document/lesson-origin.ts';
+import { removeStored } from '../base/document/stored-document.ts';
+import { GuardedDialog } from '../author/saving/GuardedDialog.tsx';
+import { dagText } from '../base/diff/dag-changes.ts';
 
 interface DeleteDagProps {
   readonly name: DagName;

@@ -5,35 +5,35 @@ import { lazy, Suspense, useState } from 'react';
 import { useLocation } from 'wouter';
 import { useStore } from 'zustand';
 import { Redo2, Terminal, Undo2 } from 'lucide-react';
-import { liveAddress } from '../address/addresses.ts';
-import { useBackend } from '../backend/backend.ts';
-import { useFunctions } from '../document/function-store.ts';
-import { selectionStore } from '../document/selection-store.ts';
-import { Button, IconButton } from '../ui/Button.tsx';
+import { liveAddress } from '../base/address/addresses.ts';
+import { useBackend } from '../base/backend/backend.ts';
+import { useFunctions } from '../base/document/function-store.ts';
+import { selectionStore } from '../base/document/selection-store.ts';
+import { Button, IconButton } from '../base/ui/Button.tsx';
 import {
   hasUnsavedChanges,
   redoLabelOf,
   undoLabelOf,
   useDocument,
   useOpenDocument,
-} from '../document/document-store.ts';
+} from '../base/document/document-store.ts';
 import { DagTitle } from './DagTitle.tsx';
 import { BackToLesson } from './FromLesson.tsx';
 import { saveEverything } from './save-everything.ts';
 import { redoWithNote, undoWithNote } from './undo-with-note.ts';
-import { commands } from '../ui/commands.ts';
-import { useRun } from '../backend/run-store.ts';
-import { FindRaces, SubjectTabs, ToLab } from '../page/SubjectTabs.tsx';
-import { LongLabel, TopBar } from '../page/TopBar.tsx';
-import { SendTraffic } from '../traffic/SendTraffic.tsx';
+import { commands } from '../base/ui/commands.ts';
+import { useRun } from '../base/backend/run-store.ts';
+import { FindRaces, SubjectTabs, ToLab } from '../base/page/SubjectTabs.tsx';
+import { LongLabel, TopBar } from '../base/page/TopBar.tsx';
+import { SendTraffic } from '../base/traffic/SendTraffic.tsx';
 import { useEditorEntries } from './use-editor-entries.ts';
 import { useOpenDag } from './use-open-dag.ts';
-import { questionStore } from '../saving/question-store.ts';
-import { useIsTriggersShown } from '../workspace/use-room-for-triggers.ts';
-import styles from '../page/TopBar.module.css';
+import { questionStore } from '../author/saving/question-store.ts';
+import { useIsTriggersShown } from './workspace/use-room-for-triggers.ts';
+import styles from '../base/page/TopBar.module.css';
 
 const CallDialog = lazy(async () => {
-  const { CallDialog: component } = await import('../run/form/CallDialog.tsx');
+  const { CallDialog: component } = await import('../base/run/form/CallDialog.tsx');
   return { default: component };
 });
 

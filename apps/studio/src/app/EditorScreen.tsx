@@ -6,35 +6,35 @@ import '@xyflow/react/dist/style.css';
 import { ReactFlowProvider } from '@xyflow/react';
 import { lazy, useEffect } from 'react';
 import { Link, Redirect, useRoute } from 'wouter';
-import { useBackend } from '../backend/backend.ts';
-import { Button } from '../ui/Button.tsx';
-import { loadDialogWindow } from '../ui/Dialog.tsx';
-import { type DocumentPhase, useOpenDocument } from '../document/document-store.ts';
-import { createDocument, openDocument } from '../document/open-document.ts';
-import { placeNodes } from '../canvas/layout/tidy.ts';
-import { loadCodeEditor } from '../editor/load-code-editor.ts';
-import { loadFunctions } from '../document/function-store.ts';
+import { useBackend } from '../base/backend/backend.ts';
+import { Button } from '../base/ui/Button.tsx';
+import { loadDialogWindow } from '../base/ui/Dialog.tsx';
+import { type DocumentPhase, useOpenDocument } from '../base/document/document-store.ts';
+import { createDocument, openDocument } from '../base/document/open-document.ts';
+import { placeNodes } from '../author/canvas/layout/tidy.ts';
+import { loadCodeEditor } from '../author/editor/load-code-editor.ts';
+import { loadFunctions } from '../base/document/function-store.ts';
 import { useRunFromAddress } from './use-run-from-address.ts';
 import { loadRenameField } from './DagTitle.tsx';
-import { loadEventsPanel } from '../workspace/Dock.tsx';
-import { loadSelectionInspector } from '../workspace/InspectorRegion.tsx';
-import { Region } from '../ui/Region.tsx';
+import { loadEventsPanel } from './workspace/Dock.tsx';
+import { loadSelectionInspector } from './workspace/InspectorRegion.tsx';
+import { Region } from '../base/ui/Region.tsx';
 import { RunSection } from './RunSection.tsx';
 import { LessonNotice } from './FromLesson.tsx';
 import { EditorBar } from './EditorBar.tsx';
-import { loadCommandPalette } from '../page/Tools.tsx';
-import { Workspace } from '../workspace/Workspace.tsx';
-import { useCommandKeys } from '../ui/commands.ts';
+import { loadCommandPalette } from '../base/page/Tools.tsx';
+import { Workspace } from './workspace/Workspace.tsx';
+import { useCommandKeys } from '../base/ui/commands.ts';
 import { loadSaving, saveEverything } from './save-everything.ts';
 import { redoWithNote, undoWithNote } from './undo-with-note.ts';
 import { useExampleArguments } from './example-arguments.ts';
-import { usePageTitle } from '../ui/use-page-title.ts';
-import { usePastRun } from '../past/use-past-run.ts';
-import { DELETED_ADDRESS, dagAddress, listedRunAddress } from '../address/addresses.ts';
-import { usePresenting } from '../page/use-presenting.ts';
-import { loadPaste } from '../canvas/interactions/PasteTarget.tsx';
-import messageStyles from '../ui/Message.module.css';
-import styles from '../workspace/Workspace.module.css';
+import { usePageTitle } from '../base/ui/use-page-title.ts';
+import { usePastRun } from './past/use-past-run.ts';
+import { DELETED_ADDRESS, dagAddress, listedRunAddress } from '../base/address/addresses.ts';
+import { usePresenting } from '../base/page/use-presenting.ts';
+import { loadPaste } from '../author/canvas/interactions/PasteTarget.tsx';
+import messageStyles from '../base/ui/Message.module.css';
+import styles from './workspace/Workspace.module.css';
 
 /** Reloads the functions whenever the page becomes visible, since other clients may have changed them. */
 function useReloadedFunctions(): void {
@@ -50,7 +50,7 @@ function useReloadedFunctions(): void {
 }
 
 const ClusterStrip = lazy(async () => {
-  const { ClusterStrip: component } = await import('../cluster/ClusterStrip.tsx');
+  const { ClusterStrip: component } = await import('../operate/cluster/ClusterStrip.tsx');
   return { default: component };
 });
 
@@ -60,7 +60,7 @@ const Saving = lazy(async () => {
 });
 
 const PastRunScreen = lazy(async () => {
-  const { PastRunScreen: component } = await import('../past/PastRunScreen.tsx');
+  const { PastRunScreen: component } = await import('./past/PastRunScreen.tsx');
   return { default: component };
 });
 

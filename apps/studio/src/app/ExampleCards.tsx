@@ -7,12 +7,12 @@ import { ArrowRight } from 'lucide-react';
 import { useState } from 'react';
 import { Button as AriaButton } from 'react-aria-components';
 import { useLocation } from 'wouter';
-import { useBackend } from '../backend/backend.ts';
-import { Button } from '../ui/Button.tsx';
-import { Dialog } from '../ui/Dialog.tsx';
-import { namesText } from '../text/event-sentence.ts';
-import { dagAddress, liveAddress } from '../address/addresses.ts';
-import { Thumbnail } from '../graph/Thumbnail.tsx';
+import { useBackend } from '../base/backend/backend.ts';
+import { Button } from '../base/ui/Button.tsx';
+import { Dialog } from '../base/ui/Dialog.tsx';
+import { namesText } from '../base/text/event-sentence.ts';
+import { dagAddress, liveAddress } from '../base/address/addresses.ts';
+import { Thumbnail } from '../base/graph/Thumbnail.tsx';
 import { fillForm } from './example-arguments.ts';
 import styles from './StartScreen.module.css';
 

@@ -1,12 +1,12 @@
 /** For the copy of a lesson's program, which arrives with `?lesson=`: what to do with it, and the way back. */
 import { useEffect } from 'react';
-import { lessonAddress } from '../address/addresses.ts';
-import { changeQuery, useAddressQuery } from '../address/use-address-query.ts';
-import { lessonOf, setLessonOf } from '../document/lesson-origin.ts';
-import { BackLink } from '../page/TopBar.tsx';
-import { Button } from '../ui/Button.tsx';
-import { Notice } from '../ui/Notice.tsx';
-import styles from '../workspace/Workspace.module.css';
+import { lessonAddress } from '../base/address/addresses.ts';
+import { changeQuery, useAddressQuery } from '../base/address/use-address-query.ts';
+import { lessonOf, setLessonOf } from '../base/document/lesson-origin.ts';
+import { BackLink } from '../base/page/TopBar.tsx';
+import { Button } from '../base/ui/Button.tsx';
+import { Notice } from '../base/ui/Notice.tsx';
+import styles from './workspace/Workspace.module.css';
 
 export function BackToLesson({ dag }: { readonly dag: string }) {
   const { lesson, step } = useAddressQuery();

@@ -2,10 +2,10 @@
  * The screen for an address that matches no route.
  */
 import { Link } from 'wouter';
-import { TopBar } from '../page/TopBar.tsx';
-import { usePageTitle } from '../ui/use-page-title.ts';
-import styles from '../ui/Message.module.css';
-import pageStyles from '../page/Page.module.css';
+import { TopBar } from '../base/page/TopBar.tsx';
+import { usePageTitle } from '../base/ui/use-page-title.ts';
+import styles from '../base/ui/Message.module.css';
+import pageStyles from '../base/page/Page.module.css';
 
 export function NotFound() {
   usePageTitle('Not found');

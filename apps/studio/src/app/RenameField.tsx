@@ -2,12 +2,12 @@
  * The input that renames the open DAG. Loaded lazily.
  */
 import { useState } from 'react';
-import { useBackend } from '../backend/backend.ts';
-import { Field } from '../ui/Field.tsx';
-import { renameDocument } from '../document/rename-document.ts';
-import { followInAddress } from '../saving/catch-up.ts';
-import { serialize } from '../saving/serialize.ts';
-import styles from '../page/TopBar.module.css';
+import { useBackend } from '../base/backend/backend.ts';
+import { Field } from '../base/ui/Field.tsx';
+import { renameDocument } from '../base/document/rename-document.ts';
+import { followInAddress } from '../author/saving/catch-up.ts';
+import { serialize } from '../author/saving/serialize.ts';
+import styles from '../base/page/TopBar.module.css';
 
 export function RenameField({
   name,

@@ -1,15 +1,15 @@
 /**
  * The run bar for the DAG as it is on the screen; a run saves first.
  */
-import { type Backend, useBackend } from '../backend/backend.ts';
-import { toDagDetail } from '../document/document.ts';
-import { documentStore, getDocument } from '../document/document-store.ts';
-import { getCallees } from '../document/callee-store.ts';
-import { RunBar } from '../run/form/RunBar.tsx';
+import { type Backend, useBackend } from '../base/backend/backend.ts';
+import { toDagDetail } from '../base/document/document.ts';
+import { documentStore, getDocument } from '../base/document/document-store.ts';
+import { getCallees } from '../base/document/callee-store.ts';
+import { RunBar } from '../base/run/form/RunBar.tsx';
 import { saveEverything } from './save-everything.ts';
-import { argumentFieldsOf } from '../run/form/invocation-form.ts';
+import { argumentFieldsOf } from '../base/run/form/invocation-form.ts';
 import { NO_FUNCTIONS, useOpenDag } from './use-open-dag.ts';
-import styles from '../workspace/Workspace.module.css';
+import styles from './workspace/Workspace.module.css';
 
 async function prepare(backend: Backend) {
   if (!(await saveEverything(backend))) return undefined;

@@ -3,9 +3,9 @@
  */
 import type { Problem } from '@stormglass/contract';
 import { useStore } from 'zustand';
-import { useBackend } from '../backend/backend.ts';
-import { Button } from '../ui/Button.tsx';
-import { Notice } from '../ui/Notice.tsx';
+import { useBackend } from '../base/backend/backend.ts';
+import { Button } from '../base/ui/Button.tsx';
+import { Notice } from '../base/ui/Notice.tsx';
 import {
   documentStore,
   hasUnsavedChanges,
@@ -13,12 +13,12 @@ import {
   takeNewer,
   useDocument,
   useOpenDocument,
-} from '../document/document-store.ts';
-import { useFunctions } from '../document/function-store.ts';
-import { selectFunction, selectNode } from '../document/selection-store.ts';
-import { draftStorage } from '../storage/draft-storage.ts';
-import { compareWithNewer } from '../saving/save.ts';
-import styles from '../workspace/Workspace.module.css';
+} from '../base/document/document-store.ts';
+import { useFunctions } from '../base/document/function-store.ts';
+import { selectFunction, selectNode } from '../base/document/selection-store.ts';
+import { draftStorage } from '../base/storage/draft-storage.ts';
+import { compareWithNewer } from '../author/saving/save.ts';
+import styles from './workspace/Workspace.module.css';
 
 const textOf = (value: unknown): string | undefined =>
   typeof value === 'string' ? value : undefined;

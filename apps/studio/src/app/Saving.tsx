@@ -3,12 +3,12 @@
  * any.
  */
 import { useEffect } from 'react';
-import { perBackend, useBackend } from '../backend/backend.ts';
-import { throttle } from '../backend/throttle.ts';
-import { Questions } from '../saving/Questions.tsx';
-import { catchUp, followSignatures } from '../saving/catch-up.ts';
-import { serialize } from '../saving/serialize.ts';
-import { questionStore } from '../saving/question-store.ts';
+import { perBackend, useBackend } from '../base/backend/backend.ts';
+import { throttle } from '../base/backend/throttle.ts';
+import { Questions } from '../author/saving/Questions.tsx';
+import { catchUp, followSignatures } from '../author/saving/catch-up.ts';
+import { serialize } from '../author/saving/serialize.ts';
+import { questionStore } from '../author/saving/question-store.ts';
 import { SaveNotices } from './SaveNotices.tsx';
 
 const CATCH_UP_INTERVAL_MS = 1_000;

@@ -1,8 +1,8 @@
 /** Shows the sign-in screen in place of its children while the browser is signed out. The address stays. */
 import { Activity, type ComponentType, lazy, type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
-import { useBackend } from '../backend/backend.ts';
-import { Region } from '../ui/Region.tsx';
+import { useBackend } from '../base/backend/backend.ts';
+import { Region } from '../base/ui/Region.tsx';
 
 const SignInScreen = lazy(async () => {
   const { SignInScreen: component } = await import('./SignInScreen.tsx');
@@ -10,7 +10,7 @@ const SignInScreen = lazy(async () => {
 });
 
 const NoSpace = lazy(async () => {
-  const { NoSpace: component } = await import('../spaces/NoSpace.tsx');
+  const { NoSpace: component } = await import('../base/spaces/NoSpace.tsx');
   return { default: component };
 });
 

@@ -1,13 +1,13 @@
 /** The studio's sign-in screen: exchanges a code or the server's token for a cookie. */
 import type { PersonDetail } from '@stormglass/contract';
 import { useEffect } from 'react';
-import { withBase } from '../address/base-path.ts';
-import { refreshAuth } from '../backend/auth.ts';
-import { useBackend } from '../backend/backend.ts';
-import { useClass } from '../class/class-store.ts';
-import { ComeIn } from '../join/ComeIn.tsx';
-import { goToPresenter } from '../join/sign-in.ts';
-import styles from '../ui/Message.module.css';
+import { withBase } from '../base/address/base-path.ts';
+import { refreshAuth } from '../base/backend/auth.ts';
+import { useBackend } from '../base/backend/backend.ts';
+import { useClass } from '../base/class/class-store.ts';
+import { ComeIn } from '../teach/join/ComeIn.tsx';
+import { goToPresenter } from '../teach/join/sign-in.ts';
+import styles from '../base/ui/Message.module.css';
 
 export function SignInScreen() {
   const backend = useBackend();

@@ -7,27 +7,27 @@ import { Plus } from 'lucide-react';
 import { useCallback, useEffect, useEffectEvent, useState } from 'react';
 import { Link, useLocation } from 'wouter';
 import { useStore } from 'zustand';
-import { type Backend, useBackend } from '../backend/backend.ts';
-import { useAuth, useMayChange } from '../backend/use-rights.ts';
-import { BundleButtons } from '../bundles/BundleButtons.tsx';
-import { bundleStore } from '../bundles/bundle-store.ts';
-import { downloadDag } from '../bundles/download-bundle.ts';
-import { Button } from '../ui/Button.tsx';
-import { Notice } from '../ui/Notice.tsx';
-import { Shortcut } from '../ui/Shortcut.tsx';
-import { createDocument } from '../document/open-document.ts';
-import { storedNames } from '../document/stored-document.ts';
+import { type Backend, useBackend } from '../base/backend/backend.ts';
+import { useAuth, useMayChange } from '../base/backend/use-rights.ts';
+import { BundleButtons } from '../author/bundles/BundleButtons.tsx';
+import { bundleStore } from '../author/bundles/bundle-store.ts';
+import { downloadDag } from '../author/bundles/download-bundle.ts';
+import { Button } from '../base/ui/Button.tsx';
+import { Notice } from '../base/ui/Notice.tsx';
+import { Shortcut } from '../base/ui/Shortcut.tsx';
+import { createDocument } from '../base/document/open-document.ts';
+import { storedNames } from '../base/document/stored-document.ts';
 import {
   dagAddress,
   DELETED_ADDRESS,
   NODES_ADDRESS,
   SETTINGS_ADDRESS,
   triggersAddress,
-} from '../address/addresses.ts';
+} from '../base/address/addresses.ts';
 import { DagList } from './DagList.tsx';
 import { ExampleCards } from './ExampleCards.tsx';
-import { TopBar } from '../page/TopBar.tsx';
-import { usePageTitle } from '../ui/use-page-title.ts';
+import { TopBar } from '../base/page/TopBar.tsx';
+import { usePageTitle } from '../base/ui/use-page-title.ts';
 import styles from './StartScreen.module.css';
 
 const IDLE_AFTER_MS = 600;

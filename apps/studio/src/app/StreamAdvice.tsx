@@ -1,9 +1,9 @@
 /** Says what to set when HTTP works but the live stream does not open, as behind a proxy. */
 import type { PersonDetail } from '@stormglass/contract';
 import { useEffect, useState } from 'react';
-import { call, originRefusal } from '../class/api.ts';
-import { Button } from '../ui/Button.tsx';
-import { Notice } from '../ui/Notice.tsx';
+import { call, originRefusal } from '../base/class/api.ts';
+import { Button } from '../base/ui/Button.tsx';
+import { Notice } from '../base/ui/Notice.tsx';
 import styles from './StreamAdvice.module.css';
 
 const NO_WEBSOCKETS =

@@ -1,7 +1,7 @@
 /** Ties the page's drafts to its space, which an address without `/s/:space` leaves to the sign-in. */
-import type { Backend } from '../backend/backend.ts';
-import { setDraftSpace } from '../storage/draft-storage.ts';
-import { browserStorage } from '../storage/safe-storage.ts';
+import type { Backend } from '../base/backend/backend.ts';
+import { setDraftSpace } from '../base/storage/draft-storage.ts';
+import { browserStorage } from '../base/storage/safe-storage.ts';
 
 /** Lets a page open the right drafts while the server is unreachable. Absent for `main`. */
 const OWN_SPACE = 'stormglass.own-space';

@@ -6,10 +6,10 @@ import { listExamples } from '@stormglass/client';
 import type { Example } from '@stormglass/contract';
 import type { DagName } from '@stormglass/core';
 import { useEffect } from 'react';
-import { useBackend } from '../backend/backend.ts';
-import { exampleOf } from '../run/form/example-of.ts';
-import { typedTexts } from '../run/form/invocation-form.ts';
-import { changeForm, formOf, openForm } from '../document/run-form-store.ts';
+import { useBackend } from '../base/backend/backend.ts';
+import { exampleOf } from '../base/run/form/example-of.ts';
+import { typedTexts } from '../base/run/form/invocation-form.ts';
+import { changeForm, formOf, openForm } from '../base/document/run-form-store.ts';
 
 export function fillForm(dag: DagName, example: Example): void {
   openForm(dag);

@@ -1,14 +1,14 @@
 /**
  * Undo and redo with a note that names the change, since it may be out of view.
  */
-import { showNote } from '../canvas/interaction-store.ts';
+import { showNote } from '../author/canvas/interaction-store.ts';
 import {
   documentStore,
   redoGesture,
   redoLabelOf,
   undoGesture,
   undoLabelOf,
-} from '../document/document-store.ts';
+} from '../base/document/document-store.ts';
 
 export function undoWithNote(): void {
   const label = undoLabelOf(documentStore.getState());

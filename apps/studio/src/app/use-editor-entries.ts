@@ -3,24 +3,24 @@
  */
 import type { DagName } from '@stormglass/core';
 import { useLocation } from 'wouter';
-import { triggersAddress } from '../address/addresses.ts';
-import { useBackend } from '../backend/backend.ts';
-import { addNodeOf } from '../canvas/gestures.ts';
-import { showNote } from '../canvas/interaction-store.ts';
-import { usePlaceInView, useReveal } from '../canvas/viewport.ts';
-import { getDocument } from '../document/document-store.ts';
-import { selectNode } from '../document/selection-store.ts';
-import { functionStoreOf } from '../document/function-store.ts';
-import { levels } from '../text/levels.ts';
-import { changeForm } from '../document/run-form-store.ts';
-import type { ScreenEntries } from '../page/palette/palette-entries.ts';
+import { triggersAddress } from '../base/address/addresses.ts';
+import { useBackend } from '../base/backend/backend.ts';
+import { addNodeOf } from '../author/canvas/gestures.ts';
+import { showNote } from '../author/canvas/interaction-store.ts';
+import { usePlaceInView, useReveal } from '../author/canvas/viewport.ts';
+import { getDocument } from '../base/document/document-store.ts';
+import { selectNode } from '../base/document/selection-store.ts';
+import { functionStoreOf } from '../base/document/function-store.ts';
+import { levels } from '../base/text/levels.ts';
+import { changeForm } from '../base/document/run-form-store.ts';
+import type { ScreenEntries } from '../base/page/palette/palette-entries.ts';
 
 export function useEditorEntries(dag: DagName): ScreenEntries {
   const backend = useBackend();
   const reveal = useReveal();
   const { next } = usePlaceInView();
   const download = async () => {
-    const { downloadDag } = await import('../bundles/download-bundle.ts');
+    const { downloadDag } = await import('../author/bundles/download-bundle.ts');
     showNote((await downloadDag(backend, dag)) ?? `Downloaded ${dag} as it is saved.`);
   };
   const [, navigate] = useLocation();

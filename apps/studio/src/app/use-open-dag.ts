@@ -1,8 +1,8 @@
 /** The DAG as it is on the screen, saved or not, with the functions and DAGs that it can call. */
 import { useMemo } from 'react';
-import { toDagDetail } from '../document/document.ts';
-import { useDocument, useOpenDocument } from '../document/document-store.ts';
-import { useCallees } from '../document/callee-store.ts';
+import { toDagDetail } from '../base/document/document.ts';
+import { useDocument, useOpenDocument } from '../base/document/document-store.ts';
+import { useCallees } from '../base/document/callee-store.ts';
 
 export const NO_FUNCTIONS = new Map<string, never>();
 

@@ -1,8 +1,8 @@
 /** Keeps the shown invocation equal to what the address says. Used once, by the screen of a DAG. */
 import { useEffect } from 'react';
 import { useRoute } from 'wouter';
-import { useBackend } from '../backend/backend.ts';
-import { runStoreOf } from '../backend/run-store.ts';
+import { useBackend } from '../base/backend/backend.ts';
+import { runStoreOf } from '../base/backend/run-store.ts';
 
 export function useRunFromAddress(): void {
   const backend = useBackend();

@@ -1,0 +1,67 @@
+/** The inspector for a node of a past run, with the code that ran. */
+import type { FunctionDetail } from '@stormglass/contract';
+import type { DagEdge, NodeId } from '@stormglass/core';
+import { X } from 'lucide-react';
+import { lazy, Suspense } from 'react';
+import { useThrown } from '../../author/editor/use-thrown.ts';
+import { IconButton } from '../../base/ui/Button.tsx';
+import { clearSelection } from '../../base/document/selection-store.ts';
+import { loadCodeEditor } from '../../author/editor/load-code-editor.ts';
+import { NodeInspector } from '../../inspect/inspector/NodeInspector.tsx';
+import editorStyles from '../workspace/Workspace.module.css';
+import styles from './Past.module.css';
+
+const CodeEditor = lazy(loadCodeEditor);
+
+function PastCode({ node, ran }: { readonly node: NodeId; readonly ran: FunctionDetail }) {
+  const { name, version, source, language } = ran;
+  const thrown = useThrown(node, name, version);
+  return (
+    <div className={styles['code']}>
+      <Suspense>
+        <CodeEditor
+          key={`${name} ${version}`}
+          label={`Source of ${name}`}
+          source={source}
+          language={language}
+          problem={thrown}
+        />
+      </Suspense>
+    </div>
+  );
+}
+
+interface PastNodeProps {
+  readonly edges: readonly DagEdge[];
+  readonly node: NodeId;
+  /** A node has run either a function or a sub-DAG. */
+  readonly ran: FunctionDetail | undefined;
+  readonly subDag: string | undefined;
+}
+
+export function PastNode({ node, ran, subDag, edges }: PastNodeProps) {
+  const name = ran?.name ?? subDag;
+  const note = ran === undefined ? 'read-only' : `v${ran.version}, read-only`;
+  const code =
+    ran === undefined ? (
+      <p className={editorStyles['subDag']}>This node ran the DAG {subDag}.</p>
+    ) : (
+      <PastCode node={node} ran={ran} />
+    );
+  return (
+    <>
+      <div className={editorStyles['inspectorHead']}>
+        <h2 className={editorStyles['inspectorTitle']} title={node}>
+          {node}
+        </h2>
+        <span className={editorStyles['inspectorKind']} title={`${name} ${note}`}>
+          <code>{name}</code> <span>{note}</span>
+        </span>
+        <IconButton label="Close" onPress={clearSelection}>
+          <X size={16} aria-hidden />
+        </IconButton>
+      </div>
+      <NodeInspector edges={edges} node={node} codeTab={code} />
+    </>
+  );
+}

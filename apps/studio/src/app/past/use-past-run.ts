@@ -1,0 +1,71 @@
+/**
+ * Whether the run in the address can be shown in the editor, or needs its own graph and code. Decided on
+ * arrival only, so that editing and saving under a run never takes the editor away.
+ */
+import type { InvocationId } from '@stormglass/core';
+import { useEffect, useEffectEvent, useState } from 'react';
+import { useSearchParams } from 'wouter';
+import { type Backend, useBackend } from '../../base/backend/backend.ts';
+import { placeNodes } from '../../author/canvas/layout/tidy.ts';
+import { documentStore } from '../../base/document/document-store.ts';
+import { hasDraft, openDocument } from '../../base/document/open-document.ts';
+import { functionStoreOf, loadFunctions } from '../../base/document/function-store.ts';
+import { isOwnRun } from '../../base/run/form/own-run.ts';
+import { loadPastRun, type PastRun, versionsBehind } from '../../base/backend/past-run.ts';
+
+function differsFromEditor(backend: Backend, run: PastRun): boolean {
+  const { record, program } = run;
+  if (record.dag === undefined || record.deleted === true || versionsBehind(run) > 0) return true;
+  if (isOwnRun(record.invocation)) return false;
+  const { drafts } = functionStoreOf(backend).getState();
+  return hasDraft(record.dag) || program.functions.some(({ name }) => drafts.has(name));
+}
+
+/** Reloads the DAG or functions if the run used versions that the editor has not loaded yet. */
+function catchUpWith(backend: Backend, { record, program }: PastRun): void {
+  const { name, saved } = documentStore.getState();
+  const { functions } = functionStoreOf(backend).getState();
+  if (name === record.dag && saved !== undefined && saved.version < (record.dagVersion ?? 0)) {
+    void openDocument(backend, name, placeNodes);
+  }
+  if (program.functions.some((ran) => ran.version !== functions?.get(ran.name)?.version))
+    void loadFunctions(backend);
+}
+
+interface Decision {
+  /** Absent where the address has no run, or the server does not know it. */
+  readonly run?: PastRun;
+  readonly isPast: boolean;
+  /** The DAG's name in the address when the decision was made. */
+  readonly requestedAs?: string;
+}
+
+const EDITOR: Decision = { isPast: false };
+
+/** `undefined` until the first decision. While another run loads, the previous decision stays. */
+export function usePastRun(
+  invocation: InvocationId | undefined,
+  dag: string,
+): Decision | undefined {
+  const backend = useBackend();
+  const [decision, setDecision] = useState<Decision>();
+  const wantsChanges = useSearchParams()[0].has('changes');
+  if (invocation === undefined && decision !== EDITOR) setDecision(EDITOR);
+  const decide = useEffectEvent((next: Decision) => setDecision({ ...next, requestedAs: dag }));
+  useEffect(() => {
+    if (invocation === undefined) return undefined;
+    let isCurrent = true;
+    void loadPastRun(backend, invocation).then((response) => {
+      if (!isCurrent) return;
+      const next = response.ok
+        ? { run: response.value, isPast: differsFromEditor(backend, response.value) }
+        : EDITOR;
+      if (response.ok && !next.isPast) catchUpWith(backend, response.value);
+      decide(next);
+    });
+    return () => {
+      isCurrent = false;
+    };
+  }, [backend, invocation, wantsChanges]);
+  return decision;
+}

@@ -1,0 +1,51 @@
+/** The dialog of a DAG's own level, time-out and objective. A change is an edit, saved like any other. */
+import { useState } from 'react';
+import { getDocument, performGesture } from '../../base/document/document-store.ts';
+import { changeForm } from '../../base/document/run-form-store.ts';
+import { ObjectiveFields } from '../../author/objective/ObjectiveFields.tsx';
+import { levels } from '../../base/text/levels.ts';
+import { ActionDialog } from '../../base/ui/ActionDialog.tsx';
+import { Field } from '../../base/ui/Field.tsx';
+import { Select } from '../../base/ui/Select.tsx';
+import { configureOf, dagFormOf } from './dag-settings.ts';
+import styles from '../../base/ui/Dialog.module.css';
+
+const LEVELS = levels.map(({ level, words }) => ({ id: level, label: words }));
+
+interface DagSettingsProps {
+  readonly dag: string;
+  readonly onClose: () => void;
+}
+
+export function DagSettings({ dag, onClose }: DagSettingsProps) {
+  const [form, setForm] = useState(() => dagFormOf(getDocument()));
+  const perform = async () => {
+    const command = configureOf(form, getDocument());
+    if (typeof command === 'string') return command;
+    performGesture('Change the settings', command);
+    // The level beside Run would hide the new default.
+    if (command.consistency !== undefined) changeForm(dag, { level: undefined });
+    return undefined;
+  };
+  return (
+    <ActionDialog title={`Settings of ${dag}`} action="Apply" perform={perform} onClose={onClose}>
+      <div className={styles['pair']}>
+        <Select
+          label="Level, if a call names none"
+          choices={LEVELS}
+          value={form.level}
+          onChange={(level) => setForm({ ...form, level })}
+        />
+        <Field
+          label="Time-out in ms"
+          hint="Empty: 30 s, or what its functions may take"
+          inputMode="numeric"
+          value={form.timeout}
+          onChange={(timeout) => setForm({ ...form, timeout })}
+        />
+      </div>
+      <ObjectiveFields form={form} onChange={setForm} />
+      <p>They hold for all callers once you save or run the DAG.</p>
+    </ActionDialog>
+  );
+}

@@ -1,0 +1,19 @@
+/** Loads the popovers of outputs, ports and loops when the first of them opens. */
+import { lazy, Suspense } from 'react';
+import { useInteraction } from '../../author/canvas/interaction-store.ts';
+import { TypeAhead } from '../../base/ui/TypeAhead.tsx';
+
+const OpenPopover = lazy(async () => {
+  const { OpenPopover: component } = await import('../../author/flow-forms/OpenPopover.tsx');
+  return { default: component };
+});
+
+export function NodePopovers() {
+  const interaction = useInteraction((state) => state.interaction);
+  if (!('node' in interaction) || interaction.kind === 'renaming') return null;
+  return (
+    <Suspense fallback={<TypeAhead />}>
+      <OpenPopover interaction={interaction} />
+    </Suspense>
+  );
+}

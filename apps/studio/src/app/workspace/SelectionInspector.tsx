@@ -1,0 +1,188 @@
+/**
+ * The selected node, or a function opened from the library. Loaded when something is selected first.
+ */
+import { calleeOf, type DagNode } from '@stormglass/core';
+import { lazy, Suspense } from 'react';
+import { useStore } from 'zustand';
+import { MoveHorizontal, Pencil, Trash2, X } from 'lucide-react';
+import { selectedOutput } from '../../author/canvas/selected-output.ts';
+import { openSubDag } from '../../author/canvas/sub-dag-navigation.ts';
+import type { Output } from '../../base/document/outputs.ts';
+import { removeOutput, removeSelected } from '../../author/canvas/gestures.ts';
+import { interact } from '../../author/canvas/interaction-store.ts';
+import { Button, IconButton } from '../../base/ui/Button.tsx';
+import { useDocument } from '../../base/document/document-store.ts';
+import { clearSelection, selectionStore } from '../../base/document/selection-store.ts';
+import { FunctionEditor } from '../../author/editor/FunctionEditor.tsx';
+import { NodeInspector } from '../../inspect/inspector/NodeInspector.tsx';
+import { commands, offeredCommands } from '../../base/ui/commands.ts';
+import { useThrown } from '../../author/editor/use-thrown.ts';
+import { useFunctions } from '../../base/document/function-store.ts';
+import { useOutdatedRun } from './use-outdated-run.ts';
+import styles from './Workspace.module.css';
+
+const OptionsTab = lazy(async () => {
+  const { OptionsTab: component } = await import('../../author/flow-forms/OptionsTab.tsx');
+  return { default: component };
+});
+
+const OutputForm = lazy(async () => {
+  const { OutputForm: component } = await import('../../author/flow-forms/OutputForm.tsx');
+  return { default: component };
+});
+
+function SubDagCode({ dag }: { readonly dag: string }) {
+  return (
+    <div className={styles['subDag']}>
+      <p>
+        This node runs the DAG <strong>{dag}</strong>, in the same session and commit. Its ports are
+        the open ports of that DAG.
+      </p>
+      <Button onPress={() => openSubDag({ dag })}>Open the DAG</Button>
+    </div>
+  );
+}
+
+function NodeCode({
+  node,
+  functionName,
+}: {
+  readonly node: string;
+  readonly functionName: string;
+}) {
+  const version = useFunctions((state) => state.functions?.get(functionName)?.version);
+  const ran = useOutdatedRun()?.program.functions.find(({ name }) => name === functionName);
+  const isSavedUnchanged = ran?.current?.behind === 0;
+  const thrown = useThrown(node, functionName, isSavedUnchanged ? ran.version : version);
+  return <FunctionEditor key={functionName} name={functionName} thrown={thrown} />;
+}
+
+function WidenButton() {
+  return (
+    <span className={styles['widen']}>
+      <IconButton
+        label="Wider or narrower"
+        shortcut={commands['widen-inspector'].keys[0]}
+        data-testid="widen-inspector"
+        onPress={() => offeredCommands().get('widen-inspector')?.()}
+      >
+        <MoveHorizontal size={16} aria-hidden />
+      </IconButton>
+    </span>
+  );
+}
+
+function OpenOutput({ node, output }: { readonly node: string; readonly output: Output }) {
+  return (
+    <>
+      <div className={styles['inspectorHead']}>
+        <h2 className={styles['inspectorTitle']} title={node}>
+          {node}
+        </h2>
+        <span className={styles['inspectorKind']}>output</span>
+        <IconButton
+          label="Delete this output"
+          shortcut={commands.remove.keys[0]}
+          onPress={() => removeOutput(node, output)}
+        >
+          <Trash2 size={16} aria-hidden />
+        </IconButton>
+        <IconButton label="Close" onPress={clearSelection}>
+          <X size={16} aria-hidden />
+        </IconButton>
+      </div>
+      <Suspense>
+        <OutputForm key={node} node={node} output={output} />
+      </Suspense>
+    </>
+  );
+}
+
+function NodeHead({ of }: { readonly of: DagNode }) {
+  const [node, callee] = [of.id, calleeOf(of)];
+  return (
+    <div className={styles['inspectorHead']}>
+      <h2 className={styles['inspectorTitle']} title={node}>
+        {node}
+      </h2>
+      <span
+        className={styles['inspectorKind']}
+        title={`${of.dag === undefined ? 'Function' : 'DAG'} ${callee}`}
+      >
+        {callee === node ? null : <code>{callee}</code>}
+      </span>
+      <WidenButton />
+      <IconButton
+        label={`Rename ${node}`}
+        shortcut={commands.rename.keys[0]}
+        onPress={() => interact({ kind: 'renaming', node })}
+      >
+        <Pencil size={16} aria-hidden />
+      </IconButton>
+      <IconButton
+        label={`Delete ${node}`}
+        shortcut={commands.remove.keys[0]}
+        data-testid="delete-node"
+        onPress={() => removeSelected(new Set([node]), new Set())}
+      >
+        <Trash2 size={16} aria-hidden />
+      </IconButton>
+      <IconButton label="Close" onPress={clearSelection}>
+        <X size={16} aria-hidden />
+      </IconButton>
+    </div>
+  );
+}
+
+function OpenFunction({ name }: { readonly name: string }) {
+  return (
+    <>
+      <div className={styles['inspectorHead']}>
+        <h2 className={styles['inspectorTitle']} title={name}>
+          {name}
+        </h2>
+        <span className={styles['inspectorKind']}>function</span>
+        <WidenButton />
+        <IconButton label="Close" onPress={clearSelection}>
+          <X size={16} aria-hidden />
+        </IconButton>
+      </div>
+      <FunctionEditor key={name} name={name} />
+    </>
+  );
+}
+
+export function SelectionInspector() {
+  const selection = useStore(selectionStore);
+  const { selectedNode, openFunction } = selection;
+  const document = useDocument();
+  const { nodes, edges } = document;
+  const output = selectedOutput(document, selection);
+  const node = nodes.find(({ id }) => id === selectedNode);
+  if (node !== undefined && output !== undefined)
+    return <OpenOutput node={node.id} output={output} />;
+  if (node !== undefined) {
+    return (
+      <>
+        <NodeHead of={node} />
+        <NodeInspector
+          edges={edges}
+          node={node.id}
+          codeTab={
+            node.dag === undefined ? (
+              <NodeCode node={node.id} functionName={node.function} />
+            ) : (
+              <SubDagCode dag={node.dag} />
+            )
+          }
+          optionsTab={
+            <Suspense>
+              <OptionsTab key={node.id} node={node} />
+            </Suspense>
+          }
+        />
+      </>
+    );
+  }
+  return openFunction === undefined ? null : <OpenFunction name={openFunction} />;
+}

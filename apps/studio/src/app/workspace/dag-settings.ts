@@ -1,0 +1,38 @@
+/** The form of a DAG's settings: its texts from the document, and the command that sets them. Pure. */
+import { dagBody } from '@stormglass/contract';
+import type { ConsistencyLevel } from '@stormglass/core';
+import type { Configure } from '../../base/document/commands/configure.ts';
+import type { DagDocument } from '../../base/document/document.ts';
+import {
+  type ObjectiveForm,
+  objectiveFormOf,
+  objectiveOf,
+} from '../../author/objective/objective-form.ts';
+
+export interface DagForm extends ObjectiveForm {
+  readonly level: ConsistencyLevel;
+  readonly timeout: string;
+}
+
+export const dagFormOf = ({ consistency, timeoutMs, objective }: DagDocument): DagForm => ({
+  ...objectiveFormOf(objective),
+  level: consistency ?? 'lww',
+  timeout: String(timeoutMs ?? ''),
+});
+
+/** The command, or a sentence that says what to correct. */
+export function configureOf(form: DagForm, document: DagDocument): Configure | string {
+  const timeoutMs = form.timeout.trim() === '' ? null : Number(form.timeout);
+  if (!dagBody.shape.timeoutMs.safeParse(timeoutMs ?? undefined).success)
+    return 'Give the time-out as a whole number of milliseconds, up to ten minutes.';
+  const objective = objectiveOf(form);
+  if (typeof objective === 'string') return objective;
+  // A DAG that names no level has `lww`, and stays as it is.
+  const isLevelChanged = form.level !== dagFormOf(document).level;
+  return {
+    type: 'configure',
+    timeoutMs,
+    objective,
+    ...(isLevelChanged && { consistency: form.level }),
+  };
+}

@@ -1,0 +1,29 @@
+/** While the address shows a DAG's triggers, the inspector is open and wide, and the library gives way. */
+import { useEffect, useEffectEvent } from 'react';
+import { useRoute } from 'wouter';
+import { clearSelection } from '../../base/document/selection-store.ts';
+import type { useSidePanel } from './use-side-panel.ts';
+
+type SidePanel = ReturnType<typeof useSidePanel>;
+
+const WIDTH_MAX = 610;
+const WINDOW_SHARE = 0.5;
+
+export const useIsTriggersShown = (): boolean => useRoute('/d/:dag/triggers')[0];
+
+export function useRoomForTriggers(library: SidePanel, inspector: SidePanel): void {
+  const isShown = useIsTriggersShown();
+  const makeRoom = useEffectEvent(() => {
+    const panels = [inspector, library].map(({ panel }) => panel.panelRef.current);
+    const widths = panels.map((panel) => panel?.getSize().inPixels ?? 0);
+    clearSelection();
+    library.fold();
+    panels[0]?.resize(Math.min(WIDTH_MAX, window.innerWidth * WINDOW_SHARE));
+    return () => {
+      // The references are empty if the whole editor has gone.
+      for (const [at, { panel }] of [inspector, library].entries())
+        panel.panelRef.current?.resize(widths[at] ?? 0);
+    };
+  });
+  useEffect(() => (isShown ? makeRoom() : undefined), [isShown]);
+}

@@ -1,0 +1,36 @@
+/** Reads a bundle from a file or a text, or explains why it is none. */
+import { type Bundle, bundleBody } from '@stormglass/contract';
+import { parseJsonText } from '@stormglass/core';
+import { isRecord } from '../../base/document/stored-document.ts';
+import { readTextFile } from '../../base/ui/read-text-file.ts';
+
+/** `reason` is a predicate to which the caller adds a subject. */
+export type ReadBundle =
+  | { readonly ok: true; readonly bundle: Bundle }
+  | { readonly ok: false; readonly reason: string };
+
+const refuse = (reason: string): ReadBundle => ({ ok: false, reason });
+
+export async function readBundle(item: File | string): Promise<ReadBundle> {
+  const read =
+    typeof item === 'string' ? ({ ok: true, text: item } as const) : await readTextFile(item);
+  const parsed = read.ok ? parseJsonText(read.text) : read;
+  if (!parsed.ok) return refuse(parsed.reason);
+  const { value } = parsed;
+  if (!isRecord(value) || !('stormglass' in value))
+    return refuse('has no field "stormglass". A single DAG or function goes onto the canvas.');
+  if ('schedule' in value || 'level' in value) return refuse('is an experiment. The Lab opens it.');
+  const checked = bundleBody.safeParse(value);
+  if (checked.success) {
+    // What gets replaced or enabled is the reader's choice, whatever the file says.
+    const { onConflict: _choice, enableTriggers: _enables, ...bundle } = checked.data;
+    return { ok: true, bundle };
+  }
+  const [issue] = checked.error.issues;
+  const path = issue?.path ?? [];
+  return refuse(
+    issue?.code === 'unrecognized_keys'
+      ? `has the field /${[...path, issue.keys[0]].join('/')}, which a bundle does not have.`
+      : `lacks the field /${path.join('/')}, or that is not valid.`,
+  );
+}

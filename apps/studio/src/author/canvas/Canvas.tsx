@@ -1,0 +1,156 @@
+/**
+ * Wires React Flow up: nodes and edges come from the flow model, and edits go to the document.
+ */
+import {
+  Background,
+  BackgroundVariant,
+  MiniMap,
+  ReactFlow,
+  type ReactFlowInstance,
+  SelectionMode,
+} from '@xyflow/react';
+import { type ReactNode, useRef, useState } from 'react';
+import { selectionStore, selectNode } from '../../base/document/selection-store.ts';
+import { useTheme } from '../../base/design/theme.ts';
+import { CanvasControls } from './CanvasControls.tsx';
+import { CanvasKeys } from './CanvasKeys.tsx';
+import {
+  keepFitted,
+  MIN_ZOOM,
+  stopFittingOnUserMove,
+  useDetail,
+  useFitWhenKnown,
+  useStartViewport,
+  useSteadyView,
+} from './viewport.ts';
+import { EmptyCanvas } from './EmptyCanvas.tsx';
+import { FunctionEdge } from './edges/FunctionEdge.tsx';
+import type { FlowEdge, FlowNode } from './flow-model.ts';
+import { CanvasNote } from './interactions/CanvasNote.tsx';
+import { QuickAdd } from './interactions/QuickAdd.tsx';
+import { useInteraction } from './interaction-store.ts';
+import { useConnecting } from './interactions/use-connecting.ts';
+import { useLibraryDrop } from './interactions/use-library-drop.ts';
+import { usePaneClick } from './interactions/use-pane-click.ts';
+import { FunctionNode } from './nodes/FunctionNode.tsx';
+import { useCanvasFlow } from './use-canvas-flow.ts';
+import { useNoPageZoom } from '../../base/ui/use-no-page-zoom.ts';
+import { useRenamedSelection } from '../../base/document/use-renamed-selection.ts';
+import { PasteTarget } from './interactions/PasteTarget.tsx';
+import { deferredModule } from '../../base/ui/deferred-module.ts';
+import styles from './Canvas.module.css';
+
+const useGestureAids = deferredModule(() => import('./interactions/GestureAids.tsx'));
+
+export const nodeTypes = { function: FunctionNode };
+export const edgeTypes = { function: FunctionEdge };
+/** Below this many nodes an overview would only repeat the picture. */
+const MINIMAP_NODES_MIN = 16;
+
+/** A click without Shift reduces a multiple selection, or that of an output, to the clicked node. */
+function pickOne({ shiftKey }: { readonly shiftKey: boolean }, { id }: FlowNode): void {
+  const { nodes, output } = selectionStore.getState();
+  if (!shiftKey && (nodes.size > 1 || output !== undefined)) selectNode(id);
+}
+
+const panButtons = [1, 2];
+const snapGrid: [number, number] = [8, 8];
+const ariaLabels = { 'minimap.ariaLabel': 'Overview of the DAG' };
+
+const minimapColor = () => 'var(--edge)';
+
+export function Canvas({ children }: { readonly children?: ReactNode }) {
+  const aids = useGestureAids();
+  const region = useRef<HTMLDivElement>(null);
+  const [instance, setInstance] = useState<ReactFlowInstance<FlowNode, FlowEdge>>();
+  const flow = useCanvasFlow();
+  const connecting = useConnecting(region);
+  const drop = useLibraryDrop();
+  const paneClick = usePaneClick();
+  const theme = useTheme();
+  const announcement = useInteraction((state) => state.announcement);
+  const isEmpty = flow.nodes.length === 0;
+  const start = useStartViewport(region, flow.nodes);
+  const detail = useDetail(region, start);
+  useSteadyView(region);
+  useNoPageZoom(region);
+  useFitWhenKnown();
+  useRenamedSelection();
+  return (
+    <div
+      ref={region}
+      className={styles['region']}
+      data-ready={instance !== undefined}
+      data-testid="canvas"
+      data-canvas
+      data-detail={detail.level}
+      tabIndex={-1}
+      {...drop}
+    >
+      {start === undefined ? null : (
+        <ReactFlow<FlowNode, FlowEdge>
+          nodes={flow.nodes}
+          edges={flow.edges}
+          nodeTypes={nodeTypes}
+          edgeTypes={edgeTypes}
+          onInit={setInstance}
+          onMoveStart={stopFittingOnUserMove}
+          onMove={detail.follow}
+          onNodesChange={flow.onNodesChange}
+          onEdgesChange={flow.onEdgesChange}
+          onNodeDragStart={() => keepFitted(false)}
+          onNodeDragStop={flow.onDragStop}
+          onSelectionDragStop={flow.onSelectionDragStop}
+          onNodeClick={pickOne}
+          {...paneClick}
+          {...connecting}
+          defaultViewport={start}
+          minZoom={MIN_ZOOM}
+          maxZoom={2}
+          snapToGrid
+          snapGrid={snapGrid}
+          selectionOnDrag
+          selectionMode={SelectionMode.Partial}
+          panOnDrag={panButtons}
+          connectionRadius={28}
+          connectionDragThreshold={4}
+          nodeDragThreshold={4}
+          connectOnClick
+          deleteKeyCode={null}
+          selectionKeyCode={null}
+          multiSelectionKeyCode="Shift"
+          panActivationKeyCode="Space"
+          disableKeyboardA11y
+          edgesFocusable={false}
+          zoomOnDoubleClick={false}
+          colorMode={theme}
+          ariaLabelConfig={ariaLabels}
+          aria-label="Canvas"
+        >
+          <Background variant={BackgroundVariant.Dots} gap={24} size={1.5} color="var(--dots)" />
+          {flow.nodes.length < MINIMAP_NODES_MIN ? null : (
+            <MiniMap
+              pannable
+              zoomable
+              position="bottom-right"
+              className={styles['minimap'] ?? ''}
+              nodeColor={minimapColor}
+              nodeBorderRadius={8}
+            />
+          )}
+          {children}
+          <CanvasControls />
+          <CanvasKeys region={region} />
+          {aids && <aids.GestureAids region={region} />}
+          <CanvasNote />
+          <QuickAdd />
+        </ReactFlow>
+      )}
+      {isEmpty ? <EmptyCanvas /> : null}
+      <PasteTarget region={region} />
+      <p className="visually-hidden" aria-live="polite">
+        {announcement}
+      </p>
+    </div>
+  );
+}

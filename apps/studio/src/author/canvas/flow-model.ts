@@ -1,0 +1,246 @@
+/**
+ * The document's graph model, turned into what React Flow draws. Pure; unchanged nodes and edges keep their
+ * identity.
+ */
+import {
+  calleeOf,
+  type DagEdge,
+  type DagNode,
+  isFlow,
+  type NodeId,
+  type NodePlace,
+} from '@stormglass/core';
+import { type Edge, type Node, Position } from '@xyflow/react';
+import { calleeKey, type Callees } from '../../base/document/callees.ts';
+import { type DagDocument, edgeKey, type EdgeKey } from '../../base/document/document.ts';
+import { outputId, outputsAmong, outputText, RESULT_PORT } from '../../base/document/outputs.ts';
+import { graphModelOf, type GraphNode } from '../../base/graph/graph-model.ts';
+import { type FlowProblems, flowProblemsOf } from './flow-problems.ts';
+import { type NodeFace, nodeFaceOf } from './node-face.ts';
+import { NODE_WIDTH, nodeHeight, portBox, TITLE_ROW } from './node-geometry.ts';
+
+/** The handle at a node's title, for the edges without a parameter. */
+export const AFTER_PORT = 'after:';
+
+export interface FunctionNodeData extends NodeFace, Record<string, unknown> {
+  readonly node: DagNode;
+  /** The edges that the node comes after. */
+  readonly after: readonly DagEdge[];
+  /** The ids of the outputs that an edge leaves. Empty in a plain DAG, whose nodes have only one. */
+  readonly connected: ReadonlySet<string>;
+  readonly isSink: boolean;
+  readonly usesCloud: boolean;
+  /** A problem that is known without a run, such as a missing function. */
+  readonly problem: string | undefined;
+}
+
+export type FlowNode = Node<FunctionNodeData, 'function'>;
+export type FlowEdge = Edge<{
+  readonly edge: DagEdge;
+  /** The edge's position in the DAG, by which a run's events name it. */
+  readonly index: number;
+  readonly problem: string | undefined;
+}>;
+
+export interface FlowInput {
+  readonly document: DagDocument;
+  /** `undefined` while the functions are loading. */
+  readonly callees: Callees | undefined;
+  /** Whether `callees` has the DAGs too. */
+  readonly hasDags: boolean;
+  readonly selectedNodes: ReadonlySet<NodeId>;
+  readonly selectedEdges: ReadonlySet<EdgeKey>;
+  /** Places while a drag goes on. */
+  readonly dragged: ReadonlyMap<NodeId, NodePlace>;
+  /** Heights that the browser reported, where a run makes a node taller than its ports. */
+  readonly heights: ReadonlyMap<NodeId, number>;
+  /** The one node in the tab order. */
+  readonly tabStop: NodeId | undefined;
+  /** Problems by callee, such as those of a function's last save. */
+  readonly functionProblems: ReadonlyMap<string, string>;
+}
+
+export interface Flow {
+  readonly nodes: FlowNode[];
+  readonly edges: FlowEdge[];
+}
+
+function problemOf(node: DagNode, { ports }: NodeFace, input: FlowInput): string | undefined {
+  if (input.callees === undefined || (node.dag !== undefined && !input.hasDags)) return undefined;
+  const name = calleeOf(node);
+  if (!input.callees.has(calleeKey(node)))
+    return `There is no ${node.dag === undefined ? 'function' : 'DAG'} ${name} yet.`;
+  const gone = ports.find((port) => port.isGone);
+  if (gone !== undefined) return `${name} has no parameter ${gone.name} any more.`;
+  return input.functionProblems.get(calleeKey(node));
+}
+
+function describe({ node, ports, after, outputs, options, problem }: FunctionNodeData): string {
+  const callee = node.dag === undefined ? `function ${node.function}` : `DAG ${node.dag}`;
+  const inputs = ports.map(({ name, from, isEach, fixed }) => {
+    const open = fixed === undefined ? 'not connected' : `is ${fixed}`;
+    return `${isEach ? 'each ' : ''}${name} ${from.length === 0 ? open : `from ${from.join(' or ')}`}`;
+  });
+  return [
+    node.id === node.function ? node.id : `${node.id}, ${callee}`,
+    ...after.map(({ from }) => `after ${from}`),
+    ...inputs,
+    ...outputs.slice(1).map(({ text }) => `output ${text}`),
+    ...options.map(({ text }) => text),
+    ...(problem === undefined ? [] : [problem]),
+  ].join('. ');
+}
+
+function describeEdge(edge: DagEdge): string {
+  const { from, to, parameter } = edge;
+  const ends =
+    parameter === undefined
+      ? `${to} comes after ${from}`
+      : `${from} feeds ${to}, parameter ${parameter}`;
+  return outputId(edge) === RESULT_PORT ? ends : `${ends}, by the output ${outputText(edge)}`;
+}
+
+function handlesOf({ ports, outputs }: NodeFace): NonNullable<FlowNode['handles']> {
+  const target = (id: string, row: number) =>
+    ({ id, type: 'target', position: Position.Left, ...portBox('left', row) }) as const;
+  return [
+    ...ports.map(({ name }, row) => target(name, row)),
+    ...outputs.map(
+      ({ id, row }) =>
+        ({ id, type: 'source', position: Position.Right, ...portBox('right', row) }) as const,
+    ),
+    target(AFTER_PORT, TITLE_ROW),
+  ];
+}
+
+interface NodeEntry {
+  readonly key: readonly unknown[];
+  readonly node: FlowNode;
+}
+
+const sameKey = (a: readonly unknown[], b: readonly unknown[]): boolean =>
+  a.length === b.length && a.every((part, index) => part === b[index]);
+
+/** The facts about a document that take a pass over all of it. A drag does not change them. */
+interface Survey {
+  readonly document: DagDocument;
+  readonly isFlow: boolean;
+  readonly problems: FlowProblems;
+  readonly outgoing: ReadonlyMap<NodeId, readonly DagEdge[]>;
+}
+
+const surveyOf = (document: DagDocument): Survey => ({
+  document,
+  isFlow: isFlow(document),
+  problems: flowProblemsOf(document),
+  outgoing: Map.groupBy(document.edges, ({ from }) => from),
+});
+
+function buildNode(model: GraphNode<DagNode>, input: FlowInput, survey: Survey): FlowNode {
+  const { node, place, isSink } = model;
+  const callee = input.callees?.get(calleeKey(node));
+  const outgoing = survey.outgoing.get(node.id);
+  const face = nodeFaceOf(
+    model,
+    callee,
+    outputsAmong(input.document.outputs?.get(node.id), outgoing),
+  );
+  const data: FunctionNodeData = {
+    ...face,
+    node,
+    after: model.inputs.filter(({ parameter }) => parameter === undefined),
+    connected: new Set(survey.isFlow ? outgoing?.map(outputId) : []),
+    isSink,
+    usesCloud: callee?.usesCloud ?? false,
+    problem: problemOf(node, face, input) ?? survey.problems.nodes.get(node.id),
+  };
+  const height = input.heights.get(node.id) ?? nodeHeight(face.rows);
+  const isSelected = input.selectedNodes.has(node.id);
+  return {
+    id: node.id,
+    type: 'function',
+    position: place,
+    measured: { width: NODE_WIDTH, height },
+    handles: handlesOf(face),
+    selected: isSelected,
+    ariaRole: 'group',
+    ariaLabel: describe(data),
+    domAttributes: { tabIndex: input.tabStop === node.id ? 0 : -1, 'aria-current': isSelected },
+    data,
+  };
+}
+
+/** Everything that a node's drawing depends on. */
+function keyOf(model: GraphNode<DagNode>, input: FlowInput, survey: Survey): readonly unknown[] {
+  const { node, place } = model;
+  return [
+    node,
+    place.x,
+    place.y,
+    input.callees?.get(calleeKey(node)),
+    input.callees === undefined,
+    node.dag !== undefined && input.hasDags,
+    input.heights.get(node.id),
+    input.selectedNodes.has(node.id),
+    input.tabStop === node.id,
+    input.functionProblems.get(calleeKey(node)),
+    survey.isFlow,
+    survey.problems.nodes.get(node.id),
+    input.document.outputs?.get(node.id),
+    ...model.inputs,
+    ...(survey.outgoing.get(node.id) ?? []),
+  ];
+}
+
+function flowEdge(data: NonNullable<FlowEdge['data']>, isSelected: boolean): FlowEdge {
+  const { edge } = data;
+  return {
+    id: edgeKey(edge),
+    type: 'function',
+    source: edge.from,
+    sourceHandle: outputId(edge),
+    target: edge.to,
+    targetHandle: edge.parameter ?? AFTER_PORT,
+    selected: isSelected,
+    ariaLabel: describeEdge(edge),
+    data,
+  };
+}
+
+/** Returns a memoising converter: unchanged nodes and edges keep their identity, so React Flow skips them. */
+export function createFlowModel(): (input: FlowInput) => Flow {
+  let entries = new Map<NodeId, NodeEntry>();
+  let edges = new Map<DagEdge, FlowEdge>();
+  let last: Survey | undefined;
+
+  return (input) => {
+    const { document, dragged, callees } = input;
+    const survey = last?.document === document ? last : surveyOf(document);
+    last = survey;
+    const models = graphModelOf(
+      document,
+      ({ id }) => dragged.get(id) ?? document.places.get(id),
+      (node) => callees?.get(calleeKey(node))?.parameters,
+    );
+    entries = new Map(
+      models.map((model) => {
+        const [key, before] = [keyOf(model, input, survey), entries.get(model.node.id)];
+        const isSame = before !== undefined && sameKey(before.key, key);
+        return [model.node.id, isSame ? before : { key, node: buildNode(model, input, survey) }];
+      }),
+    );
+    edges = new Map(
+      document.edges.map((edge, index) => {
+        const before = edges.get(edge);
+        const id = before?.id ?? edgeKey(edge);
+        const [problem, isSelected] = [survey.problems.edges.get(id), input.selectedEdges.has(id)];
+        const isSame =
+          before?.selected === isSelected &&
+          before.data?.index === index &&
+          before.data.problem === problem;
+        return [edge, isSame ? before : flowEdge({ edge, index, problem }, isSelected)];
+      }),
+    );
+    return { nodes: [...entries.values()].map(({ node }) => node), edges: [...edges.values()] };
+  };
+}

@@ -1,0 +1,102 @@
+/**
+ * The edits that canvas gestures make to the document, each with its undo label.
+ */
+import { calleeOf, type DagEdge, type NodeId, type NodePlace } from '@stormglass/core';
+import type { Backend } from '../../base/backend/backend.ts';
+import { getCallees } from '../../base/document/callee-store.ts';
+import { calleeKey, type CalleeName } from '../../base/document/callees.ts';
+import { getDocument, performGesture } from '../../base/document/document-store.ts';
+import { edgeKey, type EdgeKey } from '../../base/document/document.ts';
+import { type Output, outputId, outputText } from '../../base/document/outputs.ts';
+import { clearSelection, selectNode, selectOutput } from '../../base/document/selection-store.ts';
+import { unusedNodeId } from '../../base/document/unused-node-id.ts';
+import { announce, type LinkEnd, showNote } from './interaction-store.ts';
+import { linkEdge } from './link-edge.ts';
+import { freeShift, onGrid } from './placement.ts';
+
+/** A new node takes the link in its first parameter. If it has none, it comes after. */
+function edgeTo(backend: Backend, link: LinkEnd, id: NodeId, callee: CalleeName): DagEdge {
+  if (link.kind === 'parameter') return linkEdge({ node: id }, link);
+  const [parameter] = getCallees(backend)?.get(calleeKey(callee))?.parameters ?? [];
+  return linkEdge(link, { node: id, parameter });
+}
+
+/** `place` is where the top left corner should be; the node steps aside when something is there. */
+export function addNodeOf(
+  backend: Backend,
+  callee: CalleeName,
+  place: NodePlace,
+  link?: LinkEnd,
+): NodeId {
+  const id = unusedNodeId(getDocument(), calleeOf({ id: '', ...callee }));
+  const wanted = onGrid(place);
+  const edge = link === undefined ? undefined : edgeTo(backend, link, id, callee);
+  performGesture(
+    `Add ${id}`,
+    {
+      type: 'add-node',
+      id,
+      ...callee,
+      place: freeShift(getDocument(), [wanted])(wanted),
+    },
+    ...(edge === undefined ? [] : [{ type: 'connect' as const, edge }]),
+  );
+  selectNode(id);
+  announce(edge === undefined ? `Added ${id}.` : `Added ${id}, connected.`);
+  return id;
+}
+
+export function connectPorts(edge: DagEdge): void {
+  performGesture(`Connect ${edge.from} to ${edge.to}`, { type: 'connect', edge });
+  announce(
+    edge.parameter === undefined
+      ? `${edge.to} comes after ${edge.from}.`
+      : `Connected ${edge.from} to ${edge.parameter} of ${edge.to}.`,
+  );
+}
+
+/** Adds an output, or changes `before`, and selects it. */
+export function putOutput(node: NodeId, before: Output | undefined, after: Output): void {
+  const label = `${before === undefined ? 'Add' : 'Change'} an output of ${node}`;
+  performGesture(label, { type: 'set-output', node, before, after });
+  selectOutput(node, outputId(after));
+  announce(`Output ${outputText(after)} of ${node}.`);
+}
+
+export function removeOutput(node: NodeId, before: Output): void {
+  const label = `Delete the output ${outputText(before)} of ${node}`;
+  performGesture(label, { type: 'set-output', node, before });
+  selectNode(node);
+  showNote(`${label}. Undo brings it back.`);
+}
+
+export function moveTo(places: readonly (readonly [NodeId, NodePlace])[], label?: string): void {
+  const [first] = places;
+  if (first === undefined) return;
+  const name = places.length === 1 ? `Move ${first[0]}` : `Move ${places.length} nodes`;
+  performGesture(label ?? name, { type: 'move-nodes', places });
+}
+
+export function removeSelected(nodes: ReadonlySet<NodeId>, edges: ReadonlySet<EdgeKey>): void {
+  if (nodes.size + edges.size === 0) return;
+  const [onlyNode] = nodes;
+  const label =
+    nodes.size === 0
+      ? `Delete ${edges.size === 1 ? 'a connection' : `${edges.size} connections`}`
+      : nodes.size === 1
+        ? `Delete ${onlyNode}`
+        : `Delete ${nodes.size} nodes`;
+  performGesture(label, { type: 'remove', nodes: [...nodes], edges: [...edges] });
+  clearSelection();
+  showNote(`${label}. Undo brings it back.`);
+}
+
+/** Removes the incoming edges of the nodes. */
+export function disconnectInputs(nodes: ReadonlySet<NodeId>): void {
+  const edges = getDocument().edges.filter((edge) => nodes.has(edge.to));
+  if (edges.length === 0) return;
+  const [only] = nodes;
+  const label = nodes.size === 1 ? `Disconnect ${only}` : `Disconnect ${nodes.size} nodes`;
+  performGesture(label, { type: 'remove', nodes: [], edges: edges.map(edgeKey) });
+  showNote(`${label}. Undo brings it back.`);
+}

@@ -1,0 +1,130 @@
+/**
+ * The interaction in progress on the canvas. There is one at a time, and it is not part of the document.
+ */
+import type { DagEdge, NodeId, NodePlace } from '@stormglass/core';
+import { createStore, useStore } from 'zustand';
+import type { EdgeKey } from '../../base/document/document.ts';
+import type { Output } from '../../base/document/outputs.ts';
+import type { Refusal } from './connection-rule.ts';
+
+/** A parameter, or without one the node's title: the node then only comes after the link's other end. */
+export interface LinkTarget {
+  readonly node: NodeId;
+  readonly parameter: string | undefined;
+}
+
+/** Where a link that is being drawn begins. */
+export type LinkEnd =
+  | ({ readonly kind: 'result'; readonly node: NodeId } & Output)
+  | ({ readonly kind: 'parameter' } & LinkTarget);
+
+/** Connecting by keyboard offers parameters, titles, or the parameters to which a loop could lead back. */
+export type TargetKind = 'parameter' | 'after' | 'back';
+
+export type Interaction =
+  | { readonly kind: 'idle' }
+  | { readonly kind: 'dragging-link'; readonly from: LinkEnd }
+  | {
+      readonly kind: 'picking-target';
+      readonly from: NodeId;
+      readonly output: Output;
+      readonly offers: TargetKind;
+      readonly targets: readonly LinkTarget[];
+      readonly active: number;
+    }
+  | { readonly kind: 'adding-output'; readonly node: NodeId }
+  | {
+      readonly kind: 'editing-output';
+      readonly node: NodeId;
+      /** `undefined` while the output is new. */
+      readonly output: Output | undefined;
+      readonly field: keyof Output;
+      /** The text to begin with, in place of the field's own. */
+      readonly text?: string;
+    }
+  /** Without a parameter, the node's ports are offered first. */
+  | { readonly kind: 'editing-port'; readonly node: NodeId; readonly parameter: string | undefined }
+  | { readonly kind: 'repeating'; readonly node: NodeId; readonly backEdge: DagEdge }
+  | { readonly kind: 'renaming'; readonly node: NodeId }
+  | {
+      readonly kind: 'adding';
+      /** Where the node goes, canvas pixels. */
+      readonly place: NodePlace;
+      /** Where the list opens, pixels from the corner of the canvas region. */
+      readonly anchor: NodePlace;
+      /** Connect the new node to this. */
+      readonly link: LinkEnd | undefined;
+    };
+
+export interface ShownRefusal extends Refusal {
+  /** Pixels from the corner of the canvas region. */
+  readonly x: number;
+  readonly y: number;
+}
+
+interface CanvasState {
+  readonly interaction: Interaction;
+  /** The connection that the dragged link will replace. */
+  readonly movedEdge: EdgeKey | undefined;
+  readonly refusal: ShownRefusal | undefined;
+  /** The text of the live region for screen readers. */
+  readonly announcement: string;
+  /** A visible, short-lived note, for actions whose effect is not obvious on the canvas. */
+  readonly note: string | undefined;
+}
+
+export const interactionStore = createStore<CanvasState>(() => ({
+  interaction: { kind: 'idle' },
+  movedEdge: undefined,
+  refusal: undefined,
+  announcement: '',
+  note: undefined,
+}));
+
+export const useInteraction = <T>(select: (state: CanvasState) => T): T =>
+  useStore(interactionStore, select);
+
+const REFUSAL_SHOWN_MS = 4_000;
+const OFFER_SHOWN_MS = 20_000;
+let refusalTimer: ReturnType<typeof setTimeout> | undefined;
+
+export function interact(interaction: Interaction): void {
+  interactionStore.setState({ interaction });
+}
+
+export const stopInteraction = (): void => interact({ kind: 'idle' });
+
+export const announce = (announcement: string): void => interactionStore.setState({ announcement });
+
+const NOTE_SHOWN_MS = 4_000;
+let noteTimer: ReturnType<typeof setTimeout> | undefined;
+
+/** Shows a note on the canvas and announces it to screen readers. */
+export function showNote(sentence: string): void {
+  clearTimeout(noteTimer);
+  interactionStore.setState({ announcement: sentence, note: sentence });
+  noteTimer = setTimeout(() => interactionStore.setState({ note: undefined }), NOTE_SHOWN_MS);
+}
+
+export function showRefusal(refusal: ShownRefusal): void {
+  clearTimeout(refusalTimer);
+  interactionStore.setState({ refusal, announcement: refusal.reason });
+}
+
+export function clearRefusal(): void {
+  clearTimeout(refusalTimer);
+  window.removeEventListener('pointerdown', clearRefusalUnlessTaken, true);
+  interactionStore.setState({ refusal: undefined });
+}
+
+function clearRefusalUnlessTaken({ target }: Event): void {
+  if (!(target instanceof Element && target.closest('[data-offer]') !== null)) clearRefusal();
+}
+
+/** Clears the refusal after a time to read it, or at the next pointer press beside its offer. */
+export function letRefusalFade(): void {
+  clearTimeout(refusalTimer);
+  window.addEventListener('pointerdown', clearRefusalUnlessTaken, true);
+  const isOffer = interactionStore.getState().refusal?.backEdge !== undefined;
+  refusalTimer = setTimeout(clearRefusal, isOffer ? OFFER_SHOWN_MS : REFUSAL_SHOWN_MS);
+}

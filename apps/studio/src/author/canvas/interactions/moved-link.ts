@@ -1,0 +1,46 @@
+/** A connection whose end is being dragged to another port. */
+import type { DagEdge } from '@stormglass/core';
+import type { MouseEvent as ReactMouseEvent } from 'react';
+import { remove } from '../../../base/document/commands/remove.ts';
+import { getDocument, performGesture } from '../../../base/document/document-store.ts';
+import { type DagDocument, edgeKey, type EdgeKey } from '../../../base/document/document.ts';
+import { connectPorts } from '../gestures.ts';
+import { announce, interactionStore } from '../interaction-store.ts';
+
+/** The document that a dragged link is validated against: without the edge that is being moved. */
+export function documentForLink(): DagDocument {
+  const { movedEdge } = interactionStore.getState();
+  return movedEdge === undefined
+    ? getDocument()
+    : remove(getDocument(), { type: 'remove', nodes: [], edges: [movedEdge] });
+}
+
+/** Connects, in place of the moved connection if there is one. */
+export function finishLink(edge: DagEdge): void {
+  const { movedEdge } = interactionStore.getState();
+  const before = getDocument().edges.find((other) => edgeKey(other) === movedEdge);
+  if (before === undefined) connectPorts(edge);
+  else if (movedEdge !== edgeKey(edge)) {
+    performGesture(
+      'Move a connection',
+      { type: 'remove', nodes: [], edges: [edgeKey(before)] },
+      { type: 'connect', edge },
+    );
+    announce(
+      edge.parameter === undefined
+        ? `Now ${edge.to} comes after ${edge.from}.`
+        : `Now ${edge.from} feeds ${edge.parameter} of ${edge.to}.`,
+    );
+  }
+}
+
+/** Forwards a press on a port to React Flow's reconnect handle, which lies beside the port. */
+export function grabEdgeEnd(event: ReactMouseEvent, edge: EdgeKey | undefined): void {
+  if (edge === undefined) return;
+  const grip = document.querySelector(
+    `.react-flow__edge[data-id="${CSS.escape(edge)}"] .react-flow__edgeupdater-target`,
+  );
+  if (grip === null || event.button !== 0) return;
+  event.stopPropagation();
+  grip.dispatchEvent(new MouseEvent('mousedown', event.nativeEvent));
+}

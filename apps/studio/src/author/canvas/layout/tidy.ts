@@ -1,0 +1,47 @@
+/**
+ * Automatic layout of a document: the Tidy command, and places for a DAG that has none.
+ */
+import type { NodeId, NodePlace } from '@stormglass/core';
+import { useReactFlow } from '@xyflow/react';
+import { useCallback } from 'react';
+import { type Backend, useBackend } from '../../../base/backend/backend.ts';
+import type { DagDocument } from '../../../base/document/document.ts';
+import { getDocument } from '../../../base/document/document-store.ts';
+import { getCallees, loadDags } from '../../../base/document/callee-store.ts';
+import { loadFunctions } from '../../../base/document/function-store.ts';
+import { moveTo } from '../gestures.ts';
+import { showNote } from '../interaction-store.ts';
+import { useFit } from '../viewport.ts';
+import { layoutRequestOf, requestLayout } from './request-layout.ts';
+
+type Heights = ReadonlyMap<NodeId, number>;
+
+async function tidy(backend: Backend, heights: Heights): Promise<void> {
+  const places = await requestLayout(layoutRequestOf(getDocument(), getCallees(backend), heights));
+  moveTo([...places], 'Tidy up');
+  showNote('Tidied up. Undo puts everything back.');
+}
+
+/** Places for a DAG that came without any. */
+export async function placeNodes(
+  backend: Backend,
+  document: DagDocument,
+): Promise<ReadonlyMap<NodeId, NodePlace>> {
+  if (getCallees(backend) === undefined) await loadFunctions(backend);
+  if (document.nodes.some(({ dag }) => dag !== undefined)) await loadDags(backend);
+  return requestLayout(layoutRequestOf(document, getCallees(backend), new Map()));
+}
+
+/** Returns the Tidy command: lays the nodes out with their measured heights, then fits the view. */
+export function useTidy(): () => Promise<void> {
+  const backend = useBackend();
+  const { getNodes } = useReactFlow();
+  const fit = useFit();
+  return useCallback(async () => {
+    const heights = getNodes().flatMap(({ id, measured }) =>
+      measured?.height === undefined ? [] : [[id, measured.height] as const],
+    );
+    await tidy(backend, new Map(heights));
+    requestAnimationFrame(() => fit());
+  }, [backend, getNodes, fit]);
+}

@@ -1,0 +1,44 @@
+/**
+ * The fixed measures of a function node: known before it is drawn, so nothing has to be measured.
+ */
+import { NODE_WIDTH } from '../../base/graph/graph-model.ts';
+
+export { NODE_WIDTH };
+export const HEADER_HEIGHT = 40;
+const PORT_HEIGHT = 24;
+const BOTTOM_PADDING = 12;
+export const PORT_SIZE = 12;
+/** Places are multiples of this. */
+export const GRID = 8;
+
+/** 76 for up to one row of ports and outputs. The region for the run grows below it. */
+export const nodeHeight = (rows: number): number =>
+  HEADER_HEIGHT + PORT_HEIGHT * Math.max(1, rows) + BOTTOM_PADDING;
+
+/** Room below the ports for what a run shows there, so that nothing overlaps or moves when it runs. */
+const RUN_ROOM = 64;
+const RUN_ROOM_WITH_KEYS = 160;
+
+export const heightWithRun = (rows: number, usesCloud: boolean): number =>
+  nodeHeight(rows) + (usesCloud ? RUN_ROOM_WITH_KEYS : RUN_ROOM);
+
+/** Middle of a port's row, from the top of the node. The result port is in the first row. */
+export const portMiddle = (row: number): number =>
+  HEADER_HEIGHT + PORT_HEIGHT * row + PORT_HEIGHT / 2;
+
+/** The row in which the edges end that a node comes after: its title. */
+export const TITLE_ROW = -4 / 3;
+
+export interface PortBox {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+export const portBox = (side: 'left' | 'right', row: number): PortBox => ({
+  x: (side === 'left' ? 0 : NODE_WIDTH) - PORT_SIZE / 2,
+  y: portMiddle(row) - PORT_SIZE / 2,
+  width: PORT_SIZE,
+  height: PORT_SIZE,
+});

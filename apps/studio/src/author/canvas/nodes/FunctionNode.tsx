@@ -1,0 +1,165 @@
+/**
+ * A function or a sub-DAG on the canvas: its name, one port for each parameter on the left, its outputs on
+ * the right, its options and its run below.
+ */
+import { calleeOf } from '@stormglass/core';
+import { type NodeProps, useUpdateNodeInternals } from '@xyflow/react';
+import { Database, Repeat, RotateCw, Timer, TriangleAlert, Workflow } from 'lucide-react';
+import { memo, useEffect, useRef } from 'react';
+import { openTab } from '../../../base/document/inspector-tab-store.ts';
+import { NodeRunBody } from '../../../base/run/marks/NodeRunBody.tsx';
+import type { FlowNode } from '../flow-model.ts';
+import { interact, useInteraction } from '../interaction-store.ts';
+import { openSubDag } from '../sub-dag-navigation.ts';
+import { NodeName } from './NodeName.tsx';
+import { AddOutput, OutputRow } from './OutputRow.tsx';
+import { PortRow, TitlePort } from './PortRow.tsx';
+import { withBreaks } from '../../../base/ui/with-breaks.tsx';
+import styles from './FunctionNode.module.css';
+
+const OPTION_ICONS = { retry: RotateCw, time: Timer, repeat: Repeat };
+
+/** Ten characters and an ellipsis. Less of a name tells nothing. */
+const NAME_LENGTH_MIN = 11;
+
+function NodeMarks({ usesCloud, problem }: Pick<FlowNode['data'], 'usesCloud' | 'problem'>) {
+  return (
+    <>
+      {usesCloud ? (
+        <Database size={14} className={styles['cloud']} aria-label="Uses keys of the store" />
+      ) : null}
+      {problem === undefined ? null : (
+        <span className={styles['problem']} title={problem}>
+          <TriangleAlert size={14} aria-hidden />
+        </span>
+      )}
+    </>
+  );
+}
+
+function NodeTitle({ data }: Pick<FlowNode, 'data'>) {
+  const { node } = data;
+  const { id } = node;
+  const callee = calleeOf(node);
+  const isRenaming = useInteraction(
+    ({ interaction }) => interaction.kind === 'renaming' && interaction.node === id,
+  );
+  return (
+    <div
+      className={styles['header']}
+      data-title
+      onDoubleClick={() => interact({ kind: 'renaming', node: id })}
+    >
+      <TitlePort node={id} after={data.after} />
+      {node.dag !== undefined && (
+        <button
+          type="button"
+          tabIndex={-1}
+          className={styles['open']}
+          aria-label={`Open the DAG ${callee}`}
+          title={`Open the DAG ${callee}`}
+          onClick={() => openSubDag(node)}
+        >
+          <Workflow size={14} aria-hidden />
+        </button>
+      )}
+      {isRenaming ? (
+        <NodeName node={id} />
+      ) : (
+        <span
+          className={styles['name']}
+          title={id}
+          data-long={id.length >= NAME_LENGTH_MIN - 1}
+          data-wraps={id.length > NAME_LENGTH_MIN}
+        >
+          {id.length > NAME_LENGTH_MIN ? withBreaks(id) : id}
+        </span>
+      )}
+      {callee === id || isRenaming ? null : (
+        <span
+          className={styles['function']}
+          title={`${node.dag === undefined ? 'Function' : 'DAG'} ${callee}`}
+        >
+          <span
+            className="ellipsis"
+            style={{ flexBasis: `${Math.min(callee.length, NAME_LENGTH_MIN)}ch` }}
+          >
+            {callee}
+          </span>
+        </span>
+      )}
+      <NodeMarks usesCloud={data.usesCloud} problem={data.problem} />
+    </div>
+  );
+}
+
+/** React Flow measures handles only when a node's size changes, and an output may change without that. */
+function useMeasuredHandles(id: string, { outputs }: FlowNode['data']): void {
+  const measure = useUpdateNodeInternals();
+  const handles = outputs.map((output) => `${output.row}${output.id}`).join();
+  const measured = useRef(handles);
+  useEffect(() => {
+    if (measured.current !== handles) measure(id);
+    measured.current = handles;
+  }, [id, handles, measure]);
+}
+
+function FunctionNodeView({ id, data, selected }: NodeProps<FlowNode>) {
+  const isLinkSource = useInteraction(
+    ({ interaction }) =>
+      (interaction.kind === 'picking-target' && interaction.from === id) ||
+      (interaction.kind === 'dragging-link' && interaction.from.node === id),
+  );
+  useMeasuredHandles(id, data);
+  const { ports, outputs, options, rows, connected, isSink, problem } = data;
+  return (
+    <div
+      className={styles['node']}
+      data-testid={`node-${id}`}
+      data-selected={selected}
+      data-problem={problem !== undefined}
+      data-source={isLinkSource}
+      data-each={data.node.each !== undefined || undefined}
+    >
+      <NodeTitle data={data} />
+      <div className={styles['ports']}>
+        {Array.from({ length: rows - options.length }, (_, row) => {
+          const [port, output] = [ports[row], outputs.find((one) => one.row === row)];
+          return (
+            <div key={row} className={styles['row']}>
+              {port && <PortRow key={port.name} node={id} port={port} row={row} />}
+              {output && (
+                <OutputRow
+                  key={output.id}
+                  node={id}
+                  model={output}
+                  isConnected={connected.has(output.id)}
+                />
+              )}
+            </div>
+          );
+        })}
+        {options.map(({ kind, text }) => {
+          const Icon = OPTION_ICONS[kind];
+          return (
+            <button
+              key={kind}
+              type="button"
+              tabIndex={-1}
+              className={styles['option']}
+              title={text}
+              onClick={() => openTab('options')}
+            >
+              <Icon size={12} aria-hidden />
+              <span className="ellipsis">{text}</span>
+            </button>
+          );
+        })}
+        <AddOutput node={id} />
+      </div>
+      <NodeRunBody node={id} isSink={isSink} />
+    </div>
+  );
+}
+
+export const FunctionNode = memo(FunctionNodeView);

@@ -1,0 +1,297 @@
+/**
+ * The dialogs behind a function's chips. A change is saved at once, as a version with the saved code.
+ */
+import { ifUnchanged, putFunction } from '@stormglass/client';
+import type { FunctionBody, FunctionDetail } from '@stormglass/contract';
+import { X } from 'lucide-react';
+import { lazy, useState } from 'react';
+import { type Backend, useBackend } from '../../base/backend/backend.ts';
+import { editFunction, type FunctionCode, loadSource } from '../../base/document/function-store.ts';
+import { ObjectiveFields } from '../objective/ObjectiveFields.tsx';
+import { ActionDialog } from '../../base/ui/ActionDialog.tsx';
+import { Button, IconButton } from '../../base/ui/Button.tsx';
+import { Field } from '../../base/ui/Field.tsx';
+import { Region } from '../../base/ui/Region.tsx';
+import { Select } from '../../base/ui/Select.tsx';
+import { functionFormOf, settingsOf } from './function-settings.ts';
+import { withImport } from './import-line.ts';
+import { loadCodeEditor } from './load-code-editor.ts';
+import dialog from '../../base/ui/Dialog.module.css';
+import styles from './FunctionChips.module.css';
+
+const CodeEditor = lazy(loadCodeEditor);
+
+export type OpenChip =
+  | { readonly kind: 'package'; readonly name: string }
+  | { readonly kind: 'new-package' | 'files' | 'env' | 'settings' };
+
+interface Props {
+  readonly saved: FunctionDetail;
+  readonly code: FunctionCode;
+  readonly onClose: () => void;
+}
+
+/** Resolves to the reason for a refusal. */
+async function saveWith(
+  backend: Backend,
+  saved: FunctionDetail,
+  change: Partial<FunctionBody>,
+): Promise<string | undefined> {
+  const response = await putFunction(
+    backend,
+    saved.name,
+    { ...saved, ...change },
+    ifUnchanged(saved),
+  );
+  await loadSource(backend, saved.name);
+  return response.ok ? undefined : response.problem.detail;
+}
+
+function PackageVersion({ name, saved, onClose }: Props & { readonly name: string }) {
+  const backend = useBackend();
+  const [range, setRange] = useState(saved.packages?.[name] ?? '');
+  const perform = () =>
+    saveWith(backend, saved, { packages: { ...saved.packages, [name]: range.trim() } });
+  return (
+    <ActionDialog title={`Version of ${name}`} action="Save" perform={perform} onClose={onClose}>
+      <Field
+        label="Version, range or tag"
+        hint="Such as 4.1.0, ^4 or latest. To drop the package, delete its import."
+        isMono
+        autoFocus
+        value={range}
+        onChange={setRange}
+      />
+    </ActionDialog>
+  );
+}
+
+function NewPackage({ saved, code, onClose }: Props) {
+  const backend = useBackend();
+  const [name, setName] = useState('');
+  const perform = async () => {
+    const source = withImport(code.source, name.trim());
+    if (source === undefined) return 'Give the name of a package on npm, without a version.';
+    editFunction(backend, saved.name, { source, language: code.language });
+    return undefined;
+  };
+  return (
+    <ActionDialog title="Add a package" action="Import" perform={perform} onClose={onClose}>
+      <Field
+        label="Name on npm"
+        hint="This writes its import. Saving the function installs it."
+        placeholder="zod"
+        isMono
+        autoFocus
+        value={name}
+        onChange={setName}
+      />
+    </ActionDialog>
+  );
+}
+
+function Settings({ saved, onClose }: Props) {
+  const backend = useBackend();
+  const [form, setForm] = useState(functionFormOf(saved));
+  const perform = async () => {
+    const settings = settingsOf(form);
+    return typeof settings === 'string' ? settings : saveWith(backend, saved, settings);
+  };
+  return (
+    <ActionDialog
+      title={`Settings of ${saved.name}`}
+      action="Save"
+      perform={perform}
+      onClose={onClose}
+    >
+      <div className={dialog['pair']}>
+        <Field
+          label="Time-out in ms"
+          inputMode="numeric"
+          autoFocus
+          value={form.timeout}
+          onChange={(timeout) => setForm({ ...form, timeout })}
+        />
+        <Field
+          label="Memory in MB"
+          inputMode="numeric"
+          value={form.memory}
+          onChange={(memory) => setForm({ ...form, memory })}
+        />
+      </div>
+      <ObjectiveFields form={form} onChange={setForm} />
+      <Field
+        label="Labels that it needs"
+        hint="It runs only on a machine whose LABELS has them all. Without any, it runs anywhere."
+        isMono
+        value={form.needs}
+        onChange={(needs) => setForm({ ...form, needs })}
+      />
+    </ActionDialog>
+  );
+}
+
+function Files({ saved, onClose }: Props) {
+  const backend = useBackend();
+  const [files, setFiles] = useState(new Map(Object.entries(saved.files ?? {})));
+  const [chosen, setChosen] = useState('');
+  const [newPath, setNewPath] = useState('');
+  const shown = files.has(chosen) ? chosen : [...files.keys()][0];
+  const put = (path: string, text: string) => setFiles((all) => new Map(all).set(path, text));
+  const add = () => {
+    const path = newPath.trim().replace(/^\.\//u, '');
+    put(path, files.get(path) ?? '');
+    setChosen(path);
+    setNewPath('');
+  };
+  const perform = async () => {
+    if (newPath.trim() === '')
+      return saveWith(backend, saved, { files: Object.fromEntries(files) });
+    return 'Add the new file first, or clear its path.';
+  };
+  return (
+    <ActionDialog
+      title={`Files of ${saved.name}`}
+      action="Save"
+      isWide
+      perform={perform}
+      onClose={onClose}
+    >
+      <div className={styles['variable']}>
+        {shown !== undefined && (
+          <>
+            <Select
+              label="File"
+              choices={[...files.keys()].map((id) => ({ id, label: id }))}
+              value={shown}
+              onChange={setChosen}
+            />
+            <IconButton
+              label={`Remove ${shown}`}
+              onPress={() => setFiles(new Map([...files].filter(([path]) => path !== shown)))}
+            >
+              <X size={16} aria-hidden />
+            </IconButton>
+          </>
+        )}
+        <Field
+          label="New path"
+          placeholder="prices.js"
+          isMono
+          value={newPath}
+          onChange={setNewPath}
+        />
+        <Button isDisabled={newPath.trim() === ''} onPress={add}>
+          Add
+        </Button>
+      </div>
+      {shown !== undefined && (
+        <div className={styles['file']}>
+          <Region>
+            <CodeEditor
+              key={shown}
+              label={`Code of ${shown}`}
+              source={files.get(shown) ?? ''}
+              language={shown.endsWith('ts') ? 'typescript' : 'javascript'}
+              problem={undefined}
+              onChange={(text) => put(shown, text)}
+            />
+          </Region>
+        </div>
+      )}
+    </ActionDialog>
+  );
+}
+
+interface Row {
+  readonly id: number;
+  readonly name: string;
+  readonly kind: 'text' | 'secret';
+  readonly value: string;
+}
+
+const KINDS = [
+  { id: 'text', label: 'Text' },
+  { id: 'secret', label: 'Secret' },
+] as const;
+const emptyRow = (id: number): Row => ({ id, name: '', kind: 'text', value: '' });
+
+const rowsOf = (env: NonNullable<FunctionDetail['env']>): readonly Row[] =>
+  Object.entries(env).map(([name, value], id) =>
+    typeof value === 'string'
+      ? { id, name, kind: 'text', value }
+      : { id, name, kind: 'secret', value: value.$secret },
+  );
+
+function Environment({ saved, onClose }: Props) {
+  const backend = useBackend();
+  const [rows, setRows] = useState(saved.env === undefined ? [emptyRow(0)] : rowsOf(saved.env));
+  const change = (row: Row, part: Partial<Row>) =>
+    setRows(rows.map((one) => (one === row ? { ...one, ...part } : one)));
+  const perform = async () => {
+    const filled = rows.filter(({ name, value }) => name !== '' || value !== '');
+    const env = Object.fromEntries(
+      filled.map(({ name, kind, value }) => [
+        name.trim(),
+        kind === 'text' ? value : { $secret: value },
+      ]),
+    );
+    if (Object.hasOwn(env, '') || Object.keys(env).length < filled.length)
+      return 'Each variable needs a name of its own.';
+    return saveWith(backend, saved, { env });
+  };
+  return (
+    <ActionDialog
+      title={`process.env of ${saved.name}`}
+      action="Save"
+      isWide
+      perform={perform}
+      onClose={onClose}
+    >
+      {rows.map((row, index) => (
+        <div
+          key={row.id}
+          className={styles['variable']}
+          role="group"
+          aria-label={`Variable ${index + 1}`}
+        >
+          <Field label="Name" isMono value={row.name} onChange={(name) => change(row, { name })} />
+          <Select
+            label="Kind"
+            choices={KINDS}
+            value={row.kind}
+            onChange={(kind) => change(row, { kind })}
+          />
+          <Field
+            label={row.kind === 'text' ? 'Value' : 'Name of the secret'}
+            isMono
+            value={row.value}
+            onChange={(value) => change(row, { value })}
+          />
+          <IconButton
+            label={`Remove ${row.name}`}
+            onPress={() => setRows(rows.filter((one) => one !== row))}
+          >
+            <X size={16} aria-hidden />
+          </IconButton>
+        </div>
+      ))}
+      <div>
+        <Button
+          size="small"
+          onPress={() => setRows([...rows, emptyRow((rows.at(-1)?.id ?? 0) + 1)])}
+        >
+          Add a variable
+        </Button>
+      </div>
+    </ActionDialog>
+  );
+}
+
+export function ChipDialog({ open, ...props }: Props & { readonly open: OpenChip }) {
+  if (open.kind === 'package') return <PackageVersion name={open.name} {...props} />;
+  const Shown = { 'new-package': NewPackage, files: Files, env: Environment, settings: Settings }[
+    open.kind
+  ];
+  return <Shown {...props} />;
+}

@@ -1,0 +1,183 @@
+/**
+ * The code panel of a function: editor, language, save state and errors.
+ */
+import type { Problem } from '@stormglass/contract';
+import type { FunctionName } from '@stormglass/core';
+import { Check } from 'lucide-react';
+import { lazy, Suspense, useEffect, useMemo, useState } from 'react';
+import { useBackend } from '../../base/backend/backend.ts';
+import { Button } from '../../base/ui/Button.tsx';
+import { Notice } from '../../base/ui/Notice.tsx';
+import { Select } from '../../base/ui/Select.tsx';
+import {
+  editFunction,
+  type FunctionDraft,
+  functionStoreOf,
+  type Language,
+  loadSource,
+  sameCode,
+  useFunctions,
+} from '../../base/document/function-store.ts';
+import { FunctionChips } from './FunctionChips.tsx';
+import { loadCodeEditor } from './load-code-editor.ts';
+import { detailWithFile, type SourceProblem, sourceProblemOf } from './source-problem.ts';
+import { FunctionMenu } from '../library/FunctionMenu.tsx';
+import { saveFunction } from '../saving/save.ts';
+import styles from './FunctionEditor.module.css';
+
+const CodeEditor = lazy(loadCodeEditor);
+
+const languages: readonly { readonly id: Language; readonly label: string }[] = [
+  { id: 'javascript', label: 'JavaScript' },
+  { id: 'typescript', label: 'TypeScript' },
+];
+
+interface FunctionEditorProps {
+  readonly name: FunctionName;
+  /** Where the code threw in the run that is shown. */
+  readonly thrown?: SourceProblem | undefined;
+}
+
+/** The draft where there is one, else what the server has; `undefined` until it is known. */
+function useSource(name: FunctionName): {
+  readonly source: FunctionDraft | undefined;
+  readonly problem: Problem | undefined;
+} {
+  const backend = useBackend();
+  const draft = useFunctions((state) => state.drafts.get(name));
+  const detail = useFunctions((state) => state.details.get(name));
+  const [problem, setProblem] = useState<Problem>();
+  const isLoaded = detail !== undefined;
+  useEffect(() => {
+    const { functions, details } = functionStoreOf(backend).getState();
+    if (isLoaded && functions?.get(name)?.etag === details.get(name)?.etag) return;
+    void loadSource(backend, name).then((response) =>
+      setProblem(response.ok ? undefined : response.problem),
+    );
+  }, [backend, name, isLoaded]);
+  return { source: draft ?? detail, problem };
+}
+
+/** Offers a newer version from the server, rather than replacing code that is on the screen. */
+function NewerCode({ name }: { readonly name: FunctionName }) {
+  const backend = useBackend();
+  const summary = useFunctions((state) => state.functions?.get(name));
+  const detail = useFunctions((state) => state.details.get(name));
+  const draft = useFunctions((state) => state.drafts.get(name));
+  const isStale = summary?.etag !== detail?.etag;
+  const isDirty = draft !== undefined;
+  useEffect(() => {
+    if (isStale && isDirty) void loadSource(backend, name);
+  }, [backend, name, isStale, isDirty]);
+  if (summary === undefined || detail === undefined) return null;
+  if (isDirty ? sameCode(draft.base, detail) : !isStale) return null;
+  return (
+    <div className={styles['notice']}>
+      <Notice
+        tone="warning"
+        data-testid="newer-code"
+        actions={
+          <Button
+            size="small"
+            onPress={() => void (isDirty ? saveFunction(backend, name) : loadSource(backend, name))}
+          >
+            {isDirty ? 'Compare' : 'Show it'}
+          </Button>
+        }
+      >
+        <strong>Changed elsewhere.</strong> The server has version {summary.version}.
+      </Notice>
+    </div>
+  );
+}
+
+function SaveState({ name }: { readonly name: FunctionName }) {
+  const backend = useBackend();
+  const isDirty = useFunctions((state) => state.drafts.has(name));
+  const version = useFunctions((state) => state.details.get(name)?.version);
+  const [isSaving, setSaving] = useState(false);
+  async function save() {
+    setSaving(true);
+    await saveFunction(backend, name);
+    setSaving(false);
+  }
+  const saved = version === undefined ? 'Saved' : `Saved, v${version}`;
+  return (
+    <Button
+      size="small"
+      variant={isDirty ? 'outline' : 'plain'}
+      isDisabled={!isDirty}
+      isPending={isSaving}
+      data-testid="save-function"
+      onPress={() => void save()}
+    >
+      {isDirty ? null : <Check size={14} aria-hidden />}
+      {isDirty ? 'Save function' : saved}
+    </Button>
+  );
+}
+
+export function FunctionEditor({ name, thrown }: FunctionEditorProps) {
+  const backend = useBackend();
+  const { source, problem: loadProblem } = useSource(name);
+  const saved = useFunctions((state) => state.details.get(name));
+  const refused = useFunctions((state) => state.problems.get(name));
+  const isDirty = useFunctions((state) => state.drafts.has(name));
+  // A thrown error's position refers to the code that ran, so it is hidden once there is a draft.
+  const thrownHere = isDirty ? undefined : thrown;
+  const inSource = useMemo(() => sourceProblemOf(refused) ?? thrownHere, [refused, thrownHere]);
+  if (source === undefined) {
+    return (
+      <div className={styles['empty']}>
+        {loadProblem === undefined ? (
+          'Loading…'
+        ) : (
+          <Notice tone="danger">{loadProblem.detail}</Notice>
+        )}
+      </div>
+    );
+  }
+  return (
+    <section className={styles['editor']} aria-label={`Code of ${name}`} data-testid="code-editor">
+      <div className={styles['bar']}>
+        <Select
+          label="Language"
+          isLabelHidden
+          size="small"
+          choices={languages}
+          value={source.language}
+          onChange={(language) => editFunction(backend, name, { ...source, language })}
+        />
+        <SaveState name={name} />
+        <FunctionMenu name={name} />
+      </div>
+      {saved !== undefined && <FunctionChips saved={saved} code={source} />}
+      <NewerCode name={name} />
+      {inSource === undefined && refused === undefined ? null : (
+        <div className={styles['notice']} data-testid="code-problem">
+          <Notice tone="danger">
+            {inSource === undefined
+              ? refused && detailWithFile(refused)
+              : `Line ${inSource.line}, column ${inSource.column}: ${inSource.message}`}
+          </Notice>
+        </div>
+      )}
+      <div className={styles['code']}>
+        <Suspense fallback={<pre className={styles['plain']}>{source.source}</pre>}>
+          <CodeEditor
+            key={name}
+            label={`Source of ${name}`}
+            source={source.source}
+            language={source.language}
+            problem={inSource}
+            isFunction
+            beside={saved}
+            onChange={(text) =>
+              editFunction(backend, name, { source: text, language: source.language })
+            }
+          />
+        </Suspense>
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,28 @@
+/** The popover of the interaction in progress. */
+import { useEffect } from 'react';
+import { type Interaction, stopInteraction } from '../canvas/interaction-store.ts';
+import { useDocument } from '../../base/document/document-store.ts';
+import { AddOutputPopover, OutputPopover } from './OutputPopover.tsx';
+import { PortPopover } from './PortPopover.tsx';
+import { RepeatPopover } from './RepeatPopover.tsx';
+
+type AtNode = Exclude<Extract<Interaction, { node: string }>, { kind: 'renaming' }>;
+
+export function OpenPopover({ interaction }: { readonly interaction: AtNode }) {
+  const node = useDocument().nodes.find(({ id }) => id === interaction.node);
+  const isGone = node === undefined;
+  useEffect(() => {
+    if (isGone) stopInteraction();
+  }, [isGone]);
+  if (isGone) return null;
+  switch (interaction.kind) {
+    case 'adding-output':
+      return <AddOutputPopover node={node.id} />;
+    case 'editing-output':
+      return <OutputPopover {...interaction} />;
+    case 'editing-port':
+      return <PortPopover node={node} parameter={interaction.parameter} />;
+    case 'repeating':
+      return <RepeatPopover backEdge={interaction.backEdge} />;
+  }
+}

@@ -1,0 +1,166 @@
+/** The Options tab: a node's retries, time-out and rounds, and the way to its ports and outputs. */
+import { type DagNode, FLOW_LIMITS } from '@stormglass/core';
+import { Plus } from 'lucide-react';
+import { useEffect, useRef } from 'react';
+import { interact } from '../canvas/interaction-store.ts';
+import { performGesture } from '../../base/document/document-store.ts';
+import { type NodeOptions, optionsOf } from '../../base/document/document.ts';
+import { onOptionsOpened } from '../../base/document/inspector-tab-store.ts';
+import { Button } from '../../base/ui/Button.tsx';
+import { Select } from '../../base/ui/Select.tsx';
+import { optionsProblem } from './expression-problem.ts';
+import { KeptField } from './KeptField.tsx';
+import { countError, countOf } from './port-form.ts';
+import { usePorts } from './use-ports.ts';
+import styles from './Forms.module.css';
+
+interface NodeProps {
+  readonly node: DagNode;
+}
+
+const TIMEOUT_MAX_MS = 600_000;
+
+function change(node: DagNode, subject: string, changed: NodeOptions): void {
+  const options = { ...optionsOf(node), ...changed };
+  performGesture(`Change the ${subject} of ${node.id}`, {
+    type: 'set-options',
+    id: node.id,
+    options,
+  });
+}
+
+function RetryFields({ node }: NodeProps) {
+  const { retry } = node;
+  const set = (next: DagNode['retry']) => change(node, 'retries', { retry: next });
+  return (
+    <section className={styles['section']}>
+      <h3 className={styles['heading']}>If a call fails or takes too long</h3>
+      <div className={styles['pair']}>
+        <KeptField
+          node={node.id}
+          label="Retries"
+          placeholder="none"
+          value={retry?.maxRetries}
+          check={(text) => countError(text, 0, FLOW_LIMITS.retriesMax)}
+          onKeep={(text = '0') =>
+            set(Number(text) === 0 ? undefined : { ...retry, maxRetries: Number(text) })
+          }
+        />
+        <KeptField
+          node={node.id}
+          label="Time-out of a call (ms)"
+          placeholder={node.dag === undefined ? 'the function’s' : 'none'}
+          value={node.timeoutMs}
+          check={(text) => countError(text, 1, TIMEOUT_MAX_MS)}
+          onKeep={(text = '') => change(node, 'time-out', { timeoutMs: countOf(text) })}
+        />
+      </div>
+      {retry !== undefined && (
+        <>
+          <KeptField
+            node={node.id}
+            label="Pause before the first retry (ms)"
+            placeholder={String(FLOW_LIMITS.retryDelayDefaultMs)}
+            hint="It doubles with each further retry, up to a minute."
+            value={retry.delayMs}
+            check={(text) => countError(text, 0, FLOW_LIMITS.retryDelayMaxMs)}
+            onKeep={(text = '') => set({ ...retry, delayMs: countOf(text) })}
+          />
+          <KeptField
+            node={node.id}
+            label="Retry only when"
+            placeholder="any error"
+            hint="For example error.name == 'Busy'"
+            value={retry.when}
+            check={(when) => optionsProblem({ retry: { ...retry, when } })}
+            onKeep={(when) => set({ ...retry, when })}
+          />
+        </>
+      )}
+    </section>
+  );
+}
+
+/** No parameter has this name. */
+const NO_PORT = ':';
+
+function RepeatFields({ node }: NodeProps) {
+  const { repeat, each } = node;
+  const ports = usePorts(node).map((id) => ({ id, label: id }));
+  const set = (next: DagNode['repeat']) => change(node, 'rounds', { repeat: next });
+  return (
+    <section className={styles['section']}>
+      <h3 className={styles['heading']}>Rounds</h3>
+      <KeptField
+        node={node.id}
+        label="Repeat while"
+        placeholder="runs once"
+        hint={
+          each === undefined
+            ? 'A condition about the last round, such as result.pending'
+            : 'A node that goes through a list cannot also repeat.'
+        }
+        isDisabled={each !== undefined}
+        value={repeat?.while}
+        check={(text) => optionsProblem({ repeat: { while: text } })}
+        onKeep={(text) => set(text === undefined ? undefined : { ...repeat, while: text })}
+      />
+      {repeat !== undefined && (
+        <div className={styles['pair']}>
+          <KeptField
+            node={node.id}
+            label="Most rounds"
+            placeholder={String(FLOW_LIMITS.roundsDefault)}
+            value={repeat.max}
+            check={(text) => countError(text, 1, FLOW_LIMITS.roundsMax)}
+            onKeep={(text = '') => set({ ...repeat, max: countOf(text) })}
+          />
+          <Select
+            label="Last result goes into"
+            choices={[{ id: NO_PORT, label: 'no port' }, ...ports]}
+            value={repeat.into ?? NO_PORT}
+            onChange={(into) => set({ ...repeat, into: into === NO_PORT ? undefined : into })}
+          />
+        </div>
+      )}
+    </section>
+  );
+}
+
+export function OptionsTab({ node }: NodeProps) {
+  const form = useRef<HTMLDivElement>(null);
+  const ports = usePorts(node);
+  useEffect(() => onOptionsOpened(() => form.current?.querySelector('input')?.focus()), []);
+  return (
+    <div ref={form} data-testid="node-options">
+      <RetryFields node={node} />
+      <RepeatFields node={node} />
+      {ports.length > 0 && (
+        <section className={styles['section']}>
+          <h3 className={styles['heading']}>A default, or each item of a list</h3>
+          <div className={styles['buttons']}>
+            {ports.map((parameter) => (
+              <Button
+                key={parameter}
+                size="small"
+                onPress={() => interact({ kind: 'editing-port', node: node.id, parameter })}
+              >
+                <code className="ellipsis" title={parameter}>
+                  {parameter}
+                </code>
+              </Button>
+            ))}
+          </div>
+        </section>
+      )}
+      <section className={styles['section']}>
+        <h3 className={styles['heading']}>Conditions and error paths</h3>
+        <div className={styles['buttons']}>
+          <Button size="small" onPress={() => interact({ kind: 'adding-output', node: node.id })}>
+            <Plus size={14} aria-hidden /> Add an output
+          </Button>
+        </div>
+      </section>
+    </div>
+  );
+}

@@ -1,0 +1,56 @@
+/** Repeats the nodes of a loop. Several are first saved as a new DAG: a node runs only a saved one. */
+import { ifUnchanged, listDags, putDag } from '@stormglass/client';
+import type { DagEdge, DagName } from '@stormglass/core';
+import type { Backend } from '../../base/backend/backend.ts';
+import { showNote } from '../canvas/interaction-store.ts';
+import { loadDags } from '../../base/document/callee-store.ts';
+import { documentStore, getDocument, performGesture } from '../../base/document/document-store.ts';
+import { toDagBody } from '../../base/document/document.ts';
+import { selectNode } from '../../base/document/selection-store.ts';
+import { storedNames } from '../../base/document/stored-document.ts';
+import { unusedNodeId } from '../../base/document/unused-node-id.ts';
+import { loopOf, repeatCommands, roundOf } from './loop-plan.ts';
+
+/** Leaves room for `-round` and a number in a name's 64 characters. */
+const STEM_LENGTH_MAX = 54;
+
+function unusedName(outer: DagName, taken: ReadonlySet<DagName>): DagName {
+  const wanted = `${outer.slice(0, STEM_LENGTH_MAX)}-round`;
+  let name = wanted;
+  for (let count = 2; taken.has(name); count++) name = `${wanted}-${count}`;
+  return name;
+}
+
+/** Resolves to an error message, or to `undefined` on success. */
+export async function repeatNodes(
+  backend: Backend,
+  backEdge: DagEdge,
+  condition: string,
+): Promise<string | undefined> {
+  const document = getDocument();
+  if (backEdge.from === backEdge.to) {
+    performGesture(
+      `Repeat ${backEdge.from}`,
+      ...repeatCommands(document, backEdge, condition, undefined),
+    );
+    return undefined;
+  }
+  const loop = loopOf(document, backEdge);
+  const listed = await listDags(backend);
+  if (!listed.ok) return listed.problem.detail;
+  const taken = new Set([...listed.value.map(({ name }) => name), ...storedNames()]);
+  const dag = unusedName(documentStore.getState().name, taken);
+  const saved = await putDag(backend, dag, toDagBody(roundOf(loop)), ifUnchanged(undefined));
+  if (!saved.ok) return saved.problem.detail;
+  await loadDags(backend);
+  if (getDocument() !== document)
+    return `The nodes are saved as ${dag}, but this DAG has changed meanwhile.`;
+  const id = unusedNodeId(document, 'round');
+  performGesture(
+    `Repeat ${loop.nodes.length} nodes`,
+    ...repeatCommands(document, backEdge, condition, { id, dag }),
+  );
+  selectNode(id);
+  showNote(`The nodes are now the DAG ${dag}. Enter opens it.`);
+  return undefined;
+}

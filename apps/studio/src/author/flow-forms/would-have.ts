@@ -1,0 +1,97 @@
+/**
+ * An output's verdicts on the outcomes of recent runs, and the members that those offer. Pure.
+ */
+import { type ConditionSubject, parseCondition } from '@stormglass/core';
+import { type Output } from '../../base/document/outputs.ts';
+import { outputKindOf } from '../../base/text/conditions.ts';
+
+export interface PastOutcome {
+  readonly invocation: string;
+  readonly startedAtMs: number;
+  /** The reason in words, if the outcome is not known. */
+  readonly subject: ConditionSubject | string;
+}
+
+export interface Verdict {
+  /** `undefined` if the outcome is not known. */
+  readonly isTaken: boolean | undefined;
+  /** The value that decided, or the reason why nothing is known. */
+  readonly text: string;
+}
+
+const valueText = (value: unknown): string =>
+  value === undefined ? 'undefined' : JSON.stringify(value);
+
+function valueOf(text: string, subject: ConditionSubject): unknown {
+  const parsed = parseCondition(text);
+  return parsed.ok && parsed.condition.about !== 'else'
+    ? parsed.condition.evaluate(subject)
+    : undefined;
+}
+
+function isTaken(output: Output, siblings: readonly Output[], subject: ConditionSubject): boolean {
+  const kind = outputKindOf(output);
+  if ((kind === 'error') !== 'error' in subject) return false;
+  if (kind !== 'else') return output.when === undefined || Boolean(valueOf(output.when, subject));
+  return !siblings.some((other) => outputKindOf(other) === 'when' && isTaken(other, [], subject));
+}
+
+const PATH = /\b(?:result|error)(?:\.[A-Za-z_$][\w$]*|\[\d+\]|\["(?:[^"\\]|\\.)*"\])*/u;
+
+/** @param siblings the node's outputs that have an edge: only those count for `else` */
+export function verdictOf(
+  output: Output,
+  siblings: readonly Output[],
+  { subject }: PastOutcome,
+): Verdict {
+  if (typeof subject === 'string') return { isTaken: undefined, text: subject };
+  const root = 'error' in subject ? 'error' : 'result';
+  const [named] = [output.when, output.value, ...siblings.map(({ when }) => when)]
+    .flatMap((text) => PATH.exec(text ?? '')?.[0] ?? [])
+    .filter((path) => path.startsWith(root) && path !== 'error');
+  return {
+    isTaken: isTaken(output, siblings, subject),
+    text: valueText(valueOf(named ?? (root === 'error' ? 'error.message' : root), subject)),
+  };
+}
+
+export interface Member {
+  readonly path: string;
+  readonly text: string;
+}
+
+const MEMBERS_MAX = 5;
+const TYPED_PATH = /(?:^|[\s(!&|=<>])((?:result|error)(?:\.[A-Za-z_$][\w$]*|\[\d+\])*)\.([\w$]*)$/u;
+const ERROR_MEMBERS = { name: undefined, message: undefined, type: undefined };
+
+function entriesOf(holder: unknown): [string, unknown][] {
+  if (Array.isArray(holder) || typeof holder === 'string') return [['length', holder.length]];
+  return typeof holder === 'object' && holder !== null ? Object.entries(holder) : [];
+}
+
+/** The completions of the path at the end of `text`, from the newest outcome that has any. */
+export function membersFor(text: string, outcomes: readonly PastOutcome[]): readonly Member[] {
+  const [, holder, begun = ''] = TYPED_PATH.exec(text) ?? [];
+  if (holder === undefined) return [];
+  const entries =
+    outcomes
+      .map(({ subject }) =>
+        typeof subject === 'string' ? [] : entriesOf(valueOf(holder, subject)),
+      )
+      .find((found) => found.length > 0) ??
+    entriesOf(holder === 'error' ? ERROR_MEMBERS : undefined);
+  return entries
+    .filter(([name]) => name.startsWith(begun) && name !== begun)
+    .slice(0, MEMBERS_MAX)
+    .map(([name, value]) => ({
+      path: /^[A-Za-z_$][\w$]*$/u.test(name)
+        ? `${holder}.${name}`
+        : `${holder}[${JSON.stringify(name)}]`,
+      text: value === undefined ? '' : valueText(value),
+    }));
+}
+
+export function completed(text: string, { path }: Member): string {
+  const [, holder = '', begun = ''] = TYPED_PATH.exec(text) ?? [];
+  return text.slice(0, -`${holder}.${begun}`.length) + path;
+}

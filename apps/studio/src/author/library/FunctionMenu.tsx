@@ -1,0 +1,82 @@
+/** A function's menu: versions, triggers and rename. */
+import { ifUnchanged, isConflict, renameFunction, type Seen } from '@stormglass/client';
+import type { FunctionName } from '@stormglass/core';
+import { Ellipsis } from 'lucide-react';
+import { useState } from 'react';
+import { navigate } from 'wouter/use-browser-location';
+import { inThisSpace } from '../../base/address/space-address.ts';
+import { type Backend, useBackend } from '../../base/backend/backend.ts';
+import { ActionDialog } from '../../base/ui/ActionDialog.tsx';
+import { IconButton } from '../../base/ui/Button.tsx';
+import { Field } from '../../base/ui/Field.tsx';
+import { Menu } from '../../base/ui/Menu.tsx';
+import { documentStore } from '../../base/document/document-store.ts';
+import { triggersAddress, versionsAddress } from '../../base/address/addresses.ts';
+import { useFunctions } from '../../base/document/function-store.ts';
+import { catchUp } from '../saving/catch-up.ts';
+import { followFunctionRename } from '../../base/document/follow-function-rename.ts';
+import { serialize } from '../saving/serialize.ts';
+
+const items = [
+  { id: 'versions', title: 'Versions' },
+  { id: 'triggers', title: 'Triggers' },
+  { id: 'rename', title: 'Rename the function…' },
+] as const;
+
+async function rename(
+  backend: Backend,
+  from: FunctionName,
+  to: FunctionName,
+  seen: Seen,
+): Promise<string | undefined> {
+  if (to === from) return undefined;
+  const response = await renameFunction(backend, from, to, ifUnchanged(seen));
+  if (response.ok) followFunctionRename(backend, from, to);
+  await catchUp(backend);
+  if (isConflict(response))
+    return `Somebody else has just changed ${from}. Rename it all the same?`;
+  return response.ok ? undefined : response.problem.detail;
+}
+
+export function FunctionMenu({ name }: { readonly name: FunctionName }) {
+  const backend = useBackend();
+  const summary = useFunctions((state) => state.functions?.get(name));
+  const [wanted, setWanted] = useState<string>();
+  return (
+    <>
+      <Menu
+        label={`Function ${name}`}
+        items={items}
+        onChoose={(id) => {
+          const query = { dag: documentStore.getState().name };
+          if (id === 'rename') setWanted(name);
+          else if (id === 'versions')
+            navigate(inThisSpace(versionsAddress('function', name, query)));
+          else navigate(inThisSpace(triggersAddress({ kind: 'function', name }, query)));
+        }}
+      >
+        <IconButton label="Versions and name" data-testid="function-menu">
+          <Ellipsis size={16} aria-hidden />
+        </IconButton>
+      </Menu>
+      {wanted !== undefined && (
+        <ActionDialog
+          title={`Rename ${name}`}
+          action="Rename"
+          perform={() => serialize(() => rename(backend, name, wanted.trim(), summary))}
+          onClose={() => setWanted(undefined)}
+        >
+          <Field
+            label="New name"
+            autoFocus
+            isSelectedAtFirst
+            isMono
+            value={wanted}
+            onChange={setWanted}
+            hint="Its versions and runs go along, and the DAGs that call it are updated."
+          />
+        </ActionDialog>
+      )}
+    </>
+  );
+}

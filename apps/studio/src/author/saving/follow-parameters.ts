@@ -1,0 +1,130 @@
+/** Renamed parameters of a function, in connections and in typed arguments. */
+import { type ApiResult, ifUnchanged, listDags, putDag } from '@stormglass/client';
+import type { DagEdge, DagName, DagNode, FunctionName, NodeId } from '@stormglass/core';
+import type { Backend } from '../../base/backend/backend.ts';
+import { documentStore, persistDocument } from '../../base/document/document-store.ts';
+import {
+  type DagDocument,
+  edgeKey,
+  isAmong,
+  type NodeOptions,
+} from '../../base/document/document.ts';
+import { rewriteHistory } from '../../base/document/undo-history.ts';
+import { fieldId, renameFields } from '../../base/document/run-form-store.ts';
+
+export interface ParameterRenames {
+  readonly function: FunctionName;
+  readonly names: ReadonlyMap<string, string>;
+}
+
+type Graph = Pick<DagDocument, 'nodes' | 'edges'>;
+
+const calls = ({ nodes }: Graph, node: NodeId, name: FunctionName): boolean =>
+  nodes.some((one) => one.id === node && one.function === name);
+
+function inEdge(graph: Graph, edge: DagEdge, renames: ParameterRenames): DagEdge {
+  const parameter = edge.parameter === undefined ? undefined : renames.names.get(edge.parameter);
+  if (parameter === undefined || !calls(graph, edge.to, renames.function)) return edge;
+  const isTaken = graph.edges.some(
+    (other) => other.to === edge.to && other.parameter === parameter,
+  );
+  return isTaken ? edge : { ...edge, parameter };
+}
+
+/** The same object if the options name no renamed parameter. */
+function inOptions<T extends NodeOptions>(options: T, { names }: ParameterRenames): T {
+  const { arguments: fixed, each, repeat } = options;
+  const named = [...Object.keys(fixed ?? {}), each, repeat?.into];
+  if (named.every((name) => name === undefined || !names.has(name))) return options;
+  const renamed = (name: string) => names.get(name) ?? name;
+  return {
+    ...options,
+    ...(fixed && {
+      arguments: Object.fromEntries(
+        Object.entries(fixed).map(([name, value]) => [renamed(name), value]),
+      ),
+    }),
+    ...(each === undefined ? {} : { each: renamed(each) }),
+    ...(repeat?.into === undefined ? {} : { repeat: { ...repeat, into: renamed(repeat.into) } }),
+  };
+}
+
+const inNode = <T extends DagNode>(node: T, renames: ParameterRenames): T =>
+  node.function === renames.function ? inOptions(node, renames) : node;
+
+const inGraph = <T extends Graph>(graph: T, renames: ParameterRenames): T => ({
+  ...graph,
+  nodes: graph.nodes.map((node) => inNode(node, renames)),
+  edges: graph.edges.map((edge) => inEdge(graph, edge, renames)),
+});
+
+export function followInFields(dag: DagName, graph: Graph, renames: ParameterRenames): void {
+  if (renames.names.size === 0 || graph.nodes.every((node) => node.function !== renames.function))
+    return;
+  renameFields(dag, (node, parameter) =>
+    fieldId(
+      node,
+      calls(graph, node, renames.function)
+        ? (renames.names.get(parameter) ?? parameter)
+        : parameter,
+    ),
+  );
+}
+
+/** The whole log is rewritten: undo must not bring back a connection to a name that is gone. */
+function followInOpenDocument(renames: ParameterRenames): void {
+  const { history } = documentStore.getState();
+  documentStore.setState({
+    history: rewriteHistory(history, inGraph(history.base, renames), (command, document) => {
+      if (command.type === 'connect')
+        return { ...command, edge: inEdge(document, command.edge, renames) };
+      if (command.type === 'add-node') return inNode(command, renames);
+      if (command.type === 'set-options' && calls(document, command.id, renames.function))
+        return { ...command, options: inOptions(command.options, renames) };
+      if (command.type !== 'remove') return command;
+      const keys = new Set(command.edges);
+      const removed = document.edges.filter((edge) => isAmong(keys, edge));
+      return { ...command, edges: removed.map((edge) => edgeKey(inEdge(document, edge, renames))) };
+    }),
+  });
+  persistDocument(documentStore.getState());
+}
+
+/**
+ * Applies the renames in this tab, and on the server to the open DAG and `others`. Unsaved changes stay
+ * unsaved.
+ */
+export async function followParameters(
+  backend: Backend,
+  renames: ParameterRenames,
+  others: readonly DagName[],
+): Promise<ApiResult<unknown>> {
+  const { name } = documentStore.getState();
+  followInOpenDocument(renames);
+  const dags = await listDags(backend);
+  let outcome: ApiResult<unknown> = dags;
+  for (const dag of dags.ok ? dags.value : []) {
+    const isOpen = dag.name === name;
+    if (!isOpen) followInFields(dag.name, dag, renames);
+    if (!isOpen && !others.includes(dag.name)) continue;
+    const isSame =
+      dag.edges.every((edge) => inEdge(dag, edge, renames) === edge) &&
+      dag.nodes.every((node) => inNode(node, renames) === node);
+    if (isSame) continue;
+    const response = await putDag(backend, dag.name, inGraph(dag, renames), ifUnchanged(dag));
+    const open = documentStore.getState();
+    if (response.ok && open.name === dag.name && open.saved !== undefined) {
+      documentStore.setState({
+        saved: { document: inGraph(open.saved.document, renames), version: response.value.version },
+      });
+      persistDocument(documentStore.getState());
+    } else if (!response.ok && !isOpen) {
+      const detail = `The DAG ${dag.name} could not follow the saved ${renames.function}. ${response.problem.detail}`;
+      outcome = {
+        ok: false,
+        problem: { ...response.problem, detail, function: undefined, node: undefined },
+      };
+    }
+  }
+  return outcome;
+}

@@ -1,0 +1,246 @@
+/** The fields of a trigger's form, by kind. */
+import { listDags, listFunctions } from '@stormglass/client';
+import { type TriggerDetail, triggerMethods } from '@stormglass/contract';
+import { useId } from 'react';
+import { useBackend } from '../../base/backend/backend.ts';
+import { useRequest } from '../../base/backend/queries.ts';
+import { useMayChange } from '../../base/backend/use-rights.ts';
+import { levels } from '../../base/text/levels.ts';
+import { dateTimeText } from '../../base/text/time-text.ts';
+import { CopyButton } from '../../base/ui/CopyButton.tsx';
+import { Field } from '../../base/ui/Field.tsx';
+import { Select } from '../../base/ui/Select.tsx';
+import { KeyChips } from './KeyChips.tsx';
+import { Row } from './Row.tsx';
+import type { FormErrors, TriggerForm } from './trigger-form.ts';
+import { targetText } from './trigger-texts.ts';
+import { useNow } from './use-triggers.ts';
+import styles from './Triggers.module.css';
+
+export interface FieldsProps {
+  readonly form: TriggerForm;
+  readonly errors: FormErrors;
+  readonly saved: TriggerDetail | undefined;
+  readonly change: (change: Partial<TriggerForm>) => void;
+}
+
+type TextName = {
+  [Name in keyof TriggerForm]: string extends TriggerForm[Name] ? Name : never;
+}[keyof TriggerForm];
+
+interface TextProps extends FieldsProps {
+  readonly name: TextName;
+  readonly label: string;
+  readonly hint?: string;
+  readonly placeholder?: string;
+  readonly autoFocus?: boolean;
+}
+
+export function Text({ form, errors, change, name, saved: _saved, ...rest }: TextProps) {
+  return (
+    <Field
+      {...rest}
+      isLabelHidden
+      isMono
+      isReadOnly={!useMayChange()}
+      validationBehavior="aria"
+      value={form[name]}
+      error={errors[name]}
+      onChange={(text) => change({ [name]: text })}
+    />
+  );
+}
+
+const TextRow = (props: TextProps) => (
+  <Row title={props.label}>
+    <Text {...props} />
+  </Row>
+);
+
+const NO_TARGET = '-';
+
+export function TargetField({ form, errors, change }: FieldsProps) {
+  const backend = useBackend();
+  const dags = useRequest(['dags'], () => listDags(backend)).value ?? [];
+  const functions = useRequest(['functions'], () => listFunctions(backend)).value ?? [];
+  const targets = [
+    ...dags.map(({ name }) => ({ kind: 'dag', name }) as const),
+    ...functions.map(({ name }) => ({ kind: 'function', name }) as const),
+  ];
+  const choices = targets.map((target) => ({ id: targetText(target), label: targetText(target) }));
+  return (
+    <Row title="Runs">
+      <Select
+        label="Runs"
+        isLabelHidden
+        isDisabled={!useMayChange()}
+        choices={
+          form.target ? choices : [{ id: NO_TARGET, label: 'Choose a DAG or function' }, ...choices]
+        }
+        value={form.target ? targetText(form.target) : NO_TARGET}
+        onChange={(id) => change({ target: targets.find((one) => targetText(one) === id) })}
+      />
+      {errors.target !== undefined && (
+        <p role="alert" data-tone="danger">
+          {errors.target}
+        </p>
+      )}
+    </Row>
+  );
+}
+
+const methodChoices = triggerMethods.map((id) => ({ id, label: id }));
+
+export function AddressFields(props: FieldsProps) {
+  const { form, saved, change } = props;
+  const mayChange = useMayChange();
+  return (
+    <>
+      {saved?.url !== undefined && (
+        <Row title="URL">
+          <div className={styles['pair']}>
+            <code className={styles['url']} data-testid="trigger-url">
+              {saved.url}
+            </code>
+            <CopyButton text={saved.url} label="Copy" isLabelShown />
+          </div>
+        </Row>
+      )}
+      <Row title="Method, path">
+        <div className={styles['route']}>
+          <Select
+            label="Method"
+            isLabelHidden
+            isDisabled={!mayChange}
+            choices={methodChoices}
+            value={form.method}
+            onChange={(method) => change({ method })}
+          />
+          <Text {...props} name="path" label="Path" placeholder="/orders/{id}" />
+        </div>
+      </Row>
+    </>
+  );
+}
+
+const AUTH_WORDS = [
+  ['none', 'Everybody'],
+  ['api-key', 'Whoever has an API key'],
+] as const;
+
+export function CallerFields(props: FieldsProps) {
+  const { form, saved, change } = props;
+  const group = useId();
+  const mayChange = useMayChange();
+  return (
+    <>
+      <Row title="Who may call">
+        <div role="radiogroup" aria-label="Who may call" className={styles['chips']}>
+          {AUTH_WORDS.map(([auth, words]) => (
+            <label key={auth} className={styles['option']}>
+              <input
+                type="radio"
+                name={group}
+                checked={form.auth === auth}
+                disabled={!mayChange}
+                onChange={() => change({ auth })}
+              />
+              {words}
+            </label>
+          ))}
+        </div>
+        {form.auth === 'api-key' && mayChange && saved && <KeyChips trigger={saved.name} />}
+      </Row>
+      <TextRow
+        {...props}
+        name="origins"
+        label="CORS origins"
+        placeholder="https://shop.example, or *"
+      />
+      <TextRow
+        {...props}
+        name="idempotencyKey"
+        label="Idempotency key"
+        placeholder="the header, or such as request.body.id"
+        hint="The same value sent again gets the first response, and nothing runs."
+      />
+    </>
+  );
+}
+
+const timingChoices = [
+  { id: 'cron', label: 'By a cron expression' },
+  { id: 'every', label: 'At an interval' },
+  { id: 'at', label: 'Once' },
+] as const;
+
+function NextRun({ saved: { enabled, nextRunAt } }: { readonly saved: TriggerDetail }) {
+  const now = useNow();
+  const none = enabled ? 'None is left.' : 'None while it is switched off.';
+  return (
+    <Row title="Next run">
+      <p data-testid="next-run">
+        {nextRunAt === undefined ? none : `${dateTimeText(nextRunAt, now)}, your time`}
+      </p>
+    </Row>
+  );
+}
+
+export function ScheduleFields(props: FieldsProps) {
+  const { form, saved, change } = props;
+  return (
+    <>
+      <Row title="When">
+        <Select
+          label="When"
+          isLabelHidden
+          isDisabled={!useMayChange()}
+          choices={timingChoices}
+          value={form.timing}
+          onChange={(timing) => change({ timing })}
+        />
+      </Row>
+      {form.timing === 'cron' && (
+        <>
+          <TextRow {...props} name="cron" label="Cron" hint="Minute, hour, day, month, weekday." />
+          <TextRow {...props} name="timezone" label="Time zone" placeholder="UTC" />
+        </>
+      )}
+      {form.timing === 'every' && <TextRow {...props} name="everySeconds" label="Seconds apart" />}
+      {form.timing === 'at' && (
+        <TextRow
+          {...props}
+          name="at"
+          label="Time"
+          hint="ISO 8601. A time that has passed runs now."
+        />
+      )}
+      {saved && <NextRun saved={saved} />}
+    </>
+  );
+}
+
+const levelChoices = [
+  { id: 'default', label: 'Default level' } as const,
+  ...levels.map(({ level, words }) => ({ id: level, label: words })),
+];
+
+export function RunFields(props: FieldsProps) {
+  const { form, change } = props;
+  const example = form.target?.kind === 'dag' ? '{"node": {"parameter": 1}}' : '{"parameter": 1}';
+  return (
+    <Row title="Fixed arguments">
+      <div className={styles['wrapping']}>
+        <Text {...props} name="arguments" label="Fixed arguments" placeholder={example} />
+        <Select
+          label="Level"
+          isLabelHidden
+          isDisabled={!useMayChange()}
+          choices={levelChoices}
+          value={form.consistency}
+          onChange={(consistency) => change({ consistency })}
+        />
+      </div>
+    </Row>
+  );
+}

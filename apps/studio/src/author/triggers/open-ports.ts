@@ -1,0 +1,90 @@
+/** Where the open ports of a trigger's target get their values, and a call that gives them all. Pure. */
+import type { FunctionSummary, TriggerDetail } from '@stormglass/contract';
+import { type DagEdge, type DagNode, type DagOf, openPorts, signaturesOf } from '@stormglass/core';
+import { quoted } from '../../base/run/form/curl-line.ts';
+
+export interface Graph {
+  readonly nodes: readonly DagNode[];
+  readonly edges: readonly DagEdge[];
+}
+
+export interface OpenPort {
+  readonly node: string;
+  readonly name: string;
+  /** The port's place among the ports of its node. */
+  readonly row: number;
+  readonly isRequired: boolean;
+  readonly isEvent: boolean;
+}
+
+/** `none`: a schedule has no value for the port. */
+export type PortSource = 'fixed' | 'event' | 'request' | 'path' | 'caller' | 'time' | 'none';
+
+/** A Lambda handler has the one parameter `event`, with a default. */
+const isHandler = (summary: FunctionSummary | undefined): boolean =>
+  summary?.parameters.join() === 'event' && summary.optional.join() === 'event';
+
+export function openPortsOf(
+  graph: Graph,
+  functionOf: (name: string) => FunctionSummary | undefined,
+  dagOf?: DagOf,
+): readonly OpenPort[] {
+  const signatureOf = signaturesOf((name) => {
+    const { parameters, optional = [] } = functionOf(name) ?? {};
+    const ports = parameters?.map((one) => ({ name: one, required: !optional.includes(one) }));
+    return ports && { parameters: ports };
+  }, dagOf);
+  const nodes = new Map(graph.nodes.map((node) => [node.id, node]));
+  return openPorts(graph, signatureOf).map(({ node: id, name, required }) => {
+    const node = nodes.get(id);
+    const row = (node && signatureOf(node))?.parameters.findIndex((one) => one.name === name) ?? 0;
+    const isEvent = node?.function !== undefined && isHandler(functionOf(node.function));
+    return { node: id, name, row, isRequired: required, isEvent };
+  });
+}
+
+type Sourced = Pick<TriggerDetail, 'dag' | 'arguments'> & {
+  readonly http?: { readonly path: string } | undefined;
+};
+
+const hasMember = (value: unknown, name: string): boolean =>
+  typeof value === 'object' && value !== null && Object.hasOwn(value, name);
+
+export function sourceOf({ node, name, isEvent }: OpenPort, trigger: Sourced): PortSource {
+  const { dag, http, arguments: fixed } = trigger;
+  if (hasMember(dag === undefined ? fixed : fixed?.[node], name)) return 'fixed';
+  if (http === undefined) return isEvent || name === 'scheduledAt' ? 'time' : 'none';
+  if (isEvent) return 'event';
+  if (name === 'request') return 'request';
+  return http.path.includes(`{${name}}`) || http.path.includes(`{${name}+}`) ? 'path' : 'caller';
+}
+
+/** curl infers GET, and POST from a body. With `-X HEAD` it would wait for a body. */
+const CURL_OPTIONS = new Map([
+  ['GET', ''],
+  ['POST', ''],
+  ['HEAD', '-I '],
+]);
+
+/** A command for a POSIX shell, in which the name of each value in capitals stands for that value. */
+export function curlLineOf(trigger: TriggerDetail, ports: readonly OpenPort[]): string {
+  const { http, url = '' } = trigger;
+  const names = ports
+    .filter((port) => port.isRequired && sourceOf(port, trigger) === 'caller')
+    .map(({ name }) => name);
+  const values = Object.fromEntries(names.map((name) => [name, name.toUpperCase()]));
+  const method = http?.method === 'ANY' ? 'POST' : (http?.method ?? 'GET');
+  const hasBody = ['POST', 'PUT', 'PATCH'].includes(method);
+  const query = hasBody ? '' : new URLSearchParams(values).toString();
+  const address = url.replaceAll(/\{(?<name>[^}+]+)\+?\}/gu, (_all, name: string) =>
+    name.toUpperCase(),
+  );
+  const option = CURL_OPTIONS.get(method) ?? `-X ${method} `;
+  return [
+    `curl ${option}${quoted(query === '' ? address : `${address}?${query}`)}`,
+    ...(http?.auth === 'api-key' ? ['-H "authorization: Bearer $API_KEY"'] : []),
+    ...(hasBody
+      ? [`-H 'content-type: application/json' -d ${quoted(JSON.stringify(values))}`]
+      : []),
+  ].join(' \\\n  ');
+}

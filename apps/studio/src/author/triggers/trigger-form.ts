@@ -1,0 +1,135 @@
+/** A trigger as its form holds it, and the way back to the body of a PUT. Pure. */
+import type {
+  HttpTrigger,
+  ScheduleTrigger,
+  TriggerBody,
+  TriggerDetail,
+} from '@stormglass/contract';
+import { type ConsistencyLevel, NAME_PATTERN, parseJsonText } from '@stormglass/core';
+import type { Subject } from '../../base/address/addresses.ts';
+import { targetOf } from './trigger-texts.ts';
+
+type TriggerKind = 'http' | 'schedule';
+
+export interface TriggerForm {
+  readonly name: string;
+  readonly target: Subject | undefined;
+  readonly kind: TriggerKind;
+  readonly method: HttpTrigger['method'];
+  readonly path: string;
+  readonly auth: HttpTrigger['auth'];
+  readonly origins: string;
+  readonly idempotencyKey: string;
+  readonly timing: 'cron' | 'every' | 'at';
+  readonly cron: string;
+  readonly timezone: string;
+  readonly everySeconds: string;
+  readonly at: string;
+  /** JSON text. */
+  readonly arguments: string;
+  readonly consistency: ConsistencyLevel | 'default';
+}
+
+export type FormErrors = Partial<Record<keyof TriggerForm, string>>;
+
+const HOUR_MS = 3_600_000;
+
+function unusedName(base: string, taken: readonly string[]): string {
+  const stem = base.slice(0, 60);
+  let name = stem;
+  for (let number = 2; taken.includes(name); number += 1) name = `${stem}-${number}`;
+  return name;
+}
+
+export function newForm(
+  kind: TriggerKind,
+  target: Subject | undefined,
+  taken: readonly string[],
+  now: Date,
+): TriggerForm {
+  const base = target?.name ?? (kind === 'http' ? 'endpoint' : 'schedule');
+  const name = unusedName(base, taken);
+  const nextHour = new Date((Math.floor(now.getTime() / HOUR_MS) + 1) * HOUR_MS);
+  return {
+    ...{ name, target, kind, method: 'POST', path: `/${name}`, auth: 'api-key' },
+    ...{ origins: '', idempotencyKey: '', timing: 'cron', cron: '0 7 * * 1-5', everySeconds: '60' },
+    timezone: new Intl.DateTimeFormat().resolvedOptions().timeZone,
+    at: nextHour.toISOString().replace('.000', ''),
+    arguments: '',
+    consistency: 'default',
+  };
+}
+
+function scheduleFields(schedule: ScheduleTrigger): Partial<TriggerForm> {
+  if ('cron' in schedule) return { cron: schedule.cron, timezone: schedule.timezone ?? '' };
+  return 'at' in schedule
+    ? { timing: 'at', at: schedule.at }
+    : { timing: 'every', everySeconds: String(schedule.everyMs / 1_000) };
+}
+
+export function formOf(trigger: TriggerDetail, now: Date): TriggerForm {
+  const { name, http, schedule, consistency = 'default' } = trigger;
+  return {
+    ...newForm(http === undefined ? 'schedule' : 'http', targetOf(trigger), [], now),
+    ...(http && {
+      method: http.method,
+      path: http.path,
+      auth: http.auth,
+      origins: [http.cors?.origins ?? []].flat().join(', '),
+      idempotencyKey: http.idempotencyKey ?? '',
+    }),
+    ...(schedule && scheduleFields(schedule)),
+    name,
+    arguments: trigger.arguments === undefined ? '' : JSON.stringify(trigger.arguments),
+    consistency,
+  };
+}
+
+const unlessBlank = (text: string): string | undefined => text.trim() || undefined;
+
+function httpOf({ method, path, auth, origins, idempotencyKey }: TriggerForm): TriggerBody['http'] {
+  const listed = origins.split(/[\s,]+/u).filter((origin) => origin !== '');
+  return {
+    method,
+    path: path.trim(),
+    auth,
+    cors: listed.length === 0 ? undefined : { origins: listed },
+    idempotencyKey: unlessBlank(idempotencyKey),
+  };
+}
+
+function scheduleOf({ timing, cron, timezone, everySeconds, at }: TriggerForm): ScheduleTrigger {
+  if (timing === 'cron') return { cron: cron.trim(), timezone: unlessBlank(timezone) };
+  return timing === 'at'
+    ? { at: at.trim() }
+    : { everyMs: Math.round(Number(everySeconds) * 1_000) };
+}
+
+const isRecord = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** `undefined` if the text is no JSON object. */
+function fixedArgumentsOf(form: TriggerForm): Record<string, unknown> | undefined {
+  const parsed = parseJsonText(unlessBlank(form.arguments) ?? '{}');
+  return parsed.ok && isRecord(parsed.value) ? parsed.value : undefined;
+}
+
+/** The mistakes that keep the form from being sent. The server finds the others. */
+export const errorsOf = (form: TriggerForm): FormErrors => ({
+  ...(!NAME_PATTERN.test(form.name) && {
+    name: 'Begin with a letter, and use at most 64 letters, digits, _ and -.',
+  }),
+  ...(form.target === undefined && { target: 'Choose what the trigger runs.' }),
+  ...(fixedArgumentsOf(form) === undefined && { arguments: 'Type a JSON object, or nothing.' }),
+  ...(form.kind === 'schedule' &&
+    form.timing === 'every' &&
+    !(Number(form.everySeconds) >= 1) && { everySeconds: 'Type a number, at least 1.' }),
+});
+
+export const bodyOf = (form: TriggerForm, enabled: boolean): TriggerBody => ({
+  ...(form.target && { [form.target.kind]: form.target.name }),
+  ...(form.kind === 'http' ? { http: httpOf(form) } : { schedule: scheduleOf(form) }),
+  arguments: unlessBlank(form.arguments) === undefined ? undefined : fixedArgumentsOf(form),
+  consistency: form.consistency === 'default' ? undefined : form.consistency,
+  enabled,
+});

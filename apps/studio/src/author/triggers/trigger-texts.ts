@@ -1,0 +1,78 @@
+/** Short texts about a trigger and its runs. Pure. */
+import type { InvocationStatus, ScheduleTrigger, TriggerDetail } from '@stormglass/contract';
+import type { Subject } from '../../base/address/addresses.ts';
+import { ageText, ttlText } from '../../base/text/format-amount.ts';
+import { timeText } from '../../base/text/time-text.ts';
+
+export const targetOf = (trigger: Pick<TriggerDetail, 'dag' | 'function'>): Subject =>
+  trigger.dag === undefined
+    ? { kind: 'function', name: trigger.function ?? '' }
+    : { kind: 'dag', name: trigger.dag };
+
+export const targetText = ({ kind, name }: Subject): string =>
+  kind === 'dag' ? name : `${name}()`;
+
+const DAYS = new Map([
+  ['*', 'daily'],
+  ['1-5', 'weekdays'],
+  ['0,6', 'weekends'],
+  ['6,0', 'weekends'],
+  ...['Sun', 'Mon', 'Tues', 'Wednes', 'Thurs', 'Fri', 'Satur', 'Sun'].map(
+    (day, number) => [String(number), `${day}days`] as const,
+  ),
+]);
+const AT_ONE_TIME = /^(?<minute>\d\d?) (?<hour>\d\d?) \* \* (?<days>\S+)$/u;
+
+/** Words for one time of day on common days; any other expression stays as it is. */
+function cronText(cron: string): string {
+  const { minute = '', hour = '', days = '' } = AT_ONE_TIME.exec(cron.trim())?.groups ?? {};
+  const words = DAYS.get(days);
+  return words === undefined
+    ? cron
+    : `${words} ${hour.padStart(2, '0')}:${minute.padStart(2, '0')}`;
+}
+
+function scheduleText(schedule: ScheduleTrigger, now: Date): string {
+  if ('cron' in schedule) return cronText(schedule.cron);
+  return 'everyMs' in schedule
+    ? `every ${ttlText(schedule.everyMs)}`
+    : `once, ${timeText(schedule.at, now)}`;
+}
+
+/** `POST /orders`, `weekdays 07:00` */
+export const triggerText = ({ http, schedule }: TriggerDetail, now: Date): string =>
+  schedule === undefined ? `${http?.method} ${http?.path}` : scheduleText(schedule, now);
+
+function distanceText(at: string, now: Date): string {
+  const aheadMs = Date.parse(at) - now.getTime();
+  const age = ageText(Math.abs(aheadMs));
+  if (age === 'now') return age;
+  return aheadMs > 0 ? `in ${age}` : `${age} ago`;
+}
+
+/** The line below a trigger's name on the canvas. */
+export function nearestRunText(
+  { enabled, nextRunAt }: TriggerDetail,
+  last: InvocationStatus | undefined,
+  now: Date,
+): string {
+  if (!enabled) return 'off';
+  const at = nextRunAt ?? last?.startedAt;
+  return at === undefined ? 'no run today' : distanceText(at, now);
+}
+
+/** The status that the caller got; `undefined` while the run goes on, or if a list cut its result. */
+export function httpStatusOf(run: InvocationStatus): number | undefined {
+  const { status, error, result, results, resultPreview } = run;
+  if (status === 'running') return undefined;
+  if (error !== undefined) return error.status === 503 ? 503 : 500;
+  if (resultPreview !== undefined) {
+    const stated = /^\{"statusCode":"?(?<code>\d{3})/u.exec(resultPreview)?.groups?.['code'];
+    if (stated !== undefined) return Number(stated);
+    return resultPreview.startsWith('{') ? undefined : 200;
+  }
+  if (result === undefined && results === undefined) return 204;
+  if (typeof result !== 'object' || result === null || !('statusCode' in result)) return 200;
+  const code = Number(result.statusCode);
+  return code >= 200 && code <= 599 ? code : 500;
+}

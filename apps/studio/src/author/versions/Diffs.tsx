@@ -1,0 +1,58 @@
+/** Two versions of a DAG, or of a function, compared. */
+import type { DagDetail, FunctionDetail } from '@stormglass/contract';
+import { GraphDiff } from './GraphDiff.tsx';
+import { TextDiff } from '../../base/diff/TextDiff.tsx';
+import { dagChangesOf, dagText } from '../../base/diff/dag-changes.ts';
+import page from '../../base/page/Page.module.css';
+
+export interface VersionPair<T> {
+  readonly before: T;
+  readonly after: T;
+}
+
+export function DagDiff({ before, after }: VersionPair<DagDetail>) {
+  return (
+    <>
+      {before.version !== after.version && dagText(before) === dagText(after) && (
+        <p className={page['quiet']}>Both have the same graph.</p>
+      )}
+      <GraphDiff changes={dagChangesOf(before, after, [])} />
+      <TextDiff before={dagText(before)} after={dagText(after)} />
+    </>
+  );
+}
+
+const settingsText = ({
+  language,
+  timeoutMs,
+  memoryMb,
+  objective,
+  packages = {},
+  env = {},
+  needs = [],
+}: FunctionDetail): string =>
+  [
+    `language ${language}\ntime-out ${timeoutMs} ms\nmemory ${memoryMb} MB`,
+    ...(objective ? [`objective ${JSON.stringify(objective)}`] : []),
+    ...needs.map((label) => `needs ${label}`),
+    ...Object.entries(packages).map(([name, version]) => `package ${name} ${version}`),
+    ...Object.entries(env).map(([name, value]) => `env ${name} ${JSON.stringify(value)}`),
+  ].join('\n');
+
+/** The source, then each of its files. */
+export const codeText = ({ source, files = {} }: FunctionDetail): string =>
+  [source, ...Object.entries(files).map(([file, text]) => `// ${file}\n${text}`)].join('\n\n');
+
+export function FunctionDiff({ before, after }: VersionPair<FunctionDetail>) {
+  return (
+    <>
+      {settingsText(before) !== settingsText(after) && (
+        <TextDiff before={settingsText(before)} after={settingsText(after)} />
+      )}
+      {before.version !== after.version && codeText(before) === codeText(after) && (
+        <p className={page['quiet']}>Both have the same code.</p>
+      )}
+      <TextDiff before={codeText(before)} after={codeText(after)} />
+    </>
+  );
+}

@@ -1,0 +1,101 @@
+/** The saved versions: which two are compared, and which one to restore. */
+import type { VersionList } from '@stormglass/contract';
+import { Link } from 'wouter';
+import { nowOf, useBackend } from '../../base/backend/backend.ts';
+import { useMayChange } from '../../base/backend/use-rights.ts';
+import { Button } from '../../base/ui/Button.tsx';
+import { changeQuery } from '../../base/address/use-address-query.ts';
+import { countText } from '../../base/text/format-amount.ts';
+import { timeText } from '../../base/text/time-text.ts';
+import page from '../../base/page/Page.module.css';
+import styles from './Versions.module.css';
+
+interface VersionTableProps {
+  readonly versions: VersionList['versions'];
+  readonly compared: Readonly<Record<'from' | 'to', number>>;
+  /** A deleted DAG or function has no current version. */
+  readonly isDeleted: boolean;
+  /** @param versions with commas between them */
+  readonly runsOf: (versions: string) => string | undefined;
+  readonly onRestore: (version: number) => void;
+}
+
+/** More equal versions than these would make the address of their runs too long. */
+const LINKED_VERSIONS_MAX = 500;
+
+export function VersionTable(props: VersionTableProps) {
+  const { versions, compared, isDeleted, runsOf, onRestore } = props;
+  const backend = useBackend();
+  const mayChange = useMayChange();
+  return (
+    <div className={page['card']}>
+      <table className={styles['versions']} aria-label="Versions, newest first">
+        <thead>
+          <tr>
+            <th style={{ width: 58 }}>From</th>
+            <th style={{ width: 36 }}>To</th>
+            <th>Version</th>
+            <th style={{ width: 92 }}>
+              <span className="visually-hidden">Restore</span>
+            </th>
+          </tr>
+        </thead>
+        <tbody>
+          {versions.map(({ version, firstVersion = version, savedAt, runs }, index) => {
+            const length = version - firstVersion + 1;
+            const href =
+              runs === 0 || length > LINKED_VERSIONS_MAX
+                ? undefined
+                : runsOf(Array.from({ length }, (_, at) => firstVersion + at).join(','));
+            return (
+              <tr key={version}>
+                {(['from', 'to'] as const).map((side) => (
+                  <td key={side}>
+                    <input
+                      type="radio"
+                      name={side}
+                      aria-label={`Compare ${side} version ${version}`}
+                      checked={firstVersion <= compared[side] && compared[side] <= version}
+                      onChange={() => changeQuery({ ...compared, [side]: version })}
+                    />
+                  </td>
+                ))}
+                <td>
+                  <p>
+                    <strong>{length === 1 ? `v${version}` : `v${firstVersion}–${version}`}</strong>{' '}
+                    ·{' '}
+                    {href === undefined ? (
+                      countText(runs, 'run')
+                    ) : (
+                      <Link href={href}>{countText(runs, 'run')}</Link>
+                    )}
+                  </p>
+                  <p className={page['quiet']}>
+                    {savedAt !== undefined && timeText(savedAt, nowOf(backend))}
+                  </p>
+                  {length > 1 && <p className={page['quiet']}>all the same</p>}
+                </td>
+                <td>
+                  {index === 0 && !isDeleted ? (
+                    <span className={page['badge']}>current</span>
+                  ) : (
+                    mayChange && (
+                      <Button
+                        size="small"
+                        aria-label={`Restore version ${version}`}
+                        data-testid={`restore-${version}`}
+                        onPress={() => onRestore(version)}
+                      >
+                        Restore
+                      </Button>
+                    )
+                  )}
+                </td>
+              </tr>
+            );
+          })}
+        </tbody>
+      </table>
+    </div>
+  );
+}

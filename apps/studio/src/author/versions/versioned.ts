@@ -1,0 +1,98 @@
+/** One interface over the versions of DAGs and of functions. */
+import {
+  type ApiResult,
+  getDag,
+  getDagVersion,
+  getFunction,
+  getFunctionVersion,
+  ifUnchanged,
+  listDagVersions,
+  listFunctionVersions,
+  type OfDeleted,
+  type PageQuery,
+  previewFunction,
+  putDag,
+  putFunction,
+  type Seen,
+} from '@stormglass/client';
+import {
+  dagDetail,
+  type DagDetail,
+  functionDetail,
+  type FunctionDetail,
+  type VersionList,
+} from '@stormglass/contract';
+import type { ComponentType } from 'react';
+import type { Backend } from '../../base/backend/backend.ts';
+import { closeDocument } from '../../base/document/document-store.ts';
+import { loadFunctions } from '../../base/document/function-store.ts';
+import { codeText, DagDiff, FunctionDiff, type VersionPair } from './Diffs.tsx';
+import { dagText } from '../../base/diff/dag-changes.ts';
+
+export type Definition = DagDetail | FunctionDetail;
+
+export interface Versioned<T> {
+  readonly kind: 'dag' | 'function';
+  readonly current: (backend: Backend, name: string) => Promise<ApiResult<T>>;
+  readonly list: (
+    backend: Backend,
+    name: string,
+    page: PageQuery & OfDeleted,
+  ) => Promise<ApiResult<VersionList>>;
+  readonly get: (
+    backend: Backend,
+    name: string,
+    version: number,
+    of: OfDeleted,
+  ) => Promise<ApiResult<T>>;
+  readonly restore: (
+    backend: Backend,
+    name: string,
+    old: T,
+    seen: Seen,
+  ) => Promise<ApiResult<unknown>>;
+  /** The DAGs that restoring would break. */
+  readonly preview?: (
+    backend: Backend,
+    name: string,
+    old: T,
+  ) => Promise<ApiResult<{ readonly breaks?: readonly string[] | undefined }>>;
+  readonly schema: { safeParse(current: unknown): { readonly data?: T } };
+  readonly textOf: (definition: T) => string;
+  /** A warning shown before restoring. */
+  readonly caution: string;
+  /** The same, where the DAG or function has been deleted. */
+  readonly cautionIfDeleted?: string;
+  readonly Diff: ComponentType<VersionPair<T>>;
+}
+
+export const versionedDag: Versioned<DagDetail> = {
+  kind: 'dag',
+  current: getDag,
+  list: listDagVersions,
+  get: getDagVersion,
+  restore: (backend, name, old, seen) =>
+    putDag(backend, name, old, ifUnchanged(seen)).finally(closeDocument),
+  caution: 'Its functions keep today’s code: they have versions of their own.',
+  cautionIfDeleted: 'If one of its functions is deleted too, restore that first.',
+  schema: dagDetail,
+  textOf: dagText,
+  Diff: DagDiff,
+};
+
+export const versionedFunction: Versioned<FunctionDetail> = {
+  kind: 'function',
+  current: getFunction,
+  list: listFunctionVersions,
+  get: getFunctionVersion,
+  restore: async (backend, name, old, seen) => {
+    const response = await putFunction(backend, name, old, ifUnchanged(seen));
+    await loadFunctions(backend);
+    return response;
+  },
+  caution: 'Every DAG that calls this function runs that code from now on.',
+  preview: previewFunction,
+  schema: functionDetail,
+  textOf: codeText,
+  Diff: FunctionDiff,
+};

@@ -1,0 +1,51 @@
+import { type EventRecord, RunCursor } from '@stormglass/contract';
+import { expect, test } from 'vitest';
+import { argumentRowsOf } from '../../inspect/inspector/argument-source.ts';
+import { flowSummaryOf, listedCalls, stackOf } from './flow-texts.ts';
+
+const nodesOf = (...events: readonly (readonly [string, object])[]) =>
+  new RunCursor().seek(
+    events.map(
+      ([kind, fields], seq) => ({ kind, seq, at: seq, attempt: 1, ...fields }) as EventRecord,
+    ),
+  ).nodes;
+
+const start = (node: string, more = {}) => ['function.started', { node, ...more }] as const;
+const end = (node: string, status = 'succeeded') =>
+  ['function.finished', { node, status }] as const;
+const skip = (node: string) => ['function.skipped', { node, because: 'no-edge-taken' }] as const;
+const trigger = (from: string, to: string, ...edges: number[]) =>
+  ['function.triggered', { from, to, taken: edges.length > 0, edges }] as const;
+
+test('a list counts its items, and shows the failed ones first', () => {
+  const events = [start('a', { items: 120 }), end('a[10]'), end('a[2]'), end('a[7]', 'failed')];
+  const running = nodesOf(...events).get('a')!;
+  expect(stackOf(running)).toEqual({ text: '2 of 120', failed: 1 });
+  expect(listedCalls(running).map(({ node }) => node)).toEqual(['a[7]', 'a[2]', 'a[10]']);
+  const ended = nodesOf(...events, end('a'));
+  expect(stackOf(ended.get('a')!)?.text).toBe('119 of 120');
+  expect(flowSummaryOf(ended)).toEqual({ handled: '1 failure, handled' });
+});
+
+test('a failure is handled only if its error reaches a node that runs', () => {
+  const events = [end('a', 'failed'), trigger('a', 'b', 0), trigger('a', 'c'), skip('c')];
+  expect(flowSummaryOf(nodesOf(...events, end('b')))).toEqual({
+    ran: '2 of 3 nodes ran',
+    handled: '1 failure, handled',
+  });
+  expect(flowSummaryOf(nodesOf(...events, skip('b')))).toEqual({ ran: '1 of 3 nodes ran' });
+  expect(flowSummaryOf(nodesOf(end('a'), end('b', 'failed')))).toEqual({});
+});
+
+test('a joined port names the edge that was taken', () => {
+  const edges = [
+    { from: 'a', to: 'c', parameter: 'why', when: 'else' },
+    { from: 'b', to: 'c', parameter: 'why', when: 'error' },
+  ];
+  const started = start('c', { arguments: { why: '1', currency: '2' } });
+  const run = nodesOf(trigger('a', 'c'), trigger('b', 'c', 1), started).get('c')!;
+  expect(argumentRowsOf('c', run, edges, {}).map(({ source }) => source)).toEqual([
+    'error of b',
+    'default in the DAG',
+  ]);
+});

@@ -1,0 +1,71 @@
+/** The DAG with its traffic on nodes and edges. Places and sizes depend on the DAG and the window only. */
+import type { DagTraffic } from '@stormglass/contract';
+import type { DagEdge, DagNode, NodePlace } from '@stormglass/core';
+import { useCallback, useMemo } from 'react';
+import { withDetours } from '../../base/graph/detours.ts';
+import { fitEnlarged, fitGraph, type NodeSize } from '../../base/graph/fit-graph.ts';
+import { type GraphNode, graphModelOf } from '../../base/graph/graph-model.ts';
+import { GraphPicture, type NodeLook } from '../../base/graph/GraphPicture.tsx';
+import type { Box } from '../../base/ui/use-box.ts';
+import { NodeRows } from './NodeRows.tsx';
+import { nodeFiguresOf, wireWidthsOf } from './node-figures.ts';
+import styles from './LiveGraph.module.css';
+
+export interface PlacedDag {
+  readonly nodes: readonly (DagNode & NodePlace)[];
+  readonly edges: readonly DagEdge[];
+}
+
+export const FULL_NODE: NodeSize = { width: 160, height: 116, form: 'full' };
+const NODE_SIZES: readonly NodeSize[] = [FULL_NODE, { width: 122, height: 66, form: 'compact' }];
+/** A graph that needs more pixels gets compact nodes, so that the page shows something below it. */
+const HEIGHT_MAX = 480;
+
+interface LiveGraphProps {
+  readonly dag: PlacedDag;
+  /** Absent until the first figures have come. */
+  readonly traffic: DagTraffic | undefined;
+  readonly isPresenting: boolean;
+}
+
+export function LiveGraph({ dag, traffic, isPresenting }: LiveGraphProps) {
+  const model = useMemo(() => graphModelOf(dag, (node) => node), [dag]);
+  const fit = useCallback(
+    (room: Box) => withDetours((isPresenting ? fitEnlarged : fitGraph)(model, room, NODE_SIZES)),
+    [model, isPresenting],
+  );
+  const height = useMemo(
+    () => fitGraph(model, { width: 0, height: 0 }, [FULL_NODE]).height,
+    [model],
+  );
+  const nodeLook = ({ node: { id } }: GraphNode<DagNode>, { form }: NodeSize): NodeLook => {
+    const figures = traffic && nodeFiguresOf(traffic, id);
+    const isFailing =
+      figures?.status === 'called' && (figures.lost ?? figures.errors.href) !== undefined;
+    return {
+      status: isFailing ? 'failed' : undefined,
+      testId: `live-node-${id}`,
+      rows: figures && <NodeRows figures={figures} isCompact={form === 'compact'} />,
+    };
+  };
+  const widthOf = traffic && wireWidthsOf(traffic);
+  return (
+    <div className={styles['room']} data-region>
+      <div className={styles['canvas']} style={{ minHeight: Math.min(HEIGHT_MAX, height + 1) }}>
+        <GraphPicture
+          fit={fit}
+          label="The traffic of each node"
+          className={styles['graph']}
+          nodeLook={nodeLook}
+          wireLook={(edge) => ({ width: widthOf?.(edge.from, edge.to, dag.edges.indexOf(edge)) })}
+        />
+      </div>
+      <p className={styles['legend']} aria-hidden>
+        <span data-part="hit">hit</span>
+        <span data-part="miss">miss</span>
+        <span data-part="stale">stale read</span>
+        <span data-part="wire">calls a second</span>
+      </p>
+    </div>
+  );
+}

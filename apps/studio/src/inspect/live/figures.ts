@@ -1,0 +1,83 @@
+/** A DAG's traffic as words and addresses, shared by the parts of the Live view. Pure. */
+import type { Query } from '@stormglass/client';
+import type { DagTraffic, TrafficNode } from '@stormglass/contract';
+import { runsAddress } from '../../base/address/addresses.ts';
+import { countText, durationText, percentText } from '../../base/text/format-amount.ts';
+
+/** A number, or a few words, with the address of the runs behind it. */
+export interface Figure {
+  readonly text: string;
+  /** Absent if there are no such runs. */
+  readonly href?: string | undefined;
+}
+
+export const isSampled = ({ runs, judged, untraced }: DagTraffic): boolean =>
+  judged > 0 && judged < runs - untraced;
+
+/** The Runs page with the DAG's runs since the traffic's first second. */
+export const runsOf = ({ dag, series }: DagTraffic, filters: Query = {}): string =>
+  runsAddress({ dag, from: series[0]?.at, ...filters });
+
+/** An estimate keeps two digits: more would be noise. */
+const rounded = (value: number): number => Number(value.toPrecision(2));
+
+/** A count that needs traces, with *about* if it comes from a sample. */
+export const tracedCountText = (
+  traffic: DagTraffic,
+  count: number,
+  one: string,
+  many?: string,
+): string =>
+  isSampled(traffic)
+    ? `about ${countText(Math.ceil(rounded(count)), one, many)}`
+    : countText(count, one, many);
+
+/** A rate in at most four characters: `0.4`, `11`, `1.2k`. */
+export function rateText(perSecond: number): string {
+  if (perSecond >= 999.5) return `${rounded(perSecond / 1_000)}k`;
+  return String(perSecond < 10 ? Number(perSecond.toFixed(1)) : Math.round(perSecond));
+}
+
+/** The seconds over which rates are taken. */
+export const recentSecondsOf = ({ series }: DagTraffic) => series.slice(-5);
+
+/** Runs ended in the last seconds, but none of them was counted: they are untraced, or the history lags. */
+export const isRecentUnknown = (traffic: DagTraffic): boolean =>
+  recentSecondsOf(traffic).some(({ runs }) => runs > 0) &&
+  traffic.nodes.every(({ callsPerSecond = 0 }) => callsPerSecond === 0);
+
+/** A rate that needs traces, with `≈` if it comes from a sample, and `?` if it is unknown. */
+export function tracedRateText(traffic: DagTraffic, perSecond: number): string {
+  if (perSecond === 0) return isRecentUnknown(traffic) ? '?' : '0';
+  return isSampled(traffic) ? `≈${rateText(rounded(perSecond))}` : rateText(perSecond);
+}
+
+/** Never rounds a few to none, or most to all. */
+export function shareText(part: number, whole: number): string {
+  const share = part / whole;
+  if (share > 0 && share < 0.01) return '<1 %';
+  return percentText(share < 1 ? Math.min(share, 0.99) : 1);
+}
+
+export const latencyText = (ms: number): string =>
+  ms >= 10 && ms < 100 ? `${Math.round(ms)} ms` : durationText(ms * 1_000);
+
+export interface Reads {
+  readonly hits: number;
+  readonly misses: number;
+  readonly stale: number;
+  readonly all: number;
+}
+
+export function readsOf(parts: readonly Pick<TrafficNode, 'hits' | 'misses' | 'stale'>[]): Reads {
+  const sum = (kind: 'hits' | 'misses' | 'stale') =>
+    parts.reduce((total, part) => total + (part[kind] ?? 0), 0);
+  const [hits, misses, stale] = [sum('hits'), sum('misses'), sum('stale')];
+  return { hits, misses, stale, all: hits + misses + stale };
+}
+
+export const spanText = (seconds: number): string =>
+  seconds === 60 ? 'minute' : `${seconds / 60} minutes`;
+
+/** A percentile comes from a histogram and may lie above every call, so its link begins a little lower. */
+export const slowestFromMs = (p95Ms: number): number => Math.floor(p95Ms * 90) / 100;

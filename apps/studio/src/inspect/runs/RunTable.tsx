@@ -1,0 +1,116 @@
+/** Runs as rows: when, of what, how it ended, its marks, what came in and what came out. */
+import type { InvocationStatus } from '@stormglass/contract';
+import { memo } from 'react';
+import { Link } from 'wouter';
+import { nowOf, useBackend } from '../../base/backend/backend.ts';
+import { LinkedRow } from '../../base/page/LinkedRow.tsx';
+import { durationText } from '../../base/text/format-amount.ts';
+import { levelWords } from '../../base/text/levels.ts';
+import { StateMark } from '../../base/run/marks/StateMark.tsx';
+import { statusWords } from '../../base/text/status-words.ts';
+import { PinButton } from './PinButton.tsx';
+import { RunMarks } from './RunMarks.tsx';
+import { inputText, outputText } from '../../base/text/run-texts.ts';
+import { listedRunAddress } from '../../base/address/addresses.ts';
+import { dateTimeText } from '../../base/text/time-text.ts';
+import page from '../../base/page/Page.module.css';
+import styles from './Runs.module.css';
+
+function RunRowView({ run }: { readonly run: InvocationStatus }) {
+  const backend = useBackend();
+  const href = listedRunAddress(run);
+  const name = run.dag ?? `${run.function}()`;
+  const version =
+    run.dag === undefined ? Object.values(run.functionVersions ?? {})[0] : run.dagVersion;
+  const [input, output, level] = [inputText(run), outputText(run), levelWords(run.consistency)];
+  return (
+    <LinkedRow href={href}>
+      <td>
+        <Link href={href} data-testid={`run-${run.invocation}`}>
+          {dateTimeText(run.startedAt, nowOf(backend))}
+        </Link>
+      </td>
+      <td title={run.ranAs === undefined ? name : `${name}, then called ${run.ranAs}`}>
+        <span className={styles['name']}>
+          <span>{name}</span>
+          <span className={page['quiet']}>
+            {version !== undefined && ` v${version}`}
+            {run.deleted === true && ', deleted'}
+          </span>
+        </span>
+      </td>
+      <td>
+        <span className={page['marked']}>
+          <StateMark status={run.status} />
+          {statusWords[run.status]}
+        </span>
+      </td>
+      <td>
+        <RunMarks run={run} />
+      </td>
+      <td title={input}>
+        <code>{input}</code>
+      </td>
+      <td title={output}>
+        {run.error === undefined ? (
+          <code>{output}</code>
+        ) : (
+          <span className={styles['failure']}>{output}</span>
+        )}
+      </td>
+      <td title={level} className={page['quiet']}>
+        {level}
+      </td>
+      <td data-number>{run.durationMs !== undefined && durationText(run.durationMs * 1_000)}</td>
+      <td>
+        <span className={styles['actions']}>
+          <Link href={listedRunAddress(run, { t: 'live' })}>Step</Link>
+          <PinButton run={run} />
+        </span>
+      </td>
+    </LinkedRow>
+  );
+}
+
+const isMarked = ({ marks, attempts, trigger }: InvocationStatus): boolean =>
+  attempts > 1 ||
+  trigger !== undefined ||
+  (marks !== undefined && marks.stale.length + marks.siblings.length > 0);
+
+const RunRow = memo(RunRowView);
+
+export function RunTable({ runs }: { readonly runs: readonly InvocationStatus[] }) {
+  const backend = useBackend();
+  const oldest = runs.at(-1);
+  if (oldest === undefined) return null;
+  return (
+    <div className={page['card']}>
+      <table className={styles['runs']} aria-label="Runs, newest first">
+        <thead>
+          <tr>
+            <th style={{ width: `${dateTimeText(oldest.startedAt, nowOf(backend)).length + 4}ch` }}>
+              Started
+            </th>
+            <th style={{ width: '16%' }}>DAG</th>
+            <th style={{ width: 100 }}>Status</th>
+            <th style={{ width: runs.some(isMarked) ? '15%' : 80 }}>Marks</th>
+            <th>Input</th>
+            <th>Result</th>
+            <th style={{ width: 128 }}>Level</th>
+            <th style={{ width: 88 }} data-number>
+              Duration
+            </th>
+            <th style={{ width: 88 }}>
+              <span className="visually-hidden">Actions</span>
+            </th>
+          </tr>
+        </thead>
+        <tbody>
+          {runs.map((run) => (
+            <RunRow key={run.invocation} run={run} />
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}

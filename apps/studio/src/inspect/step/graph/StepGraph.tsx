@@ -1,0 +1,157 @@
+/** The run's graph at the current step. A click on a node jumps to its call. */
+import { type Moment, RunCursor } from '@stormglass/contract';
+import {
+  calleeOf,
+  type DagEdge,
+  type DagNode,
+  isErrorEdge,
+  isFlow,
+  topNodeOf,
+} from '@stormglass/core';
+import { useCallback, useMemo, useState } from 'react';
+import { isWithPresenter, useClass } from '../../../base/class/class-store.ts';
+import { withDetours } from '../../../base/graph/detours.ts';
+import { fitEnlarged, fitGraph, type NodeSize } from '../../../base/graph/fit-graph.ts';
+import type { GraphNode } from '../../../base/graph/graph-model.ts';
+import { GraphPicture, type NodeLook } from '../../../base/graph/GraphPicture.tsx';
+import type { WireLook } from '../../../base/graph/WireLine.tsx';
+import { versionTextInRun } from '../../../base/run/marks/access-versions.ts';
+import { Mark } from '../../../base/run/marks/Mark.tsx';
+import { takesEdge } from '../../../base/text/flow-texts.ts';
+import type { Box } from '../../../base/ui/use-box.ts';
+import type { Moves } from '../moves.ts';
+import { lettersOf, markOf, type Scene } from '../scene.ts';
+import { Conditions } from './Conditions.tsx';
+import { type Graph, modelOf } from './load-graph.ts';
+import { NODE_SIZES, ROOM_SIZES } from './node-sizes.ts';
+import { lastAccessesOf, nodeStateOf, versionSentBy } from './node-states.ts';
+import { AccessRow, Letters, StateRow } from './StepNode.tsx';
+import styles from './StepGraph.module.css';
+
+interface StepGraphProps {
+  readonly graph: Graph;
+  readonly scene: Scene;
+  /** The event whose node is highlighted; by default the one at the line. */
+  readonly lead?: Moment | undefined;
+  readonly moves: Moves;
+  readonly isPresenting?: boolean;
+}
+
+const nodeOf = ({ isOwn, record }: Moment) =>
+  isOwn && 'node' in record ? topNodeOf(record.node ?? '') : undefined;
+
+export function StepGraph({ graph, scene, lead, moves, isPresenting = false }: StepGraphProps) {
+  const { timeline, head, followed } = scene;
+  const isLed = useClass(isWithPresenter);
+  const fit = useCallback(
+    (room: Box) => {
+      const fitted = isPresenting
+        ? fitEnlarged(modelOf(graph), room, ROOM_SIZES)
+        : fitGraph(modelOf(graph), room, isLed ? ROOM_SIZES : NODE_SIZES);
+      // The branches of a flow often lead past other nodes.
+      return isFlow(graph) ? withDetours(fitted) : fitted;
+    },
+    [graph, isPresenting, isLed],
+  );
+  const [cursor] = useState(() => new RunCursor());
+  // Stepping back refolds from the start, so leave out key events, which do not affect a node's status.
+  const progress = useMemo(
+    () => timeline.moments.filter(({ isOwn, record }) => isOwn && !('key' in record)),
+    [timeline],
+  );
+  const view = useMemo(
+    () => cursor.seek(progress.filter(({ step }) => step <= head.step).map(({ record }) => record)),
+    [cursor, progress, head.step],
+  );
+  const attempt = view.summary?.attempt ?? 1;
+  const { calls, triggers } = useMemo(
+    () => ({
+      calls: new Map(
+        // A list has calls on further workers, which begin after the node's own.
+        timeline.calls
+          .filter((call) => call.attempt === attempt)
+          .toReversed()
+          .map((call) => [call.node, call]),
+      ),
+      triggers: new Map(
+        timeline.moments.flatMap((moment) => {
+          const { record } = moment;
+          return record.kind === 'function.triggered' && record.attempt === attempt
+            ? [[`${record.from} ${record.to}`, moment]]
+            : [];
+        }),
+      ),
+    }),
+    [timeline, attempt],
+  );
+  const accesses = lastAccessesOf(scene, view);
+  const letters = lettersOf(scene);
+  const goToNode = (id: string, isShifted: boolean) => {
+    const moments = calls.get(id)?.moments;
+    if (moments !== undefined)
+      moves.select(moments.findLast(({ key }) => key === followed) ?? moments[0], isShifted);
+  };
+  const nodeLook = (placed: GraphNode<DagNode>, { form }: NodeSize): NodeLook => {
+    const { id } = placed.node;
+    const run = view.nodes.get(id);
+    const access = accesses.get(id);
+    const state = nodeStateOf(run, calls.get(id), placed.inputs, head);
+    const stateRow = <StateRow {...state} worker={run?.worker} attempt={attempt} />;
+    const accessMark = access && <Mark kind={markOf(access) ?? 'hit'} size={14} isSpoken />;
+    return {
+      note: calleeOf(placed.node),
+      status: state.status,
+      isCurrent: nodeOf(lead ?? head) === id,
+      testId: `step-node-${id}`,
+      mark: form !== 'full' && ((form === 'line' && accessMark) || stateRow),
+      rows: (
+        <>
+          {form === 'full' && stateRow}
+          {form !== 'line' && (
+            <AccessRow
+              status={state.status}
+              followed={followed}
+              result={run?.result}
+              access={access}
+              timeline={timeline}
+            />
+          )}
+          <Conditions inputs={placed.inputs} />
+          <Letters
+            letters={letters.flatMap(([letter, moment]) => (nodeOf(moment) === id ? letter : []))}
+          />
+        </>
+      ),
+    };
+  };
+  const wireLook = (edge: DagEdge): WireLook => {
+    const { from, to } = edge;
+    const isError = isErrorEdge(edge);
+    const trigger = triggers.get(`${from} ${to}`);
+    const isSent = trigger !== undefined && trigger.step <= head.step;
+    if (
+      isSent &&
+      trigger.record.kind === 'function.triggered' &&
+      !takesEdge(trigger.record, graph.edges.indexOf(edge))
+    )
+      return { isError, isPassedOver: true };
+    return {
+      isError,
+      isSent,
+      isCurrent: trigger?.step === head.step,
+      version: isSent
+        ? versionTextInRun(timeline, followed ?? '', versionSentBy(trigger, scene))
+        : undefined,
+    };
+  };
+  return (
+    <GraphPicture
+      fit={fit}
+      label="The nodes at this step"
+      className={styles['graph']}
+      nodeLook={nodeLook}
+      wireLook={wireLook}
+      onPress={goToNode}
+    />
+  );
+}

@@ -1,0 +1,79 @@
+/** The states and labels of nodes and wires at a step. Pure. */
+import {
+  type Call,
+  joinVersions,
+  type Moment,
+  type NodeRun,
+  type NodeStatus,
+  type RunView,
+  type VersionVector,
+} from '@stormglass/contract';
+import { type DagEdge, topNodeOf } from '@stormglass/core';
+import { namesText } from '../../../base/text/event-sentence.ts';
+import { durationText } from '../../../base/text/format-amount.ts';
+import { retriesText, stackOf } from '../../../base/text/flow-texts.ts';
+import { callWord } from '../../../base/text/status-words.ts';
+import { isCrash, type Scene } from '../scene.ts';
+
+export interface NodeState {
+  readonly status: NodeStatus;
+  readonly word: string;
+  readonly detail: string;
+}
+
+export function nodeStateOf(
+  run: NodeRun | undefined,
+  call: Call | undefined,
+  inputs: readonly DagEdge[],
+  head: Moment,
+): NodeState {
+  if (run === undefined) return { status: 'waiting', word: 'waits', detail: 'for the start' };
+  const { status, startedAt = 0, durationUs } = run;
+  if (call?.end !== undefined && isCrash(call.end) && call.end.step <= head.step) {
+    return { status: 'failed', word: 'lost', detail: 'in the crash' };
+  }
+  if (status === 'waiting') {
+    const arrived = new Set(run.triggeredBy.map(({ from }) => from));
+    const awaited = [...new Set(inputs.map(({ from }) => from)).difference(arrived)];
+    return {
+      status,
+      word: 'waits',
+      detail: `for ${awaited.length > 0 ? namesText(awaited) : 'its worker'}`,
+    };
+  }
+  const soFarUs = status === 'running' ? head.record.at - startedAt : durationUs;
+  const time = soFarUs === undefined || soFarUs <= 0 ? '' : durationText(soFarUs);
+  return {
+    status,
+    word: callWord(run),
+    detail:
+      stackOf(run)?.text ?? (run.retries && `after ${retriesText(run.retries.length)}`) ?? time,
+  };
+}
+
+/** By node, its last access of the followed key in the attempt that is shown. */
+export function lastAccessesOf({ timeline, followed = '', head }: Scene, { summary }: RunView) {
+  const last = new Map<string | undefined, Moment>();
+  for (const moment of timeline.byKey.get(followed) ?? []) {
+    const { record, isOwn, step } = moment;
+    if (step > head.step) break;
+    if (isOwn && 'node' in record && record.attempt === summary?.attempt)
+      last.set(topNodeOf(record.node ?? ''), moment);
+  }
+  return last;
+}
+
+/** The version of the followed key that a trigger names, or else the one that its sender could know. */
+export function versionSentBy(
+  { record, index }: Moment,
+  { followed = '', threads }: Pick<Scene, 'followed' | 'threads'>,
+): VersionVector | undefined {
+  if (record.kind !== 'function.triggered') return undefined;
+  for (const named of [record.writes ?? {}, record.dependencies]) {
+    if (Object.hasOwn(named, followed)) return named[followed];
+  }
+  const known = (threads[index] ?? []).flatMap(({ version, isOwn }) =>
+    isOwn && version !== undefined ? [version] : [],
+  );
+  return known.length === 0 ? undefined : known.reduce(joinVersions);
+}

@@ -1,0 +1,353 @@
+/**
+ * The Why tab of Step, the Lab and the editor: an event's value, the reason for it, and the version that
+ * each place holds.
+ */
+import {
+  explainRead,
+  explainSiblings,
+  type Moment,
+  type ReadRecord,
+  stalenessOf,
+  describeCandidates,
+} from '@stormglass/contract';
+import { LWW_WRITER } from '@stormglass/core';
+import { use } from 'react';
+import { Link } from 'wouter';
+import { BackendContext } from '../../../base/backend/backend.ts';
+import { keyAddress } from '../../../base/address/addresses.ts';
+import { wallTimeText } from '../../../base/clock-glyph/clock-entries.ts';
+import { Version } from '../../../base/clock-glyph/Version.tsx';
+import { capital } from '../../../base/text/event-sentence.ts';
+import { latticeRules, mergeText } from '../../../base/text/merge-text.ts';
+import { Mark } from '../../../base/run/marks/Mark.tsx';
+import type { Moves } from '../moves.ts';
+import { type EventScene, markOf } from '../scene.ts';
+import { actorOf, delayText } from '../step-sentence.ts';
+import { Holders } from './Holders.tsx';
+import { LogLevel } from '../../../base/run/marks/LogLevel.tsx';
+import { ReadDetails } from './ReadDetails.tsx';
+import { RequestFacts } from './RequestFacts.tsx';
+import { Section, Texts } from './Section.tsx';
+import { type ShownValue, shownValuesOf } from './shown-values.ts';
+import { ConcurrentValues, Values } from './Values.tsx';
+import styles from './Panel.module.css';
+
+const LISTED_MAX = 12;
+
+export type WhyMoves = Pick<Moves, 'compare' | 'follow'>;
+
+interface WhyProps {
+  readonly scene: EventScene;
+  readonly moves: WhyMoves;
+}
+
+export function Why({ scene, moves }: WhyProps) {
+  const { timeline, head, followed } = scene;
+  const { record } = head;
+  const key = head.key ?? followed;
+  const values = shownValuesOf(timeline, head);
+  const others = (timeline.steps[head.step] ?? []).filter(
+    (one) => one !== head && one.key !== undefined,
+  );
+  return (
+    <>
+      {head.key === undefined ? (
+        <Facts head={head} />
+      ) : (
+        <Access scene={scene} moves={moves} name={head.key} values={values} />
+      )}
+      {head.isDropped && (
+        <Section title="Why it is dropped">
+          <p className={styles['why']}>
+            Its call fails, or one that contains it. A failed call leaves nothing, so nobody else
+            ever sees this write.
+          </p>
+        </Section>
+      )}
+      <Lost scene={scene} moves={moves} />
+      {record.kind === 'cache.read' && (
+        <Reason scene={scene} moves={moves} read={record} values={values} />
+      )}
+      {record.kind === 'keys.listed' && record.count > 0 && (
+        <Section title="The keys that it found">
+          {record.keys.map((found) => (
+            <p key={found}>
+              <code>{found}</code>
+            </p>
+          ))}
+          {record.count > record.keys.length && <p>and {record.count - record.keys.length} more</p>}
+        </Section>
+      )}
+      {key === undefined ? (
+        record.kind !== 'keys.listed' && (
+          <section>
+            <p className={styles['why']}>This run touched no key.</p>
+          </section>
+        )
+      ) : (
+        <Section
+          title={
+            head.key === undefined ? (
+              <>
+                Who has <code>{key}</code> at this step
+              </>
+            ) : (
+              'Who has what at this step'
+            )
+          }
+        >
+          <Holders scene={scene} name={key} />
+        </Section>
+      )}
+      {others.length > 0 && (
+        <Section title="Also in this step">
+          {others.slice(0, LISTED_MAX).map((moment) => (
+            <button
+              key={moment.index}
+              type="button"
+              className={styles['link']}
+              onClick={() => moves.follow(moment.key ?? '')}
+            >
+              <Mark kind={markOf(moment) ?? 'hit'} /> <code>{moment.key}</code>
+            </button>
+          ))}
+          {others.length > LISTED_MAX && <p>and {others.length - LISTED_MAX} more</p>}
+        </Section>
+      )}
+    </>
+  );
+}
+
+type WithValues = WhyProps & { readonly values: readonly ShownValue[] };
+
+function Access({
+  scene: { timeline, head, followed },
+  moves,
+  name,
+  values,
+}: WithValues & { readonly name: string }) {
+  const { record } = head;
+  const hasServer = use(BackendContext) !== undefined;
+  const etag = 'etag' in record ? record.etag : undefined;
+  const lattice = 'lattice' in record ? record.lattice : undefined;
+  const title =
+    record.kind === 'cache.write' && record.operation === 'merge'
+      ? 'What is merged into'
+      : `${['No value', 'The value', 'Both values'][values.length] ?? 'The values'} of`;
+  const [write] = values.flatMap((value) => (value.write === head ? [] : (value.write ?? [])));
+  return (
+    <Section
+      title={
+        <>
+          {title} <code>{name}</code>
+        </>
+      }
+    >
+      <Values timeline={timeline} name={name} values={values} />
+      {record.kind === 'storage.merged' && (
+        <p className={styles['why']}>{capital(mergeText(record))}.</p>
+      )}
+      {record.kind === 'storage.gossip' && (
+        <p className={styles['why']}>
+          {record.isCollected === true
+            ? `${record.to} owns the key and needs its whole value, so it asks and does not wait for gossip.`
+            : `This is gossip: ${record.to} joins what ${record.from} had with its own value. Order and repeats do not change the result.`}
+        </p>
+      )}
+      {lattice !== undefined && <p className={styles['why']}>{latticeRules[lattice]}</p>}
+      <p className={styles['links']}>
+        {hasServer && (
+          <Link
+            href={keyAddress(
+              name,
+              etag,
+              record.kind === 'cache.read' ? record.invocation : undefined,
+            )}
+            className={styles['link'] ?? ''}
+          >
+            {etag === undefined ? 'History of this key' : 'Who else got this version'}
+          </Link>
+        )}
+        {write !== undefined && values.length === 1 && (
+          <button type="button" className={styles['link']} onClick={() => moves.compare(write)}>
+            How it got here
+          </button>
+        )}
+        {name !== followed && (
+          <button type="button" className={styles['link']} onClick={() => moves.follow(name)}>
+            Follow this key
+          </button>
+        )}
+      </p>
+    </Section>
+  );
+}
+
+function Reason({
+  scene: { timeline, head },
+  moves,
+  read,
+  values,
+}: WithValues & { readonly read: ReadRecord }) {
+  const stale = stalenessOf(timeline, head);
+  const refused = describeCandidates(read).filter(
+    (row) => !row.isTaken && row.version !== undefined,
+  );
+  const writers = values.map(({ writer }, at) =>
+    values.some((other, to) => to !== at && other.writer === writer)
+      ? `${writer} (${at + 1})`
+      : writer,
+  );
+  return (
+    <Section title={['Why none', 'Why this one', 'Why both'][values.length] ?? 'Why all of them'}>
+      <p className={styles['why']} tabIndex={-1} data-why>
+        {values.length > 1 ? explainSiblings(writers) : explainRead(read)}
+      </p>
+      {stale !== undefined && (
+        <>
+          <p className={styles['why']}>
+            <Mark kind="stale" size={13} /> It is stale: {stale.storage} has had a newer one for{' '}
+            <b>{delayText(stale.missed, head)}</b>.
+          </p>
+          <button
+            type="button"
+            className={styles['link']}
+            onClick={() => moves.compare(stale.missed)}
+          >
+            Compare with the write that it missed
+          </button>
+        </>
+      )}
+      {refused.map(({ where, words, version = {} }) => (
+        <p key={where} className={styles['refused']}>
+          <Mark kind="refused" /> {where}, <Version version={version} among={[read.version]} />:{' '}
+          {words}
+        </p>
+      ))}
+      <ReadDetails read={read} />
+    </Section>
+  );
+}
+
+/** A version names its timestamp by a tag, which does not show the order. */
+function timesText(winner: Moment, losers: readonly Moment[]): string {
+  const [won, lost] = [winner, losers[0]].map((write) => write?.version?.[LWW_WRITER]);
+  if (won === undefined || lost === undefined) return '';
+  const [later, earlier] = [wallTimeText(won), wallTimeText(lost)];
+  return later === earlier ? `, here by less than a millisecond` : `: ${later} against ${earlier}`;
+}
+
+function Lost({ scene: { timeline, head }, moves }: WhyProps) {
+  const loss = timeline.losses.get(head);
+  if (loss === undefined) return null;
+  const { winner, losers } = loss;
+  const lost = losers.slice(0, LISTED_MAX).flatMap((write) => shownValuesOf(timeline, write));
+  return (
+    <Section title="What is lost">
+      <ConcurrentValues
+        timeline={timeline}
+        values={[...lost, ...shownValuesOf(timeline, winner)]}
+        lost={lost}
+      />
+      <p className={styles['why']} tabIndex={-1} data-why>
+        {actorOf(winner)} wrote on another branch, and had not read this. At this level the later
+        timestamp wins{timesText(winner, losers)}.
+      </p>
+      <button
+        type="button"
+        className={styles['link']}
+        onClick={() => moves.compare(winner, losers[0])}
+      >
+        Compare the two writes
+      </button>
+    </Section>
+  );
+}
+
+/** The details of a step that involves no key. */
+function Facts({ head: { record, causes } }: { readonly head: Moment }) {
+  switch (record.kind) {
+    case 'function.started':
+      return (
+        <Texts
+          title={`What ${record.node} is given`}
+          texts={Object.entries(record.arguments ?? {})}
+        />
+      );
+    case 'function.finished':
+      return record.error === undefined ? (
+        <Texts title={`What ${record.node} returns`} texts={[['', record.result]]} />
+      ) : (
+        <Texts
+          title={`Why ${record.node} fails`}
+          texts={[['', record.error.stack ?? record.error.message]]}
+        />
+      );
+    case 'function.retried':
+      return (
+        <Texts
+          title={`Why ${record.node} is retried`}
+          texts={[[record.error.name, record.error.message]]}
+        />
+      );
+    case 'commit.refused': {
+      const { key, read, found } = record;
+      return (
+        <Section title="Why the commit is refused">
+          {read !== undefined && (
+            <p className={styles['why']}>
+              The run read <code>{key}</code> as <Version version={read} among={[found]} />.
+            </p>
+          )}
+          <p className={styles['why']}>
+            Storage has <Version version={found} among={read === undefined ? [] : [read]} />.
+          </p>
+          <p className={styles['why']}>Nothing of this attempt is committed.</p>
+        </Section>
+      );
+    }
+    case 'invocation.started': {
+      const byWorker = Map.groupBy(Object.entries(record.schedule), ([, { worker }]) => worker);
+      return (
+        <>
+          <Texts title="Why again" texts={[['', record.cause]]} />
+          <Texts
+            title="Where the nodes will run"
+            texts={[...byWorker].map(([worker, nodes]) => [
+              worker,
+              nodes.map(([node]) => node).join(', '),
+            ])}
+          />
+        </>
+      );
+    }
+    case 'invocation.finished':
+      return record.error === undefined ? (
+        <Texts
+          title="The answer"
+          texts={causes.flatMap(({ record: end }) =>
+            end.kind === 'function.finished' ? [[end.node ?? '', end.result] as const] : [],
+          )}
+        />
+      ) : (
+        <Texts title="Why it ends" texts={[['', record.error.detail]]} />
+      );
+    case 'log':
+      return (
+        <Texts
+          title={
+            <>
+              What {record.node} logs <LogLevel level={record.level} />
+            </>
+          }
+          texts={[['', record.text]]}
+        />
+      );
+    case 'fetch.finished':
+      return <RequestFacts record={record} />;
+    case 'cluster.changed':
+      return <Texts title={`How ${record.id} ended`} texts={[['', record.detail]]} />;
+    default:
+      return null;
+  }
+}

@@ -1,8 +1,0 @@
-/** The headline of Play, Compare and Search. */
-import { useAddressQuery } from '../address/use-address-query.ts';
-import { HeadlineBand, type HeadlineBandProps } from '../step/HeadlineBand.tsx';
-
-export function LabHeadline(props: Omit<HeadlineBandProps, 'provenance' | 'isPresenting'>) {
-  const isPresenting = useAddressQuery()['present'] === '1';
-  return <HeadlineBand {...props} provenance="SIMULATION" isPresenting={isPresenting} />;
-}

@@ -1,0 +1,169 @@
+/**
+ * One worker: its executors, its cache, and the button that kills it so that people can watch the
+ * recovery.
+ */
+import { killWorker } from '@stormglass/client';
+import type { Problem } from '@stormglass/contract';
+import { Skull } from 'lucide-react';
+import { type MouseEvent, useState } from 'react';
+import { Link, useLocation } from 'wouter';
+import { workerAddress } from '../../base/address/addresses.ts';
+import { useBackend } from '../../base/backend/backend.ts';
+import { useHasRole } from '../../base/backend/use-rights.ts';
+import { Button, IconButton } from '../../base/ui/Button.tsx';
+import { Dialog } from '../../base/ui/Dialog.tsx';
+import { bytesText, countText, durationText } from '../../base/text/format-amount.ts';
+import { ProblemNote } from '../../base/run/result/ProblemNote.tsx';
+import { executorWords } from './executor-words.ts';
+import type { ExecutorRow, WorkerRow } from './worker-rows.ts';
+import styles from './ClusterStrip.module.css';
+
+interface WorkerCardProps {
+  readonly worker: WorkerRow;
+  readonly canKill: boolean;
+  /** Leaves out the figures of its cache. */
+  readonly isCompact?: boolean;
+}
+
+export function WorkerCard({ worker, canKill, isCompact }: WorkerCardProps) {
+  const { id, state, executors, keys, bytes, hitRate, reads } = worker;
+  const mayKill = useHasRole('present');
+  const [isAsking, setIsAsking] = useState(false);
+  const [, navigate] = useLocation();
+  function open({ target, currentTarget }: MouseEvent) {
+    // React also bubbles the clicks of the dialog, which is not inside the card.
+    const isInCard = target instanceof Element && currentTarget.contains(target);
+    if (isInCard && target.closest('a, button') === null) navigate(workerAddress(id));
+  }
+  return (
+    <div
+      className={styles['worker']}
+      data-testid={`worker-${id}`}
+      data-state={state}
+      data-stuck={worker.isStuck || undefined}
+      data-compact={isCompact}
+      onClick={open}
+    >
+      <Link
+        href={workerAddress(id)}
+        className={styles['name']}
+        aria-label={`Worker ${id}`}
+        title={
+          worker.pid === undefined
+            ? undefined
+            : `process ${worker.pid}${worker.isJailed ? ', jailed' : ''}`
+        }
+      >
+        {id}
+      </Link>
+      {state !== 'running' && <span className={styles['state']}>{state}</span>}
+      {worker.isStuck && state === 'running' && (
+        <span className={styles['state']} title="One call keeps its thread: nothing else runs here">
+          stuck
+        </span>
+      )}
+      <ul className={styles['executors']} aria-label={`Executors of ${id}`}>
+        {executors.map((executor) => (
+          <ExecutorMark key={executor.id} executor={executor} />
+        ))}
+      </ul>
+      <span
+        className={styles['quiet']}
+        title={bytes === undefined ? undefined : `${bytesText(bytes)} in the cache`}
+      >
+        {keys === undefined ? 'cache –' : countText(keys, 'key')}
+      </span>
+      <span className={styles['quiet']} title={`${countText(reads, 'read')} so far`}>
+        {hitRate === undefined ? 'no reads' : `${Math.round(hitRate * 100)} % hits`}
+      </span>
+      {mayKill && (
+        <IconButton
+          label={`Kill worker ${id}`}
+          data-testid={`kill-${id}`}
+          isDisabled={!canKill || state !== 'running'}
+          onPress={() => {
+            setIsAsking(true);
+          }}
+        >
+          <Skull size={14} aria-hidden />
+        </IconButton>
+      )}
+      <KillDialog
+        worker={id}
+        isOpen={isAsking}
+        onClose={() => {
+          setIsAsking(false);
+        }}
+      />
+    </div>
+  );
+}
+
+function ExecutorMark({ executor }: { readonly executor: ExecutorRow }) {
+  const { id, isBusy, running, computing } = executor;
+  const words = executorWords(executor);
+  const text =
+    computing === undefined
+      ? (running[0] ?? id.split('/').at(-1))
+      : `${computing.function} ${durationText(computing.durationMs * 1_000)}`;
+  return (
+    <li
+      className={styles['executor']}
+      data-busy={isBusy || undefined}
+      data-computing={computing !== undefined || undefined}
+      title={`${id}: ${words}`}
+    >
+      <span className="visually-hidden">
+        {id} {words}
+      </span>
+      <span aria-hidden>{text}</span>
+    </li>
+  );
+}
+
+interface KillDialogProps {
+  readonly worker: string;
+  readonly isOpen: boolean;
+  readonly onClose: () => void;
+}
+
+function KillDialog({ worker, isOpen, onClose }: KillDialogProps) {
+  const backend = useBackend();
+  const [problem, setProblem] = useState<Problem | undefined>();
+  const kill = async () => {
+    const response = await killWorker(backend, worker);
+    setProblem(response.ok ? undefined : response.problem);
+    if (response.ok) onClose();
+  };
+  return (
+    <Dialog
+      title={`Kill worker ${worker}?`}
+      isOpen={isOpen}
+      onClose={() => {
+        setProblem(undefined);
+        onClose();
+      }}
+      actions={
+        <>
+          <Button onPress={onClose}>Keep it</Button>
+          <Button
+            variant="danger"
+            data-testid="confirm-kill"
+            onPress={() => {
+              void kill();
+            }}
+          >
+            Kill {worker}
+          </Button>
+        </>
+      }
+    >
+      <p>
+        Its process ends at once, with its cache and the functions that run on it. The server starts
+        a new one, and runs that were hit begin another attempt. Nothing that was acknowledged is
+        lost.
+      </p>
+      {problem !== undefined && <ProblemNote problem={problem} />}
+    </Dialog>
+  );
+}

@@ -1,0 +1,26 @@
+/** Who read or wrote, leading to that event in Step. */
+import type { KeyRead } from '@stormglass/contract';
+import type { Key } from '@stormglass/core';
+import { Link } from 'wouter';
+import { shortId } from '../../base/text/run-texts.ts';
+import { type ListedRun, listedRunAddress } from '../../base/address/addresses.ts';
+
+interface MomentLinkProps {
+  readonly name: Key;
+  readonly moment: ListedRun & Pick<KeyRead, 'node' | 'seq'>;
+  /** Leaves out the DAG and the node. */
+  readonly isShort?: boolean;
+}
+
+export function MomentLink({ name, moment, isShort = false }: MomentLinkProps) {
+  const { dag, node, seq = 0, invocation } = moment;
+  if (dag === undefined && moment.function === undefined)
+    return <>run {shortId(invocation)}, which is not kept</>;
+  const who =
+    dag === undefined ? `${moment.function}()` : node === undefined ? dag : `${node} in ${dag}`;
+  return (
+    <Link href={listedRunAddress(moment, { t: seq, key: name })} title="Open this moment in Step">
+      {!isShort && `${who}, `}run {shortId(invocation)}
+    </Link>
+  );
+}

@@ -1,0 +1,119 @@
+/** The past of the machines: their lanes, and the list of what happened. */
+import type { ClusterHistory, ClusterStatus, Outage } from '@stormglass/contract';
+import { costText, NO_COST, periodAround, silenceOf, takeOverText } from '../dashboard/outages.ts';
+import { steadyPeriodOf } from '../dashboard/time-axis.ts';
+import { useSpan } from '../dashboard/use-span.tsx';
+import { timeText } from '../../base/text/time-text.ts';
+import { type Happening, happeningText, lanesOf, newsOf } from './happenings.ts';
+import { Lanes } from './Lanes.tsx';
+import dashboard from '../dashboard/Dashboard.module.css';
+import page from '../../base/page/Page.module.css';
+import styles from './Nodes.module.css';
+
+/** Room before the first happening, so that its lane is seen to lead up to it. */
+const LEAD_IN_MS = 10_000;
+
+interface OverTimeProps {
+  readonly status: ClusterStatus;
+  readonly history: ClusterHistory;
+  readonly happenings: readonly Happening[];
+  /** The outage that the headline tells of. */
+  readonly news: Outage | undefined;
+  readonly nowMs: number;
+}
+
+export function OverTime({ status, history, happenings, news, nowMs }: OverTimeProps) {
+  const last = history.outages.at(-1);
+  const { spanMs, isFocused, control } = useSpan(
+    last && { id: last.silentAt, label: `Outage of ${last.machine}`, isNews: news !== undefined },
+  );
+  const firstMs = Math.min(
+    happenings[0]?.atMs ?? Date.parse(status.startedAt),
+    ...history.outages.map(({ silentAt }) => Date.parse(silentAt)),
+  );
+  const span = steadyPeriodOf(firstMs - LEAD_IN_MS, nowMs, spanMs);
+  const period = isFocused && last !== undefined ? periodAround(last, nowMs) : span;
+  const outagesSince = (fromMs: number) =>
+    history.outages.filter((outage) => silenceOf(outage, nowMs).toMs >= fromMs);
+  const listedFromMs = Math.min(span.fromMs, period.fromMs);
+  const listed = happenings.filter(({ atMs }) => atMs >= listedFromMs);
+  const outages = outagesSince(period.fromMs);
+  const members = (status.machines ?? [])
+    .filter(({ state }) => state !== 'joining')
+    .map(({ id }) => id);
+  return (
+    <div className={dashboard['columns']}>
+      <section className={dashboard['panel']} aria-label="Machines over time">
+        <div className={page['line']}>
+          <h3 className={`${page['heading']} ${styles['grow']}`}>
+            {isFocused && last !== undefined ? takeOverText(last) : (newsOf(listed) ?? 'Over time')}
+          </h3>
+          {control}
+        </div>
+        <Lanes
+          lanes={lanesOf({ happenings, outages, members, nowMs }, period)}
+          {...{ outages, period, nowMs }}
+        />
+        {outages.length > 0 && !history.countsCutOff && (
+          <p className={page['quiet']}>
+            Calls that a lost machine had taken itself are not counted. Only their callers and the
+            load balancer saw them fail.
+          </p>
+        )}
+      </section>
+      <WhatHappened happenings={listed} outages={outagesSince(listedFromMs)} nowMs={nowMs} />
+    </div>
+  );
+}
+
+interface WhatHappenedProps {
+  readonly happenings: readonly Happening[];
+  readonly outages: readonly Outage[];
+  readonly nowMs: number;
+}
+
+function WhatHappened({ happenings, outages, nowMs }: WhatHappenedProps) {
+  const entries = [
+    ...happenings.map((happening) => ({
+      id: happening.id,
+      atMs: happening.atMs,
+      title: happeningText(happening),
+      details: [
+        happening.epoch !== undefined && `epoch ${happening.epoch}`,
+        happening.nodes.join(', '),
+      ]
+        .filter(Boolean)
+        .join(' · '),
+    })),
+    ...outages.map((outage) => ({
+      id: `${outage.machine} ${outage.silentAt}`,
+      atMs: Date.parse(outage.silentAt),
+      title: `${outage.machine} fell silent`,
+      details: `${takeOverText(outage)}. ${costText(outage) || NO_COST}.`,
+    })),
+  ].toSorted((a, b) => a.atMs - b.atMs);
+  return (
+    <section className={dashboard['panel']} aria-label="What happened">
+      <h3 className={page['heading']}>What happened</h3>
+      {entries.length === 0 ? (
+        <p className={page['quiet']}>In this time no machine came or went, and nothing moved.</p>
+      ) : (
+        <ol
+          className={`${dashboard['entries']} ${styles['happenings']}`}
+          tabIndex={0}
+          aria-label="Newest first"
+        >
+          {entries.toReversed().map(({ id, atMs, title, details }) => (
+            <li key={id}>
+              <p className={dashboard['entry']}>
+                <b>{title}</b>
+                <time>{timeText(atMs, new Date(nowMs))}</time>
+              </p>
+              {details}
+            </li>
+          ))}
+        </ol>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,161 @@
+/** The changes of the machines as the Nodes page tells them, and the lanes that show them. Pure. */
+import type { ClusterChange, Outage } from '@stormglass/contract';
+import { silenceOf } from '../dashboard/outages.ts';
+import type { Period } from '../dashboard/time-axis.ts';
+import { countText } from '../../base/text/format-amount.ts';
+
+const WORDS = {
+  'machine-joined': 'joined',
+  'machine-left': 'left',
+  'machine-lost': 'was lost',
+  'controller-moved': 'became the controller',
+  'storage-moved': 'took',
+  compacted: 'was compacted',
+} as const;
+
+type Change = keyof typeof WORDS;
+
+const isTold = (change: string): change is Change => Object.hasOwn(WORDS, change);
+
+export interface Happening {
+  readonly id: string;
+  readonly atMs: number;
+  readonly change: Change;
+  /** Absent if it happened to the whole cluster. */
+  readonly machine: string | undefined;
+  readonly epoch: number | undefined;
+  /** The storage nodes that the machine took. */
+  readonly nodes: readonly string[];
+}
+
+/** Nodes move one by one. Those that reach a machine within this time are told as one move. */
+const MOVE_MS = 3_000;
+
+/** Oldest first. */
+export function happeningsOf(changes: readonly ClusterChange[]): readonly Happening[] {
+  const all: Happening[] = [];
+  for (const record of changes) {
+    const { change, epoch } = record;
+    if (!isTold(change)) continue;
+    const [id, atMs] = [`${record.at} ${change} ${record.id}`, Date.parse(record.at)];
+    const machine = change === 'compacted' ? undefined : record.machine;
+    const nodes = change === 'storage-moved' ? [record.id] : [];
+    const at = all.findLastIndex((one) => one.machine === machine && one.change === change);
+    const move = all[at];
+    if (nodes.length > 0 && move !== undefined && atMs - move.atMs < MOVE_MS)
+      all[at] = { ...move, nodes: [...new Set([...move.nodes, ...nodes])] };
+    else all.push({ id, atMs, change, machine, epoch, nodes });
+  }
+  return all;
+}
+
+export const predicateOf = ({ change, nodes }: Happening): string =>
+  change === 'storage-moved' ? `took ${countText(nodes.length, 'storage node')}` : WORDS[change];
+
+export const happeningText = (happening: Happening): string =>
+  `${happening.machine ?? 'The store'} ${predicateOf(happening)}`;
+
+const isEnd = ({ change }: Happening): boolean =>
+  change === 'machine-left' || change === 'machine-lost';
+
+/** The latest coming or going with the moves that it caused, or `undefined` if there was none. */
+export function newsOf(happenings: readonly Happening[]): string | undefined {
+  const at = happenings.findLastIndex((one) => isEnd(one) || one.change === 'machine-joined');
+  const cause = happenings[at];
+  if (cause === undefined) return undefined;
+  const moved = new Set(happenings.slice(at).flatMap(({ nodes }) => nodes)).size;
+  return `${happeningText(cause)}${moved > 0 ? `, and ${countText(moved, 'storage node')} moved` : ''}`;
+}
+
+/** For this long an outage is the page's headline. */
+const NEWS_MS = 600_000;
+
+/** The latest outage, unless it is old, or somebody has stopped a machine or compacted the store since. */
+export function outageInNews(
+  outages: readonly Outage[],
+  happenings: readonly Happening[],
+  nowMs: number,
+): Outage | undefined {
+  const last = outages.at(-1);
+  if (last === undefined) return undefined;
+  const { toMs } = silenceOf(last, nowMs);
+  const isOutdated = happenings.some(
+    ({ change, atMs }) => atMs > toMs && (change === 'machine-left' || change === 'compacted'),
+  );
+  return isOutdated || nowMs - toMs > NEWS_MS ? undefined : last;
+}
+
+export interface Lane {
+  readonly machine: string;
+  /** The times in which it served. A new process may take the number of one that has gone. */
+  readonly lives: readonly Period[];
+  /** The times in which it was still a member, but gave no sign of life. */
+  readonly silences: readonly (Period & { readonly isOver: boolean })[];
+  readonly happenings: readonly Happening[];
+}
+
+/** A life ends where a silence begins. The first one may have begun before all that is known. */
+function livesOf(own: readonly Happening[], silences: readonly Period[], isMember: boolean) {
+  const turns = own.filter((one) => isEnd(one) || one.change === 'machine-joined');
+  const lives: Period[] = [];
+  let fromMs = turns[0]?.change === 'machine-joined' ? undefined : -Infinity;
+  for (const turn of turns) {
+    if (isEnd(turn) && fromMs !== undefined) lives.push({ fromMs, toMs: turn.atMs });
+    fromMs = isEnd(turn) ? undefined : (fromMs ?? turn.atMs);
+  }
+  if (fromMs !== undefined && (isMember || own.length > 0 || silences.length > 0))
+    lives.push({ fromMs, toMs: Infinity });
+  return lives.map(({ fromMs: sinceMs, toMs }) => ({
+    fromMs: sinceMs,
+    toMs: Math.min(toMs, ...silences.map((one) => one.fromMs).filter((atMs) => atMs >= sinceMs)),
+  }));
+}
+
+interface Past {
+  /** All that are known, since a lane begins with what happened before the period. */
+  readonly happenings: readonly Happening[];
+  /** Those of the period. */
+  readonly outages: readonly Outage[];
+  readonly members: readonly string[];
+  readonly nowMs: number;
+}
+
+export function lanesOf({ happenings, outages, members, nowMs }: Past, period: Period): Lane[] {
+  const shown = happenings.filter(({ atMs }) => atMs >= period.fromMs && atMs <= period.toMs);
+  const named = [...happenings, ...outages].flatMap(({ machine }) => machine ?? []);
+  return [...new Set([...members, ...named])]
+    .toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }))
+    .map((machine) => {
+      const silences = outages
+        .filter((outage) => outage.machine === machine)
+        .map(({ silentAt, lostAt }) => ({
+          fromMs: Date.parse(silentAt),
+          toMs: lostAt === undefined ? nowMs : Date.parse(lostAt),
+          isOver: lostAt !== undefined,
+        }));
+      const own = happenings.filter((one) => one.machine === machine);
+      const whole = livesOf(own, silences, members.includes(machine));
+      const isThere = ({ atMs, machine: other }: Happening) =>
+        other === undefined
+          ? whole.some(({ fromMs, toMs }) => fromMs <= atMs && atMs <= toMs)
+          : other === machine;
+      const lives = whole
+        .map(({ fromMs, toMs }) => ({
+          fromMs: Math.max(fromMs, period.fromMs),
+          toMs: Math.min(toMs, nowMs, period.toMs),
+        }))
+        .filter(({ fromMs, toMs }) => fromMs < toMs);
+      return { machine, lives, silences, happenings: shown.filter(isThere) };
+    })
+    .filter((lane) => lane.lives.length + lane.silences.length + lane.happenings.length > 0);
+}
+
+/** The text alternative of the lanes. */
+export const lanesText = (lanes: readonly Lane[]): string =>
+  lanes
+    .map(({ machine, happenings, silences }) => {
+      const isSilent = silences.some(({ isOver }) => !isOver);
+      const words = [...happenings.map(predicateOf), ...(isSilent ? ['is silent'] : [])];
+      return `${machine} ${words.join(', ') || 'served all the time'}.`;
+    })
+    .join(' ');

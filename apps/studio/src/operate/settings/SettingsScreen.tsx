@@ -1,0 +1,38 @@
+/** The settings of a space: outbound hosts, secrets and API keys. */
+import { getOutboundHosts } from '@stormglass/client';
+import { useBackend } from '../../base/backend/backend.ts';
+import { useRequest } from '../../base/backend/queries.ts';
+import { useAuth } from '../../base/backend/use-rights.ts';
+import { Page } from '../../base/page/Page.tsx';
+import { ApiKeys } from './ApiKeys.tsx';
+import { OutboundHosts } from './OutboundHosts.tsx';
+import { Secrets } from './Secrets.tsx';
+import styles from './Settings.module.css';
+
+export function SettingsScreen() {
+  const backend = useBackend();
+  const space = useAuth((auth) => auth.space);
+  const inherits = space?.kind === 'personal' || space?.kind === 'shared';
+  const own = useRequest(['outbound-hosts'], () => getOutboundHosts(backend));
+  const ofClass = useRequest(['outbound-hosts', 'class', inherits], () =>
+    inherits
+      ? getOutboundHosts(backend, { space: 'class' })
+      : Promise.resolve({ ok: true, value: [] }),
+  );
+  return (
+    <Page title="Settings">
+      <div className={styles['settings']}>
+        <p className={styles['title']} aria-hidden={space === undefined}>
+          {space === undefined || space.kind === 'main' ? 'Settings' : `Settings · ${space.title}`}
+        </p>
+        <OutboundHosts
+          own={own.value}
+          ofClass={ofClass.value ?? []}
+          problem={own.problem ?? ofClass.problem}
+        />
+        <Secrets outbound={own.value && ofClass.value && [...own.value, ...ofClass.value]} />
+        <ApiKeys />
+      </div>
+    </Page>
+  );
+}

@@ -1,0 +1,53 @@
+/** Asks for the inputs without which a DAG cannot open. They go into its form in Edit. */
+import { useState } from 'react';
+import { Link } from 'wouter';
+import { dagAddress } from '../../base/address/addresses.ts';
+import { changeForm } from '../../base/document/run-form-store.ts';
+import { argumentsOf } from '../../base/run/form/invocation-form.ts';
+import { Button } from '../../base/ui/Button.tsx';
+import { Notice } from '../../base/ui/Notice.tsx';
+import { Inputs } from './setup/Inputs.tsx';
+import type { MissingInputs } from './open/dag-experiment.ts';
+import styles from '../../base/ui/Message.module.css';
+import setupStyles from './setup/Setup.module.css';
+
+interface AskForInputsProps {
+  readonly dag: string;
+  readonly missing: MissingInputs;
+  readonly onGiven: () => void;
+}
+
+export function AskForInputs({ dag, missing, onGiven }: AskForInputsProps) {
+  const { fields } = missing;
+  const [texts, setTexts] = useState(missing.texts);
+  const [error, setError] = useState<string>();
+  function submit() {
+    const inputs = argumentsOf(fields, texts);
+    if (!inputs.ok) return setError([...inputs.errors.values()].join(' '));
+    changeForm(dag, { texts });
+    return onGiven();
+  }
+  return (
+    <main className={setupStyles['asking']}>
+      <form
+        onSubmit={(event) => {
+          event.preventDefault();
+          submit();
+        }}
+      >
+        <h2 className={styles['title']}>What should {dag} be called with?</h2>
+        <p>Neither its form in Edit nor its newest run has all inputs. No real run is started.</p>
+        <Inputs form={{ fields, texts }} onChange={setTexts} />
+        {error !== undefined && <Notice tone="danger">{error}</Notice>}
+        <span className={styles['actions']}>
+          <Button type="submit" variant="primary">
+            Go on
+          </Button>
+          <Link href={dagAddress(dag)} className={styles['link'] ?? ''}>
+            Back to Edit
+          </Link>
+        </span>
+      </form>
+    </main>
+  );
+}

@@ -1,0 +1,89 @@
+/** A run's graph at a step, with each node's last access of the followed key and the versions sent. */
+import { keyThreadsOf, timelineOf } from '@stormglass/contract';
+import { type DagEdge, topNodeOf } from '@stormglass/core';
+import { useCallback, useMemo } from 'react';
+import { fitGraph, type NodeSize } from '../../../base/graph/fit-graph.ts';
+import type { GraphNode } from '../../../base/graph/graph-model.ts';
+import { GraphPicture, type NodeLook } from '../../../base/graph/GraphPicture.tsx';
+import type { WireLook } from '../../../base/graph/WireLine.tsx';
+import { versionTextInRun } from '../../../base/run/marks/access-versions.ts';
+import { Mark } from '../../../base/run/marks/Mark.tsx';
+import { type Graph, modelOf } from '../../../inspect/step/graph/load-graph.ts';
+import { versionSentBy } from '../../../inspect/step/graph/node-states.ts';
+import { takesEdge } from '../../../base/text/flow-texts.ts';
+import { levelWords } from '../../../base/text/levels.ts';
+import type { Box } from '../../../base/ui/use-box.ts';
+import { markOfAccess } from '../schedule-grid/cells.ts';
+import type { Side } from './comparison.ts';
+import styles from './Pane.module.css';
+
+const NODE_SIZES: readonly NodeSize[] = [
+  { form: 'line', width: 116, height: 40 },
+  { form: 'line', width: 96, height: 40 },
+  { form: 'line', width: 96, height: 28 },
+];
+
+interface SmallGraphProps {
+  readonly graph: Graph;
+  readonly run: string;
+  readonly side: Side;
+  readonly step: number;
+  readonly followed: string | undefined;
+}
+
+export function SmallGraph({ graph, run, side: { play, level }, step, followed }: SmallGraphProps) {
+  const fit = useCallback((room: Box) => fitGraph(modelOf(graph), room, NODE_SIZES), [graph]);
+  const timeline = useMemo(
+    () => timelineOf({ invocation: run, events: play.records }),
+    [play, run],
+  );
+  const threads = useMemo(() => keyThreadsOf(timeline, followed), [timeline, followed]);
+  const { move, recordsTo = 0, status } = play.steps[step - 1] ?? {};
+  const past = timeline.moments.filter(({ isOwn, record }) => isOwn && record.seq <= recordsTo);
+  const attempt = past
+    .map(({ record }) => record)
+    .findLast((one) => one.kind === 'invocation.started')?.attempt;
+  const moments = past.filter(({ record }) => 'attempt' in record && record.attempt === attempt);
+  const accesses = play.accesses.filter(
+    (one) => one.run === run && one.attempt === attempt && one.key === followed && one.step <= step,
+  );
+  const started = new Set(
+    moments.flatMap(({ record }) => (record.kind === 'function.started' ? record.node : [])),
+  );
+  const current = move?.kind === 'node' && status !== 'skipped' ? topNodeOf(move.node) : undefined;
+  const nodeLook = ({ node: { id } }: GraphNode): NodeLook => {
+    const access = accesses.findLast(({ node }) => topNodeOf(node) === id);
+    return {
+      status: started.has(id) ? undefined : 'waiting',
+      isCurrent: id === current,
+      mark: access && <Mark kind={markOfAccess(play, access)} size={13} isSpoken />,
+    };
+  };
+  const wireLook = (edge: DagEdge): WireLook => {
+    const { from, to } = edge;
+    const trigger = moments.find(
+      ({ record }) =>
+        record.kind === 'function.triggered' && record.from === from && record.to === to,
+    );
+    if (
+      trigger?.record.kind === 'function.triggered' &&
+      !takesEdge(trigger.record, graph.edges.indexOf(edge))
+    )
+      return { isPassedOver: true };
+    return {
+      isSent: trigger !== undefined,
+      version:
+        trigger &&
+        versionTextInRun(timeline, followed ?? '', versionSentBy(trigger, { followed, threads })),
+    };
+  };
+  return (
+    <GraphPicture
+      fit={fit}
+      label={`The nodes at this step, at ${levelWords(level)}`}
+      className={styles['graph']}
+      nodeLook={nodeLook}
+      wireLook={wireLook}
+    />
+  );
+}

@@ -1,0 +1,87 @@
+/** The experiment, still without data, of a DAG as this browser has it: drafts, inputs and level. */
+import type { Experiment } from '@stormglass/contract/lab';
+import { canonicalJson } from '@stormglass/core';
+import type { Backend } from '../../../base/backend/backend.ts';
+import { calleesOf } from '../../../base/document/callees.ts';
+import { formOf, openForm } from '../../../base/document/run-form-store.ts';
+import {
+  type ArgumentField,
+  argumentFieldsOf,
+  argumentsOf,
+  typedTexts,
+} from '../../../base/run/form/invocation-form.ts';
+import { takeLastExperiment } from '../lab-store.ts';
+import { secondRun } from '../run-dag.ts';
+import { lastInputs, loadTarget, withTarget } from './load-target.ts';
+import { programOf } from './program.ts';
+import { lastResponses } from './recorded-responses.ts';
+import { checkedExperiment } from './sources.ts';
+
+/** Neither the form in Edit nor the history has a value for each required parameter. */
+export class MissingInputs extends Error {
+  readonly fields: readonly ArgumentField[];
+  readonly texts: ReadonlyMap<string, string>;
+
+  constructor(message: string, { fields, texts }: Pick<MissingInputs, 'fields' | 'texts'>) {
+    super(message);
+    this.fields = fields;
+    this.texts = texts;
+  }
+}
+
+/** The newest run fills a form that is empty, or else the required fields that are. */
+async function inputsOf(backend: Backend, dag: string, fields: readonly ArgumentField[]) {
+  const typed = formOf(dag).texts;
+  const empty = fields.filter(({ id }) => (typed.get(id) ?? '').trim() === '');
+  const wanted = empty.filter(({ isRequired }) => isRequired || typed.size === 0);
+  const last = typedTexts(wanted.length === 0 ? {} : await lastInputs(backend, { dag }));
+  const texts = new Map([...typed, ...wanted.map(({ id }) => [id, last.get(id) ?? ''] as const)]);
+  const inputs = argumentsOf(fields, texts);
+  if (!inputs.ok) throw new MissingInputs([...inputs.errors.values()].join(' '), { fields, texts });
+  return inputs.arguments;
+}
+
+/** The runs that were added before a visit to Edit, with today's code. A copy of the main run stays one. */
+async function withRunsOf(backend: Backend, fresh: Experiment, last: Experiment) {
+  const isCopy = (run: Experiment['runs'][number]) =>
+    run.dag === last.dag.name && canonicalJson(run.arguments) === canonicalJson(last.arguments);
+  const targets = await Promise.all(last.runs.map((run) => loadTarget(backend, run)));
+  return {
+    ...targets.reduce((known, target) => withTarget(known, target), fresh),
+    runs: last.runs.map((run) => (isCopy(run) ? { ...run, arguments: fresh.arguments } : run)),
+  };
+}
+
+export async function dagExperiment(backend: Backend, name: string): Promise<Experiment> {
+  const { graph, functions, subDags } = await loadTarget(backend, { dag: name });
+  const { nodes, edges = [] } = graph;
+  openForm(name);
+  const fields = argumentFieldsOf(
+    { nodes, edges },
+    calleesOf(
+      new Map(functions.map((one) => [one.name, one])),
+      new Map(
+        [...subDags].map(([dag, body]) => [dag, { nodes: body.nodes, edges: body.edges ?? [] }]),
+      ),
+    ),
+  );
+  const inputs = await inputsOf(backend, name, fields);
+  // People find a bug, mend it in Edit, and come back to search again.
+  const last = takeLastExperiment(name);
+  const mayFetch = functions.some(({ source }) => /\bfetch\b/u.test(source));
+  const fresh = checkedExperiment({
+    rule: last?.rule,
+    responses: last?.responses ?? (mayFetch ? await lastResponses(backend, name) : undefined),
+    ...programOf(name, graph, { functions, subDags }),
+    arguments: inputs,
+    level: formOf(name).level ?? graph.consistency ?? 'lww',
+  });
+  const hasSameNodes =
+    last?.dag.nodes.length === nodes.length &&
+    last.dag.nodes.every((old) =>
+      nodes.some((node) => node.id === old.id && node.function === old.function),
+    );
+  const doubled = { ...fresh, runs: [secondRun(fresh)] };
+  // An added run may be of a DAG or function that has been deleted since.
+  return hasSameNodes ? withRunsOf(backend, fresh, last).catch(() => doubled) : doubled;
+}

@@ -1,0 +1,90 @@
+/** Resolves a play to the scenes and the sentence that Play shows. Pure. */
+import { keyThreadsOf, type Moment, type Timeline } from '@stormglass/contract';
+import { MAIN_RUN, type PlayResult } from '@stormglass/contract/lab';
+import { leadOf, momentAt, pairOf, rankedKeys, type Scene } from '../../../inspect/step/scene.ts';
+import { pairSentence, stepSentence } from '../../../inspect/step/step-sentence.ts';
+import { capital, type Sentence } from '../../../base/text/event-sentence.ts';
+import {
+  actingRun,
+  defaultRun,
+  leadOfLastStep,
+  stepOfSeq,
+  timelineOfRun,
+} from './play-timeline.ts';
+import { moveSentence } from './tray-entries.ts';
+import type { Played } from './use-played.ts';
+
+/** The events, by `seq`, that the user has picked within a step or for a comparison. */
+export interface Selection {
+  readonly t?: number | undefined;
+  readonly a?: number | undefined;
+  readonly b?: number | undefined;
+}
+
+function keysOf({ experiment, play, way }: Played): string[] {
+  return [
+    ...new Set([
+      ...experiment.writes.map(({ key }) => key),
+      ...rankedKeys(timelineOfRun(way, MAIN_RUN)),
+      ...play.choices.flatMap(({ move }) => ('keys' in move ? move.keys : [])),
+      ...[...way.accesses, ...way.keys].map(({ key }) => key),
+    ]),
+  ];
+}
+
+function lastStepSentence({ steps }: PlayResult, described: Sentence | undefined): Sentence {
+  const last = steps.at(-1);
+  if (last === undefined) return described ?? [];
+  const { move, status } = last;
+  if (status === 'skipped') return ['Does not happen: ', ...moveSentence(move)];
+  const isOutside = move.kind === 'write' || move.kind === 'erase';
+  if (described !== undefined && !isOutside) return described;
+  return moveSentence(move).map((part) =>
+    typeof part === 'string' && (isOutside || move.kind === 'wait') ? capital(part) : part,
+  );
+}
+
+/** `undefined` if the run has no event. */
+export function playSceneOf(played: Played, chosenRun: string | undefined, selection: Selection) {
+  const { experiment, play } = played;
+  const run =
+    play.runs.find(({ name, status }) => name === chosenRun && status !== 'planned')?.name ??
+    defaultRun(play);
+  const timeline = timelineOfRun(play, run);
+  const last = timeline.steps.at(-1);
+  if (last === undefined) return undefined;
+  const keys = keysOf(played);
+  const followed = experiment.view.key ?? keys[0];
+  const picked = momentAt(timeline, selection.t);
+  const anchor = momentAt(timeline, selection.a);
+  const pair = pairOf(timeline, anchor, momentAt(timeline, selection.b));
+  const sceneAt = (within: Timeline, head: Moment): Scene => ({
+    timeline: within,
+    head,
+    followed,
+    anchor,
+    pair,
+    threads: keyThreadsOf(within, followed),
+    numberOf: (step) => stepOfSeq(play, within.steps[step]?.[0].record.seq ?? 0),
+  });
+  const scene = sceneAt(timeline, picked ?? leadOf(timeline, last, followed));
+  const actor = actingRun(play) ?? run;
+  const actorTimeline = timelineOfRun(play, actor);
+  const lead =
+    momentAt(actorTimeline, selection.t) ?? leadOfLastStep(play, actorTimeline, followed);
+  const described = lead && [
+    ...(actor === MAIN_RUN || !lead.isOwn ? [] : [`${actor} · `]),
+    ...stepSentence(actorTimeline, lead, followed),
+  ];
+  return {
+    run,
+    keys,
+    /** The shown run at the line. */
+    scene,
+    /** The event that the headline describes, within its own run. Absent if the step has no event. */
+    leadScene: lead && sceneAt(actorTimeline, lead),
+    sentence: pair === undefined ? lastStepSentence(play, described) : pairSentence(pair),
+  };
+}
+
+export type PlayScene = NonNullable<ReturnType<typeof playSceneOf>>;

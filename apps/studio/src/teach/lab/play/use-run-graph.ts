@@ -1,0 +1,28 @@
+/** The graph of a run of an experiment, with a place for every node. */
+import type { Experiment } from '@stormglass/contract/lab';
+import { useMemo } from 'react';
+import { tidyLayout } from '../../../author/canvas/layout/tidy-layout.ts';
+import { FULL_NODE } from '../../../inspect/step/graph/node-sizes.ts';
+import type { Graph } from '../../../inspect/step/graph/load-graph.ts';
+import { dagOfRun } from '../run-dag.ts';
+
+/** The layout runs in the page, because a page opened from disk cannot load a worker's script. */
+export function useRunGraph({ dag, dags, runs }: Experiment, run: string): Graph {
+  return useMemo(() => {
+    const { nodes, edges, layout } = dagOfRun(
+      { dag, dags },
+      runs.find(({ name }) => name === run),
+    );
+    const saved = new Map(Object.entries(layout ?? {}));
+    const places = nodes.every(({ id }) => saved.has(id))
+      ? saved
+      : new Map(
+          tidyLayout({ nodes: nodes.map(({ id }) => ({ id, height: FULL_NODE.height })), edges }),
+        );
+    return {
+      nodes: nodes.map((node) => ({ ...node, x: 0, y: 0, ...places.get(node.id) })),
+      edges,
+      isFromTrace: false,
+    };
+  }, [dag, dags, runs, run]);
+}

@@ -1,0 +1,300 @@
+/** Tells a find in the program's own terms: who read what, and who wrote what. Pure. */
+import {
+  accessesAndLists,
+  type AnomalyName,
+  type Experiment,
+  type LabAccess,
+  type LabList,
+  type LabRun,
+  type PlayResult,
+  type Witness,
+  verbOf,
+} from '@stormglass/contract/lab';
+import { canonicalJson } from '@stormglass/core';
+import type { Sentence } from '../../../base/text/event-sentence.ts';
+import { valueText } from '../schedule-grid/cells.ts';
+import { allRuns, dagOfRun, targetName } from '../run-dag.ts';
+import { withTellingParts } from './telling-parts.ts';
+
+const EVENTS_MAX = 12;
+/** The column of writes from outside. No run can have this name. */
+const CLIENT = 'a client';
+
+export interface StoryEvent {
+  readonly step: number;
+  readonly run: string;
+  readonly sentence: Sentence;
+  /** Where a read got its value. */
+  readonly source?: string | undefined;
+  /** Whether the anomaly consists of it. The other events explain those. */
+  readonly isWitness: boolean;
+}
+
+export interface RaceStory {
+  readonly title: Sentence;
+  readonly keys: readonly string[];
+  /** Those that take part, with their inputs as text. */
+  readonly runs: readonly {
+    readonly name: string;
+    readonly title: string;
+    /** Shown in place of the name. */
+    readonly label?: string;
+    readonly inputs: string;
+    /** The results of its last nodes, or its failure. */
+    readonly outcome: Sentence;
+  }[];
+  readonly events: readonly StoryEvent[];
+  readonly ending: Sentence;
+}
+
+/** A read or write, by a node or by a client. */
+type Deed = Pick<LabAccess | LabList, 'step' | 'run' | 'node' | 'operation' | 'key' | 'value'>;
+
+/** Fills a sentence, so that its text reads in one piece. */
+const say = (texts: TemplateStringsArray, ...parts: readonly (string | Sentence)[]): Sentence =>
+  texts.flatMap((text, at) => [text, parts[at] ?? []].flat()).filter((part) => part !== '');
+
+const code = (text: string): Sentence => [{ key: text }];
+
+const stateOf = ({ key, value }: Pick<Deed, 'key' | 'value'>): Sentence =>
+  code(`${key} = ${valueText(value)}`);
+
+const listedNames = ({ value }: Deed): string[] => (Array.isArray(value) ? value.map(String) : []);
+
+/** The prefix is left out of the names, because a sentence has room for few characters. */
+function foundOf(list: Deed): Sentence {
+  const names = listedNames(list).map((name) => name.slice(list.key.length));
+  return names.length === 0 ? ['no key'] : code(valueText(names));
+}
+
+/** The outcome of a read: `k = 1`, or `no key under seat:`. */
+const seenOf = (read: Deed): Sentence =>
+  read.operation === 'list' ? say`${foundOf(read)} under ${code(read.key || '""')}` : stateOf(read);
+
+/** `reads k = 1`, or for two subjects `read k = 1`. */
+function deedOf(deed: Deed, isPlural = false): Sentence {
+  const { operation, key, value } = deed;
+  if (operation === 'list') return say`${isPlural ? 'list' : 'lists'} ${seenOf(deed)}`;
+  const verb = verbOf(operation).replace(/s\b/u, isPlural ? '' : 's');
+  if (operation === 'merge')
+    return say`${verb.replace(' into', '')} ${code(valueText(value))} into ${code(key)}`;
+  return say`${verb} ${operation === 'delete' ? code(key) : stateOf(deed)}`;
+}
+
+const areAlike = (a: Deed, b: Deed): boolean =>
+  canonicalJson(deedOf(a)) === canonicalJson(deedOf(b)) &&
+  canonicalJson([a.value]) === canonicalJson([b.value]);
+
+interface Names {
+  /** The DAG or function of a run. */
+  readonly program: (run: string) => string;
+  /** Subjects for two deeds, apart and together. */
+  readonly pair: (a: Deed, b: Deed) => readonly [one: string, other: string, both: string];
+}
+
+function namesOf(experiment: Experiment): Names {
+  const programs = new Map(allRuns(experiment).map((run) => [run.name, targetName(run)]));
+  const program = (run: string) => programs.get(run) ?? CLIENT;
+  return {
+    program,
+    pair: (a, b) => {
+      const [one, other] = a.run === b.run ? [a.node, b.node] : [program(a.run), program(b.run)];
+      return one === other
+        ? [`One run of ${one}`, 'another', `Two runs of ${one}`]
+        : [one, other, `${one} and ${other}`];
+    },
+  };
+}
+
+type Teller = (deeds: readonly Deed[], names: Names) => Sentence | undefined;
+
+const twoReads = (first: Deed, second: Deed, { program }: Names, adjective: string): Sentence =>
+  say`In one run of ${program(second.run)}, ${first.node} ${deedOf(first)}, and then ${
+    first.node === second.node ? 'it' : second.node
+  } ${second.operation === 'list' ? deedOf(second) : say`reads ${adjective}${stateOf(second)}`}.`;
+
+/** Each takes the witnesses in the order in which the simulator's rules list them. */
+const tellers: Readonly<Record<AnomalyName, Teller>> = {
+  writeSkew: ([read, write, otherRead, otherWrite], { pair }) => {
+    if (!read || !write || !otherRead || !otherWrite) return undefined;
+    const [one, other, both] = pair(write, otherWrite);
+    if (!areAlike(read, otherRead))
+      return say`${one} ${deedOf(read)} and ${deedOf(write)}, while ${other} ${deedOf(otherRead)} and ${deedOf(otherWrite)}. Neither sees the other’s write.`;
+    return areAlike(write, otherWrite)
+      ? say`${both} both ${deedOf(read, true)}, and both ${deedOf(write, true)}.`
+      : say`${both} both ${deedOf(read, true)}. One ${deedOf(write)}, the other ${deedOf(otherWrite)}.`;
+  },
+  lostWrite: ([lost, winner], { pair, program }) => {
+    if (lost === undefined) return undefined;
+    if (winner === undefined)
+      return say`${program(lost.run)} ${deedOf(lost)}, and that write is lost.`;
+    const [one, other, both] = pair(lost, winner);
+    return areAlike(lost, winner)
+      ? say`${both} both ${deedOf(lost, true)} at once, and only one write is kept.`
+      : say`${one} ${deedOf(lost)} while ${other} ${deedOf(winner)}, and ${code(valueText(lost.value))} is lost.`;
+  },
+  olderRead: ([first, second], names) =>
+    first && second && twoReads(first, second, names, 'the older '),
+  unequalRead: ([first, second], names) => first && second && twoReads(first, second, names, ''),
+  unequalReread: ([first, second], names) => first && second && twoReads(first, second, names, ''),
+  missedCause: (deeds, { program }) => {
+    const [read, effect, cause] = deeds.toReversed();
+    if (!read || !effect) return undefined;
+    const reason =
+      cause === undefined
+        ? say`${code(effect.key)} depends on a newer one`
+        : say`${stateOf(cause)} came before ${code(effect.key)} was written`;
+    return say`${program(read.run)} ${deedOf(effect)} and then the stale ${stateOf(read)}, although ${reason}.`;
+  },
+  readSkew: ([seen, , seeing, missing], { pair }) => {
+    if (!seen || !seeing || !missing) return undefined;
+    const [reader, writer] = pair(seeing, seen);
+    return say`${reader} sees only part of what ${writer} commits: ${seenOf(seeing)} from after it, but ${seenOf(missing)} from before.`;
+  },
+};
+
+const deedsOf = (witnesses: readonly Witness[]): Deed[] =>
+  witnesses.flatMap(({ access, key, value }) =>
+    access === undefined || key === undefined ? [] : { ...access, key, value },
+  );
+
+/** The keys that were read or written. Two lists alone are about the keys that only one of them has. */
+function keysOf(deeds: readonly Deed[]): string[] {
+  const keys = deeds.flatMap(({ operation, key }) => (operation === 'list' ? [] : key));
+  if (keys.length > 0) return [...new Set(keys)];
+  const [first, second] = deeds.map((list) => new Set(listedNames(list)));
+  return first && second ? [...first.symmetricDifference(second)] : [];
+}
+
+function sourceOf({ records }: PlayResult, access: LabAccess | LabList): string | undefined {
+  if (access.operation === 'list') return 'from the store';
+  const { seq = 0, worker } = access;
+  const record = records[seq - 1];
+  if (record?.kind !== 'cache.read') return undefined;
+  if (record.rule === 'session/own-write') return 'from its own writes';
+  return record.outcome === 'miss' ? 'from the store' : `from ${record.from ?? worker}’s cache`;
+}
+
+/** `cloud.get` returns one of several siblings, and `cloud.siblings` all. */
+function accessText(access: LabAccess | LabList): Sentence {
+  const { siblings, operation } = access;
+  if (siblings.length <= 1) return deedOf(access);
+  return operation === 'get'
+    ? say`${deedOf(access)}, one of ${siblings.length.toString()} siblings,`
+    : deedOf({ ...access, value: siblings });
+}
+
+/** The accesses of the keys by attempts that counted, each writer's commit, and the clients' writes. */
+function eventsOf(play: PlayResult, deeds: readonly Deed[], keys: readonly string[]): StoryEvent[] {
+  const accesses = accessesAndLists(play).filter(
+    ({ run, attempt, key, operation }) =>
+      keys.some((one) => (operation === 'list' ? one.startsWith(key) : one === key)) &&
+      play.runs.some((one) => one.name === run && one.attempts === attempt),
+  );
+  const isWitness = (access: Deed) =>
+    deeds.some((deed) =>
+      (['step', 'run', 'node', 'operation', 'key'] as const).every(
+        (field) => deed[field] === access[field],
+      ),
+    );
+  return play.steps.flatMap(({ move, recordsFrom, recordsTo }, at): StoryEvent[] => {
+    const step = at + 1;
+    if ((move.kind === 'write' || move.kind === 'erase') && keys.includes(move.key)) {
+      const known = deeds.find((deed) => deed.step === step);
+      const verb = move.kind === 'write' ? 'writes' : 'deletes';
+      const sentence = known ? deedOf(known) : say`${verb} ${code(move.key)}`;
+      return [{ step, run: CLIENT, sentence, isWitness: known !== undefined }];
+    }
+    const committers = play.records
+      .slice(recordsFrom, recordsTo)
+      .flatMap((record) =>
+        record.kind === 'storage.merged' && keys.includes(record.key)
+          ? (record.invocation ?? [])
+          : [],
+      );
+    return [
+      ...accesses
+        .filter((access) => access.step === step)
+        .map((access) => ({
+          step,
+          run: access.run,
+          sentence: say`${access.node} ${accessText(access)}`,
+          source: sourceOf(play, access),
+          isWitness: isWitness(access),
+        })),
+      ...[...new Set(committers)].map((run) => ({
+        step,
+        run,
+        sentence: ['commits'],
+        isWitness: false,
+      })),
+    ];
+  });
+}
+
+function endingOf({ keys: stored }: PlayResult, keys: readonly string[], when: string): Sentence {
+  const states = keys.map((key) => {
+    const { value, siblings = [] } = stored.find((one) => one.key === key) ?? {};
+    return siblings.length > 1
+      ? say`${siblings.length.toString()} siblings of ${code(key)}: ${code(siblings.map((one) => valueText(one)).join(', '))}`
+      : stateOf({ key, value });
+  });
+  return say`${when} the store has ${states.flatMap((state, at) => (at === 0 ? state : [' and ', ...state]))}.`;
+}
+
+export const inputsText = (inputs: Experiment['arguments']): string =>
+  [
+    ...new Set(
+      Object.values(inputs).flatMap((values) =>
+        Object.entries(values).map(([name, value]) => `${name}: ${valueText(value)}`),
+      ),
+    ),
+  ].join(', ');
+
+function outcomeOf(experiment: Experiment, run: LabRun, { runs }: PlayResult): Sentence {
+  const { results = {}, error } = runs.find(({ name }) => name === run.name) ?? {};
+  if (error !== undefined) return [`fails: ${error.detail}`];
+  const { nodes, edges } = dagOfRun(experiment, run);
+  const values = nodes
+    .filter(({ id }) => edges.every(({ from }) => from !== id))
+    .flatMap(({ id }) =>
+      results[id] === undefined || results[id] === null ? [] : valueText(results[id]),
+    );
+  return values.length === 0 ? [] : say`returns ${code(values.join(', '))}`;
+}
+
+/** @param whole the whole way of the find, whose verdict has the witnesses */
+export function raceStory(
+  experiment: Experiment,
+  anomaly: AnomalyName,
+  witnesses: readonly Witness[],
+  whole: PlayResult,
+  endsWhen = 'In the end',
+): RaceStory {
+  const [play, shown] = withTellingParts(whole, witnesses);
+  const deeds = deedsOf(shown.filter((witness) => witness.anomaly === anomaly));
+  const keys = keysOf(deeds);
+  const all = eventsOf(play, deeds, keys);
+  // Writes and commits explain more than reads do, and early events more than late ones.
+  const others = all
+    .filter(({ isWitness }) => !isWitness)
+    .toSorted((a, b) => Number(a.source !== undefined) - Number(b.source !== undefined));
+  const context = new Set(others.slice(0, EVENTS_MAX - deeds.length));
+  const events = all.filter((event) => event.isWitness || context.has(event));
+  const runs = [
+    ...allRuns(experiment).map((run) => ({
+      name: run.name,
+      title: targetName(run),
+      inputs: inputsText(run.arguments),
+      outcome: outcomeOf(experiment, run, play),
+    })),
+    { name: CLIENT, title: CLIENT, inputs: '', outcome: [] },
+  ];
+  return {
+    title: tellers[anomaly](deeds, namesOf(experiment)) ?? ['This order breaks the rule.'],
+    keys,
+    runs: runs.filter(({ name }) => events.some(({ run }) => run === name)),
+    events,
+    ending: endingOf(play, keys, endsWhen),
+  };
+}

@@ -1,0 +1,102 @@
+/** The sentences of Find races: its headline, and what prevents a race. Pure. */
+import {
+  type AnomalyName,
+  type BlindSpot,
+  conclusionOf,
+  type Conclusion,
+  type Witness,
+} from '@stormglass/contract/lab';
+import { allLevels, type ConsistencyLevel } from '@stormglass/core';
+import { countText } from '../../../base/text/format-amount.ts';
+import { levelWords, lostUpdateRemedy } from '../../../base/text/levels.ts';
+import { isLostUpdate } from '../search/related-lesson.ts';
+import type { Race, RaceReport } from './race-finder.ts';
+
+const all = new Intl.ListFormat('en-GB');
+
+interface Find {
+  readonly anomaly: AnomalyName;
+  readonly witnesses: Witness[];
+}
+
+export function anomalyTitle({ anomaly, witnesses }: Find): string {
+  return {
+    writeSkew: isLostUpdate({ witnesses }) ? 'Lost update' : 'Write skew',
+    lostWrite: 'Lost write',
+    olderRead: 'Non-monotonic read',
+    missedCause: 'Effect without its cause',
+    unequalRead: 'Non-repeatable read',
+    unequalReread: 'Non-repeatable read in one node',
+    readSkew: 'Read skew',
+  }[anomaly];
+}
+
+/** The advice that helps at every level. */
+const remedies: Readonly<Record<AnomalyName, string>> = {
+  writeSkew:
+    'Where only one run may win, run them all at Serializable. Or keep what is decided together in one key, and change that with cloud.update.',
+  lostWrite:
+    'Where concurrent writes are kept, read them with cloud.siblings and put one value back. Or use cloud.merge, or a key for each writer.',
+  olderRead: 'At any level you can read the key once, and pass its value along an edge.',
+  unequalRead: 'At any level you can read the key once, and pass its value along an edge.',
+  unequalReread: 'At any level you can read the key once, and keep its value in a variable.',
+  missedCause: 'Values that must be seen together can also share one key.',
+  readSkew: 'Values that must be seen together can also share one key.',
+};
+
+/** Nothing validates the keys that a list has not found. */
+const LIST_REMEDY =
+  'No level locks a prefix between a list and a write, and Serializable refuses cloud.list. Keep the names in a set or a map, and read that at Serializable. Or claim one key with cloud.putIfAbsent.';
+
+export function remedyText({ anomaly, witnesses }: Find): string {
+  if (anomaly !== 'writeSkew') return remedies[anomaly];
+  if (witnesses.some(({ access }) => access?.operation === 'list')) return LIST_REMEDY;
+  return isLostUpdate({ witnesses }) ? lostUpdateRemedy : remedies.writeSkew;
+}
+
+/** Only a complete search says that a level prevents a race. */
+export function preventionText({ levels }: Pick<Race, 'levels'>, isSearching: boolean): string {
+  const at = (wanted: Conclusion): ConsistencyLevel[] =>
+    allLevels.filter((level) => levels[level] && conclusionOf(levels[level]) === wanted);
+  const [holding, sampled, broken] = [at('holds'), at('not-found'), at('broken')];
+  if (broken.length === allLevels.length) return 'No level prevents it.';
+  // A run that lists or flushes fails at `serializable`, in every way.
+  const { serializable } = levels;
+  const isRefused = serializable !== undefined && serializable.unfinished >= serializable.tried;
+  if (isRefused && broken.length === allLevels.length - 1)
+    return 'No level prevents it. At Serializable, its runs fail.';
+  const isOpen = holding.length + sampled.length + broken.length < allLevels.length;
+  const names = (some: readonly ConsistencyLevel[]) =>
+    all.format(some.map((one) => levelWords(one)));
+  return [
+    holding.length > 0 && `${names(holding)} ${holding.length === 1 ? 'prevents' : 'prevent'} it.`,
+    sampled.length > 0 && `A sample of ways did not show it at ${names(sampled)}.`,
+    isOpen && (isSearching ? 'Trying the other levels…' : 'Some levels have no verdict.'),
+  ]
+    .filter((text) => text !== false)
+    .join(' ');
+}
+
+export const blindSpotsOf = ({ trials }: RaceReport): BlindSpot[] => [
+  ...new Set(trials.flatMap(({ result }) => result?.blindSpots ?? [])),
+];
+
+export function racesHeadline(report: RaceReport): string {
+  const { status, races, trials, omissions } = report;
+  const count = countText(races.length, 'race');
+  if (status === 'searching') return races.length > 0 ? `${count} so far…` : 'Looking for races…';
+  if (status === 'stopped') return `Stopped after ${count}.`;
+  if (races.length > 0) return `${count} found.`;
+  const conclusions = trials.map(({ result }) => result && conclusionOf(result));
+  if (conclusions.every((one) => one === 'nothing-concurrent'))
+    return 'No verdict: nothing ran side by side.';
+  const isSure = (one: Conclusion | undefined) => one === 'holds' || one === 'nothing-concurrent';
+  if (!conclusions.every((one) => isSure(one) || one === 'not-found'))
+    return 'No verdict: some ways could not be judged.';
+  if (trials.some(({ result }) => result !== undefined && result.unfinished > 0))
+    return 'No race found, but runs failed.';
+  if (blindSpotsOf(report).length > 0) return 'No race found, but not all was judged.';
+  return conclusions.every((one) => isSure(one)) && omissions.length === 0
+    ? 'No race with these rivals, inputs and data.'
+    : 'No race in the ways that were tried.';
+}

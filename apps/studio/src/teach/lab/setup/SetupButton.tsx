@@ -1,0 +1,24 @@
+/** Opens the code, inputs and data of the open experiment. */
+import { type ComponentProps, useState } from 'react';
+import { Button } from '../../../base/ui/Button.tsx';
+import { labStore } from '../lab-store.ts';
+import { playLines } from '../play-cache.ts';
+import { SetupDialog } from './SetupDialog.tsx';
+
+export function SetupButton() {
+  const [shown, setShown] = useState<Omit<ComponentProps<typeof SetupDialog>, 'onClose'>>();
+  async function show() {
+    const experiment = labStore.getState().open?.experiment;
+    if (experiment === undefined) return;
+    const start = await playLines(experiment, []);
+    setShown({ experiment, signatures: start.ok ? start.value.signatures : undefined });
+  }
+  return (
+    <>
+      <Button preventFocusOnPress onPress={() => void show()}>
+        Code and data
+      </Button>
+      {shown !== undefined && <SetupDialog {...shown} onClose={() => setShown(undefined)} />}
+    </>
+  );
+}

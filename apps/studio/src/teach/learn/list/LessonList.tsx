@@ -1,0 +1,73 @@
+/** The list of lessons, with minutes and a tick for those that are done. */
+import { Check } from 'lucide-react';
+import { useStore } from 'zustand';
+import { mayPresent, useClass } from '../../../base/class/class-store.ts';
+import { Frame, RouteLink } from '../Frame.tsx';
+import { Phrase } from '../prose/Prose.tsx';
+import { libraryStore, type ListedLesson } from '../state/library.ts';
+import { progressOf } from '../state/progress.ts';
+import { AddLesson, RemoveLesson } from './OwnLessons.tsx';
+import styles from './List.module.css';
+
+const isDoneWith = ({ id, digest, isDone }: ListedLesson): boolean =>
+  isDone === true || progressOf(id, digest).isDone;
+
+export function LessonList() {
+  const { list } = useStore(libraryStore);
+  const isTeacher = useClass(mayPresent);
+  const doneCount = list.filter(isDoneWith).length;
+  return (
+    <Frame>
+      <main className={styles['page']}>
+        <h1>Lessons</h1>
+        <p className={styles['lead']}>
+          Short stories about caches and consistency. Predict what happens, see it happen, then
+          repair it. A search through every order of events checks your answer.
+        </p>
+        <p className={styles['note']}>
+          {doneCount} of {list.length} done. Your progress stays in this browser.
+        </p>
+        <ol className={styles['cards']} aria-label="Lessons">
+          {list.map((lesson) => (
+            <li key={lesson.id}>
+              <Card lesson={lesson} />
+              {isTeacher && !lesson.isBuiltIn && <RemoveLesson lesson={lesson} />}
+            </li>
+          ))}
+        </ol>
+        {isTeacher && <AddLesson />}
+      </main>
+    </Frame>
+  );
+}
+
+function Card({ lesson }: { readonly lesson: ListedLesson }) {
+  const { id, digest, number, title, minutes, isBuiltIn } = lesson;
+  const { step } = progressOf(id, digest);
+  const isDone = isDoneWith(lesson);
+  const loaded = useStore(libraryStore).loaded.get(id);
+  return (
+    <RouteLink
+      to={{ id }}
+      place={{ step: isDone ? 1 : step }}
+      className={styles['card']}
+      data-done={isDone}
+    >
+      <span className={styles['number']}>{number ?? '+'}</span>
+      <b lang={loaded?.language}>{title}</b>
+      <span className={styles['goal']} lang={loaded?.language}>
+        {loaded && <Phrase prose={loaded.goal} />}
+      </span>
+      <span className={styles['note']}>
+        {minutes} min{!isBuiltIn && ' · added for this class'}
+        {isDone ? (
+          <strong>
+            <Check size={16} /> Done
+          </strong>
+        ) : (
+          step > 1 && <strong>Go on at step {step}</strong>
+        )}
+      </span>
+    </RouteLink>
+  );
+}

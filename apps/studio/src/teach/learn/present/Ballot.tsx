@@ -1,0 +1,88 @@
+/** The answers beside the picture. Their counts stay hidden until the reveal, so that nobody copies them. */
+import type { Answer } from '@stormglass/lessons';
+import { Check } from 'lucide-react';
+import { letterOf } from '../../../base/class/AnswerGroup.tsx';
+import { isInClass, useClass } from '../../../base/class/class-store.ts';
+import { Invitation } from '../../../base/class/invite/Invitation.tsx';
+import { Phrase } from '../prose/Prose.tsx';
+import { handsFor, tallyOf, turnoutOf, type Vote } from './votes.ts';
+import styles from './Ballot.module.css';
+
+interface BallotProps {
+  readonly answers: readonly Answer[];
+  readonly vote: Vote;
+  readonly isCounting: boolean;
+}
+
+export function Ballot({ answers, vote, isCounting }: BallotProps) {
+  const isShown = vote.status === 'shown';
+  const tallied = answers.map((answer, index) => ({
+    ...answer,
+    ...tallyOf(vote, index),
+    letter: letterOf(index),
+  }));
+  const total = tallied.reduce((sum, { count }) => sum + count, 0);
+  const [tempting] = tallied
+    .filter(({ isRight, count }) => !isRight && count > 0)
+    .toSorted((a, b) => b.count - a.count);
+  const explained = tempting ?? tallied.find(({ isRight }) => isRight);
+  return (
+    <section className={styles['ballot']} aria-label="Answers">
+      <ol>
+        {tallied.map(({ letter, text, isRight, count, before }, index) => (
+          <li key={letter} data-right={isShown && isRight}>
+            <b>
+              {isShown && isRight ? <Check role="img" aria-label={`${letter}, right`} /> : letter}
+            </b>{' '}
+            <span>
+              <Phrase prose={text} />
+            </span>{' '}
+            {isShown && (total > 0 || before !== undefined) ? (
+              <>
+                <p>
+                  <strong>{count}</strong> {before !== undefined && <small>was {before}</small>}
+                </p>
+                <i style={{ width: `${(100 * count) / Math.max(total, 1)}%` }} />
+              </>
+            ) : (
+              isCounting && <strong>{handsFor(vote.hands, index)}</strong>
+            )}
+          </li>
+        ))}
+      </ol>
+      {isShown && explained !== undefined && (
+        <div className={styles['why']}>
+          <h2>
+            {tempting ? `Why so many said ${explained.letter}` : `Why ${explained.letter} is right`}
+          </h2>
+          <Phrase prose={explained.why} />
+        </div>
+      )}
+      {!isShown && vote.status !== 'ready' && <Turnout vote={vote} />}
+    </section>
+  );
+}
+
+function Turnout({ vote }: Pick<BallotProps, 'vote'>) {
+  const hasClass = useClass(isInClass);
+  const here = useClass(({ people }) => people?.here ?? 0);
+  const { answered, total } = turnoutOf(vote, here);
+  const count = (
+    <>
+      <p>
+        <strong>{answered}</strong>{' '}
+        {hasClass ? `of ${total} answers` : answered === 1 ? 'hand' : 'hands'}
+      </p>
+      {hasClass && (
+        <div className={styles['meter']}>
+          <i style={{ width: `${(100 * answered) / Math.max(total, 1)}%` }} />
+        </div>
+      )}
+    </>
+  );
+  return (
+    <div className={styles['turnout']}>
+      {hasClass && vote.status === 'open' ? <Invitation size="small">{count}</Invitation> : count}
+    </div>
+  );
+}

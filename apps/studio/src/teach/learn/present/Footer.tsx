@@ -1,0 +1,39 @@
+/** The presenter's last line, which says what happens next. */
+import { type ReactNode, useEffect } from 'react';
+import { announce } from '../../../base/class/announce.ts';
+import type { DueButton } from './next-words.ts';
+
+interface FooterProps {
+  readonly sentence: string;
+  readonly children?: ReactNode;
+}
+
+export function Footer({ sentence, children }: FooterProps) {
+  useEffect(() => announce(sentence), [sentence]);
+  return (
+    <footer>
+      <strong>Simulation</strong> <p>{sentence}</p> {children}
+    </footer>
+  );
+}
+
+interface DueButtonsProps {
+  readonly buttons: readonly DueButton[];
+  readonly onPress: (key: string) => void;
+}
+
+export function DueButtons({ buttons, onPress }: DueButtonsProps) {
+  return buttons.map(([key, label], at) => (
+    <button
+      // The due button stays the same element, and so keeps the focus.
+      key={buttons.length - at}
+      type="button"
+      data-due={at === buttons.length - 1}
+      // A click takes no focus, so that Space still means "next".
+      onMouseDown={(event) => event.preventDefault()}
+      onClick={() => onPress(key)}
+    >
+      {label}
+    </button>
+  ));
+}

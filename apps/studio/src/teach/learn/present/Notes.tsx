@@ -1,0 +1,83 @@
+/** The presenter's own window: this step, the counts, the next step, who is aside, and the lesson's advice. */
+import type { PersonSummary } from '@stormglass/contract';
+import type { Lesson } from '@stormglass/lessons';
+import { letterOf } from '../../../base/class/AnswerGroup.tsx';
+import { Phrase, Prose } from '../prose/Prose.tsx';
+import { KeyList } from './KeyList.tsx';
+import { usePolled } from './use-polled.ts';
+import { tallyOf, type Vote } from './votes.ts';
+import styles from './Notes.module.css';
+
+interface NotesProps {
+  readonly lesson: Lesson;
+  readonly step: number;
+  readonly vote: Vote;
+  readonly onPress: (key: string) => void;
+}
+
+export function Notes({ lesson, step, vote, onPress }: NotesProps) {
+  const [now, next] = [
+    ...lesson.steps,
+    { title: 'Remember', prose: lesson.reveal, answers: undefined },
+  ].slice(step - 1);
+  const hasCounts = vote.status === 'closed' || vote.status === 'shown';
+  return (
+    <main className={styles['notes']}>
+      <div>
+        <h1>
+          {step}. <Phrase prose={now?.title ?? ''} />
+        </h1>
+        <Prose prose={now?.prose ?? []} />
+        {now?.answers && (
+          <ol aria-label="Answers">
+            {now.answers.map(({ text, isRight, why }, index) => {
+              const { count, before } = tallyOf(vote, index);
+              return (
+                <li key={letterOf(index)} data-right={isRight}>
+                  {hasCounts && (
+                    <data value={count}>
+                      {count}
+                      {before !== undefined && `, was ${before}`}
+                    </data>
+                  )}{' '}
+                  <b>
+                    {letterOf(index)}. <Phrase prose={text} /> {isRight && '(right)'}
+                  </b>
+                  <Prose prose={why} />
+                </li>
+              );
+            })}
+          </ol>
+        )}
+        {next && (
+          <>
+            <h2>
+              Next: <Phrase prose={next.title} />
+            </h2>
+            <Prose prose={next.prose} />
+          </>
+        )}
+      </div>
+      <div>
+        <h2>For the teacher</h2>
+        <Prose prose={lesson.teacher} />
+        <Aside />
+      </div>
+      <KeyList onPress={onPress} />
+    </main>
+  );
+}
+
+function Aside() {
+  const aside = usePolled<PersonSummary>('/people')?.filter(({ status }) => status === 'aside');
+  if (aside === undefined) return null;
+  const names = aside.map(({ name, step }) =>
+    step === undefined ? name : `${name} (step ${step})`,
+  );
+  return (
+    <>
+      <h2>Aside: {aside.length}</h2>
+      <p>{names.join(', ') || 'Everybody who is here is with you.'}</p>
+    </>
+  );
+}

@@ -1,0 +1,168 @@
+/** A lesson on a projector. In a class, the followers go where this screen goes. */
+import type { Lesson } from '@stormglass/lessons';
+import { ChevronLeft, ChevronRight, Keyboard, NotebookText, X } from 'lucide-react';
+import { useEffect, useLayoutEffect, useMemo } from 'react';
+import { createPortal } from 'react-dom';
+import { useStore } from 'zustand';
+import { lead, stopLeading } from '../../../base/class/class-actions.ts';
+import { classStore, isInClass, mayPresent, useClass } from '../../../base/class/class-store.ts';
+import { ClassNotice } from '../../../base/class/ClassNotice.tsx';
+import { Invitation } from '../../../base/class/invite/Invitation.tsx';
+import { StormGlass } from '../../../base/ui/StormGlass.tsx';
+import { usePageTitle } from '../../../base/ui/use-page-title.ts';
+import { StepMarks, useMayPresent } from '../Frame.tsx';
+import { type Script, scriptOf } from '../stage/script.ts';
+import { digestOfLesson } from '../state/library.ts';
+import { type Place, usePlace } from '../state/place-store.ts';
+import { KeyList } from './KeyList.tsx';
+import { Notes } from './Notes.tsx';
+import { hasStory, Presentation, stepOf } from './presentation.ts';
+import { ListSlide, Slide } from './Slide.tsx';
+import { useKeys } from './use-keys.ts';
+import { useNotesWindow } from './use-notes-window.ts';
+import { useVote, watchVotes } from './votes.ts';
+import { Wall } from './Wall.tsx';
+import styles from './Presenter.module.css';
+
+interface PresenterProps {
+  readonly lesson: Lesson;
+  /** Must not change between renders. */
+  readonly onLeave: () => void;
+}
+
+function useLead(lesson: Lesson, place: Place, script: Script): void {
+  const mayLead = useClass(mayPresent);
+  const isMasked = script.maskIndex !== undefined;
+  const {
+    step,
+    event,
+    level = script.level,
+    against = isMasked ? undefined : script.against,
+  } = place;
+  const revealed = lesson.steps[step - 1]?.answers === undefined ? undefined : 'reveal';
+  const show = isMasked ? 'question' : place.show === 'cut' ? 'cut' : revealed;
+  useLayoutEffect(() => {
+    const digest = digestOfLesson(lesson);
+    if (mayLead) lead({ lesson: { id: lesson.id, digest, step, event, level, against, show } });
+  }, [mayLead, lesson, step, event, level, against, show]);
+  useEffect(() => stopLeading, []);
+}
+
+export function Presenter({ lesson, onLeave }: PresenterProps) {
+  const presentation = useMemo(() => new Presentation(lesson, onLeave), [lesson, onLeave]);
+  const { mode, isBlank } = useStore(presentation.screen);
+  const addressed = usePlace();
+  const step = stepOf(lesson, addressed);
+  const place = { ...addressed, step };
+  const vote = useVote({ lesson: lesson.id, step });
+  const isHidden = vote.status !== 'shown';
+  const script = useMemo(() => scriptOf(lesson, step, isHidden), [lesson, step, isHidden]);
+  const [notes, openNotes] = useNotesWindow();
+  const isAllowed = useMayPresent();
+  const hasServer = useClass(mayPresent);
+  const refuse = (refusal: string) => classStore.setState({ refusal });
+  const press = (key: string, isHeld = false) => {
+    if (key === 'i' && !hasServer)
+      refuse('An invitation needs a server. Start one with npm run class.');
+    else if (key !== 'n') presentation.press(key, isHeld);
+    else if (!openNotes())
+      refuse('The browser has blocked the notes. Allow pop-up windows for this page.');
+  };
+  const showSlide = () => presentation.screen.setState({ mode: 'slide' });
+  usePageTitle(lesson.title);
+  useKeys(notes, press);
+  useLead(lesson, place, script);
+  useEffect(() => (isAllowed ? watchVotes() : onLeave()), [isAllowed, onLeave]);
+  return (
+    <div className={styles['presenter']} data-blank={isBlank}>
+      <Header lesson={lesson} step={step} onPress={press} />
+      {mode === 'keys' ? (
+        <main>
+          <div className={styles['slide']} data-keys>
+            <h1>Keys</h1>
+            <KeyList
+              onPress={(key) => {
+                showSlide();
+                press(key);
+              }}
+            />
+          </div>
+        </main>
+      ) : mode === 'wall' ? (
+        <Wall lesson={lesson} presentation={presentation} />
+      ) : hasStory(lesson, step) ? (
+        <Slide
+          lesson={lesson}
+          place={place}
+          script={script}
+          vote={vote}
+          isCounting={mode === 'hands'}
+          onPress={press}
+        />
+      ) : (
+        <ListSlide lesson={lesson} place={place} onPress={press} />
+      )}
+      {isBlank && (
+        <button
+          type="button"
+          className={styles['blank']}
+          aria-label="Blank. Show the lesson again"
+          onClick={() => press('b')}
+        />
+      )}
+      {mode === 'invitation' && <Invitation size="full" onClose={showSlide} />}
+      {notes &&
+        createPortal(
+          <Notes lesson={lesson} step={step} vote={vote} onPress={press} />,
+          notes.document.body,
+        )}
+      <ClassNotice />
+    </div>
+  );
+}
+
+const TOOLS = [
+  ['ArrowLeft', 'Back (←)', ChevronLeft],
+  ['ArrowRight', 'Next (→)', ChevronRight],
+  ['n', 'Notes (N)', NotebookText],
+  ['?', 'Keys (?)', Keyboard],
+  ['Escape', 'Leave (Esc)', X],
+] as const;
+
+interface HeaderProps {
+  readonly lesson: Lesson;
+  readonly step: number;
+  readonly onPress: (key: string) => void;
+}
+
+function Header({ lesson, step, onPress }: HeaderProps) {
+  const here = useClass((state) => (isInClass(state) ? state.people?.here : undefined));
+  return (
+    <header>
+      <StormGlass size={32} />
+      <span>Lesson {lesson.number}</span>
+      <b className="ellipsis">{lesson.title}</b>
+      <StepMarks step={step} count={lesson.steps.length} />
+      <nav aria-label="Presenting" data-quiet={step > 1}>
+        {TOOLS.map(([key, label, Icon]) => (
+          <button
+            key={key}
+            type="button"
+            title={label}
+            aria-label={label}
+            // A click takes no focus, so that Space still means "next".
+            onMouseDown={(event) => event.preventDefault()}
+            onClick={() => onPress(key)}
+          >
+            <Icon size="1.1em" aria-hidden />
+          </button>
+        ))}
+      </nav>
+      {here !== undefined && (
+        <span>
+          <b>{here}</b> here
+        </span>
+      )}
+    </header>
+  );
+}

@@ -1,0 +1,120 @@
+/** One step on the wall, with its question and its footer. */
+import type { Lesson } from '@stormglass/lessons';
+import { letterOf } from '../../../base/class/AnswerGroup.tsx';
+import { useClass } from '../../../base/class/class-store.ts';
+import { levelWords } from '../../../base/text/levels.ts';
+import { Phrase } from '../prose/Prose.tsx';
+import { questionOf } from '../prose/question-of.ts';
+import type { Script } from '../stage/script.ts';
+import { useScene } from '../stage/use-scene.ts';
+import type { Place } from '../state/place-store.ts';
+import { shuffledTries } from '../task/shuffled-tries.ts';
+import { Ballot } from './Ballot.tsx';
+import { DueButtons, Footer } from './Footer.tsx';
+import { listButtons, nextStepWords, voteButtons, voteWords } from './next-words.ts';
+import { StorySlide } from './StorySlide.tsx';
+import { type Vote } from './votes.ts';
+import styles from './Presenter.module.css';
+
+/** A longer question would take a second line from the picture; the text below has it too. */
+const HEADING_LENGTH_MAX = 36;
+
+interface SlideProps {
+  readonly lesson: Lesson;
+  readonly place: Place;
+  readonly script: Script;
+  readonly vote: Vote;
+  readonly isCounting: boolean;
+  readonly onPress: (key: string) => void;
+}
+
+export function Slide({ lesson, place, script, vote, isCounting, onPress }: SlideProps) {
+  const { scene, failure } = useScene(script, place);
+  const here = useClass(({ people }) => people?.here ?? 0);
+  const step = lesson.steps[place.step - 1];
+  if (step === undefined) return null;
+  const isMasked = script.maskIndex !== undefined;
+  const question = step.answers && questionOf(step);
+  const showsCut = !isMasked && place.show === 'cut';
+  const isCompared = (scene?.stories.length ?? 1) > 1;
+  // Two levels need the whole width, unless they are the answer.
+  const answers =
+    isCompared && (showsCut || script.against === undefined) ? undefined : step.answers;
+  const coming = scene?.rows[scene.event]?.head;
+  const lastLetter = letterOf((step.answers?.length ?? 1) - 1);
+  const isAsking = isMasked && (coming === undefined || vote.status !== 'ready');
+  const footerWords = () => {
+    if (isCounting) return `A to ${lastLetter} add a hand, Backspace takes one back. Esc ends.`;
+    if (isAsking) return voteWords(vote, here);
+    return coming === undefined ? nextStepWords(lesson, place.step) : `Next: ${coming.text}`;
+  };
+  return (
+    <>
+      <main lang={lesson.language} aria-busy={scene?.script !== script}>
+        <div className={styles['slide']}>
+          <h1>
+            {question !== undefined && question.length <= HEADING_LENGTH_MAX ? (
+              question
+            ) : (
+              <Phrase prose={step.title} />
+            )}
+          </h1>
+          {failure !== undefined && <p role="alert">This story cannot be played. {failure}</p>}
+          {scene === undefined && failure === undefined && <p>Starting the simulator…</p>}
+          {scene && (
+            <StorySlide
+              step={step}
+              scene={scene}
+              showsCut={showsCut}
+              isNarrow={answers !== undefined}
+            />
+          )}
+        </div>
+        {answers && <Ballot answers={answers} vote={vote} isCounting={isCounting} />}
+      </main>
+      <Footer sentence={footerWords()}>
+        {!isCompared && (
+          <span>
+            Level <b>{levelWords(scene?.stories[0]?.level ?? script.level)}</b>
+          </span>
+        )}
+        <DueButtons buttons={voteButtons[isAsking ? vote.status : 'shown']} onPress={onPress} />
+      </Footer>
+    </>
+  );
+}
+
+/** The task with its tries, or after the last step the things to remember. */
+export function ListSlide({
+  lesson,
+  place,
+  onPress,
+}: Pick<SlideProps, 'lesson' | 'place' | 'onPress'>) {
+  const step = lesson.steps[place.step - 1];
+  const items =
+    step === undefined ? lesson.remember : shuffledTries(lesson).map(({ title }) => title);
+  return (
+    <>
+      <main lang={lesson.language}>
+        <div className={styles['slide']}>
+          <h1>
+            <Phrase prose={step?.title ?? 'Remember'} />
+          </h1>
+          <ul className={styles['list']}>
+            {items.map((item, index) => (
+              <li key={index}>
+                <Phrase prose={item} />
+              </li>
+            ))}
+          </ul>
+          <div className={styles['sentence']}>
+            <Phrase prose={step?.prose ?? lesson.goal} />
+          </div>
+        </div>
+      </main>
+      <Footer sentence={nextStepWords(lesson, place.step)}>
+        <DueButtons buttons={listButtons(lesson, place.step)} onPress={onPress} />
+      </Footer>
+    </>
+  );
+}

@@ -1,0 +1,166 @@
+/** The presenter's keys and their effect on place, vote and screen. */
+import { oneAtATime } from '@stormglass/core';
+import type { Lesson } from '@stormglass/lessons';
+import { createStore } from 'zustand';
+import { levelsOfLesson } from '../../../base/text/levels.ts';
+import { scriptOf } from '../stage/script.ts';
+import { playScene, type Scene } from '../stage/use-scene.ts';
+import { changePlace, goTo, type Place, placeStore } from '../state/place-store.ts';
+import { addHand, setVoteStatus, type Subject, takeHandBack, voteAt } from './votes.ts';
+
+export type Mode = 'slide' | 'hands' | 'wall' | 'invitation' | 'keys';
+
+interface Screen {
+  readonly mode: Mode;
+  readonly isBlank: boolean;
+}
+
+const NEXT_KEYS = ['ArrowRight', 'PageDown', ' ', '.'];
+const BACK_KEYS = ['ArrowLeft', 'PageUp'];
+
+/** The slide after the last step has the things to remember. */
+export const stepOf = (lesson: Lesson, { step }: Place): number =>
+  Math.min(step, lesson.steps.length + 1);
+
+export const hasStory = (lesson: Lesson, step: number): boolean =>
+  step <= lesson.steps.length && step !== lesson.task.step;
+
+/** The events at which the step stops. The set-up of a story and the masked events appear together. */
+function stopsOf({ rows, script }: Scene): number[] {
+  const isSetUp = (count: number) =>
+    rows.slice(0, count).every(({ head }) => head.run === undefined);
+  const stops = rows
+    .slice(0, -1)
+    .filter(({ head }) => head.event !== undefined && head.turnIndex >= script.startIndex)
+    .map(({ number }) => number)
+    .filter((number) => !isSetUp(number + 1));
+  return [...stops, rows.length];
+}
+
+export class Presentation {
+  readonly screen = createStore<Screen>(() => ({ mode: 'slide', isBlank: false }));
+  /** Set while the wall is shown: selects the row at this distance. */
+  #moveOnWall: ((offset: number) => void) | undefined;
+  readonly #lesson: Lesson;
+  readonly #leave: () => void;
+  readonly #inTurn = oneAtATime();
+
+  constructor(lesson: Lesson, leave: () => void) {
+    this.#lesson = lesson;
+    this.#leave = leave;
+  }
+
+  /**
+   * Letters are in lower case. Keys take effect in order, also while a story is still being played.
+   * @param isHeld the key repeats because it is held down
+   */
+  press(key: string, isHeld = false): void {
+    this.#inTurn(() => this.#handle(key, isHeld)).catch(reportError);
+  }
+
+  onWallMove(move: (offset: number) => void): void {
+    this.#moveOnWall = move;
+  }
+
+  get #subject(): Subject {
+    return { lesson: this.#lesson.id, step: stepOf(this.#lesson, placeStore.getState()) };
+  }
+
+  get #answerCount(): number {
+    return this.#lesson.steps[this.#subject.step - 1]?.answers?.length ?? 0;
+  }
+
+  get #isLocked(): boolean {
+    return this.#answerCount > 0 && voteAt(this.#subject).status !== 'shown';
+  }
+
+  async #handle(key: string, isHeld: boolean): Promise<void> {
+    const { mode, isBlank } = this.screen.getState();
+    if (isBlank) return this.screen.setState({ isBlank: false });
+    if (mode === 'hands' && this.#countHand(key)) return;
+    if (key === 'Escape') return mode === 'slide' ? this.#leave() : this.#toggle(mode);
+    if (key === 'b') return this.screen.setState({ isBlank: true });
+    if (key === 'i') return this.#toggle('invitation');
+    if (key === '?') return this.#toggle('keys');
+    // The wall's stories could give away the answer to a vote.
+    const isVoting = ['open', 'closed'].includes(voteAt(this.#subject).status);
+    if (key === 'w' && !isVoting) return this.#toggle('wall');
+    if (mode === 'wall' && [...NEXT_KEYS, 'ArrowDown'].includes(key)) this.#moveOnWall?.(1);
+    if (mode === 'wall' && [...BACK_KEYS, 'ArrowUp'].includes(key)) this.#moveOnWall?.(-1);
+    if (mode !== 'slide' && mode !== 'hands') return;
+    if (NEXT_KEYS.includes(key)) return this.#next(isHeld);
+    if (BACK_KEYS.includes(key)) return this.#back();
+    if (this.#answerCount > 0) this.#ask(key);
+    if (!this.#isLocked) this.#choosePicture(key);
+  }
+
+  #toggle(mode: Mode): void {
+    this.screen.setState((screen) => ({ mode: screen.mode === mode ? 'slide' : mode }));
+  }
+
+  /** Returns whether the key belongs to the counting. */
+  #countHand(key: string): boolean {
+    const answer = key.length === 1 ? 'abcdefg'.indexOf(key) : -1;
+    if (key === 'Backspace') takeHandBack(this.#subject);
+    if (answer !== -1 && answer < this.#answerCount) addHand(this.#subject, answer);
+    return answer !== -1;
+  }
+
+  #ask(key: string): void {
+    if (!['q', 'r', 't', 'h'].includes(key)) return;
+    const subject = this.#subject;
+    const { status } = voteAt(subject);
+    if (key === 'r') setVoteStatus(subject, 'shown');
+    else if (key !== 'h' && status === 'open') setVoteStatus(subject, 'closed');
+    else if (key !== 'h' || status === 'ready') setVoteStatus(subject, 'open');
+    if (key === 't') setVoteStatus(subject, 'open');
+    this.#toggle(key === 'h' ? 'hands' : 'slide');
+    goTo({ step: subject.step });
+  }
+
+  /** The digit of a level that is on the screen leaves the first level alone there. */
+  #choosePicture(key: string): void {
+    const place = placeStore.getState();
+    if (key === 'l') changePlace({ show: place.show === 'cut' ? undefined : 'cut' });
+    const against = levelsOfLesson()[Number(key) - 1]?.level;
+    if (against === undefined) return;
+    const own = place.level ?? scriptOf(this.#lesson, place.step, false).level;
+    changePlace({ event: undefined, against: place.against === against ? own : against });
+  }
+
+  /** A story that cannot be played has no stops; the slide says why. */
+  async #stopsAt(place: Place): Promise<number[]> {
+    const { step } = place;
+    if (!hasStory(this.#lesson, step)) return [];
+    const isHidden = voteAt({ lesson: this.#lesson.id, step }).status !== 'shown';
+    return playScene(scriptOf(this.#lesson, step, isHidden), place).then(stopsOf, () => []);
+  }
+
+  async #next(isHeld: boolean): Promise<void> {
+    const place = placeStore.getState();
+    const event = (await this.#stopsAt(place)).find((stop) => stop > (place.event ?? Infinity));
+    if (event !== undefined) return changePlace({ event });
+    if (this.#isLocked) {
+      // A held key stops at the question, or it would reveal the answer before anybody has voted.
+      if (!isHeld) this.#ask(voteAt(this.#subject).status === 'ready' ? 'q' : 'r');
+      return;
+    }
+    if (place.step > this.#lesson.steps.length) return;
+    const step = place.step + 1;
+    const [first] = await this.#stopsAt({ step });
+    const isSameStory = this.#lesson.steps[step - 1]?.story.length === 0;
+    this.#toggle('slide');
+    goTo({ step, event: first, show: isSameStory ? place.show : undefined });
+  }
+
+  async #back(): Promise<void> {
+    const place = placeStore.getState();
+    const stops = await this.#stopsAt(place);
+    const event = stops.slice(0, -1).findLast((stop) => stop < (place.event ?? Infinity));
+    if (event !== undefined) return changePlace({ event });
+    const { step } = this.#subject;
+    if (step === 1 || voteAt(this.#subject).status === 'open') return;
+    this.#toggle('slide');
+    goTo({ step: step - 1 });
+  }
+}

@@ -1,0 +1,38 @@
+/** Plain keys, pressed in the presenter's window or in that of the notes. */
+import { useLayoutEffect, useRef } from 'react';
+import { goesByCode, isForStep } from '../../../base/ui/commands.ts';
+
+const TAKEN = /^(?:.|Arrow\w+|Page\w+|Escape|Backspace)$/u;
+
+function nameOf(event: KeyboardEvent): string {
+  const isPhysical = event.key !== '?' && goesByCode(event);
+  const key = isPhysical
+    ? event.code.replace(/^(?:Key|Digit)/u, '').replace('Period', '.')
+    : event.key;
+  if (key.toLowerCase() === 'p' && event.shiftKey) return 'Escape';
+  return key.length === 1 ? key.toLowerCase() : key;
+}
+
+/** Letters arrive in lower case, and Shift+P as `Escape`. Only the keys that move repeat when held. */
+export function useKeys(
+  notes: Window | undefined,
+  press: (key: string, isHeld: boolean) => void,
+): void {
+  const latest = useRef(press);
+  useLayoutEffect(() => {
+    latest.current = press;
+  });
+  useLayoutEffect(() => {
+    const listen = (event: KeyboardEvent) => {
+      const key = nameOf(event);
+      if (event.ctrlKey || event.metaKey || event.altKey || !isForStep(event) || !TAKEN.test(key))
+        return;
+      event.preventDefault();
+      if (!event.repeat || /^(?:Arrow|Page)/u.test(key)) latest.current(key, event.repeat);
+    };
+    const listeners = new AbortController();
+    for (const each of [window, notes])
+      each?.addEventListener('keydown', listen, { signal: listeners.signal });
+    return () => listeners.abort();
+  }, [notes]);
+}

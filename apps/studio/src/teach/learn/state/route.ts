@@ -1,0 +1,84 @@
+/** The open lesson and its view, kept in step with the address together with the place. */
+import type { LeadPlace } from '@stormglass/contract';
+import { createStore, useStore } from 'zustand';
+import { withBase, withoutBase } from '../../../base/address/base-path.ts';
+import { isConsistencyLevel } from '../../../base/text/levels.ts';
+import { isPacked } from '../page-parts.ts';
+import { shippedLessons } from './library.ts';
+import { goTo, type Place, placeStore } from './place-store.ts';
+
+export interface Route {
+  /** Absent for the list of lessons. */
+  readonly id?: string | undefined;
+  readonly view?: 'paper' | 'present' | undefined;
+  /** A solution that came in the link. */
+  readonly solution?: string | undefined;
+}
+
+export const routeStore = createStore<Route>(() => ({}));
+
+export const useRoute = (): Route => useStore(routeStore);
+
+const countOf = (value: unknown): number | undefined =>
+  /^\d{1,6}$/u.test(String(value)) ? Number(value) : undefined;
+
+/** Reads the place from a query or a lead, and leaves out the fields that make no sense. */
+export function placeOf(fields: Record<string, string> | NonNullable<LeadPlace['lesson']>): Place {
+  const { step, event, level, against, show } = fields;
+  return {
+    step: Math.max(countOf(step) ?? 1, 1),
+    event: countOf(event),
+    level: isConsistencyLevel(level) ? level : undefined,
+    against: isConsistencyLevel(against) ? against : undefined,
+    show,
+  };
+}
+
+export function addressOf(
+  { id, view, solution }: Route,
+  { step, event, level, against }: Place,
+): string {
+  if (id === undefined) return withBase('/learn');
+  if (view === 'paper') return isPacked ? '?paper=1' : withBase(`/learn/${id}/paper`);
+  const query = new URLSearchParams();
+  for (const [name, value] of Object.entries({ step, event, level, against })) {
+    if (value !== undefined) query.set(name, String(value));
+  }
+  if (view === 'present') query.set('present', '1');
+  const hash = solution === undefined ? '' : `#solution=${encodeURIComponent(solution)}`;
+  return `${isPacked ? '' : withBase(`/learn/${id}`)}?${query.toString()}${hash}`;
+}
+
+function readAddress(): void {
+  const query = Object.fromEntries(new URLSearchParams(location.search));
+  const [, id, part] = withoutBase(location.pathname).split('/').filter(Boolean);
+  const isPaper = isPacked ? query['paper'] === '1' : part === 'paper';
+  routeStore.setState({
+    id: isPacked ? shippedLessons[0]?.id : id,
+    view: isPaper ? 'paper' : query['present'] === '1' ? 'present' : undefined,
+    solution: new URLSearchParams(location.hash.slice(1)).get('solution') ?? undefined,
+  });
+  goTo(placeOf(query));
+}
+
+function writeAddress(method: 'pushState' | 'replaceState'): void {
+  try {
+    history[method](null, '', addressOf(routeStore.getState(), placeStore.getState()));
+  } catch {
+    // Safari refuses more than 100 changes in 10 s, and some browsers any change of a file's address.
+  }
+}
+
+/** Another lesson or the hand-out is a new entry in the browser's history. Another step is not. */
+export function navigate(route: Route, place = placeStore.getState()): void {
+  const before = routeStore.getState();
+  routeStore.setState(route, true);
+  if (route.id !== before.id || route.view === 'paper') writeAddress('pushState');
+  goTo({ ...place });
+}
+
+export function startRouting(): void {
+  readAddress();
+  addEventListener('popstate', readAddress);
+  placeStore.subscribe(() => writeAddress('replaceState'));
+}

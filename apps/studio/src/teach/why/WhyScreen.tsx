@@ -1,0 +1,139 @@
+/** The page `/runs/:id/why`: the stories of a run's lost updates and skews. */
+import type { InvocationId } from '@stormglass/core';
+import { Link } from 'wouter';
+import {
+  keyAddress,
+  listedRunAddress,
+  runsAddress,
+  subjectOf,
+} from '../../base/address/addresses.ts';
+import { useAddressQuery } from '../../base/address/use-address-query.ts';
+import { nowOf, useBackend } from '../../base/backend/backend.ts';
+import { useRequest } from '../../base/backend/queries.ts';
+import { legendOf } from '../../base/clock-glyph/clock-entries.ts';
+import { isTagged } from '../../base/clock-glyph/version-graph.ts';
+import { type PictureWrite, VersionPicture } from '../../base/clock-glyph/VersionPicture.tsx';
+import { RaceEvents } from '../lab/races/RaceEvents.tsx';
+import { Page } from '../../base/page/Page.tsx';
+import { RetryNotice } from '../../base/page/RetryNotice.tsx';
+import { SentenceView } from '../../inspect/step/SentenceView.tsx';
+import { countText } from '../../base/text/format-amount.ts';
+import { levelWords } from '../../base/text/levels.ts';
+import { timeText } from '../../base/text/time-text.ts';
+import { OpenBoth, OtherRun } from './FindingLinks.tsx';
+import type { Finding } from './findings.ts';
+import { loadFindings, type RunFindings } from './load-findings.ts';
+import page from '../../base/page/Page.module.css';
+import races from '../lab/races/Races.module.css';
+import styles from './Why.module.css';
+
+interface CardProps {
+  readonly finding: Finding;
+  readonly opened: InvocationId;
+  readonly isFirst: boolean;
+}
+
+function explanationOf(writes: readonly PictureWrite[]): string {
+  const versions = writes.map(({ version }) => version);
+  return versions.some(isTagged)
+    ? 'A tag with @ names one write. Of two writes the later replaces the other, seen or not.'
+    : `Each write is ahead of the other in its strong counts, so neither comes first. ${legendOf(versions)}`;
+}
+
+function FindingCard({ finding, opened, isFirst }: CardProps) {
+  const { name, story, remedy, key, writes = [] } = finding;
+  const runs = story.runs.map((run) => ({
+    ...run,
+    label: run.name === opened ? 'this run' : 'the other run',
+  }));
+  return (
+    <article className={races['race']} aria-label={`${name} of ${key}`}>
+      <header>
+        <p>
+          <b>{name}</b> <OtherRun finding={finding} opened={opened} />
+        </p>
+        <h3>
+          <SentenceView sentence={story.title} />
+        </h3>
+        <div className={races['buttons']}>
+          <OpenBoth finding={finding} variant={isFirst ? 'primary' : undefined} />
+        </div>
+      </header>
+      <div>
+        <RaceEvents story={{ ...story, runs }} />
+        <p>
+          <SentenceView sentence={story.ending} />
+        </p>
+        {writes.length > 0 && (
+          <section className={styles['picture']} aria-label="The two writes">
+            <VersionPicture writes={writes} />
+            <p className={page['quiet']}>{explanationOf(writes)}</p>
+          </section>
+        )}
+      </div>
+      <div>
+        <p>{remedy}</p>
+        <Link href={keyAddress(key)}>
+          The versions of <code>{key}</code>
+        </Link>
+        {name === 'Lost update' && (
+          <Link href={runsAddress({ 'lost-update': 'true', wrote: key })}>
+            All runs that wrote it and lost an update
+          </Link>
+        )}
+      </div>
+    </article>
+  );
+}
+
+function scopeText({ findings, compared }: RunFindings): string {
+  if (compared === undefined) return 'Only a run that succeeded with a whole trace is judged.';
+  const scope = `For write skew and read skew it was compared with ${countText(compared, 'run')} of the same time.`;
+  return findings.length === 0 ? `It has no lost update, and no skew was found. ${scope}` : scope;
+}
+
+function Findings({ found }: { readonly found: RunFindings }) {
+  const backend = useBackend();
+  const { key } = useAddressQuery();
+  const { run, findings } = found;
+  const sorted = findings.toSorted((a, b) => Number(b.key === key) - Number(a.key === key));
+  return (
+    <div className={styles['findings']}>
+      <div className={page['line']}>
+        <h2 className={page['title']}>A run of {subjectOf(run).name}</h2>
+        <p className={page['quiet']}>
+          {timeText(run.startedAt, nowOf(backend))} · {levelWords(run.consistency)} ·{' '}
+          <code>{run.invocation}</code>
+        </p>
+        <Link href={listedRunAddress(run, { t: 'live', key })}>Step through it</Link>
+      </div>
+      {sorted.map((finding, at) => (
+        <FindingCard
+          key={`${finding.name} ${finding.key}`}
+          finding={finding}
+          opened={run.invocation}
+          isFirst={at === 0}
+        />
+      ))}
+      <p className={findings.length === 0 ? page['empty'] : page['quiet']}>{scopeText(found)}</p>
+    </div>
+  );
+}
+
+export function WhyScreen({ invocation }: { readonly invocation: InvocationId }) {
+  const backend = useBackend();
+  const { value, problem } = useRequest(['findings', invocation], () =>
+    loadFindings(backend, invocation),
+  );
+  return (
+    <Page title="Why" section="Runs">
+      {problem !== undefined && <RetryNotice problem={problem} />}
+      {value !== undefined && <Findings found={value} />}
+      {(value ?? problem) === undefined && (
+        <p role="status" className={page['quiet']}>
+          Comparing it with the runs of the same time…
+        </p>
+      )}
+    </Page>
+  );
+}

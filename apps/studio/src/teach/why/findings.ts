@@ -1,0 +1,148 @@
+/** The lost updates and skews of a recorded run, each told as Find races tells a race. Pure. */
+import {
+  committedWritesOf,
+  compareVersions,
+  type InvocationStatus,
+  type InvocationTrace,
+} from '@stormglass/contract';
+import type { Witness } from '@stormglass/contract/lab';
+import type { Key } from '@stormglass/core';
+import { type Recording, recordingOf, skewsBetween } from '@stormglass/simulator/recorded';
+import type { PictureWrite } from '../../base/clock-glyph/VersionPicture.tsx';
+import { inputsOfRun } from '../lab/open/run-inputs.ts';
+import { raceStory, type RaceStory } from '../lab/races/race-story.ts';
+import { anomalyTitle, remedyText } from '../lab/races/race-text.ts';
+import { valueText } from '../lab/schedule-grid/cells.ts';
+import type { Sentence } from '../../base/text/event-sentence.ts';
+import { shortValue } from '../../base/text/short-value.ts';
+
+export interface TracedRun {
+  readonly status: InvocationStatus;
+  readonly trace: InvocationTrace;
+}
+
+export interface Finding {
+  readonly name: string;
+  readonly story: RaceStory;
+  readonly remedy: string;
+  /** The run whose read missed a write of `writer`. One of the two is the opened run. */
+  readonly reader: InvocationStatus;
+  /** `undefined` if that write had no traced run, or the history has forgotten it. */
+  readonly writer: InvocationStatus | undefined;
+  readonly key: Key;
+  /** The two writes of a lost update, after the version that both had read, if there is one. */
+  readonly writes?: readonly PictureWrite[];
+}
+
+const AFTERWARDS = 'After these commits';
+
+function storyOf(
+  { experiment, play }: Recording,
+  runs: readonly TracedRun[],
+  anomaly: 'writeSkew' | 'readSkew',
+  witnesses: readonly Witness[],
+) {
+  const withInputs = experiment.runs.map((run, at) => {
+    const status = runs[at]?.status;
+    return status === undefined ? run : { ...run, arguments: inputsOfRun(status) };
+  });
+  const race = { anomaly, witnesses: [...witnesses] };
+  return {
+    name: anomalyTitle(race),
+    remedy: remedyText(race),
+    story: raceStory({ ...experiment, runs: withInputs }, anomaly, witnesses, play, AFTERWARDS),
+  };
+}
+
+const lastWriteOf = ({ events }: InvocationTrace, key: Key) =>
+  committedWritesOf(events.filter(({ of }) => of === undefined))
+    .get(key)
+    ?.at(-1);
+
+/** The run's last committed write of the key, after the read that it followed. */
+function witnessesOf({ play }: Recording, { trace }: TracedRun, key: Key): Witness[] {
+  const { read, event } = lastWriteOf(trace, key) ?? {};
+  return [read?.seq, event?.seq].flatMap((seq) =>
+    play.accesses
+      .filter(
+        (one) => one.run === trace.invocation && play.records[(one.seq ?? 0) - 1]?.seq === seq,
+      )
+      .map((access) => ({ label: '', key, value: access.value, access, anomaly: 'writeSkew' })),
+  );
+}
+
+const stateOf = ({ key, value }: Witness) => ({ key: `${key} = ${valueText(value)}` });
+
+/** For a write that is not an update itself: it read nothing, deleted the key, or has no trace. */
+function oneSidedTitle(run: TracedRun, own: readonly Witness[], missed?: Witness): Sentence {
+  const [read, write] = own;
+  const name = run.status.dag ?? run.status.function ?? '';
+  if (read === undefined || write === undefined) return [`${name} misses a write.`];
+  const head = [`${name} reads `, stateOf(read), ' and writes ', stateOf(write)];
+  if (missed === undefined) return [...head, ', without having seen a newer write.'];
+  return missed.access?.operation === 'delete'
+    ? [...head, ', without having seen that another run deleted the key.']
+    : [...head, ', without having seen another run’s ', stateOf(missed), '.'];
+}
+
+function pictureOf(run: TracedRun, key: Key, other: TracedRun | undefined): PictureWrite[] {
+  const own = lastWriteOf(run.trace, key);
+  const missed = other && lastWriteOf(other.trace, key);
+  if (own === undefined || missed === undefined) return [];
+  const writes = [missed, own].map((write): PictureWrite => {
+    const { version, preview, operation, read, event } = write;
+    const id = write === own ? 'this run' : 'the other run';
+    const got = read?.etag === undefined ? 'none' : shortValue(read.preview ?? 'it');
+    return {
+      id,
+      version,
+      value: operation === 'delete' ? 'deleted' : preview && shortValue(preview),
+      by: event === undefined ? id : `${id}, on ${event.worker}`,
+      // Neither saw the other, and tagged writes stand side by side only if they name the same read.
+      read: own.read?.version,
+      note: read === undefined ? 'did not read it' : `read ${got}`,
+      isLost: write === own,
+    };
+  });
+  // Two different reads are left out, because the traces do not tell how one led to the other.
+  const { read } = own;
+  if (read?.etag === undefined || missed.read === undefined) return writes;
+  if (compareVersions(read.version, missed.read.version) !== 'same') return writes;
+  const value = read.preview && shortValue(read.preview);
+  return [{ id: 'read', version: read.version, value, by: 'read by both' }, ...writes];
+}
+
+export function lostUpdateOf(run: TracedRun, key: Key, other: TracedRun | undefined): Finding {
+  const runs = other === undefined ? [run] : [other, run];
+  const recording = recordingOf(runs.map(({ trace }) => trace));
+  const own = witnessesOf(recording, run, key);
+  const others = other === undefined ? [] : witnessesOf(recording, other, key);
+  const told = storyOf(recording, runs, 'writeSkew', [...others, ...own]);
+  const isMutual = others.length === 2 && others[1]?.access?.operation === 'put';
+  const title = isMutual ? told.story.title : oneSidedTitle(run, own, others.at(-1));
+  const story = { ...told.story, title };
+  const writes = pictureOf(run, key, other);
+  return {
+    ...told,
+    name: 'Lost update',
+    story,
+    reader: run.status,
+    writer: other?.status,
+    key,
+    writes,
+  };
+}
+
+/** `undefined` if the two runs are too long to be compared. */
+export function skewsOf(run: TracedRun, other: TracedRun): readonly Finding[] | undefined {
+  return skewsBetween(run.trace, other.trace)?.flatMap(({ anomaly, witnesses, recording }) => {
+    const own = ({ access }: Witness): boolean => access?.run === run.trace.invocation;
+    // The witnesses are a read and a write of each run, or else two writes and then two reads.
+    const isFirst = witnesses.slice(0, 1).every(own);
+    const missed = witnesses[anomaly === 'writeSkew' && isFirst ? 3 : 1];
+    if (missed?.key === undefined) return [];
+    const [reader, writer] = own(missed) ? [other, run] : [run, other];
+    const told = storyOf(recording, [run, other], anomaly, witnesses);
+    return { ...told, reader: reader.status, writer: writer.status, key: missed.key };
+  });
+}
