@@ -227,6 +227,7 @@ export {
   invocationList,
   type InvocationPage,
   invocationPatch,
+  type Draft,
   invocationProgram,
   type InvocationProgram,
   invocationResult,

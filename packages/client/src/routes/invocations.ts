@@ -31,17 +31,22 @@ import { skippingUnknownEvents } from '../unknown-values.ts';
 
 const path = (id: string) => `/api/v1/invocations/${segmentOf(id)}`;
 
-const invokePath = (collection: 'dags' | 'functions', name: string) =>
-  `/api/v1/${collection}/${segmentOf(name)}/invocations`;
+export interface InvokeOptions extends IdempotentOptions {
+  /** The run commits and flushes nothing. Its `fetch` does send. */
+  readonly dryRun?: boolean | undefined;
+}
+
+const invokePath = (collection: 'dags' | 'functions', name: string, options?: InvokeOptions) =>
+  `/api/v1/${collection}/${segmentOf(name)}/invocations${options?.dryRun === true ? '?dryRun=true' : ''}`;
 
 /** Runs a DAG, and resolves when its writes are committed. */
 export const invokeDag = (
   client: Client,
   name: string,
   body: DagInvocationBody = {},
-  options?: IdempotentOptions,
+  options?: InvokeOptions,
 ): Promise<ApiResult<InvocationResult>> =>
-  client.request('POST', invokePath('dags', name), {
+  client.request('POST', invokePath('dags', name, options), {
     ...options,
     schema: invocationResult,
     body,
@@ -54,9 +59,9 @@ export const startDag = (
   client: Client,
   name: string,
   body: DagInvocationBody = {},
-  options?: IdempotentOptions,
+  options?: InvokeOptions,
 ): Promise<ApiResult<{ readonly invocation: string }>> =>
-  client.request('POST', invokePath('dags', name), {
+  client.request('POST', invokePath('dags', name, options), {
     ...options,
     schema: invocationAccepted,
     body,
@@ -69,9 +74,9 @@ export const invokeFunction = (
   client: Client,
   name: string,
   body: FunctionInvocationBody = {},
-  options?: IdempotentOptions,
+  options?: InvokeOptions,
 ): Promise<ApiResult<InvocationResult>> =>
-  client.request('POST', invokePath('functions', name), {
+  client.request('POST', invokePath('functions', name, options), {
     ...options,
     schema: invocationResult,
     body,
@@ -84,9 +89,9 @@ export const startFunction = (
   client: Client,
   name: string,
   body: FunctionInvocationBody = {},
-  options?: IdempotentOptions,
+  options?: InvokeOptions,
 ): Promise<ApiResult<{ readonly invocation: string }>> =>
-  client.request('POST', invokePath('functions', name), {
+  client.request('POST', invokePath('functions', name, options), {
     ...options,
     schema: invocationAccepted,
     body,

@@ -16,6 +16,7 @@ const name = z.string();
 const named = <Shape extends z.ZodRawShape>({ shape }: z.ZodObject<Shape>) =>
   z.strictObject({ name }).extend(shape).extend({ name });
 const bundledDag = named(dagBody);
+export const bundledFunctions = z.array(named(functionBody)).max(DEFINITIONS_MAX);
 
 /** The body of `GET /keys/{key}` fits too. */
 const bundledKey = keyBody
@@ -34,7 +35,7 @@ export type ConflictChoice = (typeof conflictChoices)[number];
 /** The bundle of one DAG has `dag`, `arguments`, and its sub-DAGs in `dags`. That of a space has no `dag`. */
 export const bundle = z.strictObject({
   stormglass: z.literal(1),
-  functions: z.array(named(functionBody)).max(DEFINITIONS_MAX).optional(),
+  functions: bundledFunctions.optional(),
   dag: bundledDag.optional(),
   /** The inputs of the DAG's newest run: node → parameter → value. An import saves them nowhere. */
   arguments: z.record(z.string(), z.unknown()).optional(),
@@ -51,6 +52,8 @@ export const bundleBody = bundle.extend({
   onConflict: z.enum(conflictChoices).optional(),
   /** Without it, new triggers arrive disabled. */
   enableTriggers: z.boolean().optional(),
+  /** A name such as `functions/charge` → the `etag` that it must still have, or `null` if it must be free. */
+  ifMatch: z.record(z.string(), z.string().nullable()).optional(),
 });
 export type BundleBody = z.input<typeof bundleBody>;
 

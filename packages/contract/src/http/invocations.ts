@@ -5,7 +5,8 @@ import * as z from 'zod';
 import { allLevels, isKey, KEY_LENGTH_MAX } from '@stormglass/core';
 import { eventRecord } from '../events/runtime-event.ts';
 import { versionVector } from '../values/version-vector.ts';
-import { dagDetail } from './dags.ts';
+import { bundledFunctions } from './bundles.ts';
+import { type DagBody, dagBody, dagDetail } from './dags.ts';
 import { functionDetail } from './functions.ts';
 import { problem } from './problem.ts';
 
@@ -18,19 +19,30 @@ const options = {
   store: keyText.optional(),
   timeoutMs: z.number().int().min(1).max(600_000).optional(),
   trace: z.enum(['full', 'off']).optional(),
+  /** The trace has up to 256 KB of each node's arguments and result, in place of 2,000 characters. */
+  keepResults: z.boolean().optional(),
 };
+
+/** Definitions that only this run uses, in place of the published ones of their names. */
+const functionDraft = z.strictObject({ functions: bundledFunctions.optional() });
+const dagDraft = functionDraft.extend({ dag: dagBody.optional() });
+export type Draft = z.input<typeof functionDraft> & { dag?: DagBody | undefined };
 
 /** Node → parameter → value. A value `{"$ref": key}` is read from the store. */
 export const dagInvocationBody = z.strictObject({
   arguments: z.record(z.string(), z.record(z.string(), z.unknown())).default({}),
   ...options,
+  draft: dagDraft.optional(),
 });
-export type DagInvocationBody = z.input<typeof dagInvocationBody>;
+export type DagInvocationBody = Omit<z.input<typeof dagInvocationBody>, 'draft'> & {
+  draft?: Draft | undefined;
+};
 
 /** Parameter → value. */
 export const functionInvocationBody = z.strictObject({
   arguments: z.record(z.string(), z.unknown()).default({}),
   ...options,
+  draft: functionDraft.optional(),
 });
 export type FunctionInvocationBody = z.input<typeof functionInvocationBody>;
 
@@ -77,6 +89,12 @@ export const invocationStatus = z.object({
   function: z.string().optional(),
   /** The name of the trigger that started the run. */
   trigger: z.string().optional(),
+  /** The request brought a draft. Its DAG and functions have the version 0. */
+  isDraft: z.boolean().optional(),
+  /** That draft as it was sent. Not in lists. */
+  draft: z.record(z.string(), z.unknown()).optional(),
+  /** The run had `?dryRun=true`, so none of its writes were committed. */
+  isDryRun: z.boolean().optional(),
   status: z.enum(['running', 'succeeded', 'failed', 'cancelled']),
   /** The last fault of the platform while an accepted run is `running`, and when the pause after it ends. */
   retry: z.object({ at: z.string(), error: problem }).optional(),
@@ -188,6 +206,8 @@ const traceHead = invocationStatus.pick({
   dag: true,
   function: true,
   trigger: true,
+  isDraft: true,
+  isDryRun: true,
   status: true,
   retry: true,
   consistency: true,
