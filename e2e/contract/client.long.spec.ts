@@ -66,6 +66,7 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
     sdk.getFunction,
     sdk.getDag,
     sdk.getDagTraffic,
+    sdk.getTraffic,
     sdk.listFunctionVersions,
     sdk.listDagVersions,
     sdk.invokeFunction,

@@ -51,6 +51,15 @@ test('the figures are those of the callers, and stay in their space', async ({
     runs: 0,
     keys: [],
   });
+  const overview = await sdk.unwrap(sdk.getTraffic(api.client, { seconds: 1_800 }));
+  expect(overview.dags).toMatchObject([
+    { name: 'shop', runs: 30, failed: 3, lostUpdates: 27 - (100 - stock) },
+  ]);
+  expect(overview.functions).toMatchObject([
+    { name: 'parse', runs: 0, calls: 30, errors: 0 },
+    { name: 'take', runs: 0, calls: 30, errors: 3 },
+  ]);
+  expect((await sdk.unwrap(sdk.getTraffic(other.client))).dags).toMatchObject([{ runs: 0 }]);
   const query = { dag: 'shop', node: 'take', nodeHad: 'error' };
   expect((await sdk.unwrap(sdk.listInvocations(api.client, query))).invocations).toHaveLength(3);
 

@@ -66,7 +66,7 @@ import type { ServerContext } from './routes/server-context.ts';
 import { signInRoutes } from './routes/sign-in.ts';
 import { exportSpaces } from './routes/spaces-export.ts';
 import { spaceRoutes } from './routes/spaces.ts';
-import { trafficRoute } from './routes/traffic.ts';
+import { trafficOverviewRoute, trafficRoute } from './routes/traffic.ts';
 import { triggerRoutes } from './routes/triggers.ts';
 import { Autoscaler } from './scaling/autoscaler.ts';
 import { MachineScaling } from './scaling/machine-scaling.ts';
@@ -233,6 +233,7 @@ const routesOfSpace = (context: ServerContext): readonly Endpoint[] => [
   ...functionRoutes(context),
   ...dagRoutes(context),
   trafficRoute(context),
+  trafficOverviewRoute(context),
   deletedRoute(context),
   ...bundleRoutes(context),
   ...triggerRoutes(context),

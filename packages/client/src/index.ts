@@ -139,6 +139,7 @@ export {
   putSpace,
   takeCopy,
 } from './routes/spaces.ts';
+export { getTraffic } from './routes/traffic.ts';
 export { deleteTrigger, getTrigger, listTriggers, putTrigger } from './routes/triggers.ts';
 export { Session, type SessionOptions } from './session.ts';
 export type {

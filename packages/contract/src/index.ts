@@ -264,6 +264,7 @@ export {
   type TrafficKey,
   type TrafficNode,
 } from './http/traffic.ts';
+export { trafficOverview, type TrafficOverview, type TrafficRow } from './http/traffic-overview.ts';
 export { type KeyReplicas, keyReplicas, keyReplicasBody } from './http/key-replicas.ts';
 export { isPathSafeKey } from './http/key-path.ts';
 export {

@@ -18,6 +18,7 @@ import type { RunFilter } from './run-filter.ts';
 import type { MarkedRun } from './run-marks.ts';
 import type { RunRecord } from './run-record.ts';
 import type { TrafficGraph } from './traffic-figures.ts';
+import type { OverviewQuery } from './traffic-overview.ts';
 import type { TrafficQuery } from './traffic-window.ts';
 
 export interface HistorySettings {
@@ -43,9 +44,16 @@ export function makeHistoryService(settings: HistorySettings) {
   const records = (): FileRecords => must(mirrored, 'only a mirror asks for records');
   const runsAhead: string[] = [];
   const inTurn = oneAtATime();
+  const overviewInTurn = oneAtATime();
   /** Runs one search per event-loop turn, so that appends and short queries can interleave. */
   const search = <T>(work: (loaded: Readers) => T): Promise<T> =>
     inTurn(() => nextTurn().then(readers).then(work));
+  const searchInSteps = async <T>(steps: Generator<undefined, T>): Promise<T> => {
+    for (;;) {
+      const step = await search(() => steps.next());
+      if (step.done === true) return step.value;
+    }
+  };
   const searchTrace = <T>(
     run: Pick<RunRecord, 'id' | 'firstBlock'>,
     withKeys: boolean,
@@ -115,13 +123,10 @@ export function makeHistoryService(settings: HistorySettings) {
       }),
     tracedKeys: (run: Pick<RunRecord, 'id' | 'firstBlock'>) =>
       searchTrace(run, false, (trace, { keysOfTrace }) => keysOfTrace(trace)),
-    traffic: async (query: TrafficQuery, graph: TrafficGraph) => {
-      const steps = (await readers()).trafficFigures(store, query, graph);
-      for (;;) {
-        const step = await search(() => steps.next());
-        if (step.done === true) return step.value;
-      }
-    },
+    traffic: async (query: TrafficQuery, graph: TrafficGraph) =>
+      searchInSteps((await readers()).trafficFigures(store, query, graph)),
+    trafficOverview: (query: OverviewQuery) =>
+      overviewInTurn(async () => searchInSteps((await readers()).overviewFigures(store, query))),
     cachedStates: (query: CachedStatesQuery, nowMs: number) =>
       search(({ findCachedStates }) => findCachedStates(store, query, nowMs)),
     close: () => search(() => database.close()),

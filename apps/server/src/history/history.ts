@@ -264,6 +264,7 @@ export class RunHistory {
         | 'trace'
         | 'tracedKeys'
         | 'traffic'
+        | 'trafficOverview'
       >
     | undefined {
     this.#write();

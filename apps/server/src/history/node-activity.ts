@@ -25,9 +25,17 @@ export interface NodeActivity {
   readonly starts: Map<string, boolean>;
 }
 
+interface Start {
+  readonly path: string;
+  readonly function: string;
+  hasFailed: boolean;
+}
+
 export interface RunActivity {
   readonly run: LocatedRun['run'];
   readonly nodes: Map<string, NodeActivity>;
+  /** One entry for each start of a node or a nested call. */
+  readonly starts: Start[];
   /** One entry for each trigger of a taken edge. */
   readonly edges: { readonly from: string; readonly to: string }[];
   /** One entry for each taken edge that a trigger names by its index. */
@@ -52,6 +60,7 @@ const KINDS: ReadonlySet<string> = new Set<EventKind>([
 
 // Parsing would cost ten times as much. Inside a JSON string every quote is escaped, so these find fields.
 const NODE = /"node":"([^"]*)"/u;
+const FUNCTION = /"function":"([^"]*)"/u;
 const EDGE = /"from":"([^"]*)","to":"([^"]*)"/u;
 const DURATION = /"durationUs":([\d.]+)/u;
 const TAKEN_EDGES = /"edges":\[([\d,]+)\]/u;
@@ -100,7 +109,14 @@ function addEvent(activity: RunActivity, event: StoredEvent): void {
   const path = NODE.exec(text)?.[1];
   if (path === undefined) return;
   const node = nodeOf(activity, topNodeOf(path));
-  if (kind === 'function.started') addStart(node, path);
+  if (kind === 'function.started') {
+    addStart(node, path);
+    activity.starts.push({ path, function: FUNCTION.exec(text)?.[1] ?? '', hasFailed: false });
+  }
+  if (kind === 'invocation.finished' || (kind === 'function.finished' && text.includes(FAILED))) {
+    const start = activity.starts.findLast((one) => one.path === path);
+    if (start !== undefined) start.hasFailed = true;
+  }
   if (kind === 'events.omitted') node.calls += Number(OMITTED_CALLS.exec(text)?.[1] ?? 0);
   if (kind === 'cache.read') node.reads.push({ event, sinceMs: activity.run.startedAtMs });
   if (kind === 'function.finished') {
@@ -124,6 +140,7 @@ export function activitiesOf(
       {
         run,
         nodes: new Map(),
+        starts: [],
         edges: [],
         branches: [],
         puts: [],
@@ -140,6 +157,10 @@ export function activitiesOf(
   }
   return [...activities.values()];
 }
+
+/** The starts that called a function, which that of a list, a loop or a sub-DAG does not. */
+export const callsOf = ({ nodes, starts }: RunActivity): readonly Start[] =>
+  starts.filter(({ path }) => nodes.get(topNodeOf(path))?.starts.get(path) !== false);
 
 /** The kinds exclude each other. A read from another cache is a miss. */
 export type ReadKind = 'hit' | 'miss' | 'stale';

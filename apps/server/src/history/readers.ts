@@ -9,3 +9,4 @@ export { keysOfTrace, readTrace, textOfTrace } from './read-trace.ts';
 export { marksOfRuns } from './run-marks.ts';
 export { findCachedStates } from './cached-states.ts';
 export { trafficFigures } from './traffic-figures.ts';
+export { overviewFigures } from './traffic-overview.ts';

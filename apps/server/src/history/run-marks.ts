@@ -18,6 +18,7 @@ import {
   eventsWith,
   RUN_MS_MAX,
   searchDeadline,
+  SIBLINGS_FIELD,
   type StoredEvent,
 } from './stored-events.ts';
 
@@ -29,8 +30,6 @@ const BATCH_READS = 4_000;
 const BATCH_BLOCKS = 256;
 /** Blocks whose commits are judged together. */
 const BATCH_COMMIT_BLOCKS = 16;
-/** Only events about several siblings have this field, and only registers have siblings. */
-const SIBLINGS_FIELD = '"values":[';
 
 const UNKNOWN: RunMarks = { stale: [], siblings: [], 'lost-update': [], incomplete: true };
 

@@ -227,3 +227,6 @@ export function searchDeadline(): () => boolean {
   const untilMs = performance.now() + SEARCH_MS_MAX;
   return () => performance.now() > untilMs;
 }
+
+/** Only events about several siblings have this field, and only registers have siblings. */
+export const SIBLINGS_FIELD = '"values":[';

@@ -11,12 +11,15 @@ import { Database } from './database.ts';
 import { countRuns } from './find-runs.ts';
 import type { RunFilter } from './run-filter.ts';
 import { trafficFigures } from './traffic-figures.ts';
+import { overviewFigures } from './traffic-overview.ts';
 
 const EPOCH_MS = Date.UTC(2026, 0, 1);
 const GRAPH = { nodes: ['load', 'save'], edges: [{ from: 'load', to: 'save' }] };
 
 interface Run {
   readonly dag?: string;
+  readonly kind?: 'dag' | 'function';
+  readonly trigger?: string;
   readonly durationMs?: number;
   readonly isTraced?: boolean;
   readonly fails?: boolean;
@@ -42,6 +45,15 @@ class WatchedStore extends BlockStore {
 }
 
 const state = (lww: number) => ({ version: { lww }, etag: `e${lww}`, preview: `${lww}` });
+
+const named = (name: string) => ({ id: name, name, version: 1 });
+
+function resultOf<T>(steps: Generator<undefined, T>): T {
+  for (;;) {
+    const step = steps.next();
+    if (step.done) return step.value;
+  }
+}
 
 /** A history with one block for each second. */
 class History {
@@ -80,7 +92,8 @@ class History {
     this.#block.addStart(id);
     this.#block.addRun({
       ...{ id, ordinal: this.#runs, firstBlock, startedAtMs: EPOCH_MS + (firstBlock - 1) * 1_000 },
-      program: makeProgram('dag', { id: dag, name: dag, version: 1 }, []),
+      program: makeProgram(run.kind ?? 'dag', named(dag), ['f', 'g'].map(named)),
+      trigger: run.trigger,
       ...{ consistency: 'lww', status: fails ? 'failed' : 'succeeded', attempts, isTraced },
       ...{ durationUs: durationMs * 1_000, workers: ['w1'], isAccepted: false, session: '' },
       ...{ arguments: '{}', outputField: 'result', output: ['1'] },
@@ -132,11 +145,15 @@ class History {
   traffic(seconds = 60, isRepeated = true, graph: Parameters<typeof trafficFigures>[2] = GRAPH) {
     const nowMs = EPOCH_MS + (this.#block.id - 1) * 1_000;
     const query = { dag: 'shop', last: nowMs / 1_000 - 1, seconds, nowMs, isRepeated };
-    const steps = trafficFigures(this.store, query, graph);
-    for (;;) {
-      const step = steps.next();
-      if (step.done) return step.value;
-    }
+    return resultOf(trafficFigures(this.store, query, graph));
+  }
+
+  overview(seconds = 60) {
+    const nowMs = EPOCH_MS + (this.#block.id - 1) * 1_000;
+    const [dags, functions] = [['shop', 'other', 'idle'].map(named), ['f', 'g'].map(named)];
+    return resultOf(
+      overviewFigures(this.store, { seconds, nowMs, dags, functions, triggers: ['door'] }),
+    );
   }
 }
 
@@ -287,4 +304,48 @@ test('a cached state is as far behind as there are stored states after it', () =
     e2: { preview: '2', behind: 2 },
     e5: { preview: '5', behind: undefined },
   });
+});
+
+test('the overview has a row for each DAG, function and trigger, however often it is asked', () => {
+  const history = mixed().second([
+    { trigger: 'door', fails: true },
+    { kind: 'function', dag: 'g', trigger: 'door' },
+  ]);
+  const { dags, functions, triggers } = history.overview();
+  expect(dags).toMatchObject([
+    { name: 'shop', runs: 6, failed: 2, p95Ms: 40, hits: 3, misses: 2, stale: 1, judged: 6 },
+    { name: 'other', runs: 1, failed: 0 },
+    { name: 'idle', runs: 0, series: [] },
+  ]);
+  expect(dags[0]?.series.slice(-2)).toEqual([
+    { runs: 5, failed: 1 },
+    { runs: 1, failed: 1 },
+  ]);
+  expect(functions).toMatchObject([
+    { name: 'f', runs: 0, calls: 7, errors: 0 },
+    { name: 'g', runs: 1, calls: 8, errors: 2 },
+  ]);
+  expect(triggers).toMatchObject([{ name: 'door', runs: 2, failed: 1 }]);
+  for (let second = 0; second < 6; second += 1) history.second().overview();
+  expect(history.overview().dags[0]).toMatchObject({ runs: 6, failed: 2, hits: 3, judged: 6 });
+  history.store.opened.length = 0;
+  history.overview();
+  expect(history.store.opened.filter((block) => block === 3)).toEqual([]);
+  expect(history.overview(3).dags[0]?.runs).toBe(0);
+});
+
+test('the overview judges a quiet DAG beside a busy one, and knows nothing of untraced runs', () => {
+  const history = new History().second([
+    ...times(400),
+    { dag: 'other', outcome: 'miss' },
+    { dag: 'idle', isTraced: false },
+  ]);
+  const { dags, functions } = history.overview();
+  expect(dags).toMatchObject([
+    { runs: 400, judged: 67, hits: 400 },
+    { runs: 1, judged: 1, misses: 1 },
+    { runs: 1, judged: 0, untraced: 1 },
+  ]);
+  expect(dags[2]).not.toHaveProperty('hits');
+  expect(functions[0]).toMatchObject({ calls: 401, estimated: true });
 });

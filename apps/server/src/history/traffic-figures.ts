@@ -12,7 +12,7 @@ import { RATE_SECONDS, type TrafficQuery, TrafficWindow } from './traffic-window
 
 const KEYS_LISTED_MAX = 10;
 /** Beside the listed keys, this many of the most updated ones are searched for lost updates. */
-const KEYS_JUDGED_MAX = 10;
+export const KEYS_JUDGED_MAX = 10;
 
 /** The nodes and edges that the figures are wanted for. */
 export interface TrafficGraph {
@@ -44,7 +44,7 @@ function estimate(seconds: readonly TrafficSecond[]): TrafficTally | undefined {
   return tally;
 }
 
-const readFigures = ({ hit, miss, stale }: ReadCounts, weight = 1) => ({
+export const readFigures = ({ hit, miss, stale }: ReadCounts, weight = 1) => ({
   hits: Math.round(hit * weight),
   misses: Math.round(miss * weight),
   stale: Math.round(stale * weight),

@@ -1,6 +1,6 @@
 /**
- * The summary of one second of a DAG's traffic: the runs of the blocks that were closed in it. The records
- * of all runs are counted, and the events of a sample.
+ * The summary of one second of a DAG's or function's traffic: its runs in the blocks that were closed in that
+ * second. The records of all runs are counted, and the events of a sample.
  */
 import { crc32 } from 'node:zlib';
 import { copyOfText } from '@stormglass/core';
@@ -22,12 +22,16 @@ const EVENTS_AWAITED_MS = 15_000;
 const hashOf = (id: string): number => Math.imul(crc32(id), 0x9e_37_79_b1);
 
 /** The hash of an id tells nothing about its run, and is the same for every viewer and controller. */
-function sampleOf(runs: readonly EndedRun[]): readonly EndedRun[] {
-  if (runs.length <= JUDGED_PER_SECOND_MAX) return runs;
+function sampleOf(runs: readonly EndedRun[], size: number): readonly EndedRun[] {
+  if (runs.length <= size) return runs;
   const hashes = Uint32Array.from(runs, ({ run }) => hashOf(run.id));
-  const hashMax = hashes.toSorted()[JUDGED_PER_SECOND_MAX - 1] ?? 0;
+  const hashMax = hashes.toSorted()[size - 1] ?? 0;
   return runs.filter((_, at) => (hashes[at] ?? 0) <= hashMax);
 }
+
+/** The runs of these blocks that count as traffic. */
+export const trafficIn = (store: BlockStore, blocks: readonly number[]): readonly EndedRun[] =>
+  blocks.flatMap((block) => store.runsOf(block).map((run) => ({ run, block })));
 
 export class TrafficSecond {
   /** Seconds since 1970. */
@@ -49,13 +53,7 @@ export class TrafficSecond {
   #activities: readonly RunActivity[] = [];
   #judgedAtMs: number | undefined;
 
-  constructor(store: BlockStore, dag: string, second: number, blocks: readonly number[]) {
-    const ended = blocks.flatMap((block) =>
-      store
-        .runsOf(block)
-        .filter(({ program }) => program.kind === 'dag' && program.id === dag)
-        .map((run) => ({ run, block })),
-    );
+  constructor(second: number, ended: readonly EndedRun[], sampleSize = JUDGED_PER_SECOND_MAX) {
     const traced = ended.filter(({ run }) => run.isTraced);
     for (const { run } of ended) this.durations.add(run.durationUs);
     this.second = second;
@@ -63,7 +61,7 @@ export class TrafficSecond {
     this.failed = ended.filter(({ run }) => run.status === 'failed').length;
     this.traced = traced.length;
     this.p95Ms = this.durations.p95Ms();
-    const sample = sampleOf(traced);
+    const sample = sampleOf(traced, sampleSize);
     this.#unstarted = new Set(
       sample.flatMap(({ run }) => (run.attempts === 0 ? copyOfText(run.id) : [])),
     );

@@ -4,8 +4,8 @@
 import { copyOfText } from '@stormglass/core';
 import type { BlockStore } from './block-store.ts';
 import { DurationHistogram } from './duration-histogram.ts';
-import { judgeReads, type ReadKind, type RunActivity } from './node-activity.ts';
-import { keyTextOf } from './stored-events.ts';
+import { callsOf, judgeReads, type ReadKind, type RunActivity } from './node-activity.ts';
+import { keyTextOf, SIBLINGS_FIELD } from './stored-events.ts';
 
 /** The keys that the tally of one second keeps. A key that is never among them is not a hot one. */
 const KEYS_MAX = 200;
@@ -32,7 +32,7 @@ export const edgeName = ({
 
 const READ_KINDS = ['hit', 'miss', 'stale'] as const;
 
-function increase(counts: Map<string, number>, name: string, by: number): void {
+export function increase(counts: Map<string, number>, name: string, by: number): void {
   const count = counts.get(name);
   // A name may be a slice, which would keep its whole block in memory.
   counts.set(count === undefined ? copyOfText(name) : name, (count ?? 0) + by);
@@ -58,6 +58,11 @@ export class TrafficTally {
   /** Puts of keys that the same run reads, by the key's JSON text. */
   puts = new Map<string, number>();
   readonly reads: ReadCounts = { hit: 0, miss: 0, stale: 0 };
+  /** Calls and failed calls by the function's name. */
+  readonly calls = new Map<string, number>();
+  readonly errors = new Map<string, number>();
+  /** Reads that met several siblings. */
+  siblings = 0;
 
   static of(store: BlockStore, activities: readonly RunActivity[]): TrafficTally {
     const tally = new TrafficTally();
@@ -75,14 +80,18 @@ export class TrafficTally {
         const kind = kindOf(read);
         node.reads[kind] += 1;
         tally.reads[kind] += 1;
+        if (read.event.text.includes(SIBLINGS_FIELD)) tally.siblings += 1;
         increase(tally.keys, keyTextOf(read.event), 1);
       }
     }
     for (const edge of activities.flatMap(({ edges, branches }) => [...edges, ...branches]))
       increase(tally.edges, edgeName(edge), 1);
+    for (const call of activities.flatMap(callsOf)) {
+      increase(tally.calls, call.function, 1);
+      if (call.hasFailed) increase(tally.errors, call.function, 1);
+    }
     for (const keyText of activities.flatMap(putsOfReadKeys)) increase(tally.puts, keyText, 1);
-    tally.keys = new Map(largest(tally.keys, KEYS_MAX));
-    tally.puts = new Map(largest(tally.puts, KEYS_MAX));
+    tally.trim(KEYS_MAX);
     return tally;
   }
 
@@ -99,6 +108,15 @@ export class TrafficTally {
     for (const [keyText, reads] of other.keys) increase(this.keys, keyText, reads * weight);
     for (const [keyText, puts] of other.puts) increase(this.puts, keyText, puts * weight);
     for (const kind of READ_KINDS) this.reads[kind] += other.reads[kind] * weight;
+    for (const [name, calls] of other.calls) increase(this.calls, name, calls * weight);
+    for (const [name, errors] of other.errors) increase(this.errors, name, errors * weight);
+    this.siblings += other.siblings * weight;
+  }
+
+  /** Forgets all but the most read and the most updated keys. */
+  trim(keysMax: number): void {
+    this.keys = new Map(largest(this.keys, keysMax));
+    this.puts = new Map(largest(this.puts, keysMax));
   }
 
   #node(id: string): NodeTally {

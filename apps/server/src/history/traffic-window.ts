@@ -4,10 +4,10 @@
  */
 import { TRAFFIC_SECONDS_MAX } from '@stormglass/contract';
 import { LRUCache } from 'lru-cache';
-import type { BlockStore } from './block-store.ts';
+import type { BlockStore, EndedRun } from './block-store.ts';
 import { CommitReader } from './key-commits.ts';
 import { searchDeadline } from './stored-events.ts';
-import { TrafficSecond } from './traffic-second.ts';
+import { trafficIn, TrafficSecond } from './traffic-second.ts';
 import { UpdateCounts, type UpdateFigures } from './traffic-updates.ts';
 
 /** Rates are of this many whole seconds. */
@@ -15,7 +15,7 @@ export const RATE_SECONDS = 5;
 const KEYS_REMEMBERED_MAX = 64;
 const DAGS_REMEMBERED_MAX = 16;
 /** The summaries of a DAG are dropped when nobody has asked for this long. */
-const REMEMBERED_MS = 300_000;
+export const REMEMBERED_MS = 300_000;
 
 export interface TrafficQuery {
   /** The DAG's id. */
@@ -53,15 +53,22 @@ function rememberedOf(store: BlockStore, dag: string): Remembered {
   return remembered;
 }
 
-function blocksOf(store: BlockStore, dag: string, second: number): readonly number[] {
-  const closed = store.database
+/** The blocks that were closed in this second since 1970. */
+export const blocksClosedIn = (store: BlockStore, second: number): readonly number[] =>
+  store.database
     .statement('SELECT id FROM blocks WHERE closed_ms >= ? AND closed_ms < ? ORDER BY id')
     .all(second * 1_000, (second + 1) * 1_000)
     .map(({ id }) => Number(id));
+
+function runsOf(store: BlockStore, dag: string, second: number): readonly EndedRun[] {
+  const closed = blocksClosedIn(store, second);
   const [first] = closed;
   if (first === undefined) return [];
   const withDag = new Set(store.withTerm(dag, first, closed.at(-1)));
-  return closed.filter((block) => withDag.has(block));
+  const blocks = closed.filter((block) => withDag.has(block));
+  return trafficIn(store, blocks).filter(
+    ({ run: { program } }) => program.kind === 'dag' && program.id === dag,
+  );
 }
 
 /** One query's way through its seconds, in steps, so that blocks are appended in between. */
@@ -99,8 +106,7 @@ export class TrafficWindow {
     const { dag, last, seconds, nowMs } = this.query;
     for (let second = last; second > last - Math.max(seconds, RATE_SECONDS + 1); second -= 1) {
       const known = this.#remembered.seconds.get(second);
-      const summary =
-        known ?? new TrafficSecond(this.#store, dag, second, blocksOf(this.#store, dag, second));
+      const summary = known ?? new TrafficSecond(second, runsOf(this.#store, dag, second));
       if (this.#isOver(second)) this.#remembered.seconds.set(second, summary);
       this.#seconds.push(summary);
       const isJudged = summary.needsJudging(nowMs) && (second > last - 2 || !isLate());

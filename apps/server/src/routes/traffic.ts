@@ -1,7 +1,12 @@
 /**
- * `GET /api/v1/dags/{name}/traffic`: the figures of a DAG's recent runs.
+ * `GET /api/v1/dags/{name}/traffic` and `GET /api/v1/traffic`: the figures of recent runs.
  */
-import { dagTraffic, TRAFFIC_SECONDS_DEFAULT, TRAFFIC_SECONDS_MAX } from '@stormglass/contract';
+import {
+  dagTraffic,
+  TRAFFIC_SECONDS_DEFAULT,
+  TRAFFIC_SECONDS_MAX,
+  trafficOverview,
+} from '@stormglass/contract';
 import * as z from 'zod';
 import { json, refuseFailure } from '../http/answer.ts';
 import { type Endpoint, queryEndpoint } from '../http/endpoint.ts';
@@ -32,6 +37,28 @@ export const trafficRoute = ({ traffic }: ServerContext): Endpoint =>
     problems: ['dag-not-found', 'unavailable'],
     handle: async ({ param }, { seconds }) => {
       const read = await traffic.read(param('name'), seconds, 'request');
+      return read.ok ? json(200, read.value) : refuseFailure(read.failure);
+    },
+  });
+
+export const trafficOverviewRoute = ({ traffic, triggers }: ServerContext): Endpoint =>
+  queryEndpoint({
+    method: 'GET',
+    path: '/api/v1/traffic',
+    tag: 'Invocations',
+    summary: 'Count the recent runs of every DAG, function and trigger',
+    description:
+      'The window has up to 30 equal intervals, of which the last is the running one. `runs`, `failed` ' +
+      'and `p95Ms` count every run. The other figures are estimated from the `judged` runs.',
+    query: trafficQuery,
+    isCompressed: true,
+    answers: { 200: { description: 'The figures.', schema: trafficOverview } },
+    problems: ['unavailable'],
+    handle: async (_request, { seconds }) => {
+      const read = await traffic.overview(
+        seconds,
+        triggers.all().map(({ name }) => name),
+      );
       return read.ok ? json(200, read.value) : refuseFailure(read.failure);
     },
   });

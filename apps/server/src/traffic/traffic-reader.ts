@@ -1,12 +1,12 @@
 /**
  * Puts a DAG's traffic together: the history's figures, the places of its hottest keys, and the machines
- * that are silent.
+ * that are silent. Also asks the history for the overview of a space.
  */
-import { type DagTraffic, TRAFFIC_SECONDS_MAX } from '@stormglass/contract';
+import { type DagTraffic, TRAFFIC_SECONDS_MAX, type TrafficOverview } from '@stormglass/contract';
 import { type Dag, fail, type Failure, type Result, succeed } from '@stormglass/core';
 import { failureOfRefusal } from '@stormglass/runtime';
 import { type Catalog, notFound } from '../catalog/catalog.ts';
-import { idOf } from '../catalog/definitions.ts';
+import { idOf, referenceTo } from '../catalog/definitions.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { askAllMachines, LIST_WORKERS } from '../cluster/machine-calls.ts';
 import type { RunHistory } from '../history/history.ts';
@@ -67,13 +67,39 @@ export class TrafficReader {
     }
   }
 
-  async #read(dag: Dag, seconds: number, asker: Asker): Promise<Result<DagTraffic>> {
-    const { cluster, history, whenReported } = this.#deps;
-    const [{ workers, silentMachines }] = await Promise.all([
+  /** @param triggers the names of the space's triggers */
+  async overview(seconds: number, triggers: readonly string[]): Promise<Result<TrafficOverview>> {
+    const { catalog, history } = this.#deps;
+    try {
+      const { silentMachines } = await this.#catchUp('request');
+      const figures = await history.reader()?.trafficOverview({
+        seconds,
+        nowMs: history.nowMs(),
+        dags: catalog.dags.all().map(referenceTo),
+        functions: catalog.functions.all().map(referenceTo),
+        triggers,
+      });
+      if (figures === undefined) return fail(NO_HISTORY);
+      return succeed({ ...figures, ...(silentMachines.length > 0 && { silentMachines }) });
+    } catch (error) {
+      return fail(failureOfRefusal(error));
+    }
+  }
+
+  /** Waits until the history has what the asker may expect, and resolves to the machines' answers. */
+  async #catchUp(asker: Asker) {
+    const { cluster, whenReported } = this.#deps;
+    const [machines] = await Promise.all([
       this.#askMachines(),
       unlessSlow(cluster.whenLogged()),
       asker === 'request' && unlessSlow(whenReported()),
     ]);
+    return machines;
+  }
+
+  async #read(dag: Dag, seconds: number, asker: Asker): Promise<Result<DagTraffic>> {
+    const { history } = this.#deps;
+    const { workers, silentMachines } = await this.#catchUp(asker);
     const reader = history.reader();
     if (reader === undefined) return fail(NO_HISTORY);
     const nowMs = history.nowMs();

@@ -1,0 +1,50 @@
+/**
+ * The answer of `GET /api/v1/traffic` (docs/history.md). Its figures follow the rules of a DAG's traffic.
+ */
+import * as z from 'zod';
+
+const counts = {
+  /** For a function, the invocations of it alone. */
+  runs: z.number(),
+  failed: z.number(),
+  /** Only for a function: its runs together with its calls in DAGs, and those of them that failed. */
+  calls: z.number().optional(),
+  errors: z.number().optional(),
+};
+
+const trafficRow = z.object({
+  name: z.string(),
+  ...counts,
+  p95Ms: z.number().optional(),
+  /** The runs whose events were counted. */
+  judged: z.number(),
+  untraced: z.number(),
+  hits: z.number().optional(),
+  misses: z.number().optional(),
+  stale: z.number().optional(),
+  /** The reads that met several siblings. */
+  siblings: z.number().optional(),
+  /** Of the ten keys that it updates most. */
+  lostUpdates: z.number().optional(),
+  /** The search ended early or events were missing, so `lostUpdates` is a lower bound. */
+  incomplete: z.boolean().optional(),
+  /** `calls` and `errors` are estimated, or leave out untraced runs of DAGs. */
+  estimated: z.boolean().optional(),
+  /** One entry for each interval, oldest first. Empty without any run or call. */
+  series: z.array(z.object(counts)),
+});
+export type TrafficRow = z.infer<typeof trafficRow>;
+
+export const trafficOverview = z.object({
+  seconds: z.number(),
+  intervalSeconds: z.number(),
+  /** The start of the first interval (ISO 8601). */
+  from: z.string(),
+  dags: z.array(trafficRow),
+  functions: z.array(trafficRow),
+  triggers: z.array(trafficRow),
+  /** The history has forgotten a part of the window, so runs may be missing. */
+  incomplete: z.boolean().optional(),
+  silentMachines: z.array(z.string()).optional(),
+});
+export type TrafficOverview = z.infer<typeof trafficOverview>;
