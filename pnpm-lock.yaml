@@ -564,6 +564,9 @@ importers:
       lucide-react:
         specifier: 'catalog:'
         version: 1.75.0(@types/react@19.3.0)(react@19.3.1)
+      markdown-it:
+        specifier: 'catalog:'
+        version: 15.0.3
       preact:
         specifier: 'catalog:'
         version: 11.3.0

@@ -18,7 +18,8 @@ export const precompressed: Plugin = {
       await writeFile(`${path}.gz`, await promisify(gzip)(bytes, { level: 9 }));
       await writeFile(`${path}.br`, await promisify(brotliCompress)(bytes, BROTLI_OPTIONS));
     };
-    await Promise.all(Object.keys(bundle).map((name) => compress(join(dir, name))));
+    const names = Object.keys(bundle).filter((name) => !name.endsWith('.png'));
+    await Promise.all(names.map((name) => compress(join(dir, name))));
   },
 };
 

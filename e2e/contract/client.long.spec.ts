@@ -66,7 +66,6 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
     sdk.getFunction,
     sdk.getDag,
     sdk.getDagTraffic,
-    sdk.getTraffic,
     sdk.listFunctionVersions,
     sdk.listDagVersions,
     sdk.invokeFunction,
@@ -78,6 +77,7 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
 
   await sdk.putTrigger(client, 't', { dag: 'f', http: { method: 'POST', path: '/t' } });
   await sdk.listTriggers(client);
+  await sdk.getTraffic(client);
   const apiKey = await sdk.unwrap(sdk.createApiKey(client, { triggers: ['t'], functions: ['f'] }));
   await sdk.listApiKeys(client);
   await sdk.deleteApiKey(client, apiKey.id);

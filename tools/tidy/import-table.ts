@@ -506,6 +506,8 @@ const studioFolders: Readonly<Record<string, readonly string[]>> = {
   worker: ['page', 'cluster'],
   settings: ['page'],
   live: ['graph', 'page', 'canvas', 'traffic'],
+  health: ['document', 'page', 'triggers'],
+  manual: ['page'],
   versions: ['document', 'graph', 'page', 'saving', 'canvas'],
   lab: [
     'bar',
@@ -520,6 +522,7 @@ const studioFolders: Readonly<Record<string, readonly string[]>> = {
     'editor',
     'step',
   ],
+  function: ['document', 'page', 'saving', 'library', 'editor', 'workbench', 'runs', 'health'],
   past: [
     'document',
     'page',
@@ -565,10 +568,10 @@ const studioWings: Readonly<Record<string, readonly string[]>> = {
     'flow-forms',
     'versions',
   ],
-  inspect: ['step', 'inspector', 'runs', 'live'],
+  inspect: ['step', 'inspector', 'runs', 'live', 'health'],
   operate: ['cluster', 'dashboard', 'keys', 'nodes', 'scaling', 'worker', 'settings'],
-  teach: ['lab', 'why', 'learn', 'join'],
-  app: ['workspace', 'past'],
+  teach: ['lab', 'why', 'learn', 'join', 'manual'],
+  app: ['workspace', 'past', 'function'],
 };
 
 function studioPath(folder: string): string {
@@ -596,6 +599,7 @@ const studioZone = (folder: string, imports: readonly string[]): Zone => ({
       : []),
     ...(folder === 'learn' ? ['@oddbird/popover-polyfill'] : []),
     ...(folder === 'editor' ? ['@stormglass/functions/check'] : []),
+    ...(folder === 'manual' ? ['markdown-it'] : []),
     ...(folder === 'why' ? ['@stormglass/simulator/recorded'] : []),
     ...(folder === 'lab' ? ['virtual:lab-example/'] : []),
   ],

@@ -22,6 +22,21 @@ const StartScreen = lazy(async () => {
   return { default: component };
 });
 
+const FunctionsScreen = lazy(async () => {
+  const { FunctionsScreen: component } = await import('./function/FunctionsScreen.tsx');
+  return { default: component };
+});
+
+const FunctionScreen = lazy(async () => {
+  const { FunctionScreen: component } = await import('./function/FunctionScreen.tsx');
+  return { default: component };
+});
+
+const ManualScreen = lazy(async () => {
+  const { ManualScreen: component } = await import('../teach/manual/ManualScreen.tsx');
+  return { default: component };
+});
+
 const NotFound = lazy(async () => {
   const { NotFound: component } = await import('./NotFound.tsx');
   return { default: component };
@@ -112,15 +127,17 @@ const LabScreen = lazy(async () => {
   return { default: component };
 });
 
-/** The Lab needs no sign-in, unless it is about to load a DAG or a run from the server. */
+/** The manual needs no sign-in, and nor does the Lab, unless it is about to load from the server. */
 export function App() {
   const [isLab] = useRoute('/lab');
+  const [isManual, manual] = useRoute('/manual/*?');
   const [query] = useSearchParams();
+  const isFromServer = ['dag', 'function', 'run'].some((name) => query.has(name));
   return (
-    <SignInGate isOpen={isLab && !query.has('dag') && !query.has('run')}>
-      {isLab ? (
+    <SignInGate isOpen={isManual || (isLab && !isFromServer)}>
+      {isLab || isManual ? (
         <Region>
-          <LabScreen />
+          {isManual ? <ManualScreen page={manual['*'] || 'README'} /> : <LabScreen />}
         </Region>
       ) : (
         <>
@@ -171,6 +188,18 @@ function ServerScreens() {
             }}
           />
         </Region>
+      </Route>
+      <Route path="/functions">
+        <Region>
+          <FunctionsScreen />
+        </Region>
+      </Route>
+      <Route path="/f/:name">
+        {({ name }) => (
+          <Region>
+            <FunctionScreen key={name} name={name} />
+          </Region>
+        )}
       </Route>
       <Route path="/deleted">
         <Region>

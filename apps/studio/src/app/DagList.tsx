@@ -1,202 +1,217 @@
 /**
- * The DAGs on the server, and those that only this browser has.
+ * The DAGs on the server, and those that only this browser has, with their health, the worst first.
  */
-import type { DagDetail, LatestInvocation } from '@stormglass/contract';
+import type { DagDetail, TrafficRow } from '@stormglass/contract';
 import type { DagName } from '@stormglass/core';
 import { Download, Trash2 } from 'lucide-react';
-import { memo, useCallback, useEffect, useState } from 'react';
+import { memo, useState } from 'react';
 import { Link } from 'wouter';
+import { dagAddress, liveAddress } from '../base/address/addresses.ts';
+import { changeQuery, useAddressQuery } from '../base/address/use-address-query.ts';
 import { nowOf, useBackend } from '../base/backend/backend.ts';
-import { useMayChange } from '../base/backend/use-rights.ts';
-import { IconButton } from '../base/ui/Button.tsx';
-import { LongList } from '../base/ui/LongList.tsx';
-import { toDagDetail } from '../base/document/document.ts';
-import { currentDocument } from '../base/document/undo-history.ts';
-import { readStored } from '../base/document/stored-document.ts';
-import { countText, durationText } from '../base/text/format-amount.ts';
+import { reloadQueries } from '../base/backend/queries.ts';
+import { useAuth, useMayChange } from '../base/backend/use-rights.ts';
+import { hasDraft } from '../base/document/open-document.ts';
+import { FilterField } from '../base/page/FilterField.tsx';
+import { LinkedRow } from '../base/page/LinkedRow.tsx';
 import { StateMark } from '../base/run/marks/StateMark.tsx';
-import { dagAddress } from '../base/address/addresses.ts';
-import { Thumbnail } from '../base/graph/Thumbnail.tsx';
 import { statusWords } from '../base/text/status-words.ts';
 import { dateTimeText } from '../base/text/time-text.ts';
+import { Button, IconButton } from '../base/ui/Button.tsx';
+import { LongList } from '../base/ui/LongList.tsx';
+import { HEALTH_SPAN, worstFirst } from '../inspect/health/health.ts';
+import { DraftBadge, Marks, RunBars } from '../inspect/health/HealthCells.tsx';
+import { Panel, PanelNote } from '../inspect/health/Panel.tsx';
+import type { Health } from '../inspect/health/use-health.ts';
+import { latencyText, readsOf, shareText } from '../inspect/live/figures.ts';
 import { DeleteDag } from './DeleteDag.tsx';
-import { type LastRun, useLastRuns } from './use-last-runs.ts';
-import styles from './StartScreen.module.css';
-
-interface Row {
-  readonly name: DagName;
-  /** `undefined` for a DAG that was never saved. */
-  readonly dag: DagDetail | undefined;
-  readonly last: LastRun | undefined;
-}
+import type { LastRun, useLastRuns } from './use-last-runs.ts';
+import styles from '../inspect/health/Health.module.css';
 
 const EPOCH = '1970-01-01T00:00:00Z';
-/** The last runs decide the order, so the rows wait this long for them instead of moving. */
-const RUNS_WAIT_MS = 300;
-const NOTHING_DRAWN = { nodes: [], edges: [] };
+/** With this many rows the endpoints and functions are still on a laptop's first screen. */
+const FIRST_ROWS = 6;
 
-/** The local draft of a DAG; empty if the draft cannot be parsed. */
-function storedDag(name: DagName) {
-  const stored = readStored(name);
-  return stored === undefined
-    ? NOTHING_DRAWN
-    : toDagDetail(currentDocument(stored.history), name, 0);
-}
-
-function RunSummary({ run }: { readonly run: LatestInvocation }) {
+function LastRunCell({ last }: { readonly last: LastRun | undefined }) {
   const backend = useBackend();
-  const { status, durationMs, startedAt } = run;
+  if (last?.run === undefined)
+    return last && (last.mayBeForgotten ? 'none in the history' : 'no run yet');
+  const { status, startedAt } = last.run;
   return (
-    <span className={styles['dagRun']}>
+    <span className={styles['line']} title={statusWords[status]}>
       <StateMark status={status} size={13} />
-      <span>
-        {statusWords[status]}
-        {durationMs === undefined ? '' : ` in ${durationText(durationMs * 1_000)}`}
-      </span>
-      <time className={styles['dagAge']} dateTime={startedAt}>
-        {dateTimeText(startedAt, nowOf(backend))}
-      </time>
+      <span className="visually-hidden">{statusWords[status]}</span>
+      <time dateTime={startedAt}>{dateTimeText(startedAt, nowOf(backend))}</time>
     </span>
   );
 }
 
-/** Drawn when it first comes into view: a sketch measures its room and lays out its graph. */
-function Sketch({ name, dag }: Omit<Row, 'last'>) {
-  const [wasSeen, setSeen] = useState(false);
-  const watch = useCallback((element: HTMLElement) => {
-    const observer = new IntersectionObserver(
-      (entries) => setSeen(entries.some(({ isIntersecting }) => isIntersecting)),
-      { rootMargin: '100%' },
-    );
-    observer.observe(element);
-    return () => observer.disconnect();
-  }, []);
-  return wasSeen ? (
-    <Thumbnail dag={dag ?? storedDag(name)} className={styles['dagPicture']} />
-  ) : (
-    <span ref={watch} className={styles['dagPicture']} />
-  );
-}
-
-function DagLink({ name, dag, last }: Row) {
-  return (
-    <Link href={dagAddress(name)} className={styles['dagLink'] ?? ''} data-testid={`dag-${name}`}>
-      <Sketch name={name} dag={dag} />
-      <span className={styles['dagMain']}>
-        <span className={styles['dagName']} title={name}>
-          {name}
-        </span>
-        <span className={styles['dagText']}>
-          {dag === undefined
-            ? 'only in this browser, not saved'
-            : `${countText(dag.nodes.length, 'node')}, ${countText(dag.edges.length, 'connection')}`}
-        </span>
-      </span>
-      {last?.run === undefined ? (
-        <span className={styles['dagRun']}>
-          {last && (last.mayBeForgotten ? 'no run in the history' : 'no run yet')}
-        </span>
-      ) : (
-        <RunSummary run={last.run} />
-      )}
-    </Link>
-  );
-}
-
-interface DagRowProps extends Row {
+interface DagRowProps {
+  readonly name: DagName;
+  /** False for a DAG that only this browser has. */
+  readonly isPublished: boolean;
+  readonly row: TrafficRow | undefined;
+  /** The start of the row's window. */
+  readonly from: string | undefined;
+  readonly last: LastRun | undefined;
   /** `undefined` for a viewer who may not delete. */
   readonly onDelete: ((name: DagName) => void) | undefined;
   readonly onDownload: (name: DagName) => void;
 }
 
-function DagRowView({ onDelete, onDownload, ...row }: DagRowProps) {
+function DagRowView({ name, isPublished, row, from, last, onDelete, onDownload }: DagRowProps) {
+  const reads = readsOf(row ? [row] : []);
   return (
-    <li className={styles['dag']}>
-      <DagLink {...row} />
-      <IconButton
-        label={`Download ${row.name} as a bundle`}
-        isDisabled={row.dag === undefined}
-        onPress={() => onDownload(row.name)}
-      >
-        <Download size={16} aria-hidden />
-      </IconButton>
-      {onDelete && (
-        <IconButton label={`Delete ${row.name}`} onPress={() => onDelete(row.name)}>
-          <Trash2 size={16} aria-hidden />
-        </IconButton>
-      )}
-    </li>
+    <LinkedRow href={dagAddress(name)} testId={`dag-${name}`}>
+      <td>
+        <Link href={dagAddress(name)} className={styles['name'] ?? ''}>
+          {name}
+        </Link>{' '}
+        {onDelete && (!isPublished || hasDraft(name)) && <DraftBadge />}
+      </td>
+      <td data-column="bars">
+        <RunBars row={row} />
+      </td>
+      <td data-column="number">{row?.runs.toLocaleString('en')}</td>
+      <td data-column="number">{row?.p95Ms !== undefined && latencyText(row.p95Ms)}</td>
+      <td data-column="number">{reads.all > 0 && shareText(reads.hits, reads.all)}</td>
+      <td data-column="marks">
+        <Marks row={row} runs={{ dag: name, from }} />
+        {!isPublished && <span className={styles['quiet']}>only in this browser</span>}
+      </td>
+      <td data-column="last" className={styles['quiet']}>
+        <LastRunCell last={last} />
+      </td>
+      <td data-column="actions">
+        <span className={styles['line']}>
+          {isPublished && (
+            <Link href={liveAddress(name)} aria-label={`Live view of ${name}`}>
+              Live
+            </Link>
+          )}
+          <IconButton
+            label={`Download ${name} as a bundle`}
+            isDisabled={!isPublished}
+            onPress={() => onDownload(name)}
+          >
+            <Download size={16} aria-hidden />
+          </IconButton>
+          {onDelete && (
+            <IconButton label={`Delete ${name}`} onPress={() => onDelete(name)}>
+              <Trash2 size={16} aria-hidden />
+            </IconButton>
+          )}
+        </span>
+      </td>
+    </LinkedRow>
   );
 }
 
 const DagRow = memo(DagRowView);
 
-/** Whether `RUNS_WAIT_MS` have passed since the DAGs came. */
-function useHasWaited(hasDags: boolean): boolean {
-  const [hasWaited, setWaited] = useState(false);
-  useEffect(() => {
-    if (!hasDags) return undefined;
-    const timer = setTimeout(() => setWaited(true), RUNS_WAIT_MS);
-    return () => clearTimeout(timer);
-  }, [hasDags]);
-  return hasWaited;
-}
-
 interface DagListProps {
-  /** `undefined` while the list is loading. */
-  readonly dags: readonly DagDetail[] | undefined;
+  readonly dags: readonly DagDetail[];
+  /** The DAGs that only this browser has. */
   readonly localNames: readonly DagName[];
-  readonly onChanged: () => void;
+  readonly health: Health;
+  readonly runs: ReturnType<typeof useLastRuns>;
   readonly onDownload: DagRowProps['onDownload'];
 }
 
-export function DagList({ dags, localNames, onChanged, onDownload }: DagListProps) {
-  const runs = useLastRuns(dags);
-  const hasWaited = useHasWaited(dags !== undefined);
+export function DagList({ dags, localNames, health, runs, onDownload }: DagListProps) {
+  const backend = useBackend();
   const mayChange = useMayChange();
-  const startMs = ({ name }: Row) => Date.parse(runs?.first.get(name)?.run?.startedAt ?? EPOCH);
+  const foreignTitle = useAuth(({ space, person }) =>
+    space?.kind === 'personal' && space.space === person?.space ? undefined : space?.title,
+  );
+  const { all, find = '' } = useAddressQuery();
   const [deleting, setDeleting] = useState<DagName>();
-  const onServer = new Set((dags ?? []).map(({ name }) => name));
-  const onlyHere =
-    dags === undefined || !mayChange ? [] : localNames.filter((name) => !onServer.has(name));
-  const rows: readonly Row[] = [
-    ...(dags ?? []).map((dag) => ({
-      name: dag.name,
-      dag,
-      last: runs?.now.get(dag.name),
-    })),
-    ...onlyHere.map((name) => ({ name, dag: undefined, last: undefined })),
-  ].toSorted((a, b) => startMs(b) - startMs(a) || a.name.localeCompare(b.name));
-
-  if (dags === undefined || (runs === undefined && !hasWaited))
-    return <p className={styles['quiet']}>They appear when the server answers.</p>;
-  if (rows.length === 0) {
-    return (
-      <p className={styles['quiet']}>None yet. {mayChange && 'Open an example, or start empty.'}</p>
+  const startMs = (name: DagName) => Date.parse(runs?.first.get(name)?.run?.startedAt ?? EPOCH);
+  const isLocal = (name: DagName) => Number(localNames.includes(name));
+  const names = [...dags.map(({ name }) => name), ...localNames];
+  const found = names
+    .filter((name) => name.toLowerCase().includes(find.toLowerCase()))
+    .toSorted(
+      (a, b) =>
+        worstFirst(health.dags.get(a), health.dags.get(b)) ||
+        isLocal(b) - isLocal(a) ||
+        startMs(b) - startMs(a) ||
+        a.localeCompare(b),
     );
-  }
+  const isWhole = all !== undefined || find !== '';
   return (
-    <>
-      <ul className={styles['dags']}>
-        <LongList items={rows}>
-          {(row) => (
-            <DagRow
-              key={row.name}
-              {...row}
-              onDelete={mayChange ? setDeleting : undefined}
-              onDownload={onDownload}
+    <Panel
+      title={foreignTitle === undefined ? 'DAGs' : `DAGs in ${foreignTitle}`}
+      aside={
+        (names.length > FIRST_ROWS || find !== '') && (
+          <>
+            <FilterField
+              label="Find a DAG"
+              placeholder="Find a DAG"
+              isLabelHidden
+              value={find}
+              parse={(text) => ({ find: text.trim() || undefined })}
             />
-          )}
-        </LongList>
-      </ul>
-      {deleting === undefined ? null : (
+            <Button
+              size="small"
+              variant="plain"
+              aria-expanded={isWhole}
+              onPress={() => changeQuery({ all: isWhole ? undefined : 1, find: undefined })}
+            >
+              {isWhole ? `Only the first ${FIRST_ROWS}` : `All ${names.length}`}
+            </Button>
+          </>
+        )
+      }
+    >
+      {found.length === 0 ? (
+        <PanelNote>
+          {find === ''
+            ? `None yet. ${mayChange ? 'Open an example, or draw a new DAG.' : ''}`
+            : 'No DAG has this in its name.'}
+        </PanelNote>
+      ) : (
+        <table className={styles['table']} aria-label="DAGs">
+          <thead>
+            <tr>
+              <th>Name</th>
+              <th data-column="bars">Runs, {HEALTH_SPAN}</th>
+              <th data-column="number">Runs</th>
+              <th data-column="number">p95</th>
+              <th data-column="number">Cache hits</th>
+              <th data-column="marks">Marks</th>
+              <th data-column="last">Last run</th>
+              <th data-column="actions">
+                <span className="visually-hidden">Actions</span>
+              </th>
+            </tr>
+          </thead>
+          <tbody>
+            <LongList items={isWhole ? found : found.slice(0, FIRST_ROWS)}>
+              {(name) => (
+                <DagRow
+                  key={name}
+                  name={name}
+                  isPublished={!localNames.includes(name)}
+                  row={health.dags.get(name)}
+                  from={health.overview?.from}
+                  last={runs?.now.get(name)}
+                  onDelete={mayChange ? setDeleting : undefined}
+                  onDownload={onDownload}
+                />
+              )}
+            </LongList>
+          </tbody>
+        </table>
+      )}
+      {deleting !== undefined && (
         <DeleteDag
           name={deleting}
           dag={dags.find(({ name }) => name === deleting)}
           onClose={() => setDeleting(undefined)}
-          onDeleted={onChanged}
+          onDeleted={() => void reloadQueries(backend)}
         />
       )}
-    </>
+    </Panel>
   );
 }

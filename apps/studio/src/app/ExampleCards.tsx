@@ -13,6 +13,7 @@ import { Dialog } from '../base/ui/Dialog.tsx';
 import { namesText } from '../base/text/event-sentence.ts';
 import { dagAddress, liveAddress } from '../base/address/addresses.ts';
 import { Thumbnail } from '../base/graph/Thumbnail.tsx';
+import { Panel } from '../inspect/health/Panel.tsx';
 import { fillForm } from './example-arguments.ts';
 import styles from './StartScreen.module.css';
 
@@ -24,7 +25,13 @@ function noteOf(example: Example, { dag, keyPrefix }: ExampleInstalled): string 
     : `${example.dag} was changed. This is a copy of the example as delivered.`;
 }
 
-function ExampleCard({ example }: { readonly example: Example }) {
+interface ExampleCardProps {
+  readonly example: Example;
+  /** Only a button with the title. */
+  readonly isSmall?: boolean;
+}
+
+function ExampleCard({ example, isSmall = false }: ExampleCardProps) {
   const backend = useBackend();
   const [, navigate] = useLocation();
   const [isOpening, setOpening] = useState(false);
@@ -53,21 +60,18 @@ function ExampleCard({ example }: { readonly example: Example }) {
     else setChanged(response.value);
   }
 
+  const control = { 'data-testid': `example-${example.id}`, isDisabled: isOpening, onPress: () => void open() };
   return (
     <li className={styles['cardItem']}>
-      <AriaButton
-        className={styles['card'] ?? ''}
-        data-testid={`example-${example.id}`}
-        isDisabled={isOpening}
-        onPress={() => void open()}
-      >
+      {isSmall ? <Button size="small" {...control}>{example.title}</Button> : (
+      <AriaButton className={styles['card'] ?? ''} {...control}>
         {example.graph && <Thumbnail dag={example.graph} className={styles['cardPicture']} />}
         <span className={styles['cardTitle']}>
           {example.title}
           <ArrowRight size={16} aria-hidden />
         </span>
         <span className={styles['cardText']}>{isOpening ? 'Setting it up…' : example.summary}</span>
-      </AriaButton>
+      </AriaButton>)}
       {error === undefined ? null : (
         <p role="alert" className={styles['cardError']}>
           {error}
@@ -95,29 +99,47 @@ function ExampleCard({ example }: { readonly example: Example }) {
   );
 }
 
-interface ExampleCardsProps {
-  /** `undefined` while the examples are loading. */
-  readonly examples: readonly Example[] | undefined;
-  /** Loading failed. The start screen shows the reason. */
-  readonly isMissing: boolean;
+interface ExamplesProps {
+  readonly examples: readonly Example[];
 }
 
-export function ExampleCards({ examples, isMissing }: ExampleCardsProps) {
-  if (examples === undefined) {
-    if (isMissing) return <p className={styles['quiet']}>They appear when the server answers.</p>;
-    return (
-      <ul className={styles['cards']} aria-busy>
-        {['first', 'second', 'third'].map((slot) => (
-          <li key={slot} className={styles['cardWaiting']} />
-        ))}
-      </ul>
-    );
-  }
+export function ExampleCards({ examples }: ExamplesProps) {
   return (
     <ul className={styles['cards']}>
       {examples.map((example) => (
         <ExampleCard key={example.id} example={example} />
       ))}
     </ul>
+  );
+}
+
+/** The examples for somebody with work of their own: a row of buttons, which unfolds to the cards. */
+export function ExampleRow({ examples }: ExamplesProps) {
+  const [isUnfolded, setUnfolded] = useState(false);
+  return (
+    <Panel
+      title="Examples"
+      aside={
+        <>
+          {!isUnfolded && (
+            <ul className={styles['exampleRow']}>
+              {examples.map((example) => (
+                <ExampleCard key={example.id} example={example} isSmall />
+              ))}
+            </ul>
+          )}
+          <Button
+            size="small"
+            variant="plain"
+            aria-expanded={isUnfolded}
+            onPress={() => setUnfolded(!isUnfolded)}
+          >
+            {isUnfolded ? 'Fold' : 'Show all'}
+          </Button>
+        </>
+      }
+    >
+      {isUnfolded && <ExampleCards examples={examples} />}
+    </Panel>
   );
 }

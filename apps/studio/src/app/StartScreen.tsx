@@ -1,167 +1,225 @@
 /**
- * The first screen: examples that run at once, an empty canvas, and the DAGs on the server.
+ * The first screen: one's own DAGs, endpoints and functions with their health. Somebody without any gets the
+ * examples first.
  */
-import { listDags, listExamples } from '@stormglass/client';
-import type { DagDetail, Example, Problem } from '@stormglass/contract';
+import { listExamples } from '@stormglass/client';
+import type { Example } from '@stormglass/contract';
 import { Plus } from 'lucide-react';
 import { useCallback, useEffect, useEffectEvent, useState } from 'react';
 import { Link, useLocation } from 'wouter';
-import { useStore } from 'zustand';
-import { type Backend, useBackend } from '../base/backend/backend.ts';
-import { useAuth, useMayChange } from '../base/backend/use-rights.ts';
 import { BundleButtons } from '../author/bundles/BundleButtons.tsx';
 import { bundleStore } from '../author/bundles/bundle-store.ts';
 import { downloadDag } from '../author/bundles/download-bundle.ts';
-import { Button } from '../base/ui/Button.tsx';
-import { Notice } from '../base/ui/Notice.tsx';
-import { Shortcut } from '../base/ui/Shortcut.tsx';
-import { createDocument } from '../base/document/open-document.ts';
-import { storedNames } from '../base/document/stored-document.ts';
 import {
   dagAddress,
   DELETED_ADDRESS,
-  NODES_ADDRESS,
-  SETTINGS_ADDRESS,
+  FUNCTIONS_ADDRESS,
+  manualAddress,
+  subjectAddress,
   triggersAddress,
 } from '../base/address/addresses.ts';
-import { DagList } from './DagList.tsx';
-import { ExampleCards } from './ExampleCards.tsx';
+import { useBackend } from '../base/backend/backend.ts';
+import { reloadQueries, useRequest } from '../base/backend/queries.ts';
+import { useMayChange } from '../base/backend/use-rights.ts';
+import { createDocument } from '../base/document/open-document.ts';
+import { storedNames } from '../base/document/stored-document.ts';
+import { RetryNotice } from '../base/page/RetryNotice.tsx';
 import { TopBar } from '../base/page/TopBar.tsx';
+import { Button } from '../base/ui/Button.tsx';
+import { Notice } from '../base/ui/Notice.tsx';
+import { Shortcut } from '../base/ui/Shortcut.tsx';
 import { usePageTitle } from '../base/ui/use-page-title.ts';
+import { FunctionTable } from '../inspect/health/FunctionTable.tsx';
+import { headlineOf } from '../inspect/health/health.ts';
+import { HealthNotice } from '../inspect/health/HealthNotice.tsx';
+import { Panel, PanelNote, PanelPair } from '../inspect/health/Panel.tsx';
+import { TriggerTable } from '../inspect/health/TriggerTable.tsx';
+import { type Definitions, useDefinitions } from '../inspect/health/use-definitions.ts';
+import { type Health, useHealth } from '../inspect/health/use-health.ts';
+import { DagList } from './DagList.tsx';
+import { ExampleCards, ExampleRow } from './ExampleCards.tsx';
+import { NewFunctionButton } from './function/NewFunctionButton.tsx';
+import { useLastRuns } from './use-last-runs.ts';
 import styles from './StartScreen.module.css';
 
 const IDLE_AFTER_MS = 600;
+/** Health and last runs decide the order, so the rows wait this long for them instead of moving. */
+const ORDER_WAIT_MS = 400;
+const FIRST_ROWS = 4;
 
-interface Catalog {
-  readonly examples: readonly Example[] | undefined;
-  readonly dags: readonly DagDetail[] | undefined;
-  readonly problem: Problem | undefined;
+function useHasPassed(delayMs: number): boolean {
+  const [hasPassed, setPassed] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(() => setPassed(true), delayMs);
+    return () => clearTimeout(timer);
+  }, [delayMs]);
+  return hasPassed;
 }
 
-const NOTHING_YET: Catalog = {
-  examples: undefined,
-  dags: undefined,
-  problem: undefined,
-};
+/** An example that was only opened and run is no work of one's own. */
+const hasOwnWork = (
+  { dags = [], functions = [], triggers = [] }: Definitions,
+  examples: readonly Example[],
+): boolean =>
+  triggers.length > 0 ||
+  functions.some(({ example }) => example === undefined) ||
+  dags.some(({ name }) => examples.every(({ dag }) => dag !== name));
 
-async function loadCatalog(backend: Backend): Promise<Catalog> {
-  const [examples, dags] = await Promise.all([listExamples(backend), listDags(backend)]);
-  return {
-    examples: examples.ok ? examples.value : undefined,
-    dags: dags.ok ? dags.value : undefined,
-    problem: dags.ok ? (examples.ok ? undefined : examples.problem) : dags.problem,
-  };
+function Welcome() {
+  return (
+    <div>
+      <h1 className={styles['title']}>Draw it. Run it. See every read.</h1>
+      <p className={styles['lead']}>
+        Functions with state on a real cluster. Watch each one find its keys in a cache, miss, or
+        reach upstream, and see which version it got, and why.
+      </p>
+      <p className={styles['hint']}>
+        Open an example and press <Shortcut keys="$mod+Enter" />: it runs at once. Or follow{' '}
+        <Link href={manualAddress('tutorial')}>the tutorial</Link>, or{' '}
+        <Link href="/lab">break one in the Lab</Link>.
+      </p>
+    </div>
+  );
 }
 
-function useCatalog() {
-  const backend = useBackend();
-  const [catalog, setCatalog] = useState(NOTHING_YET);
-  const load = () => void loadCatalog(backend).then(setCatalog);
-  const imports = useStore(bundleStore, (state) => state.imports);
-  useEffect(() => void loadCatalog(backend).then(setCatalog), [backend, imports]);
-  return { catalog, load };
+function Headline({ health }: { readonly health: Health }) {
+  const { subject, text = 'Your work' } = health.overview ? headlineOf(health.overview) : {};
+  return (
+    <div>
+      <h1 className={styles['headline']}>
+        {subject && <Link href={subjectAddress(subject)}>{subject.name}</Link>} {text}
+      </h1>
+      {!useMayChange() && (
+        <p className={styles['hint']}>
+          This space is read-only. Open a DAG to see its code and its runs.
+        </p>
+      )}
+    </div>
+  );
+}
+
+interface OwnWorkProps {
+  readonly definitions: Definitions;
+  readonly health: Health;
+}
+
+function TriggersAndFunctions({ definitions, health }: OwnWorkProps) {
+  const { functions = [], triggers = [] } = definitions;
+  return (
+    <PanelPair>
+      <Panel
+        title="Endpoints and schedules"
+        aside={
+          <Link href={triggersAddress()}>
+            {triggers.length === 0 ? 'Triggers' : `All ${triggers.length}`}
+          </Link>
+        }
+      >
+        {triggers.length === 0 ? (
+          <PanelNote>A trigger gives a DAG or a function a URL, or runs it on a schedule.</PanelNote>
+        ) : (
+          <TriggerTable triggers={triggers} health={health} rowsMax={FIRST_ROWS} />
+        )}
+      </Panel>
+      <Panel
+        title="Functions"
+        aside={functions.length > 0 && <Link href={FUNCTIONS_ADDRESS}>All {functions.length}</Link>}
+      >
+        {functions.length === 0 ? (
+          <PanelNote>There is no function yet.</PanelNote>
+        ) : (
+          <FunctionTable {...{ functions, definitions, health }} rowsMax={FIRST_ROWS} />
+        )}
+      </Panel>
+    </PanelPair>
+  );
 }
 
 /** `onIdle` is called once, shortly after the screen appears, as the time to prefetch. */
 export function StartScreen({ onIdle }: { readonly onIdle: () => void }) {
   usePageTitle();
+  const backend = useBackend();
   const mayChange = useMayChange();
-  const foreignTitle = useAuth(({ space, person }) =>
-    space?.kind === 'personal' && space.space === person?.space ? undefined : space?.title,
-  );
+  const [, navigate] = useLocation();
   const whenIdle = useEffectEvent(onIdle);
   useEffect(() => {
     const timer = setTimeout(whenIdle, IDLE_AFTER_MS);
     return () => clearTimeout(timer);
   }, []);
-  const { catalog, load } = useCatalog();
-  const [, navigate] = useLocation();
-  const { dags, examples, problem } = catalog;
-  const backend = useBackend();
+  useEffect(
+    () =>
+      bundleStore.subscribe(({ imports }, before) => {
+        if (imports !== before.imports) void reloadQueries(backend);
+      }),
+    [backend],
+  );
+  const [definitions, health] = [useDefinitions(), useHealth()];
+  const { value: examples, problem } = useRequest(['examples'], () => listExamples(backend));
+  const { dags, functions, triggers } = definitions;
+  const runs = useLastRuns(dags);
+  const hasWaited = useHasPassed(ORDER_WAIT_MS);
   const [refusal, setRefusal] = useState<string>();
   const download = useCallback(
     (name: string) => void downloadDag(backend, name).then(setRefusal),
     [backend],
   );
-
-  function startEmpty() {
-    const taken = new Set((dags ?? []).map(({ name }) => name));
-    navigate(dagAddress(createDocument(taken)));
-  }
-
+  const names = new Set(dags?.map(({ name }) => name));
+  const isOrdered = hasWaited || (runs !== undefined && health.overview !== undefined);
+  const isLoaded = dags && functions && triggers && examples && isOrdered;
+  const isNew = mayChange && !hasOwnWork(definitions, examples ?? []);
   return (
     <div className={styles['screen']}>
       <TopBar section="DAGs" />
-      <main className={styles['main']}>
-        <div className={styles['hero']}>
-          <div>
-            <h1 className={styles['title']}>Draw it. Run it. See every read.</h1>
-            <p className={styles['lead']}>
-              Functions with state on a real cluster. Watch each one find its keys in a cache, miss,
-              or reach upstream, and see which version it got, and why.
-            </p>
-            <p className={styles['hint']}>
-              {mayChange ? (
-                <>
-                  Open an example and press <Shortcut keys="$mod+Enter" />: it runs at once.
-                </>
-              ) : (
-                'This space is read-only. Open a DAG to see its code and its runs.'
-              )}{' '}
-              Or <Link href="/lab">break one in the Lab</Link>.
-            </p>
-          </div>
-          {mayChange && (
-            <Button variant="primary" data-testid="start-empty" onPress={startEmpty}>
-              <Plus size={16} aria-hidden />
-              Start empty
-            </Button>
-          )}
-        </div>
-        {problem === undefined ? null : (
-          <Notice
-            tone="danger"
-            actions={
-              <Button size="small" onPress={load}>
-                Retry
-              </Button>
-            }
-          >
-            {problem.detail}
-          </Notice>
-        )}
-        {mayChange && (
-          <section aria-labelledby="examples-title">
-            <h2 id="examples-title" className={styles['section']}>
-              Start from an example
-            </h2>
-            <ExampleCards examples={examples} isMissing={problem !== undefined} />
-          </section>
-        )}
-        <section aria-labelledby="dags-title">
-          <div className={styles['sectionBar']}>
-            <h2 id="dags-title" className={styles['section']}>
-              {foreignTitle === undefined ? 'Your DAGs' : `DAGs in ${foreignTitle}`}
-            </h2>
-            <BundleButtons onDownloaded={setRefusal} />
+      <main className={styles['main']} aria-busy={!isLoaded} data-new={isNew}>
+        <RetryNotice problem={definitions.problem ?? problem} />
+        {isLoaded ? (
+          <>
+            <div className={styles['hero']}>
+              {isNew ? <Welcome /> : <Headline health={health} />}
+              <div className={styles['actions']}>
+                <BundleButtons onDownloaded={setRefusal} />
+                {mayChange && (
+                  <>
+                    <NewFunctionButton />
+                    <Button
+                      variant="primary"
+                      data-testid="start-empty"
+                      onPress={() => navigate(dagAddress(createDocument(names)))}
+                    >
+                      <Plus size={16} aria-hidden />
+                      New DAG
+                    </Button>
+                  </>
+                )}
+              </div>
+            </div>
             {refusal !== undefined && <Notice tone="danger">{refusal}</Notice>}
-          </div>
-          <DagList dags={dags} localNames={storedNames()} onChanged={load} onDownload={download} />
-          {mayChange && (
-            <p className={styles['hint']}>
-              <Link href={DELETED_ADDRESS}>Restore a deleted DAG or function</Link>
-            </p>
-          )}
-          <p className={styles['hint']}>
-            <Link href={triggersAddress()}>Triggers: HTTP endpoints and schedules</Link>
-          </p>
-          <p className={styles['hint']}>
-            <Link href={SETTINGS_ADDRESS}>Settings: outbound hosts, secrets and API keys</Link>
-          </p>
-          <p className={styles['hint']}>
-            <Link href={NODES_ADDRESS}>Cluster: machines, storage nodes and scaling</Link>
-          </p>
-        </section>
+            <HealthNotice health={health} />
+            {isNew && (
+              <section aria-labelledby="examples-title">
+                <h2 id="examples-title" className={styles['section']}>
+                  Start from an example
+                </h2>
+                <ExampleCards examples={examples} />
+              </section>
+            )}
+            <DagList
+              dags={dags}
+              localNames={mayChange ? storedNames().filter((name) => !names.has(name)) : []}
+              {...{ health, runs }}
+              onDownload={download}
+            />
+            {!isNew && <TriggersAndFunctions definitions={definitions} health={health} />}
+            {mayChange && !isNew && <ExampleRow examples={examples} />}
+            {mayChange && (
+              <p>
+                <Link href={DELETED_ADDRESS}>Restore a deleted DAG or function</Link>
+              </p>
+            )}
+          </>
+        ) : (
+          <h1 className="visually-hidden">Loading your work</h1>
+        )}
       </main>
     </div>
   );

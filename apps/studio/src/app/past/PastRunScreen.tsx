@@ -21,7 +21,7 @@ export function PastRunScreen({ run }: { readonly run: PastRun }) {
       invocation={invocation}
     >
       <TopBar
-        section={dag === undefined ? 'Runs' : 'DAGs'}
+        section={dag === undefined ? 'Functions' : 'DAGs'}
         title={name}
         tabs={
           <SubjectTabs

@@ -28,8 +28,8 @@ export function BundleButtons({ onDownloaded }: BundleButtonsProps) {
           acceptedFileTypes={['.json', 'application/json']}
           onSelect={(files) => files?.[0] && offerBundle([files[0]])}
         >
-          <Button size="small">
-            <Upload size={14} aria-hidden /> Import a bundle
+          <Button>
+            <Upload size={14} aria-hidden /> Import
           </Button>
         </FileTrigger>
       )}
@@ -38,7 +38,7 @@ export function BundleButtons({ onDownloaded }: BundleButtonsProps) {
         items={DOWNLOADS}
         onChoose={(id) => void downloadSpace(backend, id === 'data').then(onDownloaded)}
       >
-        <Button size="small">
+        <Button>
           <Download size={14} aria-hidden /> Download all
         </Button>
       </Menu>

@@ -4,7 +4,7 @@ import type { FunctionName } from '@stormglass/core';
 import { Ellipsis } from 'lucide-react';
 import { useState } from 'react';
 import { navigate } from 'wouter/use-browser-location';
-import { inThisSpace } from '../../base/address/space-address.ts';
+import { inThisSpace, withoutSpace } from '../../base/address/space-address.ts';
 import { type Backend, useBackend } from '../../base/backend/backend.ts';
 import { ActionDialog } from '../../base/ui/ActionDialog.tsx';
 import { IconButton } from '../../base/ui/Button.tsx';
@@ -48,7 +48,8 @@ export function FunctionMenu({ name }: { readonly name: FunctionName }) {
         label={`Function ${name}`}
         items={items}
         onChoose={(id) => {
-          const query = { dag: documentStore.getState().name };
+          const isBesideDag = withoutSpace(location.pathname).startsWith('/d/');
+          const query = isBesideDag ? { dag: documentStore.getState().name } : {};
           if (id === 'rename') setWanted(name);
           else if (id === 'versions')
             navigate(inThisSpace(versionsAddress('function', name, query)));

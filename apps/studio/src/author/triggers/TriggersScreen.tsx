@@ -15,7 +15,7 @@ export function TriggersScreen({ subject }: { readonly subject?: Subject }) {
   return (
     <Page
       title={subject ? `Triggers of ${subject.name}` : 'Triggers'}
-      section="DAGs"
+      section={subject?.kind === 'function' ? 'Functions' : 'DAGs'}
       {...ofSubject}
     >
       <div className={page['card']}>

@@ -78,7 +78,7 @@ function Versions<T extends Definition>({ of, name }: VersionsProps<T>) {
   return (
     <Page
       title={`Versions of ${name}`}
-      section="DAGs"
+      section={of.kind === 'dag' ? 'DAGs' : 'Functions'}
       subject={name}
       tabs={
         <SubjectTabs

@@ -38,7 +38,7 @@ export type ListedRun = Pick<InvocationStatus, 'invocation' | 'dag' | 'function'
 
 /** The address of a run of a DAG or a function. With `t` in the query it opens Step. */
 export function listedRunAddress(run: ListedRun, query: Query = {}): string {
-  return `${subjectPath(subjectOf(run))}/r/${encodeURIComponent(run.invocation)}${queryText(query)}`;
+  return `${subjectAddress(subjectOf(run))}/r/${encodeURIComponent(run.invocation)}${queryText(query)}`;
 }
 
 /** The DAG or function that the second level of the top bar is about. */
@@ -52,16 +52,19 @@ export const subjectOf = (run: ListedRun): Subject =>
     ? { kind: 'function', name: run.function ?? '' }
     : { kind: 'dag', name: run.dag };
 
-const subjectPath = ({ kind, name }: Subject): string =>
+export const subjectAddress = ({ kind, name }: Subject): string =>
   `/${kind === 'dag' ? 'd' : 'f'}/${encodeURIComponent(name)}`;
 
+export const functionAddress = (name: string): string => subjectAddress({ kind: 'function', name });
+
 /** Step at the newest run, whichever that is when the address is opened. */
-export const newestStepAddress = (subject: Subject): string => `${subjectPath(subject)}?t=live`;
+export const newestStepAddress = (subject: Subject): string => `${subjectAddress(subject)}?t=live`;
 
 /** The Lab with a DAG as this browser has it, unsaved changes included. */
 export const dagLabAddress = (dag: DagName): string => `/lab${queryText({ dag })}`;
 
-export const dagRacesAddress = (dag: DagName): string => `/lab${queryText({ dag, find: 'races' })}`;
+export const racesAddress = ({ kind, name }: Subject): string =>
+  `/lab${queryText({ [kind]: name, find: 'races' })}`;
 
 export const dagConcurrentAddress = (dag: DagName): string =>
   `/lab${queryText({ dag, find: 'concurrent' })}`;
@@ -101,8 +104,12 @@ export function keyOfPath(path: string): Key {
 
 /** Without a subject, the triggers of all DAGs and functions. */
 export const triggersAddress = (subject?: Subject, query: Query = {}): string =>
-  `${subject === undefined ? '' : subjectPath(subject)}/triggers${queryText(query)}`;
+  `${subject === undefined ? '' : subjectAddress(subject)}/triggers${queryText(query)}`;
 
+/** @param page the path of a file below `docs`, without its extension */
+export const manualAddress = (page: string): string => `/manual/${page}`;
+
+export const FUNCTIONS_ADDRESS = '/functions';
 export const DELETED_ADDRESS = '/deleted';
 export const SETTINGS_ADDRESS = '/settings';
 export const NODES_ADDRESS = '/cluster';
@@ -112,4 +119,4 @@ export const versionsAddress = (
   kind: 'dag' | 'function',
   name: string,
   query: Query = {},
-): string => `${subjectPath({ kind, name })}/versions${queryText(query)}`;
+): string => `${subjectAddress({ kind, name })}/versions${queryText(query)}`;

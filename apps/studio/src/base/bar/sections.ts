@@ -2,10 +2,14 @@
 
 const sections = [
   { title: 'DAGs', href: '/' },
+  { title: 'Functions', href: '/functions' },
   { title: 'Runs', href: '/runs' },
   { title: 'Keys', href: '/keys' },
+  { title: 'Cluster', href: '/cluster' },
   { title: 'Lab', href: '/lab' },
   { title: 'Lessons', href: '/learn' },
+  { title: 'Manual', href: '/manual' },
+  { title: 'Settings', href: '/settings' },
   { title: 'Sign in', href: '/' },
 ] as const;
 
@@ -13,8 +17,8 @@ export type Section = (typeof sections)[number];
 
 /** Every role may read some space, so all who are signed in get the same sections. */
 const titles = {
-  'signed-in': ['DAGs', 'Runs', 'Keys', 'Lab', 'Lessons'],
-  'signed-out': ['Lab', 'Lessons', 'Sign in'],
+  'signed-in': ['DAGs', 'Functions', 'Runs', 'Keys', 'Cluster', 'Lab', 'Lessons', 'Manual', 'Settings'],
+  'signed-out': ['Lab', 'Lessons', 'Manual', 'Sign in'],
   'static Lab': ['Lab'],
   'saved lesson': [],
 } satisfies Record<string, readonly Section['title'][]>;

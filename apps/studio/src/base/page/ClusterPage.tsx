@@ -27,7 +27,7 @@ export function ClusterPage({ title, place, children }: ClusterPageProps) {
     </nav>
   );
   return (
-    <Page title={title} subject="cluster" tabs={tabs} {...(place === 'Keys' && { section: place })}>
+    <Page title={title} subject="cluster" tabs={tabs} section={place === 'Keys' ? place : 'Cluster'}>
       {children}
     </Page>
   );

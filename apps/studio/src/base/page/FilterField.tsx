@@ -10,6 +10,7 @@ const ERROR_PAUSE_MS = 1_200;
 
 interface FilterFieldProps {
   readonly label: string;
+  readonly isLabelHidden?: boolean;
   readonly placeholder?: string;
   readonly autoFocus?: boolean;
   /** The filter's current value in the address, as text. */

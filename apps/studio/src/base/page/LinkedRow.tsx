@@ -5,9 +5,11 @@ import styles from './Page.module.css';
 
 export function LinkedRow({
   href,
+  testId,
   children,
 }: {
   readonly href: string;
+  readonly testId?: string;
   readonly children: ReactNode;
 }) {
   const [, navigate] = useLocation();
@@ -17,7 +19,7 @@ export function LinkedRow({
     if (!isControl && !isSelecting) navigate(href);
   }
   return (
-    <tr className={styles['linked']} onClick={follow}>
+    <tr className={styles['linked']} data-testid={testId} onClick={follow}>
       {children}
     </tr>
   );

@@ -15,10 +15,13 @@ interface PageProps {
   readonly subject?: string;
   readonly tabs?: ReactNode;
   readonly actions?: ReactNode;
+  /** The content has the page's heading. */
+  readonly hasOwnHeading?: boolean;
   readonly children: ReactNode;
 }
 
-export function Page({ title, section, subject, tabs, actions, children }: PageProps) {
+export function Page(props: PageProps) {
+  const { title, section, subject, tabs, actions, hasOwnHeading = subject !== undefined } = props;
   const presenting = usePresenting();
   useCommandKeys({ leave: () => changeQuery({ present: undefined }) });
   usePageTitle(title);
@@ -28,8 +31,8 @@ export function Page({ title, section, subject, tabs, actions, children }: PageP
         {actions}
       </TopBar>
       <main className={styles['main']} data-region>
-        {subject === undefined && <h1 className="visually-hidden">{title}</h1>}
-        <div className={styles['content']}>{children}</div>
+        {!hasOwnHeading && <h1 className="visually-hidden">{title}</h1>}
+        <div className={styles['content']}>{props.children}</div>
       </main>
     </div>
   );

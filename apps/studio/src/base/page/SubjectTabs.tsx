@@ -4,10 +4,11 @@ import { Link } from 'wouter';
 import {
   dagAddress,
   dagLabAddress,
-  dagRacesAddress,
+  functionAddress,
   listedRunAddress,
   liveAddress,
   newestStepAddress,
+  racesAddress,
   runLabAddress,
   type Subject,
   triggersAddress,
@@ -19,10 +20,10 @@ import { BarLink, LongLabel } from './TopBar.tsx';
 
 interface SubjectTabsProps {
   readonly subject: Subject;
-  readonly current: 'Edit' | 'Live' | 'Step' | 'Triggers' | 'Versions';
+  readonly current: 'Code' | 'Edit' | 'Live' | 'Step' | 'Triggers' | 'Versions';
   /** The run that is shown. Without one, Step takes the newest. */
   readonly invocation?: string | undefined;
-  /** A function is edited beside a DAG: the one from which the page was opened. */
+  /** The DAG from whose editor a function's page was opened. */
   readonly editedIn?: string | undefined;
   /** Why the server does not have the subject. */
   readonly absence?: 'unsaved' | 'deleted' | undefined;
@@ -37,6 +38,9 @@ function tabsOf(props: SubjectTabsProps, mayChange: boolean) {
   const edit = run ? listedRunAddress(run) : dag && dagAddress(dag);
   const editTitle = dag === undefined ? 'Run' : mayChange ? 'Edit' : 'View';
   return [
+    ...(kind === 'function'
+      ? [{ id: 'Code', title: 'Code', href: absence ? undefined : functionAddress(name) }]
+      : []),
     ...(edit === undefined
       ? []
       : [{ id: 'Edit', title: editTitle, href: run || absence !== 'deleted' ? edit : undefined }]),
@@ -98,9 +102,9 @@ export function ToLab(props: { readonly dag: string } | { readonly invocation: s
   );
 }
 
-export function FindRaces({ dag }: { readonly dag: string }) {
+export function FindRaces({ subject }: { readonly subject: Subject }) {
   return (
-    <BarLink href={dagRacesAddress(dag)}>
+    <BarLink href={racesAddress(subject)}>
       <Split size={16} aria-hidden />
       <LongLabel>Find races</LongLabel>
     </BarLink>

@@ -99,7 +99,7 @@ interface StepBarProps extends Subject {
 
 const StepBar = memo(({ kind, name, invocation, isDeleted, link }: StepBarProps) => (
   <TopBar
-    section={kind === 'dag' ? 'DAGs' : 'Runs'}
+    section={kind === 'dag' ? 'DAGs' : 'Functions'}
     title={name}
     tabs={
       <SubjectTabs

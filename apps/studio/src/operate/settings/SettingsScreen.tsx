@@ -20,7 +20,7 @@ export function SettingsScreen() {
       : Promise.resolve({ ok: true, value: [] }),
   );
   return (
-    <Page title="Settings">
+    <Page title="Settings" section="Settings">
       <div className={styles['settings']}>
         <p className={styles['title']} aria-hidden={space === undefined}>
           {space === undefined || space.kind === 'main' ? 'Settings' : `Settings · ${space.title}`}

@@ -59,7 +59,7 @@ export function WorkerScreen({ id }: { readonly id: WorkerId }) {
   const worker = workers.find((one) => one.id === id);
   const state = worker?.isStuck === true && worker.state === 'running' ? 'stuck' : worker?.state;
   return (
-    <Page title={`Worker ${id}`}>
+    <Page title={`Worker ${id}`} section="Cluster">
       <div className={page['line']}>
         <h2 className={styles['title']}>Worker {id}</h2>
         {state !== undefined && (

@@ -1,8 +1,8 @@
-/** Opens the DAG of `/lab?dag=` or the recorded run of `/lab?run=`, or says why that is not possible. */
+/** Opens what `/lab?dag=`, `/lab?function=` or `/lab?run=` names, or says why that is not possible. */
 import { getInvocation } from '@stormglass/client';
 import { useEffect, useState } from 'react';
 import { Link } from 'wouter';
-import { dagAddress, listedRunAddress, runsAddress } from '../../base/address/addresses.ts';
+import { listedRunAddress, runsAddress, type Subject, subjectAddress } from '../../base/address/addresses.ts';
 import { type AddressQuery, useAddressQuery } from '../../base/address/use-address-query.ts';
 import { type Backend, useBackend } from '../../base/backend/backend.ts';
 import { simulator } from '../../base/backend/simulator/simulator.ts';
@@ -16,9 +16,12 @@ import { answerOf, messageOf, sourcesOf } from './open/sources.ts';
 import { withServerData, withServerReplicas } from './open/with-server-data.ts';
 import styles from '../../base/ui/Message.module.css';
 
+const subjectIn = ({ dag = '', function: alone }: AddressQuery): Subject =>
+  alone === undefined ? { kind: 'dag', name: dag } : { kind: 'function', name: alone };
+
 async function load(
   backend: Backend,
-  { dag = '', run, t, key, find, with: other }: AddressQuery,
+  { run, t, key, find, with: other, ...named }: AddressQuery,
   signal: AbortSignal,
 ): Promise<Pick<OpenLab, 'experiment' | 'origin'>> {
   // Code from a link may have altered its worker, and must neither choose keys nor see their values.
@@ -26,10 +29,11 @@ async function load(
   simulator.prepare();
   const sources = sourcesOf(backend, signal);
   if (run === undefined) {
-    const withData = await withServerData(sources, await dagExperiment(backend, dag));
+    const subject = subjectIn(named);
+    const withData = await withServerData(sources, await dagExperiment(backend, subject));
     const experiment = await withServerReplicas(sources, withData);
     const view = { mode: (['races', 'concurrent'] as const).find((mode) => mode === find) };
-    return { experiment: { ...experiment, view }, origin: { editHref: dagAddress(dag) } };
+    return { experiment: { ...experiment, view }, origin: { editHref: subjectAddress(subject) } };
   }
   const status = await answerOf(getInvocation(backend, run));
   const { experiment, report } = await (other === undefined || key === undefined
@@ -47,7 +51,8 @@ async function load(
 
 export function FromServer() {
   const backend = useBackend();
-  const { dag, run, t, key, find, with: other } = useAddressQuery();
+  const { dag, function: alone, run, t, key, find, with: other } = useAddressQuery();
+  const subject = subjectIn({ dag, function: alone });
   const [problem, setProblem] = useState<string | MissingInputs>();
   useEffect(() => {
     if (problem !== undefined) return undefined;
@@ -55,7 +60,7 @@ export function FromServer() {
     const open = async () => {
       const { experiment, origin } = await load(
         backend,
-        { dag, run, t, key, find, with: other },
+        { dag, function: alone, run, t, key, find, with: other },
         left.signal,
       );
       if (!left.signal.aborted) openExperiment(experiment, { isTrusted: true, origin });
@@ -65,30 +70,30 @@ export function FromServer() {
         setProblem(error instanceof MissingInputs ? error : messageOf(error));
     });
     return () => left.abort();
-  }, [backend, dag, run, t, key, find, other, problem]);
+  }, [backend, dag, alone, run, t, key, find, other, problem]);
   if (problem === undefined) {
     return (
       <main className={styles['message']}>
         <p role="status" className={styles['text']}>
-          {run === undefined ? `Fetching the keys that ${dag} touches…` : 'Replaying the run…'}
+          {run === undefined ? `Fetching the keys that ${subject.name} touches…` : 'Replaying the run…'}
         </p>
       </main>
     );
   }
   if (problem instanceof MissingInputs)
-    return <AskForInputs dag={dag ?? ''} missing={problem} onGiven={() => setProblem(undefined)} />;
+    return <AskForInputs subject={subject} missing={problem} onGiven={() => setProblem(undefined)} />;
   return (
     <main className={styles['message']}>
-      <h2 className={styles['title']}>The Lab cannot open {dag ?? 'this run'}</h2>
+      <h2 className={styles['title']}>The Lab cannot open {dag ?? alone ?? 'this run'}</h2>
       <p role="alert" className={styles['text']}>
         {problem}
       </p>
       <span className={styles['actions']}>
         <Link
-          href={dag === undefined ? runsAddress({}) : dagAddress(dag)}
+          href={run === undefined ? subjectAddress(subject) : runsAddress({})}
           className={styles['link'] ?? ''}
         >
-          {dag === undefined ? 'All runs' : 'Back to Edit'}
+          {run === undefined ? 'Back to Edit' : 'All runs'}
         </Link>
         <Button onPress={() => setProblem(undefined)}>Retry</Button>
       </span>

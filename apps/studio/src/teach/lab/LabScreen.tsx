@@ -73,10 +73,10 @@ export function LabScreen() {
 }
 
 function Unopened({ address }: { readonly address: ReturnType<typeof useLabAddress> }) {
-  const { dag, run } = useAddressQuery();
+  const { dag, function: alone, run } = useAddressQuery();
   const hasServer = use(BackendContext) !== undefined;
   if (address.status === 'reading') return <main aria-busy aria-label="Opening the link" />;
-  if (hasServer && (dag ?? run) !== undefined) return <FromServer />;
+  if (hasServer && (dag ?? alone ?? run) !== undefined) return <FromServer />;
   return (
     <LabStart>
       {address.status === 'failed' && <Notice tone="danger">{address.detail}</Notice>}

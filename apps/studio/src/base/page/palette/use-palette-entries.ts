@@ -84,6 +84,8 @@ export function usePaletteEntries(entries: ScreenEntries | undefined): readonly 
       ...(entries?.() ?? []),
       ...(hasServer
         ? [
+            { kind: 'place' as const, title: 'All functions', run: () => navigate('/functions') },
+            { kind: 'place' as const, title: 'Manual', run: () => navigate('/manual') },
             { kind: 'place' as const, title: 'All runs', run: () => navigate('/runs') },
             { kind: 'place' as const, title: 'All keys', run: () => navigate('/keys') },
             { kind: 'place' as const, title: 'All triggers', run: () => navigate('/triggers') },

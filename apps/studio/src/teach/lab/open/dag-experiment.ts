@@ -1,6 +1,7 @@
-/** The experiment, still without data, of a DAG as this browser has it: drafts, inputs and level. */
+/** The experiment, still without data, of a DAG or function as this browser has it: drafts, inputs and level. */
 import type { Experiment } from '@stormglass/contract/lab';
 import { canonicalJson } from '@stormglass/core';
+import type { Subject } from '../../../base/address/addresses.ts';
 import type { Backend } from '../../../base/backend/backend.ts';
 import { calleesOf } from '../../../base/document/callees.ts';
 import { formOf, openForm } from '../../../base/document/run-form-store.ts';
@@ -29,12 +30,15 @@ export class MissingInputs extends Error {
   }
 }
 
+/** The name under which typed inputs are kept. A function's cannot be that of a DAG. */
+export const formNameOf = ({ kind, name }: Subject): string => (kind === 'dag' ? name : `${name}()`);
+
 /** The newest run fills a form that is empty, or else the required fields that are. */
-async function inputsOf(backend: Backend, dag: string, fields: readonly ArgumentField[]) {
-  const typed = formOf(dag).texts;
+async function inputsOf(backend: Backend, subject: Subject, fields: readonly ArgumentField[]) {
+  const typed = formOf(formNameOf(subject)).texts;
   const empty = fields.filter(({ id }) => (typed.get(id) ?? '').trim() === '');
   const wanted = empty.filter(({ isRequired }) => isRequired || typed.size === 0);
-  const last = typedTexts(wanted.length === 0 ? {} : await lastInputs(backend, { dag }));
+  const last = typedTexts(wanted.length === 0 ? {} : await lastInputs(backend, { [subject.kind]: subject.name }));
   const texts = new Map([...typed, ...wanted.map(({ id }) => [id, last.get(id) ?? ''] as const)]);
   const inputs = argumentsOf(fields, texts);
   if (!inputs.ok) throw new MissingInputs([...inputs.errors.values()].join(' '), { fields, texts });
@@ -52,10 +56,11 @@ async function withRunsOf(backend: Backend, fresh: Experiment, last: Experiment)
   };
 }
 
-export async function dagExperiment(backend: Backend, name: string): Promise<Experiment> {
-  const { graph, functions, subDags } = await loadTarget(backend, { dag: name });
+export async function dagExperiment(backend: Backend, subject: Subject): Promise<Experiment> {
+  const { kind, name } = subject;
+  const { graph, functions, subDags } = await loadTarget(backend, { [kind]: name });
   const { nodes, edges = [] } = graph;
-  openForm(name);
+  openForm(formNameOf(subject));
   const fields = argumentFieldsOf(
     { nodes, edges },
     calleesOf(
@@ -65,16 +70,16 @@ export async function dagExperiment(backend: Backend, name: string): Promise<Exp
       ),
     ),
   );
-  const inputs = await inputsOf(backend, name, fields);
+  const inputs = await inputsOf(backend, subject, fields);
   // People find a bug, mend it in Edit, and come back to search again.
   const last = takeLastExperiment(name);
   const mayFetch = functions.some(({ source }) => /\bfetch\b/u.test(source));
   const fresh = checkedExperiment({
     rule: last?.rule,
-    responses: last?.responses ?? (mayFetch ? await lastResponses(backend, name) : undefined),
+    responses: last?.responses ?? (mayFetch ? await lastResponses(backend, subject) : undefined),
     ...programOf(name, graph, { functions, subDags }),
     arguments: inputs,
-    level: formOf(name).level ?? graph.consistency ?? 'lww',
+    level: formOf(formNameOf(subject)).level ?? graph.consistency ?? 'lww',
   });
   const hasSameNodes =
     last?.dag.nodes.length === nodes.length &&

@@ -4,6 +4,7 @@ import type { InvocationTrace, RecordOf } from '@stormglass/contract';
 import { experiment, type LabResponse } from '@stormglass/contract/lab';
 import { replacePlaceholders, unsignedPlaceholderOf } from '@stormglass/core';
 import type { Backend } from '../../../base/backend/backend.ts';
+import type { Subject } from '../../../base/address/addresses.ts';
 import { findLastRun } from '../../../base/backend/last-run.ts';
 
 /** Each takes a request to the server. */
@@ -38,9 +39,9 @@ export async function loadResponses(
 /** Those of the DAG's newest run. Without them, the Lab would find no key that is read after a request. */
 export async function lastResponses(
   backend: Backend,
-  dag: string,
+  { kind, name }: Subject,
 ): Promise<LabResponse[] | undefined> {
-  const page = await findLastRun(backend, { dag });
+  const page = await findLastRun(backend, { [kind]: name });
   const last = page.ok ? page.value.invocations[0] : undefined;
   const trace = last && (await getTrace(backend, last.invocation));
   return trace?.ok === true ? loadResponses(backend, trace.value) : undefined;

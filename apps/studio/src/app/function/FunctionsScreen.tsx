@@ -1,0 +1,55 @@
+/** All functions of the space, with their users and their health. */
+import { useAddressQuery } from '../../base/address/use-address-query.ts';
+import { useMayChange } from '../../base/backend/use-rights.ts';
+import { FilterField } from '../../base/page/FilterField.tsx';
+import { Page } from '../../base/page/Page.tsx';
+import { RetryNotice } from '../../base/page/RetryNotice.tsx';
+import { countText } from '../../base/text/format-amount.ts';
+import { FunctionTable } from '../../inspect/health/FunctionTable.tsx';
+import { HealthNotice } from '../../inspect/health/HealthNotice.tsx';
+import { Panel, PanelNote } from '../../inspect/health/Panel.tsx';
+import { useDefinitions } from '../../inspect/health/use-definitions.ts';
+import { useHealth } from '../../inspect/health/use-health.ts';
+import { NewFunctionButton } from './NewFunctionButton.tsx';
+
+export function FunctionsScreen() {
+  const [definitions, health] = [useDefinitions(), useHealth()];
+  const mayChange = useMayChange();
+  const { find = '' } = useAddressQuery();
+  const found = definitions.functions?.filter(({ name }) =>
+    name.toLowerCase().includes(find.toLowerCase()),
+  );
+  return (
+    <Page title="Functions" section="Functions">
+      <RetryNotice problem={definitions.problem} />
+      <HealthNotice health={health} />
+      {found && (
+        <Panel
+          title={countText(found.length, 'function')}
+          aside={
+            <>
+              <FilterField
+                label="Find a function"
+                placeholder="Find a function"
+                isLabelHidden
+                value={find}
+                parse={(text) => ({ find: text.trim() || undefined })}
+              />
+              {mayChange && <NewFunctionButton isPrimary />}
+            </>
+          }
+        >
+          {found.length > 0 ? (
+            <FunctionTable functions={found} definitions={definitions} health={health} />
+          ) : (
+            <PanelNote>
+              {find === ''
+                ? 'A function runs alone, as a node of a DAG, or behind an endpoint.'
+                : 'No function has this in its name.'}
+            </PanelNote>
+          )}
+        </Panel>
+      )}
+    </Page>
+  );
+}

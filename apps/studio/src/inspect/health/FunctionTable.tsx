@@ -1,0 +1,94 @@
+/** Functions with their users and their health, the worst first. */
+import type { FunctionSummary } from '@stormglass/contract';
+import { Link } from 'wouter';
+import { functionAddress } from '../../base/address/addresses.ts';
+import { useFunctions } from '../../base/document/function-store.ts';
+import { LinkedRow } from '../../base/page/LinkedRow.tsx';
+import { countText } from '../../base/text/format-amount.ts';
+import { LongList } from '../../base/ui/LongList.tsx';
+import { callsOf, HEALTH_SPAN, worstFirst } from './health.ts';
+import { DraftBadge, Marks, RunBars } from './HealthCells.tsx';
+import { type Definitions, type Users, usersOf } from './use-definitions.ts';
+import type { Health } from './use-health.ts';
+import styles from './Health.module.css';
+
+function usersText({ dags, triggers }: Users): string {
+  const endpoints = triggers.filter(({ http }) => http !== undefined).length;
+  const counts = [
+    [dags.length, 'DAG'],
+    [endpoints, 'endpoint'],
+    [triggers.length - endpoints, 'schedule'],
+  ] as const;
+  const texts = counts.flatMap(([count, noun]) => (count === 0 ? [] : countText(count, noun)));
+  return texts.length === 0 ? 'not used' : `${dags.length > 0 ? 'in ' : ''}${texts.join(', ')}`;
+}
+
+interface FunctionTableProps {
+  readonly functions: readonly FunctionSummary[];
+  readonly definitions: Definitions;
+  readonly health: Health;
+  /** Shows only this many rows, without the heads of the columns. */
+  readonly rowsMax?: number;
+}
+
+export function FunctionTable({ functions, definitions, health, rowsMax }: FunctionTableProps) {
+  const drafts = useFunctions((state) => state.drafts);
+  const isWhole = rowsMax === undefined;
+  const sorted = functions.toSorted(
+    (a, b) =>
+      worstFirst(health.functions.get(a.name), health.functions.get(b.name)) ||
+      Number(a.example !== undefined) - Number(b.example !== undefined) ||
+      a.name.localeCompare(b.name),
+  );
+  return (
+    <table className={styles['table']} aria-label="Functions" data-headless={!isWhole}>
+      <thead>
+        <tr>
+          <th>Name</th>
+          {isWhole && <th data-column="parameters">Parameters</th>}
+          <th data-column="users">Used by</th>
+          <th data-column="bars">Calls, {HEALTH_SPAN}</th>
+          {isWhole && <th data-column="number">Calls</th>}
+          <th data-column="marks">Marks</th>
+        </tr>
+      </thead>
+      <tbody>
+        <LongList items={sorted.slice(0, rowsMax)}>
+          {({ name, parameters }) => {
+            const row = health.functions.get(name);
+            return (
+              <LinkedRow key={name} href={functionAddress(name)} testId={`function-${name}`}>
+                <td>
+                  <Link href={functionAddress(name)} className={styles['name'] ?? ''}>
+                    {name}
+                  </Link>{' '}
+                  {drafts.has(name) && <DraftBadge />}
+                </td>
+                {isWhole && (
+                  <td data-column="parameters">
+                    <code className={styles['quiet']}>{parameters.join(', ')}</code>
+                  </td>
+                )}
+                <td data-column="users" className={styles['quiet']}>
+                  {usersText(usersOf(name, definitions))}
+                </td>
+                <td data-column="bars">
+                  <RunBars row={row} />
+                </td>
+                {isWhole && (
+                  <td data-column="number">
+                    {row?.estimated === true && '≈'}
+                    {row && callsOf(row).toLocaleString('en')}
+                  </td>
+                )}
+                <td data-column="marks">
+                  <Marks row={row} runs={{ function: name, from: health.overview?.from }} />
+                </td>
+              </LinkedRow>
+            );
+          }}
+        </LongList>
+      </tbody>
+    </table>
+  );
+}

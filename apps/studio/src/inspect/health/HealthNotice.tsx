@@ -1,0 +1,19 @@
+/** Says why the figures of health are missing, or leave runs out. */
+import { namesText } from '../../base/text/event-sentence.ts';
+import { Notice } from '../../base/ui/Notice.tsx';
+import type { Health } from './use-health.ts';
+
+function gapText({ overview, problem }: Health): string | undefined {
+  if (problem !== undefined)
+    return `The figures are ${overview ? 'out of date' : 'missing'}. ${problem.detail}`;
+  if (overview?.silentMachines !== undefined)
+    return `No answer from ${namesText(overview.silentMachines)}, so runs may be missing.`;
+  return overview?.incomplete === true
+    ? 'The history has forgotten a part of this time, so runs are missing. See HISTORY_MB.'
+    : undefined;
+}
+
+export function HealthNotice({ health }: { readonly health: Health }) {
+  const text = gapText(health);
+  return text !== undefined && <Notice tone="warning">{text}</Notice>;
+}
