@@ -8,6 +8,8 @@ afterEach(() => void vi.useRealTimers());
 
 function start(readMs = 0) {
   const reads: number[] = [];
+  // The feed's own timers: the fake clock also gets those of earlier test files in this process.
+  const timers = { pending: 0 };
   const feed = new TrafficFeed({
     read: async () => {
       reads.push(Date.now());
@@ -15,16 +17,24 @@ function start(readMs = 0) {
       return fail({ type: 'dag-not-found', detail: 'None.' });
     },
     nowMs: () => Date.now(),
-    timers: nodeTimers,
+    timers: {
+      after: (delayMs, then) => {
+        timers.pending += 1;
+        return nodeTimers.after(delayMs, () => {
+          timers.pending -= 1;
+          then();
+        });
+      },
+    },
     onBug: (error) => expect.unreachable(String(error)),
   });
-  return { feed, reads };
+  return { feed, reads, timers };
 }
 
 const watch = { dag: 'shop', seconds: 60 };
 
 test('viewers share one computation a second, and nothing runs without them', async () => {
-  const { feed, reads } = start();
+  const { feed, reads, timers } = start();
   const [first, second]: [string[], string[]] = [[], []];
   const stopFirst = feed.watch(watch, (frame) => first.push(frame));
   await vi.advanceTimersByTimeAsync(100);
@@ -38,7 +48,7 @@ test('viewers share one computation a second, and nothing runs without them', as
   stopSecond();
   await vi.advanceTimersByTimeAsync(5_000);
   expect(reads).toEqual([500, 1_020, 2_020]);
-  expect([first.length, second.length, vi.getTimerCount()]).toEqual([2, 3, 0]);
+  expect([first.length, second.length, timers.pending]).toEqual([2, 3, 0]);
 });
 
 test('watching anew asks for no further computation', async () => {
