@@ -13,6 +13,7 @@ import {
   readOne,
   sendRequest,
   writeLine,
+  writeText,
 } from './host.ts';
 import { lattice } from './lattice.ts';
 import { operandOf } from './operand.ts';
@@ -46,6 +47,7 @@ const KEYS_PER_GET_MAX = 10_000;
 const OPERAND_TEXTS_MAX = 20_000;
 const HMAC_LENGTH_MAX = 16 * 1024 * 1024;
 const NAME_LENGTH_MAX = 64;
+const WARNINGS_MAX = 10;
 /** Bounded because all values of an invoke are arguments of one call into the host. */
 const VALUES_PER_INVOKE_MAX = 1_000;
 
@@ -115,6 +117,7 @@ function merge(slot: number, key: unknown, value: unknown, options: unknown): Pr
       'cloud.merge: a counter, set, map or maximum cannot expire. Only cloud.put takes ttlMs.',
     );
   }
+  warnOfOptions(slot, 'cloud.merge', options);
   const operand = operandOf(value);
   if (operand === undefined) {
     throw new TypeErrorConstructor(
@@ -135,6 +138,7 @@ function merge(slot: number, key: unknown, value: unknown, options: unknown): Pr
 }
 
 function receive(slot: number, options: unknown): Promise<Message | undefined> {
+  warnOfOptions(slot, 'cloud.recv', options, 'timeoutMs');
   const input = typeof options === 'object' && options !== null ? options : {};
   const { timeoutMs } = input as { timeoutMs?: unknown };
   if (timeoutMs !== undefined && !(typeof timeoutMs === 'number' && timeoutMs >= 0)) {
@@ -175,8 +179,34 @@ function optionsOf(call: string, options: unknown, first: string, second: string
 const isCount = (value: unknown, max: number): value is number =>
   typeof value === 'number' && value >= 1 && value <= max && value % 1 === 0;
 
-function ttlOf(call: string, options: unknown): number | undefined {
-  // Any other third argument is ignored, since functions that pass one to a put have always worked.
+/** The ignored options that the call `warnedSlot` has been told of. */
+let warned = list<string>();
+let warnedSlot = -1;
+
+/**
+ * Logs each option that a method does not have, once for a call. Throwing would break functions that
+ * have always passed one.
+ * @param known the method's only option, if it has one
+ */
+function warnOfOptions(slot: number, call: string, options: unknown, known?: string): void {
+  if (typeof options !== 'object' || options === null || isArray(options)) return;
+  if (warnedSlot !== slot) warned = list();
+  warnedSlot = slot;
+  const names = keysOf(options);
+  for (let index = 0; index < names.length && warned.length < WARNINGS_MAX; index += 1) {
+    if (names[index] === known) continue;
+    const remedy = known === undefined ? 'It has no options.' : `Its only option is ${known}, in milliseconds.`;
+    const text = `${call} ignores the option ${toText(names[index])}. ${remedy}`;
+    let isNew = true;
+    for (let other = 0; other < warned.length; other += 1) if (warned[other] === text) isNew = false;
+    if (!isNew) continue;
+    warned[warned.length] = text;
+    writeText(slot, 'warn', text);
+  }
+}
+
+function ttlOf(slot: number, call: string, options: unknown): number | undefined {
+  warnOfOptions(slot, call, options, 'ttlMs');
   const hasTtl = typeof options === 'object' && options !== null && 'ttlMs' in options;
   const ttlMs = hasTtl ? options.ttlMs : undefined;
   if (ttlMs === undefined || isCount(ttlMs, TTL_MS_MAX)) return ttlMs;
@@ -187,7 +217,7 @@ function ttlOf(call: string, options: unknown): number | undefined {
 
 function put(slot: number, key: unknown, value: unknown, options: unknown): Promise<void> {
   checkKey('cloud.put', key);
-  const ttlMs = ttlOf('cloud.put', options);
+  const ttlMs = ttlOf(slot, 'cloud.put', options);
   const text = encodeDefined('cloud.put', 'the value', value);
   return sendRequest(
     slot,
@@ -204,7 +234,7 @@ function update(slot: number, key: unknown, change: unknown, options: unknown): 
       'cloud.update: the second argument is a function from the old value to the new one.',
     );
   }
-  const ttlMs = ttlOf('cloud.update', options);
+  const ttlMs = ttlOf(slot, 'cloud.update', options);
   return inTurn(slot, key, async () => {
     const before = await sendRequest(slot, 'get-validated', texts(key), readOne);
     const after = await callChange(key, change as (value: unknown) => unknown, before);
@@ -221,7 +251,7 @@ function putIfAbsent(
   options: unknown,
 ): Promise<boolean> {
   checkKey('cloud.putIfAbsent', key);
-  const ttlMs = ttlOf('cloud.putIfAbsent', options);
+  const ttlMs = ttlOf(slot, 'cloud.putIfAbsent', options);
   const text = encodeDefined('cloud.putIfAbsent', 'the value', value);
   return inTurn(slot, key, async () => {
     if ((await sendRequest(slot, 'get-validated', texts(key), readOne)) !== undefined) return false;
@@ -349,9 +379,13 @@ export function makeCloud(slot: number, id: string): Record<keyof typeof cloudMe
     id,
     invocation: invocationAt(id),
     lattice,
-    get: (keys: unknown) => get(slot, keys),
-    siblings: (key: unknown) => {
+    get: (keys: unknown, options?: unknown) => {
+      warnOfOptions(slot, 'cloud.get', options);
+      return get(slot, keys);
+    },
+    siblings: (key: unknown, options?: unknown) => {
       checkKey('cloud.siblings', key);
+      warnOfOptions(slot, 'cloud.siblings', options);
       return sendRequest(
         slot,
         isWithPrevious(slot) ? 'siblings-too' : 'siblings',
@@ -365,16 +399,29 @@ export function makeCloud(slot: number, id: string): Record<keyof typeof cloudMe
       update(slot, key, change, options),
     putIfAbsent: (key: unknown, value: unknown, options?: unknown) =>
       putIfAbsent(slot, key, value, options),
-    delete: (key: unknown) => {
+    delete: (key: unknown, options?: unknown) => {
       checkKey('cloud.delete', key);
+      warnOfOptions(slot, 'cloud.delete', options);
       return sendRequest(slot, 'delete', texts(key), readNothing);
     },
     merge: (key: unknown, value: unknown, options?: unknown) => merge(slot, key, value, options),
-    flush: () => sendRequest(slot, 'flush', texts(), readNothing),
-    invoke: (name: unknown, values: unknown = {}) => invoke(slot, name, values),
-    send: (to: unknown, message: unknown) => send(slot, to, message),
+    flush: (options?: unknown) => {
+      warnOfOptions(slot, 'cloud.flush', options);
+      return sendRequest(slot, 'flush', texts(), readNothing);
+    },
+    invoke: (name: unknown, values: unknown = {}, options?: unknown) => {
+      warnOfOptions(slot, 'cloud.invoke', options);
+      return invoke(slot, name, values);
+    },
+    send: (to: unknown, message: unknown, options?: unknown) => {
+      warnOfOptions(slot, 'cloud.send', options);
+      return send(slot, to, message);
+    },
     recv: (options: unknown) => receive(slot, options),
-    sleep: (delayMs: unknown) => sleep(slot, delayMs),
+    sleep: (delayMs: unknown, options?: unknown) => {
+      warnOfOptions(slot, 'cloud.sleep', options);
+      return sleep(slot, delayMs);
+    },
     secret: (name: unknown) => placeholderOf('cloud.secret', name),
     hmac: (name: unknown, text: unknown) => hmac(slot, name, text),
     log: (...values: readonly unknown[]) => {

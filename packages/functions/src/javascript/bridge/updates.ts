@@ -5,21 +5,18 @@
 import { PromiseConstructor, TypeErrorConstructor } from './primordials.ts';
 
 interface OpenUpdates {
-  readonly slot: number;
   /** By key, the function that hands the key on when its last update ends. */
   readonly last: Record<string, { next: (() => void) | undefined } | undefined>;
   count: number;
   onEnded: (() => void) | undefined;
 }
 
-/** An instance serves one call at a time. */
-let open: OpenUpdates | undefined;
+/** By slot. An isolate serves one call at a time, but in the Lab and in tests calls share the bridge. */
+const open = { __proto__: null } as unknown as Record<number, OpenUpdates | undefined>;
 
 function updatesOf(slot: number): OpenUpdates {
-  if (open?.slot === slot) return open;
   const last = { __proto__: null } as unknown as OpenUpdates['last'];
-  open = { slot, last, count: 0, onEnded: undefined };
-  return open;
+  return (open[slot] ??= { last, count: 0, onEnded: undefined });
 }
 
 /** The key whose `change` is on the stack. After its first `await`, it looks like any other code. */
@@ -63,17 +60,17 @@ export async function inTurn<Value>(
     if (own.next === undefined) delete updates.last[key];
     else own.next();
     updates.count -= 1;
-    const { onEnded } = updates;
     if (updates.count === 0) {
-      updates.onEnded = undefined;
-      onEnded?.();
+      delete open[slot];
+      updates.onEnded?.();
     }
   }
 }
 
 /** Whether the call has updates under way. If so, `then` runs after the last. */
 export function awaitsUpdates(slot: number, then: () => void): boolean {
-  if (open?.slot !== slot || open.count === 0) return false;
-  open.onEnded = then;
+  const updates = open[slot];
+  if (updates === undefined) return false;
+  updates.onEnded = then;
   return true;
 }
