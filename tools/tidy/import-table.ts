@@ -381,7 +381,7 @@ const lessonsZones: readonly Zone[] = [
 const domainPackages = ['@stormglass/core', '@stormglass/contract', '@stormglass/runtime'];
 const bridge = /^packages\/functions\/src\/javascript\/bridge\//u;
 
-/** Only the last row may use Node, so that a page can run functions with the others. */
+/** Only the last two rows may use Node, so that a page can run functions with the others. */
 const functionsZones: readonly Zone[] = [
   // For types only: an isolate loads nothing but the bridge's own files.
   { name: 'functions bridge', pattern: bridge, own: [], outside: ['@stormglass/core'] },
@@ -409,6 +409,12 @@ const functionsZones: readonly Zone[] = [
       'sucrase/',
       '@noble/hashes/',
     ],
+  },
+  {
+    name: 'functions testing',
+    pattern: /^packages\/functions\/src\/javascript\/testing\//u,
+    own: [/^packages\/functions\/src\/javascript\/(?:bridge|calls)\//u],
+    outside: [...domainPackages, 'node:crypto'],
   },
   {
     name: 'functions host',

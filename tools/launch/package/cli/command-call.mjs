@@ -49,8 +49,8 @@ const COMMANDS = {
   init: {
     operands: '[FOLDER]',
     summary: 'start a folder of functions, with types for your editor',
-    details: `Writes functions/hello.ts, stormglass.d.ts and tsconfig.json. It overwrites only
-stormglass.d.ts, so run it again after an upgrade. It needs no server.`,
+    details: `Writes a function, a test for \`node --test\`, types and settings. It overwrites only
+stormglass.d.ts and .stormglass/, so run it again after an upgrade. It needs no server.`,
   },
   deploy: {
     operands: '[FOLDER]',

@@ -1,28 +1,107 @@
 // `stormglass init`: the first files of a folder.
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { dirname, join, resolve } from 'node:path';
 import { entryPathsOf } from './folder-layout.mjs';
 import { remark } from './output.mjs';
 
 const TYPES = 'stormglass.d.ts';
 const HELLO = 'functions/hello.ts';
+/** The folder's own copy of `stormglass/testing`, so that its tests run where Stormglass is not installed. */
+const KIT = '.stormglass';
+const KIT_MANIFEST = {
+  name: 'stormglass',
+  private: true,
+  exports: { './testing': './testing.mjs' },
+};
+
+/** @param {string} file */
+const template = (file) => readFileSync(new URL(`template/${file}`, import.meta.url));
+
+/** @param {object} value */
+const jsonFile = (value) => `${JSON.stringify(value, undefined, 2)}\n`;
+
+/**
+ * @param {string} folder
+ * @param {string} file
+ * @param {string | Buffer} content
+ */
+function write(folder, file, content) {
+  mkdirSync(dirname(join(folder, file)), { recursive: true });
+  writeFileSync(join(folder, file), content);
+}
+
+/**
+ * Returns whether the file was written.
+ * @param {string} folder
+ * @param {string} file
+ * @param {string | Buffer} content
+ * @param {readonly string[]} rivals the files that make it needless
+ */
+async function writeIfMissing(folder, file, content, rivals = [file]) {
+  const present = rivals.find((rival) => existsSync(join(folder, rival)));
+  if (present === undefined) write(folder, file, content);
+  await remark(present === undefined ? `wrote  ${file}` : `kept   ${present}`);
+  return present === undefined;
+}
+
+/** @param {string} folder */
+function hasPackage(folder) {
+  const lookedUp = createRequire(resolve(folder, 'package.json')).resolve.paths('stormglass') ?? [];
+  return lookedUp
+    .filter((path) => resolve(folder).startsWith(dirname(path)))
+    .some((path) => existsSync(join(path, 'stormglass/package.json')));
+}
+
+/**
+ * Makes `stormglass/testing` importable in a folder that lacks the package.
+ * @param {string} folder
+ * @param {boolean} isNew false if the folder has had functions, whose files `"type"` would reinterpret
+ */
+async function provideKit(folder, isNew) {
+  const isInstalled = hasPackage(folder);
+  if (!isInstalled || existsSync(join(folder, KIT))) {
+    for (const file of ['testing.mjs', 'testing.d.mts'])
+      write(folder, join(KIT, file), template(`kit/${file}`));
+    write(folder, join(KIT, 'package.json'), jsonFile(KIT_MANIFEST));
+    await remark(`wrote  ${KIT}/`);
+  }
+  const isWritten = await writeIfMissing(
+    folder,
+    'package.json',
+    jsonFile({
+      private: true,
+      ...(isNew && { type: 'module' }),
+      scripts: { test: 'node --test' },
+      ...(!isInstalled && { devDependencies: { stormglass: `file:${KIT}` } }),
+    }),
+  );
+  if (isInstalled) return;
+  // The link that `npm install` would make.
+  const link = join(folder, 'node_modules/stormglass');
+  mkdirSync(dirname(link), { recursive: true });
+  rmSync(link, { recursive: true, force: true });
+  symlinkSync(process.platform === 'win32' ? resolve(folder, KIT) : `../${KIT}`, link, 'junction');
+  if (!isWritten && !readFileSync(join(folder, 'package.json'), 'utf8').includes('"stormglass"'))
+    await remark(`To keep stormglass/testing installed: npm install --save-dev ./${KIT}`);
+}
 
 /** @param {import('./command-call.mjs').CommandCall} call */
 export async function init({ operands: [folder = '.'] }) {
-  for (const file of [HELLO, TYPES, 'tsconfig.json']) {
-    const rivals = file === HELLO ? entryPathsOf('hello') : [file];
-    const present = rivals.find((rival) => existsSync(join(folder, rival)));
-    if (present !== undefined && file !== TYPES) {
-      await remark(`kept   ${present}`);
-      continue;
-    }
-    mkdirSync(dirname(join(folder, file)), { recursive: true });
-    writeFileSync(join(folder, file), readFileSync(new URL(`template/${file}`, import.meta.url)));
-    await remark(`wrote  ${file}`);
-  }
+  const isNew = !existsSync(join(folder, 'functions'));
+  if (await writeIfMissing(folder, HELLO, template(HELLO), entryPathsOf('hello')))
+    for (const file of ['lib/visits.mjs', 'test/hello.test.mjs'])
+      await writeIfMissing(folder, file, template(file));
+  await writeIfMissing(folder, TYPES, template(TYPES), []);
+  await writeIfMissing(folder, 'tsconfig.json', template('tsconfig.json'));
+  await writeIfMissing(folder, '.gitignore', 'node_modules\nstormglass-data\n.env\n');
+  await provideKit(folder, isNew);
   const operand = folder === '.' ? '' : ` ${/^[\w./-]+$/u.test(folder) ? folder : `"${folder}"`}`;
   await remark(`
 With a server running:
   stormglass deploy${operand}
-  stormglass invoke hello '{"name": "Ada"}'`);
+  stormglass invoke hello '{"name": "Ada"}'
+
+Without one, in the folder:
+  node --test`);
 }

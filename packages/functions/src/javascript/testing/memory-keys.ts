@@ -1,0 +1,93 @@
+/** The keys of a `cloud` in memory. It has one writer, so a register never has siblings. */
+import {
+  applyMerge,
+  type Capsule,
+  compareTexts,
+  type EncodedValue,
+  type Failure,
+  isMismatch,
+  joinCopies,
+  type Key,
+  type MergeOperand,
+  mismatchFailure,
+  NO_DEPENDENCIES,
+  registerOf,
+  valueOf,
+  EMPTY_CLOCK,
+} from '@stormglass/core';
+import type { CloudRequest } from '@stormglass/runtime';
+
+const WRITER = 'test';
+
+type Write = Extract<CloudRequest, { type: 'put' | 'merge' | 'delete' }>;
+
+interface Entry {
+  readonly capsule: Capsule;
+  readonly expiresAtMs?: number | undefined;
+}
+
+export class MemoryKeys {
+  #entries = new Map<Key, Entry>();
+  #count = 0;
+  #journal: Write[] | undefined;
+
+  get(key: Key): EncodedValue | undefined {
+    const capsule = this.#held(key);
+    return capsule && valueOf(capsule);
+  }
+
+  list(prefix: string, after: string | undefined, limit: number): Key[] {
+    return [...this.#entries.keys()]
+      .filter((key) => key.startsWith(prefix) && compareTexts(key, after ?? '') > 0)
+      .filter((key) => this.#held(key) !== undefined)
+      .toSorted(compareTexts)
+      .slice(0, limit);
+  }
+
+  write(write: Write): Failure | undefined {
+    let failure: Failure | undefined;
+    if (write.type === 'put') failure = this.#put(write.key, write.value, write.ttlMs);
+    else if (write.type === 'merge') failure = this.#merge(write.key, write.operand);
+    else this.#entries.delete(write.key);
+    if (failure === undefined) this.#journal?.push(write);
+    return failure;
+  }
+
+  #put(key: Key, value: EncodedValue, ttlMs?: number): Failure | undefined {
+    const kind = this.#held(key)?.kind ?? 'register';
+    if (kind !== 'register') return mismatchFailure(key, { held: kind, offered: 'register' });
+    const capsule = registerOf({ ...this.#stamp(), context: EMPTY_CLOCK, value });
+    this.#entries.set(key, { capsule, expiresAtMs: ttlMs && Date.now() + ttlMs });
+    return undefined;
+  }
+
+  #merge(key: Key, operand: MergeOperand): Failure | undefined {
+    const held = this.#held(key);
+    const merged = applyMerge(held, operand, this.#stamp());
+    if (isMismatch(merged)) return mismatchFailure(key, merged.mismatch);
+    this.#entries.set(key, { capsule: joinCopies(held, merged) });
+    return undefined;
+  }
+
+  /** A callee's view of the keys. Its writes reach these only by `keep`. */
+  fork(): { readonly keys: MemoryKeys; readonly keep: () => Failure | undefined } {
+    const keys = new MemoryKeys();
+    const writes: Write[] = [];
+    keys.#entries = new Map(this.#entries);
+    keys.#count = this.#count;
+    keys.#journal = writes;
+    const keep = () => writes.map((write) => this.write(write)).find((failure) => failure);
+    return { keys, keep };
+  }
+
+  #held(key: Key): Capsule | undefined {
+    const entry = this.#entries.get(key);
+    return (entry?.expiresAtMs ?? Infinity) > Date.now() ? entry?.capsule : undefined;
+  }
+
+  #stamp() {
+    this.#count += 1;
+    const count = this.#count;
+    return { writer: WRITER, counter: count, timestamp: count, dependencies: NO_DEPENDENCIES };
+  }
+}

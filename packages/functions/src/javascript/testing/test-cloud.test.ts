@@ -1,0 +1,102 @@
+import { createHmac } from 'node:crypto';
+import { afterEach, expect, test, vi } from 'vitest';
+import { testCloud } from './test-cloud.ts';
+
+afterEach(() => void vi.useRealTimers());
+
+test('values are stored as a server stores them, and each cloud has its own', async () => {
+  const cloud = testCloud({ keys: { 'user:b': 2, 'user:a': { city: 'Oslo' }, other: 0 } });
+  await cloud.put('user:c', { at: new Date(0), bytes: new Uint8Array([1]) });
+  await cloud.delete('user:b');
+  expect(await cloud.get(['user:c', 'user:b', 'other'])).toEqual([
+    { at: '1970-01-01T00:00:00.000Z', bytes: new Uint8Array([1]) },
+    undefined,
+    0,
+  ]);
+  expect(await cloud.list('user:')).toEqual(['user:a', 'user:c']);
+  expect(await cloud.list('user:', { after: 'user:a' })).toEqual(['user:c']);
+  expect([await cloud.siblings('other'), await cloud.siblings('none')]).toEqual([[0], []]);
+  expect(() => cloud.put('k', new Map())).toThrow(/Map/u);
+  expect(await testCloud().get('other')).toBeUndefined();
+});
+
+test('lattices join, and a key keeps its kind until it is deleted', async () => {
+  const cloud = testCloud();
+  const { counter, set, map, max } = cloud.lattice;
+  for (const n of [5, -2, 3]) {
+    await cloud.merge('c', counter(n));
+    await cloud.merge('s', set([Math.abs(n), 5]));
+    await cloud.merge('m', map({ last: n, [`k${n}`]: true }));
+    await cloud.merge('x', max(n));
+  }
+  expect(await cloud.get(['c', 's', 'm', 'x'])).toEqual([
+    6,
+    [2, 3, 5],
+    { last: 3, k5: true, 'k-2': true, k3: true },
+    5,
+  ]);
+  await expect(cloud.put('c', 1)).rejects.toMatchObject({ code: 'lattice-mismatch' });
+  await cloud.delete('c');
+  await cloud.put('c', 1);
+  await expect(cloud.merge('c', counter(1))).rejects.toMatchObject({ code: 'lattice-mismatch' });
+});
+
+test('overlapping updates all count, also while another cloud updates', async () => {
+  const clouds = [testCloud(), testCloud()];
+  const add = (cloud) => cloud.update('n', async (n = 0) => n + 1);
+  await Promise.all([...clouds, ...clouds, ...clouds].map(add));
+  expect(await Promise.all(clouds.map((cloud) => cloud.get('n')))).toEqual([3, 3]);
+});
+
+test('values expire, and waits end, by the clock that the test controls', async () => {
+  vi.useFakeTimers();
+  const cloud = testCloud();
+  await cloud.put('code', 4711, { ttlMs: 1_000 });
+  const waits = Promise.all([cloud.sleep(999), cloud.recv(), cloud.recv({ timeoutMs: 10 })]);
+  await cloud.send(cloud.id, 'hi');
+  await vi.advanceTimersByTimeAsync(999);
+  expect(await waits).toEqual([undefined, { from: cloud.id, message: 'hi' }, undefined]);
+  expect(await cloud.get('code')).toBe(4711);
+  await vi.advanceTimersByTimeAsync(1);
+  expect([await cloud.get('code'), await cloud.list()]).toEqual([undefined, []]);
+});
+
+test('the writes of an invoked function stay only if it returns', async () => {
+  async function charge({ amount }, cloud) {
+    await cloud.merge('paid', cloud.lattice.counter(amount));
+    if (amount > 10) throw Object.assign(new RangeError('Too much.'), { code: 'declined' });
+    return 'ok';
+  }
+  const cloud = testCloud({ functions: { charge } });
+  const results = await Promise.allSettled(
+    [3, 11, 4].map((amount) => cloud.invoke('charge', { amount })),
+  );
+  expect(results).toMatchObject([
+    { value: 'ok' },
+    { reason: { name: 'RangeError', message: 'Too much.', code: 'declined' } },
+    { value: 'ok' },
+  ]);
+  expect(await cloud.get('paid')).toBe(7);
+  await expect(cloud.invoke('refund')).rejects.toThrow(/functions: \{ refund \}/u);
+});
+
+test('secrets are those that the test gives', async () => {
+  const cloud = testCloud({ secrets: { HOOK: 'whsec' } });
+  expect(cloud.secret('HOOK')).toBe('whsec');
+  expect(await cloud.hmac('HOOK', 'a')).toBe(
+    createHmac('sha256', 'whsec').update('a').digest('hex'),
+  );
+  await expect(cloud.hmac('PAY', 'a')).rejects.toThrow(/secrets: \{ PAY \}/u);
+});
+
+test('an option that a method lacks is logged once, and the call goes on', async () => {
+  const lines: string[] = [];
+  const cloud = testCloud({ log: (level, text) => lines.push(`${level} ${text}`) });
+  for (const options of [{ ttl: 60 }, { ttl: 60 }, { ttlMs: 500 }, 60, ['a']])
+    await cloud.put('k', 1, options);
+  expect(await cloud.get('k', { type: 'json' })).toBe(1);
+  expect(lines).toEqual([
+    'warn cloud.put ignores the option ttl. Its only option is ttlMs, in milliseconds.',
+    'warn cloud.get ignores the option type. It has no options.',
+  ]);
+});
