@@ -103,6 +103,7 @@ catalog:
   markdown-it: 15.0.3
   yaml: 2.9.1
   '@oddbird/popover-polyfill': 0.7.3
+  '@remix-run/multipart-parser': ^1.1.1
 
 # Native parts ship prebuilt inside their packages; no install script has to run.
 allowBuilds:

@@ -233,6 +233,7 @@ const serverPackages = [
   'birpc',
   'cookie',
   'croner',
+  '@remix-run/multipart-parser',
   'ipaddr.js',
   'lru-cache',
   'rolldown',

@@ -18,7 +18,6 @@ import type * as z from 'zod';
 import { invalidName } from '../catalog/catalog.ts';
 import { draftOf, type FunctionDraft } from '../catalog/drafts.ts';
 import { areEqualFunctions } from '../catalog/equal-versions.ts';
-import { TOO_SLOW } from '../catalog/function-analyzer.ts';
 import type { DraftOptions, FunctionDrafter } from '../catalog/function-drafter.ts';
 import { boundReached, boundsOf } from '../cluster/space-bounds.ts';
 import { refusalDuringUpgrade } from '../cluster/upgrade.ts';
@@ -154,21 +153,9 @@ export class BundleImporter {
     return succeed({ ...planned.value, keys: changes, answer });
   }
 
-  async #draftsOf(body: Body, options: DraftOptions): Promise<Result<Built>[]> {
-    const drafts = await this.#draftInTurns(body, options, DRAFTS_AT_ONCE);
-    // On a busy host, the parser threads that start for the others can use up a small source's time.
-    const mayBeStarved =
-      drafts.length > 1 && drafts.some((one) => !one.ok && one.failure.detail === TOO_SLOW);
-    return mayBeStarved ? this.#draftInTurns(body, options, 1) : drafts;
-  }
-
   /** Edited functions are built together, wherever they are in the list. None begins after a failure. */
-  #draftInTurns(
-    { functions = [] }: Body,
-    options: DraftOptions,
-    atOnce: number,
-  ): Promise<Result<Built>[]> {
-    const inTurn = fewAtATime(atOnce);
+  #draftsOf({ functions = [] }: Body, options: DraftOptions): Promise<Result<Built>[]> {
+    const inTurn = fewAtATime(DRAFTS_AT_ONCE);
     let failed: Result<Built> | undefined;
     return Promise.all(
       functions.map((bundled) =>

@@ -3,8 +3,7 @@
  */
 import { StoreRefusal } from '@stormglass/runtime';
 import { expect, test, vi } from 'vitest';
-import { TOO_SLOW } from '../catalog/function-analyzer.ts';
-import { makeTestApp, TEST_SETTINGS, type TestApp } from '../testkit/test-app.ts';
+import { makeTestApp, type TestApp } from '../testkit/test-app.ts';
 import { ALL, chain, code, daily, KEYS, OLD } from '../testkit/test-bundle.ts';
 import { startTestCluster } from '../testkit/test-cluster.ts';
 
@@ -38,15 +37,6 @@ async function startWithOld() {
   expect(await api.post(OLD)).toMatchObject({ created: ALL, keys: { written: KEYS.length } });
   return { ...app, ...api };
 }
-
-test('sources that the parser has no time for are tried once more', async () => {
-  const slow = { ok: false, failure: { type: 'syntax-error', detail: TOO_SLOW } } as const;
-  const analyzeFunction = vi.fn(TEST_SETTINGS.analyzeFunction).mockResolvedValueOnce(slow);
-  await using app = await makeTestApp({ analyzeFunction });
-  expect(await apiOf(app).post(OLD)).toMatchObject({ created: ALL });
-  analyzeFunction.mockResolvedValue(slow);
-  expect(await apiOf(app).post(NEW)).toMatchObject({ detail: TOO_SLOW, function: 'second' });
-});
 
 test('a space comes out as it went in, and a second import makes no version', async () => {
   await using space = await startWithOld();

@@ -6,12 +6,12 @@ import { fail, type Result } from '@stormglass/core';
 import type { FunctionSource, PlannedFunction } from '@stormglass/functions/source';
 import { ThreadPool } from '@stormglass/node';
 
-/** Ten times as long as a source of the maximum size takes. */
+/** CPU time: ten times as much as a source of the maximum size takes. */
 const TIME_LIMIT_MS = 2_000;
+const WAIT_MS_MAX = 30_000;
 /** Enough that a few pathological sources do not block other authors. */
 const THREADS_MAX = 4;
-/** The detail of a parse that ran out of time, which a busy host can cause too. */
-export const TOO_SLOW =
+const TOO_SLOW =
   `Parsing the source takes longer than ${TIME_LIMIT_MS / 1_000} s. ` +
   `Nest it less, or split it into several functions.`;
 
@@ -23,11 +23,17 @@ export function makeFunctionAnalyzer(): FunctionAnalyzer {
     entry: new URL('analyze-function-main.ts', import.meta.url),
     threadsMax: THREADS_MAX,
     timeLimitMs: TIME_LIMIT_MS,
+    waitMsMax: WAIT_MS_MAX,
     resourceLimits: { maxOldGenerationSizeMb: 256 },
   });
   return async (input) => {
     const outcome = await threads.run(input);
     if (outcome.ok) return outcome.answer;
+    if (outcome.reason === 'starved')
+      return fail({
+        type: 'overloaded',
+        detail: 'The server is too busy to parse the source. Try again.',
+      });
     const detail =
       outcome.reason === 'time-limit'
         ? TOO_SLOW

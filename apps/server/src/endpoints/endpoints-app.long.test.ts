@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { createServer } from 'node:net';
+import { brotliCompressSync, gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { portOf } from '../startup/serve.ts';
 import { makeTestApp } from '../testkit/test-app.ts';
@@ -316,4 +317,25 @@ test.each([
   expect(new EndpointsPort({ host, port: 4_601 }).urlOf(headers)).toBe(url);
   const publicUrl = 'https://hooks.example';
   expect(new EndpointsPort({ host, port: 4_601, publicUrl }).urlOf(headers)).toBe(publicUrl);
+});
+
+test('a compressed body is unpacked within the limit, and other labels are passed over', async () => {
+  await using server = await makeTestApp();
+  const source = "(a, request) => [a, request.headers['content-encoding'] ?? null]";
+  const base = await endpointsOf(server.send).serve('f', source, { path: '/f' });
+  const send = async (encoding: string, body: Uint8Array | string) => {
+    const headers = { 'content-type': 'application/json', 'content-encoding': encoding };
+    return (await call(`${base}/f`, { method: 'POST', headers, body })).json;
+  };
+  const json = '{"a":1}';
+  expect(await send('gzip', gzipSync(json))).toEqual([1, null]);
+  expect(await send('identity, BR', brotliCompressSync(json))).toEqual([1, null]);
+  expect(await send('UTF-8', json)).toEqual([1, 'UTF-8']);
+  for (const broken of [json, gzipSync(json).subarray(0, 15)])
+    expect(await send('gzip', broken)).toMatchObject({
+      status: 400,
+      detail: expect.stringContaining('not gzip'),
+    });
+  expect(await send('gzip', gzipSync(Buffer.alloc(17 << 20)))).toMatchObject({ status: 413 });
+  expect(await send('compress', json)).toMatchObject({ status: 415 });
 });

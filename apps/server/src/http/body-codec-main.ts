@@ -17,8 +17,8 @@ export type CodecAnswer =
   | { readonly type: 'read'; readonly read: BodyRead }
   | { readonly type: 'packed'; readonly bytes: Uint8Array };
 
-answerTasks<CodecTask, CodecAnswer>(async (task) => {
-  if (task.type === 'content') return { type: 'content', read: await readContent(task.body) };
+answerTasks<CodecTask, CodecAnswer>((task) => {
+  if (task.type === 'content') return { type: 'content', read: readContent(task.body) };
   return task.type === 'read'
     ? { type: 'read', read: readBody(task.body) }
     : { type: 'packed', bytes: packJsonText(task.text) };

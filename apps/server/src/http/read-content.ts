@@ -5,6 +5,7 @@
 import { isUtf8 } from 'node:buffer';
 import { fail, type Failure, parseJsonText, type Result, succeed } from '@stormglass/core';
 import { digestOf, VALUE_DEPTH_MAX } from './read-body.ts';
+import { readMultipart, readUrlEncoded } from './read-form.ts';
 
 export interface ContentToRead {
   readonly bytes: Uint8Array;
@@ -109,35 +110,20 @@ const bufferOf = ({ buffer, byteOffset, byteLength }: Uint8Array): Buffer =>
 
 const bytesValue = (bytes: Uint8Array) => ({ $bytes: bufferOf(bytes).toString('base64') });
 
-async function parseMultipart({ bytes, contentType }: ContentToRead): Promise<Result<unknown>> {
-  const headers = { 'content-type': contentType };
-  const form = await new Response(bufferOf(bytes), { headers }).formData().catch(() => undefined);
-  if (form === undefined)
-    return fail({ type: 'invalid-request', detail: 'The body is not a valid multipart form.' });
-  const entries: [string, unknown][] = [];
-  for (const [field, value] of form) {
-    if (typeof value === 'string') entries.push([field, value]);
-    else
-      entries.push([
-        field,
-        { name: value.name, type: value.type, bytes: bytesValue(await value.bytes()) },
-      ]);
-  }
-  return succeed(Object.fromEntries(groupFields(entries)));
-}
-
 /** `undefined` for a type without fields. */
-function parseFields(
-  toRead: ContentToRead,
-  text: string | undefined,
-): Result<unknown> | Promise<Result<unknown>> | undefined {
+function parseFields(toRead: ContentToRead, text: string | undefined): Result<unknown> | undefined {
   const { bytes, contentType } = toRead;
   if (!toRead.isParsed || bytes.length === 0) return undefined;
   if (JSON_TYPE.test(contentType)) return parseJson(text);
-  if (MULTIPART_TYPE.test(contentType)) return parseMultipart(toRead);
-  if (!FORM_TYPE.test(contentType)) return undefined;
-  const form = new URLSearchParams(text ?? bufferOf(bytes).toString());
-  return succeed(Object.fromEntries(groupFields(form)));
+  const isMultipart = MULTIPART_TYPE.test(contentType);
+  if (!isMultipart && !FORM_TYPE.test(contentType)) return undefined;
+  const form = (isMultipart ? readMultipart : readUrlEncoded)(bufferOf(bytes), contentType);
+  if (!form.ok) return form;
+  const entries = form.value.map(([name, value]): [string, unknown] => [
+    name,
+    typeof value === 'string' ? value : { ...value, bytes: bytesValue(value.bytes) },
+  ]);
+  return succeed(Object.fromEntries(groupFields(entries)));
 }
 
 /** Whether the body can be passed on as text in all the places that are asked for. */
@@ -184,7 +170,7 @@ function contentOf(toRead: ContentToRead, text: string | undefined, parsed: unkn
   };
 }
 
-export function readContent(toRead: ContentToRead): Result<Content> | Promise<Result<Content>> {
+export function readContent(toRead: ContentToRead): Result<Content> {
   const { bytes, contentType } = toRead;
   const isReadable = isUtf8(bytes);
   const hasText = isReadable && hasRoomForText(toRead);
@@ -193,8 +179,6 @@ export function readContent(toRead: ContentToRead): Result<Content> | Promise<Re
     return fail(ARGUMENTS_TOO_LARGE);
   // Unlike `TextDecoder`, this keeps a byte order mark, which a signature covers.
   const text = hasText ? bufferOf(bytes).toString() : undefined;
-  const finish = (parsed: Result<unknown> | undefined): Result<Content> =>
-    parsed?.ok === false ? parsed : succeed(contentOf(toRead, text, parsed?.value));
   const parsed = parseFields(toRead, text);
-  return parsed instanceof Promise ? parsed.then(finish) : finish(parsed);
+  return parsed?.ok === false ? parsed : succeed(contentOf(toRead, text, parsed?.value));
 }

@@ -25,7 +25,12 @@ const FAILURES: Readonly<Record<Exclude<BodyRefusal, 'too-large'>, Failure>> = {
 
 const budget = new BodyBudget();
 
-function drain(request: Readable): void {
+export interface BodyLimit {
+  readonly bytesMax: number;
+  readonly tooLarge: () => Failure;
+}
+
+export function drain(request: Readable): void {
   let bytes = 0;
   const count = (chunk: Buffer): void => {
     bytes += chunk.length;
@@ -38,7 +43,7 @@ function drain(request: Readable): void {
 export async function receiveRequest(
   request: Readable,
   response: ServerResponse,
-  limit: { readonly bytesMax: number; readonly tooLarge: () => Failure },
+  limit: BodyLimit,
 ): Promise<Result<Buffer[]>> {
   if (response.closed) return fail(FAILURES['cut-off']);
   const { chunks, release } = budget.receive(request, limit.bytesMax);

@@ -1,6 +1,6 @@
 import type { ScheduleTrigger } from '@stormglass/contract';
 import { expect, test } from 'vitest';
-import { dueTimesOf, prepareDueTimes } from './due-times.ts';
+import { ambiguousZoneOf, dueTimesOf, prepareDueTimes } from './due-times.ts';
 
 /** The first due times after `from`, in UTC and without year and seconds. */
 async function timesOf(schedule: ScheduleTrigger, from: string, count: number): Promise<string[]> {
@@ -25,6 +25,8 @@ test.each<[ScheduleTrigger, string, string[]]>([
   [{ cron: '0 7 * * 1-5' }, '2027-01-01T07:00Z', ['01-04T07:00', '01-05T07:00']],
   [{ cron: '0 7 * * mon', timezone: 'Asia/Kolkata' }, '2027-01-01', ['01-04T01:30', '01-11T01:30']],
   [{ cron: '0 0 3 * fri' }, '2027-01-01', ['01-03T00:00', '01-08T00:00']],
+  [{ cron: '0 0 1-7 * */7' }, '2027-01-01', ['01-03T00:00', '02-07T00:00']],
+  [{ cron: '0 0 */2 * mon' }, '2027-01-01', ['01-11T00:00', '01-25T00:00']],
   [{ cron: '0 0 L * *' }, '2028-01-31', ['02-29T00:00', '03-31T00:00']],
   [{ cron: '5/30 * * * *' }, '2027-01-01', ['01-01T00:05', '01-01T00:35']],
   [{ cron: '@daily', timezone: BERLIN }, SPRING, ['03-28T22:00', '03-29T22:00']],
@@ -57,4 +59,10 @@ test.each<ScheduleTrigger>([
 ])('%j is refused', async (schedule) => {
   await prepareDueTimes(schedule);
   expect(dueTimesOf(schedule)).toMatchObject({ failure: { type: 'invalid-request' } });
+});
+
+test('of the zones with three letters, only those of IANA can be saved', () => {
+  const zones = ['UTC', 'cet', 'EST', 'Asia/Dhaka', 'BST', 'ist', 'PST'];
+  const refused = zones.filter((timezone) => ambiguousZoneOf({ cron: '@daily', timezone }));
+  expect(refused).toEqual(['BST', 'ist', 'PST']);
 });

@@ -2,7 +2,7 @@
  * The times at which a schedule is due, in milliseconds since 1970.
  */
 import type { ScheduleTrigger } from '@stormglass/contract';
-import { fail, must, type Result, succeed } from '@stormglass/core';
+import { fail, type Failure, must, type Result, succeed } from '@stormglass/core';
 import type * as Croner from 'croner';
 import * as z from 'zod';
 import { shown } from '../http/problem-document.ts';
@@ -52,6 +52,17 @@ function isTimeZone(timeZone: string): boolean {
   }
 }
 
+/** Node also takes other names of three letters, and guesses: `BST` is Bangladesh to it. */
+const SHORT_IANA_NAMES = /^(?:utc|uct|gmt|[cemw]et|[ehm]st|prc|ro[ck])$/iu;
+
+/** Only for a schedule that is being saved. One that is stored stays due as it was. */
+export function ambiguousZoneOf(schedule: ScheduleTrigger): Failure | undefined {
+  const timezone = ('cron' in schedule && schedule.timezone) || 'UTC';
+  if (!/^[a-z]{3}$/iu.test(timezone) || SHORT_IANA_NAMES.test(timezone)) return undefined;
+  const detail = `schedule/timezone takes a name such as Europe/London; ${timezone} is an abbreviation, which several zones may share.`;
+  return { type: 'invalid-request', detail };
+}
+
 /** Loaded with the first cron schedule, so that it costs other servers nothing. */
 let croner: typeof Croner | undefined;
 
@@ -69,6 +80,7 @@ function byCron(pattern: string, timezone = 'UTC'): Result<DueTimes> {
   // The library would take a text with a colon for a single time.
   if (!/^\s*(?:@\w+|[^\s:]+(?:\s+[^\s:]+){4})\s*$/u.test(pattern)) return invalid('cron', wanted);
   const { Cron } = must(croner, 'the schedule has been prepared');
+  const [, , day = '', , weekday = ''] = pattern.trim().split(/\s+/u);
   const options = {
     timezone,
     mode: '5-part',
@@ -76,6 +88,8 @@ function byCron(pattern: string, timezone = 'UTC'): Result<DueTimes> {
     fixedTimeRule: 'no-wildcard',
     // Lets `0/15` stand for `0-59/15`, as people write it for EventBridge.
     sloppyRanges: true,
+    // As in Vixie cron, so that `0 0 1-7 * */7` is the first Sunday.
+    domAndDow: day.startsWith('*') || weekday.startsWith('*'),
   } as const;
   try {
     const cron = new Cron(pattern, options);

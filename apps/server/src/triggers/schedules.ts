@@ -14,7 +14,7 @@ import { makeProgram } from '../catalog/program.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { boundsOf } from '../cluster/space-bounds.ts';
 import type { InvocationService } from '../invocations/invocation-service.ts';
-import { type DueTimes, dueTimesOf, prepareDueTimes } from './due-times.ts';
+import { ambiguousZoneOf, type DueTimes, dueTimesOf, prepareDueTimes } from './due-times.ts';
 import { probeCluster, StallMeter } from './stall-meter.ts';
 import type { Trigger } from './trigger-record.ts';
 import type { ScheduleHooks, Triggers } from './triggers.ts';
@@ -110,7 +110,8 @@ export class Schedules implements ScheduleHooks {
   async check(schedule: ScheduleTrigger): Promise<Failure | undefined> {
     await prepareDueTimes(schedule);
     const times = dueTimesOf(schedule);
-    if (!times.ok) return times.failure;
+    const failure = times.ok ? ambiguousZoneOf(schedule) : times.failure;
+    if (failure !== undefined) return failure;
     const everyMsMin = boundsOf(this.#deps.cluster)?.everyMsMin ?? 0;
     if (!('everyMs' in schedule) || schedule.everyMs >= everyMsMin) return undefined;
     const detail = `schedule/everyMs has to be at least ${everyMsMin} in a space; got ${schedule.everyMs}.`;

@@ -8,18 +8,24 @@ import { type ResourceLimits, type Transferable, Worker } from 'node:worker_thre
 
 /** A thread without work ends after this time. */
 const IDLE_MS = 30_000;
+/** Keeps the looks at a thread's CPU time few as it nears its limit. */
+const LOOK_LATER_MS = 100;
 
 export interface ThreadPoolOptions {
   /** A module that calls `answerTasks`. */
   readonly entry: URL;
   readonly threadsMax: number;
   readonly timeLimitMs: number;
+  /** If set, the time limit counts the thread's CPU time, and this bounds the time on the clock. */
+  readonly waitMsMax?: number;
   readonly resourceLimits?: ResourceLimits | undefined;
 }
 
 export type TaskOutcome<Output> =
   | { readonly ok: true; readonly answer: Output }
   | { readonly ok: false; readonly reason: 'time-limit' }
+  /** `waitMsMax` has passed while the host was too busy to give the task its CPU time. */
+  | { readonly ok: false; readonly reason: 'starved' }
   /** The task threw, or exhausted its thread's memory or stack. */
   | { readonly ok: false; readonly reason: 'thread-ended'; readonly error: unknown };
 
@@ -35,6 +41,13 @@ interface Thread<Task, Output> {
   pending: Pending<Task, Output> | undefined;
   timer: NodeJS.Timeout | undefined;
 }
+
+/** The CPU time of a thread so far; 0 once it has ended. */
+const cpuMsOf = (worker: Worker): Promise<number> =>
+  worker.cpuUsage().then(
+    ({ user, system }) => (user + system) / 1_000,
+    () => 0,
+  );
 
 export class ThreadPool<Task, Output> {
   readonly #options: ThreadPoolOptions;
@@ -89,11 +102,24 @@ export class ThreadPool<Task, Output> {
     }
     clearTimeout(thread.timer);
     thread.pending = next;
-    thread.timer = setTimeout(() => {
-      this.#end(thread, { ok: false, reason: 'time-limit' });
-    }, this.#options.timeLimitMs);
+    this.#limitTime(thread);
     thread.worker.ref();
     thread.worker.postMessage(next.task, next.transfer);
+  }
+
+  #limitTime(thread: Thread<Task, Output>): void {
+    const { timeLimitMs, waitMsMax } = this.#options;
+    const { worker, pending } = thread;
+    const giveUpMs = performance.now() + (waitMsMax ?? 0);
+    const before = waitMsMax === undefined ? undefined : cpuMsOf(worker);
+    const look = async (): Promise<void> => {
+      const usedMs = before === undefined ? timeLimitMs : (await cpuMsOf(worker)) - (await before);
+      if (thread.pending !== pending) return;
+      if (usedMs >= timeLimitMs) this.#end(thread, { ok: false, reason: 'time-limit' });
+      else if (performance.now() >= giveUpMs) this.#end(thread, { ok: false, reason: 'starved' });
+      else thread.timer = setTimeout(() => void look(), timeLimitMs - usedMs + LOOK_LATER_MS);
+    };
+    thread.timer = setTimeout(() => void look(), timeLimitMs);
   }
 
   #settle(thread: Thread<Task, Output>, outcome: TaskOutcome<Output>): void {

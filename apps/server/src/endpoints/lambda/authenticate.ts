@@ -35,7 +35,7 @@ export async function authenticate(
   if (authorization === undefined) return UNSIGNED;
   const key = apiKeys.get(authorization.accessKeyId);
   if (key === undefined) return UNKNOWN_KEY;
-  const body = await receiveBody(response, cluster);
+  const body = await receiveBody(response, cluster, { isSigned: true });
   if (!body.ok) return refusalOf(body.failure);
   const secret = await apiKeys.secretOf(key);
   if (!secret.ok) return refusalOf(secret.failure);
