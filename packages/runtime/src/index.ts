@@ -223,3 +223,4 @@ export type {
 } from './ports/fetch-service.ts';
 export type { FetchOutcome, FetchRequest } from './protocol/values/outbound.ts';
 export type { ReplicaFor } from './scheduler/commit/replica-routes.ts';
+export type { BroughtDefinitions } from './protocol/values/dag.ts';

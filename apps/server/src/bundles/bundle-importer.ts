@@ -29,7 +29,7 @@ import type { EndpointsAccess } from '../triggers/endpoints-access.ts';
 import { type BatchDependencies, digestOf } from './batch-intent.ts';
 import type { Batch, BatchWriter, Change } from './batch-writer.ts';
 import { ImportPlan, unlessEmpty } from './import-plan.ts';
-import { inParts, type KeyValue, keyValueOf, normalized } from './key-values.ts';
+import { IF_ABSENT, inParts, type KeyValue, keyValueOf, normalized } from './key-values.ts';
 import { secretsNamedBy } from './secret-names.ts';
 
 /** The values of `data` are JSON text. */
@@ -91,6 +91,40 @@ export class BundleImporter {
     return taken;
   }
 
+  /** Checks and builds functions as an import does, and saves nothing. */
+  async draftFunctions(
+    functions: NonNullable<Body['functions']>,
+    options: DraftOptions,
+  ): Promise<Result<readonly FunctionDraft[]>> {
+    const body: Body = { stormglass: 1, functions };
+    const refusal = this.#checkLists(body);
+    if (refusal !== undefined) return fail(refusal);
+    const drafts: FunctionDraft[] = [];
+    for (const one of await this.#draftsOf(body, options)) {
+      if (!one.ok) return one;
+      drafts.push(one.value[0]);
+    }
+    return succeed(drafts);
+  }
+
+  /** `BatchWriter` then saves each definition only if it is still the one that the plan has seen. */
+  #conflictOf({ ifMatch = {} }: Body): Failure | undefined {
+    for (const [path, etag] of Object.entries(ifMatch)) {
+      const [, kind, name] = /^(function|dag)s\/(.+)$/u.exec(path) ?? [];
+      if (name === undefined)
+        return invalid(`ifMatch takes functions/NAME and dags/NAME, not ${shown(path)}`, {});
+      const conflict = this.#deps.catalog.conflictOf(
+        kind === 'dag' ? 'dag' : 'function',
+        name,
+        etag === null ? IF_ABSENT : { ifMatch: [etag] },
+      );
+      if (conflict === undefined) continue;
+      const what = etag === null ? 'exists already' : 'has changed since you read it';
+      return { ...conflict, detail: `${shown(path)} ${what}, so nothing was imported.` };
+    }
+    return undefined;
+  }
+
   #checkLists(body: Body): Failure | undefined {
     const { cluster } = this.#deps;
     const { functions = [], triggers = [], data = [] } = body;
@@ -135,6 +169,9 @@ export class BundleImporter {
     const dags = dagsOf(body).map((dag) => draftOf(dag.name, dag));
     const drafts = { functions, dags, triggers, onConflict, enableTriggers };
     const planned = await new ImportPlan(this.#deps, drafts).make();
+    // Checked after the plan, so that no save can slip in between, and before its faults, which it may explain.
+    const conflict = this.#conflictOf(body);
+    if (conflict !== undefined) return fail(conflict);
     if (!planned.ok) return planned;
     const { changes, kept } = await this.#compareKeys(entries.value, onConflict === 'replace');
     if (!options.isDryRun && planned.value.triggers.some(({ http }) => http !== undefined)) {

@@ -33,7 +33,12 @@ import {
   withSubDags,
 } from '@stormglass/core';
 import { storedCodec } from '@stormglass/node';
-import { ignoreRefusal, storedDag, storedFunction } from '@stormglass/runtime';
+import {
+  type BroughtDefinitions,
+  ignoreRefusal,
+  storedDag,
+  storedFunction,
+} from '@stormglass/runtime';
 import * as z from 'zod';
 import { type Cluster, dropDamagedRecords } from '../cluster/cluster.ts';
 import { refusalDuringUpgrade, refusalOfLevel } from '../cluster/upgrade.ts';
@@ -53,6 +58,7 @@ import {
   type DefinitionKind,
   type InvocationTarget,
   makeProgram,
+  unpublishedId,
   type Program,
   type VersionReference,
 } from './program.ts';
@@ -113,6 +119,11 @@ export interface DefinitionBatch {
   readonly nonce: string;
   /** The drafts are former versions, which come back even if they do not fit each other. */
   readonly isUndo?: boolean;
+}
+
+interface Lookup {
+  readonly function: (name: string) => FunctionDefinition | undefined;
+  readonly dag: (name: string) => Dag | undefined;
 }
 
 interface Changes {
@@ -260,13 +271,26 @@ export class Catalog {
   }
 
   /** The DAG's sub-DAGs at any depth, each after its own, and the functions of all of them. */
-  partsOf(dag: Dag): {
+  partsOf(
+    dag: Dag,
+    find: Lookup = this.lookup(),
+  ): {
     readonly dags: readonly Dag[];
     readonly functions: readonly FunctionDefinition[];
   } {
-    const dags = [...withSubDags(dagsCalledBy(dag), this.dags.named).values()];
+    const dags = [...withSubDags(dagsCalledBy(dag), find.dag).values()];
     const names = new Set([dag, ...dags].flatMap(functionsCalledBy));
-    return { dags, functions: [...names].flatMap((name) => this.functions.named(name) ?? []) };
+    return { dags, functions: [...names].flatMap((name) => find.function(name) ?? []) };
+  }
+
+  /** Finds definitions by their current names, those that a request brings first. */
+  lookup(brought?: BroughtDefinitions): Lookup {
+    if (brought === undefined) return { function: this.functions.named, dag: this.dags.named };
+    const functions = new Map(brought.functions.map((one) => [one.name, one]));
+    return {
+      function: (name) => functions.get(name) ?? this.functions.named(name),
+      dag: (name) => brought.dags.find((one) => one.name === name) ?? this.dags.named(name),
+    };
   }
 
   #idOfCallee(node: DagNode): string {
@@ -284,7 +308,7 @@ export class Catalog {
     const cluster = this.#cluster;
     const ofFlow =
       'nodes' in draft && isFlow(draft)
-        ? refusalDuringUpgrade(cluster, 'Conditions, retries, lists and sub-DAGs')
+        ? refusalDuringUpgrade(cluster, 'Conditions, retries, lists and sub-DAGs', 20)
         : undefined;
     const ofLevel = 'nodes' in draft ? refusalOfLevel(cluster, draft.consistency) : undefined;
     return (
@@ -400,7 +424,8 @@ export class Catalog {
   }
 
   /** The versions that run if the target is invoked now. */
-  readonly programOf = (target: InvocationTarget): Program => {
+  readonly programOf = (target: InvocationTarget, brought?: BroughtDefinitions): Program => {
+    if (brought !== undefined) return this.#programOfDraft(target, brought);
     if (target.kind === 'dag') return this.#programOf('dag', target.dag);
     const definition = this.functions.named(target.name);
     return definition === undefined
@@ -417,6 +442,22 @@ export class Catalog {
       ? { kind: 'dag', dag: newest }
       : { kind: 'function', name: newest.name };
   };
+
+  /** The parts of a draft have the version 0. */
+  #programOfDraft(target: InvocationTarget, brought: BroughtDefinitions): Program {
+    const find = this.lookup(brought);
+    const definition = target.kind === 'dag' ? target.dag : find.function(target.name);
+    if (definition === undefined) return unversionedProgram(target);
+    const { functions, dags } =
+      'nodes' in definition
+        ? this.partsOf(definition, find)
+        : { functions: [definition], dags: [] };
+    const shown = (one: Definition): VersionReference =>
+      one.version > 0
+        ? referenceTo(one)
+        : { id: one.id ?? unpublishedId(one.name), name: one.name, version: 0 };
+    return makeProgram(target.kind, shown(definition), functions.map(shown), dags.map(shown));
+  }
 
   #programOf(kind: DefinitionKind, definition: Definition): Program {
     const known = this.#programs.get(definition);

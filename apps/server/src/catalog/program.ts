@@ -27,6 +27,9 @@ export interface Program extends VersionReference {
 /** Marks the name of a sub-DAG in the stored form. No name has a colon. */
 const SUB_DAG = 'dag:';
 
+/** The id in the runs of a draft whose name had no definition yet. */
+export const unpublishedId = (name: string): string => `draft:${name}`;
+
 export function makeProgram(
   kind: DefinitionKind,
   target: VersionReference,

@@ -35,4 +35,6 @@ export const refusalOfLevel = (
   cluster: Parameters<typeof refusalDuringUpgrade>[0],
   level: ConsistencyLevel | undefined,
 ): Failure | undefined =>
-  level === 'serializable' ? refusalDuringUpgrade(cluster, 'The level serializable') : undefined;
+  level === 'serializable'
+    ? refusalDuringUpgrade(cluster, 'The level serializable', 20)
+    : undefined;

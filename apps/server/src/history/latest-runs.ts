@@ -4,7 +4,7 @@
 import { copyOfText } from '@stormglass/core';
 import { BLOCKS_PER_SEGMENT, type BlockStore } from './block-store.ts';
 import { pinnedIds, pinnedRun } from './pins.ts';
-import type { RunRecord } from './run-record.ts';
+import { isTrial, type RunRecord } from './run-record.ts';
 
 /** A run without its values, which may be large. */
 export type RunHead = Pick<RunRecord, 'id' | 'ordinal' | 'status' | 'startedAtMs' | 'durationUs'>;
@@ -32,7 +32,7 @@ export function latestRuns(store: BlockStore, dags: readonly string[]): LatestRu
   /** The DAGs that may have a later run in the blocks that are left. */
   const open = new Set(dags).intersection(new Set(recorded));
   const offer = (run: RunRecord | undefined): void => {
-    if (run?.program.kind === 'dag' && open.has(run.program.id))
+    if (run?.program.kind === 'dag' && open.has(run.program.id) && !isTrial(run))
       keepIfLater(latest, run.program.id, run);
   };
   const { oldest } = store;

@@ -13,6 +13,13 @@ export interface Retry {
   readonly atMs: number;
 }
 
+/** The draft that a request has brought, as JSON texts. Both are empty in a list. */
+export interface RecordedDraft {
+  readonly sent: string;
+  /** Its DAG and functions as `GET /invocations/{id}/program` shows them. */
+  readonly details: string;
+}
+
 export interface RunRecord {
   readonly id: InvocationId;
   /** Grows with the time of the start, also over restarts; the page cursor. */
@@ -20,6 +27,8 @@ export interface RunRecord {
   readonly program: Program;
   /** The name of the trigger that started the run. */
   readonly trigger?: string | undefined;
+  readonly draft?: RecordedDraft | undefined;
+  readonly isDryRun?: boolean | undefined;
   readonly consistency: string;
   readonly status: string;
   /** Milliseconds since 1970. */
@@ -59,6 +68,17 @@ const headText = (run: RunRecord): string =>
   `${Number(run.isAccepted)}${run.trigger === undefined ? '' : ` ${run.trigger}`}` +
   `${UNIT}${run.program.text}${UNIT}`;
 
+/** Whether the run only tried something out. Such runs are not traffic. */
+export const isTrial = ({ draft, isDryRun }: Pick<RunRecord, 'draft' | 'isDryRun'>): boolean =>
+  draft !== undefined || isDryRun === true;
+
+/** Further units, which earlier releases ignore. */
+function trialPieces(run: RunRecord): readonly string[] {
+  if (!isTrial(run)) return [];
+  const { draft, isDryRun = false } = run;
+  return [`${UNIT}${Number(isDryRun)}`, ...(draft ? [UNIT, draft.sent, UNIT, draft.details] : [])];
+}
+
 /** The stored form, with each field that may be large as a piece of its own. */
 export const runPieces = (run: RunRecord): readonly string[] => [
   headText(run),
@@ -67,6 +87,7 @@ export const runPieces = (run: RunRecord): readonly string[] => [
   ...run.output,
   UNIT,
   run.session,
+  ...trialPieces(run),
 ];
 
 export const runText = (run: RunRecord): string => runPieces(run).join('');
@@ -75,7 +96,9 @@ export function parseRuns(text: string): readonly RunRecord[] {
   if (text === '') return [];
   const programs = new Map<string, Program>();
   return text.split(RECORD_SEPARATOR).map((record) => {
-    const [head = '', programText = '', args = '', output = '', session = ''] = record.split(UNIT);
+    const units = record.split(UNIT);
+    const [head = '', programText = '', args = '', output = '', session = ''] = units;
+    const [dryRun, sent, details = ''] = units.slice(5);
     const words = head.split(' ');
     const word = (at: number): string => words[at] ?? '';
     const program = programs.get(programText) ?? parseProgram(programText);
@@ -96,6 +119,8 @@ export function parseRuns(text: string): readonly RunRecord[] {
       ...(onlySink !== undefined && { onlySink }),
       isAccepted: word(11) === '1',
       ...(words.length > 12 && { trigger: word(12) }),
+      ...(dryRun === '1' && { isDryRun: true }),
+      ...(sent !== undefined && { draft: { sent, details } }),
       program,
       arguments: args,
       output: [output],
@@ -111,6 +136,7 @@ const LISTED_SESSION_LENGTH_MAX = 64 * 1024;
 /** Truncates a record for a list, so that a page of large runs stays small. */
 export const listed = (run: RunRecord): RunRecord => ({
   ...run,
+  ...(run.draft && { draft: { sent: '', details: '' } }),
   session: run.session.length > LISTED_SESSION_LENGTH_MAX ? '' : run.session,
   arguments: beginningOf([run.arguments], LISTED_LENGTH_MAX + 1),
   output:

@@ -7,6 +7,7 @@ import { copyOfText } from '@stormglass/core';
 import type { BlockStore, EndedRun } from './block-store.ts';
 import { DurationHistogram } from './duration-histogram.ts';
 import { activitiesOf, type RunActivity } from './node-activity.ts';
+import { isTrial } from './run-record.ts';
 import { LOGGED_LATE_MS } from './stale-reads.ts';
 import type { LocatedRun } from './stored-events.ts';
 import { TrafficTally } from './traffic-tally.ts';
@@ -53,7 +54,7 @@ export class TrafficSecond {
     const ended = blocks.flatMap((block) =>
       store
         .runsOf(block)
-        .filter(({ program }) => program.kind === 'dag' && program.id === dag)
+        .filter((run) => run.program.kind === 'dag' && run.program.id === dag && !isTrial(run))
         .map((run) => ({ run, block })),
     );
     const traced = ended.filter(({ run }) => run.isTraced);

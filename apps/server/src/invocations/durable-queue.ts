@@ -18,6 +18,7 @@ import {
   type Store,
   storedAnswer,
   storedDag,
+  storedFunction,
   storedIdentity,
   type StoreEntry,
   StoreRefusal,
@@ -39,6 +40,15 @@ const RETRY_MS = 100;
 const storedArgument = z.union([z.object({ value: z.string() }), z.object({ ref: z.string() })]);
 export const storedArguments = z.map(z.string(), z.map(z.string(), storedArgument));
 
+/** The fields that the stored request has in common with its assignment to a machine. */
+export const trialFields = {
+  definitions: z
+    .object({ functions: z.array(storedFunction), dags: z.array(storedDag) })
+    .optional(),
+  isDryRun: z.boolean().optional(),
+  keepsResults: z.boolean().optional(),
+};
+
 const target = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('dag'), dag: storedDag }),
   z.object({ kind: z.literal('function'), name: z.string() }),
@@ -52,6 +62,9 @@ const acceptedInvocation = z.object({
   startedAtMs: z.number(),
   consistency: z.enum(allLevels),
   trigger: z.string().optional(),
+  /** These two outlast `request`, for the history. */
+  draft: z.object({ sent: z.string(), details: z.string() }).optional(),
+  isDryRun: z.boolean().optional(),
   /** Absent once the invocation has ended. */
   request: z
     .object({
@@ -62,6 +75,7 @@ const acceptedInvocation = z.object({
       timeoutMs: z.number().optional(),
       trace: z.boolean(),
       traceparent: z.string().optional(),
+      ...trialFields,
     })
     .optional(),
   answer: storedAnswer.optional(),

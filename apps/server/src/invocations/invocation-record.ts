@@ -30,6 +30,8 @@ export interface InvocationRecord {
   /** The DAG or function as it was when it was invoked. */
   readonly target: InvocationTarget;
   readonly trigger: RunRecord['trigger'];
+  readonly draft?: RunRecord['draft'];
+  readonly isDryRun?: RunRecord['isDryRun'];
   readonly consistency: ConsistencyLevel;
   /** Milliseconds since 1970. */
   readonly startedAtMs: number;
@@ -156,6 +158,8 @@ export function runOf(record: InvocationRecord, isAccepted = false): RunRecord {
     ordinal: record.ordinal,
     program: record.program,
     trigger: record.trigger,
+    draft: record.draft,
+    isDryRun: record.isDryRun,
     consistency: record.consistency,
     status: statusOf(record),
     startedAtMs: record.startedAtMs,

@@ -63,6 +63,8 @@ export interface BoundRequest extends Omit<
   readonly consistency: ConsistencyLevel;
   /** The name of the trigger that starts the run. */
   readonly trigger?: string | undefined;
+  /** The draft that `definitions` were made from. */
+  readonly draft?: InvocationRecord['draft'];
   /** Whether a run that has written nothing uses up its idempotency key. By default each one does. */
   readonly usesUpKey?: ((answer: InvocationAnswer) => boolean) | undefined;
 }
@@ -311,7 +313,7 @@ export class InvocationService {
   ): Promise<Result<Submission>> {
     // A schedule, whose mark is saved with the request, has no caller who could try again.
     const refusal =
-      bound.ok && savedWith === undefined
+      bound.ok && savedWith === undefined && bound.value.draft === undefined
         ? this.#deps.refusalBySla?.(nameOf(bound.value.target))
         : undefined;
     const admitted = refusal === undefined ? this.#admit(bound, isAsync) : fail(refusal);
@@ -366,7 +368,7 @@ export class InvocationService {
   }
 
   async #accept(
-    { target, consistency, trigger, ...options }: BoundRequest,
+    { target, consistency, trigger, draft, ...options }: BoundRequest,
     { id, startedAtMs, ordinal, program }: Arrival,
     identity: RequestIdentity,
     savedWith?: SubmitOptions['savedWith'],
@@ -380,6 +382,8 @@ export class InvocationService {
       startedAtMs,
       consistency,
       trigger,
+      draft,
+      isDryRun: options.isDryRun,
       request,
     };
     await this.#queue.accept(accepted, savedWith);
@@ -512,6 +516,9 @@ export class InvocationService {
       timeoutMs: request.timeoutMs,
       trace: request.trace,
       traceparent: request.traceparent,
+      definitions: request.definitions,
+      isDryRun: request.isDryRun,
+      keepsResults: request.keepsResults,
     };
   }
 
@@ -549,12 +556,16 @@ export class InvocationService {
   #retarget(id: InvocationId, request: BoundRequest): BoundRequest {
     const { catalog, history } = this.#deps;
     const record = this.#tracked(id);
-    const target = catalog.targetOf(record.program);
+    const { definitions } = request;
+    // A draft names its parts as they were called when it was sent.
+    const isBrought = definitions !== undefined && record.program.version === 0;
+    const target = isBrought ? request.target : catalog.targetOf(record.program);
     if (target === undefined) return request;
     // After a fault the trace goes on from its earlier attempts.
     const hasBegun = (record.retry?.attempts ?? 0) > 0;
     const firstBlock = hasBegun ? record.firstBlock : history.addStart(id, record.ordinal);
-    this.#records.set(id, { ...record, target, program: catalog.programOf(target), firstBlock });
+    const program = catalog.programOf(target, definitions);
+    this.#records.set(id, { ...record, target, program, firstBlock });
     if (target.kind === 'dag') return { ...request, target };
     // A function runs as a single node that has the function's name.
     const args: ArgumentMap = new Map(
@@ -570,7 +581,7 @@ export class InvocationService {
     fault?: InvocationAnswer,
   ): Promise<void> {
     const { cluster, history } = this.#deps;
-    const { id, target, startedAtMs, consistency, trigger, request } = accepted;
+    const { id, target, startedAtMs, consistency, trigger, draft, isDryRun, request } = accepted;
     const program = await this.#programOf(accepted);
     const arrival = {
       id,
@@ -581,7 +592,10 @@ export class InvocationService {
     const restore = (answer: InvocationAnswer, args: ArgumentMap | undefined): void => {
       // Marked as traced, so that its trace reports the events as lost.
       const record = this.#end(
-        this.#track({ target, consistency, trigger, arguments: args, trace: true }, arrival),
+        this.#track(
+          { target, consistency, trigger, draft, isDryRun, arguments: args, trace: true },
+          arrival,
+        ),
         answer,
       );
       if (history.isRecording) history.addRun(runOf(record, true));
@@ -590,7 +604,7 @@ export class InvocationService {
     if (request === undefined) return;
     // The invocation may have committed just before the crash. Then storage has its answer.
     const { identity } = request;
-    const bound = { ...request, target, consistency, trigger };
+    const bound = { ...request, target, consistency, trigger, draft };
     const start = async (): Promise<void> => {
       await turn;
       void this.#start(bound, arrival, identity, fault);
@@ -627,13 +641,13 @@ export class InvocationService {
       this.#deps.cluster.gateway.idempotency.release(identity.key, answer);
   }
 
-  #arrive(id: InvocationId, { target }: BoundRequest): Arrival {
+  #arrive(id: InvocationId, { target, definitions }: BoundRequest): Arrival {
     const startedAtMs = Math.floor(this.#deps.nowMs());
     return {
       id,
       startedAtMs,
       ordinal: this.#nextOrdinal(startedAtMs),
-      program: this.#deps.catalog.programOf(target),
+      program: this.#deps.catalog.programOf(target, definitions),
     };
   }
 
@@ -654,7 +668,10 @@ export class InvocationService {
   }
 
   #track(
-    request: Pick<InvocationRecord, 'target' | 'arguments' | 'consistency'> & {
+    request: Pick<
+      InvocationRecord,
+      'target' | 'arguments' | 'consistency' | 'draft' | 'isDryRun'
+    > & {
       readonly trace: boolean;
       readonly trigger?: string | undefined;
     },
@@ -668,6 +685,8 @@ export class InvocationService {
       arguments: request.arguments,
       target: request.target,
       trigger: request.trigger,
+      draft: request.draft,
+      isDryRun: request.isDryRun,
       consistency: request.consistency,
       startedAtMs,
       traced: request.trace,
@@ -684,11 +703,13 @@ export class InvocationService {
   }
 
   #end(started: InvocationRecord, answer: InvocationAnswer, isDuplicate = false): InvocationRecord {
+    const { draft } = started;
+    const lengthOfDraft = draft === undefined ? 0 : draft.sent.length + draft.details.length;
     const record = {
       ...started,
       answer,
       isDuplicate,
-      weight: weightOf(answer) + lengthOfArguments(started.arguments),
+      weight: weightOf(answer) + lengthOfArguments(started.arguments) + lengthOfDraft,
     };
     this.#records.set(record.id, record);
     this.#ended.push(record.id);

@@ -7,7 +7,7 @@ import { earlierAttempts, storedAnswer, storedIdentity } from '@stormglass/runti
 import * as z from 'zod';
 import { ignoreUnreachable } from '../cluster/machines.ts';
 import { within } from '../event-log/within.ts';
-import { storedArguments } from './durable-queue.ts';
+import { storedArguments, trialFields } from './durable-queue.ts';
 
 export const TOPICS = {
   /** To the controller: a {@link runBatch}. */
@@ -61,6 +61,7 @@ const assignment = z.object({
   timeoutMs: z.number().optional(),
   trace: z.boolean(),
   traceparent: z.string().optional(),
+  ...trialFields,
   /** The controller sends it again after a fault of the platform. Earlier releases do not. */
   isAccepted: z.boolean().optional(),
   earlier: earlierAttempts.optional(),

@@ -13,7 +13,7 @@ import { keepIfLater, type LatestRuns } from '../history/latest-runs.ts';
 import { piecesOf } from '../history/text-pieces.ts';
 import type { TraceText } from '../history/read-trace.ts';
 import { needsEvents, newestFirst, recordMatcher, type RunFilter } from '../history/run-filter.ts';
-import { listed, type RunRecord } from '../history/run-record.ts';
+import { isTrial, listed, type RunRecord } from '../history/run-record.ts';
 import { mapInSlices } from '../http/map-in-slices.ts';
 import type { EventLog } from '../event-log/event-log.ts';
 import type { InvocationService } from './invocation-service.ts';
@@ -136,12 +136,13 @@ export class RunDirectory {
     const recorded = await history.reader()?.latest(dags);
     const latest: LatestRuns = new Map();
     for (const record of recent) {
-      if (record.program.kind !== 'dag' || latest.has(record.program.id)) continue;
+      if (record.program.kind !== 'dag' || latest.has(record.program.id) || isTrial(record))
+        continue;
       const durationUs = record.answer?.durationUs ?? 0;
       keepIfLater(latest, record.program.id, { ...record, status: statusOf(record), durationUs });
     }
     for (const run of elsewhere)
-      if (run.program.kind === 'dag') keepIfLater(latest, run.program.id, run);
+      if (run.program.kind === 'dag' && !isTrial(run)) keepIfLater(latest, run.program.id, run);
     for (const [dag, run] of recorded ?? []) keepIfLater(latest, dag, run);
     return latest;
   }

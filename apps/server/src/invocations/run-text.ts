@@ -24,6 +24,8 @@ export function headOf(catalog: Catalog, run: RunRecord): object {
     invocation: id,
     ...targetField(catalog, program),
     trigger,
+    isDraft: run.draft && true,
+    isDryRun: run.isDryRun,
     status,
     retry: retry && { at: new Date(retry.atMs).toISOString(), error: problemOf(retry.failure) },
     consistency,
@@ -36,7 +38,8 @@ export function headOf(catalog: Catalog, run: RunRecord): object {
 const versionsOf = (references: Program['functions']): Record<string, number> =>
   Object.fromEntries(references.map(({ name, version }) => [name, version]));
 
-async function sinceThen(catalog: Catalog, program: Program): Promise<object> {
+async function sinceThen(catalog: Catalog, { program, draft }: RunRecord): Promise<object> {
+  if (draft !== undefined && program.version === 0) return {};
   const newest = catalog.of(program.kind).newest(program);
   if (newest === undefined) return { behind: 0, deleted: true };
   return {
@@ -58,7 +61,7 @@ export async function statusText(
   const hasEnded = run.status !== 'running';
   const head = JSON.stringify({
     ...headOf(catalog, run),
-    ...(await sinceThen(catalog, run.program)),
+    ...(await sinceThen(catalog, run)),
     startedAt: new Date(run.startedAtMs).toISOString(),
     durationMs: hasEnded ? run.durationUs / 1_000 : undefined,
     attempts: run.attempts,
@@ -77,7 +80,8 @@ export async function statusText(
   const input = field('arguments', 'argumentsPreview', [run.arguments]);
   const output = field(run.outputField, 'resultPreview', run.output);
   const results = totalLength(run.output) <= lengthMax ? resultsBeside(run) : [];
-  return [head.slice(0, -1), ...input, ...output, ...results, '}'];
+  const draft = run.draft && lengthMax === Infinity ? [',"draft":', run.draft.sent] : [];
+  return [head.slice(0, -1), ...draft, ...input, ...output, ...results, '}'];
 }
 
 const UNTRACED = 'It ran with "trace": "off".';

@@ -5,6 +5,7 @@
 import type { ClusterStatus, LogEntry } from '@stormglass/contract';
 import { LRUCache } from 'lru-cache';
 import type { DefinitionKind } from '../catalog/program.ts';
+import { isTrial } from '../history/run-record.ts';
 import { statusOf, type InvocationRecord } from '../invocations/invocation-record.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { MachineScaling } from '../scaling/machine-scaling.ts';
@@ -70,7 +71,7 @@ export class Metrics {
     this.#all.add(status, seconds);
     this.#attempts += answer.attempts;
     if (answer.failure !== undefined) this.#failures.add(answer.failure.type);
-    if (!isInMain) return;
+    if (!isInMain || isTrial(record)) return;
     if (program.kind === 'dag') this.#of.dag.memo(program.name).add(status, seconds);
     const failedFunction = answer.failure?.function;
     for (const { name } of program.functions) {

@@ -120,7 +120,7 @@ function importRoute({ bundles }: ServerContext): Endpoint {
     description:
       'It deletes nothing, and equal content makes no version. Other content needs `onConflict`, and only ' +
       '`replace` overwrites keys. A problem names its `function`, `dag` or `trigger`. `dryRun` answers and ' +
-      'changes nothing.',
+      'changes nothing. If a tag in `ifMatch` is not the current one, the answer is 412.',
     query: importQuery,
     body: bundleBody,
     valuePath: ['data', EACH_ITEM, 'value'],

@@ -50,7 +50,7 @@ export function dagDetailOf(dag: Dag): DagDetail {
 const PROBLEMS_LISTED_MAX = 1_000;
 
 /** The first problem decides the type; `problems` lists them, for an editor that marks each place. */
-function refuseDag(problems: readonly DagProblem[]) {
+export function refuseDag(problems: readonly DagProblem[]) {
   const described = problems.slice(0, PROBLEMS_LISTED_MAX).map((problem) => ({
     ...problem,
     detail: describeDagProblem(problem),

@@ -5,7 +5,7 @@ import { invocationList, invocationStatus } from '@stormglass/contract';
 import { allLevels, KEY_LENGTH_MAX } from '@stormglass/core';
 import * as z from 'zod';
 import { idOf } from '../catalog/definitions.ts';
-import type { DefinitionKind } from '../catalog/program.ts';
+import { type DefinitionKind, unpublishedId } from '../catalog/program.ts';
 import type { TargetFilter } from '../history/run-filter.ts';
 import { LISTED_LENGTH_MAX } from '../history/run-record.ts';
 import { jsonText } from '../http/answer.ts';
@@ -117,7 +117,8 @@ async function targetFilter(
   if (name === undefined) return [];
   const definitions = catalog.of(kind);
   const definition = definitions.find(name);
-  if (definition !== undefined) return [{ kind, ids: [idOf(definition)] }];
+  if (definition !== undefined)
+    return [{ kind, ids: [idOf(definition), unpublishedId(definition.name)] }];
   return [{ kind, ids: await definitions.deletedWithName(name, await runs.programsOf(kind)) }];
 }
 

@@ -13,7 +13,6 @@ import type { Dag } from '@stormglass/core';
 import { turns } from '@stormglass/node';
 import * as z from 'zod';
 import type { Catalog } from '../catalog/catalog.ts';
-import type { Program } from '../catalog/program.ts';
 import { boundReached, boundsOf } from '../cluster/space-bounds.ts';
 import type { RunRecord } from '../history/run-record.ts';
 import { type HttpAnswer, jsonText, jsonWithList, refuse, refuseFailure } from '../http/answer.ts';
@@ -27,6 +26,7 @@ import {
 import { problemFor } from '../http/problem-document.ts';
 import { headOf, missingOfTrace, statusText } from '../invocations/run-text.ts';
 import { runWithContact } from '../spaces/contact.ts';
+import type { DraftDetails } from './bind-draft.ts';
 import { dagDetailOf } from './dags.ts';
 import { functionDetailOf } from './functions.ts';
 import { invocationListRoute } from './invocation-list.ts';
@@ -91,10 +91,14 @@ async function statusAfter(
   );
 }
 
-async function graphOf(catalog: Catalog, program: Program): Promise<Pick<Dag, 'nodes' | 'edges'>> {
+const detailsOf = ({ draft }: RunRecord): DraftDetails =>
+  draft === undefined ? { functions: [] } : JSON.parse(draft.details);
+
+async function graphOf(catalog: Catalog, run: RunRecord): Promise<Pick<Dag, 'nodes' | 'edges'>> {
+  const { program } = run;
   if (program.kind === 'function')
     return { nodes: [{ id: program.name, function: program.name }], edges: [] };
-  return (await catalog.dags.version(program)) ?? { nodes: [], edges: [] };
+  return detailsOf(run).dag ?? (await catalog.dags.version(program)) ?? { nodes: [], edges: [] };
 }
 
 function traceRoute(context: ServerContext): Endpoint {
@@ -113,7 +117,7 @@ function traceRoute(context: ServerContext): Endpoint {
     handle: (input, query) =>
       withRun(context, input, async (run) => {
         const { events, kinds, epochMs, ...ofKeys } = await runs.trace(run, query.with === 'keys');
-        const { nodes, edges } = await graphOf(catalog, run.program);
+        const { nodes, edges } = await graphOf(catalog, run);
         const isOfThisStart = (epochMs ?? 0) >= cluster.startedAtMs;
         const head = JSON.stringify({
           ...headOf(catalog, run),
@@ -152,17 +156,22 @@ function responseRoute(context: ServerContext): Endpoint {
   });
 }
 
-async function sourcesOf(
-  { dags, functions }: Catalog,
-  program: Program,
-): Promise<InvocationProgram> {
+async function sourcesOf({ dags, functions }: Catalog, run: RunRecord): Promise<InvocationProgram> {
+  const { program } = run;
+  const drafted = detailsOf(run);
   const dag = program.kind === 'dag' ? await dags.version(program) : undefined;
   const details: InvocationProgram['functions'] = [];
   for (const reference of program.functions) {
     if (turns.isSliceOver()) await turns.nextTurn();
     const definition = await functions.version(reference);
-    if (definition === undefined) continue;
     const newest = functions.newest(reference);
+    const draft = drafted.functions.find(({ name }) => name === reference.name);
+    if (draft !== undefined) {
+      const published = newest ?? functions.named(draft.name);
+      const current = published && { name: published.name, version: published.version };
+      details.push({ ...draft, current });
+    }
+    if (definition === undefined) continue;
     const current = newest && {
       name: newest.name,
       version: newest.version,
@@ -176,7 +185,7 @@ async function sourcesOf(
     if (subDag !== undefined) subDags.push({ ...dagDetailOf(subDag), name: reference.name });
   }
   return {
-    dag: dag && { ...dagDetailOf(dag), name: program.name },
+    dag: drafted.dag ?? (dag && { ...dagDetailOf(dag), name: program.name }),
     subDags: subDags.length > 0 ? subDags : undefined,
     functions: details,
   };
@@ -208,8 +217,8 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
       answers: { 200: { description: 'As they were then.', schema: invocationProgram } },
       problems: ['invocation-not-found'],
       handle: (input) =>
-        withRun(context, input, async ({ program }) => {
-          const { functions, ...dags } = await sourcesOf(catalog, program);
+        withRun(context, input, async (run) => {
+          const { functions, ...dags } = await sourcesOf(catalog, run);
           return jsonWithList(200, dags, 'functions', functions);
         }),
     }),

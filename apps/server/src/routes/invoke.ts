@@ -17,7 +17,9 @@ import {
   succeed,
 } from '@stormglass/core';
 import type { ArgumentMap, InvocationAnswer } from '@stormglass/runtime';
+import * as z from 'zod';
 import type { InvocationTarget } from '../catalog/program.ts';
+import { refusalDuringUpgrade } from '../cluster/upgrade.ts';
 import { type HttpAnswer, jsonText, refuse, refuseFailure } from '../http/answer.ts';
 import { bodyEndpoint, type Endpoint, type EndpointInput, paramOf } from '../http/endpoint.ts';
 import { hasPreference } from '../http/header-list.ts';
@@ -26,6 +28,7 @@ import {
   IDEMPOTENT_REPLAYED,
   requestIdentityOf,
 } from '../http/idempotency-key.ts';
+import { parseQuery } from '../http/parse-query.ts';
 import { problemOf } from '../http/problem-document.ts';
 import { traceparentHeader } from '../http/traceparent.ts';
 import { bindDagArguments, bindFunctionArguments } from '../invocations/bind-arguments.ts';
@@ -35,6 +38,7 @@ import {
   inTraceOf,
   type Submission,
 } from '../invocations/invocation-service.ts';
+import { bindDraft, type BoundDraft, type SentDraft } from './bind-draft.ts';
 import type { MachineContext } from './server-context.ts';
 
 interface Options {
@@ -43,7 +47,24 @@ interface Options {
   readonly store?: string | undefined;
   readonly timeoutMs?: number | undefined;
   readonly trace?: 'full' | 'off' | undefined;
+  readonly keepResults?: boolean | undefined;
+  readonly draft?: SentDraft | undefined;
 }
+
+type Bind = (
+  context: MachineContext,
+  name: string,
+  rawBody: unknown,
+  options: Options,
+  brought: BoundDraft['definitions'] | undefined,
+) => Result<BoundRequest>;
+
+const query = z.object({
+  dryRun: z
+    .enum(['true', 'false'])
+    .optional()
+    .describe('Nothing is committed or flushed. `fetch` does send.'),
+});
 
 /** Reads the arguments from the raw body, because a schema would drop an entry called `__proto__`. */
 function rawArguments(body: unknown): unknown {
@@ -94,6 +115,41 @@ function invoke(
     .then(httpAnswerOf);
 }
 
+/** The way of a request with a draft or `dryRun`, which the hot path is spared. */
+async function invokeTrial(
+  context: MachineContext,
+  input: EndpointInput,
+  { path, options, bind }: { path: string; options: Options; bind: Bind },
+): Promise<HttpAnswer> {
+  const parsed = parseQuery(query, input.rawQuery);
+  if (!parsed.ok) return refuse(parsed.problem);
+  const isDryRun = parsed.query.dryRun === 'true' || undefined;
+  const tooEarly = isDryRun && refusalDuringUpgrade(context.cluster, '`dryRun`', 21);
+  if (tooEarly !== undefined) return refuseFailure(tooEarly);
+  const drafted = options.draft && (await bindDraft(context, input, options.draft));
+  if (drafted !== undefined && 'kind' in drafted) return drafted;
+  const bound = bind(context, input.param('name'), input.rawBody, options, drafted?.definitions);
+  // An idempotency key must not answer a real request with the result of a dry run.
+  return invoke(
+    context,
+    input,
+    isDryRun ? `${path}?dryRun=true` : path,
+    bound.ok ? succeed({ ...bound.value, ...drafted, isDryRun }) : bound,
+  );
+}
+
+const handlerOf =
+  (context: MachineContext, collection: 'dags' | 'functions', bind: Bind) =>
+  (input: EndpointInput, options: Options): HttpAnswer | Promise<HttpAnswer> => {
+    const { rawQuery, rawBody } = input;
+    const name = input.param('name');
+    const path = `/api/v1/${collection}/${name}`;
+    const namesDryRun = typeof rawQuery === 'object' && rawQuery !== null && 'dryRun' in rawQuery;
+    return namesDryRun || options.draft !== undefined
+      ? invokeTrial(context, input, { path, options, bind })
+      : invoke(context, input, path, bind(context, name, rawBody, options, undefined));
+  };
+
 const refusalOfUnread =
   ({ invocations }: MachineContext, kind: InvocationTarget['kind']): Endpoint['refusalOf'] =>
   (request) => {
@@ -118,6 +174,7 @@ const requestOf = (
   // A queued invocation keeps the time-out with which it was accepted, also if its DAG changes.
   timeoutMs: options.timeoutMs ?? (target.kind === 'dag' ? target.dag.timeoutMs : undefined),
   trace: options.trace !== 'off',
+  keepsResults: options.keepResults,
 });
 
 const problems: readonly ProblemType[] = [
@@ -140,6 +197,13 @@ const problems: readonly ProblemType[] = [
   'no-placement',
   'not-serializable',
   'serialization-failure',
+  // A draft is checked like a PUT.
+  'invalid-name',
+  'syntax-error',
+  'unsupported-signature',
+  'unsupported-module',
+  'package-not-found',
+  'unavailable',
 ];
 
 const answers = {
@@ -149,6 +213,7 @@ const answers = {
 
 const description =
   'An argument `{"$ref": key}` is read from the store before the function runs. ' +
+  'The definitions in `draft` take the place of the published ones for this run alone. ' +
   'A call may take ten minutes, but clients give up earlier (`fetch` of Node after 300 s): send long ' +
   'calls with `Prefer: respond-async` and ask for their `Location`. ' +
   'Then the answer comes when it is durable that the request is accepted: ' +
@@ -164,33 +229,19 @@ const headers = [
   traceparentHeader,
 ];
 
-function bindDag(
-  { catalog }: MachineContext,
-  name: string,
-  rawBody: unknown,
-  options: Options,
-): Result<BoundRequest> {
-  const dag = catalog.dags.find(name);
+const bindDag: Bind = ({ catalog }, name, rawBody, options, brought) => {
+  const dag = brought?.dags[0] ?? catalog.dags.find(name);
   if (dag === undefined) {
     const detail = `No DAG is called ${name}. PUT /api/v1/dags/${name} first.`;
     return fail(catalog.dags.damageOf(name) ?? { type: 'dag-not-found', detail, dag: name });
   }
-  const bound = bindDagArguments(
-    dag,
-    rawArguments(rawBody),
-    catalog.functions.named,
-    catalog.dags.named,
-  );
+  const find = catalog.lookup(brought);
+  const bound = bindDagArguments(dag, rawArguments(rawBody), find.function, find.dag);
   return bound.ok ? succeed(requestOf({ kind: 'dag', dag }, bound.value, options)) : bound;
-}
+};
 
-function bindFunction(
-  { catalog }: MachineContext,
-  name: string,
-  rawBody: unknown,
-  options: Options,
-): Result<BoundRequest> {
-  const definition = catalog.functions.find(name);
+const bindFunction: Bind = ({ catalog }, name, rawBody, options, brought) => {
+  const definition = catalog.lookup(brought).function(name) ?? catalog.functions.find(name);
   if (definition === undefined) {
     const detail = `No function is called ${name}. PUT /api/v1/functions/${name} first.`;
     return fail(
@@ -201,7 +252,7 @@ function bindFunction(
   return bound.ok
     ? succeed(requestOf({ kind: 'function', name: definition.name }, bound.value, options))
     : bound;
-}
+};
 
 export function invokeRoutes(context: MachineContext): readonly Endpoint[] {
   return [
@@ -212,16 +263,22 @@ export function invokeRoutes(context: MachineContext): readonly Endpoint[] {
       summary: 'Run a DAG',
       description,
       headers,
+      query,
       body: dagInvocationBody,
       valuePath: ['arguments', '*', '*'],
       answers,
-      problems: ['dag-not-found', ...problems],
+      problems: [
+        'dag-not-found',
+        ...problems,
+        'dag-empty',
+        'dag-cycle',
+        'unknown-function',
+        'unknown-dag',
+        'duplicate-node',
+        'invalid-condition',
+      ],
       refusalOf: refusalOfUnread(context, 'dag'),
-      handle: (input, body) => {
-        const name = input.param('name');
-        const bound = bindDag(context, name, input.rawBody, body);
-        return invoke(context, input, `/api/v1/dags/${name}`, bound);
-      },
+      handle: handlerOf(context, 'dags', bindDag),
     }),
     bodyEndpoint({
       method: 'POST',
@@ -230,16 +287,13 @@ export function invokeRoutes(context: MachineContext): readonly Endpoint[] {
       summary: 'Run a function',
       description,
       headers,
+      query,
       body: functionInvocationBody,
       valuePath: ['arguments', '*'],
       answers,
       problems: ['function-not-found', ...problems],
       refusalOf: refusalOfUnread(context, 'function'),
-      handle: (input, body) => {
-        const name = input.param('name');
-        const bound = bindFunction(context, name, input.rawBody, body);
-        return invoke(context, input, `/api/v1/functions/${name}`, bound);
-      },
+      handle: handlerOf(context, 'functions', bindFunction),
     }),
   ];
 }

@@ -83,7 +83,9 @@ export class MachineScaling {
     this.clock = deps.scalingClock ?? systemScalingClock;
     this.#reported = { atMs: this.clock.nowMs(), cpuMs: this.clock.cpuMs() };
     this.#loop = new LoopGuard(this.clock, deps.queueMs ?? QUEUE_MS_DEFAULT);
-    client.observeCalls(({ space, target, isAccepted }, answered) => {
+    client.observeCalls(({ space, target, isAccepted, definitions }, answered) => {
+      // A draft's times say nothing about the published code.
+      if (definitions !== undefined) return;
       const name = nameOf(target);
       const cost = this.#meter.arrive(space === undefined ? name : `${space}/${name}`);
       void answered.then(

@@ -25,6 +25,8 @@ import type { Trigger } from './trigger-inbox.ts';
 
 /** Writes listed in `function.triggered`. Bounded, because every trigger of a chain repeats them. */
 const WRITES_SHOWN_MAX = 64;
+/** Characters of an argument or a result in the events of a run with `keepsResults`. */
+const KEPT_LENGTH_MAX = 256 * 1024;
 
 type FinishedEvent = Extract<RuntimeEvent, { kind: 'function.finished' }>;
 type Origin = Pick<Call, 'local' | 'path' | 'worker' | 'executor'>;
@@ -60,7 +62,7 @@ export function emitStarted(
   const previews: Record<string, string> = {};
   call.definition.parameters.forEach(({ name }, index) => {
     const value = values[index];
-    if (value !== undefined) setOwn(previews, name, preview(value));
+    if (value !== undefined) setOwn(previews, name, preview(value, call));
   });
   events.emit({
     kind: 'function.started',
@@ -95,7 +97,7 @@ export function emitFinished(
     ...originOf(call),
     function: call.definition.name,
     durationUs: clock.nowUs() - call.startedUs,
-    ...describeOutcome(outcome),
+    ...describeOutcome(outcome, call),
     ...(call.retry > 0 && { retry: call.retry }),
     ...(isDropped && droppedFields(call.session)),
   });
@@ -108,6 +110,7 @@ function droppedFields({ lasting }: Session): Pick<FinishedEvent, 'dropped' | 'f
 
 const describeOutcome = (
   outcome: TracedOutcome,
+  origin: Origin,
 ): Pick<FinishedEvent, 'status' | 'result' | 'error'> => {
   switch (outcome.status) {
     case 'cancelled':
@@ -115,7 +118,7 @@ const describeOutcome = (
     case 'returned':
       return {
         status: 'succeeded',
-        result: outcome.value === undefined ? undefined : preview(outcome.value),
+        result: outcome.value === undefined ? undefined : preview(outcome.value, origin),
       };
     case 'failed': {
       const { type, detail, error } = outcome.failure;
@@ -136,8 +139,13 @@ const describeOutcome = (
 };
 
 /** A cut preview is a copy, because a slice would keep the whole value alive until its event is sent. */
-const preview = (text: EncodedValue): string =>
-  text.length <= PREVIEW_LENGTH_MAX ? text : copyOfText(text.slice(0, PREVIEW_LENGTH_MAX));
+function preview(text: EncodedValue, { local, path }: Origin): string {
+  if (text.length <= PREVIEW_LENGTH_MAX) return text;
+  // A trace may have a thousand nested calls, so only the DAG's own nodes keep more.
+  const isKept = local.start.keepsResults === true && local.start.schedule.has(path);
+  const lengthMax = isKept ? KEPT_LENGTH_MAX : PREVIEW_LENGTH_MAX;
+  return text.length <= lengthMax ? text : copyOfText(text.slice(0, lengthMax));
+}
 
 export function emitTriggered(
   { events }: Ports,

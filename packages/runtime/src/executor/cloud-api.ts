@@ -732,7 +732,7 @@ function operationOf(request: Replacement): WriteOperation {
 
 /** The refusal of a request that an older machine could not carry out. */
 function refusalInUpgrade(request: CloudRequest, { isUpgrading }: Ports): Failure | undefined {
-  if (isUpgrading?.() !== true) return undefined;
+  if (isUpgrading?.(20) !== true) return undefined;
   if (request.type === 'put' && request.ttlMs !== undefined && isUpgrading(19))
     return notYet('ttlMs');
   if (request.type === 'invoke') return notYet('cloud.invoke');

@@ -212,7 +212,7 @@ export class NodeRunner {
     const nodeTimes = timer.nodeTimes(definition);
     const { edges, isPlain } = local.outgoing(node);
     if (outcome.status === 'returned') {
-      if (local.isOneCall && isCausal(session.level))
+      if (local.isOneCall && isCausal(session.level) && local.start.isDryRun !== true)
         this.#options.cloud.exposeWrites(node, session);
       const taken = isPlain ? undefined : takenEdges(edges, outcome);
       this.#passOn(local, node, { outcome, session, caught, taken, time, nodeTimes });

@@ -32,6 +32,7 @@ import { SCHEDULER } from '../protocol/address.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
 import type { Argument, ArgumentMap } from '../protocol/to-executor.ts';
 import type { Keyspace } from '../protocol/to-storage.ts';
+import type { BroughtDefinitions } from '../protocol/values/dag.ts';
 import type { RegistryChange } from '../protocol/values/registry-change.ts';
 import type {
   IdempotentResult,
@@ -59,6 +60,9 @@ export interface InvocationRequest {
   readonly timeoutMs?: number | undefined;
   readonly trace: boolean;
   readonly traceparent?: string | undefined;
+  readonly definitions?: BroughtDefinitions | undefined;
+  readonly isDryRun?: boolean | undefined;
+  readonly keepsResults?: boolean | undefined;
   /**
    * No caller waits for the run. The queue never refuses it, and its time-out does not count its wait there.
    */
@@ -131,6 +135,9 @@ export class SpaceGateway {
       timeoutMs: invocation.timeoutMs,
       trace: invocation.trace,
       traceparent: invocation.traceparent,
+      definitions: invocation.definitions,
+      isDryRun: invocation.isDryRun,
+      keepsResults: invocation.keepsResults,
       isAccepted: invocation.isAccepted,
     });
   }

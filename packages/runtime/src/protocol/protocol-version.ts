@@ -40,8 +40,9 @@
  *     A trigger names its `taken` edges and the `caught` failures; a sink may have no result; `cache.drop`.
  *     Validated commits: `serializable`, `storage.validate`, `storage.lock`, and `isSequential` in a start.
  *     Nested calls: a start's `subDags`, the shares of a list, `scheduler.resolve` and `scheduler.count-call`.
+ * 21: an invocation may bring its `definitions`, be a dry run, and keep its results.
  */
-export const PROTOCOL_VERSION = 20;
+export const PROTOCOL_VERSION = 21;
 
 /** The oldest version accepted from a peer. Raise it with any change that such a peer would misread. */
 const PROTOCOL_VERSION_MIN = 18;

@@ -63,6 +63,9 @@ const executorStart = z.object({
   arrivedUs: z.number().optional(),
   /** The key that the only sink's value is also written to. */
   store: z.string().optional(),
+  /** As in `scheduler.invoke`. */
+  isDryRun: z.boolean().optional(),
+  keepsResults: z.boolean().optional(),
   trace: z.boolean(),
 });
 

@@ -4,6 +4,7 @@
 import * as z from 'zod';
 import { allLevels } from '@stormglass/core';
 import { caughtFailures } from './values/caught-failures.ts';
+import { broughtDefinitions } from './values/dag.ts';
 import { failure } from './values/failure.ts';
 import { nodeTimes } from './values/node-times.ts';
 import { outboundAsk } from './values/outbound.ts';
@@ -277,6 +278,11 @@ const invokeOptions = {
   trace: z.boolean(),
   /** The caller's W3C Trace Context, for `invocation.started`. */
   traceparent: z.string().optional(),
+  definitions: broughtDefinitions.optional(),
+  /** The run's writes are neither flushed nor committed. */
+  isDryRun: z.boolean().optional(),
+  /** Events have far more of the arguments and results of the DAG's own nodes. */
+  keepsResults: z.boolean().optional(),
 };
 
 /** Run a DAG or a function; answered with `invoked`. */

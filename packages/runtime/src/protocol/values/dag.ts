@@ -61,6 +61,16 @@ export const functionDefinition: z.ZodType<FunctionDefinition> = z.object({
   space: z.string().optional(),
 });
 
+/**
+ * Definitions that one request uses in place of the registry's of the same names. Executors cache a function
+ * by name and version, so its version here is negative and derived from its content.
+ */
+export const broughtDefinitions = z.object({
+  functions: z.array(functionDefinition),
+  dags: z.array(dag),
+});
+export type BroughtDefinitions = z.infer<typeof broughtDefinitions>;
+
 export const schedule: z.ZodType<Schedule> = z.map(
   z.string(),
   z.object({ worker: z.string(), executor: z.string() }),

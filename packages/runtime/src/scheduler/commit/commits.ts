@@ -196,8 +196,8 @@ export class Commits {
     for (const one of lost) this.#options.onLost(one);
   }
 
-  /** Makes the answer of a failed invocation durable. `then` gets the first answer stored for its request. */
-  recordFailure(
+  /** Makes an answer durable without any write. `then` gets the first answer stored for its request. */
+  recordAnswer(
     invocation: Invocation,
     answer: InvocationAnswer,
     then: (first: InvocationAnswer) => void,
@@ -256,7 +256,7 @@ export class Commits {
       if (known.status === 'done') this.#replyToFlush(message, known.failure);
       return;
     }
-    if (session.writes.size === 0) {
+    if (session.writes.size === 0 || invocation.request.isDryRun === true) {
       this.#replyToFlush(message, undefined);
       return;
     }

@@ -60,7 +60,7 @@ export const admit = (
 
 /** An older machine would commit without validating. */
 export const refusalInUpgrade = ({ level }: InvocationTerms, ports: Ports): Failure | undefined =>
-  levelTraits[level].validatesAll && ports.isUpgrading?.() === true
+  levelTraits[level].validatesAll && ports.isUpgrading?.(20) === true
     ? {
         type: 'unavailable',
         detail: `${level} cannot be used until the cluster's upgrade has ended.`,

@@ -2,6 +2,7 @@
  * Builds an invocation's answer, with its session token, and sends it to the gateway.
  */
 import {
+  emptySession,
   encodeSessionToken,
   type Failure,
   localFailure,
@@ -44,6 +45,15 @@ export class Answers {
       withToken(encodeSessionToken(session, clusterStart));
     // Begins later: this turn has already handled the session's writes.
     else pieces.later(() => pieces.run(sessionTokenSteps(session, clusterStart), withToken));
+  }
+
+  /** The session stays as it came: a token that named the dropped writes would make its reads wait for ever. */
+  ofDryRun(invocation: Invocation): InvocationAnswer {
+    const { id, attempt, level, request } = invocation;
+    const token =
+      request.sessionToken ??
+      encodeSessionToken(emptySession(id, attempt.number, level), this.#options.clusterStart());
+    return this.#answerOf(invocation, token, undefined);
   }
 
   ofFailure(invocation: Invocation, failure: Failure): InvocationAnswer {

@@ -119,6 +119,8 @@ export class Dispatcher {
         reportsStart: reportsStart ? true : undefined,
         arrivedUs: plan.hasTimedNodes ? invocation.startedUs : undefined,
         store: request.store,
+        isDryRun: request.isDryRun,
+        keepsResults: request.keepsResults,
         trace: request.trace,
       };
       return [executorAddress(executor), message] as const;

@@ -315,6 +315,7 @@ export class Invocations {
       return;
     }
     this.#inFlight.set(invocation.id, invocation);
+    this.#retired.onTaken(invocation);
     line.underWay += 1;
     this.#watch.begin(invocation);
     if (!this.#turns.enter(invocation)) return;
@@ -578,6 +579,10 @@ export class Invocations {
         key: mismatched,
         detail: `Two branches wrote ${mismatched} as lattices of different kinds.`,
       });
+    } else if (invocation.request.isDryRun === true) {
+      invocation.attempt.state = { status: 'committing', placement };
+      this.queue.lineOf(invocation).onResult(invocation.attempt.time, false);
+      this.#commits.whenCommitted(invocation, session, () => this.#endDryRun(invocation, session));
     } else {
       const { attempt, request } = invocation;
       const line = this.queue.lineOf(invocation);
@@ -762,6 +767,14 @@ export class Invocations {
     });
   }
 
+  /** The caches drop the writes, as those of a failed attempt. */
+  #endDryRun(invocation: Invocation, { participants }: Session): void {
+    const answer = this.#answers.ofDryRun(invocation);
+    this.#placer.shares.onOutcome(invocation, undefined);
+    this.#stop(invocation, participants);
+    this.#answerUncommitted(invocation, answer);
+  }
+
   onFailed(message: MessageOf<'scheduler.failed'>): void {
     const invocation: Owned | undefined = this.current(message);
     if (invocation === undefined) return;
@@ -832,23 +845,28 @@ export class Invocations {
     this.#answerFailure(invocation, cause);
   }
 
-  /** With an idempotency key, a permanent failure becomes durable before the reply. */
   #answerFailure(invocation: Invocation, failure: Failure): void {
-    const answer = this.#answers.ofFailure(invocation, failure);
-    // The failure may take a save, during which no lock must begin another attempt.
+    this.#answerUncommitted(invocation, this.#answers.ofFailure(invocation, failure));
+  }
+
+  /** With an idempotency key, the answer becomes durable before the reply, unless a retry may do better. */
+  #answerUncommitted(invocation: Invocation, answer: InvocationAnswer): void {
+    // The answer may take a save, during which no lock must begin another attempt.
     this.#locks.release(invocation.id);
     const { identity } = invocation.request;
-    if (identity === undefined || isTransient(failure) || isUnrecorded(invocation, true))
+    const { failure } = answer;
+    const mayPass = failure !== undefined && isTransient(failure);
+    if (identity === undefined || mayPass || isUnrecorded(invocation, true))
       this.#close(invocation, answer);
-    else this.#commits.recordFailure(invocation, answer, (first) => this.#close(invocation, first));
+    else this.#commits.recordAnswer(invocation, answer, (first) => this.#close(invocation, first));
   }
 
   #close(invocation: Invocation, answer: InvocationAnswer): void {
-    const { id, plan } = invocation;
+    const { id } = invocation;
     this.#watch.end(invocation);
     this.#locks.release(id);
     if (this.#inFlight.delete(id)) {
-      this.#retired.onEnded(plan);
+      this.#retired.onEnded(invocation);
       this.queue.lineOf(invocation).underWay -= 1;
     }
     this.#ended.add(requestIdOf(invocation.request));

@@ -55,7 +55,7 @@ export class NestedCalls {
     if (invocation === undefined || executor === undefined || worker === undefined) return;
     const refuse = (failure: Failure): void =>
       ports.transport.send(from, { type: 'executor.resolved', request, outcome: { failure } });
-    const found = plans.ofCallee(invocation.plan.space, name);
+    const found = plans.ofCallee(invocation.request, name);
     if (!found.ok) {
       refuse(found.failure);
       return;

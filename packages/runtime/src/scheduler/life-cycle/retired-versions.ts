@@ -1,16 +1,18 @@
 /**
  * Evicts replaced and deleted function versions from the executors once no invocation uses them. An
  * invocation keeps its plan over all attempts, and a new one never gets a retired version, so the users only
- * get fewer.
+ * get fewer. The functions that requests have brought go likewise, except for the last few.
  */
-import { type FunctionDefinition, functionVersionId, qualify } from '@stormglass/core';
+import { type FunctionDefinition, functionVersionId, must, qualify } from '@stormglass/core';
 import type { Ports } from '../../ports/ports.ts';
 import { executorAddress } from '../../protocol/address.ts';
 import type { FunctionHistory } from '../placement/function-history.ts';
-import type { Plan } from '../registry/plan.ts';
 import type { Registries } from '../registry/registry.ts';
 import type { Invocation } from '../state/invocation.ts';
 import type { Fleet } from '../workers/fleet.ts';
+
+/** Brought functions that stay loaded without a user, since a draft is often tried again. */
+const IDLE_BROUGHT_MAX = 32;
 
 export interface RetiredVersionsOptions {
   readonly ports: Ports;
@@ -23,6 +25,8 @@ export class RetiredVersions {
   readonly #options: RetiredVersionsOptions;
   /** By version id, with the number of invocations that still use the version. */
   readonly #used = new Map<string, { readonly definition: FunctionDefinition; users: number }>();
+  /** By version id; the one whose use began last comes last. */
+  readonly #brought = new Map<string, { readonly definition: FunctionDefinition; users: number }>();
 
   constructor(options: RetiredVersionsOptions) {
     this.#options = options;
@@ -36,10 +40,34 @@ export class RetiredVersions {
     else this.#evict(definition);
   }
 
+  /** Call once when an invocation is taken. */
+  onTaken({ request: { space, definitions } }: Invocation): void {
+    if (definitions === undefined) return;
+    for (const one of definitions.functions) {
+      const definition = { ...one, space };
+      const id = functionVersionId(definition);
+      const users = (this.#brought.get(id)?.users ?? 0) + 1;
+      this.#brought.delete(id);
+      this.#brought.set(id, { definition, users });
+    }
+  }
+
+  #releaseBrought({ space, definitions }: Invocation['request']): void {
+    if (definitions === undefined) return;
+    for (const one of definitions.functions)
+      must(this.#brought.get(functionVersionId({ ...one, space })), 'it was taken').users -= 1;
+    const idle = [...this.#brought].filter(([, { users }]) => users === 0);
+    for (const [id, { definition }] of idle.slice(0, -IDLE_BROUGHT_MAX)) {
+      this.#brought.delete(id);
+      this.#evict(definition);
+    }
+  }
+
   /** Call once when an invocation has ended. */
-  onEnded({ versionIds }: Plan): void {
+  onEnded({ plan, request }: Invocation): void {
+    this.#releaseBrought(request);
     if (this.#used.size === 0) return;
-    for (const id of versionIds) {
+    for (const id of plan.versionIds) {
       const retired = this.#used.get(id);
       if (retired === undefined) continue;
       retired.users -= 1;

@@ -83,19 +83,23 @@ export class RunQueue {
     const plan = used.registered ?? used;
     const isAccepted = request.isAccepted === true;
     const byPlan = isAccepted ? this.#ofAccepted : this.#ofCalls;
-    return byPlan.get(plan) ?? this.#open(plan, isAccepted, byPlan);
+    const known = byPlan.get(plan);
+    if (known !== undefined) return known;
+    // The costs of a draft must not count as those of the published code.
+    const label = request.definitions === undefined ? plan.label : `draft:${plan.label}`;
+    const line = this.#open(label === plan.label ? plan : { ...plan, label }, isAccepted);
+    byPlan.set(plan, line);
+    return line;
   }
 
   /** Every deployment renews all plans, which must not end an overload's refusals. */
-  #open(plan: Plan, isAccepted: boolean, byPlan: WeakMap<Plan, Line>): Line {
+  #open(plan: Plan, isAccepted: boolean): Line {
     const isSame = (one: Line): boolean =>
       one.isAccepted === isAccepted &&
       one.plan.space === plan.space &&
       one.plan.label === plan.label;
     const share = plan.limits.isLimited ? this.#spaces : { usedMs: 0 };
-    const line = this.#lines.values().find(isSame) ?? new Line(plan, isAccepted, share);
-    byPlan.set(plan, line);
-    return line;
+    return this.#lines.values().find(isSame) ?? new Line(plan, isAccepted, share);
   }
 
   lines(): WaitingLine[] {

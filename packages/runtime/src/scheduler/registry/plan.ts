@@ -27,8 +27,9 @@ import {
 } from '@stormglass/core';
 import { type RunLimits, runLimitsOf } from '../../limits.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
+import type { BroughtDefinitions } from '../../protocol/values/dag.ts';
 import { functionsIn, type SubDag } from '../../protocol/values/sub-dag.ts';
-import type { Registries, Registry } from './registry.ts';
+import { type Registries, type RegistryLookup, withBrought } from './registry.ts';
 import { timeNeeded } from './time-needed.ts';
 
 export interface Plan {
@@ -78,26 +79,39 @@ interface CachedPlans {
   readonly byLabel: Map<string, Result<Plan>>;
 }
 
+type Source = Pick<MessageOf<'scheduler.invoke'>, 'space' | 'definitions'>;
+
 export class Plans {
   readonly #registries: Registries;
-  readonly #plans = new WeakMap<Registry, CachedPlans>();
+  readonly #plans = new WeakMap<RegistryLookup, CachedPlans>();
+  readonly #lookups = new WeakMap<BroughtDefinitions, RegistryLookup>();
 
   constructor(registries: Registries) {
     this.#registries = registries;
   }
 
   /** The plan of a `cloud.invoke`: for the function of this name, or else the DAG. */
-  ofCallee(space: SpaceId | undefined, name: string): Result<Plan> {
-    const registry = this.#registries.of(space);
+  ofCallee({ space, definitions }: Source, name: string): Result<Plan> {
+    const registry = this.#lookupOf({ space, definitions });
     if (registry.function(name) !== undefined)
-      return this.of({ space, target: { function: name } });
-    if (registry.dag(name) !== undefined) return this.of({ space, target: { dag: name } });
+      return this.of({ space, definitions, target: { function: name } });
+    if (registry.dag(name) !== undefined)
+      return this.of({ space, definitions, target: { dag: name } });
     const detail = `There is no function or DAG ${name}. Register it first.`;
     return fail({ type: 'function-not-found', detail, function: name });
   }
 
-  of({ space, target }: Pick<MessageOf<'scheduler.invoke'>, 'space' | 'target'>): Result<Plan> {
+  #lookupOf({ space, definitions }: Source): RegistryLookup {
     const registry = this.#registries.of(space);
+    if (definitions === undefined) return registry;
+    const lookup = this.#lookups.get(definitions) ?? withBrought(registry, definitions);
+    this.#lookups.set(definitions, lookup);
+    return lookup;
+  }
+
+  of(request: Source & { readonly target: Target }): Result<Plan> {
+    const { space, target } = request;
+    const registry = this.#lookupOf(request);
     let plans = this.#plans.get(registry);
     if (plans?.revision !== registry.revision) {
       plans = { revision: registry.revision, byLabel: new Map() };
@@ -113,7 +127,7 @@ export class Plans {
 }
 
 /** Fails if the target is not registered, or if its DAG no longer fits its functions. */
-export function makePlan(target: Target, registry: Registry, space?: SpaceId): Result<Plan> {
+export function makePlan(target: Target, registry: RegistryLookup, space?: SpaceId): Result<Plan> {
   const label = labelOf(target);
   const dag = 'dag' in target ? registry.dag(target.dag) : dagOfFunction(target.function, registry);
   if (dag === undefined) return fail(notFound(target));
@@ -248,11 +262,13 @@ export function subDagsOfInvoked({ dag, parameters, start }: Plan): Plan['start'
   return new Map(start.subDags).set(name, { nodes, edges, parameters, consistency });
 }
 
-function dagOfFunction(name: FunctionName, registry: Registry): Dag | undefined {
+function dagOfFunction(name: FunctionName, registry: RegistryLookup): Dag | undefined {
   const definition = registry.function(name);
   if (definition === undefined) return undefined;
   const nodes = [{ id: name, function: name }];
-  return { name: `function:${name}`, version: definition.version, nodes, edges: [] };
+  // A brought function has no version that users know.
+  const version = Math.max(0, definition.version);
+  return { name: `function:${name}`, version, nodes, edges: [] };
 }
 
 const notFound = (target: Target): Failure =>

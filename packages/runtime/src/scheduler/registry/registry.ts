@@ -9,6 +9,7 @@ import {
   MAIN_SPACE,
   type SpaceId,
 } from '@stormglass/core';
+import type { BroughtDefinitions } from '../../protocol/values/dag.ts';
 import type { RegistryChange } from '../../protocol/values/registry-change.ts';
 
 export class Registries {
@@ -31,6 +32,23 @@ export class Registries {
     const registry = this.of(space);
     if (registry.functions().length + registry.dags().length === 0) this.#bySpace.delete(space);
   }
+}
+
+/** The part of a registry that plans are made from. */
+export type RegistryLookup = Pick<Registry, 'revision' | 'function' | 'dag' | 'functions'>;
+
+/** The registry as one request sees it: its own definitions hide those of the same names. */
+export function withBrought(registry: Registry, brought: BroughtDefinitions): RegistryLookup {
+  const functions = new Map(brought.functions.map((one) => [one.name, one]));
+  const dags = new Map(brought.dags.map((one) => [one.name, one]));
+  return {
+    get revision() {
+      return registry.revision;
+    },
+    function: (name) => functions.get(name) ?? registry.function(name),
+    dag: (name) => dags.get(name) ?? registry.dag(name),
+    functions: () => registry.functions(),
+  };
 }
 
 /** A renamed DAG keeps its version, so that two may have had the same name and version. */
