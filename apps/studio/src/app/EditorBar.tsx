@@ -148,7 +148,7 @@ export function EditorBar({ dag }: { readonly dag: string }) {
       entries={useEditorEntries(dag)}
     >
       <BackToLesson dag={dag} />
-      <FindRaces dag={dag} />
+      <FindRaces subject={{ kind: 'dag', name: dag }} />
       <ToLab dag={dag} />
       {isOpen && (
         <SendTraffic dag={dag} variant="plain" onStart={(name) => navigate(liveAddress(name))}>

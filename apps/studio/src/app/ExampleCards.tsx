@@ -60,18 +60,29 @@ function ExampleCard({ example, isSmall = false }: ExampleCardProps) {
     else setChanged(response.value);
   }
 
-  const control = { 'data-testid': `example-${example.id}`, isDisabled: isOpening, onPress: () => void open() };
+  const control = {
+    'data-testid': `example-${example.id}`,
+    isDisabled: isOpening,
+    onPress: () => void open(),
+  };
   return (
     <li className={styles['cardItem']}>
-      {isSmall ? <Button size="small" {...control}>{example.title}</Button> : (
-      <AriaButton className={styles['card'] ?? ''} {...control}>
-        {example.graph && <Thumbnail dag={example.graph} className={styles['cardPicture']} />}
-        <span className={styles['cardTitle']}>
+      {isSmall ? (
+        <Button size="small" {...control}>
           {example.title}
-          <ArrowRight size={16} aria-hidden />
-        </span>
-        <span className={styles['cardText']}>{isOpening ? 'Setting it up…' : example.summary}</span>
-      </AriaButton>)}
+        </Button>
+      ) : (
+        <AriaButton className={styles['card'] ?? ''} {...control}>
+          {example.graph && <Thumbnail dag={example.graph} className={styles['cardPicture']} />}
+          <span className={styles['cardTitle']}>
+            {example.title}
+            <ArrowRight size={16} aria-hidden />
+          </span>
+          <span className={styles['cardText']}>
+            {isOpening ? 'Setting it up…' : example.summary}
+          </span>
+        </AriaButton>
+      )}
       {error === undefined ? null : (
         <p role="alert" className={styles['cardError']}>
           {error}

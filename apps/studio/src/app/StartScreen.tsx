@@ -116,7 +116,9 @@ function TriggersAndFunctions({ definitions, health }: OwnWorkProps) {
         }
       >
         {triggers.length === 0 ? (
-          <PanelNote>A trigger gives a DAG or a function a URL, or runs it on a schedule.</PanelNote>
+          <PanelNote>
+            A trigger gives a DAG or a function a URL, or runs it on a schedule.
+          </PanelNote>
         ) : (
           <TriggerTable triggers={triggers} health={health} rowsMax={FIRST_ROWS} />
         )}

@@ -9,7 +9,11 @@ import { DeleteFunction } from '../../author/library/DeleteFunction.tsx';
 import { Questions } from '../../author/saving/Questions.tsx';
 import { saveFunction } from '../../author/saving/save.ts';
 import { FunctionEditor } from '../../author/editor/FunctionEditor.tsx';
-import { DELETED_ADDRESS, functionAddress, FUNCTIONS_ADDRESS } from '../../base/address/addresses.ts';
+import {
+  DELETED_ADDRESS,
+  functionAddress,
+  FUNCTIONS_ADDRESS,
+} from '../../base/address/addresses.ts';
 import { useBackend } from '../../base/backend/backend.ts';
 import { useRequest } from '../../base/backend/queries.ts';
 import { useMayChange } from '../../base/backend/use-rights.ts';

@@ -28,7 +28,9 @@ interface UsingDagsProps {
 }
 
 function UsingDags({ name, dags, health }: UsingDagsProps) {
-  const sorted = dags.toSorted((a, b) => worstFirst(health.dags.get(a.name), health.dags.get(b.name)));
+  const sorted = dags.toSorted((a, b) =>
+    worstFirst(health.dags.get(a.name), health.dags.get(b.name)),
+  );
   return (
     <div className={styles['users']}>
       <table className={table['table']} aria-label={`DAGs that use ${name}`} data-headless>
@@ -97,7 +99,9 @@ function OwnRuns({ name, health }: Omit<UsingDagsProps, 'dags'>) {
     >
       <RetryNotice problem={problem} />
       {value?.invocations.length === 0 ? (
-        <PanelNote>It has not run outside a DAG. Calls in a DAG are among that DAG’s runs.</PanelNote>
+        <PanelNote>
+          It has not run outside a DAG. Calls in a DAG are among that DAG’s runs.
+        </PanelNote>
       ) : (
         <div className={styles['runs']}>
           <RunTable runs={value?.invocations ?? []} />

@@ -29,7 +29,14 @@ export function NewFunctionButton({ isPrimary = false }: { readonly isPrimary?: 
           perform={() => create(typed.trim())}
           onClose={() => setTyped(undefined)}
         >
-          <Field label="Name" placeholder="square" isMono autoFocus value={typed} onChange={setTyped} />
+          <Field
+            label="Name"
+            placeholder="square"
+            isMono
+            autoFocus
+            value={typed}
+            onChange={setTyped}
+          />
         </ActionDialog>
       )}
     </>

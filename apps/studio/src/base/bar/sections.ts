@@ -17,7 +17,17 @@ export type Section = (typeof sections)[number];
 
 /** Every role may read some space, so all who are signed in get the same sections. */
 const titles = {
-  'signed-in': ['DAGs', 'Functions', 'Runs', 'Keys', 'Cluster', 'Lab', 'Lessons', 'Manual', 'Settings'],
+  'signed-in': [
+    'DAGs',
+    'Functions',
+    'Runs',
+    'Keys',
+    'Cluster',
+    'Lab',
+    'Lessons',
+    'Manual',
+    'Settings',
+  ],
   'signed-out': ['Lab', 'Lessons', 'Manual', 'Sign in'],
   'static Lab': ['Lab'],
   'saved lesson': [],

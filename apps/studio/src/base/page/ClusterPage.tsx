@@ -27,7 +27,12 @@ export function ClusterPage({ title, place, children }: ClusterPageProps) {
     </nav>
   );
   return (
-    <Page title={title} subject="cluster" tabs={tabs} section={place === 'Keys' ? place : 'Cluster'}>
+    <Page
+      title={title}
+      subject="cluster"
+      tabs={tabs}
+      section={place === 'Keys' ? place : 'Cluster'}
+    >
       {children}
     </Page>
   );

@@ -12,13 +12,18 @@ const [BARS, STEP, BAR, HEIGHT] = [30, 6, 4, 26];
 
 const barsPath = (heights: readonly number[]): string =>
   heights
-    .map((height, at) => (height === 0 ? '' : `M${at * STEP} ${HEIGHT}v${-height}h${BAR}V${HEIGHT}z`))
+    .map((height, at) =>
+      height === 0 ? '' : `M${at * STEP} ${HEIGHT}v${-height}h${BAR}V${HEIGHT}z`,
+    )
     .join('');
 
 /** One bar for each minute, with the failed part in the colour of conflicts. */
 export function RunBars({ row }: { readonly row: TrafficRow | undefined }) {
   if (row === undefined) return null;
-  const all = Array.from({ length: BARS }, (_, at) => row.series[at]?.calls ?? row.series[at]?.runs ?? 0);
+  const all = Array.from(
+    { length: BARS },
+    (_, at) => row.series[at]?.calls ?? row.series[at]?.runs ?? 0,
+  );
   const most = Math.max(...all);
   const heightOf = (count: number) =>
     count === 0 ? 0 : Math.max(3, Math.round((HEIGHT * count) / most));
@@ -75,7 +80,11 @@ export function Marks({ row, runs, children }: MarksProps) {
 
 export function DraftBadge() {
   return (
-    <span className={styles['draft']} data-tone="warning" title="This browser has unpublished changes">
+    <span
+      className={styles['draft']}
+      data-tone="warning"
+      title="This browser has unpublished changes"
+    >
       Draft
     </span>
   );

@@ -125,7 +125,7 @@ export function LiveScreen({ name }: { readonly name: string }) {
         title={name}
         tabs={<SubjectTabs subject={{ kind: 'dag', name }} current="Live" />}
       >
-        <FindRaces dag={name} />
+        <FindRaces subject={{ kind: 'dag', name }} />
         <SendTraffic dag={name} variant="plain">
           <LongLabel>Send traffic</LongLabel>
         </SendTraffic>

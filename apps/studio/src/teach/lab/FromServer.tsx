@@ -2,7 +2,12 @@
 import { getInvocation } from '@stormglass/client';
 import { useEffect, useState } from 'react';
 import { Link } from 'wouter';
-import { listedRunAddress, runsAddress, type Subject, subjectAddress } from '../../base/address/addresses.ts';
+import {
+  listedRunAddress,
+  runsAddress,
+  type Subject,
+  subjectAddress,
+} from '../../base/address/addresses.ts';
 import { type AddressQuery, useAddressQuery } from '../../base/address/use-address-query.ts';
 import { type Backend, useBackend } from '../../base/backend/backend.ts';
 import { simulator } from '../../base/backend/simulator/simulator.ts';
@@ -75,13 +80,17 @@ export function FromServer() {
     return (
       <main className={styles['message']}>
         <p role="status" className={styles['text']}>
-          {run === undefined ? `Fetching the keys that ${subject.name} touches…` : 'Replaying the run…'}
+          {run === undefined
+            ? `Fetching the keys that ${subject.name} touches…`
+            : 'Replaying the run…'}
         </p>
       </main>
     );
   }
   if (problem instanceof MissingInputs)
-    return <AskForInputs subject={subject} missing={problem} onGiven={() => setProblem(undefined)} />;
+    return (
+      <AskForInputs subject={subject} missing={problem} onGiven={() => setProblem(undefined)} />
+    );
   return (
     <main className={styles['message']}>
       <h2 className={styles['title']}>The Lab cannot open {dag ?? alone ?? 'this run'}</h2>

@@ -31,7 +31,12 @@ const rendered = new Map<string, Promise<RenderedPage> | undefined>();
 
 function renderedOf(file: string): Promise<RenderedPage> | undefined {
   if (!rendered.has(file))
-    rendered.set(file, pageLoaders.get(file)?.().then((text) => renderPage(file, text, files)));
+    rendered.set(
+      file,
+      pageLoaders
+        .get(file)?.()
+        .then((text) => renderPage(file, text, files)),
+    );
   return rendered.get(file);
 }
 
@@ -48,7 +53,8 @@ function Text({ page, text }: { readonly page: string; readonly text: RenderedPa
   const article = useRef<HTMLElement>(null);
   const hash = useLocationProperty(() => location.hash);
   useEffect(() => {
-    const heading = hash === '' ? null : article.current?.querySelector(`#${CSS.escape(hash.slice(1))}`);
+    const heading =
+      hash === '' ? null : article.current?.querySelector(`#${CSS.escape(hash.slice(1))}`);
     if (heading) heading.scrollIntoView();
     else article.current?.closest('main')?.scrollTo(0, 0);
   }, [hash, text]);
@@ -63,7 +69,11 @@ function Text({ page, text }: { readonly page: string; readonly text: RenderedPa
       />
       <nav aria-label="Manual" className={styles['contents']}>
         {Object.entries(GUIDES).map(([guide, title]) => (
-          <Link key={guide} href={manualAddress(guide)} aria-current={guide === page ? 'page' : undefined}>
+          <Link
+            key={guide}
+            href={manualAddress(guide)}
+            aria-current={guide === page ? 'page' : undefined}
+          >
             {title}
           </Link>
         ))}

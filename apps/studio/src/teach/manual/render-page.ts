@@ -49,7 +49,9 @@ function rewriteLinks(tokens: readonly Token[], from: string, files: ManualFiles
     const target = reference === null ? undefined : resolve(String(reference), from);
     if (target === undefined) continue;
     const { file, hash } = target;
-    const url = files.hasPage(file) ? files.hrefOf(pageOfFile(file)) + hash : files.pictureUrl(file);
+    const url = files.hasPage(file)
+      ? files.hrefOf(pageOfFile(file)) + hash
+      : files.pictureUrl(file);
     if (url !== undefined) {
       token.attrSet(attribute, url);
       continue;

@@ -31,14 +31,17 @@ export class MissingInputs extends Error {
 }
 
 /** The name under which typed inputs are kept. A function's cannot be that of a DAG. */
-export const formNameOf = ({ kind, name }: Subject): string => (kind === 'dag' ? name : `${name}()`);
+export const formNameOf = ({ kind, name }: Subject): string =>
+  kind === 'dag' ? name : `${name}()`;
 
 /** The newest run fills a form that is empty, or else the required fields that are. */
 async function inputsOf(backend: Backend, subject: Subject, fields: readonly ArgumentField[]) {
   const typed = formOf(formNameOf(subject)).texts;
   const empty = fields.filter(({ id }) => (typed.get(id) ?? '').trim() === '');
   const wanted = empty.filter(({ isRequired }) => isRequired || typed.size === 0);
-  const last = typedTexts(wanted.length === 0 ? {} : await lastInputs(backend, { [subject.kind]: subject.name }));
+  const last = typedTexts(
+    wanted.length === 0 ? {} : await lastInputs(backend, { [subject.kind]: subject.name }),
+  );
   const texts = new Map([...typed, ...wanted.map(({ id }) => [id, last.get(id) ?? ''] as const)]);
   const inputs = argumentsOf(fields, texts);
   if (!inputs.ok) throw new MissingInputs([...inputs.errors.values()].join(' '), { fields, texts });
