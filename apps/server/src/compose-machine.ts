@@ -52,7 +52,7 @@ export async function buildMachineApp(
   });
   // Before any `await`, so that the controller's app, which also knows the other spaces, connects later.
   const outbound = new ServerOutbound({
-    cluster: dependencies.cluster,
+    proxies: dependencies.proxies,
     server: app.server,
     settingsOf: async (space) =>
       space === MAIN_SPACE

@@ -25,6 +25,7 @@ import type { AnswerCounts } from './metrics/answer-counts.ts';
 import { Metrics } from './metrics/metrics.ts';
 import { Compactions } from './cluster/compactions.ts';
 import { MachineHistory } from './outages/machine-history.ts';
+import type { ProxySettings } from './config/config.ts';
 import { connectOutbound } from './outbound/connect-outbound.ts';
 import { ServerOutbound } from './outbound/server-outbound.ts';
 import type { LoadBuilder } from './packages/load-builder.ts';
@@ -85,6 +86,8 @@ export interface AppDependencies {
   readonly security: SecurityConfig;
   /** The variable `SECRETS_KEY`. */
   readonly secretsKey?: string | undefined;
+  /** If absent, functions' requests go to their hosts directly. */
+  readonly proxies?: ProxySettings | undefined;
   /** Folder of the built studio. */
   readonly studioFolder: string;
   readonly logger: Logger;
@@ -346,7 +349,7 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
     nowMs: context.nowMs,
   });
   const outbound = new ServerOutbound({
-    cluster: context.cluster,
+    proxies: dependencies.proxies,
     server: app.server,
     settingsOf: (space) => outboundSettingsOf(context.spaces, space),
     onBug: (err) => dependencies.logger.error({ err }, 'bug'),

@@ -221,5 +221,6 @@ export type {
   ResponseKeeper,
   SentRequest,
 } from './ports/fetch-service.ts';
-export type { FetchOutcome, FetchRequest } from './protocol/values/outbound.ts';
+export { readableSecrets } from './protocol/values/outbound.ts';
+export type { FetchOutcome, FetchRequest, HmacRequest, ReadableSecrets } from './protocol/values/outbound.ts';
 export type { ReplicaFor } from './scheduler/commit/replica-routes.ts';

@@ -6,7 +6,7 @@
  */
 import { createCipheriv, createDecipheriv, hkdfSync, randomBytes } from 'node:crypto';
 import { join } from 'node:path';
-import { fail, must, type Result, succeed } from '@stormglass/core';
+import { fail, type Failure, must, type Result, succeed } from '@stormglass/core';
 import { storedCodec } from '@stormglass/node';
 import * as z from 'zod';
 import { orUndefined } from '../data/files.ts';
@@ -72,7 +72,22 @@ export class Cipher {
     const known = this.#tryKeys(encrypted, context);
     if (known !== undefined) return succeed(known);
     const late = await this.#table.whenCurrent();
-    if (late !== undefined) return fail(late);
+    return late === undefined ? this.decryptNow(encrypted, context) : fail(late);
+  }
+
+  /** Whether this machine has the kept key, if there is one. */
+  get isCurrent(): boolean {
+    return this.#table.isCurrent;
+  }
+
+  whenCurrent(): Promise<Failure | undefined> {
+    return this.#table.whenCurrent();
+  }
+
+  /** Like {@link decrypt}, once {@link isCurrent} holds. */
+  decryptNow(encrypted: Uint8Array, context: string): Result<string> {
+    const known = this.#tryKeys(encrypted, context);
+    if (known !== undefined) return succeed(known);
     // Read anew, so that a file that is put back counts without a restart.
     const kept = orUndefined(() => this.#kept());
     if (kept !== undefined) this.#keyOf(kept);

@@ -168,10 +168,7 @@ async function startOn(
   const host = new RoleHost(config, logger, {
     clock,
     conditions,
-    onEvent: (entry) => {
-      router.append(entry);
-      jointLog.add(entry);
-    },
+    onEvent: (entry) => jointLog.add(router.append(entry)),
     onReplaced: config.hasPreviews ? (key, before) => jointLog.addReplaced(key, before) : undefined,
   });
   const jointLog: JointLog = new JointLog({

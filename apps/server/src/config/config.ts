@@ -225,6 +225,7 @@ export interface Config {
   readonly isJailRequired: boolean;
   readonly token: string | undefined;
   readonly secretsKey: string | undefined;
+  readonly proxies: ProxySettings;
   /** `undefined` allows any host name, because a token is required anyway. */
   readonly allowedHosts: readonly string[] | undefined;
   readonly allowedOrigins: readonly string[];
@@ -265,6 +266,21 @@ function engineOf(values: z.infer<typeof environment>): EngineConfig | undefined
     address: values.CLUSTER_ADDRESS,
     leaseMs: values.LEASE_MS,
   };
+}
+
+/** `HTTP_PROXY`, `HTTPS_PROXY` and the entries of `NO_PROXY`, for the requests of functions. */
+export interface ProxySettings {
+  readonly http: string | undefined;
+  readonly https: string | undefined;
+  readonly exceptions: readonly string[];
+}
+
+/** As in other programs, each name counts in lower case too, and that one first. */
+function proxiesOf(variables: NodeJS.ProcessEnv): ProxySettings {
+  const read = (name: string): string | undefined =>
+    [name.toLowerCase(), name].map((one) => bare(variables[one] ?? '')).find((text) => text !== '');
+  const exceptions = entriesOf(read('NO_PROXY') ?? '');
+  return { http: read('HTTP_PROXY'), https: read('HTTPS_PROXY'), exceptions };
 }
 
 const endpointsOf = (values: z.infer<typeof environment>) => ({
@@ -339,6 +355,7 @@ export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
     isJailRequired: values.JAIL === 'required',
     token,
     secretsKey: values.SECRETS_KEY,
+    proxies: proxiesOf(variables),
     allowedHosts: isLoopback(host) ? [...new Set(names)] : undefined,
     allowedOrigins: values.ALLOWED_ORIGINS,
     isClass,

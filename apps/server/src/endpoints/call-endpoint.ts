@@ -23,6 +23,7 @@ import {
   type RequestParts,
   requestText,
 } from './request-values.ts';
+import { refusalOfPlaceholder, replaceSecrets, unrecordedOf } from './request-secrecy.ts';
 import { isSuccess, refuseRequest, respondWithRun } from './respond.ts';
 import { paramsOf, type Route } from './route-table.ts';
 
@@ -40,7 +41,7 @@ const HEAD_BYTES = 64 * 1024;
 
 function partsOf(
   { isCredential }: CallDependencies,
-  { prefix, path, parts, queryText }: Address,
+  { prefix, path, parts, queryText, services }: Address,
   route: Route,
   { req: request }: ServerResponse,
 ): RequestParts {
@@ -52,6 +53,7 @@ function partsOf(
     query: lazily(() => parseQuery(queryText)),
     headers: lazily(() => {
       const headers = headersForFunction(request.headers, isCredential);
+      replaceSecrets(headers, services.secrets);
       if (prefix !== '')
         headers.set('x-forwarded-prefix', (headers.get('x-forwarded-prefix') ?? '') + prefix);
       return headers;
@@ -121,6 +123,11 @@ export async function callEndpoint(
     ? await deps.codec.readContent(whatToRead(ports, route, bytes.value, headers['content-type']))
     : bytes;
   const parts = partsOf(deps, address, route, response);
+  const forged = refusalOfPlaceholder(headers, parts, address.services.secrets);
+  if (forged !== undefined) {
+    refuseRequest(response, forged);
+    return;
+  }
   const bind = (read: Content) => {
     const event = lazily(() => {
       const sourceIp = String(headers[ENDPOINT_HEADER]);
@@ -137,7 +144,7 @@ export async function callEndpoint(
   const request = bound.ok ? succeed({ ...bound.value, usesUpKey: isSuccess }) : bound;
   const submitted = await address.use(async () => {
     const identity = await identityOf({ address, route, request: response.req, parts, content });
-    const options = { onClose: onCloseOf(response.req), onRun: onRunOf(response.req) };
+    const options = { onClose: onCloseOf(response.req), onRun: onRunOf(response.req), unrecorded: unrecordedOf(parts, headers, route) };
     return identity.ok ? invocations.submit(request, identity.value, false, options) : identity;
   });
   if (!submitted.ok) refuseRequest(response, submitted.failure);

@@ -3,7 +3,7 @@
  * holes and a busy space evicts only its own events. Changes of workers and machines go to every log.
  */
 import { isMachineChange, logEntry, type LogEntry } from '@stormglass/contract';
-import type { SpaceId } from '@stormglass/core';
+import { MAIN_SPACE, type SpaceId } from '@stormglass/core';
 import type { EventLog } from './event-log.ts';
 
 export class EventRouter {
@@ -11,6 +11,7 @@ export class EventRouter {
   readonly #logs = new Map<SpaceId, EventLog>();
   /** The last change of each worker and storage node. A new log begins with them. */
   readonly #machines = new Map<string, LogEntry>();
+  readonly #masks = new Map<SpaceId, (entry: LogEntry) => LogEntry>();
   readonly #listeners = new Set<(entry: LogEntry) => void>();
 
   /** Without a log, the events of `main` go only to the listeners. */
@@ -18,13 +19,24 @@ export class EventRouter {
     this.#main = main;
   }
 
-  readonly append = (entry: LogEntry): void => {
+  /** Passes the space's events through `mask` until the returned function is called. */
+  maskWith(space: SpaceId, mask: (entry: LogEntry) => LogEntry): () => void {
+    this.#masks.set(space, mask);
+    return () => {
+      if (this.#masks.get(space) === mask) this.#masks.delete(space);
+    };
+  }
+
+  /** Returns the entry as it was appended, which is masked. */
+  readonly append = (emitted: LogEntry): LogEntry => {
+    const entry = this.#masks.get(emitted.space ?? MAIN_SPACE)?.(emitted) ?? emitted;
     const { space, kind } = entry;
     if (space === undefined) {
       this.#main?.append(entry);
       if (kind === 'cluster.changed' || kind === 'plan.made') this.#share(entry);
     } else this.#logs.get(space)?.append(entry);
     for (const listener of this.#listeners) listener(entry);
+    return entry;
   };
 
   add(space: SpaceId, log: EventLog): void {

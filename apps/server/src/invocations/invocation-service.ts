@@ -39,6 +39,7 @@ import type { RunHistory } from '../history/history.ts';
 import type { OnRun } from '../http/awaited-run.ts';
 import type { OnClose } from '../http/on-close.ts';
 import { traceparentOf } from '../http/traceparent.ts';
+import { mapArguments, type Masking, type Unrecorded } from '../outbound/masking.ts';
 import { AcceptedRun } from './accepted-run.ts';
 import type { Assigner } from './assigner.ts';
 import type { AcceptedInvocation, DurableQueue } from './durable-queue.ts';
@@ -57,7 +58,7 @@ import { refusalOfLevel } from '../cluster/upgrade.ts';
 /** A request whose target exists and whose arguments fit the target. */
 export interface BoundRequest extends Omit<
   InvocationRequest,
-  'invocation' | 'target' | 'identity' | 'earlier' | 'recordsOnlyWrites'
+  'invocation' | 'target' | 'identity' | 'earlier' | 'recordsOnlyWrites' | 'secrets'
 > {
   readonly target: InvocationTarget;
   readonly consistency: ConsistencyLevel;
@@ -76,6 +77,8 @@ interface SubmitOptions {
   readonly onClose?: OnClose;
   /** A synchronous call has begun. */
   readonly onRun?: OnRun;
+  /** Only for a synchronous call. */
+  readonly unrecorded?: Unrecorded | undefined;
 }
 
 /** Lets the run continue the OpenTelemetry trace that the request's header `traceparent` names. */
@@ -113,6 +116,7 @@ interface ServiceDependencies {
   readonly machine?: MachineId | undefined;
   readonly catalog: Catalog;
   readonly history: RunHistory;
+  readonly masking: Masking;
   /** Milliseconds since 1970. */
   readonly nowMs: () => number;
   readonly onBug: (error: unknown) => void;
@@ -135,6 +139,14 @@ const BUG: Failure = {
 
 const nameOf = (target: InvocationTarget): InvocationRequest['target'] =>
   target.kind === 'dag' ? { dag: target.dag.name } : { function: target.name };
+
+function changeArguments(
+  request: BoundRequest,
+  change: (args: ArgumentMap) => ArgumentMap,
+): BoundRequest {
+  const args = change(request.arguments);
+  return args === request.arguments ? request : { ...request, arguments: args };
+}
 
 const RESUMED_AT_ONCE_MAX = 200;
 
@@ -307,21 +319,24 @@ export class InvocationService {
     id: InvocationId,
     identity: RequestIdentity | undefined,
     isAsync: boolean,
-    { savedWith, onClose, onRun }: SubmitOptions = {},
+    { savedWith, onClose, onRun, unrecorded }: SubmitOptions = {},
   ): Promise<Result<Submission>> {
+    const { masking } = this.#deps;
+    const late = masking.isReady ? undefined : await masking.whenReady();
     // A schedule, whose mark is saved with the request, has no caller who could try again.
     const refusal =
       bound.ok && savedWith === undefined
-        ? this.#deps.refusalBySla?.(nameOf(bound.value.target))
+        ? (late ?? this.#deps.refusalBySla?.(nameOf(bound.value.target)))
         : undefined;
     const admitted = refusal === undefined ? this.#admit(bound, isAsync) : fail(refusal);
     if (!admitted.ok) {
       this.#unlock(identity);
       return admitted;
     }
-    const request = admitted.value;
+    const request = changeArguments(admitted.value, masking.withPlaceholders);
     const arrival = this.#arrive(id, request);
     if (!isAsync) {
+      if (unrecorded !== undefined) masking.beginRun(id, unrecorded);
       const started = this.#start(request, arrival, identity);
       onRun?.(id);
       const stopListening = onClose?.(() => {
@@ -329,6 +344,7 @@ export class InvocationService {
         if (!this.#queue.has(id)) this.#deps.cluster.gateway.abandon(id);
       });
       const answer = await started;
+      masking.endRun(id);
       stopListening?.();
       if (isRefusal(answer)) return fail(answer.failure);
       return succeed({ status: answer.invocation === id ? 'ended' : 'replayed', answer });
@@ -371,7 +387,9 @@ export class InvocationService {
     identity: RequestIdentity,
     savedWith?: SubmitOptions['savedWith'],
   ): Promise<Submission> {
-    const request = { ...options, identity };
+    const { withPlaceholders, seal } = this.#deps.masking;
+    const sealed = mapArguments(withPlaceholders(options.arguments), seal);
+    const request = { ...options, arguments: sealed, identity };
     const accepted = {
       id,
       ordinal,
@@ -415,7 +433,7 @@ export class InvocationService {
       answer = this.#forClient(id, reply);
       // A synchronous invocation is in the queue too if a duplicate was answered with 202 meanwhile.
       if (queue.has(id))
-        await queue.saveAnswer(answer, request.arguments, this.#tracked(id).program);
+        await this.#saveAnswer(answer, request.arguments, this.#tracked(id).program);
     } catch (error) {
       this.#deps.onBug(error);
       queue.dispatch();
@@ -437,6 +455,12 @@ export class InvocationService {
       this.#deps.onBug(error);
     }
     return first ?? answer;
+  }
+
+  #saveAnswer(answer: InvocationAnswer, args: ArgumentMap, program: Program): Promise<void> {
+    const { masking } = this.#deps;
+    const masked = masking.inArguments(answer.invocation, args);
+    return this.#queue.saveAnswer(masking.inAnswer(answer), masked, program);
   }
 
   /** Releases the lock of the idempotency key. */
@@ -512,6 +536,7 @@ export class InvocationService {
       timeoutMs: request.timeoutMs,
       trace: request.trace,
       traceparent: request.traceparent,
+      secrets: this.#deps.masking.readable,
     };
   }
 
@@ -590,15 +615,16 @@ export class InvocationService {
     if (request === undefined) return;
     // The invocation may have committed just before the crash. Then storage has its answer.
     const { identity } = request;
-    const bound = { ...request, target, consistency, trigger };
+    const args = mapArguments(request.arguments, this.#deps.masking.unseal);
+    const bound = { ...request, arguments: args, target, consistency, trigger };
     const start = async (): Promise<void> => {
       await turn;
       void this.#start(bound, arrival, identity, fault);
     };
     const end = async (recorded: InvocationAnswer): Promise<void> => {
       const answer = this.#forClient(id, recorded);
-      await this.#queue.saveAnswer(answer, request.arguments, program);
-      restore(answer, request.arguments);
+      await this.#saveAnswer(answer, bound.arguments, program);
+      restore(answer, bound.arguments);
     };
     const resumed = await cluster.gateway.idempotency.runOnce<void>(identity, id, {
       run: () => start().then(succeed),
@@ -665,7 +691,7 @@ export class InvocationService {
       ordinal,
       firstBlock: this.#deps.history.addStart(id, ordinal),
       program,
-      arguments: request.arguments,
+      arguments: request.arguments && this.#deps.masking.inArguments(id, request.arguments),
       target: request.target,
       trigger: request.trigger,
       consistency: request.consistency,
@@ -686,7 +712,7 @@ export class InvocationService {
   #end(started: InvocationRecord, answer: InvocationAnswer, isDuplicate = false): InvocationRecord {
     const record = {
       ...started,
-      answer,
+      answer: this.#deps.masking.inAnswer(answer),
       isDuplicate,
       weight: weightOf(answer) + lengthOfArguments(started.arguments),
     };

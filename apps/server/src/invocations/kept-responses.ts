@@ -15,6 +15,7 @@ import {
 import * as z from 'zod';
 import { ReplacedBudget } from '../event-log/replaced-budget.ts';
 import type { RunHistory } from '../history/history.ts';
+import type { Masking } from '../outbound/masking.ts';
 
 const PREFIX = 'responses/';
 const ALL = { limit: Number.MAX_SAFE_INTEGER, onDamaged: () => undefined };
@@ -39,6 +40,20 @@ const storedResponse = z.object({
 });
 
 export const responseCodec = storedCodec<ResponseRecord>((value) => storedResponse.parse(value));
+
+function changeTexts(record: ResponseRecord, change: (text: string) => string): ResponseRecord {
+  const { outcome } = record;
+  if (outcome.type === 'error')
+    return { ...record, outcome: { ...outcome, message: change(outcome.message) } };
+  const changed: FetchOutcome = {
+    ...outcome,
+    statusText: change(outcome.statusText),
+    url: change(outcome.url),
+    headers: outcome.headers.map(([name, value]) => [name, change(value)]),
+    body: change(outcome.body),
+  };
+  return { ...record, outcome: changed };
+}
 
 function publicFormOf(outcome: FetchOutcome): RecordedResponse {
   if (outcome.type === 'error') return { error: { code: outcome.code, message: outcome.message } };
@@ -68,6 +83,7 @@ interface KeptResponsesDependencies {
   readonly store: Store;
   /** Absent if values must stay out of the history. */
   readonly history: Pick<RunHistory, 'addResponse'> | undefined;
+  readonly masking: Masking;
   /** Whether the invocation is accepted and has not ended. */
   readonly isDurable: (id: InvocationId) => boolean;
   readonly onBug: (error: unknown) => void;
@@ -113,7 +129,12 @@ export class KeptResponses implements ResponseKeeper {
   async loadEncoded(id: InvocationId): Promise<readonly Uint8Array[]> {
     if (!this.has(id)) return [];
     const stored = await this.#deps.store.scan({ ...ALL, prefix: `${PREFIX}${id}/` });
-    return stored.map(({ bytes }) => bytes);
+    const { unseal, readable } = this.#deps.masking;
+    return stored.map(({ bytes }) =>
+      readable === undefined
+        ? bytes
+        : responseCodec.encode(changeTexts(responseCodec.decode(bytes), unseal)),
+    );
   }
 
   /** On a full disk the run goes on without the record, and may send again after a restart. */
@@ -121,7 +142,7 @@ export class KeptResponses implements ResponseKeeper {
     const { store, isDurable, onBug } = this.#deps;
     if (!isDurable(id)) return;
     const key = `${PREFIX}${id}/${record.key}`;
-    const bytes = responseCodec.encode(record);
+    const bytes = responseCodec.encode(changeTexts(record, this.#deps.masking.seal));
     if (store.reserve?.(bytes.length) !== undefined) return;
     this.#note(id, key);
     await store.save([{ key, bytes }]).catch(ignoreRefusal).catch(onBug);
@@ -133,7 +154,7 @@ export class KeptResponses implements ResponseKeeper {
   }
 
   archiveText(id: InvocationId, ordinal: number, text: string): void {
-    this.#deps.history?.addResponse(id, ordinal, text);
+    this.#deps.history?.addResponse(id, ordinal, this.#deps.masking.inJson(id, text));
   }
 
   /** Call when an accepted invocation has ended. */

@@ -3,7 +3,7 @@
  */
 import { allLevels } from '@stormglass/core';
 import { storedCodec } from '@stormglass/node';
-import { earlierAttempts, storedAnswer, storedIdentity } from '@stormglass/runtime';
+import { earlierAttempts, readableSecrets, storedAnswer, storedIdentity } from '@stormglass/runtime';
 import * as z from 'zod';
 import { ignoreUnreachable } from '../cluster/machines.ts';
 import { within } from '../event-log/within.ts';
@@ -64,6 +64,7 @@ const assignment = z.object({
   /** The controller sends it again after a fault of the platform. Earlier releases do not. */
   isAccepted: z.boolean().optional(),
   earlier: earlierAttempts.optional(),
+  secrets: readableSecrets.optional(),
   /** Another machine had it, and may have committed it. */
   isRepeated: z.boolean(),
   /** It was cancelled while no machine could be told. */

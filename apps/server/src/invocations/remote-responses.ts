@@ -7,6 +7,7 @@ import type { FetchOutcome, ResponseKeeper, ResponseRecord } from '@stormglass/r
 import * as z from 'zod';
 import { ignoreUnreachable, type Machines, PEER_RETRY_MS } from '../cluster/machines.ts';
 import { ReplacedBudget } from '../event-log/replaced-budget.ts';
+import type { Masking } from '../outbound/masking.ts';
 import type { AssignedRuns } from './assigned-runs.ts';
 import { archivedText, type KeptResponses, responseCodec } from './kept-responses.ts';
 import { encoded, TOPICS } from './peer-topics.ts';
@@ -39,12 +40,14 @@ export function serveResponses({ peers }: Machines, kept: KeptResponses): () => 
 export class RemoteResponses implements ResponseKeeper {
   readonly #machines: Machines;
   readonly #assigned: AssignedRuns;
+  readonly #masking: Masking;
   readonly #onBug: (error: unknown) => void;
   readonly #budget = new ReplacedBudget(() => undefined);
   /** Saves that have waited for {@link SAVE_WAIT_MS}, and still do. */
   #overdue = 0;
 
-  constructor(machines: Machines, assigned: AssignedRuns, onBug: (error: unknown) => void) {
+  constructor(machines: Machines, assigned: AssignedRuns, masking: Masking, onBug: (error: unknown) => void) {
+    this.#masking = masking;
     this.#machines = machines;
     this.#assigned = assigned;
     this.#onBug = onBug;
@@ -75,7 +78,7 @@ export class RemoteResponses implements ResponseKeeper {
     const controller = this.#machines.controller();
     const text = archivedText(outcome, this.#budget);
     if (controller !== undefined && text !== undefined)
-      this.#machines.peers.notify(controller, TOPICS.archiveResponse, { id, ordinal, text });
+      this.#machines.peers.notify(controller, TOPICS.archiveResponse, { id, ordinal, text: this.#masking.inJson(id, text) });
   }
 
   /** Waits for a controller as long as the invocation runs here. */

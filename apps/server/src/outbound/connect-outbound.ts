@@ -68,8 +68,8 @@ export function connectOutbound(
       );
       return { outcome: sent.then(outcomeOf), abort: () => aborter.abort() };
     },
-    hmac: async (space, secret, text) => {
-      const result = await outbound.hmac(space, secret, text);
+    hmac: async (space, request) => {
+      const result = await outbound.hmac(space, request);
       return result.ok
         ? { type: 'hmac', hex: result.value }
         : { type: 'error', code: result.code, message: result.message };

@@ -1,11 +1,11 @@
 /**
- * Makes one HTTP exchange with given addresses of a host. It resolves no name and follows no redirect.
+ * Makes one HTTP exchange with given addresses of a host, or through a proxy. It follows no redirect.
  * Functions get only a share of the process's sockets, so that the server can still take connections.
  */
 import { readFileSync } from 'node:fs';
 import { isIP, type LookupFunction } from 'node:net';
 import type { HeaderList } from '@stormglass/runtime';
-import { type Dispatcher, Pool } from 'undici';
+import { type Dispatcher, Pool, ProxyAgent } from 'undici';
 import { orUndefined } from '../data/files.ts';
 import { ResponseBodies } from './response-bodies.ts';
 import { Semaphore } from './semaphore.ts';
@@ -31,6 +31,8 @@ function requestsMaxOfSystem(): number {
 export interface Exchange extends Parts {
   readonly origin: string;
   readonly addresses: readonly string[];
+  /** The URL of the proxy, which then finds the host's addresses itself. */
+  readonly proxy: string | undefined;
   readonly method: string;
   readonly signal: AbortSignal;
 }
@@ -54,9 +56,27 @@ const lookupOf =
       addresses.map((address) => ({ address, family: isIP(address) })),
     );
 
+const POOL_OPTIONS = {
+  allowH2: false,
+  // The request's signal is its only time-out.
+  headersTimeout: 0,
+  bodyTimeout: 0,
+  keepAliveMaxTimeout: IDLE_MS_MAX,
+};
+
+function openPool({ origin, addresses, proxy }: Exchange): Dispatcher {
+  if (proxy !== undefined) {
+    const factory = (to: string | URL, options: object): Pool => new Pool(to, { ...options, ...POOL_OPTIONS });
+    return new ProxyAgent({ ...POOL_OPTIONS, uri: proxy, factory, requestTls: { allowH2: false } });
+  }
+  // Asks `lookup` for all addresses, and takes the first that answers.
+  const connect = { lookup: lookupOf(addresses), autoSelectFamily: true };
+  return new Pool(origin, { ...POOL_OPTIONS, connect });
+}
+
 export class Connections {
   /** By origin and addresses, so that no request takes a connection that only another was allowed. */
-  readonly #pools = new Map<string, Pool>();
+  readonly #pools = new Map<string, Dispatcher>();
   readonly #bodies = new ResponseBodies();
   readonly #requestsMax: number;
   readonly #slots: Semaphore;
@@ -140,28 +160,21 @@ export class Connections {
     // Idle connections are sockets too, so with many of them each is closed after its request.
     const isCrowded = Math.max(this.#sockets, this.#underWay) > this.#requestsMax / 2;
     return this.#poolOf(exchange).request({
+      origin: exchange.origin,
       method,
       path: path + query,
-      headers: headers.flat(),
+      headers: exchange.proxy === undefined ? headers.flat() : Object.fromEntries(headers),
       body,
       signal,
       ...(isCrowded && { reset: true }),
     });
   }
 
-  #poolOf({ origin, addresses }: Exchange): Pool {
-    const key = [origin, ...addresses.toSorted()].join(' ');
+  #poolOf(exchange: Exchange): Dispatcher {
+    const key = [exchange.origin, ...exchange.addresses.toSorted()].join(' ');
     const pool =
       this.#pools.get(key) ??
-      new Pool(origin, {
-        allowH2: false,
-        // The request's signal is its only time-out.
-        headersTimeout: 0,
-        bodyTimeout: 0,
-        keepAliveMaxTimeout: IDLE_MS_MAX,
-        // Asks `lookup` for all addresses, and takes the first that answers.
-        connect: { lookup: lookupOf(addresses), autoSelectFamily: true },
-      })
+      openPool(exchange)
         .on('connect', () => (this.#sockets += 1))
         .on('disconnect', () => (this.#sockets -= 1));
     this.#pools.delete(key);

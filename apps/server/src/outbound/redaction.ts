@@ -5,6 +5,7 @@
  * each sign of a value may be plain, or escaped as in JSON, URLs, forms or XML, in any mix. Other encodings,
  * such as base64, are not found.
  */
+import { isWholeWord } from '@stormglass/core';
 import { FetchError, tooLarge } from './fetch-error.ts';
 import { asBytesText } from './substitution.ts';
 
@@ -129,6 +130,10 @@ export class ValueFinder {
 }
 
 export interface HiddenValue {
+  /** The secret's name. */
+  readonly name?: string;
+  /** The value counts only where no letter or digit touches it. */
+  readonly isWord?: boolean;
   readonly finder: ValueFinder;
   /** Asked only if the value is found. */
   readonly placeholder: () => string;
@@ -150,8 +155,9 @@ export function redact(
   // All are found first, because a short value may also be a part of another's placeholder.
   const found: { start: number; end: number; placeholder: string }[] = [];
   let insertedLength = 0;
-  for (const { finder, placeholder: placeholderOf } of hidden) {
+  for (const { finder, placeholder: placeholderOf, isWord = false } of hidden) {
     for (const place of finder.find(text, ignoresCase)) {
+      if (isWord && !isWholeWord(text, place.start, place.end)) continue;
       const placeholder = placeholderOf();
       found.push({ ...place, placeholder });
       insertedLength += placeholder.length;

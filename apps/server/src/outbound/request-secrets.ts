@@ -1,18 +1,27 @@
 /**
  * The secrets of a space over the hops of one request: which may go to a host, and which a response hides.
  */
+import { isUtf8 } from 'node:buffer';
 import { timingSafeEqual } from 'node:crypto';
-import { replacePlaceholders } from '@stormglass/core';
+import { isDistinct, isWordOrNumber, replacePlaceholders } from '@stormglass/core';
 import { FetchError } from './fetch-error.ts';
-import { entryOf, isListed, type Target } from './host-pattern.ts';
+import { entryOf, isListed, type Target, targetOf } from './host-pattern.ts';
 import { type HiddenValue, redact, ValueFinder } from './redaction.ts';
-import { type OpenSecret, secretNotFound } from './secrets.ts';
+import { type OpenSecret, valueOfSecret } from './secrets.ts';
 import { type Parts, substitute } from './substitution.ts';
 
-/** A shorter value would be found by chance, so it is hidden only in the responses of its own hosts. */
-const DISTINCT_LENGTH_MIN = 8;
+/** A value that was sent and comes back is an echo, unless it is shorter than this. */
+const ECHO_LENGTH_MIN = 6;
+const LEADING_PLACEHOLDER = /^secret-[\w-]+?--[\da-f]{32}/u;
 
 const finders = new WeakMap<OpenSecret, ValueFinder>();
+
+const cannotHide = (name: string, why: string): FetchError =>
+  new FetchError(
+    'fetch-failed',
+    `The response has the value of the secret ${name}, ${why}, so it is neither hidden nor passed on. ` +
+      `Store a longer value, or let functions read it: stormglass secret set ${name} --readable.`,
+  );
 
 export class RequestSecrets {
   readonly #secrets: readonly OpenSecret[];
@@ -20,6 +29,9 @@ export class RequestSecrets {
   readonly #lengthMax: number;
   readonly #placeholders = new Map<string, string>();
   readonly #hidden = new Map<string, HiddenValue>();
+  /** The paths of secrets that are URLs, and the base64 that was sent with a value in it. */
+  readonly #derived = new Map<string, HiddenValue>();
+  readonly #sent = new Set<string>();
 
   /** @param lengthMax of a response */
   constructor(
@@ -32,19 +44,45 @@ export class RequestSecrets {
     this.#lengthMax = lengthMax;
   }
 
+  /** The text, or the URL that it stands for if it begins with a placeholder. May throw a {@link FetchError}. */
+  revealUrl(text: string): string {
+    const [leading = ''] = LEADING_PLACEHOLDER.exec(text) ?? [];
+    const start = replacePlaceholders(leading, (placeholder, name) => {
+      if (!this.#isSigned(placeholder, name)) return placeholder;
+      const value = valueOfSecret(this.#secrets, name).trim();
+      const [own, whole] = [URL.parse(value), URL.parse(value + text.slice(leading.length))];
+      const target = whole === null ? undefined : targetOf(whole);
+      // What follows the placeholder must not turn the value into a part of another host's name.
+      if (own === null || target === undefined || whole?.origin !== own.origin)
+        throw new FetchError('fetch-failed', `The secret ${name} is not a whole URL.`);
+      this.#valueFor(name, target);
+      const path = own.pathname + own.search;
+      if (isDistinct(path)) this.#derive(name, path.slice(1), placeholder);
+      return value;
+    });
+    return start + text.slice(leading.length);
+  }
+
   /** The parts as they go to the target. Throws a {@link FetchError} if they name a secret that may not. */
   reveal(parts: Parts, target: Target): Parts {
     for (const secret of this.#secrets) {
-      const { name, hosts, value } = secret;
-      if (!value.ok || this.#hidden.has(name)) continue;
-      if (value.value.trim().length < DISTINCT_LENGTH_MIN && !isListed(hosts, target)) continue;
+      const { name, hosts, value, readable } = secret;
+      if (!value.ok || readable === true || this.#hidden.has(name)) continue;
+      // From another host, such a value comes only by chance.
+      const isWord = !isDistinct(value.value);
+      if (isWord && !isListed(hosts, target)) continue;
       const finder = finders.get(secret) ?? new ValueFinder(value.value);
       finders.set(secret, finder);
-      const placeholder = (): string => this.#placeholder(name);
-      this.#hidden.set(name, { finder, placeholder });
+      const placeholder = (): string => {
+        if (!isWord || this.#isEcho(name, value.value)) return this.#placeholder(name);
+        throw cannotHide(name, 'which is so simple that it may be other data');
+      };
+      this.#hidden.set(name, { name, finder, placeholder, isWord });
     }
-    return substitute(parts, (text, name) =>
-      this.#isSigned(text, name) ? this.#valueFor(name, target) : undefined,
+    return substitute(
+      parts,
+      (text, name) => (this.#isSigned(text, name) ? this.#valueFor(name, target) : undefined),
+      (sent, given) => this.#derive([...this.#sent].join(', '), sent, given),
     );
   }
 
@@ -54,16 +92,44 @@ export class RequestSecrets {
     );
   }
 
-  /** @param text has one character for each byte */
-  hide(text: string, { ignoresCase = false } = {}): string {
-    return redact(text, this.#hidden.values(), { lengthMax: this.#lengthMax, ignoresCase });
+  /** Whether a response may have anything to hide. */
+  get hidesAny(): boolean {
+    return this.#hidden.size > 0;
   }
 
-  hideInBody(body: Buffer): Buffer {
-    if (this.#hidden.size === 0) return body;
+  /** @param text has one character for each byte */
+  hide(text: string, { ignoresCase = false } = {}): string {
+    return redact(text, this.#all(), { lengthMax: this.#lengthMax, ignoresCase });
+  }
+
+  /** Hides only what the next hop puts back as it was. */
+  hideInLocation(text: string): string {
+    return redact(text, this.#hidden.values(), { lengthMax: this.#lengthMax });
+  }
+
+  /** @param isText whether the body's type says so, whatever its character set */
+  hideInBody(body: Buffer, isText = true): Buffer {
+    const all = this.#all();
+    if (all.length === 0) return body;
     const text = body.toString('latin1');
     const hidden = this.hide(text);
-    return hidden === text ? body : Buffer.from(hidden, 'latin1');
+    if (hidden === text) return body;
+    if (isText || isUtf8(body)) return Buffer.from(hidden, 'latin1');
+    const found = all.find((one) => redact(text, [one], { lengthMax: Infinity }) !== text);
+    throw cannotHide(found?.name ?? '', 'in bytes that a placeholder would damage');
+  }
+
+  #all(): readonly HiddenValue[] {
+    return [...this.#hidden.values(), ...this.#derived.values()];
+  }
+
+  #derive(name: string, text: string, inPlace: string): void {
+    if (this.#derived.has(text)) return;
+    this.#derived.set(text, { name, finder: new ValueFinder(text), placeholder: () => inPlace });
+  }
+
+  #isEcho(name: string, value: string): boolean {
+    return this.#sent.has(name) && value.trim().length >= ECHO_LENGTH_MIN && !isWordOrNumber(value);
   }
 
   #placeholder(name: string): string {
@@ -79,15 +145,11 @@ export class RequestSecrets {
 
   #valueFor(name: string, target: Target): string {
     const secret = this.#secrets.find((one) => one.name === name);
-    if (secret === undefined) throw new FetchError('secret-not-found', secretNotFound(name).detail);
-    if (!isListed(secret.hosts, target)) {
+    if (secret !== undefined && !isListed(secret.hosts, target)) {
       const message = `The secret ${name} may not be sent to ${entryOf(target)}. Add that to the secret's hosts.`;
       throw new FetchError('secret-not-allowed', message);
     }
-    if (secret.value.ok) return secret.value.value;
-    throw new FetchError(
-      'fetch-failed',
-      `The secret ${name} cannot be used. ${secret.value.failure.detail}`,
-    );
+    this.#sent.add(name);
+    return valueOfSecret(this.#secrets, name);
   }
 }

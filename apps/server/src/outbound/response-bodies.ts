@@ -4,8 +4,8 @@
  */
 import type { Readable } from 'node:stream';
 import { promisify } from 'node:util';
-import { brotliDecompress, gunzip, inflate, inflateRaw, zstdDecompress } from 'node:zlib';
-import { oneAtATime } from '@stormglass/core';
+import { brotliDecompress, constants, gunzip, inflate, inflateRaw, zstdDecompress } from 'node:zlib';
+import { must, oneAtATime } from '@stormglass/core';
 import { BodyBudget, type BodyRefusal } from '../http/body-budget.ts';
 import { FetchError, tooLarge } from './fetch-error.ts';
 
@@ -21,18 +21,35 @@ const MESSAGES: Readonly<Record<Exclude<BodyRefusal, 'too-large'>, string>> = {
 
 type Decompress = (bytes: Buffer, options: { maxOutputLength: number }) => Promise<Buffer>;
 
+/** Like Node and browsers, this takes a body that lacks its trailer. The connection shows a cut-off one. */
+const lenient =
+  (undo: typeof gunzip, finishFlush = constants.Z_SYNC_FLUSH): Decompress =>
+  (bytes, options) =>
+    promisify(undo)(bytes, { ...options, finishFlush });
+
 const DECOMPRESS = new Map<string, Decompress>([
-  ['gzip', promisify(gunzip)],
-  ['x-gzip', promisify(gunzip)],
-  ['br', promisify(brotliDecompress)],
-  ['zstd', promisify(zstdDecompress)],
+  ['gzip', lenient(gunzip)],
+  ['x-gzip', lenient(gunzip)],
+  ['br', lenient(brotliDecompress, constants.BROTLI_OPERATION_FLUSH)],
+  ['zstd', lenient(zstdDecompress, constants.ZSTD_e_flush)],
   // Some hosts leave out the zlib header, whose first byte ends with 8.
   [
     'deflate',
     (bytes, options) =>
-      promisify((bytes[0] ?? 0) % 16 === 8 ? inflate : inflateRaw)(bytes, options),
+      lenient((bytes[0] ?? 0) % 16 === 8 ? inflate : inflateRaw)(bytes, options),
   ],
 ]);
+
+const OTHER_COMPRESSION = /^(?:x-)?(?:compress|bzip2?|bz2|xz|lzma|lz4|snappy|sdch|dcb|dcz|exi)$/u;
+
+const codingsOf = (header: string): readonly string[] => header.toLowerCase().match(/[^\s,]+/gu) ?? [];
+
+/** The labels of a `Content-Encoding` that are not undone, such as `aws-chunked` or a character set. */
+export const remainingCodings = (header: string): readonly string[] =>
+  codingsOf(header).filter((coding) => staysCompressed(header) || !DECOMPRESS.has(coding));
+
+export const staysCompressed = (header: string): boolean =>
+  codingsOf(header).some((coding) => OTHER_COMPRESSION.test(coding));
 
 interface Reading {
   readonly bytesMax: number;
@@ -64,16 +81,13 @@ export class ResponseBodies {
   }
 
   async #decompress(sent: Buffer, header: string, reading: Reading): Promise<Buffer> {
-    const encodings = header.toLowerCase().match(/[^\s,]+/gu) ?? [];
+    if (staysCompressed(header)) return sent;
+    const encodings = codingsOf(header).filter((coding) => DECOMPRESS.has(coding));
+    if (encodings.length > ENCODINGS_MAX)
+      throw new FetchError('fetch-failed', `The response is compressed more than ${ENCODINGS_MAX} times.`);
     let bytes = sent;
-    // Hosts also name a character set here, which changes nothing.
-    for (const encoding of encodings
-      .filter((one) => !/^(?:identity|none|utf-?8)$/u.test(one))
-      .toReversed()) {
-      const undo = encodings.length > ENCODINGS_MAX ? undefined : DECOMPRESS.get(encoding);
-      // A body that stays encoded could hide a secret's value.
-      if (undo === undefined)
-        throw new FetchError('fetch-failed', 'The response has an unknown Content-Encoding.');
+    for (const encoding of encodings.toReversed()) {
+      const undo = must(DECOMPRESS.get(encoding), 'only known codings are left');
       bytes = await this.#inLanes(undo, bytes, reading).catch((error: unknown) => {
         if (error instanceof RangeError) throw tooLarge('The response', reading.bytesMax);
         throw new FetchError('fetch-failed', `The response is not valid ${encoding}.`);

@@ -1,15 +1,19 @@
 /**
- * The secrets of a space. Their values are encrypted in the store and between machines, and only the sender
- * and `cloud.hmac` decrypt them.
+ * The secrets of a space. Their values are encrypted in the store and in the tables' copies. Of all
+ * workers' calls only those of the space get any, and only the readable ones.
  */
 import type { SecretDetail } from '@stormglass/contract';
-import { fail, type Failure, MAIN_SPACE, type Result, succeed } from '@stormglass/core';
+import { fail, type Failure, MAIN_SPACE, replacePlaceholders, type Result, succeed } from '@stormglass/core';
+import { signedPlaceholders } from '@stormglass/node';
 import * as z from 'zod';
 import type { Cipher } from '../cluster/cipher.ts';
+import type { Cluster } from '../cluster/cluster.ts';
 import { SharedTable, type TableDependencies } from '../cluster/shared-table.ts';
 import { boundReached, SPACE_BOUNDS } from '../cluster/space-bounds.ts';
+import { refusalDuringUpgrade } from '../cluster/upgrade.ts';
+import { FetchError } from './fetch-error.ts';
 
-const secretRecord = z.object({ hosts: z.array(z.string()), value: z.instanceof(Uint8Array) });
+const secretRecord = z.object({ hosts: z.array(z.string()), value: z.instanceof(Uint8Array), readable: z.boolean().optional() });
 type SecretRecord = z.infer<typeof secretRecord>;
 
 export interface OpenSecret extends SecretDetail {
@@ -19,23 +23,50 @@ export interface OpenSecret extends SecretDetail {
 
 export const secretNotFound = (name: string): Failure => ({
   type: 'secret-not-found',
-  detail: `No secret is called ${JSON.stringify(name.slice(0, 100))}. Add it in the studio's settings, or with PUT /api/v1/secrets/{name}.`,
+  detail: `No secret is called ${JSON.stringify(name.slice(0, 100))}. Add it with \`stormglass secret set\`, in the studio's settings, or with PUT /api/v1/secrets/{name}.`,
 });
 
+/** Throws a {@link FetchError} if there is no such secret, or its key is gone. */
+export function valueOfSecret(secrets: readonly OpenSecret[], name: string): string {
+  const { value } = secrets.find((one) => one.name === name) ?? {};
+  if (value === undefined) throw new FetchError('secret-not-found', secretNotFound(name).detail);
+  if (value.ok) return value.value;
+  throw new FetchError('fetch-failed', `The secret ${name} cannot be used. ${value.failure.detail}`);
+}
+
+const detailOf = (name: string, { hosts, readable }: SecretRecord): SecretDetail => ({
+  name,
+  hosts,
+  ...(readable === true && { readable }),
+});
+
+interface Opening {
+  readonly entries: unknown;
+  readonly opened: readonly OpenSecret[];
+  readonly isWhole: boolean;
+  /** The cipher had its kept key by then. */
+  readonly wasCurrent: boolean;
+}
+
 export class Secrets {
+  readonly placeholderOf: (name: string) => string;
+  readonly #cluster: TableDependencies['cluster'];
   readonly #table: SharedTable<SecretRecord>;
   readonly #cipher: Cipher;
   readonly #space: string;
   readonly #opened = new WeakMap<SecretRecord, OpenSecret>();
+  #last: Opening | undefined;
 
-  constructor(deps: TableDependencies, cipher: Cipher) {
+  constructor(deps: TableDependencies & { readonly cluster: Pick<Cluster, 'signer'> }, cipher: Cipher) {
     this.#table = new SharedTable(deps, {
       name: 'secrets',
       title: 'Secrets',
       schema: secretRecord,
     });
     this.#cipher = cipher;
+    this.#cluster = deps.cluster;
     this.#space = deps.cluster.space;
+    this.placeholderOf = (name) => signedPlaceholders(deps.cluster.signer.placeholderKey)(this.#space, name);
   }
 
   load(): Promise<void> {
@@ -43,21 +74,22 @@ export class Secrets {
   }
 
   get isCurrent(): boolean {
-    return this.#table.isCurrent;
+    return this.#table.isCurrent && (this.#table.size === 0 || this.#cipher.isCurrent);
   }
 
-  whenCurrent(): Promise<Failure | undefined> {
-    return this.#table.whenCurrent();
+  async whenCurrent(): Promise<Failure | undefined> {
+    const late = await this.#table.whenCurrent();
+    return late ?? (this.isCurrent ? undefined : this.#cipher.whenCurrent());
   }
 
   /** By name. */
   all(): SecretDetail[] {
-    return this.#table.entries().map(([name, { hosts }]) => ({ name, hosts }));
+    return this.#table.entries().map(([name, record]) => detailOf(name, record));
   }
 
   get(name: string): SecretDetail | undefined {
     const record = this.#table.get(name);
-    return record && { name, hosts: record.hosts };
+    return record && detailOf(name, record);
   }
 
   /** @param hosts normal entries */
@@ -65,7 +97,10 @@ export class Secrets {
     name: string,
     value: string,
     hosts: readonly string[],
+    isReadable = false,
   ): Promise<Result<{ readonly isNew: boolean }>> {
+    const tooEarly = isReadable && refusalDuringUpgrade(this.#cluster, 'Readable secrets', 21);
+    if (tooEarly) return fail(tooEarly);
     let isNew = false;
     const changed = await this.#table.change(async () => {
       isNew = this.#table.get(name) === undefined;
@@ -73,7 +108,7 @@ export class Secrets {
         return fail(boundReached('secrets'));
       const encrypted = await this.#cipher.encrypt(value, this.#contextOf(name));
       if (!encrypted.ok) return encrypted;
-      return succeed([[name, { hosts: [...hosts], value: encrypted.value }]]);
+      return succeed([[name, { hosts: [...hosts], value: encrypted.value, ...(isReadable && { readable: true }) }]]);
     });
     return changed.ok ? succeed({ isNew }) : changed;
   }
@@ -84,25 +119,39 @@ export class Secrets {
     );
   }
 
-  /** The same object until the secret changes, if its value can be decrypted. */
-  async open(name: string): Promise<OpenSecret | undefined> {
-    const record = this.#table.get(name);
-    if (record === undefined) return undefined;
-    const known = this.#opened.get(record);
-    if (known !== undefined) return known;
-    const value = await this.#cipher.decrypt(record.value, this.#contextOf(name));
-    const opened = { name, hosts: record.hosts, value };
-    if (value.ok) this.#opened.set(record, opened);
+  /**
+   * All secrets with their values, once {@link isCurrent} holds. The same array until one changes.
+   * @param triesAgain whether to look again for a key that was gone, which may read a file
+   */
+  readonly opened = (triesAgain = false): readonly OpenSecret[] => {
+    const entries = this.#table.entries();
+    const last = this.#last;
+    if (last?.entries === entries && (last.isWhole || (!triesAgain && last.wasCurrent)))
+      return last.opened;
+    const opened = entries.map(([name, record]) => this.#open(name, record));
+    const isWhole = opened.every(({ value }) => value.ok);
+    this.#last = { entries, opened, isWhole, wasCurrent: this.#cipher.isCurrent };
     return opened;
-  }
+  };
 
-  async openAll(): Promise<readonly OpenSecret[]> {
-    const opened = await Promise.all(this.#table.entries().map(([name]) => this.open(name)));
-    return opened.filter((secret) => secret !== undefined);
+  /** Whether a text with the form of a placeholder is that of one of these secrets. */
+  hasPlaceholder(text: string): boolean {
+    const isOwn = (one: string, name: string): boolean =>
+      this.#table.get(name) !== undefined && one === this.placeholderOf(name);
+    return replacePlaceholders(text, (one, name) => (isOwn(one, name) ? '' : one)) !== text;
   }
 
   close(): void {
     this.#table.close();
+  }
+
+  #open(name: string, record: SecretRecord): OpenSecret {
+    const known = this.#opened.get(record);
+    if (known !== undefined) return known;
+    const value = this.#cipher.decryptNow(record.value, this.#contextOf(name));
+    const opened = { ...detailOf(name, record), value };
+    if (value.ok) this.#opened.set(record, opened);
+    return opened;
   }
 
   #contextOf(name: string): string {

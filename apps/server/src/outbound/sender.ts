@@ -2,7 +2,7 @@
  * Sends a function's request and follows its redirects. Each hop is checked before its host is contacted:
  * against the list of hosts, the hosts of the secrets that it names, and the rule for addresses.
  *
- * A hop always has placeholders. The values are only in what goes to the connection.
+ * A hop has placeholders, unless its whole URL is a secret. The values are only in what goes to the connection.
  */
 import { networkInterfaces } from 'node:os';
 import type {
@@ -12,14 +12,18 @@ import type {
   OutboundResponse,
   OutboundResult,
 } from '@stormglass/runtime';
+import type { ProxySettings } from '../config/config.ts';
 import { orUndefined } from '../data/files.ts';
 import { judgeAddress } from './address-rule.ts';
 import { Connections, type Incoming } from './connections.ts';
 import { FetchError } from './fetch-error.ts';
 import { addressOfHost, entryOf, isListed, type Target, targetOf } from './host-pattern.ts';
 import { NameResolver } from './name-resolver.ts';
+import { proxyFor } from './proxies.ts';
 import { RequestSecrets } from './request-secrets.ts';
+import { remainingCodings, staysCompressed } from './response-bodies.ts';
 import type { OpenSecret } from './secrets.ts';
+import { TEXT_TYPE, typeOf } from './substitution.ts';
 
 const REDIRECTS_MAX = 20;
 const REDIRECT_STATUSES = new Set([301, 302, 303, 307, 308]);
@@ -48,6 +52,7 @@ export interface SenderOptions {
   readonly resolve?: ((name: string) => Promise<readonly string[]>) | undefined;
   /** Requests under way; further ones wait. By default it follows from the limit on open files. */
   readonly requestsMax?: number | undefined;
+  readonly proxies?: ProxySettings | undefined;
 }
 
 interface Hop {
@@ -81,8 +86,8 @@ async function unlessAborted<T>(signal: AbortSignal, work: Promise<T>): Promise<
   }
 }
 
-function firstHop({ method, url: text, headers: given, body }: OutboundRequest): Hop {
-  const url = URL.parse(text);
+function firstHop({ method, url: text, headers: given, body }: OutboundRequest, secrets: RequestSecrets): Hop {
+  const url = URL.parse(secrets.revealUrl(text));
   if (url === null) throw failed('The URL cannot be read.');
   if (method.toUpperCase() === 'CONNECT') throw failed('CONNECT cannot be sent.');
   const headers = given
@@ -94,7 +99,7 @@ function firstHop({ method, url: text, headers: given, body }: OutboundRequest):
 
 /** Follows the Fetch standard, except that a header with a secret is left to that secret's hosts. */
 function nextHop(hop: Hop, status: number, location: string, secrets: RequestSecrets): Hop {
-  const url = URL.parse(Buffer.from(location, 'latin1').toString(), hop.url.href);
+  const url = URL.parse(secrets.revealUrl(Buffer.from(location, 'latin1').toString()), hop.url.href);
   if (url === null) throw failed(`${hop.url.host} redirects to a URL that cannot be read.`);
   const becomesGet = status === 303 ? hop.method !== 'HEAD' : status < 303 && hop.method === 'POST';
   const headers = hop.headers.filter(([name, value]) => {
@@ -104,6 +109,7 @@ function nextHop(hop: Hop, status: number, location: string, secrets: RequestSec
   });
   const body = becomesGet ? undefined : hop.body;
   const texts = [
+    location,
     url.href,
     ...headers.map(([, value]) => value),
     Buffer.from(body ?? '').toString(),
@@ -121,10 +127,15 @@ function responseOf(
   read: Buffer,
   secrets: RequestSecrets,
 ): Omit<OutboundResponse, 'url' | 'isRedirected'> {
-  const body = secrets.hideInBody(read);
+  const body = secrets.hideInBody(read, TEXT_TYPE.test(typeOf(sent)));
   // The function may pass the response on, so its headers describe the body as it is now.
   const headers = sent.flatMap(([name, value]): HeaderList => {
-    if (read.length > 0 && name === 'content-encoding') return [];
+    if (read.length > 0 && name === 'content-encoding') {
+      if (secrets.hidesAny && staysCompressed(value))
+        throw failed("The server cannot undo the response's Content-Encoding to search it for secrets.");
+      const remaining = remainingCodings(value).join(', ');
+      return remaining === '' ? [] : [[name, secrets.hide(remaining, { ignoresCase: true })]];
+    }
     if (read.length > 0 && name === 'content-length') return [[name, String(body.length)]];
     return [[secrets.hide(name, { ignoresCase: true }).toLowerCase(), secrets.hide(value)]];
   });
@@ -189,7 +200,8 @@ export class Sender {
     bytesMax: number,
   ): Promise<OutboundResponse> {
     const { secrets } = sending;
-    let hop = firstHop(request);
+    let hop = firstHop(request, secrets);
+    let isSecretUrl = !URL.canParse(request.url);
     for (let redirects = 0; redirects <= REDIRECTS_MAX; redirects += 1) {
       const incoming = await this.#exchange(hop, sending);
       const location = REDIRECT_STATUSES.has(incoming.status)
@@ -197,13 +209,17 @@ export class Sender {
         : undefined;
       if (location === undefined || request.redirect === 'manual') {
         const response = responseOf(incoming, await incoming.read(bytesMax), secrets);
-        return { ...response, url: hop.url.href.replace(/#.*/u, ''), isRedirected: redirects > 0 };
+        const href = hop.url.href.replace(/#.*/u, '');
+        const url = isSecretUrl ? secrets.hide(href) : href;
+        return { ...response, url, isRedirected: redirects > 0 };
       }
       incoming.discard();
       if (request.redirect === 'error')
         throw failed(`${hop.url.host} redirects, and the request has redirect: 'error'.`);
       // A value in the location becomes its placeholder, so the next host gets it only if it may.
-      hop = nextHop(hop, incoming.status, secrets.hide(location), secrets);
+      const hidden = secrets.hideInLocation(location);
+      isSecretUrl ||= hidden !== location;
+      hop = nextHop(hop, incoming.status, hidden, secrets);
     }
     throw failed(`The request was redirected more than ${REDIRECTS_MAX} times.`);
   }
@@ -215,15 +231,20 @@ export class Sender {
     if (!isListed(hosts, target)) {
       const message =
         `${entryOf(target)} is not an outbound host. The owner can add it in the studio's settings, ` +
-        'or with PUT /api/v1/outbound-hosts.';
+        'with `stormglass host add`, or with PUT /api/v1/outbound-hosts.';
       throw new FetchError('host-not-allowed', message);
     }
     if (url.username !== '' || url.password !== '')
       throw failed('A URL cannot have a user or a password. Use the header Authorization.');
     const parts = secrets.reveal({ path: url.pathname, query: url.search, headers, body }, target);
-    const addresses = await this.#addressesOf(target, hosts);
+    const { proxies, ownPort } = this.#options;
+    const proxy = proxies && proxyFor(proxies, url.protocol, target);
+    // Behind a proxy the server may be unable to resolve names, and the proxy decides where they lead.
+    const isLocal = addressOfHost(target.host) !== undefined || /(?:^|\.)localhost$/u.test(target.host);
+    const isJudged = proxy === undefined || isLocal || target.port === ownPort();
+    const addresses = isJudged ? await this.#addressesOf(target, hosts) : [];
     signal.throwIfAborted();
-    return this.#connections.send({ ...parts, origin: url.origin, addresses, method, signal });
+    return this.#connections.send({ ...parts, origin: url.origin, addresses, proxy, method, signal });
   }
 
   /** Resolves a name once: the connection is made to these addresses, whatever the name gives later. */

@@ -1,14 +1,14 @@
 /**
  * The `Outbound` port over the hosts and secrets of the server's spaces.
  */
-import { createHmac } from 'node:crypto';
 import type { Server } from 'node:http';
 import type { SpaceId } from '@stormglass/core';
-import { signedPlaceholders } from '@stormglass/node';
 import type { Outbound, OutboundResult } from '@stormglass/runtime';
-import type { Cluster } from '../cluster/cluster.ts';
+import type { ProxySettings } from '../config/config.ts';
+import { FetchError } from './fetch-error.ts';
+import { hmacOf } from './hmac.ts';
 import type { OutboundHosts } from './outbound-hosts.ts';
-import { secretNotFound, type Secrets } from './secrets.ts';
+import { type Secrets, valueOfSecret } from './secrets.ts';
 import type { Sender } from './sender.ts';
 
 export interface OutboundSettings {
@@ -18,7 +18,7 @@ export interface OutboundSettings {
 }
 
 export interface OutboundDependencies {
-  readonly cluster: Pick<Cluster, 'signer'>;
+  readonly proxies: ProxySettings | undefined;
   /** The server of the API, which no function may call. */
   readonly server: Pick<Server, 'address'>;
   /** `undefined` if the space is gone. */
@@ -43,25 +43,22 @@ export class ServerOutbound implements Outbound {
   readonly send: Outbound['send'] = (space, request, limits) =>
     this.#withSettings(space, async (settings) => {
       this.#sender ??= import('./sender.ts').then(
-        (module) => new module.Sender({ ownPort: () => this.#findOwnPort() }),
+        (module) => new module.Sender({ ownPort: () => this.#findOwnPort(), proxies: this.#deps.proxies }),
       );
       const sender = await this.#sender;
-      const placeholderOf = signedPlaceholders(this.#deps.cluster.signer.placeholderKey);
       const permissions = {
         hosts: settings.hosts.flatMap((list) => list.all()),
-        secrets: await settings.secrets.openAll(),
-        placeholderOf: (name: string) => placeholderOf(space, name),
+        secrets: settings.secrets.opened(true),
+        placeholderOf: settings.secrets.placeholderOf,
       };
       return sender.send(request, permissions, limits);
     });
 
-  readonly hmac: Outbound['hmac'] = (space, name, text) =>
+  readonly hmac: Outbound['hmac'] = (space, request) =>
     this.#withSettings(space, async ({ secrets }) => {
-      const { value } = (await secrets.open(name)) ?? {};
-      if (value === undefined)
-        return { ok: false, code: 'secret-not-found', message: secretNotFound(name).detail };
-      if (!value.ok) return failed(`The secret ${name} cannot be used. ${value.failure.detail}`);
-      return { ok: true, value: createHmac('sha256', value.value).update(text).digest('hex') };
+      const opened = secrets.opened(true);
+      const valueOf = (name: string): string => valueOfSecret(opened, name);
+      return { ok: true, value: hmacOf(request, valueOf, secrets.placeholderOf) };
     });
 
   async close(): Promise<void> {
@@ -85,6 +82,7 @@ export class ServerOutbound implements Outbound {
       const late = (await Promise.all(tables.map((table) => table.whenCurrent()))).find(Boolean);
       return late === undefined ? await work(settings) : failed(late.detail);
     } catch (error) {
+      if (error instanceof FetchError) return { ok: false, code: error.code, message: error.message };
       this.#deps.onBug(error);
       return failed('The server made a mistake with this request; its log says which.');
     }

@@ -41,14 +41,16 @@ const inHeader: Encode = (value, name) => {
   throw new FetchError('fetch-failed', message);
 };
 
-const typeOf = (headers: HeaderList): string =>
+export const typeOf = (headers: HeaderList): string =>
   headers
     .find(([name]) => name === 'content-type')?.[1]
     .split(';', 1)[0]
     ?.trim()
     .toLowerCase() ?? '';
 
-const TEXT_TYPE = /^text\/|^multipart\/|json$|xml$|^application\/x-www-form-urlencoded$/u;
+/** A header such as `Basic dXNlcjpwYXNz`. No placeholder fits into fewer signs. */
+const BASE64_HEADER = /^(?<scheme>\S+ +)?(?<encoded>[A-Za-z\d+/]{56,}={0,2})$/u;
+export const TEXT_TYPE = /^text\/|^multipart\/|json$|xml$|^application\/x-www-form-urlencoded$/u;
 
 function encodingOf(type: string, body: string): Encode {
   if (type.endsWith('json')) return inJson;
@@ -64,8 +66,11 @@ function encodingOf(type: string, body: string): Encode {
   };
 }
 
-/** @param parts with the names of headers in lower case */
-export function substitute({ path, query, headers, body }: Parts, valueOf: ValueOf): Parts {
+/**
+ * @param parts with the names of headers in lower case
+ * @param onEncoded hears of the base64 that is sent with a value in it, and of the one that the function gave
+ */
+export function substitute({ path, query, headers, body }: Parts, valueOf: ValueOf, onEncoded: (sent: string, given: string) => void): Parts {
   let insertedLength = 0;
   const replace = (text: string, encode: Encode): string =>
     replacePlaceholders(text, (placeholder, name) => {
@@ -75,6 +80,16 @@ export function substitute({ path, query, headers, body }: Parts, valueOf: Value
       if (insertedLength > INSERTED_LENGTH_MAX) throw tooLarge('The request', INSERTED_LENGTH_MAX);
       return encode(value, name);
     });
+  const replaceInHeader = (value: string): string => {
+    const { scheme = '', encoded } = BASE64_HEADER.exec(value)?.groups ?? {};
+    if (encoded === undefined) return replace(value, inHeader);
+    const decoded = Buffer.from(encoded, 'base64').toString('latin1');
+    const replaced = replace(decoded, (one) => asBytesText(one.trim()));
+    if (replaced === decoded) return value;
+    const sent = Buffer.from(replaced, 'latin1').toString('base64');
+    onEncoded(sent, encoded);
+    return scheme + sent;
+  };
   const type = typeOf(headers);
   const replaceInBody = (): Parts['body'] => {
     if (typeof body === 'string') return replace(body, encodingOf(type, body));
@@ -89,7 +104,7 @@ export function substitute({ path, query, headers, body }: Parts, valueOf: Value
   return {
     path: replace(path, inPath),
     query: replace(query, inQuery),
-    headers: headers.map(([name, value]) => [name, replace(value, inHeader)]),
+    headers: headers.map(([name, value]) => [name, replaceInHeader(value)]),
     body: replaceInBody(),
   };
 }

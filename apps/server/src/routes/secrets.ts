@@ -87,7 +87,7 @@ const putSecret = ({ secrets }: ServerContext): Endpoint =>
     path: SECRET_PATH,
     tag,
     summary: 'Store or replace a secret',
-    description: 'The value is encrypted, and no operation returns it.',
+    description: 'The value is encrypted, and no operation returns it. With `readable`, functions get it.',
     body: secretBody,
     hasSecretBody: true,
     answers: {
@@ -95,15 +95,15 @@ const putSecret = ({ secrets }: ServerContext): Endpoint =>
       200: { description: 'Replaced.', schema: secretDetail },
     },
     problems: ['invalid-name'],
-    handle: ({ param }, { value, hosts: given }) => {
+    handle: ({ param }, { value, hosts: given, readable = false }) => {
       const name = param('name');
       if (!NAME_PATTERN.test(name)) return refuseFailure(invalidName(name));
       if (value.trim() === '') return refuseField('value', 'expected more than white space');
       if (!value.isWellFormed()) return refuseField('value', 'has half of a surrogate pair');
       if (!canBeFound(value)) return refuseField('value', 'has too many backslashes in a row');
       return withHosts(given, { isQuoted: false }, async (hosts) =>
-        answerResult(await secrets.put(name, value, hosts), ({ isNew }) =>
-          json(isNew ? 201 : 200, { name, hosts }),
+        answerResult(await secrets.put(name, value, hosts, readable), ({ isNew }) =>
+          json(isNew ? 201 : 200, { name, hosts, ...(readable && { readable }) }),
         ),
       );
     },

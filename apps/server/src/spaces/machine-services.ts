@@ -26,7 +26,8 @@ export function manageMachineServices(deps: ServicesDependencies): ManagedServic
     cluster.client,
     () => services.outboundHosts.isCurrent && services.secrets.isCurrent,
   );
-  cluster.client.outbound.keepWith(MAIN_SPACE, new RemoteResponses(machines, assigned, onBug));
+  cluster.client.outbound.keepWith(MAIN_SPACE, new RemoteResponses(machines, assigned, services.masking, onBug));
+  const stopMasking = cluster.router.maskWith(MAIN_SPACE, services.masking.inEvent);
   return {
     services,
     start: async () => {
@@ -39,6 +40,7 @@ export function manageMachineServices(deps: ServicesDependencies): ManagedServic
       services.apiKeys.close();
       await reporter.close();
       assigned.close();
+      stopMasking();
       services.outboundHosts.close();
       services.secrets.close();
     },

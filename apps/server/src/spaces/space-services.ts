@@ -31,6 +31,7 @@ import { ApiKeys } from '../triggers/api-keys.ts';
 import type { EndpointsAccess } from '../triggers/endpoints-access.ts';
 import { Schedules } from '../triggers/schedules.ts';
 import { Triggers } from '../triggers/triggers.ts';
+import { Masking } from '../outbound/masking.ts';
 import { OutboundHosts } from '../outbound/outbound-hosts.ts';
 import { Secrets } from '../outbound/secrets.ts';
 import type { LoadBuilder } from '../packages/load-builder.ts';
@@ -55,6 +56,7 @@ export interface SpaceServices {
   readonly endpoints: EndpointsAccess;
   readonly outboundHosts: OutboundHosts;
   readonly secrets: Secrets;
+  readonly masking: Masking;
   /** The same in all spaces. */
   readonly cipher: Cipher;
 }
@@ -122,7 +124,11 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
   };
   const adopt: InvocationService['adopt'] = (...run) => invocations.adopt(...run);
   const remote = machines && new RemoteRuns({ machines, history, queue, onEnded, adopt });
+  const tables = { cluster, isCopy: ofMachine !== undefined, warn: deps.warn };
+  const secrets = new Secrets(tables, deps.cipher);
+  const masking = new Masking(secrets, nowMs);
   const invocations: InvocationService = new InvocationService({
+    masking,
     cluster,
     queue,
     assigner,
@@ -143,6 +149,7 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
   const responses: KeptResponses = new KeptResponses({
     store: cluster.ownStore,
     history: cluster.valueChanges && history,
+    masking,
     isDurable: (id) => queue.has(id) && invocations.whenSettled(id) !== undefined,
     onBug,
   });
@@ -164,9 +171,7 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
     analyzeFunction,
   );
   const { endpoints } = deps;
-  const tables = { cluster, isCopy: ofMachine !== undefined, warn: deps.warn };
   const triggers = new Triggers({ ...tables, catalog, endpoints, nowMs });
-  const secrets = new Secrets(tables, deps.cipher);
   const draftFunction = makeFunctionDrafter({ ...deps, catalog });
   const parts = { cluster, catalog, triggers };
   const batches = new BatchWriter(parts);
@@ -193,6 +198,7 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
     endpoints,
     outboundHosts: new OutboundHosts(tables),
     secrets,
+    masking,
     cipher: deps.cipher,
   };
   return { services, assigner, remote, responses, queue };
@@ -203,6 +209,7 @@ export function manageServices(deps: ServicesDependencies): ManagedServices {
   const { services, assigner, remote, responses, queue } = makeServices(deps);
   const { cluster, catalog, history, invocations, runs, batches } = services;
   const { log } = cluster;
+  const stopMasking = cluster.router.maskWith(cluster.space, services.masking.inEvent);
   const stopListening = log.onAppend((entry) => {
     remote?.onEvent(entry);
     history.addEvent(log.newest, entry);
@@ -246,6 +253,7 @@ export function manageServices(deps: ServicesDependencies): ManagedServices {
       await Promise.all([cluster.whenLogged(), opened]);
       remote?.close();
       stopListening();
+      stopMasking();
       cluster.valueChanges?.off(`replaced in ${cluster.space}`, history.addReplaced);
       await history.close();
     },

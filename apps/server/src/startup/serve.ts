@@ -195,6 +195,7 @@ export function appSettingsOf(
     workers: config.workers,
     queueMs: config.queueMs,
     secretsKey: config.secretsKey,
+    proxies: config.proxies,
     telemetry: config.telemetry,
     history: config.historyMb === 0 ? undefined : history,
     studioFolder: STUDIO_FOLDER,

@@ -9,6 +9,10 @@ import { RunHistory } from '../history/history.ts';
 import { DurableQueue } from '../invocations/durable-queue.ts';
 import { type BoundRequest, InvocationService } from '../invocations/invocation-service.ts';
 import { startTestCluster } from './test-cluster.ts';
+import { Masking } from '../outbound/masking.ts';
+
+const NONE: readonly never[] = [];
+const NO_SECRETS = { isCurrent: true, whenCurrent: async () => undefined, opened: () => NONE, placeholderOf: String };
 
 export const requestFor = (name: string, args: ArgumentMap = new Map()) =>
   succeed<BoundRequest>({
@@ -38,6 +42,7 @@ export async function makeTestService(
   });
   const queue = new DurableQueue(cluster, capacity);
   const service = new InvocationService({
+    masking: new Masking(NO_SECRETS, () => 0),
     cluster,
     queue,
     catalog,

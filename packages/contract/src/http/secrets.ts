@@ -20,11 +20,15 @@ export const secretBody = z.strictObject({
   value: z.string().min(1).max(VALUE_LENGTH_MAX),
   /** The hosts that may get the value. A secret that is only for `cloud.hmac` has none. */
   hosts,
+  /** Functions get the value itself in place of a placeholder. By default false. */
+  readable: z.boolean().optional(),
 });
 export type SecretBody = z.input<typeof secretBody>;
 
 /** No answer has the value. */
-export const secretDetail = z.object({ name: z.string(), hosts: z.array(z.string()) });
+export const secretDetail = z.object({ name: z.string(), hosts: z.array(z.string()),
+ /** Present only if true. */
+ readable: z.boolean().optional() });
 export type SecretDetail = z.infer<typeof secretDetail>;
 
 export const secretList = z.object({ secrets: z.array(secretDetail) });

@@ -27,6 +27,8 @@ const httpTrigger = z.strictObject({
   cors: z.strictObject({ origins: z.union([z.array(origin).max(100), z.literal('*')]) }).optional(),
   /** A dotted path such as `request.body.id`. By default the header `Idempotency-Key`. */
   idempotencyKey: z.string().min(1).max(300).optional(),
+  /** With false, the history keeps neither arguments nor results of the runs. By default true. */
+  keepBodies: z.boolean().optional(),
 });
 export type HttpTrigger = z.output<typeof httpTrigger>;
 
@@ -73,6 +75,7 @@ export const triggerDetail = z.object({
       auth,
       cors: z.object({ origins: z.union([z.array(z.string()), z.literal('*')]) }).optional(),
       idempotencyKey: z.string().optional(),
+      keepBodies: z.boolean().optional(),
     })
     .optional(),
   schedule: z

@@ -128,12 +128,12 @@ export const cloudMembers = {
   secret: {
     type: '(name: string): string',
     description:
-      'The placeholder of a secret. The server puts the value in its place in a request to one of the secret’s hosts.',
+      'The placeholder of a secret. The server puts the value in its place in a request to one of the secret’s hosts. A readable secret gives its value.',
     example: "cloud.secret('PAY')",
   },
   hmac: {
-    type: '(name: string, text: string): Promise<string>',
-    description: 'HMAC-SHA-256 of a text in hex, with the value of a secret as the key.',
+    type: "(name: string, data: string | ArrayBuffer | ArrayBufferView, options?: { algorithm?: string; keyEncoding?: 'utf8' | 'base64' | 'hex'; encoding?: 'hex' | 'base64' | 'base64url' }): Promise<string>",
+    description: 'An HMAC with the value of a secret as the key; by default SHA-256, in hex.',
     example: "await cloud.hmac('HOOK', text)",
     request: { hasEffect: false, isMail: false, step: 'hmac', verb: 'signs a text' },
   },

@@ -322,6 +322,7 @@ export class CallRunner {
         decodedArguments: decoded,
         leftMs,
         callers: nesting?.callers,
+        secrets: local.start.secrets,
         sliceMs: local.start.sliceMs,
         cpuBudget: local.cpuBudget,
         meter: timer,

@@ -414,7 +414,7 @@ export class CloudApi {
         this.#options.outbound.fetch(call, request, reply);
         break;
       case 'hmac':
-        this.#options.outbound.hmac(call, request.secret, request.text, (outcome) =>
+        this.#options.outbound.hmac(call, request, (outcome) =>
           reply({ status: 'signed', outcome }),
         );
         break;

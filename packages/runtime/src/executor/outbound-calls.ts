@@ -15,6 +15,7 @@ import {
   fetchFailed,
   type FetchRequest,
   type HmacOutcome,
+  type HmacRequest,
   type OutboundAsk,
 } from '../protocol/values/outbound.ts';
 import type { Call } from './local-attempt.ts';
@@ -115,12 +116,12 @@ export class OutboundCalls {
     fetch.reply({ status: 'done' });
   }
 
-  /** HMAC-SHA-256 of `text`, with a secret's value as the key. `then` does not run once the call has ended. */
-  hmac(call: Call, secret: string, text: string, then: (outcome: HmacOutcome) => void): void {
+  /** `then` does not run once the call has ended. */
+  hmac(call: Call, request: HmacRequest, then: (outcome: HmacOutcome) => void): void {
     const number = this.#requests.nextNumber();
     const numbers = this.#hmacs.get(call) ?? new Set();
     this.#hmacs.set(call, numbers.add(number));
-    const message = this.#message(call, number, { type: 'hmac', secret, text });
+    const message = this.#message(call, number, { ...request, type: 'hmac' });
     this.#requests.send(SCHEDULER, message, (answer) => {
       numbers.delete(number);
       if (answer.type === 'executor.signed') then(answer.outcome);

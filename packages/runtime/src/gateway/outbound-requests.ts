@@ -55,7 +55,7 @@ export class OutboundRequests {
       );
     } else if (ask.type === 'hmac') {
       void service
-        .hmac(space, ask.secret, ask.text)
+        .hmac(space, ask)
         .then((outcome) => answer({ type: 'executor.signed', request, outcome }));
     } else {
       void this.#runOf(asked, service)

@@ -38,6 +38,7 @@ import type {
   InvocationAnswer,
   RequestIdentity,
 } from '../protocol/values/request-identity.ts';
+import type { ReadableSecrets } from '../protocol/values/outbound.ts';
 import type { EarlierAttempts } from '../protocol/values/restart-reason.ts';
 import type { CacheQuery, ClusterCalls, KeyHolders } from './cluster-calls.ts';
 import type { KeyWrite, WrittenKey } from './key-writer.ts';
@@ -63,6 +64,7 @@ export interface InvocationRequest {
    * No caller waits for the run. The queue never refuses it, and its time-out does not count its wait there.
    */
   readonly isAccepted?: boolean | undefined;
+  readonly secrets?: ReadableSecrets | undefined;
 }
 
 /** Keys that `clear` deletes together. Definitions go one by one, since all spaces share the registrar. */
@@ -132,6 +134,7 @@ export class SpaceGateway {
       trace: invocation.trace,
       traceparent: invocation.traceparent,
       isAccepted: invocation.isAccepted,
+      secrets: invocation.secrets,
     });
   }
 

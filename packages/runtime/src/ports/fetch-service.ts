@@ -3,7 +3,7 @@
  * store, and the Lab with an experiment's responses. No promise here rejects.
  */
 import type { InvocationId, NodeId, SpaceId } from '@stormglass/core';
-import type { FetchOutcome, FetchRequest, HmacOutcome } from '../protocol/values/outbound.ts';
+import type { FetchOutcome, FetchRequest, HmacOutcome, HmacRequest } from '../protocol/values/outbound.ts';
 
 export interface FetchOrigin {
   readonly space: SpaceId;
@@ -23,7 +23,7 @@ export interface FetchService {
     request: FetchRequest,
     limits: { readonly timeoutMs: number; readonly responseBytesMax: number },
   ) => SentRequest;
-  readonly hmac: (space: SpaceId, secret: string, text: string) => Promise<HmacOutcome>;
+  readonly hmac: (space: SpaceId, request: HmacRequest) => Promise<HmacOutcome>;
   /** A text that only equal requests share. */
   readonly digest: (request: FetchRequest) => string;
 }

@@ -11,7 +11,7 @@ import type {
   MergeOperand,
   ThrownError,
 } from '@stormglass/core';
-import type { FetchOutcome, FetchRequest, HmacOutcome } from '../protocol/values/outbound.ts';
+import type { FetchOutcome, FetchRequest, HmacOutcome, HmacRequest, ReadableSecrets } from '../protocol/values/outbound.ts';
 import type { DecodedValues } from './value-decoder.ts';
 
 /** The union of one request for each method, from the methods' arguments. */
@@ -52,7 +52,7 @@ type MethodRequest = RequestsWith<{
   /** Answered as `done` after this time, never at once. */
   sleep: { readonly delayMs: number };
   send: { readonly to: string; readonly message: EncodedValue };
-  hmac: { readonly secret: string; readonly text: string };
+  hmac: HmacRequest;
   /** No other `fetch` of the call has this `id`. */
   fetch: { readonly id: number; readonly request: FetchRequest };
   recv: { readonly timeoutMs: number | undefined };
@@ -103,6 +103,8 @@ export interface FunctionCall {
   /** In the order of `definition.parameters`; `undefined` leaves a default to the function. */
   readonly arguments: readonly (EncodedValue | undefined)[];
   readonly decodedArguments?: DecodedValues | undefined;
+  /** The function gets these in place of their placeholders. */
+  readonly secrets?: ReadableSecrets | undefined;
   /** Time until the invocation's deadline; caps the function's own time-out. */
   readonly leftMs?: number | undefined;
   /** The calls that wait for this one in `cloud.invoke`. They keep their instances, so it must not wait for those. */

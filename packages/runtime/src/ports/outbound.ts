@@ -1,8 +1,9 @@
 /**
- * Sends the HTTP requests of functions. Workers have no network and hold no secret, so the server of
+ * Sends the HTTP requests of functions. Workers have no network and only readable secrets, so the server of
  * their machine does it for them.
  */
 import type { SpaceId } from '@stormglass/core';
+import type { HmacRequest } from '../protocol/values/outbound.ts';
 
 export type HeaderList = readonly (readonly [name: string, value: string])[];
 
@@ -55,6 +56,6 @@ export interface Outbound {
     request: OutboundRequest,
     limits: OutboundLimits,
   ) => Promise<OutboundResult<OutboundResponse>>;
-  /** HMAC-SHA-256 of `text` in hex, with the secret's value as the key. */
-  readonly hmac: (space: SpaceId, secret: string, text: string) => Promise<OutboundResult<string>>;
+  /** An HMAC with the secret's value as the key, encoded as the request's options say. */
+  readonly hmac: (space: SpaceId, request: HmacRequest) => Promise<OutboundResult<string>>;
 }

@@ -7,7 +7,7 @@ import { capsuleOrAbsent } from './values/capsule.ts';
 import { caughtFailures } from './values/caught-failures.ts';
 import { functionDefinition, schedule } from './values/dag.ts';
 import { failure } from './values/failure.ts';
-import { fetchOutcome, hmacOutcome } from './values/outbound.ts';
+import { fetchOutcome, hmacOutcome, readableSecrets } from './values/outbound.ts';
 import { restartReason } from './values/restart-reason.ts';
 import { nodeTimes } from './values/node-times.ts';
 import { pathTime } from './values/path-time.ts';
@@ -61,6 +61,7 @@ const executorStart = z.object({
   reportsStart: z.boolean().optional(),
   /** When the run arrived. Present if its nodes are timed, because a function has an objective. */
   arrivedUs: z.number().optional(),
+  secrets: readableSecrets.optional(),
   /** The key that the only sink's value is also written to. */
   store: z.string().optional(),
   trace: z.boolean(),

@@ -6,7 +6,7 @@ import { allLevels } from '@stormglass/core';
 import { caughtFailures } from './values/caught-failures.ts';
 import { failure } from './values/failure.ts';
 import { nodeTimes } from './values/node-times.ts';
-import { outboundAsk } from './values/outbound.ts';
+import { outboundAsk, readableSecrets } from './values/outbound.ts';
 import { pathTime } from './values/path-time.ts';
 import { registryChange } from './values/registry-change.ts';
 import { earlierAttempts, restartReason } from './values/restart-reason.ts';
@@ -299,6 +299,7 @@ const schedulerInvoke = z.object({
    * No caller waits for the run. The queue never refuses it, and its time-out does not count its wait there.
    */
   isAccepted: z.boolean().optional(),
+  secrets: readableSecrets.optional(),
   ...invokeOptions,
 });
 

@@ -3,6 +3,7 @@
  * the platform refuses rejects its promise.
  */
 import type { cloudMembers } from '@stormglass/core';
+import { toBase64 } from './base64.ts';
 import { encode } from './encode.ts';
 import {
   askPlaceholder,
@@ -17,6 +18,7 @@ import {
 import { lattice } from './lattice.ts';
 import { operandOf } from './operand.ts';
 import {
+  Bytes,
   ErrorConstructor,
   indexOf,
   isArray,
@@ -295,14 +297,21 @@ function invoke(slot: number, name: unknown, given: unknown): Promise<unknown> {
   });
 }
 
+function bytesOf(data: unknown): Uint8Array | undefined {
+  if (ArrayBuffer.isView(data)) return new Bytes(data.buffer, data.byteOffset, data.byteLength);
+  return data instanceof ArrayBuffer ? new Bytes(data) : undefined;
+}
+
 /** Rejects as `fetch` does, with a `TypeError` that has a `code`. */
-function hmac(slot: number, name: unknown, text: unknown): Promise<string> {
+function hmac(slot: number, name: unknown, data: unknown, options: unknown): Promise<string> {
   placeholderOf('cloud.hmac', name);
-  if (typeof text !== 'string' || text.length > HMAC_LENGTH_MAX) {
-    throw new TypeErrorConstructor('cloud.hmac: the second argument is a string of at most 16 MB.');
-  }
+  const bytes = typeof data === 'string' ? undefined : bytesOf(data);
+  const text = bytes === undefined ? data : toBase64(bytes);
+  if (typeof text !== 'string' || text.length > HMAC_LENGTH_MAX * (bytes ? 4 / 3 : 1))
+    throw new TypeErrorConstructor('cloud.hmac: the data is a string or bytes, of at most 16 MB.');
+  const values = texts(toText(name), text, bytes ? 'base64' : 'text', stringify(options ?? {}));
   const callSite = new TypeErrorConstructor();
-  return sendRequest(slot, 'hmac', texts(toText(name), text), (tag, reply) => {
+  return sendRequest(slot, 'hmac', values, (tag, reply) => {
     if (tag === 'hmac') return reply[0] ?? '';
     throw withCode(callSite, reply[0] ?? '', reply[1] ?? '');
   });
@@ -376,7 +385,7 @@ export function makeCloud(slot: number, id: string): Record<keyof typeof cloudMe
     recv: (options: unknown) => receive(slot, options),
     sleep: (delayMs: unknown) => sleep(slot, delayMs),
     secret: (name: unknown) => placeholderOf('cloud.secret', name),
-    hmac: (name: unknown, text: unknown) => hmac(slot, name, text),
+    hmac: (name: unknown, data: unknown, options?: unknown) => hmac(slot, name, data, options),
     log: (...values: readonly unknown[]) => {
       writeLine(slot, 'info', values);
     },

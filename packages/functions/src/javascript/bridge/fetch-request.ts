@@ -26,6 +26,8 @@ type RequestOptions = Readonly<Partial<Record<string, unknown>>>;
 
 function urlOf(input: unknown): string {
   const text = String(input);
+  // The server knows whether the secret of this placeholder is a URL.
+  if (/^secret-[\w-]+--[\da-f]{32}/u.test(text)) return text;
   const url = URL.canParse(text) ? new URL(text) : undefined;
   if (url === undefined) {
     const shown = JSON.stringify(text.slice(0, 200));

@@ -41,7 +41,7 @@ export interface HostCalls {
     operation: Operation,
     ...texts: readonly (number | string | undefined)[]
   ) => DirectReply;
-  /** The placeholder of a secret; `undefined` for a name that no secret can have. */
+  /** A secret's placeholder, or its value if it is readable; `undefined` for a name that no secret can have. */
   readonly placeholder: (name: string) => string | undefined;
   /** Returns whether the call may log further lines. */
   readonly log: (slot: number, level: string, text: string) => boolean;

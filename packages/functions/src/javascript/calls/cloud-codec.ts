@@ -114,7 +114,13 @@ export function parseRequest(type: Operation, values: readonly unknown[]): Cloud
     case 'fetch':
       return { type, id: asNumber(values[0]), request: parseFetch(values.slice(1)) };
     case 'hmac':
-      return { type, secret: asText(values[0]), text: asText(values[1]) };
+      return {
+        type,
+        secret: asText(values[0]),
+        text: asText(values[1]),
+        ...(values[2] === 'base64' && { isBase64Encoded: true }),
+        ...(values[3] !== undefined && { options: asText(values[3]) }),
+      };
     case 'abort':
       return { type, id: asNumber(values[0]) };
     case 'recv':

@@ -136,6 +136,17 @@ export class FunctionInstances<Call> {
     if (kept === undefined || kept.size === 0) this.dispose(instance.sandbox);
   }
 
+  /** Retires the sandboxes whose code may hold another state of a secret than this one. */
+  retireOutdated(readable: ReadonlyMap<string, string> | undefined): void {
+    for (const sandbox of this.#sandboxes.keys()) {
+      for (const [name, value] of sandbox.secrets) {
+        if (readable?.get(name) === value) continue;
+        sandbox.isRetired = true;
+        this.discardIdle((instance) => instance.sandbox === sandbox);
+      }
+    }
+  }
+
   /** Discards the idle instances that `isUnfit` names. */
   discardIdle(isUnfit: (instance: Instance) => boolean): void {
     for (const instances of this.#sandboxes.values()) {

@@ -51,6 +51,7 @@ import { EnteringValues } from './decoded-value.ts';
 import { EntryLimit } from './entry-limit.ts';
 import type { FunctionInstances } from './function-instances.ts';
 import { InstancePool, type MemoryLimit } from './instance-pool.ts';
+import { noteSecret, withoutSecrets } from './readable-secrets.ts';
 import { type Instance, Sandbox, type SandboxCalls } from './sandbox.ts';
 import type { EntryWatch } from './watched-entry.ts';
 import { callWebService } from './web-services.ts';
@@ -194,6 +195,7 @@ class ActiveCall {
   }
 
   takeIdleInstance(): Instance | undefined {
+    this.instances.retireOutdated(this.call.secrets);
     // Instances that were only skipped could fill the function's limit of instances.
     if (this.isRerun) this.instances.discardIdle(({ hasDropped }) => hasDropped);
     return this.instances.takeIdle();
@@ -262,6 +264,8 @@ class IsolateHost implements FunctionHost {
   readonly #slots = new Map<string, number>();
   /** Calls whose outcome is known. Their listeners are notified after the entry has ended. */
   readonly #decided: ActiveCall[] = [];
+  /** The call whose code runs now. */
+  #entered: FunctionCall | undefined;
   #lastSlot = 0;
   #lastTicket = 0;
   /** An exception that a role threw while handling a request. It is rethrown outside the isolate. */
@@ -463,18 +467,22 @@ class IsolateHost implements FunctionHost {
   }
 
   #makeSandbox(definition: FunctionDefinition): Sandbox {
-    return new Sandbox({
+    const sandbox: Sandbox = new Sandbox({
       definition,
       calls: {
         ...this.#hostCalls,
         placeholder: (name) => {
           this.#entryLimit.enforce();
-          return NAME_PATTERN.test(name) ? this.#placeholderOf(definition.space, name) : undefined;
+          if (!NAME_PATTERN.test(name)) return undefined;
+          const value = this.#entered?.secrets?.get(name);
+          noteSecret(sandbox, name, value);
+          return value ?? this.#placeholderOf(definition.space, name);
         },
       },
       // The watchdog ends the process and names the call, so the process must not abort first.
       onCatastrophe: this.#watch === undefined ? undefined : () => {},
     });
+    return sandbox;
   }
 
   #deliver(active: ActiveCall, ticket: number, reply: CloudReply): void {
@@ -512,6 +520,7 @@ class IsolateHost implements FunctionHost {
     // disposing of an isolate with many pending requests is slow.
     this.#watch?.enter(id, limitMs, mayBeNamed ? definition.name : UNNAMED);
     this.#entryLimit.enter(active.instance?.sandbox, enteredMs, limitMs, timeoutMs);
+    this.#entered = active.call;
     try {
       action(timeoutMs);
       if (cpuBeforeMs !== undefined && isMetered) active.charge(threadCpuMs() - cpuBeforeMs);
@@ -525,6 +534,7 @@ class IsolateHost implements FunctionHost {
         isStarved,
       });
     } finally {
+      this.#entered = undefined;
       this.#entering.clear();
       this.#entryLimit.leave();
       this.#watch?.leave();
@@ -612,7 +622,7 @@ class IsolateHost implements FunctionHost {
       if (outcome === undefined || next.isOver) continue;
       this.#forget(next);
       this.#leave(next, next.isInterrupted ? 'interrupted' : 'ended');
-      next.listener.finished(outcome);
+      next.listener.finished(withoutSecrets(outcome, next.call.secrets));
     }
   }
 

@@ -56,6 +56,8 @@ export class Sandbox {
   isSeparate = false;
   /** The sandbox takes no further calls, and is disposed of when those in it have ended. */
   isRetired = false;
+  /** The secrets that its code has asked for, each with the value that it got if that was readable. */
+  readonly secrets = new Map<string, string | undefined>();
   /** The optional bridge modules that the function needs. */
   readonly webModules: readonly string[];
   readonly #isolate: ivm.Isolate;

@@ -41,11 +41,24 @@ export const hmacOutcome = z.discriminatedUnion('type', [
 ]);
 export type HmacOutcome = z.infer<typeof hmacOutcome>;
 
+const hmacRequest = z.object({
+  secret: z.string(),
+  text: z.string(),
+  isBase64Encoded: z.boolean().optional(),
+  /** The function's options as JSON text, not checked yet. */
+  options: z.string().optional(),
+});
+export type HmacRequest = z.infer<typeof hmacRequest>;
+
+/** The values of the secrets that a space's functions may read, by name. */
+export const readableSecrets = z.map(z.string(), z.string());
+export type ReadableSecrets = z.infer<typeof readableSecrets>;
+
 export const outboundAsk = z.discriminatedUnion('type', [
   z.object({ type: z.literal('fetch'), fetch: fetchRequest, timeoutMs: z.number() }),
   /** Ends the fetch with the same `request` number. It gets no answer. */
   z.object({ type: z.literal('abort') }),
-  z.object({ type: z.literal('hmac'), secret: z.string(), text: z.string() }),
+  z.object({ type: z.literal('hmac'), ...hmacRequest.shape }),
 ]);
 export type OutboundAsk = z.infer<typeof outboundAsk>;
 

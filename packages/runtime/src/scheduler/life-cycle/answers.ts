@@ -4,7 +4,9 @@
 import {
   encodeSessionToken,
   type Failure,
+  isDistinct,
   localFailure,
+  markOfSecret,
   type Session,
   sessionTokenSteps,
 } from '@stormglass/core';
@@ -98,7 +100,7 @@ export class Answers {
   }
 
   #answerOf(
-    { id, level, attempt, startedUs, workers }: Invocation,
+    { id, level, attempt, startedUs, workers, request }: Invocation,
     sessionToken: string,
     failure: Failure | undefined,
   ): InvocationAnswer {
@@ -107,13 +109,28 @@ export class Answers {
       consistency: level,
       attempts: attempt.number,
       durationUs: this.#options.ports.clock.nowUs() - startedUs,
-      results: attempt.results.values(),
+      results: withoutSecrets(attempt.results.values(), request),
       ...(attempt.results.hasOtherSinks && { hasOtherSinks: true }),
       sessionToken,
       failure,
       workers,
     };
   }
+}
+
+/** Storage records an accepted run's results, and only the history shows them. */
+function withoutSecrets(
+  results: InvocationAnswer['results'],
+  { isAccepted, secrets }: Invocation['request'],
+): InvocationAnswer['results'] {
+  if (isAccepted !== true || secrets === undefined) return results;
+  const masked = new Map(results);
+  for (const [name, value] of secrets) {
+    const text = JSON.stringify(value.trim()).slice(1, -1);
+    for (const [sink, json] of isDistinct(value) ? masked : [])
+      masked.set(sink, json?.replaceAll(text, markOfSecret(name)));
+  }
+  return masked;
 }
 
 const statusOf = (failure: Failure | undefined): 'succeeded' | 'failed' | 'cancelled' => {

@@ -118,6 +118,7 @@ export class Dispatcher {
         isSequential: invocation.isSequential ? true : undefined,
         reportsStart: reportsStart ? true : undefined,
         arrivedUs: plan.hasTimedNodes ? invocation.startedUs : undefined,
+        secrets: request.secrets,
         store: request.store,
         trace: request.trace,
       };

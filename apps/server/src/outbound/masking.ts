@@ -1,0 +1,234 @@
+/**
+ * Keeps the values of a space's secrets, and the credentials of its callers, out of what the server records of
+ * runs. It changes nothing that a function or its caller gets, except by {@link Masking.withPlaceholders}.
+ */
+import { encodedEntry, type LogEntry } from '@stormglass/contract';
+import {
+  type Failure,
+  type InvocationId,
+  isDistinct,
+  markOfSecret,
+  Mask,
+  type Masked,
+  maskFailure,
+  PLACEHOLDER_TAG_LENGTH,
+  spellingsOf,
+  tracesOf,
+} from '@stormglass/core';
+import type { ArgumentMap, InvocationAnswer, ReadableSecrets } from '@stormglass/runtime';
+import type { OpenSecret, Secrets } from './secrets.ts';
+
+/** What the history must not keep of one run. */
+export interface Unrecorded {
+  /** The caller's own tokens, passwords and cookies. */
+  readonly credentials: readonly string[];
+  /** Whether arguments and results are left out. */
+  readonly bodies: boolean;
+}
+
+type SecretsToMask = Pick<Secrets, 'opened' | 'placeholderOf' | 'isCurrent' | 'whenCurrent'>;
+
+interface OfRun {
+  readonly mask: Mask;
+  readonly bodies: boolean;
+}
+
+/** All that follows from one state of the secrets. */
+interface Masks {
+  readonly secrets: readonly OpenSecret[];
+  readonly readable: ReadableSecrets | undefined;
+  readonly recorded: Mask | undefined;
+  readonly incoming: Mask | undefined;
+  readonly seal: Mask | undefined;
+  readonly unseal: readonly Masked[];
+}
+
+const CREDENTIAL_MARK = '[masked]';
+const NOT_KEPT = '"[not kept]"';
+/** The events of a run may come after its answer. */
+const LATE_EVENTS_MS = 30_000;
+/** Runs that began before a rotation still have the former value, and keys may hold it. */
+const FORMER_VALUES_MAX = 64;
+const JSON_FIELDS = new Set(['arguments', 'result', 'preview']);
+const TEXT_FIELDS = new Set(['text', 'url', 'message', 'stack', 'detail', 'cause', 'because']);
+
+const maskOf = (masked: readonly Masked[]): Mask | undefined =>
+  masked.length === 0 ? undefined : new Mask(masked);
+
+export function mapArguments(args: ArgumentMap, change: (json: string) => string): ArgumentMap {
+  const changed: ArgumentMap = new Map();
+  for (const [node, parameters] of args) {
+    const entries = Array.from(
+      parameters,
+      ([name, one]) => [name, 'ref' in one ? one : { ...one, value: change(one.value) }] as const,
+    );
+    changed.set(node, new Map(entries));
+  }
+  return changed;
+}
+
+/** @param field the name under which the value stands; all members of `arguments` count as that */
+function maskFields(value: unknown, field: string, masks: readonly Mask[], bodies: boolean): unknown {
+  if (typeof value === 'string') {
+    if (bodies && (field === 'arguments' || field === 'result')) return NOT_KEPT;
+    if (JSON_FIELDS.has(field)) return masks.reduce((json, mask) => mask.inJson(json), value);
+    return TEXT_FIELDS.has(field)
+      ? masks.reduce((text, mask) => mask.inText(text, true), value)
+      : value;
+  }
+  if (Array.isArray(value)) return value.map((item) => maskFields(item, field, masks, bodies));
+  if (typeof value !== 'object' || value === null) return value;
+  return Object.fromEntries(
+    Object.entries(value).map(([name, member]) => [
+      name,
+      maskFields(member, field === 'arguments' ? field : name, masks, bodies),
+    ]),
+  );
+}
+
+export class Masking {
+  readonly #secrets: SecretsToMask;
+  readonly #nowMs: () => number;
+  readonly #runs = new Map<InvocationId, OfRun>();
+  /** When each ended run may be forgotten, earliest first. */
+  readonly #ended = new Map<InvocationId, number>();
+  /** The name of each value that a secret has had, oldest first. */
+  readonly #known = new Map<string, string>();
+  #masks: Masks | undefined;
+
+  constructor(secrets: SecretsToMask, nowMs: () => number) {
+    this.#secrets = secrets;
+    this.#nowMs = nowMs;
+  }
+
+  /** Whether the secrets have reached this machine. No run may begin before. */
+  get isReady(): boolean {
+    return this.#secrets.isCurrent;
+  }
+
+  whenReady(): Promise<Failure | undefined> {
+    return this.#secrets.whenCurrent();
+  }
+
+  /** The values that functions get. `undefined` if there are none. */
+  get readable(): ReadableSecrets | undefined {
+    return this.#current().readable;
+  }
+
+  /** The arguments with placeholders for the values of secrets that functions may not read. */
+  readonly withPlaceholders = (args: ArgumentMap): ArgumentMap => {
+    const { incoming } = this.#current();
+    return incoming === undefined ? args : mapArguments(args, (json) => incoming.inJson(json));
+  };
+
+  /** Holds from now until a while after {@link endRun}. */
+  beginRun(id: InvocationId, { credentials, bodies }: Unrecorded): void {
+    const masked = credentials.flatMap((one) =>
+      spellingsOf(one).map((text) => [text, CREDENTIAL_MARK] as const),
+    );
+    this.#runs.set(id, { mask: new Mask(masked), bodies });
+  }
+
+  endRun(id: InvocationId): void {
+    if (this.#runs.size === 0) return;
+    const nowMs = this.#nowMs();
+    if (this.#runs.has(id)) this.#ended.set(id, nowMs + LATE_EVENTS_MS);
+    for (const [ended, untilMs] of this.#ended) {
+      if (untilMs > nowMs) return;
+      this.#ended.delete(ended);
+      this.#runs.delete(ended);
+    }
+  }
+
+  /** The same entry, unless it has something to mask. */
+  readonly inEvent = (entry: LogEntry): LogEntry => {
+    const { at, kind, invocation, space, read, mergedAt, worker = '' } = entry;
+    const run = invocation === undefined ? undefined : this.#runs.get(invocation);
+    if (run === undefined && this.#current().recorded === undefined) return entry;
+    const raw = entry.rawText();
+    const masks = this.#masksOf(run).filter((mask) => mask.mayBeIn(raw));
+    const bodies = run?.bodies === true && kind.startsWith('function.');
+    if (masks.length === 0 && !bodies) return entry;
+    const text = JSON.stringify(maskFields(entry.event(), '', masks, bodies));
+    if (text === entry.text()) return entry;
+    const head = { at, kind, invocation, space, mergedAt, outcome: read?.outcome };
+    return encodedEntry({ ...head, text }, read?.worker ?? worker);
+  };
+
+  inArguments(id: InvocationId, args: ArgumentMap): ArgumentMap {
+    const change = this.#valueChangeOf(id);
+    return change === undefined ? args : mapArguments(args, change);
+  }
+
+  inAnswer(answer: InvocationAnswer): InvocationAnswer {
+    const { invocation: id, failure, results } = answer;
+    const change = this.#valueChangeOf(id);
+    if (change === undefined) return answer;
+    const masks = this.#masksOf(this.#runs.get(id));
+    const hide = (text: string): string => masks.reduce((one, mask) => mask.inText(one, true), text);
+    return {
+      ...answer,
+      results: new Map(Array.from(results, ([sink, json]) => [sink, json && change(json)])),
+      failure: failure && maskFailure(failure, hide),
+    };
+  }
+
+  inJson(id: InvocationId, json: string): string {
+    return this.#masksOf(this.#runs.get(id)).reduce((text, mask) => mask.inJson(text), json);
+  }
+
+  /** For text that is saved, and that a function needs whole after a restart. {@link unseal} undoes it. */
+  readonly seal = (text: string): string => this.#current().seal?.inText(text) ?? text;
+
+  readonly unseal = (sealed: string): string =>
+    this.#current().unseal.reduce((text, [value, mark]) => text.replaceAll(mark, () => value), sealed);
+
+  #masksOf(run: OfRun | undefined): readonly Mask[] {
+    return [this.#current().recorded, run?.mask].filter((mask) => mask !== undefined);
+  }
+
+  #valueChangeOf(id: InvocationId): ((json: string) => string) | undefined {
+    const run = this.#runs.get(id);
+    if (run?.bodies === true) return () => NOT_KEPT;
+    return this.#masksOf(run).length === 0 ? undefined : (json) => this.inJson(id, json);
+  }
+
+  #current(): Masks {
+    const secrets = this.#secrets.opened();
+    if (this.#masks?.secrets !== secrets) this.#masks = this.#make(secrets);
+    return this.#masks;
+  }
+
+  #make(secrets: readonly OpenSecret[]): Masks {
+    const { placeholderOf } = this.#secrets;
+    const readable = new Map<string, string>();
+    const incoming: Masked[] = [];
+    const sealed: Masked[] = [];
+    for (const { name, value: opened, readable: isReadable = false } of secrets) {
+      if (!opened.ok) continue;
+      const { value } = opened;
+      if (isReadable) readable.set(name, value);
+      // Where functions cannot read such a value, it stands in their data only by chance.
+      else if (!isDistinct(value)) continue;
+      this.#known.delete(value);
+      this.#known.set(value, name);
+      for (const text of isDistinct(value) ? spellingsOf(value) : []) {
+        // The tag signs the text, so no caller can make a mark that becomes the value.
+        const tag = placeholderOf(`sealed ${text}`).slice(-PLACEHOLDER_TAG_LENGTH);
+        if (isReadable) sealed.push([text, markOfSecret(`${name} ${tag}`)]);
+        else incoming.push([text, placeholderOf(name)]);
+      }
+    }
+    for (const value of this.#known.keys())
+      if (this.#known.size > secrets.length + FORMER_VALUES_MAX) this.#known.delete(value);
+    const recorded = [...this.#known].flatMap(([value, name]) => tracesOf(value, markOfSecret(name)));
+    return {
+      secrets,
+      readable: readable.size === 0 ? undefined : readable,
+      recorded: maskOf(recorded),
+      incoming: maskOf(incoming),
+      seal: maskOf(sealed),
+      unseal: sealed,
+    };
+  }
+}

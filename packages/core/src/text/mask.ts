@@ -1,0 +1,170 @@
+/**
+ * Replaces the values of secrets and credentials in text, and in the strings of JSON text.
+ */
+import type { Failure } from '../base/failure.ts';
+import { toBase64Url } from './base64-url.ts';
+
+/** A text to replace, and the mark that takes its place. */
+export type Masked = readonly [text: string, mark: string];
+
+const DISTINCT_LENGTH_MIN = 12;
+const WORD_OR_NUMBER = /^(?:\p{L}{0,15}|[\d\s.,:/+-]{0,19})$/u;
+/** A cut text may end with the start of a value. A start of this length is masked. */
+const HEAD_LENGTH = 8;
+const LONG_RUN = /[\w+/=-]{24,}/gu;
+/** From this number of needles on, one pattern is quicker than a search for each. */
+const NEEDLES_FOR_PATTERN = 8;
+
+export const isWordOrNumber = (value: string): boolean => WORD_OR_NUMBER.test(value.trim());
+
+/** Whether other data could hardly have the value in it by chance. */
+export const isDistinct = (value: string): boolean =>
+  value.trim().length >= DISTINCT_LENGTH_MIN && !isWordOrNumber(value);
+
+/** Whether no letter or digit touches this part of the text. An escape such as `\n` or `%20` is none. */
+export const isWholeWord = (text: string, start: number, end: number): boolean =>
+  !/[A-Za-z\d]/u.test(text.charAt(end)) &&
+  !/[A-Za-z\d]$/u.test(text.slice(Math.max(0, start - 3), start).replace(/\\.$|%..$/u, ''));
+
+const escaped = (text: string): string => JSON.stringify(text).slice(1, -1);
+
+/** The value as it is, and as JSON, a URL or a form writes it. */
+export function spellingsOf(given: string): readonly string[] {
+  const value = given.trim().toWellFormed();
+  const inUrl = encodeURIComponent(value);
+  const inJson = escaped(value);
+  return [...new Set([value, inJson, escaped(inJson), inUrl, inUrl.replaceAll('%20', '+')])];
+}
+
+/**
+ * All that would give a value away in a log: its spellings, its base64, and its long parts, such as the
+ * lines of a private key or the token in a URL.
+ */
+export function tracesOf(value: string, mark: string): readonly Masked[] {
+  const texts = [...spellingsOf(value)];
+  if (isDistinct(value)) {
+    const base64url = toBase64Url(value.trim().toWellFormed());
+    texts.push(base64url, base64url.replaceAll('-', '+').replaceAll('_', '/'));
+    texts.push(...(value.replaceAll(String.raw`\n`, '\n').match(LONG_RUN) ?? []));
+  }
+  return Array.from(new Set(texts), (text) => [text, mark]);
+}
+
+export const markOfSecret = (name: string): string => `[secret ${name}]`;
+
+/** The longest run of letters and digits in the text's head. No escaping changes it. */
+const needleOf = (text: string): string =>
+  (text.slice(0, HEAD_LENGTH).match(/[A-Za-z\d]+/gu) ?? []).reduce(
+    (longest, run) => (run.length > longest.length ? run : longest),
+    '',
+  );
+
+/** The index after the string that begins at `start`, or -1 if the text ends first. */
+function endOfString(json: string, start: number): number {
+  for (let at = json.indexOf('"', start + 1); at !== -1; at = json.indexOf('"', at + 1)) {
+    let backslashes = 0;
+    while (json[at - 1 - backslashes] === '\\') backslashes += 1;
+    if (backslashes % 2 === 0) return at + 1;
+  }
+  return -1;
+}
+
+interface Found {
+  readonly start: number;
+  readonly end: number;
+  readonly mark: string;
+}
+
+/** Where a cut text ends with the start of the value. */
+function cutPlace(text: string, [value, mark]: Masked): Found | undefined {
+  const end = text.endsWith('…') ? text.length - 1 : text.length;
+  const head = value.slice(0, HEAD_LENGTH);
+  let start = text.indexOf(head, end - value.length);
+  while (start !== -1 && !value.startsWith(text.slice(start, end)))
+    start = text.indexOf(head, start + 1);
+  return start === -1 ? undefined : { start, end, mark };
+}
+
+/** A text that could occur by chance is replaced only as a whole word. */
+export class Mask {
+  readonly #masked: readonly Masked[];
+  readonly #needles: readonly string[];
+  readonly #pattern: RegExp | undefined;
+
+  constructor(masked: readonly Masked[]) {
+    this.#masked = masked.filter(([text]) => text !== '');
+    this.#needles = [...new Set(this.#masked.map(([text]) => needleOf(text)))];
+    if (this.#needles.length >= NEEDLES_FOR_PATTERN)
+      this.#pattern = new RegExp(this.#needles.join('|'), 'u');
+  }
+
+  /** A quick test, which holds however often the text is escaped as JSON. */
+  mayBeIn(text: string): boolean {
+    return this.#pattern?.test(text) ?? this.#needles.some((needle) => text.includes(needle));
+  }
+
+  /** @param mayBeCut whether the text may end in the middle of a value */
+  inText(text: string, mayBeCut = false): string {
+    if (!this.mayBeIn(text)) return text;
+    // All are found first, because one value may be a part of another, or of its mark.
+    const found: Found[] = [];
+    for (const one of this.#masked) {
+      const [value, mark] = one;
+      const isAnywhere = isDistinct(value);
+      for (let start = text.indexOf(value); start !== -1;) {
+        const end = start + value.length;
+        if (isAnywhere || isWholeWord(text, start, end)) found.push({ start, end, mark });
+        start = text.indexOf(value, end);
+      }
+      const cut = mayBeCut && isAnywhere ? cutPlace(text, one) : undefined;
+      if (cut !== undefined) found.push(cut);
+    }
+    let result = '';
+    let done = 0;
+    for (const { start, end, mark } of found.toSorted((a, b) => a.start - b.start || b.end - a.end)) {
+      if (start >= done) result += text.slice(done, start) + mark;
+      done = Math.max(done, end);
+    }
+    return done === 0 ? text : result + text.slice(done);
+  }
+
+  /** Changes only strings, so valid JSON stays valid. The text may be cut. */
+  inJson(json: string): string {
+    if (!this.mayBeIn(json)) return json;
+    let result = '';
+    let done = 0;
+    for (let start = json.indexOf('"'); start !== -1;) {
+      const end = endOfString(json, start);
+      if (end === -1) return result + json.slice(done, start) + this.inText(json.slice(start), true);
+      const masked = this.#inString(json.slice(start, end));
+      if (masked !== undefined) {
+        result += json.slice(done, start) + masked;
+        done = end;
+      }
+      start = json.indexOf('"', end);
+    }
+    return done === 0 ? json : result + json.slice(done);
+  }
+
+  /** `undefined` if the string stays as it is. */
+  #inString(literal: string): string | undefined {
+    if (!this.mayBeIn(literal)) return undefined;
+    let text = literal.slice(1, -1);
+    try {
+      text = String(JSON.parse(literal));
+    } catch {
+      // The preview of a set or a map only resembles JSON.
+    }
+    const masked = this.inText(text);
+    return masked === text ? undefined : JSON.stringify(masked);
+  }
+}
+
+export function maskFailure(failure: Failure, hide: (text: string) => string): Failure {
+  const { detail, error } = failure;
+  return {
+    ...failure,
+    detail: hide(detail),
+    ...(error && { error: { ...error, message: hide(error.message), stack: hide(error.stack) } }),
+  };
+}
