@@ -222,5 +222,11 @@ export type {
   SentRequest,
 } from './ports/fetch-service.ts';
 export { readableSecrets } from './protocol/values/outbound.ts';
-export type { FetchOutcome, FetchRequest, HmacRequest, ReadableSecrets } from './protocol/values/outbound.ts';
+export type {
+  FetchOutcome,
+  FetchRequest,
+  HmacRequest,
+  ReadableSecrets,
+} from './protocol/values/outbound.ts';
 export type { ReplicaFor } from './scheduler/commit/replica-routes.ts';
+export type { BroughtDefinitions } from './protocol/values/dag.ts';

@@ -144,7 +144,11 @@ export async function callEndpoint(
   const request = bound.ok ? succeed({ ...bound.value, usesUpKey: isSuccess }) : bound;
   const submitted = await address.use(async () => {
     const identity = await identityOf({ address, route, request: response.req, parts, content });
-    const options = { onClose: onCloseOf(response.req), onRun: onRunOf(response.req), unrecorded: unrecordedOf(parts, headers, route) };
+    const options = {
+      onClose: onCloseOf(response.req),
+      onRun: onRunOf(response.req),
+      unrecorded: unrecordedOf(parts, headers, route),
+    };
     return identity.ok ? invocations.submit(request, identity.value, false, options) : identity;
   });
   if (!submitted.ok) refuseRequest(response, submitted.failure);

@@ -40,7 +40,8 @@ export function replaceSecrets(headers: Map<string, string>, secrets: Secrets): 
     if (!CREDENTIAL_NAME.test(name) || name === 'idempotency-key') continue;
     const { scheme, token, basic } = partsOfCredential(value);
     const pair = basic?.join(':') ?? '';
-    const newPair = replaced(pair) === pair ? (basic?.map(replaced).join(':') ?? '') : replaced(pair);
+    const newPair =
+      replaced(pair) === pair ? (basic?.map(replaced).join(':') ?? '') : replaced(pair);
     if (replaced(value) !== value) headers.set(name, replaced(value));
     else if (replaced(token) !== token) headers.set(name, scheme + replaced(token));
     else if (newPair !== pair) headers.set(name, scheme + Buffer.from(newPair).toString('base64'));
@@ -66,7 +67,8 @@ export function unrecordedOf(
   sent: Readonly<Record<string, unknown>>,
   { http: { keepBodies = true } }: Route,
 ): Unrecorded | undefined {
-  if (keepBodies && !('cookie' in sent) && !MASKED_HEADERS.some((name) => name in sent)) return undefined;
+  if (keepBodies && !('cookie' in sent) && !MASKED_HEADERS.some((name) => name in sent))
+    return undefined;
   const headers = request.headers();
   const cookies = cookiesOf(headers);
   const values = MASKED_HEADERS.flatMap((name) => headers.get(name) ?? []);
@@ -74,6 +76,10 @@ export function unrecordedOf(
     ...cookies.map((cookie) => cookie.slice(cookie.indexOf('=') + 1)),
     ...values.map(partsOfCredential).flatMap(({ token, basic }) => [token, basic?.[1] ?? '']),
   ];
-  const credentials = [...values, ...cookies, ...parts.filter((part) => part.length >= PART_LENGTH_MIN)];
+  const credentials = [
+    ...values,
+    ...cookies,
+    ...parts.filter((part) => part.length >= PART_LENGTH_MIN),
+  ];
   return { credentials, bodies: !keepBodies };
 }

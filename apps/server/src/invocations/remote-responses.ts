@@ -46,7 +46,12 @@ export class RemoteResponses implements ResponseKeeper {
   /** Saves that have waited for {@link SAVE_WAIT_MS}, and still do. */
   #overdue = 0;
 
-  constructor(machines: Machines, assigned: AssignedRuns, masking: Masking, onBug: (error: unknown) => void) {
+  constructor(
+    machines: Machines,
+    assigned: AssignedRuns,
+    masking: Masking,
+    onBug: (error: unknown) => void,
+  ) {
     this.#masking = masking;
     this.#machines = machines;
     this.#assigned = assigned;
@@ -78,7 +83,11 @@ export class RemoteResponses implements ResponseKeeper {
     const controller = this.#machines.controller();
     const text = archivedText(outcome, this.#budget);
     if (controller !== undefined && text !== undefined)
-      this.#machines.peers.notify(controller, TOPICS.archiveResponse, { id, ordinal, text: this.#masking.inJson(id, text) });
+      this.#machines.peers.notify(controller, TOPICS.archiveResponse, {
+        id,
+        ordinal,
+        text: this.#masking.inJson(id, text),
+      });
   }
 
   /** Waits for a controller as long as the invocation runs here. */

@@ -56,6 +56,14 @@ const lookupOf =
       addresses.map((address) => ({ address, family: isIP(address) })),
     );
 
+/** The only form in which a `ProxyAgent` takes a header that repeats. */
+function byName(headers: HeaderList): Record<string, string> {
+  const joined = new Map<string, string>();
+  for (const [name, value] of headers)
+    joined.set(name, joined.has(name) ? `${joined.get(name)}, ${value}` : value);
+  return Object.fromEntries(joined);
+}
+
 const POOL_OPTIONS = {
   allowH2: false,
   // The request's signal is its only time-out.
@@ -66,7 +74,8 @@ const POOL_OPTIONS = {
 
 function openPool({ origin, addresses, proxy }: Exchange): Dispatcher {
   if (proxy !== undefined) {
-    const factory = (to: string | URL, options: object): Pool => new Pool(to, { ...options, ...POOL_OPTIONS });
+    const factory = (to: string | URL, options: object): Pool =>
+      new Pool(to, { ...options, ...POOL_OPTIONS });
     return new ProxyAgent({ ...POOL_OPTIONS, uri: proxy, factory, requestTls: { allowH2: false } });
   }
   // Asks `lookup` for all addresses, and takes the first that answers.
@@ -163,7 +172,7 @@ export class Connections {
       origin: exchange.origin,
       method,
       path: path + query,
-      headers: exchange.proxy === undefined ? headers.flat() : Object.fromEntries(headers),
+      headers: exchange.proxy === undefined ? headers.flat() : byName(headers),
       body,
       signal,
       ...(isCrowded && { reset: true }),

@@ -68,7 +68,12 @@ export function mapArguments(args: ArgumentMap, change: (json: string) => string
 }
 
 /** @param field the name under which the value stands; all members of `arguments` count as that */
-function maskFields(value: unknown, field: string, masks: readonly Mask[], bodies: boolean): unknown {
+function maskFields(
+  value: unknown,
+  field: string,
+  masks: readonly Mask[],
+  bodies: boolean,
+): unknown {
   if (typeof value === 'string') {
     if (bodies && (field === 'arguments' || field === 'result')) return NOT_KEPT;
     if (JSON_FIELDS.has(field)) return masks.reduce((json, mask) => mask.inJson(json), value);
@@ -165,7 +170,8 @@ export class Masking {
     const change = this.#valueChangeOf(id);
     if (change === undefined) return answer;
     const masks = this.#masksOf(this.#runs.get(id));
-    const hide = (text: string): string => masks.reduce((one, mask) => mask.inText(one, true), text);
+    const hide = (text: string): string =>
+      masks.reduce((one, mask) => mask.inText(one, true), text);
     return {
       ...answer,
       results: new Map(Array.from(results, ([sink, json]) => [sink, json && change(json)])),
@@ -181,7 +187,10 @@ export class Masking {
   readonly seal = (text: string): string => this.#current().seal?.inText(text) ?? text;
 
   readonly unseal = (sealed: string): string =>
-    this.#current().unseal.reduce((text, [value, mark]) => text.replaceAll(mark, () => value), sealed);
+    this.#current().unseal.reduce(
+      (text, [value, mark]) => text.replaceAll(mark, () => value),
+      sealed,
+    );
 
   #masksOf(run: OfRun | undefined): readonly Mask[] {
     return [this.#current().recorded, run?.mask].filter((mask) => mask !== undefined);
@@ -221,7 +230,9 @@ export class Masking {
     }
     for (const value of this.#known.keys())
       if (this.#known.size > secrets.length + FORMER_VALUES_MAX) this.#known.delete(value);
-    const recorded = [...this.#known].flatMap(([value, name]) => tracesOf(value, markOfSecret(name)));
+    const recorded = [...this.#known].flatMap(([value, name]) =>
+      tracesOf(value, markOfSecret(name)),
+    );
     return {
       secrets,
       readable: readable.size === 0 ? undefined : readable,

@@ -4,7 +4,14 @@
  */
 import type { Readable } from 'node:stream';
 import { promisify } from 'node:util';
-import { brotliDecompress, constants, gunzip, inflate, inflateRaw, zstdDecompress } from 'node:zlib';
+import {
+  brotliDecompress,
+  constants,
+  gunzip,
+  inflate,
+  inflateRaw,
+  zstdDecompress,
+} from 'node:zlib';
 import { must, oneAtATime } from '@stormglass/core';
 import { BodyBudget, type BodyRefusal } from '../http/body-budget.ts';
 import { FetchError, tooLarge } from './fetch-error.ts';
@@ -35,14 +42,14 @@ const DECOMPRESS = new Map<string, Decompress>([
   // Some hosts leave out the zlib header, whose first byte ends with 8.
   [
     'deflate',
-    (bytes, options) =>
-      lenient((bytes[0] ?? 0) % 16 === 8 ? inflate : inflateRaw)(bytes, options),
+    (bytes, options) => lenient((bytes[0] ?? 0) % 16 === 8 ? inflate : inflateRaw)(bytes, options),
   ],
 ]);
 
 const OTHER_COMPRESSION = /^(?:x-)?(?:compress|bzip2?|bz2|xz|lzma|lz4|snappy|sdch|dcb|dcz|exi)$/u;
 
-const codingsOf = (header: string): readonly string[] => header.toLowerCase().match(/[^\s,]+/gu) ?? [];
+const codingsOf = (header: string): readonly string[] =>
+  header.toLowerCase().match(/[^\s,]+/gu) ?? [];
 
 /** The labels of a `Content-Encoding` that are not undone, such as `aws-chunked` or a character set. */
 export const remainingCodings = (header: string): readonly string[] =>
@@ -84,7 +91,10 @@ export class ResponseBodies {
     if (staysCompressed(header)) return sent;
     const encodings = codingsOf(header).filter((coding) => DECOMPRESS.has(coding));
     if (encodings.length > ENCODINGS_MAX)
-      throw new FetchError('fetch-failed', `The response is compressed more than ${ENCODINGS_MAX} times.`);
+      throw new FetchError(
+        'fetch-failed',
+        `The response is compressed more than ${ENCODINGS_MAX} times.`,
+      );
     let bytes = sent;
     for (const encoding of encodings.toReversed()) {
       const undo = must(DECOMPRESS.get(encoding), 'only known codings are left');

@@ -3,7 +3,14 @@
  * workers' calls only those of the space get any, and only the readable ones.
  */
 import type { SecretDetail } from '@stormglass/contract';
-import { fail, type Failure, MAIN_SPACE, replacePlaceholders, type Result, succeed } from '@stormglass/core';
+import {
+  fail,
+  type Failure,
+  MAIN_SPACE,
+  replacePlaceholders,
+  type Result,
+  succeed,
+} from '@stormglass/core';
 import { signedPlaceholders } from '@stormglass/node';
 import * as z from 'zod';
 import type { Cipher } from '../cluster/cipher.ts';
@@ -13,7 +20,11 @@ import { boundReached, SPACE_BOUNDS } from '../cluster/space-bounds.ts';
 import { refusalDuringUpgrade } from '../cluster/upgrade.ts';
 import { FetchError } from './fetch-error.ts';
 
-const secretRecord = z.object({ hosts: z.array(z.string()), value: z.instanceof(Uint8Array), readable: z.boolean().optional() });
+const secretRecord = z.object({
+  hosts: z.array(z.string()),
+  value: z.instanceof(Uint8Array),
+  readable: z.boolean().optional(),
+});
 type SecretRecord = z.infer<typeof secretRecord>;
 
 export interface OpenSecret extends SecretDetail {
@@ -31,7 +42,10 @@ export function valueOfSecret(secrets: readonly OpenSecret[], name: string): str
   const { value } = secrets.find((one) => one.name === name) ?? {};
   if (value === undefined) throw new FetchError('secret-not-found', secretNotFound(name).detail);
   if (value.ok) return value.value;
-  throw new FetchError('fetch-failed', `The secret ${name} cannot be used. ${value.failure.detail}`);
+  throw new FetchError(
+    'fetch-failed',
+    `The secret ${name} cannot be used. ${value.failure.detail}`,
+  );
 }
 
 const detailOf = (name: string, { hosts, readable }: SecretRecord): SecretDetail => ({
@@ -57,7 +71,10 @@ export class Secrets {
   readonly #opened = new WeakMap<SecretRecord, OpenSecret>();
   #last: Opening | undefined;
 
-  constructor(deps: TableDependencies & { readonly cluster: Pick<Cluster, 'signer'> }, cipher: Cipher) {
+  constructor(
+    deps: TableDependencies & { readonly cluster: Pick<Cluster, 'signer'> },
+    cipher: Cipher,
+  ) {
     this.#table = new SharedTable(deps, {
       name: 'secrets',
       title: 'Secrets',
@@ -66,7 +83,8 @@ export class Secrets {
     this.#cipher = cipher;
     this.#cluster = deps.cluster;
     this.#space = deps.cluster.space;
-    this.placeholderOf = (name) => signedPlaceholders(deps.cluster.signer.placeholderKey)(this.#space, name);
+    this.placeholderOf = (name) =>
+      signedPlaceholders(deps.cluster.signer.placeholderKey)(this.#space, name);
   }
 
   load(): Promise<void> {
@@ -108,7 +126,12 @@ export class Secrets {
         return fail(boundReached('secrets'));
       const encrypted = await this.#cipher.encrypt(value, this.#contextOf(name));
       if (!encrypted.ok) return encrypted;
-      return succeed([[name, { hosts: [...hosts], value: encrypted.value, ...(isReadable && { readable: true }) }]]);
+      return succeed([
+        [
+          name,
+          { hosts: [...hosts], value: encrypted.value, ...(isReadable && { readable: true }) },
+        ],
+      ]);
     });
     return changed.ok ? succeed({ isNew }) : changed;
   }

@@ -86,7 +86,10 @@ async function unlessAborted<T>(signal: AbortSignal, work: Promise<T>): Promise<
   }
 }
 
-function firstHop({ method, url: text, headers: given, body }: OutboundRequest, secrets: RequestSecrets): Hop {
+function firstHop(
+  { method, url: text, headers: given, body }: OutboundRequest,
+  secrets: RequestSecrets,
+): Hop {
   const url = URL.parse(secrets.revealUrl(text));
   if (url === null) throw failed('The URL cannot be read.');
   if (method.toUpperCase() === 'CONNECT') throw failed('CONNECT cannot be sent.');
@@ -99,7 +102,10 @@ function firstHop({ method, url: text, headers: given, body }: OutboundRequest, 
 
 /** Follows the Fetch standard, except that a header with a secret is left to that secret's hosts. */
 function nextHop(hop: Hop, status: number, location: string, secrets: RequestSecrets): Hop {
-  const url = URL.parse(secrets.revealUrl(Buffer.from(location, 'latin1').toString()), hop.url.href);
+  const url = URL.parse(
+    secrets.revealUrl(Buffer.from(location, 'latin1').toString()),
+    hop.url.href,
+  );
   if (url === null) throw failed(`${hop.url.host} redirects to a URL that cannot be read.`);
   const becomesGet = status === 303 ? hop.method !== 'HEAD' : status < 303 && hop.method === 'POST';
   const headers = hop.headers.filter(([name, value]) => {
@@ -132,7 +138,9 @@ function responseOf(
   const headers = sent.flatMap(([name, value]): HeaderList => {
     if (read.length > 0 && name === 'content-encoding') {
       if (secrets.hidesAny && staysCompressed(value))
-        throw failed("The server cannot undo the response's Content-Encoding to search it for secrets.");
+        throw failed(
+          "The server cannot undo the response's Content-Encoding to search it for secrets.",
+        );
       const remaining = remainingCodings(value).join(', ');
       return remaining === '' ? [] : [[name, secrets.hide(remaining, { ignoresCase: true })]];
     }
@@ -240,11 +248,19 @@ export class Sender {
     const { proxies, ownPort } = this.#options;
     const proxy = proxies && proxyFor(proxies, url.protocol, target);
     // Behind a proxy the server may be unable to resolve names, and the proxy decides where they lead.
-    const isLocal = addressOfHost(target.host) !== undefined || /(?:^|\.)localhost$/u.test(target.host);
+    const isLocal =
+      addressOfHost(target.host) !== undefined || /(?:^|\.)localhost$/u.test(target.host);
     const isJudged = proxy === undefined || isLocal || target.port === ownPort();
     const addresses = isJudged ? await this.#addressesOf(target, hosts) : [];
     signal.throwIfAborted();
-    return this.#connections.send({ ...parts, origin: url.origin, addresses, proxy, method, signal });
+    return this.#connections.send({
+      ...parts,
+      origin: url.origin,
+      addresses,
+      proxy,
+      method,
+      signal,
+    });
   }
 
   /** Resolves a name once: the connection is made to these addresses, whatever the name gives later. */

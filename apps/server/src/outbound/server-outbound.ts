@@ -43,7 +43,8 @@ export class ServerOutbound implements Outbound {
   readonly send: Outbound['send'] = (space, request, limits) =>
     this.#withSettings(space, async (settings) => {
       this.#sender ??= import('./sender.ts').then(
-        (module) => new module.Sender({ ownPort: () => this.#findOwnPort(), proxies: this.#deps.proxies }),
+        (module) =>
+          new module.Sender({ ownPort: () => this.#findOwnPort(), proxies: this.#deps.proxies }),
       );
       const sender = await this.#sender;
       const permissions = {
@@ -82,7 +83,8 @@ export class ServerOutbound implements Outbound {
       const late = (await Promise.all(tables.map((table) => table.whenCurrent()))).find(Boolean);
       return late === undefined ? await work(settings) : failed(late.detail);
     } catch (error) {
-      if (error instanceof FetchError) return { ok: false, code: error.code, message: error.message };
+      if (error instanceof FetchError)
+        return { ok: false, code: error.code, message: error.message };
       this.#deps.onBug(error);
       return failed('The server made a mistake with this request; its log says which.');
     }

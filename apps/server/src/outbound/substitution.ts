@@ -70,7 +70,11 @@ function encodingOf(type: string, body: string): Encode {
  * @param parts with the names of headers in lower case
  * @param onEncoded hears of the base64 that is sent with a value in it, and of the one that the function gave
  */
-export function substitute({ path, query, headers, body }: Parts, valueOf: ValueOf, onEncoded: (sent: string, given: string) => void): Parts {
+export function substitute(
+  { path, query, headers, body }: Parts,
+  valueOf: ValueOf,
+  onEncoded: (sent: string, given: string) => void,
+): Parts {
   let insertedLength = 0;
   const replace = (text: string, encode: Encode): string =>
     replacePlaceholders(text, (placeholder, name) => {

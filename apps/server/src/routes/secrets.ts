@@ -87,7 +87,8 @@ const putSecret = ({ secrets }: ServerContext): Endpoint =>
     path: SECRET_PATH,
     tag,
     summary: 'Store or replace a secret',
-    description: 'The value is encrypted, and no operation returns it. With `readable`, functions get it.',
+    description:
+      'The value is encrypted, and no operation returns it. With `readable`, functions get it.',
     body: secretBody,
     hasSecretBody: true,
     answers: {

@@ -26,7 +26,10 @@ export function manageMachineServices(deps: ServicesDependencies): ManagedServic
     cluster.client,
     () => services.outboundHosts.isCurrent && services.secrets.isCurrent,
   );
-  cluster.client.outbound.keepWith(MAIN_SPACE, new RemoteResponses(machines, assigned, services.masking, onBug));
+  cluster.client.outbound.keepWith(
+    MAIN_SPACE,
+    new RemoteResponses(machines, assigned, services.masking, onBug),
+  );
   const stopMasking = cluster.router.maskWith(MAIN_SPACE, services.masking.inEvent);
   return {
     services,

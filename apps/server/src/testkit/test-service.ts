@@ -12,7 +12,12 @@ import { startTestCluster } from './test-cluster.ts';
 import { Masking } from '../outbound/masking.ts';
 
 const NONE: readonly never[] = [];
-const NO_SECRETS = { isCurrent: true, whenCurrent: async () => undefined, opened: () => NONE, placeholderOf: String };
+const NO_SECRETS = {
+  isCurrent: true,
+  whenCurrent: async () => undefined,
+  opened: () => NONE,
+  placeholderOf: String,
+};
 
 export const requestFor = (name: string, args: ArgumentMap = new Map()) =>
   succeed<BoundRequest>({

@@ -26,9 +26,12 @@ export const secretBody = z.strictObject({
 export type SecretBody = z.input<typeof secretBody>;
 
 /** No answer has the value. */
-export const secretDetail = z.object({ name: z.string(), hosts: z.array(z.string()),
- /** Present only if true. */
- readable: z.boolean().optional() });
+export const secretDetail = z.object({
+  name: z.string(),
+  hosts: z.array(z.string()),
+  /** Present only if true. */
+  readable: z.boolean().optional(),
+});
 export type SecretDetail = z.infer<typeof secretDetail>;
 
 export const secretList = z.object({ secrets: z.array(secretDetail) });

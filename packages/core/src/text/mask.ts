@@ -121,7 +121,9 @@ export class Mask {
     }
     let result = '';
     let done = 0;
-    for (const { start, end, mark } of found.toSorted((a, b) => a.start - b.start || b.end - a.end)) {
+    for (const { start, end, mark } of found.toSorted(
+      (a, b) => a.start - b.start || b.end - a.end,
+    )) {
       if (start >= done) result += text.slice(done, start) + mark;
       done = Math.max(done, end);
     }
@@ -135,7 +137,8 @@ export class Mask {
     let done = 0;
     for (let start = json.indexOf('"'); start !== -1;) {
       const end = endOfString(json, start);
-      if (end === -1) return result + json.slice(done, start) + this.inText(json.slice(start), true);
+      if (end === -1)
+        return result + json.slice(done, start) + this.inText(json.slice(start), true);
       const masked = this.#inString(json.slice(start, end));
       if (masked !== undefined) {
         result += json.slice(done, start) + masked;

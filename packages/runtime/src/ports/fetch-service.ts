@@ -3,7 +3,12 @@
  * store, and the Lab with an experiment's responses. No promise here rejects.
  */
 import type { InvocationId, NodeId, SpaceId } from '@stormglass/core';
-import type { FetchOutcome, FetchRequest, HmacOutcome, HmacRequest } from '../protocol/values/outbound.ts';
+import type {
+  FetchOutcome,
+  FetchRequest,
+  HmacOutcome,
+  HmacRequest,
+} from '../protocol/values/outbound.ts';
 
 export interface FetchOrigin {
   readonly space: SpaceId;

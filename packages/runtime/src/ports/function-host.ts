@@ -11,7 +11,13 @@ import type {
   MergeOperand,
   ThrownError,
 } from '@stormglass/core';
-import type { FetchOutcome, FetchRequest, HmacOutcome, HmacRequest, ReadableSecrets } from '../protocol/values/outbound.ts';
+import type {
+  FetchOutcome,
+  FetchRequest,
+  HmacOutcome,
+  HmacRequest,
+  ReadableSecrets,
+} from '../protocol/values/outbound.ts';
 import type { DecodedValues } from './value-decoder.ts';
 
 /** The union of one request for each method, from the methods' arguments. */

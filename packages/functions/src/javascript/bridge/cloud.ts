@@ -197,10 +197,12 @@ function warnOfOptions(slot: number, call: string, options: unknown, known?: str
   const names = keysOf(options);
   for (let index = 0; index < names.length && warned.length < WARNINGS_MAX; index += 1) {
     if (names[index] === known) continue;
-    const remedy = known === undefined ? 'It has no options.' : `Its only option is ${known}, in milliseconds.`;
+    const remedy =
+      known === undefined ? 'It has no options.' : `Its only option is ${known}, in milliseconds.`;
     const text = `${call} ignores the option ${toText(names[index])}. ${remedy}`;
     let isNew = true;
-    for (let other = 0; other < warned.length; other += 1) if (warned[other] === text) isNew = false;
+    for (let other = 0; other < warned.length; other += 1)
+      if (warned[other] === text) isNew = false;
     if (!isNew) continue;
     warned[warned.length] = text;
     writeText(slot, 'warn', text);

@@ -20,6 +20,8 @@ export function noteSecret(sandbox: Sandbox, name: string, value: string | undef
 /** An error goes to other nodes, to the caller and into records, so it is masked at its source. */
 export function withoutSecrets(outcome: Outcome, secrets: ReadableSecrets | undefined): Outcome {
   if (outcome.status !== 'failed' || secrets === undefined) return outcome;
-  const mask = new Mask([...secrets].flatMap(([name, value]) => tracesOf(value, markOfSecret(name))));
+  const mask = new Mask(
+    [...secrets].flatMap(([name, value]) => tracesOf(value, markOfSecret(name))),
+  );
   return { ...outcome, failure: maskFailure(outcome.failure, (text) => mask.inText(text, true)) };
 }

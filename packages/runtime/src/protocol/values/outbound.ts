@@ -36,6 +36,7 @@ export const fetchOutcome = z.discriminatedUnion('type', [fetchResponse, outboun
 export type FetchOutcome = z.infer<typeof fetchOutcome>;
 
 export const hmacOutcome = z.discriminatedUnion('type', [
+  /** `hex` is in base64 if the request's options say so. */
   z.object({ type: z.literal('hmac'), hex: z.string() }),
   outboundError,
 ]);

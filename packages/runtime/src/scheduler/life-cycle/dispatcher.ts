@@ -120,6 +120,8 @@ export class Dispatcher {
         arrivedUs: plan.hasTimedNodes ? invocation.startedUs : undefined,
         secrets: request.secrets,
         store: request.store,
+        isDryRun: request.isDryRun,
+        keepsResults: request.keepsResults,
         trace: request.trace,
       };
       return [executorAddress(executor), message] as const;
