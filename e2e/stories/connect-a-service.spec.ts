@@ -28,6 +28,16 @@ test('hosts, secrets and API keys are added and removed', async ({ api, page, st
   await expect(rowsOf('Secrets')).toContainText('Missing among the outbound hosts: hooks.example');
   expect((await api.invokeFunction('sign')).result).toMatch(/^5d5d139563c95b59/u);
 
+  await test.step('a readable secret reaches the function', async () => {
+    await page.getByRole('button', { name: 'Replace HOOK' }).click();
+    await page.getByLabel('Value').fill('key');
+    await page.getByLabel('Readable by functions').check();
+    await studio.answer('Save');
+    await expect(rowsOf('Secrets')).toContainText('Readable');
+    await api.putFunction('read', "export default (cloud) => cloud.secret('HOOK')");
+    expect((await api.invokeFunction('read')).result).toBe('key');
+  });
+
   await page.getByTestId('new-api-key').click();
   await page.getByLabel('Name').fill('shop');
   await page.getByRole('checkbox', { name: 'sign' }).check();

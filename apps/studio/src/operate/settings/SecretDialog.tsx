@@ -92,7 +92,7 @@ export function SecretDialog({ secret, takenNames, onClose }: SecretDialogProps)
             aria-describedby={hintId}
             onChange={({ target }) => setReadable(target.checked)}
           />
-          Functions may read the value
+          Readable by functions
         </label>
         <p id={hintId}>
           For JWTs and AWS signatures. A function can then send it to any outbound host. Traces and

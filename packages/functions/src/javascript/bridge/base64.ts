@@ -21,7 +21,15 @@ const { toBase64: write = writeWithBtoa } = Bytes.prototype as unknown as {
   toBase64?: () => string;
 };
 
-export const toBase64 = (bytes: Uint8Array): string => apply(write, bytes, []);
+const offsetGetter = Object.getOwnPropertyDescriptor(
+  Object.getPrototypeOf(Bytes.prototype),
+  'byteOffset',
+)?.get;
+const offsetOf = (bytes: Uint8Array): unknown => offsetGetter && apply(offsetGetter, bytes, []);
+
+/** V8 13.6 ignores a view's offset here, so such a view is copied. */
+export const toBase64 = (bytes: Uint8Array): string =>
+  apply(write, offsetOf(bytes) === 0 ? bytes : new Bytes(bytes), []);
 
 /** Accepts only the canonical form that {@link toBase64} writes. */
 const STRICT = { __proto__: null, lastChunkHandling: 'strict' };
