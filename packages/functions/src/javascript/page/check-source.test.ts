@@ -41,6 +41,18 @@ describe.each(LANGUAGES)('in %s', (language) => {
     ['const { lattice: l } = cloud; l.mx(1)', 'mx', expect.stringContaining('has no mx')],
     ['const c = cloud; return () => c.putt()', 'putt', expect.stringContaining('mean put?')],
     ['g(1, cloud); function g(a, cloud) { cloud.gett(); g(a, cloud) }', 'gett', expect.any(String)],
+    ['const n = cloud.get(left)', 'cloud.get', expect.stringContaining('Put await before it')],
+    ['let n = cloud.get(left); n -= 1', 'cloud.get', expect.stringContaining('a promise')],
+    ['const n = cloud.get(left); await cloud.put(left, n)', 'cloud.get', expect.any(String)],
+    ['return (cloud.get(left) ?? 0) + 1', 'cloud.get', expect.any(String)],
+    ['return { n: cloud.get(left) }', 'cloud.get', expect.any(String)],
+    ['if (cloud.putIfAbsent(left, 1)) return', 'cloud.putIfAbsent', expect.any(String)],
+    ['const { get } = cloud; return get(left).size', 'get', expect.any(String)],
+    ['const r = fetch(left); return r.json()', 'fetch', expect.stringContaining('fetch returns')],
+    ['cloud.sleep(5)', 'cloud.sleep', expect.stringContaining('Nothing waits for cloud.sleep')],
+    ['left.filter((k) => !cloud.get(k))', 'cloud.get', expect.stringContaining('function async')],
+    ['await cloud.merge(left, 1)', '1', expect.stringContaining('takes a lattice')],
+    ['const tags = [left]; await cloud.merge(left, tags)', 'tags', expect.any(String)],
   ])('%s is marked', (body, marked, message) => {
     expect(marksIn(within(body), language)).toEqual([[marked, message]]);
   });
@@ -84,6 +96,12 @@ describe.each(LANGUAGES)('in %s', (language) => {
     'return [left.cloud.height, cloud[left], cloud.id.length, cloud.toString, typeof cloud.later]',
     'const size = (thing) => thing.length; return [size(cloud), size(left)]',
     'const { get, lattice: { max }, extra = 1, ...others } = cloud; return [get.name, max, others.any]',
+    'const a = cloud.get(left), b = fetch(left); return [await a, await Promise.all([b])]',
+    'let a = cloud.get(left); if (left) a = cloud.get("b"); return await a',
+    'cloud.put(left, 1); void cloud.sleep(1); return left ?? cloud.get(left).then(String)',
+    'return Promise.all(left.map((key) => cloud.get(key)))',
+    'const one = cloud.lattice.counter(1); await cloud.merge(left, one); await cloud.merge("a", left)',
+    'const fetch = () => 1; return fetch() + cloud.secret(left).length',
   ])('%s is valid', (body) => expectValid(within(body), language));
 
   test('every function of the examples and lessons is valid', () => {

@@ -2,14 +2,15 @@
  * Finds mistakes in a source without running it, for an editor. A separate entry of the package, so that a
  * page can load it when somebody writes code.
  */
-import type { Failure, FunctionDefinition } from '@stormglass/core';
+import type { Failure, FunctionDefinition, Parameter } from '@stormglass/core';
 import { findEntry } from '../source/find-entry.ts';
 import { Names } from '../source/names.ts';
 import { SourceFiles } from '../source/source-files.ts';
 import { parseSource, type SourceText } from '../source/source-module.ts';
 import type { Mistake } from './mistake.ts';
+import { misusedCalls } from './misused-calls.ts';
 import { stripTypes } from './strip-types.ts';
-import { unknownGlobals, unknownMembers } from './unknown-names.ts';
+import { followCloud, unknownGlobals } from './unknown-names.ts';
 
 export type { Mistake };
 
@@ -24,14 +25,14 @@ export function checkSyntax(input: Source): readonly Mistake[] {
   return parsed.ok ? [] : mistakesOf(parsed.failure);
 }
 
-/** The first syntax error, or else what is wrong with the signature and each unknown name. */
+/** The first syntax error, or else what is wrong with the signature, each unknown name and each call. */
 export function checkFunction(input: Source): readonly Mistake[] {
   const parsed = parseSource(input, stripTypes);
   if (!parsed.ok) return mistakesOf(parsed.failure);
   const { program } = parsed.value;
   const names = new Names(program);
   const entry = findEntry(parsed.value, new SourceFiles(input.files, stripTypes));
-  const cloud = entry.ok ? entry.value.cloud : undefined;
+  const cloud = followCloud(names, entry.ok ? entry.value.cloud : undefined);
   const isScript = program.sourceType === 'script';
   const hasExports = program.body.some(({ type }) => type.startsWith('Export'));
   const ofForm = [
@@ -44,6 +45,15 @@ export function checkFunction(input: Source): readonly Mistake[] {
   return [
     ...(entry.ok ? [] : mistakesOf(entry.failure)),
     ...unknownGlobals(names, ofForm, isScript),
-    ...(cloud === undefined ? [] : unknownMembers(names, cloud)),
+    ...cloud.unknown,
+    ...misusedCalls(names, cloud.uses),
   ].toSorted((a, b) => a.line - b.line || a.column - b.column);
+}
+
+/** The ports of a source; `undefined` while it does not parse or has no function to call. */
+export function portsOf(input: Source): readonly Parameter[] | undefined {
+  const parsed = parseSource(input, stripTypes);
+  if (!parsed.ok) return undefined;
+  const entry = findEntry(parsed.value, new SourceFiles(input.files, stripTypes));
+  return entry.ok ? entry.value.parameters : undefined;
 }

@@ -7,6 +7,7 @@ import { globalNames, memberNames } from '../calls/known-names.ts';
 import { insteadOf } from '../calls/missing-names.ts';
 import { placeOf } from '../source/parse-module.ts';
 import type { Mistake } from './mistake.ts';
+import type { MemberUse } from './misused-calls.ts';
 import type { Names } from '../source/names.ts';
 
 /** Pasted text can have thousands of unknown names, and each is compared with all known ones. */
@@ -95,6 +96,8 @@ type Owner = keyof typeof memberNames;
 
 /** Follows `cloud` through members, constants, destructuring and calls of the module's own functions. */
 class MemberCheck {
+  /** The places that name a member of `cloud` itself. */
+  readonly uses: MemberUse[] = [];
   readonly #names: Names;
   readonly #followed = new Set<Node>();
   readonly #askedOrSet = new Set<string>(Object.getOwnPropertyNames(Object.prototype));
@@ -123,6 +126,7 @@ class MemberCheck {
     if (pattern.type !== 'ObjectPattern') return;
     for (const property of pattern.properties) {
       if (property.type !== 'Property' || property.value.type === 'AssignmentPattern') continue;
+      for (const read of this.#names.readsOf(property.value)) this.#note(read, owner, property);
       const inner = this.#member(property.key, owner, nameOf(property));
       if (inner !== undefined) this.bind(property.value, inner);
     }
@@ -134,8 +138,13 @@ class MemberCheck {
     if (parent?.type === 'CallExpression') this.#pass(parent, value, owner);
     if (parent?.type !== 'MemberExpression' || parent.object !== value) return;
     if (isAskedOrSet(this.#names, parent)) this.#askedOrSet.add(nameOf(parent) ?? '');
+    this.#note(parent, owner, parent);
     const inner = this.#member(parent.property, owner, nameOf(parent));
     if (inner !== undefined) this.#use(parent, inner);
+  }
+
+  #note(node: AnyNode, owner: Owner, member: Parameters<typeof nameOf>[0]): void {
+    if (owner === 'cloud') this.uses.push({ name: nameOf(member) ?? '', node });
   }
 
   #pass(call: CallExpression, value: AnyNode, owner: Owner): void {
@@ -156,9 +165,12 @@ class MemberCheck {
   }
 }
 
-/** @param cloud the parameter that receives the state API */
-export function unknownMembers(names: Names, cloud: AnyNode): readonly Mistake[] {
+/** @param cloud the parameter that receives the state API, if there is one */
+export function followCloud(
+  names: Names,
+  cloud: AnyNode | undefined,
+): { readonly uses: readonly MemberUse[]; readonly unknown: readonly Mistake[] } {
   const check = new MemberCheck(names);
-  check.bind(cloud.type === 'AssignmentPattern' ? cloud.left : cloud, 'cloud');
-  return check.mistakes();
+  if (cloud) check.bind(cloud.type === 'AssignmentPattern' ? cloud.left : cloud, 'cloud');
+  return { uses: check.uses, unknown: check.mistakes() };
 }

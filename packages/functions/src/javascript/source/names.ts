@@ -54,7 +54,12 @@ export class Names {
 
   /** The reads of the variable that this identifier declares; none if it is assigned again. */
   readsOf(identifier: Node): readonly AnyNode[] {
-    return (this.#constantOf(identifier)?.references ?? []).flatMap((reference) =>
+    return this.#constantOf(identifier) === undefined ? [] : this.everyReadOf(identifier);
+  }
+
+  /** The reads of the variable, whichever of its values they get. */
+  everyReadOf(identifier: Node): readonly AnyNode[] {
+    return (this.#variables.get(identifier)?.references ?? []).flatMap((reference) =>
       reference.isRead() ? (this.#nodes.get(reference.identifier) ?? []) : [],
     );
   }
