@@ -7,17 +7,11 @@ import {
   closeBracketsKeymap,
   completionKeymap,
 } from '@codemirror/autocomplete';
-import {
-  defaultKeymap,
-  history,
-  historyKeymap,
-  indentWithTab,
-  isolateHistory,
-} from '@codemirror/commands';
+import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
 import { javascript } from '@codemirror/lang-javascript';
 import { bracketMatching, indentOnInput } from '@codemirror/language';
 import { lintGutter, lintKeymap } from '@codemirror/lint';
-import { Compartment, EditorState, type Extension, Transaction } from '@codemirror/state';
+import { Compartment, type Extension } from '@codemirror/state';
 import {
   drawSelection,
   EditorView,
@@ -26,7 +20,7 @@ import {
   keymap,
   lineNumbers,
 } from '@codemirror/view';
-import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
+import { useEffect, useId, useState } from 'react';
 import {
   completeCloud,
   completeLanguage,
@@ -40,6 +34,9 @@ import { type Beside, checkAgainst, diagnostics, summaryOf } from './diagnostics
 import { steadyDoubleClick } from './steady-double-click.ts';
 import { offsetOf, type SourceProblem } from './source-problem.ts';
 import { dropFile } from './drop-file.ts';
+import { changedLines } from './changed-lines.ts';
+import { completeFields, type KnownValues, knownValues } from './field-completion.ts';
+import { useEditorView } from './use-editor-view.ts';
 import styles from './CodeEditor.module.css';
 
 export interface CodeEditorProps {
@@ -53,6 +50,12 @@ export interface CodeEditorProps {
   readonly isFunction?: boolean;
   /** The function's files and environment, for those marks. */
   readonly beside?: Beside | undefined;
+  /** The values of the parameters in a run, whose fields are completed. */
+  readonly values?: KnownValues | undefined;
+  /** The numbers of the lines to tint. */
+  readonly changed?: readonly number[] | undefined;
+  /** Gets a function that focuses the editor, and returns what to do when the editor goes. */
+  readonly onMount?: ((focus: () => void) => () => void) | undefined;
   /** Omit for a read-only editor. */
   readonly onChange?: (source: string) => void;
 }
@@ -78,7 +81,7 @@ const behaviour: Extension = [
   bracketMatching(),
   closeBrackets(),
   autocompletion({
-    override: [completeCloud, completeParameters, completeLocals, completeLanguage],
+    override: [completeCloud, completeFields, completeParameters, completeLocals, completeLanguage],
     icons: false,
   }),
   hoverTypes,
@@ -100,74 +103,51 @@ const behaviour: Extension = [
   editorTheme,
 ];
 
+const languageSlot = new Compartment();
+const contextSlot = new Compartment();
+
 export function CodeEditor(props: CodeEditorProps) {
   const { label, source, language, problem, isFunction = false, beside, onChange } = props;
   const { files, env } = beside ?? {};
+  const { values, changed, onMount } = props;
   const [summary, setSummary] = useState<string>();
-  const host = useRef<HTMLDivElement>(null);
-  const view = useRef<EditorView>(undefined);
-  const languageSlot = useRef(new Compartment());
-  const report = useRef(onChange);
   const hintId = useId();
-  const start = useRef({ label, source, language, hintId });
-  useEffect(() => {
-    report.current = onChange;
-  });
+  const { host, view } = useEditorView(source, onChange, () => [
+    behaviour,
+    languageSlot.of(languageOf(language)),
+    contextSlot.of([]),
+    // An explicit tab index lets accessibility checks see the scroll area as focusable.
+    EditorView.contentAttributes.of({
+      'aria-label': label,
+      'aria-describedby': hintId,
+      tabindex: '0',
+    }),
+    EditorView.updateListener.of(({ state }) => setSummary(summaryOf(state))),
+  ]);
+
+  useEffect(() => onMount?.(() => view.current?.focus()), [view, onMount]);
 
   useEffect(() => {
-    const { current: parent } = host;
-    if (parent === null) return undefined;
-    const editor = new EditorView({
-      parent,
-      state: EditorState.create({
-        doc: start.current.source,
-        extensions: [
-          behaviour,
-          EditorState.readOnly.of(report.current === undefined),
-          languageSlot.current.of(languageOf(start.current.language)),
-          // An explicit tab index lets accessibility checks see the scroll area as focusable.
-          EditorView.contentAttributes.of({
-            'aria-label': start.current.label,
-            'aria-describedby': start.current.hintId,
-            tabindex: '0',
-          }),
-          EditorView.updateListener.of((update) => {
-            setSummary(summaryOf(update.state));
-            const isRemote = update.transactions.some((one) => one.annotation(Transaction.remote));
-            if (update.docChanged && !isRemote) report.current?.(update.state.doc.toString());
-          }),
-        ],
-      }),
-    });
-    view.current = editor;
-    return () => editor.destroy();
-  }, []);
-
-  useLayoutEffect(() => {
-    const { current: editor } = view;
-    if (editor === undefined || editor.state.toText(source).eq(editor.state.doc)) return;
-    editor.dispatch({
-      changes: { from: 0, to: editor.state.doc.length, insert: source },
-      annotations: [Transaction.remote.of(true), isolateHistory.of('full')],
-    });
-  }, [source]);
+    view.current?.dispatch({ effects: languageSlot.reconfigure(languageOf(language)) });
+  }, [view, language]);
 
   useEffect(() => {
-    view.current?.dispatch({ effects: languageSlot.current.reconfigure(languageOf(language)) });
-  }, [language]);
+    const context = [knownValues.of(values ?? new Map()), changedLines(changed ?? [])];
+    view.current?.dispatch({ effects: contextSlot.reconfigure(context) });
+  }, [view, values, changed]);
 
   useEffect(() => {
     const { current: editor } = view;
     if (editor === undefined) return;
     checkAgainst(editor, { language, isFunction, problem, beside: { files, env } });
-  }, [language, isFunction, problem, files, env]);
+  }, [view, language, isFunction, problem, files, env]);
 
   useEffect(() => {
     const { current: editor } = view;
     if (editor === undefined || problem === undefined) return;
     const at = offsetOf(editor.state.doc, problem.line, problem.column);
     editor.dispatch({ effects: EditorView.scrollIntoView(at, { y: 'center' }) });
-  }, [problem]);
+  }, [view, problem]);
 
   return (
     <div className={styles['frame']}>

@@ -33,6 +33,10 @@ const frame = EditorView.theme({
   },
   '.cm-lineNumbers .cm-gutterElement': { minWidth: '26px', padding: '0 2px 0 4px' },
   '.cm-activeLine': { backgroundColor: 'color-mix(in srgb, var(--ink) 4%, transparent)' },
+  '.cm-changedLine': {
+    backgroundColor: 'color-mix(in srgb, var(--accent) 7%, transparent)',
+    boxShadow: 'inset 2px 0 var(--accent)',
+  },
   '.cm-activeLineGutter': { backgroundColor: 'transparent', color: 'var(--ink-secondary)' },
   '&.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground, .cm-selectionBackground':
     {

@@ -1,14 +1,18 @@
 /**
  * The run form of each DAG, stored across reloads. It follows renames, but is not saved with the DAG.
  */
-import type { ConsistencyLevel, DagName, NodeId } from '@stormglass/core';
+import type { ConsistencyLevel, DagName, FunctionName, NodeId } from '@stormglass/core';
 import { createStore } from 'zustand/vanilla';
 import { isConsistencyLevel } from '../text/levels.ts';
 import { draftStorage, type DraftStorage } from '../storage/draft-storage.ts';
 
+/** Field id → what was typed. */
+export type Texts = ReadonlyMap<string, string>;
+
 export interface RunForm {
-  /** Field id → what was typed. */
-  readonly texts: ReadonlyMap<string, string>;
+  readonly texts: Texts;
+  /** The inputs that are kept under a name. */
+  readonly saved: ReadonlyMap<string, Texts>;
   /** `undefined` selects the DAG's default level. */
   readonly level: ConsistencyLevel | undefined;
   readonly continuesSession: boolean;
@@ -17,6 +21,7 @@ export interface RunForm {
 
 const EMPTY_FORM: RunForm = {
   texts: new Map(),
+  saved: new Map(),
   level: undefined,
   continuesSession: false,
   traces: true,
@@ -32,7 +37,10 @@ function splitFieldId(id: string): readonly [node: NodeId, parameter: string] {
 
 const STORAGE_PREFIX = 'stormglass.run-form.';
 
-/** One form per DAG. */
+/** The name of the form that the workbench has for a function. Its field ids are the parameters. */
+export const functionForm = (name: FunctionName): string => `function:${name}`;
+
+/** One form per DAG or function. */
 export const runFormStore = createStore<ReadonlyMap<DagName, RunForm>>(() => new Map());
 
 export function formOf(dag: DagName): RunForm {
@@ -52,7 +60,8 @@ export function changeForm(dag: DagName, change: Partial<RunForm>): void {
 }
 
 export function storeForm(storage: DraftStorage, dag: DagName, form: RunForm): void {
-  storage.write(STORAGE_PREFIX + dag, JSON.stringify({ ...form, texts: [...form.texts] }));
+  const text = JSON.stringify(form, (_, value: unknown) => (value instanceof Map ? [...value] : value));
+  storage.write(STORAGE_PREFIX + dag, text);
 }
 
 export function copyForm(from: DagName, to: DagName): void {
@@ -66,15 +75,21 @@ export function renameFields(
   rename: (node: NodeId, parameter: string) => string,
 ): void {
   openForm(dag);
-  const before = formOf(dag).texts;
-  const moves = [...before]
-    .map(([from, text]) => ({ from, to: rename(...splitFieldId(from)), text }))
-    .filter(({ from, to }) => from !== to);
-  if (moves.length === 0) return;
-  const texts = new Map(before);
-  for (const { from } of moves) texts.delete(from);
-  for (const { to, text } of moves) texts.set(to, text);
-  changeForm(dag, { texts });
+  const moved = (before: Texts): Texts => {
+    const moves = [...before]
+      .map(([from, text]) => ({ from, to: rename(...splitFieldId(from)), text }))
+      .filter(({ from, to }) => from !== to);
+    const texts = new Map(before);
+    for (const { from } of moves) texts.delete(from);
+    for (const { to, text } of moves) texts.set(to, text);
+    return texts;
+  };
+  const { texts, saved } = formOf(dag);
+  if (texts.size + saved.size === 0) return;
+  changeForm(dag, {
+    texts: moved(texts),
+    saved: new Map([...saved].map(([name, kept]) => [name, moved(kept)])),
+  });
 }
 
 function put(dag: DagName, form: RunForm): void {
@@ -92,15 +107,22 @@ function readStoredForm(dag: DagName): RunForm {
 /** Lenient, because an older release may have stored the form: invalid fields get their defaults. */
 function parseForm(stored: unknown): RunForm {
   if (typeof stored !== 'object' || stored === null) return EMPTY_FORM;
-  const texts = 'texts' in stored && Array.isArray(stored.texts) ? stored.texts : [];
   const level = 'level' in stored ? stored.level : undefined;
   return {
-    texts: new Map(texts.filter(isTextEntry)),
+    texts: textsOf('texts' in stored && stored.texts),
+    saved: new Map(
+      entriesOf('saved' in stored && stored.saved).map(([name, kept]) => [name, textsOf(kept)]),
+    ),
     level: isConsistencyLevel(level) ? level : undefined,
     continuesSession: 'continuesSession' in stored && stored.continuesSession === true,
     traces: !('traces' in stored) || stored.traces !== false,
   };
 }
 
-const isTextEntry = (entry: unknown): entry is [string, string] =>
-  Array.isArray(entry) && typeof entry[0] === 'string' && typeof entry[1] === 'string';
+const isEntry = (entry: unknown): entry is [string, unknown] =>
+  Array.isArray(entry) && typeof entry[0] === 'string';
+
+const entriesOf = (list: unknown) => (Array.isArray(list) ? list.filter(isEntry) : []);
+
+const textsOf = (list: unknown): Texts =>
+  new Map(entriesOf(list).filter((entry): entry is [string, string] => typeof entry[1] === 'string'));

@@ -1,0 +1,125 @@
+/** The workbench's left column: where the inputs come from, and an editor for each. */
+import type { InvocationStatus } from '@stormglass/contract';
+import type { FunctionName, Parameter } from '@stormglass/core';
+import { nowOf, useBackend } from '../../base/backend/backend.ts';
+import { functionForm, type Texts } from '../../base/document/run-form-store.ts';
+import { inputText } from '../../base/text/run-texts.ts';
+import { statusWords } from '../../base/text/status-words.ts';
+import { dateTimeText } from '../../base/text/time-text.ts';
+import { Button } from '../../base/ui/Button.tsx';
+import { Notice } from '../../base/ui/Notice.tsx';
+import { type Choice, Select } from '../../base/ui/Select.tsx';
+import { InputField } from '../inputs/InputField.tsx';
+import { inputError, lineText } from '../inputs/input-text.ts';
+import { SavedInputs } from '../inputs/SavedInputs.tsx';
+import type { NodeOfRun } from './load-run.ts';
+import type { Place } from './place.ts';
+import { type InputsState, TYPED } from './use-inputs.ts';
+import styles from './Workbench.module.css';
+
+const DESCRIPTION_LENGTH_MAX = 90;
+
+function choiceOf(run: InvocationStatus, now: Date, hasSubject: boolean): Choice<string> {
+  const input = inputText(run);
+  const parts = [
+    hasSubject ? (run.dag ?? 'called alone') : undefined,
+    run.trigger,
+    input.length > DESCRIPTION_LENGTH_MAX ? `${input.slice(0, DESCRIPTION_LENGTH_MAX)}…` : input,
+  ];
+  return {
+    id: run.invocation,
+    label: `${statusWords[run.status]} ${dateTimeText(run.startedAt, now)}`,
+    description: parts.filter(Boolean).join(' · '),
+  };
+}
+
+function originOf(parameter: string, place: Place | undefined): string | undefined {
+  if (place === undefined) return undefined;
+  const { node, edges } = place;
+  const sources = edges.filter((edge) => edge.to === node.id && edge.parameter === parameter);
+  const from = [...new Set(sources.map((edge) => edge.from))].join(' or ');
+  return [node.each === parameter && 'for each', from && `from ${from}`].filter(Boolean).join(', ');
+}
+
+/** Why a run has no inputs for the node, if that is so. */
+function absenceText({ record, node, ran, missing }: NodeOfRun): string | undefined {
+  if (ran?.startedAt !== undefined || record.status === 'running') return undefined;
+  return missing ?? `${node} did not start in that run, so it has only what the request brought.`;
+}
+
+interface InputsPaneProps {
+  readonly name: FunctionName;
+  readonly place: Place | undefined;
+  readonly ports: readonly Parameter[];
+  readonly state: InputsState;
+  /** What has stopped the last attempt to run. */
+  readonly errors: Texts;
+}
+
+export function InputsPane({ name, place, ports, state, errors }: InputsPaneProps) {
+  const now = nowOf(useBackend());
+  const { from, run, runs, problem, isEdited, inputs } = state;
+  const isUnlisted = run && runs.every(({ invocation }) => invocation !== run.record.invocation);
+  const choices = [
+    { id: TYPED, label: 'Typed by hand' },
+    ...[...(isUnlisted ? [run.record] : []), ...runs].map((one) => choiceOf(one, now, !place)),
+  ];
+  const defaults = new Map(Object.entries(place?.node.arguments ?? {}));
+  const absence = run && ports.length > 0 ? absenceText(run) : undefined;
+  const texts = new Map(ports.map((port) => [port.name, inputs.texts.get(port.name) ?? '']));
+  const isWhole = [...texts].every(([id, text]) => !inputs.truncated.has(id) && !inputError(text));
+  return (
+    <section className={styles['inputs']} aria-label="Inputs">
+      <h3 className={styles['heading']}>
+        Inputs
+        {isEdited && from !== undefined && (
+          <Button size="small" variant="plain" onPress={() => state.takeFrom(from)}>
+            Undo my changes
+          </Button>
+        )}
+      </h3>
+      <Select
+        label={from === TYPED ? 'Taken from' : `Taken from the run${isEdited ? ', changed' : ''}`}
+        data-testid="inputs-from"
+        choices={choices}
+        value={from ?? ''}
+        onChange={state.takeFrom}
+      />
+      {problem !== undefined && <Notice tone="danger">{problem.detail}</Notice>}
+      {absence !== undefined && <p className={styles['quiet']}>{absence}</p>}
+      {ports.length === 0 && <p className={styles['quiet']}>{name} has no parameters.</p>}
+      {ports.map(({ name: parameter, required }) => {
+        const beginning = inputs.truncated.get(parameter);
+        const fixed = defaults.has(parameter) ? JSON.stringify(defaults.get(parameter)) : undefined;
+        return (
+          <InputField
+            key={parameter}
+            name={parameter}
+            origin={originOf(parameter, place)}
+            placeholder={fixed ?? (required || beginning ? 'JSON or text' : 'default')}
+            text={texts.get(parameter) ?? ''}
+            error={errors.get(parameter)}
+            onChange={(text) => state.type(parameter, text)}
+          >
+            {beginning !== undefined && (
+              <details className={styles['truncated']}>
+                <summary>
+                  <strong>Truncated.</strong> The run has kept only its beginning. Type a value, or
+                  use <em>Run again with these inputs</em>, which keeps more.
+                </summary>
+                <pre>{beginning}…</pre>
+              </details>
+            )}
+          </InputField>
+        );
+      })}
+      {ports.length > 0 && (
+        <SavedInputs
+          form={functionForm(name)}
+          texts={isWhole ? new Map([...texts].map(([id, text]) => [id, lineText(text)])) : undefined}
+          onChoose={state.takeSaved}
+        />
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,64 @@
+/** Loads the runs in which a function took part, and its part of one. */
+import { type ApiResult, getTrace, listInvocations } from '@stormglass/client';
+import { type InvocationStatus, type NodeRun, nodesAfter, RunCursor } from '@stormglass/contract';
+import type { DagName, FunctionName, InvocationId, NodeId } from '@stormglass/core';
+import type { Backend } from '../../base/backend/backend.ts';
+import { loadPastRun } from '../../base/backend/past-run.ts';
+
+export interface NodeOfRun {
+  readonly record: InvocationStatus;
+  readonly node: NodeId;
+  /** Absent if the run has no trace, or has not reached the node. */
+  readonly ran: NodeRun | undefined;
+  /** The code that ran. */
+  readonly source: string | undefined;
+  /** Why the trace lacks events. */
+  readonly missing: string | undefined;
+}
+
+/** @param wanted the node; without it, or if the run has none of that name, the first with this function */
+export async function loadNodeOfRun(
+  backend: Backend,
+  invocation: InvocationId,
+  name: FunctionName,
+  wanted: NodeId | undefined,
+): Promise<ApiResult<NodeOfRun>> {
+  // The trace is asked for second, so that it is whole if the record says that the run has ended.
+  const run = await loadPastRun(backend, invocation);
+  if (!run.ok) return run;
+  const trace = await getTrace(backend, invocation);
+  if (!trace.ok) return trace;
+  const { record, program } = run.value;
+  const { nodes, events, missing } = trace.value;
+  const code = program.functions.find((one) => (one.current?.name ?? one.name) === name);
+  const found =
+    nodes.find(({ id }) => id === wanted) ??
+    nodes.find((one) => one.function === (code?.name ?? name));
+  const node = found?.id ?? wanted ?? name;
+  const ran = nodesAfter(record.status, new RunCursor().seek(events).nodes).get(node);
+  return { ok: true, value: { record, node, ran, source: code?.source, missing } };
+}
+
+const NEWEST = 15;
+/** Under traffic the newest runs are all of one second, so failed ones are asked for separately. */
+const FAILED = 5;
+
+/** The newest runs and the newest failed ones of these DAGs, or of the function alone; newest first. */
+export async function loadRunChoices(
+  backend: Backend,
+  subjects: readonly ({ readonly dag: DagName } | { readonly function: FunctionName })[],
+): Promise<ApiResult<readonly InvocationStatus[]>> {
+  const pages = await Promise.all(
+    subjects.flatMap((subject) => [
+      listInvocations(backend, { ...subject, limit: NEWEST }),
+      listInvocations(backend, { ...subject, limit: FAILED, status: 'failed' }),
+    ]),
+  );
+  const runs = new Map<InvocationId, InvocationStatus>();
+  for (const page of pages) {
+    if (!page.ok) return page;
+    for (const run of page.value.invocations) runs.set(run.invocation, run);
+  }
+  const value = [...runs.values()].toSorted((a, b) => b.startedAt.localeCompare(a.startedAt));
+  return { ok: true, value };
+}

@@ -1,0 +1,74 @@
+/** The inputs of one node: what a run gave it, what was typed over that, and the arguments to send. Pure. */
+import type { InvocationStatus, NodeRun } from '@stormglass/contract';
+import { type NodeId, type Parameter, parseJsonText } from '@stormglass/core';
+import type { Texts } from '../../base/document/run-form-store.ts';
+import { readTyped } from '../../base/run/form/invocation-form.ts';
+import { editorText, inputError } from '../inputs/input-text.ts';
+
+export interface RunInputs {
+  /** Parameter → the whole value, as its editor shows it. */
+  readonly texts: Texts;
+  /** Parameter → the beginning of a value of which the run has kept no more. */
+  readonly truncated: Texts;
+}
+
+export const NO_INPUTS: RunInputs = { texts: new Map(), truncated: new Map() };
+
+const entriesOf = (value: unknown): ReadonlyMap<string, unknown> =>
+  new Map(typeof value === 'object' && value !== null ? Object.entries(value) : []);
+
+/**
+ * The arguments that a node had in a run. The request has those that it brought in full, also if the run
+ * has no trace; the trace has all, but only the beginning of long ones.
+ */
+export function inputsOfRun(
+  record: Pick<InvocationStatus, 'dag' | 'arguments'>,
+  node: NodeId,
+  ran: Pick<NodeRun, 'arguments'> | undefined,
+): RunInputs {
+  const request = entriesOf(record.arguments);
+  const given = record.dag === undefined ? request : entriesOf(request.get(node));
+  const texts = new Map([...given].map(([name, value]) => [name, editorText(value)]));
+  const truncated = new Map<string, string>();
+  for (const [name, text] of Object.entries(ran?.arguments ?? {})) {
+    if (texts.has(name)) continue;
+    const parsed = parseJsonText(text);
+    if (parsed.ok) texts.set(name, editorText(parsed.value));
+    else truncated.set(name, text);
+  }
+  return { texts, truncated };
+}
+
+/** Typed texts replace a run's values, also truncated ones. */
+export const withEdits = ({ texts, truncated }: RunInputs, edits: Texts): RunInputs => ({
+  texts: new Map([...texts, ...edits]),
+  truncated: new Map([...truncated].filter(([name]) => !edits.has(name))),
+});
+
+export interface ReadInputs {
+  /** Parameter → value, for the inputs that can be sent. */
+  readonly values: ReadonlyMap<string, unknown>;
+  /** Parameter → why it stops the run. */
+  readonly errors: Texts;
+}
+
+/** @param defaults the node's fixed values, which count for an empty input */
+export function readInputs(
+  ports: readonly Parameter[],
+  { texts, truncated }: RunInputs,
+  defaults: ReadonlyMap<string, unknown>,
+): ReadInputs {
+  const values = new Map<string, unknown>();
+  const errors = new Map<string, string>();
+  for (const { name, required } of ports) {
+    const text = texts.get(name) ?? '';
+    const typed = readTyped(text);
+    const error = truncated.has(name) ? 'A truncated value is never sent.' : inputError(text);
+    if (error !== undefined) errors.set(name, error);
+    else if (typed.kind === 'reference') values.set(name, { $ref: typed.key });
+    else if ('value' in typed) values.set(name, typed.value);
+    else if (defaults.has(name)) values.set(name, defaults.get(name));
+    else if (required) errors.set(name, `${name} needs a value.`);
+  }
+  return { values, errors };
+}

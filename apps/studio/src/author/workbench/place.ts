@@ -1,0 +1,10 @@
+import type { ConsistencyLevel, DagEdge, DagName, DagNode } from '@stormglass/core';
+
+/** Where the workbench's function stands in the open DAG. */
+export interface Place {
+  readonly dag: DagName;
+  readonly node: DagNode;
+  readonly edges: readonly DagEdge[];
+  /** The level of the DAG's next run. */
+  readonly level: ConsistencyLevel;
+}
