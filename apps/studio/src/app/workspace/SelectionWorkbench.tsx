@@ -1,0 +1,65 @@
+/** The workbench of the selected node, or of a function opened from the library. Loaded when it opens. */
+import type { DagName } from '@stormglass/core';
+import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import { useReveal } from '../../author/canvas/viewport.ts';
+import { Workbench } from '../../author/workbench/Workbench.tsx';
+import { useRun } from '../../base/backend/run-store.ts';
+import { useDocument } from '../../base/document/document-store.ts';
+import { runFormStore } from '../../base/document/run-form-store.ts';
+import { clearSelection, selectionStore } from '../../base/document/selection-store.ts';
+import { closeWorkbench } from '../../base/document/workbench-store.ts';
+import styles from './Workspace.module.css';
+
+/** The canvas has its new size only after so many milliseconds. */
+const RESIZE_MS = 100;
+
+function close(): void {
+  const { selectedNode, openFunction } = selectionStore.getState();
+  if (selectedNode === undefined) clearSelection();
+  else closeWorkbench();
+  const opener =
+    selectedNode === undefined
+      ? `[data-testid="library-item-${CSS.escape(openFunction ?? '')}"]`
+      : `.react-flow__node[data-id="${CSS.escape(selectedNode)}"]`;
+  document.querySelector<HTMLElement>(opener)?.focus({ preventScroll: true });
+}
+
+export function SelectionWorkbench({ dag }: { readonly dag: DagName }) {
+  const { selectedNode, openFunction } = useStore(selectionStore);
+  const { nodes, edges, consistency } = useDocument();
+  const level = useStore(runFormStore, (forms) => forms.get(dag)?.level) ?? consistency ?? 'lww';
+  const chosen = useRun((run) => run.chosen);
+  // While the canvas follows traffic, the inputs stay those of the run that it showed at first.
+  const [first] = useState(useRun((run) => run.invocation));
+  const reveal = useReveal();
+  useEffect(() => {
+    const timer = setTimeout(() => reveal(selectedNode ?? ''), RESIZE_MS);
+    return () => clearTimeout(timer);
+  }, [reveal, selectedNode]);
+
+  // In the code the first Esc releases the Tab key, and the second closes.
+  const wasEscape = useRef(false);
+  function onKeyDown({ key, target, currentTarget, defaultPrevented }: KeyboardEvent) {
+    const isSecond = wasEscape.current;
+    wasEscape.current = key === 'Escape' && !defaultPrevented;
+    // Events of dialogs and menus arrive here too, from outside the element.
+    if (!wasEscape.current || !(target instanceof Element) || !currentTarget.contains(target)) return;
+    if (isSecond || target.closest('[data-testid="code-editor"] .cm-content') === null) close();
+  }
+
+  const node = nodes.find(({ id }) => id === selectedNode);
+  const name = node?.function ?? openFunction;
+  if (name === undefined) return null;
+  return (
+    <div className={styles['side']} role="presentation" data-region onKeyDown={onKeyDown}>
+      <Workbench
+        key={node?.id}
+        name={name}
+        place={node && { dag, node, edges, level }}
+        invocation={node && (chosen ?? first)}
+        onClose={close}
+      />
+    </div>
+  );
+}

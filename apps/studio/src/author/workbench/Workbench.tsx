@@ -1,0 +1,183 @@
+/**
+ * The workbench of one function, inside a DAG or outside: inputs, code and result side by side. It fills
+ * its parent.
+ */
+import { listDags } from '@stormglass/client';
+import type { FunctionDetail } from '@stormglass/contract';
+import type { FunctionName, InvocationId } from '@stormglass/core';
+import { Play, X } from 'lucide-react';
+import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
+import { useAddressQuery } from '../../base/address/use-address-query.ts';
+import { useBackend } from '../../base/backend/backend.ts';
+import { useRequest } from '../../base/backend/queries.ts';
+import { useFunctions } from '../../base/document/function-store.ts';
+import type { Texts } from '../../base/document/run-form-store.ts';
+import { onRequest } from '../../base/document/workbench-store.ts';
+import { Button, IconButton } from '../../base/ui/Button.tsx';
+import { commands, useCommandKeys } from '../../base/ui/commands.ts';
+import { Notice } from '../../base/ui/Notice.tsx';
+import { Shortcut } from '../../base/ui/Shortcut.tsx';
+import { FunctionEditor } from '../editor/FunctionEditor.tsx';
+import { sourceProblemOf } from '../editor/source-problem.ts';
+import { useSource } from '../editor/use-source.ts';
+import { Changes, lineChangesOf } from './Changes.tsx';
+import { InputsPane } from './InputsPane.tsx';
+import { readInputs, type RunInputs } from './node-inputs.ts';
+import { outcomeOf } from './node-outcome.ts';
+import type { Place } from './place.ts';
+import { ResultPane, type Trial } from './ResultPane.tsx';
+import { runAlone } from './run-alone.ts';
+import { useInputs } from './use-inputs.ts';
+import { portsOfDraft, usePorts } from './use-ports.ts';
+import styles from './Workbench.module.css';
+
+interface WorkbenchProps {
+  readonly name: FunctionName;
+  /** Absent for a function outside any DAG. */
+  readonly place?: Place | undefined;
+  /** The run whose inputs it takes, unless the address names one in `inputs`. By default the newest. */
+  readonly invocation?: InvocationId | undefined;
+  /** For a page that names the function and its users itself. */
+  readonly isTitleHidden?: boolean | undefined;
+  readonly onClose?: (() => void) | undefined;
+}
+
+export function Workbench(props: WorkbenchProps) {
+  const { saved, problem } = useSource(props.name);
+  if (saved !== undefined) return <Loaded key={props.name} {...props} saved={saved} />;
+  return (
+    <div className={styles['loading']}>
+      {problem === undefined ? 'Loading…' : <Notice tone="danger">{problem.detail}</Notice>}
+    </div>
+  );
+}
+
+const USERS_NAMED_MAX = 3;
+const listFormat = new Intl.ListFormat('en-GB');
+
+function usersText(users: readonly string[]): string {
+  const others = users.length - USERS_NAMED_MAX;
+  const named = others > 1 ? [...users.slice(0, USERS_NAMED_MAX), `${others} other DAGs`] : users;
+  return users.length === 0 ? '' : `used by ${listFormat.format(named)}`;
+}
+
+/** A run of the node alone, with the code and the inputs that it had. */
+interface Tried {
+  readonly trial: Trial;
+  readonly source: string;
+  readonly inputs: RunInputs;
+}
+
+const NO_TEXTS: Texts = new Map();
+const onCodeWanted = (focus: () => void) => onRequest('focus', focus);
+
+function Loaded(props: WorkbenchProps & { readonly saved: FunctionDetail }) {
+  const { name, place, saved, isTitleHidden = false, onClose } = props;
+  const backend = useBackend();
+  const draft = useFunctions((state) => state.drafts.get(name));
+  const { source } = draft ?? saved;
+  const dags = useRequest(['workbench dags'], () => listDags(backend));
+  const users = (dags.problem === undefined ? dags.value : [])
+    ?.filter(({ nodes }) => nodes.some((node) => node.function === name))
+    .map((dag) => dag.name);
+  const state = useInputs(name, place, useAddressQuery()['inputs'] ?? props.invocation, users);
+  const { inputs, run: origin } = state;
+  const ports = usePorts(saved, draft);
+  const defaults = useMemo(
+    () => new Map(Object.entries(place?.node.arguments ?? {})),
+    [place?.node.arguments],
+  );
+  const { values, errors } = useMemo(
+    () => readInputs(ports, inputs, defaults),
+    [ports, inputs, defaults],
+  );
+  const changes = useMemo(() => lineChangesOf(saved.source, source), [saved.source, source]);
+
+  const panes = useRef<HTMLDivElement>(null);
+  const resultPane = useRef<HTMLElement>(null);
+  const [tried, setTried] = useState<Tried>();
+  const [isRunning, setRunning] = useState(false);
+  const [isChecked, setChecked] = useState(false);
+  const [triedFrom, setTriedFrom] = useState(state.from);
+  // A run that is chosen shows its own result.
+  if (triedFrom !== state.from) {
+    setTriedFrom(state.from);
+    setTried(undefined);
+    setChecked(false);
+  }
+
+  async function run() {
+    if (isRunning || state.isLoading) return;
+    setRunning(true);
+    // The shown ports follow the code only after a pause.
+    const current = (draft && (await portsOfDraft(saved, draft))) ?? ports;
+    const read = readInputs(current, inputs, defaults);
+    const [invalid] = read.errors.keys();
+    setChecked(invalid !== undefined);
+    if (invalid === undefined) {
+      const trial = await runAlone(backend, saved, draft, place, read.values);
+      setTried({ trial, source, inputs });
+      resultPane.current?.scrollIntoView({ block: 'nearest' });
+    } else {
+      const field = `[data-testid="input-${CSS.escape(invalid)}"] .cm-content`;
+      panes.current?.querySelector<HTMLElement>(field)?.focus();
+    }
+    setRunning(false);
+  }
+  useCommandKeys({ 'run-alone': () => void run() });
+  const runAsAsked = useEffectEvent(() => void run());
+  useEffect(
+    () => (state.isLoading ? undefined : onRequest('run', runAsAsked)),
+    [state.isLoading],
+  );
+
+  // A position refers to the code that ran, so it is marked only while that code is on the screen.
+  const trial = tried?.source === source ? tried.trial : undefined;
+  const ranAsShown = tried === undefined && origin?.source === source ? origin : undefined;
+  const thrown = useMemo(() => {
+    if (trial !== undefined && 'problem' in trial) return sourceProblemOf(trial.problem);
+    const ran = trial?.run ?? ranAsShown;
+    return ran && outcomeOf(ran).thrown;
+  }, [trial, ranAsShown]);
+
+  const title = place?.node.id ?? name;
+  return (
+    <section className={styles['workbench']} aria-label={`Workbench of ${title}`} data-testid="workbench">
+      <div className={styles['head']}>
+        <div className={styles['about']}>
+          <h2 className={isTitleHidden ? 'visually-hidden' : undefined}>{title}</h2>
+          {title !== name && <code>{name}</code>}
+          {!isTitleHidden && <span className={styles['quiet']}>{usersText(users ?? [])}</span>}
+          {draft !== undefined && <Changes saved={saved} source={source} count={changes.count} />}
+        </div>
+        <div className={styles['actions']}>
+          <span className={styles['quiet']}>
+            {/\bfetch\b/u.test(source) ? 'writes no key, but fetch does send' : 'writes nothing'}
+          </span>
+          <Button variant="primary" data-testid="run-alone" isPending={isRunning} onPress={() => void run()}>
+            <Play size={14} aria-hidden />
+            Run alone
+            <Shortcut keys={commands['run-alone'].keys[0]} />
+          </Button>
+        </div>
+        {onClose !== undefined && (
+          <IconButton label="Close the workbench" shortcut="Escape" onPress={onClose}>
+            <X size={16} aria-hidden />
+          </IconButton>
+        )}
+      </div>
+      <div ref={panes} className={styles['panes']}>
+        <InputsPane name={name} place={place} ports={ports} state={state} errors={isChecked ? errors : NO_TEXTS} />
+        <div className={styles['code']}>
+          <FunctionEditor saved={saved} thrown={thrown} values={values} changed={changes.lines} onMount={onCodeWanted} />
+        </div>
+        <ResultPane
+          ref={resultPane}
+          trial={tried?.trial}
+          isOutdated={tried !== undefined && (tried.source !== source || tried.inputs !== inputs)}
+          origin={origin}
+        />
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,51 @@
+/** Runs one function with its unpublished code, as a dry run, and loads what it did. */
+import { invokeDag, invokeFunction } from '@stormglass/client';
+import type { FunctionDetail } from '@stormglass/contract';
+import type { DagNode } from '@stormglass/core';
+import type { Backend } from '../../base/backend/backend.ts';
+import type { FunctionCode } from '../../base/document/function-store.ts';
+import { loadNodeOfRun } from './load-run.ts';
+import type { Place } from './place.ts';
+import type { Trial } from './ResultPane.tsx';
+
+const DRY = { dryRun: true } as const;
+
+/** Such a node does more than call its function once, so it runs as a DAG of one node. */
+const hasOptions = ({ each, repeat, retry, timeoutMs }: DagNode): boolean =>
+  (each ?? repeat ?? retry ?? timeoutMs) !== undefined;
+
+export async function runAlone(
+  backend: Backend,
+  saved: FunctionDetail,
+  code: FunctionCode | undefined,
+  place: Place | undefined,
+  values: ReadonlyMap<string, unknown>,
+): Promise<Trial> {
+  const { name } = saved;
+  const functions = code && [{ ...saved, source: code.source, language: code.language }];
+  const args = Object.fromEntries(values);
+  const options = { consistency: place?.level, keepResults: true };
+  const response =
+    place !== undefined && hasOptions(place.node)
+      ? await invokeDag(
+          backend,
+          place.dag,
+          {
+            ...options,
+            arguments: { [place.node.id]: args },
+            draft: { dag: { nodes: [place.node] }, functions },
+          },
+          DRY,
+        )
+      : await invokeFunction(
+          backend,
+          name,
+          { ...options, arguments: args, draft: functions && { functions } },
+          DRY,
+        );
+  const invocation = response.ok ? response.value.invocation : response.problem['invocation'];
+  if (!response.ok && typeof invocation !== 'string') return { problem: response.problem };
+  const run = await loadNodeOfRun(backend, String(invocation), name, place?.node.id);
+  if (run.ok) return { run: run.value };
+  return { problem: response.ok ? run.problem : response.problem };
+}

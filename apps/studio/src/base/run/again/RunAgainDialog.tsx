@@ -1,0 +1,93 @@
+/** Shows a run's inputs, and starts the published DAG or function with them. Loaded lazily. */
+import { getInvocation, startDag, startFunction } from '@stormglass/client';
+import type { InvocationStatus } from '@stormglass/contract';
+import type { InvocationId } from '@stormglass/core';
+import { useState } from 'react';
+import { useLocation } from 'wouter';
+import { listedRunAddress, subjectOf, workbenchAddress } from '../../address/addresses.ts';
+import { useBackend } from '../../backend/backend.ts';
+import { useRequest } from '../../backend/queries.ts';
+import { Button } from '../../ui/Button.tsx';
+import { DialogWindow } from '../../ui/DialogWindow.tsx';
+import { Notice } from '../../ui/Notice.tsx';
+import { argumentsByNode, fillForm } from './fill-form.ts';
+import styles from './RunAgain.module.css';
+
+interface RunAgainDialogProps {
+  readonly invocation: InvocationId;
+  readonly onClose: () => void;
+}
+
+export function RunAgainDialog({ invocation, onClose }: RunAgainDialogProps) {
+  const backend = useBackend();
+  const [, navigate] = useLocation();
+  // A list leaves out long inputs.
+  const { value: run, problem } = useRequest(['run again', invocation], () =>
+    getInvocation(backend, invocation),
+  );
+  const [refusal, setRefusal] = useState<string>();
+  const [isStarting, setStarting] = useState(false);
+  const given = run?.arguments;
+
+  async function start(of: InvocationStatus, args: Readonly<Record<string, unknown>>) {
+    const { kind, name } = subjectOf(of);
+    const options = { consistency: of.consistency, keepResults: true };
+    setStarting(true);
+    const response = await (kind === 'dag'
+      ? startDag(backend, name, { ...options, arguments: argumentsByNode(args) })
+      : startFunction(backend, name, { ...options, arguments: args }));
+    setStarting(false);
+    if (!response.ok) {
+      setRefusal(response.problem.detail);
+      return;
+    }
+    onClose();
+    navigate(listedRunAddress({ ...of, invocation: response.value.invocation }));
+  }
+
+  function edit(of: InvocationStatus) {
+    fillForm(of);
+    onClose();
+    navigate(workbenchAddress(of));
+  }
+
+  const failure = refusal ?? problem?.detail;
+  return (
+    <DialogWindow
+      title="Run again with these inputs"
+      isOpen
+      onClose={onClose}
+      actions={
+        <>
+          <Button onPress={onClose}>Cancel</Button>
+          {run !== undefined && given !== undefined && (
+            <>
+              <Button onPress={() => edit(run)}>Edit first</Button>
+              <Button variant="primary" isPending={isStarting} onPress={() => void start(run, given)}>
+                Run again
+              </Button>
+            </>
+          )}
+        </>
+      }
+    >
+      <div className={styles['stack']}>
+        {run !== undefined && given !== undefined && (
+          <>
+            <p>
+              Runs <strong>{subjectOf(run).name}</strong> as it is published now, and{' '}
+              <strong>writes real keys</strong>. To try a draft or change the inputs, edit first.
+            </p>
+            <pre tabIndex={0} role="group" aria-label="Inputs">
+              {JSON.stringify(given, undefined, 2)}
+            </pre>
+          </>
+        )}
+        {run !== undefined && given === undefined && (
+          <Notice tone="warning">The history has not kept the inputs of this run.</Notice>
+        )}
+        {failure !== undefined && <Notice tone="danger">{failure}</Notice>}
+      </div>
+    </DialogWindow>
+  );
+}
