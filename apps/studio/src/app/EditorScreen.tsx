@@ -23,7 +23,7 @@ import { RunSection } from './RunSection.tsx';
 import { LessonNotice } from './FromLesson.tsx';
 import { EditorBar } from './EditorBar.tsx';
 import { loadCommandPalette } from '../base/page/Tools.tsx';
-import { Workspace } from './workspace/Workspace.tsx';
+import { loadWorkbench, Workspace } from './workspace/Workspace.tsx';
 import { useCommandKeys } from '../base/ui/commands.ts';
 import { loadSaving, saveEverything } from './save-everything.ts';
 import { redoWithNote, undoWithNote } from './undo-with-note.ts';
@@ -93,7 +93,7 @@ function usePrefetchedEditor(): void {
 /** CodeMirror is a third of the studio's code, so it loads only once a node or the library is approached. */
 function prefetchCodeEditor({ target }: Event): void {
   if (target instanceof Element && target.closest('.react-flow__node, #library-column') !== null)
-    loadCodeEditor().catch(() => undefined);
+    void Promise.allSettled([loadCodeEditor(), loadWorkbench()]);
 }
 
 interface NotOpenProps {

@@ -3,6 +3,10 @@ import type { FunctionDetail } from '@stormglass/contract';
 import type { DagEdge, NodeId } from '@stormglass/core';
 import { X } from 'lucide-react';
 import { lazy, Suspense } from 'react';
+import { Link } from 'wouter';
+import { workbenchAddress } from '../../base/address/addresses.ts';
+import { useRun } from '../../base/backend/run-store.ts';
+import { useMayChange } from '../../base/backend/use-rights.ts';
 import { useThrown } from '../../author/editor/use-thrown.ts';
 import { IconButton } from '../../base/ui/Button.tsx';
 import { clearSelection } from '../../base/document/selection-store.ts';
@@ -40,6 +44,8 @@ interface PastNodeProps {
 }
 
 export function PastNode({ node, ran, subDag, edges }: PastNodeProps) {
+  const record = useRun((run) => run.outcome);
+  const mayChange = useMayChange();
   const name = ran?.name ?? subDag;
   const note = ran === undefined ? 'read-only' : `v${ran.version}, read-only`;
   const code =
@@ -61,6 +67,11 @@ export function PastNode({ node, ran, subDag, edges }: PastNodeProps) {
           <X size={16} aria-hidden />
         </IconButton>
       </div>
+      {mayChange && record !== undefined && record.deleted !== true && ran !== undefined && (
+        <p className={editorStyles['toWorkbench']}>
+          <Link href={workbenchAddress(record, node)}>Open today’s code with these inputs</Link>
+        </p>
+      )}
       <NodeInspector edges={edges} node={node} codeTab={code} />
     </>
   );

@@ -12,7 +12,7 @@ import { tidyLayout } from '../../author/canvas/layout/tidy-layout.ts';
 import { calleesOf } from '../../base/document/callees.ts';
 import { fromDagBody, lacksPlaces } from '../../base/document/document.ts';
 import { clearSelection, useSelectedNode } from '../../base/document/selection-store.ts';
-import { RunOverview } from '../../base/run/result/RunOverview.tsx';
+import { RunPanel } from '../workspace/RunPanel.tsx';
 import { runStoreOf } from '../../base/backend/run-store.ts';
 import { PastCanvas } from './PastCanvas.tsx';
 import { PastNode } from './PastNode.tsx';
@@ -102,7 +102,7 @@ export function ReadOnlyWorkspace(props: ReadOnlyWorkspaceProps) {
         <Panel minSize={isNarrow ? 160 : 264} defaultSize={isNarrow ? '45%' : '30%'}>
           <section className={editorStyles['inspector']} aria-label="Inspector" data-region>
             {node === undefined ? (
-              <RunOverview dag={isDeleted ? undefined : dag} />
+              <RunPanel dag={isDeleted ? undefined : dag} />
             ) : (
               <PastNode node={node.id} ran={ran} subDag={node.dag} edges={picture.document.edges} />
             )}

@@ -1,8 +1,8 @@
 /**
- * The right panel: the selected node or function, or else the triggers or the runs of this DAG.
+ * The right panel: the selected node, or else the triggers or the runs of this DAG.
  */
 import type { DagName } from '@stormglass/core';
-import { lazy, useEffect } from 'react';
+import { lazy } from 'react';
 import { useLocation } from 'wouter';
 import { useStore } from 'zustand';
 import { dagAddress } from '../../base/address/addresses.ts';
@@ -10,7 +10,6 @@ import { useDocument } from '../../base/document/document-store.ts';
 import { selectionStore } from '../../base/document/selection-store.ts';
 import { Region } from '../../base/ui/Region.tsx';
 import { useIsTriggersShown } from './use-room-for-triggers.ts';
-import { useWideForCode } from './use-wide-for-code.ts';
 import styles from './Workspace.module.css';
 
 export async function loadSelectionInspector() {
@@ -20,10 +19,7 @@ export async function loadSelectionInspector() {
 
 const SelectionInspector = lazy(loadSelectionInspector);
 
-const RunOverview = lazy(async () => {
-  const { RunOverview: component } = await import('../../base/run/result/RunOverview.tsx');
-  return { default: component };
-});
+const RunPanel = lazy(async () => ({ default: (await import('./RunPanel.tsx')).RunPanel }));
 
 const TriggersPanel = lazy(async () => {
   const { TriggersPanel: component } = await import('../../author/triggers/TriggersPanel.tsx');
@@ -32,25 +28,21 @@ const TriggersPanel = lazy(async () => {
 
 interface InspectorRegionProps {
   readonly dag: DagName;
-  /** Told whether the inspector lies over its neighbours. */
-  readonly onWide: (isWide: boolean) => void;
+  /** The workbench has the selection. */
+  readonly isReplaced: boolean;
 }
 
-export function InspectorRegion({ dag, onWide }: InspectorRegionProps) {
+export function InspectorRegion({ dag, isReplaced }: InspectorRegionProps) {
   const selectedNode = useStore(selectionStore, (selection) => selection.selectedNode);
-  const openFunction = useStore(selectionStore, (selection) => selection.openFunction);
   const { nodes } = useDocument();
-  const isNode = nodes.some(({ id }) => id === selectedNode);
-  const wide = useWideForCode(isNode ? selectedNode : openFunction);
-  const isSelected = isNode || openFunction !== undefined;
+  const isSelected = isReplaced || nodes.some(({ id }) => id === selectedNode);
   const isTriggersShown = useIsTriggersShown();
   const [, navigate] = useLocation();
-  const isWide = wide['data-wide'] === true;
-  useEffect(() => onWide(isWide), [onWide, isWide]);
   return (
-    <section className={styles['inspector']} aria-label="Inspector" data-region {...wide}>
+    <section className={styles['inspector']} aria-label="Inspector" data-region>
       <Region>
-        {isSelected ? <SelectionInspector /> : !isTriggersShown && <RunOverview dag={dag} />}
+        {isSelected && !isReplaced && <SelectionInspector />}
+        {(isReplaced || !isSelected) && !isTriggersShown && <RunPanel dag={dag} />}
       </Region>
       {isTriggersShown && (
         // Only hidden while a node is selected, so that unsaved changes of a trigger stay.

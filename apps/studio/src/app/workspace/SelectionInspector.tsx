@@ -1,10 +1,10 @@
 /**
- * The selected node, or a function opened from the library. Loaded when something is selected first.
+ * The selected node or output. Loaded when something is selected first.
  */
 import { calleeOf, type DagNode } from '@stormglass/core';
 import { lazy, Suspense } from 'react';
 import { useStore } from 'zustand';
-import { MoveHorizontal, Pencil, Trash2, X } from 'lucide-react';
+import { Code, MoveHorizontal, Pencil, Trash2, X } from 'lucide-react';
 import { selectedOutput } from '../../author/canvas/selected-output.ts';
 import { openSubDag } from '../../author/canvas/sub-dag-navigation.ts';
 import type { Output } from '../../base/document/outputs.ts';
@@ -13,12 +13,10 @@ import { interact } from '../../author/canvas/interaction-store.ts';
 import { Button, IconButton } from '../../base/ui/Button.tsx';
 import { useDocument } from '../../base/document/document-store.ts';
 import { clearSelection, selectionStore } from '../../base/document/selection-store.ts';
-import { FunctionEditor } from '../../author/editor/FunctionEditor.tsx';
+import { openWorkbench } from '../../base/document/workbench-store.ts';
 import { NodeInspector } from '../../inspect/inspector/NodeInspector.tsx';
-import { commands, offeredCommands } from '../../base/ui/commands.ts';
-import { useThrown } from '../../author/editor/use-thrown.ts';
-import { useFunctions } from '../../base/document/function-store.ts';
-import { useOutdatedRun } from './use-outdated-run.ts';
+import { commands, offeredCommands, useCommandKeys } from '../../base/ui/commands.ts';
+import { Shortcut } from '../../base/ui/Shortcut.tsx';
 import styles from './Workspace.module.css';
 
 const OptionsTab = lazy(async () => {
@@ -43,32 +41,29 @@ function SubDagCode({ dag }: { readonly dag: string }) {
   );
 }
 
-function NodeCode({
-  node,
-  functionName,
-}: {
-  readonly node: string;
-  readonly functionName: string;
-}) {
-  const version = useFunctions((state) => state.functions?.get(functionName)?.version);
-  const ran = useOutdatedRun()?.program.functions.find(({ name }) => name === functionName);
-  const isSavedUnchanged = ran?.current?.behind === 0;
-  const thrown = useThrown(node, functionName, isSavedUnchanged ? ran.version : version);
-  return <FunctionEditor key={functionName} name={functionName} thrown={thrown} />;
+function ToWorkbench() {
+  useCommandKeys({ 'run-alone': () => openWorkbench('run') });
+  return (
+    <p className={styles['toWorkbench']}>
+      <Button data-testid="open-workbench" onPress={() => openWorkbench('focus')}>
+        <Code size={14} aria-hidden />
+        Open the code
+        <Shortcut keys={commands.code.keys[0]} />
+      </Button>
+    </p>
+  );
 }
 
 function WidenButton() {
   return (
-    <span className={styles['widen']}>
-      <IconButton
-        label="Wider or narrower"
-        shortcut={commands['widen-inspector'].keys[0]}
-        data-testid="widen-inspector"
-        onPress={() => offeredCommands().get('widen-inspector')?.()}
-      >
-        <MoveHorizontal size={16} aria-hidden />
-      </IconButton>
-    </span>
+    <IconButton
+      label="Wider or narrower"
+      shortcut={commands['widen-inspector'].keys[0]}
+      data-testid="widen-inspector"
+      onPress={() => offeredCommands().get('widen-inspector')?.()}
+    >
+      <MoveHorizontal size={16} aria-hidden />
+    </IconButton>
   );
 }
 
@@ -134,27 +129,9 @@ function NodeHead({ of }: { readonly of: DagNode }) {
   );
 }
 
-function OpenFunction({ name }: { readonly name: string }) {
-  return (
-    <>
-      <div className={styles['inspectorHead']}>
-        <h2 className={styles['inspectorTitle']} title={name}>
-          {name}
-        </h2>
-        <span className={styles['inspectorKind']}>function</span>
-        <WidenButton />
-        <IconButton label="Close" onPress={clearSelection}>
-          <X size={16} aria-hidden />
-        </IconButton>
-      </div>
-      <FunctionEditor key={name} name={name} />
-    </>
-  );
-}
-
 export function SelectionInspector() {
   const selection = useStore(selectionStore);
-  const { selectedNode, openFunction } = selection;
+  const { selectedNode } = selection;
   const document = useDocument();
   const { nodes, edges } = document;
   const output = selectedOutput(document, selection);
@@ -165,16 +142,11 @@ export function SelectionInspector() {
     return (
       <>
         <NodeHead of={node} />
+        {node.dag === undefined && <ToWorkbench />}
         <NodeInspector
           edges={edges}
           node={node.id}
-          codeTab={
-            node.dag === undefined ? (
-              <NodeCode node={node.id} functionName={node.function} />
-            ) : (
-              <SubDagCode dag={node.dag} />
-            )
-          }
+          codeTab={node.dag && <SubDagCode dag={node.dag} />}
           optionsTab={
             <Suspense>
               <OptionsTab key={node.id} node={node} />
@@ -184,5 +156,5 @@ export function SelectionInspector() {
       </>
     );
   }
-  return openFunction === undefined ? null : <OpenFunction name={openFunction} />;
+  return null;
 }

@@ -44,7 +44,8 @@ export function SelectionWorkbench({ dag }: { readonly dag: DagName }) {
     const isSecond = wasEscape.current;
     wasEscape.current = key === 'Escape' && !defaultPrevented;
     // Events of dialogs and menus arrive here too, from outside the element.
-    if (!wasEscape.current || !(target instanceof Element) || !currentTarget.contains(target)) return;
+    if (!wasEscape.current || !(target instanceof Element) || !currentTarget.contains(target))
+      return;
     if (isSecond || target.closest('[data-testid="code-editor"] .cm-content') === null) close();
   }
 

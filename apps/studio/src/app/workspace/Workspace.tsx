@@ -19,6 +19,7 @@ import { useCommandKeys } from '../../base/ui/commands.ts';
 import { useLibraryPanel } from './use-library-panel.ts';
 import { useIsTriggersShown, useRoomForTriggers } from './use-room-for-triggers.ts';
 import { useSidePanel } from './use-side-panel.ts';
+import { useWorkbench } from './use-workbench.ts';
 import { browserStorage } from '../../base/storage/safe-storage.ts';
 import styles from './Workspace.module.css';
 
@@ -32,6 +33,13 @@ const TriggerPills = lazy(async () => {
   return { default: component };
 });
 
+export async function loadWorkbench() {
+  const { SelectionWorkbench: component } = await import('./SelectionWorkbench.tsx');
+  return { default: component };
+}
+
+const SelectionWorkbench = lazy(loadWorkbench);
+
 const INSPECTOR_MAX = 720;
 
 /** Too narrow for canvas and inspector side by side: an open panel leaves only a strip of the canvas. */
@@ -44,7 +52,7 @@ function columnWidths(): { readonly library: number; readonly inspector: number 
   return { library: 240, inspector: innerWidth < 1_600 ? 344 : 376 };
 }
 
-/** Wide enough for ordinary lines of code, but less than half of the window. */
+/** Wide enough for long values, but less than half of the window. */
 const wideInspector = (): number => Math.min(INSPECTOR_MAX, Math.round(window.innerWidth * 0.46));
 
 export function Workspace({ dag }: { readonly dag: DagName }) {
@@ -68,8 +76,7 @@ export function Workspace({ dag }: { readonly dag: DagName }) {
   const inspector = useSidePanel({ isOpenAtStart: !startsOnPhone, width: width.inspector });
   const isTriggersShown = useIsTriggersShown();
   useRoomForTriggers(library, inspector);
-  // A separator is hit by its position, so it would take the clicks into code that lies over it.
-  const [isCovered, setCovered] = useState(false);
+  const hasWorkbench = useWorkbench(inspector);
   useCommandKeys({
     'toggle-library': library.toggle,
     'toggle-inspector': inspector.toggle,
@@ -81,7 +88,6 @@ export function Workspace({ dag }: { readonly dag: DagName }) {
       role="main"
       aria-label={`DAG ${dag}`}
       orientation="horizontal"
-      disabled={isCovered}
       {...remembered}
     >
       <Panel id="library-column" minSize={184} maxSize={400} {...library.panel}>
@@ -93,7 +99,7 @@ export function Workspace({ dag }: { readonly dag: DagName }) {
       </Panel>
       <Separator className={styles['separator'] ?? ''} aria-label="Width of the library" />
       <Panel id="middle-column" minSize={startsOnPhone ? 56 : 320}>
-        <Dock>
+        <Dock workbench={hasWorkbench ? <SelectionWorkbench dag={dag} /> : undefined}>
           <section className={styles['canvas']} aria-label={`Canvas of ${dag}`} data-region>
             <Canvas>
               {isTriggersShown && (
@@ -112,7 +118,7 @@ export function Workspace({ dag }: { readonly dag: DagName }) {
       <Separator className={styles['separator'] ?? ''} aria-label="Width of the inspector" />
       <Panel id="inspector-column" minSize={264} maxSize={INSPECTOR_MAX} {...inspector.panel}>
         <div className={styles['side']} hidden={!inspector.isOpen}>
-          <InspectorRegion dag={dag} onWide={setCovered} />
+          <InspectorRegion dag={dag} isReplaced={hasWorkbench} />
         </div>
       </Panel>
     </Group>

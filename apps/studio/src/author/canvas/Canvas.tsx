@@ -38,6 +38,7 @@ import { useNoPageZoom } from '../../base/ui/use-no-page-zoom.ts';
 import { useRenamedSelection } from '../../base/document/use-renamed-selection.ts';
 import { PasteTarget } from './interactions/PasteTarget.tsx';
 import { deferredModule } from '../../base/ui/deferred-module.ts';
+import { openOnDoubleClick } from './open-on-double-click.ts';
 import styles from './Canvas.module.css';
 
 const useGestureAids = deferredModule(() => import('./interactions/GestureAids.tsx'));
@@ -102,6 +103,7 @@ export function Canvas({ children }: { readonly children?: ReactNode }) {
           onNodeDragStop={flow.onDragStop}
           onSelectionDragStop={flow.onSelectionDragStop}
           onNodeClick={pickOne}
+          onNodeDoubleClick={openOnDoubleClick}
           {...paneClick}
           {...connecting}
           defaultViewport={start}

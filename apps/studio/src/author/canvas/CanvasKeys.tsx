@@ -14,7 +14,8 @@ import {
   selectNode,
   selectOutput,
 } from '../../base/document/selection-store.ts';
-import { openOptions, openTab } from '../../base/document/inspector-tab-store.ts';
+import { openWorkbench } from '../../base/document/workbench-store.ts';
+import { openOptions } from '../../base/document/inspector-tab-store.ts';
 import { outputId, outputsOf, outputText } from '../../base/document/outputs.ts';
 import { editOutput, selectedOutput } from './selected-output.ts';
 import { leaveSubDag, openSubDag } from './sub-dag-navigation.ts';
@@ -103,15 +104,6 @@ function renameSelected(): void {
   if (selectedNode !== undefined) interact({ kind: 'renaming', node: selectedNode });
 }
 
-/** Opens the code tab and focuses its editor. */
-function enterCode(): void {
-  openTab('code');
-  requestAnimationFrame(() => {
-    const code = document.querySelector('[data-testid="code-editor"] .cm-content');
-    if (code instanceof HTMLElement) code.focus();
-  });
-}
-
 /** Opens the tab of options and focuses its first field. */
 function enterOptions(node: NodeId): void {
   selectNode(node);
@@ -123,7 +115,7 @@ function enter(): void {
   const node = getDocument().nodes.find(({ id }) => id === selectionStore.getState().selectedNode);
   const output = selectedOutput();
   if (node !== undefined && output !== undefined) editOutput(node.id, output);
-  else if (node?.dag === undefined) enterCode();
+  else if (node?.dag === undefined) openWorkbench('focus');
   else openSubDag(node);
 }
 

@@ -1,7 +1,7 @@
 /**
  * The code panel of a function: editor, language, save state and errors.
  */
-import type { Problem } from '@stormglass/contract';
+import type { FunctionDetail } from '@stormglass/contract';
 import type { FunctionName } from '@stormglass/core';
 import { Check } from 'lucide-react';
 import { lazy, Suspense, useEffect, useMemo, useState } from 'react';
@@ -11,13 +11,12 @@ import { Notice } from '../../base/ui/Notice.tsx';
 import { Select } from '../../base/ui/Select.tsx';
 import {
   editFunction,
-  type FunctionDraft,
-  functionStoreOf,
   type Language,
   loadSource,
   sameCode,
   useFunctions,
 } from '../../base/document/function-store.ts';
+import type { CodeEditorProps } from './CodeEditor.tsx';
 import { FunctionChips } from './FunctionChips.tsx';
 import { loadCodeEditor } from './load-code-editor.ts';
 import { detailWithFile, type SourceProblem, sourceProblemOf } from './source-problem.ts';
@@ -32,30 +31,10 @@ const languages: readonly { readonly id: Language; readonly label: string }[] = 
   { id: 'typescript', label: 'TypeScript' },
 ];
 
-interface FunctionEditorProps {
-  readonly name: FunctionName;
-  /** Where the code threw in the run that is shown. */
-  readonly thrown?: SourceProblem | undefined;
-}
-
-/** The draft where there is one, else what the server has; `undefined` until it is known. */
-function useSource(name: FunctionName): {
-  readonly source: FunctionDraft | undefined;
-  readonly problem: Problem | undefined;
-} {
-  const backend = useBackend();
-  const draft = useFunctions((state) => state.drafts.get(name));
-  const detail = useFunctions((state) => state.details.get(name));
-  const [problem, setProblem] = useState<Problem>();
-  const isLoaded = detail !== undefined;
-  useEffect(() => {
-    const { functions, details } = functionStoreOf(backend).getState();
-    if (isLoaded && functions?.get(name)?.etag === details.get(name)?.etag) return;
-    void loadSource(backend, name).then((response) =>
-      setProblem(response.ok ? undefined : response.problem),
-    );
-  }, [backend, name, isLoaded]);
-  return { source: draft ?? detail, problem };
+interface FunctionEditorProps extends Pick<CodeEditorProps, 'values' | 'changed' | 'onMount'> {
+  readonly saved: FunctionDetail;
+  /** Where the code on the screen has thrown. */
+  readonly thrown: SourceProblem | undefined;
 }
 
 /** Offers a newer version from the server, rather than replacing code that is on the screen. */
@@ -117,29 +96,16 @@ function SaveState({ name }: { readonly name: FunctionName }) {
   );
 }
 
-export function FunctionEditor({ name, thrown }: FunctionEditorProps) {
+export function FunctionEditor({ saved, thrown, ...context }: FunctionEditorProps) {
   const backend = useBackend();
-  const { source, problem: loadProblem } = useSource(name);
-  const saved = useFunctions((state) => state.details.get(name));
+  const { name } = saved;
+  const source = useFunctions((state) => state.drafts.get(name)) ?? saved;
   const refused = useFunctions((state) => state.problems.get(name));
-  const isDirty = useFunctions((state) => state.drafts.has(name));
-  // A thrown error's position refers to the code that ran, so it is hidden once there is a draft.
-  const thrownHere = isDirty ? undefined : thrown;
-  const inSource = useMemo(() => sourceProblemOf(refused) ?? thrownHere, [refused, thrownHere]);
-  if (source === undefined) {
-    return (
-      <div className={styles['empty']}>
-        {loadProblem === undefined ? (
-          'Loading…'
-        ) : (
-          <Notice tone="danger">{loadProblem.detail}</Notice>
-        )}
-      </div>
-    );
-  }
+  const inSource = useMemo(() => sourceProblemOf(refused) ?? thrown, [refused, thrown]);
   return (
     <section className={styles['editor']} aria-label={`Code of ${name}`} data-testid="code-editor">
       <div className={styles['bar']}>
+        <h3>Code</h3>
         <Select
           label="Language"
           isLabelHidden
@@ -148,10 +114,10 @@ export function FunctionEditor({ name, thrown }: FunctionEditorProps) {
           value={source.language}
           onChange={(language) => editFunction(backend, name, { ...source, language })}
         />
+        <FunctionChips saved={saved} code={source} />
         <SaveState name={name} />
         <FunctionMenu name={name} />
       </div>
-      {saved !== undefined && <FunctionChips saved={saved} code={source} />}
       <NewerCode name={name} />
       {inSource === undefined && refused === undefined ? null : (
         <div className={styles['notice']} data-testid="code-problem">
@@ -171,6 +137,7 @@ export function FunctionEditor({ name, thrown }: FunctionEditorProps) {
             language={source.language}
             problem={inSource}
             isFunction
+            {...context}
             beside={saved}
             onChange={(text) =>
               editFunction(backend, name, { source: text, language: source.language })

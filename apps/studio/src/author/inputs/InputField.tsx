@@ -23,7 +23,11 @@ export function InputField(props: InputFieldProps) {
   const errorId = useId();
   const error = props.error ?? inputError(text);
   return (
-    <div className={styles['field']} data-invalid={error !== undefined} data-testid={`input-${name}`}>
+    <div
+      className={styles['field']}
+      data-invalid={error !== undefined}
+      data-testid={`input-${name}`}
+    >
       <p className={styles['caption']}>
         <span>
           <code>{name}</code> {origin}

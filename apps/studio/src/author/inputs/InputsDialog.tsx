@@ -56,8 +56,8 @@ export function InputsDialog({ dag, functions, onClose }: InputsDialogProps) {
     >
       <div className={styles['dialog']}>
         <p>
-          JSON, plain text, or <code>{'{"$ref": "key"}'}</code> for a key’s value. <em>Send traffic</em>{' '}
-          takes the saved inputs in turn.
+          JSON, plain text, or <code>{'{"$ref": "key"}'}</code> for a key’s value.{' '}
+          <em>Send traffic</em> takes the saved inputs in turn.
         </p>
         <div className={styles['fields']}>
           {fields.map(({ id, node, parameter, isRequired, defaultText }) => (

@@ -2,7 +2,12 @@
 import { X } from 'lucide-react';
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { changeForm, formOf, runFormStore, type Texts } from '../../base/document/run-form-store.ts';
+import {
+  changeForm,
+  formOf,
+  runFormStore,
+  type Texts,
+} from '../../base/document/run-form-store.ts';
 import { Button, IconButton } from '../../base/ui/Button.tsx';
 import { Field } from '../../base/ui/Field.tsx';
 import styles from './Inputs.module.css';

@@ -3,6 +3,7 @@ import type { InvocationStatus } from '@stormglass/contract';
 import type { FunctionName, Parameter } from '@stormglass/core';
 import { nowOf, useBackend } from '../../base/backend/backend.ts';
 import { functionForm, type Texts } from '../../base/document/run-form-store.ts';
+import { RunAgain } from '../../base/run/again/RunAgain.tsx';
 import { inputText } from '../../base/text/run-texts.ts';
 import { statusWords } from '../../base/text/status-words.ts';
 import { dateTimeText } from '../../base/text/time-text.ts';
@@ -116,9 +117,20 @@ export function InputsPane({ name, place, ports, state, errors }: InputsPaneProp
       {ports.length > 0 && (
         <SavedInputs
           form={functionForm(name)}
-          texts={isWhole ? new Map([...texts].map(([id, text]) => [id, lineText(text)])) : undefined}
+          texts={
+            isWhole ? new Map([...texts].map(([id, text]) => [id, lineText(text)])) : undefined
+          }
           onChoose={state.takeSaved}
         />
+      )}
+      {run !== undefined && !isEdited && (
+        <div className={styles['again']}>
+          <RunAgain run={run.record} />
+          <p className={styles['quiet']}>
+            Repeats the whole request{run.record.dag && ` to ${run.record.dag}`}, and writes real
+            keys.
+          </p>
+        </div>
       )}
     </section>
   );

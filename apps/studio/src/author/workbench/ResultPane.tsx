@@ -56,7 +56,11 @@ function Effects({ ran, isDry }: { readonly ran: NodeRun; readonly isDry: boolea
           </li>
         )}
       </Rows>
-      <Rows title="Read" rows={ran.reads} note={isDry ? 'Keys are read as they are now.' : undefined}>
+      <Rows
+        title="Read"
+        rows={ran.reads}
+        note={isDry ? 'Keys are read as they are now.' : undefined}
+      >
         {(read) => (
           <li key={read.seq}>
             <code>
@@ -86,7 +90,11 @@ function Effects({ ran, isDry }: { readonly ran: NodeRun; readonly isDry: boolea
           </li>
         )}
       </Rows>
-      <Rows title="Requests" rows={ran.requests} note={isDry ? 'These were really sent.' : undefined}>
+      <Rows
+        title="Requests"
+        rows={ran.requests}
+        note={isDry ? 'These were really sent.' : undefined}
+      >
         {(request) => (
           <li key={request.seq} data-text>
             <b>{fetchOutcomeText(request)}</b> {request.method} {request.url}
@@ -100,7 +108,12 @@ function Effects({ ran, isDry }: { readonly ran: NodeRun; readonly isDry: boolea
 function OutcomeView({ outcome }: { readonly outcome: Outcome }) {
   if (outcome.kind === 'none') return <p className={styles['quiet']}>{outcome.text}</p>;
   return (
-    <pre className={styles['value']} data-kind={outcome.kind} data-testid="node-result" tabIndex={0}>
+    <pre
+      className={styles['value']}
+      data-kind={outcome.kind}
+      data-testid="node-result"
+      tabIndex={0}
+    >
       {outcome.kind === 'value' ? spreadText(outcome.text) : outcome.text}
     </pre>
   );
@@ -146,7 +159,9 @@ export function ResultPane({ trial, isOutdated, origin, ref }: ResultPaneProps) 
         </p>
       )}
       {outcome !== undefined && <OutcomeView outcome={outcome} />}
-      {isOutdated && <p className={styles['outdated']}>The code or the inputs have changed since.</p>}
+      {isOutdated && (
+        <p className={styles['outdated']}>The code or the inputs have changed since.</p>
+      )}
       {earlier !== undefined && earlier.kind !== 'none' && (
         <p className={styles['quiet']} data-testid="earlier-result">
           In that run:{' '}

@@ -126,10 +126,7 @@ function Loaded(props: WorkbenchProps & { readonly saved: FunctionDetail }) {
   }
   useCommandKeys({ 'run-alone': () => void run() });
   const runAsAsked = useEffectEvent(() => void run());
-  useEffect(
-    () => (state.isLoading ? undefined : onRequest('run', runAsAsked)),
-    [state.isLoading],
-  );
+  useEffect(() => (state.isLoading ? undefined : onRequest('run', runAsAsked)), [state.isLoading]);
 
   // A position refers to the code that ran, so it is marked only while that code is on the screen.
   const trial = tried?.source === source ? tried.trial : undefined;
@@ -142,7 +139,11 @@ function Loaded(props: WorkbenchProps & { readonly saved: FunctionDetail }) {
 
   const title = place?.node.id ?? name;
   return (
-    <section className={styles['workbench']} aria-label={`Workbench of ${title}`} data-testid="workbench">
+    <section
+      className={styles['workbench']}
+      aria-label={`Workbench of ${title}`}
+      data-testid="workbench"
+    >
       <div className={styles['head']}>
         <div className={styles['about']}>
           <h2 className={isTitleHidden ? 'visually-hidden' : undefined}>{title}</h2>
@@ -154,7 +155,12 @@ function Loaded(props: WorkbenchProps & { readonly saved: FunctionDetail }) {
           <span className={styles['quiet']}>
             {/\bfetch\b/u.test(source) ? 'writes no key, but fetch does send' : 'writes nothing'}
           </span>
-          <Button variant="primary" data-testid="run-alone" isPending={isRunning} onPress={() => void run()}>
+          <Button
+            variant="primary"
+            data-testid="run-alone"
+            isPending={isRunning}
+            onPress={() => void run()}
+          >
             <Play size={14} aria-hidden />
             Run alone
             <Shortcut keys={commands['run-alone'].keys[0]} />
@@ -167,9 +173,21 @@ function Loaded(props: WorkbenchProps & { readonly saved: FunctionDetail }) {
         )}
       </div>
       <div ref={panes} className={styles['panes']}>
-        <InputsPane name={name} place={place} ports={ports} state={state} errors={isChecked ? errors : NO_TEXTS} />
+        <InputsPane
+          name={name}
+          place={place}
+          ports={ports}
+          state={state}
+          errors={isChecked ? errors : NO_TEXTS}
+        />
         <div className={styles['code']}>
-          <FunctionEditor saved={saved} thrown={thrown} values={values} changed={changes.lines} onMount={onCodeWanted} />
+          <FunctionEditor
+            saved={saved}
+            thrown={thrown}
+            values={values}
+            changed={changes.lines}
+            onMount={onCodeWanted}
+          />
         </div>
         <ResultPane
           ref={resultPane}

@@ -43,7 +43,7 @@ const NEWEST = 15;
 /** Under traffic the newest runs are all of one second, so failed ones are asked for separately. */
 const FAILED = 5;
 
-/** The newest runs and the newest failed ones of these DAGs, or of the function alone; newest first. */
+/** The newest runs and the newest failed ones of DAGs or functions, newest first and without dry runs. */
 export async function loadRunChoices(
   backend: Backend,
   subjects: readonly ({ readonly dag: DagName } | { readonly function: FunctionName })[],
@@ -57,7 +57,8 @@ export async function loadRunChoices(
   const runs = new Map<InvocationId, InvocationStatus>();
   for (const page of pages) {
     if (!page.ok) return page;
-    for (const run of page.value.invocations) runs.set(run.invocation, run);
+    for (const run of page.value.invocations)
+      if (run.isDryRun !== true) runs.set(run.invocation, run);
   }
   const value = [...runs.values()].toSorted((a, b) => b.startedAt.localeCompare(a.startedAt));
   return { ok: true, value };

@@ -55,6 +55,10 @@ export const subjectOf = (run: ListedRun): Subject =>
 const subjectPath = ({ kind, name }: Subject): string =>
   `/${kind === 'dag' ? 'd' : 'f'}/${encodeURIComponent(name)}`;
 
+/** The editor or the function's page, whose workbench takes this run's inputs. With `node` it opens there. */
+export const workbenchAddress = (run: ListedRun, node?: string): string =>
+  subjectPath(subjectOf(run)) + queryText({ node: run.dag && node, inputs: run.invocation });
+
 /** Step at the newest run, whichever that is when the address is opened. */
 export const newestStepAddress = (subject: Subject): string => `${subjectPath(subject)}?t=live`;
 

@@ -5,6 +5,7 @@ import type { ReadRecord, WriteRecord } from '@stormglass/contract';
 import { createStore, useStore } from 'zustand';
 import type { Backend } from '../backend/backend.ts';
 import { selectNode } from './selection-store.ts';
+import { closeWorkbench } from './workbench-store.ts';
 import { runStoreOf } from '../backend/run-store.ts';
 
 export type InspectorTab = 'code' | 'options' | 'inputs' | 'reads' | 'why';
@@ -16,6 +17,7 @@ const inspectorTabStore = createStore<{ readonly tab: InspectorTab }>(() => ({
 export const useInspectorTab = (): InspectorTab => useStore(inspectorTabStore, ({ tab }) => tab);
 
 export function openTab(tab: InspectorTab): void {
+  closeWorkbench();
   inspectorTabStore.setState({ tab });
 }
 

@@ -60,7 +60,9 @@ export function changeForm(dag: DagName, change: Partial<RunForm>): void {
 }
 
 export function storeForm(storage: DraftStorage, dag: DagName, form: RunForm): void {
-  const text = JSON.stringify(form, (_, value: unknown) => (value instanceof Map ? [...value] : value));
+  const text = JSON.stringify(form, (_, value: unknown) =>
+    value instanceof Map ? [...value] : value,
+  );
   storage.write(STORAGE_PREFIX + dag, text);
 }
 
@@ -125,4 +127,6 @@ const isEntry = (entry: unknown): entry is [string, unknown] =>
 const entriesOf = (list: unknown) => (Array.isArray(list) ? list.filter(isEntry) : []);
 
 const textsOf = (list: unknown): Texts =>
-  new Map(entriesOf(list).filter((entry): entry is [string, string] => typeof entry[1] === 'string'));
+  new Map(
+    entriesOf(list).filter((entry): entry is [string, string] => typeof entry[1] === 'string'),
+  );

@@ -11,8 +11,10 @@ export function LinkedRow({
   readonly children: ReactNode;
 }) {
   const [, navigate] = useLocation();
-  function follow({ target }: MouseEvent) {
-    const isControl = target instanceof Element && target.closest('a, button') !== null;
+  function follow({ target, currentTarget }: MouseEvent) {
+    // The clicks in a dialog that a cell has opened arrive here too.
+    if (!(target instanceof Element) || !currentTarget.contains(target)) return;
+    const isControl = target.closest('a, button') !== null;
     const isSelecting = getSelection()?.type === 'Range';
     if (!isControl && !isSelecting) navigate(href);
   }

@@ -3,6 +3,7 @@ import type { FieldErrors } from '../run/form/invocation-form.ts';
 import { countText } from '../text/format-amount.ts';
 import { levels } from '../text/levels.ts';
 import { Field } from '../ui/Field.tsx';
+import { Notice } from '../ui/Notice.tsx';
 import { Select } from '../ui/Select.tsx';
 import { CALLERS_MAX, SECONDS_CHOICES, type TrafficPlan } from './traffic-plan.ts';
 import type { PlanChange } from './traffic-settings.ts';
@@ -52,17 +53,36 @@ export function PlanSelects({ plan, onChange }: PlanProps) {
 
 const ROWS_MAX = 5;
 
+const sourceChoices = [
+  { id: 'saved', label: 'The saved inputs' },
+  { id: 'lines', label: 'Values typed here' },
+] as const;
+
 export function PlanInputs(props: PlanProps & { readonly errors: FieldErrors }) {
   const { plan, errors, onChange } = props;
   if (plan.fields.length === 0) return null;
   return (
     <fieldset className={styles['inputs']}>
       <legend>Inputs</legend>
+      {plan.saved.size > 0 && (
+        <Select
+          label="Inputs to take"
+          isLabelHidden
+          choices={sourceChoices}
+          value={plan.takesSaved ? 'saved' : 'lines'}
+          onChange={(source) => onChange({ takesSaved: source === 'saved' })}
+        />
+      )}
       <p>
-        One value on each line; the calls take them in turn. <code>{'{n}'}</code> becomes the call’s
-        number.
+        {plan.takesSaved
+          ? `The calls take these in turn: ${[...plan.saved.keys()].join(', ')}.`
+          : 'One value on each line; the calls take them in turn.'}{' '}
+        <code>{'{n}'}</code> becomes the call’s number.
       </p>
-      {plan.fields.map(({ id, node, parameter, isRequired }) => {
+      {plan.takesSaved && errors.size > 0 && (
+        <Notice tone="danger">One of them does not fit. {[...errors.values()].join(' ')}</Notice>
+      )}
+      {(plan.takesSaved ? [] : plan.fields).map(({ id, node, parameter, isRequired }) => {
         const text = plan.inputs.get(id) ?? '';
         return (
           <Field

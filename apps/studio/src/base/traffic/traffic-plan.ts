@@ -1,6 +1,7 @@
 /** The settings of Send traffic, and the arguments that they give each call. Pure. */
 import type { DagInvocationBody } from '@stormglass/contract';
 import type { ConsistencyLevel } from '@stormglass/core';
+import type { Texts } from '../document/run-form-store.ts';
 import {
   type ArgumentField,
   type FieldErrors,
@@ -18,16 +19,22 @@ export interface TrafficPlan {
   readonly fields: readonly ArgumentField[];
   /** Field id → its values as in the run form, one on each line. */
   readonly inputs: ReadonlyMap<string, string>;
+  /** The run form's saved inputs, by name. */
+  readonly saved: ReadonlyMap<string, Texts>;
+  /** The calls take `saved` in turn, in place of `inputs`. */
+  readonly takesSaved: boolean;
 }
 
-type Inputs = Pick<TrafficPlan, 'fields' | 'inputs'>;
+type Inputs = Pick<TrafficPlan, 'fields' | 'inputs' | 'saved' | 'takesSaved'>;
 
 const linesOf = (text = ''): readonly string[] =>
   text.split('\n').filter((line) => line.trim() !== '');
 
-function readCall({ fields, inputs }: Inputs, n: number) {
+function readCall({ fields, inputs, saved, takesSaved }: Inputs, n: number) {
   const texts = fields.map(({ id }) => {
-    const lines = linesOf(inputs.get(id));
+    const lines = takesSaved
+      ? Array.from(saved.values(), (one) => one.get(id))
+      : linesOf(inputs.get(id));
     return [id, lines[(n - 1) % lines.length]?.replaceAll('{n}', String(n)) ?? ''] as const;
   });
   return readArguments(fields, new Map(texts));
@@ -37,9 +44,9 @@ function readCall({ fields, inputs }: Inputs, n: number) {
 export const argumentsOfCall = (plan: Inputs, n: number): DagInvocationBody['arguments'] =>
   readCall(plan, n).arguments;
 
-/** The number of lines in the longest field. */
-export const inputCount = ({ fields, inputs }: Inputs): number =>
-  Math.max(0, ...fields.map(({ id }) => linesOf(inputs.get(id)).length));
+/** The number of saved inputs, or of lines in the longest field. */
+export const inputCount = ({ fields, inputs, saved, takesSaved }: Inputs): number =>
+  takesSaved ? saved.size : Math.max(0, ...fields.map(({ id }) => linesOf(inputs.get(id)).length));
 
 /** The fields that are required and empty, or that have a line which cannot be sent. */
 export const inputErrors = (plan: Inputs): FieldErrors =>

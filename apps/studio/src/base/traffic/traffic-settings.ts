@@ -14,6 +14,7 @@ const storedSettings = z
     callers: z.int().min(1).max(CALLERS_MAX),
     seconds: z.literal(SECONDS_CHOICES),
     level: z.enum(allLevels),
+    takesSaved: z.boolean(),
     inputs: z.array(z.tuple([z.string(), z.string()])),
   })
   .partial();
@@ -26,7 +27,7 @@ function readSettings(dag: DagName): z.infer<typeof storedSettings> {
   }
 }
 
-export type PlanChange = Partial<Omit<TrafficPlan, 'fields'>>;
+export type PlanChange = Partial<Omit<TrafficPlan, 'fields' | 'saved'>>;
 
 /** Stores only what was changed, so that the rest keeps following the run form. */
 export function storeSettings(dag: DagName, { inputs, ...change }: PlanChange): void {
@@ -52,6 +53,8 @@ export function planOf(
     seconds: stored.seconds ?? 30,
     level: stored.level ?? form.level ?? dag.consistency ?? 'lww',
     fields,
+    saved: form.saved,
+    takesSaved: form.saved.size > 0 && (stored.takesSaved ?? true),
     inputs: new Map([
       ...typedTexts(example?.arguments ?? {}),
       ...form.texts,

@@ -16,6 +16,7 @@ interface CommandInfo {
 
 export const commands = {
   run: { title: 'Run', scope: 'everywhere', keys: ['$mod+Enter'] },
+  'run-alone': { title: 'Run this node alone', scope: 'everywhere', keys: ['$mod+Shift+Enter'] },
   save: { title: 'Save', scope: 'everywhere', keys: ['$mod+s'] },
   undo: { title: 'Undo', scope: 'everywhere', keys: ['$mod+z'] },
   redo: { title: 'Redo', scope: 'everywhere', keys: ['$mod+Shift+z', 'Control+y'] },
@@ -43,7 +44,7 @@ export const commands = {
   'quick-add': { title: 'Add a function or a sub-DAG', scope: 'canvas', keys: ['n', '/'] },
   connect: { title: 'Connect the result or the output', scope: 'canvas', keys: ['c'] },
   rename: { title: 'Rename', scope: 'canvas', keys: ['F2'] },
-  code: { title: 'Open the code, sub-DAG or condition', scope: 'canvas', keys: ['Enter'] },
+  code: { title: 'Open the workbench, sub-DAG or condition', scope: 'canvas', keys: ['Enter'] },
   'add-output': {
     title: 'Add an output: when, else, on error',
     scope: 'canvas',

@@ -12,7 +12,8 @@ import { WhyTab } from './WhyTab.tsx';
 interface NodeInspectorProps {
   readonly node: NodeId;
   readonly edges: readonly DagEdge[];
-  readonly codeTab: ReactNode;
+  /** Absent where the workbench has the code. */
+  readonly codeTab?: ReactNode;
   /** Absent where the node cannot be changed. */
   readonly optionsTab?: ReactNode;
 }
@@ -21,13 +22,17 @@ export function NodeInspector({ node, edges, codeTab, optionsTab }: NodeInspecto
   const tab = useInspectorTab();
   const run = useNodeRun(node);
   const reads = run === undefined ? 0 : accessCountsOf(run).reads;
+  const first = codeTab === undefined ? 'inputs' : 'code';
+  const isAbsent = tab === 'code' || (tab === 'options' && optionsTab === undefined);
   return (
     <Tabs
       label={`About ${node}`}
-      selected={tab === 'options' && optionsTab === undefined ? 'code' : tab}
+      selected={isAbsent ? first : tab}
       onSelect={openTab}
       items={[
-        { id: 'code', title: 'Code', content: codeTab },
+        ...(codeTab === undefined
+          ? []
+          : [{ id: 'code', title: 'Code', content: codeTab } as const]),
         ...(optionsTab === undefined
           ? []
           : [{ id: 'options', title: 'Options', content: optionsTab } as const]),

@@ -8,6 +8,7 @@ import { durationText } from '../../base/text/format-amount.ts';
 import { levelWords } from '../../base/text/levels.ts';
 import { StateMark } from '../../base/run/marks/StateMark.tsx';
 import { statusWords } from '../../base/text/status-words.ts';
+import { RunAgain } from '../../base/run/again/RunAgain.tsx';
 import { PinButton } from './PinButton.tsx';
 import { RunMarks } from './RunMarks.tsx';
 import { inputText, outputText } from '../../base/text/run-texts.ts';
@@ -65,6 +66,7 @@ function RunRowView({ run }: { readonly run: InvocationStatus }) {
       <td>
         <span className={styles['actions']}>
           <Link href={listedRunAddress(run, { t: 'live' })}>Step</Link>
+          <RunAgain run={run} isCompact />
           <PinButton run={run} />
         </span>
       </td>
@@ -100,7 +102,7 @@ export function RunTable({ runs }: { readonly runs: readonly InvocationStatus[] 
             <th style={{ width: 88 }} data-number>
               Duration
             </th>
-            <th style={{ width: 88 }}>
+            <th style={{ width: 122 }}>
               <span className="visually-hidden">Actions</span>
             </th>
           </tr>

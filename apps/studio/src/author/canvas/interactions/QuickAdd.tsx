@@ -14,6 +14,7 @@ import { useFunctions } from '../../../base/document/function-store.ts';
 import { addNodeOf } from '../gestures.ts';
 import { useReveal } from '../viewport.ts';
 import { type Interaction, stopInteraction, useInteraction } from '../interaction-store.ts';
+import { openWorkbench } from '../../../base/document/workbench-store.ts';
 import styles from './QuickAdd.module.css';
 
 const MATCHES_MAX = 7;
@@ -88,6 +89,7 @@ function QuickAddList({ adding }: { readonly adding: Adding }) {
       adding.link,
     );
     stopInteraction();
+    if (option.isNew) openWorkbench();
     requestAnimationFrame(() => reveal(id));
   }
 

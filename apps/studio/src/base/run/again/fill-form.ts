@@ -6,7 +6,9 @@ import { typedTexts } from '../form/invocation-form.ts';
 
 /** Node → parameter → value, of a DAG's run. */
 export const argumentsByNode = (given: Readonly<Record<string, unknown>>) =>
-  Object.fromEntries(Object.entries(given).map(([node, args]) => [node, isRecord(args) ? args : {}]));
+  Object.fromEntries(
+    Object.entries(given).map(([node, args]) => [node, isRecord(args) ? args : {}]),
+  );
 
 /** Empties the fields that the run did not have. False if it is no DAG's, or its inputs are unknown. */
 export function fillForm({ dag, arguments: given }: InvocationStatus): boolean {

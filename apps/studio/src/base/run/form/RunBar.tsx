@@ -4,7 +4,15 @@
 import type { DagDetail, Problem } from '@stormglass/contract';
 import type { ConsistencyLevel } from '@stormglass/core';
 import { Play } from 'lucide-react';
-import { lazy, Suspense, useEffect, useEffectEvent, useMemo, useState } from 'react';
+import {
+  lazy,
+  type ReactNode,
+  Suspense,
+  useEffect,
+  useEffectEvent,
+  useMemo,
+  useState,
+} from 'react';
 import { tinykeys } from 'tinykeys';
 import { useLocation } from 'wouter';
 import { useStore } from 'zustand';
@@ -26,6 +34,8 @@ interface RunBarProps {
   readonly dag: DagDetail;
   readonly functions: Callees;
   readonly prepare: RunRequest['prepare'];
+  /** Stands after the fields, if there are any. */
+  readonly children: ReactNode;
 }
 
 const LevelPicker = lazy(async () => {
@@ -50,7 +60,7 @@ export function RunBar(props: RunBarProps) {
   return <RunForm key={props.dag.name} {...props} />;
 }
 
-function RunForm({ dag, functions, prepare }: RunBarProps) {
+function RunForm({ dag, functions, prepare, children }: RunBarProps) {
   const backend = useBackend();
   const { name } = dag;
   const [, navigate] = useLocation();
@@ -140,6 +150,7 @@ function RunForm({ dag, functions, prepare }: RunBarProps) {
           />
         </Suspense>
         <div className={styles['controls']}>
+          {fields.length > 0 && children}
           <Suspense fallback={<ControlsPlaceholder level={level} />}>
             <LevelPicker
               value={level}

@@ -7,6 +7,7 @@ import { useBackend } from '../../backend/backend.ts';
 import { Button } from '../../ui/Button.tsx';
 import { selectNode } from '../../document/selection-store.ts';
 import { openTab } from '../../document/inspector-tab-store.ts';
+import { openWorkbench } from '../../document/workbench-store.ts';
 import { failureHeadline, type RunFailure } from '../../text/run-failure.ts';
 import { useRequest } from '../../backend/queries.ts';
 import { useRun } from '../../backend/run-store.ts';
@@ -41,7 +42,9 @@ export function FailureReport({ failure }: { readonly failure: RunFailure }) {
           size="small"
           onPress={() => {
             selectNode(node);
+            // A past run has no workbench, and shows the code that ran in a tab.
             openTab('code');
+            openWorkbench('focus');
           }}
         >
           <span className="ellipsis">Open the code of {topNodeOf(node)}</span>

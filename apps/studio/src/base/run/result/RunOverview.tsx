@@ -2,6 +2,7 @@
  * The inspector's content while nothing is selected: the shown run's result, and the runs of this DAG.
  */
 import type { DagName } from '@stormglass/core';
+import type { ReactNode } from 'react';
 import { InvocationsPanel } from './InvocationsPanel.tsx';
 import { ResultPanel } from './ResultPanel.tsx';
 import { useRun } from '../../backend/run-store.ts';
@@ -10,7 +11,13 @@ import { listedRunAddress, runLabAddress, runsAddress } from '../../address/addr
 import { RunFacts } from './RunFacts.tsx';
 import styles from './RunOverview.module.css';
 
-export function RunOverview({ dag }: { readonly dag: DagName | undefined }) {
+interface RunOverviewProps {
+  readonly dag: DagName | undefined;
+  /** Stands below the result. */
+  readonly action: ReactNode;
+}
+
+export function RunOverview({ dag, action }: RunOverviewProps) {
   const invocation = useRun((run) => run.invocation);
   return (
     <div className={styles['overview']}>
@@ -26,6 +33,7 @@ export function RunOverview({ dag }: { readonly dag: DagName | undefined }) {
             <Link href={runLabAddress(invocation)}>Replay in the Lab</Link>
           </h2>
           <ResultPanel />
+          <div className={styles['action']}>{action}</div>
           <RunFacts />
         </>
       )}
