@@ -234,14 +234,24 @@ export class StudioDriver {
     await expect(this.#code()).toBeVisible();
   }
 
+  /** Opens the workbench of the selected node, unless one is open. */
+  async openWorkbench(): Promise<void> {
+    const button = this.page.getByTestId('open-workbench');
+    await expect(button.or(this.#code())).toBeVisible();
+    if (await button.isVisible()) await button.click();
+    await expect(this.#code()).toBeVisible();
+  }
+
   /** Replaces the whole source that is open. */
   async typeSource(source: string): Promise<void> {
+    await this.openWorkbench();
     await this.#code().click();
     await this.page.keyboard.press('ControlOrMeta+a');
     await this.page.keyboard.insertText(source);
   }
 
   async expectSource(source: string): Promise<void> {
+    await this.openWorkbench();
     await expect(this.#code()).toHaveText(source);
   }
 
@@ -421,6 +431,8 @@ export class StudioDriver {
   }
 
   async #clearSelection(): Promise<void> {
+    const workbench = this.page.getByRole('button', { name: 'Close the workbench' });
+    if (await workbench.isVisible()) await workbench.click();
     const close = this.page
       .getByRole('region', { name: 'Inspector' })
       .getByRole('button', { name: 'Close' });

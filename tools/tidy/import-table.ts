@@ -572,6 +572,8 @@ const studioWings: Readonly<Record<string, readonly string[]>> = {
     'canvas',
     'objective',
     'editor',
+    'inputs',
+    'workbench',
     'triggers',
     'flow-forms',
     'versions',

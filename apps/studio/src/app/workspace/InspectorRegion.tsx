@@ -42,7 +42,7 @@ export function InspectorRegion({ dag, isReplaced }: InspectorRegionProps) {
     <section className={styles['inspector']} aria-label="Inspector" data-region>
       <Region>
         {isSelected && !isReplaced && <SelectionInspector />}
-        {(isReplaced || !isSelected) && !isTriggersShown && <RunPanel dag={dag} />}
+        {!isSelected && !isTriggersShown && <RunPanel dag={dag} />}
       </Region>
       {isTriggersShown && (
         // Only hidden while a node is selected, so that unsaved changes of a trigger stay.

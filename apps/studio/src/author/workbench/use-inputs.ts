@@ -12,7 +12,7 @@ import {
   type Texts,
 } from '../../base/document/run-form-store.ts';
 import { spreadText } from '../inputs/input-text.ts';
-import { loadNodeOfRun, loadRunChoices } from './load-run.ts';
+import { loadNodeOfRun, loadRunChoices, type NodeOfRun } from './load-run.ts';
 import { inputsOfRun, NO_INPUTS, withEdits } from './node-inputs.ts';
 import type { Place } from './place.ts';
 
@@ -65,11 +65,11 @@ export function useInputs(
   const { from, edits } = choice;
   const invocation = from === TYPED ? undefined : from;
   const node = place?.node.id;
-  const { value: run, problem } = useRequest(
+  const { value: run, problem } = useRequest<NodeOfRun | null>(
     ['workbench run', invocation, name, node],
     async () =>
       invocation === undefined
-        ? ({ ok: true, value: null } as const)
+        ? { ok: true, value: null }
         : loadNodeOfRun(backend, invocation, name, node),
     (loaded) => loaded?.record.status === 'running' && RUNNING_POLL_MS,
   );

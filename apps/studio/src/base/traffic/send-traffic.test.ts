@@ -19,6 +19,8 @@ const PLAN: TrafficPlan = {
   level: 'causal',
   fields: [field('n')],
   inputs: new Map([['a-n', '{n}']]),
+  saved: new Map(),
+  takesSaved: false,
 };
 
 const refusal = (type: string, status: number, retryAfterMs?: number): ApiResult<never> => ({
@@ -116,4 +118,29 @@ test('each field takes its lines in turn, with the number of the call for {n}', 
   ]);
   const faulty = new Map([['a-order', '1\n1e999']]);
   expect([...inputErrors({ fields, inputs: faulty }).keys()]).toEqual(['a-item', 'a-order']);
+});
+
+test('the calls take the saved inputs in turn, each as a whole', () => {
+  const plan = {
+    ...PLAN,
+    fields: [field('n'), { ...field('note'), isRequired: false }],
+    takesSaved: true,
+    saved: new Map([
+      ['plain', new Map([['a-n', '{n}']])],
+      [
+        'noted',
+        new Map([
+          ['a-n', '0'],
+          ['a-note', 'gift'],
+        ]),
+      ],
+    ]),
+  };
+  expect([1, 2, 3].map((n) => argumentsOfCall(plan, n))).toEqual([
+    { a: { n: 1 } },
+    { a: { n: 0, note: 'gift' } },
+    { a: { n: 3 } },
+  ]);
+  const saved = new Map(plan.saved).set('empty', new Map());
+  expect([...inputErrors({ ...plan, saved }).keys()]).toEqual(['a-n']);
 });
