@@ -80,10 +80,7 @@ async function takeAll(studio: StudioDriver, scheme: Scheme): Promise<void> {
 
   await page.getByTestId('close-run').click();
   await studio.selectNode('rain');
-  await page.getByRole('tab', { name: 'Code' }).click();
-  await page.getByTestId('code-editor').locator('.cm-content').waitFor();
-  await page.getByTestId('show-library').click();
-  await page.getByTestId('toggle-dock').click();
+  await studio.openWorkbench();
   await take(page, `editor-${scheme}`);
 
   if (scheme === 'light') {

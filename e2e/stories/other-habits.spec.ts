@@ -62,6 +62,7 @@ test('other keyboards and pointers work', async ({ context, openSaved, page, stu
 
   await test.step('the line under the code says how to leave it', async () => {
     await studio.selectNode('b');
+    await studio.openWorkbench();
     const code = page.getByRole('textbox', { name: 'Source of' });
     await expect(code).toHaveAccessibleDescription(/Esc, then Tab/u);
     await code.press('ControlOrMeta+a');

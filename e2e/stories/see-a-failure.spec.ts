@@ -1,10 +1,13 @@
 /**
- * A run that fails says why, and where in the user's own source.
+ * A run that fails says why, and where in the user's own source. The workbench mends it on that run's inputs.
  */
-import { test } from '../studio-fixture.ts';
+import { expectAccessibleInBothThemes } from '../accessibility.ts';
+import { switchTo } from '../switch-to.ts';
+import { expect, test } from '../studio-fixture.ts';
 
 test("a function that throws: the node, the words, the user's own line", async ({
   api,
+  page,
   studio,
   unique,
 }) => {
@@ -28,11 +31,54 @@ test("a function that throws: the node, the words, the user's own line", async (
     edges: [{ from: 'count', to: 'then', parameter: 'x' }],
   });
   await studio.openDag(dag);
-  await studio.setArgument('count', 'photo', '{}');
-  await studio.run();
+  await studio.setArgument('count', 'photo', '{"id": 7}');
+  const failed = await studio.run();
   await studio.expectStatus('count', 'failed');
   await studio.expectRunProblem('function-failed', /TypeError: .*line 3/su);
   await studio.expectFailingLine(3, 'return first.length // there are none');
   await studio.selectNode('count');
+  await studio.press('Enter');
+  await studio.expectKeyboardAt('code-editor');
   await studio.expectSourceProblem({ line: 3, column: 16 });
+
+  const key = unique('seen');
+  const stored = () => api.http.get(`/api/v1/keys/${key}`);
+  await test.step('the mended node runs alone on that run’s inputs, and writes nothing', async () => {
+    await studio.setArgument('count', 'photo', '{"id": 8}');
+    await expect(page.getByLabel('Value of photo')).toHaveText('{"id": 7}');
+    await studio.typeSource(
+      `export default async (photo, cloud) => {\n  await cloud.put('${key}', photo.id)\n  return photo.id\n}\n`,
+    );
+    await studio.press('ControlOrMeta+Shift+Enter');
+    await expect(page.getByTestId('node-result')).toHaveText('7');
+    await expect(page.getByTestId('earlier-result')).toContainText('TypeError');
+    await expect(page.getByRole('list', { name: 'Would write' })).toHaveText(`${key}7`);
+    expect((await stored()).status).toBe(404);
+    await expectAccessibleInBothThemes(page, 'workbench');
+  });
+
+  await test.step('the run’s inputs are kept under a name, and run again', async () => {
+    await page.getByTestId('run-again').click();
+    await studio.expectSucceeded('count', 'then');
+    await studio.expectResult(7);
+    expect((await stored()).body).toMatchObject({ value: 7 });
+
+    await page.getByTestId('edit-inputs').click();
+    await studio.answer('Save these inputs');
+    await studio.type('untagged\n');
+    await page.getByLabel('Value of count.photo').fill('{"id": }');
+    await expect(page.getByRole('dialog')).toContainText('does not parse as JSON');
+    await page.getByRole('button', { name: 'untagged', exact: true }).click();
+    await expect(page.getByLabel('Value of count.photo')).toHaveText('{"id": 7}');
+    await studio.answer('Close');
+  });
+
+  await test.step('from Runs, what is published runs again', async () => {
+    await switchTo(page, `/runs?dag=${dag}&status=failed`);
+    await page.getByRole('button', { name: 'Run again with these inputs' }).click();
+    await studio.answer('Run again');
+    await expect(page).toHaveURL(new RegExp(`/r/(?!${failed})`, 'u'));
+    await studio.expectRunProblem('function-failed', /TypeError/u);
+    await expect(page.getByTestId('run-input')).toContainText('7');
+  });
 });

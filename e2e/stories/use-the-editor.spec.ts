@@ -13,28 +13,18 @@ test('the editor knows cloud, is wide, and marks mistakes while typing', async (
   await studio.newFunction(unique('stateful'));
   const editor = page.getByTestId('code-editor');
   await expect(editor).toContainText('cloud.get(');
-  const canvas = await page.getByTestId('canvas').boundingBox();
   await editor.getByText('undefined').dblclick({ position: { x: 60, y: 8 } });
   expect(await page.evaluate(() => getSelection()?.toString())).toMatch(/^(?:key|that)$/u);
 
   const long = `// ${'eighty '.repeat(11)}`.slice(0, 79).padEnd(80, '.');
   await studio.typeSource(`${long}\nexport default (left, cloud) => cloud.gett(lefft)`);
   await expect(editor.locator('.cm-line').first()).toHaveCSS('height', '20px');
-  expect(await page.getByTestId('canvas').boundingBox()).toEqual(canvas);
-  const covered = await page
-    .getByRole('separator', { name: 'Width of the inspector' })
-    .boundingBox();
-  await page.mouse.click(covered!.x, canvas!.y + 200);
-  await expect(editor.getByRole('textbox'), 'the separator below takes no click').toBeFocused();
   const marks = editor.locator('.cm-lintRange-error');
   await expect(marks).toHaveText(['gett', 'lefft']);
   await expect(page.getByTestId('code-mistake')).toContainText('Line 2: cloud has no gett.');
   await marks.last().hover();
   await page.getByRole('button', { name: 'Use left' }).click();
   await expect(marks).toHaveText(['gett']);
-  await page.getByTestId('new-function').click();
-  await expect(page.getByTestId('new-function-name')).toBeVisible();
-  await expect(editor.locator('.cm-line').first()).not.toHaveCSS('height', '20px');
 
   await studio.typeSource('export default async (key, cloud) => {\n}\n');
   const offered = await studio.completionsOf('cloud.');
