@@ -29,12 +29,12 @@ async function follow(standby: LocalPostgres, primary: LocalPostgres | undefined
 export class TestEngine {
   primary: LocalPostgres;
   #servers: readonly LocalPostgres[];
-  readonly #folder: string;
+  readonly folder: string;
   #replaced = 0;
   #databases = 0;
 
   private constructor(folder: string, primary: LocalPostgres, standbys: readonly LocalPostgres[]) {
-    this.#folder = folder;
+    this.folder = folder;
     this.primary = primary;
     // The primary comes last, so that a client has to look for it.
     this.#servers = [...standbys, primary];
@@ -97,7 +97,7 @@ export class TestEngine {
   async replace(ended: LocalPostgres): Promise<void> {
     this.#replaced += 1;
     const standby = await LocalPostgres.start({
-      folder: join(this.#folder, `replacement-${this.#replaced}`),
+      folder: join(this.folder, `replacement-${this.#replaced}`),
       programs,
       port: ended.port,
       isDisposable: true,
@@ -109,6 +109,6 @@ export class TestEngine {
 
   async dispose(): Promise<void> {
     await Promise.all(this.servers.map((server) => server.stop('SIGQUIT')));
-    await rm(this.#folder, { recursive: true, force: true, maxRetries: 5 });
+    await rm(this.folder, { recursive: true, force: true, maxRetries: 5 });
   }
 }

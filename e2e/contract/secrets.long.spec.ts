@@ -91,7 +91,7 @@ async function runShop({ url }: ServerProcess, { proxied }: Outside): Promise<st
     'api.pay.test\n',
   ]);
   const buy = (query = '') =>
-    fetch(`${JSON.parse(apiKeys!).apiKeys[0].url}/buy${query}`, {
+    fetch(`${JSON.parse(apiKeys!).apiKeys[0].url}/buy?token=${HIDDEN.PAY}${query}`, {
       method: 'POST',
       headers: {
         'x-api-key': apiKey.trim(),
@@ -112,7 +112,7 @@ async function runShop({ url }: ServerProcess, { proxied }: Outside): Promise<st
     },
   ]);
 
-  const { invocation } = await (await buy('?fail=1')).json();
+  const { invocation } = await (await buy('&fail=1')).json();
   const accepted = (await run(`invoke tell {"given":"${HIDDEN.JWT}"} --async`)).trim();
   const read = async (path: string) => (await fetch(`${url}/api/v1/${path}`)).text();
   await expect.poll(() => read(`invocations/${accepted}`)).toContain('"result":[true,');

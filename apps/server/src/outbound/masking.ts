@@ -2,7 +2,7 @@
  * Keeps the values of a space's secrets, and the credentials of its callers, out of what the server records of
  * runs. It changes nothing that a function or its caller gets, except by {@link Masking.withPlaceholders}.
  */
-import { encodedEntry, type LogEntry } from '@stormglass/contract';
+import { encodedEntry, logEntry, type LogEntry } from '@stormglass/contract';
 import {
   type Failure,
   type InvocationId,
@@ -147,7 +147,7 @@ export class Masking {
 
   /** The same entry, unless it has something to mask. */
   readonly inEvent = (entry: LogEntry): LogEntry => {
-    const { at, kind, invocation, space, read, mergedAt, worker = '' } = entry;
+    const { at, kind, invocation, space, read, mergedAt, worker } = entry;
     const run = invocation === undefined ? undefined : this.#runs.get(invocation);
     if (run === undefined && this.#current().recorded === undefined) return entry;
     const raw = entry.rawText();
@@ -157,7 +157,8 @@ export class Masking {
     const text = JSON.stringify(maskFields(entry.event(), '', masks, bodies));
     if (text === entry.text()) return entry;
     const head = { at, kind, invocation, space, mergedAt, outcome: read?.outcome };
-    return encodedEntry({ ...head, text }, read?.worker ?? worker);
+    const masked = encodedEntry({ ...head, text }, worker ?? '');
+    return worker === undefined ? logEntry(at, { ...masked.event(), space }) : masked;
   };
 
   inArguments(id: InvocationId, args: ArgumentMap): ArgumentMap {

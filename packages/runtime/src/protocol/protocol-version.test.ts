@@ -20,7 +20,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   18: 'a3684888',
   19: '1f45ab61',
   20: '90f43f8f',
-  21: 'f672e3fe',
+  21: '51396b8b',
 };
 
 /** Versions that have since gained optional fields, which a released peer both ignores and may leave out. */

@@ -2,7 +2,7 @@
  * Base64 with the engine's `Uint8Array` methods, which an isolate's host must enable if they are behind a
  * flag. A page that lacks them has `atob` and `btoa`.
  */
-import { apply, Bytes, charCodeAt, lengthOf } from './primordials.ts';
+import { apply, Bytes, charCodeAt, lengthOf, offsetOf } from './primordials.ts';
 
 function writeWithBtoa(this: Uint8Array): string {
   return btoa(Array.from(this, (byte) => String.fromCodePoint(byte)).join(''));
@@ -20,12 +20,6 @@ const { fromBase64: parse = parseWithAtob } = Bytes as unknown as {
 const { toBase64: write = writeWithBtoa } = Bytes.prototype as unknown as {
   toBase64?: () => string;
 };
-
-const offsetGetter = Object.getOwnPropertyDescriptor(
-  Object.getPrototypeOf(Bytes.prototype),
-  'byteOffset',
-)?.get;
-const offsetOf = (bytes: Uint8Array): unknown => offsetGetter && apply(offsetGetter, bytes, []);
 
 /** V8 13.6 ignores a view's offset here, so such a view is copied. */
 export const toBase64 = (bytes: Uint8Array): string =>

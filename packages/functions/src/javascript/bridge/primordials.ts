@@ -72,6 +72,7 @@ export const subscribe = uncurry(Promise.prototype.then<void, void>);
 /** The type name of a typed array, otherwise `undefined`. User code cannot spoof it. */
 export const typedArrayName = getterOf(getPrototypeOf(Uint8Array.prototype), Symbol.toStringTag);
 const typedArrayLength = getterOf(getPrototypeOf(Uint8Array.prototype), 'length');
+export const offsetOf = getterOf(getPrototypeOf(Uint8Array.prototype), 'byteOffset');
 export const arrayBufferLengthOf = getterOf(ArrayBuffer.prototype, 'byteLength');
 
 /** The value as bytes when it is a `Uint8Array` or an `ArrayBuffer`. */

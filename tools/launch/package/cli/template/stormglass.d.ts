@@ -108,15 +108,17 @@ interface Cloud {
   sleep(ms: number): Promise<void>;
   /**
    * The placeholder of a secret. The server puts the value in its place in a request to one of the
-   * secret’s hosts.
+   * secret’s hosts. A readable secret gives its value.
    * @example cloud.secret('PAY')
    */
   secret(name: string): string;
   /**
-   * HMAC-SHA-256 of a text in hex, with the value of a secret as the key.
+   * An HMAC with the value of a secret as the key; by default SHA-256, in hex.
    * @example await cloud.hmac('HOOK', text)
    */
-  hmac(name: string, text: string): Promise<string>;
+  hmac(
+    name: string, data: string | ArrayBuffer | ArrayBufferView, options?: { algorithm?: string; keyEncoding?: 'utf8' | 'base64' | 'hex'; encoding?: 'hex' | 'base64' | 'base64url' },
+  ): Promise<string>;
   /**
    * Appears in the trace and in the list of events. So does console.log.
    * @example cloud.log('order', { items: 2 })

@@ -878,6 +878,57 @@ var mismatchFailure = (key, { held, offered }) => ({
 	key,
 	detail: `The key ${JSON.stringify(key)} holds a ${held}; a ${offered} cannot be joined into it. Delete the key or use another one.`
 });
+var CHOICES = {
+	algorithm: [
+		"sha256",
+		"sha1",
+		"sha224",
+		"sha384",
+		"sha512",
+		"md5"
+	],
+	keyEncoding: [
+		"utf8",
+		"base64",
+		"base64url",
+		"hex"
+	],
+	encoding: [
+		"hex",
+		"base64",
+		"base64url"
+	]
+};
+var WEBHOOK_PREFIX = /^whsec_/u;
+function choose(choices, given) {
+	const name = typeof given === "string" ? given.toLowerCase().replace("-", "") : given;
+	return name === void 0 ? choices[0] : choices.find((choice) => choice === name);
+}
+var usageOf = (name) => `cloud.hmac: ${name} is one of ${CHOICES[name].join(", ")}.`;
+function hmacSettings(name, value, optionsText = "{}") {
+	const options = JSON.parse(optionsText);
+	const given = new Map(Object.entries(options ?? {}));
+	if (typeof options !== "object" || given.keys().some((one) => !Object.hasOwn(CHOICES, one))) return "cloud.hmac: the options are an object with algorithm, keyEncoding and encoding, and nothing else.";
+	const algorithm = choose(CHOICES.algorithm, given.get("algorithm"));
+	const keyEncoding = choose(CHOICES.keyEncoding, given.get("keyEncoding"));
+	const encoding = choose(CHOICES.encoding, given.get("encoding"));
+	if (algorithm === void 0) return usageOf("algorithm");
+	if (keyEncoding === void 0) return usageOf("keyEncoding");
+	if (encoding === void 0) return usageOf("encoding");
+	if (keyEncoding === "utf8") return {
+		algorithm,
+		keyEncoding,
+		encoding,
+		key: value
+	};
+	const key = value.replace(WEBHOOK_PREFIX, "").replaceAll(/\s/gu, "");
+	return (keyEncoding === "hex" ? /^(?:[\da-f]{2})+$/iu : /^[\w+/-]{2,}={0,2}$/u).test(key) ? {
+		algorithm,
+		keyEncoding,
+		encoding,
+		key
+	} : `cloud.hmac: the value of the secret ${name} is not ${keyEncoding}.`;
+}
 var { apply } = Reflect;
 var { defineProperty, freeze, getPrototypeOf, keys } = Object;
 var { setPrototypeOf } = Object;
@@ -926,6 +977,7 @@ var toIsoText = (date) => isInvalidDate(date) ? "Invalid Date" : isoText(date);
 Promise.prototype.then;
 var typedArrayName = getterOf(getPrototypeOf(Uint8Array.prototype), Symbol.toStringTag);
 var typedArrayLength = getterOf(getPrototypeOf(Uint8Array.prototype), "length");
+var offsetOf = getterOf(getPrototypeOf(Uint8Array.prototype), "byteOffset");
 var arrayBufferLengthOf = getterOf(ArrayBuffer.prototype, "byteLength");
 function asBytes(value) {
 	if (typedArrayName(value) === "Uint8Array") return value;
@@ -969,7 +1021,7 @@ function parseWithAtob(text) {
 }
 var { fromBase64: parse = parseWithAtob } = Bytes;
 var { toBase64: write$1 = writeWithBtoa } = Bytes.prototype;
-var toBase64 = (bytes) => apply(write$1, bytes, []);
+var toBase64 = (bytes) => apply(write$1, offsetOf(bytes) === 0 ? bytes : new Bytes(bytes), []);
 var STRICT = {
 	__proto__: null,
 	lastChunkHandling: "strict"
@@ -1898,11 +1950,18 @@ function invoke(slot, name, given) {
 		return readOne(tag, reply);
 	});
 }
-function hmac(slot, name, text) {
+function bytesOf(data) {
+	if (ArrayBuffer.isView(data)) return new Bytes(data.buffer, data.byteOffset, data.byteLength);
+	return data instanceof ArrayBuffer ? new Bytes(data) : void 0;
+}
+function hmac(slot, name, data, options) {
 	placeholderOf("cloud.hmac", name);
-	if (typeof text !== "string" || text.length > HMAC_LENGTH_MAX) throw new TypeErrorConstructor("cloud.hmac: the second argument is a string of at most 16 MB.");
+	const bytes = typeof data === "string" ? void 0 : bytesOf(data);
+	const text = bytes === void 0 ? data : toBase64(bytes);
+	if (typeof text !== "string" || text.length > HMAC_LENGTH_MAX * (bytes ? 4 / 3 : 1)) throw new TypeErrorConstructor("cloud.hmac: the data is a string or bytes, of at most 16 MB.");
+	const values = texts(toText(name), text, bytes ? "base64" : "text", stringify(options ?? {}));
 	const callSite = new TypeErrorConstructor();
-	return sendRequest(slot, "hmac", texts(toText(name), text), (tag, reply) => {
+	return sendRequest(slot, "hmac", values, (tag, reply) => {
 		if (tag === "hmac") return reply[0] ?? "";
 		throw withCode(callSite, reply[0] ?? "", reply[1] ?? "");
 	});
@@ -1978,7 +2037,7 @@ function makeCloud(slot, id) {
 			return sleep(slot, delayMs);
 		},
 		secret: (name) => placeholderOf("cloud.secret", name),
-		hmac: (name, text) => hmac(slot, name, text),
+		hmac: (name, data, options) => hmac(slot, name, data, options),
 		log: (...values) => {
 			writeLine(slot, "info", values);
 		}
@@ -2128,7 +2187,9 @@ function parseRequest(type, values) {
 		case "hmac": return {
 			type,
 			secret: asText(values[0]),
-			text: asText(values[1])
+			text: asText(values[1]),
+			...values[2] === "base64" && { isBase64Encoded: true },
+			...values[3] !== void 0 && { options: asText(values[3]) }
 		};
 		case "abort": return {
 			type,
@@ -2277,7 +2338,7 @@ var MemoryCall = class {
 			this.#receivers.add(end);
 		});
 	}
-	#sign({ secret, text }) {
+	#sign({ secret, text, isBase64Encoded, options }) {
 		const value = new Map(Object.entries(this.#options.given.secrets ?? {})).get(secret);
 		if (value === void 0) return {
 			status: "signed",
@@ -2287,11 +2348,21 @@ var MemoryCall = class {
 				message: `This test has no secret ${secret}. Pass it as testCloud({ secrets: { ${secret} } }).`
 			}
 		};
+		const settings = hmacSettings(secret, value, options);
+		if (typeof settings === "string") return {
+			status: "signed",
+			outcome: {
+				type: "error",
+				code: "fetch-failed",
+				message: settings
+			}
+		};
+		const { algorithm, key, keyEncoding, encoding } = settings;
 		return {
 			status: "signed",
 			outcome: {
 				type: "hmac",
-				hex: createHmac("sha256", value).update(text).digest("hex")
+				hex: createHmac(algorithm, Buffer.from(key, keyEncoding)).update(text, isBase64Encoded === true ? "base64" : "utf8").digest(encoding)
 			}
 		};
 	}
