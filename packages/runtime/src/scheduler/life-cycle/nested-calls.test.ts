@@ -51,3 +51,10 @@ test('a callee, and a node of an invoked DAG, may have an effect', () => {
   askToSend('run', 1, 'a/d[2]/b/g[0]');
   expect(stage.take('executor.effect-allowed')).toHaveLength(2);
 });
+
+test('a run keeps the version of a callee that it has invoked', () => {
+  const { resolve, scheduler } = invoking();
+  const first = resolve('g');
+  scheduler.registry.putFunction({ ...scheduler.registry.function('g')!, version: 7 });
+  expect(resolve('g', true)).toEqual(first);
+});

@@ -2,7 +2,7 @@
  * The scheduler's part in nested calls: it finds the callees of `cloud.invoke`, and counts the nested calls
  * of limited spaces. Neither waits in the run queue.
  */
-import { type Failure, spaceFull } from '@stormglass/core';
+import { type Failure, spaceFull, succeed } from '@stormglass/core';
 import type { Ports } from '../../ports/ports.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import type { RemoteNodes } from '../placement/remote-nodes.ts';
@@ -55,7 +55,9 @@ export class NestedCalls {
     if (invocation === undefined || executor === undefined || worker === undefined) return;
     const refuse = (failure: Failure): void =>
       ports.transport.send(from, { type: 'executor.resolved', request, outcome: { failure } });
-    const found = plans.ofCallee(invocation.request, name);
+    // Calls of the first version may still be under way, and the plan must go on knowing their nodes.
+    const pinned = invocation.plan.invoked?.get(name);
+    const found = pinned === undefined ? plans.ofCallee(invocation.request, name) : succeed(pinned);
     if (!found.ok) {
       refuse(found.failure);
       return;
