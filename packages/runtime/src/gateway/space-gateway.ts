@@ -39,6 +39,7 @@ import type {
   InvocationAnswer,
   RequestIdentity,
 } from '../protocol/values/request-identity.ts';
+import type { ReadableSecrets } from '../protocol/values/outbound.ts';
 import type { EarlierAttempts } from '../protocol/values/restart-reason.ts';
 import type { CacheQuery, ClusterCalls, KeyHolders } from './cluster-calls.ts';
 import type { KeyWrite, WrittenKey } from './key-writer.ts';
@@ -67,6 +68,7 @@ export interface InvocationRequest {
    * No caller waits for the run. The queue never refuses it, and its time-out does not count its wait there.
    */
   readonly isAccepted?: boolean | undefined;
+  readonly secrets?: ReadableSecrets | undefined;
 }
 
 /** Keys that `clear` deletes together. Definitions go one by one, since all spaces share the registrar. */
@@ -139,6 +141,7 @@ export class SpaceGateway {
       isDryRun: invocation.isDryRun,
       keepsResults: invocation.keepsResults,
       isAccepted: invocation.isAccepted,
+      secrets: invocation.secrets,
     });
   }
 

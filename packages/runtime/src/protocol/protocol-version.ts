@@ -41,6 +41,7 @@
  *     Validated commits: `serializable`, `storage.validate`, `storage.lock`, and `isSequential` in a start.
  *     Nested calls: a start's `subDags`, the shares of a list, `scheduler.resolve` and `scheduler.count-call`.
  * 21: an invocation may bring its `definitions`, be a dry run, and keep its results.
+ *     An invocation and its starts carry the readable `secrets`; `cloud.hmac` takes bytes and options.
  */
 export const PROTOCOL_VERSION = 21;
 

@@ -22,6 +22,24 @@ export const print = (text) => writeLine(process.stdout, text);
 export const remark = (text) => writeLine(process.stderr, text);
 
 /**
+ * Prints a table without a head.
+ *
+ * @param {readonly (readonly string[])[]} rows
+ * @param {string} whenEmpty a remark
+ */
+export function printRows(rows, whenEmpty) {
+  if (rows.length === 0) return remark(whenEmpty);
+  /** @param {string} cell @param {number} column */
+  const padded = (cell, column) =>
+    cell.padEnd(Math.max(...rows.map((row) => row[column]?.length ?? 0)));
+  return print(rows.map((row) => row.map(padded).join('  ').trimEnd()).join('\n'));
+}
+
+/** @param {{ stack?: string } | undefined} error */
+export const framesOf = (error) =>
+  error?.stack?.split('\n').filter((line) => /^\s+at /u.test(line)) ?? [];
+
+/**
  * Indented for a person, and on one line for a program.
  *
  * @param {unknown} value
@@ -35,7 +53,7 @@ export const printValue = (value) =>
  */
 export async function report({ message, problem }, isJson) {
   if (isJson) await print(JSON.stringify(problem));
-  const frames = problem.error?.stack?.split('\n').filter((line) => /^\s+at /u.test(line)) ?? [];
+  const frames = framesOf(problem.error);
   // The message has the first of them.
   const others = problem.errors?.slice(1).map((one) => `  ${one.field}: ${one.message}`) ?? [];
   await remark([message, ...others, ...frames].join('\n'));

@@ -8,7 +8,7 @@ import { loadCodeEditor } from '../../author/editor/load-code-editor.ts';
 import { DeleteFunction } from '../../author/library/DeleteFunction.tsx';
 import { Questions } from '../../author/saving/Questions.tsx';
 import { saveFunction } from '../../author/saving/save.ts';
-import { FunctionEditor } from '../../author/editor/FunctionEditor.tsx';
+import { Workbench } from '../../author/workbench/Workbench.tsx';
 import {
   DELETED_ADDRESS,
   functionAddress,
@@ -58,7 +58,7 @@ function EditedCode({ name }: { readonly name: string }) {
   useCommandKeys({ save: () => void saveFunction(backend, name) });
   return (
     <>
-      <FunctionEditor name={name} />
+      <Workbench name={name} isTitleHidden />
       <Questions />
     </>
   );

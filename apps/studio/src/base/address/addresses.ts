@@ -57,6 +57,10 @@ export const subjectAddress = ({ kind, name }: Subject): string =>
 
 export const functionAddress = (name: string): string => subjectAddress({ kind: 'function', name });
 
+/** The editor or the function's page, whose workbench takes this run's inputs. With `node` it opens there. */
+export const workbenchAddress = (run: ListedRun, node?: string): string =>
+  subjectAddress(subjectOf(run)) + queryText({ node: run.dag && node, inputs: run.invocation });
+
 /** Step at the newest run, whichever that is when the address is opened. */
 export const newestStepAddress = (subject: Subject): string => `${subjectAddress(subject)}?t=live`;
 

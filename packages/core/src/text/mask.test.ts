@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest';
+import { Mask, tracesOf } from './mask.ts';
+
+const maskOf = (value: string): Mask => new Mask(tracesOf(value, '#'));
+const VALUE = 'sk "Live"/7+&=\\é 9f8e';
+
+test('a value is masked in each spelling, and JSON stays valid', () => {
+  const spellings = [VALUE, JSON.stringify(VALUE).slice(1, -1), encodeURIComponent(VALUE)];
+  const json = JSON.stringify({ [VALUE]: spellings.map((one) => `a${one}b`), other: 'Live\\' });
+  expect(JSON.parse(maskOf(VALUE).inJson(json))).toEqual({
+    '#': ['a#b', 'a#b', 'a#b'],
+    other: 'Live\\',
+  });
+});
+
+test('a cut text does not end with the start of a value', () => {
+  const json = JSON.stringify(['x', VALUE]);
+  expect(maskOf(VALUE).inJson(json.slice(0, -4))).toBe('["x","#');
+  expect(maskOf(VALUE).inText(`${VALUE.slice(0, -1)}…`, true)).toBe('#…');
+  expect(maskOf(VALUE).inText(VALUE.slice(0, -1))).toBe(VALUE.slice(0, -1));
+});
+
+test('each line of a private key is masked', () => {
+  const lines = ['MIIEvQIBADANBgkqhkiG9w0BAQEFAASC', 'BKcwggSjAgEAAoIBAQC7VJTUt9Us8cKj'];
+  expect(maskOf(lines.join('\n')).inText(`'${lines.join("' + '")}'`)).toBe("'#' + '#'");
+});
+
+test('a simple value is masked only as a whole word, and never as a number', () => {
+  const json = '{"order":4711,"id":"1947112","pin":"is\\n4711."}';
+  expect(maskOf('4711').inJson(json)).toBe('{"order":4711,"id":"1947112","pin":"is\\n#."}');
+});
