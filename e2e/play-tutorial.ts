@@ -31,7 +31,7 @@ async function writeFunctions(studio: StudioDriver): Promise<void> {
   const { page } = studio;
   const { nextBlock, label, typed } = read('Write two functions');
   await studio.open();
-  await expect(page.getByTestId('start-empty')).toHaveText(label('Start empty'));
+  await expect(page.getByTestId('start-empty')).toHaveText(label('New DAG'));
   await studio.startEmpty();
   await studio.renameDag(typed('welcome'));
   await expect(page.getByTestId('new-function')).toHaveText(label('New'));

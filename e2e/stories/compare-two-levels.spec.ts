@@ -18,7 +18,7 @@ async function press(page: Page, ...names: string[]): Promise<void> {
 test('two levels are compared, and the comparison is passed on', async ({ context, page }) => {
   await test.step('a newcomer loses an update, and sees a level that keeps it', async () => {
     await page.goto('/');
-    await page.getByRole('link', { name: 'break one in the Lab' }).click();
+    await page.getByRole('link', { name: 'Lab', exact: true }).click();
     await press(page, 'Ann reads', 'Ann writes', 'Ben reads', 'Ben writes');
     await expect(page.getByText('Nothing is lost this way.')).toBeVisible();
     await press(page, 'Start again', 'Ann reads', 'Ben reads', 'Ann writes', 'Ben writes');

@@ -121,7 +121,7 @@ test('what is saved or deleted elsewhere is never lost unseen', async ({
     await studio.answer('Restore anyway');
     await expect(page.getByRole('row', { name: 'current' })).toContainText('v4');
 
-    await switchTo(page, '/');
+    await switchTo(page, `/?find=${saved.dag}`);
     await page.getByRole('button', { name: `Delete ${saved.dag}`, exact: true }).click();
     await api.putDag(saved.dag, { ...graphOf(saved), consistency: 'causal' });
     await studio.answer('Delete DAG');

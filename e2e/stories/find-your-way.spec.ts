@@ -11,7 +11,7 @@ const sections = (page: Page) =>
   page.getByRole('navigation', { name: 'Sections' }).getByRole('link');
 
 test('every page has the same sections and theme switch', async ({ page }) => {
-  const titles = ['DAGs', 'Runs', 'Keys', 'Lab', 'Lessons'];
+  const titles = ['DAGs', 'Functions', 'Runs', 'Keys', 'Cluster', 'Lab', 'Lessons', 'Manual', 'Settings'];
   await page.goto('/learn/a-cache-hit');
   await page.getByRole('button', { name: 'Theme' }).press('Enter');
   await expect(page.getByRole('menuitemradio', { name: 'As the system' })).toBeFocused();
@@ -24,6 +24,14 @@ test('every page has the same sections and theme switch', async ({ page }) => {
     await expect(sections(page)).toHaveText(titles);
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
   }
+  await test.step('the manual follows its links, and has its pictures', async () => {
+    await link(page, 'Manual').click();
+    await page.getByRole('article').getByRole('link', { name: 'Limits', exact: true }).first().click();
+    await expect(page).toHaveURL('/manual/functions#limits');
+    await expect(page.getByRole('heading', { name: 'Limits', exact: true })).toBeInViewport();
+    await link(page, 'Tutorial').click();
+    await expect(page.getByRole('article').getByRole('img').first()).toHaveJSProperty('naturalWidth', 1280);
+  });
   await page.setViewportSize({ width: 360, height: 740 });
   await page.getByRole('button', { name: 'Menu' }).click();
   await expectAccessible(page, 'menu');
@@ -76,6 +84,24 @@ test('a race leads to its lesson, and the Lab back to the DAG', async ({
   await expect(link(page, 'Back to Edit')).toHaveAttribute('href', `/d/${name}`);
   await link(page, 'The lost passenger').first().click();
   await expect(page.getByRole('heading', { name: 'Two gangways' })).toBeVisible();
+
+  await test.step('a function’s page has its users, its runs, its code and its races', async () => {
+    await api.invokeFunction(name);
+    await page.goto(`/functions?find=${name}`);
+    await expect(page.getByTestId(`function-${name}`)).toContainText(/in 1 DAG.*all well/u);
+    await link(page, name).click();
+    await expect(page.getByRole('region', { name: 'Used by' })).toContainText(`${name}as count`);
+    await expect(page.getByRole('region', { name: 'Runs' })).toContainText('1 call in the last');
+    await studio.typeSource(
+      `export default async (cloud) => cloud.put('${name}', (await cloud.get('${name}')) + 5)`,
+    );
+    await studio.saveFunction();
+    await studio.expectFunctionSaved();
+    await expectAccessible(page, 'function');
+    await link(page, 'Find races').click();
+    await expect(page.getByRole('article')).toContainText(`both write ${name} = 16`);
+    await expect(link(page, 'Back to Edit')).toHaveAttribute('href', `/f/${name}`);
+  });
 });
 
 const TOKEN = 'correct-horse-battery';
@@ -93,7 +119,7 @@ withToken(
     await put('/dags/parrot', { nodes: [{ id: 'echo', function: 'echo' }] });
     for (const address of ['/lab', '/learn']) {
       await page.goto(address);
-      await expect(sections(page)).toHaveText(['Lab', 'Lessons', 'Sign in']);
+      await expect(sections(page)).toHaveText(['Lab', 'Lessons', 'Manual', 'Sign in']);
     }
     await page.goto('/s/team/d/parrot');
     await page.getByLabel('Token').fill(TOKEN);

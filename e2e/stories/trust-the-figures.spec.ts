@@ -21,7 +21,7 @@ test('many runs keep their order and hide no other DAG, whatever the clock of th
   const ids: string[] = [];
   while (ids.length < 60) ids.unshift((await api.invokeDag(busy)).invocation);
   await page.clock.setSystemTime('2001-01-01');
-  await studio.open();
+  await page.goto('./?all=1');
   await expect(page.getByTestId(`dag-${quiet}`)).toContainText(DATE_AND_TIME);
   await api.putFunction(busy, 'export default () => { throw 1 }');
   await api.http.invokeDag(quiet);

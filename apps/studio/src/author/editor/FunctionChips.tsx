@@ -107,7 +107,7 @@ export function FunctionChips({ saved, code }: FunctionChipsProps) {
           File
         </Chip>
       )}
-      {env === undefined && code.source.includes('process.env') && (
+      {env === undefined && (
         <Chip label="Add a variable" isOffer onPress={() => setOpen({ kind: 'env' })}>
           <Plus size={14} aria-hidden />
           Variable

@@ -1,0 +1,42 @@
+import type { TrafficRow } from '@stormglass/contract';
+import { expect, test } from 'vitest';
+import { headlineOf, marksOf, unmarkedText, worstFirst } from './health.ts';
+
+const row = (name: string, figures: Partial<TrafficRow> = {}): TrafficRow => ({
+  ...{ name, runs: 10, failed: 0, judged: 10, untraced: 0, series: [] },
+  ...figures,
+});
+
+const headline = (dags: TrafficRow[], functions: TrafficRow[] = []) =>
+  headlineOf({ seconds: 1_800, intervalSeconds: 60, from: '', dags, functions, triggers: [] });
+
+test('harm comes before warnings, and those before mere runs', () => {
+  const rows = [
+    row('idle', { runs: 0 }),
+    row('well'),
+    row('stale', { stale: 500 }),
+    row('failing', { failed: 1 }),
+    row('losing', { lostUpdates: 6 }),
+  ];
+  expect(rows.toSorted(worstFirst)).toEqual(rows.toReversed());
+});
+
+test('a mark says when it is an estimate or a bound, and links only to runs that it counts', () => {
+  const sampled = row('a', { judged: 1, failed: 2, stale: 30, lostUpdates: 1, incomplete: true });
+  expect(marksOf(sampled).map(({ text }) => text)).toEqual([
+    'at least 1 lost update',
+    '2 failed',
+    'about 30 stale reads',
+  ]);
+  expect(marksOf(row('f', { failed: 1, errors: 4 }))).toEqual([{ text: '4 failed', tone: 'danger' }]);
+  expect(unmarkedText(row('a', { judged: 0, untraced: 10 }))).toBe('none failed');
+});
+
+test('the headline names the worst DAG, and a function only for its own runs', () => {
+  expect(headline([row('a', { failed: 2 })], [row('f', { errors: 9 })])).toEqual({
+    subject: { kind: 'dag', name: 'a' },
+    text: 'failed 2 of 10 runs in the last 30 minutes',
+  });
+  expect(headline([row('a')], [row('f', { lostUpdates: 3 })]).text).toMatch(/^lost 3 updates/u);
+  expect(headline([row('a')], [row('f')]).text).toMatch(/^20 runs .* none failed$/u);
+});
