@@ -43,7 +43,7 @@ test('versions of a DAG are compared and restored', async ({ api, page, studio }
   await studio.expectResult(2);
 
   await api.putDag('total', chain('one', 'b'));
-  await page.goto('./');
+  await page.goto('./?find=total');
   await page.getByRole('button', { name: 'Delete total' }).click();
   await expect(page.getByRole('dialog')).toContainText('you can restore it');
   await page.getByRole('button', { name: 'Delete DAG' }).click();
