@@ -32,7 +32,7 @@ catalog:
   '@types/semver': 7.8.0
   '@types/ws': 8.18.2
   '@vitejs/plugin-react': 6.3.0
-  '@xyflow/react': 12.12.1
+  '@xyflow/react': 13.1.0
   '@vitest/browser-playwright': 5.1.1
   acorn: 8.19.0
   ajv: 8.20.0
@@ -76,6 +76,7 @@ catalog:
   semver: 7.8.6
   string_decoder: 1.3.0
   tinykeys: 4.0.0
+  tinyqueue: 3.0.0
   typescript: 7.0.2
   undici: 8.12.4
   url: 0.11.4

@@ -266,6 +266,7 @@ const studioPackages = [
   'react-resizable-panels',
   'strip-ansi',
   'tinykeys',
+  'tinyqueue',
   'uqr',
   'idb-keyval',
   '@tanstack/react-query',

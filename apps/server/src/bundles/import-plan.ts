@@ -11,6 +11,7 @@ import {
   type Failure,
   type FunctionDefinition,
   functionsCalledBy,
+  isNoteName,
   type Result,
   succeed,
   validateDag,
@@ -179,7 +180,8 @@ export class ImportPlan {
     const ids = new Set(nodes.map(({ id }) => id));
     const present = this.#deps.catalog.dags.named(bundled.name)?.layout;
     const layout =
-      bundled.layout ?? (present && new Map([...present].filter(([id]) => ids.has(id))));
+      bundled.layout ??
+      (present && new Map([...present].filter(([id]) => ids.has(id) || isNoteName(id))));
     const draft = { ...bundled, nodes, ...(layout && { layout }) };
     this.#dags.add(draft, (before) => areEqualDags(before, draft), this.#drafts.onConflict);
   }

@@ -8,24 +8,26 @@ import {
   type Dag,
   type DagNode,
   type FunctionDefinition,
+  isNoteName,
   type NodeId,
   type NodePlace,
   withCallee,
 } from '@stormglass/core';
 import type * as z from 'zod';
 
-/** Keeps the positions of existing nodes. Reads own properties only, so a node may be called `__proto__`. */
+/** Keeps the notes and the places of nodes. Reads own properties only, so a node may be called `__proto__`. */
 function layoutOf(
   layout: Readonly<Record<string, NodePlace>>,
   nodes: readonly { readonly id: NodeId }[],
 ): ReadonlyMap<NodeId, NodePlace> {
   const places = new Map(Object.entries(layout));
-  return new Map(
-    nodes.flatMap(({ id }) => {
+  return new Map([
+    ...nodes.flatMap(({ id }) => {
       const place = places.get(id);
       return place === undefined ? [] : [[id, place] as const];
     }),
-  );
+    ...[...places].filter(([name]) => isNoteName(name)),
+  ]);
 }
 
 export function draftOf(name: string, body: z.output<typeof dagBody>): DagDraft {

@@ -1,7 +1,6 @@
 /**
  * The main screen: the DAG in the middle, functions on the left, the inspector on the right, events below.
  */
-// Imported first, so that the studio's styles override React Flow's.
 import '@xyflow/react/dist/style.css';
 import { ReactFlowProvider } from '@xyflow/react';
 import { lazy, useEffect } from 'react';

@@ -2,9 +2,17 @@
  * Bodies of `/api/v1/dags` (docs/http.md).
  */
 import * as z from 'zod';
-import { allLevels, type DagNode } from '@stormglass/core';
+import { allLevels, type DagNode, isNoteName, NOTE_LENGTH_MAX, NOTES_MAX } from '@stormglass/core';
 import { dagEdge, dagEdgesBody, dagNode, dagNodesBody, runTimeoutMs } from './dag-parts.ts';
 import { objective, shownObjective } from './scaling.ts';
+
+function hasNotesWithinLimits(layout: object): boolean {
+  const notes = Object.keys(layout).filter((name) => isNoteName(name));
+  return (
+    notes.length <= NOTES_MAX &&
+    notes.every((name) => name.length - name.indexOf(' ') - 1 <= NOTE_LENGTH_MAX)
+  );
+}
 
 export const dagBody = z.strictObject({
   nodes: dagNodesBody,
@@ -12,7 +20,13 @@ export const dagBody = z.strictObject({
   consistency: z.enum(allLevels).optional(),
   timeoutMs: runTimeoutMs.optional(),
   objective: objective.optional(),
-  layout: z.record(z.string(), z.strictObject({ x: z.number(), y: z.number() })).optional(),
+  layout: z
+    .record(z.string(), z.strictObject({ x: z.number(), y: z.number() }))
+    .refine(
+      hasNotesWithinLimits,
+      `takes at most ${NOTES_MAX} notes of ${NOTE_LENGTH_MAX} characters`,
+    )
+    .optional(),
   // This field and those below let the body of a GET be sent back in a PUT. They are ignored, except that
   // the `etag` of a deleted version restores its history too.
   name: z.string().optional(),

@@ -3,16 +3,19 @@ import type { NodeId } from '@stormglass/core';
 import { Background, ReactFlow } from '@xyflow/react';
 import { useMemo, useRef, useState } from 'react';
 import { CanvasControls } from '../../author/canvas/CanvasControls.tsx';
+import { CanvasLayers } from '../../author/canvas/CanvasLayers.tsx';
+import { useSwipeToPan } from '../../author/canvas/interactions/use-swipe-to-pan.ts';
 import { edgeTypes, nodeTypes } from '../../author/canvas/Canvas.tsx';
 import {
   MIN_ZOOM,
   stopFittingOnUserMove,
   useDetail,
+  useNotesInView,
   useStartViewport,
   useSteadyView,
 } from '../../author/canvas/viewport.ts';
 import { createFlowModel, type FlowEdge, type FlowNode } from '../../author/canvas/flow-model.ts';
-import { applySelection } from '../../author/canvas/use-canvas-flow.ts';
+import { applySelection, withHeights } from '../../author/canvas/use-canvas-flow.ts';
 import { useTheme } from '../../base/design/theme.ts';
 import type { Callees } from '../../base/document/callees.ts';
 import type { DagDocument } from '../../base/document/document.ts';
@@ -26,7 +29,11 @@ interface PastCanvasProps {
   readonly hasDags: boolean;
 }
 
-function flowOf({ document, callees, hasDags }: PastCanvasProps, selected: NodeId | undefined) {
+function flowOf(
+  { document, callees, hasDags }: PastCanvasProps,
+  selected: NodeId | undefined,
+  heights: ReadonlyMap<NodeId, number>,
+) {
   const { nodes, edges } = createFlowModel()({
     document,
     callees,
@@ -34,7 +41,7 @@ function flowOf({ document, callees, hasDags }: PastCanvasProps, selected: NodeI
     selectedNodes: new Set(selected === undefined ? [] : [selected]),
     selectedEdges: new Set(),
     dragged: new Map(),
-    heights: new Map(),
+    heights,
     tabStop: undefined,
     functionProblems: new Map(),
   });
@@ -51,16 +58,19 @@ function flowOf({ document, callees, hasDags }: PastCanvasProps, selected: NodeI
 export function PastCanvas({ document, callees, hasDags }: PastCanvasProps) {
   const region = useRef<HTMLDivElement>(null);
   const [isReady, setReady] = useState(false);
+  const [heights, setHeights] = useState<ReadonlyMap<NodeId, number>>(new Map());
   const selected = useSelectedNode();
   const theme = useTheme();
   const flow = useMemo(
-    () => flowOf({ document, callees, hasDags }, selected),
-    [document, callees, hasDags, selected],
+    () => flowOf({ document, callees, hasDags }, selected, heights),
+    [document, callees, hasDags, selected, heights],
   );
+  useNotesInView(document.notes);
   const start = useStartViewport(region, flow.nodes);
   const detail = useDetail(region, start);
   useSteadyView(region);
   useNoPageZoom(region);
+  useSwipeToPan(region);
   return (
     <div
       ref={region}
@@ -83,17 +93,21 @@ export function PastCanvas({ document, callees, hasDags }: PastCanvasProps) {
           onInit={() => setReady(true)}
           onMoveStart={stopFittingOnUserMove}
           onMove={detail.follow}
-          onNodesChange={applySelection}
+          onNodesChange={(changes) => {
+            applySelection(changes);
+            setHeights((before) => withHeights(before, changes));
+          }}
           nodesDraggable={false}
           nodesConnectable={false}
           edgesFocusable={false}
           deleteKeyCode={null}
           selectionKeyCode={null}
           multiSelectionKeyCode={null}
-          colorMode={theme}
+          forceColorMode={theme}
           aria-label="Canvas"
         >
           <Background gap={24} size={1.5} color="var(--dots)" />
+          <CanvasLayers {...flow} notes={document.notes} detail={detail.level} isReadOnly />
           <CanvasControls isReadOnly />
         </ReactFlow>
       )}

@@ -1,5 +1,4 @@
 /** Canvas, events and inspector for a graph that can be looked at but not changed. */
-// Imported first, so that the studio's styles override React Flow's.
 import '@xyflow/react/dist/style.css';
 import type { DagDetail, FunctionDetail } from '@stormglass/contract';
 import { ReactFlowProvider } from '@xyflow/react';

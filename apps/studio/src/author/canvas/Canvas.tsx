@@ -9,7 +9,7 @@ import {
   type ReactFlowInstance,
   SelectionMode,
 } from '@xyflow/react';
-import { type ReactNode, useRef, useState } from 'react';
+import { lazy, type MouseEvent, type ReactNode, Suspense, useRef, useState } from 'react';
 import { selectionStore, selectNode } from '../../base/document/selection-store.ts';
 import { useTheme } from '../../base/design/theme.ts';
 import { CanvasControls } from './CanvasControls.tsx';
@@ -20,6 +20,7 @@ import {
   stopFittingOnUserMove,
   useDetail,
   useFitWhenKnown,
+  useNotesInView,
   useStartViewport,
   useSteadyView,
 } from './viewport.ts';
@@ -38,21 +39,32 @@ import { useNoPageZoom } from '../../base/ui/use-no-page-zoom.ts';
 import { useRenamedSelection } from '../../base/document/use-renamed-selection.ts';
 import { PasteTarget } from './interactions/PasteTarget.tsx';
 import { deferredModule } from '../../base/ui/deferred-module.ts';
+import { useDocument } from '../../base/document/document-store.ts';
+import { CanvasLayers } from './CanvasLayers.tsx';
+import { useSwipeToPan } from './interactions/use-swipe-to-pan.ts';
+import { menuHandlers } from './menu/open-menu.ts';
 import styles from './Canvas.module.css';
 
 const useGestureAids = deferredModule(() => import('./interactions/GestureAids.tsx'));
+
+const ContextMenu = lazy(async () => ({
+  default: (await import('./menu/ContextMenu.tsx')).ContextMenu,
+}));
 
 export const nodeTypes = { function: FunctionNode };
 export const edgeTypes = { function: FunctionEdge };
 /** Below this many nodes an overview would only repeat the picture. */
 const MINIMAP_NODES_MIN = 16;
 
-/** A click without Shift reduces a multiple selection, or that of an output, to the clicked node. */
-function pickOne({ shiftKey }: { readonly shiftKey: boolean }, { id }: FlowNode): void {
+/** A plain click reduces a multiple selection, or that of an output, to the clicked node. */
+function pickOne({ shiftKey, ctrlKey, metaKey }: MouseEvent, { id }: FlowNode): void {
   const { nodes, output } = selectionStore.getState();
-  if (!shiftKey && (nodes.size > 1 || output !== undefined)) selectNode(id);
+  if (shiftKey || ctrlKey || metaKey) return;
+  if (nodes.size > 1 || output !== undefined) selectNode(id);
 }
 
+const multiSelectionKeys = ['Shift', 'Control', 'Meta'];
+const stopFitting = () => keepFitted(false);
 const panButtons = [1, 2];
 const snapGrid: [number, number] = [8, 8];
 const ariaLabels = { 'minimap.ariaLabel': 'Overview of the DAG' };
@@ -69,11 +81,18 @@ export function Canvas({ children }: { readonly children?: ReactNode }) {
   const paneClick = usePaneClick();
   const theme = useTheme();
   const announcement = useInteraction((state) => state.announcement);
-  const isEmpty = flow.nodes.length === 0;
+  const { notes } = useDocument();
+  const menu = useInteraction(({ interaction }) =>
+    interaction.kind === 'menu' ? interaction : undefined,
+  );
+  const isWriting = useInteraction(({ interaction }) => interaction.kind === 'writing-note');
+  const isEmpty = flow.nodes.length + (notes?.length ?? 0) === 0 && !isWriting;
+  useNotesInView(notes);
   const start = useStartViewport(region, flow.nodes);
   const detail = useDetail(region, start);
   useSteadyView(region);
   useNoPageZoom(region);
+  useSwipeToPan(region);
   useFitWhenKnown();
   useRenamedSelection();
   return (
@@ -98,12 +117,14 @@ export function Canvas({ children }: { readonly children?: ReactNode }) {
           onMove={detail.follow}
           onNodesChange={flow.onNodesChange}
           onEdgesChange={flow.onEdgesChange}
-          onNodeDragStart={() => keepFitted(false)}
+          onNodeDragStart={stopFitting}
+          onNodeDrag={flow.onDrag}
           onNodeDragStop={flow.onDragStop}
           onSelectionDragStop={flow.onSelectionDragStop}
           onNodeClick={pickOne}
           {...paneClick}
           {...connecting}
+          {...menuHandlers}
           defaultViewport={start}
           minZoom={MIN_ZOOM}
           maxZoom={2}
@@ -118,12 +139,12 @@ export function Canvas({ children }: { readonly children?: ReactNode }) {
           connectOnClick
           deleteKeyCode={null}
           selectionKeyCode={null}
-          multiSelectionKeyCode="Shift"
+          multiSelectionKeyCode={multiSelectionKeys}
           panActivationKeyCode="Space"
           disableKeyboardA11y
           edgesFocusable={false}
           zoomOnDoubleClick={false}
-          colorMode={theme}
+          forceColorMode={theme}
           ariaLabelConfig={ariaLabels}
           aria-label="Canvas"
         >
@@ -139,6 +160,7 @@ export function Canvas({ children }: { readonly children?: ReactNode }) {
             />
           )}
           {children}
+          <CanvasLayers nodes={flow.nodes} edges={flow.edges} notes={notes} detail={detail.level} />
           <CanvasControls />
           <CanvasKeys region={region} />
           {aids && <aids.GestureAids region={region} />}
@@ -147,6 +169,7 @@ export function Canvas({ children }: { readonly children?: ReactNode }) {
         </ReactFlow>
       )}
       {isEmpty ? <EmptyCanvas /> : null}
+      <Suspense>{menu && <ContextMenu region={region} menu={menu} />}</Suspense>
       <PasteTarget region={region} />
       <p className="visually-hidden" aria-live="polite">
         {announcement}

@@ -19,7 +19,8 @@ import { outputId, outputsOf, outputText } from '../../base/document/outputs.ts'
 import { editOutput, selectedOutput } from './selected-output.ts';
 import { leaveSubDag, openSubDag } from './sub-dag-navigation.ts';
 import { keepFitted, useFit, usePlaceInView, useReveal } from './viewport.ts';
-import { disconnectInputs, removeOutput, removeSelected } from './gestures.ts';
+import { disconnectInputs, removeOutput, removeSelected, startNote } from './gestures.ts';
+import { openMenuByKey } from './menu/open-menu.ts';
 import {
   announce,
   clearRefusal,
@@ -188,6 +189,8 @@ export function CanvasKeys({ region }: { readonly region: CanvasRef }) {
       'nudge-down': () => nudge(0, 1),
       'quick-add': () =>
         interact({ kind: 'adding', ...middle(), link: undefined, ...atSelectedOutput() }),
+      'add-note': () => startNote(middle().place),
+      menu: () => openMenuByKey(region.current, focusedNode(region.current)),
       connect: () => startConnecting(backend),
       rename: renameSelected,
       disconnect: () => disconnectInputs(selectionStore.getState().nodes),

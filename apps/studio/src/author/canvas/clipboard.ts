@@ -2,7 +2,7 @@
  * Nodes as text: a copy is a DAG as `PUT /dags/<name>` takes it, so it can go into a chat, a file, another
  * studio, and back. Pure.
  */
-import type { DagEdge, NodeId, NodePlace } from '@stormglass/core';
+import { type DagEdge, freeNoteId, type NodeId, type NodePlace } from '@stormglass/core';
 import type { Callees } from '../../base/document/callees.ts';
 import { applyGesture, type Command } from '../../base/document/command.ts';
 import { type DagDocument, EMPTY_DOCUMENT, toDagBody } from '../../base/document/document.ts';
@@ -67,6 +67,8 @@ export function pasteOf(
     if (refusalOf(tried, callees, edge) === undefined) fitting.push(edge);
   }
   for (const edge of edges) if (fitting.includes(edge)) perform({ type: 'connect', edge });
+  for (const note of part.notes ?? [])
+    perform({ ...note, ...shift(note), type: 'set-note', id: freeNoteId(after.notes ?? []) });
   const { consistency, timeoutMs } = part;
   // On an empty canvas the paste is the whole DAG.
   if (document.nodes.length === 0 && names.size > 0)

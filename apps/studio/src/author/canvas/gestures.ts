@@ -1,7 +1,14 @@
 /**
  * The edits that canvas gestures make to the document, each with its undo label.
  */
-import { calleeOf, type DagEdge, type NodeId, type NodePlace } from '@stormglass/core';
+import {
+  calleeOf,
+  type DagEdge,
+  freeNoteId,
+  type NodeId,
+  type NodePlace,
+  NOTES_MAX,
+} from '@stormglass/core';
 import type { Backend } from '../../base/backend/backend.ts';
 import { getCallees } from '../../base/document/callee-store.ts';
 import { calleeKey, type CalleeName } from '../../base/document/callees.ts';
@@ -10,7 +17,8 @@ import { edgeKey, type EdgeKey } from '../../base/document/document.ts';
 import { type Output, outputId, outputText } from '../../base/document/outputs.ts';
 import { clearSelection, selectNode, selectOutput } from '../../base/document/selection-store.ts';
 import { unusedNodeId } from '../../base/document/unused-node-id.ts';
-import { announce, type LinkEnd, showNote } from './interaction-store.ts';
+import { insertionInto } from './insertion.ts';
+import { announce, interact, type LinkEnd, showNote } from './interaction-store.ts';
 import { linkEdge } from './link-edge.ts';
 import { freeShift, onGrid } from './placement.ts';
 
@@ -46,6 +54,37 @@ export function addNodeOf(
   return id;
 }
 
+export const edgeWithKey = (key: EdgeKey | undefined): DagEdge | undefined =>
+  getDocument().edges.find((edge) => edgeKey(edge) === key);
+
+/** Inserts a node without edges into an edge, or a new node if only a callee is given. */
+export function insertNode(
+  backend: Backend,
+  node: CalleeName & { readonly id?: NodeId },
+  wanted: NodePlace,
+  edge: DagEdge,
+): NodeId {
+  const id = node.id ?? unusedNodeId(getDocument(), calleeOf({ ...node, id: '' }));
+  const [parameter] = getCallees(backend)?.get(calleeKey(node))?.parameters ?? [];
+  const place = onGrid(wanted);
+  performGesture(
+    `Insert ${id}`,
+    ...(node.id === undefined ? [{ ...node, type: 'add-node', id, place } as const] : []),
+    ...insertionInto(getDocument(), edge, { id, place, parameter }),
+  );
+  selectNode(id);
+  showNote(`Inserted ${id} between ${edge.from} and ${edge.to}.`);
+  return id;
+}
+
+/** Opens the field of a new note. */
+export function startNote(place: NodePlace): void {
+  const { notes = [] } = getDocument();
+  if (notes.length >= NOTES_MAX) showNote(`A DAG has at most ${NOTES_MAX} notes.`);
+  else
+    interact({ kind: 'writing-note', note: { id: freeNoteId(notes), text: '', ...onGrid(place) } });
+}
+
 export function connectPorts(edge: DagEdge): void {
   performGesture(`Connect ${edge.from} to ${edge.to}`, { type: 'connect', edge });
   announce(
@@ -70,11 +109,11 @@ export function removeOutput(node: NodeId, before: Output): void {
   showNote(`${label}. Undo brings it back.`);
 }
 
-export function moveTo(places: readonly (readonly [NodeId, NodePlace])[], label?: string): void {
+export function moveTo(places: readonly (readonly [NodeId, NodePlace])[]): void {
   const [first] = places;
   if (first === undefined) return;
   const name = places.length === 1 ? `Move ${first[0]}` : `Move ${places.length} nodes`;
-  performGesture(label ?? name, { type: 'move-nodes', places });
+  performGesture(name, { type: 'move-nodes', places });
 }
 
 export function removeSelected(nodes: ReadonlySet<NodeId>, edges: ReadonlySet<EdgeKey>): void {

@@ -1,7 +1,7 @@
 /**
  * The interaction in progress on the canvas. There is one at a time, and it is not part of the document.
  */
-import type { DagEdge, NodeId, NodePlace } from '@stormglass/core';
+import type { DagEdge, NodeId, NodePlace, Note } from '@stormglass/core';
 import { createStore, useStore } from 'zustand';
 import type { EdgeKey } from '../../base/document/document.ts';
 import type { Output } from '../../base/document/outputs.ts';
@@ -46,6 +46,10 @@ export type Interaction =
   | { readonly kind: 'editing-port'; readonly node: NodeId; readonly parameter: string | undefined }
   | { readonly kind: 'repeating'; readonly node: NodeId; readonly backEdge: DagEdge }
   | { readonly kind: 'renaming'; readonly node: NodeId }
+  /** A new note has no text, and is not in the document yet. */
+  | { readonly kind: 'writing-note'; readonly note: Note }
+  /** The context menu of the note, or else of the selection. `at` is in pixels of the window. */
+  | { readonly kind: 'menu'; readonly at: NodePlace; readonly note?: Note | undefined }
   | {
       readonly kind: 'adding';
       /** Where the node goes, canvas pixels. */
@@ -54,6 +58,8 @@ export type Interaction =
       readonly anchor: NodePlace;
       /** Connect the new node to this. */
       readonly link: LinkEnd | undefined;
+      /** Insert the new node into this edge. */
+      readonly edge?: EdgeKey;
     };
 
 export interface ShownRefusal extends Refusal {
@@ -66,6 +72,8 @@ interface CanvasState {
   readonly interaction: Interaction;
   /** The connection that the dragged link will replace. */
   readonly movedEdge: EdgeKey | undefined;
+  /** The edge into which the dragged node or function would be inserted. */
+  readonly dropEdge: EdgeKey | undefined;
   readonly refusal: ShownRefusal | undefined;
   /** The text of the live region for screen readers. */
   readonly announcement: string;
@@ -76,6 +84,7 @@ interface CanvasState {
 export const interactionStore = createStore<CanvasState>(() => ({
   interaction: { kind: 'idle' },
   movedEdge: undefined,
+  dropEdge: undefined,
   refusal: undefined,
   announcement: '',
   note: undefined,

@@ -33,7 +33,7 @@ export function freeShift(
 const NODE_HEIGHT_USUAL = 176;
 
 /** How far apart the columns of a DAG stand. */
-const COLUMN = NODE_WIDTH + 7 * GRID;
+export const COLUMN = NODE_WIDTH + 7 * GRID;
 
 /** `wanted`, or the first place to its right at which a node overlaps no other. */
 export function clearPlace(document: DagDocument, wanted: NodePlace): NodePlace {

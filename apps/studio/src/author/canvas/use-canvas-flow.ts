@@ -2,24 +2,27 @@
  * React Flow's nodes, edges and change handlers. A drag is local state until it ends as one command.
  */
 import { dagsCalledBy, type NodeId, type NodePlace } from '@stormglass/core';
-import type { EdgeChange, NodeChange } from '@xyflow/react';
+import type { EdgeChangeset, NodeChangeset } from '@xyflow/react';
 import { useCallback, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { useCallees, useDags } from '../../base/document/callee-store.ts';
 import { calleeKey } from '../../base/document/callees.ts';
 import type { DagDocument } from '../../base/document/document.ts';
 import { hasDraft } from '../../base/document/open-document.ts';
-import { useDocument } from '../../base/document/document-store.ts';
+import { useBackend } from '../../base/backend/backend.ts';
+import { getDocument, useDocument } from '../../base/document/document-store.ts';
 import { selectionStore, selectMany } from '../../base/document/selection-store.ts';
 import { useFunctions } from '../../base/document/function-store.ts';
 import { createFlowModel, type FlowEdge, type FlowNode } from './flow-model.ts';
-import { moveTo } from './gestures.ts';
+import { boxOf } from './edges/wires.ts';
+import { insertNode, moveTo } from './gestures.ts';
+import { takeDropEdge, useAimAtEdge } from './interactions/use-drop-edge.ts';
 
 type Places = ReadonlyMap<NodeId, NodePlace>;
 const NO_PLACES: Places = new Map();
 
-export function applySelection(changes: readonly NodeChange<FlowNode>[]): void {
-  const picked = changes.filter((change) => change.type === 'select');
+export function applySelection(changes: NodeChangeset<FlowNode>): void {
+  const picked = changes.getByType('select');
   if (picked.length === 0) return;
   const { nodes, edges, selectedNode } = selectionStore.getState();
   const next = new Set(nodes);
@@ -33,8 +36,8 @@ export function applySelection(changes: readonly NodeChange<FlowNode>[]): void {
   selectMany(next, edges, focus);
 }
 
-function applyEdgeSelection(changes: readonly EdgeChange<FlowEdge>[]): void {
-  const picked = changes.filter((change) => change.type === 'select');
+function applyEdgeSelection(changes: EdgeChangeset<FlowEdge>): void {
+  const picked = changes.getByType('select');
   if (picked.length === 0) return;
   const { nodes, edges, selectedNode } = selectionStore.getState();
   const next = new Set(edges);
@@ -46,21 +49,22 @@ function applyEdgeSelection(changes: readonly EdgeChange<FlowEdge>[]): void {
 }
 
 /** Heights grow where a run is shown inside a node; they are no part of the document. */
-function withHeights(
+export function withHeights(
   heights: ReadonlyMap<NodeId, number>,
-  changes: readonly NodeChange<FlowNode>[],
+  changes: NodeChangeset<FlowNode>,
 ): ReadonlyMap<NodeId, number> {
+  const measured = changes.getByType('dimensions');
+  if (measured.length === 0) return heights;
   const next = new Map(heights);
-  for (const change of changes) {
-    if (change.type === 'dimensions' && change.dimensions !== undefined) {
-      next.set(change.id, change.dimensions.height);
-    }
-  }
+  for (const { id, dimensions } of measured)
+    if (dimensions !== undefined) next.set(id, dimensions.height);
   return next;
 }
 
 /** Places while a drag goes on; at its end they become one gesture of the document. */
 function useDraggedPlaces() {
+  const backend = useBackend();
+  const aimAt = useAimAtEdge();
   const [dragged, setDragged] = useState<Places>(NO_PLACES);
   const latest = useRef<Places>(NO_PLACES);
   const show = useCallback((places: Places) => {
@@ -68,21 +72,33 @@ function useDraggedPlaces() {
     setDragged(places);
   }, []);
   const follow = useCallback(
-    (changes: readonly NodeChange<FlowNode>[]) => {
+    (changes: NodeChangeset<FlowNode>) => {
       const next = new Map(latest.current);
-      for (const change of changes) {
-        if (change.type !== 'position' || change.dragging !== true) continue;
-        if (change.position !== undefined) next.set(change.id, change.position);
-      }
+      for (const { id, dragging, position } of changes.getByType('position'))
+        if (dragging === true && position !== undefined) next.set(id, position);
       if (next.size > 0) show(next);
     },
     [show],
   );
+  // A node with edges is only moved: in a dense DAG it is always over some edge.
+  const aim = useCallback(
+    (_event: unknown, node: FlowNode, all: readonly FlowNode[]) => {
+      const isLoose = getDocument().edges.every(
+        ({ from, to }) => from !== node.id && to !== node.id,
+      );
+      if (all.length === 1 && isLoose) aimAt(boxOf(node));
+    },
+    [aimAt],
+  );
   const finish = useCallback(() => {
-    moveTo([...latest.current]);
+    const [places, edge] = [[...latest.current], takeDropEdge()];
+    const [id, place] = places[0] ?? [];
+    const node = getDocument().nodes.find((one) => one.id === id);
+    if (edge && node && place) insertNode(backend, node, place, edge);
+    else moveTo(places);
     show(NO_PLACES);
-  }, [show]);
-  return { dragged, follow, finish };
+  }, [backend, show]);
+  return { dragged, follow, aim, finish };
 }
 
 /** Saving a DAG does not save its sub-DAGs, so a run would pass over their drafts unnoticed. */
@@ -96,7 +112,7 @@ const subDagDrafts = (document: DagDocument) =>
 
 export function useCanvasFlow() {
   const [model] = useState(createFlowModel);
-  const { dragged, follow, finish } = useDraggedPlaces();
+  const { dragged, follow, aim, finish } = useDraggedPlaces();
   const [heights, setHeights] = useState<ReadonlyMap<NodeId, number>>(new Map());
   const document = useDocument();
   const selection = useStore(selectionStore);
@@ -130,10 +146,10 @@ export function useCanvasFlow() {
   );
 
   const onNodesChange = useCallback(
-    (changes: NodeChange<FlowNode>[]) => {
+    (changes: NodeChangeset<FlowNode>) => {
       applySelection(changes);
       follow(changes);
-      if (changes.some((change) => change.type === 'dimensions')) {
+      if (changes.getByType('dimensions').length > 0) {
         setHeights((before) => withHeights(before, changes));
       }
     },
@@ -145,6 +161,7 @@ export function useCanvasFlow() {
     edges,
     onNodesChange,
     onEdgesChange: applyEdgeSelection,
+    onDrag: aim,
     onDragStop: finish,
     onSelectionDragStop: finish,
   };

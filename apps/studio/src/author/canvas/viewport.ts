@@ -1,7 +1,7 @@
 /**
  * The canvas viewport: fitting nodes into view, revealing a node, and the level of detail at each zoom.
  */
-import type { NodeId, NodePlace } from '@stormglass/core';
+import type { NodeId, NodePlace, Note } from '@stormglass/core';
 import { getViewportForBounds, useReactFlow, type Viewport } from '@xyflow/react';
 import { type RefObject, useCallback, useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { createStore } from 'zustand/vanilla';
@@ -11,6 +11,7 @@ import { useFunctions } from '../../base/document/function-store.ts';
 import type { FlowEdge, FlowNode } from './flow-model.ts';
 import { clearRefusal } from './interaction-store.ts';
 import { heightWithRun, NODE_WIDTH } from './node-geometry.ts';
+import { noteBoxOf } from './notes/note-geometry.ts';
 import { clearPlace, nextPlace } from './placement.ts';
 
 /** Leaves room for the run's band above and the zoom controls below. */
@@ -31,14 +32,32 @@ export function keepRoomAtLeft(width: number): void {
   roomAtLeft = width;
 }
 
-function fittedViewport(nodes: readonly FlowNode[], { width, height }: Size): Viewport {
+let shownNotes: readonly Note[] = [];
+
+/** Makes a fitted view include the notes. Must come before `useStartViewport`. */
+export function useNotesInView(notes: readonly Note[] | undefined): void {
+  useLayoutEffect(() => {
+    shownNotes = notes ?? [];
+  }, [notes]);
+}
+
+function fittedViewport(
+  nodes: readonly FlowNode[],
+  { width, height }: Size,
+  notes = shownNotes,
+): Viewport {
   if (nodes.length === 0 || width === 0 || height === 0) return { x: 0, y: 0, zoom: 1 };
-  const left = Math.min(...nodes.map(({ position }) => position.x)) - roomAtLeft;
-  const top = Math.min(...nodes.map(({ position }) => position.y));
-  const right = Math.max(...nodes.map(({ position }) => position.x)) + NODE_WIDTH;
-  const bottom = Math.max(
-    ...nodes.map(({ position, data }) => position.y + heightWithRun(data.rows, data.usesCloud)),
-  );
+  const boxes = [
+    ...nodes.map(({ position, data }) => ({
+      ...position,
+      height: heightWithRun(data.rows, data.usesCloud),
+    })),
+    ...notes.map(noteBoxOf),
+  ];
+  const left = Math.min(...boxes.map(({ x }) => x)) - roomAtLeft;
+  const top = Math.min(...boxes.map(({ y }) => y));
+  const right = Math.max(...boxes.map(({ x }) => x)) + NODE_WIDTH;
+  const bottom = Math.max(...boxes.map((box) => box.y + box.height));
   const bounds = { x: left, y: top, width: right - left, height: bottom - top };
   const all = getViewportForBounds(bounds, width, height, MIN_ZOOM, 1, PADDING);
   if (roomAtLeft === 0 || all.zoom >= LEFT_ZOOM_MIN) return all;
@@ -55,7 +74,10 @@ export const keepFitted = (isFitted: boolean): void => fittedStore.setState({ is
 /**
  * The level of detail at which nodes are drawn.
  */
-type Detail = 'near' | 'far' | 'farther' | 'farthest';
+export type Detail = 'near' | 'far' | 'farther' | 'farthest';
+
+/** Far out, a node is a block in the colour of its outcome. */
+export const isBlock = (detail: Detail): boolean => detail.startsWith('farthe');
 
 /** Below this zoom, all chips but one are replaced by counts. */
 const FAR_ZOOM = 0.7;
@@ -72,12 +94,13 @@ function detailAt(zoom: number): Detail {
 
 /** `--zoom` is quantised, so that a zoom gesture does not lay out every node on every frame. */
 const STEPS = 50;
-/** Below this zoom, text is no longer enlarged to stay legible. */
-const PRINT_ZOOM_MIN = 0.25;
+/** Below this zoom a legible name no longer fits into its node, and is left out. */
+const PRINT_ZOOM_MIN = 0.2;
 
 function setPrintZoom(element: HTMLElement | null, zoom: number): void {
   const step = Math.floor(Math.min(1, Math.max(PRINT_ZOOM_MIN, zoom)) * STEPS) / STEPS;
   const text = String(step);
+  element?.toggleAttribute('data-nameless', zoom < PRINT_ZOOM_MIN);
   if (element === null || element.style.getPropertyValue('--zoom') === text) return;
   element.style.setProperty('--zoom', text);
 }
@@ -94,7 +117,8 @@ export function useFit(): (only?: ReadonlySet<NodeId>) => void {
       const canvas = canvasElement()?.getBoundingClientRect();
       if (canvas === undefined) return;
       const nodes = getNodes().filter(({ id }) => only.size === 0 || only.has(id));
-      void setViewport(fittedViewport(nodes, canvas), { duration: motionMs(MOVE_MS) });
+      const viewport = fittedViewport(nodes, canvas, only.size === 0 ? shownNotes : []);
+      void setViewport(viewport, { duration: motionMs(MOVE_MS) });
       keepFitted(only.size === 0);
     },
     [getNodes, setViewport],

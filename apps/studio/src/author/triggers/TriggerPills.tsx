@@ -1,9 +1,10 @@
 /** A DAG's triggers on its canvas: left of the nodes, with lines to the ports that they fill. */
 import type { TriggerDetail } from '@stormglass/contract';
 import type { DagName, NodePlace } from '@stormglass/core';
-import { getBezierPath, Position, useNodes, ViewportPortal } from '@xyflow/react';
+import { useNodes, ViewportPortal } from '@xyflow/react';
 import { useEffect } from 'react';
 import { changeQuery } from '../../base/address/use-address-query.ts';
+import { curveOf } from '../canvas/edges/wires.ts';
 import { HEADER_HEIGHT, portMiddle } from '../canvas/node-geometry.ts';
 import { keepRoomAtLeft, useFit } from '../canvas/viewport.ts';
 import { useDags } from '../../base/document/callee-store.ts';
@@ -28,12 +29,6 @@ interface PillProps {
   readonly ends: readonly NodePlace[];
 }
 
-const pathOf = (from: NodePlace, to: NodePlace): string =>
-  getBezierPath({
-    ...{ sourceX: from.x, sourceY: from.y, sourcePosition: Position.Right },
-    ...{ targetX: to.x, targetY: to.y, targetPosition: Position.Left },
-  })[0];
-
 function Pill({ trigger, isChosen, from, ends }: PillProps) {
   const now = useNow();
   const { last } = useRunsToday(trigger);
@@ -42,7 +37,7 @@ function Pill({ trigger, isChosen, from, ends }: PillProps) {
   return (
     <div className={styles['trigger']} data-chosen={isChosen} data-enabled={trigger.enabled}>
       <svg aria-hidden>
-        <path d={ends.map((end) => pathOf(from, end)).join(' ')} />
+        <path d={ends.map((end) => curveOf(from, end)).join(' ')} />
       </svg>
       {/* The list has the same choice for the keyboard. */}
       <button

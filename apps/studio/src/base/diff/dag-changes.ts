@@ -7,6 +7,7 @@ import {
   type DagEdge,
   type DagNode,
   type FunctionName,
+  isNoteName,
   type NodeId,
 } from '@stormglass/core';
 
@@ -89,7 +90,10 @@ export function dagText(dag: DagDetail): string {
     objective === undefined ? [] : [`objective ${JSON.stringify(objective)}`],
     nodes.flatMap((node) => [`node ${node.id} calls ${calleeText(node)}`, ...optionLines(node)]),
     edges.map((edge) => `edge ${edgeText(edge)}`),
-    Object.entries(layout).map(([id, { x, y }]) => `place ${id} at ${x}, ${y}`),
+    Object.entries(layout).map(
+      ([id, { x, y }]) =>
+        `${isNoteName(id) ? `note ${JSON.stringify(id)}` : `place ${id}`} at ${x}, ${y}`,
+    ),
   ]
     .flatMap((lines) => lines.toSorted(compareTexts))
     .join('\n');

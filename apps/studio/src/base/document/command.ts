@@ -6,6 +6,7 @@ import { connect, type Connect } from './commands/connect.ts';
 import { moveNodes, type MoveNodes } from './commands/move-nodes.ts';
 import { remove, type Remove } from './commands/remove.ts';
 import { renameNode, type RenameNode } from './commands/rename-node.ts';
+import { setNote, type SetNote } from './commands/set-note.ts';
 import { setOptions, type SetOptions } from './commands/set-options.ts';
 import { setOutput, type SetOutput } from './commands/set-output.ts';
 import type { DagDocument } from './document.ts';
@@ -18,6 +19,7 @@ export type Command =
   | MoveNodes
   | Remove
   | RenameNode
+  | SetNote
   | SetOptions
   | SetOutput;
 
@@ -41,6 +43,8 @@ function applyCommand(document: DagDocument, command: Command): DagDocument {
       return remove(document, command);
     case 'rename-node':
       return renameNode(document, command);
+    case 'set-note':
+      return setNote(document, command);
     case 'set-options':
       return setOptions(document, command);
     case 'set-output':

@@ -9,6 +9,9 @@ import {
   type DagNode,
   type NodeId,
   type NodePlace,
+  type Note,
+  noteEntry,
+  notesIn,
   sinksOf,
   sourcesOf,
 } from '@stormglass/core';
@@ -18,6 +21,7 @@ export interface DagDocument extends WithOutputs {
   readonly nodes: readonly DagNode[];
   /** Top left corner of every node, canvas pixels on the 8 px grid. */
   readonly places: ReadonlyMap<NodeId, NodePlace>;
+  readonly notes?: readonly Note[] | undefined;
   readonly consistency?: ConsistencyLevel | undefined;
   readonly timeoutMs?: number | undefined;
   readonly objective?: DagBody['objective'];
@@ -35,10 +39,12 @@ export function fromDagBody(body: DagBody | DagDetail): DagDocument {
     node.id,
     layout.get(node.id) ?? fallbackPlace(index),
   ]);
+  const notes = notesIn(layout);
   return {
     nodes: body.nodes,
     edges: body.edges ?? [],
     places: new Map(places),
+    ...(notes.length > 0 && { notes }),
     consistency: body.consistency,
     timeoutMs: body.timeoutMs,
     objective: body.objective,
@@ -90,7 +96,7 @@ export function toDagBody(document: DagDocument): DagBody {
     edges: document.edges.map(({ from, to, parameter, when, value }) =>
       withoutUndefined({ from, to, parameter, when, value }),
     ),
-    layout: Object.fromEntries(document.places),
+    layout: Object.fromEntries([...document.places, ...(document.notes ?? []).map(noteEntry)]),
     ...(document.consistency === undefined ? {} : { consistency: document.consistency }),
     ...(document.timeoutMs === undefined ? {} : { timeoutMs: document.timeoutMs }),
     ...(document.objective && { objective: document.objective }),

@@ -30,3 +30,13 @@ export function shortValue(preview: string): string {
     ? `${characters.slice(0, LENGTH_MAX - 1).join('')}…`
     : characters.join('');
 }
+
+const CLOSING: Readonly<Partial<Record<string, string>>> = { '{': '}', '[': ']', '"': '"' };
+
+/** A JSON text in at most `length` characters. A cut one keeps its closing bracket: `{id:"o7",…}`. */
+export function valueWithin(json: string, length: number): string {
+  const characters = Array.from(withBareNames(json.slice(0, 8 * length)));
+  if (characters.length <= length) return characters.join('');
+  const closing = CLOSING[json.charAt(0)] ?? '';
+  return `${characters.slice(0, length - 1 - closing.length).join('')}…${closing}`;
+}

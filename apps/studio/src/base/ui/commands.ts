@@ -41,6 +41,8 @@ export const commands = {
   'nudge-up': { title: 'Move up', scope: 'canvas', keys: ['Alt+ArrowUp'] },
   'nudge-down': { title: 'Move down', scope: 'canvas', keys: ['Alt+ArrowDown'] },
   'quick-add': { title: 'Add a function or a sub-DAG', scope: 'canvas', keys: ['n', '/'] },
+  'add-note': { title: 'Add a note', scope: 'canvas', keys: ['t'] },
+  menu: { title: 'Open the context menu', scope: 'canvas', keys: ['Shift+F10', 'ContextMenu'] },
   connect: { title: 'Connect the result or the output', scope: 'canvas', keys: ['c'] },
   rename: { title: 'Rename', scope: 'canvas', keys: ['F2'] },
   code: { title: 'Open the code, sub-DAG or condition', scope: 'canvas', keys: ['Enter'] },

@@ -4,7 +4,7 @@
  */
 import type { NodeRun } from '@stormglass/contract';
 import { type NodePlace, versionText } from '@stormglass/core';
-import { useStore } from '@xyflow/react';
+import { useViewportStore } from '@xyflow/react';
 import { leadingConflictOf, useRunConflicts } from '../../../base/backend/run-conflicts.ts';
 import { WireLabel } from '../../../base/graph/WireLabel.tsx';
 import { versionTextInRun } from '../../../base/run/marks/access-versions.ts';
@@ -28,7 +28,7 @@ export function EdgeVersions({ trigger, start, end }: EdgeVersionsProps) {
   ]);
   const timeline = useRunConflicts((state) => state.timeline);
   const version = key === undefined ? undefined : versionTextInRun(timeline, key, carried.get(key));
-  const zoom = useStore(({ transform }) =>
+  const zoom = useViewportStore(({ transform }) =>
     version === undefined ? 1 : Math.min(1, Math.ceil(transform[2] * ZOOM_STEPS) / ZOOM_STEPS),
   );
   if (carried.size === 0) return null;

@@ -3,7 +3,7 @@
  * delete button while selected.
  */
 import { isErrorEdge } from '@stormglass/core';
-import { BaseEdge, EdgeLabelRenderer, type EdgeProps, getBezierPath } from '@xyflow/react';
+import { BaseEdge, EdgeLabelRenderer, type EdgeProps } from '@xyflow/react';
 import { X } from 'lucide-react';
 import { memo } from 'react';
 import { useStore } from 'zustand';
@@ -16,6 +16,8 @@ import { useRun } from '../../../base/backend/run-store.ts';
 import { useInteraction } from '../interaction-store.ts';
 import { deferredModule } from '../../../base/ui/deferred-module.ts';
 import { takesEdge } from '../../../base/text/flow-texts.ts';
+import { routeStore } from './route-store.ts';
+import { lineOf } from './wires.ts';
 import styles from './FunctionEdge.module.css';
 
 const useVersions = deferredModule(() => import('./EdgeVersions.tsx'));
@@ -34,8 +36,6 @@ function FunctionEdgeView({
   sourceY,
   targetX,
   targetY,
-  sourcePosition,
-  targetPosition,
   selected = false,
   data,
 }: EdgeProps<FlowEdge>) {
@@ -51,21 +51,24 @@ function FunctionEdgeView({
     selectionStore,
     ({ selectedNode, output }) => selectedNode === source && output === sourceHandleId,
   );
+  const isOfSelectedNode = useStore(
+    selectionStore,
+    ({ selectedNode }) => selectedNode === source || selectedNode === target,
+  );
   const isTaken = trigger && takesEdge(trigger, data?.index ?? 0);
   const versions = useVersions();
-  const [path, labelX, labelY] = getBezierPath({
-    sourceX,
-    sourceY,
-    targetX,
-    targetY,
-    sourcePosition,
-    targetPosition,
-  });
-  const state = closesLoop ? 'loop' : selected || isOfSelectedOutput ? 'selected' : 'plain';
+  const route = useStore(routeStore, (routes) => routes.get(id));
+  const isDropTarget = useInteraction(({ dropEdge }) => dropEdge === id);
+  const { path, from, to } = lineOf({ x: sourceX, y: sourceY }, { x: targetX, y: targetY }, route);
+  const [labelX, labelY] = [(from.x + to.x) / 2, (from.y + to.y) / 2];
+  const isMarked = selected || isOfSelectedOutput || isDropTarget;
+  const state = closesLoop ? 'loop' : isMarked ? 'selected' : 'plain';
   return (
     <>
       <g
         data-delivered={isInRun ? trigger !== undefined : undefined}
+        data-drop-target={isDropTarget || undefined}
+        data-near={isOfSelectedNode || undefined}
         data-taken={isTaken}
         data-error={(data !== undefined && isErrorEdge(data.edge)) || undefined}
         data-problem={data?.problem !== undefined || undefined}
@@ -75,8 +78,8 @@ function FunctionEdgeView({
         {isTaken === true && trigger && versions && (
           <versions.EdgeVersions
             trigger={trigger}
-            start={{ x: sourceX - PORT_SIZE / 2, y: sourceY }}
-            end={{ x: targetX + PORT_SIZE / 2, y: targetY }}
+            start={{ x: from.x - PORT_SIZE / 2, y: from.y }}
+            end={{ x: to.x + PORT_SIZE / 2, y: to.y }}
           />
         )}
       </g>

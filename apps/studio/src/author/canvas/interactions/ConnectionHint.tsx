@@ -7,7 +7,7 @@ import { type RefObject, useEffect, useRef } from 'react';
 import { useBackend } from '../../../base/backend/backend.ts';
 import { getCallees } from '../../../base/document/callee-store.ts';
 import { Button } from '../../../base/ui/Button.tsx';
-import { refusalOf } from '../connection-rule.ts';
+import { refusalAtPort } from '../connection-rule.ts';
 import {
   clearRefusal,
   interact,
@@ -71,7 +71,7 @@ export function ConnectionHint({ region }: { readonly region: RefObject<HTMLDivE
     }
     const [from, output, to, port] = refused.split(SEPARATOR);
     const edge = edgeBetween(linkEndOf(from, output, 'source'), linkEndOf(to, port, 'target'));
-    const found = edge && refusalOf(documentForLink(), getCallees(backend), edge);
+    const found = edge && refusalAtPort(documentForLink(), getCallees(backend), edge);
     if (found !== undefined) showRefusal({ ...found, ...pointer.current });
   }, [backend, refused, pointer]);
 

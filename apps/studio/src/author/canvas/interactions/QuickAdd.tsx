@@ -11,7 +11,7 @@ import { useCallees, useDags } from '../../../base/document/callee-store.ts';
 import { calleeKey } from '../../../base/document/callees.ts';
 import { useOpenDocument } from '../../../base/document/document-store.ts';
 import { useFunctions } from '../../../base/document/function-store.ts';
-import { addNodeOf } from '../gestures.ts';
+import { addNodeOf, edgeWithKey, insertNode } from '../gestures.ts';
 import { useReveal } from '../viewport.ts';
 import { type Interaction, stopInteraction, useInteraction } from '../interaction-store.ts';
 import styles from './QuickAdd.module.css';
@@ -81,12 +81,12 @@ function QuickAddList({ adding }: { readonly adding: Adding }) {
     const problem = option.isNew ? await createFunction(backend, option.name) : undefined;
     setError(problem);
     if (problem !== undefined) return;
-    const id = addNodeOf(
-      backend,
-      option.isDag ? { dag: option.name } : { function: option.name },
-      adding.place,
-      adding.link,
-    );
+    const callee = option.isDag ? { dag: option.name } : { function: option.name };
+    const edge = edgeWithKey(adding.edge);
+    const id =
+      edge === undefined
+        ? addNodeOf(backend, callee, adding.place, adding.link)
+        : insertNode(backend, callee, adding.place, edge);
     stopInteraction();
     requestAnimationFrame(() => reveal(id));
   }

@@ -4,8 +4,9 @@ import type { MouseEvent as ReactMouseEvent } from 'react';
 import { remove } from '../../../base/document/commands/remove.ts';
 import { getDocument, performGesture } from '../../../base/document/document-store.ts';
 import { type DagDocument, edgeKey, type EdgeKey } from '../../../base/document/document.ts';
+import { replacedBy } from '../connection-rule.ts';
 import { connectPorts } from '../gestures.ts';
-import { announce, interactionStore } from '../interaction-store.ts';
+import { announce, interactionStore, showNote } from '../interaction-store.ts';
 
 /** The document that a dragged link is validated against: without the edge that is being moved. */
 export function documentForLink(): DagDocument {
@@ -15,23 +16,24 @@ export function documentForLink(): DagDocument {
     : remove(getDocument(), { type: 'remove', nodes: [], edges: [movedEdge] });
 }
 
-/** Connects, in place of the moved connection if there is one. */
+/** Connects, in place of the moved connection and of the one at the port, if there are any. */
 export function finishLink(edge: DagEdge): void {
   const { movedEdge } = interactionStore.getState();
-  const before = getDocument().edges.find((other) => edgeKey(other) === movedEdge);
-  if (before === undefined) connectPorts(edge);
-  else if (movedEdge !== edgeKey(edge)) {
-    performGesture(
-      'Move a connection',
-      { type: 'remove', nodes: [], edges: [edgeKey(before)] },
-      { type: 'connect', edge },
-    );
-    announce(
-      edge.parameter === undefined
-        ? `Now ${edge.to} comes after ${edge.from}.`
-        : `Now ${edge.from} feeds ${edge.parameter} of ${edge.to}.`,
-    );
-  }
+  if (movedEdge === edgeKey(edge)) return;
+  const replaced = replacedBy(documentForLink(), edge);
+  const edges = [movedEdge, replaced && edgeKey(replaced)].filter((key) => key !== undefined);
+  if (edges.length === 0) return connectPorts(edge);
+  performGesture(
+    replaced === undefined ? 'Move a connection' : 'Replace a connection',
+    { type: 'remove', nodes: [], edges },
+    { type: 'connect', edge },
+  );
+  const now =
+    edge.parameter === undefined
+      ? `Now ${edge.to} comes after ${edge.from}`
+      : `Now ${edge.from} feeds ${edge.parameter} of ${edge.to}`;
+  if (replaced === undefined) announce(`${now}.`);
+  else showNote(`${now}, in place of ${replaced.from}. Undo brings it back.`);
 }
 
 /** Forwards a press on a port to React Flow's reconnect handle, which lies beside the port. */

@@ -6,7 +6,7 @@ import { type RefObject, useMemo } from 'react';
 import { type Backend, useBackend } from '../../../base/backend/backend.ts';
 import { getCallees } from '../../../base/document/callee-store.ts';
 import { edgeKey } from '../../../base/document/document.ts';
-import { type Refusal, refusalOf } from '../connection-rule.ts';
+import { type Refusal, refusalAtPort, refusalOf } from '../connection-rule.ts';
 import { NODE_WIDTH, portMiddle } from '../node-geometry.ts';
 import {
   clearRefusal,
@@ -82,7 +82,9 @@ function finishOnNode(
   if (from.node === node) return;
   const [document, callees] = [documentForLink(), getCallees(backend) ?? new Map()];
   const edges = edgesToNode(document, callees, from, { node, isOnTitle: isOverTitle(event) });
-  const refusals = edges.map((edge) => refusalOf(document, callees, edge));
+  // Among several taken ports, the pointer has to say which edge is replaced.
+  const rule = edges.length === 1 ? refusalAtPort : refusalOf;
+  const refusals = edges.map((edge) => rule(document, callees, edge));
   const edge = edges[refusals.indexOf(undefined)];
   const loop = refusals.find((refusal) => refusal?.backEdge !== undefined);
   if (edge !== undefined) finishLink(edge);
@@ -102,7 +104,7 @@ function finishClick(backend: Backend, region: CanvasRef, event: PointerLike): v
     documentForLink().edges.some((other) => edgeKey(other) === edgeKey(edge))
   )
     return;
-  const refusal = refusalOf(documentForLink(), getCallees(backend), edge);
+  const refusal = refusalAtPort(documentForLink(), getCallees(backend), edge);
   if (refusal !== undefined) refuse(region, event, refusal);
 }
 
@@ -123,7 +125,7 @@ export function useConnecting(region: CanvasRef) {
         const edge = edgeOf(ends);
         return (
           edge !== undefined &&
-          refusalOf(documentForLink(), getCallees(backend), edge) === undefined
+          refusalAtPort(documentForLink(), getCallees(backend), edge) === undefined
         );
       },
       onConnectStart: start,

@@ -1,5 +1,5 @@
 /**
- * Runs a layout in a Web Worker. Each request starts its own, since layouts are rare.
+ * Asks the layout's Web Worker for places or routes. Each request starts its own, so it can be abandoned.
  */
 import type { DagNode, NodeId, NodePlace } from '@stormglass/core';
 import { calleeKey, type Callees } from '../../../base/document/callees.ts';
@@ -8,9 +8,20 @@ import { outputsOf } from '../../../base/document/outputs.ts';
 import { edgesByPort, graphModelOf } from '../../../base/graph/graph-model.ts';
 import { nodeFaceOf } from '../node-face.ts';
 import { heightWithRun } from '../node-geometry.ts';
+import type { Route, RouteRequest } from './route-wires.ts';
 import type { LayoutRequest } from './tidy-layout.ts';
 
-type Places = ReadonlyMap<NodeId, NodePlace>;
+/**
+ * The room for nodes on the canvas, estimated while there is none yet. A layout is saved for all screens,
+ * so it is never made for a very small one.
+ */
+function canvasShape() {
+  const { width, height } = document.querySelector('[data-canvas]')?.getBoundingClientRect() ?? {
+    width: innerWidth * 0.58,
+    height: innerHeight * 0.78,
+  };
+  return { width: Math.max(720, width - 40), height: Math.max(400, height - 124) };
+}
 
 /** A node's height is the larger of its measured height and the height expected with a run. */
 export function layoutRequestOf(
@@ -26,17 +37,24 @@ export function layoutRequestOf(
     const expected = heightWithRun(rows, callee?.usesCloud ?? false);
     return { id, height: Math.max(heights.get(id) ?? 0, expected) };
   });
-  return { nodes, edges: edgesByPort(document, parametersOf) };
+  return { nodes, edges: edgesByPort(document, parametersOf), shape: canvasShape() };
 }
 
-export function requestLayout(request: LayoutRequest): Promise<Places> {
+/** Never settles once `signal` has aborted. */
+function ask<Value>(request: LayoutRequest | RouteRequest, signal?: AbortSignal) {
   const worker = new Worker(new URL('./layout.worker.ts', import.meta.url), { type: 'module' });
-  const { promise, resolve, reject } = Promise.withResolvers<Places>();
+  const { promise, resolve, reject } = Promise.withResolvers<ReadonlyMap<string, Value>>();
   worker.addEventListener(
     'message',
-    ({ data }: MessageEvent<readonly (readonly [NodeId, NodePlace])[]>) => resolve(new Map(data)),
+    ({ data }: MessageEvent<readonly (readonly [string, Value])[]>) => resolve(new Map(data)),
   );
   worker.addEventListener('error', (event) => reject(new Error(event.message)));
+  signal?.addEventListener('abort', () => worker.terminate());
   worker.postMessage(request);
   return promise.finally(() => worker.terminate());
 }
+
+export const requestLayout = (request: LayoutRequest) => ask<NodePlace>(request);
+
+export const requestRoutes = (request: RouteRequest, signal: AbortSignal) =>
+  ask<Route>(request, signal);

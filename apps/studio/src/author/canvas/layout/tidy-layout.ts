@@ -4,21 +4,14 @@
 import { Graph, layout } from '@dagrejs/dagre';
 import type { DagEdge, NodeId, NodePlace } from '@stormglass/core';
 import { GRID, NODE_WIDTH } from '../node-geometry.ts';
+import { type Corner, fitToShape, NODE_GAP, RANK_GAP, type Shape } from './fit-to-shape.ts';
 
 export interface LayoutRequest {
   readonly nodes: readonly { readonly id: NodeId; readonly height: number }[];
   /** The edges into one node are in the order of its ports. */
   readonly edges: readonly DagEdge[];
-}
-
-const RANK_GAP = 56;
-const NODE_GAP = 40;
-
-interface Corner {
-  readonly id: NodeId;
-  readonly x: number;
-  readonly y: number;
-  readonly height: number;
+  /** The canvas that the layout should fill. */
+  readonly shape?: Shape;
 }
 
 const areApart = (a: Corner, b: Corner): boolean =>
@@ -66,6 +59,7 @@ const onGrid = (value: number): number => Math.round(value / GRID) * GRID;
 export function tidyLayout({
   nodes,
   edges,
+  shape,
 }: LayoutRequest): readonly (readonly [NodeId, NodePlace])[] {
   if (nodes.length === 0) return [];
   const graph = new Graph({ multigraph: true });
@@ -81,7 +75,8 @@ export function tidyLayout({
     const middle = graph.node(inner(id));
     return { id, height, x: (middle.x ?? 0) - NODE_WIDTH / 2, y: (middle.y ?? 0) - height / 2 };
   });
-  const corners = levelChains(drawn, edges);
+  const levelled = levelChains(drawn, edges);
+  const corners = shape === undefined ? levelled : fitToShape(levelled, shape);
   const left = Math.min(...corners.map(({ x }) => x));
   const top = Math.min(...corners.map(({ y }) => y));
   return corners.map(({ id, x, y }) => [id, { x: onGrid(x - left), y: onGrid(y - top) }]);

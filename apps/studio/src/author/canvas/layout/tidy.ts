@@ -6,10 +6,10 @@ import { useReactFlow } from '@xyflow/react';
 import { useCallback } from 'react';
 import { type Backend, useBackend } from '../../../base/backend/backend.ts';
 import type { DagDocument } from '../../../base/document/document.ts';
-import { getDocument } from '../../../base/document/document-store.ts';
+import { getDocument, performGesture } from '../../../base/document/document-store.ts';
 import { getCallees, loadDags } from '../../../base/document/callee-store.ts';
 import { loadFunctions } from '../../../base/document/function-store.ts';
-import { moveTo } from '../gestures.ts';
+import { notesAbove } from '../notes/note-geometry.ts';
 import { showNote } from '../interaction-store.ts';
 import { useFit } from '../viewport.ts';
 import { layoutRequestOf, requestLayout } from './request-layout.ts';
@@ -18,7 +18,13 @@ type Heights = ReadonlyMap<NodeId, number>;
 
 async function tidy(backend: Backend, heights: Heights): Promise<void> {
   const places = await requestLayout(layoutRequestOf(getDocument(), getCallees(backend), heights));
-  moveTo([...places], 'Tidy up');
+  performGesture(
+    'Tidy up',
+    { type: 'move-nodes', places: [...places] },
+    ...notesAbove(getDocument().notes ?? []).map(
+      (note) => ({ ...note, type: 'set-note' }) as const,
+    ),
+  );
   showNote('Tidied up. Undo puts everything back.');
 }
 

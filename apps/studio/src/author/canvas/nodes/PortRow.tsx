@@ -7,7 +7,7 @@ import { memo, type MouseEvent } from 'react';
 import { type Backend, useBackend } from '../../../base/backend/backend.ts';
 import { getCallees } from '../../../base/document/callee-store.ts';
 import { edgeKey } from '../../../base/document/document.ts';
-import { refusalOf } from '../connection-rule.ts';
+import { refusalAtPort } from '../connection-rule.ts';
 import { AFTER_PORT } from '../flow-model.ts';
 import {
   interact,
@@ -26,7 +26,7 @@ type Fit = 'fits' | 'refused' | undefined;
 function fitOf(backend: Backend, interaction: Interaction, target: LinkTarget): Fit {
   if (interaction.kind === 'dragging-link' && interaction.from.kind === 'result') {
     const edge = linkEdge(interaction.from, target);
-    return refusalOf(documentForLink(), getCallees(backend), edge) === undefined
+    return refusalAtPort(documentForLink(), getCallees(backend), edge) === undefined
       ? 'fits'
       : 'refused';
   }

@@ -1,9 +1,15 @@
 /**
- * A node's part of the shown run, inside its box on the canvas: status, executor, duration, reads and
- * writes, and a sink's result. Renders nothing without a run.
+ * A node's part of the shown run, inside its box on the canvas: its result or error, its reads and
+ * writes, and last its duration and executor. Renders nothing without a run.
  */
-import { type NodeRun, type NodeStatus, outcomeCountsOf, outcomeKinds } from '@stormglass/contract';
+import {
+  type NodeRun,
+  outcomeCountsOf,
+  outcomeKinds,
+  PREVIEW_LENGTH_MAX,
+} from '@stormglass/contract';
 import type { NodeId } from '@stormglass/core';
+import type { ReactNode } from 'react';
 import stripAnsi from 'strip-ansi';
 import { useBackend } from '../../backend/backend.ts';
 import { selectNode, useSelectedNode } from '../../document/selection-store.ts';
@@ -14,7 +20,10 @@ import { conflictKindOf, useRunConflicts } from '../../backend/run-conflicts.ts'
 import { accessStripOf } from './access-chips.ts';
 import { countText, durationText } from '../../text/format-amount.ts';
 import { Mark } from './Mark.tsx';
-import { markShapes } from './mark-shapes.ts';
+import { type MarkKind, markShapes } from './mark-shapes.ts';
+import { outcomeLookOf } from './outcome-look.ts';
+import { showResult } from './value-store.ts';
+import { valueWithin } from '../../text/short-value.ts';
 import { StateMark } from './StateMark.tsx';
 import { capital, namesText, skipReason } from '../../text/event-sentence.ts';
 import { handlersOf, retriesText, stackOf } from '../../text/flow-texts.ts';
@@ -36,7 +45,12 @@ export function NodeRunBody({ node, isSink }: NodeRunBodyProps) {
   // Asked for without a run too, so that the chips have loaded when the first run comes.
   useChips();
   const ref = useSteadyHeight(useRun(({ chosen }) => chosen === undefined));
+  const kinds = useRunConflicts((state) => state.kinds);
   if (run === undefined) return null;
+  const conflicts = [
+    ...new Set([...run.reads, ...run.writes].flatMap((one) => conflictKindOf(kinds, one) ?? [])),
+  ];
+  const look = outcomeLookOf(run, conflicts.length > 0);
   return (
     <div
       ref={ref}
@@ -45,33 +59,61 @@ export function NodeRunBody({ node, isSink }: NodeRunBodyProps) {
       data-status={run.status}
       data-skipped={run.skipped !== undefined || undefined}
       data-attempt={run.attempt}
-      data-timed={isTimed(run.status) || undefined}
+      data-look={look}
     >
-      <StateLine run={run} />
-      <FlowLine run={run} />
-      <Counts run={run} />
-      <AccessStripView node={node} run={run} />
-      {isSink && run.result !== undefined && (
-        <output
-          className={styles['result']}
-          data-testid="result"
-          data-node={node}
-          title={run.result}
-        >
-          {run.result}
-        </output>
-      )}
+      <StateLine run={run} conflicts={conflicts}>
+        {(look === 'hit' || look === 'miss' || look === 'upstream') && (
+          <span className={styles['read']} title={markShapes[look].words}>
+            <Mark kind={look} />
+          </span>
+        )}
+        {run.result !== undefined && <Result node={node} json={run.result} isSink={isSink} />}
+      </StateLine>
       {run.error !== undefined && (
         <p className={styles['error']} title={stripAnsi(run.error.message)}>
           {stripAnsi(run.error.message)}
         </p>
       )}
+      <FlowLine run={run} />
+      <Counts run={run} />
+      <AccessStripView node={node} run={run} />
+      <Facts run={run} />
     </div>
   );
 }
 
-/** For these statuses the mark and duration suffice, so the word may be hidden. */
-const isTimed = (status: NodeStatus): boolean => status === 'running' || status === 'succeeded';
+/** A value up to this length fits at every zoom that shows it. */
+const SHORT_LENGTH_MAX = 10;
+const SHOWN_LENGTH_MAX = 200;
+
+/** A long value is a button that opens it. The keyboard has the node's context menu for that. */
+function Result({ node, json, isSink }: NodeRunBodyProps & { readonly json: string }) {
+  const text = isSink ? json.slice(0, PREVIEW_LENGTH_MAX) : valueWithin(json, SHOWN_LENGTH_MAX);
+  const Text = isSink ? 'output' : 'span';
+  const value = (
+    <Text
+      className={styles['result']}
+      data-testid={isSink ? 'result' : `value-of-${node}`}
+      data-node={node}
+      title={text}
+    >
+      {text}
+    </Text>
+  );
+  if (json.length <= SHORT_LENGTH_MAX) return value;
+  return (
+    <button
+      type="button"
+      tabIndex={-1}
+      className={styles['opener']}
+      onClick={({ shiftKey, ctrlKey, metaKey }) => {
+        if (!shiftKey && !ctrlKey && !metaKey) showResult(node, json);
+      }}
+    >
+      {value}
+    </button>
+  );
+}
 
 /** Why the node was skipped, or else its nested calls, its retries and who has handled its failure. */
 function FlowLine({ run }: { readonly run: NodeRun }) {
@@ -141,17 +183,19 @@ function Counts({ run }: { readonly run: NodeRun }) {
   );
 }
 
-function StateLine({ run }: { readonly run: NodeRun }) {
-  const runningUs = useRunningDuration(run.status === 'running' ? run.startedAt : undefined);
-  const durationUs = run.durationUs ?? runningUs;
-  const kinds = useRunConflicts((state) => state.kinds);
-  const conflicts = new Set(
-    [...run.reads, ...run.writes].flatMap((access) => conflictKindOf(kinds, access) ?? []),
-  );
+interface StateLineProps {
+  readonly run: NodeRun;
+  readonly conflicts: readonly MarkKind[];
+  /** The result, which takes the place of the status word. */
+  readonly children: ReactNode;
+}
+
+function StateLine({ run, conflicts, children }: StateLineProps) {
+  const word = run.status === 'failed' ? failureWord(run) : callWord(run);
   return (
     <p className={styles['state']}>
       <StateMark status={run.status} />
-      {[...conflicts].map((kind) => (
+      {conflicts.map((kind) => (
         <span
           key={kind}
           className={styles['conflict']}
@@ -161,12 +205,10 @@ function StateLine({ run }: { readonly run: NodeRun }) {
           <Mark kind={kind} size={13} isSpoken />
         </span>
       ))}
-      <span className={styles['word']}>
-        {run.status === 'failed' ? failureWord(run) : callWord(run)}
+      <span className={run.result === undefined ? styles['word'] : 'visually-hidden'} title={word}>
+        {word}
       </span>
-      {durationUs !== undefined && (
-        <span className={styles['duration']}>{durationText(durationUs)}</span>
-      )}
+      {children}
       {run.attempt > 1 && (
         <span className={styles['attempt']} title={run.cause}>
           <span aria-hidden>↻</span>
@@ -174,9 +216,21 @@ function StateLine({ run }: { readonly run: NodeRun }) {
           {run.attempt}
         </span>
       )}
-      {run.executor !== undefined && run.skipped === undefined && (
+    </p>
+  );
+}
+
+function Facts({ run }: { readonly run: NodeRun }) {
+  const runningUs = useRunningDuration(run.status === 'running' ? run.startedAt : undefined);
+  const durationUs = run.durationUs ?? runningUs;
+  const executor = run.skipped === undefined ? run.executor : undefined;
+  if (durationUs === undefined && executor === undefined) return null;
+  return (
+    <p className={styles['facts']}>
+      {durationUs !== undefined && <span>{durationText(durationUs)}</span>}
+      {executor !== undefined && (
         <span className={styles['executor']}>
-          <span className="visually-hidden">on executor</span> {run.executor}
+          <span className="visually-hidden">on executor</span> {executor}
         </span>
       )}
     </p>

@@ -1,0 +1,191 @@
+/**
+ * Leads edges round the nodes, wherever those stand. Dagre routes only between places of its own choosing,
+ * so this is an A* search over lanes beside the nodes. Pure.
+ */
+import type { NodePlace } from '@stormglass/core';
+import type { Rect } from '@xyflow/react';
+import TinyQueue from 'tinyqueue';
+import { GRID } from '../node-geometry.ts';
+
+/** An edge from the right side of one node to the left side of another. */
+export interface Wire {
+  readonly id: string;
+  readonly start: NodePlace;
+  readonly end: NodePlace;
+}
+
+/** A wire's start, its corners and its end. Every stretch is level or upright. */
+export type Route = readonly NodePlace[];
+
+export interface RouteRequest {
+  readonly boxes: readonly Rect[];
+  readonly wires: readonly Wire[];
+}
+
+/** The distances of the lanes from a node. With several, edges can run side by side. */
+const LANES = { x: [24, 32, 40, 48], y: [12, 20, 28, 36] };
+/** No route comes closer to a node. Its ports stand out at the sides. */
+const CLEARANCE = { x: 12, y: 6 };
+/** A level stretch this close to a node's side would seem to come from a port there. */
+const PORT_REACH = 44;
+/** The least length of a route's first and last stretch. */
+const STUB = 10;
+
+/** The costs of a pixel. A node can be crossed at a price, since it may cover a port. */
+const COST = { free: 1, besidePort: 4, shared: 6, covered: 60 };
+/** In pixels of a free lane. */
+const BEND_COST = 48;
+/** Above 1 the search is much faster, and a route slightly longer. */
+const GREED = 1.15;
+/** A wire that takes more steps than this gets no route. */
+const STEPS_MAX = 200_000;
+
+const [FREE, BESIDE_PORT, COVERED] = [0, 1, 2];
+const onGrid = (value: number): number => Math.round(value / GRID) * GRID;
+const ascending = (values: readonly number[]) => [...new Set(values)].toSorted((a, b) => a - b);
+
+/** The indices of the lanes strictly between two positions. */
+const lanesBetween = (lanes: readonly number[], from: number, to: number): number[] =>
+  lanes.flatMap((lane, at) => (lane > from && lane < to ? at : []));
+
+/** Right, down, left, up. */
+const HEADINGS = [
+  [1, 0],
+  [0, 1],
+  [-1, 0],
+  [0, -1],
+] as const;
+
+interface Step {
+  readonly column: number;
+  readonly row: number;
+  readonly heading: number;
+  readonly cost: number;
+  readonly estimate: number;
+  readonly before?: Step;
+}
+
+class Lanes {
+  readonly #xs: readonly number[];
+  readonly #ys: readonly number[];
+  /** For each crossing of two lanes: free, beside a port, or covered. */
+  readonly #ground: Uint8Array;
+  /** The start of the wire that uses a crossing in one axis. Wires of one output may share their way. */
+  readonly #users = new Map<number, NodePlace>();
+
+  constructor({ boxes, wires }: RouteRequest) {
+    // A lane through the middle of each box keeps a step from jumping over it.
+    const around = (from: number, length: number, distances: readonly number[]) =>
+      [from + length / 2, ...distances.flatMap((one) => [from - one, from + length + one])].map(
+        onGrid,
+      );
+    this.#xs = ascending(boxes.flatMap(({ x, width }) => around(x, width, LANES.x)));
+    this.#ys = ascending([
+      ...boxes.flatMap(({ y, height }) => around(y, height, LANES.y)),
+      ...wires.flatMap(({ start, end }) => [start.y, end.y]),
+    ]);
+    this.#ground = new Uint8Array(this.#xs.length * this.#ys.length);
+    for (const box of boxes) this.#mark(box, PORT_REACH, BESIDE_PORT);
+    for (const box of boxes) this.#mark(box, CLEARANCE.x, COVERED);
+  }
+
+  #mark({ x, y, width, height }: Rect, reach: number, ground: number): void {
+    const columns = lanesBetween(this.#xs, x - reach, x + width + reach);
+    for (const row of lanesBetween(this.#ys, y - CLEARANCE.y, y + height + CLEARANCE.y))
+      for (const column of columns) this.#ground[this.#cell({ column, row })] = ground;
+  }
+
+  #cell({ column, row }: Pick<Step, 'column' | 'row'>): number {
+    return row * this.#xs.length + column;
+  }
+
+  #track(step: Pick<Step, 'column' | 'row' | 'heading'>): number {
+    return this.#cell(step) * 2 + (step.heading % 2);
+  }
+
+  #placeOf({ column, row }: Pick<Step, 'column' | 'row'>): NodePlace {
+    return { x: this.#xs[column] ?? NaN, y: this.#ys[row] ?? NaN };
+  }
+
+  #priceOf(step: Pick<Step, 'column' | 'row' | 'heading'>, { start, end }: Wire): number {
+    const ground = this.#ground[this.#cell(step)];
+    if (ground === COVERED) return COST.covered;
+    const user = this.#users.get(this.#track(step)) ?? start;
+    if (user.x !== start.x || user.y !== start.y) return COST.shared;
+    if (ground === FREE || step.heading % 2 === 1) return COST.free;
+    const { x, y } = this.#placeOf(step);
+    const isOwn = [start, end].some((port) => port.y === y && Math.abs(port.x - x) < PORT_REACH);
+    return isOwn ? COST.free : COST.besidePort;
+  }
+
+  #stepsFrom(before: Step, wire: Wire): Step[] {
+    const from = this.#placeOf(before);
+    return HEADINGS.flatMap(([right, down], heading) => {
+      const next = { column: before.column + right, row: before.row + down, heading };
+      const { x, y } = this.#placeOf(next);
+      const length = Math.abs(x - from.x) + Math.abs(y - from.y);
+      if (Number.isNaN(length) || heading === (before.heading + 2) % 4) return [];
+      const bend = heading === before.heading ? 0 : BEND_COST;
+      const cost = before.cost + bend + length * this.#priceOf(next, wire);
+      const left = Math.abs(wire.end.x - x) + Math.abs(wire.end.y - y);
+      return {
+        column: next.column,
+        row: next.row,
+        heading,
+        cost,
+        estimate: cost + GREED * left,
+        before,
+      };
+    });
+  }
+
+  /** The last step of a cheap way, which leads back to the first. */
+  #search(wire: Wire): Step | undefined {
+    const column = this.#xs.findIndex((x) => x >= wire.start.x + STUB);
+    const row = this.#ys.indexOf(wire.start.y);
+    const goal = this.#cell({
+      column: this.#xs.findLastIndex((x) => x <= wire.end.x - STUB),
+      row: this.#ys.indexOf(wire.end.y),
+    });
+    const open = new TinyQueue<Step>(
+      [{ column, row, heading: 0, cost: 0, estimate: 0 }],
+      (a, b) => a.estimate - b.estimate,
+    );
+    const seen = new Set<number>();
+    for (let step = open.pop(); step !== undefined && seen.size < STEPS_MAX; step = open.pop()) {
+      if (this.#cell(step) === goal && step.heading !== 2) return step;
+      if (seen.has(this.#track(step))) continue;
+      seen.add(this.#track(step));
+      for (const next of this.#stepsFrom(step, wire))
+        if (!seen.has(this.#track(next))) open.push(next);
+    }
+    return undefined;
+  }
+
+  /** Finds a wire's route, and reserves its lanes. */
+  route(wire: Wire): Route | undefined {
+    const last = this.#search(wire);
+    if (last === undefined) return undefined;
+    const corners: NodePlace[] = [];
+    let heading = 0;
+    for (let step: Step | undefined = last; step !== undefined; step = step.before) {
+      this.#users.set(this.#track(step), wire.start);
+      if (step.heading !== heading) corners.unshift(this.#placeOf(step));
+      ({ heading } = step);
+    }
+    return [wire.start, ...corners, wire.end];
+  }
+}
+
+const lengthOf = ({ start, end }: Wire) => Math.abs(end.x - start.x) + Math.abs(end.y - start.y);
+
+/** Short wires come first, and so get the inner lanes. */
+export function routeWires(request: RouteRequest): readonly (readonly [string, Route])[] {
+  const lanes = new Lanes(request);
+  return request.wires
+    .toSorted((a, b) => lengthOf(a) - lengthOf(b))
+    .flatMap((wire) => {
+      const route = lanes.route(wire);
+      return route === undefined ? [] : [[wire.id, route] as const];
+    });
+}
