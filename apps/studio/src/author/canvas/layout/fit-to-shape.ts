@@ -3,7 +3,7 @@
  * too long, and spreads the result over the room that is left. Pure.
  */
 import type { NodeId } from '@stormglass/core';
-import { NODE_WIDTH } from '../node-geometry.ts';
+import { GRID, NODE_WIDTH } from '../node-geometry.ts';
 
 export interface Corner {
   readonly id: NodeId;
@@ -20,8 +20,8 @@ export interface Shape {
 
 export const RANK_GAP = 56;
 export const NODE_GAP = 40;
-/** The widest gaps. That between columns has room for the values on edges. */
-const GAP_MAX = { x: 152, y: 160 };
+/** The widest gaps. That between columns has room for the values on edges, and grows far out. */
+const GAP_MAX = { x: 136, farX: 264, y: 160 };
 /** Between the rows of a wrapped DAG, the edges run back to the left. */
 const WRAP_GAP = 56;
 /** From this zoom on a node shows everything, so a larger picture is worth less than wider gaps. */
@@ -97,10 +97,11 @@ function* arrangementsOf(layers: readonly Column[], mayFold: boolean) {
   }
 }
 
-function spreadColumns(corners: Column, width: number): Corner[] {
+function spreadColumns(corners: Column, shape: Shape, zoom: number): Corner[] {
   const xs = layersOf(corners).map(([first]) => first?.x);
-  const free = (width - xs.length * NODE_WIDTH) / Math.max(1, xs.length - 1);
-  const pitch = NODE_WIDTH + clamp(free, RANK_GAP, GAP_MAX.x);
+  const free = (shape.width / zoom - xs.length * NODE_WIDTH) / Math.max(1, xs.length - 1);
+  const gap = clamp(free, RANK_GAP, zoom < FOLD_ZOOM ? GAP_MAX.farX : GAP_MAX.x);
+  const pitch = NODE_WIDTH + GRID * Math.floor(gap / GRID);
   return corners.map((corner) => ({ ...corner, x: xs.indexOf(corner.x) * pitch }));
 }
 
@@ -112,10 +113,10 @@ export function fitToShape(corners: Column, shape: Shape): readonly Corner[] {
     const score = worth * zoomOf(stack(rows, NODE_GAP), shape);
     if (score > best.score) best = { score, rows };
   }
-  if (best.rows === undefined) return spreadColumns(corners, shape.width / zoom);
+  if (best.rows === undefined) return spreadColumns(corners, shape, zoom);
   const packed = stack(best.rows, NODE_GAP);
-  const scale = 1 / zoomOf(packed, shape);
+  const packedZoom = zoomOf(packed, shape);
   const gaps = sum(best.rows.map((row) => Math.max(...row.map(({ length }) => length)))) - 1;
-  const free = (shape.height * scale - extentOf(packed).height) / Math.max(1, gaps);
-  return spreadColumns(stack(best.rows, Math.min(NODE_GAP + free, GAP_MAX.y)), shape.width * scale);
+  const free = (shape.height / packedZoom - extentOf(packed).height) / Math.max(1, gaps);
+  return spreadColumns(stack(best.rows, Math.min(NODE_GAP + free, GAP_MAX.y)), shape, packedZoom);
 }

@@ -17,8 +17,8 @@ import type { LayoutRequest } from './tidy-layout.ts';
  */
 function canvasShape() {
   const { width, height } = document.querySelector('[data-canvas]')?.getBoundingClientRect() ?? {
-    width: innerWidth * 0.58,
-    height: innerHeight * 0.78,
+    width: innerWidth * 0.76,
+    height: innerHeight * 0.61,
   };
   return { width: Math.max(720, width - 40), height: Math.max(400, height - 124) };
 }

@@ -90,7 +90,7 @@ const edgeItem = (edge: DagEdge, { at }: MenuPlace): MenuItem => ({
 });
 
 function nodeMenu(backend: Backend, { id, dag }: DagNode, where: MenuPlace): MenuModel {
-  const result = runOfNode(runStoreOf(backend).getState(), id)?.result;
+  const result = runOfNode(runStoreOf(backend).state.getState(), id)?.result;
   const inputs = getDocument().edges.filter(({ to }) => to === id);
   return {
     label: `Node ${id}`,
@@ -125,7 +125,7 @@ const goTo = (node: string): MenuItem => ({
 
 function edgeMenu(backend: Backend, edge: DagEdge, where: MenuPlace): MenuModel {
   const { from, to } = edge;
-  const run = runStoreOf(backend).getState();
+  const run = runStoreOf(backend).state.getState();
   const index = getDocument().edges.indexOf(edge);
   const value = carriedBy(edge, index, runOfNode(run, from), runOfNode(run, to));
   return {

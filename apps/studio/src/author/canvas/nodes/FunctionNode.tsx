@@ -72,7 +72,7 @@ function NodeTitle({ data }: Pick<FlowNode, 'data'>) {
           data-long={id.length >= NAME_LENGTH_MIN - 1}
           data-wraps={id.length > NAME_LENGTH_MIN}
         >
-          {id.length > NAME_LENGTH_MIN ? withBreaks(id) : id}
+          {withBreaks(id)}
         </span>
       )}
       {callee === id || isRenaming ? null : (

@@ -82,7 +82,8 @@ export function NodeRunBody({ node, isSink }: NodeRunBodyProps) {
   );
 }
 
-/** A value up to this length fits at every zoom that shows it. */
+/** Values up to these lengths fit into a block, and into a node at any zoom above. */
+const TINY_LENGTH_MAX = 3;
 const SHORT_LENGTH_MAX = 10;
 const SHOWN_LENGTH_MAX = 200;
 
@@ -95,6 +96,7 @@ function Result({ node, json, isSink }: NodeRunBodyProps & { readonly json: stri
       className={styles['result']}
       data-testid={isSink ? 'result' : `value-of-${node}`}
       data-node={node}
+      data-tiny={json.length <= TINY_LENGTH_MAX || undefined}
       title={text}
     >
       {text}
