@@ -43,6 +43,7 @@ import { useDocument } from '../../base/document/document-store.ts';
 import { CanvasLayers } from './CanvasLayers.tsx';
 import { useSwipeToPan } from './interactions/use-swipe-to-pan.ts';
 import { menuHandlers } from './menu/open-menu.ts';
+import { openOnDoubleClick } from './open-on-double-click.ts';
 import styles from './Canvas.module.css';
 
 const useGestureAids = deferredModule(() => import('./interactions/GestureAids.tsx'));
@@ -122,6 +123,7 @@ export function Canvas({ children }: { readonly children?: ReactNode }) {
           onNodeDragStop={flow.onDragStop}
           onSelectionDragStop={flow.onSelectionDragStop}
           onNodeClick={pickOne}
+          onNodeDoubleClick={openOnDoubleClick}
           {...paneClick}
           {...connecting}
           {...menuHandlers}

@@ -14,6 +14,7 @@ import { useFunctions } from '../../../base/document/function-store.ts';
 import { addNodeOf, edgeWithKey, insertNode } from '../gestures.ts';
 import { useReveal } from '../viewport.ts';
 import { type Interaction, stopInteraction, useInteraction } from '../interaction-store.ts';
+import { openWorkbench } from '../../../base/document/workbench-store.ts';
 import styles from './QuickAdd.module.css';
 
 const MATCHES_MAX = 7;
@@ -88,6 +89,7 @@ function QuickAddList({ adding }: { readonly adding: Adding }) {
         ? addNodeOf(backend, callee, adding.place, adding.link)
         : insertNode(backend, callee, adding.place, edge);
     stopInteraction();
+    if (option.isNew) openWorkbench();
     requestAnimationFrame(() => reveal(id));
   }
 
