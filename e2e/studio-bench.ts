@@ -1,5 +1,5 @@
 /**
- * Measures the studio's frame rate: `node e2e/studio-bench.ts [step|editor|lab]`, after the studio is built.
+ * Measures the studio's frame rate: `node e2e/studio-bench.ts [step|editor|drag|lab]`, after the studio is built.
  * The page's CPU time depends less on the machine's load than the frame rate does.
  */
 import type { Locator, Page } from '@playwright/test';
@@ -15,8 +15,12 @@ const RUNS_PER_SECOND = 20;
 const THINK_MS = 700;
 const CHOICES = 12;
 
-/** Counts frames, and presses `key` in each. */
-async function measure(page: Page, title: string, key?: string): Promise<void> {
+/** Counts frames. In each it presses `key`, or moves the mouse on a circle around a point. */
+async function measure(
+  page: Page,
+  title: string,
+  key?: string | { x: number; y: number },
+): Promise<void> {
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
   const framesMs = await page.evaluate(
@@ -24,7 +28,12 @@ async function measure(page: Page, title: string, key?: string): Promise<void> {
       const frames: number[] = [];
       for (const endMs = performance.now() + durationMs; performance.now() < endMs;) {
         const startMs = performance.now();
-        if (pressed !== undefined)
+        if (typeof pressed === 'object') {
+          const [clientX, clientY] = [Math.cos, Math.sin].map(
+            (turn, axis) => (axis === 0 ? pressed.x : pressed.y) + 80 * turn(frames.length / 10),
+          );
+          window.dispatchEvent(new MouseEvent('mousemove', { clientX, clientY, view: window }));
+        } else if (pressed !== undefined)
           window.dispatchEvent(new KeyboardEvent('keydown', { key: pressed, code: pressed }));
         await new Promise(requestAnimationFrame);
         frames.push(performance.now() - startMs);
@@ -41,7 +50,7 @@ async function measure(page: Page, title: string, key?: string): Promise<void> {
     `${Math.round((framesMs.length * 1_000) / MEASURED_MS)} frames/s`,
     `p95 ${framesMs[Math.floor(framesMs.length * 0.95)]?.toFixed(0)} ms`,
     `CPU a frame ${perFrameMs('TaskDuration')} ms`,
-    `of it style ${perFrameMs('RecalcStyleDuration')}, layout ${perFrameMs('LayoutDuration')}`,
+    `of it script ${perFrameMs('ScriptDuration')}, style ${perFrameMs('RecalcStyleDuration')}, layout ${perFrameMs('LayoutDuration')}`,
   ];
   console.log(`${title}: ${figures.join(', ')}`);
 }
@@ -108,6 +117,30 @@ async function followALargeDag(page: Page, api: ApiDriver): Promise<void> {
   await measure(page, `a step back among ${NODES} nodes`, 'ArrowLeft');
 }
 
+async function dragAmongSixtyNodes(page: Page, api: ApiDriver): Promise<void> {
+  await api.putFunction('sum', 'export default (a = 1, b = 1) => a + b');
+  const nodes = Array.from({ length: 60 }, (_, at) => ({ id: `n${at}`, function: 'sum' }));
+  const edges = nodes.slice(6).flatMap(({ id }, at) => [
+    { from: `n${at}`, to: id, parameter: 'a' },
+    { from: `n${at - (at % 6) + ((at + 1) % 6)}`, to: id, parameter: 'b' },
+  ]);
+  await api.putDag('layers', { nodes, edges });
+  await api.invokeDag('layers');
+  await page.goto('/d/layers');
+  await page.getByTestId('node-n59-status').waitFor();
+  for (const view of ['all in view', 'at 100 %']) {
+    const { x, y } = (await page.getByTestId('node-n27').boundingBox())!;
+    const grip = { x: x + 20, y: y + 6 };
+    await page.mouse.move(grip.x, grip.y);
+    await page.mouse.down();
+    await measure(page, `dragging one of 60 nodes, ${view}, warming up`, grip);
+    await measure(page, `dragging one of 60 nodes, ${view}`, grip);
+    await page.mouse.up();
+    await page.keyboard.press('2');
+    await page.waitForTimeout(THINK_MS);
+  }
+}
+
 /** Milliseconds from a click on the control to the first frame in which the page has the text. */
 const clickUntil = (control: Locator, text: string): Promise<number> =>
   control.evaluate(async (element: HTMLElement, pattern) => {
@@ -160,6 +193,7 @@ try {
   const api = new ApiDriver(server.url);
   if (isChosen('step')) await stepThroughALongRun(page, api);
   if (isChosen('editor')) await followALargeDag(page, api);
+  if (isChosen('drag')) await dragAmongSixtyNodes(page, api);
   if (isChosen('lab')) await useTheLab(page);
 } finally {
   await browser.close();

@@ -54,6 +54,38 @@ test('a DAG is registered, replaced, shown, listed, run and deleted', async ({ a
   expect((await api.http.invokeDag(name)).body).toMatchObject({ type: 'dag-not-found' });
 });
 
+test('notes in a layout are kept by versions and bundles, within their limits', async ({
+  api,
+  unique,
+}) => {
+  const { double } = await functionsFor(api, unique);
+  const name = unique('noted');
+  const path = `/api/v1/dags/${name}`;
+  const [nodes, place] = [[{ id: 'a', function: double }], { x: 8, y: 16 }];
+  const layout = { a: place, '#1 Runs <b>hourly</b>.\nAsk Zoë.': place };
+  const first = await api.http.putDag(name, { nodes, layout: { ...layout, gone: place } });
+  expect(first.body.layout).toEqual(layout);
+
+  const bundle = (await api.http.get<{ dags: DagBody[] }>(`${path}/bundle`)).body;
+  expect(bundle.dags[0]?.layout).toEqual(layout);
+  const dags = [{ name, nodes, timeoutMs: 5_000 }];
+  await api.http.send('POST', '/api/v1/bundles', { ...bundle, dags, onConflict: 'replace' });
+  expect((await api.http.get(path)).body).toMatchObject({ timeoutMs: 5_000, layout });
+
+  await api.http.putDag(name, { nodes, layout: { a: place } });
+  const earlier = await api.http.get(`${path}/versions/${first.body.version}`);
+  expect(earlier.body).toMatchObject({ layout });
+
+  const long = await api.http.putDag(name, {
+    nodes,
+    layout: { [`#1 ${'x'.repeat(2_001)}`]: place },
+  });
+  expect(long.body).toMatchObject({
+    status: 400,
+    detail: expect.stringContaining('2000 characters'),
+  });
+});
+
 test('several sources and several sinks', async ({ api, unique }) => {
   const { double, add } = await functionsFor(api, unique);
   const name = unique('wide');

@@ -2,9 +2,31 @@
  * An invalid link is refused while it is drawn. Nodes are copied as text, within a DAG and between two.
  * Everything is found by typing its name.
  */
+import { expectAccessible } from '../accessibility.ts';
 import { expect, test } from '../studio-fixture.ts';
 
 test('nodes are linked, selected, copied and found', async ({ api, page, studio, unique }) => {
+  const edge = (label: string) => page.getByRole('img', { name: label, includeHidden: true });
+  const choose = (name: string) => page.getByRole('menuitem', { name }).click();
+  /** Points of an edge on the screen, from its start to its end. */
+  const pointsOf = (label: string) =>
+    edge(label)
+      .locator('.react-flow__edge-path')
+      .evaluate((path: SVGPathElement) =>
+        Array.from({ length: 41 }, (_, at) => {
+          const point = path.getPointAtLength((path.getTotalLength() * at) / 40);
+          const { x, y } = point.matrixTransform(path.getScreenCTM()!);
+          return { x, y };
+        }),
+      );
+  const middleOf = async (label: string) => (await pointsOf(label))[20]!;
+  const passes = async (label: string, node: string) => {
+    const box = (await page.getByTestId(`node-${node}`).boundingBox())!;
+    return (await pointsOf(label)).some(
+      ({ x, y }) => x > box.x && x < box.x + box.width && y > box.y && y < box.y + box.height,
+    );
+  };
+
   await test.step('a link that would close a loop, a taken parameter, a link to itself', async () => {
     const [pass, dag] = [unique('pass'), unique('links')];
     await api.putFunction(pass, 'export default (x, y = 0) => x + y');
@@ -25,9 +47,12 @@ test('nodes are linked, selected, copied and found', async ({ api, page, studio,
     await studio.expectLinks(2);
 
     await studio.holdLink('a', 'c', 'x');
-    await studio.expectRefusal(/already comes from b/u);
     await studio.release();
+    await studio.expectNote(/Now a feeds x of c, in place of b/u);
     await studio.expectLinks(2);
+    await expect(edge('a feeds c, parameter x')).toBeAttached();
+    await studio.undo();
+    await expect(edge('b feeds c, parameter x')).toBeAttached();
 
     await studio.holdLink('b', 'b', 'y');
     await studio.expectRefusal(/cannot wait for itself/u);
@@ -36,6 +61,128 @@ test('nodes are linked, selected, copied and found', async ({ api, page, studio,
 
     await studio.link('a', 'c', 'y');
     await studio.expectLinks(3);
+  });
+
+  await test.step('an edge goes round a node, also after that was moved into its way', async () => {
+    const long = 'a feeds c, parameter y';
+    await expect.poll(() => passes(long, 'b')).toBe(false);
+    const [lane, b] = [await middleOf(long), await studio.placeOf('b')];
+    await studio.moveNode('b', 0, lane.y - b.y);
+    await expect.poll(() => passes(long, 'b')).toBe(false);
+    await studio.undo();
+  });
+
+  await test.step('two fingers pan, a pinch and a wheel zoom, and Ctrl+click selects', async () => {
+    const widthOfA = async () => (await page.getByTestId('node-a').boundingBox())!.width;
+    const [before, width] = [await studio.placeOf('a'), await widthOfA()];
+    await page.mouse.move(before.x, before.y + 250);
+    await page.mouse.wheel(0, 120);
+    await expect.poll(widthOfA).toBeLessThan(width);
+    await page.keyboard.down('Control');
+    await page.mouse.wheel(0, 20);
+    await page.keyboard.up('Control');
+    await expect.poll(widthOfA).toBeLessThan(width * 0.84);
+    const zoomed = await studio.placeOf('a');
+    await page.mouse.wheel(-30, 20);
+    await expect
+      .poll(() => studio.placeOf('a'))
+      .toEqual({ x: expect.closeTo(zoomed.x + 30, 0), y: expect.closeTo(zoomed.y - 20, 0) });
+
+    await studio.selectNode('a');
+    const position = { x: 60, y: 12 };
+    await page.getByTestId('node-c').click({ position, modifiers: ['ControlOrMeta'] });
+    await expect(page.getByTestId('selection-bar')).toContainText('2 selected');
+    await page.getByTestId('node-c').click({ position, button: 'right' });
+    await choose('Duplicate');
+    await studio.expectNodes('a', 'b', 'c', 'a2', 'c2');
+  });
+
+  await test.step('a node, a function and a menu insert into an edge', async () => {
+    const [pass, dag] = [unique('pass'), unique('insert')];
+    await api.putFunction(pass, 'export default (x = 1) => x');
+    await api.putDag(dag, {
+      nodes: ['a', 'b', 'loose'].map((id) => ({ id, function: pass })),
+      edges: [{ from: 'a', to: 'b', parameter: 'x' }],
+      layout: { a: { x: 0, y: 0 }, b: { x: 640, y: 0 }, loose: { x: 320, y: 240 } },
+    });
+    await studio.switchToDag(dag);
+    await studio.expectLinks(1);
+    const only = 'a feeds b, parameter x';
+    const expectInserted = async (node: string) => {
+      await expect(edge(`a feeds ${node}, parameter x`)).toBeAttached();
+      await expect(edge(`${node} feeds b, parameter x`)).toBeAttached();
+      await studio.undo();
+      await studio.expectLinks(1);
+    };
+    await studio.moveNode('loose', 0, -240);
+    await expectInserted('loose');
+
+    await page.getByTestId(`library-item-${pass}`).hover();
+    await page.mouse.down();
+    const middle = await middleOf(only);
+    await page.mouse.move(middle.x, middle.y, { steps: 10 });
+    await page.mouse.up();
+    await expectInserted(pass);
+
+    await page.mouse.click(middle.x, middle.y, { button: 'right' });
+    await choose('Insert a node');
+    await page.getByTestId('quick-add').fill(pass);
+    await studio.press('Enter');
+    await expectInserted(pass);
+
+    await studio.selectNode('b');
+    await studio.press('Shift+F10');
+    await expect(page.getByRole('menu', { name: 'Node b' })).toBeVisible();
+    await expectAccessible(page, 'the menu of a node');
+    await page.getByRole('menuitem', { name: 'Edge from a' }).press('Enter');
+    await page
+      .getByRole('menu', { name: 'Edge from a to b' })
+      .getByRole('menuitem')
+      .last()
+      .press('Enter');
+    await studio.expectLinks(0);
+  });
+
+  await test.step('a run shows its values, and a note is saved as text', async () => {
+    const [order, dag] = [unique('order'), unique('values')];
+    await api.putFunction(
+      order,
+      'export default (x = 0) => ({ id: "o7", note: "n".repeat(300), x })',
+    );
+    await api.putDag(dag, {
+      nodes: ['a', 'b'].map((id) => ({ id, function: order })),
+      edges: [{ from: 'a', to: 'b', parameter: 'x', value: 'result.id' }],
+      layout: { a: { x: 0, y: 0 }, b: { x: 400, y: 0 } },
+    });
+    await studio.switchToDag(dag);
+    await studio.run();
+    await expect(page.getByTestId('value-from-a')).toHaveText('"o7"');
+    await page.getByTestId('value-of-a').filter({ hasText: '{id:"o7",note:' }).click();
+    await expect(page.getByTestId('whole-value')).toContainText(`"${'n'.repeat(300)}"`);
+    await studio.answer('Close');
+
+    const a = await studio.placeOf('a');
+    await page.mouse.click(a.x, a.y + 220, { button: 'right' });
+    await choose('Add a note');
+    await page.getByLabel('Text of the note').fill('<b>Ask</b> Ann');
+    await studio.press('Escape');
+    const note = page.getByTestId('sticky-note');
+    await expect(note).toBeFocused();
+    const before = (await note.boundingBox())!;
+    await note.hover();
+    await page.mouse.down();
+    await page.mouse.move(before.x + 300, before.y + 20, { steps: 4 });
+    await page.mouse.up();
+    await expect.poll(async () => (await note.boundingBox())!.x).toBeGreaterThan(before.x + 150);
+    await expectAccessible(page, 'values and a note');
+    await studio.press('Delete');
+    await expect(note).toHaveCount(0);
+    await studio.undo();
+    await expect(note).toHaveText('<b>Ask</b> Ann');
+    await studio.save();
+    await studio.expectSaved();
+    const saved = await api.http.get<{ layout: object }>(`/api/v1/dags/${dag}`);
+    expect(Object.keys(saved.body.layout)).toContain('#1 <b>Ask</b> Ann');
   });
 
   await test.step('several nodes are selected with a box, and a double click adds where it is', async () => {

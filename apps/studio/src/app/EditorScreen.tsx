@@ -64,14 +64,7 @@ const PastRunScreen = lazy(async () => {
 });
 
 const IDLE_AFTER_MS = 1_000;
-const panelLoaders = [
-  loadSelectionInspector,
-  loadEventsPanel,
-  loadDialogWindow,
-  loadCommandPalette,
-  loadRenameField,
-  loadPaste,
-];
+const panelLoaders = [loadEventsPanel, loadDialogWindow, loadCommandPalette, loadRenameField];
 
 /** Prefetches the lazy panels shortly after the editor appears, and the code editor on hover or focus. */
 function usePrefetchedEditor(): void {
@@ -89,10 +82,15 @@ function usePrefetchedEditor(): void {
   }, []);
 }
 
-/** CodeMirror is a third of the studio's code, so it loads only once a node or the library is approached. */
+/** These are half of the editor's code, so they load only once a node or the library is approached. */
 function prefetchCodeEditor({ target }: Event): void {
   if (target instanceof Element && target.closest('.react-flow__node, #library-column') !== null)
-    void Promise.allSettled([loadCodeEditor(), loadWorkbench()]);
+    void Promise.allSettled([
+      loadSelectionInspector(),
+      loadCodeEditor(),
+      loadWorkbench(),
+      loadPaste(),
+    ]);
 }
 
 interface NotOpenProps {

@@ -84,3 +84,37 @@ describe('the tidy layout', () => {
     expect(places.get('constructor')!.x).toBeGreaterThan(NODE_WIDTH);
   });
 });
+
+describe('a layout for a canvas', () => {
+  const shape = { width: 1_050, height: 430 };
+  const ids = Array.from({ length: 60 }, (_, at) => `n${at}`);
+  const layers = ids.slice(6).flatMap((id, at) => {
+    const first = at - (at % 6);
+    return [edge(ids[at]!, id), edge(ids[first + ((at * 5 + 1) % 6)]!, id)];
+  });
+
+  test.each([
+    ['10 layers of 6 nodes', layers],
+    ['a chain', ids.slice(1).map((id, at) => edge(ids[at]!, id))],
+    ['a fan', ids.slice(1).map((id) => edge('n0', id))],
+  ])('%s fills it, and no nodes overlap', (_name, edges) => {
+    const tall = ids.map((id) => ({ id, height: 140 }));
+    const places = tidyLayout({ nodes: tall, edges, shape }).map(([, place]) => place);
+    const width = Math.max(...places.map(({ x }) => x)) + NODE_WIDTH;
+    const height = Math.max(...places.map(({ y }) => y)) + 140;
+    const zoom = Math.min(shape.width / width, shape.height / height);
+    expect(zoom).toBeGreaterThan(0.3);
+    expect((width * zoom) / shape.width).toBeGreaterThan(0.85);
+    expect((height * zoom) / shape.height).toBeGreaterThan(0.85);
+    const overlapping = places.filter((a) =>
+      places.some((b) => a !== b && Math.abs(a.x - b.x) < NODE_WIDTH && Math.abs(a.y - b.y) < 140),
+    );
+    expect(overlapping).toEqual([]);
+  });
+
+  test('a small DAG stays in one row, with room for the values on its edges', () => {
+    const edges = [edge('a', 'b'), edge('b', 'c')];
+    const places = tidyLayout({ nodes: nodes('a', 'b', 'c'), edges, shape });
+    expect(places.map(([, { x, y }]) => [x, y])).toEqual([0, 344, 688].map((x) => [x, 0]));
+  });
+});
