@@ -7,7 +7,7 @@ export const URL_DEFAULT = 'http://127.0.0.1:4600';
 
 const CONNECT_MS_MAX = 10_000;
 /** The longest silence of a server. A run may take ten minutes. */
-const SILENCE_MS_MAX = { GET: 60_000, PUT: 60_000, POST: 11 * 60_000 };
+const SILENCE_MS_MAX = { GET: 60_000, PUT: 60_000, DELETE: 60_000, POST: 11 * 60_000 };
 
 /**
  * Drops blanks, line ends and quotes around a variable's value, as the server does.
@@ -62,7 +62,7 @@ export class Server {
   /**
    * Resolves to the JSON text of the answer, and rejects with the failure of the command.
    *
-   * @param {'GET' | 'PUT' | 'POST'} method
+   * @param {'GET' | 'PUT' | 'POST' | 'DELETE'} method
    * @param {string} path below `/api/v1`
    * @param {string} [body] JSON text
    * @param {Record<string, string>} [headers]
@@ -76,6 +76,7 @@ export class Server {
         );
       },
     );
+    if (status === 204 && method === 'DELETE') return '';
     const answer = parseObject(text);
     if (answer !== undefined && status < 300) return text;
     if (answer !== undefined && 'type' in answer && 'detail' in answer) {
@@ -100,7 +101,7 @@ export class Server {
   }
 
   /**
-   * @param {'GET' | 'PUT' | 'POST'} method
+   * @param {'GET' | 'PUT' | 'POST' | 'DELETE'} method
    * @param {string} path
    * @param {string | undefined} body
    * @param {Record<string, string> | undefined} more

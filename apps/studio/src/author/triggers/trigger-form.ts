@@ -20,6 +20,8 @@ export interface TriggerForm {
   readonly auth: HttpTrigger['auth'];
   readonly origins: string;
   readonly idempotencyKey: string;
+  /** No field changes it, and saving keeps it. */
+  readonly keepBodies?: boolean | undefined;
   readonly timing: 'cron' | 'every' | 'at';
   readonly cron: string;
   readonly timezone: string;
@@ -77,6 +79,7 @@ export function formOf(trigger: TriggerDetail, now: Date): TriggerForm {
       auth: http.auth,
       origins: [http.cors?.origins ?? []].flat().join(', '),
       idempotencyKey: http.idempotencyKey ?? '',
+      keepBodies: http.keepBodies,
     }),
     ...(schedule && scheduleFields(schedule)),
     name,
@@ -87,7 +90,14 @@ export function formOf(trigger: TriggerDetail, now: Date): TriggerForm {
 
 const unlessBlank = (text: string): string | undefined => text.trim() || undefined;
 
-function httpOf({ method, path, auth, origins, idempotencyKey }: TriggerForm): TriggerBody['http'] {
+function httpOf({
+  method,
+  path,
+  auth,
+  origins,
+  idempotencyKey,
+  keepBodies,
+}: TriggerForm): TriggerBody['http'] {
   const listed = origins.split(/[\s,]+/u).filter((origin) => origin !== '');
   return {
     method,
@@ -95,6 +105,7 @@ function httpOf({ method, path, auth, origins, idempotencyKey }: TriggerForm): T
     auth,
     cors: listed.length === 0 ? undefined : { origins: listed },
     idempotencyKey: unlessBlank(idempotencyKey),
+    keepBodies,
   };
 }
 

@@ -18,21 +18,19 @@ import styles from './Settings.module.css';
 type Outbound = readonly string[] | undefined;
 
 function SecretFacts({
-  secret: { name, hosts },
+  secret: { name, hosts, readable },
   outbound,
 }: {
   readonly secret: SecretDetail;
   readonly outbound: Outbound;
 }) {
+  const destination =
+    hosts.length === 0 ? 'Goes to no host: only for cloud.hmac' : `Goes to ${hosts.join(', ')}`;
   const unreachable = outbound === undefined ? [] : unreachableOf(hosts, outbound);
   return (
     <div className={styles['facts']}>
       <code className={styles['name']}>{name}</code>
-      <p>
-        {hosts.length === 0
-          ? 'Goes to no host: only for cloud.hmac'
-          : `Goes to ${hosts.join(', ')}`}
-      </p>
+      <p>{readable === true ? 'Readable: functions get the value itself' : destination}</p>
       {unreachable.length > 0 && (
         <p className={styles['warning']}>
           Missing among the outbound hosts: {unreachable.join(', ')}
