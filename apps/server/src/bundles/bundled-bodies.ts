@@ -26,6 +26,8 @@ export function bundledFunction(definition: FunctionDraft): ItemOf<'functions'> 
     memoryMb,
     objective: definition.objective,
     needs: definition.needs?.toSorted(),
+    export: definition.export,
+    form: definition.form,
     packages: packages && sorted(Object.entries(packages)),
     files: files && sorted(Object.entries(files)),
     env: env && sorted(Object.entries(env)),

@@ -5,7 +5,7 @@
 import { hash } from 'node:crypto';
 import { posix } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { canonicalJson, type InTurn, oneAtATime } from '@stormglass/core';
+import {isAdapted, canonicalJson, type InTurn, oneAtATime } from '@stormglass/core';
 import { turns } from '@stormglass/node';
 import type { DagDraft, FunctionDraft } from './drafts.ts';
 import type { Definition } from './program.ts';
@@ -24,13 +24,15 @@ const objectiveOf = ({ objective }: DagDraft | FunctionDraft) => [
   objective?.rate,
 ];
 
-const codeOf = ({ source, language, files }: FunctionDraft) => [
-  source,
-  language,
-  inOneOrder(files),
+const codeOf = (draft: FunctionDraft) => [
+  draft.source,
+  draft.language,
+  inOneOrder(draft.files),
+  draft.export,
+  isAdapted(draft.runsAs) && draft.runsAs,
 ];
 
-/** Whether the author's text is the same. */
+/** Whether the author's text is the same, and is built in the same way. */
 export const haveEqualCode = (a: FunctionDraft, b: FunctionDraft): boolean =>
   isDeepStrictEqual(codeOf(a), codeOf(b));
 
@@ -39,7 +41,8 @@ function contentOfFunction(draft: FunctionDraft): readonly unknown[] {
   // A folder has `./a.js` as `a.js`, and deploying an export must change nothing.
   const texts = Object.entries(files).map(([path, text]) => [posix.normalize(path), text]);
   const tables = [inAnyOrder(texts), inOneOrder(packages), inOneOrder(env), objectiveOf(draft)];
-  return [source, language, timeoutMs, memoryMb, draft.needs?.toSorted(), ...tables];
+  const entry = [draft.export, draft.form];
+  return [source, language, timeoutMs, memoryMb, draft.needs?.toSorted(), ...entry, ...tables];
 }
 
 /** Whether saving one in place of the other would change nothing. Names and versions do not count. */

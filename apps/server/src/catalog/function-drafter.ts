@@ -107,6 +107,8 @@ export function makeFunctionDrafter(deps: Dependencies): FunctionDrafter {
       memoryMb,
       files,
       env,
+      export: body.export,
+      form: body.form,
     });
     if (!analyzed.ok) return analyzed;
     const { definition, plan } = analyzed.value;
@@ -114,6 +116,9 @@ export function makeFunctionDrafter(deps: Dependencies): FunctionDrafter {
     const refusal =
       refusalOfSize(draft) ??
       (draft.needs && refusalDuringUpgrade(cluster, '`needs`', 19)) ??
+      ((draft.export ?? draft.form ?? plan?.adapter) === undefined
+        ? undefined
+        : refusalDuringUpgrade(cluster, '`export`, `form` and the forms of other platforms', 21)) ??
       ((plan ?? draft.entry ?? env) &&
         refusalDuringUpgrade(
           cluster,

@@ -38,6 +38,9 @@ function summaryOf(definition: FunctionDefinition): FunctionSummary {
     memoryMb,
     objective: definition.objective,
     needs: definition.needs?.slice(),
+    export: definition.export,
+    form: definition.form,
+    runsAs: definition.runsAs,
     packages: definition.packages,
     packageBytes: definition.packages && definition.artifact?.packageBytes,
     artifactBytes: definition.artifact?.code.length,
@@ -65,7 +68,7 @@ function putFunction(
     summary: 'Register or replace a function',
     description:
       'The source is an ES module or CommonJS. Its function is the default export, a Lambda `handler`, `main` ' +
-      'or the only exported one. The names in its signature are its ports; a parameter called `cloud` receives ' +
+      'or the only exported one, unless `export` and `form` say otherwise. The names in its signature are its ports; a parameter called `cloud` receives ' +
       'the state API. Imported packages are installed and bundled. The file itself may be the body, ' +
       'as `text/javascript` or `text/typescript`; the other fields then stay as they are. ' +
       '`breaks` names the DAGs that the new parameters do not ' +
@@ -100,6 +103,8 @@ function putFunction(
           env: kept?.env,
           objective: kept?.objective,
           needs: kept?.needs?.slice(),
+          export: kept?.export,
+          form: kept?.form,
           ...body,
         },
         { mayInstall },

@@ -2,7 +2,7 @@
  * Bodies of `/api/v1/functions` (docs/http.md).
  */
 import * as z from 'zod';
-import { LABEL_PATTERN } from '@stormglass/core';
+import { functionForms, LABEL_PATTERN } from '@stormglass/core';
 import { objective, shownObjective } from './scaling.ts';
 
 export const FUNCTION_TIMEOUT_MS_DEFAULT = 10_000;
@@ -44,6 +44,8 @@ export const functionBody = z.strictObject({
     .max(NEEDS_MAX)
     .optional()
     .describe('Labels that a machine must have to run it.'),
+  export: z.string().min(1).optional().describe('The function to call, if the source has several.'),
+  form: z.enum(functionForms).optional().describe('How to call it, if the source does not tell.'),
   // This field and those below let the body of a GET be sent back in a PUT. They are ignored, except that
   // the `etag` of a deleted version restores its history too.
   name: z.string().optional(),
@@ -51,6 +53,7 @@ export const functionBody = z.strictObject({
   parameters: z.array(z.string()).optional(),
   optional: z.array(z.string()).optional(),
   usesCloud: z.boolean().optional(),
+  runsAs: z.string().optional(),
   packageBytes: packageBytes.optional(),
   artifactBytes: z.number().optional(),
   example: z.string().optional(),
@@ -72,6 +75,11 @@ const functionSummary = z.object({
   objective: shownObjective.optional(),
   /** It runs only on a machine that has all these labels. */
   needs: z.array(z.string()).optional(),
+  /** As the author has named them. */
+  export: z.string().optional(),
+  form: z.enum(functionForms).optional(),
+  /** The form, named or found. Absent for `ports`. */
+  runsAs: z.string().optional(),
   /** The exact version of each imported package. */
   packages: texts.optional(),
   /** The bytes that each package adds to the artifact. */

@@ -4,6 +4,7 @@
 import type { ConsistencyLevel } from '../base/consistency-level.ts';
 import type { DagName, ExecutorId, FunctionName, NodeId, WorkerId } from '../base/ids.ts';
 import { qualify, type SpaceId } from '../base/space.ts';
+import type { FunctionForm } from './function-form.ts';
 
 /** Further calls after a failure, within one attempt. */
 export interface Retry {
@@ -167,6 +168,11 @@ export interface FunctionDefinition extends Saved {
   readonly cloudPosition?: number | undefined;
   /** Called as Lambda calls a handler: with its one parameter `event`, a context and a callback. */
   readonly isHandler?: true | undefined;
+  /** The export and the form that the author has named. If absent, the source tells. */
+  readonly export?: string | undefined;
+  readonly form?: FunctionForm | undefined;
+  /** The form, named or found. Absent for `ports`, and for a handler that was saved before format 10. */
+  readonly runsAs?: FunctionForm | undefined;
   /** Absent for the default export of an ES module. */
   readonly entry?: FunctionEntry | undefined;
   /** The modules that the source imports by a relative path. */

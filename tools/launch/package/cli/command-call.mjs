@@ -62,7 +62,8 @@ stormglass.d.ts, so run it again after an upgrade. It needs no server.`,
   dags/NAME.json      a DAG
   triggers/NAME.json  an HTTP endpoint or a schedule
   package.json        the versions of npm packages, in "dependencies"
-  stormglass.json     {"functions": {NAME: {"timeoutMs", "memoryMb", "objective", "env", "needs"}}}`,
+  stormglass.json     {"functions": {NAME: {"timeoutMs", "memoryMb", "objective", "env", "needs",
+                      "export", "form"}}}`,
     options: {
       '--dry-run': 'check and tell, but change nothing',
       '-w, --watch': 'deploy again at each save, until Ctrl-C',

@@ -23,6 +23,8 @@ import { readSettings } from './settings.mjs';
  * @property {object} [objective]
  * @property {object} [env]
  * @property {string[]} [needs]
+ * @property {string} [export]
+ * @property {string} [form]
  * @property {Record<string, string>} [packages]
  * @property {Record<string, string>} [files]
  * @typedef {object} Bundle
@@ -174,7 +176,7 @@ export function planFolder(reader, { functions, dags, triggers }, environment) {
   const shared = { ...ofAll, ...environments.find(({ name }) => name === environment)?.env };
   const { files, entries } = layOutCode(reader, functions, settings);
   const versions = new Map(functions.flatMap((one) => Object.entries(one.packages ?? {})));
-  for (const { name, timeoutMs, memoryMb, objective, env, needs, packages = {} } of functions) {
+  for (const { name, timeoutMs, memoryMb, objective, env, needs, packages = {}, ...how } of functions) {
     const entry = entries.get(name) ?? '';
     const others = Object.entries(packages).filter(([one, exact]) => versions.get(one) !== exact);
     const ownEnv = Object.entries(env ?? {}).filter(
@@ -190,6 +192,8 @@ export function planFolder(reader, { functions, dags, triggers }, environment) {
           ? undefined
           : env && sortedTable(ownEnv),
       needs,
+      export: how.export,
+      form: how.form,
       packages: others.length === 0 ? undefined : sortedTable(others),
     };
     if (Object.values(own).every((value) => value === undefined)) settings.delete(name);

@@ -105,7 +105,7 @@ export class FolderBundle {
    */
   #functionOf(name, entry, dependencies) {
     const reader = this.#reader;
-    const { timeoutMs, memoryMb, objective, needs } = this.#settings.get(name) ?? {};
+    const { timeoutMs, memoryMb, objective, needs, export: exported, form } = this.#settings.get(name) ?? {};
     const source = reader.text(entry);
     if (source.trim() === '')
       throw unreadable('The file is empty.', { file: entry, line: 1, column: 1 });
@@ -128,6 +128,8 @@ export class FolderBundle {
           ),
         ) ?? this.#settings.get(name)?.['env'],
       needs,
+      export: exported,
+      form,
       // Other dependencies, such as Stormglass itself from git, are none of the server's business.
       packages: tableOf(Object.entries(ranges).filter(([one]) => packages.has(one))),
       files: tableOf(files),

@@ -11,6 +11,7 @@ import { parseSync } from 'rolldown/utils';
 import { type BuildTask, importsOfPackage, unsupported } from './build-task.ts';
 import { manifestOf, needsMachineCode, packageFolderOf } from './machine-code.ts';
 import {
+  adaptedEntryOf,
   EMPTY,
   entryOf,
   MADE_UP,
@@ -18,6 +19,8 @@ import {
   missingModule,
   MIXED,
   MIXED_EXPORTS,
+  OWN_ENTRY,
+  platformLibrary,
   SOURCE,
   standInFor,
   standInForPackages,
@@ -87,7 +90,8 @@ export class ModuleGraph {
   constructor(task: BuildTask) {
     this.#task = task;
     this.authorIds = task.plan.modules.map(idOf);
-    this.entry = this.#add(entryOf(task.plan)).id;
+    const { adapter } = task.plan;
+    this.entry = this.#add(adapter ? adaptedEntryOf(adapter) : entryOf(task.plan)).id;
   }
 
   /** The imported package with which a file was installed. */
@@ -132,6 +136,7 @@ export class ModuleGraph {
     if (specifier === INJECTED.process)
       return this.#add(must(standInForPackages('process'), 'process'));
     if (specifier === MIXED) return this.#add(MIXED_EXPORTS);
+    if (specifier === OWN_ENTRY) return this.#add(entryOf(this.#task.plan));
     if (specifier === SOURCE) return { id: must(this.authorIds[0], 'a plan has a source') };
     const author = this.authorModuleOf(importer);
     const found = await (author === undefined
@@ -154,6 +159,7 @@ export class ModuleGraph {
     if (planned === undefined) return undefined;
     const { target } = planned;
     if (target.kind === 'node') return this.#add(standInFor(target.name));
+    if (target.kind === 'platform') return this.#add(platformLibrary(target.form));
     if (target.kind === 'package') return this.#resolvePackage(planned, target.name, resolve);
     const index = this.#task.plan.modules.findIndex(({ file }) => file === target.file);
     return { id: must(this.authorIds[index], 'a plan has the files that it imports') };

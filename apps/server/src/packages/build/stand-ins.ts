@@ -2,7 +2,7 @@
  * The modules that a build makes up: the stand-ins for Node's own, and the artifact's entry.
  */
 import { fileURLToPath } from 'node:url';
-import type { BuildPlan, NodeModule } from '@stormglass/functions/source';
+import type { AdapterSettings, BuildPlan, NodeModule } from '@stormglass/functions/source';
 
 const FOLDER = fileURLToPath(new URL('../node-modules/', import.meta.url));
 
@@ -91,9 +91,33 @@ export function entryOf({ modules: [source], exportName, isMixed }: BuildPlan): 
   const codeOf = (): string => {
     if (isMixed)
       return `import '${SOURCE}'; import { module } from '${MIXED}'; export default module.exports${member};`;
+    if (source?.format === 'module' && exportName === undefined)
+      return `export * as default from '${SOURCE}';`;
     return source?.format === 'module'
       ? `export { ${name} as default } from '${SOURCE}';`
       : `export default require('${SOURCE}')${member};`;
   };
   return { name: 'entry.mjs', code: codeOf() };
+}
+
+const PLATFORMS = fileURLToPath(new URL('../platforms/', import.meta.url));
+
+const adapterFile = (form: string): string => JSON.stringify(`${PLATFORMS}${form}.ts`);
+
+/** Stands in for the library with which a platform's functions register. */
+export const platformLibrary = (form: string): MadeUpModule =>
+  exporting(`library-${form}`, `require(${adapterFile(form)}).standIn`);
+
+/** The module of {@link entryOf}, as an adapter's entry imports it. */
+export const OWN_ENTRY = 'stormglass:entry';
+
+/** Exports the function behind its adapter. */
+export function adaptedEntryOf(adapter: AdapterSettings): MadeUpModule {
+  const own =
+    adapter.registered === undefined
+      ? `import own from '${OWN_ENTRY}';`
+      : `import '${SOURCE}'; const own = undefined;`;
+  const code = `${own} import { adapt } from ${adapterFile(adapter.form)};
+    export default adapt(own, ${JSON.stringify(adapter)});`;
+  return { name: 'adapted.mjs', code };
 }

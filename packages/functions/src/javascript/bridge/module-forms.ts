@@ -35,6 +35,7 @@ export interface FormSettings {
         readonly functionName: string;
         readonly functionVersion: string;
         readonly memoryLimitInMB: string;
+        readonly invokedFunctionArn: string;
         readonly takesCallback: boolean;
       }
     | undefined;
@@ -88,6 +89,9 @@ function contextOf(handler: HandlerSettings, cloud: unknown, callback: Callback)
     functionName: handler.functionName,
     functionVersion: handler.functionVersion,
     memoryLimitInMB: handler.memoryLimitInMB,
+    invokedFunctionArn: handler.invokedFunctionArn,
+    logGroupName: `/aws/lambda/${handler.functionName}`,
+    logStreamName: runId,
     awsRequestId: runId,
     callbackWaitsForEmptyEventLoop: false,
   };

@@ -17,6 +17,7 @@ export const isPlain = ({ entry, env, artifact }: FunctionDefinition): boolean =
 export function formSettingsOf(definition: FunctionDefinition): FormSettings {
   const { name, version, memoryMb, entry, artifact, env, cloudPosition = -1 } = definition;
   const isArtifact = artifact !== undefined;
+  const region = env?.['AWS_REGION'];
   return {
     isScript: isArtifact || entry?.isCommonJs === true,
     isArtifact,
@@ -28,6 +29,7 @@ export function formSettingsOf(definition: FunctionDefinition): FormSettings {
       // Lambda gives both as text.
       functionVersion: String(version),
       memoryLimitInMB: String(memoryMb),
+      invokedFunctionArn: `arn:aws:lambda:${typeof region === 'string' ? region : 'us-east-1'}:000000000000:function:${name}`,
       takesCallback: entry?.takesCallback === true,
     },
   };

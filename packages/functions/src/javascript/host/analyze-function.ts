@@ -11,7 +11,9 @@ import {
   succeed,
 } from '@stormglass/core';
 import { type NodeModule, nodeModuleOf } from '../calls/node-modules.ts';
+import type { AdapterSettings } from '../source/found-entry.ts';
 import { analyzeSource, type FunctionSource } from '../source/analyze-source.ts';
+import { findAnyEntry } from '../source/platform-entry.ts';
 import { refuseImports } from '../source/unbuilt-imports.ts';
 import {
   type PlannedImport,
@@ -67,7 +69,7 @@ function stripTypes(source: string): Result<string> {
   }
 }
 
-export type { FunctionSource, NodeModule, PlannedImport, PlannedModule };
+export type { AdapterSettings, FunctionSource, NodeModule, PlannedImport, PlannedModule };
 export { nodeModuleOf };
 
 /** The author's text as a build needs it. */
@@ -76,6 +78,7 @@ export interface BuildPlan extends PlannedModules {
   readonly exportName: string | undefined;
   /** The source imports as an ES module, but exports as CommonJS. */
   readonly isMixed: boolean;
+  readonly adapter?: AdapterSettings | undefined;
 }
 
 export interface PlannedFunction {
@@ -93,9 +96,13 @@ export function analyzeFunction(input: FunctionSource): Result<FunctionDefinitio
 
 /** As {@link analyzeFunction}, for a source that may import. */
 export function planFunction(input: FunctionSource): Result<PlannedFunction> {
-  const analysis = analyzeSource(input, stripTypes, planModules);
+  const analysis = analyzeSource(input, stripTypes, planModules, findAnyEntry);
   if (!analysis.ok) return analysis;
-  const { definition, entry, module, imports } = analysis.value;
+  const { definition, entry, module, files: reached } = analysis.value;
+  const { adapter } = entry;
+  const planned = adapter ? planModules(module, reached, true) : succeed(analysis.value.imports);
+  if (!planned.ok) return planned;
+  const imports = planned.value;
   if (imports === undefined) return succeed({ definition, plan: undefined });
   const modules = imports.modules.map((one) =>
     one.file === undefined ? { ...one, code: definition.javascript } : one,
@@ -106,9 +113,10 @@ export function planFunction(input: FunctionSource): Result<PlannedFunction> {
   const isMixed =
     sourceType === 'module' &&
     !entry.isUnexported &&
+    adapter?.registered === undefined &&
     !body.some(({ type }) => type.startsWith('Export'));
   return succeed({
     definition: files.length > 0 ? { ...definition, files: Object.fromEntries(files) } : definition,
-    plan: { modules, names: imports.names, exportName: entry.exportName, isMixed },
+    plan: { modules, names: imports.names, exportName: entry.exportName, isMixed, adapter },
   });
 }

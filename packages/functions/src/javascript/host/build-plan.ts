@@ -6,6 +6,7 @@ import { isBuiltin } from 'node:module';
 import { fail, type Failure, type Result, succeed } from '@stormglass/core';
 import { insteadOfModule, type NodeModule, nodeModuleOf } from '../calls/node-modules.ts';
 import { nodesOf, placeOf } from '../source/parse-module.ts';
+import { LIBRARIES } from '../source/registrations.ts';
 import { isCode, isRelative, type SourceFiles } from '../source/source-files.ts';
 import type { SourceModule } from '../source/source-module.ts';
 import { type Import, mayNeedBuild, usesOf } from '../source/uses-of.ts';
@@ -13,6 +14,7 @@ import { type Import, mayNeedBuild, usesOf } from '../source/uses-of.ts';
 type Target =
   | { readonly kind: 'file'; readonly file: string }
   | { readonly kind: 'node'; readonly name: NodeModule }
+  | { readonly kind: 'platform'; readonly form: 'google' | 'azure' }
   | { readonly kind: 'package'; readonly name: string };
 
 /** An import that is not planned throws when it is reached. */
@@ -52,6 +54,8 @@ function targetOf(specifier: string, from: SourceModule, files: SourceFiles): Ta
       ? { kind: 'file', file }
       : `${specifier} is neither JavaScript, TypeScript nor JSON. Export its text from a module.`;
   }
+  const form = LIBRARIES.get(specifier);
+  if (form !== undefined) return { kind: 'platform', form };
   const node = nodeModuleOf(specifier);
   if (node !== undefined) return { kind: 'node', name: node };
   if (isBuiltin(specifier) || specifier.startsWith('node:'))
@@ -115,12 +119,16 @@ class Planner {
   }
 }
 
-/** `undefined` if the source runs as it is. Fails with `unsupported-module` or `syntax-error`. */
+/**
+ * `undefined` if the source runs as it is. Fails with `unsupported-module` or `syntax-error`.
+ * @param isAdapted it is built even if it imports nothing
+ */
 export function planModules(
   source: SourceModule,
   files: SourceFiles,
+  isAdapted = false,
 ): Result<PlannedModules | undefined> {
-  if (!mayNeedBuild(source.javascript)) return succeed(undefined);
+  if (!isAdapted && !mayNeedBuild(source.javascript)) return succeed(undefined);
   const planner = new Planner(files);
   const modules: PlannedModule[] = [];
   const reached = new Set<string | undefined>([undefined]);
@@ -131,5 +139,6 @@ export function planModules(
     for (const { target } of planned.value.imports)
       if (target.kind === 'file') reached.add(target.file);
   }
-  return succeed(planner.needsBuild ? { modules, names: [...planner.names] } : undefined);
+  const isBuilt = isAdapted || planner.needsBuild;
+  return succeed(isBuilt ? { modules, names: [...planner.names] } : undefined);
 }

@@ -3,8 +3,8 @@
  * page can load it when somebody writes code.
  */
 import type { Failure, FunctionDefinition } from '@stormglass/core';
-import { findEntry } from '../source/find-entry.ts';
 import { Names } from '../source/names.ts';
+import { findAnyEntry } from '../source/platform-entry.ts';
 import { SourceFiles } from '../source/source-files.ts';
 import { parseSource, type SourceText } from '../source/source-module.ts';
 import type { Mistake } from './mistake.ts';
@@ -13,7 +13,7 @@ import { unknownGlobals, unknownMembers } from './unknown-names.ts';
 
 export type { Mistake };
 
-type Source = SourceText & Pick<FunctionDefinition, 'files' | 'env'>;
+type Source = SourceText & Pick<FunctionDefinition, 'files' | 'env' | 'export' | 'form'>;
 
 /** A failure without a place, such as a missing default export, is what unfinished code looks like. */
 const mistakesOf = ({ detail, file, line, column = 1 }: Failure): readonly Mistake[] =>
@@ -30,7 +30,7 @@ export function checkFunction(input: Source): readonly Mistake[] {
   if (!parsed.ok) return mistakesOf(parsed.failure);
   const { program } = parsed.value;
   const names = new Names(program);
-  const entry = findEntry(parsed.value, new SourceFiles(input.files, stripTypes));
+  const entry = findAnyEntry(parsed.value, new SourceFiles(input.files, stripTypes), input);
   const cloud = entry.ok ? entry.value.cloud : undefined;
   const isScript = program.sourceType === 'script';
   const hasExports = program.body.some(({ type }) => type.startsWith('Export'));

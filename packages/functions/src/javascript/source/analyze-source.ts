@@ -11,7 +11,8 @@ import {
   type Result,
   succeed,
 } from '@stormglass/core';
-import { findEntry, type FoundEntry } from './find-entry.ts';
+import { type EntryFinder, findEntry, type NamedEntry } from './find-entry.ts';
+import type { FoundEntry } from './found-entry.ts';
 import { SourceFiles } from './source-files.ts';
 import {
   parseSource,
@@ -20,7 +21,7 @@ import {
   type StripTypes,
 } from './source-module.ts';
 
-export interface FunctionSource extends SourceText, Pick<FunctionDefinition, 'files' | 'env'> {
+export interface FunctionSource extends SourceText, NamedEntry, Pick<FunctionDefinition, 'files' | 'env'> {
   readonly name: string;
   readonly timeoutMs?: number | undefined;
   readonly memoryMb?: number | undefined;
@@ -32,6 +33,7 @@ export interface Analysis<Imports> {
   readonly definition: FunctionDefinition;
   readonly entry: FoundEntry;
   readonly module: SourceModule;
+  readonly files: SourceFiles;
   readonly imports: Imports;
 }
 
@@ -47,10 +49,10 @@ function entryOf(found: FoundEntry, { program }: SourceModule): FunctionEntry | 
   };
 }
 
-function javascriptOf({ isUnexported }: FoundEntry, { javascript, program }: SourceModule): string {
+function javascriptOf({ isUnexported, exportName }: FoundEntry, { javascript, program }: SourceModule): string {
   if (!isUnexported) return javascript;
   const statement =
-    program.sourceType === 'script' ? 'module.exports = { main }' : 'export { main }';
+    program.sourceType === 'script' ? `module.exports = { ${exportName} }` : `export { ${exportName} }`;
   return `${javascript}\n;${statement};`;
 }
 
@@ -64,6 +66,7 @@ export function analyzeSource<Imports>(
   input: FunctionSource,
   stripTypes: StripTypes,
   checkImports: (module: SourceModule, files: SourceFiles) => Result<Imports>,
+  find: EntryFinder = findEntry,
 ): Result<Analysis<Imports>> {
   const { name, source, language = 'javascript', version, env } = input;
   const refuse = ({ failure: { file, ...rest } }: Result<unknown> & { ok: false }): Result<never> =>
@@ -77,9 +80,10 @@ export function analyzeSource<Imports>(
   const files = new SourceFiles(input.files, stripTypes);
   const checked = checkImports(parsed.value, files);
   if (!checked.ok) return refuse(checked);
-  const found = findEntry(parsed.value, files);
+  const found = find(parsed.value, files, input);
   if (!found.ok) return refuse(found);
-  const { parameters, cloudPosition, isHandler } = found.value;
+  const { parameters, cloudPosition, isHandler, adapter } = found.value;
+  const runsAs = adapter?.form ?? (isHandler ? 'lambda' : undefined);
   const entry = entryOf(found.value, parsed.value);
   const javascript = javascriptOf(found.value, parsed.value);
   const definition = {
@@ -91,10 +95,13 @@ export function analyzeSource<Imports>(
     parameters,
     ...(cloudPosition !== undefined && { cloudPosition }),
     ...(isHandler && { isHandler }),
+    ...(input.export !== undefined && { export: input.export }),
+    ...(input.form && { form: input.form }),
+    ...(runsAs && { runsAs }),
     ...(entry && { entry }),
     ...(env && { env }),
     timeoutMs: input.timeoutMs ?? FUNCTION_TIMEOUT_MS_DEFAULT,
     memoryMb: input.memoryMb ?? FUNCTION_MEMORY_MB_DEFAULT,
   };
-  return succeed({ definition, entry: found.value, module: parsed.value, imports: checked.value });
+  return succeed({ definition, entry: found.value, module: parsed.value, files, imports: checked.value });
 }

@@ -1,107 +1,126 @@
 /**
  * Decides which of a source's functions is called, and how: the first of the module forms that fits
- * (docs/functions.md#module-forms).
+ * (docs/functions.md#module-forms). The forms that need an adapter are in `platform-entry.ts`.
  */
-import { fail, type Result, succeed } from '@stormglass/core';
+import { fail, type FunctionDefinition, isAdapted, type Result, succeed } from '@stormglass/core';
 import type { AnyNode, Function as FunctionNode, Node, Pattern } from 'acorn';
+import { type FoundEntry, HANDLER_PARAMETERS } from './found-entry.ts';
 import { type Exports, ITSELF, ModuleExports, type Value } from './module-exports.ts';
 import { isFunctionNode, isNamed, keyOf, nodesOf, placeOf } from './parse-module.ts';
-import { readSignature, type Signature } from './read-signature.ts';
+import { readSignature } from './read-signature.ts';
 import type { SourceFiles } from './source-files.ts';
 import type { SourceModule } from './source-module.ts';
 
-export interface FoundEntry extends Signature {
-  /** Absent for the default export of a module, and for `module.exports` itself. */
-  readonly exportName: string | undefined;
-  /** It is `main` of a source that exports nothing. */
+/** The export and the form that the author has named. */
+export type NamedEntry = Pick<FunctionDefinition, 'export' | 'form'>;
+
+export interface ChosenExport {
+  readonly name: string;
+  /** `undefined` if the text does not show it. */
+  readonly value: Value | undefined;
   readonly isUnexported: boolean;
-  readonly isHandler: boolean;
-  readonly takesCallback: boolean;
-  /** The parameter `cloud`, if it is in the source itself. */
-  readonly cloud: AnyNode | undefined;
 }
 
-/** A handler always gets `cloud`, in its context. Without such a parameter it counts as one after the others. */
-const HANDLER_PARAMETERS = 3;
-const RESPONSE_NAME = /^_?(?:res|resp|response|reply)$/u;
-const RESPONSE_METHODS = /^(?:send\w*|json|end|status|write(?:Head)?|setHeader|redirect)$/u;
+const WRAPPERS_MAX = 5;
+const WRAPPED_MAX = 3;
 const CONTEXT_METHODS = /^(?:succeed|fail|done)$/u;
-const NO_FUNCTION = /^(?:\w*Literal|ObjectExpression|ArrayExpression|Class\w+)$/u;
+const BESIDE_EVENT = /^_|^(?:context|ctx|callback|cb)$/u;
+export const NO_FUNCTION = /^(?:\w*Literal|ObjectExpression|ArrayExpression|Class\w+)$/u;
 
-function refuse(detail: string, at?: { node: Node; module: SourceModule }): Result<never> {
+export function refuse(detail: string, at?: { node: Node; module: SourceModule }): Result<never> {
   const place = at && { ...placeOf(at.node), file: at.module.file };
   return fail({ type: 'unsupported-signature', detail, ...place });
 }
 
-const targetOf = (pattern: Pattern): Pattern =>
+export const targetOf = (pattern: Pattern): Pattern =>
   pattern.type === 'AssignmentPattern' ? pattern.left : pattern;
 
-const isCloud = (pattern: Pattern): boolean => isNamed(targetOf(pattern), 'cloud');
+export const isCloud = (pattern: Pattern): boolean => isNamed(targetOf(pattern), 'cloud');
 
-/** The first call of such a method on the function's second parameter, beside `cloud`. */
-function callOnSecond(node: FunctionNode, methods: RegExp, names = /./u): AnyNode | undefined {
-  const second = node.params.filter((one) => !isCloud(one)).map(targetOf)[1];
-  if (second?.type !== 'Identifier' || !names.test(second.name)) return undefined;
-  const isSecond = (one: AnyNode): boolean => isNamed(one, second.name);
-  return nodesOf(node.body, (one) => !isFunctionNode(one) || !one.params.some(isSecond)).find(
+/** The parameters that a platform fills. */
+export const parametersOf = (node: FunctionNode): readonly Pattern[] =>
+  node.params.filter((one) => !isCloud(one)).map(targetOf);
+
+/** Empty for a destructured parameter. */
+export const nameOf = (pattern: Pattern | undefined): string =>
+  pattern?.type === 'Identifier' ? pattern.name : '';
+
+/** Whether the function ends a call as Lambda's first runtimes did, through its second parameter. */
+function endsByContext(node: FunctionNode): boolean {
+  const isSecond = (one: AnyNode): boolean => isNamed(one, nameOf(parametersOf(node)[1]));
+  return nodesOf(node.body, (one) => !isFunctionNode(one) || !one.params.some(isSecond)).some(
     (one) =>
       one.type === 'CallExpression' &&
       one.callee.type === 'MemberExpression' &&
       isSecond(one.callee.object) &&
-      methods.test(keyOf(one.callee) ?? ''),
+      CONTEXT_METHODS.test(keyOf(one.callee) ?? ''),
   );
 }
 
-function refuseUncallable(node: FunctionNode, module: SourceModule): Result<never> | undefined {
-  if (node.generator) {
-    const detail = 'A generator cannot be run. Write a function that returns its result.';
-    return refuse(detail, { node, module });
-  }
-  const answer = callOnSecond(node, RESPONSE_METHODS, RESPONSE_NAME);
-  return (
-    answer &&
-    refuse(
-      'A function cannot answer through `res`. Return the answer: a value, a Response, or {statusCode, headers, body}.',
-      { node: answer, module },
-    )
-  );
+const GENERATOR = 'A generator cannot be run. Write a function that returns its result.';
+
+/**
+ * The function that gets the arguments. For `wrap(f)` that is the one which `wrap` returns, if the text shows
+ * its parameters, and else `f`.
+ */
+export function functionOf(value: Value, exports: ModuleExports, depth = 0): Value {
+  const found = exports.follow(value);
+  const { node, module } = found;
+  if (node.type !== 'CallExpression' || depth > WRAPPERS_MAX) return found;
+  const inner = (one: AnyNode | null | undefined, of = module): Value[] =>
+    one ? [functionOf({ node: one, module: of }, exports, depth + 1)] : [];
+  const { node: wrapper, module: home } = exports.follow({ node: node.callee, module });
+  const body = isFunctionNode(wrapper) ? wrapper.body : undefined;
+  const last = body?.type === 'BlockStatement' ? body.body.findLast(isReturn)?.argument : body;
+  const returned = isFunctionNode(last ?? undefined) ? inner(last, home) : [];
+  // `middy(f).use(…)` has the function in its first call.
+  const before = node.callee.type === 'MemberExpression' ? node.callee.object : undefined;
+  const first = before?.type === 'CallExpression' ? inner(before) : [];
+  const given = node.arguments.slice(0, WRAPPED_MAX).flatMap((one) => inner(one));
+  return [...returned, ...first, ...given.toReversed()].find(hasOwnParameters) ?? found;
 }
+
+const isReturn = (node: AnyNode) => node.type === 'ReturnStatement';
+
+const hasOwnParameters = ({ node }: Value): boolean =>
+  isFunctionNode(node) && node.params.every(({ type }) => type !== 'RestElement');
 
 const callsBack = (node: Node): boolean =>
-  isFunctionNode(node) &&
-  (node.params.filter((one) => !isCloud(one)).length >= HANDLER_PARAMETERS ||
-    callOnSecond(node, CONTEXT_METHODS) !== undefined);
+  isFunctionNode(node) && (parametersOf(node).length >= HANDLER_PARAMETERS || endsByContext(node));
 
 /** No port can bring a function, so one that calls back is a handler whatever its name. */
-function mustBeHandler(node: Node): boolean {
-  if (!isFunctionNode(node)) return false;
-  const third = node.params.filter((one) => !isCloud(one))[2];
+function mustBeHandler(node: FunctionNode): boolean {
+  const third = nameOf(parametersOf(node)[2]);
   const isCalled = (one: AnyNode): boolean =>
-    third?.type === 'Identifier' &&
-    one.type === 'CallExpression' &&
-    isNamed(one.callee, third.name);
-  return nodesOf(node.body).some(isCalled) || callOnSecond(node, CONTEXT_METHODS) !== undefined;
+    one.type === 'CallExpression' && isNamed(one.callee, third);
+  return nodesOf(node.body).some(isCalled) || endsByContext(node);
 }
 
-function handlerOf(
-  exported: Value | undefined,
+function takesEvent(node: FunctionNode): boolean {
+  const [first = '', ...others] = parametersOf(node).map(nameOf);
+  return /^_?event$/u.test(first) && others.every((name) => BESIDE_EVENT.test(name));
+}
+
+export const exportNameOf = (name: string): string | undefined =>
+  name === ITSELF ? undefined : name;
+
+export function handlerOf(
+  { name, value: exported, isUnexported }: ChosenExport,
   exports: ModuleExports,
-  exportName = 'handler',
 ): Result<FoundEntry> {
   const { node, module } = exported === undefined ? {} : exports.follow(exported);
   const own = isFunctionNode(node) ? node : undefined;
   if (node !== undefined && NO_FUNCTION.test(node.type))
-    return refuse('The export `handler` is not a function.', exported);
-  const refusal = own && module && refuseUncallable(own, module);
-  if (refusal !== undefined) return refusal;
+    return refuse(`The export \`${name}\` is not a function.`, exported);
+  if (own?.generator === true) return refuse(GENERATOR, exported);
   const wrapped =
     node?.type === 'CallExpression' && module !== undefined
       ? node.arguments.map((one) => exports.follow({ node: one, module }).node)
       : [];
   const position = own?.params.findIndex(isCloud) ?? -1;
   return succeed({
-    exportName,
-    isUnexported: false,
+    exportName: exportNameOf(name),
+    isUnexported,
     isHandler: true,
     takesCallback: (own === undefined ? wrapped : [own]).some(callsBack),
     parameters: [{ name: 'event', required: false }],
@@ -116,21 +135,24 @@ function notAFunction(name: string, { node }: Value): string {
     return `${subject} \`${node.name}\` is not bound to a function in this source. Export the function itself.`;
   return (
     `${subject ?? `\`${name}\``} is not a function whose parameters can be read. ` +
-    'Write `export default (x) => …`, or export it as `handler`.'
+    'Write `export default (x) => …`, export it as `handler`, or name its "form".'
   );
 }
 
-function plainOf(name: string, exported: Value, exports: ModuleExports): Result<FoundEntry> {
-  const { node, module } = exports.follow(exported);
-  if (!isFunctionNode(node)) return refuse(notAFunction(name, exported), exported);
-  const refusal = refuseUncallable(node, module);
-  if (refusal !== undefined) return refusal;
+function plainOf(
+  { name, value, isUnexported }: ChosenExport,
+  exports: ModuleExports,
+): Result<FoundEntry> {
+  if (value === undefined) return refuse(NO_ENTRY);
+  const { node, module } = functionOf(value, exports);
+  if (!isFunctionNode(node)) return refuse(notAFunction(name, value), value);
+  if (node.generator) return refuse(GENERATOR, { node, module });
   const signature = readSignature(node, module.source);
   if (!signature.ok) return fail({ ...signature.failure, file: module.file });
   return succeed({
     ...signature.value,
-    exportName: name === ITSELF ? undefined : name,
-    isUnexported: false,
+    exportName: exportNameOf(name),
+    isUnexported,
     isHandler: false,
     takesCallback: false,
     cloud: module.file === undefined ? node.params.find(isCloud) : undefined,
@@ -138,42 +160,82 @@ function plainOf(name: string, exported: Value, exports: ModuleExports): Result<
 }
 
 /** A minified bundle builds its exports with calls that have no telling names. */
-const mayHideHandler = (all: Exports, { program }: SourceModule): boolean =>
+const mayHide = (name: string, all: Exports, { program }: SourceModule): boolean =>
   all.size === 1 &&
   /^(?:Call|Identifier)/u.test(all.get(ITSELF)?.node.type ?? '') &&
-  nodesOf(program).some((node) => keyOf(node) === 'handler');
+  nodesOf(program).some((node) => keyOf(node) === name);
 
 const NO_ENTRY =
   'The source has no default export, no export `handler` and no function `main`. ' +
   'Write `export default` before the function.';
 
-/** Fails with `unsupported-signature`. */
-export function findEntry(module: SourceModule, files?: SourceFiles): Result<FoundEntry> {
-  const exports = new ModuleExports(files);
+export const isWhole = (name: string): boolean => name === 'default' || name === ITSELF;
+
+export const listed = (names: readonly string[]): string =>
+  names.join(', ').replace(/, (?=[^,]*$)/u, ' and ');
+
+function namedExport(name: string, module: SourceModule, exports: ModuleExports): Result<ChosenExport> {
   const all = exports.of(module);
-  const functions = [...all].filter(([, value]) => isFunctionNode(exports.follow(value).node));
-  const isWhole = ([name]: readonly [string, Value]): boolean =>
-    name === 'default' || name === ITSELF;
-  const whole = functions.find(isWhole);
-  if (whole !== undefined) return plainOf(...whole, exports);
-  if (all.has('handler')) return handlerOf(all.get('handler'), exports);
-  const main = all.size === 0 ? exports.bindingOf(module, 'main') : all.get('main');
-  if (main !== undefined) {
-    const found = plainOf('main', main, exports);
-    return found.ok ? succeed({ ...found.value, isUnexported: all.size === 0 }) : found;
-  }
-  const [first, second] = functions;
-  if (first === undefined && mayHideHandler(all, module)) return handlerOf(undefined, exports);
-  const meant = all.has('default') || all.size === 1 ? [...all].findLast(isWhole) : undefined;
-  const only = meant ?? (second === undefined ? first : undefined);
-  if (only !== undefined && !isWhole(only) && mustBeHandler(exports.follow(only[1]).node))
-    return handlerOf(only[1], exports, only[0]);
-  if (only !== undefined) return plainOf(...only, exports);
-  if (second === undefined) return refuse(NO_ENTRY);
-  const names = functions.map(([name]) => name);
-  const listed = `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
+  const own = name === 'default' && !all.has(name) ? ITSELF : name;
+  const isUnexported = all.size === 0;
+  const value = isUnexported ? exports.bindingOf(module, own) : all.get(own);
+  if (value !== undefined || mayHide(name, all, module)) return succeed({ name: own, value, isUnexported });
+  const names = listed([...all.keys()]) || 'nothing';
+  return refuse(`"export" names ${name}, and the source exports ${names}.`);
+}
+
+/** Fails with `unsupported-signature`. */
+export function chooseExport(
+  module: SourceModule,
+  exports: ModuleExports,
+  named?: string,
+): Result<ChosenExport> {
+  if (named !== undefined) return namedExport(named, module, exports);
+  const all = exports.of(module);
+  const choose = (name: string) => succeed({ name, value: all.get(name), isUnexported: false });
+  const namesOf = (follow: (value: Value) => Value): readonly string[] =>
+    [...all].flatMap(([name, value]) => (isFunctionNode(follow(value).node) ? name : []));
+  const functions = namesOf((value) => exports.follow(value));
+  const usual = functions.find(isWhole) ?? ['handler', 'main'].find((name) => all.has(name));
+  if (usual !== undefined) return choose(usual);
+  const main = all.size === 0 ? exports.bindingOf(module, 'main') : undefined;
+  if (main !== undefined) return succeed({ name: 'main', value: main, isUnexported: true });
+  if (functions.length === 0 && mayHide('handler', all, module)) return choose('handler');
+  const meant = all.has('default') || all.size === 1 ? [...all.keys()].findLast(isWhole) : undefined;
+  const names = functions.length > 0 ? functions : namesOf((value) => functionOf(value, exports));
+  const [only = [...all.keys()].find((name) => /handler$/iu.test(name)), second] =
+    meant === undefined ? names : [meant];
+  if (second === undefined) return only === undefined ? refuse(NO_ENTRY) : choose(only);
   return refuse(
-    `The source exports ${listed}. Say which is meant: make it the default export, or call it \`main\`.`,
-    second[1],
+    `The source exports ${listed(names)}. Say which is meant: name it in "export", or make it the default export.`,
+    all.get(second),
   );
 }
+
+/** A default export is never taken for a handler. */
+export function isHandler({ name, value, isUnexported }: ChosenExport, exports: ModuleExports): boolean {
+  if (name === 'handler' || value === undefined) return true;
+  if (isWhole(name) || isUnexported) return false;
+  const { node } = functionOf(value, exports);
+  if (!isFunctionNode(node)) return /handler$/iu.test(name);
+  return takesEvent(node) || (name !== 'main' && mustBeHandler(node));
+}
+
+export function entryOfExport(
+  chosen: ChosenExport,
+  exports: ModuleExports,
+  form: NamedEntry['form'],
+): Result<FoundEntry> {
+  if (isAdapted(form)) return refuse(`The form ${form} runs only once it is saved on a server.`);
+  const asHandler = form === undefined ? isHandler(chosen, exports) : form === 'lambda';
+  return (asHandler ? handlerOf : plainOf)(chosen, exports);
+}
+
+export type EntryFinder = (module: SourceModule, files: SourceFiles, named: NamedEntry) => Result<FoundEntry>;
+
+/** Fails with `unsupported-signature`. */
+export const findEntry: EntryFinder = (module, files, named) => {
+  const exports = new ModuleExports(files);
+  const chosen = chooseExport(module, exports, named.export);
+  return chosen.ok ? entryOfExport(chosen.value, exports, named.form) : chosen;
+};

@@ -70,6 +70,11 @@ export class SourceFiles {
     return module;
   }
 
+  /** The files that imports have reached so far. */
+  parsed(): readonly SourceModule[] {
+    return [...this.#modules.values()].flatMap((module) => (module.ok ? module.value : []));
+  }
+
   #parse(file: string): Result<SourceModule> {
     const source = this.textOf(file);
     const language = /\.[cm]?ts$/u.test(file) ? 'typescript' : 'javascript';

@@ -4,7 +4,7 @@
 import * as z from 'zod';
 import { dagEdge, dagNode } from '@stormglass/contract';
 import type { Dag, FunctionDefinition, Schedule } from '@stormglass/core';
-import { allLevels } from '@stormglass/core';
+import {functionForms, allLevels } from '@stormglass/core';
 
 const saved = {
   id: z.string().optional(),
@@ -41,6 +41,9 @@ export const functionDefinition: z.ZodType<FunctionDefinition> = z.object({
   parameters: z.array(z.object({ name: z.string(), required: z.boolean() })),
   cloudPosition: z.number().optional(),
   isHandler: z.literal(true).optional(),
+  export: z.string().optional(),
+  form: z.enum(functionForms).optional(),
+  runsAs: z.enum(functionForms).optional(),
   entry: z
     .object({
       isCommonJs: z.literal(true).optional(),

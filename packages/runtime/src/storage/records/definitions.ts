@@ -3,7 +3,7 @@
  * keyspaces `functions` and `dags`.
  */
 import * as z from 'zod';
-import {
+import {functionForms,
   type Capsule,
   type Dag,
   type DagEdge,
@@ -74,6 +74,9 @@ export const storedFunction: z.ZodType<FunctionDefinition> = z.object({
   parameters: z.array(z.object({ name: z.string(), required: z.boolean() })),
   cloudPosition: z.number().optional(),
   isHandler: z.literal(true).optional(),
+  export: z.string().optional(),
+  form: z.enum(functionForms).optional(),
+  runsAs: z.enum(functionForms).optional(),
   entry: z
     .object({
       isCommonJs: z.literal(true).optional(),

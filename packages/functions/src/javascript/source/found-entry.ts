@@ -1,0 +1,54 @@
+/**
+ * The function that a source has, and the adapter that its artifact needs if it is another platform's.
+ */
+import type { AdaptedForm } from '@stormglass/core';
+import type { AnyNode } from 'acorn';
+import type { Signature } from './read-signature.ts';
+
+export interface AdapterSettings {
+  readonly form: AdaptedForm;
+  /** The position of `cloud` in the author's signature. */
+  readonly cloudPosition?: number | undefined;
+  /** The source gives its function to the platform's library. Without a name it gives only one. */
+  readonly registered?: { readonly name?: string | undefined } | undefined;
+  /** A function that returns no promise ends when it calls back. */
+  readonly takesCallback?: boolean | undefined;
+  /** It takes a message, a timer or the bare body, where others of its form take a request. */
+  readonly takesValue?: boolean | undefined;
+  /** For `openwhisk`: the port of all parameters, then one for each that the signature names. */
+  readonly ports?: readonly string[] | undefined;
+  /** For `openwhisk`: `main(params)` is a function with a port too, and gets a value for that as it is. */
+  readonly isAlsoPlain?: boolean | undefined;
+}
+
+export interface FoundEntry extends Signature {
+  /** Absent for the default export of a module, and for `module.exports` itself. */
+  readonly exportName: string | undefined;
+  /** It is at the top level of a source that exports nothing. */
+  readonly isUnexported: boolean;
+  readonly isHandler: boolean;
+  readonly takesCallback: boolean;
+  /** The parameter `cloud`, if it is in the source itself. */
+  readonly cloud: AnyNode | undefined;
+  /** The artifact has this adapter around the function. The signature is then the adapter's. */
+  readonly adapter?: AdapterSettings | undefined;
+}
+
+/** A handler always gets `cloud`, in its context. Without such a parameter it counts as one after the others. */
+export const HANDLER_PARAMETERS = 3;
+
+/** Every adapter but OpenWhisk's is a handler. */
+export function adaptedEntry(adapter: AdapterSettings): FoundEntry {
+  const { form, ports = ['event'] } = adapter;
+  const isHandler = form !== 'openwhisk';
+  return {
+    exportName: undefined,
+    isUnexported: false,
+    isHandler,
+    takesCallback: false,
+    parameters: ports.map((name) => ({ name, required: false })),
+    cloudPosition: isHandler ? HANDLER_PARAMETERS : ports.length,
+    cloud: undefined,
+    adapter,
+  };
+}

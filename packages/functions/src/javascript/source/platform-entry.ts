@@ -1,0 +1,182 @@
+/**
+ * Finds a source's function among all forms, also those of other platforms, which run behind an adapter
+ * (docs/other-platforms.md). Only a server can build one, so a page that runs functions does without this.
+ */
+import { type AdaptedForm, isAdapted, type Result, succeed } from '@stormglass/core';
+import {
+  chooseExport,
+  type ChosenExport,
+  type EntryFinder,
+  entryOfExport,
+  exportNameOf,
+  functionOf,
+  handlerOf,
+  isCloud,
+  isHandler,
+  isWhole,
+  listed,
+  type NamedEntry,
+  NO_FUNCTION,
+  parametersOf,
+  refuse,
+} from './find-entry.ts';
+import { adaptedEntry, type AdapterSettings, type FoundEntry } from './found-entry.ts';
+import { ITSELF, ModuleExports, type Value } from './module-exports.ts';
+import type { OwnFunction } from './parameter-uses.ts';
+import { isFunctionNode, keyOf } from './parse-module.ts';
+import { formOfFunction, formOfObject, makerOf, readsFormat1, type Shape, shapeOf } from './recognise-form.ts';
+import { type Registration, registrationsIn } from './registrations.ts';
+import type { SourceModule } from './source-module.ts';
+
+const AZURE_TRIGGERS =
+  /^(?:http|get|post|put|patch|deleteRequest|timer|storageQueue|serviceBus(?:Queue|Topic)|event(?:Hub|Grid))$/u;
+const NO_BINDINGS = "Azure's bindings do not exist here. Keep data with cloud, and reach services with fetch.";
+const LISTENS = /^(?:express|[fF]astify|Koa|polka|restify)$/u;
+const NO_SERVER =
+  'The app of a web server needs a socket, which a function does not have. ' +
+  'Export `handler = serverless(app)` with the package serverless-http, or use Hono.';
+
+function ownOf(value: Value | undefined, exports: ModuleExports): OwnFunction | undefined {
+  const { node, module } = value === undefined ? {} : functionOf(value, exports);
+  return isFunctionNode(node) && module !== undefined ? { node, module } : undefined;
+}
+
+const membersOf = ({ node, module }: Value): ReadonlyMap<string | undefined, Value> =>
+  new Map(
+    (node.type === 'ObjectExpression' ? node.properties : []).flatMap((one) =>
+      'value' in one ? [[keyOf(one), { node: one.value, module }]] : [],
+    ),
+  );
+
+function entryWith(adapter: AdapterSettings, own: OwnFunction | undefined): FoundEntry {
+  const position = own?.node.params.findIndex(isCloud) ?? -1;
+  return {
+    ...adaptedEntry({ ...adapter, cloudPosition: position === -1 ? undefined : position }),
+    cloud: own?.module.file === undefined ? own?.node.params[position] : undefined,
+  };
+}
+
+function registeredEntry(
+  all: readonly Registration[],
+  exports: ModuleExports,
+  named: NamedEntry,
+): Result<FoundEntry> {
+  const meant = all.filter(({ name }) => named.export === undefined || (name ?? named.export) === named.export);
+  const [one, other] = meant;
+  if (one === undefined || (other !== undefined && named.export === undefined)) {
+    const names = listed(all.map(({ name = 'one with a computed name' }) => name));
+    return refuse(`The source registers ${names}. Say which is meant: name it in "export".`, other?.call);
+  }
+  const { form, method, given, call } = one;
+  const options = membersOf(exports.follow(given));
+  if (form === 'azure' && !AZURE_TRIGGERS.test(method))
+    return refuse(`app.${method} cannot run here. There are requests, timers and messages.`, call);
+  const binding = ['return', 'extraInputs', 'extraOutputs'].find((name) => options.has(name));
+  if (binding !== undefined) return refuse(NO_BINDINGS, options.get(binding));
+  const own = ownOf(options.get('handler') ?? given, exports);
+  const takesCallback = method === 'cloudEvent' && own && parametersOf(own.node).length > 1;
+  return succeed(entryWith({ form, registered: { name: named.export }, takesCallback }, own));
+}
+
+/** The port of all parameters, then those that `main({ name })` names. */
+function portsOfAction({ first, isFirstDestructured, ofFirst }: Shape): readonly string[] {
+  const names = isFirstDestructured ? ofFirst.split('\n') : [];
+  const isPort = (name: string): boolean => /^(?!__ow_|cloud$|params$)[a-z_$][\w$]*$/iu.test(name);
+  return [first || 'params', ...new Set(names.filter(isPort))];
+}
+
+function settingsOf(form: AdaptedForm, shape: Shape | undefined, named: NamedEntry): AdapterSettings {
+  const { second = '', ofFirst = '' } = shape ?? {};
+  if (form === 'openwhisk') {
+    const isAlsoPlain = named.form === undefined && shape?.isFirstDestructured === false;
+    return { form, ports: shape ? portsOfAction(shape) : ['params'], isAlsoPlain };
+  }
+  if (form === 'openfaas') return { form, takesValue: second === 'callback' };
+  if (form !== 'azure') return { form };
+  const isHttp = /^(?:|req(?:uest)?)$/u.test(second) || /^(?:bindings\.)?re[qs]\b/mu.test(ofFirst);
+  const takesCallback = /^(?:done|res\.(?:send\w*|json|end))\b/mu.test(ofFirst);
+  return { form, takesValue: !isHttp, takesCallback };
+}
+
+interface Search {
+  readonly exports: ModuleExports;
+  /** The source, and the files that it imports. */
+  readonly modules: readonly SourceModule[];
+  readonly named: NamedEntry;
+}
+
+function shapeOfExport({ name, value }: ChosenExport, exports: ModuleExports): Shape | undefined {
+  const own = ownOf(value, exports);
+  return own && shapeOf(isWhole(name) ? 'default' : name, own, exports);
+}
+
+/** `undefined` for the forms that need no adapter. */
+function formOfExport(chosen: ChosenExport, { exports, modules }: Search): AdaptedForm | undefined {
+  const { name, value } = chosen;
+  // A router's methods take functions too, and are no wrappers.
+  const isRouter = value && /Hono|Router|Elysia/u.test(makerOf(value, exports));
+  const shape = isRouter && name !== 'handler' ? undefined : shapeOfExport(chosen, exports);
+  const form = shape && formOfFunction(shape);
+  // A handler may call its event `req`, and its context is never a response.
+  if (form !== undefined && (name !== 'handler' || form !== 'fetch')) return form;
+  if (isHandler(chosen, exports)) return readsFormat1(shape, modules) ? 'lambda-1.0' : undefined;
+  return shape === undefined && value ? formOfObject(value, exports, modules) : undefined;
+}
+
+function adaptedExport(form: AdaptedForm, chosen: ChosenExport, search: Search): Result<FoundEntry> {
+  const { exports, named } = search;
+  const { name, value, isUnexported } = chosen;
+  const followed = value && exports.follow(value);
+  const method = followed && membersOf(followed).get(form === 'fetch' ? 'fetch' : 'handle');
+  const mayBeObject = (form === 'fetch' || form === 'knative') && followed?.node.type === 'ObjectExpression';
+  if (mayBeObject ? formOfObject(followed, exports, []) !== form : NO_FUNCTION.test(followed?.node.type ?? ''))
+    return refuse(`The export \`${name}\` is not what the form ${form} calls.`, value);
+  const own = ownOf(method ?? value, exports);
+  if (own?.node.generator === true) return handlerOf({ ...chosen, value: own }, exports);
+  const shape = own && shapeOf(name, own, exports);
+  if (form === 'azure' && /^bindings\.(?!\w*res(?:ponse)?\b)\w+.*=$/imu.test(shape?.ofFirst ?? ''))
+    return refuse(NO_BINDINGS, own);
+  const handler = form === 'lambda-1.0' ? handlerOf(chosen, exports) : undefined;
+  const takesCallback = handler?.ok === true && handler.value.takesCallback;
+  const entry = entryWith({ takesCallback, ...settingsOf(form, shape, named) }, own);
+  // Knative's adapter takes all exports, to find `init` beside `handle`.
+  const isAll = form === 'knative' && name === 'handle' && !isUnexported;
+  return succeed({ ...entry, exportName: isAll ? undefined : exportNameOf(name), isUnexported });
+}
+
+/** Among several exported functions, the only one that has a platform's form. */
+function onlyOfPlatform(module: SourceModule, search: Search): ChosenExport | undefined {
+  const [one, other] = Array.from(search.exports.of(module), ([name, value]) => ({
+    name,
+    value,
+    isUnexported: false,
+  })).filter(
+    (chosen) =>
+      ownOf(chosen.value, search.exports) !== undefined &&
+      (isHandler(chosen, search.exports) || formOfExport(chosen, search) !== undefined),
+  );
+  return other === undefined ? one : undefined;
+}
+
+/** Fails with `unsupported-signature`. */
+export const findAnyEntry: EntryFinder = (module, files, named) => {
+  const exports = new ModuleExports(files);
+  const all = exports.of(module);
+  const modules = [module, ...files.parsed()];
+  const registrations = modules.flatMap(registrationsIn).filter(({ form }) => form === (named.form ?? form));
+  if (registrations.length > 0) return registeredEntry(registrations, exports, named);
+  const search = { exports, modules, named };
+  const usual = chooseExport(module, exports, named.export);
+  const chosen = usual.ok ? usual.value : named.export === undefined ? onlyOfPlatform(module, search) : undefined;
+  if (chosen === undefined) {
+    const app = [...all.values()].find((value) => LISTENS.test(makerOf(value, exports)));
+    return app === undefined && !usual.ok ? usual : refuse(NO_SERVER, app);
+  }
+  if (chosen.value && named.form === undefined && LISTENS.test(makerOf(chosen.value, exports)))
+    return refuse(NO_SERVER, chosen.value);
+  const form = named.form ?? formOfExport(chosen, search);
+  if (!isAdapted(form)) return entryOfExport(chosen, exports, form);
+  // `module.exports = { fetch, scheduled }` is one object, as a default export is.
+  const whole = chosen.name === 'fetch' ? all.get(ITSELF) : undefined;
+  return adaptedExport(form, whole ? { ...chosen, name: ITSELF, value: whole } : chosen, search);
+};

@@ -1,0 +1,136 @@
+/**
+ * Tells from a function's text which platform it was written for. A function that can run with ports keeps
+ * doing so: a rule asks for something that no port can bring, or for a platform's own signature.
+ */
+import type { AdaptedForm } from '@stormglass/core';
+import type { AnyNode } from 'acorn';
+import { nameOf, parametersOf } from './find-entry.ts';
+import type { ModuleExports, Value } from './module-exports.ts';
+import { type OwnFunction, usesOfParameter } from './parameter-uses.ts';
+import { isFunctionNode, keyOf, nodesOf } from './parse-module.ts';
+import type { SourceModule } from './source-module.ts';
+
+/** A function's first two parameters, with their uses on a line each. */
+export interface Shape {
+  /** The name of the export, then that of the function itself. */
+  readonly titles: readonly string[];
+  readonly count: number;
+  readonly first: string;
+  readonly second: string;
+  readonly isFirstDestructured: boolean;
+  readonly ofFirst: string;
+  readonly ofSecond: string;
+  readonly text: string;
+}
+
+export function shapeOf(name: string, own: OwnFunction, exports: ModuleExports): Shape {
+  const { node, module } = own;
+  const parameters = parametersOf(node);
+  const [first = '', second = ''] = parameters.map((one) => nameOf(one).replace(/^_+/u, ''));
+  return {
+    titles: [name, node.id?.name ?? ''],
+    count: parameters.length,
+    first,
+    second,
+    isFirstDestructured: parameters[0]?.type === 'ObjectPattern',
+    ofFirst: usesOfParameter(own, 0, exports).join('\n'),
+    ofSecond: usesOfParameter(own, 1, exports).join('\n'),
+    text: module.javascript.slice(node.start, node.end),
+  };
+}
+
+const REQUEST = /^req(?:uest)?$/u;
+const CONTEXT = /^(?:context|ctx)$/u;
+
+const isGoogle = ({ second, ofSecond }: Shape): boolean =>
+  /^(?:res|resp|response|reply)$/u.test(second) &&
+  /^(?:send\w*|json|end|status|write(?:Head)?|set(?:Header)?|type|redirect)\(\)$/mu.test(ofSecond);
+
+const isOpenFaas = (shape: Shape): boolean =>
+  CONTEXT.test(shape.second)
+    ? /^(?:status|headers)\(\)$/mu.test(shape.ofSecond) ||
+      (shape.titles[0] === 'default' && /^(?:succeed|fail)\(\)$/mu.test(shape.ofSecond))
+    : shape.first === 'context' && shape.second === 'callback';
+
+const isAzure = ({ first, second, count, ofFirst }: Shape): boolean =>
+  CONTEXT.test(first) &&
+  ((second === 'req' && count === 2) ||
+    /^(?:(?:log|done|res\.\w+)\(\)|(?:res|bindings)\b.*=|bindingData\b.*)$/mu.test(ofFirst));
+
+const NOT_OF_KNATIVE = /^(?!(?:method|headers|query|body|rawBody|log|httpVersion\w*|cloud\w*)\b)./mu;
+
+const isKnative = ({ titles, first, second, count, ofFirst }: Shape): boolean =>
+  CONTEXT.test(first) &&
+  (/^(?:log\.\w+|cloudEventResponse)\(\)$/mu.test(ofFirst) ||
+    (titles.includes('handle') &&
+      count <= 2 &&
+      /^(?:|body|data|(?:cloud)?event)$/iu.test(second) &&
+      !NOT_OF_KNATIVE.test(ofFirst)));
+
+const isFetch = ({ titles, first, ofFirst, text }: Shape): boolean =>
+  REQUEST.test(first) &&
+  (/^(?:(?:json|text|formData|arrayBuffer|headers\.(?:get|has))\(\)|fetch\(…\))$/mu.test(ofFirst) ||
+    (/\bResponse\b/u.test(text) &&
+      (titles[0] === 'fetch' || text.includes(`new URL(${first}.url)`))));
+
+const isOpenWhisk = ({ titles, count, first, isFirstDestructured, ofFirst }: Shape): boolean =>
+  titles[0] === 'main' &&
+  count === 1 &&
+  (isFirstDestructured ||
+    (/^(?:params?|parameters|args|msg)$/u.test(first) && !/^(?:length|\w+\(\))$/mu.test(ofFirst)));
+
+const RULES: readonly (readonly [AdaptedForm, (shape: Shape) => boolean])[] = [
+  ['google', isGoogle],
+  ['openfaas', isOpenFaas],
+  ['azure', isAzure],
+  ['knative', isKnative],
+  ['fetch', isFetch],
+  ['openwhisk', isOpenWhisk],
+];
+
+export const formOfFunction = (shape: Shape): AdaptedForm | undefined =>
+  RULES.find(([, fits]) => fits(shape))?.[0];
+
+/** The name with which an expression such as `new Hono().get(…)` begins. */
+export function makerOf(value: Value, exports: ModuleExports): string {
+  let node: AnyNode = exports.follow(value).node;
+  while ('callee' in node || node.type === 'MemberExpression')
+    node = 'callee' in node ? node.callee : node.object;
+  return node.type === 'Identifier' ? node.name : '';
+}
+
+const ROUTER = /\b(?:Hono|OpenAPIHono|AutoRouter|IttyRouter|itty-router|Elysia|H3|createYoga|fetch)\b/u;
+
+/** The form of an export that is an object, by its methods, or by the router that makes it. */
+export function formOfObject(
+  value: Value,
+  exports: ModuleExports,
+  modules: readonly SourceModule[],
+): AdaptedForm | undefined {
+  const { node } = exports.follow(value);
+  if (node.type === 'ObjectExpression') {
+    const keys = new Set(node.properties.map((one) => keyOf(one)));
+    if (keys.has('fetch') || keys.has('scheduled')) return 'fetch';
+    return keys.has('handle') ? 'knative' : undefined;
+  }
+  if (isFunctionNode(node) || !/^(?:New|Call|Member)Expression$/u.test(node.type)) return undefined;
+  return modules.some(({ javascript }) => ROUTER.test(javascript)) ? 'fetch' : undefined;
+}
+
+const ONLY_IN_1 = /^(?:httpMethod|multiValueQueryStringParameters|resourcePath)$/u;
+const ONLY_IN_2 = /^(?:rawPath|rawQueryString|routeKey|http|cookies)$/u;
+
+/** Whether a handler reads fields that only API Gateway's format 1.0 has, and none that only 2.0 has. */
+export function readsFormat1(shape: Shape | undefined, modules: readonly SourceModule[]): boolean {
+  const isOwn = /^(?:path|resource|multiValueHeaders|requestContext\.identity)\b/mu;
+  const readsOwn = isOwn.test(shape?.ofFirst ?? '');
+  if (!readsOwn && !modules.some(({ javascript }) => /httpMethod|multiValueQ|resourcePath/u.test(javascript)))
+    return false;
+  const keys = modules.flatMap(({ program }) =>
+    [...nodesOf(program)].flatMap((node) => {
+      if (node.type === 'MemberExpression') return keyOf(node) ?? [];
+      return node.type === 'ObjectPattern' ? node.properties.flatMap((one) => keyOf(one) ?? []) : [];
+    }),
+  );
+  return (readsOwn || keys.some((key) => ONLY_IN_1.test(key))) && !keys.some((key) => ONLY_IN_2.test(key));
+}
