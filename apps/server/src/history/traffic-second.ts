@@ -7,6 +7,7 @@ import { copyOfText } from '@stormglass/core';
 import type { BlockStore, EndedRun } from './block-store.ts';
 import { DurationHistogram } from './duration-histogram.ts';
 import { activitiesOf, type RunActivity } from './node-activity.ts';
+import { isTrial } from './run-record.ts';
 import { LOGGED_LATE_MS } from './stale-reads.ts';
 import type { LocatedRun } from './stored-events.ts';
 import { TrafficTally } from './traffic-tally.ts';
@@ -31,7 +32,9 @@ function sampleOf(runs: readonly EndedRun[], size: number): readonly EndedRun[] 
 
 /** The runs of these blocks that count as traffic. */
 export const trafficIn = (store: BlockStore, blocks: readonly number[]): readonly EndedRun[] =>
-  blocks.flatMap((block) => store.runsOf(block).map((run) => ({ run, block })));
+  blocks.flatMap((block) =>
+    store.runsOf(block).flatMap((run) => (isTrial(run) ? [] : { run, block })),
+  );
 
 export class TrafficSecond {
   /** Seconds since 1970. */
