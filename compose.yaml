@@ -16,6 +16,7 @@ x-machine: &machine
     STORMGLASS_TOKEN: ${STORMGLASS_TOKEN:?Put STORMGLASS_TOKEN into .env}
     SECRETS_KEY: ${SECRETS_KEY:-}
     ENDPOINTS_URL: ${ENDPOINTS_URL:-}
+    TRUSTED_PROXIES: ${TRUSTED_PROXIES:-}
     OTEL_EXPORTER_OTLP_ENDPOINT: ${OTEL_EXPORTER_OTLP_ENDPOINT:-}
   cap_drop: [ALL]
   security_opt: ['no-new-privileges:true']

@@ -5,7 +5,7 @@
 import { hash } from 'node:crypto';
 import { posix } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import {isAdapted, canonicalJson, type InTurn, oneAtATime } from '@stormglass/core';
+import { isAdapted, canonicalJson, type InTurn, oneAtATime } from '@stormglass/core';
 import { turns } from '@stormglass/node';
 import type { DagDraft, FunctionDraft } from './drafts.ts';
 import type { Definition } from './program.ts';

@@ -11,6 +11,7 @@ import {
   entriesOf,
   folderOf,
   hostOf,
+  networkOf,
   originOf,
   TOKEN_LENGTH_MIN,
   tokenFault,
@@ -72,6 +73,8 @@ const environment = z.object({
     )
     .transform((text) => new URL(text).href.replace(/\/+$/u, ''))
     .optional(),
+  /** The proxies before that port whose `X-Forwarded-For` is believed, such as `10.0.0.0/8,127.0.0.1`. */
+  TRUSTED_PROXIES: listOf(networkOf, 'addresses or networks such as 10.0.0.0/8'),
   /** Where everything durable lives. Default `.data` in the project folder. */
   DATA_DIR: z
     .string()
@@ -205,6 +208,7 @@ export interface Config {
   readonly port: number;
   readonly endpointsPort: number;
   readonly endpointsUrl: string | undefined;
+  readonly trustedProxies: readonly string[];
   readonly isOfLocalCluster: boolean;
   readonly dataDir: string;
   readonly acceptsDataLoss: boolean;
@@ -270,6 +274,7 @@ function engineOf(values: z.infer<typeof environment>): EngineConfig | undefined
 const endpointsOf = (values: z.infer<typeof environment>) => ({
   endpointsPort: values.ENDPOINTS_PORT ?? (values.PORT === 0 ? 0 : values.PORT + 1),
   endpointsUrl: values.ENDPOINTS_URL,
+  trustedProxies: values.TRUSTED_PROXIES,
   isOfLocalCluster: values.STORMGLASS_LOCAL_CLUSTER === 'yes',
 });
 

@@ -3,7 +3,7 @@
  * line ends, blanks, quotes and `~`.
  */
 import { existsSync } from 'node:fs';
-import { isIPv6 } from 'node:net';
+import { isIP, isIPv6 } from 'node:net';
 import { homedir } from 'node:os';
 import { resolve } from 'node:path';
 
@@ -56,4 +56,10 @@ export function originOf(text: string): string | undefined {
   if (text === 'null') return text;
   const url = text.includes('*') ? null : URL.parse(text);
   return url === null || url.host === '' ? undefined : `${url.protocol}//${url.host}`;
+}
+
+/** The text if it is an IP address, alone or with the length of a prefix. */
+export function networkOf(text: string): string | undefined {
+  const [, address = '', bits = 0] = /^([^/%]+)(?:\/(\d+))?$/u.exec(text) ?? [];
+  return isIP(address) !== 0 && Number(bits) <= (isIPv6(address) ? 128 : 32) ? text : undefined;
 }

@@ -2,7 +2,7 @@
  * Runs the trigger of an HTTP endpoint for one request that may call it.
  */
 import type { ServerResponse } from 'node:http';
-import { succeed } from '@stormglass/core';
+import { type FunctionDefinition, succeed } from '@stormglass/core';
 import { ENDPOINT_HEADER } from '../forwarding/destination.ts';
 import { onRunOf } from '../http/awaited-run.ts';
 import type { BodyCodec } from '../http/body-codec.ts';
@@ -15,8 +15,10 @@ import { ARGUMENTS_BYTES_MAX, fillPorts, type Port, type PortValues } from '../t
 import { headersForFunction } from './credentials.ts';
 import { type Address, NOTHING_HERE } from './endpoint-address.ts';
 import { identityOf, isInBody } from './endpoint-identity.ts';
+import { answersNull, getsInBase64 } from './handler-rules.ts';
 import { receiveBody } from './receive-body.ts';
 import {
+  base64Of,
   gatewayEventText,
   lazily,
   parseQuery,
@@ -66,9 +68,11 @@ function whatToRead(
   contentType = '',
 ): ContentToRead {
   const open = ports.filter(({ fixed }) => fixed === undefined);
-  const fields = open.filter(({ isEvent }) => !isEvent).map(({ name }) => name);
+  const fields = open.filter(({ eventOf }) => eventOf === undefined).map(({ name }) => name);
   const needsRaw = fields.length < open.length;
-  const copies = open.filter(({ name, isEvent }) => isEvent || name === WHOLE_REQUEST).length;
+  const copies = open.filter(
+    ({ name, eventOf }) => eventOf !== undefined || name === WHOLE_REQUEST,
+  ).length;
   return {
     bytes,
     contentType,
@@ -82,10 +86,14 @@ function whatToRead(
   };
 }
 
-function valuesOf(parts: RequestParts, content: Content, event: () => string): PortValues {
+function valuesOf(
+  parts: RequestParts,
+  content: Content,
+  event: (handler: FunctionDefinition) => string,
+): PortValues {
   const whole = lazily(() => requestText(parts, content));
-  return ({ name, isEvent }) => {
-    if (isEvent) return event();
+  return ({ name, eventOf }) => {
+    if (eventOf !== undefined) return event(eventOf);
     if (name === WHOLE_REQUEST) return whole();
     const param = parts.params.get(name);
     if (param !== undefined) return JSON.stringify(param);
@@ -122,10 +130,16 @@ export async function callEndpoint(
     : bytes;
   const parts = partsOf(deps, address, route, response);
   const bind = (read: Content) => {
-    const event = lazily(() => {
+    const eventWith = (raw: Content['raw']): string => {
       const sourceIp = String(headers[ENDPOINT_HEADER]);
-      return gatewayEventText(parts, read, route, { sourceIp, httpVersion, nowMs: deps.nowMs() });
-    });
+      return gatewayEventText(parts, raw, route, { sourceIp, httpVersion, nowMs: deps.nowMs() });
+    };
+    const asItCame = lazily(() => eventWith(read.raw));
+    const inBase64 = lazily(() =>
+      eventWith(read.raw && bytes.ok ? base64Of(bytes.value) : undefined),
+    );
+    const event = (handler: FunctionDefinition): string =>
+      (getsInBase64(handler, headers['content-type']) ? inBase64 : asItCame)();
     const { consistency, name } = route.trigger;
     return open.ok
       ? fillPorts(open.value, valuesOf(parts, read, event), { consistency, trigger: name })
@@ -143,7 +157,9 @@ export async function callEndpoint(
   if (!submitted.ok) refuseRequest(response, submitted.failure);
   else if ('answer' in submitted.value) {
     const { answer, status } = submitted.value;
-    respondWithRun(response, route, answer, status === 'replayed');
+    const handler = kind === 'function' ? ports[0]?.eventOf : undefined;
+    const nothing = handler !== undefined && answersNull(handler) ? 'null' : '';
+    respondWithRun(response, route, answer, { isReplayed: status === 'replayed', nothing });
     if (status === 'replayed') return;
     deps.tracing?.onAnswered(
       {

@@ -12,6 +12,7 @@ import { type CallDependencies, callEndpoint } from './call-endpoint.ts';
 import { allowsOrigin, answerPreflight, preflightMethodOf, setCorsHeaders } from './cors.ts';
 import { type Address, addressOf, NOTHING_HERE, type Spaces } from './endpoint-address.ts';
 import { keyHeaderOf } from './endpoint-identity.ts';
+import { takesSubPaths } from './handler-rules.ts';
 import {
   answerLambda,
   isLambdaForMachine,
@@ -36,8 +37,13 @@ const NEEDS_KEY =
 
 const isLambda = ({ parts }: Address): boolean => isReserved(parts) && parts[0] === LAMBDA_SEGMENT;
 
-const pathsAt = ({ services, parts }: Address): readonly Routes[] =>
-  isReserved(parts) ? [] : matchPaths(services.triggers.all(), parts);
+function pathsAt({ services: { triggers }, parts }: Address): readonly Routes[] {
+  if (isReserved(parts)) return [];
+  return matchPaths(triggers.all(), parts, (trigger) => {
+    const open = triggers.portsOf(trigger);
+    return open.ok && open.value.ports.some(({ eventOf }) => eventOf && takesSubPaths(eventOf));
+  });
+}
 
 /** For a request whose method no endpoint of the path has. */
 function refuseMethod(paths: readonly Routes[], response: ServerResponse): void {

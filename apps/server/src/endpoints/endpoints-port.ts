@@ -14,6 +14,7 @@ import { createServer, KEEP_ALIVE_MS, LISTEN_BACKLOG } from '../http/node-http.t
 import { publicOriginOf } from '../http/public-address.ts';
 import { onClientError } from '../plugins/problems.ts';
 import type { EndpointsAccess } from '../triggers/endpoints-access.ts';
+import { callerAddressBehind } from './caller-address.ts';
 
 export interface EndpointsPortOptions {
   readonly host: string;
@@ -21,6 +22,8 @@ export interface EndpointsPortOptions {
   readonly port: number;
   /** The address of a proxy or load balancer in front of the port. */
   readonly publicUrl?: string | undefined;
+  /** The addresses and networks of proxies that tell the truth in `X-Forwarded-For`. */
+  readonly trustedProxies?: readonly string[] | undefined;
   /** Makes `cluster local` open its own port in front of this one, and gives that port's number. */
   readonly openFront?: ((port: number) => Promise<Result<number>>) | undefined;
   readonly warn?: (message: string) => void;
@@ -47,9 +50,11 @@ export class EndpointsPort implements EndpointsAccess {
   constructor(options: EndpointsPortOptions) {
     this.#options = options;
     this.#publicPort = options.port;
+    const callerOf = callerAddressBehind(options.trustedProxies);
     void acceptInBatches(this.server);
     this.server.on('clientError', onClientError).on('request', (request, response) => {
-      request.headers[ENDPOINT_HEADER] = request.socket.remoteAddress ?? '';
+      const { headers, socket } = request;
+      headers[ENDPOINT_HEADER] = callerOf(socket.remoteAddress ?? '', headers['x-forwarded-for']);
       if (this.#listener === undefined) this.#held.push([request, response]);
       else this.#listener(request, response);
     });

@@ -59,10 +59,15 @@ function logTimeOf(nowMs: number): string {
 const unlessEmpty = (entries: readonly (readonly [string, string])[]): object | undefined =>
   entries.length === 0 ? undefined : Object.fromEntries(entries);
 
+export const base64Of = (bytes: Buffer): Content['raw'] => ({
+  text: `"${bytes.toString('base64')}"`,
+  isBase64: true,
+});
+
 /** Payload format 2.0, which leaves out the fields that would be empty. */
 export function gatewayEventText(
   parts: RequestParts,
-  { raw }: Content,
+  raw: Content['raw'],
   { http }: Route,
   { sourceIp, httpVersion, nowMs }: Connection,
 ): string {

@@ -66,9 +66,11 @@ function write(
   response.writeHead(status).end(isBodiless ? undefined : body);
 }
 
-function responseOf(answer: InvocationAnswer): ReturnType<typeof responseOfResult> {
+function responseOf(answer: InvocationAnswer, nothing = ''): ReturnType<typeof responseOfResult> {
   const { outputField, output } = outputOf(answer);
-  return (outputField === 'results' ? responseOfSinks : responseOfResult)(output.join(''));
+  return (outputField === 'results' ? responseOfSinks : responseOfResult)(
+    output.join('') || nothing,
+  );
 }
 
 /** Whether the run's response has a status below 400. */
@@ -77,11 +79,12 @@ export function isSuccess(answer: InvocationAnswer): boolean {
   return made !== undefined && 'status' in made && made.status < 400;
 }
 
+/** `nothing` is the JSON text that is sent if the run has no result; empty for 204. */
 export function respondWithRun(
   response: ServerResponse,
   route: Route,
   answer: InvocationAnswer,
-  isReplayed: boolean,
+  { isReplayed, nothing }: { readonly isReplayed: boolean; readonly nothing: string },
 ): void {
   // A request that outlasted an outage of the engine has had its 503.
   if (response.headersSent) return;
@@ -96,7 +99,7 @@ export function respondWithRun(
     refuse(response, failure.type, detail, { status: isPassing ? 503 : 500, invocation });
     return;
   }
-  const made = responseOf(answer);
+  const made = responseOf(answer, nothing);
   if ('fault' in made) {
     const detail = `The run ${invocation} returned a response with ${made.fault}.`;
     refuse(response, 'function-failed', detail, { status: 500, invocation });

@@ -52,14 +52,29 @@ function childOf(branch: Branch, segment: Segment): Branch {
   return child;
 }
 
-function collect(branch: Branch, parts: readonly string[], at: number, found: Routes[]): void {
+interface Search {
+  readonly parts: readonly string[];
+  /** Whether an endpoint also has all paths below its own. */
+  readonly takesSubPaths: (trigger: Trigger) => boolean;
+  readonly found: Routes[];
+}
+
+function collect(branch: Branch, at: number, search: Search): void {
+  const { parts, takesSubPaths, found } = search;
+  const addWide = ({ routes }: Branch): void => {
+    const wide =
+      routes.size === 0 ? [] : [...routes].filter(([, one]) => takesSubPaths(one.trigger));
+    if (wide.length > 0) found.push(new Map(wide));
+  };
   const part = parts[at];
   if (part === undefined && branch.routes.size > 0) found.push(branch.routes);
-  if (!part) return;
-  const literal = branch.literals.get(part);
-  if (literal !== undefined) collect(literal, parts, at + 1, found);
-  if (branch.parameter !== undefined) collect(branch.parameter, parts, at + 1, found);
-  if (branch.rest !== undefined) found.push(branch.rest.routes);
+  if (part) {
+    const literal = branch.literals.get(part);
+    if (literal !== undefined) collect(literal, at + 1, search);
+    if (branch.parameter !== undefined) collect(branch.parameter, at + 1, search);
+    if (branch.rest !== undefined) found.push(branch.rest.routes);
+  } else if (branch.rest !== undefined) addWide(branch.rest);
+  if (part !== undefined) addWide(branch);
 }
 
 const tables = new WeakMap<readonly Trigger[], Branch>();
@@ -78,9 +93,13 @@ function tableOf(triggers: readonly Trigger[]): Branch {
  * The paths that match, the best first. Disabled endpoints count, so that their requests reach no other.
  * @param parts the decoded segments of the request's path
  */
-export function matchPaths(triggers: readonly Trigger[], parts: readonly string[]): Routes[] {
+export function matchPaths(
+  triggers: readonly Trigger[],
+  parts: readonly string[],
+  takesSubPaths: Search['takesSubPaths'],
+): Routes[] {
   const found: Routes[] = [];
-  collect(tableOf(triggers), parts, 0, found);
+  collect(tableOf(triggers), 0, { parts, takesSubPaths, found });
   return found;
 }
 

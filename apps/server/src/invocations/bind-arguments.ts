@@ -118,3 +118,22 @@ export function bindFunctionArguments(
   const bound = bindNode(plannedFunction(definition), input);
   return bound.ok ? succeed(new Map([[definition.name, new Map(bound.value)]])) : bound;
 }
+
+/** An OpenWhisk action takes any parameters. Those without a port of their own go into its first one. */
+export function withActionParameters(
+  { runsAs, parameters }: FunctionDefinition,
+  input: unknown,
+): unknown {
+  const whole = parameters[0]?.name ?? '';
+  if (runsAs !== 'openwhisk' || !isRecord(input) || Object.hasOwn(input, whole)) return input;
+  const isLoose = ([name, value]: readonly [string, unknown]): boolean =>
+    typeof value === 'string' && !parameters.some((one) => one.name === name);
+  const entries = Object.entries(input);
+  const fields = entries
+    .filter(isLoose)
+    .map(([name, text]) => `${JSON.stringify(name)}:${String(text)}`);
+  return Object.fromEntries([
+    ...entries.filter((one) => !isLoose(one)),
+    [whole, `{${fields.join()}}`],
+  ]);
+}

@@ -31,7 +31,11 @@ import {
 import { parseQuery } from '../http/parse-query.ts';
 import { problemOf } from '../http/problem-document.ts';
 import { traceparentHeader } from '../http/traceparent.ts';
-import { bindDagArguments, bindFunctionArguments } from '../invocations/bind-arguments.ts';
+import {
+  bindDagArguments,
+  bindFunctionArguments,
+  withActionParameters,
+} from '../invocations/bind-arguments.ts';
 import { outputOf, resultsBeside } from '../invocations/invocation-record.ts';
 import {
   type BoundRequest,
@@ -248,7 +252,10 @@ const bindFunction: Bind = ({ catalog }, name, rawBody, options, brought) => {
       catalog.functions.damageOf(name) ?? { type: 'function-not-found', detail, function: name },
     );
   }
-  const bound = bindFunctionArguments(definition, rawArguments(rawBody));
+  const bound = bindFunctionArguments(
+    definition,
+    withActionParameters(definition, rawArguments(rawBody)),
+  );
   return bound.ok
     ? succeed(requestOf({ kind: 'function', name: definition.name }, bound.value, options))
     : bound;

@@ -8,6 +8,7 @@ export const endpointsPortOf = ({ config, logger }: ServeOptions): EndpointsPort
     host: config.host,
     port: config.endpointsPort,
     publicUrl: config.endpointsUrl,
+    trustedProxies: config.trustedProxies,
     openFront: config.isOfLocalCluster ? openFront : undefined,
     warn: (message) => logger.warn(message),
   });

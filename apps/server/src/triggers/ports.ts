@@ -5,6 +5,8 @@
 import {
   type ConsistencyLevel,
   fail,
+  functionForms,
+  type FunctionDefinition,
   hasDefault,
   invocationLevel,
   type NodeId,
@@ -25,8 +27,8 @@ export interface Port {
   readonly node: NodeId;
   readonly name: string;
   readonly required: boolean;
-  /** The port is the event of a Lambda handler. */
-  readonly isEvent: boolean;
+  /** The function whose event the port is: a Lambda handler, or one behind an adapter. */
+  readonly eventOf: FunctionDefinition | undefined;
   /** The trigger's own value, which wins over the caller's. */
   readonly fixed: Argument | undefined;
 }
@@ -56,20 +58,32 @@ function nodesOf(
 }
 
 /** By sub-DAG, its ports that lead to a handler. The paths to a sub-DAG multiply with each level. */
-const eventPorts = new WeakMap<object, ReadonlySet<string>>();
+const eventPorts = new WeakMap<object, ReadonlyMap<string, FunctionDefinition>>();
 
-function isEventOf({ definition, subDag }: PlannedNode, port: string): boolean {
-  if (subDag === undefined) return definition.isHandler === true;
+/** The port that gets all of a request or a payload, if the function has one. */
+export const eventPortOf = ({
+  isHandler,
+  runsAs,
+  parameters,
+}: FunctionDefinition): string | undefined =>
+  isHandler === true || runsAs === 'openwhisk' ? parameters[0]?.name : undefined;
+
+function eventOf(
+  { definition, subDag }: PlannedNode,
+  port: string,
+): FunctionDefinition | undefined {
+  if (subDag === undefined) return eventPortOf(definition) === port ? definition : undefined;
   let known = eventPorts.get(subDag);
   if (known === undefined) {
-    const events = subDag.ports.filter(({ node, name }) => {
+    const events = subDag.ports.flatMap(({ node, name }) => {
       const inner = subDag.plan.get(node);
-      return inner !== undefined && isEventOf(inner, name);
+      const found = inner && eventOf(inner, name);
+      return found === undefined ? [] : [[name, found] as const];
     });
-    known = new Set(events.map(({ name }) => name));
+    known = new Map(events);
     eventPorts.set(subDag, known);
   }
-  return known.has(port);
+  return known.get(port);
 }
 
 /** Fails if a DAG no longer fits its functions. */
@@ -89,12 +103,27 @@ export function openPortsOf(
         node,
         name,
         required: required && !hasDefault(planned.node, name),
-        isEvent: isEventOf(planned, name),
+        eventOf: eventOf(planned, name),
         fixed: fixedOf?.(node, name),
       });
     }
   }
   return succeed({ target, ports });
+}
+
+/** Parameters with these names are most likely those of another platform's signature. */
+const OF_PLATFORMS: ReadonlySet<string> = new Set(['context', 'req', 'callback']);
+
+/** Says which forms exist, if the target needs a port that no caller is likely to fill. */
+export function formWarningOf({ ports }: OpenPorts): string | undefined {
+  const port = ports.find(
+    ({ name, required, fixed }) => required && !fixed && OF_PLATFORMS.has(name),
+  );
+  return (
+    port &&
+    `${port.node} needs a value for its port ${port.name}, and does not run without one. If it was written for ` +
+      `another platform, name its "form". The forms are ${functionForms.join(', ')}.`
+  );
 }
 
 /** A body grows by escapes, and with each port that gets it. The message to a worker has 64 MB at most. */

@@ -16,6 +16,7 @@ import { boundsOf } from '../cluster/space-bounds.ts';
 import type { InvocationService } from '../invocations/invocation-service.ts';
 import { type DueTimes, dueTimesOf, prepareDueTimes } from './due-times.ts';
 import { probeCluster, StallMeter } from './stall-meter.ts';
+import { scheduledEventOf } from './scheduled-event.ts';
 import type { Trigger } from './trigger-record.ts';
 import type { ScheduleHooks, Triggers } from './triggers.ts';
 
@@ -252,8 +253,9 @@ export class Schedules implements ScheduleHooks {
     const { triggers, invocations } = this.#deps;
     const { trigger } = plan;
     const time = new Date(dueMs).toISOString();
-    const bound = triggers.bind(trigger, ({ name, isEvent }) => {
-      if (isEvent) return JSON.stringify({ time });
+    const bound = triggers.bind(trigger, ({ name, eventOf }) => {
+      if (eventOf !== undefined)
+        return JSON.stringify(scheduledEventOf(eventOf, trigger.name, time));
       return name === 'scheduledAt' ? JSON.stringify(time) : undefined;
     });
     if (!bound.ok) {

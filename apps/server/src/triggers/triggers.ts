@@ -27,7 +27,7 @@ import type { BoundRequest } from '../invocations/invocation-service.ts';
 import { checkTrigger, isRecord, type NamedBody, type Targets } from './check-trigger.ts';
 import type { EndpointsAccess } from './endpoints-access.ts';
 import { parsePath, shapeOf } from './path-pattern.ts';
-import { fillPorts, type OpenPorts, openPortsOf, type PortValues } from './ports.ts';
+import { fillPorts, formWarningOf, type OpenPorts, openPortsOf, type PortValues } from './ports.ts';
 import { type Trigger, TRIGGERS_TABLE } from './trigger-record.ts';
 
 interface TriggersDependencies extends TableDependencies {
@@ -45,7 +45,7 @@ export interface ScheduleHooks {
 }
 
 /** The body of a PUT that would make the trigger as it is. */
-type SavedBody = Omit<TriggerDetail, 'name' | 'etag' | 'url' | 'nextRunAt'>;
+type SavedBody = Omit<TriggerDetail, 'name' | 'etag' | 'url' | 'nextRunAt' | 'warning'>;
 
 export const triggerNotFound = (name: string): Failure => ({
   type: 'trigger-not-found',
@@ -151,12 +151,14 @@ export class Triggers {
   /** @param headers of the request that is answered, whose address decides `url` */
   detailOf(trigger: Trigger, headers: IncomingHttpHeaders): TriggerDetail {
     const { name, http, schedule, enabled } = trigger;
+    const open = this.portsOf(trigger);
     return {
       name,
       etag: this.#etagOf(trigger),
       ...this.bodyOf(trigger),
       url: http && this.#deps.endpoints.urlOf(headers) + http.path,
       nextRunAt: schedule && enabled ? this.#schedules?.nextRunAt(trigger) : undefined,
+      warning: open.ok ? formWarningOf(open.value) : undefined,
     };
   }
 

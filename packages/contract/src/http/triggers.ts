@@ -58,6 +58,7 @@ export const triggerBody = z.strictObject({
   etag: z.string().optional(),
   url: z.string().optional(),
   nextRunAt: z.string().optional(),
+  warning: z.string().optional(),
 });
 export type TriggerBody = z.input<typeof triggerBody>;
 
@@ -89,6 +90,8 @@ export const triggerDetail = z.object({
   url: z.string().optional(),
   /** The next due time of an enabled schedule (ISO 8601). */
   nextRunAt: z.string().optional(),
+  /** The target needs a port that looks like a parameter of another platform's function. */
+  warning: z.string().optional(),
 });
 export type TriggerDetail = z.infer<typeof triggerDetail>;
 

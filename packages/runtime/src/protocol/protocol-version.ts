@@ -41,6 +41,7 @@
  *     Validated commits: `serializable`, `storage.validate`, `storage.lock`, and `isSequential` in a start.
  *     Nested calls: a start's `subDags`, the shares of a list, `scheduler.resolve` and `scheduler.count-call`.
  * 21: an invocation may bring its `definitions`, be a dry run, and keep its results.
+ *     A definition may name its `export` and `form`, and say which form it `runsAs`.
  */
 export const PROTOCOL_VERSION = 21;
 

@@ -176,7 +176,16 @@ export function planFolder(reader, { functions, dags, triggers }, environment) {
   const shared = { ...ofAll, ...environments.find(({ name }) => name === environment)?.env };
   const { files, entries } = layOutCode(reader, functions, settings);
   const versions = new Map(functions.flatMap((one) => Object.entries(one.packages ?? {})));
-  for (const { name, timeoutMs, memoryMb, objective, env, needs, packages = {}, ...how } of functions) {
+  for (const {
+    name,
+    timeoutMs,
+    memoryMb,
+    objective,
+    env,
+    needs,
+    packages = {},
+    ...how
+  } of functions) {
     const entry = entries.get(name) ?? '';
     const others = Object.entries(packages).filter(([one, exact]) => versions.get(one) !== exact);
     const ownEnv = Object.entries(env ?? {}).filter(

@@ -105,7 +105,14 @@ export class FolderBundle {
    */
   #functionOf(name, entry, dependencies) {
     const reader = this.#reader;
-    const { timeoutMs, memoryMb, objective, needs, export: exported, form } = this.#settings.get(name) ?? {};
+    const {
+      timeoutMs,
+      memoryMb,
+      objective,
+      needs,
+      export: exported,
+      form,
+    } = this.#settings.get(name) ?? {};
     const source = reader.text(entry);
     if (source.trim() === '')
       throw unreadable('The file is empty.', { file: entry, line: 1, column: 1 });

@@ -26,14 +26,14 @@ export const counted = (count, noun) => `${count} ${noun}${count === 1 ? '' : 's
  */
 async function triggerNotes(server) {
   /**
-   * @type {{ triggers: { name: string, enabled: boolean, url?: string, nextRunAt?: string,
+   * @type {{ triggers: { name: string, enabled: boolean, url?: string, nextRunAt?: string, warning?: string,
    *   http?: { method: string } }[] }}
    */
   const { triggers } = await server.get('/triggers');
   return new Map(
-    triggers.map(({ name, enabled, url, nextRunAt, http }) => {
+    triggers.map(({ name, enabled, url, nextRunAt, warning, http }) => {
       const note = http ? `${http.method} ${url}` : nextRunAt && `next at ${nextRunAt}`;
-      return [`triggers/${name}`, enabled ? note : 'disabled'];
+      return [`triggers/${name}`, { note: enabled ? note : 'disabled', warning }];
     }),
   );
 }
@@ -64,10 +64,13 @@ export async function sendBundle({ server, options }, bundle, choices, listsUnch
   const notes = hasNotes ? await triggerNotes(server).catch(() => undefined) : undefined;
   const width = Math.max(0, ...rows.map(({ name }) => name.length));
   for (const { outcome, name } of rows)
-    await print(`${outcome.padEnd(10)} ${name.padEnd(width)}  ${notes?.get(name) ?? ''}`.trimEnd());
+    await print(
+      `${outcome.padEnd(10)} ${name.padEnd(width)}  ${notes?.get(name)?.note ?? ''}`.trimEnd(),
+    );
   if (keys?.written) await print(`written    ${counted(keys.written, 'key')}`);
   if (keys?.kept) await print(`kept       ${counted(keys.kept, 'key')} with another value`);
   if (rows.length === 0 && keys === undefined) await remark('Nothing has changed.');
+  for (const [name, { warning }] of notes ?? []) if (warning) await remark(`${name}: ${warning}`);
   for (const name of breaks ?? []) await remark(`The new parameters do not fit the DAG ${name}.`);
   for (const name of missingSecrets ?? [])
     await remark(`The secret ${name} is not set. Add it in the studio: ${server.address}/settings`);

@@ -13,7 +13,17 @@ import { FolderReader } from './folder-reader.mjs';
  */
 
 const FIELDS = ['functions', 'env', 'environments', '$schema'];
-const FUNCTION_FIELDS = ['timeoutMs', 'memoryMb', 'objective', 'env', 'needs', 'packages', 'main', 'export', 'form'];
+const FUNCTION_FIELDS = [
+  'timeoutMs',
+  'memoryMb',
+  'objective',
+  'env',
+  'needs',
+  'packages',
+  'main',
+  'export',
+  'form',
+];
 
 /**
  * @param {FolderReader} reader

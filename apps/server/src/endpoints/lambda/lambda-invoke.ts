@@ -18,7 +18,7 @@ import { type BoundRequest, inTraceOf } from '../../invocations/invocation-servi
 import type { SpaceServices } from '../../spaces/space-services.ts';
 import type { ApiKey } from '../../triggers/api-keys.ts';
 import { LAMBDA_SEGMENT, SPACES_SEGMENT } from '../../triggers/path-pattern.ts';
-import { ARGUMENTS_BYTES_MAX, bindPorts } from '../../triggers/ports.ts';
+import { ARGUMENTS_BYTES_MAX, bindPorts, eventPortOf } from '../../triggers/ports.ts';
 import type { Address } from '../endpoint-address.ts';
 import { authenticate, type Authenticated, UNKNOWN_KEY } from './authenticate.ts';
 import { parseFunctionName } from './function-name.ts';
@@ -115,7 +115,7 @@ async function bind(
     contentType: 'application/json',
     isParsed: true,
     fields: isHandler ? [] : definition.parameters.map(({ name }) => name),
-    needsWhole: isHandler,
+    needsWhole: eventPortOf(definition) !== undefined,
     needsRaw: false,
     keyPath: undefined,
     jsonBytesMax: ARGUMENTS_BYTES_MAX,
@@ -125,8 +125,10 @@ async function bind(
   // While a large payload was read, the function may have been renamed, or another have taken its name.
   const newest = catalog.functions.newest(referenceTo(definition));
   if (newest === undefined) return fail(notFound('function', definition.name));
-  return bindPorts(catalog, { kind: 'function', name: newest.name }, (port) =>
-    port.isEvent && !isEmpty ? body : fields.get(port.name),
+  return bindPorts(
+    catalog,
+    { kind: 'function', name: newest.name },
+    (port) => fields.get(port.name) ?? (port.eventOf === undefined || isEmpty ? undefined : body),
   );
 }
 

@@ -33,7 +33,9 @@ export function headersWithCookies({ headers: given, cookies }: Fields): Headers
 
 function requestOf({ method, url, headers, query, bytes }: PlainRequest, { params }: Call): object {
   const rawBody = bytes.length === 0 ? undefined : bytes.toString();
-  const isBinary = /^(?:application\/octet-stream|multipart\/)/u.test(headers['content-type'] ?? '');
+  const isBinary = /^(?:application\/octet-stream|multipart\/)/u.test(
+    headers['content-type'] ?? '',
+  );
   return {
     method,
     url: url.href,
@@ -58,11 +60,19 @@ const OF_RESPONSE = ['status', 'statusCode', 'headers', 'body', 'cookies'];
 function responseOf(output: unknown): Response {
   if (!isFields(output) || !OF_RESPONSE.some((name) => name in output))
     return respond(output === undefined ? 204 : 200, {}, output);
-  return respond(output['status'] ?? output['statusCode'], headersWithCookies(output), output['body']);
+  return respond(
+    output['status'] ?? output['statusCode'],
+    headersWithCookies(output),
+    output['body'],
+  );
 }
 
 /** A function ends with its promise, or else with `context.done` if it uses that. */
-async function runToEnd(returned: unknown, done: Promise<unknown>, waits: boolean): Promise<unknown> {
+async function runToEnd(
+  returned: unknown,
+  done: Promise<unknown>,
+  waits: boolean,
+): Promise<unknown> {
   return waits && !(returned instanceof Promise) ? done : returned;
 }
 
@@ -79,7 +89,14 @@ export const serveRequests = (run: Caller, takesCallback: boolean): Handler =>
     const req = requestOf(request, call);
     const bindings: Record<string, unknown> = { req };
     const bindingData = { ...call.params, query: request.query, headers: request.headers };
-    const context = { ...sharedContextOf(call), req, res: first as unknown, bindings, bindingData, done };
+    const context = {
+      ...sharedContextOf(call),
+      req,
+      res: first as unknown,
+      bindings,
+      bindingData,
+      done,
+    };
     const returned = await runToEnd(run(call.cloud, context, req), calledBack, takesCallback);
     if (context.res !== first) return responseOf(context.res);
     if (sent !== undefined) return sent;

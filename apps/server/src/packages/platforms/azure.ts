@@ -2,7 +2,13 @@
  * The form `azure`: the functions that `@azure/functions` registers in model 4, or an export of model 3.
  */
 import type { AdapterSettings } from '@stormglass/functions/source';
-import { headersWithCookies, inputOf, serveInputs, serveRequests, sharedContextOf } from './azure-3.ts';
+import {
+  headersWithCookies,
+  inputOf,
+  serveInputs,
+  serveRequests,
+  sharedContextOf,
+} from './azure-3.ts';
 import { type Fields, isFields } from './gateway-event.ts';
 import { respond } from './messages.ts';
 import { type Caller, callerOf, log, Registry } from './own-function.ts';
@@ -40,7 +46,14 @@ class HttpResponse extends Response {
 }
 
 const METHODS = { get: 'GET', post: 'POST', put: 'PUT', patch: 'PATCH', deleteRequest: 'DELETE' };
-const FOR_INPUTS = ['timer', 'storageQueue', 'serviceBusQueue', 'serviceBusTopic', 'eventHub', 'eventGrid'];
+const FOR_INPUTS = [
+  'timer',
+  'storageQueue',
+  'serviceBusQueue',
+  'serviceBusTopic',
+  'eventHub',
+  'eventGrid',
+];
 
 /** @public An artifact has this in place of `@azure/functions`. */
 export const standIn = {

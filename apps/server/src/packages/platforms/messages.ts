@@ -25,7 +25,9 @@ function parseBody(bytes: Buffer, type: string): unknown {
 }
 
 /** Like {@link serve}. Broken JSON gets 400, and the function does not run. */
-export function servePlain(answer: (request: PlainRequest, call: Call) => Promise<Response>): Handler {
+export function servePlain(
+  answer: (request: PlainRequest, call: Call) => Promise<Response>,
+): Handler {
   const read: Answer = async (request, call) => {
     const bytes = Buffer.from(await request.arrayBuffer());
     const headers = Object.fromEntries(request.headers);
@@ -93,5 +95,9 @@ export function cloudEventOf({ headers, body }: PlainRequest): Fields | undefine
   const attributes = Object.entries(headers).flatMap(([name, value]) =>
     name.startsWith('ce-') ? [[name.slice('ce-'.length), value] as const] : [],
   );
-  return { ...Object.fromEntries(attributes), datacontenttype: headers['content-type'], data: body };
+  return {
+    ...Object.fromEntries(attributes),
+    datacontenttype: headers['content-type'],
+    data: body,
+  };
 }

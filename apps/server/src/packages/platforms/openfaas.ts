@@ -35,7 +35,8 @@ class FunctionContext {
   readonly end: Callback = (error, result) => {
     this.hasEnded = true;
     // With a status of its own, a failure is the function's answer and no fault.
-    if (error === undefined || error === null || this.statusCode === 200) this.#callback(error, result);
+    if (error === undefined || error === null || this.statusCode === 200)
+      this.#callback(error, result);
     else this.#callback(undefined, error instanceof Error ? error.toString() : error);
   };
 
@@ -60,6 +61,10 @@ export function adapt(own: unknown, settings: AdapterSettings): Handler {
     const result: unknown = await returned;
     const waits = context.hasEnded || (result === undefined && !(returned instanceof Promise));
     const answer = waits ? await calledBack : result;
-    return respond(context.statusCode, context.headerValues, answer === context ? undefined : answer);
+    return respond(
+      context.statusCode,
+      context.headerValues,
+      answer === context ? undefined : answer,
+    );
   });
 }

@@ -57,7 +57,8 @@ export function adapt(own: unknown, settings: AdapterSettings): OwnFunction {
   return async (event = {}, ...rest) => {
     const cloud = rest[names.length];
     const named = names.flatMap((name, at) => (rest[at] === undefined ? [] : [[name, rest[at]]]));
-    const run = (params: Fields): unknown => call(cloud, { ...params, ...Object.fromEntries(named) });
+    const run = (params: Fields): unknown =>
+      call(cloud, { ...params, ...Object.fromEntries(named) });
     if (!isGatewayEvent(event)) {
       const scheduledAt = dueTimeOf(event);
       const given = scheduledAt === undefined ? event : { scheduledAt };

@@ -48,7 +48,8 @@ export class Registry<Entry> {
   /** Throws unless the name, or the lack of one, means exactly one function. */
   take(name: string | undefined): Entry {
     const [only, other] = this.#entries.values();
-    const entry = name === undefined ? (other === undefined ? only : undefined) : this.#entries.get(name);
+    const entry =
+      name === undefined ? (other === undefined ? only : undefined) : this.#entries.get(name);
     if (entry !== undefined) return entry;
     const names = [...this.#entries.keys()].join(', ') || 'no function';
     throw new Error(`While it loads, the source registers ${names}. Name one of them in "export".`);

@@ -110,7 +110,10 @@ function callOf(event: unknown, { cloud, awsRequestId, functionName }: HandlerCo
     ...context,
     isAtUrl: true,
     params: event.pathParameters ?? {},
-    subPath: `/${event.rawPath.split('/').slice(own.length + 1).join('/')}`,
+    subPath: `/${event.rawPath
+      .split('/')
+      .slice(own.length + 1)
+      .join('/')}`,
     sourceIp: event.requestContext.http.sourceIp,
   };
 }
@@ -122,7 +125,8 @@ async function describe(response: Response): Promise<object> {
   const cookies = response.headers.getSetCookie();
   if (cookies.length > 1) headers['set-cookie'] = cookies;
   // `fetch` has unpacked a body that is passed on, and its header has stayed.
-  const isUnpacked = headers['content-encoding'] === 'gzip' ? bytes[0] !== 0x1f : text !== undefined;
+  const isUnpacked =
+    headers['content-encoding'] === 'gzip' ? bytes[0] !== 0x1f : text !== undefined;
   if (response.type === 'basic' || isUnpacked) delete headers['content-encoding'];
   const body = text ?? base64Of(bytes);
   return { statusCode: response.status, headers, body, isBase64Encoded: text === undefined };

@@ -102,7 +102,7 @@ const behaviour: Extension = [
 
 export function CodeEditor(props: CodeEditorProps) {
   const { label, source, language, problem, isFunction = false, beside, onChange } = props;
-  const { files, env } = beside ?? {};
+  const { files, env, export: exported, form } = beside ?? {};
   const [summary, setSummary] = useState<string>();
   const host = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(undefined);
@@ -159,8 +159,13 @@ export function CodeEditor(props: CodeEditorProps) {
   useEffect(() => {
     const { current: editor } = view;
     if (editor === undefined) return;
-    checkAgainst(editor, { language, isFunction, problem, beside: { files, env } });
-  }, [language, isFunction, problem, files, env]);
+    checkAgainst(editor, {
+      language,
+      isFunction,
+      problem,
+      beside: { files, env, export: exported, form },
+    });
+  }, [language, isFunction, problem, files, env, exported, form]);
 
   useEffect(() => {
     const { current: editor } = view;

@@ -82,7 +82,19 @@ export async function saveDraft(backend: Backend, name: FunctionName): Promise<b
   const target = current?.name ?? name;
   const { source, language } = draft;
   const { timeoutMs, memoryMb, objective, packages, files, env, needs } = current ?? {};
-  const body = { source, language, timeoutMs, memoryMb, objective, packages, files, env, needs };
+  const body = {
+    source,
+    language,
+    timeoutMs,
+    memoryMb,
+    objective,
+    packages,
+    files,
+    env,
+    needs,
+    export: current?.export,
+    form: current?.form,
+  };
   const preview = await previewFunction(backend, target, body);
   if (!preview.ok) return refuse(backend, name, preview.problem);
   const [before, after] = [current?.parameters ?? [], preview.value.parameters];

@@ -30,10 +30,14 @@ const settingsText = ({
   packages = {},
   env = {},
   needs = [],
+  export: exported,
+  form,
 }: FunctionDetail): string =>
   [
     `language ${language}\ntime-out ${timeoutMs} ms\nmemory ${memoryMb} MB`,
     ...(objective ? [`objective ${JSON.stringify(objective)}`] : []),
+    ...(exported ? [`export ${exported}`] : []),
+    ...(form ? [`form ${form}`] : []),
     ...needs.map((label) => `needs ${label}`),
     ...Object.entries(packages).map(([name, version]) => `package ${name} ${version}`),
     ...Object.entries(env).map(([name, value]) => `env ${name} ${JSON.stringify(value)}`),

@@ -21,7 +21,8 @@ import {
   type StripTypes,
 } from './source-module.ts';
 
-export interface FunctionSource extends SourceText, NamedEntry, Pick<FunctionDefinition, 'files' | 'env'> {
+export interface FunctionSource
+  extends SourceText, NamedEntry, Pick<FunctionDefinition, 'files' | 'env'> {
   readonly name: string;
   readonly timeoutMs?: number | undefined;
   readonly memoryMb?: number | undefined;
@@ -49,10 +50,15 @@ function entryOf(found: FoundEntry, { program }: SourceModule): FunctionEntry | 
   };
 }
 
-function javascriptOf({ isUnexported, exportName }: FoundEntry, { javascript, program }: SourceModule): string {
+function javascriptOf(
+  { isUnexported, exportName }: FoundEntry,
+  { javascript, program }: SourceModule,
+): string {
   if (!isUnexported) return javascript;
   const statement =
-    program.sourceType === 'script' ? `module.exports = { ${exportName} }` : `export { ${exportName} }`;
+    program.sourceType === 'script'
+      ? `module.exports = { ${exportName} }`
+      : `export { ${exportName} }`;
   return `${javascript}\n;${statement};`;
 }
 
@@ -83,7 +89,7 @@ export function analyzeSource<Imports>(
   const found = find(parsed.value, files, input);
   if (!found.ok) return refuse(found);
   const { parameters, cloudPosition, isHandler, adapter } = found.value;
-  const runsAs = adapter?.form ?? (isHandler ? 'lambda' : undefined);
+  const runsAs = adapter?.form ?? (isHandler ? ('lambda' as const) : undefined);
   const entry = entryOf(found.value, parsed.value);
   const javascript = javascriptOf(found.value, parsed.value);
   const definition = {
@@ -103,5 +109,11 @@ export function analyzeSource<Imports>(
     timeoutMs: input.timeoutMs ?? FUNCTION_TIMEOUT_MS_DEFAULT,
     memoryMb: input.memoryMb ?? FUNCTION_MEMORY_MB_DEFAULT,
   };
-  return succeed({ definition, entry: found.value, module: parsed.value, files, imports: checked.value });
+  return succeed({
+    definition,
+    entry: found.value,
+    module: parsed.value,
+    files,
+    imports: checked.value,
+  });
 }

@@ -57,7 +57,7 @@ function endsByContext(node: FunctionNode): boolean {
   );
 }
 
-const GENERATOR = 'A generator cannot be run. Write a function that returns its result.';
+export const GENERATOR = 'A generator cannot be run. Write a function that returns its result.';
 
 /**
  * The function that gets the arguments. For `wrap(f)` that is the one which `wrap` returns, if the text shows
@@ -174,12 +174,17 @@ export const isWhole = (name: string): boolean => name === 'default' || name ===
 export const listed = (names: readonly string[]): string =>
   names.join(', ').replace(/, (?=[^,]*$)/u, ' and ');
 
-function namedExport(name: string, module: SourceModule, exports: ModuleExports): Result<ChosenExport> {
+function namedExport(
+  name: string,
+  module: SourceModule,
+  exports: ModuleExports,
+): Result<ChosenExport> {
   const all = exports.of(module);
   const own = name === 'default' && !all.has(name) ? ITSELF : name;
   const isUnexported = all.size === 0;
   const value = isUnexported ? exports.bindingOf(module, own) : all.get(own);
-  if (value !== undefined || mayHide(name, all, module)) return succeed({ name: own, value, isUnexported });
+  if (value !== undefined || mayHide(name, all, module))
+    return succeed({ name: own, value, isUnexported });
   const names = listed([...all.keys()]) || 'nothing';
   return refuse(`"export" names ${name}, and the source exports ${names}.`);
 }
@@ -201,7 +206,8 @@ export function chooseExport(
   const main = all.size === 0 ? exports.bindingOf(module, 'main') : undefined;
   if (main !== undefined) return succeed({ name: 'main', value: main, isUnexported: true });
   if (functions.length === 0 && mayHide('handler', all, module)) return choose('handler');
-  const meant = all.has('default') || all.size === 1 ? [...all.keys()].findLast(isWhole) : undefined;
+  const meant =
+    all.has('default') || all.size === 1 ? [...all.keys()].findLast(isWhole) : undefined;
   const names = functions.length > 0 ? functions : namesOf((value) => functionOf(value, exports));
   const [only = [...all.keys()].find((name) => /handler$/iu.test(name)), second] =
     meant === undefined ? names : [meant];
@@ -213,7 +219,10 @@ export function chooseExport(
 }
 
 /** A default export is never taken for a handler. */
-export function isHandler({ name, value, isUnexported }: ChosenExport, exports: ModuleExports): boolean {
+export function isHandler(
+  { name, value, isUnexported }: ChosenExport,
+  exports: ModuleExports,
+): boolean {
   if (name === 'handler' || value === undefined) return true;
   if (isWhole(name) || isUnexported) return false;
   const { node } = functionOf(value, exports);
@@ -231,7 +240,11 @@ export function entryOfExport(
   return (asHandler ? handlerOf : plainOf)(chosen, exports);
 }
 
-export type EntryFinder = (module: SourceModule, files: SourceFiles, named: NamedEntry) => Result<FoundEntry>;
+export type EntryFinder = (
+  module: SourceModule,
+  files: SourceFiles,
+  named: NamedEntry,
+) => Result<FoundEntry>;
 
 /** Fails with `unsupported-signature`. */
 export const findEntry: EntryFinder = (module, files, named) => {

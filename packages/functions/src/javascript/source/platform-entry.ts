@@ -10,6 +10,7 @@ import {
   entryOfExport,
   exportNameOf,
   functionOf,
+  GENERATOR,
   handlerOf,
   isCloud,
   isHandler,
@@ -24,13 +25,21 @@ import { adaptedEntry, type AdapterSettings, type FoundEntry } from './found-ent
 import { ITSELF, ModuleExports, type Value } from './module-exports.ts';
 import type { OwnFunction } from './parameter-uses.ts';
 import { isFunctionNode, keyOf } from './parse-module.ts';
-import { formOfFunction, formOfObject, makerOf, readsFormat1, type Shape, shapeOf } from './recognise-form.ts';
+import {
+  formOfFunction,
+  formOfObject,
+  makerOf,
+  readsFormat1,
+  type Shape,
+  shapeOf,
+} from './recognise-form.ts';
 import { type Registration, registrationsIn } from './registrations.ts';
 import type { SourceModule } from './source-module.ts';
 
 const AZURE_TRIGGERS =
   /^(?:http|get|post|put|patch|deleteRequest|timer|storageQueue|serviceBus(?:Queue|Topic)|event(?:Hub|Grid))$/u;
-const NO_BINDINGS = "Azure's bindings do not exist here. Keep data with cloud, and reach services with fetch.";
+const NO_BINDINGS =
+  "Azure's bindings do not exist here. Keep data with cloud, and reach services with fetch.";
 const LISTENS = /^(?:express|[fF]astify|Koa|polka|restify)$/u;
 const NO_SERVER =
   'The app of a web server needs a socket, which a function does not have. ' +
@@ -61,11 +70,16 @@ function registeredEntry(
   exports: ModuleExports,
   named: NamedEntry,
 ): Result<FoundEntry> {
-  const meant = all.filter(({ name }) => named.export === undefined || (name ?? named.export) === named.export);
+  const meant = all.filter(
+    ({ name }) => named.export === undefined || (name ?? named.export) === named.export,
+  );
   const [one, other] = meant;
   if (one === undefined || (other !== undefined && named.export === undefined)) {
     const names = listed(all.map(({ name = 'one with a computed name' }) => name));
-    return refuse(`The source registers ${names}. Say which is meant: name it in "export".`, other?.call);
+    return refuse(
+      `The source registers ${names}. Say which is meant: name it in "export".`,
+      other?.call,
+    );
   }
   const { form, method, given, call } = one;
   const options = membersOf(exports.follow(given));
@@ -85,7 +99,11 @@ function portsOfAction({ first, isFirstDestructured, ofFirst }: Shape): readonly
   return [first || 'params', ...new Set(names.filter(isPort))];
 }
 
-function settingsOf(form: AdaptedForm, shape: Shape | undefined, named: NamedEntry): AdapterSettings {
+function settingsOf(
+  form: AdaptedForm,
+  shape: Shape | undefined,
+  named: NamedEntry,
+): AdapterSettings {
   const { second = '', ofFirst = '' } = shape ?? {};
   if (form === 'openwhisk') {
     const isAlsoPlain = named.form === undefined && shape?.isFirstDestructured === false;
@@ -123,16 +141,25 @@ function formOfExport(chosen: ChosenExport, { exports, modules }: Search): Adapt
   return shape === undefined && value ? formOfObject(value, exports, modules) : undefined;
 }
 
-function adaptedExport(form: AdaptedForm, chosen: ChosenExport, search: Search): Result<FoundEntry> {
+function adaptedExport(
+  form: AdaptedForm,
+  chosen: ChosenExport,
+  search: Search,
+): Result<FoundEntry> {
   const { exports, named } = search;
   const { name, value, isUnexported } = chosen;
   const followed = value && exports.follow(value);
   const method = followed && membersOf(followed).get(form === 'fetch' ? 'fetch' : 'handle');
-  const mayBeObject = (form === 'fetch' || form === 'knative') && followed?.node.type === 'ObjectExpression';
-  if (mayBeObject ? formOfObject(followed, exports, []) !== form : NO_FUNCTION.test(followed?.node.type ?? ''))
+  const mayBeObject =
+    (form === 'fetch' || form === 'knative') && followed?.node.type === 'ObjectExpression';
+  if (
+    mayBeObject
+      ? formOfObject(followed, exports, []) !== form
+      : NO_FUNCTION.test(followed?.node.type ?? '')
+  )
     return refuse(`The export \`${name}\` is not what the form ${form} calls.`, value);
   const own = ownOf(method ?? value, exports);
-  if (own?.node.generator === true) return handlerOf({ ...chosen, value: own }, exports);
+  if (own?.node.generator === true) return refuse(GENERATOR, own);
   const shape = own && shapeOf(name, own, exports);
   if (form === 'azure' && /^bindings\.(?!\w*res(?:ponse)?\b)\w+.*=$/imu.test(shape?.ofFirst ?? ''))
     return refuse(NO_BINDINGS, own);
@@ -163,11 +190,17 @@ export const findAnyEntry: EntryFinder = (module, files, named) => {
   const exports = new ModuleExports(files);
   const all = exports.of(module);
   const modules = [module, ...files.parsed()];
-  const registrations = modules.flatMap(registrationsIn).filter(({ form }) => form === (named.form ?? form));
+  const registrations = modules
+    .flatMap(registrationsIn)
+    .filter(({ form }) => form === (named.form ?? form));
   if (registrations.length > 0) return registeredEntry(registrations, exports, named);
   const search = { exports, modules, named };
   const usual = chooseExport(module, exports, named.export);
-  const chosen = usual.ok ? usual.value : named.export === undefined ? onlyOfPlatform(module, search) : undefined;
+  const chosen = usual.ok
+    ? usual.value
+    : named.export === undefined
+      ? onlyOfPlatform(module, search)
+      : undefined;
   if (chosen === undefined) {
     const app = [...all.values()].find((value) => LISTENS.test(makerOf(value, exports)));
     return app === undefined && !usual.ok ? usual : refuse(NO_SERVER, app);

@@ -57,7 +57,8 @@ const isAzure = ({ first, second, count, ofFirst }: Shape): boolean =>
   ((second === 'req' && count === 2) ||
     /^(?:(?:log|done|res\.\w+)\(\)|(?:res|bindings)\b.*=|bindingData\b.*)$/mu.test(ofFirst));
 
-const NOT_OF_KNATIVE = /^(?!(?:method|headers|query|body|rawBody|log|httpVersion\w*|cloud\w*)\b)./mu;
+const NOT_OF_KNATIVE =
+  /^(?!(?:method|headers|query|body|rawBody|log|httpVersion\w*|cloud\w*)\b)./mu;
 
 const isKnative = ({ titles, first, second, count, ofFirst }: Shape): boolean =>
   CONTEXT.test(first) &&
@@ -99,7 +100,8 @@ export function makerOf(value: Value, exports: ModuleExports): string {
   return node.type === 'Identifier' ? node.name : '';
 }
 
-const ROUTER = /\b(?:Hono|OpenAPIHono|AutoRouter|IttyRouter|itty-router|Elysia|H3|createYoga|fetch)\b/u;
+const ROUTER =
+  /\b(?:Hono|OpenAPIHono|AutoRouter|IttyRouter|itty-router|Elysia|H3|createYoga|fetch)\b/u;
 
 /** The form of an export that is an object, by its methods, or by the router that makes it. */
 export function formOfObject(
@@ -124,13 +126,21 @@ const ONLY_IN_2 = /^(?:rawPath|rawQueryString|routeKey|http|cookies)$/u;
 export function readsFormat1(shape: Shape | undefined, modules: readonly SourceModule[]): boolean {
   const isOwn = /^(?:path|resource|multiValueHeaders|requestContext\.identity)\b/mu;
   const readsOwn = isOwn.test(shape?.ofFirst ?? '');
-  if (!readsOwn && !modules.some(({ javascript }) => /httpMethod|multiValueQ|resourcePath/u.test(javascript)))
+  if (
+    !readsOwn &&
+    !modules.some(({ javascript }) => /httpMethod|multiValueQ|resourcePath/u.test(javascript))
+  )
     return false;
   const keys = modules.flatMap(({ program }) =>
     [...nodesOf(program)].flatMap((node) => {
       if (node.type === 'MemberExpression') return keyOf(node) ?? [];
-      return node.type === 'ObjectPattern' ? node.properties.flatMap((one) => keyOf(one) ?? []) : [];
+      return node.type === 'ObjectPattern'
+        ? node.properties.flatMap((one) => keyOf(one) ?? [])
+        : [];
     }),
   );
-  return (readsOwn || keys.some((key) => ONLY_IN_1.test(key))) && !keys.some((key) => ONLY_IN_2.test(key));
+  return (
+    (readsOwn || keys.some((key) => ONLY_IN_1.test(key))) &&
+    !keys.some((key) => ONLY_IN_2.test(key))
+  );
 }

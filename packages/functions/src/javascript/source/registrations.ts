@@ -46,6 +46,12 @@ export function registrationsIn(module: SourceModule): readonly Registration[] {
     if (form === undefined || node.type !== 'CallExpression') return [];
     const [method, [name, given]] = [methodOf(node, form), node.arguments];
     if (method === undefined || given === undefined) return [];
-    return { form, method, name: textOf(name), call: { node, module }, given: { node: given, module } };
+    return {
+      form,
+      method,
+      name: textOf(name),
+      call: { node, module },
+      given: { node: given, module },
+    };
   });
 }

@@ -4,7 +4,7 @@
 import * as z from 'zod';
 import { dagEdge, dagNode } from '@stormglass/contract';
 import type { Dag, FunctionDefinition, Schedule } from '@stormglass/core';
-import {functionForms, allLevels } from '@stormglass/core';
+import { functionForms, allLevels } from '@stormglass/core';
 
 const saved = {
   id: z.string().optional(),

@@ -3,7 +3,8 @@
  * keyspaces `functions` and `dags`.
  */
 import * as z from 'zod';
-import {functionForms,
+import {
+  functionForms,
   type Capsule,
   type Dag,
   type DagEdge,

@@ -32,8 +32,9 @@
  *    A function may need labels.
  * 9: a DAG may be a flow, which is stored so that earlier releases cannot read it; a run names its sub-DAGs.
  *    A level may be `serializable`.
+ * 10: a function may name its `export` and `form`, and say which form it `runsAs`.
  */
-export const STORAGE_VERSION = 9;
+export const STORAGE_VERSION = 10;
 
 /** The oldest version whose data folders still open whole. */
 export const STORAGE_VERSION_MIN = 1;

@@ -19,13 +19,18 @@ export const programOf = (
   stormglass: 1,
   dag: labDagOf(dagName, graph),
   dags: [...subDags].flatMap(([name, body]) => (name === dagName ? [] : labDagOf(name, body))),
-  functions: functions.map(({ name, source, language, timeoutMs, files, env, artifact }) => ({
-    name,
-    source,
-    language,
-    timeoutMs,
-    ...(files && { files }),
-    ...(env && { env }),
-    ...(artifact && { artifact }),
-  })),
+  functions: functions.map(
+    ({ name, source, language, timeoutMs, files, env, artifact, ...how }) => ({
+      name,
+      source,
+      language,
+      timeoutMs,
+      ...(files && { files }),
+      ...(env && { env }),
+      ...(artifact && { artifact }),
+      ...(how.export && { export: how.export }),
+      ...(how.form && { form: how.form }),
+      ...(artifact && how.runsAs && { runsAs: how.runsAs, parameters: how.parameters }),
+    }),
+  ),
 });

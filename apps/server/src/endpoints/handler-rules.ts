@@ -1,0 +1,33 @@
+/**
+ * The differences between the forms of functions that an endpoint has to know.
+ */
+import { type FunctionDefinition, isAdapted } from '@stormglass/core';
+
+const FORM_TYPE = /^application\/x-www-form-urlencoded/iu;
+const READS_BODY = /\.body\b|\bbody\s*[,}]/u;
+const DECODES = /isBase64Encoded(?!\s*:)|\batob\b|(?:from|Buffer)\([^\n]*base64/u;
+
+const takesBase64 = new WeakMap<FunctionDefinition, boolean>();
+
+/**
+ * Whether a handler gets this body in base64 although it is text, as API Gateway sends a form. Earlier releases
+ * sent text, so a handler of theirs still gets that, and so does one that reads its body and never decodes it.
+ */
+export function getsInBase64(definition: FunctionDefinition, contentType = ''): boolean {
+  if (definition.runsAs !== 'lambda' || !FORM_TYPE.test(contentType)) return false;
+  let known = takesBase64.get(definition);
+  if (known === undefined) {
+    const code = [definition.source, ...Object.values(definition.files ?? {})].join('\n');
+    known = definition.form !== undefined || DECODES.test(code) || !READS_BODY.test(code);
+    takesBase64.set(definition, known);
+  }
+  return known;
+}
+
+/** Lambda makes `null` of no result, and API Gateway sends that with 200. */
+export const answersNull = ({ runsAs }: FunctionDefinition): boolean =>
+  runsAs === 'lambda' || runsAs === 'lambda-1.0';
+
+/** On their own platforms these functions get every path below their address. */
+export const takesSubPaths = ({ runsAs }: FunctionDefinition): boolean =>
+  isAdapted(runsAs) && runsAs !== 'lambda-1.0' && runsAs !== 'knative';
