@@ -42,6 +42,7 @@
  *     Nested calls: a start's `subDags`, the shares of a list, `scheduler.resolve` and `scheduler.count-call`.
  * 21: an invocation may bring its `definitions`, be a dry run, and keep its results.
  *     A definition may name its `export` and `form`, and say which form it `runsAs`.
+ *     An invocation and its starts carry the readable `secrets`; `cloud.hmac` takes bytes and options.
  */
 export const PROTOCOL_VERSION = 21;
 

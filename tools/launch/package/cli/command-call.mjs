@@ -19,6 +19,12 @@ const OPTIONS = /** @type {const} */ ({
   data: { type: 'boolean' },
   'on-conflict': { type: 'string' },
   'enable-triggers': { type: 'boolean' },
+  host: { type: 'string', multiple: true },
+  'no-hosts': { type: 'boolean' },
+  readable: { type: 'boolean' },
+  'no-readable': { type: 'boolean' },
+  trigger: { type: 'string', multiple: true },
+  function: { type: 'string', multiple: true },
 });
 
 /**
@@ -30,7 +36,7 @@ const OPTIONS = /** @type {const} */ ({
 
 /**
  * @typedef {object} Command
- * @property {string} operands optional ones in brackets
+ * @property {string} operands optional ones in brackets; the last may end with … and repeat
  * @property {string} summary
  * @property {string} details
  * @property {Record<string, string>} [options] the help of each, by its usage
@@ -84,8 +90,9 @@ stormglass.d.ts and .stormglass/, so run it again after an upgrade. It needs no 
   },
   logs: {
     operands: '[NAME]',
-    summary: 'print the log lines of the last 20 runs, oldest first',
-    details: `NAME is a function, also where a DAG runs it, or else a DAG; dags/NAME chooses the DAG.`,
+    summary: 'print the log lines and failures of the last 20 runs',
+    details: `NAME is a function, also where a DAG runs it, or else a DAG; dags/NAME chooses the DAG.
+It may also be the id of a run. A failed run is a line of level error, with its stack.`,
     options: { '-f, --follow': 'go on with new lines, until Ctrl-C' },
   },
   get: {
@@ -100,6 +107,56 @@ stormglass.d.ts and .stormglass/, so run it again after an upgrade. It needs no 
 
   stormglass put greeting '"Hello"'`,
     options: { '--ttl-ms NUMBER': 'delete the value after so many milliseconds' },
+  },
+  'secret set': {
+    operands: 'NAME',
+    summary: 'store or replace a secret, with the value from standard input',
+    details: `A last line break is dropped. A replaced secret keeps what no option changes.
+
+  stormglass secret set PAY --host api.pay.example < pay.key`,
+    options: {
+      '--host HOST': 'a host that may get the value; may be repeated',
+      '--readable': 'give functions the value, for JWTs and AWS signatures',
+      '--no-hosts': 'let no host get it',
+      '--no-readable': 'give functions a placeholder again',
+    },
+  },
+  'secret list': { operands: '', summary: 'list the secrets', details: 'No value is shown.' },
+  'secret delete': {
+    operands: 'NAME',
+    summary: 'delete a secret',
+    details: 'Its value cannot be restored.',
+  },
+  'host add': {
+    operands: 'HOST…',
+    summary: 'let functions call a host',
+    details:
+      "Such as api.pay.example, '*.chat.example' or 127.0.0.1:8080. Without a port: 80 and 443.",
+  },
+  'host list': {
+    operands: '',
+    summary: 'list the hosts that functions may call',
+    details: 'A space other than main may also call those of the space class.',
+  },
+  'host remove': {
+    operands: 'HOST…',
+    summary: 'take a host off that list',
+    details: 'Requests to it fail from now on.',
+  },
+  'api-key create': {
+    operands: '[NAME]',
+    summary: 'make an API key, and print its secret',
+    details: 'The secret is never shown again. NAME is a label for people.',
+    options: {
+      '--trigger NAME': 'an HTTP endpoint that it opens; may be repeated',
+      '--function NAME': 'a function that it may call through Lambda Invoke; may be repeated',
+    },
+  },
+  'api-key list': { operands: '', summary: 'list the API keys', details: 'No secret is shown.' },
+  'api-key delete': {
+    operands: 'ID',
+    summary: 'revoke an API key',
+    details: 'ID may also be its name, if no other API key has that.',
   },
   export: {
     operands: 'PATH',
@@ -127,15 +184,21 @@ the server refuses the bundle. Only replace overwrites keys.`,
  * @param {string} name
  * @returns {name is CommandName}
  */
-const isCommand = (name) => Object.hasOwn(COMMANDS, name);
+export const isCommand = (name) => Object.hasOwn(COMMANDS, name);
 
 /** @param {readonly (readonly string[])[]} rows */
 const table = (rows) =>
   rows.map(([left = '', right]) => `  ${left.padEnd(21)} ${right}`.trimEnd()).join('\n');
 
-export const COMMAND_LIST = table(
-  Object.entries(COMMANDS).map(([name, one]) => [`${name} ${one.operands}`, one.summary]),
-);
+/** @param {(name: string) => boolean} isListed */
+const listOfCommands = (isListed) =>
+  table(
+    Object.entries(COMMANDS).flatMap(([name, one]) =>
+      isListed(name) ? [[`${name} ${one.operands}`, one.summary]] : [],
+    ),
+  );
+
+export const COMMAND_LIST = listOfCommands(() => true);
 
 /** @param {CommandName} name */
 const optionsOf = (name) => ({
@@ -144,7 +207,22 @@ const optionsOf = (name) => ({
 });
 
 /** @param {CommandName} name */
-export const usageOf = (name) => `Usage: stormglass ${name} ${COMMANDS[name].operands} [options]`;
+export const usageOf = (name) =>
+  `Usage: stormglass ${`${name} ${COMMANDS[name].operands}`.trim()} [options]`;
+
+/**
+ * The commands that begin with a word such as `secret`, as a table; empty for any other word.
+ *
+ * @param {string} group
+ */
+export const listOfGroup = (group) => listOfCommands((name) => name.startsWith(`${group} `));
+
+/**
+ * The values of an option that may be repeated, or have commas.
+ *
+ * @param {readonly string[] | undefined} values
+ */
+export const listOf = (values) => values?.flatMap((value) => value.split(/\s*,\s*/u));
 
 /** @param {CommandName} name */
 export const helpOf = (name) => `${usageOf(name)}
@@ -159,15 +237,28 @@ Exit codes: 0 done, 1 refused or failed, 2 wrong usage or unreadable input, 3 no
 
 /**
  * The command that a command line names, and its other arguments. Common options may stand before it.
+ * The name is only a group's, such as `secret`, if no action of that follows.
  *
  * @param {readonly string[]} args
  */
 export function findCommand(args) {
+  const [word, rest] = takeWord(args);
+  if (isCommand(word)) return { name: word, args: rest };
+  if (listOfGroup(word) === '') return undefined;
+  const [action, others] = takeWord(rest);
+  const name = `${word} ${action}`;
+  return isCommand(name) ? { name, args: others } : { name: word, args: rest };
+}
+
+/**
+ * @param {readonly string[]} args
+ * @returns {[string, string[]]} the first argument after the common options, and all others
+ */
+function takeWord(args) {
   let at = 0;
   while (/^--(?:url|env|space|json)(?:=|$)/u.test(args[at] ?? ''))
     at += /^--(?:url|env|space)$/u.test(args[at] ?? '') ? 2 : 1;
-  const name = args[at] ?? '';
-  return isCommand(name) ? { name, args: args.toSpliced(at, 1) } : undefined;
+  return [args[at] ?? '', args.toSpliced(at, 1)];
 }
 
 /** No argument has this character. It keeps a negative number from being read as an option. */
@@ -205,13 +296,15 @@ export function readCall(name, args, env) {
     throw wrongUsage(error instanceof Error ? error.message : String(error));
   }
   const operands = parsed.positionals.map(unshielded);
-  const expected = COMMANDS[name].operands.split(' ');
-  const [extra] = operands.slice(expected.length);
+  const expected = COMMANDS[name].operands.split(' ').filter(Boolean);
+  const [extra] = expected.at(-1)?.endsWith('…') ? [] : operands.slice(expected.length);
+  if (extra !== undefined && name === 'secret set')
+    throw wrongUsage('The value comes from standard input, and is no argument.');
   if (extra !== undefined) throw wrongUsage(`'${extra}' is one argument too many.`);
   for (const [at, operand] of expected.entries()) {
     if (operands[at] === '') throw wrongUsage(`${operand.replaceAll(/\W/gu, '')} is empty.`);
     if (operands[at] === undefined && !operand.startsWith('['))
-      throw wrongUsage(`${operand} is missing.`);
+      throw wrongUsage(`${operand.replace('…', '')} is missing.`);
   }
   const options = parsed.values;
   const folder = (expected[0] === '[FOLDER]' && operands[0]) || '.';

@@ -73,6 +73,6 @@ export async function sendBundle({ server, options }, bundle, choices, listsUnch
   for (const [name, { warning }] of notes ?? []) if (warning) await remark(`${name}: ${warning}`);
   for (const name of breaks ?? []) await remark(`The new parameters do not fit the DAG ${name}.`);
   for (const name of missingSecrets ?? [])
-    await remark(`The secret ${name} is not set. Add it in the studio: ${server.address}/settings`);
+    await remark(`The secret ${name} is not set. Add it with: stormglass secret set ${name}`);
   return isDry ? remark('This was a dry run: the server is as it was.') : undefined;
 }

@@ -2,7 +2,7 @@
 import { putSecret } from '@stormglass/client';
 import type { SecretDetail } from '@stormglass/contract';
 import { NAME_PATTERN } from '@stormglass/core';
-import { useState } from 'react';
+import { useId, useState } from 'react';
 import { useBackend } from '../../base/backend/backend.ts';
 import { ActionDialog } from '../../base/ui/ActionDialog.tsx';
 import { Field } from '../../base/ui/Field.tsx';
@@ -20,10 +20,12 @@ interface SecretDialogProps {
 export function SecretDialog({ secret, takenNames, onClose }: SecretDialogProps) {
   const backend = useBackend();
   const change = useChange();
+  const hintId = useId();
   const isNew = secret === undefined;
   const [name, setName] = useState(secret?.name ?? '');
   const [value, setValue] = useState('');
   const [hosts, setHosts] = useState(secret?.hosts.join(', ') ?? '');
+  const [isReadable, setReadable] = useState(secret?.readable === true);
   const [isShown, setShown] = useState(false);
 
   async function save() {
@@ -31,7 +33,8 @@ export function SecretDialog({ secret, takenNames, onClose }: SecretDialogProps)
       return 'A name starts with a letter or _ and has at most 64 letters, digits, _ and -.';
     if (isNew && takenNames.includes(name)) return `There is already a secret ${name}.`;
     if (value.trim() === '') return 'Enter the value.';
-    return change(putSecret(backend, name, { value: value.trim(), hosts: hostsIn(hosts) }));
+    const body = { value: value.trim(), hosts: hostsIn(hosts), readable: isReadable };
+    return change(putSecret(backend, name, body));
   }
 
   return (
@@ -51,7 +54,7 @@ export function SecretDialog({ secret, takenNames, onClose }: SecretDialogProps)
           onChange={setName}
         />
       ) : (
-        <p>Enter the value even if you only change the hosts.</p>
+        <p>Enter the value even if you only change who gets it.</p>
       )}
       {/* A password field would drop a key's line breaks, and make the browser offer to keep it. */}
       <div className={styles['value']} data-shown={isShown}>
@@ -60,7 +63,7 @@ export function SecretDialog({ secret, takenNames, onClose }: SecretDialogProps)
           isMono
           rows={2}
           autoFocus={!isNew}
-          hint="Nobody can read it once it is saved."
+          hint="The studio never shows it again."
           value={value}
           onChange={setValue}
         />
@@ -81,6 +84,21 @@ export function SecretDialog({ secret, takenNames, onClose }: SecretDialogProps)
         value={hosts}
         onChange={setHosts}
       />
+      <div className={styles['readable']}>
+        <label className={styles['choice']}>
+          <input
+            type="checkbox"
+            checked={isReadable}
+            aria-describedby={hintId}
+            onChange={({ target }) => setReadable(target.checked)}
+          />
+          Readable by functions
+        </label>
+        <p id={hintId}>
+          For JWTs and AWS signatures. A function can then send it to any outbound host. Traces and
+          logs mask it.
+        </p>
+      </div>
     </ActionDialog>
   );
 }
