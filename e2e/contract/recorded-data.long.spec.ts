@@ -261,3 +261,10 @@ testRecorded(
     });
   },
 );
+
+testRecorded('format 10: a named export, and a function behind an adapter', 10, async (api) => {
+  expect(await read(api, 'functions/remove')).toMatchObject({ export: 'remove', form: 'lambda' });
+  expect((await api.invokeFunction('remove', { event: { id: 7 } })).result).toBe('removed 7');
+  expect(await read(api, 'functions/greet')).toMatchObject({ runsAs: 'google' });
+  expect((await api.invokeFunction('greet', { event: { name: 'Ada' } })).result).toBe('Hello, Ada');
+});

@@ -20,7 +20,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   18: 'a3684888',
   19: '1f45ab61',
   20: '90f43f8f',
-  21: '51396b8b',
+  21: '82f395fa',
 };
 
 /** Versions that have since gained optional fields, which a released peer both ignores and may leave out. */

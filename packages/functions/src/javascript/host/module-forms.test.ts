@@ -67,6 +67,8 @@ describe.each([
     `module.exports = ${ADD}`,
     `#!/usr/bin/env node\nconst add = ${ADD}; exports = module.exports = add; exports.handler = 1`,
     `"use strict"; Object.defineProperty(exports, "__esModule", { value: true }); exports.default = ${ADD}`,
+    `const traced = (f) => (...all) => f(...all); export default traced(traced(${ADD}))`,
+    'const withOne = (f) => (a, b = 2) => f(1, a, b); export default withOne((one, a, b) => one * a + b)',
     `export const other = () => 0, main = ${ADD}`,
     `function other() {} function main(a, b = 2) { return a + b }`,
     `const main = ${ADD}; if (typeof module !== 'undefined') module.exports = { other() {}, main }`,
@@ -87,6 +89,7 @@ describe.each([
     `const wrap = (f) => (...all) => f(...all); exports.handler = wrap(${ECHO})`,
     `const handler = ${ECHO}; module.exports = Object.freeze({ other() {}, handler })`,
     `const api = {}; api.handler = ${ECHO}; module.exports = api`,
+    `export const lambdaHandler = ${ECHO}`,
     'module.exports.hello = (event, context, callback) => callback(null, [event])',
     `Object.assign(module.exports, { 'handler': ${ECHO} })`,
     `const h = ${ECHO}; Object.defineProperty(exports, 'handler', { get: function () { return h } })`,
@@ -124,7 +127,7 @@ describe.each([
   test('the context describes the call', async () => {
     const source = `exports.handler = (event, { getRemainingTimeInMillis: left, ...context }) =>
       [context.functionName, context.functionVersion, context.awsRequestId, context.memoryLimitInMB,
-        left() > 0 && left() <= 9000]`;
+        left() > 0 && left() <= 9000, context.invokedFunctionArn.split(':').slice(3).join()]`;
     const limits = { version: 700, memoryMb: 8, timeoutMs: 9_000 };
     expect(await result(source, { id: 'w1/e1#run.1.f' }, limits)).toEqual([
       'f',
@@ -132,6 +135,7 @@ describe.each([
       'run',
       '8',
       true,
+      'us-east-1,000000000000,function,f',
     ]);
   });
 
@@ -180,10 +184,8 @@ test.each([
   ['function handler() {}', 'no default export'],
   ['exports.limit = 1; function main() {}', 'no default export'],
   ['export const handler = 5', 'not a function'],
-  ['module.exports = memo((x) => x)', 'not a function'],
+  ['module.exports = memo(options)', 'not a function'],
   ['const a = b, b = { ...a }; module.exports = a', 'not bound to a function'],
-  ['exports.hello = (req, res) => { res.status(200).send("hi") }', 'through `res`'],
-  ['export const handler = (request, response) => response.end()', 'through `res`'],
 ])('unsupported signature: %s', (source, words) => {
   expect(plan(source)).toMatchObject({
     type: 'unsupported-signature',

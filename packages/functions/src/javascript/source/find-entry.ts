@@ -189,6 +189,15 @@ function namedExport(
   return refuse(`"export" names ${name}, and the source exports ${names}.`);
 }
 
+function isTwin(
+  value: Value | undefined,
+  whole: Value | undefined,
+  exports: ModuleExports,
+): boolean {
+  const [node, other] = [value, whole].map((one) => one && exports.follow(one).node);
+  return node === other && isFunctionNode(node) && takesEvent(node) && mustBeHandler(node);
+}
+
 /** Fails with `unsupported-signature`. */
 export function chooseExport(
   module: SourceModule,
@@ -202,7 +211,11 @@ export function chooseExport(
     [...all].flatMap(([name, value]) => (isFunctionNode(follow(value).node) ? name : []));
   const functions = namesOf((value) => exports.follow(value));
   const usual = functions.find(isWhole) ?? ['handler', 'main'].find((name) => all.has(name));
-  if (usual !== undefined) return choose(usual);
+  // A handler that calls back cannot run with ports, so its name counts even if it is the default export too.
+  const twin = functions.find(
+    (name) => !isWhole(name) && isTwin(all.get(name), all.get('default'), exports),
+  );
+  if (usual !== undefined) return choose(twin ?? usual);
   const main = all.size === 0 ? exports.bindingOf(module, 'main') : undefined;
   if (main !== undefined) return succeed({ name: 'main', value: main, isUnexported: true });
   if (functions.length === 0 && mayHide('handler', all, module)) return choose('handler');

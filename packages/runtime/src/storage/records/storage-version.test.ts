@@ -16,6 +16,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   7: '3b96218d',
   8: 'e933d7cb',
   9: '7ae55aa7',
+  10: 'f9137e5f',
 };
 
 test('the record schemas are those of this storage version', () => {

@@ -1,0 +1,24 @@
+import type { FunctionDefinition } from '@stormglass/core';
+import { expect, test } from 'vitest';
+import { answersNull, getsInBase64 } from './handler-rules.ts';
+
+const FORM = 'application/x-www-form-urlencoded';
+const handler = (source: string, more: object = { runsAs: 'lambda' }) =>
+  ({ source, isHandler: true, ...more }) as FunctionDefinition;
+
+test.each([
+  ["Buffer.from(event.body, 'base64')", true],
+  ['event.isBase64Encoded ? decode(event.body) : event.body', true],
+  ['middy(handle).use(formParser())', true],
+  ['new URLSearchParams(event.body); ({ isBase64Encoded: false })', false],
+  ["({ body }) => hmac.update(body).digest('base64')", false],
+])('a form comes in base64 to %s: %s', (source, expected) => {
+  expect(getsInBase64(handler(source), FORM)).toBe(expected);
+  expect(getsInBase64(handler(source), 'application/json')).toBe(false);
+  expect(getsInBase64(handler(source, { runsAs: 'lambda', form: 'lambda' }), FORM)).toBe(true);
+});
+
+test('a handler that an earlier release has saved is called as it was', () => {
+  const released = handler('atob(event.body)', {});
+  expect([getsInBase64(released, FORM), answersNull(released)]).toEqual([false, false]);
+});

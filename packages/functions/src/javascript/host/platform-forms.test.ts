@@ -1,0 +1,113 @@
+import { expect, test } from 'vitest';
+import { defineFunction } from '../page/index.ts';
+import { type FunctionSource, planFunction } from './analyze-function.ts';
+
+function plan(source: string, more: Partial<FunctionSource> = {}) {
+  const planned = planFunction({ name: 'f', source, version: 1, ...more });
+  return planned.ok ? planned.value : planned.failure;
+}
+
+function formOf(source: string, more?: Partial<FunctionSource>): string {
+  const planned = plan(source, more);
+  return 'detail' in planned ? planned.detail : (planned.definition.runsAs ?? 'ports');
+}
+
+const GOOGLE = "const ff = require('@google-cloud/functions-framework');";
+const AZURE = "import { app } from '@azure/functions';";
+
+test.each([
+  ['lambda', 'export const lambdaHandler = async (event, context) => 1'],
+  ['lambda', 'export const page = (event, _, callback) => callback(); export default page'],
+  ['lambda', 'exports.main = async (_event, _context) => 1'],
+  ['lambda', 'export const helper = (a) => a, hello = (event) => 1'],
+  ['lambda', 'import middy from "m"; export const go = middy((event) => 1).use(middy.json())'],
+  ['lambda', 'exports.handler = (e) => e.httpMethod ?? e.requestContext.http.method'],
+  ['lambda', 'exports.handler = (req) => req.body.text()'],
+  [
+    'lambda-1.0',
+    'export const get = async ({ httpMethod }) => httpMethod; export { get as handler }',
+  ],
+  ['lambda-1.0', 'export const getHandler = async (event) => event.path'],
+  ['fetch', 'export default { fetch: () => new Response() }; export const helper = () => 1'],
+  ['fetch', 'module.exports = { fetch(request) { return new Response() } }'],
+  ['fetch', 'import { Hono } from "hono"; export default new Hono().get("/", (c) => c.text(""))'],
+  ['fetch', 'import app from "app"; export default (request) => app.fetch(request)'],
+  ['fetch', 'export default async (req) => Response.json(await req.json())'],
+  ['openwhisk', 'function main({ name }) {}'],
+  ['openwhisk', 'const act = (params) => params.name; exports.main = act'],
+  ['google', 'const say = (res) => res.send(1); exports.hello = (req, res) => say(res)'],
+  ['google', 'export const handler = (request, response) => response.end()'],
+  ['google', `${GOOGLE} ff.cloudEvent('a', (event) => {})`],
+  ['azure', 'module.exports = async (context) => { context.res = {} }'],
+  ['azure', `${AZURE} app.get('a', () => ({}))`],
+  ['openfaas', 'module.exports = (event, context) => context.status(200).succeed(1)'],
+  ['openfaas', 'module.exports = (context, callback) => callback(null, 1)'],
+  ['knative', 'module.exports = { init() {}, handle: (context, body) => body }'],
+  ['knative', 'export default function invoke(context) { context.log.info(1) }'],
+  ['ports', 'export default (event, context) => [event, context]'],
+  ['ports', 'export const notify = (event, user) => 1'],
+  ['ports', 'export default (request, response) => response.status'],
+  ['ports', 'export default (request) => new Response(request.text)'],
+  ['ports', 'export const handle = (context, order) => context.user'],
+  ['ports', 'function main(args) { return args.map(Number) }'],
+  ['ports', 'export const main = (user) => user.name'],
+])('[HOST30] the form is %s: %s', (form, source) => {
+  expect(formOf(source)).toBe(form);
+});
+
+test.each([
+  ['registers a and b. Say which', `${GOOGLE} ff.http('a', f); ff.http('b', f)`],
+  ['app.cosmosDB cannot run', `${AZURE} app.cosmosDB('a', {})`],
+  ['bindings do not exist', `${AZURE} app.http('a', { extraOutputs: [], handler() {} })`],
+  ['bindings do not exist', 'module.exports = (context, req) => { context.bindings.queue = 1 }'],
+  ['needs a socket', 'const express = require("express"), app = express(); exports.app = app'],
+  ['needs a socket', 'import express from "express"; const app = express(); export default app'],
+  ['generator', 'export default { *fetch() {} }'],
+  ['name its "form"', 'export default { get() {} }'],
+])('[HOST30] the refusal says "%s": %s', (words, source) => {
+  expect(formOf(source)).toContain(words);
+});
+
+test('[HOST30] `export` and `form` decide', () => {
+  const two = 'export const add = (a) => 1, remove = (b, c) => 2';
+  expect(plan(two, { export: 'remove' })).toMatchObject({
+    definition: {
+      export: 'remove',
+      entry: { exportName: 'remove' },
+      parameters: [{ name: 'b' }, {}],
+    },
+  });
+  expect(formOf(two, { export: 'gone' })).toContain('the source exports add and remove');
+  expect(formOf('export default (e, c) => 1', { form: 'lambda' })).toBe('lambda');
+  expect(formOf('export const f = (event) => 1', { form: 'ports' })).toBe('ports');
+  expect(formOf('function act(all) {}', { export: 'act', form: 'openwhisk' })).toBe('openwhisk');
+  expect(formOf('export default 5', { form: 'google' })).toContain(
+    'not what the form google calls',
+  );
+  expect(plan(`${GOOGLE} ff.http('a', f); ff.http('b', f)`, { export: 'b' })).toMatchObject({
+    plan: { adapter: { registered: { name: 'b' } } },
+  });
+});
+
+test('a function is registered in a file that the source imports', () => {
+  const files = { 'hello.js': `${AZURE} app.http('hello', { handler() {} })` };
+  expect(formOf('import "./hello.js"', { files })).toBe('azure');
+});
+
+test('only an adapter makes a source without imports need a build', () => {
+  expect(plan('export const hello = (event) => 1')).toHaveProperty('plan', undefined);
+  expect(plan('function main({ name, __ow_path }) {}')).toMatchObject({
+    definition: { parameters: [{ name: 'params' }, { name: 'name' }], cloudPosition: 2 },
+    plan: { adapter: { form: 'openwhisk' } },
+  });
+});
+
+test('a page takes the form and the ports of a function behind an adapter from the server', () => {
+  const source = { name: 'f', version: 1, source: 'function main({ name }) {}' };
+  const artifact = { code: '', map: '', packageBytes: {} };
+  const built = { artifact, runsAs: 'openwhisk', parameters: ['params', 'name'] };
+  expect(defineFunction({ ...source, ...built })).toMatchObject({ value: { cloudPosition: 2 } });
+  expect(defineFunction({ ...source, form: 'openwhisk' })).toMatchObject({
+    failure: { detail: expect.stringContaining('saved on a server') },
+  });
+});
