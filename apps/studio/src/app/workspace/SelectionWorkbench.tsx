@@ -1,8 +1,8 @@
 /** The workbench of the selected node, or of a function opened from the library. Loaded when it opens. */
 import type { DagName } from '@stormglass/core';
-import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
+import { type KeyboardEvent, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { useReveal } from '../../author/canvas/viewport.ts';
+import { useStripView } from '../../author/canvas/use-strip-view.ts';
 import { Workbench } from '../../author/workbench/Workbench.tsx';
 import { useRun } from '../../base/backend/run-store.ts';
 import { useDocument } from '../../base/document/document-store.ts';
@@ -10,9 +10,6 @@ import { runFormStore } from '../../base/document/run-form-store.ts';
 import { clearSelection, selectionStore } from '../../base/document/selection-store.ts';
 import { closeWorkbench } from '../../base/document/workbench-store.ts';
 import styles from './Workspace.module.css';
-
-/** The canvas has its new size only after so many milliseconds. */
-const RESIZE_MS = 100;
 
 function close(): void {
   const { selectedNode, openFunction } = selectionStore.getState();
@@ -32,11 +29,7 @@ export function SelectionWorkbench({ dag }: { readonly dag: DagName }) {
   const chosen = useRun((run) => run.chosen);
   // While the canvas follows traffic, the inputs stay those of the run that it showed at first.
   const [first] = useState(useRun((run) => run.invocation));
-  const reveal = useReveal();
-  useEffect(() => {
-    const timer = setTimeout(() => reveal(selectedNode ?? ''), RESIZE_MS);
-    return () => clearTimeout(timer);
-  }, [reveal, selectedNode]);
+  useStripView(selectedNode);
 
   // In the code the first Esc releases the Tab key, and the second closes.
   const wasEscape = useRef(false);

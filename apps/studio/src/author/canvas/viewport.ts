@@ -51,6 +51,7 @@ function fittedViewport(nodes: readonly FlowNode[], { width, height }: Size): Vi
 const fittedStore = createStore<{ readonly isFitted: boolean }>(() => ({ isFitted: false }));
 
 export const keepFitted = (isFitted: boolean): void => fittedStore.setState({ isFitted });
+export const isViewFitted = (): boolean => fittedStore.getState().isFitted;
 
 /**
  * The level of detail at which nodes are drawn.
@@ -84,7 +85,7 @@ function setPrintZoom(element: HTMLElement | null, zoom: number): void {
 
 const MOVE_MS = 160;
 
-const canvasElement = (): Element | null => document.querySelector('[data-canvas]');
+export const canvasElement = (): Element | null => document.querySelector('[data-canvas]');
 
 /** Returns a function that fits the nodes in `only` into view, or all nodes if there are none in it. */
 export function useFit(): (only?: ReadonlySet<NodeId>) => void {

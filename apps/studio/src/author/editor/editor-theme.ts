@@ -42,7 +42,7 @@ const frame = EditorView.theme({
     {
       backgroundColor: 'color-mix(in srgb, var(--accent) 24%, transparent)',
     },
-  '.cm-matchingBracket, &.cm-focused .cm-matchingBracket': {
+  '&.cm-focused .cm-matchingBracket': {
     backgroundColor: 'color-mix(in srgb, var(--accent) 22%, transparent)',
     color: 'inherit',
   },

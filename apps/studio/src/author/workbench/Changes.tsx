@@ -36,7 +36,7 @@ export function Changes({ saved, source, count }: ChangesProps) {
       <span className={styles['badge']}>
         {count === 0 ? 'Changed' : `${countText(count, 'line')} changed`}
       </span>
-      <Button size="small" variant="plain" onPress={() => setOpen(true)}>
+      <Button size="small" onPress={() => setOpen(true)}>
         Compare with published
       </Button>
       <Dialog

@@ -15,6 +15,7 @@ import { inputError, lineText } from '../inputs/input-text.ts';
 import { SavedInputs } from '../inputs/SavedInputs.tsx';
 import type { NodeOfRun } from './load-run.ts';
 import type { Place } from './place.ts';
+import { Truncated } from './Truncated.tsx';
 import { type InputsState, TYPED } from './use-inputs.ts';
 import styles from './Workbench.module.css';
 
@@ -29,7 +30,7 @@ function choiceOf(run: InvocationStatus, now: Date, hasSubject: boolean): Choice
   ];
   return {
     id: run.invocation,
-    label: `${statusWords[run.status]} ${dateTimeText(run.startedAt, now)}`,
+    label: `${statusWords[run.status]} ${dateTimeText(run.startedAt, now)}${run.isDryRun === true ? ', dry run' : ''}`,
     description: parts.filter(Boolean).join(' · '),
   };
 }
@@ -102,14 +103,8 @@ export function InputsPane({ name, place, ports, state, errors }: InputsPaneProp
             error={errors.get(parameter)}
             onChange={(text) => state.type(parameter, text)}
           >
-            {beginning !== undefined && (
-              <details className={styles['truncated']}>
-                <summary>
-                  <strong>Truncated.</strong> The run has kept only its beginning. Type a value, or
-                  use <em>Run again with these inputs</em>, which keeps more.
-                </summary>
-                <pre>{beginning}…</pre>
-              </details>
+            {beginning !== undefined && run !== undefined && (
+              <Truncated beginning={beginning} run={run.record} onRepeated={state.takeFrom} />
             )}
           </InputField>
         );

@@ -170,7 +170,9 @@ export function ResultPane({ trial, isOutdated, origin, ref }: ResultPaneProps) 
           </span>
         </p>
       )}
-      {shown?.ran !== undefined && <Effects ran={shown.ran} isDry={trial !== undefined} />}
+      {shown?.ran !== undefined && (
+        <Effects ran={shown.ran} isDry={shown.record.isDryRun === true} />
+      )}
       {trial !== undefined && shown?.missing !== undefined && (
         <p className={styles['quiet']}>{shown.missing}</p>
       )}

@@ -1,7 +1,7 @@
 /** Runs one function with its unpublished code, as a dry run, and loads what it did. */
-import { invokeDag, invokeFunction } from '@stormglass/client';
-import type { FunctionDetail } from '@stormglass/contract';
-import type { DagNode } from '@stormglass/core';
+import { type ApiResult, invokeDag, invokeFunction } from '@stormglass/client';
+import type { FunctionDetail, InvocationResult } from '@stormglass/contract';
+import type { DagNode, InvocationId } from '@stormglass/core';
 import type { Backend } from '../../base/backend/backend.ts';
 import type { FunctionCode } from '../../base/document/function-store.ts';
 import { loadNodeOfRun } from './load-run.ts';
@@ -13,6 +13,13 @@ const DRY = { dryRun: true } as const;
 /** Such a node does more than call its function once, so it runs as a DAG of one node. */
 const hasOptions = ({ each, repeat, retry, timeoutMs }: DagNode): boolean =>
   (each ?? repeat ?? retry ?? timeoutMs) !== undefined;
+
+/** The id of the run that an answer is about, also of one that has failed. A refusal has none. */
+export function invocationOf(response: ApiResult<InvocationResult>): ApiResult<InvocationId> {
+  if (response.ok) return { ok: true, value: response.value.invocation };
+  const { invocation } = response.problem;
+  return typeof invocation === 'string' ? { ok: true, value: invocation } : response;
+}
 
 export async function runAlone(
   backend: Backend,
@@ -43,9 +50,9 @@ export async function runAlone(
           { ...options, arguments: args, draft: functions && { functions } },
           DRY,
         );
-  const invocation = response.ok ? response.value.invocation : response.problem['invocation'];
-  if (!response.ok && typeof invocation !== 'string') return { problem: response.problem };
-  const run = await loadNodeOfRun(backend, String(invocation), name, place?.node.id);
+  const started = invocationOf(response);
+  if (!started.ok) return { problem: started.problem };
+  const run = await loadNodeOfRun(backend, started.value, name, place?.node.id);
   if (run.ok) return { run: run.value };
   return { problem: response.ok ? run.problem : response.problem };
 }

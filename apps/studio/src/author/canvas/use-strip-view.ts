@@ -1,0 +1,53 @@
+/**
+ * The view while the workbench leaves only a strip of the canvas. Fitted into that, nothing could be read,
+ * so the strip shows the row of the node. Afterwards the earlier view comes back.
+ */
+import type { NodeId } from '@stormglass/core';
+import { useReactFlow } from '@xyflow/react';
+import { useEffect, useEffectEvent, useLayoutEffect } from 'react';
+import { NODE_WIDTH } from './node-geometry.ts';
+import { canvasElement, isViewFitted, keepFitted } from './viewport.ts';
+
+/** The lowest zoom at which nodes show all their details. */
+const STRIP_ZOOM = 0.72;
+/** The run's band covers so many pixels at the top. */
+const BAND = 52;
+const MARGIN = 24;
+
+export function useStripView(node: NodeId | undefined): void {
+  const flow = useReactFlow();
+  const hasNode = node !== undefined;
+  const leave = useEffectEvent(() => {
+    const [viewport, wasFitted] = [flow.getViewport(), isViewFitted()];
+    keepFitted(false);
+    return () => {
+      if (hasNode) void flow.setViewport(viewport);
+      keepFitted(wasFitted);
+    };
+  });
+  useLayoutEffect(() => leave(), []);
+
+  const show = useEffectEvent(({ width, height }: DOMRectReadOnly) => {
+    const shown = node === undefined ? undefined : flow.getNode(node);
+    if (shown === undefined || height === 0) return;
+    const zoom = STRIP_ZOOM;
+    const all = flow.getNodesBounds(flow.getNodes());
+    const spare = width - all.width * zoom;
+    const centred = width / 2 - (shown.position.x + NODE_WIDTH / 2) * zoom;
+    const atLeft = MARGIN - all.x * zoom;
+    const atRight = atLeft + spare - 2 * MARGIN;
+    const x =
+      spare > 2 * MARGIN ? spare / 2 - all.x * zoom : Math.min(atLeft, Math.max(atRight, centred));
+    const fits = all.height * zoom < height - BAND;
+    const row = fits ? all : { y: shown.position.y, height: shown.measured?.height ?? 0 };
+    const top = BAND + Math.max(0, (height - BAND - row.height * zoom) / 2);
+    void flow.setViewport({ x, y: top - row.y * zoom, zoom });
+  });
+  useEffect(() => {
+    const canvas = canvasElement();
+    if (canvas === null) return undefined;
+    const observer = new ResizeObserver(() => show(canvas.getBoundingClientRect()));
+    observer.observe(canvas);
+    return () => observer.disconnect();
+  }, []);
+}
