@@ -3,8 +3,12 @@ import { useEffect, useEffectEvent } from 'react';
 import { useStore } from 'zustand';
 import { changeQuery, useAddressQuery } from '../../base/address/use-address-query.ts';
 import { getDocument, useOpenDocument } from '../../base/document/document-store.ts';
-import { selectionStore, selectNode } from '../../base/document/selection-store.ts';
-import { openWorkbench, useIsWorkbenchOpen } from '../../base/document/workbench-store.ts';
+import { clearSelection, selectionStore, selectNode } from '../../base/document/selection-store.ts';
+import {
+  closeWorkbench,
+  openWorkbench,
+  useIsWorkbenchOpen,
+} from '../../base/document/workbench-store.ts';
 import type { useSidePanel } from './use-side-panel.ts';
 
 export function useWorkbench(inspector: ReturnType<typeof useSidePanel>): boolean {
@@ -22,9 +26,18 @@ export function useWorkbench(inspector: ReturnType<typeof useSidePanel>): boolea
     const { panelRef } = inspector.panel;
     const width = panelRef.current?.getSize().inPixels ?? 0;
     inspector.fold();
-    return () => panelRef.current?.resize(width);
+    return () => {
+      if (panelRef.current?.isCollapsed() === true) panelRef.current.resize(width);
+    };
   });
   useEffect(() => (isShown ? makeRoom() : undefined), [isShown]);
+  const giveWay = useEffectEvent(() => {
+    if (!isShown || inspector.panel.panelRef.current?.isCollapsed() !== false) return;
+    if (isOfLibrary) clearSelection();
+    else closeWorkbench();
+  });
+  // Whoever unfolds the inspector wants it in place of the workbench.
+  useEffect(() => giveWay(), [inspector.isOpen]);
 
   const linked = useAddressQuery()['node'];
   useEffect(() => {

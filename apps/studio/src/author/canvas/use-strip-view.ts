@@ -41,7 +41,8 @@ export function useStripView(node: NodeId | undefined): void {
     const fits = all.height * zoom < height - BAND;
     const row = fits ? all : { y: shown.position.y, height: shown.measured?.height ?? 0 };
     const top = BAND + Math.max(0, (height - BAND - row.height * zoom) / 2);
-    void flow.setViewport({ x, y: top - row.y * zoom, zoom });
+    const y = fits ? top - row.y * zoom : Math.min(top - row.y * zoom, BAND - all.y * zoom);
+    void flow.setViewport({ x, y, zoom });
   });
   useEffect(() => {
     const canvas = canvasElement();
