@@ -14,6 +14,7 @@ import { Classroom } from './class/classroom.ts';
 import { Cipher } from './cluster/cipher.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import { addEndpointsApp, ownEndpointsPort } from './endpoints/add-endpoints.ts';
+import type { ProxySettings } from './config/config.ts';
 import type { TelemetrySettings } from './config/telemetry-settings.ts';
 import type { HistorySettings } from './history/history-service.ts';
 import type { HistoryThread } from './history/history-thread.ts';
@@ -85,6 +86,8 @@ export interface AppDependencies {
   readonly security: SecurityConfig;
   /** The variable `SECRETS_KEY`. */
   readonly secretsKey?: string | undefined;
+  /** If absent, functions' requests go to their hosts directly. */
+  readonly proxies?: ProxySettings | undefined;
   /** Folder of the built studio. */
   readonly studioFolder: string;
   readonly logger: Logger;
@@ -347,7 +350,7 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
     nowMs: context.nowMs,
   });
   const outbound = new ServerOutbound({
-    cluster: context.cluster,
+    proxies: dependencies.proxies,
     server: app.server,
     settingsOf: (space) => outboundSettingsOf(context.spaces, space),
     onBug: (err) => dependencies.logger.error({ err }, 'bug'),

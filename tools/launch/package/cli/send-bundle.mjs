@@ -70,6 +70,6 @@ export async function sendBundle({ server, options }, bundle, choices, listsUnch
   if (rows.length === 0 && keys === undefined) await remark('Nothing has changed.');
   for (const name of breaks ?? []) await remark(`The new parameters do not fit the DAG ${name}.`);
   for (const name of missingSecrets ?? [])
-    await remark(`The secret ${name} is not set. Add it in the studio: ${server.address}/settings`);
+    await remark(`The secret ${name} is not set. Add it with: stormglass secret set ${name}`);
   return isDry ? remark('This was a dry run: the server is as it was.') : undefined;
 }

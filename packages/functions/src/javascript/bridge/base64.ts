@@ -2,7 +2,7 @@
  * Base64 with the engine's `Uint8Array` methods, which an isolate's host must enable if they are behind a
  * flag. A page that lacks them has `atob` and `btoa`.
  */
-import { apply, Bytes, charCodeAt, lengthOf } from './primordials.ts';
+import { apply, Bytes, charCodeAt, lengthOf, offsetOf } from './primordials.ts';
 
 function writeWithBtoa(this: Uint8Array): string {
   return btoa(Array.from(this, (byte) => String.fromCodePoint(byte)).join(''));
@@ -21,7 +21,9 @@ const { toBase64: write = writeWithBtoa } = Bytes.prototype as unknown as {
   toBase64?: () => string;
 };
 
-export const toBase64 = (bytes: Uint8Array): string => apply(write, bytes, []);
+/** V8 13.6 ignores a view's offset here, so such a view is copied. */
+export const toBase64 = (bytes: Uint8Array): string =>
+  apply(write, offsetOf(bytes) === 0 ? bytes : new Bytes(bytes), []);
 
 /** Accepts only the canonical form that {@link toBase64} writes. */
 const STRICT = { __proto__: null, lastChunkHandling: 'strict' };
