@@ -267,6 +267,7 @@ const studioPackages = [
   'react-resizable-panels',
   'strip-ansi',
   'tinykeys',
+  'tinyqueue',
   'uqr',
   'idb-keyval',
   '@tanstack/react-query',
