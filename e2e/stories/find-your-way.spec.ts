@@ -11,7 +11,17 @@ const sections = (page: Page) =>
   page.getByRole('navigation', { name: 'Sections' }).getByRole('link');
 
 test('every page has the same sections and theme switch', async ({ page }) => {
-  const titles = ['DAGs', 'Functions', 'Runs', 'Keys', 'Cluster', 'Lab', 'Lessons', 'Manual', 'Settings'];
+  const titles = [
+    'DAGs',
+    'Functions',
+    'Runs',
+    'Keys',
+    'Cluster',
+    'Lab',
+    'Lessons',
+    'Manual',
+    'Settings',
+  ];
   await page.goto('/learn/a-cache-hit');
   await page.getByRole('button', { name: 'Theme' }).press('Enter');
   await expect(page.getByRole('menuitemradio', { name: 'As the system' })).toBeFocused();
@@ -26,11 +36,18 @@ test('every page has the same sections and theme switch', async ({ page }) => {
   }
   await test.step('the manual follows its links, and has its pictures', async () => {
     await link(page, 'Manual').click();
-    await page.getByRole('article').getByRole('link', { name: 'Limits', exact: true }).first().click();
+    await page
+      .getByRole('article')
+      .getByRole('link', { name: 'Limits', exact: true })
+      .first()
+      .click();
     await expect(page).toHaveURL('/manual/functions#limits');
     await expect(page.getByRole('heading', { name: 'Limits', exact: true })).toBeInViewport();
     await link(page, 'Tutorial').click();
-    await expect(page.getByRole('article').getByRole('img').first()).toHaveJSProperty('naturalWidth', 1280);
+    await expect(page.getByRole('article').getByRole('img').first()).toHaveJSProperty(
+      'naturalWidth',
+      1280,
+    );
   });
   await page.setViewportSize({ width: 360, height: 740 });
   await page.getByRole('button', { name: 'Menu' }).click();

@@ -64,11 +64,13 @@ class Row {
   readonly parts: readonly Part[];
   readonly #tally = new TrafficTally();
   lostUpdates = 0;
-  isIncomplete = false;
+  isIncomplete: boolean;
 
   constructor(parts: readonly Part[] = []) {
     this.parts = parts;
     const weight = weightOf(parts);
+    // The runs that are not judged yet may have updated other keys.
+    this.isIncomplete = weight > 1;
     for (const { sum } of parts) if (sum.judged > 0) this.#tally.add(sum.tally, weight);
   }
 
@@ -136,8 +138,14 @@ function* countLostUpdates(
     for (const { invocation } of found.updates.filter(({ isLost }) => isLost)) {
       const run = reader.runOf(invocation)?.run;
       if (run === undefined) continue;
-      for (const row of [rows[run.program.kind].get(run.program.id), rows.trigger.get(run.trigger)])
-        if (row !== undefined) row.lostUpdates += 1;
+      for (const row of [
+        rows[run.program.kind].get(run.program.id),
+        rows.trigger.get(run.trigger),
+      ]) {
+        if (row === undefined) continue;
+        row.lostUpdates += 1;
+        row.isIncomplete ||= found.incomplete;
+      }
     }
     yield;
   }
@@ -164,7 +172,8 @@ function callsIn(dags: Rows): ReadonlyMap<string, Calls> {
         found.isEstimated ||= sum.judged < sum.runs;
         if (sum.judged === 0) continue;
         increase(found.calls, String(at), weight * (sum.tally.calls.get(name) ?? 0));
-        increase(found.errors, String(at), weight * (sum.tally.errors.get(name) ?? 0));
+        // Errors come in bursts, so the seconds that are not judged yet are not taken to have any.
+        increase(found.errors, String(at), sum.tally.errors.get(name) ?? 0);
       }
     }
   }

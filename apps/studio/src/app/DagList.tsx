@@ -19,6 +19,7 @@ import { statusWords } from '../base/text/status-words.ts';
 import { dateTimeText } from '../base/text/time-text.ts';
 import { Button, IconButton } from '../base/ui/Button.tsx';
 import { LongList } from '../base/ui/LongList.tsx';
+import { withBreaks } from '../base/ui/with-breaks.tsx';
 import { HEALTH_SPAN, worstFirst } from '../inspect/health/health.ts';
 import { DraftBadge, Marks, RunBars } from '../inspect/health/HealthCells.tsx';
 import { Panel, PanelNote } from '../inspect/health/Panel.tsx';
@@ -65,7 +66,7 @@ function DagRowView({ name, isPublished, row, from, last, onDelete, onDownload }
     <LinkedRow href={dagAddress(name)} testId={`dag-${name}`}>
       <td>
         <Link href={dagAddress(name)} className={styles['name'] ?? ''}>
-          {name}
+          {withBreaks(name)}
         </Link>{' '}
         {onDelete && (!isPublished || hasDraft(name)) && <DraftBadge />}
       </td>
@@ -154,7 +155,6 @@ export function DagList({ dags, localNames, health, runs, onDownload }: DagListP
             />
             <Button
               size="small"
-              variant="plain"
               aria-expanded={isWhole}
               onPress={() => changeQuery({ all: isWhole ? undefined : 1, find: undefined })}
             >

@@ -139,12 +139,7 @@ export function ExampleRow({ examples }: ExamplesProps) {
               ))}
             </ul>
           )}
-          <Button
-            size="small"
-            variant="plain"
-            aria-expanded={isUnfolded}
-            onPress={() => setUnfolded(!isUnfolded)}
-          >
+          <Button size="small" aria-expanded={isUnfolded} onPress={() => setUnfolded(!isUnfolded)}>
             {isUnfolded ? 'Fold' : 'Show all'}
           </Button>
         </>

@@ -3,6 +3,7 @@
  */
 import { ifUnchanged, putFunction } from '@stormglass/client';
 import type { FunctionBody, FunctionDetail } from '@stormglass/contract';
+import { functionForms } from '@stormglass/core';
 import { X } from 'lucide-react';
 import { lazy, useState } from 'react';
 import { type Backend, useBackend } from '../../base/backend/backend.ts';
@@ -13,7 +14,7 @@ import { Button, IconButton } from '../../base/ui/Button.tsx';
 import { Field } from '../../base/ui/Field.tsx';
 import { Region } from '../../base/ui/Region.tsx';
 import { Select } from '../../base/ui/Select.tsx';
-import { functionFormOf, settingsOf } from './function-settings.ts';
+import { FOUND_FORM, functionFormOf, settingsOf } from './function-settings.ts';
 import { withImport } from './import-line.ts';
 import { loadCodeEditor } from './load-code-editor.ts';
 import dialog from '../../base/ui/Dialog.module.css';
@@ -28,6 +29,8 @@ export type OpenChip =
 interface Props {
   readonly saved: FunctionDetail;
   readonly code: FunctionCode;
+  /** Opens another of these dialogs in its place. */
+  readonly onOpen: (chip: OpenChip) => void;
   readonly onClose: () => void;
 }
 
@@ -90,9 +93,16 @@ function NewPackage({ saved, code, onClose }: Props) {
   );
 }
 
-function Settings({ saved, onClose }: Props) {
+const CALL_FORMS = [
+  { id: FOUND_FORM, label: 'As its source tells' },
+  ...functionForms.map((id) => ({ id, label: id })),
+] as const;
+
+function Settings({ saved, onOpen, onClose }: Props) {
   const backend = useBackend();
   const [form, setForm] = useState(functionFormOf(saved));
+  // Another dialog would drop what was typed here.
+  const isChanged = JSON.stringify(form) !== JSON.stringify(functionFormOf(saved));
   const perform = async () => {
     const settings = settingsOf(form);
     return typeof settings === 'string' ? settings : saveWith(backend, saved, settings);
@@ -127,6 +137,29 @@ function Settings({ saved, onClose }: Props) {
         value={form.needs}
         onChange={(needs) => setForm({ ...form, needs })}
       />
+      <div className={dialog['pair']}>
+        <Field
+          label="Export to call"
+          hint="Only if the source has several"
+          isMono
+          value={form.export}
+          onChange={(name) => setForm({ ...form, export: name })}
+        />
+        <Select
+          label="Form of the call"
+          choices={CALL_FORMS}
+          value={form.callForm}
+          onChange={(callForm) => setForm({ ...form, callForm })}
+        />
+      </div>
+      <div className={dialog['pair']}>
+        <Button isDisabled={isChanged} onPress={() => onOpen({ kind: 'env' })}>
+          Environment variables…
+        </Button>
+        <Button isDisabled={isChanged} onPress={() => onOpen({ kind: 'files' })}>
+          Files…
+        </Button>
+      </div>
     </ActionDialog>
   );
 }

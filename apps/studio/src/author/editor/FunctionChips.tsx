@@ -107,7 +107,7 @@ export function FunctionChips({ saved, code }: FunctionChipsProps) {
           File
         </Chip>
       )}
-      {env === undefined && (
+      {env === undefined && code.source.includes('process.env') && (
         <Chip label="Add a variable" isOffer onPress={() => setOpen({ kind: 'env' })}>
           <Plus size={14} aria-hidden />
           Variable
@@ -115,7 +115,13 @@ export function FunctionChips({ saved, code }: FunctionChipsProps) {
       )}
       {open !== undefined && (
         <Suspense fallback={<TypeAhead />}>
-          <ChipDialog open={open} saved={saved} code={code} onClose={() => setOpen(undefined)} />
+          <ChipDialog
+            open={open}
+            onOpen={setOpen}
+            saved={saved}
+            code={code}
+            onClose={() => setOpen(undefined)}
+          />
         </Suspense>
       )}
     </div>

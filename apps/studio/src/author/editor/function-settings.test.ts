@@ -2,12 +2,26 @@ import { expect, test } from 'vitest';
 import { functionFormOf, settingsOf } from './function-settings.ts';
 
 test('the form keeps, removes and refuses settings', () => {
-  const saved = { timeoutMs: 500, memoryMb: 16, objective: { p95Ms: 9 }, needs: ['gpu', 'a'] };
+  const saved = {
+    timeoutMs: 500,
+    memoryMb: 16,
+    objective: { p95Ms: 9 },
+    needs: ['gpu', 'a'],
+    export: 'main',
+    form: 'azure' as const,
+  };
   const form = functionFormOf(saved);
   expect(settingsOf(form)).toEqual(saved);
   expect({
     ...saved,
-    ...(settingsOf({ ...form, timeout: '', limit: '', needs: '' }) as object),
+    ...(settingsOf({
+      ...form,
+      timeout: '',
+      limit: '',
+      needs: '',
+      export: ' ',
+      callForm: 'found',
+    }) as object),
   }).toEqual({
     memoryMb: 16,
     needs: [],

@@ -2,12 +2,20 @@
 import { type FunctionBody, functionBody, type FunctionSummary } from '@stormglass/contract';
 import { type ObjectiveForm, objectiveFormOf, objectiveOf } from '../objective/objective-form.ts';
 
-type Settings = Pick<FunctionBody, 'timeoutMs' | 'memoryMb' | 'objective' | 'needs'>;
+type Settings = Pick<
+  FunctionBody,
+  'timeoutMs' | 'memoryMb' | 'objective' | 'needs' | 'export' | 'form'
+>;
+
+/** The choice that names no form, so that the server finds it in the source. */
+export const FOUND_FORM = 'found';
 
 export interface FunctionForm extends ObjectiveForm {
   readonly timeout: string;
   readonly memory: string;
   readonly needs: string;
+  readonly export: string;
+  readonly callForm: NonNullable<Settings['form']> | typeof FOUND_FORM;
 }
 
 export const functionFormOf = (saved: Pick<FunctionSummary, keyof Settings>): FunctionForm => ({
@@ -15,6 +23,8 @@ export const functionFormOf = (saved: Pick<FunctionSummary, keyof Settings>): Fu
   timeout: String(saved.timeoutMs),
   memory: String(saved.memoryMb),
   needs: saved.needs?.join(', ') ?? '',
+  export: saved.export ?? '',
+  callForm: saved.form ?? FOUND_FORM,
 });
 
 const numberOf = (text: string) => (text.trim() === '' ? undefined : Number(text));
@@ -29,5 +39,12 @@ export function settingsOf(form: FunctionForm): Settings | string {
   const objective = objectiveOf(form);
   if (typeof objective === 'string') return objective;
   const needs = form.needs.match(/[^\s,]+/gu) ?? [];
-  return { timeoutMs, memoryMb, objective: objective ?? undefined, needs };
+  return {
+    timeoutMs,
+    memoryMb,
+    objective: objective ?? undefined,
+    needs,
+    export: form.export.trim() || undefined,
+    form: form.callForm === FOUND_FORM ? undefined : form.callForm,
+  };
 }

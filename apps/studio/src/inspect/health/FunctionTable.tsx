@@ -6,6 +6,7 @@ import { useFunctions } from '../../base/document/function-store.ts';
 import { LinkedRow } from '../../base/page/LinkedRow.tsx';
 import { countText } from '../../base/text/format-amount.ts';
 import { LongList } from '../../base/ui/LongList.tsx';
+import { withBreaks } from '../../base/ui/with-breaks.tsx';
 import { callsOf, HEALTH_SPAN, worstFirst } from './health.ts';
 import { DraftBadge, Marks, RunBars } from './HealthCells.tsx';
 import { type Definitions, type Users, usersOf } from './use-definitions.ts';
@@ -60,7 +61,7 @@ export function FunctionTable({ functions, definitions, health, rowsMax }: Funct
               <LinkedRow key={name} href={functionAddress(name)} testId={`function-${name}`}>
                 <td>
                   <Link href={functionAddress(name)} className={styles['name'] ?? ''}>
-                    {name}
+                    {withBreaks(name)}
                   </Link>{' '}
                   {drafts.has(name) && <DraftBadge />}
                 </td>

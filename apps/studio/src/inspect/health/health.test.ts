@@ -28,7 +28,9 @@ test('a mark says when it is an estimate or a bound, and links only to runs that
     '2 failed',
     'about 30 stale reads',
   ]);
-  expect(marksOf(row('f', { failed: 1, errors: 4 }))).toEqual([{ text: '4 failed', tone: 'danger' }]);
+  expect(marksOf(row('f', { failed: 1, errors: 4 }))).toEqual([
+    { text: '4 failed', tone: 'danger' },
+  ]);
   expect(unmarkedText(row('a', { judged: 0, untraced: 10 }))).toBe('none failed');
 });
 
