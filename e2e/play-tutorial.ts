@@ -27,7 +27,7 @@ function read(words: string) {
   };
 }
 
-async function writeFunctions(studio: StudioDriver): Promise<void> {
+async function writeFunctions(studio: StudioDriver, onPicture: OnPicture): Promise<void> {
   const { page } = studio;
   const { nextBlock, label, typed } = read('Write two functions');
   await studio.open();
@@ -41,6 +41,14 @@ async function writeFunctions(studio: StudioDriver): Promise<void> {
     await page.getByRole('button', { name: label('Save function') }).click();
     await studio.expectFunctionSaved();
   }
+  for (const [port, value] of Object.entries({ name: 'Ada', visits: '7' }))
+    await page
+      .getByTestId(`input-${typed(port)}`)
+      .getByRole('textbox')
+      .fill(typed(value));
+  await page.getByRole('button', { name: label('Run alone') }).click();
+  await expect(page.getByTestId('node-result')).toContainText(nextBlock());
+  await onPicture('workbench');
 }
 
 async function connect(studio: StudioDriver, onPicture: OnPicture): Promise<void> {
@@ -131,7 +139,7 @@ async function sendTraffic({ page }: StudioDriver, onPicture: OnPicture): Promis
 }
 
 export async function playTutorial(studio: StudioDriver, onPicture: OnPicture): Promise<void> {
-  await writeFunctions(studio);
+  await writeFunctions(studio, onPicture);
   await connect(studio, onPicture);
   await runTwice(studio, onPicture);
   await step(studio, onPicture);

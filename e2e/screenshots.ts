@@ -4,7 +4,7 @@
  * really ran on it.
  */
 import type { Browser, Page } from '@playwright/test';
-import { getDag, getFunction, unwrap } from '@stormglass/client';
+import { getDag, getFunction, putTrigger, unwrap } from '@stormglass/client';
 import { mkdir } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { ApiDriver } from './api-driver.ts';
@@ -58,6 +58,25 @@ async function installWatched(api: ApiDriver): Promise<void> {
   });
 }
 
+/** Gives the start page something to report: a shop with an endpoint, whose callers lose updates. */
+async function openShop(api: ApiDriver): Promise<void> {
+  await api.installExample('shop');
+  const http = { method: 'POST', path: '/orders' } as const;
+  await unwrap(
+    putTrigger(api.client, 'orders', { dag: 'shop', http, arguments: { order: { number: 1 } } }),
+  );
+  const morning = {
+    dag: 'weather',
+    schedule: { cron: '0 7 * * *' },
+    arguments: { load: { city: 'seattle' } },
+  };
+  await unwrap(putTrigger(api.client, 'morning', morning));
+  for (let first = 0; first < 80; first += 4)
+    await Promise.all(
+      [0, 1, 2, 3].map((at) => api.invokeDag('shop', { order: { number: first + at } })),
+    );
+}
+
 async function takeAll(studio: StudioDriver, scheme: Scheme): Promise<void> {
   const { page } = studio;
   await studio.openDag(WATCHED_DAG);
@@ -99,7 +118,7 @@ async function takeAll(studio: StudioDriver, scheme: Scheme): Promise<void> {
   await studio.run();
   await studio.expectResult(25);
   await studio.open();
-  await page.getByTestId(`dag-${WATCHED_DAG}`).waitFor();
+  await page.getByRole('heading', { level: 1 }).getByRole('link', { name: 'shop' }).waitFor();
   await take(page, `start-${scheme}`);
 
   await page.goto('/learn/a-causal-cut?step=7');
@@ -113,6 +132,7 @@ async function takeReadme(browser: Browser, baseURL: string): Promise<void> {
     await api.installExample(example);
   }
   await installWatched(api);
+  await openShop(api);
   for (const scheme of schemes) {
     const context = await browser.newContext({ viewport: SIZE, colorScheme: scheme, baseURL });
     await takeAll(new StudioDriver(await context.newPage()), scheme);

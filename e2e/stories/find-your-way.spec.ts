@@ -112,6 +112,8 @@ test('a race leads to its lesson, and the Lab back to the DAG', async ({
     await studio.typeSource(
       `export default async (cloud) => cloud.put('${name}', (await cloud.get('${name}')) + 5)`,
     );
+    await page.getByTestId('run-alone').click();
+    await expect(page.getByTestId('node-result')).toContainText('16');
     await studio.saveFunction();
     await studio.expectFunctionSaved();
     await expectAccessible(page, 'function');

@@ -8,6 +8,7 @@ import type { BlockStore } from './block-store.ts';
 import { DurationHistogram } from './duration-histogram.ts';
 import { CommitReader } from './key-commits.ts';
 import { updatesOfKey } from './key-updates.ts';
+import { isTrial } from './run-record.ts';
 import { searchDeadline } from './stored-events.ts';
 import { KEYS_JUDGED_MAX, readFigures } from './traffic-figures.ts';
 import { TrafficInterval, type TrafficSum } from './traffic-interval.ts';
@@ -137,7 +138,7 @@ function* countLostUpdates(
     if (found === undefined) continue;
     for (const { invocation } of found.updates.filter(({ isLost }) => isLost)) {
       const run = reader.runOf(invocation)?.run;
-      if (run === undefined) continue;
+      if (run === undefined || isTrial(run)) continue;
       for (const row of [
         rows[run.program.kind].get(run.program.id),
         rows.trigger.get(run.trigger),
