@@ -29,8 +29,9 @@ test('every page has the same sections and theme switch', async ({ page }) => {
   await page.keyboard.press('Enter');
   for (const title of titles) {
     await link(page, title).click();
-    // Keys is also one of the cluster's places, and that link is the current page.
-    await expect(link(page, title).last()).toHaveAttribute('aria-current', 'page');
+    // Under Keys and Cluster the current page is one of the cluster's places.
+    const current = ['Keys', 'Cluster'].includes(title) ? 'true' : 'page';
+    await expect(link(page, title).first()).toHaveAttribute('aria-current', current);
     await expect(sections(page)).toHaveText(titles);
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
   }
@@ -113,7 +114,7 @@ test('a race leads to its lesson, and the Lab back to the DAG', async ({
       `export default async (cloud) => cloud.put('${name}', (await cloud.get('${name}')) + 5)`,
     );
     await page.getByTestId('run-alone').click();
-    await expect(page.getByTestId('node-result')).toContainText('16');
+    await expect(page.getByTestId('workbench')).toContainText(`${name} = 16`);
     await studio.saveFunction();
     await studio.expectFunctionSaved();
     await expectAccessible(page, 'function');
