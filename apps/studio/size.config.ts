@@ -33,3 +33,22 @@ export const treeshake = {
 
 /** Replaces code by spaces. All else keeps its place, so source maps stay right. */
 export const blank = (code: string): string => code.replaceAll(/./gu, ' ');
+
+/** React Flow is one module, in which `memo` and display names keep the unused components alive. */
+export const leanFlow: Plugin = {
+  name: 'lean-flow',
+  apply: 'build',
+  transform: {
+    filter: { id: /@xyflow\/react\/dist\/index\.js$/u },
+    handler(code) {
+      const memo = /\bmemo as (\w+)/u.exec(code)?.[1];
+      if (memo === undefined) this.error('React Flow no longer imports memo under another name.');
+      return {
+        code: code
+          .replaceAll(/(?<=[;}])[\w$]+\.displayName=`\w+`;/gu, ';')
+          .replaceAll(`=${memo}(`, `=/* @__PURE__ */${memo}(`),
+        map: null,
+      };
+    },
+  },
+};

@@ -5,7 +5,7 @@ import { labExamples } from './lab-examples.config.ts';
 import { labFrame } from './lab-frame.config.ts';
 import { lightPages } from './light-pages.config.ts';
 import { leanZod } from './lean-zod.config.ts';
-import { generateScopedName, precompressed, treeshake } from './size.config.ts';
+import { generateScopedName, leanFlow, precompressed, treeshake } from './size.config.ts';
 
 const server = { target: 'http://127.0.0.1:4600', ws: true };
 const proxy = { '/api': server };
@@ -16,9 +16,10 @@ const commonModules = [
   /\/client\/src\/routes\/(?:dags|examples|functions|invocations)\.ts$/u,
   /\/(?:open-document|function-store|run-store|question-store|example-arguments)\.ts$/u,
   /\/(?:request-layout|node-geometry|interaction-store|load-code-editor)\.ts$/u,
-  /\/(?:addresses|use-address-query|use-presenting)\.ts$/u,
+  /\/(?:addresses|use-address-query|use-presenting|use-page-title|lesson-origin)\.ts$/u,
   /\/(?:run-failure|run-texts|status-words)\.ts$/u,
-  /\/(?:Dialog|Mark|StateMark|TopBar)\.tsx$/u,
+  /\/(?:Dialog|Mark|StateMark|SubjectTabs|SendTraffic|TopBar)\.tsx$/u,
+  /\/Message\.module\.css$/u,
   /\/icons\/(?:chevron-down|minus|play|plus|trash|undo-2|x)\.m?js$/u,
 ];
 
@@ -29,10 +30,37 @@ const canvasModules = [
   /\/(?:past-run|use-renamed-selection)\.ts$/u,
 ];
 
+/**
+ * Three more groups load right after the editor's first picture. As a hundred files, their headers alone
+ * would be a tenth of the page. The controls serve most other screens too, and need nothing of the canvas.
+ */
+const controlModules = [
+  /\/base\/ui\/(?:ActionDialog|CopyButton|DialogWindow|Field|LongList|Menu|Select)\.tsx$/u,
+  /\/(?:FilterField|LevelPicker|RunOptions|ClockTable|Version)\.tsx$/u,
+  /\/(?:queries|time-text|version-text|use-live|cluster-store|executor-words|written-text)\.ts$/u,
+  /\/client\/src\/routes\/(?:cluster|keys)\.ts$/u,
+  /\/icons\/(?:skull|sliders-horizontal)\.m?js$/u,
+];
+
+/** The views of a run, in the editor, in Step and in a past run. */
+const runModules = [
+  /\/(?:AccessChip|CanvasLayers|ConflictCaption|EdgeVersions|EventsPanel|RunOverview|WorkerCard)\.tsx$/u,
+];
+
+const panelModules = [
+  /\/(?:ArgumentFields|CanvasTools|ClusterStrip|Library|RenameField|RunPanel|Saving)\.tsx$/u,
+  /\/saving\/save\.ts$/u,
+];
+
+const group = (name: string, patterns: readonly RegExp[]) => ({
+  name,
+  test: (id: string) => patterns.some((pattern) => pattern.test(id)),
+});
+
 export default defineConfig({
   // Chunks and workers find each other by relative addresses, so the build works below any path.
   base: './',
-  plugins: [react(), leanZod, labExamples, labFrame, precompressed, lightPages],
+  plugins: [react(), leanZod, leanFlow, labExamples, labFrame, precompressed, lightPages],
   css: { modules: { generateScopedName } },
   server: { proxy },
   preview: { proxy },
@@ -54,8 +82,11 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             { name: 'shell', tags: ['$initial'] },
-            { name: 'common', test: (id) => commonModules.some((pattern) => pattern.test(id)) },
-            { name: 'canvas', test: (id) => canvasModules.some((pattern) => pattern.test(id)) },
+            group('common', commonModules),
+            group('canvas', canvasModules),
+            group('controls', controlModules),
+            group('run', runModules),
+            group('panels', panelModules),
           ],
         },
       },

@@ -31,7 +31,6 @@ import { usePageTitle } from '../base/ui/use-page-title.ts';
 import { usePastRun } from './past/use-past-run.ts';
 import { DELETED_ADDRESS, dagAddress, listedRunAddress } from '../base/address/addresses.ts';
 import { usePresenting } from '../base/page/use-presenting.ts';
-import { loadPaste } from '../author/canvas/interactions/PasteTarget.tsx';
 import messageStyles from '../base/ui/Message.module.css';
 import styles from './workspace/Workspace.module.css';
 
@@ -85,12 +84,7 @@ function usePrefetchedEditor(): void {
 /** These are half of the editor's code, so they load only once a node or the library is approached. */
 function prefetchCodeEditor({ target }: Event): void {
   if (target instanceof Element && target.closest('.react-flow__node, #library-column') !== null)
-    void Promise.allSettled([
-      loadSelectionInspector(),
-      loadCodeEditor(),
-      loadWorkbench(),
-      loadPaste(),
-    ]);
+    void Promise.allSettled([loadSelectionInspector(), loadCodeEditor(), loadWorkbench()]);
 }
 
 interface NotOpenProps {

@@ -9,11 +9,10 @@ import {
   type ReactFlowInstance,
   SelectionMode,
 } from '@xyflow/react';
-import { lazy, type MouseEvent, type ReactNode, Suspense, useRef, useState } from 'react';
+import { type MouseEvent, type ReactNode, useRef, useState } from 'react';
 import { selectionStore, selectNode } from '../../base/document/selection-store.ts';
 import { useTheme } from '../../base/design/theme.ts';
 import { CanvasControls } from './CanvasControls.tsx';
-import { CanvasKeys } from './CanvasKeys.tsx';
 import {
   keepFitted,
   MIN_ZOOM,
@@ -28,7 +27,6 @@ import { EmptyCanvas } from './EmptyCanvas.tsx';
 import { FunctionEdge } from './edges/FunctionEdge.tsx';
 import type { FlowEdge, FlowNode } from './flow-model.ts';
 import { CanvasNote } from './interactions/CanvasNote.tsx';
-import { QuickAdd } from './interactions/QuickAdd.tsx';
 import { useInteraction } from './interaction-store.ts';
 import { useConnecting } from './interactions/use-connecting.ts';
 import { useLibraryDrop } from './interactions/use-library-drop.ts';
@@ -37,20 +35,13 @@ import { FunctionNode } from './nodes/FunctionNode.tsx';
 import { useCanvasFlow } from './use-canvas-flow.ts';
 import { useNoPageZoom } from '../../base/ui/use-no-page-zoom.ts';
 import { useRenamedSelection } from '../../base/document/use-renamed-selection.ts';
-import { PasteTarget } from './interactions/PasteTarget.tsx';
 import { deferredModule } from '../../base/ui/deferred-module.ts';
 import { useDocument } from '../../base/document/document-store.ts';
-import { CanvasLayers } from './CanvasLayers.tsx';
-import { useSwipeToPan } from './interactions/use-swipe-to-pan.ts';
 import { menuHandlers } from './menu/open-menu.ts';
 import { openOnDoubleClick } from './open-on-double-click.ts';
 import styles from './Canvas.module.css';
 
-const useGestureAids = deferredModule(() => import('./interactions/GestureAids.tsx'));
-
-const ContextMenu = lazy(async () => ({
-  default: (await import('./menu/ContextMenu.tsx')).ContextMenu,
-}));
+const useTools = deferredModule(() => import('./CanvasTools.tsx'));
 
 export const nodeTypes = { function: FunctionNode };
 export const edgeTypes = { function: FunctionEdge };
@@ -73,7 +64,7 @@ const ariaLabels = { 'minimap.ariaLabel': 'Overview of the DAG' };
 const minimapColor = () => 'var(--edge)';
 
 export function Canvas({ children }: { readonly children?: ReactNode }) {
-  const aids = useGestureAids();
+  const tools = useTools();
   const region = useRef<HTMLDivElement>(null);
   const [instance, setInstance] = useState<ReactFlowInstance<FlowNode, FlowEdge>>();
   const flow = useCanvasFlow();
@@ -83,9 +74,6 @@ export function Canvas({ children }: { readonly children?: ReactNode }) {
   const theme = useTheme();
   const announcement = useInteraction((state) => state.announcement);
   const { notes } = useDocument();
-  const menu = useInteraction(({ interaction }) =>
-    interaction.kind === 'menu' ? interaction : undefined,
-  );
   const isWriting = useInteraction(({ interaction }) => interaction.kind === 'writing-note');
   const isEmpty = flow.nodes.length + (notes?.length ?? 0) === 0 && !isWriting;
   useNotesInView(notes);
@@ -93,14 +81,13 @@ export function Canvas({ children }: { readonly children?: ReactNode }) {
   const detail = useDetail(region, start);
   useSteadyView(region);
   useNoPageZoom(region);
-  useSwipeToPan(region);
   useFitWhenKnown();
   useRenamedSelection();
   return (
     <div
       ref={region}
       className={styles['region']}
-      data-ready={instance !== undefined}
+      data-ready={instance !== undefined && tools !== undefined}
       data-testid="canvas"
       data-canvas
       data-detail={detail.level}
@@ -162,17 +149,21 @@ export function Canvas({ children }: { readonly children?: ReactNode }) {
             />
           )}
           {children}
-          <CanvasLayers nodes={flow.nodes} edges={flow.edges} notes={notes} detail={detail.level} />
+          {tools && (
+            <tools.CanvasLayers
+              nodes={flow.nodes}
+              edges={flow.edges}
+              notes={notes}
+              detail={detail.level}
+            />
+          )}
           <CanvasControls />
-          <CanvasKeys region={region} />
-          {aids && <aids.GestureAids region={region} />}
+          {tools && <tools.CanvasTools region={region} />}
           <CanvasNote />
-          <QuickAdd />
         </ReactFlow>
       )}
       {isEmpty ? <EmptyCanvas /> : null}
-      <Suspense>{menu && <ContextMenu region={region} menu={menu} />}</Suspense>
-      <PasteTarget region={region} />
+      {tools && <tools.CanvasOverlays region={region} />}
       <p className="visually-hidden" aria-live="polite">
         {announcement}
       </p>

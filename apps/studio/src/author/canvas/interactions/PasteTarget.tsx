@@ -10,8 +10,6 @@ import type { PasteRefusal } from './paste.ts';
 import { isAboutNodes } from './use-clipboard.ts';
 import styles from './PasteTarget.module.css';
 
-export const loadPaste = () => import('./paste.ts');
-
 const SHAPE = `{"nodes": [
    {"id": "a", "function": "f"},
    {"id": "b", "function": "g"}],
@@ -26,7 +24,7 @@ export function PasteTarget({ region }: { readonly region: RefObject<HTMLElement
   async function take(data: DataTransfer) {
     // The data can be read only while its event lasts.
     const items = data.files.length > 0 ? [...data.files] : [data.getData('text/plain')];
-    const { paste } = await loadPaste();
+    const { paste } = await import('./paste.ts');
     setRefusal(await paste(backend, items));
     const [first] = selectionStore.getState().nodes;
     if (first !== undefined) requestAnimationFrame(() => reveal(first));

@@ -1,0 +1,47 @@
+/** The keys, hints and lists for editing. The first picture does without them, so they load after the canvas. */
+import { lazy, type RefObject, Suspense } from 'react';
+import { CanvasKeys } from './CanvasKeys.tsx';
+import { useInteraction } from './interaction-store.ts';
+import { ConnectionHint } from './interactions/ConnectionHint.tsx';
+import { PasteTarget } from './interactions/PasteTarget.tsx';
+import { PickTargetHint } from './interactions/PickTargetHint.tsx';
+import { QuickAdd } from './interactions/QuickAdd.tsx';
+import { SelectionBar } from './interactions/SelectionBar.tsx';
+import { useSwipeToPan } from './interactions/use-swipe-to-pan.ts';
+
+export { CanvasLayers } from './CanvasLayers.tsx';
+
+const ContextMenu = lazy(async () => ({
+  default: (await import('./menu/ContextMenu.tsx')).ContextMenu,
+}));
+
+interface ToolsProps {
+  readonly region: RefObject<HTMLDivElement | null>;
+}
+
+/** The tools inside React Flow's element. */
+export function CanvasTools({ region }: ToolsProps) {
+  useSwipeToPan(region);
+  return (
+    <>
+      <CanvasKeys region={region} />
+      <ConnectionHint region={region} />
+      <PickTargetHint />
+      <SelectionBar />
+      <QuickAdd />
+    </>
+  );
+}
+
+/** The tools above it, which also cover the hint of an empty canvas. */
+export function CanvasOverlays({ region }: ToolsProps) {
+  const menu = useInteraction(({ interaction }) =>
+    interaction.kind === 'menu' ? interaction : undefined,
+  );
+  return (
+    <>
+      <Suspense>{menu && <ContextMenu region={region} menu={menu} />}</Suspense>
+      <PasteTarget region={region} />
+    </>
+  );
+}
