@@ -37,6 +37,7 @@ const canvasModules = [
 const controlModules = [
   /\/base\/ui\/(?:ActionDialog|CopyButton|DialogWindow|Field|LongList|Menu|Select)\.tsx$/u,
   /\/(?:FilterField|LevelPicker|RunOptions|ClockTable|Version)\.tsx$/u,
+  /\/base\/\w+\/(?:SideBySide|TextDiff|WireLabel)\.tsx$/u,
   /\/(?:queries|time-text|version-text|use-live|cluster-store|executor-words|written-text)\.ts$/u,
   /\/client\/src\/routes\/(?:cluster|keys)\.ts$/u,
   /\/icons\/(?:skull|sliders-horizontal)\.m?js$/u,
@@ -48,7 +49,7 @@ const runModules = [
 ];
 
 const panelModules = [
-  /\/(?:ArgumentFields|CanvasTools|ClusterStrip|Library|RenameField|RunPanel|Saving)\.tsx$/u,
+  /\/(?:ArgumentFields|BehindLink|CanvasTools|ClusterStrip|Library|RenameField|RunPanel|Saving)\.tsx$/u,
   /\/saving\/save\.ts$/u,
 ];
 
@@ -84,6 +85,7 @@ export default defineConfig({
             { name: 'shell', tags: ['$initial'] },
             group('common', commonModules),
             group('canvas', canvasModules),
+            group('EditorScreen', [/\/EditorScreen\.tsx$/u]),
             group('controls', controlModules),
             group('run', runModules),
             group('panels', panelModules),

@@ -6,10 +6,12 @@ import { lazy, Suspense, useState } from 'react';
 import { useSearchParams } from 'wouter';
 import { useOpenDocument } from '../../base/document/document-store.ts';
 import { IconButton } from '../../base/ui/Button.tsx';
-import { BehindLink } from './BehindLink.tsx';
 import { ProvenanceBand } from '../../base/run/result/ProvenanceBand.tsx';
 import { commands } from '../../base/ui/commands.ts';
 import styles from './CanvasHead.module.css';
+import { deferredModule } from '../../base/ui/deferred-module.ts';
+
+const useBehindLink = deferredModule(() => import('./BehindLink.tsx'));
 
 const DagSettings = lazy(async () => ({
   default: (await import('./DagSettings.tsx')).DagSettings,
@@ -44,6 +46,7 @@ interface CanvasHeadProps {
 }
 
 export function CanvasHead({ library, inspector }: CanvasHeadProps) {
+  const behind = useBehindLink();
   const InspectorIcon = inspector.isOpen ? PanelRightClose : PanelRightOpen;
   return (
     <div className={styles['head']}>
@@ -60,7 +63,7 @@ export function CanvasHead({ library, inspector }: CanvasHeadProps) {
         </span>
       )}
       <ProvenanceBand />
-      <BehindLink />
+      {behind && <behind.BehindLink />}
       <SettingsButton />
       <span className={styles['tool']}>
         <IconButton
