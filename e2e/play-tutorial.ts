@@ -38,8 +38,6 @@ async function writeFunctions(studio: StudioDriver): Promise<void> {
   for (const name of [typed('count'), typed('greet')]) {
     await studio.newFunction(name);
     await studio.typeSource(nextBlock());
-    await page.getByRole('button', { name: label('Save function') }).click();
-    await studio.expectFunctionSaved();
   }
 }
 
@@ -111,9 +109,13 @@ async function repair({ page }: StudioDriver): Promise<void> {
   await expect(page.getByTestId('step-sentence')).toContainText(nextBlock());
 }
 
-async function sendTraffic({ page }: StudioDriver, onPicture: OnPicture): Promise<void> {
+async function sendTraffic(studio: StudioDriver, onPicture: OnPicture): Promise<void> {
+  const { page } = studio;
   const { nextBlock, label } = read('under real traffic');
   await page.getByRole('link', { name: label('Back to Edit') }).click();
+  await page.getByRole('button', { name: label('Publish…'), exact: true }).click();
+  await studio.confirmPublish();
+  await studio.expectSaved();
   await page.getByRole('button', { name: label('Send traffic') }).click();
   await page
     .getByRole('dialog')

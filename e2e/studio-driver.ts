@@ -186,12 +186,23 @@ export class StudioDriver {
     ]);
   }
 
-  async save(): Promise<void> {
+  /** Opens the dialog of publishing, or that of a conflict. */
+  async pressPublish(): Promise<void> {
     await this.page.getByTestId('save').click();
   }
 
+  async confirmPublish(): Promise<void> {
+    await this.page.getByTestId('confirm-publish').click();
+  }
+
+  /** Publishes the DAG and its functions. */
+  async save(): Promise<void> {
+    await this.pressPublish();
+    await this.confirmPublish();
+  }
+
   async expectSaved(): Promise<void> {
-    await expect(this.page.getByTestId('save-state')).toHaveText('Saved');
+    await expect(this.page.getByTestId('save-state')).toHaveText('Published');
   }
 
   async expectNodes(...nodes: readonly string[]): Promise<void> {
@@ -245,12 +256,17 @@ export class StudioDriver {
     await expect(this.#code()).toHaveText(source);
   }
 
-  async saveFunction(): Promise<void> {
+  async pressPublishFunction(): Promise<void> {
     await this.page.getByTestId('save-function').click();
   }
 
+  async saveFunction(): Promise<void> {
+    await this.pressPublishFunction();
+    await this.confirmPublish();
+  }
+
   async expectFunctionSaved(): Promise<void> {
-    await expect(this.page.getByTestId('save-function')).toHaveText(/^Saved/u);
+    await expect(this.page.getByTestId('save-function')).toHaveText(/^Published/u);
   }
 
   /** Expects the line and column in the message, and a marker at that line. */

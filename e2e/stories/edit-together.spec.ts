@@ -7,11 +7,13 @@ import { switchTo } from '../switch-to.ts';
 
 const returning = (text: string) => `export default () => '${text}'`;
 
-/** Runs `interfere` while the page's next PUT is in flight. */
+/** Runs `interfere` while the page's next PUT of this name, or its next bundle, is in flight. */
 async function beforeNextPut(page: Page, name: string, interfere: () => Promise<unknown>) {
   let done: Promise<unknown> | undefined;
-  await page.route(`**/api/v1/*/${name}`, async (route) => {
-    if (route.request().method() === 'PUT') await (done ??= interfere());
+  await page.route(new RegExp(`/api/v1/(?:\\w+/${name}|bundles)$`, 'u'), async (route) => {
+    const request = route.request();
+    if (request.method() === 'PUT' || request.postData()?.includes(`/${name}"`) === true)
+      await (done ??= interfere());
     await route.continue();
   });
 }
@@ -36,12 +38,13 @@ test('two people save the same DAG and the same function', async ({
     await studio.expectSideBySide('node theirs', 'node mine');
     await expectAccessible(page, 'DAG conflict');
     await studio.answer('Keep mine');
+    await studio.confirmPublish();
     await studio.expectSaved();
     await other.page.getByRole('button', { name: 'Take the server’s' }).click();
     await other.expectNodes('mine', 'b');
   });
 
-  await test.step('the second to save a function sees both, also on Run after a reload', async () => {
+  await test.step('the second to save a function sees both, also after a reload', async () => {
     for (const person of [studio, other]) {
       await person.selectNode('mine');
       await person.expectSource('export default () => 1');
@@ -50,22 +53,23 @@ test('two people save the same DAG and the same function', async ({
     await other.saveFunction();
     await expect(page.getByTestId('newer-code')).toBeVisible();
     await studio.typeSource(returning('mine'));
-    await studio.saveFunction();
+    await studio.pressPublishFunction();
     await studio.expectSideBySide('theirs', 'mine');
-    await expect(page.getByTestId('save-state')).toHaveText('Unsaved changes');
+    await expect(page.getByTestId('save-state')).toHaveText('Draft');
     await expectAccessible(page, 'function conflict');
     await studio.press('Escape');
     await studio.expectKeyboardAt('save-function');
     await expectAccessible(page, 'newer code');
     await studio.reload();
-    await studio.pressRun();
+    await studio.pressPublish();
     await studio.expectSideBySide('theirs', 'mine');
     expect((await api.http.get(`/api/v1/functions/${saved.one}`)).body).toMatchObject({
       source: returning('theirs'),
     });
     await other.typeSource(returning('late'));
     await studio.answer('Keep mine');
-    await studio.expectResult(['mine', 0]);
+    await studio.confirmPublish();
+    await studio.expectSaved();
 
     await other.press('ControlOrMeta+s');
     await other.answer('Take the server’s');
@@ -88,10 +92,12 @@ test('what is saved or deleted elsewhere is never lost unseen', async ({
     const saved = await openSaved();
     await studio.renameNode('a', 'mine');
     await api.http.send('DELETE', `/api/v1/dags/${saved.dag}`);
-    await studio.pressRun();
+    await studio.pressPublish();
     await expect(page.getByRole('dialog')).toContainText('has deleted');
     await studio.answer('Keep mine');
-    await studio.expectResult([1, 0]);
+    await studio.confirmPublish();
+    await studio.expectSaved();
+    expect((await api.http.invokeDag(saved.dag)).status).toBe(200);
   });
 
   await test.step('a function saved or created at the last moment is not replaced', async () => {

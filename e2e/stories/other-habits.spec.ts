@@ -200,7 +200,7 @@ test('numbers, pasted texts and dropped files arrive as they are, or are refused
     await studio.expectSource(PAIR_SOURCE);
     await paste(page, JSON.stringify({ ...pair, name, source: 'export default () => 7' }));
     await studio.expectSource('export default () => 7');
-    await studio.saveFunction();
+    await studio.pressPublishFunction();
     await studio.expectSideBySide(PAIR_SOURCE, '=> 7');
   });
 });

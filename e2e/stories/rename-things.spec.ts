@@ -81,7 +81,7 @@ test('a node, a DAG and a function are renamed', async ({
 });
 
 test('parameters are renamed', async ({ api, openSaved, page, studio, unique }) => {
-  await test.step('parameters renamed on Run stay renamed after undo', async () => {
+  await test.step('parameters renamed on Run stay renamed after undo, until the draft is discarded', async () => {
     await openSaved();
     await studio.selectNode('b');
     await studio.press('x');
@@ -93,6 +93,10 @@ test('parameters are renamed', async ({ api, openSaved, page, studio, unique }) 
     await studio.expectLinks(0);
     await studio.undo();
     await expect(page.getByTestId('port-b-left')).toHaveAttribute('data-bound', 'true');
+    await page.getByTestId('discard').click();
+    await studio.answer('Discard');
+    await expect(page.getByTestId('port-b-x')).toHaveAttribute('data-bound', 'true');
+    await expect(page.getByTestId('argument-b-y')).toHaveValue('42');
     await studio.expectSaved();
   });
 
@@ -117,16 +121,15 @@ test('parameters are renamed', async ({ api, openSaved, page, studio, unique }) 
     await api.putDag(second, graphOf(saved));
     await studio.selectNode('b');
     await studio.typeSource(RENAMED_SOURCE);
-    await studio.saveFunction();
+    await studio.pressPublishFunction();
     await expect(page.getByRole('dialog')).toContainText(second);
     await expectAccessible(page, 'breaks');
-    await studio.answer('Cancel');
+    await studio.answer('Not yet');
     expect((await api.http.get(`/api/v1/functions/${saved.pair}`)).body).toMatchObject({
       version: 1,
     });
     await studio.saveFunction();
-    await studio.answer('Save and update');
-    await studio.expectFunctionSaved();
+    await studio.expectSaved();
     for (const dag of [saved.dag, second])
       await expect.poll(async () => (await api.http.invokeDag(dag)).status).toBe(200);
 

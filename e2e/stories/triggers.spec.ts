@@ -1,9 +1,10 @@
-/** A DAG gets a URL in the studio, is called there, and loses it again. */
+/** A DAG gets a URL in the studio, is called there while its code is changed, and loses the URL again. */
 import { expectAccessible } from '../accessibility.ts';
 import { expect, test } from '../editing-fixture.ts';
 import { expectLegible } from '../legibility.ts';
+import { switchTo } from '../switch-to.ts';
 
-test('an HTTP endpoint is made, called with its API key, switched off and deleted', async ({
+test('an HTTP endpoint is made, called while a draft is tried, switched off and deleted', async ({
   page,
   saved,
   studio,
@@ -31,7 +32,52 @@ test('an HTTP endpoint is made, called with its API key, switched off and delete
   await expectAccessible(page, 'the triggers of a DAG');
   await expectLegible(page, 'the triggers of a DAG');
 
-  await runs.getByRole('link').click();
+  await test.step('no caller meets a draft until it is published', async () => {
+    const [published, drafted] = ['[1,"seven"]', '["draft","seven"]'];
+    const answers: string[] = [];
+    const stop = new AbortController();
+    const calling = (async () => {
+      while (!stop.signal.aborted) {
+        answers.push(await (await call()).text());
+        await page.getByRole('banner').isVisible();
+      }
+    })();
+    await switchTo(page, `/d/${saved.dag}`);
+    await studio.selectNode('a');
+    await studio.typeSource("export default () => 'draft'");
+    await expect(page.getByTestId('run')).toContainText('Run the draft writes real keys');
+    const run = await studio.run();
+    await studio.expectResult(['draft', 0]);
+    await studio.reload();
+    await expect(page.getByTestId('save-state')).toHaveText('Draft');
+    await page.getByTestId('send-traffic').click();
+    await expect(page.getByTestId('traffic-without-draft')).toBeVisible();
+    await studio.answer('Close');
+    await studio.pressPublish();
+    await expect(page.getByRole('dialog').getByRole('rowheader')).toHaveText([
+      saved.one,
+      `POST /${saved.dag}/{y}`,
+      saved.dag,
+    ]);
+    await expectAccessible(page, 'publishing');
+    await expectLegible(page, 'publishing');
+    expect(new Set(answers)).toEqual(new Set([published]));
+    await studio.confirmPublish();
+    await studio.expectSaved();
+    await expect.poll(() => answers.at(-1)).toBe(drafted);
+    stop.abort();
+    await calling;
+    expect(new Set(answers)).toEqual(new Set([published, drafted]));
+
+    await switchTo(page, `/runs?dag=${saved.dag}&result=${encodeURIComponent('"draft",0')}`);
+    await page.getByTestId(`run-${run}`).click();
+    await expect(page.getByRole('region', { name: 'This run' })).toContainText('a draft');
+    await studio.selectNode('a');
+    await expect(page.getByText("export default () => 'draft'")).toBeVisible();
+    await page.getByRole('link', { name: 'Triggers' }).click();
+  });
+
+  await runs.getByRole('link').first().click();
   await page.getByTestId('run-trigger').getByRole('link').click();
   await page.getByRole('checkbox', { name: 'Enabled' }).click();
   await expect(page.getByTestId(`trigger-${saved.dag}`)).toContainText('switched off');

@@ -54,6 +54,7 @@ test('add, link, move, delete: back and forth', async ({ api, page, studio, uniq
     await studio.press('Control+z');
     await studio.expectLinks(9);
     await studio.press('Control+y', 'Control+s');
+    await studio.confirmPublish();
     await studio.expectSaved();
     const { nodes, edges } = await unwrap(getDag(api.client, dag));
     expect({ nodes, edges }).toEqual(orderDagOf(nameOf));

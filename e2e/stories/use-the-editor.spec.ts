@@ -1,5 +1,5 @@
 /**
- * The code editor: completion for `cloud`, marks while typing, and a run that saves first.
+ * The code editor: completion for `cloud`, marks while typing, and a run of a draft.
  */
 import { expect, test } from '../studio-fixture.ts';
 
@@ -60,7 +60,7 @@ test('the editor helps while typing, and guards a run', async ({ page, studio, u
     await studio.expectFunctionSaved();
   });
 
-  await test.step('a run saves first, and does not start over a syntax error', async () => {
+  await test.step('a run does not start over a syntax error', async () => {
     const name = unique('broken');
     await studio.newFunction(name);
     await studio.typeSource('export default (x) => x');

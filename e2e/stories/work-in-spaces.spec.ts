@@ -144,7 +144,7 @@ test('a follower reads the class space, and a student is told what cannot be cop
       'Gull',
     );
     const changes = page.getByRole('button', {
-      name: /^(?:Run|Save$|Start|Delete|Edit|New|Restore|Pin|Kill|Take a copy)\b/u,
+      name: /^(?:Run|Save$|Publish|Start|Delete|Edit|New|Restore|Pin|Kill|Take a copy)\b/u,
     });
     async function open(link: string | RegExp, text: string | RegExp) {
       await page.getByRole('link', { name: link, exact: true }).first().click();

@@ -14,7 +14,7 @@ test('a syntax error is shown at its line and column until it is mended', async 
   await studio.newFunction(name);
   const broken = 'export default (x) => {\n  const y = 3\n  return x *** y\n}\n';
   await studio.typeSource(broken);
-  await studio.saveFunction();
+  await studio.pressPublishFunction();
   const refused = (await api.http.putFunction(unique('same'), broken)).body as unknown as {
     readonly line: number;
     readonly column: number;

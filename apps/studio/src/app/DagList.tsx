@@ -88,7 +88,7 @@ function DagLink({ name, dag, last }: Row) {
         </span>
         <span className={styles['dagText']}>
           {dag === undefined
-            ? 'only in this browser, not saved'
+            ? 'only in this browser, not published'
             : `${countText(dag.nodes.length, 'node')}, ${countText(dag.edges.length, 'connection')}`}
         </span>
       </span>

@@ -46,7 +46,7 @@ export function DeleteDag({ name, dag, onClose, onDeleted }: DeleteDagProps) {
     >
       <p>
         {dag === undefined
-          ? 'It was never saved to the server: only this browser has it.'
+          ? 'It was never published: only this browser has it.'
           : 'The DAG is deleted from the server. Its functions, keys and saved versions stay, so you can restore it from the start page.'}
       </p>
     </GuardedDialog>

@@ -1,25 +1,17 @@
 /**
- * The bar at the top of a DAG: its name, its places, undo and saving.
+ * The bar at the top of a DAG: its name, its places, undo and publishing.
  */
 import { lazy, Suspense, useState } from 'react';
 import { useLocation } from 'wouter';
-import { useStore } from 'zustand';
 import { Redo2, Terminal, Undo2 } from 'lucide-react';
 import { liveAddress } from '../base/address/addresses.ts';
 import { useBackend } from '../base/backend/backend.ts';
-import { useFunctions } from '../base/document/function-store.ts';
-import { selectionStore } from '../base/document/selection-store.ts';
 import { Button, IconButton } from '../base/ui/Button.tsx';
-import {
-  hasUnsavedChanges,
-  redoLabelOf,
-  undoLabelOf,
-  useDocument,
-  useOpenDocument,
-} from '../base/document/document-store.ts';
+import { redoLabelOf, undoLabelOf, useOpenDocument } from '../base/document/document-store.ts';
 import { DagTitle } from './DagTitle.tsx';
 import { BackToLesson } from './FromLesson.tsx';
-import { saveEverything } from './save-everything.ts';
+import { loadEditorDraft, publishDraft } from './load-saving.ts';
+import { useIsDraft } from './use-is-draft.ts';
 import { redoWithNote, undoWithNote } from './undo-with-note.ts';
 import { commands } from '../base/ui/commands.ts';
 import { useRun } from '../base/backend/run-store.ts';
@@ -28,7 +20,6 @@ import { LongLabel, TopBar } from '../base/page/TopBar.tsx';
 import { SendTraffic } from '../base/traffic/SendTraffic.tsx';
 import { useEditorEntries } from './use-editor-entries.ts';
 import { useOpenDag } from './use-open-dag.ts';
-import { questionStore } from '../author/saving/question-store.ts';
 import { useIsTriggersShown } from './workspace/use-room-for-triggers.ts';
 import styles from '../base/page/TopBar.module.css';
 
@@ -40,8 +31,7 @@ const CallDialog = lazy(async () => {
 function CallButton() {
   const [isOpen, setOpen] = useState(false);
   const openDag = useOpenDag();
-  const hasDrafts = useHasDrafts();
-  const isSaved = !useOpenDocument(hasUnsavedChanges) && !hasDrafts;
+  const isSaved = !useIsDraft();
   return (
     <>
       <Button variant="plain" onPress={() => setOpen(true)}>
@@ -82,44 +72,45 @@ function UndoButtons() {
   );
 }
 
-function SaveState() {
-  const isAsking = useStore(questionStore, (pending) => pending !== undefined);
-  const isSaving = useOpenDocument((open) => open.isSaving) && !isAsking;
-  const hasDrafts = useHasDrafts();
-  const isUnsaved = useOpenDocument(hasUnsavedChanges) || hasDrafts;
-  const isOnServer = useOpenDocument((open) => open.saved !== undefined);
-  const text = isSaving
-    ? 'Saving…'
-    : !isUnsaved
-      ? 'Saved'
-      : isOnServer
-        ? 'Unsaved changes'
-        : 'Not on the server yet';
+function DraftState() {
+  const backend = useBackend();
+  const isDraft = useIsDraft();
+  const isPublished = useOpenDocument((open) => open.saved !== undefined);
   return (
-    <span
-      className={styles['state']}
-      data-testid="save-state"
-      data-unsaved={isUnsaved}
-      role="status"
-    >
-      {text}
+    <span className={styles['state']}>
+      <span
+        data-testid="save-state"
+        data-draft={isDraft}
+        role="status"
+        title={isDraft && isPublished ? 'Callers still get what is published' : undefined}
+      >
+        {isDraft ? (isPublished ? 'Draft' : 'Not published yet') : 'Published'}
+      </span>
+      {isDraft && isPublished && (
+        <Button
+          size="small"
+          variant="plain"
+          data-testid="discard"
+          onPress={() => void loadEditorDraft().then(({ discard }) => discard(backend))}
+        >
+          Discard
+        </Button>
+      )}
     </span>
   );
 }
 
-function SaveButton() {
+function PublishButton() {
   const backend = useBackend();
-  const isSaving = useOpenDocument((open) => open.isSaving);
-  const isUnsaved = useOpenDocument(hasUnsavedChanges);
-  const hasDrafts = useHasDrafts();
+  const isPublishing = useOpenDocument((open) => open.isSaving);
   return (
     <Button
-      isDisabled={!isUnsaved && !hasDrafts}
-      isPending={isSaving}
+      isDisabled={!useIsDraft()}
+      isPending={isPublishing}
       data-testid="save"
-      onPress={() => void saveEverything(backend)}
+      onPress={() => void publishDraft(backend)}
     >
-      Save
+      Publish…
     </Button>
   );
 }
@@ -142,7 +133,7 @@ export function EditorBar({ dag }: { readonly dag: string }) {
             invocation={shown}
             absence={isOnServer ? undefined : 'unsaved'}
           />
-          {isOpen && <SaveState />}
+          {isOpen && <DraftState />}
         </>
       }
       entries={useEditorEntries(dag)}
@@ -157,16 +148,7 @@ export function EditorBar({ dag }: { readonly dag: string }) {
       )}
       {isOpen && <CallButton />}
       <UndoButtons />
-      <SaveButton />
+      <PublishButton />
     </TopBar>
   );
-}
-
-/** Whether a function that is on the canvas, or open, was changed and not saved. */
-function useHasDrafts(): boolean {
-  const document = useDocument();
-  const openFunction = useStore(selectionStore, (selection) => selection.openFunction);
-  const drafts = useFunctions((state) => state.drafts);
-  if (openFunction !== undefined && drafts.has(openFunction)) return true;
-  return document.nodes.some((node) => node.function !== undefined && drafts.has(node.function));
 }

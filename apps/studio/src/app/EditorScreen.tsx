@@ -25,7 +25,7 @@ import { EditorBar } from './EditorBar.tsx';
 import { loadCommandPalette } from '../base/page/Tools.tsx';
 import { Workspace } from './workspace/Workspace.tsx';
 import { useCommandKeys } from '../base/ui/commands.ts';
-import { loadSaving, saveEverything } from './save-everything.ts';
+import { loadPublishing, publishDraft } from './load-saving.ts';
 import { redoWithNote, undoWithNote } from './undo-with-note.ts';
 import { useExampleArguments } from './example-arguments.ts';
 import { usePageTitle } from '../base/ui/use-page-title.ts';
@@ -55,7 +55,7 @@ const ClusterStrip = lazy(async () => {
 });
 
 const Saving = lazy(async () => {
-  const [{ Saving: component }] = await Promise.all([import('./Saving.tsx'), loadSaving()]);
+  const [{ Saving: component }] = await Promise.all([import('./Saving.tsx'), loadPublishing()]);
   return { default: component };
 });
 
@@ -164,7 +164,7 @@ function Editor({ name }: { readonly name: string }) {
     // eslint-disable-next-line react/exhaustive-deps
   }, [backend, name]);
   useCommandKeys({
-    save: () => void saveEverything(backend),
+    save: () => void publishDraft(backend),
     undo: undoWithNote,
     redo: redoWithNote,
   });
@@ -209,7 +209,9 @@ export function EditorScreen({ name }: { readonly name: string }) {
     decision.requestedAs === name &&
     run !== undefined &&
     run.record.invocation === invocation &&
-    run.record.dag !== name
+    run.record.dag !== name &&
+    // The server does not hear of the rename of a DAG that is not published.
+    (isPast || run.record.dagVersion !== 0)
   ) {
     return <Redirect replace to={listedRunAddress(run.record) + location.search} />;
   }

@@ -1,29 +1,36 @@
 /**
- * The run bar for the DAG as it is on the screen; a run saves first.
+ * The run bar for the DAG as it is on the screen. A run brings the draft, and saves nothing.
  */
 import { type Backend, useBackend } from '../base/backend/backend.ts';
 import { toDagDetail } from '../base/document/document.ts';
 import { documentStore, getDocument } from '../base/document/document-store.ts';
 import { getCallees } from '../base/document/callee-store.ts';
 import { RunBar } from '../base/run/form/RunBar.tsx';
-import { saveEverything } from './save-everything.ts';
+import { loadEditorDraft } from './load-saving.ts';
+import { useIsDraft } from './use-is-draft.ts';
 import { argumentFieldsOf } from '../base/run/form/invocation-form.ts';
 import { NO_FUNCTIONS, useOpenDag } from './use-open-dag.ts';
 import styles from './workspace/Workspace.module.css';
 
 async function prepare(backend: Backend) {
-  if (!(await saveEverything(backend))) return undefined;
+  const brought = await (await loadEditorDraft()).draftForRun(backend);
+  if (brought === undefined) return undefined;
   const { name } = documentStore.getState();
   const functions = getCallees(backend) ?? NO_FUNCTIONS;
-  return { name, fields: argumentFieldsOf(toDagDetail(getDocument(), name, 0), functions) };
+  return {
+    ...brought,
+    name,
+    fields: argumentFieldsOf(toDagDetail(getDocument(), name, 0), functions),
+  };
 }
 
 export function RunSection() {
   const backend = useBackend();
   const { dag, functions } = useOpenDag();
+  const isDraft = useIsDraft();
   return (
     <div className={styles['run']} data-region>
-      <RunBar dag={dag} functions={functions} prepare={() => prepare(backend)} />
+      <RunBar dag={dag} functions={functions} isDraft={isDraft} prepare={() => prepare(backend)} />
     </div>
   );
 }

@@ -1,9 +1,8 @@
 /**
- * Why the DAG is not saved, and what to do about it. Stays until the next edit or save.
+ * Why the draft was refused or is at risk, and what to do about it.
  */
 import type { Problem } from '@stormglass/contract';
 import { useStore } from 'zustand';
-import { useBackend } from '../base/backend/backend.ts';
 import { Button } from '../base/ui/Button.tsx';
 import { Notice } from '../base/ui/Notice.tsx';
 import {
@@ -17,13 +16,13 @@ import {
 import { useFunctions } from '../base/document/function-store.ts';
 import { selectFunction, selectNode } from '../base/document/selection-store.ts';
 import { draftStorage } from '../base/storage/draft-storage.ts';
-import { compareWithNewer } from '../author/saving/save.ts';
+import { compareWithNewer } from '../author/saving/publish.ts';
 import styles from './workspace/Workspace.module.css';
 
 const textOf = (value: unknown): string | undefined =>
   typeof value === 'string' ? value : undefined;
 
-/** The problem of the last save. A problem in a function's source disappears once that source is edited. */
+/** The problem of the last run or publishing. A problem in a function's source disappears once that source is edited. */
 function useSaveProblem(): Problem | undefined {
   const problem = useOpenDocument((open) => open.saveProblem);
   const refused = useFunctions((state) => state.problems);
@@ -65,14 +64,13 @@ function SaveProblem({ problem }: { readonly problem: Problem }) {
         </>
       }
     >
-      <strong>Not saved.</strong> {functionName === undefined ? '' : `${functionName}: `}
+      <strong>The draft is refused.</strong> {functionName === undefined ? '' : `${functionName}: `}
       {problem.detail}
     </Notice>
   );
 }
 
 function NewerOnServer() {
-  const backend = useBackend();
   const newer = useOpenDocument((open) => open.newer);
   const isUnsaved = useOpenDocument(hasUnsavedChanges);
   if (newer === undefined) return null;
@@ -82,7 +80,7 @@ function NewerOnServer() {
       data-testid="newer-on-server"
       actions={
         <>
-          <Button size="small" onPress={() => void compareWithNewer(backend)}>
+          <Button size="small" onPress={() => void compareWithNewer()}>
             Compare
           </Button>
           <Button size="small" onPress={keepMine}>
@@ -94,8 +92,8 @@ function NewerOnServer() {
         </>
       }
     >
-      <strong>Changed elsewhere.</strong> The server has version {newer.version}, saved after you
-      began.{isUnsaved && ' Your changes are still here.'}
+      <strong>Changed elsewhere.</strong> The server has version {newer.version}, published after
+      you began.{isUnsaved && ' Your changes are still here.'}
     </Notice>
   );
 }
@@ -110,7 +108,7 @@ export function SaveNotices() {
       {isAtRisk && (
         <Notice tone="danger" data-testid="storage-problem">
           <strong>Your changes are not kept in this browser.</strong> Its storage is full or
-          forbidden. Save before you close or reload this tab.
+          forbidden. Publish before you close or reload this tab.
         </Notice>
       )}
       <NewerOnServer />

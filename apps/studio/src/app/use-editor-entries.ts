@@ -21,7 +21,7 @@ export function useEditorEntries(dag: DagName): ScreenEntries {
   const { next } = usePlaceInView();
   const download = async () => {
     const { downloadDag } = await import('../author/bundles/download-bundle.ts');
-    showNote((await downloadDag(backend, dag)) ?? `Downloaded ${dag} as it is saved.`);
+    showNote((await downloadDag(backend, dag)) ?? `Downloaded ${dag} as it is published.`);
   };
   const [, navigate] = useLocation();
   return () => [

@@ -21,20 +21,23 @@ const closeChanges = () => changeQuery({ changes: undefined });
 export function PastBand({ run }: { readonly run: PastRun }) {
   const backend = useBackend();
   const mayChange = useMayChange();
-  const { invocation, dag, startedAt, ranAs, deleted = false } = run.record;
+  const { invocation, dag, startedAt, ranAs, deleted = false, isDraft = false } = run.record;
   const { changes } = useAddressQuery();
   const isRunning = useRun(shownStatus) === 'running';
   const behind = versionsBehind(run);
-  const isBesideDraft = mayChange && dag !== undefined && behind === 0 && !deleted;
+  const isBesideDraft = mayChange && dag !== undefined && behind === 0 && !deleted && !isDraft;
   return (
     <section className={styles['band']} aria-label="This run" data-region>
       <History size={16} aria-hidden />
       <p>
         <strong>As it ran at {timeText(startedAt, nowOf(backend))}</strong>
-        {` · version ${(run.program.dag ?? run.program.functions[0])?.version}`}
+        {isDraft
+          ? ' · a draft'
+          : ` · version ${(run.program.dag ?? run.program.functions[0])?.version}`}
+        {run.record.isDryRun === true && ' · wrote nothing'}
         {ranAs !== undefined && ` · then called ${ranAs}`}
         {deleted && ' · deleted since'}
-        {isBesideDraft && ' · without your unsaved changes'}
+        {isBesideDraft && ' · without your draft'}
         {' · read-only'}
       </p>
       {behind > 0 && (

@@ -84,13 +84,16 @@ function OfFunction({
 
 export function RunChanges({ run: { record, program } }: { readonly run: PastRun }) {
   const edited = program.functions.filter(
-    (ran) => ran.current === undefined || functionBehind(ran) > 0,
+    (ran) => ran.version > 0 && (ran.current === undefined || functionBehind(ran) > 0),
   );
   return (
     <div className={page['stack']}>
-      {program.dag !== undefined && record.dag !== undefined && record.deleted !== true && (
-        <OfDag name={record.dag} ran={program.dag} edited={edited.map(({ name }) => name)} />
-      )}
+      {program.dag !== undefined &&
+        program.dag.version > 0 &&
+        record.dag !== undefined &&
+        record.deleted !== true && (
+          <OfDag name={record.dag} ran={program.dag} edited={edited.map(({ name }) => name)} />
+        )}
       {edited.map((ran) =>
         ran.current === undefined ? (
           <p key={ran.name}>Function {ran.name} has been deleted.</p>

@@ -9,14 +9,34 @@ import { type Backend, useBackend } from '../../base/backend/backend.ts';
 import { placeNodes } from '../../author/canvas/layout/tidy.ts';
 import { documentStore } from '../../base/document/document-store.ts';
 import { hasDraft, openDocument } from '../../base/document/open-document.ts';
-import { functionStoreOf, loadFunctions } from '../../base/document/function-store.ts';
+import { functionStoreOf, loadFunctions, sameCode } from '../../base/document/function-store.ts';
+import { fromDagBody, sameDocument } from '../../base/document/document.ts';
+import { hasChanges, readStored } from '../../base/document/stored-document.ts';
+import { currentDocument } from '../../base/document/undo-history.ts';
 import { isOwnRun } from '../../base/run/form/own-run.ts';
 import { loadPastRun, type PastRun, versionsBehind } from '../../base/backend/past-run.ts';
 
-function differsFromEditor(backend: Backend, run: PastRun): boolean {
+function ranEditorsDraft(backend: Backend, { record, program }: PastRun): boolean {
+  const { drafts } = functionStoreOf(backend).getState();
+  const stored = readStored(record.dag ?? '');
+  return (
+    stored !== undefined &&
+    program.dag !== undefined &&
+    (program.dag.version === 0
+      ? sameDocument(fromDagBody(program.dag), currentDocument(stored.history))
+      : !hasChanges(stored)) &&
+    program.functions.every((ran) =>
+      ran.version === 0 ? sameCode(drafts.get(ran.name), ran) : !drafts.has(ran.name),
+    )
+  );
+}
+
+/** @param wantsCode the address asks for the code that ran, also if this tab has started the run */
+function differsFromEditor(backend: Backend, run: PastRun, wantsCode: boolean): boolean {
   const { record, program } = run;
   if (record.dag === undefined || record.deleted === true || versionsBehind(run) > 0) return true;
-  if (isOwnRun(record.invocation)) return false;
+  if (isOwnRun(record.invocation) && !wantsCode) return false;
+  if (record.isDraft === true) return !ranEditorsDraft(backend, run);
   const { drafts } = functionStoreOf(backend).getState();
   return hasDraft(record.dag) || program.functions.some(({ name }) => drafts.has(name));
 }
@@ -28,7 +48,11 @@ function catchUpWith(backend: Backend, { record, program }: PastRun): void {
   if (name === record.dag && saved !== undefined && saved.version < (record.dagVersion ?? 0)) {
     void openDocument(backend, name, placeNodes);
   }
-  if (program.functions.some((ran) => ran.version !== functions?.get(ran.name)?.version))
+  if (
+    program.functions.some(
+      ({ name, version }) => version > 0 && version !== functions?.get(name)?.version,
+    )
+  )
     void loadFunctions(backend);
 }
 
@@ -49,7 +73,8 @@ export function usePastRun(
 ): Decision | undefined {
   const backend = useBackend();
   const [decision, setDecision] = useState<Decision>();
-  const wantsChanges = useSearchParams()[0].has('changes');
+  const [query] = useSearchParams();
+  const [wantsChanges, wantsCode] = [query.has('changes'), query.has('draft')];
   if (invocation === undefined && decision !== EDITOR) setDecision(EDITOR);
   const decide = useEffectEvent((next: Decision) => setDecision({ ...next, requestedAs: dag }));
   useEffect(() => {
@@ -58,7 +83,7 @@ export function usePastRun(
     void loadPastRun(backend, invocation).then((response) => {
       if (!isCurrent) return;
       const next = response.ok
-        ? { run: response.value, isPast: differsFromEditor(backend, response.value) }
+        ? { run: response.value, isPast: differsFromEditor(backend, response.value, wantsCode) }
         : EDITOR;
       if (response.ok && !next.isPast) catchUpWith(backend, response.value);
       decide(next);
@@ -66,6 +91,6 @@ export function usePastRun(
     return () => {
       isCurrent = false;
     };
-  }, [backend, invocation, wantsChanges]);
+  }, [backend, invocation, wantsChanges, wantsCode]);
   return decision;
 }

@@ -45,7 +45,7 @@ export function DagSettings({ dag, onClose }: DagSettingsProps) {
         />
       </div>
       <ObjectiveFields form={form} onChange={setForm} />
-      <p>They hold for all callers once you save or run the DAG.</p>
+      <p>They hold for all callers once you publish the DAG.</p>
     </ActionDialog>
   );
 }

@@ -6,7 +6,8 @@ import { useRun } from '../../base/backend/run-store.ts';
 import { useOpenDocument } from '../../base/document/document-store.ts';
 import { useFunctions } from '../../base/document/function-store.ts';
 
-const laterVersions = (ran = Infinity, saved = 0): number => Math.max(0, saved - ran);
+/** A draft has the version 0. */
+const laterVersions = (ran = 0, saved = 0): number => (ran === 0 ? 0 : Math.max(0, saved - ran));
 
 /** Only the server knows which saves changed something. `undefined` until it has answered. */
 export function useOutdatedRun(): PastRun | undefined {

@@ -85,13 +85,16 @@ function useDraggedPlaces() {
   return { dragged, follow, finish };
 }
 
-/** Saving a DAG does not save its sub-DAGs, so a run would pass over their drafts unnoticed. */
+/** A run brings only the open DAG, and would pass over the drafts of its sub-DAGs unnoticed. */
 const subDagDrafts = (document: DagDocument) =>
   dagsCalledBy(document)
     .filter(hasDraft)
     .map(
       (dag) =>
-        [calleeKey({ dag }), `${dag} has unsaved changes. Runs use its saved version.`] as const,
+        [
+          calleeKey({ dag }),
+          `${dag} has a draft. Runs of this DAG use its published version.`,
+        ] as const,
     );
 
 export function useCanvasFlow() {

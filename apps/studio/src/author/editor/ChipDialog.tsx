@@ -79,7 +79,7 @@ function NewPackage({ saved, code, onClose }: Props) {
     <ActionDialog title="Add a package" action="Import" perform={perform} onClose={onClose}>
       <Field
         label="Name on npm"
-        hint="This writes its import. Saving the function installs it."
+        hint="This writes its import. The next run installs it."
         placeholder="zod"
         isMono
         autoFocus

@@ -22,7 +22,9 @@ import { FunctionChips } from './FunctionChips.tsx';
 import { loadCodeEditor } from './load-code-editor.ts';
 import { detailWithFile, type SourceProblem, sourceProblemOf } from './source-problem.ts';
 import { FunctionMenu } from '../library/FunctionMenu.tsx';
-import { saveFunction } from '../saving/save.ts';
+import { discard } from '../saving/editor-draft.ts';
+import { checkTyped } from '../saving/function-drafts.ts';
+import { compareFunction, publishFunction } from '../saving/publish.ts';
 import styles from './FunctionEditor.module.css';
 
 const CodeEditor = lazy(loadCodeEditor);
@@ -79,7 +81,9 @@ function NewerCode({ name }: { readonly name: FunctionName }) {
         actions={
           <Button
             size="small"
-            onPress={() => void (isDirty ? saveFunction(backend, name) : loadSource(backend, name))}
+            onPress={() =>
+              void (isDirty ? compareFunction(backend, name) : loadSource(backend, name))
+            }
           >
             {isDirty ? 'Compare' : 'Show it'}
           </Button>
@@ -95,25 +99,39 @@ function SaveState({ name }: { readonly name: FunctionName }) {
   const backend = useBackend();
   const isDirty = useFunctions((state) => state.drafts.has(name));
   const version = useFunctions((state) => state.details.get(name)?.version);
-  const [isSaving, setSaving] = useState(false);
-  async function save() {
-    setSaving(true);
-    await saveFunction(backend, name);
-    setSaving(false);
+  const [isPublishing, setPublishing] = useState(false);
+  // Closing the editor with a key takes the focus away without an event.
+  useEffect(() => () => void checkTyped(backend, name), [backend, name]);
+  async function publish() {
+    setPublishing(true);
+    await publishFunction(backend, name);
+    setPublishing(false);
   }
-  const saved = version === undefined ? 'Saved' : `Saved, v${version}`;
+  const published = version === undefined ? 'Published' : `Published, v${version}`;
   return (
-    <Button
-      size="small"
-      variant={isDirty ? 'outline' : 'plain'}
-      isDisabled={!isDirty}
-      isPending={isSaving}
-      data-testid="save-function"
-      onPress={() => void save()}
-    >
-      {isDirty ? null : <Check size={14} aria-hidden />}
-      {isDirty ? 'Save function' : saved}
-    </Button>
+    <>
+      {isDirty && (
+        <Button
+          size="small"
+          variant="plain"
+          data-testid="discard-function"
+          onPress={() => void discard(backend, name)}
+        >
+          Discard
+        </Button>
+      )}
+      <Button
+        size="small"
+        variant={isDirty ? 'outline' : 'plain'}
+        isDisabled={!isDirty}
+        isPending={isPublishing}
+        data-testid="save-function"
+        onPress={() => void publish()}
+      >
+        {isDirty ? null : <Check size={14} aria-hidden />}
+        {isDirty ? 'Publish function…' : published}
+      </Button>
+    </>
   );
 }
 
@@ -162,7 +180,13 @@ export function FunctionEditor({ name, thrown }: FunctionEditorProps) {
           </Notice>
         </div>
       )}
-      <div className={styles['code']}>
+      <div
+        className={styles['code']}
+        onBlur={() => {
+          // Somebody who only switches the window may be in the middle of a line.
+          if (document.hasFocus()) void checkTyped(backend, name);
+        }}
+      >
         <Suspense fallback={<pre className={styles['plain']}>{source.source}</pre>}>
           <CodeEditor
             key={name}

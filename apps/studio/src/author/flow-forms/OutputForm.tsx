@@ -91,7 +91,7 @@ function Targets({ node, output }: OutputProps) {
     <section className={styles['section']}>
       <h3 className={styles['heading']}>To</h3>
       {edges.length === 0 && (
-        <p className={styles['quiet']}>Nowhere yet. An output without an edge is not saved.</p>
+        <p className={styles['quiet']}>Nowhere yet. An output without an edge is not published.</p>
       )}
       {edges.map((edge) => {
         const label = `Disconnect ${node} from ${edge.to}`;

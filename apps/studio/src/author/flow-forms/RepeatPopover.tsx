@@ -45,7 +45,7 @@ export function RepeatPopover({ backEdge }: { readonly backEdge: DagEdge }) {
             onSubmit={() => void submit()}
           />
           <p>
-            {ids.length > 1 && 'The nodes move into a new DAG, which is saved now. '}
+            {ids.length > 1 && 'The nodes move into a new DAG, which is published now. '}
             {backEdge.parameter !== undefined && (
               <>
                 Each further round gets the last result as <code>{backEdge.parameter}</code>.{' '}

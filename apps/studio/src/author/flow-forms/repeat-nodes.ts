@@ -44,7 +44,7 @@ export async function repeatNodes(
   if (!saved.ok) return saved.problem.detail;
   await loadDags(backend);
   if (getDocument() !== document)
-    return `The nodes are saved as ${dag}, but this DAG has changed meanwhile.`;
+    return `The nodes are published as ${dag}, but this DAG has changed meanwhile.`;
   const id = unusedNodeId(document, 'round');
   performGesture(
     `Repeat ${loop.nodes.length} nodes`,

@@ -24,7 +24,7 @@ function LibraryItemView({ summary, onAdd, onOpen }: LibraryItemProps) {
   const isOpen = useStore(selectionStore, (selection) => selection.openFunction === name);
   const hasDraft = useFunctions((state) => state.drafts.has(name));
   const hasProblem = useFunctions((state) => state.problems.get(name)?.['line'] !== undefined);
-  const state = hasProblem ? 'does not parse' : hasDraft ? 'not saved' : undefined;
+  const state = hasProblem ? 'does not parse' : hasDraft ? 'draft' : undefined;
   return (
     <li className={styles['item']} data-open={isOpen}>
       <div

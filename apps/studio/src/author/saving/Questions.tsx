@@ -1,21 +1,20 @@
-/** The dialogs that a save may need: a version conflict, or DAGs that would break. */
+/** The dialogs of a draft: a version conflict, publishing and discarding. */
 import { useStore } from 'zustand';
 import { Button } from '../../base/ui/Button.tsx';
 import { Dialog } from '../../base/ui/Dialog.tsx';
-import { renamedNames } from '../../base/document/renamed-names.ts';
-import { countText } from '../../base/text/format-amount.ts';
 import { SideBySide } from '../../base/diff/SideBySide.tsx';
+import { PublishDialog } from './PublishDialog.tsx';
 import {
-  type BreaksQuestion,
+  type Choice,
   type ConflictQuestion,
+  type DiscardQuestion,
   questionStore,
-  type SaveChoice,
 } from './question-store.ts';
 import styles from '../../base/ui/Dialog.module.css';
 
 interface Asking<Question> {
   readonly question: Question;
-  readonly choose: (choice: SaveChoice) => void;
+  readonly choose: (choice: Choice) => void;
 }
 
 function Conflict({ question: { name, mine, theirs }, choose }: Asking<ConflictQuestion>) {
@@ -34,18 +33,18 @@ function Conflict({ question: { name, mine, theirs }, choose }: Asking<ConflictQ
         <>
           <Button onPress={() => choose('cancel')}>Cancel</Button>
           {!isDeleted && <Button onPress={() => choose('take-theirs')}>Take the server’s</Button>}
-          <Button variant="primary" onPress={() => choose('save')}>
-            Keep mine and save
+          <Button variant="primary" onPress={() => choose('confirm')}>
+            Keep mine
           </Button>
         </>
       }
     >
       {isDeleted ? (
-        <p>Yours is still here. Saving it creates {name} again.</p>
+        <p>Yours is still here. Publishing it creates {name} again.</p>
       ) : (
         <div className={styles['form']}>
           <p>
-            Yours is not saved. If you keep it, the other stays under Versions. To combine the two,
+            Yours is a draft. If you publish it, the other stays under Versions. To combine the two,
             cancel and edit yours.
           </p>
           <SideBySide
@@ -60,39 +59,25 @@ function Conflict({ question: { name, mine, theirs }, choose }: Asking<ConflictQ
   );
 }
 
-function Breaks({ question: { name, before, after, dags }, choose }: Asking<BreaksQuestion>) {
-  const canFollow = renamedNames(before, after).size > 0;
+function Discard({ question: { names }, choose }: Asking<DiscardQuestion>) {
   return (
     <Dialog
-      title={`Saving ${name} breaks ${countText(dags.length, 'DAG')}`}
+      title="Discard the draft?"
       isOpen
       onClose={() => choose('cancel')}
       actions={
         <>
           <Button onPress={() => choose('cancel')}>Cancel</Button>
-          <Button variant="danger" onPress={() => choose('save')}>
-            Save anyway
+          <Button variant="danger" onPress={() => choose('confirm')}>
+            Discard
           </Button>
-          {canFollow && (
-            <Button variant="primary" onPress={() => choose('save-and-update')}>
-              Save and update
-            </Button>
-          )}
         </>
       }
     >
-      <div className={styles['form']}>
-        <p>
-          Its parameters change from <code>({before.join(', ')})</code> to{' '}
-          <code>({after.join(', ')})</code>. That no longer fits <strong>{dags.join(', ')}</strong>.
-        </p>
-        {canFollow && (
-          <p>
-            Updating moves the connections there to the new names. Programs that pass arguments by
-            the old names have to be changed by hand.
-          </p>
-        )}
-      </div>
+      <p>
+        Your changes to <strong>{names.join(', ')}</strong> are lost, and you see what is published.
+        The runs of the draft keep their code.
+      </p>
     </Dialog>
   );
 }
@@ -101,9 +86,10 @@ export function Questions() {
   const pending = useStore(questionStore);
   if (pending === undefined) return null;
   const { question, choose } = pending;
+  if (question.kind === 'publish') return <PublishDialog question={question} choose={choose} />;
   return question.kind === 'conflict' ? (
     <Conflict question={question} choose={choose} />
   ) : (
-    <Breaks question={question} choose={choose} />
+    <Discard question={question} choose={choose} />
   );
 }

@@ -11,9 +11,14 @@ import { moveDocument } from '../../base/document/rename-document.ts';
 import { renamedNames } from '../../base/document/renamed-names.ts';
 import { compareWithServer } from '../../base/document/save-document.ts';
 import { selectionStore } from '../../base/document/selection-store.ts';
-import { functionStoreOf, loadFunctionList } from '../../base/document/function-store.ts';
+import {
+  draftedFunctions,
+  functionStoreOf,
+  loadFunctionList,
+  portsDiffer,
+} from '../../base/document/function-store.ts';
 import { dagAddress } from '../../base/address/addresses.ts';
-import { followInFields } from './follow-parameters.ts';
+import { followInFields, followInOpenDocument } from './follow-parameters.ts';
 import { hasOwnDraft } from '../../base/document/stored-document.ts';
 
 /** The functions on the canvas, and the one that is open beside it. */
@@ -45,17 +50,23 @@ async function catchUpWithFunctions(backend: Backend): Promise<void> {
   }
 }
 
-// Makes typed arguments follow renamed parameters, whichever response brings the signature. Subscribes
-// once.
+/**
+ * Makes typed arguments follow renamed parameters, whichever response brings the signature. Edges follow only
+ * this tab's drafts. Subscribes once.
+ */
 export const followSignatures = perBackend((backend) =>
-  functionStoreOf(backend).subscribe(({ functions }, before) => {
-    if (functions === before.functions) return;
+  functionStoreOf(backend).subscribe((now, before) => {
+    if (!portsDiffer(now, before)) return;
+    const [later, earlier] = [draftedFunctions(now), draftedFunctions(before)];
     for (const name of shownFunctions()) {
       const names = renamedNames(
-        before.functions?.get(name)?.parameters ?? [],
-        functions?.get(name)?.parameters ?? [],
+        earlier?.get(name)?.parameters ?? [],
+        later?.get(name)?.parameters ?? [],
       );
-      followInFields(documentStore.getState().name, getDocument(), { function: name, names });
+      const renames = { function: name, names };
+      followInFields(documentStore.getState().name, getDocument(), renames);
+      if (now.drafts.get(name)?.signature !== before.drafts.get(name)?.signature)
+        followInOpenDocument(renames);
     }
   }),
 );
@@ -63,7 +74,7 @@ export const followSignatures = perBackend((backend) =>
 export async function catchUp(backend: Backend): Promise<void> {
   await catchUpWithFunctions(backend);
   const open = documentStore.getState();
-  // Somebody else's DAG of the same name only matters when this one is first saved.
+  // Somebody else's DAG of the same name only matters when this one is first published.
   if (open.saved === undefined) return;
   const found = await fetchDag(backend, open.name, open);
   if (!found.ok || documentStore.getState().saved !== open.saved) return;

@@ -1,7 +1,5 @@
 /** Renamed parameters of a function, in connections and in typed arguments. */
-import { type ApiResult, ifUnchanged, listDags, putDag } from '@stormglass/client';
 import type { DagEdge, DagName, DagNode, FunctionName, NodeId } from '@stormglass/core';
-import type { Backend } from '../../base/backend/backend.ts';
 import { documentStore, persistDocument } from '../../base/document/document-store.ts';
 import {
   type DagDocument,
@@ -52,11 +50,16 @@ function inOptions<T extends NodeOptions>(options: T, { names }: ParameterRename
 const inNode = <T extends DagNode>(node: T, renames: ParameterRenames): T =>
   node.function === renames.function ? inOptions(node, renames) : node;
 
-const inGraph = <T extends Graph>(graph: T, renames: ParameterRenames): T => ({
+export const inGraph = <T extends Graph>(graph: T, renames: ParameterRenames): T => ({
   ...graph,
   nodes: graph.nodes.map((node) => inNode(node, renames)),
   edges: graph.edges.map((edge) => inEdge(graph, edge, renames)),
 });
+
+/** Whether the graph names one of the renamed parameters. */
+export const isAffected = (graph: Graph, renames: ParameterRenames): boolean =>
+  graph.edges.some((edge) => inEdge(graph, edge, renames) !== edge) ||
+  graph.nodes.some((node) => inNode(node, renames) !== node);
 
 export function followInFields(dag: DagName, graph: Graph, renames: ParameterRenames): void {
   if (renames.names.size === 0 || graph.nodes.every((node) => node.function !== renames.function))
@@ -72,7 +75,8 @@ export function followInFields(dag: DagName, graph: Graph, renames: ParameterRen
 }
 
 /** The whole log is rewritten: undo must not bring back a connection to a name that is gone. */
-function followInOpenDocument(renames: ParameterRenames): void {
+export function followInOpenDocument(renames: ParameterRenames): void {
+  if (renames.names.size === 0) return;
   const { history } = documentStore.getState();
   documentStore.setState({
     history: rewriteHistory(history, inGraph(history.base, renames), (command, document) => {
@@ -88,43 +92,4 @@ function followInOpenDocument(renames: ParameterRenames): void {
     }),
   });
   persistDocument(documentStore.getState());
-}
-
-/**
- * Applies the renames in this tab, and on the server to the open DAG and `others`. Unsaved changes stay
- * unsaved.
- */
-export async function followParameters(
-  backend: Backend,
-  renames: ParameterRenames,
-  others: readonly DagName[],
-): Promise<ApiResult<unknown>> {
-  const { name } = documentStore.getState();
-  followInOpenDocument(renames);
-  const dags = await listDags(backend);
-  let outcome: ApiResult<unknown> = dags;
-  for (const dag of dags.ok ? dags.value : []) {
-    const isOpen = dag.name === name;
-    if (!isOpen) followInFields(dag.name, dag, renames);
-    if (!isOpen && !others.includes(dag.name)) continue;
-    const isSame =
-      dag.edges.every((edge) => inEdge(dag, edge, renames) === edge) &&
-      dag.nodes.every((node) => inNode(node, renames) === node);
-    if (isSame) continue;
-    const response = await putDag(backend, dag.name, inGraph(dag, renames), ifUnchanged(dag));
-    const open = documentStore.getState();
-    if (response.ok && open.name === dag.name && open.saved !== undefined) {
-      documentStore.setState({
-        saved: { document: inGraph(open.saved.document, renames), version: response.value.version },
-      });
-      persistDocument(documentStore.getState());
-    } else if (!response.ok && !isOpen) {
-      const detail = `The DAG ${dag.name} could not follow the saved ${renames.function}. ${response.problem.detail}`;
-      outcome = {
-        ok: false,
-        problem: { ...response.problem, detail, function: undefined, node: undefined },
-      };
-    }
-  }
-  return outcome;
 }

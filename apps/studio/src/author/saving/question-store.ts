@@ -1,6 +1,6 @@
-/** The question to the user on which a save is waiting. */
-import type { DagName } from '@stormglass/core';
+/** The question to the user on which publishing or discarding is waiting. */
 import { createStore } from 'zustand/vanilla';
+import type { Publication } from './publication.ts';
 
 export interface ConflictQuestion {
   readonly kind: 'conflict';
@@ -10,27 +10,28 @@ export interface ConflictQuestion {
   readonly theirs: { readonly version: number; readonly text: string } | undefined;
 }
 
-export interface BreaksQuestion {
-  readonly kind: 'breaks';
-  readonly name: string;
-  readonly before: readonly string[];
-  readonly after: readonly string[];
-  readonly dags: readonly DagName[];
+export interface PublishQuestion extends Publication {
+  readonly kind: 'publish';
 }
 
-type Question = ConflictQuestion | BreaksQuestion;
+export interface DiscardQuestion {
+  readonly kind: 'discard';
+  readonly names: readonly string[];
+}
 
-export type SaveChoice = 'cancel' | 'save' | 'take-theirs' | 'save-and-update';
+type Question = ConflictQuestion | PublishQuestion | DiscardQuestion;
+
+export type Choice = 'cancel' | 'confirm' | 'take-theirs';
 
 interface Pending {
   readonly question: Question;
-  readonly choose: (choice: SaveChoice) => void;
+  readonly choose: (choice: Choice) => void;
 }
 
 export const questionStore = createStore<Pending | undefined>(() => undefined);
 
-export async function promptUser(question: Question): Promise<SaveChoice> {
-  const choice = await new Promise<SaveChoice>((choose) =>
+export async function promptUser(question: Question): Promise<Choice> {
+  const choice = await new Promise<Choice>((choose) =>
     questionStore.setState({ question, choose }, true),
   );
   questionStore.setState(undefined, true);

@@ -1,8 +1,8 @@
 /** Short texts about a trigger and its runs. Pure. */
-import type { InvocationStatus, ScheduleTrigger, TriggerDetail } from '@stormglass/contract';
+import type { InvocationStatus, TriggerDetail } from '@stormglass/contract';
 import type { Subject } from '../../base/address/addresses.ts';
-import { ageText, ttlText } from '../../base/text/format-amount.ts';
-import { timeText } from '../../base/text/time-text.ts';
+import { ageText } from '../../base/text/format-amount.ts';
+import { scheduleText } from '../../base/text/schedule-text.ts';
 
 export const targetOf = (trigger: Pick<TriggerDetail, 'dag' | 'function'>): Subject =>
   trigger.dag === undefined
@@ -11,33 +11,6 @@ export const targetOf = (trigger: Pick<TriggerDetail, 'dag' | 'function'>): Subj
 
 export const targetText = ({ kind, name }: Subject): string =>
   kind === 'dag' ? name : `${name}()`;
-
-const DAYS = new Map([
-  ['*', 'daily'],
-  ['1-5', 'weekdays'],
-  ['0,6', 'weekends'],
-  ['6,0', 'weekends'],
-  ...['Sun', 'Mon', 'Tues', 'Wednes', 'Thurs', 'Fri', 'Satur', 'Sun'].map(
-    (day, number) => [String(number), `${day}days`] as const,
-  ),
-]);
-const AT_ONE_TIME = /^(?<minute>\d\d?) (?<hour>\d\d?) \* \* (?<days>\S+)$/u;
-
-/** Words for one time of day on common days; any other expression stays as it is. */
-function cronText(cron: string): string {
-  const { minute = '', hour = '', days = '' } = AT_ONE_TIME.exec(cron.trim())?.groups ?? {};
-  const words = DAYS.get(days);
-  return words === undefined
-    ? cron
-    : `${words} ${hour.padStart(2, '0')}:${minute.padStart(2, '0')}`;
-}
-
-function scheduleText(schedule: ScheduleTrigger, now: Date): string {
-  if ('cron' in schedule) return cronText(schedule.cron);
-  return 'everyMs' in schedule
-    ? `every ${ttlText(schedule.everyMs)}`
-    : `once, ${timeText(schedule.at, now)}`;
-}
 
 /** `POST /orders`, `weekdays 07:00` */
 export const triggerText = ({ http, schedule }: TriggerDetail, now: Date): string =>

@@ -62,7 +62,7 @@ export function RestoreVersion<T extends Definition>({
       ) : (
         <p>
           {deleted === undefined
-            ? 'It is saved as a new version; the others, and your unsaved changes, stay.'
+            ? 'It is published as a new version; the others, and your draft, stay.'
             : `The name has been taken since: this becomes the newest version of today’s ${name}.`}{' '}
           {of.caution}
         </p>

@@ -23,12 +23,12 @@ export async function loadPastRun(
     : program;
 }
 
-/** How many versions of a function have changed something since it ran. */
+/** How many versions of a function have changed something since it ran. A draft follows no version. */
 export const functionBehind = ({
   version,
   current,
 }: InvocationProgram['functions'][number]): number =>
-  current === undefined ? 0 : (current.behind ?? current.version - version);
+  current === undefined || version === 0 ? 0 : (current.behind ?? current.version - version);
 
 /** How many versions of the DAG and its functions have changed something since the run, in total. */
 export const versionsBehind = ({ record, program }: PastRun): number =>

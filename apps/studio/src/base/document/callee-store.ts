@@ -6,7 +6,7 @@ import { useEffect } from 'react';
 import { createStore, useStore } from 'zustand';
 import { type Backend, perBackend, useBackend } from '../backend/backend.ts';
 import { type Callees, calleesOf, type Dags } from './callees.ts';
-import { functionStoreOf } from './function-store.ts';
+import { draftedFunctions, functionStoreOf, portsDiffer } from './function-store.ts';
 
 interface CalleeState {
   /** `undefined` until they have loaded. */
@@ -16,14 +16,14 @@ interface CalleeState {
 }
 
 const stateOf = (backend: Backend, dags: Dags | undefined): CalleeState => {
-  const { functions } = functionStoreOf(backend).getState();
+  const functions = draftedFunctions(functionStoreOf(backend).getState());
   return { dags, callees: functions && calleesOf(functions, dags) };
 };
 
 const calleeStoreOf = perBackend((backend) => {
   const store = createStore(() => stateOf(backend, undefined));
-  functionStoreOf(backend).subscribe(({ functions }, before) => {
-    if (functions !== before.functions) store.setState(({ dags }) => stateOf(backend, dags));
+  functionStoreOf(backend).subscribe((now, before) => {
+    if (portsDiffer(now, before)) store.setState(({ dags }) => stateOf(backend, dags));
   });
   return store;
 });

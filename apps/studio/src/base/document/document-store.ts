@@ -34,7 +34,7 @@ export interface OpenDocument {
   readonly history: UndoHistory;
   readonly saved: SavedRevision | undefined;
   readonly isSaving: boolean;
-  /** Why the last save was refused; cleared by the next edit or save. */
+  /** Why the draft was refused; cleared by the next edit, run or publishing. */
   readonly saveProblem: Problem | undefined;
   /** The server's version, if another client has saved since this browser last did. */
   readonly newer: DagDetail | undefined;
@@ -106,6 +106,16 @@ export function takeNewer(): void {
   followNodeRenames(documentStore.getState().name, getDocument(), document);
   const saved = { document, version: newer.version };
   documentStore.setState({ history: startHistory(document), saved, newer: undefined });
+  persistDocument(documentStore.getState());
+}
+
+/** Goes back to the published DAG, and forgets the undo history. */
+export function discardChanges(): void {
+  takeNewer();
+  const { name, saved } = documentStore.getState();
+  if (saved === undefined) return;
+  followNodeRenames(name, getDocument(), saved.document);
+  documentStore.setState({ history: startHistory(saved.document), saveProblem: undefined });
   persistDocument(documentStore.getState());
 }
 

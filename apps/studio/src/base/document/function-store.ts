@@ -1,5 +1,5 @@
 /**
- * The functions on the server, and the source that this browser has changed but not saved yet.
+ * The functions on the server, and the source that this browser has changed but not published yet.
  */
 import { type ApiResult, getFunction, listFunctions } from '@stormglass/client';
 import type { FunctionDetail, FunctionSummary, Problem } from '@stormglass/contract';
@@ -7,7 +7,8 @@ import type { FunctionName } from '@stormglass/core';
 import { createStore, useStore } from 'zustand';
 import { type Backend, perBackend, useBackend } from '../backend/backend.ts';
 import { draftStorage } from '../storage/draft-storage.ts';
-import { isRecord } from './stored-document.ts';
+import type { Callee } from './callees.ts';
+import { isRecord, isTexts } from './stored-document.ts';
 
 export type Language = FunctionSummary['language'];
 
@@ -19,6 +20,10 @@ export interface FunctionCode {
 export interface FunctionDraft extends FunctionCode {
   /** The server's code when editing began, for conflict detection. Absent if unknown. */
   readonly base?: FunctionCode | undefined;
+  /** The parameters of the last text that the server has accepted. The canvas shows them as ports. */
+  readonly signature?: Callee | undefined;
+  /** That text is this one. */
+  readonly isChecked?: boolean;
 }
 
 export const sameCode = (a: FunctionCode | undefined, b: FunctionCode | undefined): boolean =>
@@ -31,11 +36,12 @@ export interface FunctionState {
   readonly listProblem: Problem | undefined;
   readonly details: ReadonlyMap<FunctionName, FunctionDetail>;
   readonly drafts: ReadonlyMap<FunctionName, FunctionDraft>;
-  /** Why the last save of a function was refused. */
+  /** Why the server has refused a function's draft. */
   readonly problems: ReadonlyMap<FunctionName, Problem>;
 }
 
 const DRAFT_PREFIX = 'stormglass.draft.';
+const STORED_FIELDS = 'source language base signature parameters optional usesCloud'.split(' ');
 
 export const functionStoreOf = perBackend(() =>
   createStore<FunctionState>(() => ({
@@ -62,7 +68,15 @@ const withEntry = <V>(map: ReadonlyMap<string, V>, key: string, value: V): Reado
 function parseCode(value: unknown): FunctionDraft | undefined {
   if (!isRecord(value) || typeof value['source'] !== 'string') return undefined;
   const language = value['language'] === 'typescript' ? 'typescript' : 'javascript';
-  return { source: value['source'], language, base: parseCode(value['base']) };
+  const signature = parseSignature(value['signature']);
+  return { source: value['source'], language, base: parseCode(value['base']), signature };
+}
+
+function parseSignature(value: unknown): Callee | undefined {
+  const { parameters, optional, usesCloud } = isRecord(value) ? value : {};
+  return isTexts(parameters) && isTexts(optional)
+    ? { parameters, optional, usesCloud: usesCloud === true }
+    : undefined;
 }
 
 function parseDraft(text: string | undefined): FunctionDraft | undefined {
@@ -89,11 +103,7 @@ export function setDraft(
   draft: FunctionDraft | undefined,
 ): void {
   if (draft === undefined) draftStorage.remove(DRAFT_PREFIX + name);
-  else
-    draftStorage.writeUnsaved(
-      DRAFT_PREFIX + name,
-      JSON.stringify(draft, ['source', 'language', 'base']),
-    );
+  else draftStorage.writeUnsaved(DRAFT_PREFIX + name, JSON.stringify(draft, STORED_FIELDS));
   functionStoreOf(backend).setState(({ drafts, problems }) => ({
     drafts: draft === undefined ? without(drafts, name) : withEntry(drafts, name, draft),
     problems: problems.has(name) ? without(problems, name) : problems,
@@ -167,9 +177,31 @@ export function editFunction(
 ): void {
   const { details, drafts } = functionStoreOf(backend).getState();
   const saved = details.get(name);
-  const draft = { source, language, base: drafts.has(name) ? drafts.get(name)?.base : saved };
+  const before = drafts.get(name);
+  const draft = {
+    source,
+    language,
+    base: before ? before.base : saved,
+    signature: before?.signature,
+  };
   setDraft(backend, name, sameCode(saved, draft) ? undefined : draft);
 }
+
+/** The published functions, with the parameters of their drafts. */
+export function draftedFunctions({ functions, drafts }: FunctionState) {
+  if (functions === undefined || drafts.size === 0) return functions;
+  const signatures = [...drafts].flatMap(([name, { signature }]) =>
+    signature === undefined ? [] : [[name, signature] as const],
+  );
+  return new Map<FunctionName, Callee>([...functions, ...signatures]);
+}
+
+/** Whether the ports of a function may differ between the two states. Typing alone changes none. */
+export const portsDiffer = (now: FunctionState, before: FunctionState): boolean =>
+  now.functions !== before.functions ||
+  [...now.drafts.keys(), ...before.drafts.keys()].some(
+    (name) => now.drafts.get(name)?.signature !== before.drafts.get(name)?.signature,
+  );
 
 export const noteRefusal = (backend: Backend, name: FunctionName, problem: Problem): void =>
   functionStoreOf(backend).setState(({ problems }) => ({

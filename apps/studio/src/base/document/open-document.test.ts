@@ -14,7 +14,7 @@ import {
 } from './document-store.ts';
 import { createDocument, openDocument } from './open-document.ts';
 import { renameDocument } from './rename-document.ts';
-import { saveDocument } from './save-document.ts';
+import { compareWithServer } from './save-document.ts';
 import { memoryStorage } from '../storage/testkit/memory-storage.ts';
 
 /** A fake of the server's DAG routes (docs/http.md). */
@@ -31,7 +31,6 @@ function dagServer() {
   const respond = (url: string, init: { method: string; body: string }): Response => {
     if (!isUp) throw new TypeError('Failed to fetch');
     const name = url.slice(url.lastIndexOf('/') + 1);
-    if (init.method === 'PUT') return answer(200, put(name, JSON.parse(init.body)));
     if (init.method === 'PATCH') {
       const renamed: DagDetail = { ...dags.get(name), ...JSON.parse(init.body) };
       dags.delete(name);
@@ -148,18 +147,21 @@ describe('when someone else saved meanwhile', () => {
     server.put('d', body('a', 'theirs'));
   });
 
-  test('saving is refused, and nothing is overwritten', async () => {
-    expect(await saveDocument(backend)).toBe('changed-elsewhere');
-    expect(server.dags.get('d')?.nodes.map(({ id }) => id)).toStrictEqual(['a', 'theirs']);
+  test('the server’s version is offered, and mine stays', () => {
+    compareWithServer(server.dags.get('d')!);
     expect([nodeIds(), open().newer?.version]).toStrictEqual([['a', 'mine'], 2]);
   });
 
-  test('keeping mine saves mine', async () => {
+  test('keeping mine makes it a draft of the server’s version', async () => {
     await openDocument(backend, 'd', placeNodes);
     keepMine();
-    expect(await saveDocument(backend)).toBe('saved');
-    expect(server.dags.get('d')?.nodes.map(({ id }) => id)).toStrictEqual(['a', 'mine']);
-    expect(hasUnsavedChanges(open())).toBe(false);
+    compareWithServer(server.dags.get('d')!);
+    expect([nodeIds(), open().newer, open().saved?.version]).toStrictEqual([
+      ['a', 'mine'],
+      undefined,
+      2,
+    ]);
+    expect(hasUnsavedChanges(open())).toBe(true);
   });
 
   test('taking the server’s shows it, saved', async () => {

@@ -26,7 +26,8 @@ export function isRecord(value: unknown): value is Readonly<Record<string, unkno
 }
 
 const isText = (value: unknown): value is string => typeof value === 'string';
-const isTexts = (value: unknown): boolean => Array.isArray(value) && value.every(isText);
+export const isTexts = (value: unknown): value is string[] =>
+  Array.isArray(value) && value.every(isText);
 const isPlace = (value: unknown): boolean =>
   isRecord(value) && typeof value['x'] === 'number' && typeof value['y'] === 'number';
 const isTextIfAny = (value: unknown): boolean => value === undefined || isText(value);

@@ -5,7 +5,15 @@ import type { NodeRun } from '@stormglass/contract';
 import type { NodeId } from '@stormglass/core';
 import { type RunState, useRun } from '../backend/run-store.ts';
 import { skipCause } from '../text/skip-cause.ts';
-import { documentOf, documentStore, hasUnsavedChanges, useOpenDocument } from './document-store.ts';
+import {
+  documentOf,
+  documentStore,
+  hasUnsavedChanges,
+  type OpenDocument,
+  useOpenDocument,
+} from './document-store.ts';
+import { toDagBody } from './document.ts';
+import { isRecord } from './stored-document.ts';
 import { idsOverTime } from './node-renames.ts';
 
 /** The node may have been renamed in the editor since it ran. */
@@ -19,11 +27,21 @@ export function runOfNode({ nodes }: RunState, node: NodeId): NodeRun | undefine
 export const useNodeRun = (node: NodeId | undefined): NodeRun | undefined =>
   useRun((state) => (node === undefined ? undefined : runOfNode(state, node)));
 
+function hasEdgesOfRun(
+  open: OpenDocument,
+  { summary, outcome }: Pick<RunState, 'summary' | 'outcome'>,
+): boolean {
+  const drafted = outcome?.draft?.['dag'];
+  return isRecord(drafted)
+    ? JSON.stringify(drafted['edges']) === JSON.stringify(toDagBody(documentOf(open)).edges)
+    : !hasUnsavedChanges(open) && open.saved?.version === summary?.dagVersion;
+}
+
 /** Names conditions only while the open document is the version that ran, since an edit may change them. */
 export function useSkipCause({ skipped }: NodeRun): string | undefined {
   const open = useOpenDocument((now) => skipped && now);
-  return useRun(({ summary, nodes }) =>
-    skipped && open && !hasUnsavedChanges(open) && open.saved?.version === summary?.dagVersion
+  return useRun(({ summary, outcome, nodes }) =>
+    skipped && open && hasEdgesOfRun(open, { summary, outcome })
       ? skipCause(skipped, documentOf(open).edges, (node) => nodes.get(node)?.status)
       : undefined,
   );

@@ -62,7 +62,7 @@ export function SubjectTabs(props: SubjectTabsProps) {
   const hint =
     absence === 'deleted'
       ? `${subject.name} has been deleted. It can be restored from the start page`
-      : 'Save the DAG first';
+      : 'Publish the DAG first';
   return (
     <nav aria-label="Places" className={barTabs}>
       {tabsOf(props, useMayChange()).map(({ id, title, href }) =>

@@ -104,9 +104,7 @@ function CopyForm({ dag, source, targets, person, onClose }: CopyFormProps) {
           already.
         </Notice>
       )}
-      {isUnsaved && (
-        <Notice tone="warning">Your unsaved changes are not copied. Save them first.</Notice>
-      )}
+      {isUnsaved && <Notice tone="warning">Your draft is not copied. Publish it first.</Notice>}
       {problem !== undefined && <Notice tone="warning">{problem.detail}</Notice>}
     </ActionDialog>
   );

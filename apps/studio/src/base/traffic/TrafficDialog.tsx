@@ -1,9 +1,12 @@
 /** The dialog of Send traffic. Loaded lazily. */
 import { listDags } from '@stormglass/client';
-import type { DagName } from '@stormglass/core';
+import { type DagName, functionsCalledBy } from '@stormglass/core';
 import { type ReactNode, useState } from 'react';
-import { useBackend } from '../backend/backend.ts';
+import { type Backend, useBackend } from '../backend/backend.ts';
 import { useRequest } from '../backend/queries.ts';
+import { functionStoreOf } from '../document/function-store.ts';
+import { hasChanges, readStored } from '../document/stored-document.ts';
+import { currentDocument } from '../document/undo-history.ts';
 import { Button } from '../ui/Button.tsx';
 import { DialogWindow } from '../ui/DialogWindow.tsx';
 import { Notice } from '../ui/Notice.tsx';
@@ -45,6 +48,14 @@ function ForAnyDag(props: TrafficDialogProps) {
   );
 }
 
+function differsFromPublished(backend: Backend, dag: DagName): boolean {
+  const stored = readStored(dag);
+  if (stored === undefined) return false;
+  const { drafts } = functionStoreOf(backend).getState();
+  const called = functionsCalledBy(currentDocument(stored.history));
+  return hasChanges(stored) || called.some((name) => drafts.has(name));
+}
+
 function PlanDialog(props: TrafficDialogProps & { readonly children?: ReactNode }) {
   const { dag, onStart, onClose, children } = props;
   const backend = useBackend();
@@ -76,10 +87,15 @@ function PlanDialog(props: TrafficDialogProps & { readonly children?: ReactNode 
     >
       <div className={styles['form']}>
         <p>
-          Calls the published DAG, without unsaved changes, and <strong>writes real keys</strong>.
-          Each caller waits for its answer, and keeps its own session.
+          Calls the published DAG, and <strong>writes real keys</strong>. Each caller waits for its
+          answer, and keeps its own session.
         </p>
         {children}
+        {plan !== undefined && dag !== undefined && differsFromPublished(backend, dag) && (
+          <Notice tone="warning" data-testid="traffic-without-draft">
+            Your draft differs from what is published, and gets none of this traffic.
+          </Notice>
+        )}
         {plan !== undefined && (
           <>
             <div className={styles['selects']}>
@@ -94,7 +110,7 @@ function PlanDialog(props: TrafficDialogProps & { readonly children?: ReactNode 
         )}
         {problem !== undefined && (
           <Notice tone="danger">
-            {problem.type === 'dag-not-found' ? 'Save the DAG first.' : problem.detail}
+            {problem.type === 'dag-not-found' ? 'Publish the DAG first.' : problem.detail}
           </Notice>
         )}
       </div>

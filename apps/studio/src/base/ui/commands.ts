@@ -16,7 +16,7 @@ interface CommandInfo {
 
 export const commands = {
   run: { title: 'Run', scope: 'everywhere', keys: ['$mod+Enter'] },
-  save: { title: 'Save', scope: 'everywhere', keys: ['$mod+s'] },
+  save: { title: 'Publish', scope: 'everywhere', keys: ['$mod+s'] },
   undo: { title: 'Undo', scope: 'everywhere', keys: ['$mod+z'] },
   redo: { title: 'Redo', scope: 'everywhere', keys: ['$mod+Shift+z', 'Control+y'] },
   'toggle-library': { title: 'Show or hide the library', scope: 'everywhere', keys: ['$mod+b'] },

@@ -18,7 +18,7 @@ import styles from './Runs.module.css';
 
 function RunRowView({ run }: { readonly run: InvocationStatus }) {
   const backend = useBackend();
-  const href = listedRunAddress(run);
+  const href = listedRunAddress(run, { draft: run.isDraft === true ? 1 : undefined });
   const name = run.dag ?? `${run.function}()`;
   const version =
     run.dag === undefined ? Object.values(run.functionVersions ?? {})[0] : run.dagVersion;
@@ -34,7 +34,8 @@ function RunRowView({ run }: { readonly run: InvocationStatus }) {
         <span className={styles['name']}>
           <span>{name}</span>
           <span className={page['quiet']}>
-            {version !== undefined && ` v${version}`}
+            {run.isDraft === true ? ' draft' : version !== undefined && ` v${version}`}
+            {run.isDryRun === true && ', dry run'}
             {run.deleted === true && ', deleted'}
           </span>
         </span>

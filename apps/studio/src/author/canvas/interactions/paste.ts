@@ -52,7 +52,7 @@ async function takeFunction(
   if (!current.ok) return current.problem.detail;
   const code = { source: body.source, language: body.language ?? 'javascript' };
   if (sameCode(code, current.value) || sameCode(code, drafts.get(name))) return undefined;
-  if (drafts.has(name)) return 'You have unsaved changes to it. Save them first.';
+  if (drafts.has(name)) return 'You have a draft of it. Publish or discard that first.';
   // A draft without a base counts as a conflict, so saving shows both versions.
   setDraft(backend, name, code);
   return undefined;

@@ -56,7 +56,9 @@ export function CallDialog({ dag, functions, isSaved, onClose }: CallDialogProps
       actions={<Button onPress={onClose}>Close</Button>}
     >
       <div className={styles['stack']}>
-        {!isSaved && <Notice tone="warning">Save first: a call runs what the server has.</Notice>}
+        {!isSaved && (
+          <Notice tone="warning">A call runs what is published, without your draft.</Notice>
+        )}
         {firstError !== undefined && (
           <Notice tone="warning">The line leaves out an input. {firstError}</Notice>
         )}

@@ -25,6 +25,7 @@ import styles from './RunBar.module.css';
 interface RunBarProps {
   readonly dag: DagDetail;
   readonly functions: Callees;
+  readonly isDraft: boolean;
   readonly prepare: RunRequest['prepare'];
 }
 
@@ -50,7 +51,7 @@ export function RunBar(props: RunBarProps) {
   return <RunForm key={props.dag.name} {...props} />;
 }
 
-function RunForm({ dag, functions, prepare }: RunBarProps) {
+function RunForm({ dag, functions, isDraft, prepare }: RunBarProps) {
   const backend = useBackend();
   const { name } = dag;
   const [, navigate] = useLocation();
@@ -164,7 +165,15 @@ function RunForm({ dag, functions, prepare }: RunBarProps) {
             isPending={isStarting}
           >
             <Play size={14} aria-hidden />
-            {isStarting ? 'Starting' : 'Run'}
+            {isDraft ? (
+              <span className={styles['ofDraft']}>
+                {isStarting ? 'Starting' : 'Run the draft'} <small>writes real keys</small>
+              </span>
+            ) : isStarting ? (
+              'Starting'
+            ) : (
+              'Run'
+            )}
             <Shortcut keys="$mod+Enter" />
           </Button>
         </div>

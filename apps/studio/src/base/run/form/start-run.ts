@@ -1,9 +1,9 @@
 /**
- * Starts a run from the form: saves, validates the arguments, then invokes. It stops at the first step that
+ * Starts a run from the form: checks the draft, validates the arguments, then invokes. It stops at the first step that
  * fails.
  */
 import { startDag } from '@stormglass/client';
-import type { DagInvocationBody, Problem } from '@stormglass/contract';
+import type { DagInvocationBody, Draft, Problem } from '@stormglass/contract';
 import type { ConsistencyLevel, DagName, InvocationId } from '@stormglass/core';
 import type { Backend } from '../../backend/backend.ts';
 import {
@@ -15,24 +15,25 @@ import {
 import { formOf, type RunForm } from '../../document/run-form-store.ts';
 import { rememberOwnRun } from './own-run.ts';
 
-/** The DAG after saving, which may have renamed parameters, or found the DAG renamed. */
+/** The DAG after the check of its draft, which may have renamed parameters, or found the DAG renamed. */
 export interface PreparedDag {
   readonly name: DagName;
   readonly fields: readonly ArgumentField[];
+  readonly draft?: Draft;
 }
 
 export interface RunRequest {
   readonly level: ConsistencyLevel;
   /** The token of the session to continue, when there is one. */
   readonly session: string | undefined;
-  /** Saves functions and document; `undefined` where that was refused. */
+  /** Resolves to `undefined` if the draft is refused. */
   readonly prepare: () => Promise<PreparedDag | undefined>;
 }
 
 export type RunStart =
   | { readonly status: 'started'; readonly invocation: InvocationId; readonly dag: DagName }
-  /** Saving was refused; the document and the function say why. */
-  | { readonly status: 'unsaved' }
+  /** The document and the function say why. */
+  | { readonly status: 'invalid-draft' }
   | { readonly status: 'incomplete'; readonly errors: FieldErrors }
   | { readonly status: 'refused'; readonly problem: Problem };
 
@@ -49,14 +50,15 @@ export const invocationBodyOf = (
 
 export async function startRun(backend: Backend, request: RunRequest): Promise<RunStart> {
   const prepared = await request.prepare();
-  if (prepared === undefined) return { status: 'unsaved' };
+  if (prepared === undefined) return { status: 'invalid-draft' };
 
-  const { name, fields } = prepared;
+  const { name, fields, draft } = prepared;
   const form = formOf(name);
   const args = argumentsOf(fields, form.texts);
   if (!args.ok) return { status: 'incomplete', errors: args.errors };
 
-  const response = await startDag(backend, name, invocationBodyOf(form, args.arguments, request));
+  const body = { ...invocationBodyOf(form, args.arguments, request), draft, keepResults: true };
+  const response = await startDag(backend, name, body);
   if (response.ok) {
     rememberOwnRun(response.value.invocation);
     return { status: 'started', invocation: response.value.invocation, dag: name };

@@ -34,7 +34,9 @@ async function loadFunction(backend: Backend, name: string): Promise<RunnableFun
   const preview = await previewFunction(backend, name, { ...code, files: saved.files });
   if (!preview.ok) throw new Error(`The draft of ${name} cannot run: ${preview.problem.detail}`);
   if (preview.value.artifactBytes !== undefined)
-    throw new Error(`Save ${name} first: it imports something, and the Lab cannot build a draft.`);
+    throw new Error(
+      `Publish ${name} first: it imports something, and the Lab cannot build a draft.`,
+    );
   return {
     ...saved,
     ...code,

@@ -1,0 +1,8 @@
+/** Loads the code for drafts lazily, to keep it out of the first script. */
+import type { Backend } from '../base/backend/backend.ts';
+
+export const loadEditorDraft = () => import('../author/saving/editor-draft.ts');
+export const loadPublishing = () => import('../author/saving/publish.ts');
+
+export const publishDraft = async (backend: Backend): Promise<void> =>
+  (await loadPublishing()).publishOpen(backend);

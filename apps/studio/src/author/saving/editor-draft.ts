@@ -1,0 +1,46 @@
+/** The editor's draft as a whole: the open DAG's changes, and those of the functions that are shown. */
+import type { Draft } from '@stormglass/contract';
+import type { FunctionName } from '@stormglass/core';
+import type { Backend } from '../../base/backend/backend.ts';
+import {
+  discardChanges,
+  documentStore,
+  getDocument,
+  hasUnsavedChanges,
+} from '../../base/document/document-store.ts';
+import { toDagBody } from '../../base/document/document.ts';
+import { setDraft } from '../../base/document/function-store.ts';
+import { catchUp } from './catch-up.ts';
+import { checkDrafts, shownDrafts } from './function-drafts.ts';
+import { promptUser } from './question-store.ts';
+import { unlessAsking } from './serialize.ts';
+
+const isDagChanged = (): boolean => hasUnsavedChanges(documentStore.getState());
+
+export const hasEditorDraft = (backend: Backend): boolean =>
+  isDagChanged() || shownDrafts(backend).length > 0;
+
+/** The field `draft` of a run, which is absent without changes. `undefined` if the draft is refused. */
+export const draftForRun = (backend: Backend): Promise<{ draft?: Draft } | undefined> =>
+  unlessAsking(async () => {
+    if (!hasEditorDraft(backend)) return {};
+    documentStore.setState({ saveProblem: undefined });
+    await catchUp(backend);
+    const { name } = documentStore.getState();
+    const checked = await checkDrafts(backend, shownDrafts(backend));
+    if (checked === undefined || documentStore.getState().name !== name) return undefined;
+    const dag = isDagChanged() ? toDagBody(getDocument()) : undefined;
+    const functions = checked.length === 0 ? undefined : checked.map(({ body }) => body);
+    return (dag ?? functions) === undefined ? {} : { draft: { dag, functions } };
+  });
+
+/** Asks, and goes back to what is published. With `only`, the DAG and the other functions stay. */
+export const discard = (backend: Backend, only?: FunctionName): Promise<void> =>
+  unlessAsking(async () => {
+    const functions = only === undefined ? shownDrafts(backend) : [only];
+    const dags = only === undefined && isDagChanged() ? [documentStore.getState().name] : [];
+    if ((await promptUser({ kind: 'discard', names: [...dags, ...functions] })) !== 'confirm')
+      return;
+    for (const name of functions) setDraft(backend, name, undefined);
+    if (dags.length > 0) discardChanges();
+  });

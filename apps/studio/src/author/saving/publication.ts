@@ -1,0 +1,59 @@
+/** The effects of publishing: the definitions that change, and the DAGs and triggers that use them. Pure. */
+import type { BundleImported, DagDetail, TriggerDetail } from '@stormglass/contract';
+import { type DagName, functionsCalledBy, withSubDags } from '@stormglass/core';
+
+export interface Change {
+  readonly kind: 'dag' | 'function';
+  readonly name: string;
+  readonly isNew: boolean;
+}
+
+export interface SignatureChange {
+  readonly name: string;
+  readonly before: readonly string[];
+  readonly after: readonly string[];
+}
+
+export interface Publication {
+  readonly changes: readonly Change[];
+  /** The unchanged DAGs that run one of the changes, at any depth. */
+  readonly dags: readonly DagName[];
+  readonly triggers: readonly TriggerDetail[];
+  /** The functions that lose a parameter's name. */
+  readonly signatures: readonly SignatureChange[];
+  /** The DAGs among `changes` whose edges only move to renamed parameters. */
+  readonly followers: readonly DagName[];
+  readonly breaks: readonly DagName[];
+}
+
+const changesOf = (paths: readonly string[], isNew: boolean): Change[] =>
+  paths.map((path) => {
+    const [list, name = ''] = path.split('/');
+    return { kind: list === 'dags' ? 'dag' : 'function', name, isNew };
+  });
+
+export function reachOf(
+  { created, updated, breaks = [] }: BundleImported,
+  dags: readonly Pick<DagDetail, 'name' | 'nodes' | 'edges'>[],
+  triggers: readonly TriggerDetail[],
+): Pick<Publication, 'changes' | 'dags' | 'triggers' | 'breaks'> {
+  const changes = [...changesOf(updated, false), ...changesOf(created, true)];
+  const isChanged = (kind: Change['kind'], name: string | undefined): boolean =>
+    changes.some((one) => one.kind === kind && one.name === name);
+  const byName = new Map(dags.map((dag) => [dag.name, dag]));
+  const reached = [...byName.keys()].filter((name) =>
+    [...withSubDags([name], (one) => byName.get(one)).values()].some(
+      (dag) =>
+        isChanged('dag', dag.name) ||
+        functionsCalledBy(dag).some((one) => isChanged('function', one)),
+    ),
+  );
+  return {
+    changes,
+    dags: reached.filter((name) => !isChanged('dag', name)),
+    triggers: triggers.filter((one) =>
+      one.dag === undefined ? isChanged('function', one.function) : reached.includes(one.dag),
+    ),
+    breaks,
+  };
+}

@@ -1,0 +1,216 @@
+/**
+ * Publishes drafts as one bundle, all or nothing, after the user has seen what it changes. Problems are
+ * recorded in the document and function stores.
+ */
+import {
+  getDag,
+  importBundle,
+  isConflict,
+  listDags,
+  listTriggers,
+  orAbsent,
+  previewBundle,
+} from '@stormglass/client';
+import type { BundleBody, DagDetail, Problem } from '@stormglass/contract';
+import type { DagName, FunctionName } from '@stormglass/core';
+import type { Backend } from '../../base/backend/backend.ts';
+import { dagText } from '../../base/diff/dag-changes.ts';
+import {
+  documentStore,
+  getDocument,
+  hasUnsavedChanges,
+  keepMine,
+  takeNewer,
+} from '../../base/document/document-store.ts';
+import { type DagDocument, toDagBody, toDagDetail } from '../../base/document/document.ts';
+import {
+  functionStoreOf,
+  loadSource,
+  noteRefusal,
+  setDraft,
+} from '../../base/document/function-store.ts';
+import { fetchDag } from '../../base/document/open-document.ts';
+import { compareWithServer } from '../../base/document/save-document.ts';
+import { catchUp } from './catch-up.ts';
+import { hasEditorDraft } from './editor-draft.ts';
+import { followInFields, inGraph, isAffected } from './follow-parameters.ts';
+import {
+  type CheckedDraft,
+  checkDrafts,
+  draftOf,
+  mayReplace,
+  shownDrafts,
+} from './function-drafts.ts';
+import { reachOf } from './publication.ts';
+import { promptUser } from './question-store.ts';
+import { unlessAsking } from './serialize.ts';
+
+interface Parts {
+  readonly functions: readonly CheckedDraft[];
+  /** The open DAG, if its changes are published. */
+  readonly dag:
+    | { readonly name: DagName; readonly document: DagDocument; readonly etag: string | undefined }
+    | undefined;
+  /** Published DAGs, with their edges moved to the renamed parameters. */
+  readonly followers: readonly DagDetail[];
+}
+
+type Outcome = 'ended' | 'changed-meanwhile' | Problem;
+
+/** Resolves to whether the user keeps the draft. `newer` is `undefined` if the DAG has been deleted. */
+async function keepsDag(newer: DagDetail | undefined): Promise<boolean> {
+  const { name } = documentStore.getState();
+  const choice = await promptUser({
+    kind: 'conflict',
+    name,
+    mine: dagText(toDagDetail(getDocument(), name, 0)),
+    theirs: newer && { version: newer.version, text: dagText(newer) },
+  });
+  if (documentStore.getState().name !== name) return false;
+  if (choice === 'take-theirs') takeNewer();
+  if (choice !== 'confirm') return false;
+  if (newer === undefined) documentStore.setState({ saved: undefined });
+  else keepMine();
+  return true;
+}
+
+async function dagToPublish(backend: Backend): Promise<Pick<Parts, 'dag'> | Outcome> {
+  const open = documentStore.getState();
+  if (!hasUnsavedChanges(open)) return { dag: undefined };
+  const found = orAbsent(await fetchDag(backend, open.name, open));
+  if (documentStore.getState().name !== open.name) return 'ended';
+  if (!found.ok) return found.problem;
+  const current = found.value;
+  if (current !== undefined) compareWithServer(current);
+  const { newer, saved } = documentStore.getState();
+  const isContested = current === undefined ? saved !== undefined : newer !== undefined;
+  if (isContested && !(await keepsDag(current))) return 'ended';
+  return {
+    dag: { name: current?.name ?? open.name, document: getDocument(), etag: current?.etag },
+  };
+}
+
+const withRenames = <T extends Parameters<typeof inGraph>[0]>(
+  graph: T,
+  drafts: Parts['functions'],
+) => drafts.reduce((sofar, { renames }) => inGraph(sofar, renames), graph);
+
+const bundleOf = ({ functions, dag, followers }: Parts): BundleBody => ({
+  stormglass: 1,
+  onConflict: 'replace',
+  functions: functions.map(({ body }) => body),
+  dags: [...(dag ? [{ ...toDagBody(dag.document), name: dag.name }] : []), ...followers],
+  ifMatch: Object.fromEntries([
+    ...functions.map(({ body, published }) => [`functions/${body.name}`, published?.etag ?? null]),
+    ...[...(dag ? [dag] : []), ...followers].map(({ name, etag }) => [
+      `dags/${name}`,
+      etag ?? null,
+    ]),
+  ]),
+});
+
+async function notePublished(backend: Backend, { functions, dag, followers }: Parts) {
+  for (const { body, renames } of functions) {
+    // This drops the draft, unless the user has typed on.
+    await loadSource(backend, body.name);
+    const typed = draftOf(backend, body.name);
+    if (typed !== undefined) setDraft(backend, body.name, { ...typed, base: body });
+    for (const follower of followers) followInFields(follower.name, follower, renames);
+  }
+  const { name, saved } = documentStore.getState();
+  const isFollower = saved !== undefined && followers.some((one) => one.name === name);
+  const followed = isFollower ? withRenames(saved.document, functions) : undefined;
+  const document = dag?.name === name ? dag.document : followed;
+  if (document === undefined) return;
+  const current = await getDag(backend, name);
+  if (documentStore.getState().name !== name) return;
+  documentStore.setState({ saved: { document, version: saved?.version ?? 0 }, newer: undefined });
+  if (current.ok) compareWithServer(current.value);
+}
+
+async function confirmAndSend(
+  backend: Backend,
+  parts: Parts,
+  dags: readonly DagDetail[],
+): Promise<Outcome> {
+  const bundle = bundleOf(parts);
+  const [preview, triggers] = await Promise.all([
+    previewBundle(backend, bundle),
+    listTriggers(backend),
+  ]);
+  if (!preview.ok) {
+    if (isConflict(preview)) return 'changed-meanwhile';
+    // A DAG that the renames do not mend stays as it is, and the dialog names it as broken.
+    const followers = parts.followers.filter(({ name }) => name !== preview.problem['dag']);
+    return followers.length < parts.followers.length
+      ? confirmAndSend(backend, { ...parts, followers }, dags)
+      : preview.problem;
+  }
+  if (!triggers.ok) return triggers.problem;
+  const signatures = parts.functions.flatMap(({ body: { name }, published, parameters: after }) => {
+    const before = published?.parameters ?? [];
+    return before.every((one) => after.includes(one)) ? [] : { name, before, after };
+  });
+  const reach = reachOf(preview.value, dags, triggers.value);
+  const followers = parts.followers.map(({ name }) => name);
+  const question = { kind: 'publish', ...reach, signatures, followers } as const;
+  if (reach.changes.length > 0 && (await promptUser(question)) !== 'confirm') return 'ended';
+  const response = await importBundle(backend, bundle);
+  if (!response.ok) return isConflict(response) ? 'changed-meanwhile' : response.problem;
+  await notePublished(backend, parts);
+  return 'ended';
+}
+
+async function attempt(backend: Backend, only: FunctionName | undefined): Promise<Outcome> {
+  await catchUp(backend);
+  const functions = await checkDrafts(backend, only === undefined ? shownDrafts(backend) : [only]);
+  if (functions === undefined) return 'ended';
+  for (const { renames, published } of functions)
+    if (!(await mayReplace(backend, renames.function, published))) return 'ended';
+  // Another DAG may have been opened meanwhile, whose draft the user has not asked to publish.
+  if (only === undefined && !documentStore.getState().isSaving) return 'ended';
+  const open = only === undefined ? await dagToPublish(backend) : { dag: undefined };
+  if (typeof open === 'string' || 'detail' in open) return open;
+  const dags = await listDags(backend);
+  if (!dags.ok) return dags.problem;
+  const followers = dags.value
+    .filter(({ name }) => name !== open.dag?.name)
+    .filter((dag) => functions.some(({ renames }) => isAffected(dag, renames)))
+    .map((dag) => withRenames(dag, functions));
+  return confirmAndSend(backend, { functions, dag: open.dag, followers }, dags.value);
+}
+
+/** After a 412 the next attempt shows what the other person has published, and asks again. */
+async function untilEnded(backend: Backend, only?: FunctionName): Promise<Problem | undefined> {
+  const outcome = await attempt(backend, only);
+  if (outcome === 'changed-meanwhile') return untilEnded(backend, only);
+  return outcome === 'ended' ? undefined : outcome;
+}
+
+/** Publishes the open DAG and the functions that are shown. */
+export const publishOpen = (backend: Backend): Promise<void> =>
+  unlessAsking(async () => {
+    if (!hasEditorDraft(backend)) return;
+    documentStore.setState({ isSaving: true, saveProblem: undefined });
+    const saveProblem = await untilEnded(backend).finally(() =>
+      documentStore.setState({ isSaving: false }),
+    );
+    if (saveProblem !== undefined) documentStore.setState({ saveProblem });
+  });
+
+export const publishFunction = (backend: Backend, name: FunctionName): Promise<void> =>
+  unlessAsking(async () => {
+    const problem = await untilEnded(backend, name);
+    if (problem !== undefined) noteRefusal(backend, name, problem);
+  });
+
+export const compareFunction = (backend: Backend, name: FunctionName): Promise<unknown> =>
+  unlessAsking(() =>
+    mayReplace(backend, name, functionStoreOf(backend).getState().details.get(name)),
+  );
+
+export const compareWithNewer = (): Promise<unknown> =>
+  unlessAsking(async () => {
+    const { newer } = documentStore.getState();
+    return newer !== undefined && keepsDag(newer);
+  });
