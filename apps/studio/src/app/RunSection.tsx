@@ -1,6 +1,8 @@
 /**
  * The run bar for the DAG as it is on the screen. A run brings the draft, and saves nothing.
  */
+import { Braces } from 'lucide-react';
+import { lazy, Suspense, useState } from 'react';
 import { type Backend, useBackend } from '../base/backend/backend.ts';
 import { toDagDetail } from '../base/document/document.ts';
 import { documentStore, getDocument } from '../base/document/document-store.ts';
@@ -10,7 +12,12 @@ import { loadEditorDraft } from './load-saving.ts';
 import { useIsDraft } from './use-is-draft.ts';
 import { argumentFieldsOf } from '../base/run/form/invocation-form.ts';
 import { NO_FUNCTIONS, useOpenDag } from './use-open-dag.ts';
+import { IconButton } from '../base/ui/Button.tsx';
 import styles from './workspace/Workspace.module.css';
+
+const InputsDialog = lazy(async () => ({
+  default: (await import('../author/inputs/InputsDialog.tsx')).InputsDialog,
+}));
 
 async function prepare(backend: Backend) {
   const brought = await (await loadEditorDraft()).draftForRun(backend);
@@ -26,11 +33,25 @@ async function prepare(backend: Backend) {
 
 export function RunSection() {
   const backend = useBackend();
+  const [isEditing, setEditing] = useState(false);
   const { dag, functions } = useOpenDag();
   const isDraft = useIsDraft();
   return (
     <div className={styles['run']} data-region>
-      <RunBar dag={dag} functions={functions} isDraft={isDraft} prepare={() => prepare(backend)} />
+      <RunBar dag={dag} functions={functions} isDraft={isDraft} prepare={() => prepare(backend)}>
+        <IconButton
+          label="Edit and save inputs"
+          data-testid="edit-inputs"
+          onPress={() => setEditing(true)}
+        >
+          <Braces size={16} aria-hidden />
+        </IconButton>
+      </RunBar>
+      {isEditing && (
+        <Suspense>
+          <InputsDialog dag={dag} functions={functions} onClose={() => setEditing(false)} />
+        </Suspense>
+      )}
     </div>
   );
 }

@@ -4,7 +4,15 @@
 import type { DagDetail, Problem } from '@stormglass/contract';
 import type { ConsistencyLevel } from '@stormglass/core';
 import { Play } from 'lucide-react';
-import { lazy, Suspense, useEffect, useEffectEvent, useMemo, useState } from 'react';
+import {
+  lazy,
+  type ReactNode,
+  Suspense,
+  useEffect,
+  useEffectEvent,
+  useMemo,
+  useState,
+} from 'react';
 import { tinykeys } from 'tinykeys';
 import { useLocation } from 'wouter';
 import { useStore } from 'zustand';
@@ -27,6 +35,8 @@ interface RunBarProps {
   readonly functions: Callees;
   readonly isDraft: boolean;
   readonly prepare: RunRequest['prepare'];
+  /** Stands after the fields, if there are any. */
+  readonly children: ReactNode;
 }
 
 const LevelPicker = lazy(async () => {
@@ -51,7 +61,7 @@ export function RunBar(props: RunBarProps) {
   return <RunForm key={props.dag.name} {...props} />;
 }
 
-function RunForm({ dag, functions, isDraft, prepare }: RunBarProps) {
+function RunForm({ dag, functions, isDraft, prepare, children }: RunBarProps) {
   const backend = useBackend();
   const { name } = dag;
   const [, navigate] = useLocation();
@@ -141,6 +151,7 @@ function RunForm({ dag, functions, isDraft, prepare }: RunBarProps) {
           />
         </Suspense>
         <div className={styles['controls']}>
+          {fields.length > 0 && children}
           <Suspense fallback={<ControlsPlaceholder level={level} />}>
             <LevelPicker
               value={level}
