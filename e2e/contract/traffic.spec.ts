@@ -30,6 +30,15 @@ test('the figures are those of the callers, and stay in their space', async ({
   await api.putKey('stock', 100);
   const call = (n: number) => sdk.invokeDag(api.client, 'shop', { arguments: { parse: { n } } });
   for (let n = 0; n < 30; n += 3) await Promise.all([call(n), call(n + 1), call(n + 2)]);
+  // Drafts and dry runs are not traffic.
+  const tried = { arguments: { parse: { n: 9 } } };
+  const draft = { functions: [{ name: 'take', source: 'export default (n) => -n' }] };
+  expect((await sdk.unwrap(sdk.invokeDag(api.client, 'shop', { ...tried, draft }))).result).toBe(
+    -9,
+  );
+  await sdk.unwrap(
+    sdk.invokeDag(api.client, 'shop', { arguments: { parse: { n: 1 } } }, { dryRun: true }),
+  );
   const stock = Number((await api.key('stock')).value);
   const expected = {
     runs: 30,

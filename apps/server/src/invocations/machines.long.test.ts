@@ -66,6 +66,25 @@ test.for([true, false])(
   },
 );
 
+test('a draft and a dry run go to any machine, also when they are accepted', async () => {
+  const [a, b] = await withCount(2);
+  await addWorkers(a, b);
+  const draft = { functions: [{ name: 'count', source: COUNT.replace('return n', 'return -n') }] };
+  const send = (machine: TestMachine, headers = {}) =>
+    machine.send('POST', '/api/v1/functions/count/invocations?dryRun=true', { draft }, headers);
+  const answers = await Promise.all([
+    send(a),
+    send(b),
+    ...[a, b, a, b].map((one) => send(one, ASYNC)),
+  ]);
+  const runs = await Promise.all(
+    answers.map((answer) => get(a, `invocations/${answer.json<Run>().invocation}?wait=10000`)),
+  );
+  for (const run of runs) expect(run).toMatchObject({ result: -1, draft, isDryRun: true });
+  expect(new Set(runs.slice(2).flatMap(({ workers }) => workers)).size).toBe(2);
+  expect(await counted(b)).toBeUndefined();
+});
+
 test('a run on another machine is listed, pinned, awaited and cancelled while it runs', async () => {
   const [a, b] = await withCount(2);
   const [first, second] = [invoke(b, 11), invoke(b, 22)];

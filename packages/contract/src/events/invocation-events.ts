@@ -10,7 +10,7 @@ import { versionVector } from '../values/version-vector.ts';
 export const invocationStarted = z.object({
   kind: z.literal('invocation.started'),
   ...ofInvocation,
-  /** The DAG, or `function:<name>` for the invocation of a single function. */
+  /** The DAG; `function:<name>` for a single function; `dry-run:<name>` for a dry run of a DAG. */
   dag: z.string(),
   dagVersion: z.number(),
   consistency: z.enum(allLevels),

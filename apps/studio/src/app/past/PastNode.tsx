@@ -47,7 +47,10 @@ export function PastNode({ node, ran, subDag, edges }: PastNodeProps) {
   const record = useRun((run) => run.outcome);
   const mayChange = useMayChange();
   const name = ran?.name ?? subDag;
-  const note = ran === undefined ? 'read-only' : `v${ran.version}, read-only`;
+  const note =
+    ran === undefined
+      ? 'read-only'
+      : `${ran.version === 0 ? 'draft' : `v${ran.version}`}, read-only`;
   const code =
     ran === undefined ? (
       <p className={editorStyles['subDag']}>This node ran the DAG {subDag}.</p>

@@ -49,7 +49,9 @@ export class Dispatcher {
       space: plan.space,
       invocation: id,
       attempt: attempt.number,
-      dag: plan.label,
+      // Viewers follow a DAG's runs by this name, and a dry run may have a graph of just one node.
+      dag:
+        request.isDryRun === true && 'dag' in request.target ? `dry-run:${plan.label}` : plan.label,
       dagVersion: plan.dag.version,
       consistency: level,
       schedule: Object.fromEntries(

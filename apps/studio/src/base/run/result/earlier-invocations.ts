@@ -30,7 +30,7 @@ export function earlierInvocationsOf(
   const streamed = new Map(
     view.invocations.filter((known) => known.dag === dag).map((known) => [known.invocation, known]),
   );
-  const own = listed.filter((status) => status.dag === dag);
+  const own = listed.filter((status) => status.dag === dag && status.isDryRun !== true);
   const isListed = new Set(own.map((status) => status.invocation));
   const newer = [...streamed.values()]
     .filter((known) => !isListed.has(known.invocation))

@@ -58,7 +58,7 @@ export function NodeCode({ graph, node, head, isExcerpt }: NodeCodeProps) {
   return (
     <section className={styles['code']} data-testid="step-code">
       <h2>
-        <code>{ran.name}</code> v{ran.version}, as it ran
+        <code>{ran.name}</code> {ran.version === 0 ? 'draft' : `v${ran.version}`}, as it ran
         {marked.length > 1 && ': one of the marked lines'}
       </h2>
       <pre key={`${name} ${first}`} tabIndex={0}>
