@@ -13,5 +13,7 @@ export async function withArtifact(
 ): Promise<RunnableFunction> {
   if (detail.artifactBytes === undefined) return detail;
   const { version } = detail;
+  if (version === 0)
+    throw new Error(`This run had a draft of ${nameNow} with imports, which the Lab cannot build.`);
   return { ...detail, artifact: await answerOf(getFunctionArtifact(client, nameNow, { version })) };
 }
