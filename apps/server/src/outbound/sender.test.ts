@@ -21,14 +21,22 @@ const PAY = placeholderOf('PAY_KEY-2');
 
 function makeSender(
   hosts: string[],
-  { secretHosts = hosts, value = VALUE, ownPort = 1, requestsMax = 100 } = {},
+  {
+    secretHosts = hosts,
+    value = VALUE,
+    ownPort = 1,
+    requestsMax = 100,
+    proxy = '',
+    exceptions = [''],
+  } = {},
 ) {
   const resolved: string[] = [];
   const resolve = async (name: string): Promise<string[]> => {
     resolved.push(name);
     return ['127.0.0.1'];
   };
-  const sender = new Sender({ ownPort: () => ownPort, resolve, requestsMax });
+  const proxies = { http: proxy || undefined, https: undefined, exceptions };
+  const sender = new Sender({ ownPort: () => ownPort, resolve, requestsMax, proxies });
   onTestFinished(() => sender.close());
   const secrets = [{ name: 'PAY_KEY-2', hosts: secretHosts, value: succeed(value) }];
   const send = async (url: string, init: Partial<OutboundRequest & OutboundLimits> = {}) => {
@@ -191,7 +199,7 @@ test('a value is hidden in every part of a response, also one that was not asked
       body: `<${PAY}>`,
     });
   }
-  for (const path of ['/unknown', '/gzip?broken'])
+  for (const path of ['/compress', '/gzip?broken'])
     expect(await send(url + path)).toMatchObject({ code: 'fetch-failed' });
 });
 
@@ -243,4 +251,95 @@ test('requests beyond the limit wait, and a host that hangs leaves room for othe
   }
   expect(await Promise.all(waiting)).toMatchObject(waiting.map(() => ({ status: 200 })));
   expect(hanging.received).toHaveLength(6);
+});
+
+test('a label that compresses nothing is passed over, and gzip needs no trailer', async () => {
+  const { host, url } = await startMockService(({ url: path = '' }, response) => {
+    const encoding = path.slice(1);
+    const body = encoding.includes('gzip') ? gzipSync(VALUE).subarray(0, -8) : VALUE;
+    response.writeHead(200, { 'content-encoding': encoding }).end(body);
+  });
+  const { send } = makeSender([host]);
+  for (const encoding of ['aws-chunked', 'binary', 'gzip', 'gzip,aws-chunked'])
+    expect(await send(`${url}/${encoding}`)).toMatchObject({ body: PAY });
+  const withoutSecret = makeSender([host], { value: 'short', secretHosts: [] });
+  expect(await withoutSecret.send(`${url}/compress`)).toMatchObject({
+    body: VALUE,
+    headers: expect.arrayContaining([['content-encoding', 'compress']]),
+  });
+});
+
+test('Basic authentication has the value, and its echo has not', async () => {
+  const [own, other] = [await startMockService(), await startMockService()];
+  const { send } = makeSender([own.host, other.host], { secretHosts: [own.host] });
+  const given = `Basic ${btoa(`api:${PAY}`)}`;
+  const init = { headers: [['Authorization', given]] } as const;
+  expect(await send(own.url, init)).toMatchObject({ body: expect.stringContaining(given) });
+  const sent = `Basic ${Buffer.from(`api:${VALUE}`).toString('base64')}`;
+  expect(own.received).toMatchObject([{ headers: { authorization: sent } }]);
+  expect(await send(other.url, init)).toMatchObject({ code: 'secret-not-allowed' });
+});
+
+test('a secret may be a whole URL of one of its hosts', async () => {
+  const { host, url, received } = await startMockService();
+  const value = `${url}/services/T0/B0/x7Kq2`;
+  const answer = await makeSender([host], { value }).send(`${PAY}?wait=1`);
+  expect(received).toMatchObject([{ url: '/services/T0/B0/x7Kq2?wait=1' }]);
+  expect(answer).toMatchObject({ status: 200, url: `${PAY}?wait=1` });
+  expect(JSON.stringify(answer)).not.toContain('x7Kq2');
+  const refusals = [
+    await makeSender([host], { value, secretHosts: [] }).send(PAY),
+    await makeSender([host]).send(PAY),
+    await makeSender([host], { value: 'http://127.0.0.1' }).send(PAY + host.slice(9)),
+  ];
+  expect(refusals).toMatchObject(
+    refusals.map(() => ({ message: expect.stringContaining('PAY_KEY-2') })),
+  );
+  expect(received).toHaveLength(1);
+});
+
+test('a simple value never changes data silently', async () => {
+  const { host, url } = await startMockService(({ body, url: path }, response) =>
+    response.end(path === '/bytes' ? Buffer.concat([Buffer.of(255), Buffer.from(body)]) : body),
+  );
+  const echo = (value: string, body: string, secretHosts = [host], path = '/') =>
+    makeSender([host], { value, secretHosts }).send(url + path, { body });
+  for (const [value, body, hosts] of [
+    ['postgres', '{"engine":"postgresql","is":"postgres"}', []],
+    ['20261228', '{"day":20261228}', []],
+    ['4711', '{"order":1947112}', [host]],
+  ] as const)
+    expect(await echo(value, body, [...hosts])).toMatchObject({ body });
+  const named = { code: 'fetch-failed', message: expect.stringContaining('secret PAY_KEY-2') };
+  expect(await echo('4711', `{"pin":${PAY}}`)).toMatchObject(named);
+  expect(await echo('eu-west-1', '"eu-west-1"')).toMatchObject(named);
+  expect(await echo(VALUE, PAY, [host], '/bytes')).toMatchObject(named);
+  expect(await echo('hunter2', `"${PAY}"`)).toMatchObject({ body: `"${PAY}"` });
+});
+
+test('a proxy gets the requests to listed hosts, except those that NO_PROXY names', async () => {
+  const [proxy, direct] = [await startMockService(), await startMockService()];
+  const hosts = ['api.pay.test', direct.host, `localhost:${proxy.port}`];
+  const options = { proxy: `ada:p%40ss@${proxy.host}`, exceptions: ['127.0.0.0/8'] };
+  const { send, resolved } = makeSender(hosts, options);
+  const headers = [
+    ['x-key', 'a'],
+    ['x-key', 'b'],
+  ] as const;
+  expect(await send('http://api.pay.test/a?b', { headers })).toMatchObject({ status: 200 });
+  expect(resolved).toEqual([]);
+  for (const url of ['http://other.test/', `http://localhost:${proxy.port}/`])
+    expect(await send(url)).toMatchObject({ code: 'host-not-allowed' });
+  await send(direct.url);
+  expect(direct.received).toHaveLength(1);
+  expect(proxy.received).toMatchObject([
+    {
+      url: 'http://api.pay.test/a?b',
+      headers: {
+        host: 'api.pay.test',
+        'x-key': 'a, b',
+        'proxy-authorization': `Basic ${btoa('ada:p@ss')}`,
+      },
+    },
+  ]);
 });

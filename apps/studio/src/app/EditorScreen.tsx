@@ -1,7 +1,6 @@
 /**
  * The main screen: the DAG in the middle, functions on the left, the inspector on the right, events below.
  */
-// Imported first, so that the studio's styles override React Flow's.
 import '@xyflow/react/dist/style.css';
 import { ReactFlowProvider } from '@xyflow/react';
 import { lazy, useEffect } from 'react';
@@ -65,14 +64,7 @@ const PastRunScreen = lazy(async () => {
 });
 
 const IDLE_AFTER_MS = 1_000;
-const panelLoaders = [
-  loadSelectionInspector,
-  loadEventsPanel,
-  loadDialogWindow,
-  loadCommandPalette,
-  loadRenameField,
-  loadPaste,
-];
+const panelLoaders = [loadEventsPanel, loadDialogWindow, loadCommandPalette, loadRenameField];
 
 /** Prefetches the lazy panels shortly after the editor appears, and the code editor on hover or focus. */
 function usePrefetchedEditor(): void {
@@ -90,10 +82,15 @@ function usePrefetchedEditor(): void {
   }, []);
 }
 
-/** CodeMirror is a third of the studio's code, so it loads only once a node or the library is approached. */
+/** These are half of the editor's code, so they load only once a node or the library is approached. */
 function prefetchCodeEditor({ target }: Event): void {
   if (target instanceof Element && target.closest('.react-flow__node, #library-column') !== null)
-    void Promise.allSettled([loadCodeEditor(), loadWorkbench()]);
+    void Promise.allSettled([
+      loadSelectionInspector(),
+      loadCodeEditor(),
+      loadWorkbench(),
+      loadPaste(),
+    ]);
 }
 
 interface NotOpenProps {
