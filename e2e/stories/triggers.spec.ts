@@ -39,10 +39,13 @@ test('an HTTP endpoint is made, called while a draft is tried, switched off and 
     const calling = (async () => {
       while (!stop.signal.aborted) {
         answers.push(await (await call()).text());
-        await page.getByRole('banner').isVisible();
+        // The page sets the pace, so that the calls leave it time.
+        await page.evaluate(() => new Promise(requestAnimationFrame));
       }
     })();
     await switchTo(page, `/d/${saved.dag}`);
+    await expect(page.getByTestId('argument-b-y')).toHaveValue(/seven/u);
+    await studio.setArgument('b', 'y', '0');
     await studio.selectNode('a');
     await studio.typeSource("export default () => 'draft'");
     await expect(page.getByTestId('run')).toContainText('Run the draft writes real keys');
