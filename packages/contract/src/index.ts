@@ -384,3 +384,4 @@ export {
 } from './views/run-view.ts';
 export { expiryFactsOf } from './values/expiry.ts';
 export { type RecordedResponse, recordedResponse } from './http/recorded-response.ts';
+export type { Project } from './http/project.ts';

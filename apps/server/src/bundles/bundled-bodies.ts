@@ -5,6 +5,7 @@
 import { type Bundle, dagEdge, dagNode } from '@stormglass/contract';
 import { compareTexts } from '@stormglass/core';
 import type { DagDraft, FunctionDraft } from '../catalog/drafts.ts';
+import { projectOf } from '../catalog/function-project.ts';
 import type { Trigger } from '../triggers/trigger-record.ts';
 import type { Triggers } from '../triggers/triggers.ts';
 
@@ -28,6 +29,7 @@ export function bundledFunction(definition: FunctionDraft): ItemOf<'functions'> 
     needs: definition.needs?.toSorted(),
     packages: packages && sorted(Object.entries(packages)),
     files: files && sorted(Object.entries(files)),
+    project: projectOf(definition),
     env: env && sorted(Object.entries(env)),
   };
 }

@@ -8,6 +8,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { canonicalJson, type InTurn, oneAtATime } from '@stormglass/core';
 import { turns } from '@stormglass/node';
 import type { DagDraft, FunctionDraft } from './drafts.ts';
+import { projectTextOf } from './function-project.ts';
 import type { Definition } from './program.ts';
 
 /** The versions of a definition below a number, newest first. */
@@ -39,7 +40,15 @@ function contentOfFunction(draft: FunctionDraft): readonly unknown[] {
   // A folder has `./a.js` as `a.js`, and deploying an export must change nothing.
   const texts = Object.entries(files).map(([path, text]) => [posix.normalize(path), text]);
   const tables = [inAnyOrder(texts), inOneOrder(packages), inOneOrder(env), objectiveOf(draft)];
-  return [source, language, timeoutMs, memoryMb, draft.needs?.toSorted(), ...tables];
+  return [
+    source,
+    language,
+    projectTextOf(draft),
+    timeoutMs,
+    memoryMb,
+    draft.needs?.toSorted(),
+    ...tables,
+  ];
 }
 
 /** Whether saving one in place of the other would change nothing. Names and versions do not count. */

@@ -3,6 +3,7 @@
  */
 import type { FunctionBody } from '@stormglass/contract';
 import {
+  canonicalJson,
   fail,
   type FunctionDefinition,
   MAIN_SPACE,
@@ -20,10 +21,13 @@ import type { FunctionDraft } from './drafts.ts';
 import { haveEqualCode } from './equal-versions.ts';
 import type { FunctionAnalyzer } from './function-analyzer.ts';
 import { refusalOfFields, refusalOfSize } from './function-fields.ts';
+import { projectOf, projectTextOf, withProject } from './function-project.ts';
 
 export interface DraftOptions {
   /** Whether the caller is the owner. Others get `role-needed` for a package that is not installed. */
   readonly mayInstall: boolean;
+  /** The body comes from a folder, whose locked versions must fit its ranges. */
+  readonly isDeploy?: boolean | undefined;
 }
 
 /** The function that has this name now keeps the versions of its packages. A failure names the function. */
@@ -64,31 +68,41 @@ async function build(
   { catalog, loadBuilder }: Dependencies,
   { draft, plan }: { readonly draft: FunctionDraft; readonly plan: BuildPlan },
   body: FunctionBody,
-  { mayInstall }: DraftOptions,
+  { mayInstall, isDeploy = false }: DraftOptions,
 ): Promise<Result<FunctionDraft>> {
   const { allows } = await import('../packages/package-ranges.ts');
-  const ranges = entriesOf(body.packages);
+  const { wantedBy } = await import('../packages/wanted-packages.ts');
   const before = catalog.functions.named(draft.name);
+  const sources = { ranges: body.packages, pins: before?.packages, project: body.project };
+  const wanted = wantedBy(plan, { ...sources, isDeploy });
+  if (!wanted.ok) return wanted;
+  const { packages, project } = wanted.value;
   // An artifact that fits needs neither the registry nor the folder of packages.
   const fits = (saved: FunctionDefinition | undefined): saved is FunctionDefinition =>
     saved?.artifact !== undefined &&
     haveEqualCode(saved, draft) &&
-    entriesOf(saved.packages)
-      .entries()
-      .every(([name, version]) => allows(ranges.get(name), version)) &&
-    ranges.keys().every((name) => !names.has(name) || entriesOf(saved.packages).has(name));
-  const targets = plan.modules.flatMap(({ imports }) => imports.map(({ target }) => target));
-  const names = new Set(
-    targets.flatMap((target) => (target.kind === 'package' ? [target.name] : [])),
-  );
+    projectTextOf(saved) === canonicalJson(project ?? {}) &&
+    packages.every(({ name, range }) => {
+      const version = entriesOf(saved.packages).get(name);
+      return version === undefined ? range === undefined : allows(range, version);
+    });
   const saved = fits(before) ? before : await versionSentBack(catalog, draft.name, body.etag);
   if (fits(saved)) return succeed({ ...draft, packages: saved.packages, artifact: saved.artifact });
-  const pins = entriesOf(before?.packages);
-  const wanted = [...names]
-    .toSorted()
-    .map((name) => ({ name, range: ranges.get(name), pinned: pins.get(name) }));
-  const built = await (await loadBuilder()).build(plan, wanted, mayInstall);
-  return built.ok ? succeed({ ...draft, ...built.value }) : built;
+  const built = await (await loadBuilder()).build(plan, packages, mayInstall);
+  if (!built.ok) return built;
+  const artifact = withProject(built.value.artifact, project);
+  return succeed({ ...draft, ...built.value, artifact });
+}
+
+/** Editors send no `project`. Without it, a name that means a file of the folder would mean a package. */
+async function withSavedProject(
+  catalog: Catalog,
+  name: string,
+  body: FunctionBody,
+): Promise<FunctionBody> {
+  if (body.project !== undefined) return body;
+  const saved = (await versionSentBack(catalog, name, body.etag)) ?? catalog.functions.named(name);
+  return { ...body, project: projectOf(saved) };
 }
 
 export function makeFunctionDrafter(deps: Dependencies): FunctionDrafter {
@@ -106,6 +120,7 @@ export function makeFunctionDrafter(deps: Dependencies): FunctionDrafter {
       timeoutMs,
       memoryMb,
       files,
+      project: body.project,
       env,
     });
     if (!analyzed.ok) return analyzed;
@@ -113,6 +128,9 @@ export function makeFunctionDrafter(deps: Dependencies): FunctionDrafter {
     const draft = withNeeds(definition, body.needs);
     const refusal =
       refusalOfSize(draft) ??
+      (plan?.awaits === true
+        ? refusalDuringUpgrade(cluster, '`await` at the top level')
+        : undefined) ??
       (draft.needs && refusalDuringUpgrade(cluster, '`needs`', 19)) ??
       ((plan ?? draft.entry ?? env) &&
         refusalDuringUpgrade(
@@ -127,7 +145,7 @@ export function makeFunctionDrafter(deps: Dependencies): FunctionDrafter {
     return cluster.space === MAIN_SPACE ? buildNow() : inTurn(buildNow);
   };
   return async (name, body, options) => {
-    const drafted = await draftOf(name, body, options);
+    const drafted = await draftOf(name, await withSavedProject(deps.catalog, name, body), options);
     if (!drafted.ok) return fail({ ...drafted.failure, function: name });
     const { objective } = body;
     return objective === undefined ? drafted : succeed({ ...drafted.value, objective });

@@ -49,12 +49,24 @@ async function refusalOfPackages(packages: FunctionBody['packages']): Promise<Fa
   return { ...invalid(detail), package: name };
 }
 
+async function refusalOfProject(project: FunctionBody['project']): Promise<Failure | undefined> {
+  if (project?.lock === undefined && project?.packages === undefined) return undefined;
+  const wrong = (await import('../packages/lock.ts')).mistakeOfLock(project);
+  return wrong === undefined
+    ? undefined
+    : invalid(`${shown(wrong)} of \`project.lock\` is no version of a package of the registry.`);
+}
+
 export const refusalOfFields = async ({
   files,
   env,
   packages,
+  project,
 }: FunctionBody): Promise<Failure | undefined> =>
-  refusalOfFiles(files) ?? refusalOfEnv(env) ?? refusalOfPackages(packages);
+  refusalOfFiles(files) ??
+  refusalOfEnv(env) ??
+  (await refusalOfPackages(packages)) ??
+  refusalOfProject(project);
 
 /** @param draft has only the files that it imports */
 export function refusalOfSize({ source, files = {} }: FunctionDraft): Failure | undefined {

@@ -6,6 +6,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Failure } from '@stormglass/core';
 import { runProgram } from '@stormglass/node';
+import type { Tree } from './lock.ts';
 
 export const INSTALL_MS_MAX = 120_000;
 
@@ -17,7 +18,6 @@ const FLAGS = [
   '--no-bin-links',
   '--no-audit',
   '--no-fund',
-  '--no-package-lock',
   '--no-update-notifier',
   '--no-engine-strict',
   // These would be inherited from an `npm` or `npx` that has started the server.
@@ -60,6 +60,10 @@ function failureOf(code: string, name: string, range: string): Failure {
       return notFound(
         `The registry does not give ${name} to this server (${code}). Check its .npmrc.`,
       );
+    case 'EINTEGRITY':
+      return notFound(
+        `The server's registry has another ${name} ${range} than the lock file, or another package that it depends on. Check the server's .npmrc.`,
+      );
     case 'EBADPLATFORM':
     case 'EALLOWGIT':
     case 'EUNSUPPORTEDPROTOCOL':
@@ -83,15 +87,24 @@ export const unavailable = (name: string, reason: string): Failure => ({
   package: name,
 });
 
-/** Resolves to `undefined` once the package is in `folder/node_modules`. */
+/**
+ * Resolves to `undefined` once the package is in `folder/node_modules`.
+ * @param tree the locked versions; without it npm chooses
+ */
 export async function npmInstall(
   folder: string,
   name: string,
   range: string,
+  tree?: Tree,
 ): Promise<Failure | undefined> {
   const manifest = { private: true, dependencies: { [name]: range } };
   await writeFile(join(folder, 'package.json'), JSON.stringify(manifest));
-  const end = await runProgram(['npm', 'install', `--prefix=${folder}`, ...FLAGS], {
+  if (tree !== undefined) {
+    const lock = { lockfileVersion: 3, packages: { '': manifest, ...tree } };
+    await writeFile(join(folder, 'package-lock.json'), JSON.stringify(lock));
+  }
+  const command = tree === undefined ? ['install', '--no-package-lock'] : ['ci', '--package-lock'];
+  const end = await runProgram(['npm', ...command, `--prefix=${folder}`, ...FLAGS], {
     environment: environmentOfNpm(),
     folder,
     timeLimitMs: INSTALL_MS_MAX,

@@ -1,8 +1,10 @@
 /**
  * The installed packages: `NAME/VERSION/node_modules`, each version with dependencies of its own. A folder gets
  * its name only when it is complete, and never changes afterwards. `NAME/TAG.tag` has the version that a tag
- * meant. All of it is a cache, and may be deleted at any time.
+ * meant, and `NAME/VERSION+DIGEST` a version with the dependencies of one lock. All of it is
+ * a cache, and may be deleted at any time.
  */
+import { hash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import {
   mkdir,
@@ -16,10 +18,11 @@ import {
   writeFile,
 } from 'node:fs/promises';
 import { join } from 'node:path';
-import { fail, type Result, succeed } from '@stormglass/core';
+import { canonicalJson, fail, type Result, succeed } from '@stormglass/core';
 import validVersion from 'semver/functions/valid.js';
 import maxSatisfying from 'semver/ranges/max-satisfying.js';
 import { fewAtATime } from './few-at-a-time.ts';
+import { fitsLock, type LockedPackage, parseId, rangeOf, type Tree, treeOf } from './lock.ts';
 import { INSTALL_MS_MAX, npmInstall, unavailable } from './npm-install.ts';
 import { allows, isTag } from './package-ranges.ts';
 
@@ -41,6 +44,8 @@ export interface WantedPackage {
   readonly range: string | undefined;
   /** The version that the function has now. It stays, unless the range excludes it. */
   readonly pinned: string | undefined;
+  /** If given, it alone decides. */
+  readonly locked?: LockedPackage | undefined;
 }
 
 export interface InstalledPackage {
@@ -52,6 +57,18 @@ export interface InstalledPackage {
 
 const remove = (path: string): Promise<void> =>
   rm(path, { recursive: true, force: true }).catch(() => undefined);
+
+/** A locked package's tree, and the name of its folder. */
+interface Exact {
+  readonly tree: Tree;
+  readonly folderName: string;
+}
+
+/** npm's own list of what it has installed there. */
+const installedTree = (root: string): Promise<Tree> =>
+  readFile(join(root, 'node_modules', '.package-lock.json'), 'utf8')
+    .then((text): Tree => JSON.parse(text).packages ?? {})
+    .catch(() => ({}));
 
 export class PackageStore {
   readonly #settings: PackageSettings;
@@ -65,9 +82,10 @@ export class PackageStore {
 
   /** Fails with `package-not-found`, `role-needed`, `unsupported-module` or `unavailable`. */
   async provide(wanted: WantedPackage, mayInstall: boolean): Promise<Result<InstalledPackage>> {
-    const { name, range, pinned } = wanted;
-    const asked = pinned !== undefined && allows(range, pinned) ? pinned : range;
+    const { name, range, pinned, locked } = wanted;
     const mayAsk = mayInstall && !this.#settings.isOffline;
+    if (locked !== undefined) return this.#provideLocked(name, locked, mayAsk);
+    const asked = pinned !== undefined && allows(range, pinned) ? pinned : range;
     const present =
       (await this.#find(name, asked)) ??
       (!mayAsk && asked === LATEST ? await this.#find(name, pinned) : undefined);
@@ -77,6 +95,31 @@ export class PackageStore {
     if (!found.ok) return found;
     const root = await realpath(join(this.#folderOf(name), found.value));
     return succeed({ name, version: found.value, root });
+  }
+
+  async #provideLocked(
+    name: string,
+    locked: LockedPackage,
+    mayAsk: boolean,
+  ): Promise<Result<InstalledPackage>> {
+    const { version, name: ownName } = parseId(locked.id);
+    const folder = this.#folderOf(name);
+    const found = async (folderName: string) =>
+      succeed({ name, version, root: await realpath(join(folder, folderName)) });
+    const isAlias = ownName !== name;
+    if (!isAlias && fitsLock(await installedTree(join(folder, version)), name, locked))
+      return found(version);
+    const tree = treeOf(name, locked);
+    if (tree === undefined) {
+      const detail = `The locked versions of ${name} need more folders than the server installs.`;
+      return fail({ type: 'unsupported-module', detail, package: name });
+    }
+    const ownFolder = `${version}+${hash('sha256', canonicalJson(tree)).slice(0, 24)}`;
+    if (existsSync(join(folder, ownFolder))) return found(ownFolder);
+    if (!mayAsk) return this.#refuse(name, `${version} with its locked dependencies`);
+    const exact = { tree, folderName: ownFolder };
+    const installed = await this.#install(name, rangeOf(name, locked.id), exact);
+    return installed.ok ? found(exact.folderName) : installed;
   }
 
   #refuse(name: string, range: string | undefined): Result<never> {
@@ -113,11 +156,11 @@ export class PackageStore {
     return versions.find((one) => one === tagged);
   }
 
-  #install(name: string, range: string): Promise<Result<string>> {
-    const key = `${name}@${range}`;
+  #install(name: string, range: string, exact?: Exact): Promise<Result<string>> {
+    const key = `${name}@${range} ${exact?.folderName}`;
     const installing =
       this.#installing.get(key) ??
-      this.#inTurn(() => this.#installNow(name, range))
+      this.#inTurn(() => this.#installNow(name, range, exact))
         .catch((error: NodeJS.ErrnoException) =>
           fail(unavailable(name, `the folder of packages cannot be written (${error.code})`)),
         )
@@ -126,12 +169,12 @@ export class PackageStore {
     return installing;
   }
 
-  async #installNow(name: string, range: string): Promise<Result<string>> {
+  async #installNow(name: string, range: string, exact?: Exact): Promise<Result<string>> {
     await mkdir(this.#settings.folder, { recursive: true });
     await this.#removeAbandoned();
     const unfinished = await mkdtemp(join(this.#settings.folder, UNFINISHED));
     try {
-      const failure = await npmInstall(unfinished, name, range);
+      const failure = await npmInstall(unfinished, name, range, exact?.tree);
       if (failure !== undefined) return fail(failure);
       const manifest = await readFile(
         join(unfinished, 'node_modules', name, 'package.json'),
@@ -142,10 +185,12 @@ export class PackageStore {
       const folder = this.#folderOf(name);
       await mkdir(folder, { recursive: true });
       // Another range, or another machine with the same folder, may have led to this version.
-      await rename(unfinished, join(folder, version)).catch((error: unknown) => {
-        if (!existsSync(join(folder, version))) throw error;
+      const finished = join(folder, exact?.folderName ?? version);
+      await rename(unfinished, finished).catch((error: unknown) => {
+        if (!existsSync(finished)) throw error;
       });
-      if (isTag(range)) await writeFile(join(folder, `${range}.tag`), version);
+      if (exact === undefined && isTag(range))
+        await writeFile(join(folder, `${range}.tag`), version);
       return succeed(version);
     } finally {
       await remove(unfinished);

@@ -13,6 +13,7 @@ import { type FunctionDefinition } from '@stormglass/core';
 import * as z from 'zod';
 import { etagOfDefinition } from '../catalog/definitions.ts';
 import { withLimitsOf } from '../catalog/drafts.ts';
+import { projectOf } from '../catalog/function-project.ts';
 import { exampleOfFunction } from '../examples/example-catalog.ts';
 import { json, refuse, refuseFailure } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
@@ -49,6 +50,7 @@ export const functionDetailOf = (definition: FunctionDefinition): FunctionDetail
   ...summaryOf(definition),
   source: definition.source,
   files: definition.files,
+  project: projectOf(definition),
   env: definition.env,
 });
 

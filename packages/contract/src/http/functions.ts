@@ -3,6 +3,7 @@
  */
 import * as z from 'zod';
 import { LABEL_PATTERN } from '@stormglass/core';
+import { project } from './project.ts';
 import { objective, shownObjective } from './scaling.ts';
 
 export const FUNCTION_TIMEOUT_MS_DEFAULT = 10_000;
@@ -38,6 +39,9 @@ export const functionBody = z.strictObject({
     .optional()
     .describe('A version, range or tag for imported packages, such as `{"zod": "^4"}`.'),
   files: texts.optional().describe('Modules and JSON for relative imports, by path.'),
+  project: project
+    .optional()
+    .describe('Aliases and locked versions of the folder. Without it, the saved one stays.'),
   env: environment.optional().describe('Becomes `process.env`; a secret as its placeholder.'),
   needs: z
     .array(label)
@@ -91,6 +95,7 @@ export type FunctionSaved = z.infer<typeof functionSaved>;
 export const functionDetail = functionSummary.extend({
   source: z.string(),
   files: texts.optional(),
+  project: project.optional(),
   env: environment.optional(),
 });
 export type FunctionDetail = z.infer<typeof functionDetail>;

@@ -3,7 +3,7 @@
  */
 import { resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { type Artifact, fail, type Failure, type Result, succeed } from '@stormglass/core';
+import { type Artifact, assert, fail, type Failure, type Result, succeed } from '@stormglass/core';
 import { type OutputChunk, rolldown, type RolldownError } from 'rolldown';
 import { reduceMap } from './author-map.ts';
 import { type BuildTask, importsOfPackage, unsupported } from './build-task.ts';
@@ -22,6 +22,7 @@ async function generate({ plan }: BuildTask, graph: ModuleGraph): Promise<Output
     resolve: { conditionNames: ['worker', 'browser', 'module', 'default'] },
     transform: {
       define: {
+        ...(plan.awaits === true && { 'import.meta': '{}' }),
         'process.env.NODE_ENV': '"production"',
         [`${OWN_PROCESS}.env.NODE_ENV`]: '(globalThis.process?.env.NODE_ENV ?? "production")',
       },
@@ -36,7 +37,8 @@ async function generate({ plan }: BuildTask, graph: ModuleGraph): Promise<Output
   });
   const { output } = await build.generate({
     dir: '/',
-    format: 'cjs',
+    // Only an ES module may await at its top level.
+    format: plan.awaits === true ? 'esm' : 'cjs',
     exports: 'default',
     strict: false,
     codeSplitting: false,
@@ -95,6 +97,13 @@ function tooLarge(
   return unsupported(detail, importsOfPackage(plan, name)[0]);
 }
 
+/** A script that exports the loader of an ES module. The bridge's `entryOf` knows this form. */
+function asLoader(body: string): string {
+  const returning = body.replace(/export ?\{ ?([\w$]+) as default ?\};?\s*$/u, 'return $1');
+  assert(returning !== body, 'a bundle ends with its only export');
+  return `module.exports={stormglassLoad:async()=>{\n${returning}}}`;
+}
+
 function artifactOf(task: BuildTask, graph: ModuleGraph, chunk: OutputChunk): Result<Artifact> {
   const body = chunk.code
     .replaceAll(OWN_PROCESS, 'process')
@@ -109,7 +118,7 @@ function artifactOf(task: BuildTask, graph: ModuleGraph, chunk: OutputChunk): Re
       packageBytes.set(name, (packageBytes.get(name) ?? 0) + (bytes[index] ?? 0));
   }
   const isSloppy = chunk.moduleIds.some((id) => graph.sloppyIds.has(id));
-  const code = `${isSloppy ? '' : '"use strict";'}\n${body}`;
+  const code = `${isSloppy ? '' : '"use strict";'}${task.plan.awaits === true ? asLoader(body) : `\n${body}`}`;
   const size = Buffer.byteLength(code);
   if (size > ARTIFACT_MB_MAX * 2 ** 20) return fail(tooLarge(task, size, packageBytes));
   const sources = task.plan.modules.map(({ file = '' }) => file);

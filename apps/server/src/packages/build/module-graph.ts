@@ -5,7 +5,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Failure, must } from '@stormglass/core';
-import { nodeModuleOf, type PlannedImport, type PlannedModule } from '@stormglass/functions/source';
+import {
+  nodeModuleOf,
+  type BuildPlan,
+  type PlannedImport,
+  type PlannedModule,
+} from '@stormglass/functions/source';
 import type { PartialResolvedId, Plugin } from 'rolldown';
 import { parseSync } from 'rolldown/utils';
 import { type BuildTask, importsOfPackage, unsupported } from './build-task.ts';
@@ -41,9 +46,10 @@ type Resolve = (specifier: string, importer: string) => Promise<PartialResolvedI
 
 const isIn = (folder: string, path: string): boolean => path.startsWith(`${folder}/`);
 
-function idOf({ format, file = '' }: PlannedModule, index: number): string {
+function idOf({ format, file = '' }: PlannedModule, index: number, { project }: BuildPlan): string {
   // In `.mjs`, the default import of a CommonJS module is always `module.exports`, as in Node.
-  const ofModule = /\.m[jt]s$/u.test(file) ? 'mjs' : 'js';
+  const ofModule =
+    /\.m[jt]s$/u.test(file) || project?.modules?.includes(file) === true ? 'mjs' : 'js';
   return `/function/${index}.${{ module: ofModule, commonjs: 'cjs', json: 'json' }[format]}`;
 }
 
@@ -86,7 +92,7 @@ export class ModuleGraph {
 
   constructor(task: BuildTask) {
     this.#task = task;
-    this.authorIds = task.plan.modules.map(idOf);
+    this.authorIds = task.plan.modules.map((one, index) => idOf(one, index, task.plan));
     this.entry = this.#add(entryOf(task.plan)).id;
   }
 
@@ -154,17 +160,17 @@ export class ModuleGraph {
     if (planned === undefined) return undefined;
     const { target } = planned;
     if (target.kind === 'node') return this.#add(standInFor(target.name));
-    if (target.kind === 'package') return this.#resolvePackage(planned, target.name, resolve);
+    if (target.kind === 'package') return this.#resolvePackage(planned, target, resolve);
     const index = this.#task.plan.modules.findIndex(({ file }) => file === target.file);
     return { id: must(this.authorIds[index], 'a plan has the files that it imports') };
   }
 
   async #resolvePackage(
     planned: PlannedImport,
-    name: string,
+    { name, specifier }: { readonly name: string; readonly specifier: string },
     resolve: Resolve,
   ): Promise<PartialResolvedId | undefined> {
-    const { specifier, reached } = planned;
+    const { reached } = planned;
     const installed = this.#task.packages.find((one) => one.name === name);
     if (installed === undefined) return undefined;
     const { root, version } = installed;

@@ -1,6 +1,7 @@
 /**
  * Source analysis with Node's type stripper. A separate entry of the package, so that it loads no isolates.
- * TypeScript that needs generated code (enum, namespace, parameter property) is a syntax error.
+ * TypeScript that needs generated code is a syntax error, but for the enums and parameter properties of a
+ * project.
  */
 import { stripTypeScriptTypes } from 'node:module';
 import {
@@ -19,6 +20,7 @@ import {
   type PlannedModules,
   planModules,
 } from './build-plan.ts';
+import { lowerTypeScript } from './lower-typescript.ts';
 
 /** How wide Node prints a tab in the excerpt of an error. */
 const TAB_WIDTH = 4;
@@ -91,17 +93,36 @@ export function analyzeFunction(input: FunctionSource): Result<FunctionDefinitio
   return analysis.ok ? succeed(analysis.value.definition) : analysis;
 }
 
+function loweredOf(input: FunctionSource): FunctionSource {
+  const { source, language, files = {}, project } = input;
+  if (project === undefined) return input;
+  const texts = Object.entries(files).map(([file, text]) => [
+    file,
+    /\.[cm]?ts$/u.test(file) ? lowerTypeScript(text) : text,
+  ]);
+  const own = language === 'typescript' ? lowerTypeScript(source) : source;
+  return { ...input, source: own, files: Object.fromEntries(texts) };
+}
+
 /** As {@link analyzeFunction}, for a source that may import. */
 export function planFunction(input: FunctionSource): Result<PlannedFunction> {
-  const analysis = analyzeSource(input, stripTypes, planModules);
+  const lowered = loweredOf(input);
+  const isLowered = lowered.source !== input.source;
+  // Only an artifact remembers its project.
+  const analysis = analyzeSource(lowered, stripTypes, (source, files) =>
+    planModules(source, files, isLowered),
+  );
   if (!analysis.ok) return analysis;
-  const { definition, entry, module, imports } = analysis.value;
+  const { entry, module, imports } = analysis.value;
+  const definition = { ...analysis.value.definition, source: input.source };
   if (imports === undefined) return succeed({ definition, plan: undefined });
   const modules = imports.modules.map((one) =>
     one.file === undefined ? { ...one, code: definition.javascript } : one,
   );
   const imported = new Set(modules.map(({ file }) => file));
   const files = Object.entries(input.files ?? {}).filter(([file]) => imported.has(file));
+  const hasLowered = isLowered || files.some(([file, text]) => lowered.files?.[file] !== text);
+  const project = imports.project ?? (hasLowered ? {} : undefined);
   const { sourceType, body } = module.program;
   const isMixed =
     sourceType === 'module' &&
@@ -109,6 +130,6 @@ export function planFunction(input: FunctionSource): Result<PlannedFunction> {
     !body.some(({ type }) => type.startsWith('Export'));
   return succeed({
     definition: files.length > 0 ? { ...definition, files: Object.fromEntries(files) } : definition,
-    plan: { modules, names: imports.names, exportName: entry.exportName, isMixed },
+    plan: { ...imports, modules, project, exportName: entry.exportName, isMixed },
   });
 }

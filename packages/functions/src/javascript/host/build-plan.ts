@@ -3,17 +3,18 @@
  * the author's own words, so an import cannot reach the server's disk.
  */
 import { isBuiltin } from 'node:module';
+import type { Project } from '@stormglass/contract';
 import { fail, type Failure, type Result, succeed } from '@stormglass/core';
 import { insteadOfModule, type NodeModule, nodeModuleOf } from '../calls/node-modules.ts';
-import { nodesOf, placeOf } from '../source/parse-module.ts';
-import { isCode, isRelative, type SourceFiles } from '../source/source-files.ts';
+import { nodesOf, placeOf, topLevelAwaitOf } from '../source/parse-module.ts';
+import { isCode, isRelative, isText, type SourceFiles } from '../source/source-files.ts';
 import type { SourceModule } from '../source/source-module.ts';
 import { type Import, mayNeedBuild, usesOf } from '../source/uses-of.ts';
 
 type Target =
   | { readonly kind: 'file'; readonly file: string }
   | { readonly kind: 'node'; readonly name: NodeModule }
-  | { readonly kind: 'package'; readonly name: string };
+  | { readonly kind: 'package'; readonly name: string; readonly specifier: string };
 
 /** An import that is not planned throws when it is reached. */
 export interface PlannedImport {
@@ -38,15 +39,23 @@ export interface PlannedModules {
   readonly modules: readonly PlannedModule[];
   /** The author's identifiers. Error messages quote them, so the build must keep them. */
   readonly names: readonly string[];
+  /** A module awaits at its top level. */
+  readonly awaits?: boolean;
+  /** The `aliases` and `modules` that the plan rests on. Absent if it would be the same without a project. */
+  readonly project?: Project | undefined;
 }
 
 const PACKAGE = /^(?<name>(?:@[\w~-][\w.~-]*\/)?[a-z\d][\w.~-]*)(?:\/[^\\\0?#]*)?$/iu;
 const NAME_LENGTH_MAX = 214;
 
 /** The target, or why there is none. */
-function targetOf(specifier: string, from: SourceModule, files: SourceFiles): Target | string {
+function targetOf(written: string, from: SourceModule, files: SourceFiles): Target | string {
+  const specifier = files.aliasOf(written, from.file) ?? written;
   if (isRelative(specifier)) {
-    const file = files.find(specifier, from.file);
+    const file = files.find(written, from.file);
+    if (file !== undefined && files.project !== undefined && isText(file, written))
+      return { kind: 'file', file };
+    if (file?.match(/\.[jt]sx$/u)) return `${specifier} has JSX, which is not compiled here.`;
     if (file === undefined) return `The function has no file ${specifier}. Send it in \`files\`.`;
     return isCode(file) || file.endsWith('.json')
       ? { kind: 'file', file }
@@ -59,7 +68,7 @@ function targetOf(specifier: string, from: SourceModule, files: SourceFiles): Ta
   const name = PACKAGE.exec(specifier)?.groups?.['name'];
   return name === undefined || name.length > NAME_LENGTH_MAX || specifier.split('/').includes('..')
     ? `${specifier.slice(0, NAME_LENGTH_MAX)} is neither the name of an npm package nor a relative path into \`files\`.`
-    : { kind: 'package', name };
+    : { kind: 'package', name, specifier };
 }
 
 function planJson(file: string, text: string): Result<PlannedModule> {
@@ -84,14 +93,30 @@ class Planner {
   /** Whether the source can run only as an artifact. */
   needsBuild = false;
   readonly names = new Set<string>();
+  awaits = false;
+  #hasTexts = false;
+  readonly #aliases = new Map<string, Record<string, string>>();
+  readonly #modules: string[] = [];
   readonly #files: SourceFiles;
 
   constructor(files: SourceFiles) {
     this.#files = files;
   }
 
+  get project(): Project | undefined {
+    const used = {
+      ...(this.#aliases.size > 0 && { aliases: Object.fromEntries(this.#aliases) }),
+      ...(this.#modules.length > 0 && { modules: this.#modules.toSorted() }),
+    };
+    return this.awaits || this.#hasTexts || Object.keys(used).length > 0 ? used : undefined;
+  }
+
   planFile(file: string): Result<PlannedModule> {
-    if (!isCode(file)) return planJson(file, this.#files.textOf(file));
+    if (file.endsWith('.json')) return planJson(file, this.#files.textOf(file));
+    if (!isCode(file)) {
+      this.#hasTexts = true;
+      return planJson(file, JSON.stringify(this.#files.textOf(file)));
+    }
     const module = this.#files.moduleOf(file);
     return module.ok ? this.plan(module.value) : module;
   }
@@ -103,13 +128,21 @@ class Planner {
     this.needsBuild ||= uses.namesBuffer;
     for (const { specifier, node, reached, isRequire } of uses.imports) {
       const place = { ...placeOf(node), ...(file !== undefined && { file }) };
-      const target = targetOf(specifier, module, this.#files);
+      const alias = this.#files.aliasOf(specifier, file);
+      const refusal = alias === undefined ? this.#files.refusalOf(specifier) : undefined;
+      const target = refusal ?? targetOf(specifier, module, this.#files);
+      if (alias !== undefined)
+        this.#aliases.set(file ?? '', { ...this.#aliases.get(file ?? ''), [specifier]: alias });
       if (typeof target !== 'string') imports.push({ specifier, target, reached, place });
-      else if (reached === 'always')
+      else if (reached === 'always' || refusal !== undefined)
         return fail({ type: 'unsupported-module', detail: target, module: specifier, ...place });
       this.needsBuild ||= typeof target !== 'string' || !isRequire;
     }
     for (const node of nodesOf(program)) if (node.type === 'Identifier') this.names.add(node.name);
+    this.awaits ||= topLevelAwaitOf(program) !== undefined;
+    this.needsBuild ||= this.awaits;
+    if (imports.length > 0 && this.#files.project?.modules?.includes(file ?? '') === true)
+      this.#modules.push(file ?? '');
     const format = program.sourceType === 'module' ? 'module' : 'commonjs';
     return succeed({ file, format, code, imports, processAt: uses.processAt });
   }
@@ -119,8 +152,10 @@ class Planner {
 export function planModules(
   source: SourceModule,
   files: SourceFiles,
+  mustBuild = false,
 ): Result<PlannedModules | undefined> {
-  if (!mayNeedBuild(source.javascript)) return succeed(undefined);
+  const mayAwait = files.project !== undefined && source.javascript.includes('await');
+  if (!mustBuild && !mayAwait && !mayNeedBuild(source.javascript)) return succeed(undefined);
   const planner = new Planner(files);
   const modules: PlannedModule[] = [];
   const reached = new Set<string | undefined>([undefined]);
@@ -131,5 +166,8 @@ export function planModules(
     for (const { target } of planned.value.imports)
       if (target.kind === 'file') reached.add(target.file);
   }
-  return succeed(planner.needsBuild ? { modules, names: [...planner.names] } : undefined);
+  const { needsBuild, names, awaits, project } = planner;
+  return succeed(
+    needsBuild || mustBuild ? { modules, names: [...names], awaits, project } : undefined,
+  );
 }

@@ -30,7 +30,7 @@ export function checkFunction(input: Source): readonly Mistake[] {
   if (!parsed.ok) return mistakesOf(parsed.failure);
   const { program } = parsed.value;
   const names = new Names(program);
-  const entry = findEntry(parsed.value, new SourceFiles(input.files, stripTypes));
+  const entry = findEntry(parsed.value, new SourceFiles(input.files, stripTypes, input.project));
   const cloud = entry.ok ? entry.value.cloud : undefined;
   const isScript = program.sourceType === 'script';
   const hasExports = program.body.some(({ type }) => type.startsWith('Export'));

@@ -74,7 +74,7 @@ export function analyzeSource<Imports>(
   }
   const parsed = parseSource(input, stripTypes);
   if (!parsed.ok) return refuse(parsed);
-  const files = new SourceFiles(input.files, stripTypes);
+  const files = new SourceFiles(input.files, stripTypes, input.project);
   const checked = checkImports(parsed.value, files);
   if (!checked.ok) return refuse(checked);
   const found = findEntry(parsed.value, files);

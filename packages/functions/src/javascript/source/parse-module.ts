@@ -1,6 +1,5 @@
 /**
- * The author's text as a syntax tree, without `await` at the top level. As in Node, a text without `import`
- * and `export` is a CommonJS script.
+ * The author's text as a syntax tree. As in Node, a text without `import` and `export` is a CommonJS script.
  */
 import { fail, type Failure, type Result, succeed } from '@stormglass/core';
 import { type AnyNode, type Function as FunctionNode, type Node, parse, type Program } from 'acorn';
@@ -82,14 +81,22 @@ const isAwait = (node: AnyNode): boolean =>
 const isModuleDeclaration = ({ type }: Node): boolean =>
   /^(?:Im|Ex)port\w*Declaration$/u.test(type);
 
+/** The first `await` at the top level. */
+export const topLevelAwaitOf = (program: Program): AnyNode | undefined =>
+  nodesOf(program, (node) => !isFunctionNode(node)).find(isAwait);
+
 /** Finds syntax that is valid in a module but not allowed in a function's source. */
-function findUnsupported(program: Program, javascript: string): Failure | undefined {
+function findUnsupported(
+  program: Program,
+  javascript: string,
+  mayAwait: boolean,
+): Failure | undefined {
   const refuse = (node: Node, detail: string): Failure => ({
     type: 'syntax-error',
     detail,
     ...placeOf(node),
   });
-  const awaited = nodesOf(program, (node) => !isFunctionNode(node)).find(isAwait);
+  const awaited = mayAwait ? undefined : topLevelAwaitOf(program);
   if (awaited !== undefined) return refuse(awaited, '`await` works inside an async function only.');
   const computed = javascript.includes('import')
     ? nodesOf(program).find(
@@ -133,8 +140,8 @@ function parseEither(javascript: string): Result<Program> {
  * The tree's `sourceType` is `script` for CommonJS. Fails with `syntax-error`, `line` and `column` where they
  * are known.
  */
-export function parseModule(javascript: string): Result<Program> {
+export function parseModule(javascript: string, mayAwait = false): Result<Program> {
   const program = parseEither(javascript);
-  const unsupported = program.ok ? findUnsupported(program.value, javascript) : undefined;
+  const unsupported = program.ok ? findUnsupported(program.value, javascript, mayAwait) : undefined;
   return unsupported === undefined ? program : fail(unsupported);
 }

@@ -2,10 +2,15 @@
  * The `files` of a function: which one a relative import means, and its tree. They are all that such an
  * import can reach.
  */
+import type { Project } from '@stormglass/contract';
 import { fail, type Result, succeed } from '@stormglass/core';
 import { parseSource, type SourceModule, type StripTypes } from './source-module.ts';
 
 const EXTENSIONS = ['.js', '.ts', '.mjs', '.cjs', '.mts', '.cts', '.json'];
+/** Imports any file as its text, as in Vite. */
+const AS_TEXT = /\?raw$/u;
+const TEXT_FILE =
+  /\.(?:html?|txt|md|css|svg|xml|sql|[ct]sv|graphql|gql|pem|hbs|handlebars|mustache|ejs|liquid|njk|te?mpl|tpl)$/iu;
 const NAMES_FOLDER = /\/(?!\.\.?\/)[^/]+\//u;
 
 export const isRelative = (specifier: string): boolean => /^\.\.?(?:\/|$)/u.test(specifier);
@@ -36,22 +41,47 @@ function* waysBack(path: string): Generator<string> {
   yield way;
 }
 
+const ownOf = <T>(table: Readonly<Record<string, T>> | undefined, key: string): T | undefined =>
+  table !== undefined && Object.hasOwn(table, key) ? table[key] : undefined;
+
 export class SourceFiles {
+  readonly project: Project | undefined;
   readonly #texts: ReadonlyMap<string, string>;
   /** Normal path → key. */
   readonly #keys: ReadonlyMap<string, string>;
   readonly #stripTypes: StripTypes;
   readonly #modules = new Map<string, Result<SourceModule>>();
 
-  constructor(files: Readonly<Record<string, string>> | undefined, stripTypes: StripTypes) {
+  constructor(
+    files: Readonly<Record<string, string>> | undefined,
+    stripTypes: StripTypes,
+    project?: Project,
+  ) {
+    this.project = project;
     this.#texts = new Map(Object.entries(files ?? {}));
     this.#keys = new Map(this.#texts.keys().map((key) => [normalPath(key), key]));
     this.#stripTypes = stripTypes;
   }
 
+  /** The specifier that the project puts in place of this one. A relative one begins at the source's folder. */
+  aliasOf(specifier: string, from: string | undefined): string | undefined {
+    return ownOf(ownOf(this.project?.aliases, from ?? ''), specifier);
+  }
+
+  /** The project's reason against importing this. */
+  refusalOf(specifier: string): string | undefined {
+    return ownOf(this.project?.refused, specifier);
+  }
+
   /** The key of the file that `specifier` means in the file `from`, or in the source itself. */
   find(specifier: string, from: string | undefined): string | undefined {
-    if (!isRelative(specifier)) return undefined;
+    const alias = this.aliasOf(specifier, from);
+    return alias === undefined ? this.#find(specifier, from) : this.#find(alias, undefined);
+  }
+
+  #find(written: string, from: string | undefined): string | undefined {
+    if (!isRelative(written)) return undefined;
+    const specifier = written.replace(AS_TEXT, '');
     const path = normalPath(from === undefined ? specifier : `${from}/../${specifier}`);
     const isOutside = normalPath(from ?? '').startsWith('../');
     // Only a folder's name can lead back. A missing `./tax.js` is not the source's `tax.js`.
@@ -73,9 +103,17 @@ export class SourceFiles {
   #parse(file: string): Result<SourceModule> {
     const source = this.textOf(file);
     const language = /\.[cm]?ts$/u.test(file) ? 'typescript' : 'javascript';
-    const module = parseSource({ source, language }, this.#stripTypes, 'let its name end in .ts');
+    const module = parseSource(
+      { source, language, project: this.project },
+      this.#stripTypes,
+      'let its name end in .ts',
+    );
     return module.ok ? succeed({ ...module.value, file }) : fail({ ...module.failure, file });
   }
 }
 
 export const isCode = (file: string): boolean => /(?:\.[cm]?[jt]s|(?:^|\/)[^./]+)$/u.test(file);
+
+/** Whether the import gives the file's text. */
+export const isText = (file: string, specifier: string): boolean =>
+  TEXT_FILE.test(file) || (AS_TEXT.test(specifier) && !isCode(file) && !file.endsWith('.json'));

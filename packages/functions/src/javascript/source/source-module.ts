@@ -1,6 +1,7 @@
 /**
  * One of the author's texts, the source or one of its `files`: parsed, and with its types erased.
  */
+import type { Project } from '@stormglass/contract';
 import { fail, type Result, succeed } from '@stormglass/core';
 import type { AnyNode, Program } from 'acorn';
 import { keyOf, nodesOf, parseModule } from './parse-module.ts';
@@ -12,6 +13,8 @@ export interface SourceText {
   readonly source: string;
   /** JavaScript when absent; never guessed. */
   readonly language?: 'javascript' | 'typescript' | undefined;
+  /** Only a text of a project may await at its top level. */
+  readonly project?: Project | undefined;
 }
 
 export interface SourceModule {
@@ -56,30 +59,30 @@ function withoutTypeImports(javascript: string, program: Program): string {
   return text;
 }
 
-function parsed(source: string, text: string): Result<SourceModule> {
+function parsed({ source, project }: SourceText, text: string): Result<SourceModule> {
   // A script runs inside a function, where a first line with `#!` is no comment.
   const javascript = text.replace(/^#!/u, '//');
-  const program = parseModule(javascript);
+  const program = parseModule(javascript, project !== undefined);
   return program.ok ? succeed({ source, javascript, program: program.value }) : program;
 }
 
-function parseTypeScript(source: string, stripTypes: StripTypes): Result<SourceModule> {
-  const stripped = stripTypes(source);
-  const module = stripped.ok ? parsed(source, stripped.value) : stripped;
+function parseTypeScript(input: SourceText, stripTypes: StripTypes): Result<SourceModule> {
+  const stripped = stripTypes(input.source);
+  const module = stripped.ok ? parsed(input, stripped.value) : stripped;
   if (!module.ok) return module;
   const javascript = withoutTypeImports(module.value.javascript, module.value.program);
-  return javascript === module.value.javascript ? module : parsed(source, javascript);
+  return javascript === module.value.javascript ? module : parsed(input, javascript);
 }
 
 /** Fails with `syntax-error`. */
 export function parseSource(
-  { source, language }: SourceText,
+  input: SourceText,
   stripTypes: StripTypes,
   remedy = 'set the language to typescript',
 ): Result<SourceModule> {
-  if (language === 'typescript') return parseTypeScript(source, stripTypes);
-  const module = parsed(source, source);
-  if (module.ok || !parseTypeScript(source, stripTypes).ok) return module;
+  if (input.language === 'typescript') return parseTypeScript(input, stripTypes);
+  const module = parsed(input, input.source);
+  if (module.ok || !parseTypeScript(input, stripTypes).ok) return module;
   const detail = `${module.failure.detail} This is valid TypeScript: ${remedy}.`;
   return fail({ ...module.failure, detail });
 }

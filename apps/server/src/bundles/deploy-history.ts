@@ -1,0 +1,71 @@
+/**
+ * The last deploys of a space. Each has what its names meant just before it, which a rollback brings back.
+ */
+import { storedCodec } from '@stormglass/node';
+import type { Store, StoreEntry } from '@stormglass/runtime';
+import * as z from 'zod';
+import { triggerRecord } from '../triggers/trigger-record.ts';
+
+const PREFIX = 'deploy/';
+const DEPLOYS_KEPT = 20;
+const NUMBER_DIGITS = 10;
+
+/** Without `before` the name was free. The archive has the version. */
+const definitions = z.array(
+  z.object({
+    name: z.string(),
+    before: z.object({ id: z.string(), name: z.string(), version: z.number() }).optional(),
+  }),
+);
+
+const deployRecord = z.object({
+  functions: definitions,
+  dags: definitions,
+  triggers: z.array(
+    z.object({
+      name: z.string(),
+      before: triggerRecord.optional(),
+      /** The deploy switched the trigger on or off. */
+      isSwitched: z.boolean().optional(),
+    }),
+  ),
+});
+export type Deploy = z.infer<typeof deployRecord>;
+const codec = storedCodec((stored) => deployRecord.parse(stored));
+
+/** Changes of the server's own store, saved in one write with the end of a batch. */
+export interface HistoryChange {
+  readonly saved: readonly StoreEntry[];
+  readonly removed: readonly string[];
+}
+
+/** Oldest first. */
+const keysIn = async (store: Store): Promise<readonly string[]> =>
+  (await store.scan({ prefix: PREFIX, limit: Number.MAX_SAFE_INTEGER, isKnown: () => true })).map(
+    ({ key }) => key,
+  );
+
+export async function changeAdding(store: Store, deploy: Deploy): Promise<HistoryChange> {
+  const keys = await keysIn(store);
+  const number = Number(keys.at(-1)?.slice(PREFIX.length) ?? 0) + 1;
+  const key = PREFIX + String(number).padStart(NUMBER_DIGITS, '0');
+  return {
+    saved: [{ key, bytes: codec.encode(deploy) }],
+    removed: keys.slice(0, -(DEPLOYS_KEPT - 1)),
+  };
+}
+
+/** The newest deploy, and the change that forgets it. `undefined` if there is nothing to go back to. */
+export async function lastDeployIn(
+  store: Store,
+): Promise<{ readonly deploy: Deploy; readonly change: HistoryChange } | undefined> {
+  const keys = await keysIn(store);
+  const key = keys.at(-1);
+  const bytes = key === undefined ? undefined : await store.load(key);
+  if (key === undefined || bytes === undefined) return undefined;
+  const deploy = codec.decode(bytes);
+  const names = [...deploy.functions, ...deploy.dags, ...deploy.triggers];
+  // Going back before the first deploy would only delete the service.
+  if (keys.length === 1 && names.every(({ before }) => !before)) return undefined;
+  return { deploy, change: { saved: [], removed: [key] } };
+}

@@ -1,0 +1,38 @@
+/**
+ * The fields of a deploy's answer that say where the server runs something else than the folder names.
+ */
+import type { BundleImported, FunctionBody } from '@stormglass/contract';
+import { MAIN_SPACE, SPACE_LIMITS, type SpaceId } from '@stormglass/core';
+import type { DagDraft, FunctionDraft } from '../catalog/drafts.ts';
+
+type Lowered = NonNullable<BundleImported['lowered']>;
+
+interface Settings {
+  readonly functions: readonly (FunctionBody & { readonly name: string })[];
+  readonly dags: readonly DagDraft[];
+}
+
+/** The settings beyond the limits of a space. */
+export function loweredIn(space: SpaceId, { functions, dags }: Settings): Lowered {
+  if (space === MAIN_SPACE) return [];
+  const { timeoutMs, memoryMb } = SPACE_LIMITS;
+  const asked = (name: string, setting: string, from = 0, to: number = timeoutMs): Lowered =>
+    from > to ? [{ name, setting, from, to }] : [];
+  return [
+    ...functions.flatMap((one) => [
+      ...asked(`functions/${one.name}`, 'timeoutMs', one.timeoutMs),
+      ...asked(`functions/${one.name}`, 'memoryMb', one.memoryMb, memoryMb),
+    ]),
+    ...dags.flatMap((one) => [
+      ...asked(`dags/${one.name}`, 'timeoutMs', one.timeoutMs),
+      ...one.nodes.flatMap((node) =>
+        asked(`dags/${one.name}`, `timeoutMs of ${node.id}`, node.timeoutMs),
+      ),
+    ]),
+  ];
+}
+
+export function packagesOf(functions: readonly FunctionDraft[]): BundleImported['packages'] {
+  const entries = functions.flatMap(({ name, packages }) => (packages ? [[name, packages]] : []));
+  return entries.length > 0 ? Object.fromEntries(entries) : undefined;
+}

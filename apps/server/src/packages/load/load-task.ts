@@ -1,0 +1,9 @@
+/**
+ * The task of a load check, which the server and the process that loads share.
+ */
+import type { FunctionDefinition } from '@stormglass/core';
+
+/** Comes as JSON on standard input. Standard output gets a line with the outcome of each, until one fails. */
+export interface LoadTask {
+  readonly definitions: readonly FunctionDefinition[];
+}

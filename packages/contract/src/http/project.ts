@@ -1,0 +1,26 @@
+/**
+ * A function's `project`: how the folder that it comes from resolves its imports (docs/packages.md#projects).
+ */
+import * as z from 'zod';
+
+const texts = z.record(z.string(), z.string());
+
+/** Files are named by their keys in `files`, and the source by the empty name. */
+export const project = z.strictObject({
+  /** By importing file: specifier → a relative path from the source's folder, or a package's specifier. */
+  aliases: z.record(z.string(), texts).optional(),
+  /** Specifier → why importing it is refused. Never kept. */
+  refused: texts.optional(),
+  /** The files that Node takes for ES modules by their name or by `"type": "module"`. */
+  modules: z.array(z.string()).optional(),
+  /** Imported package → its id in `lock`. */
+  packages: texts.optional(),
+  /** By `NAME@VERSION`, with `#2` for another copy. `dependencies` has name → id. */
+  lock: z
+    .record(
+      z.string(),
+      z.strictObject({ integrity: z.string().optional(), dependencies: texts.optional() }),
+    )
+    .optional(),
+});
+export type Project = z.infer<typeof project>;
