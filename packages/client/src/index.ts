@@ -59,7 +59,13 @@ export {
   putDag,
   renameDag,
 } from './routes/dags.ts';
-export { getBundle, getDagBundle, importBundle, previewBundle } from './routes/bundles.ts';
+export {
+  getBundle,
+  getDagBundle,
+  importBundle,
+  previewBundle,
+  rollBack,
+} from './routes/bundles.ts';
 export { installExample, listExamples } from './routes/examples.ts';
 export {
   deleteFunction,

@@ -13,7 +13,7 @@ export { type Jail, openJail } from './processes/jail.ts';
 export { Lending } from './processes/lending.ts';
 export { acceptInBatches } from './processes/accept-in-batches.ts';
 export { startMemoryTrimmer } from './processes/memory-trimmer.ts';
-export { runProgram } from './processes/run-program.ts';
+export { type ProgramEnd, runProgram } from './processes/run-program.ts';
 export { Supervisor, type SupervisorOptions } from './processes/supervisor.ts';
 export { type TaskOutcome, ThreadPool } from './processes/thread-pool.ts';
 export { tuneV8 } from './processes/v8-tuning.ts';

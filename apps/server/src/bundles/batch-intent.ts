@@ -21,12 +21,19 @@ import {
 } from '@stormglass/runtime';
 import * as z from 'zod';
 import type { Catalog } from '../catalog/catalog.ts';
-import { type Definitions, etagOfDefinition, newNonce } from '../catalog/definitions.ts';
+import {
+  type Definitions,
+  etagOfDefinition,
+  newNonce,
+  referenceTo,
+} from '../catalog/definitions.ts';
 import type { Definition } from '../catalog/program.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { NamedBody } from '../triggers/check-trigger.ts';
+import { triggerRecord } from '../triggers/trigger-record.ts';
 import type { Triggers } from '../triggers/triggers.ts';
-import { inParts, keyValueOf, writeValue } from './key-values.ts';
+import type { HistoryChange } from './deploy-history.ts';
+import { IF_ABSENT, inParts, keyValueOf, writeValue } from './key-values.ts';
 
 const INTENT_KEY = 'copy';
 
@@ -59,6 +66,10 @@ const batchIntent = z.object({
   keys: z.array(keyChange).readonly(),
   /** One of the triggers. They are saved last and all at once, so they never need undoing. */
   trigger: change.optional(),
+  /** A deploy goes on after its triggers, and lists them here instead. One without a digest is deleted. */
+  triggers: z.array(change.extend({ before: triggerRecord.optional() })).optional(),
+  /** The definitions that a deploy deletes, in that order. */
+  deleted: z.object({ functions: z.array(storedFunction), dags: z.array(storedDag) }).optional(),
 });
 export type Intent = z.infer<typeof batchIntent>;
 const codec = storedCodec((stored) => batchIntent.parse(stored));
@@ -110,6 +121,15 @@ function stillMade<T extends Definition>(
 const replacedOf = <T extends Definition>(made: ReturnType<typeof stillMade<T>>) =>
   made.flatMap(({ before, precondition }) => (before ? [{ draft: before, precondition }] : []));
 
+/** The deleted definitions whose names are still free. */
+const goneOf = <T extends Definition>(definitions: Definitions<T>, deleted: readonly T[] = []) =>
+  deleted
+    .filter(
+      (one) => definitions.named(one.name) === undefined && !definitions.newest(referenceTo(one)),
+    )
+    .map((draft) => ({ draft, precondition: IF_ABSENT, continues: referenceTo(draft) }))
+    .toReversed();
+
 const failureOf = (done: Promise<Result<unknown> | undefined>): Promise<Failure | undefined> =>
   done.then((result) => (result?.ok === false ? result.failure : undefined), failureOfRefusal);
 
@@ -129,8 +149,12 @@ export class BatchIntent {
     return this.#deps.cluster.ownStore.save([{ key: INTENT_KEY, bytes: codec.encode(intent) }]);
   }
 
-  remove(): Promise<void> {
-    return this.#deps.cluster.ownStore.remove([INTENT_KEY]);
+  /** @param history is saved in the same write, so a deploy is either remembered or undone */
+  remove(history?: HistoryChange): Promise<void> {
+    const { ownStore } = this.#deps.cluster;
+    return history === undefined
+      ? ownStore.remove([INTENT_KEY])
+      : ownStore.save(history.saved, [...history.removed, INTENT_KEY]);
   }
 
   /** Undoes a batch that a restart interrupted before its last step. */
@@ -176,15 +200,33 @@ export class BatchIntent {
       function: stillMade(catalog.functions, intent.functions, intent.nonce),
       dag: stillMade(catalog.dags, intent.dags ?? [], intent.nonce),
     };
-    const replaced = { functions: replacedOf(made.function), dags: replacedOf(made.dag) };
+    const { deleted } = intent;
+    const replaced = {
+      functions: [...goneOf(catalog.functions, deleted?.functions), ...replacedOf(made.function)],
+      dags: [...goneOf(catalog.dags, deleted?.dags), ...replacedOf(made.dag)],
+    };
     const restored = catalog.putTogether({ ...replaced, nonce: newNonce(), isUndo: true });
-    const failures = [await failureOf(restored)];
+    const failures = [await failureOf(restored), await failureOf(this.#undoTriggers(intent))];
     for (const kind of ['dag', 'function'] as const) {
       for (const { name, before, precondition } of made[kind].toReversed())
         if (before === undefined)
           failures.push(await failureOf(catalog.remove(kind, name, precondition)));
     }
     return failures;
+  }
+
+  async #undoTriggers({ triggers: changes = [] }: Intent): Promise<Result<unknown> | undefined> {
+    const { catalog, triggers } = this.#deps;
+    if (changes.length === 0) return undefined;
+    return catalog.inTurn(() =>
+      triggers.restore(
+        changes.flatMap(({ name, digest, before }) => {
+          const now = triggers.get(name);
+          const isMade = (now && digestOfTrigger(triggers.bodyOf(now))) === digest;
+          return isMade ? [[name, before] as const] : [];
+        }),
+      ),
+    );
   }
 
   async #undoKey(made: KeyChange): Promise<Result<unknown> | undefined> {

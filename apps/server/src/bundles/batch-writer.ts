@@ -19,7 +19,7 @@ import {
 import { failureOfRefusal } from '@stormglass/runtime';
 import { etagOfDefinition, newNonce } from '../catalog/definitions.ts';
 import type { DagDraft, FunctionDraft } from '../catalog/drafts.ts';
-import type { Definition } from '../catalog/program.ts';
+import type { Definition, VersionReference } from '../catalog/program.ts';
 import { mapInSlices } from '../http/map-in-slices.ts';
 import type { NamedBody } from '../triggers/check-trigger.ts';
 import {
@@ -30,13 +30,18 @@ import {
   type Intent,
   type KeyChange,
 } from './batch-intent.ts';
+import type { HistoryChange } from './deploy-history.ts';
 import { bytesOfKeys, IF_ABSENT, inParts, type KeyValue, writeValue } from './key-values.ts';
 
 /** Without `before` the name must be free. A definition must still be `before` when it is replaced. */
 export interface Change<Draft, Before = Draft> {
   readonly draft: Draft;
   readonly before?: Before | undefined;
+  /** The last version of the deleted definition that comes back. */
+  readonly continues?: VersionReference | undefined;
 }
+
+export type Names = Readonly<Record<'functions' | 'dags' | 'triggers', readonly string[]>>;
 
 export interface Batch {
   readonly keys: readonly Change<KeyValue>[];
@@ -45,6 +50,12 @@ export interface Batch {
   readonly dags: readonly Change<DagDraft, Dag>[];
   /** With `enabled`, and the current names of their targets. */
   readonly triggers: readonly NamedBody[];
+  /** The ids of deleted triggers that come back. */
+  readonly triggerIds?: ReadonlyMap<string, string> | undefined;
+  /** To be deleted, each DAG before its sub-DAGs. Needs `history`. */
+  readonly removed?: Names | undefined;
+  /** Present for a deploy or a rollback, which is complete only when this is saved. */
+  readonly history?: HistoryChange | undefined;
 }
 
 /** A record's size on disk beyond its content. */
@@ -52,8 +63,9 @@ const RECORD_BYTES = 256;
 /** The intent is one record, and has all that the batch replaces. */
 const REPLACED_BYTES_MAX = 64 * 1024 * 1024;
 
-const conditional = <Draft>({ draft, before }: Change<Draft, Definition>) => ({
+const conditional = <Draft>({ draft, before, continues }: Change<Draft, Definition>) => ({
   draft,
+  continues,
   precondition: before === undefined ? IF_ABSENT : { ifMatch: [etagOfDefinition(before)] },
 });
 
@@ -61,7 +73,7 @@ const countNew = (changes: readonly Change<unknown>[]): number =>
   changes.filter(({ before }) => before === undefined).length;
 
 /** The sizes of what the batch writes, and of what that replaces. */
-async function bytesOf({ keys, functions, dags, triggers }: Batch) {
+async function bytesOf({ keys, functions, dags, triggers }: Batch, deleted: readonly Definition[]) {
   const sizeOf = async (values: readonly unknown[]): Promise<number> =>
     (await mapInSlices(values, (one) => Buffer.byteLength(JSON.stringify(one ?? '')))).reduce(
       (sum, size) => sum + size,
@@ -73,7 +85,8 @@ async function bytesOf({ keys, functions, dags, triggers }: Batch) {
   return {
     keyGrowth: writtenKeys - replacedKeys,
     written: writtenKeys + (await sizeOf([...definitions.map(({ draft }) => draft), ...triggers])),
-    replaced: replacedKeys + (await sizeOf(definitions.map(({ before }) => before))),
+    replaced:
+      replacedKeys + (await sizeOf([...definitions.map(({ before }) => before), ...deleted])),
   };
 }
 
@@ -107,8 +120,8 @@ export class BatchWriter {
       if (!planned.ok) return planned;
       const batch = planned.value;
       const count = [batch.keys, batch.functions, batch.dags, batch.triggers].flat().length;
-      if (count === 0) return succeed(batch.answer);
-      const bytes = await bytesOf(batch);
+      if (count === 0 && batch.history === undefined) return succeed(batch.answer);
+      const bytes = await bytesOf(batch, Object.values(this.#deletedBy(batch)).flat());
       const { folder, disk = folder } = this.#deps.cluster;
       // With room for the undoing too, a disk seldom fills half way.
       const needed = bytes.written + 2 * bytes.replaced + count * RECORD_BYTES;
@@ -142,11 +155,38 @@ export class BatchWriter {
     return limit && spaceFull(limit);
   }
 
-  async #save(batch: Batch): Promise<Failure | undefined> {
-    const { functions, dags, keys, triggers } = batch;
+  #deletedBy({ removed }: Batch) {
+    const { functions, dags } = this.#deps.catalog;
+    return {
+      functions: removed?.functions.flatMap((name) => functions.named(name) ?? []) ?? [],
+      dags: removed?.dags.flatMap((name) => dags.named(name) ?? []) ?? [],
+    };
+  }
+
+  /** The fields of the intent that tell whether the batch was complete, and how to undo its last steps. */
+  #endOf(batch: Batch): Pick<Intent, 'dag' | 'trigger' | 'triggers' | 'deleted'> {
+    const { dags, triggers, removed, history } = batch;
     const [trigger] = triggers;
+    if (history === undefined)
+      return {
+        dag: dags.at(-1)?.draft.name ?? '',
+        trigger: trigger && { name: trigger.name, digest: digestOfTrigger(trigger) },
+      };
+    const changed = [
+      ...triggers.map((body) => ({ name: body.name, digest: digestOfTrigger(body) })),
+      ...(removed?.triggers ?? []).map((name) => ({ name })),
+    ];
+    return {
+      dag: '',
+      triggers: changed.map((one) => ({ ...one, before: this.#deps.triggers.get(one.name) })),
+      deleted: this.#deletedBy(batch),
+    };
+  }
+
+  async #save(batch: Batch): Promise<Failure | undefined> {
+    const { functions, dags, keys } = batch;
     const intent = {
-      dag: dags.at(-1)?.draft.name ?? '',
+      ...this.#endOf(batch),
       nonce: newNonce(),
       functions: functions.map(({ draft: { name, source }, before }) => ({
         name,
@@ -159,19 +199,21 @@ export class BatchWriter {
         digest: digestOf(value),
         before,
       })),
-      trigger: trigger && { name: trigger.name, digest: digestOfTrigger(trigger) },
     } satisfies Intent;
     await this.#intent.save(intent);
     const tried: KeyChange[] = [];
-    const failure = await this.#steps(batch, intent.nonce, tried).catch(failureOfRefusal);
-    await (failure === undefined
-      ? this.#intent.remove()
-      : this.#intent.undo({ ...intent, keys: tried }));
+    const failure = await this.#steps(batch, intent, tried).catch(failureOfRefusal);
+    if (failure !== undefined) await this.#intent.undo({ ...intent, keys: tried });
+    else if (batch.history === undefined) await this.#intent.remove();
     return failure;
   }
 
   /** Notes each key in `tried` that it may have changed. */
-  async #steps(batch: Batch, nonce: string, tried: KeyChange[]): Promise<Failure | undefined> {
+  async #steps(
+    batch: Batch,
+    { nonce, deleted }: Intent & { readonly nonce: string },
+    tried: KeyChange[],
+  ): Promise<Failure | undefined> {
     const { cluster, catalog, triggers } = this.#deps;
     const writeKey = async ({ draft, before }: Change<KeyValue>): Promise<Result<unknown>> => {
       const written = await writeValue(cluster.gateway, draft, before).catch((error: unknown) =>
@@ -192,10 +234,22 @@ export class BatchWriter {
       dags: batch.dags.map(conditional),
       nonce,
     });
+    const options = { removed: batch.removed?.triggers, ids: batch.triggerIds };
     const last =
-      saved.ok && batch.triggers.length > 0
-        ? await catalog.inTurn(() => triggers.putAll(batch.triggers))
+      saved.ok && batch.triggers.length + (options.removed?.length ?? 0) > 0
+        ? await catalog.inTurn(() => triggers.putAll(batch.triggers, options))
         : saved;
-    return last.ok ? undefined : last.failure;
+    if (!last.ok) return last.failure;
+    for (const one of [...(deleted?.dags ?? []), ...(deleted?.functions ?? [])]) {
+      const precondition = { ifMatch: [etagOfDefinition(one)] };
+      const removed = await catalog.remove(
+        'nodes' in one ? 'dag' : 'function',
+        one.name,
+        precondition,
+      );
+      if (!removed.ok) return removed.failure;
+    }
+    if (batch.history !== undefined) await this.#intent.remove(batch.history);
+    return undefined;
   }
 }

@@ -32,6 +32,15 @@ export function loweredIn(space: SpaceId, { functions, dags }: Settings): Lowere
   ];
 }
 
+/** The DAG as the space would save it, so that deploying it again changes nothing. */
+export function withinLimits(space: SpaceId, dag: DagDraft): DagDraft {
+  const { timeoutMs } = SPACE_LIMITS;
+  const nodes = dag.nodes.map((node) =>
+    (node.timeoutMs ?? 0) > timeoutMs ? { ...node, timeoutMs } : node,
+  );
+  return space === MAIN_SPACE ? dag : { ...dag, nodes };
+}
+
 export function packagesOf(functions: readonly FunctionDraft[]): BundleImported['packages'] {
   const entries = functions.flatMap(({ name, packages }) => (packages ? [[name, packages]] : []));
   return entries.length > 0 ? Object.fromEntries(entries) : undefined;

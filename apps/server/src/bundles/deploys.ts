@@ -4,7 +4,7 @@
 import type { BundleImported } from '@stormglass/contract';
 import { fail, type Failure, type Result, succeed } from '@stormglass/core';
 import { NOUNS } from '../catalog/catalog.ts';
-import { type Definitions, etagOfDefinition, referenceTo } from '../catalog/definitions.ts';
+import { type Definitions, referenceTo } from '../catalog/definitions.ts';
 import type { Definition } from '../catalog/program.ts';
 import type { BatchDependencies } from './batch-intent.ts';
 import type { Batch, Change, Names } from './batch-writer.ts';
@@ -79,12 +79,17 @@ async function versionsOf<T extends Definition>(
 }
 
 /** A pruned definition goes on with its id, by which its versions and API keys know it. */
-function restoring<Draft extends { readonly name: string }, Before>(
-  changes: readonly Change<Draft, Before>[],
-  versions: readonly Definition[],
-): Change<Draft, Before>[] {
-  const etags = new Map(versions.map((one) => [one.name, etagOfDefinition(one)]));
-  return changes.map((change) => ({ ...change, restores: etags.get(change.draft.name) }));
+async function continuing<Draft extends { readonly name: string }, T extends Definition>(
+  changes: readonly Change<Draft, T>[],
+  definitions: Definitions<T>,
+  noted: Deploy['functions'],
+): Promise<Change<Draft, T>[]> {
+  const ids = new Map(noted.map(({ name, before }) => [name, before?.id]));
+  const deleted = await definitions.deleted();
+  return changes.map((change) => ({
+    ...change,
+    continues: deleted.find(({ id }) => id === ids.get(change.draft.name)),
+  }));
 }
 
 /** Brings back what the names of the last deploy meant before it, also where they have changed since. */
@@ -121,8 +126,8 @@ export async function planRollback(
   if (!planned.ok) return planned;
   return succeed({
     ...planned.value,
-    functions: restoring(planned.value.functions, functions.value),
-    dags: restoring(planned.value.dags, dags.value),
+    functions: await continuing(planned.value.functions, catalog.functions, deploy.functions),
+    dags: await continuing(planned.value.dags, catalog.dags, deploy.dags),
     triggerIds: new Map(
       deploy.triggers.flatMap(({ name, before }) => (before ? [[name, before.id]] : [])),
     ),

@@ -17,20 +17,22 @@ import {
   withSubDags,
 } from '@stormglass/core';
 import { turns } from '@stormglass/node';
-import { emptyDag } from '../catalog/catalog.ts';
+import { emptyDag, NOUNS } from '../catalog/catalog.ts';
 import { type DagDraft, type FunctionDraft, withCallees } from '../catalog/drafts.ts';
 import { areEqualDags, areEqualFunctions } from '../catalog/equal-versions.ts';
 import { mapInSlices } from '../http/map-in-slices.ts';
 import type { NamedBody } from '../triggers/check-trigger.ts';
 import { routeOf } from '../triggers/triggers.ts';
 import { type BatchDependencies, digestOfTrigger } from './batch-intent.ts';
-import type { Batch, Change } from './batch-writer.ts';
+import type { Batch, Change, Names } from './batch-writer.ts';
 import { freeName } from './free-name.ts';
 
 export interface Drafts {
   readonly functions: readonly FunctionDraft[];
   readonly dags: readonly DagDraft[];
   readonly triggers: readonly NamedBody[];
+  /** The names to delete, none of which the drafts have. */
+  readonly removed?: Names | undefined;
   readonly onConflict?: ConflictChoice | undefined;
   readonly enableTriggers?: boolean | undefined;
 }
@@ -100,6 +102,10 @@ function namesTaken(names: readonly string[]): Failure {
 
 export const unlessEmpty = <T>(list: T[]): T[] | undefined => (list.length > 0 ? list : undefined);
 
+/** Such as `functions/charge`. */
+export const pathsOf = (names: Partial<Names> = {}): string[] =>
+  Object.entries(names).flatMap(([list, ofList]) => ofList.map((name) => `${list}/${name}`));
+
 export class ImportPlan {
   readonly #deps: BatchDependencies;
   readonly #drafts: Drafts;
@@ -135,12 +141,14 @@ export class ImportPlan {
     await mapInSlices(triggers, (body) => this.#addTrigger(body));
     const taken = this.#names(({ kept }) => kept);
     if (onConflict === undefined && taken.length > 0) return fail(namesTaken(taken));
-    const failure = (await this.#checkDags()) ?? (await this.#checkTriggers());
+    const failure =
+      this.#checkRemoved() ?? (await this.#checkDags()) ?? (await this.#checkTriggers());
     if (failure !== undefined) return fail(failure);
     return succeed({
       functions: [...this.#functions.changes.values()],
       dags: this.#changedDags(),
       triggers: this.#changedTriggers(),
+      removed: this.#removedInOrder(),
       answer: this.#answer(),
     });
   }
@@ -213,6 +221,43 @@ export class ImportPlan {
     return Array.from(this.#triggers.changes.values(), ({ draft }) => draft);
   }
 
+  /** Each DAG before its sub-DAGs. */
+  #removedInOrder(): Names | undefined {
+    const { removed } = this.#drafts;
+    if (removed === undefined) return undefined;
+    const ordered = [...withSubDags(removed.dags, this.#deps.catalog.dags.named).keys()];
+    return { ...removed, dags: ordered.filter((name) => removed.dags.includes(name)).toReversed() };
+  }
+
+  /** Finds a DAG or trigger that stays, and runs something that goes. */
+  #checkRemoved(): Failure | undefined {
+    const { removed } = this.#drafts;
+    if (removed === undefined) return undefined;
+    const { catalog, triggers } = this.#deps;
+    const gone = new Set(pathsOf(removed));
+    const dags = new Map([
+      ...catalog.dags.all().map((one) => [one.name, one] as const),
+      ...this.#dags.drafts(),
+    ]);
+    const bodies = new Map([
+      ...triggers.all().map((one) => [one.name, triggers.bodyOf(one)] as const),
+      ...this.#triggers.drafts(),
+    ]);
+    const uses = [
+      ...[...dags].flatMap(([name, { nodes }]) =>
+        nodes.map((callee) => ({ user: 'dag' as const, name, callee })),
+      ),
+      ...Array.from(bodies, ([name, callee]) => ({ user: 'trigger' as const, name, callee })),
+    ];
+    for (const { user, name, callee } of uses) {
+      const kind = callee.dag === undefined ? 'function' : 'dag';
+      if (gone.has(`${user}s/${name}`) || !gone.has(`${kind}s/${callee[kind]}`)) continue;
+      const detail = `The ${NOUNS[kind]} ${callee[kind]} would be deleted, but ${user}s/${name} runs it. Nothing has changed.`;
+      return { type: `${kind}-in-use`, detail, [kind]: callee[kind], [user]: name };
+    }
+    return undefined;
+  }
+
   /** A DAG that is broken on the server already may come back as it is. */
   async #checkDags(): Promise<Failure | undefined> {
     const { changes, equal } = this.#dags;
@@ -241,10 +286,14 @@ export class ImportPlan {
     const affected = this.#triggers.equal.filter(({ function: name = '', dag }) =>
       dag === undefined ? changes.function.has(name) : changes.dag.has(dag),
     );
-    return this.#deps.triggers.check([...affected, ...this.#changedTriggers()], {
-      function: (name) => changes.function.get(name)?.draft,
-      dag: (name) => changes.dag.get(name)?.draft,
-    });
+    return this.#deps.triggers.check(
+      [...affected, ...this.#changedTriggers()],
+      {
+        function: (name) => changes.function.get(name)?.draft,
+        dag: (name) => changes.dag.get(name)?.draft,
+      },
+      this.#drafts.removed?.triggers,
+    );
   }
 
   #names(select: (plan: ListPlan<Named, Named>) => readonly string[]): string[] {
@@ -265,15 +314,19 @@ export class ImportPlan {
     const copies = this.#lists().flatMap(({ list, copies: made }) =>
       Array.from(made, ([from, to]) => [`${list}/${from}`, `${list}/${to}`] as const),
     );
+    const { removed } = this.#drafts;
     const broken = this.#deps.catalog
       .brokenBy({ functions: this.#functions.drafts(), dags: this.#dags.drafts() })
-      .filter((name) => this.#dags.nameOf(name) === undefined);
+      .filter(
+        (name) => this.#dags.nameOf(name) === undefined && removed?.dags.includes(name) !== true,
+      );
     return {
       created: changed(true),
       updated: changed(false),
       unchanged: this.#names(({ equal, kept }) => [...equal.map(({ name }) => name), ...kept]),
       kept: unlessEmpty(this.#names(({ kept }) => kept)),
       copies: copies.length > 0 ? Object.fromEntries(copies) : undefined,
+      deleted: unlessEmpty(pathsOf(removed)),
       breaks: unlessEmpty(broken),
     };
   }

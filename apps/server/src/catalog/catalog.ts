@@ -103,6 +103,8 @@ type RemovalGuard = (kind: DefinitionKind, definition: Definition) => Failure | 
 export interface Conditional<Draft> {
   readonly draft: Draft;
   readonly precondition: Precondition;
+  /** The last version of a deleted definition, whose id and numbers this one goes on with. */
+  readonly continues?: VersionReference | undefined;
 }
 
 export interface DefinitionBatch {
@@ -211,8 +213,8 @@ export class Catalog {
         if (conflict !== undefined) return fail(conflict);
       }
       const saved = new Map(
-        functions.map(({ draft }) => {
-          const stamp = this.#stampAfter(this.functions.named(draft.name));
+        functions.map(({ draft, continues }) => {
+          const stamp = this.#stampAfter(this.functions.named(draft.name), continues);
           return [draft.name, { ...draft, ...stamp, nonce }];
         }),
       );
@@ -222,12 +224,14 @@ export class Catalog {
         this.#idOfCallee(node);
       const [first, ...more] = [
         ...saved.values().map((definition) => ({ type: 'put-function', definition }) as const),
-        ...dags.map(({ draft }) => {
+        ...dags.map(({ draft, continues }) => {
           const before = this.dags.named(draft.name);
+          const stamp = this.#stampAfter(before, continues);
           // The scheduler does not check a DAG that brings its version.
-          const version = isUndo === true && before !== undefined ? before.version + 1 : 0;
+          const version =
+            isUndo === true && before !== undefined ? before.version + 1 : stamp.version;
           const functionIds = draft.nodes.map(idOfCallee);
-          const dag = { ...draft, ...this.#stampAfter(before), version, nonce, functionIds };
+          const dag = { ...draft, ...stamp, version, nonce, functionIds };
           savedDags.set(dag.name, dag);
           return { type: 'put-dag', dag } as const;
         }),
@@ -456,10 +460,11 @@ export class Catalog {
 
   #stampAfter(
     before: Definition | undefined,
+    deleted?: VersionReference,
   ): Pick<Definition, 'id' | 'version' | 'savedAtMs' | 'nonce'> {
     return {
-      id: before === undefined ? newId() : idOf(before),
-      version: 0,
+      id: before === undefined ? (deleted?.id ?? newId()) : idOf(before),
+      version: before === undefined && deleted !== undefined ? deleted.version + 1 : 0,
       savedAtMs: Math.max(this.#nowMs(), before?.savedAtMs ?? 0),
       nonce: newNonce(),
     };
@@ -471,12 +476,8 @@ export class Catalog {
     restores: string | undefined,
   ): Promise<Pick<Definition, 'id' | 'version' | 'savedAtMs'>> {
     const before = definitions.named(name);
-    const stamp = this.#stampAfter(before);
-    if (before !== undefined || restores === undefined) return stamp;
-    const deleted = await definitions.deletedWith(name, restores);
-    return deleted === undefined
-      ? stamp
-      : { ...stamp, id: deleted.id, version: deleted.version + 1 };
+    if (before !== undefined || restores === undefined) return this.#stampAfter(before);
+    return this.#stampAfter(undefined, await definitions.deletedWith(name, restores));
   }
 
   /** Estimates the bytes that a rename writes. They are reserved first, so that it does not fail half way. */

@@ -6,7 +6,6 @@ import { hash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { type Artifact, fail, must, type Result, succeed } from '@stormglass/core';
-import { type Jail, openJail, runProgram, SILENT_LOG } from '@stormglass/node';
 import { LRUCache } from 'lru-cache';
 import { CODE_PATHS } from '../cluster/code-paths.ts';
 import {
@@ -16,6 +15,7 @@ import {
   unsupported,
 } from './build/build-task.ts';
 import { fewAtATime } from './few-at-a-time.ts';
+import type { JailedNode } from './jailed-node.ts';
 
 const ENTRY = fileURLToPath(new URL('build/build-main.ts', import.meta.url));
 const BUILDS_AT_ONCE = 2;
@@ -49,8 +49,6 @@ interface Waiting extends Job {
   readonly settle: (built: Result<Artifact> | undefined) => void;
 }
 
-const JAIL_OPTIONS = { codePaths: CODE_PATHS, log: SILENT_LOG };
-
 export class BuildProcesses {
   readonly #inTurn = fewAtATime(BUILDS_AT_ONCE);
   readonly #waiting: Waiting[] = [];
@@ -58,12 +56,10 @@ export class BuildProcesses {
     ...RECENT,
     sizeCalculation: ({ code, map }) => code.length + map.length,
   });
-  /** The workers' supervisor has said already if there is no jail. */
-  #jail: Promise<Jail | undefined> = openJail(JAIL_OPTIONS);
-  readonly #isJailRequired: boolean;
+  readonly #node: JailedNode;
 
-  constructor(isJailRequired = false) {
-    this.#isJailRequired = isJailRequired;
+  constructor(node: JailedNode) {
+    this.#node = node;
   }
 
   /** Fails with `syntax-error`, `unsupported-module` or `unavailable`. */
@@ -101,24 +97,10 @@ export class BuildProcesses {
 
   async #run(jobs: readonly Job[], timeLimitMs: number): Promise<Result<Result<Artifact>[]>> {
     const readPaths = [...new Set(jobs.flatMap((job) => job.readPaths))];
-    const node = [
-      process.execPath,
-      '--disable-warning=ExperimentalWarning',
-      `--max-old-space-size=${BUILD_MEMORY_MB_MAX}`,
-      ENTRY,
-    ];
-    const jail = await this.#jail;
-    if (jail === undefined && this.#isJailRequired) {
-      // The server had a jail at its start, so the next probe may well succeed.
-      this.#jail = openJail(JAIL_OPTIONS);
-      const detail = 'The jail for the build did not start, and JAIL=required. Try again.';
-      return fail({ type: 'unavailable', detail });
-    }
-    const command = jail?.wrap(node, { environment: ENVIRONMENT, readPaths }) ?? node;
-    const end = await runProgram(command, {
+    const end = await this.#node.run([`--max-old-space-size=${BUILD_MEMORY_MB_MAX}`, ENTRY], {
       input: `[${jobs.map(({ input }) => input).join(',')}]`,
       environment: ENVIRONMENT,
-      folder: '/',
+      readPaths,
       timeLimitMs,
     });
     if (end.status === 'time-limit') return beyond(`${timeLimitMs / 1_000} s`);

@@ -5,6 +5,8 @@ import { type Artifact, fail, type Result, succeed } from '@stormglass/core';
 import type { BuildPlan } from '@stormglass/functions/source';
 import { BuildProcesses } from './build-process.ts';
 import { importsOfPackage } from './build/build-task.ts';
+import { JailedNode } from './jailed-node.ts';
+import { LoadCheck } from './load-check.ts';
 import {
   type InstalledPackage,
   type PackageSettings,
@@ -19,12 +21,15 @@ export interface Built {
 }
 
 export class FunctionBuilder {
+  readonly loadCheck: LoadCheck;
   readonly #store: PackageStore;
   readonly #processes: BuildProcesses;
 
   constructor(settings: PackageSettings) {
     this.#store = new PackageStore(settings);
-    this.#processes = new BuildProcesses(settings.isJailRequired);
+    const node = new JailedNode(settings.isJailRequired);
+    this.#processes = new BuildProcesses(node);
+    this.loadCheck = new LoadCheck(node);
   }
 
   /** A failure has the place of the import that it is about. */

@@ -1,5 +1,5 @@
 /**
- * Loads the builder when the first source imports something.
+ * Loads the builder when the first source imports something, or at the first deploy.
  */
 import type { FunctionBuilder } from './function-builder.ts';
 import type { PackageSettings } from './package-store.ts';

@@ -30,6 +30,7 @@ const INSTALLS_AT_ONCE = 3;
 /** No package's name begins with a dot. */
 const UNFINISHED = '.installing-';
 const LATEST = 'latest';
+const LOCK_DIGEST = /\+\w+$/u;
 
 export interface PackageSettings {
   readonly folder: string;
@@ -88,13 +89,14 @@ export class PackageStore {
     const asked = pinned !== undefined && allows(range, pinned) ? pinned : range;
     const present =
       (await this.#find(name, asked)) ??
-      (!mayAsk && asked === LATEST ? await this.#find(name, pinned) : undefined);
+      (!mayAsk && asked === LATEST ? await this.#find(name, pinned) : undefined) ??
+      (mayAsk ? undefined : await this.#findLocked(name, asked));
     if (present === undefined && !mayAsk) return this.#refuse(name, asked);
     const found =
       present === undefined ? await this.#install(name, asked ?? LATEST) : succeed(present);
     if (!found.ok) return found;
     const root = await realpath(join(this.#folderOf(name), found.value));
-    return succeed({ name, version: found.value, root });
+    return succeed({ name, version: found.value.replace(LOCK_DIGEST, ''), root });
   }
 
   async #provideLocked(
@@ -114,7 +116,7 @@ export class PackageStore {
       const detail = `The locked versions of ${name} need more folders than the server installs.`;
       return fail({ type: 'unsupported-module', detail, package: name });
     }
-    const ownFolder = `${version}+${hash('sha256', canonicalJson(tree)).slice(0, 24)}`;
+    const ownFolder = `${isAlias ? 'alias' : version}+${hash('sha256', canonicalJson(tree)).slice(0, 24)}`;
     if (existsSync(join(folder, ownFolder))) return found(ownFolder);
     if (!mayAsk) return this.#refuse(name, `${version} with its locked dependencies`);
     const exact = { tree, folderName: ownFolder };
@@ -154,6 +156,13 @@ export class PackageStore {
     if (fitting !== null || (range !== undefined && !isByTag)) return fitting ?? undefined;
     const tagged = await readFile(join(folder, `${range ?? LATEST}.tag`), 'utf8').catch(() => '');
     return versions.find((one) => one === tagged);
+  }
+
+  /** The folder of the newest version that fits, among those that were installed from a lock. */
+  async #findLocked(name: string, range = LATEST): Promise<string | undefined> {
+    const folders = await readdir(this.#folderOf(name)).catch(() => []);
+    const locked = folders.filter((one) => LOCK_DIGEST.test(one));
+    return maxSatisfying(locked, range === LATEST ? '*' : range) ?? undefined;
   }
 
   #install(name: string, range: string, exact?: Exact): Promise<Result<string>> {

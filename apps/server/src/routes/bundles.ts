@@ -118,7 +118,7 @@ function importRoute({ bundles }: ServerContext): Endpoint {
     tag,
     summary: 'Bring in a bundle, all or nothing',
     description:
-      'It deletes nothing, and equal content makes no version. Other content needs `onConflict`, and only ' +
+      'Only `prune` deletes, and equal content makes no version. Other content needs `onConflict`, and only ' +
       '`replace` overwrites keys. A problem names its `function`, `dag` or `trigger`. `dryRun` answers and ' +
       'changes nothing.',
     query: importQuery,
@@ -143,6 +143,8 @@ function importRoute({ bundles }: ServerContext): Endpoint {
       'parameter-bound-twice',
       'invalid-condition',
       'route-taken',
+      'function-in-use',
+      'dag-in-use',
       'version-conflict',
       'value-too-large',
       'unavailable',
@@ -164,8 +166,37 @@ function importRoute({ bundles }: ServerContext): Endpoint {
   };
 }
 
+const rollbackRoute = ({ bundles }: ServerContext): Endpoint =>
+  queryEndpoint({
+    method: 'POST',
+    path: '/api/v1/bundles/rollback',
+    tag,
+    summary: 'Take back the last deploy, all or nothing',
+    description:
+      'The functions, DAGs and triggers of the last bundle with `deploy` become what they were before it. ' +
+      'Keys stay. `dryRun` answers and changes nothing.',
+    query: importQuery,
+    answers: { 200: { description: 'What became of each name.', schema: bundleImported } },
+    problems: [
+      'version-not-found',
+      'function-in-use',
+      'dag-in-use',
+      'unknown-function',
+      'unknown-dag',
+      'unknown-parameter',
+      'route-taken',
+      'version-conflict',
+      'unavailable',
+    ],
+    handle: async (_input, { dryRun }) =>
+      answerResult(await bundles.rollBack({ isDryRun: dryRun === 'true' }), (answer) =>
+        json(200, answer),
+      ),
+  });
+
 export const bundleRoutes = (context: ServerContext): readonly Endpoint[] => [
   spaceBundleRoute(context),
   dagBundleRoute(context),
   importRoute(context),
+  rollbackRoute(context),
 ];

@@ -5,7 +5,7 @@ import { triggerDetail } from '@stormglass/contract';
 import { allLevels } from '@stormglass/core';
 import * as z from 'zod';
 
-const triggerRecord = z.object({
+export const triggerRecord = z.object({
   name: z.string(),
   /** Stays when the trigger is replaced, and is new after a delete. */
   id: z.string(),

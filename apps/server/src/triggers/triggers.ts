@@ -44,6 +44,13 @@ export interface ScheduleHooks {
   readonly nextRunAt: (trigger: Trigger) => string | undefined;
 }
 
+interface PutOptions {
+  /** The triggers that are deleted in the same write. */
+  readonly removed?: readonly string[] | undefined;
+  /** By name, the ids of deleted triggers that come back. API keys know a trigger by its id. */
+  readonly ids?: ReadonlyMap<string, string> | undefined;
+}
+
 /** The body of a PUT that would make the trigger as it is. */
 type SavedBody = Omit<TriggerDetail, 'name' | 'etag' | 'url' | 'nextRunAt'>;
 
@@ -136,10 +143,21 @@ export class Triggers {
     return this.#table.onChange(listener);
   }
 
+  /** The trigger with the name that its target has now. */
+  withTargetName(trigger: Trigger): Trigger {
+    const { name } = this.#targetOf(trigger) ?? trigger.target;
+    return { ...trigger, target: { ...trigger.target, name } };
+  }
+
   bodyOf(trigger: Trigger): SavedBody {
+    return this.savedBodyOf(this.withTargetName(trigger));
+  }
+
+  /** The body with the target's name in the record. */
+  savedBodyOf(trigger: Trigger): SavedBody {
     const { target, http, schedule, consistency, enabled } = trigger;
     return {
-      [target.kind]: (this.#targetOf(trigger) ?? target).name,
+      [target.kind]: target.name,
       http,
       schedule,
       arguments: argumentsOf(trigger),
@@ -184,8 +202,13 @@ export class Triggers {
   /**
    * Why these triggers could not be saved together; a failure names its `trigger`.
    * @param given finds functions and DAGs that are not saved yet, before the catalog is asked
+   * @param removed the triggers that go at the same time
    */
-  async check(bodies: readonly NamedBody[], given?: Targets): Promise<Failure | undefined> {
+  async check(
+    bodies: readonly NamedBody[],
+    given?: Targets,
+    removed: readonly string[] = [],
+  ): Promise<Failure | undefined> {
     const targets = this.#targetsWith(given);
     for (const body of bodies) {
       const checked = checkTrigger(body, targets);
@@ -196,7 +219,9 @@ export class Triggers {
       if (failure !== undefined) return { ...failure, trigger: body.name };
     }
     if (bodies.length === 0) return undefined;
-    return this.#setFailure(bodies) ?? refusalDuringUpgrade(this.#deps.cluster, 'Triggers', 19);
+    return (
+      this.#setFailure(bodies, removed) ?? refusalDuringUpgrade(this.#deps.cluster, 'Triggers', 19)
+    );
   }
 
   put(
@@ -215,16 +240,29 @@ export class Triggers {
   }
 
   /** Checks the triggers, and saves all or none. The caller must have the catalog's turn. */
-  putAll(bodies: readonly NamedBody[]): Promise<Result<undefined>> {
+  putAll(
+    bodies: readonly NamedBody[],
+    { removed = [], ids }: PutOptions = {},
+  ): Promise<Result<undefined>> {
     return this.#table.change(async () => {
-      const failure = await this.check(bodies);
+      const failure = await this.check(bodies, undefined, removed);
       if (failure !== undefined) return fail(failure);
       if (bodies.some(({ http }) => http !== undefined)) {
         const opened = await this.#deps.endpoints.open();
         if (!opened.ok) return opened;
       }
-      return succeed(bodies.map((body) => [body.name, this.#recordOf(body)] as const));
+      return succeed([
+        ...bodies.map((body) => [body.name, this.#recordOf(body, ids?.get(body.name))] as const),
+        ...removed.map((name) => [name, undefined] as const),
+      ]);
     });
+  }
+
+  /** Puts back records as they were, without a check; `undefined` deletes. Needs the catalog's turn. */
+  restore(
+    records: readonly (readonly [string, Trigger | undefined])[],
+  ): Promise<Result<undefined>> {
+    return this.#table.change(() => succeed(records));
   }
 
   remove(name: string, precondition?: Precondition): Promise<Result<undefined>> {
@@ -239,7 +277,7 @@ export class Triggers {
     );
   }
 
-  #recordOf(body: NamedBody): Trigger {
+  #recordOf(body: NamedBody, formerId?: string): Trigger {
     const { catalog, nowMs } = this.#deps;
     const { name, dag, http, schedule, consistency, enabled = true } = body;
     const kind = dag === undefined ? 'function' : 'dag';
@@ -248,7 +286,7 @@ export class Triggers {
     const goesOn = before?.enabled === true && isDeepStrictEqual(before.schedule, schedule);
     return {
       name,
-      id: before?.id ?? newId(),
+      id: before?.id ?? formerId ?? newId(),
       nonce: newNonce(),
       savedAtMs: nowMs(),
       dueAfterMs: schedule && (goesOn ? before.dueAfterMs : nowMs()),
@@ -270,9 +308,9 @@ export class Triggers {
   }
 
   /** Judges the triggers that there would be after the save, so two of them may swap their routes. */
-  #setFailure(bodies: readonly NamedBody[]): Failure | undefined {
+  #setFailure(bodies: readonly NamedBody[], removed: readonly string[]): Failure | undefined {
     const names = new Set(bodies.map(({ name }) => name));
-    const kept = this.#all.filter(({ name }) => !names.has(name));
+    const kept = this.#all.filter(({ name }) => !names.has(name) && !removed.includes(name));
     if (kept.length + names.size > (boundsOf(this.#deps.cluster)?.triggers ?? Infinity))
       return boundReached('triggers');
     const holders = new Map(kept.map((one) => [routeOf(one), one.name]));

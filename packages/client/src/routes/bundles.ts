@@ -49,3 +49,10 @@ export const previewBundle = (
     schema: bundleImported,
     body,
   });
+
+/** Takes back the last deploy of the space, all or nothing. */
+export const rollBack = (
+  client: Client,
+  options?: RequestOptions,
+): Promise<ApiResult<BundleImported>> =>
+  client.request('POST', '/api/v1/bundles/rollback', { ...options, schema: bundleImported });

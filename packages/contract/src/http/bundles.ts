@@ -52,6 +52,10 @@ export const bundleBody = bundle.extend({
   onConflict: z.enum(conflictChoices).optional(),
   /** Without it, new triggers arrive disabled. */
   enableTriggers: z.boolean().optional(),
+  /** The bundle is a whole service: each changed function must load, and a rollback can take it back. */
+  deploy: z.boolean().optional(),
+  /** Deletes the functions, DAGs and triggers that the bundle lacks. Needs `deploy`. */
+  prune: z.boolean().optional(),
   /** A name such as `functions/charge` → the `etag` that it must still have, or `null` if it must be free. */
   ifMatch: z.record(z.string(), z.string().nullable()).optional(),
 });
@@ -75,5 +79,18 @@ export const bundleImported = z.object({
   breaks: z.array(z.string()).optional(),
   /** Secrets that the bundle names, and the space does not have. */
   missingSecrets: z.array(z.string()).optional(),
+  /** What `prune` or a rollback has deleted. */
+  deleted: names.optional(),
+  // The fields below are in the answer to a deploy only.
+  /** What the space has and the bundle lacks, and `prune` would delete. */
+  stale: names.optional(),
+  /** The settings that the limits of the space have lowered. */
+  lowered: z
+    .array(z.object({ name, setting: z.string(), from: z.number(), to: z.number() }))
+    .optional(),
+  /** Function → imported package → the version that runs. */
+  packages: z.record(z.string(), z.record(z.string(), z.string())).optional(),
+  /** Functions whose top level awaits a response. They were loaded only up to there. */
+  partlyLoaded: z.array(z.string()).optional(),
 });
 export type BundleImported = z.infer<typeof bundleImported>;

@@ -143,6 +143,24 @@ function asHandler(own: UserFunction, handler: HandlerSettings, position: number
   };
 }
 
+type Entry = [own: UserFunction, cloudPosition: number];
+
+/** Runs the rest of a top level that awaits, if there is one. */
+let finishLoad: (() => Promise<Entry>) | undefined;
+
+/** The top level runs as a part of the first call, and again with the next call if it has failed. */
+function entryAfter(load: () => Promise<unknown>, settings: FormSettings): Entry {
+  let entry: Entry | undefined;
+  const finish = async (): Promise<Entry> =>
+    (entry ??= entryOf(await load(), { ...settings, isScript: false, isArtifact: false }));
+  finishLoad = finish;
+  const call = async (cloud: unknown, ...values: readonly unknown[]): Promise<unknown> => {
+    const { 0: own, 1: position } = entry ?? (await finish());
+    return apply(own, undefined, position < 0 ? values : handlerArguments(values, cloud, position));
+  };
+  return [call, 0];
+}
+
 /**
  * @param loaded the export of an ES module, or the body of a script as a function, which runs now
  * @returns the arguments of `install`
@@ -151,6 +169,8 @@ export function entryOf(loaded: unknown, settings: FormSettings): [UserFunction,
   const { isScript, exportName, cloudPosition, handler } = settings;
   const exported = isScript ? runScript(loaded as UserFunction, exportName) : loaded;
   if (typeof exported !== 'function') {
+    const load = (exported as { stormglassLoad?: () => Promise<unknown> } | null)?.stormglassLoad;
+    if (settings.isArtifact && load !== undefined) return entryAfter(load, settings);
     const subject = handler === undefined ? 'What the source exports' : 'The export `handler`';
     throw new TypeErrorConstructor(`${subject} is not a function, but ${typeof exported}.`);
   }
@@ -170,4 +190,9 @@ export function prepareForm(settingsText: string): void {
 export function installForm(loaded: unknown): void {
   const entry = entryOf(loaded, prepared as FormSettings);
   install(entry[0], entry[1]);
+}
+
+/** Replaces the function with one that only loads the module. */
+export function installLoad(): void {
+  install(async () => void (await finishLoad?.()), -1);
 }

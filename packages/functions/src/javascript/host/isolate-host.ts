@@ -95,6 +95,8 @@ export interface IsolateHostOptions {
   readonly watch?: EntryWatch | undefined;
   /** By default placeholders are unsigned, and no server takes them. */
   readonly placeholderOf?: PlaceholderOf | undefined;
+  /** A call ends when its module has loaded, and the function is never called. */
+  readonly loadsOnly?: boolean | undefined;
 }
 
 /**
@@ -249,6 +251,7 @@ class IsolateHost implements FunctionHost {
   coldStarts = 0;
   readonly #pool: InstancePool<ActiveCall>;
   readonly #instanceWaitMs: number;
+  readonly #loadsOnly: boolean;
   /** Functions that wait for an instance because other functions' calls fill the pool. */
   readonly #starved = new Set<FunctionInstances<ActiveCall>>();
   /** The calls that have callers. */
@@ -273,7 +276,9 @@ class IsolateHost implements FunctionHost {
     instanceWaitMs = INSTANCE_WAIT_MS_DEFAULT,
     watch,
     placeholderOf = unsignedPlaceholderOf,
+    loadsOnly = false,
   }: IsolateHostOptions) {
+    this.#loadsOnly = loadsOnly;
     for (const flag of V8_FLAGS) setFlagsFromString(flag);
     this.#pool = new InstancePool<ActiveCall>({ ...MEMORY_LIMIT_DEFAULT, ...memoryLimit });
     this.#instanceWaitMs = instanceWaitMs;
@@ -360,6 +365,7 @@ class IsolateHost implements FunctionHost {
     this.#enter(active, (timeoutMs) => {
       if (definition.isHandler) instance.announce(id, active.deadlineMs - performance.now());
       const texts = this.#entering.texts(values, decodedArguments);
+      if (this.#loadsOnly) instance.dropFunction();
       const result = instance.start(active.slot, id, texts, timeoutMs);
       if (result === undefined) return;
       const value = result === true ? undefined : result;

@@ -7,7 +7,12 @@ import ivm from 'isolated-vm';
 import type { Leaf } from '../bridge/decode.ts';
 import type { connect, connectLeaves, deliver, drop, install, start } from '../bridge/entries.ts';
 import type { HostCalls } from '../bridge/host.ts';
-import type { announceCall, installForm, prepareForm } from '../bridge/module-forms.ts';
+import type {
+  announceCall,
+  installForm,
+  installLoad,
+  prepareForm,
+} from '../bridge/module-forms.ts';
 import type { CallWebService, connectWeb } from '../bridge/web-support.ts';
 import { ARTIFACT_FILE } from '../calls/author-places.ts';
 import {
@@ -163,6 +168,7 @@ interface Entries {
 interface Forms {
   readonly prepareForm: typeof prepareForm;
   readonly installForm: typeof installForm;
+  readonly installLoad: typeof installLoad;
   readonly announceCall: typeof announceCall;
 }
 
@@ -269,6 +275,12 @@ export class Instance {
     return this.#own(module.namespace).getSync(definition.entry?.exportName ?? 'default', {
       reference: true,
     });
+  }
+
+  /** From now on a call only waits for the end of the module's top level. */
+  dropFunction(): void {
+    if (isPlain(this.sandbox.definition)) this.#install.applySync(undefined, [() => {}, -1]);
+    else this.#exportsOf<Forms>(FORMS)('installLoad').applySync(undefined, []);
   }
 
   /** Call before a handler starts. */
