@@ -25,10 +25,13 @@ import { refusalDuringUpgrade } from '../cluster/upgrade.ts';
 import { shown } from '../http/problem-document.ts';
 import type { Secrets } from '../outbound/secrets.ts';
 import { fewAtATime } from '../packages/few-at-a-time.ts';
+import type { LoadBuilder } from '../packages/load-builder.ts';
 import type { EndpointsAccess } from '../triggers/endpoints-access.ts';
 import { type BatchDependencies, digestOf } from './batch-intent.ts';
 import type { Batch, BatchWriter, Change } from './batch-writer.ts';
-import { ImportPlan, unlessEmpty } from './import-plan.ts';
+import { loweredIn, packagesOf, withinLimits } from './deploy-notes.ts';
+import { historyOfDeploy, namesBeyond, planRollback } from './deploys.ts';
+import { type Drafts, ImportPlan, pathsOf, unlessEmpty } from './import-plan.ts';
 import { IF_ABSENT, inParts, type KeyValue, keyValueOf, normalized } from './key-values.ts';
 import { secretsNamedBy } from './secret-names.ts';
 
@@ -38,6 +41,7 @@ type Body = z.output<typeof bundleBody>;
 interface ImporterDependencies extends BatchDependencies {
   readonly batches: BatchWriter;
   readonly draftFunction: FunctionDrafter;
+  readonly loadBuilder: LoadBuilder;
   readonly endpoints: EndpointsAccess;
   readonly secrets: Secrets;
   readonly nowMs: () => number;
@@ -47,6 +51,7 @@ interface ImportOptions extends DraftOptions {
   readonly isDryRun: boolean;
 }
 
+type Planned = Batch & { readonly answer: BundleImported };
 type Built = readonly [draft: FunctionDraft, digestOfBody: string];
 
 /** Enough to keep the builds busy, while other requests need not wait behind a whole bundle. */
@@ -82,13 +87,21 @@ export class BundleImporter {
     const refusal = refusalDuringUpgrade(cluster, 'Bundles', 19) ?? this.#checkLists(body);
     if (refusal !== undefined) return fail(refusal);
     const built: Built[] = [];
-    const taken = await batches.write(() => this.#plan(body, options, built), options);
+    const taken = await batches.write(
+      () => this.#plan(body, { ...options, isDeploy: body.deploy }, built),
+      options,
+    );
     for (const [draft, digest] of built) {
       const saved = catalog.functions.named(draft.name);
       if (saved !== undefined && areEqualFunctions(saved, draft))
         this.#builtFrom.set(saved, digest);
     }
     return taken;
+  }
+
+  /** Takes back the last deploy. */
+  rollBack(options: Pick<ImportOptions, 'isDryRun'>): Promise<Result<BundleImported>> {
+    return this.#deps.batches.write(() => planRollback(this.#deps), options);
   }
 
   /** Checks and builds functions as an import does, and saves nothing. */
@@ -128,6 +141,9 @@ export class BundleImporter {
   #checkLists(body: Body): Failure | undefined {
     const { cluster } = this.#deps;
     const { functions = [], triggers = [], data = [] } = body;
+    if (body.prune === true && body.deploy !== true) return invalid('`prune` needs `deploy`', {});
+    if (body.deploy === true && body.onConflict !== 'replace')
+      return invalid('`deploy` needs `"onConflict": "replace"`', {});
     const dags = dagsOf(body);
     const lengths = { functions: functions.length, dags: dags.length, keys: data.length };
     for (const limit of ['functions', 'dags', 'keys'] as const)
@@ -153,11 +169,7 @@ export class BundleImporter {
     return undefined;
   }
 
-  async #plan(
-    body: Body,
-    options: ImportOptions,
-    built: Built[],
-  ): Promise<Result<Batch & { readonly answer: BundleImported }>> {
+  async #plan(body: Body, options: ImportOptions, built: Built[]): Promise<Result<Planned>> {
     const { triggers = [], secrets = [], data, onConflict, enableTriggers } = body;
     const entries = await this.#entriesOf(data ?? []);
     if (!entries.ok) return entries;
@@ -166,9 +178,12 @@ export class BundleImporter {
       built.push(one.value);
     }
     const functions = built.map(([draft]) => draft);
-    const dags = dagsOf(body).map((dag) => draftOf(dag.name, dag));
+    const dags = dagsOf(body).map((dag) =>
+      withinLimits(this.#deps.cluster.space, draftOf(dag.name, dag)),
+    );
     const drafts = { functions, dags, triggers, onConflict, enableTriggers };
-    const planned = await new ImportPlan(this.#deps, drafts).make();
+    const removed = body.prune === true ? namesBeyond(this.#deps, drafts) : undefined;
+    const planned = await new ImportPlan(this.#deps, { ...drafts, removed }).make();
     // Checked after the plan, so that no save can slip in between, and before its faults, which it may explain.
     const conflict = this.#conflictOf(body);
     if (conflict !== undefined) return fail(conflict);
@@ -188,7 +203,31 @@ export class BundleImporter {
         [...named].filter((name) => this.#deps.secrets.get(name) === undefined),
       ),
     };
-    return succeed({ ...planned.value, keys: changes, answer });
+    const batch = { ...planned.value, keys: changes, answer };
+    return body.deploy === true ? this.#asDeploy(body, drafts, batch) : succeed(batch);
+  }
+
+  async #asDeploy(body: Body, drafts: Drafts, batch: Planned): Promise<Result<Planned>> {
+    const { cluster, loadBuilder } = this.#deps;
+    const definitions = batch.functions.map(({ draft, before }) => ({
+      ...draft,
+      version: (before?.version ?? 0) + 1,
+    }));
+    const loaded =
+      definitions.length === 0
+        ? succeed([])
+        : await (await loadBuilder()).loadCheck.run({ definitions });
+    if (!loaded.ok) return loaded;
+    const dags = dagsOf(body).map((dag) => draftOf(dag.name, dag));
+    const answer = {
+      ...batch.answer,
+      stale:
+        body.prune === true ? undefined : unlessEmpty(pathsOf(namesBeyond(this.#deps, drafts))),
+      lowered: unlessEmpty(loweredIn(cluster.space, { functions: body.functions ?? [], dags })),
+      packages: packagesOf(drafts.functions),
+      partlyLoaded: unlessEmpty([...loaded.value]),
+    };
+    return succeed({ ...batch, answer, history: await historyOfDeploy(this.#deps, drafts, batch) });
   }
 
   async #draftsOf(body: Body, options: DraftOptions): Promise<Result<Built>[]> {

@@ -129,7 +129,7 @@ export function makeFunctionDrafter(deps: Dependencies): FunctionDrafter {
     const refusal =
       refusalOfSize(draft) ??
       (plan?.awaits === true
-        ? refusalDuringUpgrade(cluster, '`await` at the top level')
+        ? refusalDuringUpgrade(cluster, '`await` at the top level', 21)
         : undefined) ??
       (draft.needs && refusalDuringUpgrade(cluster, '`needs`', 19)) ??
       ((plan ?? draft.entry ?? env) &&

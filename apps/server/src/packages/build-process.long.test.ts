@@ -3,8 +3,9 @@ import { runInNewContext } from 'node:vm';
 import { planFunction } from '@stormglass/functions/source';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { BuildProcesses } from './build-process.ts';
+import { JailedNode } from './jailed-node.ts';
 
-const processes = new BuildProcesses();
+const processes = new BuildProcesses(new JailedNode());
 
 /** The function's result, or the type of the build's failure. */
 async function resultOf(shared: string): Promise<unknown> {

@@ -187,7 +187,7 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
     examples,
     batches,
     copies: new Copies(cluster, catalog, batches),
-    bundles: new BundleImporter({ ...parts, batches, draftFunction, endpoints, secrets, nowMs }),
+    bundles: new BundleImporter({ ...deps, ...parts, batches, draftFunction, secrets }),
     triggers,
     apiKeys: new ApiKeys({ ...deps, ...tables, catalog, triggers }),
     endpoints,

@@ -1,10 +1,11 @@
 // What the paths in a folder of functions mean (docs/cli.md). They have forward slashes, and begin at the
 // folder.
+import { posix } from 'node:path';
 
 export const SETTINGS_FILE = 'stormglass.json';
 export const MANIFEST_FILE = 'package.json';
 
-export const CODE_EXTENSIONS = ['.js', '.ts', '.mjs', '.cjs', '.mts', '.cts'];
+const CODE_EXTENSIONS = ['.js', '.ts', '.mjs', '.cjs', '.mts', '.cts'];
 
 /** Hidden files, editors' backups, tests, declarations and installed packages. */
 const IGNORED = /^[.#~]|~$|\.(?:d|test|spec)\.[cm]?[jt]s$|^(?:node_modules|__\w+__)$/u;
@@ -43,3 +44,24 @@ export const entryPathsOf = (name) =>
     `functions/${name}${ending}`,
     `functions/${name}/index${ending}`,
   ]).filter((path) => functionAt(path) === name);
+
+export const IMPORTED_EXTENSIONS = [...CODE_EXTENSIONS, '.json'];
+
+/**
+ * The files that an import may mean, in the server's order. TypeScript imports `money.ts` as `money.js`.
+ *
+ * @param {string} written
+ */
+export function meaningsOf(written) {
+  const path = written.replace(/\?raw$/u, '');
+  return [
+    path,
+    ...IMPORTED_EXTENSIONS.map((ending) => path + ending),
+    path.replace(/\.([cm]?)js$/u, '.$1ts'),
+    ...IMPORTED_EXTENSIONS.map((ending) => posix.join(path, `index${ending}`)),
+  ];
+}
+
+/** @param {string} specifier */
+export const packageNameOf = (specifier) =>
+  specifier.split('/', specifier.startsWith('@') ? 2 : 1).join('/');

@@ -1,0 +1,75 @@
+// Finds the code and the definitions of a folder that a deploy does not send, and says why.
+import { posix } from 'node:path';
+import { SETTINGS_FILE } from './folder-layout.mjs';
+
+/** @typedef {import('./folder-reader.mjs').FolderReader} FolderReader */
+
+const TEST = /\.(?:test|spec)\.\w+$|(?:^|\/)(?:tests?|specs?)\//u;
+const SCRIPT = /\.[cm]?[jt]s$/iu;
+const OTHER_CODE = /\.(?:[jt]sx|vue|svelte|coffee|wasm|py|rb|go|rs|java|kt|cs|php|sh)$/iu;
+const DEFINITION = /\.(?:json[c5]?|ya?ml|toml)$/iu;
+const MISNAMED_SETTINGS = /^\.?stormglass(?:\.config|rc)?\.(?:json[c5]?|ya?ml|toml|[cm]?[jt]s)$/iu;
+const MISNAMED_LIST = /^(?:function|dag|trigger)s?$/iu;
+/** Links can lead in a circle. */
+const DEPTH_MAX = 12;
+
+/**
+ * @param {FolderReader} reader
+ * @param {string} folder
+ * @returns {string[]}
+ */
+const filesBelow = (reader, folder) =>
+  reader
+    .list(folder)
+    .flatMap((path) =>
+      reader.kindOf(path) === 'folder' && path.split('/').length < DEPTH_MAX
+        ? filesBelow(reader, path)
+        : path,
+    );
+
+/**
+ * Why a file that nothing uses matters; `undefined` for a test, a note or data.
+ *
+ * @param {string} path
+ */
+function reasonOf(path) {
+  const [list = ''] = path.split('/');
+  const isCode = SCRIPT.test(path) || OTHER_CODE.test(path);
+  if (TEST.test(path) || !(isCode || DEFINITION.test(path))) return undefined;
+  if (list === 'dags' || list === 'triggers')
+    return `a ${list === 'dags' ? 'DAG' : 'trigger'} is a file ${list}/NAME.json`;
+  if (!isCode) return undefined;
+  if (/\.[jt]sx$/iu.test(path)) return 'JSX is not compiled';
+  if (!SCRIPT.test(path)) return 'only JavaScript and TypeScript run';
+  return list === 'lib'
+    ? 'no function imports it'
+    : `no function imports it, and a function is functions/NAME.ts, functions/NAME/index.ts or a "main" of ${SETTINGS_FILE}`;
+}
+
+/**
+ * @param {FolderReader} reader
+ * @param {ReadonlySet<string>} used the paths that the deploy sends
+ * @returns {{ file: string, reason: string }[]}
+ */
+export function findPassedOver(reader, used) {
+  const lists = ['functions', 'dags', 'triggers'];
+  const atTop = reader.list('.').flatMap((path) => {
+    const file = posix.normalize(path);
+    if (used.has(file) || file === SETTINGS_FILE || lists.includes(file)) return [];
+    if (MISNAMED_SETTINGS.test(file))
+      return [{ file, reason: `the settings are in ${SETTINGS_FILE}, which may have comments` }];
+    const isUsed = [...used].some((one) => one.startsWith(`${file}/`));
+    const reason = `the folder is called ${file.toLowerCase().replace(/s?$/u, 's')}`;
+    return MISNAMED_LIST.test(file) && !isUsed ? [{ file, reason }] : [];
+  });
+  const below = [...lists, 'lib']
+    .flatMap((folder) => filesBelow(reader, folder))
+    .flatMap((file) => {
+      const reason = used.has(file) ? undefined : reasonOf(file);
+      if (reason === undefined) return [];
+      return [
+        { file, reason: reader.kindOf(file) === 'none' ? 'it is a link to nothing' : reason },
+      ];
+    });
+  return [...atTop, ...below];
+}
