@@ -11,6 +11,7 @@ const OPTIONS = /** @type {const} */ ({
   json: { type: 'boolean' },
   help: { type: 'boolean', short: 'h' },
   'dry-run': { type: 'boolean' },
+  prune: { type: 'boolean' },
   watch: { type: 'boolean', short: 'w' },
   consistency: { type: 'string' },
   async: { type: 'boolean' },
@@ -55,18 +56,28 @@ stormglass.d.ts and .stormglass/, so run it again after an upgrade. It needs no 
   deploy: {
     operands: '[FOLDER]',
     summary: 'save the functions, DAGs and triggers of a folder, all or none',
-    details: `Replaces what differs, and deletes nothing. FOLDER is the current one by default:
+    details: `Loads each changed function once, and replaces what differs. Only --prune deletes.
+FOLDER is the current one by default:
 
   functions/NAME.ts   a function: .js, .mjs, .cjs or .ts; or NAME/index.js
   lib/                shared code, which functions import by its path
   dags/NAME.json      a DAG
   triggers/NAME.json  an HTTP endpoint or a schedule
-  package.json        the versions of npm packages, in "dependencies"
-  stormglass.json     {"functions": {NAME: {"timeoutMs", "memoryMb", "objective", "env", "needs"}}}`,
+  package.json        npm packages; their versions come from the lock file
+  stormglass.json     {"functions": {NAME: {"timeoutMs", "memoryMb", "objective", "env", "needs"}},
+                       "env": {…}, "environments": {NAME: {"url", "env"}}}`,
     options: {
       '--dry-run': 'check and tell, but change nothing',
+      '--prune': 'delete the functions, DAGs and triggers that the folder lacks',
       '-w, --watch': 'deploy again at each save, until Ctrl-C',
     },
+  },
+  rollback: {
+    operands: '[FOLDER]',
+    summary: 'take back the last deploy, all or nothing',
+    details: `Functions, DAGs and triggers become what they were before it, and keys stay. The server
+remembers 20 deploys, and each rollback goes one further back. FOLDER matters only for --env.`,
+    options: { '--dry-run': 'check and tell, but change nothing' },
   },
   invoke: {
     operands: 'NAME [JSON]',

@@ -1,13 +1,15 @@
-// `stormglass deploy`: sends a folder as one bundle.
+// `stormglass deploy` sends a folder as one bundle, and `stormglass rollback` takes the last one back.
 //
 // `--watch` polls the files that the last deployment looked at. Unlike the system's notifications, that also
 // sees a save by rename, a new folder, an import from outside the folder, and a container's mount.
 import { setTimeout as delay } from 'node:timers/promises';
 import { CommandFailure, EXIT_CODES, failureOf, isPassing } from './command-failure.mjs';
 import { FolderReader } from './folder-reader.mjs';
-import { endOnSignal, remark, report } from './output.mjs';
+import { endOnSignal, print, remark, report } from './output.mjs';
 import { FolderBundle } from './read-folder.mjs';
-import { sendBundle } from './send-bundle.mjs';
+import { DRY_RUN, post, printOutcomes, remarksOn, tell } from './send-bundle.mjs';
+import { readSettings } from './settings.mjs';
+import { withFields } from './user-text.mjs';
 
 const POLL_MS = 100;
 /** An editor saves in several steps, and git changes many files. */
@@ -17,19 +19,64 @@ const RETRY_MS = 500;
 /** @typedef {import('./command-call.mjs').CommandCall} CommandCall */
 
 /**
+ * Without `--env`, the server of an environment would get its functions without its variables.
+ *
  * @param {CommandCall} call
  * @param {FolderReader} reader
- * @param {boolean} isFirst
  */
-async function deployOnce(call, reader, isFirst) {
-  const bundle = new FolderBundle(reader, call.options.env);
-  try {
-    await sendBundle(call, bundle.text, { onConflict: 'replace', enableTriggers: true }, isFirst);
-  } catch (error) {
-    const { exitCode, problem } = failureOf(error);
-    if (exitCode !== EXIT_CODES.refused) throw error;
-    throw new CommandFailure(exitCode, bundle.locate(problem));
+function remarksOnEnvironment({ server, options }, reader) {
+  const { environments } = readSettings(reader);
+  const meant = environments.filter(
+    ({ url, env }) => Object.keys(env).length > 0 && url.replace(/\/+$/u, '') === server.address,
+  );
+  return (options.env === undefined ? meant : []).map(
+    ({ name }) =>
+      `This is the server of the environment ${name}, whose "env" counts only with --env ${name}.`,
+  );
+}
+
+/**
+ * @param {CommandCall} call
+ * @param {FolderReader} reader
+ * @param {readonly string[]} [told] the remarks of the deploy before, while the folder is watched
+ * @returns {Promise<readonly string[]>} the remarks of this one
+ */
+async function deployOnce(call, reader, told) {
+  const { server, options } = call;
+  const bundle = new FolderBundle(reader, options.env);
+  const { passedOver } = bundle;
+  const ofFolder = [
+    ...passedOver.map(({ file, reason }) => `${file} is not deployed: ${reason}.`),
+    ...remarksOnEnvironment(call, reader),
+  ];
+  /** @param {readonly string[]} sentences */
+  const remarkNew = async (sentences) => {
+    for (const sentence of sentences) if (told?.includes(sentence) !== true) await remark(sentence);
+  };
+  const choices = {
+    onConflict: 'replace',
+    enableTriggers: true,
+    deploy: true,
+    prune: options.prune,
+  };
+  const answer = await post(call, '/bundles', withFields(bundle.text, choices)).catch(
+    async (error) => {
+      const { exitCode, problem } = failureOf(error);
+      if (exitCode !== EXIT_CODES.refused) throw error;
+      // A file that was passed over may be what the refusal misses.
+      if (!options.watch) await remarkNew(ofFolder);
+      throw new CommandFailure(exitCode, bundle.locate(problem));
+    },
+  );
+  if (options.json) {
+    await print(JSON.stringify({ ...answer, ...(passedOver.length > 0 && { passedOver }) }));
+    return [];
   }
+  await printOutcomes(call, answer, told === undefined);
+  const remarks = [...ofFolder, ...remarksOn(server, answer)];
+  await remarkNew(remarks);
+  if (options['dry-run']) await remark(DRY_RUN);
+  return remarks;
 }
 
 /**
@@ -55,26 +102,33 @@ async function whenChanged(reader, waitMsMax) {
 async function watch(call, folder) {
   endOnSignal();
   await remark(`Deploying to ${call.server.address} at each save, until Ctrl-C.`);
-  for (let isFirst = true, waitsFor = ''; ;) {
+  /** @type {readonly string[] | undefined} */
+  let told;
+  for (let waitsFor = ''; ;) {
     const reader = new FolderReader(folder);
-    /** @type {CommandFailure | void} */
-    const failure = await deployOnce(call, reader, isFirst).catch(failureOf);
+    const outcome = await deployOnce(call, reader, told).catch(failureOf);
+    const failure = outcome instanceof CommandFailure ? outcome : undefined;
     const retries = failure !== undefined && isPassing(failure);
     if (failure !== undefined && failure.problem.type !== waitsFor) {
       await report(failure, call.options.json === true);
       if (retries) await remark('Trying again until it works.');
     }
     waitsFor = retries ? failure.problem.type : '';
-    isFirst &&= failure !== undefined;
+    if (!(outcome instanceof CommandFailure)) told = outcome;
     await whenChanged(reader, retries ? RETRY_MS : Infinity);
   }
 }
 
 /** @param {CommandCall} call */
-export function deploy(call) {
+export async function deploy(call) {
   const [folder = '.'] = call.operands;
   const reader = new FolderReader(folder);
   // Watching a mistyped name would wait for ever.
   const watches = call.options.watch === true && reader.kindOf('.') === 'folder';
-  return watches ? watch(call, folder) : deployOnce(call, reader, true);
+  await (watches ? watch(call, folder) : deployOnce(call, reader));
+}
+
+/** @param {CommandCall} call */
+export async function rollback(call) {
+  await tell(call, await post(call, '/bundles/rollback', '{}'));
 }

@@ -9,7 +9,6 @@ import {
   MANIFEST_FILE,
   SETTINGS_FILE,
 } from './folder-layout.mjs';
-import { readDependencies } from './read-folder.mjs';
 import { readSettings } from './settings.mjs';
 
 /**
@@ -25,6 +24,7 @@ import { readSettings } from './settings.mjs';
  * @property {string[]} [needs]
  * @property {Record<string, string>} [packages]
  * @property {Record<string, string>} [files]
+ * @property {object} [project]
  * @typedef {object} Bundle
  * @property {BundledFunction[]} functions
  * @property {{ name: string }[]} dags
@@ -174,12 +174,24 @@ export function planFolder(reader, { functions, dags, triggers }, environment) {
   const shared = { ...ofAll, ...environments.find(({ name }) => name === environment)?.env };
   const { files, entries } = layOutCode(reader, functions, settings);
   const versions = new Map(functions.flatMap((one) => Object.entries(one.packages ?? {})));
-  for (const { name, timeoutMs, memoryMb, objective, env, needs, packages = {} } of functions) {
+  for (const {
+    name,
+    timeoutMs,
+    memoryMb,
+    objective,
+    env,
+    needs,
+    packages = {},
+    project = {},
+  } of functions) {
     const entry = entries.get(name) ?? '';
     const others = Object.entries(packages).filter(([one, exact]) => versions.get(one) !== exact);
     const ownEnv = Object.entries(env ?? {}).filter(
       ([one, value]) => !isDeepStrictEqual(shared[one], value),
     );
+    // Where the function is already, the folder's own files say what its imports mean.
+    const isAtHome =
+      reader.kindOf(entry) === 'file' && settings.get(name)?.['project'] === undefined;
     const own = {
       main: functionAt(entry) === name ? undefined : entry,
       timeoutMs: timeoutMs === DEFAULTS.timeoutMs ? undefined : timeoutMs,
@@ -191,6 +203,7 @@ export function planFolder(reader, { functions, dags, triggers }, environment) {
           : env && sortedTable(ownEnv),
       needs,
       packages: others.length === 0 ? undefined : sortedTable(others),
+      project: isAtHome || Object.keys(project).length === 0 ? undefined : project,
     };
     if (Object.values(own).every((value) => value === undefined)) settings.delete(name);
     else settings.set(name, own);
@@ -201,7 +214,10 @@ export function planFolder(reader, { functions, dags, triggers }, environment) {
     files.set(SETTINGS_FILE, jsonFile({ ...reader.object(SETTINGS_FILE), functions: planned }));
   if (versions.size > 0) {
     const manifest = reader.kindOf(MANIFEST_FILE) === 'file' && reader.object(MANIFEST_FILE);
-    const dependencies = { ...readDependencies(reader), ...Object.fromEntries(versions) };
+    const dependencies = {
+      ...reader.objectAt(MANIFEST_FILE, ['dependencies']),
+      ...Object.fromEntries(versions),
+    };
     const sorted = sortedTable(Object.entries(dependencies));
     files.set(
       MANIFEST_FILE,

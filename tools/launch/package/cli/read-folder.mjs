@@ -1,8 +1,9 @@
 // Makes a bundle of a folder, and finds the file and line that a refusal of that bundle means.
 import { posix } from 'node:path';
 import { unreadable } from './command-failure.mjs';
-import { functionAt, languageOf, MANIFEST_FILE, SETTINGS_FILE } from './folder-layout.mjs';
-import { importsOf } from './imports.mjs';
+import { functionAt, languageOf, SETTINGS_FILE } from './folder-layout.mjs';
+import { FunctionImports, resolversOf, tableOf } from './imports.mjs';
+import { findPassedOver } from './passed-over.mjs';
 import { environmentNamed, readSettings } from './settings.mjs';
 import { isObject, withFields, wrongFieldOf } from './user-text.mjs';
 
@@ -13,9 +14,6 @@ import { isObject, withFields, wrongFieldOf } from './user-text.mjs';
  */
 
 const LISTS = ['functions', 'dags', 'triggers'];
-
-/** @param {FolderReader} reader */
-export const readDependencies = (reader) => reader.objectAt(MANIFEST_FILE, ['dependencies']);
 
 /**
  * The path of each function's source, by name.
@@ -47,16 +45,14 @@ function findEntries(reader, settings) {
   return entries;
 }
 
-/** @param {Iterable<readonly [string, unknown]>} entries */
-function tableOf(entries) {
-  const table = Object.fromEntries(entries);
-  return Object.keys(table).length === 0 ? undefined : table;
-}
-
 export class FolderBundle {
   #reader;
   #settings;
   #entries;
+  /** @type {Map<string, FunctionImports>} */
+  #imports = new Map();
+  /** @type {Set<string>} The paths of the files that are sent. */
+  #used = new Set();
   /** @type {string[][]} The paths in stormglass.json of the variables of all functions; the last wins. */
   #sharedEnvs = [['env']];
   /** @type {Record<string, string[]>} The items of each list, as JSON text. */
@@ -82,14 +78,18 @@ export class FolderBundle {
         'env',
       ]);
     this.#entries = findEntries(reader, this.#settings);
-    const dependencies = readDependencies(reader);
+    const resolvers = resolversOf(reader);
     this.lists = {
       functions: Array.from(this.#entries, ([name, entry]) =>
-        JSON.stringify(this.#functionOf(name, entry, dependencies)),
+        JSON.stringify(this.#functionOf(name, entry, resolvers)),
       ),
       dags: this.#bodiesIn('dags'),
       triggers: this.#bodiesIn('triggers'),
     };
+  }
+
+  get passedOver() {
+    return findPassedOver(this.#reader, this.#used);
   }
 
   /** The bundle as JSON. */
@@ -101,19 +101,20 @@ export class FolderBundle {
   /**
    * @param {string} name
    * @param {string} entry
-   * @param {Record<string, unknown>} dependencies
+   * @param {ReturnType<typeof resolversOf>} resolvers
    */
-  #functionOf(name, entry, dependencies) {
+  #functionOf(name, entry, resolvers) {
     const reader = this.#reader;
     const { timeoutMs, memoryMb, objective, needs } = this.#settings.get(name) ?? {};
     const source = reader.text(entry);
     if (source.trim() === '')
       throw unreadable('The file is empty.', { file: entry, line: 1, column: 1 });
-    const { files, packages } = importsOf(reader, entry);
-    const ranges = {
-      ...dependencies,
-      ...reader.objectAt(SETTINGS_FILE, ['functions', name, 'packages']),
-    };
+    const imports = new FunctionImports(resolvers, entry, {
+      packages: reader.objectAt(SETTINGS_FILE, ['functions', name, 'packages']),
+      project: reader.objectAt(SETTINGS_FILE, ['functions', name, 'project']),
+    });
+    this.#imports.set(name, imports);
+    for (const file of ['', ...imports.files.keys()]) this.#used.add(imports.pathOf(file));
     return {
       name,
       source,
@@ -128,9 +129,9 @@ export class FolderBundle {
           ),
         ) ?? this.#settings.get(name)?.['env'],
       needs,
-      // Other dependencies, such as Stormglass itself from git, are none of the server's business.
-      packages: tableOf(Object.entries(ranges).filter(([one]) => packages.has(one))),
-      files: tableOf(files),
+      packages: tableOf(imports.ranges),
+      files: tableOf(imports.files),
+      project: imports.project,
     };
   }
 
@@ -147,6 +148,7 @@ export class FolderBundle {
       .filter((path) => path.endsWith('.json') && reader.kindOf(path) === 'file')
       .map((path) => {
         reader.object(path);
+        this.#used.add(path);
         return withFields(reader.text(path), { name: posix.basename(path, '.json') });
       });
   }
@@ -163,10 +165,9 @@ export class FolderBundle {
     const path = isInList ? field : wrongFieldOf(problem);
     const told = isInList ? problem.detail.replace(`${list}/${index}/`, '') : problem.detail;
     // That advice is for callers of the API.
-    const detail = told.replace(
-      / (?:PUT it first|Send it in `files`)\.$/u,
-      ' Check the name, or add its file.',
-    );
+    const detail = told
+      .replace(/ (?:PUT it first|Send it in `files`)\.$/u, ' Check the name, or add its file.')
+      .replace(/or delete that trigger\.$/u, 'or remove its file and deploy with --prune.');
     return { ...problem, detail, ...this.#placeOf(problem, path) };
   }
 
@@ -210,8 +211,9 @@ export class FolderBundle {
       return this.#reader.placeOf(SETTINGS_FILE, [...envPath, member]);
     const setting = this.#settings.get(name)?.[field];
     const isOwn = isObject(setting) && member in setting;
-    if (field === 'packages' && !isOwn && this.#reader.kindOf(MANIFEST_FILE) === 'file')
-      return this.#reader.placeOf(MANIFEST_FILE, ['dependencies', member]);
+    const declared = this.#imports.get(name)?.declarations.get(member);
+    if (field === 'packages' && !isOwn && declared !== undefined)
+      return this.#reader.placeOf(declared.file, declared.field);
     if (setting !== undefined)
       return this.#reader.placeOf(SETTINGS_FILE, ['functions', name, ...path]);
     return { file: file === undefined ? entry : posix.join(entry, '..', file), line, column };

@@ -2,14 +2,24 @@
 import { exportSpace, importBundle } from './bundles.mjs';
 import { helpOf, readCall, usageOf } from './command-call.mjs';
 import { failureOf } from './command-failure.mjs';
-import { deploy } from './deploy.mjs';
+import { deploy, rollback } from './deploy.mjs';
 import { init } from './init.mjs';
 import { invoke } from './invoke.mjs';
 import { get, put } from './keys.mjs';
 import { logs } from './logs.mjs';
 import { endWithReader, print, remark, report } from './output.mjs';
 
-const RUNNERS = { init, deploy, invoke, logs, get, put, export: exportSpace, import: importBundle };
+const RUNNERS = {
+  init,
+  deploy,
+  rollback,
+  invoke,
+  logs,
+  get,
+  put,
+  export: exportSpace,
+  import: importBundle,
+};
 
 /**
  * @param {import('./command-call.mjs').CommandName} name

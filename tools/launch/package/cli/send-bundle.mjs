@@ -11,6 +11,11 @@ import { withFields } from './user-text.mjs';
  * @property {{ written: number, kept: number }} [keys]
  * @property {string[]} [breaks]
  * @property {string[]} [missingSecrets]
+ * @property {string[]} [deleted]
+ * @property {string[]} [stale]
+ * @property {{ name: string, setting: string, from: number, to: number }[]} [lowered]
+ * @property {Record<string, Record<string, string>>} [packages]
+ * @property {string[]} [partlyLoaded]
  */
 
 /**
@@ -39,37 +44,100 @@ async function triggerNotes(server) {
 }
 
 /**
+ * The sentences about all that needs the user's attention.
+ *
+ * @param {import('./server.mjs').Server} server
+ * @param {BundleImported} answer
+ */
+export function remarksOn({ address, space }, answer) {
+  const { breaks = [], missingSecrets = [], stale = [], lowered = [], partlyLoaded = [] } = answer;
+  const settings = `${address}${space === undefined ? '' : `/s/${encodeURIComponent(space)}`}/settings`;
+  return [
+    ...breaks.map((name) => `The new parameters do not fit the DAG ${name}.`),
+    ...missingSecrets.map(
+      (name) =>
+        `The secret ${name} is not set. Use \`stormglass secret set ${name}\`, or the studio: ${settings}`,
+    ),
+    ...lowered.map(
+      ({ name, setting, from, to }) =>
+        `${name}: ${setting} is lowered from ${from} to ${to}, the limit of this space.`,
+    ),
+    ...partlyLoaded.map(
+      (name) =>
+        `functions/${name} awaits a request at its top level, and was loaded only up to there.`,
+    ),
+    ...(stale.length === 0
+      ? []
+      : [
+          `On the server, but not in the folder: ${stale.join(', ')}. \`stormglass deploy --prune\` deletes ${stale.length === 1 ? 'it' : 'them'}.`,
+        ]),
+  ];
+}
+
+/**
+ * Prints a line for each name of an answer.
+ *
  * @param {import('./command-call.mjs').CommandCall} call
- * @param {string} bundle JSON text
- * @param {{ onConflict?: string | undefined, enableTriggers?: boolean | undefined }} choices
+ * @param {BundleImported} answer
  * @param {boolean} [listsUnchanged]
  */
-export async function sendBundle({ server, options }, bundle, choices, listsUnchanged = true) {
-  const isDry = options['dry-run'] === true;
-  const path = isDry ? '/bundles?dryRun=true' : '/bundles';
-  const text = await server.send('POST', path, withFields(bundle, choices));
-  if (options.json) return print(text);
-  /** @type {BundleImported} */
-  const { created, updated, unchanged, kept = [], keys, breaks, missingSecrets } = JSON.parse(text);
+export async function printOutcomes({ server, options }, answer, listsUnchanged = true) {
+  const { created, updated, unchanged, kept = [], deleted = [], keys, packages = {} } = answer;
   const rows = [
     ...created.map((name) => ({ outcome: 'created', name })),
     ...updated.map((name) => ({ outcome: 'updated', name })),
+    ...deleted.map((name) => ({ outcome: 'deleted', name })),
     ...(listsUnchanged ? unchanged : []).map((name) => ({
       outcome: kept.includes(name) ? 'kept' : 'unchanged',
       name,
     })),
   ];
-  const hasNotes = !isDry && rows.some(({ name }) => name.startsWith('triggers/'));
+  const hasNotes = !options['dry-run'] && rows.some(({ name }) => name.startsWith('triggers/'));
   // The bundle is saved, whatever becomes of this request.
-  const notes = hasNotes ? await triggerNotes(server).catch(() => undefined) : undefined;
+  const notes = new Map(hasNotes ? await triggerNotes(server).catch(() => []) : []);
+  for (const [name, versions] of Object.entries(packages))
+    notes.set(
+      `functions/${name}`,
+      Object.entries(versions)
+        .map((one) => one.join('@'))
+        .join(', '),
+    );
   const width = Math.max(0, ...rows.map(({ name }) => name.length));
   for (const { outcome, name } of rows)
-    await print(`${outcome.padEnd(10)} ${name.padEnd(width)}  ${notes?.get(name) ?? ''}`.trimEnd());
+    await print(`${outcome.padEnd(10)} ${name.padEnd(width)}  ${notes.get(name) ?? ''}`.trimEnd());
   if (keys?.written) await print(`written    ${counted(keys.written, 'key')}`);
   if (keys?.kept) await print(`kept       ${counted(keys.kept, 'key')} with another value`);
   if (rows.length === 0 && keys === undefined) await remark('Nothing has changed.');
-  for (const name of breaks ?? []) await remark(`The new parameters do not fit the DAG ${name}.`);
-  for (const name of missingSecrets ?? [])
-    await remark(`The secret ${name} is not set. Add it in the studio: ${server.address}/settings`);
-  return isDry ? remark('This was a dry run: the server is as it was.') : undefined;
 }
+
+/**
+ * Posts to a route that answers as `POST /bundles` does.
+ *
+ * @param {import('./command-call.mjs').CommandCall} call
+ * @param {string} path
+ * @param {string} [body] JSON text
+ * @returns {Promise<BundleImported>}
+ */
+export const post = async ({ server, options }, path, body) =>
+  JSON.parse(await server.send('POST', options['dry-run'] ? `${path}?dryRun=true` : path, body));
+
+export const DRY_RUN = 'This was a dry run: the server is as it was.';
+
+/**
+ * @param {import('./command-call.mjs').CommandCall} call
+ * @param {BundleImported} answer
+ */
+export async function tell(call, answer) {
+  if (call.options.json) return print(JSON.stringify(answer));
+  await printOutcomes(call, answer);
+  for (const sentence of remarksOn(call.server, answer)) await remark(sentence);
+  return call.options['dry-run'] ? remark(DRY_RUN) : undefined;
+}
+
+/**
+ * @param {import('./command-call.mjs').CommandCall} call
+ * @param {string} bundle JSON text
+ * @param {{ onConflict?: string | undefined, enableTriggers?: boolean | undefined }} choices
+ */
+export const sendBundle = async (call, bundle, choices) =>
+  tell(call, await post(call, '/bundles', withFields(bundle, choices)));

@@ -13,7 +13,16 @@ import { FolderReader } from './folder-reader.mjs';
  */
 
 const FIELDS = ['functions', 'env', 'environments', '$schema'];
-const FUNCTION_FIELDS = ['timeoutMs', 'memoryMb', 'objective', 'env', 'needs', 'packages', 'main'];
+const FUNCTION_FIELDS = [
+  'timeoutMs',
+  'memoryMb',
+  'objective',
+  'env',
+  'needs',
+  'packages',
+  'main',
+  'project',
+];
 
 /**
  * @param {FolderReader} reader

@@ -134,7 +134,7 @@ class Planner {
       if (alias !== undefined)
         this.#aliases.set(file ?? '', { ...this.#aliases.get(file ?? ''), [specifier]: alias });
       if (typeof target !== 'string') imports.push({ specifier, target, reached, place });
-      else if (reached === 'always' || refusal !== undefined)
+      else if (reached === 'always' || (reached === 'maybe' && refusal !== undefined))
         return fail({ type: 'unsupported-module', detail: target, module: specifier, ...place });
       this.needsBuild ||= typeof target !== 'string' || !isRequire;
     }
