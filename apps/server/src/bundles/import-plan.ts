@@ -239,7 +239,7 @@ export class ImportPlan {
       ...catalog.dags.all().map((one) => [one.name, one] as const),
       ...this.#dags.drafts(),
     ]);
-    const bodies = new Map([
+    const bodies = new Map<string, Pick<NamedBody, 'function' | 'dag'>>([
       ...triggers.all().map((one) => [one.name, triggers.bodyOf(one)] as const),
       ...this.#triggers.drafts(),
     ]);
