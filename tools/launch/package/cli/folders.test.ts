@@ -69,6 +69,7 @@ test('only functions are functions, each with the files and packages that it imp
         language: 'typescript',
         packages: { zod: '^4' },
         files: { '../lib/money.ts': `export * from './rates'`, '../lib/rates/index.ts': '// 1' },
+        project: {},
       },
       {
         name: 'cart',
@@ -76,6 +77,7 @@ test('only functions are functions, each with the files and packages that it imp
         language: 'javascript',
         timeoutMs: 5,
         files: { 'data.json': '{}' },
+        project: {},
       },
     ],
     dags: [{ name: 'd', nodes: [] }],
@@ -160,7 +162,14 @@ test('--env chooses the server, also from a folder further down', () => {
 function bundled(name: string, files?: Record<string, string>, zod?: string) {
   const imports = [...Object.keys(files ?? {}).map((file) => `./${file}`), ...(zod ? ['zod'] : [])];
   const source = `${imports.map((one) => `import '${one}';`).join('')}${F}`;
-  return { name, source, language: 'javascript', files, packages: zod ? { zod } : undefined };
+  return {
+    name,
+    source,
+    language: 'javascript',
+    files,
+    packages: zod ? { zod } : undefined,
+    project: {},
+  };
 }
 
 function exportTo(folder: string, functions: readonly ReturnType<typeof bundled>[]) {
