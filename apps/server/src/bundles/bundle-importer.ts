@@ -22,6 +22,7 @@ import type { DraftOptions, FunctionDrafter } from '../catalog/function-drafter.
 import { boundReached, boundsOf } from '../cluster/space-bounds.ts';
 import { refusalDuringUpgrade } from '../cluster/upgrade.ts';
 import { shown } from '../http/problem-document.ts';
+import type { Masking } from '../outbound/masking.ts';
 import type { Secrets } from '../outbound/secrets.ts';
 import { fewAtATime } from '../packages/few-at-a-time.ts';
 import type { LoadBuilder } from '../packages/load-builder.ts';
@@ -43,6 +44,7 @@ interface ImporterDependencies extends BatchDependencies {
   readonly loadBuilder: LoadBuilder;
   readonly endpoints: EndpointsAccess;
   readonly secrets: Secrets;
+  readonly masking: Masking;
   readonly nowMs: () => number;
 }
 
@@ -206,16 +208,27 @@ export class BundleImporter {
     return body.deploy === true ? this.#asDeploy(body, drafts, batch) : succeed(batch);
   }
 
-  async #asDeploy(body: Body, drafts: Drafts, batch: Planned): Promise<Result<Planned>> {
-    const { cluster, loadBuilder } = this.#deps;
-    const definitions = batch.functions.map(({ draft, before }) => ({
+  /** Resolves to the changed functions that loaded only in part. */
+  async #load({ functions }: Batch): Promise<Result<readonly string[]>> {
+    if (functions.length === 0) return succeed([]);
+    const { loadBuilder, masking, secrets } = this.#deps;
+    const definitions = functions.map(({ draft, before }) => ({
       ...draft,
       version: (before?.version ?? 0) + 1,
     }));
-    const loaded =
-      definitions.length === 0
-        ? succeed([])
-        : await (await loadBuilder()).loadCheck.run({ definitions });
+    const { loadCheck } = await loadBuilder();
+    const loaded = await loadCheck.run({ definitions, secrets: [...(masking.readable ?? [])] });
+    if (loaded.ok) return loaded;
+    const { failure } = loaded;
+    const causes = secretsNamedBy(definitions.filter(({ name }) => name === failure.function))
+      .filter((name) => secrets.get(name) === undefined)
+      .map((name) => ` The secret ${name} is not set, which may be the cause.`);
+    return fail({ ...failure, detail: failure.detail + causes.join('') });
+  }
+
+  async #asDeploy(body: Body, drafts: Drafts, batch: Planned): Promise<Result<Planned>> {
+    const { cluster } = this.#deps;
+    const loaded = await this.#load(batch);
     if (!loaded.ok) return loaded;
     const dags = dagsOf(body).map((dag) => draftOf(dag.name, dag));
     const answer = {

@@ -61,7 +61,7 @@ export class LoadCheck {
   /** Resolves to the names of the functions that loaded only up to a request which they await. */
   async run(task: LoadTask): Promise<Result<readonly string[]>> {
     const definitions = task.definitions.map(withLoadTime);
-    const sumMs = definitions.reduce((sum, { timeoutMs }) => sum + timeoutMs, START_MS_MAX);
+    const sumMs = definitions.reduce((sum, { timeoutMs }) => sum + 2 * timeoutMs, START_MS_MAX);
     const end = await this.#inTurn(() =>
       this.#node.run(['--no-node-snapshot', ENTRY], {
         input: JSON.stringify({ ...task, definitions }),

@@ -42,7 +42,7 @@ function remarksOnEnvironment({ server, options }, reader) {
  * @returns {Promise<readonly string[]>} the remarks of this one
  */
 async function deployOnce(call, reader, told) {
-  const { server, options } = call;
+  const { options } = call;
   const bundle = new FolderBundle(reader, options.env);
   const { passedOver } = bundle;
   const ofFolder = [
@@ -73,7 +73,7 @@ async function deployOnce(call, reader, told) {
     return [];
   }
   await printOutcomes(call, answer, told === undefined);
-  const remarks = [...ofFolder, ...remarksOn(server, answer)];
+  const remarks = [...ofFolder, ...remarksOn(call, answer)];
   await remarkNew(remarks);
   if (options['dry-run']) await remark(DRY_RUN);
   return remarks;

@@ -1,7 +1,7 @@
-// `stormglass logs`: the log lines in the traces of runs. It polls, because Node 20 has no WebSocket.
+// `stormglass logs`: the log lines and the failures of runs. It polls, because Node 20 has no WebSocket.
 import { setTimeout as delay } from 'node:timers/promises';
-import { failureOf, isPassing } from './command-failure.mjs';
-import { endOnSignal, print, remark } from './output.mjs';
+import { failureOf, isPassing, refused } from './command-failure.mjs';
+import { endOnSignal, framesOf, print, remark } from './output.mjs';
 import { withTarget } from './target.mjs';
 
 const LAST_RUNS = 20;
@@ -10,12 +10,13 @@ const PAGE_SIZE = 200;
 const TRACES_AT_ONCE = 8;
 /** In a cluster a run may enter the list after later ones, and its last events may follow its end. */
 const LATE_POLLS = 8;
+const RUN_ID = /^i[\da-z]{6,}(?:-\w+)?$/u;
 
 /**
  * @typedef {import('./server.mjs').Server} Server
  * @typedef {{ invocation: string, startedAt: string }} Run
  * @typedef {{ invocations: Run[], cursor?: string }} RunPage
- * @typedef {{ kind: string, name: string }} Target
+ * @typedef {{ kind: string, name: string }} Target a function, a DAG or a run
  * @typedef {{ time: string, invocation: string, node: string, level: string, text: string }} Line
  * @typedef {{ node?: string, function?: string }} OfCall
  * @typedef {OfCall & { kind: string, seq: number, at: number, level: string, text: string }} Event
@@ -25,6 +26,12 @@ const LATE_POLLS = 8;
  * @property {string} [clusterStartedAt]
  * @property {{ id: string, function?: string, dag?: string }[]} nodes
  * @property {Event[]} events
+ * @typedef {object} FailedRun
+ * @property {string} startedAt
+ * @property {number} [durationMs]
+ * @property {string} [function]
+ * @property {string} [dag]
+ * @property {import('./command-failure.mjs').Problem} [error]
  */
 
 /** @type {(a: Run, b: Run) => number} */
@@ -134,8 +141,15 @@ class LogReader {
     const shown = last.toSorted(oldestFirst).slice(-LAST_RUNS);
     const newest = shown.at(-1);
     if (newest !== undefined) this.#since = `&from=${newest.startedAt}`;
-    this.#add([...running, ...shown]);
+    const only =
+      this.#target?.kind === 'run' ? [{ invocation: this.#target.name, startedAt: '' }] : [];
+    this.#add([...only, ...running, ...shown]);
     await this.#showOpen();
+  }
+
+  /** Whether the one run that is read has ended, and all of it is shown. */
+  get isDone() {
+    return this.#target?.kind === 'run' && this.#open.size === 0;
   }
 
   async showNew() {
@@ -148,6 +162,7 @@ class LogReader {
   /** A function also runs in the DAGs that use it, at any depth, and each of those has a list of its own. */
   async #addLists() {
     const target = this.#target;
+    if (target?.kind === 'run') return [];
     const filters = [target === undefined ? '' : `${target.kind}=${target.name}`];
     if (target?.kind === 'function') {
       /** @type {{ dags: { name: string, nodes: Trace['nodes'] }[] }} */
@@ -177,7 +192,10 @@ class LogReader {
     const open = [...this.#open];
     while (open.length > 0) {
       const part = open.splice(0, TRACES_AT_ONCE);
-      const traces = await Promise.all(part.map(([invocation]) => this.#traceOf(invocation)));
+      /** @type {(Trace | undefined)[]} */
+      const traces = await Promise.all(
+        part.map(([invocation]) => this.#find(`${invocation}/trace`)),
+      );
       for (const [index, [invocation, run]] of part.entries()) {
         const trace = traces[index];
         if (trace !== undefined) await this.#showLines(invocation, trace, run.shown);
@@ -190,12 +208,13 @@ class LogReader {
   }
 
   /**
-   * @param {string} invocation
-   * @returns {Promise<Trace | undefined>} `undefined` if the server has forgotten the run
+   * @template Answer
+   * @param {string} path below `/invocations`
+   * @returns {Promise<Answer | undefined>} `undefined` if the server has forgotten the run
    */
-  async #traceOf(invocation) {
+  async #find(path) {
     try {
-      return await this.#server.get(`/invocations/${invocation}/trace`);
+      return await this.#server.get(`/invocations/${path}`);
     } catch (error) {
       if (failureOf(error).problem.type !== 'invocation-not-found') throw error;
       return undefined;
@@ -207,7 +226,7 @@ class LogReader {
    * @param {Trace} trace
    * @param {Set<string>} shown
    */
-  async #showLines(invocation, { dag, nodes, events, clusterStartedAt = '' }, shown) {
+  async #showLines(invocation, { status, dag, nodes, events, clusterStartedAt = '' }, shown) {
     const only = dag !== undefined && this.#target?.kind === 'function' && this.#target.name;
     // A nested call is no node of the DAG, so only its start names its function.
     const started = events.filter(({ kind }) => kind === 'function.started');
@@ -223,6 +242,39 @@ class LogReader {
       const time = new Date((Date.parse(clusterStartedAt) || 0) + at / 1_000).toISOString();
       await this.#show({ time, invocation, node, level, text });
     }
+    if (status !== 'failed' || shown.has(status)) return;
+    /** @type {FailedRun | undefined} */
+    const run = await this.#find(invocation);
+    shown.add(status);
+    if (run?.error === undefined || others.has(run.error.node)) return;
+    const { detail, node = run.function ?? run.dag ?? '', error } = run.error;
+    const time = new Date(Date.parse(run.startedAt) + (run.durationMs ?? 0)).toISOString();
+    const text = [detail, ...framesOf(error)].join('\n');
+    await this.#show({ time, invocation, node, level: 'error', text });
+  }
+}
+
+/**
+ * @param {Server} server
+ * @param {string} argument
+ * @returns {Promise<Target>}
+ */
+async function findTarget(server, argument) {
+  try {
+    return await withTarget(argument, async ({ kind, path }) => ({
+      kind,
+      name: JSON.parse(await server.send('GET', path)).name,
+    }));
+  } catch (error) {
+    if (!RUN_ID.test(argument) || failureOf(error).problem.type !== 'dag-not-found') throw error;
+    await server.get(`/invocations/${argument}`).catch((ofRun) => {
+      const { problem } = failureOf(ofRun);
+      if (problem.type !== 'invocation-not-found') throw ofRun;
+      const detail = `No function, DAG or run in the history is called ${argument}. Check the name and --space.`;
+      // A word such as `invoices` has the form of an id too.
+      throw /\d/u.test(argument) ? refused({ ...problem, detail }) : error;
+    });
+    return { kind: 'run', name: argument };
   }
 }
 
@@ -234,23 +286,20 @@ const textOf = ({ time, invocation, node, level, text }) =>
 export async function logs({ server, operands: [name], options }) {
   const follows = options.follow === true;
   if (follows) endOnSignal();
-  /** @type {Target | undefined} */
-  const target =
-    name === undefined
-      ? undefined
-      : await withTarget(name, async ({ kind, path }) => ({
-          kind,
-          name: JSON.parse(await server.send('GET', path)).name,
-        }));
+  const target = name === undefined ? undefined : await findTarget(server, name);
   let lines = 0;
   const reader = new LogReader(server, target, (line) => {
     lines += 1;
     return print(options.json ? JSON.stringify(line) : textOf(line));
   });
   await reader.showLast(follows);
-  if (!follows) return lines > 0 ? undefined : remark('The last runs have logged nothing.');
+  if (!follows || reader.isDone) {
+    const subject = target?.kind === 'run' ? 'The run has' : 'The last runs have';
+    if (lines === 0) await remark(`${subject} logged nothing.`);
+    return;
+  }
   await remark(`Following ${server.address} until Ctrl-C.`);
-  for (let isAway = false; ;) {
+  for (let isAway = false; !reader.isDone;) {
     await delay(POLL_MS);
     const failure = await reader.showNew().catch(failureOf);
     if (failure !== undefined && !isPassing(failure)) throw failure;

@@ -5,7 +5,7 @@ import { functionAt, languageOf, SETTINGS_FILE } from './folder-layout.mjs';
 import { FunctionImports, resolversOf, tableOf } from './imports.mjs';
 import { findPassedOver } from './passed-over.mjs';
 import { environmentNamed, readSettings } from './settings.mjs';
-import { isObject, withFields, wrongFieldOf } from './user-text.mjs';
+import { isObject, placeAt, withFields, wrongFieldOf } from './user-text.mjs';
 
 /**
  * @typedef {import('./folder-reader.mjs').FolderReader} FolderReader
@@ -44,6 +44,17 @@ function findEntries(reader, settings) {
   }
   return entries;
 }
+
+/** The ways to export a function, those first that the server prefers. */
+const EXPORTS = [
+  /\bexport\s+default\b/u,
+  /\bexport\b.*\b(?:handler|main)\b|\b(?:module\.)?exports\.(?:handler|main)\b/u,
+  /\b(?:export|(?:module\.)?exports)\b/u,
+];
+
+/** @param {string} source */
+const placeOfExport = (source) =>
+  placeAt(source, EXPORTS.map((form) => source.search(form)).find((at) => at !== -1) ?? 0);
 
 export class FolderBundle {
   #reader;
@@ -198,7 +209,7 @@ export class FolderBundle {
    * @param {string} name
    * @param {readonly string[]} fieldPath
    */
-  #placeInFunction({ file, line, column, package: dependency }, name, fieldPath) {
+  #placeInFunction({ file, line, column, package: dependency, error }, name, fieldPath) {
     const entry = this.#entries.get(name);
     if (entry === undefined) return {};
     const isOfRange = dependency !== undefined && line === undefined;
@@ -216,6 +227,9 @@ export class FolderBundle {
       return this.#reader.placeOf(declared.file, declared.field);
     if (setting !== undefined)
       return this.#reader.placeOf(SETTINGS_FILE, ['functions', name, ...path]);
+    // An export that is no function fails where no line of the source runs.
+    if (line === undefined && error?.name === 'TypeError')
+      return { file: entry, ...placeOfExport(this.#reader.text(entry)) };
     return { file: file === undefined ? entry : posix.join(entry, '..', file), line, column };
   }
 }

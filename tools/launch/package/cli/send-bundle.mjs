@@ -46,17 +46,20 @@ async function triggerNotes(server) {
 /**
  * The sentences about all that needs the user's attention.
  *
- * @param {import('./server.mjs').Server} server
+ * @param {import('./command-call.mjs').CommandCall} call
  * @param {BundleImported} answer
  */
-export function remarksOn({ address, space }, answer) {
+export function remarksOn({ server: { address, space }, options }, answer) {
+  const where = /** @type {const} */ (['env', 'space'])
+    .map((option) => (options[option] === undefined ? '' : ` --${option} ${options[option]}`))
+    .join('');
   const { breaks = [], missingSecrets = [], stale = [], lowered = [], partlyLoaded = [] } = answer;
   const settings = `${address}${space === undefined ? '' : `/s/${encodeURIComponent(space)}`}/settings`;
   return [
     ...breaks.map((name) => `The new parameters do not fit the DAG ${name}.`),
     ...missingSecrets.map(
       (name) =>
-        `The secret ${name} is not set. Use \`stormglass secret set ${name}\`, or the studio: ${settings}`,
+        `The secret ${name} is not set. Use \`stormglass secret set ${name}${where}\`, or the studio: ${settings}`,
     ),
     ...lowered.map(
       ({ name, setting, from, to }) =>
@@ -69,7 +72,7 @@ export function remarksOn({ address, space }, answer) {
     ...(stale.length === 0
       ? []
       : [
-          `On the server, but not in the folder: ${stale.join(', ')}. \`stormglass deploy --prune\` deletes ${stale.length === 1 ? 'it' : 'them'}.`,
+          `On the server, but not in the folder: ${stale.join(', ')}. \`stormglass deploy --prune${where}\` deletes ${stale.length === 1 ? 'it' : 'them'}.`,
         ]),
   ];
 }
@@ -130,7 +133,7 @@ export const DRY_RUN = 'This was a dry run: the server is as it was.';
 export async function tell(call, answer) {
   if (call.options.json) return print(JSON.stringify(answer));
   await printOutcomes(call, answer);
-  for (const sentence of remarksOn(call.server, answer)) await remark(sentence);
+  for (const sentence of remarksOn(call, answer)) await remark(sentence);
   return call.options['dry-run'] ? remark(DRY_RUN) : undefined;
 }
 

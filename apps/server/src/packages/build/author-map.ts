@@ -2,6 +2,7 @@
  * Reduces a bundle's source map to the author's files, and measures the rest.
  */
 import { decode, encode, type SourceMapSegment } from '@jridgewell/sourcemap-codec';
+import type { Artifact } from '@stormglass/core';
 
 export interface ReducedMap {
   readonly mappings: string;
@@ -31,4 +32,34 @@ export function reduceMap(
     return kept;
   });
   return { mappings: encode(reduced).replace(/;+$/u, ''), bytes };
+}
+
+/** The index of one of the author's files, and a line and column there, from 0. */
+export type AuthorPlace = readonly [file: number, line: number, column: number];
+
+/**
+ * Mappings that lead from the code of each package to the author's import of it.
+ * @param importPlaces for each source of the map, where its package is imported
+ */
+export function mapToImports(
+  mappings: string,
+  importPlaces: readonly (AuthorPlace | undefined)[],
+): string {
+  const reduced = decode(mappings).map((segments) => {
+    const kept: SourceMapSegment[] = [];
+    for (const [column, source = -1] of segments) {
+      const place = importPlaces[source] ?? [];
+      if (String(kept.at(-1)?.slice(1) ?? '') !== String(place)) kept.push([column, ...place]);
+    }
+    return kept;
+  });
+  return encode(reduced).replace(/;+$/u, '');
+}
+
+/** The artifact with those mappings in place of its own; `undefined` if it has none. */
+export function withMapOfImports(artifact: Artifact | undefined): Artifact | undefined {
+  const { x_stormglass_imports: mappings, ...map } = JSON.parse(artifact?.map ?? '{}');
+  return artifact && mappings !== undefined
+    ? { ...artifact, map: JSON.stringify({ ...map, mappings }) }
+    : undefined;
 }

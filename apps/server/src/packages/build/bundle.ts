@@ -5,7 +5,7 @@ import { resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { type Artifact, assert, fail, type Failure, type Result, succeed } from '@stormglass/core';
 import { type OutputChunk, rolldown, type RolldownError } from 'rolldown';
-import { reduceMap } from './author-map.ts';
+import { type AuthorPlace, mapToImports, reduceMap } from './author-map.ts';
 import { type BuildTask, importsOfPackage, unsupported } from './build-task.ts';
 import { INJECTED, KEPT_STRICT, ModuleGraph, OWN_PROCESS } from './module-graph.ts';
 
@@ -104,6 +104,12 @@ function asLoader(body: string): string {
   return `module.exports={stormglassLoad:async()=>{\n${returning}}}`;
 }
 
+function placeOfImport({ plan }: BuildTask, name: string | undefined): AuthorPlace | undefined {
+  const { file, line, column = 1 } = importsOfPackage(plan, name)[0]?.place ?? {};
+  const index = plan.modules.findIndex((one) => one.file === file);
+  return line === undefined ? undefined : [index, line - 1, column - 1];
+}
+
 function artifactOf(task: BuildTask, graph: ModuleGraph, chunk: OutputChunk): Result<Artifact> {
   const body = chunk.code
     .replaceAll(OWN_PROCESS, 'process')
@@ -122,7 +128,15 @@ function artifactOf(task: BuildTask, graph: ModuleGraph, chunk: OutputChunk): Re
   const size = Buffer.byteLength(code);
   if (size > ARTIFACT_MB_MAX * 2 ** 20) return fail(tooLarge(task, size, packageBytes));
   const sources = task.plan.modules.map(({ file = '' }) => file);
-  const map = JSON.stringify({ version: 3, sources, names: [], mappings: `;${mappings}` });
+  const importPlaces = ids.map((id) => placeOfImport(task, graph.packageOf(id)?.name));
+  const toImports = mapToImports(chunk.map?.mappings ?? '', importPlaces);
+  const map = JSON.stringify({
+    version: 3,
+    sources,
+    names: [],
+    mappings: `;${mappings}`,
+    x_stormglass_imports: toImports === '' ? undefined : `;${toImports}`,
+  });
   return succeed({ code, map, packageBytes: Object.fromEntries(packageBytes) });
 }
 

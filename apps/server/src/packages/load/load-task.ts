@@ -6,4 +6,6 @@ import type { FunctionDefinition } from '@stormglass/core';
 /** Comes as JSON on standard input. Standard output gets a line with the outcome of each, until one fails. */
 export interface LoadTask {
   readonly definitions: readonly FunctionDefinition[];
+  /** The names and values of the space's readable secrets. */
+  readonly secrets: readonly (readonly [string, string])[];
 }

@@ -2,8 +2,8 @@
  * Evaluates a function's module as its first call would, without calling the function. No request of the
  * module is carried out.
  */
-import type { Failure, FunctionDefinition } from '@stormglass/core';
-import type { CallListener } from '@stormglass/runtime';
+import type { Failure } from '@stormglass/core';
+import type { CallListener, FunctionCall } from '@stormglass/runtime';
 import { createIsolateHost, type IsolateHostOptions } from './isolate-host.ts';
 
 export type LoadOutcome =
@@ -13,7 +13,7 @@ export type LoadOutcome =
   | { readonly status: 'failed'; readonly failure: Failure };
 
 export async function checkLoad(
-  definition: FunctionDefinition,
+  { definition, secrets }: Pick<FunctionCall, 'definition' | 'secrets'>,
   options: IsolateHostOptions = {},
 ): Promise<LoadOutcome> {
   const host = createIsolateHost({ ...options, loadsOnly: true });
@@ -32,7 +32,7 @@ export async function checkLoad(
     finished: (outcome) => resolve(outcome.status === 'failed' ? outcome : { status: 'loaded' }),
   };
   host.start(
-    { id: 'load', definition, arguments: definition.parameters.map(() => undefined) },
+    { id: 'load', definition, secrets, arguments: definition.parameters.map(() => undefined) },
     listener,
   );
   const outcome = await promise;

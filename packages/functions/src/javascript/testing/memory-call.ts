@@ -1,6 +1,6 @@
 /** Answers the requests of a `cloud` in memory, as an executor does for a real one. */
 import { createHmac } from 'node:crypto';
-import type { EncodedValue, Failure } from '@stormglass/core';
+import { type EncodedValue, type Failure, hmacSettings } from '@stormglass/core';
 import type { CloudReply, CloudRequest } from '@stormglass/runtime';
 import { decode } from '../bridge/decode.ts';
 import { encode } from '../bridge/encode.ts';
@@ -127,13 +127,22 @@ export class MemoryCall {
     });
   }
 
-  #sign({ secret, text }: RequestOf<'hmac'>): CloudReply {
+  #sign({ secret, text, isBase64Encoded, options }: RequestOf<'hmac'>): CloudReply {
     const value = new Map(Object.entries(this.#options.given.secrets ?? {})).get(secret);
     if (value === undefined) {
       const message = `This test has no secret ${secret}. Pass it as testCloud({ secrets: { ${secret} } }).`;
       return { status: 'signed', outcome: { type: 'error', code: 'secret-not-found', message } };
     }
-    const hex = createHmac('sha256', value).update(text).digest('hex');
+    const settings = hmacSettings(secret, value, options);
+    if (typeof settings === 'string')
+      return {
+        status: 'signed',
+        outcome: { type: 'error', code: 'fetch-failed', message: settings },
+      };
+    const { algorithm, key, keyEncoding, encoding } = settings;
+    const hex = createHmac(algorithm, Buffer.from(key, keyEncoding))
+      .update(text, isBase64Encoded === true ? 'base64' : 'utf8')
+      .digest(encoding);
     return { status: 'signed', outcome: { type: 'hmac', hex } };
   }
 }
