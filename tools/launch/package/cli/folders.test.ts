@@ -117,6 +117,139 @@ test.each([
   expect(`${file} ${line} ${column}`).toBe(place);
 });
 
+/** The first function of a folder, which imports these names. Objects are written as JSON. */
+function importing(names: readonly string[], files: Record<string, unknown>, below = '') {
+  const texts = Object.entries(files).map(([path, one]) => [
+    path,
+    typeof one === 'string' ? one : JSON.stringify(one),
+  ]);
+  const source = `${names.map((one) => `import '${one}';`).join('')}${F}`;
+  const folder = folderWith({ ...Object.fromEntries(texts), [`${below}functions/a.js`]: source });
+  return read(join(folder, below)).functions[0];
+}
+
+test('a name that means own code is that code, or is refused', () => {
+  const own = {
+    '@/m': '../lib/m.ts',
+    config: '../lib/config/index.ts',
+    '#x/m.js': '../lib/m.ts',
+    '#dep': 'ms',
+    '@shop/ui/button': '../../ui/src/button.js',
+    linked: '../vendor/main.js',
+  };
+  const missing = ['@/none', '#none', 'unbuilt', 'git'];
+  const { project, files } = importing(
+    [...Object.keys(own), ...missing, 'zod'],
+    {
+      'package.json': { workspaces: ['*'] },
+      'base.json':
+        '{"compilerOptions": {"baseUrl": "app/lib", /* why */ "paths": {"@/*": ["./*"],}}}',
+      'ui/package.json': {
+        name: '@shop/ui',
+        exports: { './*': { types: './x', import: './src/*.js' } },
+      },
+      'ui/src/button.js': '',
+      'unbuilt/package.json': { name: 'unbuilt', main: 'dist/index.js' },
+      'app/package.json': {
+        imports: { '#x/*': './lib/*', '#dep': 'ms' },
+        dependencies: { linked: 'file:vendor', git: 'user/repo' },
+      },
+      'app/tsconfig.json': { extends: '../base' },
+      'app/lib/m.ts': '',
+      'app/lib/config/index.ts': '',
+      'app/vendor/package.json': { main: 'main.js' },
+      'app/vendor/main.js': '',
+    },
+    'app/',
+  );
+  expect(project.aliases).toEqual({ '': own });
+  expect(Object.keys(project.refused)).toEqual(missing);
+  expect(Object.keys(files)).toHaveLength(4);
+});
+
+const MID = { version: '1.0.0', dependencies: { leaf: '^1' } };
+const DECLARED = { 'package.json': { devDependencies: { mid: '^1.0.0' } } };
+
+test.each<Record<string, unknown>>([
+  {
+    'package-lock.json': {
+      packages: {
+        'node_modules/mid': MID,
+        'node_modules/leaf': { version: '2.0.0' },
+        'node_modules/mid/node_modules/leaf': { version: '1.0.1' },
+      },
+    },
+  },
+  {
+    'package-lock.json': {
+      dependencies: {
+        mid: { version: '1.0.0', requires: { leaf: '^1' } },
+        leaf: { version: '1.0.1' },
+      },
+    },
+  },
+  {
+    'yarn.lock': '',
+    'node_modules/mid/package.json': { name: 'mid', ...MID },
+    'node_modules/leaf/package.json': { name: 'leaf', version: '1.0.1' },
+  },
+])('the versions are those that run in the folder: %#', (files) => {
+  const { packages, project } = importing(['mid'], { ...DECLARED, ...files });
+  expect([packages, project]).toEqual([
+    { mid: '^1.0.0' },
+    {
+      packages: { mid: 'mid@1.0.0' },
+      lock: { 'mid@1.0.0': { dependencies: { leaf: 'leaf@1.0.1' } }, 'leaf@1.0.1': {} },
+    },
+  ]);
+});
+
+test.each([
+  [{ 'package-lock.json': { packages: {} } }, /does not have mid/u],
+  [{ 'pnpm-lock.yaml': '' }, /pnpm-lock\.yaml .* node_modules/u],
+  [{ 'package.json': { dependencies: { mid: '1' }, overrides: { leaf: '1' } } }, /overrides/u],
+  [
+    {
+      'package-lock.json': {
+        packages: {
+          'node_modules/mid': MID,
+          'node_modules/leaf': { version: '1.0.0', resolved: 'git+ssh://x' },
+        },
+      },
+    },
+    /mid needs leaf, which does not come from a registry/u,
+  ],
+])('versions that the server cannot have are refused: %j', (files, reason) => {
+  expect(importing(['mid'], { ...DECLARED, ...files }).project.refused.mid).toMatch(reason);
+});
+
+test('without a lock file, the nearest package.json has the range', () => {
+  const nearer = { 'functions/package.json': { peerDependencies: { mid: '1.2.0' } } };
+  expect(importing(['mid'], { ...DECLARED, ...nearer }).packages).toEqual({ mid: '1.2.0' });
+});
+
+test('code and definitions that are not sent are named, but no test, note or hidden file', () => {
+  const named = [
+    'stormglass.jsonc',
+    'functions/orders/create.ts',
+    'functions/page.tsx',
+    'functions/pay/handler.js',
+    'dags/old/d.json',
+    'triggers/a.yaml',
+    'lib/unused.ts',
+  ];
+  const quiet = [
+    'lib/used.ts',
+    'functions/a.test.tsx',
+    'functions/.b.js',
+    'dags/README.md',
+    'stormglass.d.ts',
+  ];
+  const files = Object.fromEntries([...named, ...quiet].map((path) => [path, '']));
+  const folder = folderWith({ ...files, 'functions/a.js': `import '../lib/used'; ${F}` });
+  expect(bundleIn(folder).passedOver.map(({ file }) => file)).toEqual(named);
+});
+
 const WITH_ENVIRONMENTS = {
   'functions/a.js': F,
   'functions/b.js': F,
