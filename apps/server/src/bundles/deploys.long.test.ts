@@ -75,8 +75,7 @@ const GONE = ['functions/old', 'dags/inner', 'dags/outer', 'triggers/order'];
 test('a prune deletes what the bundle lacks, and a rollback after a restart brings it back', async () => {
   await using app = await makeTestApp();
   const first = apiOf(app);
-  await first.deploy(FIRST);
-  expect(await first.rollBack()).toMatchObject({ type: 'version-not-found' });
+  await first.deploy({ ...FIRST, deploy: false });
   await first.json('POST', 'api-keys', { name: 'shop', triggers: ['order'], functions: ['old'] });
   const before = await first.state();
   const { triggers, data } = FIRST;
@@ -113,11 +112,11 @@ test('a prune deletes what the bundle lacks, and a rollback after a restart brin
 
 test.each([
   ['a full disk', 'functions/old'],
-  ['a full disk', 'deploy/0000000002'],
-  ['a crash', 'deploy/0000000002'],
+  ['a full disk', 'deploy/0000000001'],
+  ['a crash', 'deploy/0000000001'],
 ])('a prune that %s ends at %s is undone', async (fault, step) => {
   await using app = await makeTestApp();
-  await apiOf(app).deploy(FIRST);
+  await apiOf(app).deploy({ ...FIRST, deploy: false });
   const before = await apiOf(app).state();
   const store = step.startsWith('deploy') ? app.cluster.ownStore : app.cluster.nodeStore;
   const save = store.save.bind(store);
@@ -154,6 +153,9 @@ test('a space names the settings that it lowers, and takes the same deploy as un
       dags: [running('d', { function: 'f', timeoutMs: 5_000 })],
     });
   await deploy();
+  expect(await room.owner.json('POST', '/spaces/class/bundles/rollback')).toMatchObject({
+    type: 'version-not-found',
+  });
   expect(await deploy()).toMatchObject({
     updated: [],
     lowered: [

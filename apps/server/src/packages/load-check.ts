@@ -17,8 +17,8 @@ import type { LoadTask } from './load/load-task.ts';
 const ENTRY = fileURLToPath(new URL('load/load-main.ts', import.meta.url));
 const CHECKS_AT_ONCE = 2;
 /** A function has its own time-out within these bounds. A busy host must not refuse a good function. */
-const LOAD_MS = { min: 2_000, max: 20_000 };
-const START_MS_MAX = 30_000;
+const LOAD_MS = { min: 5_000, max: 20_000 };
+const START_MS_MAX = 60_000;
 /** The limit for all functions of one deploy. */
 const CHECK_MS_MAX = 300_000;
 

@@ -19,6 +19,7 @@ const FOLDER_NAME = new RegExp(`^${NAME}$`, 'u');
 const INTEGRITY = /^(?:sha\d+-[\w+/=]+ ?)+$/u;
 /** Versions that depend on each other in a circle can ask for folders without end. */
 const FOLDERS_MAX = 5_000;
+const PATH_LENGTH_MAX = 1_000;
 
 export function parseId(id: string): { readonly name: string; readonly version: string } {
   const { name = '', version = '' } = ID.exec(id)?.groups ?? {};
@@ -73,7 +74,7 @@ export function rangeOf(name: string, id: string): string {
 export function treeOf(name: string, { id, lock }: LockedPackage): Tree | undefined {
   const placed = new Map([[folderIn('', name), id]]);
   for (const [folder, placedId] of placed) {
-    if (placed.size > FOLDERS_MAX) return undefined;
+    if (placed.size > FOLDERS_MAX || folder.length > PATH_LENGTH_MAX) return undefined;
     for (const [dependency, wanted] of edgesOf(lock, placedId)) {
       const found = lookUp((one) => placed.has(one), folder, dependency);
       if (found === undefined) placed.set(folderIn('', dependency), wanted);
