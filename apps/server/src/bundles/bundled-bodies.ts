@@ -27,6 +27,8 @@ export function bundledFunction(definition: FunctionDraft): ItemOf<'functions'> 
     memoryMb,
     objective: definition.objective,
     needs: definition.needs?.toSorted(),
+    export: definition.export,
+    form: definition.form,
     packages: packages && sorted(Object.entries(packages)),
     files: files && sorted(Object.entries(files)),
     project: projectOf(definition),

@@ -122,6 +122,8 @@ export function makeFunctionDrafter(deps: Dependencies): FunctionDrafter {
       files,
       project: body.project,
       env,
+      export: body.export,
+      form: body.form,
     });
     if (!analyzed.ok) return analyzed;
     const { definition, plan } = analyzed.value;
@@ -132,6 +134,9 @@ export function makeFunctionDrafter(deps: Dependencies): FunctionDrafter {
         ? refusalDuringUpgrade(cluster, '`await` at the top level', 21)
         : undefined) ??
       (draft.needs && refusalDuringUpgrade(cluster, '`needs`', 19)) ??
+      ((draft.export ?? draft.form ?? plan?.adapter) === undefined
+        ? undefined
+        : refusalDuringUpgrade(cluster, '`export`, `form` and the forms of other platforms', 21)) ??
       ((plan ?? draft.entry ?? env) &&
         refusalDuringUpgrade(
           cluster,

@@ -70,8 +70,8 @@ FOLDER is the current one by default:
   dags/NAME.json      a DAG
   triggers/NAME.json  an HTTP endpoint or a schedule
   package.json        npm packages; their versions come from the lock file
-  stormglass.json     {"functions": {NAME: {"timeoutMs", "memoryMb", "objective", "env", "needs"}},
-                       "env": {…}, "environments": {NAME: {"url", "env"}}}`,
+  stormglass.json     {"env": {…}, "environments": {NAME: {"url", "env"}}, "functions": {NAME:
+                       {"timeoutMs", "memoryMb", "objective", "env", "needs", "export", "form"}}}`,
     options: {
       '--dry-run': 'check and tell, but change nothing',
       '--prune': 'delete the functions, DAGs and triggers that the folder lacks',

@@ -22,6 +22,8 @@ import { readSettings } from './settings.mjs';
  * @property {object} [objective]
  * @property {object} [env]
  * @property {string[]} [needs]
+ * @property {string} [export]
+ * @property {string} [form]
  * @property {Record<string, string>} [packages]
  * @property {Record<string, string>} [files]
  * @property {object} [project]
@@ -183,6 +185,7 @@ export function planFolder(reader, { functions, dags, triggers }, environment) {
     needs,
     packages = {},
     project = {},
+    ...how
   } of functions) {
     const entry = entries.get(name) ?? '';
     const others = Object.entries(packages).filter(([one, exact]) => versions.get(one) !== exact);
@@ -202,6 +205,8 @@ export function planFolder(reader, { functions, dags, triggers }, environment) {
           ? undefined
           : env && sortedTable(ownEnv),
       needs,
+      export: how.export,
+      form: how.form,
       packages: others.length === 0 ? undefined : sortedTable(others),
       project: isAtHome || Object.keys(project).length === 0 ? undefined : project,
     };

@@ -116,7 +116,14 @@ export class FolderBundle {
    */
   #functionOf(name, entry, resolvers) {
     const reader = this.#reader;
-    const { timeoutMs, memoryMb, objective, needs } = this.#settings.get(name) ?? {};
+    const {
+      timeoutMs,
+      memoryMb,
+      objective,
+      needs,
+      export: exported,
+      form,
+    } = this.#settings.get(name) ?? {};
     const source = reader.text(entry);
     if (source.trim() === '')
       throw unreadable('The file is empty.', { file: entry, line: 1, column: 1 });
@@ -140,6 +147,8 @@ export class FolderBundle {
           ),
         ) ?? this.#settings.get(name)?.['env'],
       needs,
+      export: exported,
+      form,
       packages: tableOf(imports.ranges),
       files: tableOf(imports.files),
       project: imports.project,

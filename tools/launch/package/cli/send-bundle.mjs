@@ -31,14 +31,14 @@ export const counted = (count, noun) => `${count} ${noun}${count === 1 ? '' : 's
  */
 async function triggerNotes(server) {
   /**
-   * @type {{ triggers: { name: string, enabled: boolean, url?: string, nextRunAt?: string,
+   * @type {{ triggers: { name: string, enabled: boolean, url?: string, nextRunAt?: string, warning?: string,
    *   http?: { method: string } }[] }}
    */
   const { triggers } = await server.get('/triggers');
   return new Map(
-    triggers.map(({ name, enabled, url, nextRunAt, http }) => {
+    triggers.map(({ name, enabled, url, nextRunAt, warning, http }) => {
       const note = http ? `${http.method} ${url}` : nextRunAt && `next at ${nextRunAt}`;
-      return [`triggers/${name}`, enabled ? note : 'disabled'];
+      return [`triggers/${name}`, { note: enabled ? note : 'disabled', warning }];
     }),
   );
 }
@@ -97,7 +97,8 @@ export async function printOutcomes({ server, options }, answer, listsUnchanged 
   ];
   const hasNotes = !options['dry-run'] && rows.some(({ name }) => name.startsWith('triggers/'));
   // The bundle is saved, whatever becomes of this request.
-  const notes = new Map(hasNotes ? await triggerNotes(server).catch(() => []) : []);
+  const ofTriggers = hasNotes ? await triggerNotes(server).catch(() => undefined) : undefined;
+  const notes = new Map(Array.from(ofTriggers ?? [], ([name, { note }]) => [name, note]));
   for (const [name, versions] of Object.entries(packages))
     notes.set(
       `functions/${name}`,
@@ -111,6 +112,8 @@ export async function printOutcomes({ server, options }, answer, listsUnchanged 
   if (keys?.written) await print(`written    ${counted(keys.written, 'key')}`);
   if (keys?.kept) await print(`kept       ${counted(keys.kept, 'key')} with another value`);
   if (rows.length === 0 && keys === undefined) await remark('Nothing has changed.');
+  for (const [name, { warning }] of ofTriggers ?? [])
+    if (warning) await remark(`${name}: ${warning}`);
 }
 
 /**

@@ -22,6 +22,8 @@ const FUNCTION_FIELDS = [
   'packages',
   'main',
   'project',
+  'export',
+  'form',
 ];
 
 /**

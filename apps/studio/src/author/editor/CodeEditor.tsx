@@ -108,7 +108,7 @@ const contextSlot = new Compartment();
 
 export function CodeEditor(props: CodeEditorProps) {
   const { label, source, language, problem, isFunction = false, beside, onChange } = props;
-  const { files, env } = beside ?? {};
+  const { files, env, export: exported, form } = beside ?? {};
   const { values, changed, onMount } = props;
   const [summary, setSummary] = useState<string>();
   const hintId = useId();
@@ -139,8 +139,13 @@ export function CodeEditor(props: CodeEditorProps) {
   useEffect(() => {
     const { current: editor } = view;
     if (editor === undefined) return;
-    checkAgainst(editor, { language, isFunction, problem, beside: { files, env } });
-  }, [view, language, isFunction, problem, files, env]);
+    checkAgainst(editor, {
+      language,
+      isFunction,
+      problem,
+      beside: { files, env, export: exported, form },
+    });
+  }, [view, language, isFunction, problem, files, env, exported, form]);
 
   useEffect(() => {
     const { current: editor } = view;

@@ -12,7 +12,9 @@ import {
   succeed,
 } from '@stormglass/core';
 import { type NodeModule, nodeModuleOf } from '../calls/node-modules.ts';
+import type { AdapterSettings } from '../source/found-entry.ts';
 import { analyzeSource, type FunctionSource } from '../source/analyze-source.ts';
+import { findAnyEntry } from '../source/platform-entry.ts';
 import { refuseImports } from '../source/unbuilt-imports.ts';
 import {
   type PlannedImport,
@@ -69,7 +71,7 @@ function stripTypes(source: string): Result<string> {
   }
 }
 
-export type { FunctionSource, NodeModule, PlannedImport, PlannedModule };
+export type { AdapterSettings, FunctionSource, NodeModule, PlannedImport, PlannedModule };
 export { nodeModuleOf };
 
 /** The author's text as a build needs it. */
@@ -78,6 +80,7 @@ export interface BuildPlan extends PlannedModules {
   readonly exportName: string | undefined;
   /** The source imports as an ES module, but exports as CommonJS. */
   readonly isMixed: boolean;
+  readonly adapter?: AdapterSettings | undefined;
 }
 
 export interface PlannedFunction {
@@ -108,13 +111,16 @@ function loweredOf(input: FunctionSource): FunctionSource {
 export function planFunction(input: FunctionSource): Result<PlannedFunction> {
   const lowered = loweredOf(input);
   const isLowered = lowered.source !== input.source;
-  // Only an artifact remembers its project.
-  const analysis = analyzeSource(lowered, stripTypes, (source, files) =>
-    planModules(source, files, isLowered),
-  );
+  const analysis = analyzeSource(lowered, stripTypes, planModules, findAnyEntry);
   if (!analysis.ok) return analysis;
-  const { entry, module, imports } = analysis.value;
+  const { entry, module, files: reached } = analysis.value;
   const definition = { ...analysis.value.definition, source: input.source };
+  const { adapter } = entry;
+  // A lowered source needs its project again, and only an artifact remembers that.
+  const mustBuild = adapter !== undefined || isLowered;
+  const planned = mustBuild ? planModules(module, reached, true) : succeed(analysis.value.imports);
+  if (!planned.ok) return planned;
+  const imports = planned.value;
   if (imports === undefined) return succeed({ definition, plan: undefined });
   const modules = imports.modules.map((one) =>
     one.file === undefined ? { ...one, code: definition.javascript } : one,
@@ -127,9 +133,10 @@ export function planFunction(input: FunctionSource): Result<PlannedFunction> {
   const isMixed =
     sourceType === 'module' &&
     !entry.isUnexported &&
+    adapter?.registered === undefined &&
     !body.some(({ type }) => type.startsWith('Export'));
   return succeed({
     definition: files.length > 0 ? { ...definition, files: Object.fromEntries(files) } : definition,
-    plan: { ...imports, modules, project, exportName: entry.exportName, isMixed },
+    plan: { ...imports, modules, project, exportName: entry.exportName, isMixed, adapter },
   });
 }

@@ -7,6 +7,7 @@ import type { Project } from '@stormglass/contract';
 import { fail, type Failure, type Result, succeed } from '@stormglass/core';
 import { insteadOfModule, type NodeModule, nodeModuleOf } from '../calls/node-modules.ts';
 import { nodesOf, placeOf, topLevelAwaitOf } from '../source/parse-module.ts';
+import { LIBRARIES } from '../source/registrations.ts';
 import { isCode, isRelative, isText, type SourceFiles } from '../source/source-files.ts';
 import type { SourceModule } from '../source/source-module.ts';
 import { type Import, mayNeedBuild, usesOf } from '../source/uses-of.ts';
@@ -14,6 +15,7 @@ import { type Import, mayNeedBuild, usesOf } from '../source/uses-of.ts';
 type Target =
   | { readonly kind: 'file'; readonly file: string }
   | { readonly kind: 'node'; readonly name: NodeModule }
+  | { readonly kind: 'platform'; readonly form: 'google' | 'azure' }
   | { readonly kind: 'package'; readonly name: string; readonly specifier: string };
 
 /** An import that is not planned throws when it is reached. */
@@ -61,6 +63,8 @@ function targetOf(written: string, from: SourceModule, files: SourceFiles): Targ
       ? { kind: 'file', file }
       : `${specifier} is neither JavaScript, TypeScript nor JSON. Export its text from a module.`;
   }
+  const form = LIBRARIES.get(specifier);
+  if (form !== undefined) return { kind: 'platform', form };
   const node = nodeModuleOf(specifier);
   if (node !== undefined) return { kind: 'node', name: node };
   if (isBuiltin(specifier) || specifier.startsWith('node:'))
@@ -129,7 +133,8 @@ class Planner {
     for (const { specifier, node, reached, isRequire } of uses.imports) {
       const place = { ...placeOf(node), ...(file !== undefined && { file }) };
       const alias = this.#files.aliasOf(specifier, file);
-      const refusal = alias === undefined ? this.#files.refusalOf(specifier) : undefined;
+      const isProvided = alias !== undefined || LIBRARIES.has(specifier);
+      const refusal = isProvided ? undefined : this.#files.refusalOf(specifier);
       const target = refusal ?? targetOf(specifier, module, this.#files);
       if (alias !== undefined)
         this.#aliases.set(file ?? '', { ...this.#aliases.get(file ?? ''), [specifier]: alias });
@@ -148,7 +153,10 @@ class Planner {
   }
 }
 
-/** `undefined` if the source runs as it is. Fails with `unsupported-module` or `syntax-error`. */
+/**
+ * `undefined` if the source runs as it is. Fails with `unsupported-module` or `syntax-error`.
+ * @param isAdapted it is built even if it imports nothing
+ */
 export function planModules(
   source: SourceModule,
   files: SourceFiles,

@@ -3,8 +3,8 @@
  * page can load it when somebody writes code.
  */
 import type { Failure, FunctionDefinition, Parameter } from '@stormglass/core';
-import { findEntry } from '../source/find-entry.ts';
 import { Names } from '../source/names.ts';
+import { findAnyEntry } from '../source/platform-entry.ts';
 import { SourceFiles } from '../source/source-files.ts';
 import { parseSource, type SourceText } from '../source/source-module.ts';
 import type { Mistake } from './mistake.ts';
@@ -14,7 +14,7 @@ import { followCloud, unknownGlobals } from './unknown-names.ts';
 
 export type { Mistake };
 
-type Source = SourceText & Pick<FunctionDefinition, 'files' | 'env'>;
+type Source = SourceText & Pick<FunctionDefinition, 'files' | 'env' | 'export' | 'form'>;
 
 /** A failure without a place, such as a missing default export, is what unfinished code looks like. */
 const mistakesOf = ({ detail, file, line, column = 1 }: Failure): readonly Mistake[] =>
@@ -31,7 +31,7 @@ export function checkFunction(input: Source): readonly Mistake[] {
   if (!parsed.ok) return mistakesOf(parsed.failure);
   const { program } = parsed.value;
   const names = new Names(program);
-  const entry = findEntry(parsed.value, new SourceFiles(input.files, stripTypes));
+  const entry = findAnyEntry(parsed.value, new SourceFiles(input.files, stripTypes), input);
   const cloud = followCloud(names, entry.ok ? entry.value.cloud : undefined);
   const isScript = program.sourceType === 'script';
   const hasExports = program.body.some(({ type }) => type.startsWith('Export'));
@@ -54,6 +54,6 @@ export function checkFunction(input: Source): readonly Mistake[] {
 export function portsOf(input: Source): readonly Parameter[] | undefined {
   const parsed = parseSource(input, stripTypes);
   if (!parsed.ok) return undefined;
-  const entry = findEntry(parsed.value, new SourceFiles(input.files, stripTypes));
+  const entry = findAnyEntry(parsed.value, new SourceFiles(input.files, stripTypes), input);
   return entry.ok ? entry.value.parameters : undefined;
 }
