@@ -10,7 +10,7 @@ import { Button, IconButton } from '../base/ui/Button.tsx';
 import { redoLabelOf, undoLabelOf, useOpenDocument } from '../base/document/document-store.ts';
 import { DagTitle } from './DagTitle.tsx';
 import { BackToLesson } from './FromLesson.tsx';
-import { loadEditorDraft, publishDraft } from './load-saving.ts';
+import { discardDraft, publishDraft } from './load-saving.ts';
 import { useIsDraft } from './use-is-draft.ts';
 import { redoWithNote, undoWithNote } from './undo-with-note.ts';
 import { commands } from '../base/ui/commands.ts';
@@ -72,6 +72,8 @@ function UndoButtons() {
   );
 }
 
+const DRAFT_HINT = 'Callers still get what is published';
+
 function DraftState() {
   const backend = useBackend();
   const isDraft = useIsDraft();
@@ -82,16 +84,17 @@ function DraftState() {
         data-testid="save-state"
         data-draft={isDraft}
         role="status"
-        title={isDraft && isPublished ? 'Callers still get what is published' : undefined}
+        title={isDraft && isPublished ? DRAFT_HINT : undefined}
       >
         {isDraft ? (isPublished ? 'Draft' : 'Not published yet') : 'Published'}
       </span>
+      {isDraft && isPublished && <span className={styles['stateHint']}>{DRAFT_HINT}</span>}
       {isDraft && isPublished && (
         <Button
           size="small"
           variant="plain"
           data-testid="discard"
-          onPress={() => void loadEditorDraft().then(({ discard }) => discard(backend))}
+          onPress={() => void discardDraft(backend)}
         >
           Discard
         </Button>
@@ -139,7 +142,7 @@ export function EditorBar({ dag }: { readonly dag: string }) {
       entries={useEditorEntries(dag)}
     >
       <BackToLesson dag={dag} />
-      <FindRaces dag={dag} />
+      <FindRaces subject={{ kind: 'dag', name: dag }} />
       <ToLab dag={dag} />
       {isOpen && (
         <SendTraffic dag={dag} variant="plain" onStart={(name) => navigate(liveAddress(name))}>

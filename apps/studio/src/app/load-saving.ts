@@ -6,3 +6,6 @@ export const loadPublishing = () => import('../author/saving/publish.ts');
 
 export const publishDraft = async (backend: Backend): Promise<void> =>
   (await loadPublishing()).publishOpen(backend);
+
+export const discardDraft = async (backend: Backend): Promise<void> =>
+  (await loadEditorDraft()).discard(backend);

@@ -104,11 +104,12 @@ function SaveState({ name }: { readonly name: FunctionName }) {
         variant={isDirty ? 'outline' : 'plain'}
         isDisabled={!isDirty}
         isPending={isPublishing}
+        aria-label={isDirty ? `Publish ${name}…` : undefined}
         data-testid="save-function"
         onPress={() => void publish()}
       >
         {isDirty ? null : <Check size={14} aria-hidden />}
-        {isDirty ? 'Publish function…' : published}
+        {isDirty ? 'Publish…' : published}
       </Button>
     </>
   );

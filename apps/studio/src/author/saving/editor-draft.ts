@@ -38,9 +38,11 @@ export const draftForRun = (backend: Backend): Promise<{ draft?: Draft } | undef
 export const discard = (backend: Backend, only?: FunctionName): Promise<void> =>
   unlessAsking(async () => {
     const functions = only === undefined ? shownDrafts(backend) : [only];
-    const dags = only === undefined && isDagChanged() ? [documentStore.getState().name] : [];
-    if ((await promptUser({ kind: 'discard', names: [...dags, ...functions] })) !== 'confirm')
-      return;
+    const { name: dag, saved } = documentStore.getState();
+    // A DAG that was never published has nothing to go back to.
+    const dags = only === undefined && saved !== undefined && isDagChanged() ? [dag] : [];
+    const names = [...dags, ...functions];
+    if (names.length === 0 || (await promptUser({ kind: 'discard', names })) !== 'confirm') return;
     for (const name of functions) setDraft(backend, name, undefined);
     if (dags.length > 0) discardChanges();
   });
