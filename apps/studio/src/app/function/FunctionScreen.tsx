@@ -7,7 +7,7 @@ import { Link, useLocation } from 'wouter';
 import { loadCodeEditor } from '../../author/editor/load-code-editor.ts';
 import { DeleteFunction } from '../../author/library/DeleteFunction.tsx';
 import { Questions } from '../../author/saving/Questions.tsx';
-import { saveFunction } from '../../author/saving/save.ts';
+import { publishFunction } from '../../author/saving/publish.ts';
 import { Workbench } from '../../author/workbench/Workbench.tsx';
 import {
   DELETED_ADDRESS,
@@ -55,7 +55,7 @@ function usePublished(name: string) {
 
 function EditedCode({ name }: { readonly name: string }) {
   const backend = useBackend();
-  useCommandKeys({ save: () => void saveFunction(backend, name) });
+  useCommandKeys({ save: () => void publishFunction(backend, name) });
   return (
     <>
       <Workbench name={name} isTitleHidden />

@@ -27,7 +27,7 @@ export const draftForRun = (backend: Backend): Promise<{ draft?: Draft } | undef
     documentStore.setState({ saveProblem: undefined });
     await catchUp(backend);
     const { name } = documentStore.getState();
-    const checked = await checkDrafts(backend, shownDrafts(backend));
+    const checked = await checkDrafts(backend);
     if (checked === undefined || documentStore.getState().name !== name) return undefined;
     const dag = isDagChanged() ? toDagBody(getDocument()) : undefined;
     const functions = checked.length === 0 ? undefined : checked.map(({ body }) => body);

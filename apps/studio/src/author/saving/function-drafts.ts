@@ -82,17 +82,19 @@ export const checkTyped = (backend: Backend, name: FunctionName): Promise<void> 
       await check(backend, name);
   });
 
-/** Resolves to `undefined` if one is refused, which the editor's notice then says too. */
+/** Checks the drafts that the editor shows, or only one. Resolves to `undefined` if one is refused. */
 export async function checkDrafts(
   backend: Backend,
-  names: readonly FunctionName[],
+  only?: FunctionName,
 ): Promise<CheckedDraft[] | undefined> {
   const drafts: CheckedDraft[] = [];
-  for (const name of names) {
+  for (const name of only === undefined ? shownDrafts(backend) : [only]) {
     const checked = await check(backend, name);
     if (checked === 'refused') {
       const problem = functionStoreOf(backend).getState().problems.get(name);
-      documentStore.setState({ saveProblem: problem && { ...problem, function: name } });
+      // Its code may not be on the screen.
+      if (only === undefined)
+        documentStore.setState({ saveProblem: problem && { ...problem, function: name } });
       return undefined;
     }
     if (checked === undefined) continue;

@@ -34,13 +34,7 @@ import { compareWithServer } from '../../base/document/save-document.ts';
 import { catchUp } from './catch-up.ts';
 import { hasEditorDraft } from './editor-draft.ts';
 import { followInFields, inGraph, isAffected } from './follow-parameters.ts';
-import {
-  type CheckedDraft,
-  checkDrafts,
-  draftOf,
-  mayReplace,
-  shownDrafts,
-} from './function-drafts.ts';
+import { type CheckedDraft, checkDrafts, draftOf, mayReplace } from './function-drafts.ts';
 import { reachOf } from './publication.ts';
 import { promptUser } from './question-store.ts';
 import { unlessAsking } from './serialize.ts';
@@ -163,7 +157,7 @@ async function confirmAndSend(
 
 async function attempt(backend: Backend, only: FunctionName | undefined): Promise<Outcome> {
   await catchUp(backend);
-  const functions = await checkDrafts(backend, only === undefined ? shownDrafts(backend) : [only]);
+  const functions = await checkDrafts(backend, only);
   if (functions === undefined) return 'ended';
   for (const { renames, published } of functions)
     if (!(await mayReplace(backend, renames.function, published))) return 'ended';
@@ -200,6 +194,7 @@ export const publishOpen = (backend: Backend): Promise<void> =>
 
 export const publishFunction = (backend: Backend, name: FunctionName): Promise<void> =>
   unlessAsking(async () => {
+    if (draftOf(backend, name) === undefined) return;
     const problem = await untilEnded(backend, name);
     if (problem !== undefined) noteRefusal(backend, name, problem);
   });
