@@ -3,7 +3,7 @@ import { createApiKey, deleteApiKey, listApiKeys } from './api-keys.mjs';
 import { exportSpace, importBundle } from './bundles.mjs';
 import { helpOf, isCommand, listOfGroup, readCall, usageOf } from './command-call.mjs';
 import { EXIT_CODES, failureOf } from './command-failure.mjs';
-import { deploy } from './deploy.mjs';
+import { deploy, rollback } from './deploy.mjs';
 import { addHosts, listHosts, removeHosts } from './hosts.mjs';
 import { init } from './init.mjs';
 import { invoke } from './invoke.mjs';
@@ -15,6 +15,7 @@ import { deleteSecret, listSecrets, setSecret } from './secrets.mjs';
 const RUNNERS = {
   init,
   deploy,
+  rollback,
   invoke,
   logs,
   get,

@@ -7,7 +7,7 @@ import { unreadable } from './command-failure.mjs';
  * @param {string} text
  * @param {number} offset
  */
-function placeAt(text, offset) {
+export function placeAt(text, offset) {
   const lines = text.slice(0, offset).split('\n');
   return { line: lines.length, column: (lines.at(-1)?.length ?? 0) + 1 };
 }

@@ -1,6 +1,7 @@
 /**
  * Source analysis with Node's type stripper. A separate entry of the package, so that it loads no isolates.
- * TypeScript that needs generated code (enum, namespace, parameter property) is a syntax error.
+ * TypeScript that needs generated code is a syntax error, but for the enums and parameter properties of a
+ * project.
  */
 import { stripTypeScriptTypes } from 'node:module';
 import {
@@ -21,6 +22,7 @@ import {
   type PlannedModules,
   planModules,
 } from './build-plan.ts';
+import { lowerTypeScript } from './lower-typescript.ts';
 
 /** How wide Node prints a tab in the excerpt of an error. */
 const TAB_WIDTH = 4;
@@ -94,13 +96,29 @@ export function analyzeFunction(input: FunctionSource): Result<FunctionDefinitio
   return analysis.ok ? succeed(analysis.value.definition) : analysis;
 }
 
+function loweredOf(input: FunctionSource): FunctionSource {
+  const { source, language, files = {}, project } = input;
+  if (project === undefined) return input;
+  const texts = Object.entries(files).map(([file, text]) => [
+    file,
+    /\.[cm]?ts$/u.test(file) ? lowerTypeScript(text) : text,
+  ]);
+  const own = language === 'typescript' ? lowerTypeScript(source) : source;
+  return { ...input, source: own, files: Object.fromEntries(texts) };
+}
+
 /** As {@link analyzeFunction}, for a source that may import. */
 export function planFunction(input: FunctionSource): Result<PlannedFunction> {
-  const analysis = analyzeSource(input, stripTypes, planModules, findAnyEntry);
+  const lowered = loweredOf(input);
+  const isLowered = lowered.source !== input.source;
+  const analysis = analyzeSource(lowered, stripTypes, planModules, findAnyEntry);
   if (!analysis.ok) return analysis;
-  const { definition, entry, module, files: reached } = analysis.value;
+  const { entry, module, files: reached } = analysis.value;
+  const definition = { ...analysis.value.definition, source: input.source };
   const { adapter } = entry;
-  const planned = adapter ? planModules(module, reached, true) : succeed(analysis.value.imports);
+  // A lowered source needs its project again, and only an artifact remembers that.
+  const mustBuild = adapter !== undefined || isLowered;
+  const planned = mustBuild ? planModules(module, reached, true) : succeed(analysis.value.imports);
   if (!planned.ok) return planned;
   const imports = planned.value;
   if (imports === undefined) return succeed({ definition, plan: undefined });
@@ -109,6 +127,8 @@ export function planFunction(input: FunctionSource): Result<PlannedFunction> {
   );
   const imported = new Set(modules.map(({ file }) => file));
   const files = Object.entries(input.files ?? {}).filter(([file]) => imported.has(file));
+  const hasLowered = isLowered || files.some(([file, text]) => lowered.files?.[file] !== text);
+  const project = imports.project ?? (hasLowered ? {} : undefined);
   const { sourceType, body } = module.program;
   const isMixed =
     sourceType === 'module' &&
@@ -117,6 +137,6 @@ export function planFunction(input: FunctionSource): Result<PlannedFunction> {
     !body.some(({ type }) => type.startsWith('Export'));
   return succeed({
     definition: files.length > 0 ? { ...definition, files: Object.fromEntries(files) } : definition,
-    plan: { modules, names: imports.names, exportName: entry.exportName, isMixed, adapter },
+    plan: { ...imports, modules, project, exportName: entry.exportName, isMixed, adapter },
   });
 }

@@ -33,6 +33,7 @@ import styles from './RunBar.module.css';
 interface RunBarProps {
   readonly dag: DagDetail;
   readonly functions: Callees;
+  readonly isDraft: boolean;
   readonly prepare: RunRequest['prepare'];
   /** Stands after the fields, if there are any. */
   readonly children: ReactNode;
@@ -60,7 +61,7 @@ export function RunBar(props: RunBarProps) {
   return <RunForm key={props.dag.name} {...props} />;
 }
 
-function RunForm({ dag, functions, prepare, children }: RunBarProps) {
+function RunForm({ dag, functions, isDraft, prepare, children }: RunBarProps) {
   const backend = useBackend();
   const { name } = dag;
   const [, navigate] = useLocation();
@@ -175,7 +176,15 @@ function RunForm({ dag, functions, prepare, children }: RunBarProps) {
             isPending={isStarting}
           >
             <Play size={14} aria-hidden />
-            {isStarting ? 'Starting' : 'Run'}
+            {isDraft ? (
+              <span className={styles['ofDraft']}>
+                {isStarting ? 'Starting' : 'Run the draft'} <small>writes real keys</small>
+              </span>
+            ) : isStarting ? (
+              'Starting'
+            ) : (
+              'Run'
+            )}
             <Shortcut keys="$mod+Enter" />
           </Button>
         </div>

@@ -34,9 +34,13 @@ export function RunPresenter({ run, position, onToggleCode }: RunPresenterProps)
   );
 }
 
+/** A draft has no version that followers could open. */
+const ifPublished = (version: number | undefined) => (version === 0 ? undefined : version);
+
 function subjectOf({ status }: SteppedRun): LeadPlace {
-  if (status?.dag !== undefined) return { dag: { name: status.dag, version: status.dagVersion } };
+  if (status?.dag !== undefined)
+    return { dag: { name: status.dag, version: ifPublished(status.dagVersion) } };
   if (status?.function === undefined) return {};
-  const version = status.functionVersions?.[status.ranAs ?? status.function];
+  const version = ifPublished(status.functionVersions?.[status.ranAs ?? status.function]);
   return { function: { name: status.function, version } };
 }
