@@ -8,6 +8,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { isAdapted, canonicalJson, type InTurn, oneAtATime } from '@stormglass/core';
 import { turns } from '@stormglass/node';
 import type { DagDraft, FunctionDraft } from './drafts.ts';
+import { projectTextOf } from './function-project.ts';
 import type { Definition } from './program.ts';
 
 /** The versions of a definition below a number, newest first. */
@@ -41,7 +42,7 @@ function contentOfFunction(draft: FunctionDraft): readonly unknown[] {
   // A folder has `./a.js` as `a.js`, and deploying an export must change nothing.
   const texts = Object.entries(files).map(([path, text]) => [posix.normalize(path), text]);
   const tables = [inAnyOrder(texts), inOneOrder(packages), inOneOrder(env), objectiveOf(draft)];
-  const entry = [draft.export, draft.form];
+  const entry = [draft.export, draft.form, projectTextOf(draft)];
   return [source, language, timeoutMs, memoryMb, draft.needs?.toSorted(), ...entry, ...tables];
 }
 

@@ -18,7 +18,7 @@
  * @property {string} [package]
  * @property {string} [invocation]
  * @property {{ field: string, message: string }[]} [errors]
- * @property {{ stack?: string }} [error]
+ * @property {{ name?: string, stack?: string }} [error]
  */
 
 /** @typedef {Pick<Problem, 'file' | 'line' | 'column'>} Place */

@@ -1,0 +1,35 @@
+/**
+ * The process that loads functions, one after the other.
+ */
+import { text } from 'node:stream/consumers';
+import type { FunctionDefinition } from '@stormglass/core';
+import { checkLoad, type LoadOutcome, startWatchdog } from '@stormglass/functions';
+import { withMapOfImports } from '../build/author-map.ts';
+import type { LoadTask } from './load-task.ts';
+
+const STANDARD_ERROR = 2;
+
+const { watch, started } = startWatchdog({ reportFd: STANDARD_ERROR });
+const { definitions, secrets }: LoadTask = JSON.parse(await text(process.stdin));
+await started;
+
+const load = (definition: FunctionDefinition): Promise<LoadOutcome> =>
+  checkLoad({ definition, secrets: new Map(secrets) }, { watch });
+
+/** An error that a package throws as it loads has no line of the author's, so it gets that of the import. */
+async function loadWithPlace(definition: FunctionDefinition): Promise<LoadOutcome> {
+  const outcome = await load(definition);
+  const error = outcome.status === 'failed' ? outcome.failure.error : undefined;
+  const artifact = error && error.line === undefined && withMapOfImports(definition.artifact);
+  const again = artifact ? await load({ ...definition, artifact }) : outcome;
+  return again.status === 'failed' ? again : outcome;
+}
+
+for (const definition of definitions) {
+  const outcome = await loadWithPlace(definition);
+  // The next function may end the process, and the count of lines then says which one it was.
+  await new Promise((done) => process.stdout.write(`${JSON.stringify(outcome)}\n`, done));
+  if (outcome.status === 'failed') break;
+}
+// An exit would wait for the isolates to be torn down.
+process.kill(process.pid, 'SIGKILL');
