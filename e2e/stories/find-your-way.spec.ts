@@ -114,7 +114,7 @@ test('a race leads to its lesson, and the Lab back to the DAG', async ({
       `export default async (cloud) => cloud.put('${name}', (await cloud.get('${name}')) + 5)`,
     );
     await page.getByTestId('run-alone').click();
-    await expect(page.getByTestId('workbench')).toContainText(`${name} = 16`);
+    await expect(page.getByTestId('workbench')).toContainText(/Would write.*11 → 16/u);
     await studio.saveFunction();
     await studio.expectFunctionSaved();
     await expectAccessible(page, 'function');
