@@ -71,7 +71,7 @@ async function openShop(api: ApiDriver): Promise<void> {
     arguments: { load: { city: 'seattle' } },
   };
   await unwrap(putTrigger(api.client, 'morning', morning));
-  for (let first = 0; first < 80; first += 4)
+  for (let first = 1; first < 80; first += 4)
     await Promise.all(
       [0, 1, 2, 3].map((at) => api.invokeDag('shop', { order: { number: first + at } })),
     );

@@ -163,7 +163,7 @@ export function StartScreen({ onIdle }: { readonly onIdle: () => void }) {
   const [refusal, setRefusal] = useState<string>();
   const download = useCallback(
     (name: string) => void downloadDag(backend, name).then(setRefusal),
-    [backend],
+    [backend, setRefusal],
   );
   const names = new Set(dags?.map(({ name }) => name));
   const isOrdered = hasWaited || (runs !== undefined && health.overview !== undefined);
