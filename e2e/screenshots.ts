@@ -18,7 +18,7 @@ const SIZE = { width: 1440, height: 900 };
 /** Smaller, so that the text stays legible at the width of a page. */
 const TUTORIAL_SIZE = { width: 1280, height: 800 };
 /** Long enough to be in the picture, short enough to wait for. */
-const SLOW_STEP_MS = 4_000;
+const SLOW_STEP_MS = 8_000;
 const WATCHED_DAG = 'weather-slowly';
 
 const schemes = ['light', 'dark'] as const;
@@ -85,7 +85,7 @@ async function takeAll(studio: StudioDriver, scheme: Scheme): Promise<void> {
   await studio.expectSucceeded('load', 'parse', 'group', 'rain');
   await studio.expectStatus('warmth', 'running');
   await take(page, `running-${scheme}`);
-  await studio.expectSucceeded('rank');
+  await page.getByTestId('node-rank-status').and(page.locator('[data-status=succeeded]')).waitFor();
 
   await studio.open();
   await studio.openExample('weather');

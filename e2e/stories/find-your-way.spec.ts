@@ -28,7 +28,7 @@ test('every page has the same sections and theme switch', async ({ page }) => {
   await page.keyboard.press('ArrowUp');
   await page.keyboard.press('Enter');
   for (const title of titles) {
-    await link(page, title).click();
+    await link(page, title).first().click();
     // Under Keys and Cluster the current page is one of the cluster's places.
     const current = ['Keys', 'Cluster'].includes(title) ? 'true' : 'page';
     await expect(link(page, title).first()).toHaveAttribute('aria-current', current);
