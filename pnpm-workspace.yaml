@@ -80,6 +80,10 @@ catalog:
   undici: 8.12.4
   url: 0.11.4
   util: 0.12.5
+  unenv: 2.0.0-rc.25
+  urlpattern-polyfill: 10.1.0
+  readable-stream: 4.8.0
+  web-streams-polyfill: 4.5.1
   vega: 6.4.0
   vega-lite: 6.5.0
   vite: 8.3.8
