@@ -73,14 +73,31 @@ export function install(entry: UserFunction, position: number): void {
   cloudPosition = position;
 }
 
+type Prepare = (result: unknown) => Promise<unknown> | undefined;
+
+let prepare: Prepare | undefined;
+
+/** Makes results wait for the promise that `how` gives for them, if any, before they are encoded. */
+export function prepareResults(how: Prepare): void {
+  prepare = how;
+}
+
+/** Whether the result is not ready. If so, the call is settled when it is. */
+function isPutOff(slot: number, result: unknown): boolean {
+  if (awaitsUpdates(slot, () => settleResult(slot, result))) return true;
+  const prepared = prepare?.(result);
+  if (prepared !== undefined) follow(slot, prepared.then(() => result));
+  return prepared !== undefined;
+}
+
 function settleThrown(slot: number, thrown: unknown): void {
   settle(slot, 'threw', thrownText(thrown), refusalType(thrown));
 }
 
 function settleResult(slot: number, result: unknown): void {
-  if (awaitsUpdates(slot, () => settleResult(slot, result))) return;
   let text: string | undefined;
   try {
+    if (isPutOff(slot, result)) return;
     text = encode('The result', result);
   } catch (error) {
     settleThrown(slot, error);
@@ -148,7 +165,7 @@ export function start(
       follow(slot, new PromiseConstructor((resolve) => resolve(result)));
       return undefined;
     }
-    if (awaitsUpdates(slot, () => settleResult(slot, result))) return undefined;
+    if (isPutOff(slot, result)) return undefined;
     return encode('The result', result) ?? true;
   } catch (error) {
     settleThrown(slot, error);

@@ -32,6 +32,19 @@ export function joinContents(parts: readonly Content[]): Content {
   return bytes;
 }
 
+/** A stream of one chunk. It calls `onUsed` when it is read or cancelled. */
+export const streamOfContent = (content: Content, onUsed?: () => unknown): ReadableStream =>
+  new ReadableStream({
+    type: 'bytes',
+    pull(controller) {
+      onUsed?.();
+      if (content.length > 0) controller.enqueue(copyOfContent(content) as Uint8Array<ArrayBuffer>);
+      controller.close();
+      controller.byobRequest?.respond(0);
+    },
+    cancel: () => void onUsed?.(),
+  });
+
 let contentOfBlob: (blob: Blob) => Content;
 
 /** A copy of a blob, a buffer or a view. Anything else is taken as text. */
@@ -73,6 +86,10 @@ export class Blob {
 
   slice(start?: number, end?: number, type?: unknown): Blob {
     return new Blob([bytesOfContent(this.#content).subarray(start, end)], { type });
+  }
+
+  stream(): ReadableStream {
+    return streamOfContent(this.#content);
   }
 
   text(): Promise<string> {

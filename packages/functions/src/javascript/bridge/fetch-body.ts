@@ -1,55 +1,79 @@
 /**
- * The body of a request or a response. It is whole in memory, and can be read once.
+ * The body of a request or a response. It can be read once, and travels whole.
  */
-import { Blob, type Content, contentOf, copyOfContent, textOfContent } from './fetch-blob.ts';
+import { Blob, bytesOfContent, type Content, contentOf, copyOfContent, joinContents, streamOfContent, textOfContent } from './fetch-blob.ts';
 import { decodeForm, encodeForm, FormData } from './fetch-form.ts';
 import type { Headers } from './fetch-headers.ts';
 
 const { URLSearchParams } = globalThis;
 
+/** A body has content, or a stream that user code gave, or content with a stream that was asked for. */
 export interface BodyState {
-  readonly content: Content;
+  content?: Content;
+  stream?: ReadableStream;
   isUsed: boolean;
 }
 
-export function take(state: BodyState | undefined): Content {
-  if (state === undefined) return '';
-  if (state.isUsed) throw new TypeError('The body has already been read. Use clone() before.');
-  state.isUsed = true;
-  return state.content;
+/** The streams that were made for content. One that is passed on unread is that content again. */
+const statesOfStreams = new WeakMap<object, BodyState>();
+
+/** The standard has no public way to tell whether a stream has been read; the library has this field. */
+const isUsed = ({ isUsed: isTaken, stream }: BodyState): boolean =>
+  isTaken || (stream as { _disturbed?: boolean } | undefined)?.['_disturbed'] === true;
+
+function checkUnused(state: BodyState): void {
+  if (isUsed(state) || state.stream?.locked === true)
+    throw new TypeError('The body has already been read. Use clone() before.');
 }
 
-let stateOfChunk: (chunk: WholeBody) => BodyState;
-
-/**
- * Stands in for the stream in `body`, for code that passes it on, cancels it or reads it in a loop. It has
- * one chunk.
- */
-class WholeBody {
-  readonly #state: BodyState;
-
-  static {
-    stateOfChunk = (chunk) => chunk.#state;
+async function readAll(stream: ReadableStream): Promise<Content> {
+  const reader = stream.getReader();
+  const chunks: Uint8Array[] = [new Uint8Array()];
+  for (let next = await reader.read(); !next.done; next = await reader.read()) {
+    if (!(next.value instanceof Uint8Array)) throw new TypeError("A body's chunk is a Uint8Array.");
+    chunks.push(next.value);
   }
+  return joinContents(chunks);
+}
 
-  constructor(state: BodyState) {
-    this.#state = state;
-  }
+/** Uses the body up. Only a stream of user code makes the result a promise. */
+export function take(state: BodyState | undefined): Content | Promise<Content> {
+  if (state === undefined) return '';
+  checkUnused(state);
+  state.isUsed = true;
+  const { content, stream } = state;
+  if (content === undefined)
+    return readAll(stream as ReadableStream).then((all) => (state.content = all));
+  stream?.getReader();
+  return content;
+}
 
-  cancel(): Promise<void> {
-    this.#state.isUsed = true;
-    return Promise.resolve();
-  }
+/** The body for a request that is made from another. */
+export function moved(state: BodyState): BodyState {
+  checkUnused(state);
+  state.isUsed = true;
+  if (state.content !== undefined) return { content: state.content, isUsed: false };
+  return { stream: (state.stream as ReadableStream).pipeThrough(new TransformStream()), isUsed: false };
+}
 
-  getReader() {
-    const chunks = this[Symbol.asyncIterator]();
-    return { read: () => chunks.next(), cancel: () => this.cancel(), releaseLock: () => undefined };
-  }
+function streamOf(state: BodyState): ReadableStream {
+  if (state.stream !== undefined) return state.stream;
+  state.stream = streamOfContent(state.content ?? '', () => (state.isUsed = true));
+  statesOfStreams.set(state.stream, state);
+  if (state.isUsed) state.stream.getReader();
+  return state.stream;
+}
 
-  async *[Symbol.asyncIterator](): AsyncGenerator<Uint8Array, undefined> {
-    const content = await Promise.resolve(take(this.#state));
-    if (content.length > 0) yield copyOfContent(content);
-  }
+/** Node also takes async iterables, such as its own streams, and their texts. */
+async function* chunksOf(source: AsyncIterable<unknown>): AsyncGenerator<Uint8Array> {
+  for await (const chunk of source) yield bytesOfContent(contentOf(chunk));
+}
+
+function bodyOfStream(source: AsyncIterable<unknown>): BodyState {
+  const stream = source instanceof ReadableStream ? source : ReadableStream.from(chunksOf(source));
+  const state = statesOfStreams.get(stream) ?? { stream, isUsed: false };
+  checkUnused(state);
+  return state;
 }
 
 function typedContentOf(input: unknown): { readonly content: Content; readonly type: string } {
@@ -64,9 +88,8 @@ function typedContentOf(input: unknown): { readonly content: Content; readonly t
 /** Makes a body of what user code passes as one, and adds its type to headers that have none. */
 export function bodyFrom(input: unknown, headers: Headers): BodyState | undefined {
   if (input === undefined || input === null) return undefined;
-  if (input instanceof WholeBody) return stateOfChunk(input);
   if (typeof input === 'object' && Symbol.asyncIterator in input)
-    throw new TypeError('A body cannot be a stream. Pass a text or bytes.');
+    return bodyOfStream(input as AsyncIterable<unknown>);
   const { content, type } = typedContentOf(input);
   if (type !== '' && !headers.has('content-type')) headers.set('content-type', type);
   return { content, isUsed: false };
@@ -75,7 +98,6 @@ export function bodyFrom(input: unknown, headers: Headers): BodyState | undefine
 interface Parts {
   readonly headers: Headers;
   readonly state: BodyState | undefined;
-  whole?: WholeBody;
 }
 
 let partsOf: (body: Body) => Parts;
@@ -100,13 +122,14 @@ export class Body {
     return this.#parts.headers;
   }
 
-  get body(): WholeBody | null {
+  get body(): ReadableStream | null {
     const { state } = this.#parts;
-    return state === undefined ? null : (this.#parts.whole ??= new WholeBody(state));
+    return state === undefined ? null : streamOf(state);
   }
 
   get bodyUsed(): boolean {
-    return this.#parts.state?.isUsed ?? false;
+    const { state } = this.#parts;
+    return state !== undefined && isUsed(state);
   }
 
   async text(): Promise<string> {
@@ -141,16 +164,25 @@ export class Body {
 
 export const stateOf = (body: Body): BodyState | undefined => partsOf(body).state;
 
-/** Gives `body` these headers and this content, without the checks of a constructor. */
-export function fill(body: Body, headers: Headers, content: Content | undefined): void {
-  setParts(body, {
-    headers,
-    state: content === undefined ? undefined : { content, isUsed: false },
-  });
+/** Gives `body` these headers and this state, without the checks of a constructor. */
+export function fill(body: Body, headers: Headers, state: BodyState | undefined): void {
+  setParts(body, { headers, state });
 }
 
-/** The content for a clone. */
-export function peek(body: Body): Content | undefined {
+/** The state for a clone. */
+export function cloned(body: Body): BodyState | undefined {
   const state = stateOf(body);
-  return state && take({ ...state });
+  if (state === undefined) return undefined;
+  checkUnused(state);
+  if (state.content !== undefined) return { content: state.content, isUsed: false };
+  const [kept, stream] = (state.stream as ReadableStream).tee();
+  fill(body, body.headers, { stream: kept, isUsed: false });
+  return { stream, isUsed: false };
+}
+
+/** Reads a body that is a stream of user code, so that `toJSON` has its content. */
+export function gather(value: unknown): Promise<unknown> | undefined {
+  const state = value instanceof Body ? stateOf(value) : undefined;
+  if (state === undefined || state.content !== undefined) return undefined;
+  return Promise.resolve(state).then(take);
 }

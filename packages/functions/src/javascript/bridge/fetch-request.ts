@@ -1,7 +1,7 @@
 /**
  * `Request`. The options that only a browser acts on are accepted and have no effect.
  */
-import { Body, bodyFrom, type BodyState, fill, peek, stateOf, take } from './fetch-body.ts';
+import { Body, bodyFrom, type BodyState, cloned, fill, moved, stateOf } from './fetch-body.ts';
 import { Headers, TOKEN } from './fetch-headers.ts';
 import { label } from './web-support.ts';
 
@@ -59,7 +59,7 @@ function bodyOf(method: string, own: BodyState | undefined, source: Request | un
   const inherited = own === undefined && source !== undefined ? stateOf(source) : undefined;
   if ((own ?? inherited) !== undefined && (method === 'GET' || method === 'HEAD'))
     throw new TypeError(`A ${method} request cannot have a body.`);
-  return inherited === undefined ? own : { content: take(inherited), isUsed: false };
+  return inherited === undefined ? own : moved(inherited);
 }
 
 export class Request extends Body {
@@ -118,7 +118,7 @@ export class Request extends Body {
   clone(): Request {
     const options = { method: this.#method, redirect: this.#redirect, signal: this.#signal };
     const clone = new Request(this.#url, { ...this.#options, ...options });
-    fill(clone, new Headers(this.headers), peek(this));
+    fill(clone, new Headers(this.headers), cloned(this));
     return clone;
   }
 }

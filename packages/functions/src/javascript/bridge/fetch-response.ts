@@ -2,7 +2,7 @@
  * `Response`. As a value that leaves the function it is `{statusCode, headers, body, isBase64Encoded}`.
  */
 import { fromBase64, toBase64 } from './base64.ts';
-import { Body, bodyFrom, fill, peek, stateOf } from './fetch-body.ts';
+import { Body, bodyFrom, cloned, fill, stateOf } from './fetch-body.ts';
 import { Headers, sealed } from './fetch-headers.ts';
 import { label } from './web-support.ts';
 
@@ -118,7 +118,7 @@ export class Response extends Body {
 
   clone(): Response {
     const clone = withHead(this.#head);
-    fill(clone, sealed(new Headers(this.headers), this.headers), peek(this));
+    fill(clone, sealed(new Headers(this.headers), this.headers), cloned(this));
     if (received.has(stateOf(this) ?? this)) received.add(stateOf(clone) ?? clone);
     return clone;
   }
@@ -130,7 +130,9 @@ export class Response extends Body {
     if (received.has(state ?? this))
       for (const name of [...OF_TRANSFER, 'content-encoding']) headers.delete(name);
     const cookies = headers.getSetCookie();
-    const content = state?.content ?? '';
+    const content = state === undefined ? '' : state.content;
+    if (content === undefined)
+      throw new TypeError('A Response with a stream can only be the whole result. Read it first.');
     return {
       statusCode: this.#head.status,
       headers: {
@@ -153,7 +155,7 @@ export function receivedResponse(method: string, headText: string, body: string)
   const content = isBase64Encoded ? fromBase64(body) : body;
   // The server's base64 is sound, so only memory can be missing.
   if (content === undefined) throw new RangeError('Array buffer allocation failed');
-  fill(response, sealed(new Headers(headers)), hasBody ? content : undefined);
+  fill(response, sealed(new Headers(headers)), hasBody ? { content, isUsed: false } : undefined);
   received.add(stateOf(response) ?? response);
   return response;
 }

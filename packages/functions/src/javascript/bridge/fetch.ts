@@ -2,8 +2,9 @@
  * `fetch`. The request goes to the executor like one of `cloud`, and the server sends it.
  */
 import { toBase64 } from './base64.ts';
-import { Blob, File } from './fetch-blob.ts';
-import { stateOf, take } from './fetch-body.ts';
+import { prepareResults } from './entries.ts';
+import { Blob, type Content, File } from './fetch-blob.ts';
+import { gather, stateOf, take } from './fetch-body.ts';
 import { FormData } from './fetch-form.ts';
 import { Headers } from './fetch-headers.ts';
 import { Request } from './fetch-request.ts';
@@ -12,9 +13,7 @@ import { currentSlot, readNothing, sendRequest } from './host.ts';
 
 let lastId = 0;
 
-function textsOf(request: Request): readonly (string | undefined)[] {
-  const state = stateOf(request);
-  const content = state && take(state);
+function textsOf(request: Request, content: Content | undefined): readonly (string | undefined)[] {
   const isBytes = typeof content === 'object';
   const { method, url, redirect, headers } = request;
   return [
@@ -51,14 +50,21 @@ function fetch(...input: ConstructorParameters<typeof Request>): Promise<Respons
       sendRequest(slot, 'abort', [id], readNothing).catch(() => undefined);
     };
     signal.addEventListener('abort', abort, { once: true });
-    const answered = sendRequest(slot, 'fetch', [id, ...textsOf(request)], (tag, texts) => {
-      const [first, second] = [texts[0] ?? '', texts[1] ?? ''];
-      signal.removeEventListener('abort', abort);
-      if (tag === 'response') resolve(receivedResponse(method, first, second));
-      else reject(Object.assign(failure, { code: first, message: second }));
-    });
-    answered.catch(reject);
+    const send = (content: Content | undefined): Promise<void> | undefined =>
+      signal.aborted
+        ? undefined
+        : sendRequest(slot, 'fetch', [id, ...textsOf(request, content)], (tag, texts) => {
+            const [first, second] = [texts[0] ?? '', texts[1] ?? ''];
+            signal.removeEventListener('abort', abort);
+            if (tag === 'response') resolve(receivedResponse(method, first, second));
+            else reject(Object.assign(failure, { code: first, message: second }));
+          });
+    const state = stateOf(request);
+    const content = state && take(state);
+    (content instanceof Promise ? content.then(send) : send(content))?.catch(reject);
   });
 }
+
+prepareResults(gather);
 
 export const fetchGlobals = { fetch, Headers, Request, Response, FormData, Blob, File };

@@ -21,7 +21,7 @@ interface Dispatch {
 
 let dispatchOf: (event: Event) => Dispatch;
 
-class Event {
+export class Event {
   readonly type: string;
   readonly bubbles: boolean;
   readonly cancelable: boolean;
@@ -100,7 +100,7 @@ interface Listener {
 const isCaptureOf = (options: ListenerOptions | boolean | undefined): boolean =>
   typeof options === 'boolean' ? options : Boolean(options?.capture);
 
-class EventTarget {
+export class EventTarget {
   #listeners: readonly Listener[] = [];
 
   addEventListener(

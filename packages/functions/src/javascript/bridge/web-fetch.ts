@@ -3,6 +3,7 @@
  */
 /* oxlint-disable import/no-unassigned-import -- these modules define globals, which a page has by itself */
 import './web-events.ts';
+import './web-streams.ts';
 import './web-text.ts';
 import './web-url.ts';
 import { fetchGlobals } from './fetch.ts';

@@ -4,6 +4,14 @@
  * built-ins harms only itself.
  */
 
+/** The services that answer with an {@link Answer}. */
+export type ComputingService = 'crypto' | 'zlib';
+
+/** A value, or the error that Node threw. */
+export type Answer =
+  | { readonly value: unknown }
+  | { readonly name: string; readonly message: string; readonly code: string | undefined };
+
 /** The services that every host must provide. */
 export type WebServiceName =
   | 'parseUrl'
@@ -15,7 +23,8 @@ export type WebServiceName =
   | 'findEncoding'
   | 'encodeBase64'
   | 'decodeBase64'
-  | 'digest'
+  | 'library'
+  | ComputingService
   | 'randomBytes'
   | 'randomUuid'
   | 'now'
@@ -26,6 +35,18 @@ let hostServices: CallWebService | undefined;
 
 export function connectWeb(call: CallWebService): void {
   hostServices = call;
+  // Node's modules in an artifact call this. Artifacts are stored, so the operations must stay as they are.
+  Object.defineProperty(globalThis, Symbol.for('stormglass.askHost'), { value: askHost });
+}
+
+/** Throws what Node has thrown. An error with the name of a `DOMException` is a plain one here. */
+export function askHost(service: ComputingService, ...values: readonly unknown[]): unknown {
+  const answer = callService(service, ...values) as Answer | undefined;
+  if (answer === undefined) throw new RangeError('Maximum call stack size exceeded');
+  if ('value' in answer) return answer.value;
+  const { name, message, code } = answer;
+  const kind = [TypeError, RangeError].find((one) => one.name === name);
+  throw Object.assign(new (kind ?? Error)(message), !kind && { name }, code && { code });
 }
 
 /** Returns `undefined` if the host rejects the arguments. */

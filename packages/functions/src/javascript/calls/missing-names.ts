@@ -12,41 +12,31 @@ const PAGE = 'This runs on a server, where there is no page. Return what the pag
 const STORAGE = 'Use cloud.put and cloud.get: they last, too.';
 const REQUIRE = "Import a package or a file by its written name: import { z } from 'zod'.";
 const EXPORTS = 'A source with `export` is an ES module. Use `export` throughout, or not at all.';
-const STREAMS = 'There are no streams here. Read a body whole, with text(), json() or bytes().';
 const BYTES = 'Use Uint8Array with TextEncoder, TextDecoder, atob and btoa.';
 const CLOUD = `cloud has ${methods.slice(0, -1).join(', ')} and ${methods.at(-1)}.`;
 const LIMITS = 'It is switched off for functions: it would reach past their limits.';
-const CRYPTO =
-  'crypto has randomUUID, getRandomValues and subtle.digest. ' +
-  'The module node:crypto has createHash, createHmac and randomBytes too.';
-const GLOBAL = 'Use globalThis.';
+const CRYPTO = "The global crypto is the web's. For Node's: import crypto from 'node:crypto'.";
 const RUNTIME = 'This is neither Deno nor Bun. What they have as web standards is here.';
 
 export const insteadOf: ReadonlyMap<string, string> = new Map([
-  ['process', 'Only a function that is saved with `env` has process.env.'],
+  ['process', 'Save the function again, and it has process.env.'],
   ['fs', FILES],
   ['__dirname', FILES],
   ['__filename', FILES],
   ['window', PAGE],
   ['document', PAGE],
   ['alert', PAGE],
-  ['navigator', PAGE],
   ['location', PAGE],
   ['requestAnimationFrame', 'Nothing is drawn here. Use setTimeout or cloud.sleep to wait.'],
-  ['MessageChannel', 'Invocations exchange messages with cloud.send and cloud.recv.'],
   ['localStorage', STORAGE],
   ['sessionStorage', STORAGE],
   ['require', REQUIRE],
   ['module', EXPORTS],
   ['exports', EXPORTS],
   ['XMLHttpRequest', 'Use fetch.'],
-  ...['ReadableStream', 'WritableStream', 'TransformStream'].map(
-    (name) => [name, STREAMS] as const,
-  ),
   ['WebSocket', 'A function answers and ends. The live stream is at /api/v1/events.'],
   ['Buffer', `Only a function that is saved on a server has it. ${BYTES}`],
-  ['global', GLOBAL],
-  ['self', GLOBAL],
+  ['global', 'Use globalThis.'],
   ['WebAssembly', LIMITS],
   ['SharedArrayBuffer', LIMITS],
   ['Atomics', LIMITS],
@@ -73,7 +63,7 @@ const explainModule = (specifier: string): string =>
 export function explainMissing(name: string, message: string): string {
   if (name === 'TypeError' && /^cloud\.\w+ is not a function$/u.test(message))
     return `${message}. ${CLOUD}`;
-  if (name === 'TypeError' && /^crypto\.(?:subtle\.)?\w+ is not a function$/u.test(message))
+  if (name === 'TypeError' && /^crypto\.\w+ is not a function$/u.test(message))
     return `${message}. ${CRYPTO}`;
   const module = /^Cannot find module '(.*)'$/u.exec(message)?.[1];
   if (module !== undefined) return `${message}. ${explainModule(module)}`;

@@ -9,8 +9,8 @@ const modules: ReadonlyMap<string, readonly string[]> = new Map([
   ['./web-url.ts', ['URL', 'URLSearchParams']],
   ['./web-text.ts', ['TextEncoder', 'TextDecoder', 'atob', 'btoa']],
   ['./web-clone.ts', ['structuredClone']],
-  ['./web-crypto.ts', ['crypto']],
-  ['./web-performance.ts', ['performance']],
+  ['./web-crypto.ts', ['crypto', 'Crypto', 'CryptoKey', 'SubtleCrypto']],
+  ['./web-performance.ts', ['performance', 'Performance']],
   ['./web-exception.ts', ['DOMException']],
   [
     './web-timers.ts',
@@ -26,6 +26,41 @@ const modules: ReadonlyMap<string, readonly string[]> = new Map([
   ],
   ['./web-events.ts', ['AbortController', 'AbortSignal', 'CustomEvent', 'Event', 'EventTarget']],
   ['./web-fetch.ts', ['fetch', 'Headers', 'Request', 'Response', 'FormData', 'Blob', 'File']],
+  [
+    './web-streams.ts',
+    [
+      'ByteLengthQueuingStrategy',
+      'CountQueuingStrategy',
+      'ReadableByteStreamController',
+      'ReadableStream',
+      'ReadableStreamBYOBReader',
+      'ReadableStreamBYOBRequest',
+      'ReadableStreamDefaultController',
+      'ReadableStreamDefaultReader',
+      'TransformStream',
+      'TransformStreamDefaultController',
+      'WritableStream',
+      'WritableStreamDefaultController',
+      'WritableStreamDefaultWriter',
+    ],
+  ],
+  [
+    './web-transforms.ts',
+    ['TextEncoderStream', 'TextDecoderStream', 'CompressionStream', 'DecompressionStream'],
+  ],
+  ['./web-url-pattern.ts', ['URLPattern']],
+  [
+    './web-messages.ts',
+    [
+      'MessageChannel',
+      'MessagePort',
+      'MessageEvent',
+      'ErrorEvent',
+      'PromiseRejectionEvent',
+      'reportError',
+    ],
+  ],
+  ['./web-scope.ts', ['self', 'navigator']],
 ]);
 
 export const webGlobals: readonly string[] = [...modules.values()].flat();

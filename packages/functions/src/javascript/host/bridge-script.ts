@@ -33,8 +33,9 @@ interface Compiled {
   readonly cachedData: ivm.ExternalCopy<ArrayBuffer> | undefined;
 }
 
-/** By the list of modules. There are about a thousand such lists, and few occur. */
+/** By the list of modules. Many such lists are possible, and few occur. */
 const compiled = new Map<string, Compiled>();
+const COMPILED_MAX = 256;
 
 /** Compiles these modules and their imports. Later isolates read the bytecode of the first. */
 export function compileBridge(isolate: ivm.Isolate, specifiers: readonly string[]): ivm.Script {
@@ -48,6 +49,7 @@ export function compileBridge(isolate: ivm.Isolate, specifiers: readonly string[
     filename,
     produceCachedData: true,
   });
+  if (compiled.size >= COMPILED_MAX) compiled.clear();
   compiled.set(key, { source, cachedData: script.cachedData });
   return script;
 }

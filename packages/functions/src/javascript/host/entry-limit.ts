@@ -5,6 +5,7 @@
  * The longest gap between two calls to the host does not count towards a time slice. It may be a garbage
  * collection or a busy machine, and a cut-off costs every call in the isolate an attempt.
  */
+import type { Allowance } from './allowance.ts';
 import type { Sandbox } from './sandbox.ts';
 
 /** Lets a loop that awaits its requests yield first, which ends its call and spares the isolate. */
@@ -28,6 +29,12 @@ export class EntryLimit {
     this.#checkedMs = nowMs;
     this.#longestGapMs = 0;
   }
+
+  /** The entry's time that is left, and its function's memory. */
+  readonly allowance = (): Allowance => ({
+    leftMs: Math.max(1, this.#endMs - GRACE_MS - performance.now()),
+    memoryBytes: (this.#sandbox?.definition.memoryMb ?? 0) * 2 ** 20,
+  });
 
   leave(): void {
     this.#sandbox = undefined;

@@ -290,7 +290,7 @@ class IsolateHost implements FunctionHost {
       },
       webService: (name, ...values) => {
         this.#entryLimit.enforce();
-        return callWebService(name, ...values);
+        return callWebService(this.#entryLimit.allowance, name, values);
       },
       leaf: (value, leaf) => {
         this.#entryLimit.enforce();

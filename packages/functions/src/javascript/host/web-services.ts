@@ -1,10 +1,14 @@
 /**
  * The host functions behind the web globals of an isolate. Assume that user code can call them with any
  * arguments: each takes only copied values, keeps no state, accesses nothing but its arguments, and
- * runs in time proportional to them. `callWebService` never throws.
+ * runs in time proportional to them or within the call's allowance. `callWebService` never throws.
  */
-import { createHash, getRandomValues, randomUUID } from 'node:crypto';
-import type { CallWebService, WebServiceName } from '../bridge/web-support.ts';
+import { getRandomValues, randomUUID } from 'node:crypto';
+import type { Answer, ComputingService, WebServiceName } from '../bridge/web-support.ts';
+import type { Allowance } from './allowance.ts';
+import { computeWithCrypto } from './crypto/crypto-service.ts';
+import { libraryText } from './web-libraries.ts';
+import { convertWithZlib } from './zlib-service.ts';
 
 const URL_PARTS = [
   'href',
@@ -19,12 +23,6 @@ const URL_PARTS = [
   'search',
   'hash',
 ] as const;
-const HASHES = new Map([
-  ['SHA-1', 'sha1'],
-  ['SHA-256', 'sha256'],
-  ['SHA-384', 'sha384'],
-  ['SHA-512', 'sha512'],
-]);
 const RANDOM_BYTES_MAX = 65_536;
 
 type WebService = (...values: readonly unknown[]) => unknown;
@@ -70,12 +68,6 @@ function decodeText(
   return decoder.decode(bytes, { stream: stream === true });
 }
 
-function digest(algorithm: unknown, bytes: unknown): Uint8Array | undefined {
-  const hash = isText(algorithm) ? HASHES.get(algorithm.toUpperCase()) : undefined;
-  if (hash === undefined || !isBytes(bytes)) return undefined;
-  return new Uint8Array(createHash(hash).update(bytes).digest());
-}
-
 const randomBytes = (length: unknown): Uint8Array | undefined =>
   typeof length === 'number' && length >= 0 && length <= RANDOM_BYTES_MAX
     ? getRandomValues(new Uint8Array(length))
@@ -91,21 +83,46 @@ const services = {
   findEncoding: (label) => (isText(label) ? new TextDecoder(label).encoding : undefined),
   encodeBase64: (text) => (isText(text) ? btoa(text) : undefined),
   decodeBase64: (text) => (isText(text) ? atob(text) : undefined),
-  digest,
   randomBytes,
   randomUuid: () => randomUUID(),
   now: () => performance.now(),
   // Crossing the isolate's boundary already makes a structured clone.
   copy: (value) => value,
-} satisfies Record<WebServiceName, WebService>;
+  library: libraryText,
+} satisfies Record<Exclude<WebServiceName, ComputingService>, WebService>;
 
 const byName: ReadonlyMap<unknown, WebService> = new Map(Object.entries(services));
 
-export const callWebService: CallWebService = (name, ...values) => {
+/** Node checks the arguments, and its errors go back to the function. */
+type Compute = (allowance: Allowance, ...values: never[]) => unknown;
+
+const computing: ReadonlyMap<unknown, Compute> = new Map<ComputingService, Compute>([
+  ['crypto', computeWithCrypto],
+  ['zlib', convertWithZlib],
+]);
+
+function answerOf(compute: Compute, values: readonly unknown[]): Answer {
   try {
-    return byName.get(name)?.(...values);
+    const value: unknown = Reflect.apply(compute, undefined, values);
+    // A view would cross with its whole buffer, which may be Node's pool and hold the bytes of others.
+    return { value: isBytes(value) ? new Uint8Array(value) : value };
+  } catch (error) {
+    if (!(error instanceof Error)) throw error;
+    const code = 'code' in error && isText(error.code) ? error.code : undefined;
+    return { name: error.name, message: error.message, code };
+  }
+}
+
+export function callWebService(
+  allowance: () => Allowance,
+  name: WebServiceName,
+  values: readonly unknown[],
+): unknown {
+  try {
+    const compute = computing.get(name);
+    return compute ? answerOf(compute, [allowance(), ...values]) : byName.get(name)?.(...values);
   } catch {
     // An invalid argument, or a stack that user code had used up.
     return undefined;
   }
-};
+}
