@@ -218,11 +218,11 @@ describe('the web services, called with arbitrary arguments', () => {
     ['changeUrl', 'a:b', 'searchParams', 'x'],
     ['formatQuery', 5],
     ['decodeText', 'x', 'utf-8'],
-    ['digest', 'md5', new Uint8Array()],
+    ['library', 'node:fs'],
     ['randomBytes', 1e9],
     ['randomBytes', -1],
   ])('%s returns undefined', (name, ...values) => {
-    expect(Reflect.apply(callWebService, undefined, [name, ...values])).toBeUndefined();
+    expect(Reflect.apply(callWebService, undefined, [undefined, name, values])).toBeUndefined();
   });
 });
 

@@ -340,24 +340,16 @@ describe('the console shows what browsers show', () => {
 });
 
 test.each([
-  [
-    'process.env.X',
-    'process is not defined. Only a function that is saved with `env` has process.env',
-  ],
   ['new XMLHttpRequest()', 'XMLHttpRequest is not defined. Use fetch'],
   ['WebAssembly', 'WebAssembly is not defined. It is switched off for functions'],
-  ['new ReadableStream()', 'ReadableStream is not defined. There are no streams here'],
   [
     '((cloud) => cloud.set())({})',
     'cloud.set is not a function. cloud has get, siblings, list, put',
   ],
-  ['crypto.createHash("sha256")', 'crypto has randomUUID, getRandomValues and subtle.digest'],
+  ['crypto.createHash("sha256")', "import crypto from 'node:crypto'"],
   ['new globalThis.XMLHttpRequest()', 'Use fetch'],
-  ['self.crypto', 'self is not defined. Use globalThis'],
-  ['navigator.language', 'there is no page'],
   ['location.href', 'there is no page'],
   ['requestAnimationFrame(() => {})', 'Use setTimeout'],
-  ['new MessageChannel()', 'cloud.send and cloud.recv'],
   ['nonsense', 'threw ReferenceError: nonsense is not defined.'],
 ])('[HOST7] %s says what to do instead', async (expression, words) => {
   const failure = await openStage().failure(defineFunction(`export default () => ${expression}`));

@@ -36,9 +36,9 @@ function reachOf(node: AnyNode, names: Names): Import['reached'] {
   return reached;
 }
 
-const isGlobalBuffer = (node: AnyNode): boolean =>
+const isGlobalMember = (node: AnyNode, name: string): boolean =>
   node.type === 'MemberExpression' &&
-  keyOf(node) === 'Buffer' &&
+  keyOf(node) === name &&
   (isNamed(node.object, 'globalThis') || isNamed(node.object, 'global'));
 
 /** A test that saves most sources the analysis of their scopes. */
@@ -57,7 +57,7 @@ export function usesOf({ program }: SourceModule): Uses {
   const imports: Import[] = [];
   let namesBuffer = free('Buffer').length > 0;
   for (const node of nodesOf(program)) {
-    namesBuffer ||= isGlobalBuffer(node);
+    namesBuffer ||= isGlobalMember(node, 'Buffer');
     const isRequire = node.type === 'CallExpression' && requires.has(node.callee);
     const literal = isRequire ? node.arguments[0] : 'source' in node ? node.source : undefined;
     const specifier = isRequire ? textOf(node.arguments[0]) : importedBy(node);
