@@ -67,7 +67,6 @@ catalog:
   prom-client: 15.1.3
   playwright: 1.65.1
   puppeteer-core: 26.3.0
-  querystring-es3: 0.2.1
   react: 19.3.1
   react-aria-components: 1.22.1
   react-dom: 19.3.1
@@ -78,7 +77,6 @@ catalog:
   tinykeys: 4.0.0
   typescript: 7.0.2
   undici: 8.12.4
-  url: 0.11.4
   util: 0.12.5
   unenv: 2.0.0-rc.25
   urlpattern-polyfill: 10.1.0

@@ -243,8 +243,9 @@ const serverPackages = [
   '@noble/hashes/',
   // They stand in for Node's modules in artifacts.
   'buffer/',
-  'querystring-es3',
-  'url/',
+  'readable-stream',
+  'string_decoder/',
+  'unenv/',
   'util/',
   'undici',
 ];

@@ -3,6 +3,7 @@
  * reaches only the folder that it was installed into.
  */
 import { readFileSync } from 'node:fs';
+import { isBuiltin } from 'node:module';
 import { join } from 'node:path';
 import { type Failure, must } from '@stormglass/core';
 import { nodeModuleOf, type PlannedImport, type PlannedModule } from '@stormglass/functions/source';
@@ -10,6 +11,7 @@ import type { PartialResolvedId, Plugin } from 'rolldown';
 import { parseSync } from 'rolldown/utils';
 import { type BuildTask, importsOfPackage, unsupported } from './build-task.ts';
 import { manifestOf, needsMachineCode, packageFolderOf } from './machine-code.ts';
+import { bestBuildOf, isAwsSettings } from './package-builds.ts';
 import {
   EMPTY,
   entryOf,
@@ -21,6 +23,7 @@ import {
   SOURCE,
   standInFor,
   standInForPackages,
+  withAwsSettings,
 } from './stand-ins.ts';
 
 /** The globals that the bundler injects are imported under these names. */
@@ -129,8 +132,9 @@ export class ModuleGraph {
     resolve: Resolve,
   ): Promise<PartialResolvedId> {
     if (specifier === INJECTED.buffer) return this.#add(standInFor('buffer'));
-    if (specifier === INJECTED.process)
-      return this.#add(must(standInForPackages('process'), 'process'));
+    // The library `process` runs its ticks by a timer, which a call's end would drop for good.
+    if (specifier === INJECTED.process || specifier === 'process/')
+      return this.#add(standInFor('process'));
     if (specifier === MIXED) return this.#add(MIXED_EXPORTS);
     if (specifier === SOURCE) return { id: must(this.authorIds[0], 'a plan has a source') };
     const author = this.authorModuleOf(importer);
@@ -139,9 +143,16 @@ export class ModuleGraph {
       : this.#resolveForAuthor(specifier, author, resolve));
     if (found !== undefined) return found;
     // The artifact's own `require` throws when it is reached.
-    return kind === 'import-statement'
+    const isUntried = author === undefined && isBuiltin(specifier) && !this.#tries(importer, specifier);
+    return kind === 'import-statement' || isUntried
       ? this.#add(missingModule(specifier))
       : { id: specifier, external: true };
+  }
+
+  /** Whether a package's file requires a module inside `try`, and so does without it. */
+  #tries(importer: string, specifier: string): boolean {
+    const tried = this.#load(importer).match(/\btry\s*\{[^}]*/gu) ?? [];
+    return tried.some((block) => block.replaceAll('"', "'").includes(`require('${specifier}')`));
   }
 
   async #resolveForAuthor(
@@ -237,7 +248,9 @@ export class ModuleGraph {
     // So the bundler marks what a `browser` field switches off.
     if (found.id.includes('\0')) return this.#add(EMPTY);
     if (!isIn(root, found.id)) return undefined;
-    return this.#isScript(found.id) ? { ...found, id: found.id + AS_SCRIPT } : found;
+    const id = bestBuildOf(found.id);
+    if (isAwsSettings(id)) return this.#add(withAwsSettings(id));
+    return { ...found, id: this.#isScript(id) ? id + AS_SCRIPT : id };
   }
 
   #load(id: string): string {

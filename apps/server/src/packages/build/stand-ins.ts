@@ -2,7 +2,7 @@
  * The modules that a build makes up: the stand-ins for Node's own, and the artifact's entry.
  */
 import { fileURLToPath } from 'node:url';
-import type { BuildPlan, NodeModule } from '@stormglass/functions/source';
+import { type BuildPlan, NODE_EXPORTS, type NodeModule } from '@stormglass/functions/source';
 
 const FOLDER = fileURLToPath(new URL('../node-modules/', import.meta.url));
 
@@ -11,33 +11,53 @@ export const MADE_UP = `${FOLDER}made-up/`;
 
 const own = (name: string): string => `require(${JSON.stringify(`${FOLDER}${name}.ts`)}).standIn`;
 
-/** A trailing slash asks for the library, rather than for Node's module of that name. */
+const unenv = (name: string): string => `require('unenv/node/${name}').default`;
+const globals = (names: readonly string[]): string => `{ ${names.join()} }`;
+
+/**
+ * A trailing slash asks for the library, rather than for Node's module of that name. `unenv` serves where it
+ * has Node's own code; its `buffer`, `events`, `stream`, `string_decoder` and `util` do less than these.
+ */
 const NODE_MODULES: Readonly<Record<NodeModule, string>> = {
   assert: "require('assert/')",
   'assert/strict': "require('assert/').strict",
   buffer: own('buffer'),
+  console: own('console'),
   crypto: own('crypto'),
+  diagnostics_channel: unenv('diagnostics_channel'),
   events: "require('events/')",
+  http: `${own('http')}.http`,
+  https: `${own('http')}.https`,
   path: "require('path-browserify')",
   'path/posix': "require('path-browserify')",
-  querystring: own('querystring'),
+  perf_hooks: globals(NODE_EXPORTS.perf_hooks),
+  process: own('process'),
+  querystring: unenv('querystring'),
+  stream: own('stream'),
+  'stream/consumers': own('stream-consumers'),
+  'stream/promises': `${own('stream')}.promises`,
+  'stream/web': globals(NODE_EXPORTS['stream/web']),
   string_decoder: "require('string_decoder/')",
-  url: own('url'),
+  timers: globals(NODE_EXPORTS.timers),
+  'timers/promises': own('timers-promises'),
+  url: unenv('url'),
   util: own('node-util'),
   'util/types': "require('util/').types",
+  zlib: own('zlib'),
 };
 
-/** Packages import these where an author would use the globals. */
+/** Packages ask these about their surroundings as they load. An author has no use for them. */
 const FOR_PACKAGES: ReadonlyMap<string, string> = new Map([
-  ['process', own('process')],
-  [
-    'timers',
-    '{ setTimeout, clearTimeout, setInterval, clearInterval, setImmediate, clearImmediate }',
-  ],
-  [
-    'timers/promises',
-    '{ setTimeout: (ms, value) => new Promise((done) => setTimeout(done, ms, value)) }',
-  ],
+  ['os', unenv('os')],
+  ['punycode', unenv('punycode')],
+  ['tty', '{ isatty: () => false }'],
+]);
+
+/** The members of missing modules that need neither files nor sockets. */
+const WITHOUT_SYSTEM: ReadonlyMap<string, string> = new Map([
+  ['fs', '{ existsSync: () => false }'],
+  ['net', own('ip-addresses')],
+  ['module', '{ createRequire: () => missing }'],
 ]);
 
 export interface MadeUpModule {
@@ -61,19 +81,30 @@ export function standInForPackages(specifier: string): MadeUpModule | undefined 
 }
 
 /**
- * An `import` cannot be tried, so packages import what only some of their features need. Each name of this
- * module is a function that throws. They are inherited, since the bundler copies own names only.
+ * Packages import what only some of their features need. Each name of this module, and each member of such a
+ * name, is a function that throws. They are inherited, since the bundler copies own names only.
  */
 export const missingModule = (specifier: string): MadeUpModule =>
   exporting(
     `missing-${specifier}`,
-    `Object.create(new Proxy({}, {
-      get: (_, name) => typeof name !== 'string' || name === '__esModule' || name === 'then' ? undefined : function () {
+    `(() => {
+      const absent = (name) => typeof name !== 'string' || name === '__esModule' || name === 'then';
+      const missing = new Proxy(function () {
         const error = new Error(${JSON.stringify(`Cannot find module '${specifier}'`)});
         throw Object.assign(error, { code: 'MODULE_NOT_FOUND' });
-      },
-    }))`,
+      }, { get: (own, name) => name in own || absent(name) ? own[name] : missing });
+      const names = new Proxy({}, { get: (_, name) => absent(name) ? undefined : missing });
+      return Object.assign(Object.create(names), ${WITHOUT_SYSTEM.get(specifier.replace(/^node:/u, '')) ?? '{}'});
+    })()`,
   );
+
+/** Stands before an AWS client's settings for browsers, and adds those of the environment. */
+export const withAwsSettings = (id: string): MadeUpModule => ({
+  name: `aws-${encodeURIComponent(id)}.mjs`,
+  code: `import { getRuntimeConfig as inBrowser } from ${JSON.stringify(id)};
+    import { standIn } from ${JSON.stringify(`${FOLDER}aws-settings.ts`)};
+    export const getRuntimeConfig = (config) => inBrowser(standIn(config));`,
+});
 
 export const SOURCE = 'stormglass:source';
 /** `module` and `exports` for a source that imports as an ES module but exports as CommonJS. */

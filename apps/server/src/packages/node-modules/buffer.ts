@@ -1,5 +1,5 @@
 /**
- * `node:buffer` in an artifact: the library, with the encoding `base64url` added.
+ * `node:buffer` in an artifact: the library, with the encoding `base64url` and some newer names added.
  */
 import library from 'buffer/';
 
@@ -29,5 +29,21 @@ Reflect.set(Bytes.prototype, 'toString', function (this: unknown, ...values: rea
   return text.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 });
 
+const fromText: (...values: readonly unknown[]) => Uint8Array = Reflect.get(Bytes, 'from');
+Reflect.set(Bytes, 'from', (...values: readonly unknown[]) => {
+  const [text, encoding] = values;
+  // As hexadecimal, the placeholder of a secret would silently be an empty key. The host refuses it.
+  if (encoding === 'hex' && typeof text === 'string' && text.startsWith('secret-'))
+    Reflect.get(globalThis, Symbol.for('stormglass.askHost'))?.('crypto', 'node.check', text);
+  return fromText.apply(Bytes, [...values]);
+});
+
+/** V8's limit on 64-bit machines. */
+const MAX_STRING_LENGTH = 2 ** 29 - 24;
+
 /** @public The build of an artifact requires this by its path. */
-export const standIn = Object.assign(library, { atob, btoa });
+export const standIn = Object.assign(library, {
+  atob,
+  btoa,
+  constants: { MAX_LENGTH: library.kMaxLength, MAX_STRING_LENGTH },
+});

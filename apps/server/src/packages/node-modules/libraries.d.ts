@@ -1,22 +1,26 @@
 /**
  * Types for the parts of untyped libraries that the stand-ins use.
  */
-declare module 'querystring-es3' {
-  const library: { readonly parse: (...values: readonly unknown[]) => object };
-  export default library;
-}
-
-declare module 'url/' {
-  const library: object;
-  export default library;
-}
-
 declare module 'util/' {
-  const library: object;
+  const library: {
+    readonly format: (...values: readonly unknown[]) => string;
+    readonly inspect: object;
+    readonly promisify: (original: object) => unknown;
+  };
   export default library;
 }
 
 declare module 'buffer/' {
-  const library: { readonly Buffer: BufferConstructor };
+  const library: { readonly Buffer: BufferConstructor; readonly kMaxLength: number };
+  export default library;
+}
+
+declare module 'string_decoder/' {
+  export { StringDecoder } from 'node:string_decoder';
+}
+
+declare module 'readable-stream' {
+  import stream from 'node:stream';
+  const library: typeof stream & { readonly Stream: typeof stream };
   export default library;
 }

@@ -53,7 +53,8 @@ export function FunctionChips({ saved, code }: FunctionChipsProps) {
     `${saved.memoryMb} MB`,
     ...(limitMs === undefined ? [] : [`objective ${limitMs} ms`]),
   ].join(' · ');
-  const envText = counted(Object.keys(env ?? {}).length, 'variable');
+  const variables = Object.keys(env ?? {}).length;
+  const envText = counted(variables, 'variable');
   return (
     <div className={styles['chips']} role="group" aria-label="Settings, packages and files">
       <Chip label={`Settings · ${settingsText}`} onPress={() => setOpen({ kind: 'settings' })}>
@@ -82,7 +83,7 @@ export function FunctionChips({ saved, code }: FunctionChipsProps) {
           {filesText}
         </Chip>
       )}
-      {env !== undefined && (
+      {variables > 0 && (
         <Chip label={envText} onPress={() => setOpen({ kind: 'env' })}>
           <Variable size={14} aria-hidden />
           {envText}
@@ -107,7 +108,7 @@ export function FunctionChips({ saved, code }: FunctionChipsProps) {
           File
         </Chip>
       )}
-      {env === undefined && code.source.includes('process.env') && (
+      {variables === 0 && code.source.includes('process.env') && (
         <Chip label="Add a variable" isOffer onPress={() => setOpen({ kind: 'env' })}>
           <Plus size={14} aria-hidden />
           Variable

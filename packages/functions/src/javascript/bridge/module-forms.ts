@@ -48,10 +48,17 @@ const variablesOf = (env: NonNullable<FormSettings['env']>): object =>
     ]),
   );
 
+/** Code that finds a `process` asks it whether this is Node. */
+const PROCESS = {
+  versions: {},
+  nextTick: (callback: UserFunction, ...values: readonly unknown[]): void =>
+    void Promise.resolve().then(() => callback(...values)),
+};
+
 /** The globals that this form has beside the usual ones. */
 export function globalsOf(settings: FormSettings, globalObject: object): Record<string, unknown> {
   return {
-    ...(settings.env && { process: { env: variablesOf(settings.env) } }),
+    ...(settings.env && { process: { __proto__: PROCESS, env: variablesOf(settings.env) } }),
     ...(settings.isScript && { global: globalObject }),
     // The browser builds of packages look for their globals there.
     ...(settings.isArtifact && { self: globalObject }),

@@ -68,6 +68,7 @@ function stripTypes(source: string): Result<string> {
 }
 
 export type { FunctionSource, NodeModule, PlannedImport, PlannedModule };
+export { NODE_EXPORTS } from './node-exports.ts';
 export { nodeModuleOf };
 
 /** The author's text as a build needs it. */

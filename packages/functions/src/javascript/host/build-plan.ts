@@ -9,6 +9,7 @@ import { nodesOf, placeOf } from '../source/parse-module.ts';
 import { isCode, isRelative, type SourceFiles } from '../source/source-files.ts';
 import type { SourceModule } from '../source/source-module.ts';
 import { type Import, mayNeedBuild, usesOf } from '../source/uses-of.ts';
+import { lackingName } from './node-exports.ts';
 
 type Target =
   | { readonly kind: 'file'; readonly file: string }
@@ -101,9 +102,12 @@ class Planner {
     const uses = usesOf(module);
     const imports: PlannedImport[] = [];
     this.needsBuild ||= uses.namesBuffer;
-    for (const { specifier, node, reached, isRequire } of uses.imports) {
+    for (const { specifier, node, reached, isRequire, names } of uses.imports) {
       const place = { ...placeOf(node), ...(file !== undefined && { file }) };
       const target = targetOf(specifier, module, this.#files);
+      const lacking = reached === 'always' ? lackingName(specifier, names) : undefined;
+      if (lacking !== undefined)
+        return fail({ type: 'unsupported-module', module: specifier, ...place, ...lacking });
       if (typeof target !== 'string') imports.push({ specifier, target, reached, place });
       else if (reached === 'always')
         return fail({ type: 'unsupported-module', detail: target, module: specifier, ...place });

@@ -36,10 +36,10 @@ export function checkFunction(input: Source): readonly Mistake[] {
   const hasExports = program.body.some(({ type }) => type.startsWith('Export'));
   const ofForm = [
     'Buffer',
+    'process',
     'require',
     ...(hasExports ? [] : ['module', 'exports']),
     ...(isScript ? ['global'] : []),
-    ...(input.env === undefined ? [] : ['process']),
   ];
   return [
     ...(entry.ok ? [] : mistakesOf(entry.failure)),

@@ -12,6 +12,7 @@ import {
   succeed,
 } from '@stormglass/core';
 import { findEntry, type FoundEntry } from './find-entry.ts';
+import { Names } from './names.ts';
 import { SourceFiles } from './source-files.ts';
 import {
   parseSource,
@@ -54,6 +55,16 @@ function javascriptOf({ isUnexported }: FoundEntry, { javascript, program }: Sou
   return `${javascript}\n;${statement};`;
 }
 
+/** Only such a function gets an empty `env`, since one that has none starts a little sooner. */
+function namesProcess({ javascript, program }: SourceModule, files: FunctionSource['files']): boolean {
+  if (Object.values(files ?? {}).some((text) => /\bprocess\b/u.test(text))) return true;
+  if (!javascript.includes('process')) return false;
+  return (
+    /\b(?:globalThis|global|self)\??\.process\b/u.test(javascript) ||
+    new Names(program).undeclared.some(({ identifier }) => identifier.name === 'process')
+  );
+}
+
 /**
  * Fails with `invalid-name`, `syntax-error` or `unsupported-signature`, with `line` and `column` where they
  * are known, and `file` if that is not in the source itself.
@@ -65,7 +76,7 @@ export function analyzeSource<Imports>(
   stripTypes: StripTypes,
   checkImports: (module: SourceModule, files: SourceFiles) => Result<Imports>,
 ): Result<Analysis<Imports>> {
-  const { name, source, language = 'javascript', version, env } = input;
+  const { name, source, language = 'javascript', version } = input;
   const refuse = ({ failure: { file, ...rest } }: Result<unknown> & { ok: false }): Result<never> =>
     fail({ ...rest, ...(file !== undefined && { file }), function: name });
   if (!NAME_PATTERN.test(name)) {
@@ -82,6 +93,7 @@ export function analyzeSource<Imports>(
   const { parameters, cloudPosition, isHandler } = found.value;
   const entry = entryOf(found.value, parsed.value);
   const javascript = javascriptOf(found.value, parsed.value);
+  const env = input.env ?? (namesProcess(parsed.value, input.files) ? {} : undefined);
   const definition = {
     name,
     version,

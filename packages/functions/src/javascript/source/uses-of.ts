@@ -12,6 +12,8 @@ export interface Import {
   /** The specifier's literal. */
   readonly node: AnyNode;
   readonly isRequire: boolean;
+  /** The names that it takes from the module, in braces. */
+  readonly names: readonly { readonly name: string; readonly node: AnyNode }[];
   /** `always` as the module loads; `maybe` in a function or a branch; `tried` where a failure is caught. */
   readonly reached: 'always' | 'maybe' | 'tried';
 }
@@ -36,9 +38,25 @@ function reachOf(node: AnyNode, names: Names): Import['reached'] {
   return reached;
 }
 
-const isGlobalMember = (node: AnyNode, name: string): boolean =>
+function namesTakenBy(node: AnyNode, names: Names): Import['names'] {
+  const named = (key: AnyNode): Import['names'] => {
+    const name = key.type === 'Identifier' ? key.name : textOf(key);
+    return name === undefined ? [] : [{ name, node: key }];
+  };
+  if (node.type === 'ImportDeclaration')
+    return node.specifiers.flatMap((one) => (one.type === 'ImportSpecifier' ? named(one.imported) : []));
+  if (node.type === 'ExportNamedDeclaration') return node.specifiers.flatMap(({ local }) => named(local));
+  const parent = names.parentOf(node);
+  if (parent?.type !== 'VariableDeclarator' || parent.id.type !== 'ObjectPattern') return [];
+  // A name with a default value may be missing.
+  return parent.id.properties.flatMap((one) =>
+    one.type === 'Property' && !one.computed && one.value.type !== 'AssignmentPattern' ? named(one.key) : [],
+  );
+}
+
+const isGlobalBuffer = (node: AnyNode): boolean =>
   node.type === 'MemberExpression' &&
-  keyOf(node) === name &&
+  keyOf(node) === 'Buffer' &&
   (isNamed(node.object, 'globalThis') || isNamed(node.object, 'global'));
 
 /** A test that saves most sources the analysis of their scopes. */
@@ -57,12 +75,12 @@ export function usesOf({ program }: SourceModule): Uses {
   const imports: Import[] = [];
   let namesBuffer = free('Buffer').length > 0;
   for (const node of nodesOf(program)) {
-    namesBuffer ||= isGlobalMember(node, 'Buffer');
+    namesBuffer ||= isGlobalBuffer(node);
     const isRequire = node.type === 'CallExpression' && requires.has(node.callee);
     const literal = isRequire ? node.arguments[0] : 'source' in node ? node.source : undefined;
     const specifier = isRequire ? textOf(node.arguments[0]) : importedBy(node);
     if (literal && specifier !== undefined)
-      imports.push({ specifier, node: literal, isRequire, reached: reachOf(node, names) });
+      imports.push({ specifier, node: literal, isRequire, names: namesTakenBy(node, names), reached: reachOf(node, names) });
   }
   return { imports, namesBuffer, processAt: free('process').map(({ start }) => start) };
 }
