@@ -1,0 +1,54 @@
+/**
+ * Reads the options of `cloud.hmac`, and a secret's value as the key that they describe.
+ */
+const CHOICES = {
+  algorithm: ['sha256', 'sha1', 'sha224', 'sha384', 'sha512', 'md5'],
+  keyEncoding: ['utf8', 'base64', 'base64url', 'hex'],
+  encoding: ['hex', 'base64', 'base64url'],
+} as const;
+type Choices = typeof CHOICES;
+
+type HmacSettings = { readonly [Name in keyof Choices]: Choices[Name][number] } & {
+  /** In `keyEncoding`. */
+  readonly key: string;
+};
+
+/** Standard Webhooks writes this before the base64 of a key. */
+const WEBHOOK_PREFIX = /^whsec_/u;
+
+/** The first choice is the default. Web Crypto spells `sha256` as `SHA-256`. */
+function choose<Choice>(choices: readonly Choice[], given: unknown): Choice | undefined {
+  const name = typeof given === 'string' ? given.toLowerCase().replace('-', '') : given;
+  return name === undefined ? choices[0] : choices.find((choice) => choice === name);
+}
+
+const usageOf = (name: keyof Choices): string =>
+  `cloud.hmac: ${name} is one of ${CHOICES[name].join(', ')}.`;
+
+/**
+ * The settings, or the message of the error.
+ * @param optionsText JSON
+ */
+export function hmacSettings(
+  name: string,
+  value: string,
+  optionsText = '{}',
+): HmacSettings | string {
+  const options: unknown = JSON.parse(optionsText);
+  const given = new Map(Object.entries(options ?? {}));
+  if (typeof options !== 'object' || given.keys().some((one) => !Object.hasOwn(CHOICES, one)))
+    return 'cloud.hmac: the options are an object with algorithm, keyEncoding and encoding, and nothing else.';
+  const algorithm = choose(CHOICES.algorithm, given.get('algorithm'));
+  const keyEncoding = choose(CHOICES.keyEncoding, given.get('keyEncoding'));
+  const encoding = choose(CHOICES.encoding, given.get('encoding'));
+  if (algorithm === undefined) return usageOf('algorithm');
+  if (keyEncoding === undefined) return usageOf('keyEncoding');
+  if (encoding === undefined) return usageOf('encoding');
+  if (keyEncoding === 'utf8') return { algorithm, keyEncoding, encoding, key: value };
+  // Node would pass over the signs that do not fit, and sign with another key.
+  const key = value.replace(WEBHOOK_PREFIX, '').replaceAll(/\s/gu, '');
+  const form = keyEncoding === 'hex' ? /^(?:[\da-f]{2})+$/iu : /^[\w+/-]{2,}={0,2}$/u;
+  return form.test(key)
+    ? { algorithm, keyEncoding, encoding, key }
+    : `cloud.hmac: the value of the secret ${name} is not ${keyEncoding}.`;
+}
