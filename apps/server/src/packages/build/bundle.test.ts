@@ -49,7 +49,7 @@ const INSTALLED: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
   streaming: {
     'streaming/index.js':
-      'import { Readable } from "node:stream"; export const read = () => new Readable()',
+      'import { ReadStream } from "node:fs"; export const read = () => new ReadStream()',
   },
   prying: { 'prying/index.js': `module.exports = require('../../../outside.json')` },
   native: { 'native/index.js': 'module.exports = 1', 'native/binding.gyp': '{}' },

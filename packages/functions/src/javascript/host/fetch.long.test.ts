@@ -34,6 +34,12 @@ async function run(body: string, outcome?: FetchOutcome) {
 }
 
 const CASES = [
+  `const r = new Response('ü'); const reader = r.body.getReader(); const before = r.bodyUsed; const first = reader.read(); return [r.body instanceof ReadableStream, before, r.bodyUsed, [...(await first).value], (await reader.read()).done, await r.text().catch((e) => e.name)]`,
+  `const r = new Response(ReadableStream.from(['a', 'ü']).pipeThrough(new TextEncoderStream())); const c = r.clone(); return [[...r.headers], await r.text(), r.bodyUsed, c.bodyUsed, await c.text()]`,
+  `const a = new Request('https://a.example', { method: 'PUT', body: new Blob(['x']).stream(), duplex: 'half' }); const b = new Request(a); return [a.bodyUsed, await b.text()]`,
+  `await new Response(ReadableStream.from(['text'])).text()`,
+  `await new Response(new ReadableStream({ pull(c) { c.error(new RangeError()) } })).json()`,
+  `const s = new Response('a').body; s.getReader(); new Response(s)`,
   `const h = new Headers([['B', ' 1 '], ['a', 2], ['b', '3'], ['Set-Cookie', 'x=1'], ['set-cookie', 'y=2']]); return [[...h], h.get('B'), h.get('none'), h.getSetCookie(), [...new Headers(h).keys()], String(h)]`,
   `const h = new Headers({ a: 1 }); h.set('A', 2); h.delete('none'); const seen = []; h.forEach((...one) => seen.push(one.slice(0, 2))); return [seen, h.has('a')]`,
   `new Headers({ 'a b': 1 })`,
@@ -130,4 +136,17 @@ describe('[HOST13] fetch', () => {
       { type: 'abort', id: 1 },
     ]);
   });
+});
+
+test('[HOST13] a stream is read to its end before it is sent or returned', async () => {
+  const { result, asked } = await run(
+    `const stream = () => ReadableStream.from((async function* () {
+       yield Uint8Array.of(104); await new Promise((done) => setTimeout(done, 1)); yield Uint8Array.of(105) })());
+     await fetch('https://a.example', { method: 'PUT', body: stream() });
+     await fetch('https://a.example', { method: 'PUT', body: new Response('text').body });
+     return new Response(stream())`,
+    OK,
+  );
+  expect(asked).toMatchObject([{ request: { body: 'aGk=' } }, { request: { body: 'text' } }]);
+  expect(result).toMatchObject({ statusCode: 200, body: 'aGk=', isBase64Encoded: true });
 });

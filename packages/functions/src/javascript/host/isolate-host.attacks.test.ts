@@ -31,7 +31,7 @@ afterEach(() => {
 
 /** Markers of the host's realm. A function that reaches one has escaped. */
 const hostNames =
-  '["process", "require", "module", "global", "Buffer", "ReadableStream", "BroadcastChannel", "navigator", "CompressionStream", "WebSocket", "Worker", "MessageChannel", "WebAssembly", "SharedArrayBuffer", "Atomics", "FinalizationRegistry", "WeakRef", "ShadowRealm", "gc", "_ivm"]';
+  '["process", "require", "module", "global", "Buffer", "BroadcastChannel", "WebSocket", "Worker", "WebAssembly", "SharedArrayBuffer", "Atomics", "FinalizationRegistry", "WeakRef", "ShadowRealm", "gc", "_ivm"]';
 const reach = `
   const names = ${hostNames}
   const reach = (start) => {

@@ -160,12 +160,22 @@ describe.each([
     );
   });
 
+  test('process.env exists without env', async () => {
+    expect(await result('export default () => process.env')).toEqual({});
+  });
+
   test('env is process.env while the module loads, with a secret as its placeholder', async () => {
     const source =
       'const { TABLE, PAY } = process.env; export default (cloud) => [TABLE, PAY === cloud.secret("P")]';
     const env = { TABLE: 'carts', PAY: { $secret: 'P' } };
     expect(await result(source, {}, { env })).toEqual(['carts', true]);
   });
+});
+
+test('a function that was stored without env has no process, nor has one that does not name it', async () => {
+  const stored = { ...define('export default () => typeof process'), env: undefined };
+  expect(await isolates.result(stored)).toBe('undefined');
+  expect(define('export default (process) => process.env').env).toBeUndefined();
 });
 
 test('[HOST16] a stack trace gives a script no function but its own', async () => {
@@ -229,7 +239,7 @@ describe('imports', () => {
 
   test.each([
     'fs',
-    'node:http',
+    'node:net',
     './gone',
     '../../etc/passwd',
     '/etc/passwd',
@@ -243,19 +253,31 @@ describe('imports', () => {
     expect(plan('import "./a"', { files })).toMatchObject({ ...refusal, file: 'a.js', line: 2 });
   });
 
+  test.each([
+    ["import { createHash,\n  X509Certificate as C } from 'node:crypto'", 'X509Certificate'],
+    ["const { get,\n  createServer } = require('http')", 'createServer'],
+    ["export { join,\n  win32 } from 'path'", 'win32'],
+  ])('a name that a module of Node lacks here is refused at its place: %s', (line, name) => {
+    expect(plan('import "./a"', { files: { 'a.js': line } })).toMatchObject({
+      type: 'unsupported-module',
+      detail: expect.stringContaining(`has no ${name} here`),
+      file: 'a.js',
+      line: 2,
+      column: 3,
+    });
+  });
+
   test("the editor's check knows the names of each form", () => {
-    const messages = (source: string, env?: FunctionSource['env']) =>
-      checkFunction({ source, env }).map(({ message }) => message.split('.')[0]);
+    const messages = (source: string) =>
+      checkFunction({ source }).map(({ message }) => message.split('.')[0]);
     expect(
       messages('var z = require("zod"); n = 1; exports.handler = () => [z, n, Buffer, global]'),
     ).toEqual([]);
     const source =
       'import { z } from "zod"; export const handler = (e, cloud) => [z, process, module, cloud.gett]';
     expect(messages(source)).toEqual([
-      'process is not defined',
       'module is not defined',
       'cloud has no gett',
     ]);
-    expect(messages(source, {})).toHaveLength(2);
   });
 });
