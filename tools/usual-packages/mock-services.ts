@@ -11,7 +11,11 @@ export const API_KEY = 'key-of-the-test';
 
 type Answer = readonly [status: number, type: string, body: string];
 
-const json = (value: unknown, status = 200): Answer => [status, 'application/json', JSON.stringify(value)];
+const json = (value: unknown, status = 200): Answer => [
+  status,
+  'application/json',
+  JSON.stringify(value),
+];
 const xml = (body: string, status = 200): Answer => [status, 'application/xml', body];
 
 function dynamoDb(stored: Map<string, string>, target: string, body: string): Answer {
@@ -31,15 +35,23 @@ function s3(stored: Map<string, string>, method: string, path: string, body: str
     return xml(`<ListBucketResult>${contents.join('')}</ListBucketResult>`);
   }
   const found = stored.get(path);
-  return found === undefined ? xml('<Error><Code>NoSuchKey</Code></Error>', 404) : [200, 'text/plain', found];
+  return found === undefined
+    ? xml('<Error><Code>NoSuchKey</Code></Error>', 404)
+    : [200, 'text/plain', found];
 }
 
 function openAi(body: string): Answer {
   const { messages, stream }: { messages: { content: string }[]; stream?: true } = JSON.parse(body);
   const content = messages[0]?.content.toUpperCase() ?? '';
   if (stream === undefined) return json({ choices: [{ message: { content } }] });
-  const events = content.split('').map((one) => JSON.stringify({ choices: [{ delta: { content: one } }] }));
-  return [200, 'text/event-stream', [...events, '[DONE]'].map((data) => `data: ${data}\n\n`).join('')];
+  const events = content
+    .split('')
+    .map((one) => JSON.stringify({ choices: [{ delta: { content: one } }] }));
+  return [
+    200,
+    'text/event-stream',
+    [...events, '[DONE]'].map((data) => `data: ${data}\n\n`).join(''),
+  ];
 }
 
 function answerOf(stored: Map<string, string>, request: IncomingMessage, body: string): Answer {
@@ -47,10 +59,13 @@ function answerOf(stored: Map<string, string>, request: IncomingMessage, body: s
   const { pathname, search } = new URL(request.url ?? '', 'http://mock');
   const authorization = headers.authorization ?? '';
   if (pathname === '/echo') return json({ method, search, body, type: headers['content-type'] });
-  const service = new RegExp(`Credential=${API_KEY}/\\d+/${REGION}/(\\w+)/`, 'u').exec(authorization)?.[1];
+  const service = new RegExp(`Credential=${API_KEY}/\\d+/${REGION}/(\\w+)/`, 'u').exec(
+    authorization,
+  )?.[1];
   if (service === 'dynamodb') return dynamoDb(stored, String(headers['x-amz-target']), body);
   if (service === 's3') return s3(stored, method, pathname, body);
-  if (authorization !== `Bearer ${API_KEY}`) return json({ message: `Refused: ${authorization}` }, 403);
+  if (authorization !== `Bearer ${API_KEY}`)
+    return json({ message: `Refused: ${authorization}` }, 403);
   if (pathname === '/chat/completions') return openAi(body);
   if (pathname === '/v1/customers') return json(Object.fromEntries(new URLSearchParams(body)));
   return pathname === '/rest/v1/teas' ? json([{ search }]) : json({}, 404);
@@ -62,7 +77,10 @@ export async function startMockServices() {
     void text(request).then((given) => {
       const [status, type, body] = answerOf(stored, request, given);
       const isEcho = request.url?.startsWith('/echo') === true;
-      response.writeHead(status, { 'content-type': type, ...(isEcho && { 'content-encoding': 'gzip' }) });
+      response.writeHead(status, {
+        'content-type': type,
+        ...(isEcho && { 'content-encoding': 'gzip' }),
+      });
       return response.end(isEcho ? gzipSync(body) : body);
     });
   });

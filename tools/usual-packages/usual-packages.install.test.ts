@@ -16,13 +16,19 @@ const PAGE = join(import.meta.dirname, '../../docs/other-platforms.md');
 const HEAD = '| Package | Runs |\n|---|---|\n';
 
 const project = mkdtempSync(join(tmpdir(), 'stormglass-packages-'));
-const dependencies = Object.fromEntries(SAMPLES.flatMap(({ packages }) => Object.entries(packages)));
+const dependencies = Object.fromEntries(
+  SAMPLES.flatMap(({ packages }) => Object.entries(packages)),
+);
 const mock = await startMockServices();
 let server: ServerProcess;
 
 async function send(method: string, path: string, body: object): Promise<unknown> {
   const headers = { 'content-type': 'application/json' };
-  const answer = await fetch(`${server.url}/api/v1/${path}`, { method, headers, body: JSON.stringify(body) });
+  const answer = await fetch(`${server.url}/api/v1/${path}`, {
+    method,
+    headers,
+    body: JSON.stringify(body),
+  });
   if (!answer.ok) throw new Error(await answer.text());
   return answer.json();
 }
@@ -49,14 +55,19 @@ afterAll(async () => {
   rmSync(project, { recursive: true });
 }, 60_000);
 
-test.concurrent.for(SAMPLES.map((sample, index) => [Object.keys(sample.packages).join(), index, sample] as const))(
-  '%s',
-  { timeout: 120_000 },
-  async ([, index, { source, result }]) => {
-    await send('PUT', `functions/f${index}`, { source, env: environmentFor(mock.host), timeoutMs: 30_000 });
-    expect(await send('POST', `functions/f${index}/invocations`, {})).toHaveProperty('result', result);
-  },
-);
+test.concurrent.for(
+  SAMPLES.map((sample, index) => [Object.keys(sample.packages).join(), index, sample] as const),
+)('%s', { timeout: 120_000 }, async ([, index, { source, result }]) => {
+  await send('PUT', `functions/f${index}`, {
+    source,
+    env: environmentFor(mock.host),
+    timeoutMs: 30_000,
+  });
+  expect(await send('POST', `functions/f${index}/invocations`, {})).toHaveProperty(
+    'result',
+    result,
+  );
+});
 
 test('the manual lists them', async () => {
   const rows = SAMPLES.map(({ packages, tried }) => {
@@ -64,5 +75,7 @@ test('the manual lists them', async () => {
     return `| ${names.join(', ')} | ${tried} |\n`;
   });
   const [before, after = ''] = readFileSync(PAGE, 'utf8').split(HEAD);
-  await expect(before + HEAD + after.replace(/^(?:\|.*\n)*/u, rows.join(''))).toMatchFileSnapshot(PAGE);
+  await expect(before + HEAD + after.replace(/^(?:\|.*\n)*/u, rows.join(''))).toMatchFileSnapshot(
+    PAGE,
+  );
 });

@@ -30,6 +30,7 @@ async function generate({ plan }: BuildTask, graph: ModuleGraph): Promise<Output
         'globalThis.Buffer': [INJECTED.buffer, 'Buffer'],
         'global.Buffer': [INJECTED.buffer, 'Buffer'],
         process: INJECTED.process,
+        WebSocket: INJECTED.webSocket,
       },
     },
     plugins: [graph.plugin()],

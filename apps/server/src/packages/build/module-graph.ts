@@ -23,11 +23,16 @@ import {
   SOURCE,
   standInFor,
   standInForPackages,
+  WEB_SOCKET,
   withAwsSettings,
 } from './stand-ins.ts';
 
 /** The globals that the bundler injects are imported under these names. */
-export const INJECTED = { buffer: 'stormglass:buffer', process: 'stormglass:process' } as const;
+export const INJECTED = {
+  buffer: 'stormglass:buffer',
+  process: 'stormglass:process',
+  webSocket: 'stormglass:web-socket',
+} as const;
 /**
  * Packages get a `process` of their own, but the author's text must see the global one, or none. So it has
  * this name during the build, which is as long.
@@ -135,6 +140,7 @@ export class ModuleGraph {
     // The library `process` runs its ticks by a timer, which a call's end would drop for good.
     if (specifier === INJECTED.process || specifier === 'process/')
       return this.#add(standInFor('process'));
+    if (specifier === INJECTED.webSocket) return this.#add(WEB_SOCKET);
     if (specifier === MIXED) return this.#add(MIXED_EXPORTS);
     if (specifier === SOURCE) return { id: must(this.authorIds[0], 'a plan has a source') };
     const author = this.authorModuleOf(importer);
@@ -143,7 +149,8 @@ export class ModuleGraph {
       : this.#resolveForAuthor(specifier, author, resolve));
     if (found !== undefined) return found;
     // The artifact's own `require` throws when it is reached.
-    const isUntried = author === undefined && isBuiltin(specifier) && !this.#tries(importer, specifier);
+    const isUntried =
+      author === undefined && isBuiltin(specifier) && !this.#tries(importer, specifier);
     return kind === 'import-statement' || isUntried
       ? this.#add(missingModule(specifier))
       : { id: specifier, external: true };

@@ -36,7 +36,8 @@ async function inNode(body: string): Promise<unknown> {
 
 test('each module has the names that a source may import', async () => {
   const lacking = Object.entries(NODE_EXPORTS).map(
-    ([module, names]) => `...${JSON.stringify(names)}.filter((name) => require('${module}')[name] === undefined)`,
+    ([module, names]) =>
+      `...${JSON.stringify(names)}.filter((name) => require('${module}')[name] === undefined)`,
   );
   expect(await inArtifact(`return [${lacking.join()}]`)).toEqual([]);
 });

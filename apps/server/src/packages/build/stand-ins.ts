@@ -72,6 +72,12 @@ const exporting = (name: string, value: string): MadeUpModule => ({
 
 export const EMPTY = exporting('empty', '{}');
 
+/** Some clients refuse to start without this class, even if nothing subscribes. */
+export const WEB_SOCKET = exporting(
+  'web-socket',
+  `class { constructor() { throw new Error('A function cannot open a WebSocket. Use fetch.') } }`,
+);
+
 export const standInFor = (name: NodeModule): MadeUpModule => exporting(name, NODE_MODULES[name]);
 
 export function standInForPackages(specifier: string): MadeUpModule | undefined {

@@ -9,8 +9,13 @@ function credentialsOf(): Promise<object> {
   const accessKeyId = variable('AWS_ACCESS_KEY_ID');
   const secretAccessKey = variable('AWS_SECRET_ACCESS_KEY');
   if (accessKeyId !== undefined && secretAccessKey !== undefined)
-    return Promise.resolve({ accessKeyId, secretAccessKey, sessionToken: variable('AWS_SESSION_TOKEN') });
-  const advice = 'Give the client `credentials`, or set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY in `env`.';
+    return Promise.resolve({
+      accessKeyId,
+      secretAccessKey,
+      sessionToken: variable('AWS_SESSION_TOKEN'),
+    });
+  const advice =
+    'Give the client `credentials`, or set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY in `env`.';
   return Promise.reject(new Error(`Credential is missing. ${advice}`));
 }
 

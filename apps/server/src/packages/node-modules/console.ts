@@ -10,7 +10,11 @@ interface Output {
 const TO_STDERR = new Set(['error', 'warn', 'trace']);
 
 /** Methods that print no plain line, such as `table`, are those of the global console. */
-function Console(this: object, first: Output | { stdout: Output; stderr?: Output }, second?: Output) {
+function Console(
+  this: object,
+  first: Output | { stdout: Output; stderr?: Output },
+  second?: Output,
+) {
   const { stdout, stderr = stdout } = 'write' in first ? { stdout: first, stderr: second } : first;
   Object.assign(this, console);
   for (const method of ['log', 'info', 'debug', ...TO_STDERR]) {

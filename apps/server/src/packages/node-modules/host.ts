@@ -21,7 +21,8 @@ export function ask<Value>(service: 'crypto' | 'zlib', ...values: readonly unkno
 
 export function viewOf(data: Data, encoding?: BufferEncoding): Uint8Array {
   if (typeof data === 'string') return Buffer.from(data, encoding);
-  if (ArrayBuffer.isView(data)) return new Uint8Array(data.buffer, data.byteOffset, data.byteLength);
+  if (ArrayBuffer.isView(data))
+    return new Uint8Array(data.buffer, data.byteOffset, data.byteLength);
   if (data instanceof ArrayBuffer) return new Uint8Array(data);
   const error = new TypeError(`The data must be a string or bytes; this is ${typeof data}.`);
   throw Object.assign(error, { code: 'ERR_INVALID_ARG_TYPE' });
@@ -42,7 +43,9 @@ export const withCallback =
   (...all: [...Values, Callback<Value>]): void => {
     const callback = all.at(-1);
     if (typeof callback !== 'function') throw new TypeError('The last argument is a callback.');
-    void new Promise((resolve) => resolve(Reflect.apply(compute, undefined, all.slice(0, -1)))).then(
+    void new Promise((resolve) =>
+      resolve(Reflect.apply(compute, undefined, all.slice(0, -1))),
+    ).then(
       (value) => Reflect.apply(callback, undefined, [null, value]),
       (error: unknown) => Reflect.apply(callback, undefined, [error]),
     );

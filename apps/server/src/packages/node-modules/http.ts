@@ -11,6 +11,7 @@ import {
   validateHeaderName,
   validateHeaderValue,
 } from './http/messages.ts';
+import { standIn as stream } from './stream.ts';
 
 type Listener = (message: IncomingMessage) => void;
 type Argument = string | URL | RequestOptions | Listener | undefined;
@@ -34,14 +35,30 @@ function clientFor(protocol: string) {
   return { Agent, get, globalAgent: new Agent(), request };
 }
 
+/** Adapters such as serverless-http take a server, and give it requests as events. */
+class Server extends stream.Stream {
+  constructor(...values: readonly unknown[]) {
+    super();
+    const listener = values.at(-1);
+    if (typeof listener === 'function')
+      this.on('request', (...message) => void Reflect.apply(listener, this, message));
+  }
+
+  listen(): never {
+    throw new Error('A function cannot listen on a port. Export a handler, and give it a trigger.');
+  }
+}
+
 /** @public The build of an artifact requires this by its path. */
 export const standIn = {
   http: {
     ...clientFor('http:'),
     ClientRequest,
+    createServer: (...values: readonly unknown[]): Server => new Server(...values),
     IncomingMessage,
     METHODS,
     OutgoingMessage,
+    Server,
     ServerResponse,
     STATUS_CODES,
     validateHeaderName,

@@ -86,7 +86,11 @@ export function prepareResults(how: Prepare): void {
 function isPutOff(slot: number, result: unknown): boolean {
   if (awaitsUpdates(slot, () => settleResult(slot, result))) return true;
   const prepared = prepare?.(result);
-  if (prepared !== undefined) follow(slot, prepared.then(() => result));
+  if (prepared !== undefined)
+    follow(
+      slot,
+      prepared.then(() => result),
+    );
   return prepared !== undefined;
 }
 

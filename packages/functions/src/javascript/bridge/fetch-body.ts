@@ -1,7 +1,16 @@
 /**
  * The body of a request or a response. It can be read once, and travels whole.
  */
-import { Blob, bytesOfContent, type Content, contentOf, copyOfContent, joinContents, streamOfContent, textOfContent } from './fetch-blob.ts';
+import {
+  Blob,
+  bytesOfContent,
+  type Content,
+  contentOf,
+  copyOfContent,
+  joinContents,
+  streamOfContent,
+  textOfContent,
+} from './fetch-blob.ts';
 import { decodeForm, encodeForm, FormData } from './fetch-form.ts';
 import type { Headers } from './fetch-headers.ts';
 
@@ -53,7 +62,10 @@ export function moved(state: BodyState): BodyState {
   checkUnused(state);
   state.isUsed = true;
   if (state.content !== undefined) return { content: state.content, isUsed: false };
-  return { stream: (state.stream as ReadableStream).pipeThrough(new TransformStream()), isUsed: false };
+  return {
+    stream: (state.stream as ReadableStream).pipeThrough(new TransformStream()),
+    isUsed: false,
+  };
 }
 
 function streamOf(state: BodyState): ReadableStream {

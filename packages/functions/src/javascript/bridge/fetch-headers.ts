@@ -34,6 +34,7 @@ let isSealed: (headers: Headers) => boolean;
 
 export class Headers {
   readonly #values = new Map<string, string[]>();
+  #sorted: readonly Pair[] | undefined;
   #isImmutable = false;
 
   static {
@@ -86,17 +87,20 @@ export class Headers {
     for (const [name, value] of this) visit.call(self, value, name, this);
   }
 
-  /** In the order of names. Cookies cannot be joined, so each comes alone. */
-  entries(): IteratorObject<Pair> {
-    return [...this.#values.keys()]
-      .toSorted()
-      .flatMap((name) =>
-        (name === SET_COOKIE ? this.getSetCookie() : [this.get(name) ?? '']).map((value): Pair => [
-          name,
-          value,
-        ]),
-      )
-      .values();
+  /** In the order of names, and with the changes that are made meanwhile. Each cookie comes alone. */
+  *entries(): Generator<Pair> {
+    for (let index = 0; ; index += 1) {
+      this.#sorted ??= [...this.#values.keys()]
+        .toSorted()
+        .flatMap((name) =>
+          (name === SET_COOKIE ? this.getSetCookie() : [this.get(name) ?? '']).map(
+            (value): Pair => [name, value],
+          ),
+        );
+      const pair = this.#sorted[index];
+      if (pair === undefined) return;
+      yield [...pair];
+    }
   }
 
   *keys(): Generator<string> {
@@ -107,11 +111,12 @@ export class Headers {
     for (const [, value] of this) yield value;
   }
 
-  [Symbol.iterator](): IteratorObject<Pair> {
+  [Symbol.iterator](): Generator<Pair> {
     return this.entries();
   }
 
   #nameToChange(input: unknown): string {
+    this.#sorted = undefined;
     if (!this.#isImmutable) return nameOf(input);
     throw new TypeError(
       'These headers are immutable. Change those of a copy: new Response(response.body, response).',

@@ -17,7 +17,8 @@ interface KeyRecord {
 const USAGES = 'encrypt decrypt sign verify deriveKey deriveBits wrapKey unwrapKey'.split(' ');
 const FORMATS = ['raw', 'jwk', 'spki', 'pkcs8'];
 /** The members of all algorithms. The host ignores those that an algorithm does not have. */
-const MEMBERS = `name hash namedCurve length modulusLength publicExponent saltLength context label iv counter
+const MEMBERS =
+  `name hash namedCurve length modulusLength publicExponent saltLength context label iv counter
   additionalData tagLength salt info iterations`.split(/\s+/u);
 const JWK_MEMBERS = 'kty use key_ops alg ext crv x y d n e p q dp dq qi k'.split(' ');
 
@@ -51,7 +52,10 @@ export class CryptoKey {
     checkInternal(token);
     const { algorithm, usages } = record;
     this.#record = record;
-    this.#algorithm = { ...algorithm, ...(isObject(algorithm['hash']) && { hash: { ...algorithm['hash'] } }) };
+    this.#algorithm = {
+      ...algorithm,
+      ...(isObject(algorithm['hash']) && { hash: { ...algorithm['hash'] } }),
+    };
     this.#usages = [...usages];
   }
 
@@ -152,7 +156,12 @@ export class SubtleCrypto {
     return ask('sign', parametersOf(algorithm), recordOf(key), dataOf(data));
   }
 
-  async verify(algorithm: unknown, key: unknown, signature: unknown, data: unknown): Promise<unknown> {
+  async verify(
+    algorithm: unknown,
+    key: unknown,
+    signature: unknown,
+    data: unknown,
+  ): Promise<unknown> {
     return ask('verify', parametersOf(algorithm), recordOf(key), [dataOf(signature), dataOf(data)]);
   }
 
@@ -184,16 +193,27 @@ export class SubtleCrypto {
     return ask('deriveBits', derivationOf('deriveBits', algorithm, key), bits);
   }
 
-  async deriveKey(algorithm: unknown, key: unknown, ...made: readonly unknown[]): Promise<CryptoKey> {
+  async deriveKey(
+    algorithm: unknown,
+    key: unknown,
+    ...made: readonly unknown[]
+  ): Promise<CryptoKey> {
     return keyOf(ask('deriveKey', derivationOf('deriveKey', algorithm, key), wanted(made)));
   }
 
-  async wrapKey(format: unknown, wrapped: unknown, key: unknown, algorithm: unknown): Promise<unknown> {
+  async wrapKey(
+    format: unknown,
+    wrapped: unknown,
+    key: unknown,
+    algorithm: unknown,
+  ): Promise<unknown> {
     return ask('wrapKey', wrappingOf(format, key, algorithm), recordOf(wrapped));
   }
 
   async unwrapKey(...values: readonly unknown[]): Promise<CryptoKey> {
     const [format, wrapped, key, algorithm, ...made] = values;
-    return keyOf(ask('unwrapKey', wrappingOf(format, key, algorithm), dataOf(wrapped), wanted(made)));
+    return keyOf(
+      ask('unwrapKey', wrappingOf(format, key, algorithm), dataOf(wrapped), wanted(made)),
+    );
   }
 }

@@ -88,7 +88,9 @@ const FORMATS: ReadonlyMap<string, readonly [string, string]> = new Map([
 function methodsOf(format: unknown): readonly [string, string] {
   const methods = FORMATS.get(String(format));
   if (methods !== undefined) return methods;
-  throw new TypeError(`The formats are ${[...FORMATS.keys()].join(', ')}; this is ${String(format)}.`);
+  throw new TypeError(
+    `The formats are ${[...FORMATS.keys()].join(', ')}; this is ${String(format)}.`,
+  );
 }
 
 function convert(method: string, chunks: readonly Uint8Array[]): Uint8Array {
@@ -131,7 +133,8 @@ class DecompressionStream extends Transforming {
         }
       },
       (emit) => {
-        if (emitted === undefined || chunks.length > 1) emit(convert(method, chunks).slice(emitted));
+        if (emitted === undefined || chunks.length > 1)
+          emit(convert(method, chunks).slice(emitted));
       },
     );
   }

@@ -116,10 +116,15 @@ class URLSearchParams {
   }
 
   forEach(visit: (value: string, name: string, all: URLSearchParams) => void, self?: unknown) {
-    for (const [name, value] of this) visit.call(self, value, name, this);
+    for (const [name, value] of this.#entries()) visit.call(self, value, name, this);
   }
 
-  *entries(): Generator<Pair> {
+  entries(): Generator<Pair> {
+    return this.#entries();
+  }
+
+  /** A subclass may build its `entries` on `keys`, so no method calls a public one. */
+  *#entries(): Generator<Pair> {
     for (let index = 0; index < this.#pairs.length; index += 1) {
       const [name, value] = this.#pairs[index] as Pair;
       yield [name, value];
@@ -127,15 +132,15 @@ class URLSearchParams {
   }
 
   *keys(): Generator<string> {
-    for (const [name] of this.entries()) yield name;
+    for (const [name] of this.#entries()) yield name;
   }
 
   *values(): Generator<string> {
-    for (const [, value] of this.entries()) yield value;
+    for (const [, value] of this.#entries()) yield value;
   }
 
   [Symbol.iterator](): Generator<Pair> {
-    return this.entries();
+    return this.#entries();
   }
 
   toString(): string {

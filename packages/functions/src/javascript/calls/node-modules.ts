@@ -22,7 +22,16 @@ const NAMES = [
   'zlib',
 ] as const;
 
-const nodeModules = [...NAMES, 'assert/strict', 'path/posix', 'stream/consumers', 'stream/promises', 'stream/web', 'timers/promises', 'util/types'] as const;
+const nodeModules = [
+  ...NAMES,
+  'assert/strict',
+  'path/posix',
+  'stream/consumers',
+  'stream/promises',
+  'stream/web',
+  'timers/promises',
+  'util/types',
+] as const;
 export type NodeModule = (typeof nodeModules)[number];
 
 /** The module that a specifier means, with or without `node:`. */
@@ -33,5 +42,4 @@ export const FILES = "There are no files here. Keep it in a key: cloud.get('temp
 
 /** Advice for an author who imports another of Node's modules. */
 export const insteadOfModule = (specifier: string): string =>
-  /^(?:node:)?fs\b/u.test(specifier) ? FILES :
-  `Of Node's modules there are ${NAMES.join(', ')}.`;
+  /^(?:node:)?fs\b/u.test(specifier) ? FILES : `Of Node's modules there are ${NAMES.join(', ')}.`;

@@ -65,7 +65,10 @@ const modules: ReadonlyMap<string, readonly string[]> = new Map([
 
 export const webGlobals: readonly string[] = [...modules.values()].flat();
 
-const patterns = [...modules].map(
+/** This module corrects methods, and defines no global. */
+const CORRECTION = ['./web-bytes.ts', ['toBase64', 'toHex']] as const;
+
+const patterns = [...modules, CORRECTION].map(
   ([specifier, names]) => [specifier, new RegExp(`\\b(?:${names.join('|')})\\b`, 'u')] as const,
 );
 

@@ -275,9 +275,6 @@ describe('imports', () => {
     ).toEqual([]);
     const source =
       'import { z } from "zod"; export const handler = (e, cloud) => [z, process, module, cloud.gett]';
-    expect(messages(source)).toEqual([
-      'module is not defined',
-      'cloud has no gett',
-    ]);
+    expect(messages(source)).toEqual(['module is not defined', 'cloud has no gett']);
   });
 });

@@ -44,13 +44,15 @@ test.each([
   [`name: 'Ed25519'`, 'sign', 'verify'],
   [`name: 'ECDH', namedCurve: 'P-256'`, 'deriveBits', ''],
   [`name: 'X25519'`, 'deriveBits', ''],
-])('[HOST19] keys and their results pass between Node and a function: %s', async (members, own, other) => {
-  const start = `const how = { ${members} }, own = '${own}', usages = ['${other}'].filter(Boolean);`;
-  const make = `${start} const { publicKey, privateKey } = await subtle.generateKey(how, true, [own, ...usages]);
+])(
+  '[HOST19] keys and their results pass between Node and a function: %s',
+  async (members, own, other) => {
+    const start = `const how = { ${members} }, own = '${own}', usages = ['${other}'].filter(Boolean);`;
+    const make = `${start} const { publicKey, privateKey } = await subtle.generateKey(how, true, [own, ...usages]);
     const made = own === 'sign' ? subtle.sign(how, privateKey, data) : own === 'decrypt' ? subtle.encrypt(how, publicKey, data)
       : subtle.deriveBits({ ...how, public: publicKey }, privateKey, 125);
     return [await subtle.exportKey('spki', publicKey), await subtle.exportKey('pkcs8', privateKey), await made].map(list)`;
-  const use = `${start} const [spki, pkcs8, made] = given.map((bytes) => Uint8Array.from(bytes));
+    const use = `${start} const [spki, pkcs8, made] = given.map((bytes) => Uint8Array.from(bytes));
     const publicKey = await subtle.importKey('spki', spki, how, true, usages);
     const jwk = await subtle.exportKey('jwk', await subtle.importKey('pkcs8', pkcs8, how, true, [own]));
     const privateKey = await subtle.importKey('jwk', jwk, how, false, [own]);
@@ -60,20 +62,36 @@ test.each([
       : own === 'decrypt' ? list(await subtle.decrypt(how, privateKey, made)).join() === data.join()
       : list(await subtle.deriveBits({ ...how, public: publicKey }, privateKey, 125)).join() === made.join();
     return { isRight, jwk, raw, keys: [publicKey, privateKey].map(shown) }`;
-  for (const given of [await inIsolate(make), await inNode(make)]) {
-    const expected = await inNode(use, given);
-    expect(expected).toMatchObject({ isRight: true });
-    expect(await inIsolate(use, given)).toEqual(expected);
-  }
-});
+    for (const given of [await inIsolate(make), await inNode(make)]) {
+      const expected = await inNode(use, given);
+      expect(expected).toMatchObject({ isRight: true });
+      expect(await inIsolate(use, given)).toEqual(expected);
+    }
+  },
+);
 
 test.each([
-  [`subtle.deriveBits({ name: 'PBKDF2', hash: 'SHA-512', salt: iv, iterations: 2e9 }, await secret('PBKDF2', 'deriveBits'), 256)`, 'of its timeoutMs left'],
-  [`subtle.deriveBits({ name: 'PBKDF2', hash: 'SHA-1', salt: iv, iterations: 1 }, await secret('PBKDF2', 'deriveBits'), 2 ** 31)`, 'memoryMb is 16'],
-  [`subtle.generateKey({ name: 'HMAC', hash: 'SHA-1', length: 2 ** 31 }, true, ['sign'])`, 'memoryMb is 16'],
-  [`subtle.generateKey({ name: 'RSA-PSS', hash: 'SHA-1', ${RSA}, modulusLength: 8192 }, true, ['sign'])`, 'of its timeoutMs left'],
-  [`(async () => { const packed = await new Response(new Blob([new Uint8Array(2 ** 20)]).stream().pipeThrough(new CompressionStream('gzip'))).bytes();
-    return new Response(new Blob(Array(20).fill(packed)).stream().pipeThrough(new DecompressionStream('gzip'))).bytes() })()`, 'larger than 16777216 bytes'],
+  [
+    `subtle.deriveBits({ name: 'PBKDF2', hash: 'SHA-512', salt: iv, iterations: 2e9 }, await secret('PBKDF2', 'deriveBits'), 256)`,
+    'of its timeoutMs left',
+  ],
+  [
+    `subtle.deriveBits({ name: 'PBKDF2', hash: 'SHA-1', salt: iv, iterations: 1 }, await secret('PBKDF2', 'deriveBits'), 2 ** 31)`,
+    'memoryMb is 16',
+  ],
+  [
+    `subtle.generateKey({ name: 'HMAC', hash: 'SHA-1', length: 2 ** 31 }, true, ['sign'])`,
+    'memoryMb is 16',
+  ],
+  [
+    `subtle.generateKey({ name: 'RSA-PSS', hash: 'SHA-1', ${RSA}, modulusLength: 8192 }, true, ['sign'])`,
+    'of its timeoutMs left',
+  ],
+  [
+    `(async () => { const packed = await new Response(new Blob([new Uint8Array(2 ** 20)]).stream().pipeThrough(new CompressionStream('gzip'))).bytes();
+    return new Response(new Blob(Array(20).fill(packed)).stream().pipeThrough(new DecompressionStream('gzip'))).bytes() })()`,
+    'larger than 16777216 bytes',
+  ],
 ])('[HOST20] work beyond the limits of the call is refused: %s', async (work, words) => {
   expect(await inIsolate(`return ${work}.catch((error) => error.message)`)).toContain(words);
 });

@@ -99,6 +99,12 @@ test('[HOST5] a global exists before a module that names it runs, and in no othe
   expect(await stage.result(names)).toEqual(['a:b', 'undefined']);
 });
 
+test('a view is encoded from its own start', async () => {
+  const body = `const view = Uint8Array.from({ length: 99 }, (_, n) => n).subarray(97);
+    return [view.toHex(), view.toBase64(), view]`;
+  expect(await run(openStage(), body)).toEqual(['6162', 'YWI=', { $bytes: 'YWI=' }]);
+});
+
 test('[HOST6] timers that are left when the function returns are dropped', async () => {
   const stage = openStage();
   const replies = new PendingReplies();

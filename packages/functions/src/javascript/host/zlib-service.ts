@@ -38,7 +38,11 @@ export function convertWithZlib(
   given: Options = {},
 ): Uint8Array {
   // A list may name one chunk many times.
-  needMemory(allowance, 'The input', chunks.reduce((sum, { length }) => sum + length, 0));
+  needMemory(
+    allowance,
+    'The input',
+    chunks.reduce((sum, { length }) => sum + length, 0),
+  );
   const bytes = Buffer.concat(chunks);
   const { level, memLevel, strategy, windowBits, dictionary, finishFlush, params = {} } = given;
   const options = { level, memLevel, strategy, windowBits, dictionary, finishFlush };

@@ -56,7 +56,10 @@ function javascriptOf({ isUnexported }: FoundEntry, { javascript, program }: Sou
 }
 
 /** Only such a function gets an empty `env`, since one that has none starts a little sooner. */
-function namesProcess({ javascript, program }: SourceModule, files: FunctionSource['files']): boolean {
+function namesProcess(
+  { javascript, program }: SourceModule,
+  files: FunctionSource['files'],
+): boolean {
   if (Object.values(files ?? {}).some((text) => /\bprocess\b/u.test(text))) return true;
   if (!javascript.includes('process')) return false;
   return (

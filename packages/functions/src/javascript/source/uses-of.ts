@@ -44,13 +44,18 @@ function namesTakenBy(node: AnyNode, names: Names): Import['names'] {
     return name === undefined ? [] : [{ name, node: key }];
   };
   if (node.type === 'ImportDeclaration')
-    return node.specifiers.flatMap((one) => (one.type === 'ImportSpecifier' ? named(one.imported) : []));
-  if (node.type === 'ExportNamedDeclaration') return node.specifiers.flatMap(({ local }) => named(local));
+    return node.specifiers.flatMap((one) =>
+      one.type === 'ImportSpecifier' ? named(one.imported) : [],
+    );
+  if (node.type === 'ExportNamedDeclaration')
+    return node.specifiers.flatMap(({ local }) => named(local));
   const parent = names.parentOf(node);
   if (parent?.type !== 'VariableDeclarator' || parent.id.type !== 'ObjectPattern') return [];
   // A name with a default value may be missing.
   return parent.id.properties.flatMap((one) =>
-    one.type === 'Property' && !one.computed && one.value.type !== 'AssignmentPattern' ? named(one.key) : [],
+    one.type === 'Property' && !one.computed && one.value.type !== 'AssignmentPattern'
+      ? named(one.key)
+      : [],
   );
 }
 
@@ -80,7 +85,13 @@ export function usesOf({ program }: SourceModule): Uses {
     const literal = isRequire ? node.arguments[0] : 'source' in node ? node.source : undefined;
     const specifier = isRequire ? textOf(node.arguments[0]) : importedBy(node);
     if (literal && specifier !== undefined)
-      imports.push({ specifier, node: literal, isRequire, names: namesTakenBy(node, names), reached: reachOf(node, names) });
+      imports.push({
+        specifier,
+        node: literal,
+        isRequire,
+        names: namesTakenBy(node, names),
+        reached: reachOf(node, names),
+      });
   }
   return { imports, namesBuffer, processAt: free('process').map(({ start }) => start) };
 }

@@ -171,10 +171,10 @@ interface LambdaContext {
   readonly cloud: Cloud;
 }
 
-// The web's globals come from "WebWorker" in tsconfig.json. A function has those for timers, text, URLs,
-// events, `crypto`, `console` and `fetch`, without streams. Of Node's it has the following.
+// The web's globals come from "WebWorker" in tsconfig.json. A function has those of the minimum common
+// API: timers, text, URLs, events, streams, `crypto`, `console` and `fetch`. Of Node's it has the following.
 
-/** Exists only in a function that has `env` in stormglass.json. A secret is its placeholder. */
+/** Has the `env` of stormglass.json. A secret is its placeholder. */
 declare var process: { readonly env: Record<string, string | undefined> };
 declare var Buffer: any;
 declare function setImmediate(callback: () => void): number;
@@ -188,13 +188,33 @@ declare module 'crypto';
 declare module 'node:crypto';
 declare module 'events';
 declare module 'node:events';
+declare module 'http';
+declare module 'node:http';
+declare module 'https';
+declare module 'node:https';
 declare module 'path';
 declare module 'node:path';
+declare module 'process';
+declare module 'node:process';
 declare module 'querystring';
 declare module 'node:querystring';
+declare module 'stream';
+declare module 'node:stream';
+declare module 'stream/consumers';
+declare module 'node:stream/consumers';
+declare module 'stream/promises';
+declare module 'node:stream/promises';
+declare module 'stream/web';
+declare module 'node:stream/web';
 declare module 'string_decoder';
 declare module 'node:string_decoder';
+declare module 'timers';
+declare module 'node:timers';
+declare module 'timers/promises';
+declare module 'node:timers/promises';
 declare module 'url';
 declare module 'node:url';
 declare module 'util';
 declare module 'node:util';
+declare module 'zlib';
+declare module 'node:zlib';

@@ -37,7 +37,11 @@ class Cipher {
   update(data: Data, from?: BufferEncoding, to?: BufferEncoding | 'buffer'): Buffer | string {
     const bytes = this.#run('update', bytesOf(data, from));
     const [before, last] = [this.#steps.at(-2), this.#steps.at(-1)];
-    if (before?.[0] === 'update' && before[1] instanceof Uint8Array && last?.[1] instanceof Uint8Array) {
+    if (
+      before?.[0] === 'update' &&
+      before[1] instanceof Uint8Array &&
+      last?.[1] instanceof Uint8Array
+    ) {
       before[1] = bytesOf(Buffer.concat([before[1], last[1]]));
       this.#steps.pop();
     }
@@ -63,7 +67,12 @@ class Cipher {
 
   #run(...step: Step): Buffer {
     const steps = [...this.#steps, step];
-    const bytes = compute<Uint8Array | undefined>('cipher', this.#isDecipher, this.#settings, steps);
+    const bytes = compute<Uint8Array | undefined>(
+      'cipher',
+      this.#isDecipher,
+      this.#settings,
+      steps,
+    );
     this.#steps.push(step);
     return Buffer.from(bytes ?? new Uint8Array());
   }

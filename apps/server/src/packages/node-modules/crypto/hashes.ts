@@ -68,5 +68,8 @@ export class Hash {
 
 export const createHash = (name: string): Hash => new Hash(algorithmOf(name).create());
 
-export const createHmac = (name: string, key: KeyLike, options?: { encoding?: BufferEncoding }): Hash =>
-  new Hash(hmac.create(algorithmOf(name), checked(secretOf(key, options?.encoding))));
+export const createHmac = (
+  name: string,
+  key: KeyLike,
+  options?: { encoding?: BufferEncoding },
+): Hash => new Hash(hmac.create(algorithmOf(name), checked(secretOf(key, options?.encoding))));

@@ -84,7 +84,10 @@ export class ECDH {
 
   computeSecret(other: Data, from?: BufferEncoding, to?: BufferEncoding): Buffer | string {
     const { privateKey } = this.#own();
-    return encoded(compute<Exchange>('ecdh', this.#curve, privateKey, bytesOf(other, from)).secret, to);
+    return encoded(
+      compute<Exchange>('ecdh', this.#curve, privateKey, bytesOf(other, from)).secret,
+      to,
+    );
   }
 
   #own(): Exchange {

@@ -66,7 +66,8 @@ export class KeyObject {
   }
 
   export(options?: Options): unknown {
-    if (this.type === 'secret' && options?.['format'] !== 'jwk') return Buffer.from(this.#key.bytes);
+    if (this.type === 'secret' && options?.['format'] !== 'jwk')
+      return Buffer.from(this.#key.bytes);
     const written = compute('writeKey', this.#key, plain(options));
     return written instanceof Uint8Array ? Buffer.from(written) : written;
   }

@@ -19,7 +19,13 @@ export interface RequestOptions {
 }
 
 /** `fetch` sets these itself. */
-const OF_TRANSFER = new Set(['connection', 'content-length', 'expect', 'host', 'transfer-encoding']);
+const OF_TRANSFER = new Set([
+  'connection',
+  'content-length',
+  'expect',
+  'host',
+  'transfer-encoding',
+]);
 
 /** Text stays text, so that the server can fill in secrets. A blob adds no type. */
 function bodyOf(chunks: readonly Uint8Array[]): Blob | null {
@@ -33,7 +39,13 @@ function bodyOf(chunks: readonly Uint8Array[]): Blob | null {
 function socketOf(): object {
   const socket = new stream.PassThrough();
   const tune = (): object => socket;
-  const tunings = { setTimeout: tune, setNoDelay: tune, setKeepAlive: tune, ref: tune, unref: tune };
+  const tunings = {
+    setTimeout: tune,
+    setNoDelay: tune,
+    setKeepAlive: tune,
+    ref: tune,
+    unref: tune,
+  };
   return Object.assign(socket, tunings, { connecting: false });
 }
 
@@ -91,7 +103,8 @@ export class ClientRequest extends OutgoingMessage {
   setTimeout(delayMs: number, listener?: () => void): this {
     clearTimeout(this.#timer);
     if (listener !== undefined) this.once('timeout', listener);
-    if (delayMs > 0 && !this.#isAnswered) this.#timer = setTimeout(() => this.emit('timeout'), delayMs);
+    if (delayMs > 0 && !this.#isAnswered)
+      this.#timer = setTimeout(() => this.emit('timeout'), delayMs);
     return this;
   }
 
@@ -129,7 +142,9 @@ export class ClientRequest extends OutgoingMessage {
   async #send(): Promise<IncomingMessage> {
     const headers = Object.entries(this.getHeaders())
       .filter(([name]) => !OF_TRANSFER.has(name))
-      .flatMap(([name, value]) => [value].flat().map((one): [string, string] => [name, String(one)]));
+      .flatMap(([name, value]) =>
+        [value].flat().map((one): [string, string] => [name, String(one)]),
+      );
     const response = await fetch(this.#origin + this.path.replace(/^(?!\/)/u, '/'), {
       method: this.method,
       headers,

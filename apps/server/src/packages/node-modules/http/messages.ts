@@ -125,7 +125,9 @@ export class ServerResponse extends OutgoingMessage {
   writeHead(status: number, reason?: string | HeaderList, headers?: HeaderList): this {
     this.statusCode = status;
     this.statusMessage =
-      typeof reason === 'string' ? reason : (this.statusMessage ?? Reflect.get(STATUS_CODES, status));
+      typeof reason === 'string'
+        ? reason
+        : (this.statusMessage ?? Reflect.get(STATUS_CODES, status));
     setHeaders(this, typeof reason === 'string' ? headers : (reason ?? headers));
     this.headersSent = true;
     return this;

@@ -31,7 +31,9 @@ function checkKind(type: string | undefined, modulusLength = 0): void {
   if (!PAIR_TYPES.has(type ?? ''))
     throw new TypeError(`The types of keys are ${[...PAIR_TYPES].join(', ')}; this is ${type}.`);
   if (modulusLength > MODULUS_BITS_MAX)
-    throw new RangeError(`An RSA key may have ${MODULUS_BITS_MAX} bits; this has ${modulusLength}.`);
+    throw new RangeError(
+      `An RSA key may have ${MODULUS_BITS_MAX} bits; this has ${modulusLength}.`,
+    );
 }
 
 function checked(key: KeyObject): KeyObject {

@@ -87,7 +87,11 @@ export function numberIn(parameters: AlgorithmInput, member: string, max = 2 ** 
   throw new TypeError(`\`${member}\` of the algorithm is a number from 0 to ${max}.`);
 }
 
-export function bytesIn(parameters: AlgorithmInput, member: string, isOptional = false): Uint8Array {
+export function bytesIn(
+  parameters: AlgorithmInput,
+  member: string,
+  isOptional = false,
+): Uint8Array {
   if (isOptional && parameters[member] === undefined) return new Uint8Array();
   const bytes = required(parameters, member);
   if (bytes instanceof Uint8Array) return bytes;

@@ -60,7 +60,10 @@ function gcm(iv: Uint8Array, added: Uint8Array, tagBits: number, task: Task): Bu
   }
   const decipher = createDecipheriv(name, key.bytes, iv, options).setAAD(added);
   decipher.setAuthTag(data.subarray(-options.authTagLength));
-  return Buffer.concat([decipher.update(data.subarray(0, -options.authTagLength)), decipher.final()]);
+  return Buffer.concat([
+    decipher.update(data.subarray(0, -options.authTagLength)),
+    decipher.final(),
+  ]);
 }
 
 /** Reads the parameters, whose faults come before those of the key. */

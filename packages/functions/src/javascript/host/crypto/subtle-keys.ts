@@ -71,7 +71,8 @@ function webKeyOf(key: KeyObject, parameters: AlgorithmInput, rights: Rights): W
 export function lengthOf(parameters: AlgorithmInput): number | null {
   const { keyType, name } = algorithmOf(parameters);
   if (keyType === 'password') return null;
-  if (!SECRET_TYPES.has(keyType)) refuse('NotSupportedError', `A key for ${name} is no secret key.`);
+  if (!SECRET_TYPES.has(keyType))
+    refuse('NotSupportedError', `A key for ${name} is no secret key.`);
   if (keyType === 'hmac' && parameters['length'] === undefined)
     return /^SHA-(?:1|256)$/u.test(hashIn(parameters)) ? 512 : 1_024;
   const length = numberIn(parameters, 'length');
@@ -93,7 +94,11 @@ function pairOptionsOf({ keyType }: Algorithm, parameters: AlgorithmInput): Pair
 }
 
 /** One secret key, or a public and a private one. */
-export function generateKey(allowance: Allowance, parameters: AlgorithmInput, rights: Rights): WebKey[] {
+export function generateKey(
+  allowance: Allowance,
+  parameters: AlgorithmInput,
+  rights: Rights,
+): WebKey[] {
   const known = algorithmOf(parameters);
   if (known.keyType === 'password')
     refuse('NotSupportedError', `A key for ${known.name} can only be imported.`);
@@ -156,7 +161,11 @@ function readJwk({ keyType }: Algorithm, key: JsonWebKey): KeyObject {
   return made;
 }
 
-function readRaw({ keyType, name }: Algorithm, parameters: AlgorithmInput, bytes: Buffer): KeyObject {
+function readRaw(
+  { keyType, name }: Algorithm,
+  parameters: AlgorithmInput,
+  bytes: Buffer,
+): KeyObject {
   if (SECRET_TYPES.has(keyType)) return createSecretKey(bytes);
   if (keyType !== 'ec') return readJwk({ keyType, name, usages: [] }, okpOf(name, bytes));
   const whole = ECDH.convertKey(bytes, curveOf(parameters), undefined, undefined, 'uncompressed');
@@ -184,7 +193,11 @@ export interface KeyData {
   readonly data: Uint8Array | JsonWebKey;
 }
 
-export function importKey({ format, data }: KeyData, parameters: AlgorithmInput, rights: Rights): WebKey {
+export function importKey(
+  { format, data }: KeyData,
+  parameters: AlgorithmInput,
+  rights: Rights,
+): WebKey {
   const known = algorithmOf(parameters);
   checkRequest(known, parameters, rights.usages);
   checkFormat(known, format);

@@ -100,7 +100,9 @@ function stretcherOf(allowance: Allowance, name: string, parameters: AlgorithmIn
   const iterations = numberIn(parameters, 'iterations');
   if (iterations === 0) refuse('OperationError', 'PBKDF2 needs at least one iteration.');
   return (bytes: Uint8Array, length: number) =>
-    length === 0 ? new Uint8Array() : pbkdf2(allowance, [bytes, salt], { iterations, length, digest });
+    length === 0
+      ? new Uint8Array()
+      : pbkdf2(allowance, [bytes, salt], { iterations, length, digest });
 }
 
 function deriveBits(allowance: Allowance, derivation: Derivation, bits: number | null): Uint8Array {
