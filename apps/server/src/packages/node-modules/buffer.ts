@@ -29,13 +29,13 @@ Reflect.set(Bytes.prototype, 'toString', function (this: unknown, ...values: rea
   return text.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 });
 
-const fromText: (...values: readonly unknown[]) => Uint8Array = Reflect.get(Bytes, 'from');
+const bytesFrom = Bytes.from.bind(Bytes);
 Reflect.set(Bytes, 'from', (...values: readonly unknown[]) => {
   const [text, encoding] = values;
   // As hexadecimal, the placeholder of a secret would silently be an empty key. The host refuses it.
   if (encoding === 'hex' && typeof text === 'string' && text.startsWith('secret-'))
     Reflect.get(globalThis, Symbol.for('stormglass.askHost'))?.('crypto', 'node.check', text);
-  return fromText.apply(Bytes, [...values]);
+  return Reflect.apply(bytesFrom, undefined, values);
 });
 
 /** V8's limit on 64-bit machines. */

@@ -24,3 +24,15 @@ declare module 'readable-stream' {
   const library: typeof stream & { readonly Stream: typeof stream };
   export default library;
 }
+
+declare module 'unenv/node/internal/http/constants' {
+  export { METHODS, STATUS_CODES } from 'node:http';
+}
+
+declare module 'unenv/node/internal/util/mime' {
+  export { MIMEParams, MIMEType } from 'node:util';
+}
+
+declare module 'unenv/node/internal/zlib/constants' {
+  export const Z_FINISH: number;
+}

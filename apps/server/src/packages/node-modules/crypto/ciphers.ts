@@ -7,7 +7,7 @@ import { compute, type KeyLike, plain, secretOf } from './keys.ts';
 
 type Step = [method: string, ...values: unknown[]];
 
-class Cipher {
+export class Cipher {
   readonly #isDecipher: boolean;
   readonly #settings: readonly unknown[];
   readonly #steps: Step[] = [];
