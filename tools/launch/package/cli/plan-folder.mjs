@@ -9,7 +9,6 @@ import {
   MANIFEST_FILE,
   SETTINGS_FILE,
 } from './folder-layout.mjs';
-import { readDependencies } from './read-folder.mjs';
 import { readSettings } from './settings.mjs';
 
 /**
@@ -27,6 +26,7 @@ import { readSettings } from './settings.mjs';
  * @property {string} [form]
  * @property {Record<string, string>} [packages]
  * @property {Record<string, string>} [files]
+ * @property {object} [project]
  * @typedef {object} Bundle
  * @property {BundledFunction[]} functions
  * @property {{ name: string }[]} dags
@@ -184,6 +184,7 @@ export function planFolder(reader, { functions, dags, triggers }, environment) {
     env,
     needs,
     packages = {},
+    project = {},
     ...how
   } of functions) {
     const entry = entries.get(name) ?? '';
@@ -191,6 +192,9 @@ export function planFolder(reader, { functions, dags, triggers }, environment) {
     const ownEnv = Object.entries(env ?? {}).filter(
       ([one, value]) => !isDeepStrictEqual(shared[one], value),
     );
+    // Where the function is already, the folder's own files say what its imports mean.
+    const isAtHome =
+      reader.kindOf(entry) === 'file' && settings.get(name)?.['project'] === undefined;
     const own = {
       main: functionAt(entry) === name ? undefined : entry,
       timeoutMs: timeoutMs === DEFAULTS.timeoutMs ? undefined : timeoutMs,
@@ -204,6 +208,7 @@ export function planFolder(reader, { functions, dags, triggers }, environment) {
       export: how.export,
       form: how.form,
       packages: others.length === 0 ? undefined : sortedTable(others),
+      project: isAtHome || Object.keys(project).length === 0 ? undefined : project,
     };
     if (Object.values(own).every((value) => value === undefined)) settings.delete(name);
     else settings.set(name, own);
@@ -214,7 +219,10 @@ export function planFolder(reader, { functions, dags, triggers }, environment) {
     files.set(SETTINGS_FILE, jsonFile({ ...reader.object(SETTINGS_FILE), functions: planned }));
   if (versions.size > 0) {
     const manifest = reader.kindOf(MANIFEST_FILE) === 'file' && reader.object(MANIFEST_FILE);
-    const dependencies = { ...readDependencies(reader), ...Object.fromEntries(versions) };
+    const dependencies = {
+      ...reader.objectAt(MANIFEST_FILE, ['dependencies']),
+      ...Object.fromEntries(versions),
+    };
     const sorted = sortedTable(Object.entries(dependencies));
     files.set(
       MANIFEST_FILE,

@@ -95,7 +95,7 @@ test('import and require each get their build, peers are shared, and the rest is
   const { result, artifact } = await run(`import { kind, own } from '@acme/dual';
     import * as plugin from 'plugin';
     export const main = async () => [kind, require('@acme/dual').kind, (await import('@acme/dual/sub')).default,
-      own === plugin.own, typeof process, (function () { return typeof this })()]`);
+      own === plugin.own, typeof process.browser, (function () { return typeof this })()]`);
   expect(result).toEqual(['esm', 'cjs', 'sub', true, 'undefined', 'object']);
   expect(artifact?.packageBytes['@acme/dual']).toBeGreaterThan(20);
   expect(artifact?.code.length).toBeLessThan(5_000);

@@ -2,7 +2,7 @@
  * The names that Node's modules have in an artifact. A test compares them with the modules themselves.
  */
 import type { Failure } from '@stormglass/core';
-import { type NodeModule, nodeModuleOf } from '../calls/node-modules.ts';
+import type { NodeModule } from '../calls/node-modules.ts';
 import { placeOf } from '../source/parse-module.ts';
 import type { Import } from '../source/uses-of.ts';
 
@@ -72,13 +72,11 @@ export const NODE_EXPORTS: Readonly<Record<NodeModule, readonly string[]>> = {
   timers: names('clearImmediate clearInterval clearTimeout setImmediate setInterval setTimeout'),
 };
 
-/** The first of these names that one of Node's modules lacks here, with its place. */
+/** The first of these names that the module lacks here, with its place. */
 export function lackingName(
-  specifier: string,
+  module: NodeModule,
   taken: Import['names'],
 ): Pick<Failure, 'detail' | 'line' | 'column'> | undefined {
-  const module = nodeModuleOf(specifier);
-  if (module === undefined) return undefined;
   const known = NODE_EXPORTS[module];
   const lacking = taken.find(({ name }) => name !== 'default' && !known.includes(name));
   if (lacking === undefined) return undefined;
