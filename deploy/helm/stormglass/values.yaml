@@ -33,7 +33,7 @@ autoscaling:
 # The labels of these machines, for functions that need them, such as [gpu].
 machineLabels: []
 
-# Further settings of each machine, such as WORKERS or OTEL_EXPORTER_OTLP_ENDPOINT.
+# Further settings of each machine, such as WORKERS, TRUSTED_PROXIES or OTEL_EXPORTER_OTLP_ENDPOINT.
 env: {}
 
 service:

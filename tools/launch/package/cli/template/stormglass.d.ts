@@ -167,8 +167,33 @@ interface LambdaContext {
   /** The id of the run. */
   readonly awsRequestId: string;
   readonly memoryLimitInMB: string;
+  readonly invokedFunctionArn: string;
+  readonly logGroupName: string;
+  readonly logStreamName: string;
   getRemainingTimeInMillis(): number;
   readonly cloud: Cloud;
+}
+
+/** The third parameter of `fetch` in `export default { fetch }`. */
+interface FetchContext {
+  /** The response is sent when the promise has settled. */
+  waitUntil(promise: Promise<unknown>): void;
+  readonly cloud: Cloud;
+}
+
+/** The value of a port called `request`, at an HTTP endpoint. */
+interface EndpointRequest<Body = unknown> {
+  readonly method: string;
+  /** Still percent-encoded. */
+  readonly path: string;
+  readonly params: Readonly<Record<string, string>>;
+  readonly query: Readonly<Record<string, string | string[] | undefined>>;
+  /** By lower-case name. */
+  readonly headers: Readonly<Record<string, string | undefined>>;
+  /** Parsed JSON, a form's fields, other text, bytes, or `null` if it is empty. */
+  readonly body: Body;
+  /** A UTF-8 body as it came. */
+  readonly text?: string;
 }
 
 // The web's globals come from "WebWorker" in tsconfig.json. A function has those for timers, text, URLs,

@@ -1,0 +1,173 @@
+/**
+ * Deploys a function of each form, calls it in every way, and fills the table of docs/other-platforms.md.
+ * With `--update-snapshots` it rewrites that table.
+ */
+import { readFileSync, writeFileSync } from 'node:fs';
+import * as sdk from '@stormglass/client';
+import { ApiDriver } from '../api-driver.ts';
+import { startCommand, writeFiles } from '../command-process.ts';
+import { expect, test } from '../contract-fixture.ts';
+
+const PAGE = new URL('../../docs/other-platforms.md', import.meta.url);
+const HEAD =
+  '| Platform | `form` | A function that returns what it is sent | URL | Schedule | Invocation | DAG |';
+
+const SAMPLES: readonly (readonly [platform: string, source: string])[] = [
+  [
+    'Hono, Workers, Deno, Bun',
+    'export default { fetch: (request, env, context) => new Response(request.body) }',
+  ],
+  ['Lambda', 'export const anyName = async (event, context) => event.body ?? event'],
+  [
+    'Lambda, REST API',
+    'exports.handler = (event, context, done) => done(null, event.httpMethod ? event.body : event)',
+  ],
+  ['OpenWhisk', 'function main({ name }) { return { name } }'],
+  ['Google', 'exports.echo = (req, res) => res.json(req.body)'],
+  [
+    'Google',
+    "import { http } from '@google-cloud/functions-framework'; http('echo', (req, res) => res.send(req.body))",
+  ],
+  [
+    'Azure, model 3',
+    'module.exports = async (context, req) => { context.res = { body: req.body } }',
+  ],
+  [
+    'Azure, model 4',
+    "require('@azure/functions').app.post('echo', async (request) => ({ body: await request.text() }))",
+  ],
+  [
+    'OpenFaaS',
+    'module.exports = async (event, context) => context.status(200).succeed(event.body)',
+  ],
+  ['Knative', 'export const handle = async (context, body) => ({ body })'],
+];
+
+const endpoint = (name: string, path = `/${name}`) => ({
+  function: name,
+  http: { method: 'ANY', path, auth: 'none' },
+});
+
+const FOLDER: Record<string, string | object> = {
+  'functions/person.js': "export default () => ({ name: 'Ada' })",
+  'functions/app.js': `export default { fetch(request, env, { cloud, waitUntil }) {
+    waitUntil(cloud.sleep(5).then(() => cloud.put('seen', env.SHOP)));
+    return new Response(new URL(request.url).pathname);
+  } }`,
+  'triggers/app.json': endpoint('app', '/app/{rest+}'),
+  'functions/aws.js': `export const other = (e) => 1;
+    export const show = (e) => e.body && [e.body, e.isBase64Encoded, e.requestContext.http.sourceIp];`,
+  'triggers/aws.json': endpoint('aws'),
+  'functions/vague.js': 'export default (event, context) => 1',
+  'triggers/vague.json': endpoint('vague'),
+  'stormglass.json': {
+    functions: { app: { env: { SHOP: 'tea' } }, aws: { export: 'show', form: 'lambda' } },
+  },
+};
+
+const portOf = (platform: string): string => (platform === 'OpenWhisk' ? 'params' : 'event');
+
+for (const [at, [platform, source]] of SAMPLES.entries()) {
+  const name = `f${at}`;
+  FOLDER[`functions/${name}.js`] = source;
+  FOLDER[`triggers/${name}.json`] = endpoint(name);
+  FOLDER[`triggers/due-${name}.json`] = { function: name, schedule: { at: '2020-01-01T00:00Z' } };
+  FOLDER[`dags/to-${name}.json`] = {
+    nodes: [
+      { id: 'person', function: 'person' },
+      { id: name, function: name },
+    ],
+    edges: [{ from: 'person', to: name, parameter: portOf(platform) }],
+  };
+}
+
+const SENT = '{"name":"Ada"}';
+const textOf = (result: unknown): string =>
+  typeof result === 'string' ? result : JSON.stringify(result);
+
+async function rowOf(api: ApiDriver, url: string, at: number): Promise<string> {
+  const [[platform, source], name] = [SAMPLES[at]!, `f${at}`];
+  const init = { method: 'POST', headers: { 'content-type': 'application/json' }, body: SENT };
+  const answered = await (await fetch(`${url}/${name}`, init)).text();
+  const dueRuns = async () =>
+    (await sdk.unwrap(sdk.listInvocations(api.client, { trigger: `due-${name}` }))).invocations;
+  await expect.poll(dueRuns).toHaveLength(1);
+  const due = await api.awaitInvocation((await dueRuns())[0]!.invocation);
+  const invoked = await api.invokeFunction(name, { [portOf(platform)]: JSON.parse(SENT) });
+  const inDag = await api.invokeDag(`to-${name}`, {});
+  const outcomes = [
+    answered === SENT,
+    due.status === 'succeeded',
+    textOf(invoked.result) === SENT,
+    textOf(inDag.result) === SENT,
+  ];
+  const { runsAs } = await sdk.unwrap(sdk.getFunction(api.client, name));
+  const cells = [
+    platform,
+    `\`${runsAs}\``,
+    `\`${source}\``,
+    ...outcomes.map((one) => (one ? 'yes' : 'no')),
+  ];
+  return `| ${cells.join(' | ')} |`;
+}
+
+test.use({ serverEnv: { TRUSTED_PROXIES: '127.0.0.0/8', WORKERS: '1' } });
+
+test('the functions of other platforms run unchanged', async ({ ownServer }) => {
+  const api = new ApiDriver(ownServer.url);
+  const folder = test.info().outputPath('folder');
+  writeFiles(folder, FOLDER);
+  const run = (...args: string[]) => startCommand(args, { STORMGLASS_URL: ownServer.url }).ended;
+  const deployed = await run('deploy', folder);
+  expect(deployed.code, deployed.stderr).toBe(0);
+  expect(deployed.stderr).toMatch(/vague needs a value for its port context.* forms are .*google/u);
+  const url = new URL((await sdk.unwrap(sdk.getTrigger(api.client, 'aws'))).url!).origin;
+
+  await test.step('each form, called in each way', async () => {
+    const rows = await Promise.all(SAMPLES.map((_, at) => rowOf(api, url, at)));
+    const table = [HEAD, `${'|---'.repeat(7)}|`, ...rows, ''].join('\n');
+    const page = readFileSync(PAGE, 'utf8');
+    const shown = /^(?:\|.*\n)+/u.exec(page.slice(page.indexOf(HEAD)))?.[0] ?? '';
+    if (test.info().config.updateSnapshots === 'changed')
+      writeFileSync(
+        PAGE,
+        page.replace(shown, () => table),
+      );
+    else expect(shown).toBe(table);
+  });
+
+  await test.step('an app has all paths below its endpoint, its env and the state', async () => {
+    for (const path of ['/app', '/app/a/b'])
+      expect(await (await fetch(url + path)).text()).toBe(path);
+    expect((await api.key('seen')).value).toBe('tea');
+    expect((await fetch(`${url}/f0/below`)).status).toBe(200);
+    expect((await fetch(`${url}/f1/below`)).status).toBe(404);
+  });
+
+  await test.step('a handler gets what API Gateway gives it', async () => {
+    const headers = { 'x-forwarded-for': '192.0.2.1' };
+    const form = await fetch(`${url}/aws`, {
+      method: 'POST',
+      headers,
+      body: new URLSearchParams('a=1'),
+    });
+    expect(await form.json()).toEqual([btoa('a=1'), true, '192.0.2.1']);
+    const nothing = await fetch(`${url}/aws`);
+    expect([nothing.status, await nothing.text()]).toEqual([200, 'null']);
+  });
+
+  await test.step('an action takes any parameters by name', async () => {
+    expect((await api.invokeFunction('f3', { name: 'Ada', other: 1 })).result).toEqual({
+      name: 'Ada',
+    });
+  });
+
+  await test.step('an export keeps `export` and `form`', async () => {
+    const exported = test.info().outputPath('exported');
+    await run('export', exported);
+    expect(JSON.parse(readFileSync(`${exported}/stormglass.json`, 'utf8')).functions.aws).toEqual({
+      export: 'show',
+      form: 'lambda',
+    });
+  });
+});
