@@ -43,7 +43,7 @@ test('versions of a DAG are compared and restored', async ({ api, page, studio }
   await studio.expectResult(2);
 
   await api.putDag('total', chain('one', 'b'));
-  await page.goto('./');
+  await page.goto('./?find=total');
   await page.getByRole('button', { name: 'Delete total' }).click();
   await expect(page.getByRole('dialog')).toContainText('you can restore it');
   await page.getByRole('button', { name: 'Delete DAG' }).click();
@@ -74,7 +74,7 @@ test('versions follow a function renamed under an unsaved DAG', async ({ api, pa
   await page.getByLabel('New name').fill('scale');
   await studio.press('Enter');
   await expect(page.getByTestId('node-b')).toContainText('scale');
-  await expect(page.getByTestId('save-state')).toHaveText('Unsaved changes');
+  await expect(page.getByTestId('save-state')).toHaveText('Not published yet');
 
   await page.getByTestId('function-menu').click();
   await page.getByRole('menuitem', { name: 'Versions' }).click();

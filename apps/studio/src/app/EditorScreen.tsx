@@ -24,14 +24,13 @@ import { EditorBar } from './EditorBar.tsx';
 import { loadCommandPalette } from '../base/page/Tools.tsx';
 import { loadWorkbench, Workspace } from './workspace/Workspace.tsx';
 import { useCommandKeys } from '../base/ui/commands.ts';
-import { loadSaving, saveEverything } from './save-everything.ts';
+import { loadPublishing, publishDraft } from './load-saving.ts';
 import { redoWithNote, undoWithNote } from './undo-with-note.ts';
 import { useExampleArguments } from './example-arguments.ts';
 import { usePageTitle } from '../base/ui/use-page-title.ts';
 import { usePastRun } from './past/use-past-run.ts';
 import { DELETED_ADDRESS, dagAddress, listedRunAddress } from '../base/address/addresses.ts';
 import { usePresenting } from '../base/page/use-presenting.ts';
-import { loadPaste } from '../author/canvas/interactions/PasteTarget.tsx';
 import messageStyles from '../base/ui/Message.module.css';
 import styles from './workspace/Workspace.module.css';
 
@@ -54,7 +53,7 @@ const ClusterStrip = lazy(async () => {
 });
 
 const Saving = lazy(async () => {
-  const [{ Saving: component }] = await Promise.all([import('./Saving.tsx'), loadSaving()]);
+  const [{ Saving: component }] = await Promise.all([import('./Saving.tsx'), loadPublishing()]);
   return { default: component };
 });
 
@@ -85,12 +84,7 @@ function usePrefetchedEditor(): void {
 /** These are half of the editor's code, so they load only once a node or the library is approached. */
 function prefetchCodeEditor({ target }: Event): void {
   if (target instanceof Element && target.closest('.react-flow__node, #library-column') !== null)
-    void Promise.allSettled([
-      loadSelectionInspector(),
-      loadCodeEditor(),
-      loadWorkbench(),
-      loadPaste(),
-    ]);
+    void Promise.allSettled([loadSelectionInspector(), loadCodeEditor(), loadWorkbench()]);
 }
 
 interface NotOpenProps {
@@ -161,7 +155,7 @@ function Editor({ name }: { readonly name: string }) {
     // eslint-disable-next-line react/exhaustive-deps
   }, [backend, name]);
   useCommandKeys({
-    save: () => void saveEverything(backend),
+    save: () => void publishDraft(backend),
     undo: undoWithNote,
     redo: redoWithNote,
   });
@@ -206,7 +200,9 @@ export function EditorScreen({ name }: { readonly name: string }) {
     decision.requestedAs === name &&
     run !== undefined &&
     run.record.invocation === invocation &&
-    run.record.dag !== name
+    run.record.dag !== name &&
+    // The server does not hear of the rename of a DAG that is not published.
+    (isPast || run.record.dagVersion !== 0)
   ) {
     return <Redirect replace to={listedRunAddress(run.record) + location.search} />;
   }
