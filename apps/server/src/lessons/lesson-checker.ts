@@ -45,9 +45,9 @@ export class LessonChecker {
     this.#pending -= 1;
     if (outcome.ok) return succeed(outcome.answer);
     const detail =
-      outcome.reason === 'time-limit'
-        ? `The check takes longer than ${TIME_LIMIT_MS / 1_000} s. Use fewer tries or "maybe" lines.`
-        : `The check could not finish (${String(outcome.error)}). Simplify the lesson's blocks.`;
+      outcome.reason === 'thread-ended'
+        ? `The check could not finish (${String(outcome.error)}). Simplify the lesson's blocks.`
+        : `The check takes longer than ${TIME_LIMIT_MS / 1_000} s. Use fewer tries or "maybe" lines.`;
     return succeed({ ok: false, problems: [{ line: 1, detail }] });
   }
 
