@@ -178,7 +178,10 @@ class AbortSignal extends EventTarget {
     abortSignal = (signal, reason) => {
       if (signal.#isAborted) return;
       signal.#isAborted = true;
-      signal.#reason = reason ?? new DOMException('This operation was aborted', 'AbortError');
+      signal.#reason =
+        reason === undefined
+          ? new DOMException('This operation was aborted', 'AbortError')
+          : reason;
       signal.dispatchEvent(new Event('abort'));
     };
   }
