@@ -47,7 +47,7 @@ const NODE_MODULES: Readonly<Record<NodeModule, string>> = {
   'timers/promises': own('timers-promises'),
   url: unenv('url'),
   util: own('node-util'),
-  'util/types': "require('util/').types",
+  'util/types': `${own('node-util')}.types`,
   zlib: own('zlib'),
 };
 
@@ -155,11 +155,11 @@ export const OWN_ENTRY = 'stormglass:entry';
 
 /** Exports the function behind its adapter. */
 export function adaptedEntryOf(adapter: AdapterSettings): MadeUpModule {
-  const own =
+  const head =
     adapter.registered === undefined
       ? `import own from '${OWN_ENTRY}';`
       : `import '${SOURCE}'; const own = undefined;`;
-  const code = `${own} import { adapt } from ${adapterFile(adapter.form)};
+  const code = `${head} import { adapt } from ${adapterFile(adapter.form)};
     export default adapt(own, ${JSON.stringify(adapter)});`;
   return { name: 'adapted.mjs', code };
 }

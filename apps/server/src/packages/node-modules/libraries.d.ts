@@ -5,6 +5,7 @@ declare module 'util/' {
   const library: {
     readonly format: (...values: readonly unknown[]) => string;
     readonly inspect: object;
+    readonly types: object;
     readonly promisify: (original: object) => unknown;
   };
   export default library;
@@ -20,7 +21,7 @@ declare module 'string_decoder/' {
 }
 
 declare module 'readable-stream' {
-  import stream from 'node:stream';
+  import type stream from 'node:stream';
   const library: typeof stream & { readonly Stream: typeof stream };
   export default library;
 }

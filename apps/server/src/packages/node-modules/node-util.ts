@@ -15,6 +15,19 @@ const promisify = Object.assign(
 );
 Reflect.set(library.inspect, 'custom', Symbol.for('nodejs.util.inspect.custom'));
 
+const hasTag = (tag: string) => (value: unknown) =>
+  Object.prototype.toString.call(value) === `[object ${tag}]`;
+
+/** The library lacks these, or throws. Only the engine can tell a proxy, so each counts as its target. */
+const types = {
+  ...library.types,
+  isCryptoKey: hasTag('CryptoKey'),
+  isExternal: () => false,
+  isKeyObject: hasTag('KeyObject'),
+  isModuleNamespaceObject: hasTag('Module'),
+  isProxy: () => false,
+};
+
 /** @public The build of an artifact requires this by its path. */
 export const standIn = {
   ...library,
@@ -26,4 +39,5 @@ export const standIn = {
   TextDecoder,
   TextEncoder,
   toUSVString: (text: unknown): string => String(text).toWellFormed(),
+  types,
 };

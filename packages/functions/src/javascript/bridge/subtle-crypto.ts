@@ -149,7 +149,9 @@ export class SubtleCrypto {
   }
 
   async digest(algorithm: unknown, data: unknown): Promise<unknown> {
-    return ask('digest', parametersOf(algorithm), dataOf(data));
+    const name = isObject(algorithm) ? algorithm['name'] : algorithm;
+    if (name === undefined) throw new TypeError('The algorithm needs `name`.');
+    return ask('digest', name, dataOf(data));
   }
 
   async sign(algorithm: unknown, key: unknown, data: unknown): Promise<unknown> {

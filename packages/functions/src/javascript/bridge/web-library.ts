@@ -7,6 +7,7 @@ export type LibraryName = 'streams' | 'url-pattern';
 
 type Exports = Record<string, unknown>;
 
+// oxlint-disable-next-line no-eval -- the text is the host's, and a realm has no other way to load it late
 const evaluate = globalThis.eval;
 
 function load(library: LibraryName): Exports {
@@ -26,7 +27,9 @@ export function provideLibrary(library: LibraryName, names: readonly string[]): 
     Object.defineProperty(globalThis, name, {
       configurable: true,
       get: () => (exports ??= load(library))[name],
-      set: (value: unknown) => provide({ [name]: value }),
+      set(value: unknown) {
+        provide({ [name]: value });
+      },
     });
   }
 }

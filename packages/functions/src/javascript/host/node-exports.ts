@@ -57,7 +57,8 @@ export const NODE_EXPORTS: Readonly<Record<NodeModule, readonly string[]>> = {
     isExternal isFloat32Array isFloat64Array isGeneratorFunction isGeneratorObject isInt16Array
     isInt32Array isInt8Array isMap isMapIterator isModuleNamespaceObject isNativeError isNumberObject
     isPromise isProxy isRegExp isSet isSetIterator isSharedArrayBuffer isStringObject isSymbolObject
-    isTypedArray isUint16Array isUint32Array isUint8Array isUint8ClampedArray isWeakMap isWeakSet`),
+    isTypedArray isUint16Array isUint32Array isUint8Array isUint8ClampedArray isWeakMap isWeakSet
+    isCryptoKey isKeyObject`),
   zlib: names(`brotliCompress brotliCompressSync brotliDecompress brotliDecompressSync constants
     createBrotliCompress createBrotliDecompress createDeflate createDeflateRaw createGunzip createGzip
     createInflate createInflateRaw createUnzip deflate deflateRaw deflateRawSync deflateSync gunzip

@@ -146,8 +146,8 @@ function unwrapped({ format, parameters, key }: Wrapping, wrapped: Uint8Array): 
 type Wanted = readonly [AlgorithmInput, Rights];
 
 export const subtleOperations = {
-  digest: (_: Allowance, parameters: AlgorithmInput, data: Uint8Array) =>
-    crypto.hash(hashOf(parameters), data, 'buffer'),
+  digest: (_: Allowance, name: unknown, data: Uint8Array) =>
+    crypto.hash(hashOf(name), data, 'buffer'),
   sign,
   verify,
   cipher: (_: Allowance, ...values: Parameters<typeof runCipher>) => runCipher(...values),
