@@ -65,6 +65,8 @@ export function explainMissing(name: string, message: string): string {
     return `${message}. ${CLOUD}`;
   if (name === 'TypeError' && /^crypto\.\w+ is not a function$/u.test(message))
     return `${message}. ${CRYPTO}`;
+  if (name === 'TypeError' && /\bsubtle\.\w+ is not a function$/u.test(message))
+    return `${message}. The Lab has only digest, and a server has the standard's methods.`;
   const module = /^Cannot find module '(.*)'$/u.exec(message)?.[1];
   if (module !== undefined) return `${message}. ${explainModule(module)}`;
   const missing = missingNamePatterns.get(name)?.exec(message)?.[1] ?? '';

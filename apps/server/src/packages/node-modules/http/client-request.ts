@@ -78,11 +78,11 @@ export class ClientRequest extends OutgoingMessage {
   readonly host: string;
   readonly path: string;
   readonly socket = socketOf();
+  res: IncomingMessage | undefined;
   readonly #origin: string;
   readonly #chunks: Uint8Array[] = [];
   readonly #sending = new AbortController();
   #timer: NodeJS.Timeout | undefined;
-  #isAnswered = false;
 
   constructor(options: RequestOptions) {
     super({ autoDestroy: false, ...(options.signal && { signal: options.signal }) });
@@ -103,7 +103,7 @@ export class ClientRequest extends OutgoingMessage {
   setTimeout(delayMs: number, listener?: () => void): this {
     clearTimeout(this.#timer);
     if (listener !== undefined) this.once('timeout', listener);
-    if (delayMs > 0 && !this.#isAnswered)
+    if (delayMs > 0 && this.res === undefined)
       this.#timer = setTimeout(() => this.emit('timeout'), delayMs);
     return this;
   }
@@ -136,7 +136,7 @@ export class ClientRequest extends OutgoingMessage {
     clearTimeout(this.#timer);
     this.#sending.abort();
     const hangUp = Object.assign(new Error('socket hang up'), { code: 'ECONNRESET' });
-    done(error ?? (this.#isAnswered ? null : hangUp));
+    done(error ?? (this.res ? null : hangUp));
   }
 
   async #send(): Promise<IncomingMessage> {
@@ -157,7 +157,7 @@ export class ClientRequest extends OutgoingMessage {
 
   #answer(message: IncomingMessage): void {
     if (this.destroyed) return;
-    this.#isAnswered = true;
+    this.res = message;
     clearTimeout(this.#timer);
     Object.assign(message, { req: this }).once('close', () => this.destroy());
     if (!this.emit('response', message)) message.resume();
