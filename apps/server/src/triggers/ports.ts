@@ -112,7 +112,7 @@ export function openPortsOf(
 }
 
 /** Parameters with these names are most likely those of another platform's signature. */
-const OF_PLATFORMS: ReadonlySet<string> = new Set(['context', 'req', 'callback']);
+const OF_PLATFORMS: ReadonlySet<string> = new Set(['context', 'req', 'callback', 'params']);
 
 /** Says which forms exist, if the target needs a port that no caller is likely to fill. */
 export function formWarningOf({ ports }: OpenPorts): string | undefined {

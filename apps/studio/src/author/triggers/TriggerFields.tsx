@@ -25,7 +25,7 @@ export interface FieldsProps {
 }
 
 type TextName = {
-  [Name in keyof TriggerForm]: string extends TriggerForm[Name] ? Name : never;
+  [Name in keyof TriggerForm]-?: string extends TriggerForm[Name] ? Name : never;
 }[keyof TriggerForm];
 
 interface TextProps extends FieldsProps {

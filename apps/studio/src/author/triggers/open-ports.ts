@@ -20,9 +20,10 @@ export interface OpenPort {
 /** `none`: a schedule has no value for the port. */
 export type PortSource = 'fixed' | 'event' | 'request' | 'path' | 'caller' | 'time' | 'none';
 
-/** A Lambda handler has the one parameter `event`, with a default. */
-const isHandler = (summary: FunctionSummary | undefined): boolean =>
-  summary?.parameters.join() === 'event' && summary.optional.join() === 'event';
+/** A handler that an earlier release has saved shows only by its one parameter `event`, with a default. */
+const takesEvent = (summary: FunctionSummary | undefined): boolean =>
+  summary?.runsAs !== undefined ||
+  (summary?.parameters.join() === 'event' && summary.optional.join() === 'event');
 
 export function openPortsOf(
   graph: Graph,
@@ -38,7 +39,8 @@ export function openPortsOf(
   return openPorts(graph, signatureOf).map(({ node: id, name, required }) => {
     const node = nodes.get(id);
     const row = (node && signatureOf(node))?.parameters.findIndex((one) => one.name === name) ?? 0;
-    const isEvent = node?.function !== undefined && isHandler(functionOf(node.function));
+    const isEvent =
+      row === 0 && node?.function !== undefined && takesEvent(functionOf(node.function));
     return { node: id, name, row, isRequired: required, isEvent };
   });
 }

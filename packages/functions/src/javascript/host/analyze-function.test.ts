@@ -138,7 +138,7 @@ describe('refusals', () => {
     ['export default 5', 'not a function'],
     ['export default class A {}', 'not a function'],
     ['const x = 5\nexport default x', '`x` is not bound to a function'],
-    ['export default memo((x) => x)', 'not a function'],
+    ['export default memo(options)', 'not a function'],
     ['export default function* (x) {}', 'generator'],
     ['export default async function* (x) {}', 'generator'],
     ['export default ({ x, y }) => x', 'destructured'],

@@ -23,6 +23,9 @@ export interface ChosenExport {
 
 const WRAPPERS_MAX = 5;
 const WRAPPED_MAX = 3;
+/** The methods of routers and lists take functions too. */
+const NO_WRAPPER =
+  /^(?:get|post|put|patch|delete|all|route|on\w*|notFound|map|filter|reduce|then)$/u;
 const CONTEXT_METHODS = /^(?:succeed|fail|done)$/u;
 const BESIDE_EVENT = /^_|^(?:context|ctx|callback|cb)$/u;
 export const NO_FUNCTION = /^(?:\w*Literal|ObjectExpression|ArrayExpression|Class\w+)$/u;
@@ -67,6 +70,8 @@ export function functionOf(value: Value, exports: ModuleExports, depth = 0): Val
   const found = exports.follow(value);
   const { node, module } = found;
   if (node.type !== 'CallExpression' || depth > WRAPPERS_MAX) return found;
+  const method = keyOf(node.callee) ?? '';
+  if (NO_WRAPPER.test(method)) return found;
   const inner = (one: AnyNode | null | undefined, of = module): Value[] =>
     one ? [functionOf({ node: one, module: of }, exports, depth + 1)] : [];
   const { node: wrapper, module: home } = exports.follow({ node: node.callee, module });
@@ -76,7 +81,9 @@ export function functionOf(value: Value, exports: ModuleExports, depth = 0): Val
   // `middy(f).use(…)` has the function in its first call.
   const before = node.callee.type === 'MemberExpression' ? node.callee.object : undefined;
   const first = before?.type === 'CallExpression' ? inner(before) : [];
-  const given = node.arguments.slice(0, WRAPPED_MAX).flatMap((one) => inner(one));
+  const given = (method === 'use' ? [] : node.arguments.slice(0, WRAPPED_MAX)).flatMap((one) =>
+    inner(one),
+  );
   return [...returned, ...first, ...given.toReversed()].find(hasOwnParameters) ?? found;
 }
 

@@ -85,6 +85,7 @@ function registeredEntry(
   const options = membersOf(exports.follow(given));
   if (form === 'azure' && !AZURE_TRIGGERS.test(method))
     return refuse(`app.${method} cannot run here. There are requests, timers and messages.`, call);
+  if (LISTENS.test(makerOf(given, exports))) return refuse(NO_SERVER, given);
   const binding = ['return', 'extraInputs', 'extraOutputs'].find((name) => options.has(name));
   if (binding !== undefined) return refuse(NO_BINDINGS, options.get(binding));
   const own = ownOf(options.get('handler') ?? given, exports);
@@ -131,12 +132,11 @@ function shapeOfExport({ name, value }: ChosenExport, exports: ModuleExports): S
 /** `undefined` for the forms that need no adapter. */
 function formOfExport(chosen: ChosenExport, { exports, modules }: Search): AdaptedForm | undefined {
   const { name, value } = chosen;
-  // A router's methods take functions too, and are no wrappers.
-  const isRouter = value && /Hono|Router|Elysia/u.test(makerOf(value, exports));
-  const shape = isRouter && name !== 'handler' ? undefined : shapeOfExport(chosen, exports);
+  const shape = shapeOfExport(chosen, exports);
   const form = shape && formOfFunction(shape);
-  // A handler may call its event `req`, and its context is never a response.
-  if (form !== undefined && (name !== 'handler' || form !== 'fetch')) return form;
+  // A handler may call its event `req`, or be made of another platform's function by a library.
+  const isMade = value !== undefined && !isFunctionNode(exports.follow(value).node);
+  if (form !== undefined && !(/handler$/iu.test(name) && (isMade || form === 'fetch'))) return form;
   if (isHandler(chosen, exports)) return readsFormat1(shape, modules) ? 'lambda-1.0' : undefined;
   return shape === undefined && value ? formOfObject(value, exports, modules) : undefined;
 }

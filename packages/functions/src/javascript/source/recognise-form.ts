@@ -7,7 +7,7 @@ import type { AnyNode } from 'acorn';
 import { nameOf, parametersOf } from './find-entry.ts';
 import type { ModuleExports, Value } from './module-exports.ts';
 import { type OwnFunction, usesOfParameter } from './parameter-uses.ts';
-import { isFunctionNode, keyOf, nodesOf } from './parse-module.ts';
+import { isFunctionNode, isNamed, keyOf, nodesOf, textOf } from './parse-module.ts';
 import type { SourceModule } from './source-module.ts';
 
 /** A function's first two parameters, with their uses on a line each. */
@@ -42,6 +42,10 @@ export function shapeOf(name: string, own: OwnFunction, exports: ModuleExports):
 const REQUEST = /^req(?:uest)?$/u;
 const CONTEXT = /^(?:context|ctx)$/u;
 
+/** Whether the function's text names the parameter only to declare it. */
+const isUnused = (name: string, { text }: Shape): boolean =>
+  text.split(new RegExp(`\\b${name}\\b`, 'u')).length <= 2;
+
 const isGoogle = ({ second, ofSecond }: Shape): boolean =>
   /^(?:res|resp|response|reply)$/u.test(second) &&
   /^(?:send\w*|json|end|status|write(?:Head)?|set(?:Header)?|type|redirect)\(\)$/mu.test(ofSecond);
@@ -50,12 +54,17 @@ const isOpenFaas = (shape: Shape): boolean =>
   CONTEXT.test(shape.second)
     ? /^(?:status|headers)\(\)$/mu.test(shape.ofSecond) ||
       (shape.titles[0] === 'default' && /^(?:succeed|fail)\(\)$/mu.test(shape.ofSecond))
-    : shape.first === 'context' && shape.second === 'callback';
+    : shape.first === 'context' &&
+      shape.second === 'callback' &&
+      (/^\(\)$/mu.test(shape.ofSecond) || isUnused('callback', shape));
 
-const isAzure = ({ first, second, count, ofFirst }: Shape): boolean =>
-  CONTEXT.test(first) &&
-  ((second === 'req' && count === 2) ||
-    /^(?:(?:log|done|res\.\w+)\(\)|(?:res|bindings)\b.*=|bindingData\b.*)$/mu.test(ofFirst));
+const isAzure = (shape: Shape): boolean =>
+  CONTEXT.test(shape.first) &&
+  (/^(?:(?:log|done|res\.\w+)\(\)|bindingData\b.*)$/mu.test(shape.ofFirst) ||
+    (shape.second === 'req' && shape.count === 2 && isUnused(shape.first, shape)) ||
+    // A function with ports may pass its changed context on.
+    (/^(?:res|bindings)\b.*=$/mu.test(shape.ofFirst) &&
+      !/\breturn (?:context|ctx)\b(?!\.)/u.test(shape.text)));
 
 const NOT_OF_KNATIVE =
   /^(?!(?:method|headers|query|body|rawBody|log|httpVersion\w*|cloud\w*)\b)./mu;
@@ -95,13 +104,15 @@ export const formOfFunction = (shape: Shape): AdaptedForm | undefined =>
 /** The name with which an expression such as `new Hono().get(…)` begins. */
 export function makerOf(value: Value, exports: ModuleExports): string {
   let node: AnyNode = exports.follow(value).node;
-  while ('callee' in node || node.type === 'MemberExpression')
+  while ('callee' in node || node.type === 'MemberExpression') {
+    if ('callee' in node && isNamed(node.callee, 'require')) return textOf(node.arguments[0]) ?? '';
     node = 'callee' in node ? node.callee : node.object;
+  }
   return node.type === 'Identifier' ? node.name : '';
 }
 
 const ROUTER =
-  /\b(?:Hono|OpenAPIHono|AutoRouter|IttyRouter|itty-router|Elysia|H3|createYoga|fetch)\b/u;
+  /\b(?:Hono|OpenAPIHono|AutoRouter|IttyRouter|itty-router|Elysia|H3|createYoga)\b|\bfetch\s*(?:[:=]|\([^)]*\)\s*\{)/u;
 
 /** The form of an export that is an object, by its methods, or by the router that makes it. */
 export function formOfObject(
