@@ -185,7 +185,7 @@ export class BundleImporter {
     const drafts = { functions, dags, triggers, onConflict, enableTriggers };
     const removed = body.prune === true ? namesBeyond(this.#deps, drafts) : undefined;
     const planned = await new ImportPlan(this.#deps, { ...drafts, removed }).make();
-    // Checked after the plan, so that no save can slip in between, and before its faults, which it may explain.
+    // After the plan, so that no save can slip in between, and before its faults, which it may explain.
     const conflict = this.#conflictOf(body);
     if (conflict !== undefined) return fail(conflict);
     if (!planned.ok) return planned;

@@ -79,10 +79,10 @@ export const bundleImported = z.object({
   breaks: z.array(z.string()).optional(),
   /** Secrets that the bundle names, and the space does not have. */
   missingSecrets: z.array(z.string()).optional(),
-  /** What `prune` or a rollback has deleted. */
+  /** The names that `prune` or a rollback has deleted. */
   deleted: names.optional(),
   // The fields below are in the answer to a deploy only.
-  /** What the space has and the bundle lacks, and `prune` would delete. */
+  /** The names that the space has and the bundle lacks. `prune` would delete them. */
   stale: names.optional(),
   /** The settings that the limits of the space have lowered. */
   lowered: z

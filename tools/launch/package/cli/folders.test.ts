@@ -242,7 +242,7 @@ test('code and definitions that are not sent are named, but no test, note or hid
     'lib/used.ts',
     'functions/a.test.tsx',
     'functions/.b.js',
-    'dags/README.md',
+    'dags/notes.txt',
     'stormglass.d.ts',
   ];
   const files = Object.fromEntries([...named, ...quiet].map((path) => [path, '']));

@@ -35,14 +35,17 @@ const RELATIVE = /^\.\.?(?:\/|$)/u;
 const SCANNED = /(?:\.[cm]?[jt]s|(?:^|\/)[^./]+)$/u;
 const VERSION_RANGE = /^(?:[\d^~<>=*]|$)/u;
 
-/** @param {Iterable<readonly [string, T]>} entries @template T */
+/**
+ * @template T
+ * @param {Iterable<readonly [string, T]>} entries
+ */
 export function tableOf(entries) {
   const table = Object.fromEntries(entries);
   return Object.keys(table).length === 0 ? undefined : table;
 }
 
 /**
- * What all functions of a folder resolve their imports with.
+ * The resolvers that all functions of a folder share.
  *
  * @param {FolderReader} reader
  */

@@ -9,7 +9,8 @@ test.each([
   ['declare enum D { E }\nenum A { B = `b` } const result: string = A.B', 'b'],
   [
     `abstract class A<T extends { n: 1 }> { constructor(protected readonly a: T) {}\n abstract m(): void }
-    const B = class extends A<{ n: 1 }> { constructor(b: number,\n public c = b + 1) { super({ n: 1 }) } m() {} }
+    const B = class extends A<{ n: 1 }> {
+    constructor(b: number,\n public c = b + 1) { super({ n: 1 }) } m() {} }
     const result = { ...new B(1) }`,
     { a: { n: 1 }, c: 2 },
   ],

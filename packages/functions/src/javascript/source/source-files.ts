@@ -10,7 +10,7 @@ const EXTENSIONS = ['.js', '.ts', '.mjs', '.cjs', '.mts', '.cts', '.json'];
 /** Imports any file as its text, as in Vite. */
 const AS_TEXT = /\?raw$/u;
 const TEXT_FILE =
-  /\.(?:html?|txt|md|css|svg|xml|sql|[ct]sv|graphql|gql|pem|hbs|handlebars|mustache|ejs|liquid|njk|te?mpl|tpl)$/iu;
+  /\.(?:html?|txt|md|css|svg|xml|sql|[ct]sv|graphql|gql|pem|hbs|mustache|ejs|liquid|njk|te?m?pl)$/iu;
 const NAMES_FOLDER = /\/(?!\.\.?\/)[^/]+\//u;
 
 export const isRelative = (specifier: string): boolean => /^\.\.?(?:\/|$)/u.test(specifier);
@@ -63,7 +63,7 @@ export class SourceFiles {
     this.#stripTypes = stripTypes;
   }
 
-  /** The specifier that the project puts in place of this one. A relative one begins at the source's folder. */
+  /** The project's specifier in place of this one. A relative one begins at the source's folder. */
   aliasOf(specifier: string, from: string | undefined): string | undefined {
     return ownOf(ownOf(this.project?.aliases, from ?? ''), specifier);
   }
