@@ -422,7 +422,7 @@ const functionsZones: readonly Zone[] = [
     name: 'functions host',
     pattern: /^packages\/functions\/src\//u,
     own: [],
-    outside: [...domainPackages, 'node:', 'isolated-vm'],
+    outside: [...domainPackages, 'node:', 'isolated-vm', 'sucrase', 'sucrase/'],
   },
 ];
 
