@@ -9,6 +9,8 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
+import { DatabaseSync } from 'node:sqlite';
+import { zstdDecompressSync } from 'node:zlib';
 import { TestCluster } from '../cluster/test-cluster.ts';
 import { TestEngine, withoutPostgres } from '../cluster/test-engine.ts';
 import { linesOf, startCommand, writeFiles } from '../command-process.ts';
@@ -43,9 +45,10 @@ async function startOutside() {
   const server = createServer(async (request, response) => {
     const { url, headers } = request;
     const body = await buffer(request);
-    if (url === '/v1/traces') spans.push(body);
+    const isSpans = url?.endsWith('/v1/traces');
+    if (isSpans) spans.push(body);
     else proxied.push({ url, authorization: headers.authorization });
-    response.end(url === '/v1/traces' ? '' : JSON.stringify(proxied.at(-1)));
+    response.end(isSpans ? '' : JSON.stringify(proxied.at(-1)));
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
@@ -54,6 +57,20 @@ async function startOutside() {
 }
 
 type Outside = Awaited<ReturnType<typeof startOutside>>;
+
+/** The history compresses its texts. */
+function textsOfHistory(folder: string): Buffer[] {
+  using database = new DatabaseSync(join(folder, 'history/history.sqlite'));
+  const tables = database.prepare("SELECT name FROM sqlite_schema WHERE type = 'table'").all();
+  return tables
+    .flatMap(({ name }) => database.prepare(`SELECT * FROM ${name}`).all())
+    .flatMap((row) => Object.values(row))
+    .filter(
+      (cell): cell is Uint8Array =>
+        cell instanceof Uint8Array && cell[0] === 0x28 && cell[1] === 0xb5,
+    )
+    .map((cell) => zstdDecompressSync(cell));
+}
 
 const filesIn = (folder: string): Buffer[] =>
   globSync(join(folder, '**'))
@@ -149,7 +166,9 @@ test('no value is in what a server answers or writes', async () => {
   const answers = await runShop(server, outside);
   await server.stop();
   const { spans } = outside;
-  expectNoValueIn({ answers, spans, log: [server.output], data: filesIn(server.dataDir) });
+  const history = textsOfHistory(server.dataDir);
+  expect(history.join()).toContain('[secret JWT]');
+  expectNoValueIn({ answers, spans, history, log: [server.output], data: filesIn(server.dataDir) });
 });
 
 test('nor in what a cluster does, whose controller is another machine', async () => {
