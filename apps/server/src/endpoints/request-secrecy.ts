@@ -16,6 +16,9 @@ const CREDENTIAL = /^(?<scheme>\S+ +)?(?<token>.*)$/u;
 /** A shorter part of a header, such as the value of `theme=dark`, is masked only with the rest. */
 const PART_LENGTH_MIN = 8;
 
+/** Each cookie costs a search. With more, the history leaves out the run's arguments and results. */
+const COOKIES_MAX = 100;
+
 const PLACEHOLDER_SENT: Failure = {
   type: 'invalid-request',
   detail: "The request has a secret's placeholder, which does not count as its value.",
@@ -72,14 +75,16 @@ export function unrecordedOf(
   const headers = request.headers();
   const cookies = cookiesOf(headers);
   const values = MASKED_HEADERS.flatMap((name) => headers.get(name) ?? []);
+  const hasTooMany = cookies.length > COOKIES_MAX;
+  const searched = hasTooMany ? [cookies.join('; ')] : cookies;
   const parts = [
-    ...cookies.map((cookie) => cookie.slice(cookie.indexOf('=') + 1)),
+    ...searched.map((cookie) => cookie.slice(cookie.indexOf('=') + 1)),
     ...values.map(partsOfCredential).flatMap(({ token, basic }) => [token, basic?.[1] ?? '']),
   ];
   const credentials = [
     ...values,
-    ...cookies,
+    ...searched,
     ...parts.filter((part) => part.length >= PART_LENGTH_MIN),
   ];
-  return { credentials, bodies: !keepBodies };
+  return { credentials, bodies: !keepBodies || hasTooMany };
 }

@@ -49,6 +49,8 @@ const NOT_KEPT = '"[not kept]"';
 const LATE_EVENTS_MS = 30_000;
 /** Runs that began before a rotation still have the former value, and keys may hold it. */
 const FORMER_VALUES_MAX = 64;
+/** A caller chooses both its credentials and its body. Beyond this much searching, the body is left out. */
+const SEARCHED_LENGTH_MAX = 2 ** 26;
 const JSON_FIELDS = new Set(['arguments', 'result', 'preview']);
 const TEXT_FIELDS = new Set(['text', 'url', 'message', 'stack', 'detail', 'cause', 'because']);
 
@@ -200,7 +202,10 @@ export class Masking {
   #valueChangeOf(id: InvocationId): ((json: string) => string) | undefined {
     const run = this.#runs.get(id);
     if (run?.bodies === true) return () => NOT_KEPT;
-    return this.#masksOf(run).length === 0 ? undefined : (json) => this.inJson(id, json);
+    if (this.#masksOf(run).length === 0) return undefined;
+    const searches = run?.mask.size ?? 0;
+    return (json) =>
+      json.length * searches > SEARCHED_LENGTH_MAX ? NOT_KEPT : this.inJson(id, json);
   }
 
   #current(): Masks {

@@ -92,6 +92,8 @@ test('a function gets its caller’s credentials, and the history does not', asy
     });
     expect(JSON.parse(text)).toEqual([...Object.values(headers), { password: `${name}-password` }]);
   }
+  const cookie = Array.from({ length: 101 }, (_none, index) => `c${index}=own-session`).join('; ');
+  await call(`${base}/kept`, { method: 'POST', headers: { ...headers, cookie } });
   const recorded = await recordedBy(server);
   expect(recorded).toContain('kept-password');
   expect(recorded).toContain('"text":"[masked] [masked]; [masked]"');

@@ -88,14 +88,21 @@ function cutPlace(text: string, [value, mark]: Masked): Found | undefined {
 /** A text that could occur by chance is replaced only as a whole word. */
 export class Mask {
   readonly #masked: readonly Masked[];
+  readonly #distinct: ReadonlySet<Masked>;
   readonly #needles: readonly string[];
   readonly #pattern: RegExp | undefined;
 
   constructor(masked: readonly Masked[]) {
     this.#masked = masked.filter(([text]) => text !== '');
+    this.#distinct = new Set(this.#masked.filter(([text]) => isDistinct(text)));
     this.#needles = [...new Set(this.#masked.map(([text]) => needleOf(text)))];
     if (this.#needles.length >= NEEDLES_FOR_PATTERN)
       this.#pattern = new RegExp(this.#needles.join('|'), 'u');
+  }
+
+  /** The number of texts that it looks for. */
+  get size(): number {
+    return this.#masked.length;
   }
 
   /** A quick test, which holds however often the text is escaped as JSON. */
@@ -110,7 +117,7 @@ export class Mask {
     const found: Found[] = [];
     for (const one of this.#masked) {
       const [value, mark] = one;
-      const isAnywhere = isDistinct(value);
+      const isAnywhere = this.#distinct.has(one);
       for (let start = text.indexOf(value); start !== -1;) {
         const end = start + value.length;
         if (isAnywhere || isWholeWord(text, start, end)) found.push({ start, end, mark });
