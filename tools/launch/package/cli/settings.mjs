@@ -21,6 +21,7 @@ const FUNCTION_FIELDS = [
   'needs',
   'packages',
   'main',
+  'project',
   'export',
   'form',
 ];

@@ -115,7 +115,13 @@ export function FunctionChips({ saved, code }: FunctionChipsProps) {
       )}
       {open !== undefined && (
         <Suspense fallback={<TypeAhead />}>
-          <ChipDialog open={open} saved={saved} code={code} onClose={() => setOpen(undefined)} />
+          <ChipDialog
+            open={open}
+            onOpen={setOpen}
+            saved={saved}
+            code={code}
+            onClose={() => setOpen(undefined)}
+          />
         </Suspense>
       )}
     </div>
