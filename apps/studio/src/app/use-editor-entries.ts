@@ -14,6 +14,7 @@ import { functionStoreOf } from '../base/document/function-store.ts';
 import { levels } from '../base/text/levels.ts';
 import { changeForm } from '../base/document/run-form-store.ts';
 import type { ScreenEntries } from '../base/page/palette/palette-entries.ts';
+import { discardDraft } from './load-saving.ts';
 
 export function useEditorEntries(dag: DagName): ScreenEntries {
   const backend = useBackend();
@@ -21,11 +22,12 @@ export function useEditorEntries(dag: DagName): ScreenEntries {
   const { next } = usePlaceInView();
   const download = async () => {
     const { downloadDag } = await import('../author/bundles/download-bundle.ts');
-    showNote((await downloadDag(backend, dag)) ?? `Downloaded ${dag} as it is saved.`);
+    showNote((await downloadDag(backend, dag)) ?? `Downloaded ${dag} as it is published.`);
   };
   const [, navigate] = useLocation();
   return () => [
     { kind: 'command', title: 'Download as a bundle', run: () => void download() },
+    { kind: 'command', title: 'Discard the draft', run: () => void discardDraft(backend) },
     ...getDocument().nodes.map(({ id }) => ({
       kind: 'node' as const,
       title: `Go to ${id}`,

@@ -11,6 +11,7 @@ import { LIBRARIES } from '../source/registrations.ts';
 import { isCode, isRelative, isText, type SourceFiles } from '../source/source-files.ts';
 import type { SourceModule } from '../source/source-module.ts';
 import { type Import, mayNeedBuild, usesOf } from '../source/uses-of.ts';
+import { lackingName } from './node-exports.ts';
 
 type Target =
   | { readonly kind: 'file'; readonly file: string }
@@ -130,7 +131,7 @@ class Planner {
     const uses = usesOf(module);
     const imports: PlannedImport[] = [];
     this.needsBuild ||= uses.namesBuffer;
-    for (const { specifier, node, reached, isRequire } of uses.imports) {
+    for (const { specifier, node, reached, isRequire, names } of uses.imports) {
       const place = { ...placeOf(node), ...(file !== undefined && { file }) };
       const alias = this.#files.aliasOf(specifier, file);
       const isProvided = alias !== undefined || LIBRARIES.has(specifier);
@@ -138,6 +139,11 @@ class Planner {
       const target = refusal ?? targetOf(specifier, module, this.#files);
       if (alias !== undefined)
         this.#aliases.set(file ?? '', { ...this.#aliases.get(file ?? ''), [specifier]: alias });
+      const isOfNode = typeof target !== 'string' && target.kind === 'node';
+      const lacking =
+        isOfNode && reached === 'always' ? lackingName(target.name, names) : undefined;
+      if (lacking !== undefined)
+        return fail({ type: 'unsupported-module', module: specifier, ...place, ...lacking });
       if (typeof target !== 'string') imports.push({ specifier, target, reached, place });
       else if (reached === 'always' || (reached === 'maybe' && refusal !== undefined))
         return fail({ type: 'unsupported-module', detail: target, module: specifier, ...place });
