@@ -54,7 +54,11 @@ const scope = {
   crypto: {
     getRandomValues() {},
     randomUUID() {},
-    subtle: { digest() {} },
+    subtle: Object.fromEntries(
+      `decrypt deriveBits deriveKey digest encrypt exportKey generateKey importKey sign unwrapKey verify wrapKey`
+        .split(' ')
+        .map((name) => [name, () => undefined]),
+    ),
   },
   Date,
   DOMException,

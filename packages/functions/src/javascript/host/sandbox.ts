@@ -73,7 +73,9 @@ export class Sandbox {
 
   constructor(options: SandboxOptions) {
     this.definition = options.definition;
-    this.webModules = webModulesFor(codeOf(options.definition));
+    const named = webModulesFor(codeOf(options.definition));
+    const needsHost = named.some((specifier) => specifier !== CONSOLE);
+    this.webModules = needsHost ? [WEB_SUPPORT, ...named] : named;
     this.#options = options;
     const { onCatastrophe } = options;
     this.#isolate = new ivm.Isolate({
@@ -236,7 +238,7 @@ export class Instance {
   #loadWebGlobals(callWebService: CallWebService): void {
     const { webModules } = this.sandbox;
     if (webModules.length === 0) return;
-    if (webModules.some((specifier) => specifier !== CONSOLE)) {
+    if (webModules[0] === WEB_SUPPORT) {
       const support = this.#exportsOf<{ connectWeb: typeof connectWeb }>(WEB_SUPPORT);
       support('connectWeb').applySync(undefined, [callWebService]);
     }

@@ -13,6 +13,7 @@ import {
 } from '@stormglass/core';
 import { type EntryFinder, findEntry, type NamedEntry } from './find-entry.ts';
 import type { FoundEntry } from './found-entry.ts';
+import { Names } from './names.ts';
 import { SourceFiles } from './source-files.ts';
 import {
   parseSource,
@@ -62,6 +63,19 @@ function javascriptOf(
   return `${javascript}\n;${statement};`;
 }
 
+/** Only such a function gets an empty `env`, since one that has none starts a little sooner. */
+function namesProcess(
+  { javascript, program }: SourceModule,
+  files: FunctionSource['files'],
+): boolean {
+  if (Object.values(files ?? {}).some((text) => /\bprocess\b/u.test(text))) return true;
+  if (!javascript.includes('process')) return false;
+  return (
+    /\b(?:globalThis|global|self)\??\.process\b/u.test(javascript) ||
+    new Names(program).undeclared.some(({ identifier }) => identifier.name === 'process')
+  );
+}
+
 /**
  * Fails with `invalid-name`, `syntax-error` or `unsupported-signature`, with `line` and `column` where they
  * are known, and `file` if that is not in the source itself.
@@ -74,7 +88,7 @@ export function analyzeSource<Imports>(
   checkImports: (module: SourceModule, files: SourceFiles) => Result<Imports>,
   find: EntryFinder = findEntry,
 ): Result<Analysis<Imports>> {
-  const { name, source, language = 'javascript', version, env } = input;
+  const { name, source, language = 'javascript', version } = input;
   const refuse = ({ failure: { file, ...rest } }: Result<unknown> & { ok: false }): Result<never> =>
     fail({ ...rest, ...(file !== undefined && { file }), function: name });
   if (!NAME_PATTERN.test(name)) {
@@ -92,6 +106,7 @@ export function analyzeSource<Imports>(
   const runsAs = adapter?.form ?? (isHandler ? ('lambda' as const) : undefined);
   const entry = entryOf(found.value, parsed.value);
   const javascript = javascriptOf(found.value, parsed.value);
+  const env = input.env ?? (namesProcess(parsed.value, input.files) ? {} : undefined);
   const definition = {
     name,
     version,
