@@ -192,6 +192,12 @@ export class ValidRequests {
   ): Promise<Record<string, string>> {
     const api = this.#api;
     const [collection] = path.split('/').slice(3);
+    if (path.endsWith('/rollback')) {
+      await api.http.putDag('deployed', dag);
+      const dags = [{ ...dag, name: 'deployed', timeoutMs: 1_000 }];
+      const deploy = { stormglass: 1, dags, deploy: true, onConflict: 'replace' };
+      await api.http.send('POST', '/api/v1/bundles', deploy);
+    }
     if (!path.includes('{')) return {};
     if (path.endsWith('/artifact')) return { name: 'asking' };
     if (path.includes('/responses/'))
