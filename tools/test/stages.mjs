@@ -221,7 +221,14 @@ export const stages = [
     projects: ['install'],
     needs: ['helm', 'promtool'],
     has: (file) => file.endsWith('.install.test.ts'),
-    folders: () => ['tools/launch', 'tools/client-package', 'apps/server', 'apps/studio', 'deploy'],
+    folders: () => [
+      'tools/launch',
+      'tools/client-package',
+      'tools/usual-packages',
+      'apps/server',
+      'apps/studio',
+      'deploy',
+    ],
   },
 ];
 

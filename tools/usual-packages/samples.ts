@@ -5,7 +5,7 @@
 import { createHmac, generateKeyPairSync, sign } from 'node:crypto';
 import { API_KEY, REGION } from './mock-services.ts';
 
-export interface Sample {
+interface Sample {
   /** With their exact versions. */
   readonly packages: Readonly<Record<string, string>>;
   /** Its cell in the manual's table. */
@@ -92,7 +92,8 @@ export const SAMPLES: readonly Sample[] = [
     source: `import { DynamoDBClient } from '@aws-sdk/client-dynamodb';
       import { DynamoDBDocumentClient, GetCommand, PutCommand } from '@aws-sdk/lib-dynamodb';
       const credentials = { accessKeyId: process.env.KEY, secretAccessKey: 'secret' };
-      const client = DynamoDBDocumentClient.from(new DynamoDBClient({ endpoint: process.env.MOCK, credentials }));
+      const client = DynamoDBDocumentClient.from(new DynamoDBClient({ endpoint: process.env.MOCK,
+        credentials }));
       export default async () => {
         await client.send(new PutCommand({ TableName: 'teas', Item: { id: 'a', grams: 50 } }));
         return (await client.send(new GetCommand({ TableName: 'teas', Key: { id: 'a' } }))).Item;
@@ -108,7 +109,8 @@ export const SAMPLES: readonly Sample[] = [
         const get = (Key) => client.send(new GetObjectCommand({ Bucket: 'shop', Key }));
         await client.send(new PutObjectCommand({ Bucket: 'shop', Key: 'a.txt', Body: 'grüße' }));
         const { Contents } = await client.send(new ListObjectsV2Command({ Bucket: 'shop' }));
-        return [await (await get('a.txt')).Body.transformToString(), Contents, await get('b').catch((error) => error.name)];
+        return [await (await get('a.txt')).Body.transformToString(), Contents,
+          await get('b').catch((error) => error.name)];
       }`,
     result: ['grüße', [{ Key: 'a.txt' }], 'NoSuchKey'],
   },
@@ -147,7 +149,8 @@ export const SAMPLES: readonly Sample[] = [
       import { streamText } from 'hono/streaming';
       const app = new Hono().use(compress(), jwt({ secret: process.env.PEM, alg: 'RS256' }))
         .post('/teas/:id', async (c) => c.json([c.req.param('id'), await c.req.json(), c.get('jwtPayload').sub]))
-        .get('/slow', (c) => streamText(c, async (out) => { await out.write('a'); await out.sleep(1); await out.write('b') }));
+        .get('/slow', (c) => streamText(c, async (out) => { await out.write('a'); await out.sleep(1);
+          await out.write('b') }));
       export default async () => {
         const headers = { authorization: 'Bearer ' + process.env.TOKEN };
         const packed = await app.request('/teas/7', { method: 'POST', body: '1', headers: { ...headers, 'accept-encoding': 'gzip' } });
@@ -196,7 +199,8 @@ export const SAMPLES: readonly Sample[] = [
       export default async () => {
         const asked = { model: 'm', messages: [{ role: 'user', content: 'hi' }] };
         const parts = await Array.fromAsync(await completions.create({ ...asked, stream: true }));
-        return [(await completions.create(asked)).choices[0].message.content, parts.map((one) => one.choices[0].delta.content)];
+        return [(await completions.create(asked)).choices[0].message.content,
+          parts.map((one) => one.choices[0].delta.content)];
       }`,
     result: ['HI', ['H', 'I']],
   },

@@ -52,7 +52,8 @@ test('keys, ciphers, streams and zlib give what Node gives', async () => {
     const gcm = crypto.createCipheriv('aes-256-gcm', key, iv).setAAD(iv), cbc = crypto.createCipheriv('aes-256-cbc', key, iv);
     const sealed = [gcm.update('grüße'), gcm.update('a'), gcm.update('b'), gcm.final()], tag = gcm.getAuthTag();
     const open = (tag) => { const one = crypto.createDecipheriv('aes-256-gcm', key, iv).setAAD(iv).setAuthTag(tag);
-      try { return one.update(Buffer.concat(sealed), undefined, 'utf8') + one.final('utf8') } catch (error) { return error.message } };
+      try { return one.update(Buffer.concat(sealed), undefined, 'utf8') + one.final('utf8') }
+        catch (error) { return error.message } };
     const own = crypto.createPrivateKey(pem), other = crypto.createPublicKey(own);
     const signature = crypto.createSign('RSA-SHA256').update('a').sign(pem, 'base64');
     const pair = await promisify(crypto.generateKeyPair)('ed25519'), curve = crypto.createECDH('prime256v1');
@@ -67,7 +68,8 @@ test('keys, ciphers, streams and zlib give what Node gives', async () => {
       other.export({ format: 'jwk' }), other.export({ type: 'spki', format: 'pem' }), own.asymmetricKeyDetails.modulusLength,
       String(crypto.privateDecrypt(pem, crypto.publicEncrypt(other, Buffer.from('tea')))),
       crypto.verify(null, iv, pair.publicKey, crypto.sign(null, iv, pair.privateKey)),
-      curve.computeSecret(curve.getPublicKey(), null, 'hex'), Buffer.from(crypto.hkdfSync('sha256', key, '', '', 8)).toString('hex'),
+      curve.computeSecret(curve.getPublicKey(), null, 'hex'), Buffer.from(crypto.hkdfSync('sha256', key,
+        '', '', 8)).toString('hex'),
       crypto.createHmac('sha3-256', crypto.createSecretKey(key)).update('a').digest('hex'),
       parts.join(''), zlib.brotliCompressSync('tea').toString('hex'),
       await text(Readable.fromWeb(Readable.toWeb(Readable.from([Buffer.from('web')]))))]`;

@@ -141,7 +141,8 @@ describe('[HOST13] fetch', () => {
 test('[HOST13] a stream is read to its end before it is sent or returned', async () => {
   const { result, asked } = await run(
     `const stream = () => ReadableStream.from((async function* () {
-       yield Uint8Array.of(104); await new Promise((done) => setTimeout(done, 1)); yield Uint8Array.of(105) })());
+       yield Uint8Array.of(104); await new Promise((done) => setTimeout(done, 1));
+         yield Uint8Array.of(105) })());
      await fetch('https://a.example', { method: 'PUT', body: stream() });
      await fetch('https://a.example', { method: 'PUT', body: new Response('text').body });
      return new Response(stream())`,

@@ -6,10 +6,12 @@ import { HostStage } from './testkit/describe-function-host-contract.ts';
 const stage = new HostStage(createIsolateHost());
 afterAll(() => stage.host.close());
 
-const HELPERS = `const { subtle } = crypto, data = new TextEncoder().encode('tea'.repeat(16)), iv = data.subarray(1, 17);
+const HELPERS = `const { subtle } = crypto, data = new TextEncoder().encode('tea'.repeat(16)),
+  iv = data.subarray(1, 17);
   const list = (bytes) => [...new Uint8Array(bytes)], named = (error) => error.name;
   const shown = (key) => [key.type, key.extractable, key.usages, { ...key.algorithm, publicExponent: 0 }];
-  const secret = (algorithm, ...usages) => subtle.importKey('raw', data.subarray(2, 34), algorithm, false, usages);`;
+  const secret = (algorithm, ...usages) => subtle.importKey('raw', data.subarray(2, 34), algorithm, false,
+    usages);`;
 
 /** @param given the value of the variable `given` */
 const textOf = (body: string, given: unknown): string =>
@@ -48,17 +50,21 @@ test.each([
   '[HOST19] keys and their results pass between Node and a function: %s',
   async (members, own, other) => {
     const start = `const how = { ${members} }, own = '${own}', usages = ['${other}'].filter(Boolean);`;
-    const make = `${start} const { publicKey, privateKey } = await subtle.generateKey(how, true, [own, ...usages]);
-    const made = own === 'sign' ? subtle.sign(how, privateKey, data) : own === 'decrypt' ? subtle.encrypt(how, publicKey, data)
+    const make = `${start} const { publicKey, privateKey } = await subtle.generateKey(how, true, [own,
+      ...usages]);
+    const made = own === 'sign' ? subtle.sign(how, privateKey,
+      data) : own === 'decrypt' ? subtle.encrypt(how, publicKey, data)
       : subtle.deriveBits({ ...how, public: publicKey }, privateKey, 125);
     return [await subtle.exportKey('spki', publicKey), await subtle.exportKey('pkcs8', privateKey), await made].map(list)`;
     const use = `${start} const [spki, pkcs8, made] = given.map((bytes) => Uint8Array.from(bytes));
     const publicKey = await subtle.importKey('spki', spki, how, true, usages);
     const jwk = await subtle.exportKey('jwk', await subtle.importKey('pkcs8', pkcs8, how, true, [own]));
     const privateKey = await subtle.importKey('jwk', jwk, how, false, [own]);
-    const raw = await subtle.exportKey('raw', publicKey).then((bytes) => subtle.importKey('raw', bytes, how, true, usages))
+    const raw = await subtle.exportKey('raw', publicKey).then((bytes) => subtle.importKey('raw', bytes,
+      how, true, usages))
       .then((key) => subtle.exportKey('jwk', key), () => 'none');
-    const isRight = own === 'sign' ? await subtle.verify(how, publicKey, made, data) && !await subtle.verify(how, publicKey, made, iv)
+    const isRight = own === 'sign' ? await subtle.verify(how, publicKey, made, data) &&
+      !await subtle.verify(how, publicKey, made, iv)
       : own === 'decrypt' ? list(await subtle.decrypt(how, privateKey, made)).join() === data.join()
       : list(await subtle.deriveBits({ ...how, public: publicKey }, privateKey, 125)).join() === made.join();
     return { isRight, jwk, raw, keys: [publicKey, privateKey].map(shown) }`;
@@ -88,8 +94,10 @@ test.each([
     'of its timeoutMs left',
   ],
   [
-    `(async () => { const packed = await new Response(new Blob([new Uint8Array(2 ** 20)]).stream().pipeThrough(new CompressionStream('gzip'))).bytes();
-    return new Response(new Blob(Array(20).fill(packed)).stream().pipeThrough(new DecompressionStream('gzip'))).bytes() })()`,
+    `(async () => { const packed = await new Response(new Blob([new Uint8Array(2 ** 20)]).stream()
+      .pipeThrough(new CompressionStream('gzip'))).bytes();
+    return new Response(new Blob(Array(20).fill(packed)).stream()
+      .pipeThrough(new DecompressionStream('gzip'))).bytes() })()`,
     'larger than 16777216 bytes',
   ],
 ])('[HOST20] work beyond the limits of the call is refused: %s', async (work, words) => {

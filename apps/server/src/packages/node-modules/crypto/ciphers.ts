@@ -7,6 +7,7 @@ import { compute, type KeyLike, plain, secretOf } from './keys.ts';
 
 type Step = [method: string, ...values: unknown[]];
 
+/** @public The declared type of `node:crypto` names it. */
 export class Cipher {
   readonly #isDecipher: boolean;
   readonly #settings: readonly unknown[];

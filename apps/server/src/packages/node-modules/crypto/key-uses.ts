@@ -1,5 +1,5 @@
 /**
- * What `node:crypto` does with pairs of keys: signatures, RSA encryption and agreeing on a secret.
+ * The uses of key pairs in `node:crypto`: signatures, RSA encryption and agreeing on a secret.
  */
 import { bytesOf, type Data, encoded } from '../host.ts';
 import { compute, type KeyInput, type KeyObject, keyOf, useOf } from './keys.ts';

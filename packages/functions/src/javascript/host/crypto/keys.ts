@@ -72,8 +72,11 @@ export function generatePair(
   type: string,
   options: PairOptions = {},
 ): KeyPairKeyObjectResult {
-  const { modulusLength = 0 } = options;
+  const { modulusLength = 0, publicExponent = 65_537 } = options;
   checkKind(type, modulusLength);
+  // No key has another exponent, and the search for one need not end.
+  if (publicExponent < 3 || publicExponent % 2 === 0)
+    throw new RangeError('The public exponent is an odd number from 3, usually 65537.');
   const expectedMs = RSA_2048_MS * (modulusLength / 2_048) ** 4;
   needTime(allowance, `Finding an RSA key of ${modulusLength} bits`, expectedMs);
   const asObjects = { ...options, publicKeyEncoding: undefined, privateKeyEncoding: undefined };

@@ -87,9 +87,6 @@ function pairOptionsOf({ keyType }: Algorithm, parameters: AlgorithmInput): Pair
   const modulusLength = numberIn(parameters, 'modulusLength');
   const exponent = bytesIn(parameters, 'publicExponent');
   const publicExponent = exponent.reduce((sum, byte) => sum * 256 + byte, 0);
-  // OpenSSL would search forever.
-  if (publicExponent < 3 || publicExponent % 2 === 0)
-    refuse('OperationError', 'The public exponent is an odd number from 3, usually 65537.');
   return { modulusLength, publicExponent };
 }
 
@@ -109,10 +106,9 @@ export function generateKey(
     return [webKeyOf(createSecretKey(randomBytes(length)), parameters, rights)];
   }
   const options = pairOptionsOf(known, parameters);
-  const { true: forAll = [], false: forOwner } = Object.groupBy(rights.usages, (usage) =>
+  const { true: forAll = [], false: forOwner = [] } = Object.groupBy(rights.usages, (usage) =>
     String(PUBLIC_USAGES.has(usage)),
   );
-  if (forOwner === undefined) refuse('SyntaxError', 'A private key needs a usage.');
   const pair = failingAs('OperationError', () => generatePair(allowance, known.keyType, options));
   return [
     webKeyOf(pair.publicKey, parameters, { extractable: true, usages: forAll }),
