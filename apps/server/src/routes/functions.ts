@@ -13,6 +13,7 @@ import { type FunctionDefinition } from '@stormglass/core';
 import * as z from 'zod';
 import { etagOfDefinition } from '../catalog/definitions.ts';
 import { withLimitsOf } from '../catalog/drafts.ts';
+import { projectOf } from '../catalog/function-project.ts';
 import { exampleOfFunction } from '../examples/example-catalog.ts';
 import { json, refuse, refuseFailure } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
@@ -38,6 +39,9 @@ function summaryOf(definition: FunctionDefinition): FunctionSummary {
     memoryMb,
     objective: definition.objective,
     needs: definition.needs?.slice(),
+    export: definition.export,
+    form: definition.form,
+    runsAs: definition.runsAs,
     packages: definition.packages,
     packageBytes: definition.packages && definition.artifact?.packageBytes,
     artifactBytes: definition.artifact?.code.length,
@@ -49,6 +53,7 @@ export const functionDetailOf = (definition: FunctionDefinition): FunctionDetail
   ...summaryOf(definition),
   source: definition.source,
   files: definition.files,
+  project: projectOf(definition),
   env: definition.env,
 });
 
@@ -65,7 +70,7 @@ function putFunction(
     summary: 'Register or replace a function',
     description:
       'The source is an ES module or CommonJS. Its function is the default export, a Lambda `handler`, `main` ' +
-      'or the only exported one. The names in its signature are its ports; a parameter called `cloud` receives ' +
+      'or the only exported one, unless `export` and `form` say otherwise. The names in its signature are its ports; a parameter called `cloud` receives ' +
       'the state API. Imported packages are installed and bundled. The file itself may be the body, ' +
       'as `text/javascript` or `text/typescript`; the other fields then stay as they are. ' +
       '`breaks` names the DAGs that the new parameters do not ' +
@@ -100,6 +105,8 @@ function putFunction(
           env: kept?.env,
           objective: kept?.objective,
           needs: kept?.needs?.slice(),
+          export: kept?.export,
+          form: kept?.form,
           ...body,
         },
         { mayInstall },

@@ -2,7 +2,8 @@
  * Bodies of `/api/v1/functions` (docs/http.md).
  */
 import * as z from 'zod';
-import { LABEL_PATTERN } from '@stormglass/core';
+import { functionForms, LABEL_PATTERN } from '@stormglass/core';
+import { project } from './project.ts';
 import { objective, shownObjective } from './scaling.ts';
 
 export const FUNCTION_TIMEOUT_MS_DEFAULT = 10_000;
@@ -38,12 +39,17 @@ export const functionBody = z.strictObject({
     .optional()
     .describe('A version, range or tag for imported packages, such as `{"zod": "^4"}`.'),
   files: texts.optional().describe('Modules and JSON for relative imports, by path.'),
+  project: project
+    .optional()
+    .describe('Aliases and locked versions of the folder. Without it, the saved one stays.'),
   env: environment.optional().describe('Becomes `process.env`; a secret as its placeholder.'),
   needs: z
     .array(label)
     .max(NEEDS_MAX)
     .optional()
     .describe('Labels that a machine must have to run it.'),
+  export: z.string().min(1).optional().describe('The function to call, if the source has several.'),
+  form: z.enum(functionForms).optional().describe('How to call it, if the source does not tell.'),
   // This field and those below let the body of a GET be sent back in a PUT. They are ignored, except that
   // the `etag` of a deleted version restores its history too.
   name: z.string().optional(),
@@ -51,6 +57,7 @@ export const functionBody = z.strictObject({
   parameters: z.array(z.string()).optional(),
   optional: z.array(z.string()).optional(),
   usesCloud: z.boolean().optional(),
+  runsAs: z.string().optional(),
   packageBytes: packageBytes.optional(),
   artifactBytes: z.number().optional(),
   example: z.string().optional(),
@@ -72,6 +79,11 @@ const functionSummary = z.object({
   objective: shownObjective.optional(),
   /** It runs only on a machine that has all these labels. */
   needs: z.array(z.string()).optional(),
+  /** As the author has named them. */
+  export: z.string().optional(),
+  form: z.enum(functionForms).optional(),
+  /** The form, named or found. Absent for `ports`. */
+  runsAs: z.string().optional(),
   /** The exact version of each imported package. */
   packages: texts.optional(),
   /** The bytes that each package adds to the artifact. */
@@ -91,6 +103,7 @@ export type FunctionSaved = z.infer<typeof functionSaved>;
 export const functionDetail = functionSummary.extend({
   source: z.string(),
   files: texts.optional(),
+  project: project.optional(),
   env: environment.optional(),
 });
 export type FunctionDetail = z.infer<typeof functionDetail>;

@@ -1,6 +1,7 @@
 /**
  * Source analysis with Node's type stripper. A separate entry of the package, so that it loads no isolates.
- * TypeScript that needs generated code (enum, namespace, parameter property) is a syntax error.
+ * TypeScript that needs generated code is a syntax error, but for the enums and parameter properties of a
+ * project.
  */
 import { stripTypeScriptTypes } from 'node:module';
 import {
@@ -11,7 +12,9 @@ import {
   succeed,
 } from '@stormglass/core';
 import { type NodeModule, nodeModuleOf } from '../calls/node-modules.ts';
+import type { AdapterSettings } from '../source/found-entry.ts';
 import { analyzeSource, type FunctionSource } from '../source/analyze-source.ts';
+import { findAnyEntry } from '../source/platform-entry.ts';
 import { refuseImports } from '../source/unbuilt-imports.ts';
 import {
   type PlannedImport,
@@ -19,6 +22,7 @@ import {
   type PlannedModules,
   planModules,
 } from './build-plan.ts';
+import { lowerTypeScript } from './lower-typescript.ts';
 
 /** How wide Node prints a tab in the excerpt of an error. */
 const TAB_WIDTH = 4;
@@ -67,7 +71,7 @@ function stripTypes(source: string): Result<string> {
   }
 }
 
-export type { FunctionSource, NodeModule, PlannedImport, PlannedModule };
+export type { AdapterSettings, FunctionSource, NodeModule, PlannedImport, PlannedModule };
 export { nodeModuleOf };
 
 /** The author's text as a build needs it. */
@@ -76,6 +80,7 @@ export interface BuildPlan extends PlannedModules {
   readonly exportName: string | undefined;
   /** The source imports as an ES module, but exports as CommonJS. */
   readonly isMixed: boolean;
+  readonly adapter?: AdapterSettings | undefined;
 }
 
 export interface PlannedFunction {
@@ -91,24 +96,47 @@ export function analyzeFunction(input: FunctionSource): Result<FunctionDefinitio
   return analysis.ok ? succeed(analysis.value.definition) : analysis;
 }
 
+function loweredOf(input: FunctionSource): FunctionSource {
+  const { source, language, files = {}, project } = input;
+  if (project === undefined) return input;
+  const texts = Object.entries(files).map(([file, text]) => [
+    file,
+    /\.[cm]?ts$/u.test(file) ? lowerTypeScript(text) : text,
+  ]);
+  const own = language === 'typescript' ? lowerTypeScript(source) : source;
+  return { ...input, source: own, files: Object.fromEntries(texts) };
+}
+
 /** As {@link analyzeFunction}, for a source that may import. */
 export function planFunction(input: FunctionSource): Result<PlannedFunction> {
-  const analysis = analyzeSource(input, stripTypes, planModules);
+  const lowered = loweredOf(input);
+  const isLowered = lowered.source !== input.source;
+  const analysis = analyzeSource(lowered, stripTypes, planModules, findAnyEntry);
   if (!analysis.ok) return analysis;
-  const { definition, entry, module, imports } = analysis.value;
+  const { entry, module, files: reached } = analysis.value;
+  const definition = { ...analysis.value.definition, source: input.source };
+  const { adapter } = entry;
+  // A lowered source needs its project again, and only an artifact remembers that.
+  const mustBuild = adapter !== undefined || isLowered;
+  const planned = mustBuild ? planModules(module, reached, true) : succeed(analysis.value.imports);
+  if (!planned.ok) return planned;
+  const imports = planned.value;
   if (imports === undefined) return succeed({ definition, plan: undefined });
   const modules = imports.modules.map((one) =>
     one.file === undefined ? { ...one, code: definition.javascript } : one,
   );
   const imported = new Set(modules.map(({ file }) => file));
   const files = Object.entries(input.files ?? {}).filter(([file]) => imported.has(file));
+  const hasLowered = isLowered || files.some(([file, text]) => lowered.files?.[file] !== text);
+  const project = imports.project ?? (hasLowered ? {} : undefined);
   const { sourceType, body } = module.program;
   const isMixed =
     sourceType === 'module' &&
     !entry.isUnexported &&
+    adapter?.registered === undefined &&
     !body.some(({ type }) => type.startsWith('Export'));
   return succeed({
     definition: files.length > 0 ? { ...definition, files: Object.fromEntries(files) } : definition,
-    plan: { modules, names: imports.names, exportName: entry.exportName, isMixed },
+    plan: { ...imports, modules, project, exportName: entry.exportName, isMixed, adapter },
   });
 }
