@@ -492,7 +492,7 @@ const studioFolders: Readonly<Record<string, readonly string[]>> = {
   objective: [],
   editor: ['document', 'saving', 'library', 'canvas', 'bundles', 'objective'],
   inputs: ['document', 'run/form', 'editor'],
-  workbench: ['document', 'run/marks', 'run/form', 'run/again', 'editor', 'inputs'],
+  workbench: ['document', 'run/marks', 'run/form', 'run/again', 'saving', 'editor', 'inputs'],
   cluster: ['run/result'],
   triggers: ['document', 'graph', 'page', 'run/form', 'canvas'],
   'flow-forms': ['document', 'canvas', 'run/form'],

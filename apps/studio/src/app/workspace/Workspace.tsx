@@ -76,7 +76,7 @@ export function Workspace({ dag }: { readonly dag: DagName }) {
   const inspector = useSidePanel({ isOpenAtStart: !startsOnPhone, width: width.inspector });
   const isTriggersShown = useIsTriggersShown();
   useRoomForTriggers(library, inspector);
-  const hasWorkbench = useWorkbench(inspector);
+  const hasWorkbench = useWorkbench(library, inspector);
   useCommandKeys({
     'toggle-library': library.toggle,
     'toggle-inspector': inspector.toggle,

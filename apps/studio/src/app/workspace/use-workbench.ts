@@ -11,7 +11,12 @@ import {
 } from '../../base/document/workbench-store.ts';
 import type { useSidePanel } from './use-side-panel.ts';
 
-export function useWorkbench(inspector: ReturnType<typeof useSidePanel>): boolean {
+type SidePanel = ReturnType<typeof useSidePanel>;
+
+/** In a narrower window, in CSS pixels, the library gives way too. */
+const BESIDE_LIBRARY_WIDTH_MIN = 1_000;
+
+export function useWorkbench(library: SidePanel, inspector: SidePanel): boolean {
   const isOpen = useIsWorkbenchOpen();
   const isOfLibrary = useStore(selectionStore, ({ openFunction }) => openFunction !== undefined);
   const node = useStore(selectionStore, ({ selectedNode, output }) =>
@@ -23,11 +28,15 @@ export function useWorkbench(inspector: ReturnType<typeof useSidePanel>): boolea
   const isShown = isOfLibrary || (isOpen && isFunction);
 
   const makeRoom = useEffectEvent(() => {
-    const { panelRef } = inspector.panel;
-    const width = panelRef.current?.getSize().inPixels ?? 0;
-    inspector.fold();
+    const folding =
+      window.innerWidth < BESIDE_LIBRARY_WIDTH_MIN ? [library, inspector] : [inspector];
+    const widths = folding.map(({ panel }) => panel.panelRef.current?.getSize().inPixels ?? 0);
+    for (const side of folding) side.fold();
     return () => {
-      if (panelRef.current?.isCollapsed() === true) panelRef.current.resize(width);
+      for (const [at, { panel }] of folding.entries()) {
+        const { current } = panel.panelRef;
+        if (current?.isCollapsed() === true) current.resize(widths[at] ?? 0);
+      }
     };
   });
   useEffect(() => (isShown ? makeRoom() : undefined), [isShown]);

@@ -1,9 +1,7 @@
-/** How many lines a draft has changed, and the way to compare it with the published code or to drop it. */
+/** How many lines a draft has changed, and the way to compare it with the published code. */
 import type { FunctionDetail } from '@stormglass/contract';
 import { useState } from 'react';
-import { useBackend } from '../../base/backend/backend.ts';
 import { stretchesOf, TextDiff } from '../../base/diff/TextDiff.tsx';
-import { setDraft } from '../../base/document/function-store.ts';
 import { countText } from '../../base/text/format-amount.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { Dialog } from '../../base/ui/Dialog.tsx';
@@ -29,7 +27,6 @@ interface ChangesProps {
 }
 
 export function Changes({ saved, source, count }: ChangesProps) {
-  const backend = useBackend();
   const [isOpen, setOpen] = useState(false);
   return (
     <>
@@ -44,14 +41,7 @@ export function Changes({ saved, source, count }: ChangesProps) {
         isWide
         isOpen={isOpen}
         onClose={() => setOpen(false)}
-        actions={
-          <>
-            <Button variant="danger" onPress={() => setDraft(backend, saved.name, undefined)}>
-              Discard my changes
-            </Button>
-            <Button onPress={() => setOpen(false)}>Close</Button>
-          </>
-        }
+        actions={<Button onPress={() => setOpen(false)}>Close</Button>}
       >
         <TextDiff before={saved.source} after={source} />
       </Dialog>

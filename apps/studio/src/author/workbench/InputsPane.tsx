@@ -3,6 +3,8 @@ import type { InvocationStatus } from '@stormglass/contract';
 import type { FunctionName, Parameter } from '@stormglass/core';
 import { nowOf, useBackend } from '../../base/backend/backend.ts';
 import { functionForm, type Texts } from '../../base/document/run-form-store.ts';
+import { keptArguments } from '../../base/run/again/fill-form.ts';
+import { maskWarning } from '../../base/run/again/hidden-inputs.ts';
 import { RunAgain } from '../../base/run/again/RunAgain.tsx';
 import { inputText } from '../../base/text/run-texts.ts';
 import { statusWords } from '../../base/text/status-words.ts';
@@ -45,6 +47,8 @@ function originOf(parameter: string, place: Place | undefined): string | undefin
 
 /** Why a run has no inputs for the node, if that is so. */
 function absenceText({ record, node, ran, missing }: NodeOfRun): string | undefined {
+  if (keptArguments(record) === undefined)
+    return 'The history has not kept the inputs of that run.';
   if (ran?.startedAt !== undefined || record.status === 'running') return undefined;
   return missing ?? `${node} did not start in that run, so it has only what the request brought.`;
 }
@@ -92,6 +96,7 @@ export function InputsPane({ name, place, ports, state, errors }: InputsPaneProp
       {ports.length === 0 && <p className={styles['quiet']}>{name} has no parameters.</p>}
       {ports.map(({ name: parameter, required }) => {
         const beginning = inputs.truncated.get(parameter);
+        const warning = maskWarning(texts.get(parameter) ?? '');
         const fixed = defaults.has(parameter) ? JSON.stringify(defaults.get(parameter)) : undefined;
         return (
           <InputField
@@ -103,6 +108,7 @@ export function InputsPane({ name, place, ports, state, errors }: InputsPaneProp
             error={errors.get(parameter)}
             onChange={(text) => state.type(parameter, text)}
           >
+            {warning !== undefined && <p className={styles['warning']}>{warning}</p>}
             {beginning !== undefined && run !== undefined && (
               <Truncated beginning={beginning} run={run.record} onRepeated={state.takeFrom} />
             )}

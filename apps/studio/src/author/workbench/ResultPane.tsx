@@ -160,7 +160,7 @@ export function ResultPane({ trial, isOutdated, origin, ref }: ResultPaneProps) 
       )}
       {outcome !== undefined && <OutcomeView outcome={outcome} />}
       {isOutdated && (
-        <p className={styles['outdated']}>The code or the inputs have changed since.</p>
+        <p className={styles['warning']}>The code or the inputs have changed since.</p>
       )}
       {earlier !== undefined && earlier.kind !== 'none' && (
         <p className={styles['quiet']} data-testid="earlier-result">

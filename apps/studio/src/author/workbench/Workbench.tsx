@@ -20,6 +20,7 @@ import { Shortcut } from '../../base/ui/Shortcut.tsx';
 import { FunctionEditor } from '../editor/FunctionEditor.tsx';
 import { sourceProblemOf } from '../editor/source-problem.ts';
 import { useSource } from '../editor/use-source.ts';
+import { checkTyped, draftOf } from '../saving/function-drafts.ts';
 import { Changes, lineChangesOf } from './Changes.tsx';
 import { InputsPane } from './InputsPane.tsx';
 import { readInputs, type RunInputs } from './node-inputs.ts';
@@ -28,7 +29,6 @@ import type { Place } from './place.ts';
 import { ResultPane, type Trial } from './ResultPane.tsx';
 import { runAlone } from './run-alone.ts';
 import { useInputs } from './use-inputs.ts';
-import { portsOfDraft, usePorts } from './use-ports.ts';
 import styles from './Workbench.module.css';
 
 interface WorkbenchProps {
@@ -68,6 +68,9 @@ interface Tried {
   readonly inputs: RunInputs;
 }
 
+const portsOf = ({ parameters, optional }: Pick<FunctionDetail, 'parameters' | 'optional'>) =>
+  parameters.map((name) => ({ name, required: !optional.includes(name) }));
+
 const NO_TEXTS: Texts = new Map();
 const onCodeWanted = (focus: () => void) => onRequest('focus', focus);
 
@@ -82,7 +85,8 @@ function Loaded(props: WorkbenchProps & { readonly saved: FunctionDetail }) {
     .map((dag) => dag.name);
   const state = useInputs(name, place, useAddressQuery()['inputs'] ?? props.invocation, users);
   const { inputs, run: origin } = state;
-  const ports = usePorts(saved, draft);
+  const signature = draft?.signature ?? saved;
+  const ports = useMemo(() => portsOf(signature), [signature]);
   const defaults = useMemo(
     () => new Map(Object.entries(place?.node.arguments ?? {})),
     [place?.node.arguments],
@@ -109,8 +113,9 @@ function Loaded(props: WorkbenchProps & { readonly saved: FunctionDetail }) {
   async function run() {
     if (isRunning || state.isLoading) return;
     setRunning(true);
-    // The shown ports follow the code only after a pause.
-    const current = (draft && (await portsOfDraft(saved, draft))) ?? ports;
+    // The ports follow the code only when it loses the focus, which a shortcut leaves there.
+    await checkTyped(backend, name);
+    const current = portsOf(draftOf(backend, name)?.signature ?? saved);
     const read = readInputs(current, inputs, defaults);
     const [invalid] = read.errors.keys();
     setChecked(invalid !== undefined);

@@ -29,6 +29,11 @@ describe('the inputs of a run', () => {
     expect(sent(inputsOfRun(alone, 'reserve', undefined)).values).toEqual({ order: '7' });
   });
 
+  test('are missing if the history was told not to keep them', () => {
+    const ran = { arguments: { order: '"[not kept]"' } };
+    expect(sent(inputsOfRun(record, 'pack', ran)).errors).toHaveProperty('order');
+  });
+
   test('a truncated one stops the run, even where it is optional, until a value is typed', () => {
     const inputs = inputsOfRun(record, 'pack', { arguments: { order: '1', note: '["a","b' } });
     expect(inputs.truncated).toEqual(textsOf({ note: '["a","b' }));

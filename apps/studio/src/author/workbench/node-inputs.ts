@@ -2,6 +2,7 @@
 import type { InvocationStatus, NodeRun } from '@stormglass/contract';
 import { type NodeId, type Parameter, parseJsonText } from '@stormglass/core';
 import type { Texts } from '../../base/document/run-form-store.ts';
+import { NOT_KEPT } from '../../base/run/again/hidden-inputs.ts';
 import { readTyped } from '../../base/run/form/invocation-form.ts';
 import { editorText, inputError } from '../inputs/input-text.ts';
 
@@ -36,6 +37,7 @@ export function inputsOfRun(
     if (parsed.ok) texts.set(name, editorText(parsed.value));
     else truncated.set(name, text);
   }
+  for (const [name, text] of texts) if (text === NOT_KEPT) texts.delete(name);
   return { texts, truncated };
 }
 

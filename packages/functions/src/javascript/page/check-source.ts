@@ -2,7 +2,7 @@
  * Finds mistakes in a source without running it, for an editor. A separate entry of the package, so that a
  * page can load it when somebody writes code.
  */
-import type { Failure, FunctionDefinition, Parameter } from '@stormglass/core';
+import type { Failure, FunctionDefinition } from '@stormglass/core';
 import { Names } from '../source/names.ts';
 import { findAnyEntry } from '../source/platform-entry.ts';
 import { SourceFiles } from '../source/source-files.ts';
@@ -48,12 +48,4 @@ export function checkFunction(input: Source): readonly Mistake[] {
     ...cloud.unknown,
     ...misusedCalls(names, cloud.uses),
   ].toSorted((a, b) => a.line - b.line || a.column - b.column);
-}
-
-/** The ports of a source; `undefined` while it does not parse or has no function to call. */
-export function portsOf(input: Source): readonly Parameter[] | undefined {
-  const parsed = parseSource(input, stripTypes);
-  if (!parsed.ok) return undefined;
-  const entry = findAnyEntry(parsed.value, new SourceFiles(input.files, stripTypes), input);
-  return entry.ok ? entry.value.parameters : undefined;
 }

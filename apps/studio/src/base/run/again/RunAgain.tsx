@@ -10,6 +10,7 @@ import { documentStore } from '../../document/document-store.ts';
 import { Button, IconButton } from '../../ui/Button.tsx';
 import { offeredCommands } from '../../ui/commands.ts';
 import { fillForm } from './fill-form.ts';
+import { maskWarning } from './hidden-inputs.ts';
 
 const RunAgainDialog = lazy(async () => ({
   default: (await import('./RunAgainDialog.tsx')).RunAgainDialog,
@@ -28,7 +29,8 @@ export function RunAgain({ run, isCompact = false }: RunAgainProps) {
   if (!useMayChange() || run.deleted === true) return null;
   function press() {
     const pressRun = run.dag === documentStore.getState().name && offeredCommands().get('run');
-    if (pressRun && fillForm(run)) pressRun();
+    const isMasked = maskWarning(JSON.stringify(run.arguments ?? {})) !== undefined;
+    if (pressRun && !isMasked && fillForm(run)) pressRun();
     else setAsking(true);
   }
   const icon = <RotateCw size={14} aria-hidden />;

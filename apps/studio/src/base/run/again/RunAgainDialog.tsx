@@ -10,7 +10,8 @@ import { useRequest } from '../../backend/queries.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DialogWindow } from '../../ui/DialogWindow.tsx';
 import { Notice } from '../../ui/Notice.tsx';
-import { argumentsByNode, fillForm } from './fill-form.ts';
+import { argumentsByNode, fillForm, keptArguments } from './fill-form.ts';
+import { maskWarning } from './hidden-inputs.ts';
 import styles from './RunAgain.module.css';
 
 interface RunAgainDialogProps {
@@ -27,7 +28,8 @@ export function RunAgainDialog({ invocation, onClose }: RunAgainDialogProps) {
   );
   const [refusal, setRefusal] = useState<string>();
   const [isStarting, setStarting] = useState(false);
-  const given = run?.arguments;
+  const given = run && keptArguments(run);
+  const warning = maskWarning(JSON.stringify(given ?? {}));
 
   async function start(of: InvocationStatus, args: Readonly<Record<string, unknown>>) {
     const { kind, name } = subjectOf(of);
@@ -90,6 +92,7 @@ export function RunAgainDialog({ invocation, onClose }: RunAgainDialogProps) {
         {run !== undefined && given === undefined && (
           <Notice tone="warning">The history has not kept the inputs of this run.</Notice>
         )}
+        {warning !== undefined && <Notice tone="warning">{warning}</Notice>}
         {failure !== undefined && <Notice tone="danger">{failure}</Notice>}
       </div>
     </DialogWindow>

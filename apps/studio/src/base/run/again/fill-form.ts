@@ -3,6 +3,7 @@ import type { InvocationStatus } from '@stormglass/contract';
 import { changeForm, openForm } from '../../document/run-form-store.ts';
 import { isRecord } from '../../document/stored-document.ts';
 import { typedTexts } from '../form/invocation-form.ts';
+import { NOT_KEPT } from './hidden-inputs.ts';
 
 /** Node → parameter → value, of a DAG's run. */
 export const argumentsByNode = (given: Readonly<Record<string, unknown>>) =>
@@ -10,8 +11,13 @@ export const argumentsByNode = (given: Readonly<Record<string, unknown>>) =>
     Object.entries(given).map(([node, args]) => [node, isRecord(args) ? args : {}]),
   );
 
+/** `undefined` if the history has not kept them. */
+export const keptArguments = ({ arguments: given }: InvocationStatus) =>
+  JSON.stringify(given ?? {}).includes(NOT_KEPT) ? undefined : given;
+
 /** Empties the fields that the run did not have. False if it is no DAG's, or its inputs are unknown. */
-export function fillForm({ dag, arguments: given }: InvocationStatus): boolean {
+export function fillForm(run: InvocationStatus): boolean {
+  const [{ dag }, given] = [run, keptArguments(run)];
   if (dag === undefined || given === undefined) return false;
   openForm(dag);
   changeForm(dag, { texts: typedTexts(argumentsByNode(given)) });
