@@ -243,8 +243,9 @@ const serverPackages = [
   '@noble/hashes/',
   // They stand in for Node's modules in artifacts.
   'buffer/',
-  'querystring-es3',
-  'url/',
+  'readable-stream',
+  'string_decoder/',
+  'unenv/',
   'util/',
   'undici',
 ];
@@ -422,7 +423,7 @@ const functionsZones: readonly Zone[] = [
     name: 'functions host',
     pattern: /^packages\/functions\/src\//u,
     own: [],
-    outside: [...domainPackages, 'node:', 'isolated-vm'],
+    outside: [...domainPackages, 'node:', 'isolated-vm', 'sucrase', 'sucrase/'],
   },
 ];
 

@@ -28,7 +28,7 @@ const withLoadTime = (definition: FunctionDefinition): FunctionDefinition => ({
 });
 
 function refusalOf({ name }: FunctionDefinition, { detail, error, ...failure }: Failure): Failure {
-  const { file, line, column } = error ?? failure;
+  const { file, line, column } = error?.line === undefined ? failure : error;
   return {
     ...failure,
     // The fault is in the request's body, whichever way the module failed.

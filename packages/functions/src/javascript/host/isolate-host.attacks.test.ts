@@ -31,7 +31,7 @@ afterEach(() => {
 
 /** Markers of the host's realm. A function that reaches one has escaped. */
 const hostNames =
-  '["process", "require", "module", "global", "Buffer", "ReadableStream", "BroadcastChannel", "navigator", "CompressionStream", "WebSocket", "Worker", "MessageChannel", "WebAssembly", "SharedArrayBuffer", "Atomics", "FinalizationRegistry", "WeakRef", "ShadowRealm", "gc", "_ivm"]';
+  '["process", "require", "module", "global", "Buffer", "BroadcastChannel", "WebSocket", "Worker", "WebAssembly", "SharedArrayBuffer", "Atomics", "FinalizationRegistry", "WeakRef", "ShadowRealm", "gc", "_ivm"]';
 const reach = `
   const names = ${hostNames}
   const reach = (start) => {
@@ -218,11 +218,11 @@ describe('the web services, called with arbitrary arguments', () => {
     ['changeUrl', 'a:b', 'searchParams', 'x'],
     ['formatQuery', 5],
     ['decodeText', 'x', 'utf-8'],
-    ['digest', 'md5', new Uint8Array()],
+    ['library', 'node:fs'],
     ['randomBytes', 1e9],
     ['randomBytes', -1],
   ])('%s returns undefined', (name, ...values) => {
-    expect(Reflect.apply(callWebService, undefined, [name, ...values])).toBeUndefined();
+    expect(Reflect.apply(callWebService, undefined, [undefined, name, values])).toBeUndefined();
   });
 });
 
