@@ -108,6 +108,7 @@ test('other keyboards and pointers work', async ({ context, openSaved, page, stu
     await press('y', 'KeyZ');
     await studio.expectNodes('b');
     await press('ы', 'KeyS');
+    await studio.confirmPublish();
     await studio.expectSaved();
     await press('Dead', 'KeyN', false);
     await expect(page.getByTestId('quick-add')).toBeFocused();
@@ -199,6 +200,9 @@ test('numbers, pasted texts and dropped files arrive as they are, or are refused
     await expect(page.getByTestId('level')).toHaveAttribute('data-level', 'causal');
     await paste(page, JSON.stringify({ ...pair, name }));
     await studio.expectSource(PAIR_SOURCE);
+    await studio.expectKeyboardAt('code-editor');
+    await studio.press('Escape', 'Escape');
+    await expect(page.getByTestId('workbench')).toHaveCount(0);
     await paste(page, JSON.stringify({ ...pair, name, source: 'export default () => 7' }));
     await studio.expectSource('export default () => 7');
     await studio.pressPublishFunction();

@@ -124,7 +124,7 @@ export function InputsPane({ name, place, ports, state, errors }: InputsPaneProp
           onChoose={state.takeSaved}
         />
       )}
-      {run !== undefined && !isEdited && (
+      {run !== undefined && !isEdited && keptArguments(run.record) !== undefined && (
         <div className={styles['again']}>
           <RunAgain run={run.record} />
           <p className={styles['quiet']}>

@@ -170,7 +170,7 @@ export function ResultPane({ trial, isOutdated, origin, ref }: ResultPaneProps) 
           </span>
         </p>
       )}
-      {shown?.ran !== undefined && (
+      {shown?.ran !== undefined && shown.record.status !== 'running' && (
         <Effects ran={shown.ran} isDry={shown.record.isDryRun === true} />
       )}
       {trial !== undefined && shown?.missing !== undefined && (

@@ -153,7 +153,9 @@ function Loaded(props: WorkbenchProps & { readonly saved: FunctionDetail }) {
         <div className={styles['about']}>
           <h2 className={isTitleHidden ? 'visually-hidden' : undefined}>{title}</h2>
           {title !== name && <code>{name}</code>}
-          {!isTitleHidden && <span className={styles['quiet']}>{usersText(users ?? [])}</span>}
+          <span className={styles['quiet']}>
+            {isTitleHidden ? 'Try the code before you publish it.' : usersText(users ?? [])}
+          </span>
           {draft !== undefined && <Changes saved={saved} source={source} count={changes.count} />}
         </div>
         <div className={styles['actions']}>

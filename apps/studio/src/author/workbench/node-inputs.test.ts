@@ -57,7 +57,7 @@ test('broken JSON is refused with its place, and not sent as text', () => {
   const typed = withEdits(NO_INPUTS, textsOf({ order: '{\n  "id": 7,\n}', note: 'two words' }));
   expect(sent(typed)).toEqual({
     values: { note: 'two words' },
-    errors: { order: expect.stringContaining('line 3') },
+    errors: { order: expect.stringContaining('line 2, column 10') },
   });
 });
 
