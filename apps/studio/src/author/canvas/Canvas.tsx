@@ -14,11 +14,13 @@ import { selectionStore, selectNode } from '../../base/document/selection-store.
 import { useTheme } from '../../base/design/theme.ts';
 import { CanvasControls } from './CanvasControls.tsx';
 import {
+  isBlock,
   keepFitted,
   MIN_ZOOM,
   stopFittingOnUserMove,
   useDetail,
   useFitWhenKnown,
+  useIsFitted,
   useNotesInView,
   useStartViewport,
   useSteadyView,
@@ -79,6 +81,9 @@ export function Canvas({ children }: { readonly children?: ReactNode }) {
   useNotesInView(notes);
   const start = useStartViewport(region, flow.nodes);
   const detail = useDetail(region, start);
+  // A fitted or distant view is an overview itself, and the map would cover its nodes.
+  const isFitted = useIsFitted();
+  const hasMinimap = flow.nodes.length >= MINIMAP_NODES_MIN && !isFitted && !isBlock(detail.level);
   useSteadyView(region);
   useNoPageZoom(region);
   useFitWhenKnown();
@@ -138,7 +143,7 @@ export function Canvas({ children }: { readonly children?: ReactNode }) {
           aria-label="Canvas"
         >
           <Background variant={BackgroundVariant.Dots} gap={24} size={1.5} color="var(--dots)" />
-          {flow.nodes.length < MINIMAP_NODES_MIN ? null : (
+          {hasMinimap && (
             <MiniMap
               pannable
               zoomable
@@ -154,6 +159,7 @@ export function Canvas({ children }: { readonly children?: ReactNode }) {
               nodes={flow.nodes}
               edges={flow.edges}
               notes={notes}
+              isDragging={flow.isDragging}
               detail={detail.level}
             />
           )}

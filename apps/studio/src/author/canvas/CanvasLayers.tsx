@@ -21,15 +21,16 @@ const ValueDialog = lazy(async () => ({
 interface CanvasLayersProps extends Flow {
   readonly notes: readonly Note[] | undefined;
   readonly detail: Detail;
+  readonly isDragging?: boolean;
   readonly isReadOnly?: boolean;
 }
 
 export function CanvasLayers(props: CanvasLayersProps) {
-  const { nodes, edges, notes = [], detail, isReadOnly = false } = props;
+  const { nodes, edges, notes = [], detail, isDragging = false, isReadOnly = false } = props;
   const hasRun = useRun((run) => run.nodes.size > 0);
   const isWriting = useInteraction(({ interaction }) => interaction.kind === 'writing-note');
   const value = useStore(valueStore, ({ open }) => open);
-  useRoutes({ nodes, edges });
+  useRoutes({ nodes, edges }, isDragging);
   return (
     <>
       {hasRun && !isBlock(detail) && <EdgeValues nodes={nodes} edges={edges} />}

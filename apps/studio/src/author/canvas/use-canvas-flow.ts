@@ -162,6 +162,7 @@ export function useCanvasFlow() {
   return {
     nodes,
     edges,
+    isDragging: dragged.size > 0,
     onNodesChange,
     onEdgesChange: applyEdgeSelection,
     onDrag: aim,

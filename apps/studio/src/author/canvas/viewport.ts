@@ -2,9 +2,9 @@
  * The canvas viewport: fitting nodes into view, revealing a node, and the level of detail at each zoom.
  */
 import type { NodeId, NodePlace, Note } from '@stormglass/core';
-import { getViewportForBounds, useReactFlow, type Viewport } from '@xyflow/react';
+import { getViewportForBounds, type Rect, useReactFlow, type Viewport } from '@xyflow/react';
 import { type RefObject, useCallback, useEffect, useLayoutEffect, useMemo, useState } from 'react';
-import { createStore } from 'zustand/vanilla';
+import { createStore, useStore } from 'zustand';
 import { motionMs } from '../../base/design/motion.ts';
 import { getDocument } from '../../base/document/document-store.ts';
 import { useFunctions } from '../../base/document/function-store.ts';
@@ -68,6 +68,8 @@ function fittedViewport(
 
 /** While `isFitted`, the view is refitted on every resize. Panning, zooming or dragging ends that. */
 const fittedStore = createStore<{ readonly isFitted: boolean }>(() => ({ isFitted: false }));
+
+export const useIsFitted = (): boolean => useStore(fittedStore, ({ isFitted }) => isFitted);
 
 export const keepFitted = (isFitted: boolean): void => fittedStore.setState({ isFitted });
 export const isViewFitted = (): boolean => fittedStore.getState().isFitted;
@@ -194,25 +196,23 @@ function shiftInto(start: number, end: number, from: number, to: number): number
   return end > to ? Math.max(to - end, from - start) : 0;
 }
 
-/** Moves the view, at the same zoom, as little as it takes to have a node in it. */
-export function useReveal(): (node: NodeId) => void {
-  const { getViewport, setViewport, getNode } = useReactFlow();
+/** Moves the view, at the same zoom, as little as it takes to have a node or a box in it. */
+export function useReveal(): (target: NodeId | Rect) => void {
+  const { getViewport, setViewport, getNode, getNodesBounds } = useReactFlow();
   return useCallback(
-    (id) => {
-      const node = getNode(id);
+    (target) => {
       const canvas = canvasElement()?.getBoundingClientRect();
-      if (node === undefined || canvas === undefined) return;
+      if (canvas === undefined || (typeof target === 'string' && !getNode(target))) return;
+      const box = typeof target === 'string' ? getNodesBounds([target]) : target;
       const { x, y, zoom } = getViewport();
-      const left = x + node.position.x * zoom;
-      const top = y + node.position.y * zoom;
-      const bottom = top + (node.measured?.height ?? 0) * zoom;
-      const dx = shiftInto(left, left + NODE_WIDTH * zoom, MARGIN.x, canvas.width - MARGIN.x);
-      const dy = shiftInto(top, bottom, MARGIN.top, canvas.height - MARGIN.bottom);
+      const [left, top] = [x + box.x * zoom, y + box.y * zoom];
+      const dx = shiftInto(left, left + box.width * zoom, MARGIN.x, canvas.width - MARGIN.x);
+      const dy = shiftInto(top, top + box.height * zoom, MARGIN.top, canvas.height - MARGIN.bottom);
       if (dx === 0 && dy === 0) return;
       keepFitted(false);
       void setViewport({ x: x + dx, y: y + dy, zoom }, { duration: motionMs(MOVE_MS) });
     },
-    [getViewport, setViewport, getNode],
+    [getViewport, setViewport, getNode, getNodesBounds],
   );
 }
 

@@ -16,8 +16,9 @@ import { boxOf, wiresOf } from './wires.ts';
 import styles from './EdgeValues.module.css';
 
 /** Pixels on the screen. */
-const LABEL = { character: 6.7, padding: 10 };
-const LENGTH = { min: 3, max: 22 };
+const LABEL = { character: 6.7, padding: 10, height: 13 };
+/** Less than `cut` characters of a value tell nothing, so only its brackets are shown then. */
+const LENGTH = { min: 3, cut: 8, max: 22 };
 /** Canvas pixels that a label leaves free before the next node, and before itself if it has plenty. */
 const MARGIN = 10;
 const INDENT = 12;
@@ -61,7 +62,7 @@ function LabelView({ edge: { source, target, data }, x, y, room, zoom }: LabelPr
   const length = Math.floor(((room - indent) * zoom - LABEL.padding) / LABEL.character);
   if (json === undefined || hasVersion === true || length < Math.min(LENGTH.min, json.length))
     return null;
-  const title = `From ${source}`;
+  const isStub = length < Math.min(LENGTH.cut, json.length);
   return (
     <button
       type="button"
@@ -74,10 +75,10 @@ function LabelView({ edge: { source, target, data }, x, y, room, zoom }: LabelPr
       data-testid={`value-from-${source}`}
       onClick={(event) => {
         event.stopPropagation();
-        showValue(title, json);
+        showValue(`From ${source}`, json);
       }}
     >
-      {valueWithin(json, Math.min(length, LENGTH.max))}
+      {valueWithin(json, isStub ? LENGTH.min : Math.min(length, LENGTH.max))}
     </button>
   );
 }
@@ -98,9 +99,16 @@ export function EdgeValues({ nodes, edges }: Flow) {
       .map((edge) => [`${edge.source} ${edge.sourceHandle}`, edge]),
   );
   const byId = new Map([...outputs.values()].map((edge) => [edge.id, edge]));
+  // Zoomed out, the labels of neighbouring outputs would overprint each other.
+  const wires = wiresOf(nodes, [...byId.values()]).filter(({ start }, _, all) =>
+    all.every(
+      ({ start: { x, y } }) =>
+        x !== start.x || y >= start.y || (start.y - y) * zoom >= LABEL.height,
+    ),
+  );
   return (
     <EdgeLabelRenderer>
-      {wiresOf(nodes, [...byId.values()]).map(({ id, start }) => {
+      {wires.map(({ id, start }) => {
         const edge = byId.get(id);
         return (
           edge && <Label key={id} edge={edge} {...start} room={roomAt(start, boxes)} zoom={zoom} />

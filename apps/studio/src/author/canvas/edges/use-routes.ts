@@ -11,9 +11,10 @@ const SETTLE_MS = 80;
 
 const clearRoutes = (): void => routeStore.setState(new Map(), true);
 
-export function useRoutes({ nodes, edges }: Flow): void {
+export function useRoutes({ nodes, edges }: Flow, isDragging: boolean): void {
   const last = useRef<{ readonly text: string; readonly asking: AbortController }>(undefined);
   useEffect(() => {
+    if (isDragging) return undefined;
     const timer = setTimeout(() => {
       const boxes = nodes.map(boxOf);
       const wires = wiresOf(nodes, edges).filter((wire) => passesABox(wire, boxes));
@@ -29,7 +30,7 @@ export function useRoutes({ nodes, edges }: Flow): void {
         );
     }, SETTLE_MS);
     return () => clearTimeout(timer);
-  }, [nodes, edges]);
+  }, [nodes, edges, isDragging]);
   useEffect(
     () => () => {
       last.current?.asking.abort();

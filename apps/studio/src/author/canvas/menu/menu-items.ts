@@ -82,7 +82,7 @@ const canvasMenu = (backend: Backend, where: MenuPlace): MenuModel => ({
 
 /** The keyboard reaches an edge through the menu of the node that it leads to. */
 const edgeItem = (edge: DagEdge, { at }: MenuPlace): MenuItem => ({
-  title: `Edge from ${edge.from}${edge.parameter === undefined ? '' : ` to ${edge.parameter}`}…`,
+  title: `Edge from ${edge.from}${edge.parameter === undefined ? '' : ` to ${edge.parameter}`}`,
   run() {
     selectMany(new Set(), new Set([edgeKey(edge)]));
     interact({ kind: 'menu', at });
@@ -96,7 +96,7 @@ function nodeMenu(backend: Backend, { id, dag }: DagNode, where: MenuPlace): Men
     label: `Node ${id}`,
     groups: [
       [
-        command('code', dag === undefined ? 'Open the workbench' : `Open the DAG ${dag}`),
+        command('code', dag === undefined ? 'Open the code' : `Open the DAG ${dag}`),
         ...(result === undefined
           ? []
           : [{ title: 'Show its result', run: () => showResult(id, result) }]),

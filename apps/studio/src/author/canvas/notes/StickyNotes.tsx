@@ -6,7 +6,8 @@ import { clearSelection } from '../../../base/document/selection-store.ts';
 import { interact, stopInteraction, useInteraction } from '../interaction-store.ts';
 import { GRID } from '../node-geometry.ts';
 import { onGrid } from '../placement.ts';
-import { keepFitted } from '../viewport.ts';
+import { keepFitted, useReveal } from '../viewport.ts';
+import { noteBoxOf } from './note-geometry.ts';
 import { deleteNote, putNote } from './note-gestures.ts';
 import styles from './StickyNotes.module.css';
 
@@ -30,10 +31,12 @@ function focusNote({ id }: Note): void {
 function NoteField({ note }: { readonly note: Note }) {
   const [text, setText] = useState(note.text);
   const field = useRef<HTMLTextAreaElement>(null);
+  const reveal = useReveal();
   useEffect(() => {
+    reveal(noteBoxOf(note));
     field.current?.focus({ preventScroll: true });
     field.current?.setSelectionRange(NOTE_LENGTH_MAX, NOTE_LENGTH_MAX);
-  }, []);
+  }, [note, reveal]);
   return (
     <textarea
       ref={field}

@@ -2,7 +2,8 @@
 import type { Note } from '@stormglass/core';
 import { GRID, NODE_WIDTH } from '../node-geometry.ts';
 
-const LINE = { length: 26, height: 20 };
+/** In the largest type, which a note has when zoomed out. */
+const LINE = { length: 18, height: 25 };
 const PADDING = 3 * GRID;
 
 /** An estimate. A note is as wide as a node, and its text wraps. */
