@@ -118,6 +118,12 @@ interface NodeEntry {
   readonly node: FlowNode;
 }
 
+/** A moved node keeps its data, so its content is not drawn again. */
+const movedTo = (position: NodePlace, entry: NodeEntry): NodeEntry =>
+  entry.node.position.x === position.x && entry.node.position.y === position.y
+    ? entry
+    : { key: entry.key, node: { ...entry.node, position } };
+
 const sameKey = (a: readonly unknown[], b: readonly unknown[]): boolean =>
   a.length === b.length && a.every((part, index) => part === b[index]);
 
@@ -170,13 +176,11 @@ function buildNode(model: GraphNode<DagNode>, input: FlowInput, survey: Survey):
   };
 }
 
-/** Everything that a node's drawing depends on. */
+/** Everything that a node's drawing depends on, apart from its place. */
 function keyOf(model: GraphNode<DagNode>, input: FlowInput, survey: Survey): readonly unknown[] {
-  const { node, place } = model;
+  const { node } = model;
   return [
     node,
-    place.x,
-    place.y,
     input.callees?.get(calleeKey(node)),
     input.callees === undefined,
     node.dag !== undefined && input.hasDags,
@@ -226,7 +230,10 @@ export function createFlowModel(): (input: FlowInput) => Flow {
       models.map((model) => {
         const [key, before] = [keyOf(model, input, survey), entries.get(model.node.id)];
         const isSame = before !== undefined && sameKey(before.key, key);
-        return [model.node.id, isSame ? before : { key, node: buildNode(model, input, survey) }];
+        return [
+          model.node.id,
+          isSame ? movedTo(model.place, before) : { key, node: buildNode(model, input, survey) },
+        ];
       }),
     );
     edges = new Map(

@@ -162,4 +162,8 @@ function FunctionNodeView({ id, data, selected }: NodeProps<FlowNode>) {
   );
 }
 
-export const FunctionNode = memo(FunctionNodeView);
+/** React Flow also passes the place, which changes in every frame of a drag. */
+export const FunctionNode = memo(
+  FunctionNodeView,
+  (a, b) => a.data === b.data && a.selected === b.selected,
+);
