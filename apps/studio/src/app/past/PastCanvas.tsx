@@ -100,6 +100,7 @@ export function PastCanvas({ document, callees, hasDags }: PastCanvasProps) {
           nodesDraggable={false}
           nodesConnectable={false}
           edgesFocusable={false}
+          elevateEdgesOnSelect={false}
           deleteKeyCode={null}
           selectionKeyCode={null}
           multiSelectionKeyCode={null}

@@ -137,6 +137,7 @@ export function Canvas({ children }: { readonly children?: ReactNode }) {
           panActivationKeyCode="Space"
           disableKeyboardA11y
           edgesFocusable={false}
+          elevateEdgesOnSelect={false}
           zoomOnDoubleClick={false}
           forceColorMode={theme}
           ariaLabelConfig={ariaLabels}
