@@ -29,6 +29,11 @@ describe('the inputs of a run', () => {
     expect(sent(inputsOfRun(alone, 'reserve', undefined)).values).toEqual({ order: '7' });
   });
 
+  test('are missing if the history was told not to keep them', () => {
+    const ran = { arguments: { order: '"[not kept]"' } };
+    expect(sent(inputsOfRun(record, 'pack', ran)).errors).toHaveProperty('order');
+  });
+
   test('a truncated one stops the run, even where it is optional, until a value is typed', () => {
     const inputs = inputsOfRun(record, 'pack', { arguments: { order: '1', note: '["a","b' } });
     expect(inputs.truncated).toEqual(textsOf({ note: '["a","b' }));
@@ -52,7 +57,7 @@ test('broken JSON is refused with its place, and not sent as text', () => {
   const typed = withEdits(NO_INPUTS, textsOf({ order: '{\n  "id": 7,\n}', note: 'two words' }));
   expect(sent(typed)).toEqual({
     values: { note: 'two words' },
-    errors: { order: expect.stringContaining('line 3') },
+    errors: { order: expect.stringContaining('line 2, column 10') },
   });
 });
 
