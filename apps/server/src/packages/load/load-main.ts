@@ -19,10 +19,13 @@ const load = (definition: FunctionDefinition): Promise<LoadOutcome> =>
 /** An error that a package throws as it loads has no line of the author's, so it gets that of the import. */
 async function loadWithPlace(definition: FunctionDefinition): Promise<LoadOutcome> {
   const outcome = await load(definition);
-  const error = outcome.status === 'failed' ? outcome.failure.error : undefined;
-  const artifact = error && error.line === undefined && withMapOfImports(definition.artifact);
-  const again = artifact ? await load({ ...definition, artifact }) : outcome;
-  return again.status === 'failed' ? again : outcome;
+  if (outcome.status !== 'failed') return outcome;
+  const { failure } = outcome;
+  const hasNoLine = failure.error !== undefined && failure.error.line === undefined;
+  const artifact = hasNoLine ? withMapOfImports(definition.artifact) : undefined;
+  const again = artifact && (await load({ ...definition, artifact }));
+  const { file, line, column } = (again?.status === 'failed' && again.failure.error) || failure;
+  return { ...outcome, failure: { ...failure, file, line, column } };
 }
 
 for (const definition of definitions) {
