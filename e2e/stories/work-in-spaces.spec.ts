@@ -155,7 +155,9 @@ test('a follower reads the class space, and a student is told what cannot be cop
     await page.goto('/s/class');
     await open('Keys', '1 key');
     await open('price', 'Runs that read it');
-    await open('DAGs', '2 nodes');
+    await open('Functions', 'in 1 DAG');
+    await open('bill', 'Used by');
+    await open('DAGs', 'This space is read-only.');
     await expectAccessible(page, 'start');
     await open(/^trip/u, 'Read-only.');
     await studio.selectNode('bill');
