@@ -17,7 +17,7 @@ test('every screen in both themes', async ({ page, studio, api, unique }) => {
 
   await studio.newFunction(unique('shown'));
   await studio.typeSource('export default (x) => {\n  return x +\n}\n');
-  await studio.saveFunction();
+  await studio.pressPublishFunction();
   await studio.expectSourceProblem({ line: 3, column: 1 });
   await expectAccessibleInBothThemes(page, 'code editor with a syntax error');
 

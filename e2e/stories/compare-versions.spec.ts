@@ -74,7 +74,7 @@ test('versions follow a function renamed under an unsaved DAG', async ({ api, pa
   await page.getByLabel('New name').fill('scale');
   await studio.press('Enter');
   await expect(page.getByTestId('node-b')).toContainText('scale');
-  await expect(page.getByTestId('save-state')).toHaveText('Not published yet');
+  await expect(page.getByTestId('save-state')).toHaveText('Draft');
 
   await page.getByTestId('function-menu').click();
   await page.getByRole('menuitem', { name: 'Versions' }).click();
