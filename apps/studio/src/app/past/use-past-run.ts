@@ -50,7 +50,7 @@ function catchUpWith(backend: Backend, { record, program }: PastRun): void {
   }
   if (
     program.functions.some(
-      ({ name, version }) => version > 0 && version !== functions?.get(name)?.version,
+      (ran) => ran.version > 0 && ran.version !== functions?.get(ran.name)?.version,
     )
   )
     void loadFunctions(backend);
