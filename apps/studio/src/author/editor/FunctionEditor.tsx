@@ -104,7 +104,7 @@ function SaveState({ name }: { readonly name: FunctionName }) {
         variant={isDirty ? 'outline' : 'plain'}
         isDisabled={!isDirty}
         isPending={isPublishing}
-        aria-label={isDirty ? `Publish ${name}…` : undefined}
+        {...(isDirty && { 'aria-label': `Publish ${name}…` })}
         data-testid="save-function"
         onPress={() => void publish()}
       >
