@@ -243,8 +243,9 @@ const serverPackages = [
   '@noble/hashes/',
   // They stand in for Node's modules in artifacts.
   'buffer/',
-  'querystring-es3',
-  'url/',
+  'readable-stream',
+  'string_decoder/',
+  'unenv/',
   'util/',
   'undici',
 ];
@@ -422,7 +423,7 @@ const functionsZones: readonly Zone[] = [
     name: 'functions host',
     pattern: /^packages\/functions\/src\//u,
     own: [],
-    outside: [...domainPackages, 'node:', 'isolated-vm'],
+    outside: [...domainPackages, 'node:', 'isolated-vm', 'sucrase', 'sucrase/'],
   },
 ];
 
@@ -492,7 +493,7 @@ const studioFolders: Readonly<Record<string, readonly string[]>> = {
   objective: [],
   editor: ['document', 'saving', 'library', 'canvas', 'bundles', 'objective'],
   inputs: ['document', 'run/form', 'editor'],
-  workbench: ['document', 'run/marks', 'run/form', 'run/again', 'editor', 'inputs'],
+  workbench: ['document', 'run/marks', 'run/form', 'run/again', 'saving', 'editor', 'inputs'],
   cluster: ['run/result'],
   triggers: ['document', 'graph', 'page', 'run/form', 'canvas'],
   'flow-forms': ['document', 'canvas', 'run/form'],

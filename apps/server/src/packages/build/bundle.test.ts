@@ -49,7 +49,7 @@ const INSTALLED: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
   streaming: {
     'streaming/index.js':
-      'import { Readable } from "node:stream"; export const read = () => new Readable()',
+      'import { ReadStream } from "node:fs"; export const read = () => new ReadStream()',
   },
   prying: { 'prying/index.js': `module.exports = require('../../../outside.json')` },
   native: { 'native/index.js': 'module.exports = 1', 'native/binding.gyp': '{}' },
@@ -95,7 +95,7 @@ test('import and require each get their build, peers are shared, and the rest is
   const { result, artifact } = await run(`import { kind, own } from '@acme/dual';
     import * as plugin from 'plugin';
     export const main = async () => [kind, require('@acme/dual').kind, (await import('@acme/dual/sub')).default,
-      own === plugin.own, typeof process, (function () { return typeof this })()]`);
+      own === plugin.own, typeof process.browser, (function () { return typeof this })()]`);
   expect(result).toEqual(['esm', 'cjs', 'sub', true, 'undefined', 'object']);
   expect(artifact?.packageBytes['@acme/dual']).toBeGreaterThan(20);
   expect(artifact?.code.length).toBeLessThan(5_000);

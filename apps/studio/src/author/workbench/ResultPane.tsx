@@ -160,7 +160,7 @@ export function ResultPane({ trial, isOutdated, origin, ref }: ResultPaneProps) 
       )}
       {outcome !== undefined && <OutcomeView outcome={outcome} />}
       {isOutdated && (
-        <p className={styles['outdated']}>The code or the inputs have changed since.</p>
+        <p className={styles['warning']}>The code or the inputs have changed since.</p>
       )}
       {earlier !== undefined && earlier.kind !== 'none' && (
         <p className={styles['quiet']} data-testid="earlier-result">
@@ -170,7 +170,7 @@ export function ResultPane({ trial, isOutdated, origin, ref }: ResultPaneProps) 
           </span>
         </p>
       )}
-      {shown?.ran !== undefined && (
+      {shown?.ran !== undefined && shown.record.status !== 'running' && (
         <Effects ran={shown.ran} isDry={shown.record.isDryRun === true} />
       )}
       {trial !== undefined && shown?.missing !== undefined && (

@@ -72,6 +72,7 @@ function stripTypes(source: string): Result<string> {
 }
 
 export type { AdapterSettings, FunctionSource, NodeModule, PlannedImport, PlannedModule };
+export { NODE_EXPORTS } from './node-exports.ts';
 export { nodeModuleOf };
 
 /** The author's text as a build needs it. */

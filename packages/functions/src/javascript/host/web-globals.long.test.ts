@@ -78,6 +78,11 @@ describe('[HOST5] the web’s globals do what those of Node do', () => {
     `const c = new AbortController(); const seen = []; c.signal.onabort = (e) => seen.push(e.type); c.signal.addEventListener('abort', { handleEvent(e) { seen.push(e.target === c.signal) } }, { once: true }); c.abort(); c.abort(); try { c.signal.throwIfAborted() } catch (e) { return [seen, e.name, e.code, e.message, c.signal.aborted] }`,
     `const s = AbortSignal.any([AbortSignal.timeout(5), new AbortController().signal]); await new Promise((resolve) => s.addEventListener('abort', resolve)); return [s.reason.name, s.reason.code]`,
     `const t = new EventTarget(); const seen = []; const f = (e) => { seen.push(e.type); e.preventDefault() }; t.addEventListener('x', f); t.addEventListener('x', f); const kept = t.dispatchEvent(new Event('x', { cancelable: true })); t.removeEventListener('x', f); t.dispatchEvent(new Event('x')); return [seen, kept]`,
+    `const seen = []; await ReadableStream.from([1, 2]).pipeThrough(new TransformStream({ transform: (n, c) => c.enqueue(n * 2) })).pipeTo(new WritableStream({ write: (n, c) => void seen.push(n, c.signal.aborted) })); return seen`,
+    `return Array.fromAsync(ReadableStream.from(['a\\ud83c', '\\udf26']).pipeThrough(new TextEncoderStream()).pipeThrough(new TextDecoderStream()))`,
+    `const packed = await new Response(new Blob(['tea '.repeat(99)]).stream().pipeThrough(new CompressionStream('deflate'))).bytes(); const unpack = (...parts) => new Response(ReadableStream.from(parts).pipeThrough(new DecompressionStream('deflate'))).text().catch((e) => e.name); return [[...packed], await unpack(packed), await unpack(packed.slice(0, 9), packed.slice(9)), await unpack(packed.slice(0, 9))]`,
+    `return [new URLPattern({ pathname: '/teas/:id' }).exec('https://a.example/teas/7').pathname.groups, typeof navigator.userAgent]`,
+    `const { port1, port2 } = new MessageChannel(); const sent = { n: 1 }; port1.postMessage(sent); sent.n = 2; const event = await new Promise((resolve) => { port2.onmessage = resolve }); port1.close(); return [event.data, event instanceof MessageEvent]`,
     `const before = performance.now(); return [typeof before, performance.now() >= before, performance.timeOrigin > 1e12]`,
     `return [URL, URLSearchParams, Event, AbortSignal, TextDecoder].map((c) => [c.name, Object.prototype.toString.call(c.prototype)])`,
   ])('%s', async (body) => {
@@ -92,6 +97,12 @@ test('[HOST5] a global exists before a module that names it runs, and in no othe
     'const home = new URL("a:b"); export default () => [home.href, typeof globalThis["set" + "Timeout"]]',
   );
   expect(await stage.result(names)).toEqual(['a:b', 'undefined']);
+});
+
+test('a view is encoded from its own start', async () => {
+  const body = `const view = Uint8Array.from({ length: 99 }, (_, n) => n).subarray(97);
+    return [view.toHex(), view.toBase64(), view]`;
+  expect(await run(openStage(), body)).toEqual(['6162', 'YWI=', { $bytes: 'YWI=' }]);
 });
 
 test('[HOST6] timers that are left when the function returns are dropped', async () => {
@@ -340,24 +351,16 @@ describe('the console shows what browsers show', () => {
 });
 
 test.each([
-  [
-    'process.env.X',
-    'process is not defined. Only a function that is saved with `env` has process.env',
-  ],
   ['new XMLHttpRequest()', 'XMLHttpRequest is not defined. Use fetch'],
   ['WebAssembly', 'WebAssembly is not defined. It is switched off for functions'],
-  ['new ReadableStream()', 'ReadableStream is not defined. There are no streams here'],
   [
     '((cloud) => cloud.set())({})',
     'cloud.set is not a function. cloud has get, siblings, list, put',
   ],
-  ['crypto.createHash("sha256")', 'crypto has randomUUID, getRandomValues and subtle.digest'],
+  ['crypto.createHash("sha256")', "import crypto from 'node:crypto'"],
   ['new globalThis.XMLHttpRequest()', 'Use fetch'],
-  ['self.crypto', 'self is not defined. Use globalThis'],
-  ['navigator.language', 'there is no page'],
   ['location.href', 'there is no page'],
   ['requestAnimationFrame(() => {})', 'Use setTimeout'],
-  ['new MessageChannel()', 'cloud.send and cloud.recv'],
   ['nonsense', 'threw ReferenceError: nonsense is not defined.'],
 ])('[HOST7] %s says what to do instead', async (expression, words) => {
   const failure = await openStage().failure(defineFunction(`export default () => ${expression}`));

@@ -167,14 +167,39 @@ interface LambdaContext {
   /** The id of the run. */
   readonly awsRequestId: string;
   readonly memoryLimitInMB: string;
+  readonly invokedFunctionArn: string;
+  readonly logGroupName: string;
+  readonly logStreamName: string;
   getRemainingTimeInMillis(): number;
   readonly cloud: Cloud;
 }
 
-// The web's globals come from "WebWorker" in tsconfig.json. A function has those for timers, text, URLs,
-// events, `crypto`, `console` and `fetch`, without streams. Of Node's it has the following.
+/** The third parameter of `fetch` in `export default { fetch }`. */
+interface FetchContext {
+  /** The response is sent when the promise has settled. */
+  waitUntil(promise: Promise<unknown>): void;
+  readonly cloud: Cloud;
+}
 
-/** Exists only in a function that has `env` in stormglass.json. A secret is its placeholder. */
+/** The value of a port called `request`, at an HTTP endpoint. */
+interface EndpointRequest<Body = unknown> {
+  readonly method: string;
+  /** Still percent-encoded. */
+  readonly path: string;
+  readonly params: Readonly<Record<string, string>>;
+  readonly query: Readonly<Record<string, string | string[] | undefined>>;
+  /** By lower-case name. */
+  readonly headers: Readonly<Record<string, string | undefined>>;
+  /** Parsed JSON, a form's fields, other text, bytes, or `null` if it is empty. */
+  readonly body: Body;
+  /** A UTF-8 body as it came. */
+  readonly text?: string;
+}
+
+// The web's globals come from "WebWorker" in tsconfig.json. A function has those of the minimum common
+// API: timers, text, URLs, events, streams, `crypto`, `console` and `fetch`. Of Node's it has the following.
+
+/** Has the `env` of stormglass.json. A secret is its placeholder. */
 declare var process: { readonly env: Record<string, string | undefined> };
 declare var Buffer: any;
 declare function setImmediate(callback: () => void): number;
@@ -188,13 +213,33 @@ declare module 'crypto';
 declare module 'node:crypto';
 declare module 'events';
 declare module 'node:events';
+declare module 'http';
+declare module 'node:http';
+declare module 'https';
+declare module 'node:https';
 declare module 'path';
 declare module 'node:path';
+declare module 'process';
+declare module 'node:process';
 declare module 'querystring';
 declare module 'node:querystring';
+declare module 'stream';
+declare module 'node:stream';
+declare module 'stream/consumers';
+declare module 'node:stream/consumers';
+declare module 'stream/promises';
+declare module 'node:stream/promises';
+declare module 'stream/web';
+declare module 'node:stream/web';
 declare module 'string_decoder';
 declare module 'node:string_decoder';
+declare module 'timers';
+declare module 'node:timers';
+declare module 'timers/promises';
+declare module 'node:timers/promises';
 declare module 'url';
 declare module 'node:url';
 declare module 'util';
 declare module 'node:util';
+declare module 'zlib';
+declare module 'node:zlib';
