@@ -24,7 +24,7 @@ const trafficRow = z.object({
   stale: z.number().optional(),
   /** The reads that met several siblings. */
   siblings: z.number().optional(),
-  /** Of the ten keys that it updates most. */
+  /** The lost updates of the ten keys that it updates most. */
   lostUpdates: z.number().optional(),
   /** The search ended early or events were missing, so `lostUpdates` is a lower bound. */
   incomplete: z.boolean().optional(),

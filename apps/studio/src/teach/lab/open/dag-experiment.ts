@@ -1,4 +1,4 @@
-/** The experiment, still without data, of a DAG or function as this browser has it: drafts, inputs and level. */
+/** The experiment, still without data, of a DAG or function with this browser's drafts, inputs and level. */
 import type { Experiment } from '@stormglass/contract/lab';
 import { canonicalJson } from '@stormglass/core';
 import type { Subject } from '../../../base/address/addresses.ts';
