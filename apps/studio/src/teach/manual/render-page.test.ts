@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { renderPage } from './render-page.ts';
 
-const CLOUD = '../cloud.md';
+const CLOUD = '/docs/cloud.md';
 
 const render = (text: string) =>
   renderPage('docs/adr/README.md', text, {
