@@ -50,8 +50,12 @@ async function triggerNotes(server) {
  * @param {BundleImported} answer
  */
 export function remarksOn({ server: { address, space }, options }, answer) {
-  const where = /** @type {const} */ (['env', 'space'])
-    .map((option) => (options[option] === undefined ? '' : ` --${option} ${options[option]}`))
+  const where = Object.entries({
+    url: options.url && address,
+    env: options.env,
+    space: options.space,
+  })
+    .map(([option, value]) => (value === undefined ? '' : ` --${option} ${value}`))
     .join('');
   const { breaks = [], missingSecrets = [], stale = [], lowered = [], partlyLoaded = [] } = answer;
   const settings = `${address}${space === undefined ? '' : `/s/${encodeURIComponent(space)}`}/settings`;
@@ -72,7 +76,7 @@ export function remarksOn({ server: { address, space }, options }, answer) {
     ...(stale.length === 0
       ? []
       : [
-          `On the server, but not in the folder: ${stale.join(', ')}. \`stormglass deploy --prune${where}\` deletes ${stale.length === 1 ? 'it' : 'them'}.`,
+          `On the server, but not in the folder: ${stale.join(', ')}. Deploy with --prune to delete ${stale.length === 1 ? 'it' : 'them'}.`,
         ]),
   ];
 }
