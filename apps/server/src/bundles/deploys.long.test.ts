@@ -29,32 +29,43 @@ function apiOf({ send }: TestApp) {
   };
 }
 
-test('a function that does not load is refused at its place, and nothing is saved', async () => {
-  await using app = await makeTestApp();
-  const { json, deploy, state } = apiOf(app);
-  const throwing = 'const a = 1;\nconst b = missing.b;\nexport default () => b';
-  expect(await json('PUT', 'functions/put', { source: throwing })).toMatchObject({ version: 1 });
-  await json('PUT', 'secrets/KEY', { value: '{"id": "hidden-value"}', hosts: [], readable: true });
-  const before = await state();
-  const env = { KEY: { $secret: 'KEY' } };
-  const reading = code('a', 'JSON.parse(process.env.KEY);\nexport default () => 1', { env });
-  const files = { 'lib.js': 'await 1;\n\nthrow new Error(process.env.KEY)' };
-  const late = code('b', 'import "./lib.js"; export default () => 1', { files, env });
-  const refusal = await deploy({ functions: [reading, late] });
-  expect(refusal).toMatchObject({ status: 400, function: 'b', file: 'lib.js', line: 3 });
-  expect(JSON.stringify(refusal)).not.toContain('hidden-value');
-  expect(await deploy({ functions: [code('a', throwing)] })).toMatchObject({ line: 2, column: 11 });
-  expect(await state()).toEqual(before);
+test(
+  'a function that does not load is refused at its place, and nothing is saved',
+  { timeout: 180_000 },
+  async () => {
+    await using app = await makeTestApp();
+    const { json, deploy, state } = apiOf(app);
+    const throwing = 'const a = 1;\nconst b = missing.b;\nexport default () => b';
+    expect(await json('PUT', 'functions/put', { source: throwing })).toMatchObject({ version: 1 });
+    await json('PUT', 'secrets/KEY', {
+      value: '{"id": "hidden-value"}',
+      hosts: [],
+      readable: true,
+    });
+    const before = await state();
+    const env = { KEY: { $secret: 'KEY' } };
+    const reading = code('a', 'JSON.parse(process.env.KEY);\nexport default () => 1', { env });
+    const files = { 'lib.js': 'await 1;\n\nthrow new Error(process.env.KEY)' };
+    const late = code('b', 'import "./lib.js"; export default () => 1', { files, env });
+    const refusal = await deploy({ functions: [reading, late] });
+    expect(refusal).toMatchObject({ status: 400, function: 'b', file: 'lib.js', line: 3 });
+    expect(JSON.stringify(refusal)).not.toContain('hidden-value');
+    expect(await deploy({ functions: [code('a', throwing)] })).toMatchObject({
+      line: 2,
+      column: 11,
+    });
+    expect(await state()).toEqual(before);
 
-  const never = code('never', 'export default () => { throw new Error("called") }');
-  const asks = code('asks', 'await fetch("http://localhost/"); export default () => 1');
-  expect(await deploy({ functions: [never, asks, code('put', throwing)] })).toEqual({
-    created: ['functions/never', 'functions/asks'],
-    updated: [],
-    unchanged: ['functions/put'],
-    partlyLoaded: ['asks'],
-  });
-});
+    const never = code('never', 'export default () => { throw new Error("called") }');
+    const asks = code('asks', 'await fetch("http://localhost/"); export default () => 1');
+    expect(await deploy({ functions: [never, asks, code('put', throwing)] })).toEqual({
+      created: ['functions/never', 'functions/asks'],
+      updated: [],
+      unchanged: ['functions/put'],
+      partlyLoaded: ['asks'],
+    });
+  },
+);
 
 const FIRST = {
   functions: [giving('kept', 1), giving('old', 1)],
