@@ -10,8 +10,9 @@ const DECODES = /isBase64Encoded(?!\s*:)|\batob\b|(?:from|Buffer)\([^\n]*base64/
 const takesBase64 = new WeakMap<FunctionDefinition, boolean>();
 
 /**
- * Whether a handler gets this body in base64 although it is text, as API Gateway sends a form. Earlier releases
- * sent text, so a handler of theirs still gets that, and so does one that reads its body and never decodes it.
+ * Whether a handler gets this body in base64 although it is text, as API Gateway sends a form. Earlier
+ * releases sent text. A handler of theirs still gets that, as does one that reads its body and never
+ * decodes it.
  */
 export function getsInBase64(definition: FunctionDefinition, contentType = ''): boolean {
   if (definition.runsAs !== 'lambda' || !FORM_TYPE.test(contentType)) return false;

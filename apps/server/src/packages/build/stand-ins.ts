@@ -144,7 +144,8 @@ export function entryOf({ modules: [source], exportName, isMixed }: BuildPlan): 
 
 const PLATFORMS = fileURLToPath(new URL('../platforms/', import.meta.url));
 
-const adapterFile = (form: string): string => JSON.stringify(`${PLATFORMS}${form}.ts`);
+const adapterFile = (form: string): string =>
+  JSON.stringify(`${PLATFORMS}${form.replace('.0', '')}.ts`);
 
 /** Stands in for the library with which a platform's functions register. */
 export const platformLibrary = (form: string): MadeUpModule =>

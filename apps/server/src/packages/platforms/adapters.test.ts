@@ -4,7 +4,7 @@ import * as azure from './azure.ts';
 import * as fetchForm from './fetch.ts';
 import * as google from './google.ts';
 import * as knative from './knative.ts';
-import * as lambda from './lambda-1.0.ts';
+import * as lambda from './lambda-1.ts';
 import * as openfaas from './openfaas.ts';
 import * as openwhisk from './openwhisk.ts';
 

@@ -1,5 +1,5 @@
 /**
- * What a function does with one of its parameters. A port brings only data, so a call of a method that JSON
+ * The uses of one of a function's parameters. A port brings only data, so a call of a method that JSON
  * lacks shows which platform the function was written for.
  */
 import type { AnyNode, Function as FunctionNode } from 'acorn';

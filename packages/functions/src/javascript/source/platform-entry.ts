@@ -37,7 +37,7 @@ import { type Registration, registrationsIn } from './registrations.ts';
 import type { SourceModule } from './source-module.ts';
 
 const AZURE_TRIGGERS =
-  /^(?:http|get|post|put|patch|deleteRequest|timer|storageQueue|serviceBus(?:Queue|Topic)|event(?:Hub|Grid))$/u;
+  /^(?:http|get|post|put|patch|deleteRequest|timer|storageQueue|serviceBus\w+|event(?:Hub|Grid))$/u;
 const NO_BINDINGS =
   "Azure's bindings do not exist here. Keep data with cloud, and reach services with fetch.";
 const LISTENS = /^(?:express|[fF]astify|Koa|polka|restify)$/u;

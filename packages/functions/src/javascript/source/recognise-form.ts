@@ -112,7 +112,7 @@ export function makerOf(value: Value, exports: ModuleExports): string {
 }
 
 const ROUTER =
-  /\b(?:Hono|OpenAPIHono|AutoRouter|IttyRouter|itty-router|Elysia|H3|createYoga)\b|\bfetch\s*(?:[:=]|\([^)]*\)\s*\{)/u;
+  /\b(?:\w*Hono|AutoRouter|itty-router|Elysia|H3|createYoga)\b|\bfetch\s*(?:[:=]|\([^)]*\)\s*\{)/u;
 
 /** The form of an export that is an object, by its methods, or by the router that makes it. */
 export function formOfObject(
