@@ -1,5 +1,5 @@
 /**
- * The form `openfaas`: `(event, context)` of the Node templates, and `(context, callback)` of the classic one.
+ * The form `openfaas`: `(event, context)` of its Node templates, and the older `(context, callback)`.
  */
 import type { AdapterSettings } from '@stormglass/functions/source';
 import { type Fields } from './gateway-event.ts';

@@ -34,7 +34,7 @@ export interface FoundEntry extends Signature {
   readonly adapter?: AdapterSettings | undefined;
 }
 
-/** A handler always gets `cloud`, in its context. Without such a parameter it counts as one after the others. */
+/** A handler always gets `cloud`, in its context. Without such a parameter it counts as the fourth. */
 export const HANDLER_PARAMETERS = 3;
 
 /** Every adapter but OpenWhisk's is a handler. */
