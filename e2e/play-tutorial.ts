@@ -27,7 +27,7 @@ function read(words: string) {
   };
 }
 
-async function writeFunctions(studio: StudioDriver): Promise<void> {
+async function writeFunctions(studio: StudioDriver, onPicture: OnPicture): Promise<void> {
   const { page } = studio;
   const { nextBlock, label, typed } = read('Write two functions');
   await studio.open();
@@ -39,6 +39,14 @@ async function writeFunctions(studio: StudioDriver): Promise<void> {
     await studio.newFunction(name);
     await studio.typeSource(nextBlock());
   }
+  for (const [port, value] of Object.entries({ name: 'Ada', visits: '7' }))
+    await page
+      .getByTestId(`input-${typed(port)}`)
+      .getByRole('textbox')
+      .fill(typed(value));
+  await page.getByRole('button', { name: label('Run alone') }).click();
+  await expect(page.getByTestId('node-result')).toContainText(nextBlock());
+  await onPicture('workbench');
 }
 
 async function connect(studio: StudioDriver, onPicture: OnPicture): Promise<void> {
@@ -133,7 +141,7 @@ async function sendTraffic(studio: StudioDriver, onPicture: OnPicture): Promise<
 }
 
 export async function playTutorial(studio: StudioDriver, onPicture: OnPicture): Promise<void> {
-  await writeFunctions(studio);
+  await writeFunctions(studio, onPicture);
   await connect(studio, onPicture);
   await runTwice(studio, onPicture);
   await step(studio, onPicture);
