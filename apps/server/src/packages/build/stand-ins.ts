@@ -47,7 +47,7 @@ const NODE_MODULES: Readonly<Record<NodeModule, string>> = {
   'timers/promises': own('timers-promises'),
   url: unenv('url'),
   util: own('node-util'),
-  'util/types': "require('util/').types",
+  'util/types': `${own('node-util')}.types`,
   zlib: own('zlib'),
 };
 
@@ -144,7 +144,8 @@ export function entryOf({ modules: [source], exportName, isMixed }: BuildPlan): 
 
 const PLATFORMS = fileURLToPath(new URL('../platforms/', import.meta.url));
 
-const adapterFile = (form: string): string => JSON.stringify(`${PLATFORMS}${form}.ts`);
+const adapterFile = (form: string): string =>
+  JSON.stringify(`${PLATFORMS}${form.replace('.0', '')}.ts`);
 
 /** Stands in for the library with which a platform's functions register. */
 export const platformLibrary = (form: string): MadeUpModule =>
@@ -155,11 +156,11 @@ export const OWN_ENTRY = 'stormglass:entry';
 
 /** Exports the function behind its adapter. */
 export function adaptedEntryOf(adapter: AdapterSettings): MadeUpModule {
-  const own =
+  const head =
     adapter.registered === undefined
       ? `import own from '${OWN_ENTRY}';`
       : `import '${SOURCE}'; const own = undefined;`;
-  const code = `${own} import { adapt } from ${adapterFile(adapter.form)};
+  const code = `${head} import { adapt } from ${adapterFile(adapter.form)};
     export default adapt(own, ${JSON.stringify(adapter)});`;
   return { name: 'adapted.mjs', code };
 }
