@@ -106,7 +106,7 @@ test('what runs in the folder runs on the server', { timeout: 240_000 }, async (
     source: SOURCE.replace("'late'", "'edited'"),
   });
   expect(await resultOf()).toEqual(expected.with(5, 'edited'));
-  expect(registry.requests.filter((path) => /^co/u.test(path))).toEqual([]);
+  expect(registry.requests.filter((path) => path.startsWith('co'))).toEqual([]);
 
   await run('npm', ['update', '--package-lock-only', '--no-audit'], { cwd: folder });
   await command('deploy', '--env', 'live');
