@@ -44,6 +44,11 @@ const callerOf =
       functionName: 'f',
     });
 
+/** Takes more turns than any response does. */
+async function muchLater(): Promise<void> {
+  for (let turn = 0; turn < 5_000; turn += 1) await Promise.resolve();
+}
+
 describe('fetch', () => {
   const call = callerOf(fetchForm);
   const echo = (asked: Request) => new Response(asked.body, { headers: asked.headers });
@@ -53,9 +58,7 @@ describe('fetch', () => {
     const app = {
       fetch(asked: Request, _env: unknown, context: Loose) {
         context.waitUntil(
-          new Response('x')
-            .text()
-            .then(() => context.waitUntil(new Response('y').text().then(() => (isDone = true)))),
+          muchLater().then(() => context.waitUntil(muchLater().then(() => (isDone = true)))),
         );
         return Response.json([asked.url, asked.headers.get('cookie'), context.cloud, this === app]);
       },
