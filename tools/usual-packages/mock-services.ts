@@ -87,5 +87,5 @@ export async function startMockServices() {
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const address = server.address();
   const port = typeof address === 'object' ? address?.port : undefined;
-  return { host: `127.0.0.1:${port}`, close: () => void server.close().closeAllConnections() };
+  return { host: `127.0.0.1:${port}`, close: () => server.close().closeAllConnections() };
 }

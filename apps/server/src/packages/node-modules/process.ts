@@ -16,7 +16,6 @@ function hrtime([seconds, nanoseconds]: readonly [number, number] = [0, 0]): [nu
 const outputTo = (level: 'log' | 'error') => ({
   isTTY: false,
   write(text: unknown, ...rest: readonly unknown[]): boolean {
-    // oxlint-disable-next-line no-console -- this runs in a function, whose console is its log
     console[level](String(text).replace(/\n$/u, ''));
     for (const done of rest) if (typeof done === 'function') Reflect.apply(done, undefined, []);
     return true;

@@ -38,7 +38,7 @@ export const streamOfContent = (content: Content, onUsed?: () => unknown): Reada
     type: 'bytes',
     pull(controller) {
       onUsed?.();
-      if (content.length > 0) controller.enqueue(copyOfContent(content) as Uint8Array<ArrayBuffer>);
+      if (content.length > 0) controller.enqueue(copyOfContent(content));
       controller.close();
       controller.byobRequest?.respond(0);
     },

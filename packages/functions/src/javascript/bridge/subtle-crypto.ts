@@ -142,7 +142,6 @@ function ask(operation: string, ...values: readonly unknown[]): unknown {
 
 const keyOf = (record: unknown): CryptoKey => new CryptoKey(INTERNAL, record as KeyRecord);
 
-/* oxlint-disable typescript/require-await -- the standard rejects where these throw */
 export class SubtleCrypto {
   constructor(token: unknown) {
     checkInternal(token);
