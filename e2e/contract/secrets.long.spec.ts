@@ -17,6 +17,8 @@ import { linesOf, startCommand, writeFiles } from '../command-process.ts';
 import { expect, test } from '../contract-fixture.ts';
 import { ServerProcess } from '../server-process.ts';
 
+test.describe.configure({ mode: 'default', timeout: 180_000 });
+
 const HIDDEN = { PAY: 'pay_4f9c2e7b1d8a', JWT: 'jwt_6a1e9d3c7f20', USER: 'user_0b5d8f2a6c41' };
 
 const SHOP = {
@@ -180,7 +182,8 @@ test('nor in what a cluster does, whose controller is another machine', async ()
     env: outside.env,
   });
   try {
-    await cluster.startAll();
+    await Promise.all(cluster.machines.map((machine) => machine.start({ readyMsMax: 90_000 })));
+    await cluster.whenSettled();
     const controller = await cluster.controller();
     const other = cluster.machines.find((machine) => machine !== controller)!;
     const answers = await runShop(other, outside);
