@@ -1,6 +1,6 @@
 /**
- * Keeps the values of a space's secrets, and the credentials of its callers, out of what the server records of
- * runs. It changes nothing that a function or its caller gets, except by {@link Masking.withPlaceholders}.
+ * Keeps the values of a space's secrets, and the credentials of its callers, out of the records of runs. It
+ * changes nothing that a function or its caller gets, except by {@link Masking.withPlaceholders}.
  */
 import { encodedEntry, logEntry, type LogEntry } from '@stormglass/contract';
 import {
@@ -18,7 +18,7 @@ import {
 import type { ArgumentMap, InvocationAnswer, ReadableSecrets } from '@stormglass/runtime';
 import type { OpenSecret, Secrets } from './secrets.ts';
 
-/** What the history must not keep of one run. */
+/** The parts of one run that the history must not keep. */
 export interface Unrecorded {
   /** The caller's own tokens, passwords and cookies. */
   readonly credentials: readonly string[];

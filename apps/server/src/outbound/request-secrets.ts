@@ -44,7 +44,7 @@ export class RequestSecrets {
     this.#lengthMax = lengthMax;
   }
 
-  /** The text, or the URL that it stands for if it begins with a placeholder. May throw a {@link FetchError}. */
+  /** The URL, with the secret's value if it begins with a placeholder. May throw a {@link FetchError}. */
   revealUrl(text: string): string {
     const [leading = ''] = LEADING_PLACEHOLDER.exec(text) ?? [];
     const start = replacePlaceholders(leading, (placeholder, name) => {

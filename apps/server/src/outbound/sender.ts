@@ -2,7 +2,7 @@
  * Sends a function's request and follows its redirects. Each hop is checked before its host is contacted:
  * against the list of hosts, the hosts of the secrets that it names, and the rule for addresses.
  *
- * A hop has placeholders, unless its whole URL is a secret. The values are only in what goes to the connection.
+ * A hop has placeholders, unless its whole URL is a secret. Only the connection gets the values.
  */
 import { networkInterfaces } from 'node:os';
 import type {

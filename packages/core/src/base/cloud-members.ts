@@ -132,7 +132,7 @@ export const cloudMembers = {
     example: "cloud.secret('PAY')",
   },
   hmac: {
-    type: "(name: string, data: string | ArrayBuffer | ArrayBufferView, options?: { algorithm?: string; keyEncoding?: 'utf8' | 'base64' | 'hex'; encoding?: 'hex' | 'base64' | 'base64url' }): Promise<string>",
+    type: '(name: string, data: string | ArrayBuffer | ArrayBufferView, options?: { algorithm?: string; keyEncoding?: string; encoding?: string }): Promise<string>',
     description: 'An HMAC with the value of a secret as the key; by default SHA-256, in hex.',
     example: "await cloud.hmac('HOOK', text)",
     request: { hasEffect: false, isMail: false, step: 'hmac', verb: 'signs a text' },

@@ -25,11 +25,14 @@ function signatureOf(type: string): string {
     .replaceAll(/\b(?=(?:Value|Lattice)\b)/gu, 'Cloud.');
 }
 
-/** A long signature has its parameters on a line of their own. */
+/** A long signature has its parameters on a line of their own, and long options on another. */
 const linesOf = (signature: string): string[] =>
   signature.length <= 100
     ? [signature]
-    : signature.replace(/\((.*)\): /u, '(\n  $1,\n): ').split('\n');
+    : signature
+        .replace(/\((.*)\): /u, '(\n  $1,\n): ')
+        .replace(/(?<=.{50},) (?=options\?: \{.{50})/u, '\n  ')
+        .split('\n');
 
 function declarationsOf(rows: Readonly<Record<string, CloudMember>>, indent: string): string {
   return Object.entries(rows)

@@ -117,7 +117,8 @@ interface Cloud {
    * @example await cloud.hmac('HOOK', text)
    */
   hmac(
-    name: string, data: string | ArrayBuffer | ArrayBufferView, options?: { algorithm?: string; keyEncoding?: 'utf8' | 'base64' | 'hex'; encoding?: 'hex' | 'base64' | 'base64url' },
+    name: string, data: string | ArrayBuffer | ArrayBufferView,
+    options?: { algorithm?: string; keyEncoding?: string; encoding?: string },
   ): Promise<string>;
   /**
    * Appears in the trace and in the list of events. So does console.log.
