@@ -11,7 +11,7 @@ import {
 } from './azure-3.ts';
 import { type Fields, isFields } from './gateway-event.ts';
 import { respond } from './messages.ts';
-import { type Caller, callerOf, log, Registry } from './own-function.ts';
+import { type Caller, callerOf, levels, Registry } from './own-function.ts';
 import { type Call, type Handler, type HandlerContext, serve } from './serve.ts';
 
 const registry = new Registry<{ readonly options: Fields; readonly isHttp: boolean }>();
@@ -72,7 +72,7 @@ export const standIn = {
 };
 
 const contextOf = (context: HandlerContext): object => ({
-  ...log,
+  ...levels,
   ...sharedContextOf(context),
   triggerMetadata: {},
 });

@@ -48,8 +48,10 @@ export function servePlain(
 export function toHeaders(given: unknown): Headers {
   if (given instanceof Headers || Array.isArray(given)) return new Headers(given);
   const headers = new Headers();
-  for (const [name, values] of Object.entries(isFields(given) ? given : {}))
-    for (const value of [values ?? []].flat()) headers.append(name, String(value));
+  for (const [name, values] of Object.entries(isFields(given) ? given : {})) {
+    const list: readonly unknown[] = [values ?? []].flat();
+    for (const value of list) headers.append(name, String(value));
+  }
   return headers;
 }
 

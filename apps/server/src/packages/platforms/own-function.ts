@@ -56,8 +56,8 @@ export class Registry<Entry> {
   }
 }
 
-/** A logger with the methods of all platforms, which is a function too. */
-export const log = Object.assign((...values: readonly unknown[]) => console.log(...values), {
+/** The methods of all platforms' loggers. */
+export const levels = {
   fatal: console.error,
   error: console.error,
   warn: console.warn,
@@ -65,4 +65,6 @@ export const log = Object.assign((...values: readonly unknown[]) => console.log(
   verbose: console.debug,
   debug: console.debug,
   trace: console.debug,
-});
+};
+
+export const log = Object.assign((...values: readonly unknown[]) => console.log(...values), levels);
