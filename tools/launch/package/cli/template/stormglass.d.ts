@@ -244,3 +244,33 @@ declare module 'util';
 declare module 'node:util';
 declare module 'zlib';
 declare module 'node:zlib';
+
+// A deploy imports these files as their text.
+declare module '*.html' {
+  const text: string;
+  export default text;
+}
+declare module '*.txt' {
+  const text: string;
+  export default text;
+}
+declare module '*.md' {
+  const text: string;
+  export default text;
+}
+declare module '*.css' {
+  const text: string;
+  export default text;
+}
+declare module '*.svg' {
+  const text: string;
+  export default text;
+}
+declare module '*.sql' {
+  const text: string;
+  export default text;
+}
+declare module '*?raw' {
+  const text: string;
+  export default text;
+}
