@@ -51,13 +51,14 @@ async function mistakesIn(state: EditorState, subject: Subject): Promise<readonl
 /** The class of marks that were found while typing. */
 const TYPED = 'cm-mistake';
 
-async function lint({ state }: EditorView): Promise<readonly Diagnostic[]> {
+async function lint(editor: EditorView): Promise<readonly Diagnostic[]> {
+  const { state } = editor;
   const subject = state.field(subjectField);
   if (subject === undefined) return [];
-  const { problem } = subject;
-  const mistakes = (await mistakesIn(state, subject)).filter(
-    ({ line, meant }) => line !== problem?.line || meant !== undefined,
-  );
+  const found = await mistakesIn(state, subject);
+  // The first check waits longest for the parsers, and must not wipe a problem that has come meanwhile.
+  const { problem } = editor.state.field(subjectField) ?? subject;
+  const mistakes = found.filter(({ line, meant }) => line !== problem?.line || meant !== undefined);
   return [
     ...(problem === undefined ? [] : [diagnosticOf(state, problem)]),
     ...mistakes.map((mistake) => diagnosticOf(state, mistake, TYPED)),
