@@ -1,7 +1,7 @@
 /**
  * A run that fails says why, and where in the user's own source. The workbench mends it on that run's inputs.
  */
-import { expectAccessibleInBothThemes } from '../accessibility.ts';
+import { expectAccessible } from '../accessibility.ts';
 import { switchTo } from '../switch-to.ts';
 import { expect, test } from '../studio-fixture.ts';
 
@@ -54,7 +54,7 @@ test("a function that throws: the node, the words, the user's own line", async (
     await expect(page.getByTestId('earlier-result')).toContainText('TypeError');
     await expect(page.getByRole('list', { name: 'Would write' })).toHaveText(`${key}7`);
     expect((await stored()).status).toBe(404);
-    await expectAccessibleInBothThemes(page, 'workbench');
+    await expectAccessible(page, 'workbench');
   });
 
   await test.step('the run’s inputs are kept under a name, and run again', async () => {
