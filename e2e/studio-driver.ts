@@ -290,13 +290,16 @@ export class StudioDriver {
     );
     const mark = editor.locator('.cm-lint-marker-error');
     await expect(mark).toBeVisible();
-    const marked = await center(mark);
-    const line = await editor
-      .locator('.cm-line')
-      .nth(place.line - 1)
-      .boundingBox();
-    expect(marked.y).toBeGreaterThan(line!.y);
-    expect(marked.y).toBeLessThan(line!.y + line!.height);
+    // The marker is drawn anew after each check of the code.
+    await expect(async () => {
+      const marked = await center(mark);
+      const line = await editor
+        .locator('.cm-line')
+        .nth(place.line - 1)
+        .boundingBox();
+      expect(marked.y).toBeGreaterThan(line!.y);
+      expect(marked.y).toBeLessThan(line!.y + line!.height);
+    }).toPass({ timeout: 10_000 });
   }
 
   async expectNoSourceProblem(): Promise<void> {
