@@ -39,8 +39,8 @@ test('an HTTP endpoint is made, called while a draft is tried, switched off and 
     const calling = (async () => {
       while (!stop.signal.aborted) {
         answers.push(await (await call()).text());
-        // The page sets the pace, so that the calls leave it time.
-        await page.evaluate(() => new Promise(requestAnimationFrame));
+        // The page sets the pace, so that the calls leave it time. A reload ends the wait too.
+        await page.evaluate(() => new Promise(requestAnimationFrame)).catch(() => undefined);
       }
     })();
     await switchTo(page, `/d/${saved.dag}`);
