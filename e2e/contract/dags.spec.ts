@@ -66,10 +66,10 @@ test('notes in a layout are kept by versions and bundles, within their limits', 
   const first = await api.http.putDag(name, { nodes, layout: { ...layout, gone: place } });
   expect(first.body.layout).toEqual(layout);
 
-  const bundle = (await api.http.get<{ dags: DagBody[] }>(`${path}/bundle`)).body;
-  expect(bundle.dags[0]?.layout).toEqual(layout);
-  const dags = [{ name, nodes, timeoutMs: 5_000 }];
-  await api.http.send('POST', '/api/v1/bundles', { ...bundle, dags, onConflict: 'replace' });
+  const bundle = (await api.http.get<{ dag: DagBody }>(`${path}/bundle`)).body;
+  expect(bundle.dag.layout).toEqual(layout);
+  const dag = { name, nodes, timeoutMs: 5_000 };
+  await api.http.send('POST', '/api/v1/bundles', { ...bundle, dag, onConflict: 'replace' });
   expect((await api.http.get(path)).body).toMatchObject({ timeoutMs: 5_000, layout });
 
   await api.http.putDag(name, { nodes, layout: { a: place } });

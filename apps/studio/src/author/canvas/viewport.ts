@@ -97,12 +97,15 @@ function detailAt(zoom: number): Detail {
 
 /** `--zoom` is quantised, so that a zoom gesture does not lay out every node on every frame. */
 const STEPS = 50;
+/** Below this zoom fewer than ten characters of a value fit into its node, which then shows a brief form. */
+const VALUE_ZOOM_MIN = 0.56;
 /** Below this zoom a legible name no longer fits into its node, and is left out. */
 const PRINT_ZOOM_MIN = 0.2;
 
 function setPrintZoom(element: HTMLElement | null, zoom: number): void {
   const step = Math.floor(Math.min(1, Math.max(PRINT_ZOOM_MIN, zoom)) * STEPS) / STEPS;
   const text = String(step);
+  element?.toggleAttribute('data-cramped', zoom < VALUE_ZOOM_MIN);
   element?.toggleAttribute('data-nameless', zoom < PRINT_ZOOM_MIN);
   if (element === null || element.style.getPropertyValue('--zoom') === text) return;
   element.style.setProperty('--zoom', text);

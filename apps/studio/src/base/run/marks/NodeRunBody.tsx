@@ -82,32 +82,31 @@ export function NodeRunBody({ node, isSink }: NodeRunBodyProps) {
   );
 }
 
-/** Values up to these lengths fit into a block, and into a node at any zoom above. */
-const TINY_LENGTH_MAX = 3;
-const SHORT_LENGTH_MAX = 10;
-const SHOWN_LENGTH_MAX = 200;
+/** The characters of a value that fit into a block, into a small node, and into the page. */
+const LENGTH_MAX = { tiny: 3, brief: 8, shown: 200 };
 
 /** A long value is a button that opens it. The keyboard has the node's context menu for that. */
 function Result({ node, json, isSink }: NodeRunBodyProps & { readonly json: string }) {
-  const text = isSink ? json.slice(0, PREVIEW_LENGTH_MAX) : valueWithin(json, SHOWN_LENGTH_MAX);
+  const text = isSink ? json.slice(0, PREVIEW_LENGTH_MAX) : valueWithin(json, LENGTH_MAX.shown);
   const Text = isSink ? 'output' : 'span';
   const value = (
     <Text
       className={styles['result']}
       data-testid={isSink ? 'result' : `value-of-${node}`}
       data-node={node}
-      data-tiny={json.length <= TINY_LENGTH_MAX || undefined}
+      data-tiny={json.length <= LENGTH_MAX.tiny || undefined}
       title={text}
     >
       {text}
     </Text>
   );
-  if (json.length <= SHORT_LENGTH_MAX) return value;
+  if (json.length <= LENGTH_MAX.brief) return value;
   return (
     <button
       type="button"
       tabIndex={-1}
       className={styles['opener']}
+      data-brief={valueWithin(json, LENGTH_MAX.brief)}
       onClick={({ shiftKey, ctrlKey, metaKey }) => {
         if (!shiftKey && !ctrlKey && !metaKey) showResult(node, json);
       }}
