@@ -28,9 +28,10 @@ test('every page has the same sections and theme switch', async ({ page }) => {
   await page.keyboard.press('ArrowUp');
   await page.keyboard.press('Enter');
   for (const title of titles) {
-    await link(page, title).click();
-    // Keys is also one of the cluster's places, and that link is the current page.
-    await expect(link(page, title).last()).toHaveAttribute('aria-current', 'page');
+    await link(page, title).first().click();
+    // Under Keys and Cluster the current page is one of the cluster's places.
+    const current = ['Keys', 'Cluster'].includes(title) ? 'true' : 'page';
+    await expect(link(page, title).first()).toHaveAttribute('aria-current', current);
     await expect(sections(page)).toHaveText(titles);
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
   }
@@ -112,6 +113,8 @@ test('a race leads to its lesson, and the Lab back to the DAG', async ({
     await studio.typeSource(
       `export default async (cloud) => cloud.put('${name}', (await cloud.get('${name}')) + 5)`,
     );
+    await page.getByTestId('run-alone').click();
+    await expect(page.getByTestId('workbench')).toContainText(/Would write.*11 → 16/u);
     await studio.saveFunction();
     await studio.expectFunctionSaved();
     await expectAccessible(page, 'function');
