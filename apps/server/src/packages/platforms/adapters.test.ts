@@ -4,7 +4,7 @@ import * as azure from './azure.ts';
 import * as fetchForm from './fetch.ts';
 import * as google from './google.ts';
 import * as knative from './knative.ts';
-import * as lambda from './lambda-1.0.ts';
+import * as lambda from './lambda-1.ts';
 import * as openfaas from './openfaas.ts';
 import * as openwhisk from './openwhisk.ts';
 
@@ -44,6 +44,11 @@ const callerOf =
       functionName: 'f',
     });
 
+/** Takes more turns than any response does. */
+async function muchLater(): Promise<void> {
+  for (let turn = 0; turn < 5_000; turn += 1) await Promise.resolve();
+}
+
 describe('fetch', () => {
   const call = callerOf(fetchForm);
   const echo = (asked: Request) => new Response(asked.body, { headers: asked.headers });
@@ -53,9 +58,7 @@ describe('fetch', () => {
     const app = {
       fetch(asked: Request, _env: unknown, context: Loose) {
         context.waitUntil(
-          new Response('x')
-            .text()
-            .then(() => context.waitUntil(new Response('y').text().then(() => (isDone = true)))),
+          muchLater().then(() => context.waitUntil(muchLater().then(() => (isDone = true)))),
         );
         return Response.json([asked.url, asked.headers.get('cookie'), context.cloud, this === app]);
       },
