@@ -39,6 +39,8 @@ async function writeFunctions(studio: StudioDriver, onPicture: OnPicture): Promi
     await studio.newFunction(name);
     await studio.typeSource(nextBlock());
   }
+  // The inputs follow the parameters when the code loses the focus.
+  await page.getByRole('heading', { name: 'Inputs' }).click();
   for (const [port, value] of Object.entries({ name: 'Ada', visits: '7' }))
     await page
       .getByTestId(`input-${typed(port)}`)

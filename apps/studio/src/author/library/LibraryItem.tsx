@@ -19,7 +19,9 @@ interface LibraryItemProps {
 }
 
 function LibraryItemView({ summary, onAdd, onOpen }: LibraryItemProps) {
-  const { name, parameters, usesCloud } = summary;
+  const { name } = summary;
+  const drafted = useFunctions((state) => state.drafts.get(name)?.signature);
+  const { parameters, usesCloud } = drafted ?? summary;
   const [isDeleting, setDeleting] = useState(false);
   const isOpen = useStore(selectionStore, (selection) => selection.openFunction === name);
   const hasDraft = useFunctions((state) => state.drafts.has(name));
