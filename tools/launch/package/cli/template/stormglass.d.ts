@@ -117,7 +117,8 @@ interface Cloud {
    * @example await cloud.hmac('HOOK', text)
    */
   hmac(
-    name: string, data: string | ArrayBuffer | ArrayBufferView, options?: { algorithm?: string; keyEncoding?: 'utf8' | 'base64' | 'hex'; encoding?: 'hex' | 'base64' | 'base64url' },
+    name: string, data: string | ArrayBuffer | ArrayBufferView,
+    options?: { algorithm?: string; keyEncoding?: string; encoding?: string },
   ): Promise<string>;
   /**
    * Appears in the trace and in the list of events. So does console.log.
@@ -243,3 +244,33 @@ declare module 'util';
 declare module 'node:util';
 declare module 'zlib';
 declare module 'node:zlib';
+
+// A deploy imports these files as their text.
+declare module '*.html' {
+  const text: string;
+  export default text;
+}
+declare module '*.txt' {
+  const text: string;
+  export default text;
+}
+declare module '*.md' {
+  const text: string;
+  export default text;
+}
+declare module '*.css' {
+  const text: string;
+  export default text;
+}
+declare module '*.svg' {
+  const text: string;
+  export default text;
+}
+declare module '*.sql' {
+  const text: string;
+  export default text;
+}
+declare module '*?raw' {
+  const text: string;
+  export default text;
+}
