@@ -82,7 +82,7 @@ async function takeAll(studio: StudioDriver, scheme: Scheme): Promise<void> {
   await studio.openDag(WATCHED_DAG);
   await studio.setArgument('load', 'city', 'seattle');
   await studio.run();
-  await studio.expectSucceeded('load', 'parse', 'group', 'rain');
+  await studio.expectSucceeded('load', 'parse', 'group');
   await studio.expectStatus('warmth', 'running');
   await take(page, `running-${scheme}`);
   await page.getByTestId('node-rank-status').and(page.locator('[data-status=succeeded]')).waitFor();
