@@ -29,7 +29,7 @@ async function measure(
       for (const endMs = performance.now() + durationMs; performance.now() < endMs;) {
         const startMs = performance.now();
         if (typeof pressed === 'object') {
-          const [clientX, clientY] = [Math.cos, Math.sin].map(
+          const [clientX = 0, clientY = 0] = [Math.cos, Math.sin].map(
             (turn, axis) => (axis === 0 ? pressed.x : pressed.y) + 80 * turn(frames.length / 10),
           );
           window.dispatchEvent(new MouseEvent('mousemove', { clientX, clientY, view: window }));

@@ -747,6 +747,12 @@ const appZones: readonly Zone[] = [
 
 const toolZones: readonly Zone[] = [
   {
+    name: 'template of init',
+    pattern: /^tools\/launch\/package\/cli\/template\//u,
+    own: [],
+    outside: ['node:', 'stormglass/testing'],
+  },
+  {
     name: 'launcher (runs before anything is installed)',
     pattern: /^tools\/launch\//u,
     own: [],
@@ -850,7 +856,7 @@ function testZone(path: string): Zone | undefined {
         : []),
       ...(owner[0] === 'packages/node/' ? ['@stormglass/functions'] : []),
       ...(owner[0] === 'apps/studio/' ? ['@stormglass/lessons/read'] : []),
-      ...(owner[0] === 'tools/' ? ['yaml'] : []),
+      ...(owner[0] === 'tools/' ? ['yaml', 'vite'] : []),
     ],
   };
 }

@@ -28,9 +28,15 @@ const MESSAGES: Readonly<Record<Exclude<BodyRefusal, 'too-large'>, string>> = {
 
 type Decompress = (bytes: Buffer, options: { maxOutputLength: number }) => Promise<Buffer>;
 
+type Undo = (
+  bytes: Buffer,
+  options: { maxOutputLength: number; finishFlush: number },
+  then: (error: Error | null, result: Buffer) => void,
+) => void;
+
 /** Like Node and browsers, this takes a body that lacks its trailer. The connection shows a cut-off one. */
 const lenient =
-  (undo: typeof gunzip, finishFlush = constants.Z_SYNC_FLUSH): Decompress =>
+  (undo: Undo, finishFlush = constants.Z_SYNC_FLUSH): Decompress =>
   (bytes, options) =>
     promisify(undo)(bytes, { ...options, finishFlush });
 

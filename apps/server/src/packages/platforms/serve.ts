@@ -50,7 +50,7 @@ function base64Of(bytes: Uint8Array): string {
 }
 
 /** `undefined` unless the bytes are UTF-8. */
-export function textOf(bytes: Uint8Array): string | undefined {
+function textOf(bytes: Uint8Array): string | undefined {
   try {
     return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
   } catch {

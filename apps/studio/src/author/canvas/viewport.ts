@@ -11,7 +11,7 @@ import { useFunctions } from '../../base/document/function-store.ts';
 import type { FlowEdge, FlowNode } from './flow-model.ts';
 import { clearRefusal } from './interaction-store.ts';
 import { heightWithRun, NODE_WIDTH } from './node-geometry.ts';
-import { noteBoxOf } from './notes/note-geometry.ts';
+import { noteBoxOf } from './note-geometry.ts';
 import { clearPlace, nextPlace } from './placement.ts';
 
 /** Leaves room for the run's band above and the zoom controls below. */

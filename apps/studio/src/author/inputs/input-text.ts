@@ -36,7 +36,7 @@ export function lineText(text: string): string {
   return /[\n\r]/u.test(line) ? JSON.stringify(line) : line;
 }
 
-/** Why a text cannot be sent. A text that begins like JSON is meant as JSON, and is not sent as plain text. */
+/** The reason why a text cannot be sent. One that begins like JSON is never sent as plain text. */
 export function inputError(text: string): string | undefined {
   const parsed = parseJsonText(text.trim());
   if (parsed.ok || (parsed.cause === 'syntax' && !/^\s*["[{]/u.test(text))) return undefined;

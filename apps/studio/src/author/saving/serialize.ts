@@ -1,4 +1,4 @@
-/** Serialises publishing, renaming and catching up, so that none mistakes another's write for a remote one. */
+/** Serialises publishing, renaming and catching up, so that none takes another's write for a remote one. */
 import { oneAtATime } from '@stormglass/core';
 import { questionStore } from './question-store.ts';
 

@@ -58,7 +58,7 @@ interface InputsPaneProps {
   readonly place: Place | undefined;
   readonly ports: readonly Parameter[];
   readonly state: InputsState;
-  /** What has stopped the last attempt to run. */
+  /** The problem that stopped the last attempt to run. */
   readonly errors: Texts;
 }
 

@@ -35,7 +35,7 @@ export function refuse(detail: string, at?: { node: Node; module: SourceModule }
   return fail({ type: 'unsupported-signature', detail, ...place });
 }
 
-export const targetOf = (pattern: Pattern): Pattern =>
+const targetOf = (pattern: Pattern): Pattern =>
   pattern.type === 'AssignmentPattern' ? pattern.left : pattern;
 
 export const isCloud = (pattern: Pattern): boolean => isNamed(targetOf(pattern), 'cloud');

@@ -49,7 +49,7 @@ export class Answers {
     else pieces.later(() => pieces.run(sessionTokenSteps(session, clusterStart), withToken));
   }
 
-  /** The session stays as it came: a token that named the dropped writes would make its reads wait for ever. */
+  /** The session stays as it came: reads would wait for ever for the dropped writes that a token named. */
   ofDryRun(invocation: Invocation): InvocationAnswer {
     const { id, attempt, level, request } = invocation;
     const token =

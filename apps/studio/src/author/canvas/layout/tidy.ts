@@ -9,7 +9,7 @@ import type { DagDocument } from '../../../base/document/document.ts';
 import { getDocument, performGesture } from '../../../base/document/document-store.ts';
 import { getCallees, loadDags } from '../../../base/document/callee-store.ts';
 import { loadFunctions } from '../../../base/document/function-store.ts';
-import { notesAbove } from '../notes/note-geometry.ts';
+import { notesAbove } from '../note-geometry.ts';
 import { showNote } from '../interaction-store.ts';
 import { useFit } from '../viewport.ts';
 import { layoutRequestOf, requestLayout } from './request-layout.ts';

@@ -7,7 +7,7 @@ import { interact, stopInteraction, useInteraction } from '../interaction-store.
 import { GRID } from '../node-geometry.ts';
 import { onGrid } from '../placement.ts';
 import { keepFitted, useReveal } from '../viewport.ts';
-import { noteBoxOf } from './note-geometry.ts';
+import { noteBoxOf } from '../note-geometry.ts';
 import { deleteNote, putNote } from './note-gestures.ts';
 import styles from './StickyNotes.module.css';
 

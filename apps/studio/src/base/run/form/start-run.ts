@@ -1,6 +1,6 @@
 /**
- * Starts a run from the form: checks the draft, validates the arguments, then invokes. It stops at the first step that
- * fails.
+ * Starts a run from the form: checks the draft, validates the arguments, then invokes.
+ * It stops at the first step that fails.
  */
 import { startDag } from '@stormglass/client';
 import type { DagInvocationBody, Draft, Problem } from '@stormglass/contract';
