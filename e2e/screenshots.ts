@@ -81,9 +81,8 @@ async function takeAll(studio: StudioDriver, scheme: Scheme): Promise<void> {
   const { page } = studio;
   await studio.openDag(WATCHED_DAG);
   await studio.setArgument('load', 'city', 'seattle');
-  await studio.run();
-  await studio.expectSucceeded('load', 'parse', 'group');
-  await studio.expectStatus('warmth', 'running');
+  await studio.pressRun();
+  await page.getByTestId('node-warmth-status').and(page.locator('[data-status=running]')).waitFor();
   await take(page, `running-${scheme}`);
   await page.getByTestId('node-rank-status').and(page.locator('[data-status=succeeded]')).waitFor();
 
