@@ -1,4 +1,4 @@
-/** The keys, hints and lists for editing. The first picture does without them, so they load after the canvas. */
+/** The keys, hints and lists for editing. They load after the first picture of the canvas. */
 import { lazy, type RefObject, Suspense } from 'react';
 import { CanvasKeys } from './CanvasKeys.tsx';
 import { useInteraction } from './interaction-store.ts';

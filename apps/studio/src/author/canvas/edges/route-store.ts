@@ -1,4 +1,4 @@
-/** The routes of the edges whose plain curve would pass a node. They follow from the places, and are not saved. */
+/** The routes of the edges whose plain curve would pass a node. They are not saved. */
 import { createStore } from 'zustand/vanilla';
 import type { EdgeKey } from '../../../base/document/document.ts';
 import type { Route } from '../layout/route-wires.ts';
