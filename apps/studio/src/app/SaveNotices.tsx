@@ -22,7 +22,7 @@ import styles from './workspace/Workspace.module.css';
 const textOf = (value: unknown): string | undefined =>
   typeof value === 'string' ? value : undefined;
 
-/** The problem of the last run or publishing. A problem in a function's source disappears once that source is edited. */
+/** Why the draft was refused. A problem in a function's source disappears once that source is edited. */
 function useSaveProblem(): Problem | undefined {
   const problem = useOpenDocument((open) => open.saveProblem);
   const refused = useFunctions((state) => state.problems);

@@ -1,4 +1,4 @@
-/** Serialises publishing, renaming and catching up, so that none mistakes another's write for a remote one. */
+/** Serialises publishing, renaming and catching up, so that none mistakes another for a remote change. */
 import { oneAtATime } from '@stormglass/core';
 import { questionStore } from './question-store.ts';
 
