@@ -58,7 +58,7 @@ interface InputsPaneProps {
   readonly place: Place | undefined;
   readonly ports: readonly Parameter[];
   readonly state: InputsState;
-  /** What has stopped the last attempt to run. */
+  /** The errors that stop a run, by parameter; empty until one was tried. */
   readonly errors: Texts;
 }
 

@@ -9,7 +9,7 @@ export interface WriteRow {
   readonly after: string;
 }
 
-/** Of several puts and deletes of a key only the last counts, and of merges each one after it. */
+/** The rows of each key: its last put or delete, and every merge after that. */
 export function writeRowsOf({ reads, writes }: Pick<NodeRun, 'reads' | 'writes'>): WriteRow[] {
   const firstReads = new Map<string, ReadRecord>(reads.toReversed().map((one) => [one.key, one]));
   return [...Map.groupBy(writes, ({ key }) => key)].flatMap(([key, ofKey]) => {
