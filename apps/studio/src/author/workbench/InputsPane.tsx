@@ -58,7 +58,7 @@ interface InputsPaneProps {
   readonly place: Place | undefined;
   readonly ports: readonly Parameter[];
   readonly state: InputsState;
-  /** The errors that stop a run, by parameter; empty until one was tried. */
+  /** The problem that stopped the last attempt to run. */
   readonly errors: Texts;
 }
 
