@@ -57,8 +57,10 @@ export function convertWithZlib(
   const decompress = DECOMPRESSING.get(method);
   if (decompress === undefined) throw new TypeError(`There is no zlib.${String(method)}.`);
   needTime(allowance, 'Decompressing', bytes.length / OUTPUT_BYTES_PER_MS);
+  const asked = Number(given.maxOutputLength ?? Number.NaN);
   const maxOutputLength = Math.min(
-    given.maxOutputLength ?? Number.POSITIVE_INFINITY,
+    // Node takes `NaN` for no limit at all.
+    Number.isNaN(asked) ? Number.POSITIVE_INFINITY : asked,
     allowance.memoryBytes,
     Math.ceil(allowance.leftMs * OUTPUT_BYTES_PER_MS),
   );

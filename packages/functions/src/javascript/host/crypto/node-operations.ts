@@ -5,7 +5,7 @@
 import crypto, { type KeyObject } from 'node:crypto';
 import type { Allowance } from '../allowance.ts';
 import { generatePair, pack, type PackedKey, type PairOptions, unpack } from './keys.ts';
-import { pbkdf2, scrypt } from './password-hashes.ts';
+import { needTimeToDecrypt, pbkdf2, scrypt } from './password-hashes.ts';
 
 /** A PEM text of an RSA key of the largest size has a tenth of this. */
 const KEY_LENGTH_MAX = 65_536;
@@ -28,8 +28,10 @@ const described = (key: KeyObject) => ({
 
 type KeyInput = crypto.PrivateKeyInput & crypto.PublicKeyInput;
 
-function readKey(_: Allowance, type: 'public' | 'private', input: KeyInput) {
+function readKey(allowance: Allowance, type: 'public' | 'private', input: KeyInput) {
   if (input.key.length > KEY_LENGTH_MAX) throw new RangeError('A key may have 64 KB.');
+  if (input.passphrase !== undefined && input.key.length > 0)
+    needTimeToDecrypt(allowance, input.key);
   return described(
     type === 'public' ? crypto.createPublicKey(input) : crypto.createPrivateKey(input),
   );
