@@ -131,7 +131,8 @@ export async function callEndpoint(
     ? await deps.codec.readContent(whatToRead(ports, route, bytes.value, headers['content-type']))
     : bytes;
   const parts = partsOf(deps, address, route, response);
-  const forged = refusalOfPlaceholder(headers, parts, address.services.secrets);
+  const body = bytes.ok ? bytes.value : undefined;
+  const forged = refusalOfPlaceholder(headers, parts, body, address.services.secrets);
   if (forged !== undefined) {
     refuseRequest(response, forged);
     return;

@@ -2,6 +2,7 @@
  * The secrets and credentials in the head of a request to an endpoint. Values that cannot occur by chance are
  * replaced later, in all arguments of a run.
  */
+import querystring from 'node:querystring';
 import type { Failure } from '@stormglass/core';
 import type { Unrecorded } from '../outbound/masking.ts';
 import type { Secrets } from '../outbound/secrets.ts';
@@ -55,13 +56,16 @@ export function replaceSecrets(headers: Map<string, string>, secrets: Secrets): 
 export function refusalOfPlaceholder(
   sent: Readonly<Record<string, unknown>>,
   { params, query }: RequestParts,
+  body: Buffer | undefined,
   secrets: Secrets,
 ): Failure | undefined {
   if (secrets.opened().length === 0) return undefined;
   const headers = Object.values(sent).map(String);
   const pairs = headers.flatMap((value) => partsOfCredential(value).basic ?? []);
   const texts = [...headers, ...pairs, ...params.values(), ...query().values()];
-  return secrets.hasPlaceholder(texts.join(' ')) ? PLACEHOLDER_SENT : undefined;
+  // The function may undo the escapes of JSON and of forms.
+  const escaped = [...texts, body?.toString('latin1')].join(' ').replaceAll('\\u00', '%');
+  return secrets.hasPlaceholder(querystring.unescape(escaped)) ? PLACEHOLDER_SENT : undefined;
 }
 
 /** `undefined` if the history may keep all of the request's run. */

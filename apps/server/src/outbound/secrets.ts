@@ -159,8 +159,13 @@ export class Secrets {
 
   /** Whether a text with the form of a placeholder is that of one of these secrets. */
   hasPlaceholder(text: string): boolean {
-    const isOwn = (one: string, name: string): boolean =>
-      this.#table.get(name) !== undefined && one === this.placeholderOf(name);
+    // A body may name one secret very often, and each signature takes time.
+    const signed = new Map<string, string>();
+    const isOwn = (one: string, name: string): boolean => {
+      if (this.#table.get(name) === undefined) return false;
+      if (!signed.has(name)) signed.set(name, this.placeholderOf(name));
+      return one === signed.get(name);
+    };
     return replacePlaceholders(text, (one, name) => (isOwn(one, name) ? '' : one)) !== text;
   }
 

@@ -74,6 +74,10 @@ test('a value in a request compares equal to its placeholder, and is not recorde
     hmac: createHmac('sha256', VALUE).update(body).digest('hex'),
   });
   expect((await post(placeholder)).status).toBe(400);
+  for (const first of ['s', '%73', '\\u0073']) {
+    const forged = `{"token":"${first}${placeholder.slice(1)}"}`;
+    expect((await call(`${base}/hook`, { ...postJson({}), body: forged })).status).toBe(400);
+  }
   expect(await recordedBy(server)).not.toContain(VALUE);
 });
 

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { toBase64Url } from './base64-url.ts';
 import { Mask, tracesOf } from './mask.ts';
 
 const maskOf = (value: string): Mask => new Mask(tracesOf(value, '#'));
@@ -11,6 +12,11 @@ test('a value is masked in each spelling, and JSON stays valid', () => {
     '#': ['a#b', 'a#b', 'a#b'],
     other: 'Live\\',
   });
+});
+
+test.each(['', 'u:', 'api:'])('a value is masked in base64 after "%s"', (before) => {
+  for (const value of ['sk_live_4eC39H', 'sk_live_4eC39Hq', 'sk_live_4eC39HqL'])
+    expect(maskOf(value).inText(toBase64Url(`${before}${value}:x`))).toMatch(/^.{0,6}#.{2,4}$/u);
 });
 
 test('a cut text does not end with the start of a value', () => {

@@ -37,14 +37,25 @@ export function spellingsOf(given: string): readonly string[] {
 }
 
 /**
+ * The signs that the value alone decides in the base64 of a longer text, such as `user:VALUE`. They depend on
+ * its place in a group of three bytes.
+ */
+const withinBase64 = (value: string): readonly string[] =>
+  [0, 1, 2].map((before) => {
+    const text = toBase64Url(' '.repeat(before) + value);
+    return text.slice(before && before + 1, text.length % 4 === 0 ? undefined : -1);
+  });
+
+/**
  * All that would give a value away in a log: its spellings, its base64, and its long parts, such as the
  * lines of a private key or the token in a URL.
  */
 export function tracesOf(value: string, mark: string): readonly Masked[] {
   const texts = [...spellingsOf(value)];
   if (isDistinct(value)) {
-    const base64url = toBase64Url(value.trim().toWellFormed());
-    texts.push(base64url, base64url.replaceAll('-', '+').replaceAll('_', '/'));
+    const whole = value.trim().toWellFormed();
+    for (const base64url of [toBase64Url(whole), ...withinBase64(whole)])
+      texts.push(base64url, base64url.replaceAll('-', '+').replaceAll('_', '/'));
     texts.push(...(value.replaceAll(String.raw`\n`, '\n').match(LONG_RUN) ?? []));
   }
   return Array.from(new Set(texts), (text) => [text, mark]);
