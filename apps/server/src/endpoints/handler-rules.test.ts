@@ -12,6 +12,13 @@ test.each([
   ['middy(handle).use(formParser())', true],
   ['new URLSearchParams(event.body); ({ isBase64Encoded: false })', false],
   ["({ body }) => hmac.update(body).digest('base64')", false],
+  ["parse(event.body), hmac.update(Buffer.from(url)).digest('base64')", false],
+  ['parse(event.body), atob(event.headers.authorization.slice(6))', false],
+  ["parse(event.body), Buffer.from(signature, 'base64')", false],
+  ["const text = event.body; Buffer.from(text, 'base64')", true],
+  ['({ body: form }) => parse(form)', false],
+  ["({ body = '' }) => parse(body)", false],
+  ['(event) => ({ statusCode: 200, body: JSON.stringify(event) })', true],
 ])('a form comes in base64 to %s: %s', (source, expected) => {
   expect(getsInBase64(handler(source), FORM)).toBe(expected);
   expect(getsInBase64(handler(source), 'application/json')).toBe(false);

@@ -4,8 +4,15 @@
 import { type FunctionDefinition, isAdapted } from '@stormglass/core';
 
 const FORM_TYPE = /^application\/x-www-form-urlencoded/iu;
-const READS_BODY = /\.body\b|\bbody\s*[,}]/u;
-const DECODES = /isBase64Encoded(?!\s*:)|\batob\b|(?:from|Buffer)\([^\n]*base64/u;
+const READS_BODY = /\.body\b|\[['"]body['"]\]|\bbody\s*(?::\s*\w+\s*)?[,}=]/u;
+/** A call that decodes base64, with its argument. */
+const DECODED = /\batob\b[^\n;)]{0,200}|(?:from|Buffer)\([^;]{0,200}?,\s*['"`]base64/gu;
+const OTHER_THAN_BODY = /auth|token|sig|secret|key|header|cookie|env\b/iu;
+
+/** A webhook often decodes a signature or a password, and reads its body as text. */
+const decodesBody = (code: string): boolean =>
+  /isBase64Encoded(?!\s*:)/u.test(code) ||
+  code.matchAll(DECODED).some(([call]) => /body/iu.test(call) || !OTHER_THAN_BODY.test(call));
 
 const takesBase64 = new WeakMap<FunctionDefinition, boolean>();
 
@@ -19,7 +26,7 @@ export function getsInBase64(definition: FunctionDefinition, contentType = ''): 
   let known = takesBase64.get(definition);
   if (known === undefined) {
     const code = [definition.source, ...Object.values(definition.files ?? {})].join('\n');
-    known = definition.form !== undefined || DECODES.test(code) || !READS_BODY.test(code);
+    known = definition.form !== undefined || decodesBody(code) || !READS_BODY.test(code);
     takesBase64.set(definition, known);
   }
   return known;

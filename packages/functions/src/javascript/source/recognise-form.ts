@@ -4,7 +4,7 @@
  */
 import type { AdaptedForm } from '@stormglass/core';
 import type { AnyNode } from 'acorn';
-import { nameOf, parametersOf } from './find-entry.ts';
+import { isCloud, nameOf, parametersOf } from './find-entry.ts';
 import type { ModuleExports, Value } from './module-exports.ts';
 import { type OwnFunction, usesOfParameter } from './parameter-uses.ts';
 import { isFunctionNode, isNamed, keyOf, nodesOf, textOf } from './parse-module.ts';
@@ -18,6 +18,8 @@ export interface Shape {
   readonly first: string;
   readonly second: string;
   readonly isFirstDestructured: boolean;
+  /** The first has a default value other than `{}`. */
+  readonly hasFirstDefault: boolean;
   readonly ofFirst: string;
   readonly ofSecond: string;
   readonly text: string;
@@ -27,12 +29,17 @@ export function shapeOf(name: string, own: OwnFunction, exports: ModuleExports):
   const { node, module } = own;
   const parameters = parametersOf(node);
   const [first = '', second = ''] = parameters.map((one) => nameOf(one).replace(/^_+/u, ''));
+  const written = node.params.find((one) => !isCloud(one));
+  const fallback = written?.type === 'AssignmentPattern' ? written.right : undefined;
   return {
     titles: [name, node.id?.name ?? ''],
     count: parameters.length,
     first,
     second,
     isFirstDestructured: parameters[0]?.type === 'ObjectPattern',
+    hasFirstDefault:
+      fallback !== undefined &&
+      (fallback.type !== 'ObjectExpression' || fallback.properties.length > 0),
     ofFirst: usesOfParameter(own, 0, exports).join('\n'),
     ofSecond: usesOfParameter(own, 1, exports).join('\n'),
     text: module.javascript.slice(node.start, node.end),
@@ -64,7 +71,7 @@ const isAzure = (shape: Shape): boolean =>
     (shape.second === 'req' && shape.count === 2 && isUnused(shape.first, shape)) ||
     // A function with ports may pass its changed context on.
     (/^(?:res|bindings)\b.*=$/mu.test(shape.ofFirst) &&
-      !/\breturn (?:context|ctx)\b(?!\.)/u.test(shape.text)));
+      !/(?:\breturn |\.\.\.)(?:context|ctx)\b(?!\.)/u.test(shape.text)));
 
 const NOT_OF_KNATIVE =
   /^(?!(?:method|headers|query|body|rawBody|log|httpVersion\w*|cloud\w*)\b)./mu;
@@ -83,11 +90,14 @@ const isFetch = ({ titles, first, ofFirst, text }: Shape): boolean =>
     (/\bResponse\b/u.test(text) &&
       (titles[0] === 'fetch' || text.includes(`new URL(${first}.url)`))));
 
-const isOpenWhisk = ({ titles, count, first, isFirstDestructured, ofFirst }: Shape): boolean =>
-  titles[0] === 'main' &&
-  count === 1 &&
-  (isFirstDestructured ||
-    (/^(?:params?|parameters|args|msg)$/u.test(first) && !/^(?:length|\w+\(\))$/mu.test(ofFirst)));
+/** An action always gets an object, so a default value is meant for a port. */
+const isOpenWhisk = (shape: Shape): boolean =>
+  shape.titles[0] === 'main' &&
+  shape.count === 1 &&
+  (shape.isFirstDestructured ||
+    (/^(?:params?|parameters|args|msg)$/u.test(shape.first) &&
+      !shape.hasFirstDefault &&
+      !/^(?:length|\w+\(\))$/mu.test(shape.ofFirst)));
 
 const RULES: readonly (readonly [AdaptedForm, (shape: Shape) => boolean])[] = [
   ['google', isGoogle],
