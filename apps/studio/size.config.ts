@@ -10,18 +10,20 @@ import type { Plugin } from 'vite';
 const BROTLI_OPTIONS = { params: { [constants.BROTLI_PARAM_QUALITY]: 9 } };
 
 /** Writes compressed copies for the server to send. Over plain HTTP browsers accept only gzip. */
-export const precompressed: Plugin = {
+export const precompressed = (
+  toGzip: (bytes: Buffer) => Promise<Uint8Array> = (bytes) => promisify(gzip)(bytes, { level: 9 }),
+): Plugin => ({
   name: 'precompressed',
   async writeBundle({ dir = '' }, bundle) {
     const compress = async (path: string) => {
       const bytes = await readFile(path);
-      await writeFile(`${path}.gz`, await promisify(gzip)(bytes, { level: 9 }));
+      await writeFile(`${path}.gz`, await toGzip(bytes));
       await writeFile(`${path}.br`, await promisify(brotliCompress)(bytes, BROTLI_OPTIONS));
     };
     const names = Object.keys(bundle).filter((name) => !name.endsWith('.png'));
     await Promise.all(names.map((name) => compress(join(dir, name))));
   },
-};
+});
 
 /** Vite's own class names end in a line number, which compresses badly. */
 export const generateScopedName = (name: string, _file: string, css: string): string =>

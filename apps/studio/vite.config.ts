@@ -61,7 +61,7 @@ const group = (name: string, patterns: readonly RegExp[]) => ({
 export default defineConfig({
   // Chunks and workers find each other by relative addresses, so the build works below any path.
   base: './',
-  plugins: [react(), leanZod, leanFlow, labExamples, labFrame, precompressed, lightPages],
+  plugins: [react(), leanZod, leanFlow, labExamples, labFrame, precompressed(), lightPages],
   css: { modules: { generateScopedName } },
   server: { proxy },
   preview: { proxy },

@@ -719,7 +719,7 @@ const appZones: readonly Zone[] = [
     name: 'builds',
     pattern: /^apps\/(?:server|studio)\/[^/]+\.config\.ts$/u,
     own: [],
-    outside: ['vite', '@vitejs/plugin-react', 'node:'],
+    outside: ['vite', '@vitejs/plugin-react', '@gfx/zopfli', 'node:'],
   },
   {
     name: 'e2e',

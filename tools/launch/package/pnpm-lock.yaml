@@ -36,6 +36,9 @@ catalogs:
     '@fastify/static':
       specifier: 10.1.11
       version: 10.1.11
+    '@gfx/zopfli':
+      specifier: ^1.0.15
+      version: 1.0.15
     '@jridgewell/sourcemap-codec':
       specifier: 1.6.0
       version: 1.6.0
@@ -619,6 +622,9 @@ importers:
         specifier: 'catalog:'
         version: 5.1.0(@types/react@19.3.0)(react@19.3.1)(use-sync-external-store@1.7.0(react@19.3.1))
     devDependencies:
+      '@gfx/zopfli':
+        specifier: 'catalog:'
+        version: 1.0.15
       '@types/react':
         specifier: 'catalog:'
         version: 19.3.0
@@ -1058,6 +1064,10 @@ packages:
 
   '@fastify/static@10.1.11':
     resolution: {integrity: sha512-WjEpDqkzOziIipghh4ki3ZNfLCmI1kRWlYKar3+9FiuY2LzoeogKiDqxIH68r6vYUSxvUzyEiV1BOP0yfW+glQ==}
+
+  '@gfx/zopfli@1.0.15':
+    resolution: {integrity: sha512-7mBgpi7UD82fsff5ThQKet0uBTl4BYerQuc+/qA1ELTwWEiIedRTcD3JgiUu9wwZ2kytW8JOb165rSdAt8PfcQ==}
+    engines: {node: '>= 8'}
 
   '@harperfast/extended-iterable@1.0.3':
     resolution: {integrity: sha512-sSAYhQca3rDWtQUHSAPeO7axFIUJOI6hn1gjRC5APVE1a90tuyT8f5WIgRsFhhWA7htNkju2veB9eWL6YHi/Lw==}
@@ -4250,6 +4260,10 @@ snapshots:
       fastify-plugin: 6.0.1
       fastq: 1.20.3
       glob: 14.0.6
+
+  '@gfx/zopfli@1.0.15':
+    dependencies:
+      base64-js: 1.5.1
 
   '@harperfast/extended-iterable@1.0.3': {}
 
