@@ -201,7 +201,7 @@ export class Catalog {
   ): Promise<Result<Saved<FunctionDefinition>>> =>
     this.#change(async () => {
       const next = keepsLimits ? withLimitsOf(this.functions.named(draft.name), draft) : draft;
-      const noRoom = await this.#refusalOfArtifact(draft);
+      const noRoom = await this.refusalOfArtifacts([draft]);
       if (noRoom !== undefined) return fail(noRoom);
       const stamp = await this.#stampOfSave(this.functions, draft.name, restores);
       return this.#put(this.functions, { ...next, ...stamp }, precondition);
@@ -320,9 +320,10 @@ export class Catalog {
     );
   }
 
-  async #refusalOfArtifact(draft: FunctionDraft): Promise<Failure | undefined> {
+  /** A limited space must have room for the artifacts that these add. */
+  async refusalOfArtifacts(drafts: readonly FunctionDraft[]): Promise<Failure | undefined> {
     const { space, client } = this.#cluster;
-    const added = this.artifactGrowthOf([draft]);
+    const added = this.artifactGrowthOf(drafts);
     if (space === MAIN_SPACE || added <= 0) return undefined;
     const { bytes } = await client.usageOf(space);
     return bytes + added > SPACE_LIMITS.bytes ? spaceFull('bytes') : undefined;

@@ -7,6 +7,7 @@ import type { dagInvocationBody, InvocationProgram } from '@stormglass/contract'
 import { type Dag, type FunctionDefinition, NAME_PATTERN, validateDag } from '@stormglass/core';
 import type { BroughtDefinitions } from '@stormglass/runtime';
 import * as z from 'zod';
+import { withinLimits } from '../bundles/deploy-notes.ts';
 import { type Catalog, emptyDag, invalidName } from '../catalog/catalog.ts';
 import { idOf } from '../catalog/definitions.ts';
 import { draftOf, type FunctionDraft, withCallees } from '../catalog/drafts.ts';
@@ -40,7 +41,7 @@ function broughtFunction({ functions }: Catalog, draft: FunctionDraft): Function
 }
 
 function broughtDag(
-  { dags, functions }: Catalog,
+  { catalog: { dags, functions }, cluster }: MachineContext,
   name: string,
   body: NonNullable<SentDraft['dag']>,
   drafted: readonly FunctionDefinition[],
@@ -52,7 +53,7 @@ function broughtDag(
     function: (one) => (isDrafted.has(one) ? one : (functions.find(one)?.name ?? one)),
     dag: (one) => dags.find(one)?.name ?? one,
   });
-  const draft = draftOf(published?.name ?? name, { ...body, nodes });
+  const draft = withinLimits(cluster.space, draftOf(published?.name ?? name, { ...body, nodes }));
   return { ...draft, id: published && idOf(published), version: 0 };
 }
 
@@ -65,10 +66,11 @@ function detailsOf({ dags: [dag], functions }: BroughtDefinitions): DraftDetails
 
 /** @returns the answer to send if the draft is refused */
 export async function bindDraft(
-  { cluster, catalog, bundles }: MachineContext,
+  context: MachineContext,
   { caller, param, rawBody }: EndpointInput,
   sent: SentDraft,
 ): Promise<BoundDraft | HttpAnswer> {
+  const { cluster, catalog, bundles } = context;
   const name = param('name');
   const tooEarly = refusalDuringUpgrade(cluster, 'Drafts', 21);
   if (tooEarly !== undefined) return refuseFailure(tooEarly);
@@ -77,8 +79,10 @@ export async function bindDraft(
   const mayInstall = caller.role === 'owner';
   const built = await bundles.draftFunctions(sent.functions ?? [], { mayInstall });
   if (!built.ok) return refuseFailure(built.failure);
+  const noRoom = await catalog.refusalOfArtifacts(built.value);
+  if (noRoom !== undefined) return refuseFailure(noRoom);
   const functions = built.value.map((one) => broughtFunction(catalog, one));
-  const dag = sent.dag && broughtDag(catalog, name, sent.dag, functions);
+  const dag = sent.dag && broughtDag(context, name, sent.dag, functions);
   const definitions = { functions, dags: dag === undefined ? [] : [dag] };
   const find = catalog.lookup(definitions);
   const refused = dag && refuseDag(validateDag(dag, find.function, find.dag));

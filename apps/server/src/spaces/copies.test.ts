@@ -27,6 +27,17 @@ test("a copy has the functions, the inputs and the DAG's own keys, and goes on b
   expect((await owner.send('GET', '/spaces/class/keys/visits')).json().value).toBe(1);
 });
 
+test('a copy does not take its inputs from a dry run', async () => {
+  await using room = await startWithHotel();
+  const run = '/spaces/class/dags/hotel/invocations';
+  await room.owner.send('POST', run, inputs);
+  await room.owner.send('POST', `${run}?dryRun=true`, {
+    arguments: { other: { who: 'ben' } },
+    draft: { dag: { nodes: [{ id: 'other', function: 'visit' }] } },
+  });
+  expect((await room.copy({ from })).json().arguments).toEqual(inputs.arguments);
+});
+
 test('a copy overwrites nothing', async () => {
   await using room = await startWithHotel();
   const { send, copy } = room;

@@ -25,10 +25,12 @@ export async function originalOfDag(
   if (dag === undefined) return fail(notFound('dag', name));
   const { dags: subDags, functions } = catalog.partsOf(dag);
   const targets = [{ kind: 'dag', ids: [idOf(dag)] }] as const;
-  const { runs: recent } = await runs.list({ targets }, withData ? RECENT_RUNS : 1);
+  const { runs: recent } = await runs.list({ targets }, RECENT_RUNS);
+  // A dry run may be of one node, and then has that node's arguments.
+  const newest = recent.find(({ isDryRun }) => isDryRun !== true);
   const sources = functions.flatMap(({ source, files = {} }) => [source, ...Object.values(files)]);
   // A listed run has only the beginning of long arguments.
-  const text = (recent[0] && (await runs.find(recent[0].id)))?.arguments ?? '';
+  const text = (newest && (await runs.find(newest.id)))?.arguments ?? '';
   const inputs: Original['arguments'] =
     text === '' || text.length > SPACE_BOUNDS.bodyBytes
       ? examples.list.find((example) => example.dag === dag.name)?.arguments

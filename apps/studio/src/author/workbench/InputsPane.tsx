@@ -4,7 +4,7 @@ import type { FunctionName, Parameter } from '@stormglass/core';
 import { nowOf, useBackend } from '../../base/backend/backend.ts';
 import { functionForm, type Texts } from '../../base/document/run-form-store.ts';
 import { keptArguments } from '../../base/run/again/fill-form.ts';
-import { maskWarning } from '../../base/run/again/hidden-inputs.ts';
+import { maskWarning } from '../../base/run/form/hidden-inputs.ts';
 import { RunAgain } from '../../base/run/again/RunAgain.tsx';
 import { inputText } from '../../base/text/run-texts.ts';
 import { statusWords } from '../../base/text/status-words.ts';

@@ -7,6 +7,7 @@ import { useBackend } from '../../base/backend/backend.ts';
 import { argumentsByNode } from '../../base/run/again/fill-form.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { Notice } from '../../base/ui/Notice.tsx';
+import { isRepeatable } from './node-inputs.ts';
 import { invocationOf } from './run-alone.ts';
 import styles from './Workbench.module.css';
 
@@ -39,7 +40,7 @@ export function Truncated({ beginning, run, onRepeated }: TruncatedProps) {
         </summary>
         <pre>{beginning.slice(0, PREVIEW_LENGTH_MAX)}…</pre>
       </details>
-      {dag !== undefined && given !== undefined && !wasKept && (
+      {dag !== undefined && given !== undefined && !wasKept && isRepeatable(run) && (
         <>
           <Button size="small" isPending={isRunning} onPress={() => void repeat(dag, given)}>
             Get the whole value

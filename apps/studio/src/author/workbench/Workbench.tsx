@@ -23,6 +23,7 @@ import { useSource } from '../editor/use-source.ts';
 import { checkTyped, draftOf } from '../saving/function-drafts.ts';
 import { Changes, lineChangesOf } from './Changes.tsx';
 import { InputsPane } from './InputsPane.tsx';
+import { maySend } from './may-send.ts';
 import { readInputs, type RunInputs } from './node-inputs.ts';
 import { outcomeOf } from './node-outcome.ts';
 import type { Place } from './place.ts';
@@ -160,7 +161,7 @@ function Loaded(props: WorkbenchProps & { readonly saved: FunctionDetail }) {
         </div>
         <div className={styles['actions']}>
           <span className={styles['quiet']}>
-            {/\bfetch\b/u.test(source) ? 'writes no key, but fetch does send' : 'writes nothing'}
+            {maySend(source) ? 'writes no key, but fetch does send' : 'writes nothing'}
           </span>
           <Button
             variant="primary"

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { readTyped } from '../../base/run/form/invocation-form.ts';
 import { editorText, lineText } from '../inputs/input-text.ts';
-import { inputsOfRun, NO_INPUTS, readInputs, withEdits } from './node-inputs.ts';
+import { inputsOfRun, isRepeatable, NO_INPUTS, readInputs, withEdits } from './node-inputs.ts';
 
 const ports = [
   { name: 'order', required: true },
@@ -72,4 +72,11 @@ test.each([
   const line = lineText(editorText(value));
   expect(line).not.toContain('\n');
   expect(readTyped(line)).toMatchObject({ value });
+});
+
+test('a run is repeated for a whole value only if its request can be made again', () => {
+  expect(isRepeatable({ arguments: { pay: { card: '4242' } } })).toBe(true);
+  expect(isRepeatable({ arguments: { pay: { card: '[masked]' } } })).toBe(false);
+  expect(isRepeatable({ arguments: { pay: { card: '[not kept]' } } })).toBe(false);
+  expect(isRepeatable({ arguments: {}, isDraft: true })).toBe(false);
 });

@@ -2,7 +2,7 @@
 import type { InvocationStatus, NodeRun } from '@stormglass/contract';
 import { type NodeId, type Parameter, parseJsonText } from '@stormglass/core';
 import type { Texts } from '../../base/document/run-form-store.ts';
-import { NOT_KEPT } from '../../base/run/again/hidden-inputs.ts';
+import { hasHiddenPart, NOT_KEPT } from '../../base/run/form/hidden-inputs.ts';
 import { readTyped } from '../../base/run/form/invocation-form.ts';
 import { editorText, inputError } from '../inputs/input-text.ts';
 
@@ -40,6 +40,13 @@ export function inputsOfRun(
   for (const [name, text] of texts) if (text === NOT_KEPT) texts.delete(name);
   return { texts, truncated };
 }
+
+/** Whether the published DAG and the recorded arguments make the same request again. */
+export const isRepeatable = ({
+  isDraft,
+  arguments: given,
+}: Pick<InvocationStatus, 'isDraft' | 'arguments'>): boolean =>
+  isDraft !== true && given !== undefined && !hasHiddenPart(JSON.stringify(given));
 
 /** Typed texts replace a run's values, also truncated ones. */
 export const withEdits = ({ texts, truncated }: RunInputs, edits: Texts): RunInputs => ({

@@ -10,7 +10,7 @@ import { documentStore } from '../../document/document-store.ts';
 import { Button, IconButton } from '../../ui/Button.tsx';
 import { offeredCommands } from '../../ui/commands.ts';
 import { fillForm } from './fill-form.ts';
-import { maskWarning } from './hidden-inputs.ts';
+import { maskWarning } from '../form/hidden-inputs.ts';
 
 const RunAgainDialog = lazy(async () => ({
   default: (await import('./RunAgainDialog.tsx')).RunAgainDialog,

@@ -11,7 +11,7 @@ import { Button } from '../../ui/Button.tsx';
 import { DialogWindow } from '../../ui/DialogWindow.tsx';
 import { Notice } from '../../ui/Notice.tsx';
 import { argumentsByNode, fillForm, keptArguments } from './fill-form.ts';
-import { maskWarning } from './hidden-inputs.ts';
+import { maskWarning } from '../form/hidden-inputs.ts';
 import styles from './RunAgain.module.css';
 
 interface RunAgainDialogProps {

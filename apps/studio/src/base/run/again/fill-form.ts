@@ -3,7 +3,7 @@ import type { InvocationStatus } from '@stormglass/contract';
 import { changeForm, openForm } from '../../document/run-form-store.ts';
 import { isRecord } from '../../document/stored-document.ts';
 import { typedTexts } from '../form/invocation-form.ts';
-import { NOT_KEPT } from './hidden-inputs.ts';
+import { NOT_KEPT } from '../form/hidden-inputs.ts';
 
 /** Node → parameter → value, of a DAG's run. */
 export const argumentsByNode = (given: Readonly<Record<string, unknown>>) =>

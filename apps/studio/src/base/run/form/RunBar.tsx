@@ -21,13 +21,14 @@ import { useOfferedCommands } from '../../ui/commands.ts';
 import type { Callees } from '../../document/callees.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Shortcut } from '../../ui/Shortcut.tsx';
-import { argumentFieldsOf, type FieldErrors, textsOfRun } from './invocation-form.ts';
+import { argumentFieldsOf, type FieldErrors } from './invocation-form.ts';
 import { levelWords } from '../../text/levels.ts';
 import { ProblemNote } from '../result/ProblemNote.tsx';
 import { outerDagsQuery, runAddress } from '../../address/addresses.ts';
 import { changeForm, formOf, openForm, runFormStore } from '../../document/run-form-store.ts';
 import { useRun } from '../../backend/run-store.ts';
 import { type RunRequest, startRun } from './start-run.ts';
+import { textsOfRun } from './texts-of-run.ts';
 import styles from './RunBar.module.css';
 
 interface RunBarProps {

@@ -5,10 +5,10 @@ import {
   argumentsOf,
   fieldErrorsOf,
   readTyped,
-  textsOfRun,
   typedHint,
   typedText,
 } from './invocation-form.ts';
+import { textsOfRun } from './texts-of-run.ts';
 
 const fn = (name: string, parameters: string[], optional: string[] = []): FunctionSummary => ({
   name,
@@ -40,6 +40,11 @@ test('the arguments of a run become field texts, except truncated ones', () => {
   ]);
   expect(textsOfRun(fields, nodes)).toEqual(new Map([['inc-x', 'seattle']]));
 });
+
+test.each(['"[not kept]"', '{"token":"Bearer [masked]"}', '"[secret STRIPE]"'])(
+  'the argument %s of a run does not reach the form',
+  (x) => expect(textsOfRun(fields, new Map([['inc', { arguments: { x } }]])).size).toBe(0),
+);
 
 test('one field for each parameter that no edge binds', () => {
   expect(fields).toEqual([

@@ -2,7 +2,7 @@
  * The form before a run: which parameters have to be given, what the typed text means, and the body to
  * send. Pure.
  */
-import type { DagDetail, DagInvocationBody, NodeRun, Problem } from '@stormglass/contract';
+import type { DagDetail, DagInvocationBody, Problem } from '@stormglass/contract';
 import { type NodeId, openPorts, parseJsonText } from '@stormglass/core';
 import { calleeKey, type Callees, signatureIn } from '../../document/callees.ts';
 import { fieldId } from '../../document/run-form-store.ts';
@@ -138,21 +138,6 @@ export function argumentsOf(
 ): ParsedForm {
   const { arguments: args, errors } = readArguments(fields, texts);
   return errors.size > 0 ? { ok: false, errors } : { ok: true, arguments: args };
-}
-
-/** A run's arguments as field texts. Values that the trace truncated are left out. */
-export function textsOfRun(
-  fields: readonly ArgumentField[],
-  nodes: ReadonlyMap<NodeId, Pick<NodeRun, 'arguments'>>,
-): ReadonlyMap<string, string> {
-  return new Map(
-    fields.flatMap(({ id, node, parameter }): readonly [string, string][] => {
-      const args = new Map(Object.entries(nodes.get(node)?.arguments ?? {})).get(parameter);
-      if (args === undefined) return [];
-      const parsed = parseJsonText(args);
-      return parsed.ok ? [[id, typedText(parsed.value)]] : [];
-    }),
-  );
 }
 
 /**

@@ -1,6 +1,6 @@
 /** The DAGs and functions of the space as this browser has them, drafts included, and their last inputs. */
 import { getFunction, getInvocation, listInvocations, previewFunction } from '@stormglass/client';
-import type { DagBody } from '@stormglass/contract';
+import type { DagBody, InvocationStatus } from '@stormglass/contract';
 import type { Experiment } from '@stormglass/contract/lab';
 import type { Backend } from '../../../base/backend/backend.ts';
 import { findLastRun } from '../../../base/backend/last-run.ts';
@@ -79,25 +79,29 @@ export function withTarget(
   };
 }
 
+const RECENT_RUNS = 20;
+
+/** A DAG's dry run may be of one node, and then has that node's arguments. */
+const isWhole = ({ dag, isDryRun }: InvocationStatus) => dag === undefined || isDryRun !== true;
+
 /** The arguments of the newest run; empty if the history has none. */
 export async function lastInputs(
   backend: Backend,
   target: RunTarget,
 ): Promise<Experiment['arguments']> {
-  const page = await findLastRun(backend, { dag: target.dag, function: target.function });
-  const listed = page.ok ? page.value.invocations[0] : undefined;
+  const query = { dag: target.dag, function: target.function, limit: RECENT_RUNS };
+  const page = await findLastRun(backend, query);
+  const listed = page.ok ? page.value.invocations.find(isWhole) : undefined;
   if (listed?.argumentsPreview === undefined)
     return listed === undefined ? {} : inputsOfRun(listed);
   const whole = await getInvocation(backend, listed.invocation);
   return whole.ok ? inputsOfRun(whole.value) : {};
 }
 
-const RECENT_RUNS = 20;
-
 /** The arguments of the DAG's latest runs, the newest first, without those that are too long for a list. */
 export async function recentInputs(backend: Backend, dag: string) {
   const { invocations } = await answerOf(listInvocations(backend, { dag, limit: RECENT_RUNS }));
   return invocations
-    .filter(({ argumentsPreview }) => argumentsPreview === undefined)
+    .filter((run) => run.argumentsPreview === undefined && isWhole(run))
     .map((run) => inputsOfRun(run));
 }

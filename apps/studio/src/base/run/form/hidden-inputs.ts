@@ -5,6 +5,9 @@ export const NOT_KEPT = '"[not kept]"';
 
 const MASK = /\[(?:masked|secret [^\]\s]+)\]/u;
 
+/** Whether the history has left out or masked any part of this JSON text. */
+export const hasHiddenPart = (json: string): boolean => json.includes(NOT_KEPT) || MASK.test(json);
+
 /** A warning if the text has a mask, which a repeated request would send in place of the real value. */
 export function maskWarning(text: string): string | undefined {
   const [mask] = MASK.exec(text) ?? [];
