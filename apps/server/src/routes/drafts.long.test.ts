@@ -21,11 +21,12 @@ test('a draft keeps to the limits of a space', async () => {
 
   // Only packages make a real artifact this large.
   const artifact = { code: ' '.repeat(4_000_000), map: '{}', packageBytes: {} };
-  using _build = vi
+  using build = vi
     .spyOn(await TEST_SETTINGS.loadBuilder(), 'build')
     .mockResolvedValue(succeed({ artifact, packages: undefined }));
   const source = "import big from './big.js'; export default () => big";
   const files = { 'big.js': 'export default 1' };
   const functions = ['f', 'g', 'h', 'i', 'j'].map((name) => ({ name, source, files }));
   expect(await run({ dag, functions })).toMatchObject({ type: 'space-full', limit: 'bytes' });
+  expect(build).toHaveBeenCalledTimes(functions.length);
 });
