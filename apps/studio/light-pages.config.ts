@@ -1,7 +1,6 @@
 // Builds /learn and /join, the pages that a whole class loads at once. Each is a build of its own, with
 // Preact in place of React. `vite build -c light-pages.config.ts --mode learn` builds one of them alone.
 import { fileURLToPath } from 'node:url';
-import { gzipAsync } from '@gfx/zopfli';
 import { build, defineConfig, type Plugin, type UserConfig } from 'vite';
 import { leanZod } from './lean-zod.config.ts';
 import { blank, generateScopedName, precompressed, treeshake } from './size.config.ts';
@@ -41,7 +40,8 @@ const withoutEditorHelp: Plugin = {
 };
 
 /** Three percent smaller than zlib's, in thirty times as long, which only these small pages can afford. */
-const smallestGzip = (bytes: Buffer) => gzipAsync(bytes, { numiterations: 1 });
+const smallestGzip = async (bytes: Buffer) =>
+  (await import('@gfx/zopfli')).gzipAsync(bytes, { numiterations: 1 });
 
 const configOf = (page: string, outDir = 'dist'): UserConfig => ({
   root: pathOf('.'),
