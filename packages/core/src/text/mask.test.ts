@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { toBase64Url } from './base64-url.ts';
-import { Mask, tracesOf } from './mask.ts';
+import { Mask, maskFailure, tracesOf } from './mask.ts';
 
 const maskOf = (value: string): Mask => new Mask(tracesOf(value, '#'));
 const VALUE = 'sk "Live"/7+&=\\é 9f8e';
@@ -34,4 +34,14 @@ test('each line of a private key is masked', () => {
 test('a simple value is masked only as a whole word, and never as a number', () => {
   const json = '{"order":4711,"id":"1947112","pin":"is\\n4711."}';
   expect(maskOf('4711').inJson(json)).toBe('{"order":4711,"id":"1947112","pin":"is\\n#."}');
+});
+
+test('a failure is masked in the causes and the inner errors of its error', () => {
+  const failureWith = (text: string) => {
+    const inner = { name: text, message: text, stack: text, code: text };
+    const error = { ...inner, cause: { ...inner, errors: [inner] } };
+    return { type: 'function-failed', detail: text, error } as const;
+  };
+  const mask = maskOf(VALUE);
+  expect(maskFailure(failureWith(VALUE), (text) => mask.inText(text))).toEqual(failureWith('#'));
 });

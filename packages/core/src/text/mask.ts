@@ -1,7 +1,7 @@
 /**
  * Replaces the values of secrets and credentials in text, and in the strings of JSON text.
  */
-import type { Failure } from '../base/failure.ts';
+import type { Failure, ThrownError } from '../base/failure.ts';
 import { toBase64Url } from './base64-url.ts';
 
 /** A text to replace, and the mark that takes its place. */
@@ -181,11 +181,24 @@ export class Mask {
   }
 }
 
+function maskError(error: ThrownError, hide: (text: string) => string): ThrownError {
+  const { name, message, stack, code, cause, errors } = error;
+  return {
+    ...error,
+    name: hide(name),
+    message: hide(message),
+    stack: hide(stack),
+    ...(code !== undefined && { code: hide(code) }),
+    ...(cause && { cause: maskError(cause, hide) }),
+    ...(errors && { errors: errors.map((one) => maskError(one, hide)) }),
+  };
+}
+
 export function maskFailure(failure: Failure, hide: (text: string) => string): Failure {
   const { detail, error } = failure;
   return {
     ...failure,
     detail: hide(detail),
-    ...(error && { error: { ...error, message: hide(error.message), stack: hide(error.stack) } }),
+    ...(error && { error: maskError(error, hide) }),
   };
 }
