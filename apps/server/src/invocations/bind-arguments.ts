@@ -73,7 +73,7 @@ function bindNode(node: PlannedNode, input: unknown): Result<ReadonlyMap<string,
     if (!required || fromEdges.has(name) || bound.has(name) || hasDefault(node.node, name))
       continue;
     const detail =
-      `${id} needs a value for ${name}, and neither an edge nor the arguments bring one. ` +
+      `${id} needs a value for ${name}. ` +
       `Add it to "arguments"${fromEdges.size > 0 ? ', or draw an edge into it' : ''}.`;
     return fail({ type: 'missing-argument', detail, node: id, parameter: name });
   }
