@@ -50,7 +50,6 @@ const runModules = [
 
 const panelModules = [
   /\/(?:ArgumentFields|BehindLink|CanvasTools|ClusterStrip|Library|RenameField|RunPanel|Saving)\.tsx$/u,
-  /\/saving\/save\.ts$/u,
 ];
 
 const group = (name: string, patterns: readonly RegExp[]) => ({
