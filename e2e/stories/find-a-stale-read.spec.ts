@@ -213,7 +213,7 @@ spaceTest(
     const { invocation } = await api.invokeDag('checkout', { quote: { user: 'ann' } });
     const rows = page.getByRole('row', { name: 'checkout' });
     await studio.tabTo(`run-${invocation}`);
-    await studio.press('Tab', 'Tab', 'Enter');
+    await studio.press('Tab', 'Tab', 'Tab', 'Enter');
     await checkOut(api, 1, 55);
     const newer = page.getByRole('button', { name: '50+ new runs' });
     await expect(newer).toBeVisible();
