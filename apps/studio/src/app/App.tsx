@@ -1,7 +1,7 @@
 /**
  * The routes: every place is loaded when it is first visited.
  */
-import { lazy, Suspense } from 'react';
+import { lazy } from 'react';
 import { Route, Switch, useRoute, useSearchParams } from 'wouter';
 import { SEARCHING } from '../base/address/addresses.ts';
 import { useMayChange } from '../base/backend/use-rights.ts';
@@ -9,6 +9,7 @@ import { BundleDrop } from '../author/bundles/BundleDrop.tsx';
 import { SignInGate } from './SignInGate.tsx';
 import { Region } from '../base/ui/Region.tsx';
 import { TypeAhead } from '../base/ui/TypeAhead.tsx';
+import { Suspense } from '../base/ui/Suspense.tsx';
 
 const loadEditor = async () => {
   const { EditorScreen } = await import('./EditorScreen.tsx');

@@ -1,12 +1,13 @@
 /**
  * The name of the open DAG, as a button that starts renaming.
  */
-import { lazy, Suspense, useState } from 'react';
+import { lazy, useState } from 'react';
 import { Button as AriaButton } from 'react-aria-components';
 import { Link, useSearch } from 'wouter';
 import { outerDagsOf, subDagAddress } from '../base/address/addresses.ts';
 import { useOpenDocument } from '../base/document/document-store.ts';
 import { TypeAhead } from '../base/ui/TypeAhead.tsx';
+import { Suspense } from '../base/ui/Suspense.tsx';
 import styles from '../base/page/TopBar.module.css';
 
 export async function loadRenameField() {

@@ -1,7 +1,7 @@
 /**
  * The bar at the top of a DAG: its name, its places, undo and publishing.
  */
-import { lazy, Suspense, useState } from 'react';
+import { lazy, useState } from 'react';
 import { useLocation } from 'wouter';
 import { Redo2, Terminal, Undo2 } from 'lucide-react';
 import { liveAddress } from '../base/address/addresses.ts';
@@ -21,6 +21,7 @@ import { SendTraffic } from '../base/traffic/SendTraffic.tsx';
 import { useEditorEntries } from './use-editor-entries.ts';
 import { useOpenDag } from './use-open-dag.ts';
 import { useIsTriggersShown } from './workspace/use-room-for-triggers.ts';
+import { Suspense } from '../base/ui/Suspense.tsx';
 import styles from '../base/page/TopBar.module.css';
 
 const CallDialog = lazy(async () => {

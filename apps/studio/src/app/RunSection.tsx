@@ -2,7 +2,7 @@
  * The run bar for the DAG as it is on the screen. A run brings the draft, and saves nothing.
  */
 import { Braces } from 'lucide-react';
-import { lazy, Suspense, useState } from 'react';
+import { lazy, useState } from 'react';
 import { type Backend, useBackend } from '../base/backend/backend.ts';
 import { toDagDetail } from '../base/document/document.ts';
 import { documentStore, getDocument } from '../base/document/document-store.ts';
@@ -13,6 +13,7 @@ import { useIsDraft } from './use-is-draft.ts';
 import { argumentFieldsOf } from '../base/run/form/invocation-form.ts';
 import { NO_FUNCTIONS, useOpenDag } from './use-open-dag.ts';
 import { IconButton } from '../base/ui/Button.tsx';
+import { Suspense } from '../base/ui/Suspense.tsx';
 import styles from './workspace/Workspace.module.css';
 
 const InputsDialog = lazy(async () => ({

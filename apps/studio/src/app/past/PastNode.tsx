@@ -2,7 +2,7 @@
 import type { FunctionDetail } from '@stormglass/contract';
 import type { DagEdge, NodeId } from '@stormglass/core';
 import { X } from 'lucide-react';
-import { lazy, Suspense } from 'react';
+import { lazy } from 'react';
 import { Link } from 'wouter';
 import { workbenchAddress } from '../../base/address/addresses.ts';
 import { useRun } from '../../base/backend/run-store.ts';
@@ -12,6 +12,7 @@ import { IconButton } from '../../base/ui/Button.tsx';
 import { clearSelection } from '../../base/document/selection-store.ts';
 import { loadCodeEditor } from '../../author/editor/load-code-editor.ts';
 import { NodeInspector } from '../../inspect/inspector/NodeInspector.tsx';
+import { Suspense } from '../../base/ui/Suspense.tsx';
 import editorStyles from '../workspace/Workspace.module.css';
 import styles from './Past.module.css';
 

@@ -2,7 +2,7 @@
  * The controls over the top of the canvas: the side panels' toggles, the shown run's band, the DAG's settings.
  */
 import { PanelLeftOpen, PanelRightClose, PanelRightOpen, Settings } from 'lucide-react';
-import { lazy, Suspense, useState } from 'react';
+import { lazy, useState } from 'react';
 import { useSearchParams } from 'wouter';
 import { useOpenDocument } from '../../base/document/document-store.ts';
 import { IconButton } from '../../base/ui/Button.tsx';
@@ -10,6 +10,7 @@ import { ProvenanceBand } from '../../base/run/result/ProvenanceBand.tsx';
 import { commands } from '../../base/ui/commands.ts';
 import styles from './CanvasHead.module.css';
 import { deferredModule } from '../../base/ui/deferred-module.ts';
+import { Suspense } from '../../base/ui/Suspense.tsx';
 
 const useBehindLink = deferredModule(() => import('./BehindLink.tsx'));
 

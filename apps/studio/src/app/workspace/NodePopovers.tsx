@@ -1,7 +1,8 @@
 /** Loads the popovers of outputs, ports and loops when the first of them opens. */
-import { lazy, Suspense } from 'react';
+import { lazy } from 'react';
 import { useInteraction } from '../../author/canvas/interaction-store.ts';
 import { TypeAhead } from '../../base/ui/TypeAhead.tsx';
+import { Suspense } from '../../base/ui/Suspense.tsx';
 
 const OpenPopover = lazy(async () => {
   const { OpenPopover: component } = await import('../../author/flow-forms/OpenPopover.tsx');

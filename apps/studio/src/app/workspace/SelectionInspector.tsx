@@ -2,7 +2,7 @@
  * The selected node or output. Loaded when something is selected first.
  */
 import { calleeOf, type DagNode } from '@stormglass/core';
-import { lazy, Suspense } from 'react';
+import { lazy } from 'react';
 import { useStore } from 'zustand';
 import { Code, MoveHorizontal, Pencil, Trash2, X } from 'lucide-react';
 import { selectedOutput } from '../../author/canvas/selected-output.ts';
@@ -17,6 +17,7 @@ import { openWorkbench } from '../../base/document/workbench-store.ts';
 import { NodeInspector } from '../../inspect/inspector/NodeInspector.tsx';
 import { commands, offeredCommands, useCommandKeys } from '../../base/ui/commands.ts';
 import { Shortcut } from '../../base/ui/Shortcut.tsx';
+import { Suspense } from '../../base/ui/Suspense.tsx';
 import styles from './Workspace.module.css';
 
 const OptionsTab = lazy(async () => {

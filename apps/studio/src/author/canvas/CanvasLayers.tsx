@@ -1,6 +1,6 @@
 /** The parts that the editor's canvas and that of a past run share: routes, values on edges, and notes. */
 import type { Note } from '@stormglass/core';
-import { lazy, Suspense } from 'react';
+import { lazy } from 'react';
 import { useStore } from 'zustand';
 import { useRun } from '../../base/backend/run-store.ts';
 import { valueStore } from '../../base/run/marks/value-store.ts';
@@ -9,6 +9,7 @@ import { useRoutes } from './edges/use-routes.ts';
 import type { Flow } from './flow-model.ts';
 import { useInteraction } from './interaction-store.ts';
 import { type Detail, isBlock } from './viewport.ts';
+import { Suspense } from '../../base/ui/Suspense.tsx';
 
 const StickyNotes = lazy(async () => ({
   default: (await import('./notes/StickyNotes.tsx')).StickyNotes,

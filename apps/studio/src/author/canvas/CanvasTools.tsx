@@ -1,5 +1,5 @@
 /** The keys, hints and lists for editing. The first picture does without them, so they load later. */
-import { lazy, type RefObject, Suspense } from 'react';
+import { lazy, type RefObject } from 'react';
 import { CanvasKeys } from './CanvasKeys.tsx';
 import { useInteraction } from './interaction-store.ts';
 import { ConnectionHint } from './interactions/ConnectionHint.tsx';
@@ -8,6 +8,7 @@ import { PickTargetHint } from './interactions/PickTargetHint.tsx';
 import { QuickAdd } from './interactions/QuickAdd.tsx';
 import { SelectionBar } from './interactions/SelectionBar.tsx';
 import { useSwipeToPan } from './interactions/use-swipe-to-pan.ts';
+import { Suspense } from '../../base/ui/Suspense.tsx';
 
 export { CanvasLayers } from './CanvasLayers.tsx';
 

@@ -4,7 +4,7 @@
 import type { FunctionDetail } from '@stormglass/contract';
 import type { FunctionName } from '@stormglass/core';
 import { Check } from 'lucide-react';
-import { lazy, Suspense, useEffect, useMemo, useState } from 'react';
+import { lazy, useEffect, useMemo, useState } from 'react';
 import { useBackend } from '../../base/backend/backend.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { Notice } from '../../base/ui/Notice.tsx';
@@ -24,6 +24,7 @@ import { FunctionMenu } from '../library/FunctionMenu.tsx';
 import { discard } from '../saving/editor-draft.ts';
 import { checkTyped } from '../saving/function-drafts.ts';
 import { compareFunction, publishFunction } from '../saving/publish.ts';
+import { Suspense } from '../../base/ui/Suspense.tsx';
 import styles from './FunctionEditor.module.css';
 
 const CodeEditor = lazy(loadCodeEditor);

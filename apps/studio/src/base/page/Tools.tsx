@@ -2,7 +2,7 @@
  * The buttons at the end of every top bar, with their shortcuts: palette, shortcut list, theme, account.
  */
 import { Keyboard, Search } from 'lucide-react';
-import { lazy, Suspense, use, useState } from 'react';
+import { lazy, use, useState } from 'react';
 import { useStore } from 'zustand';
 import { type Backend, BackendContext } from '../backend/backend.ts';
 import { IconButton } from '../ui/Button.tsx';
@@ -11,6 +11,7 @@ import { commands, useCommandKeys } from '../ui/commands.ts';
 import { TypeAhead } from '../ui/TypeAhead.tsx';
 import type { ScreenEntries } from './palette/palette-entries.ts';
 import { walkRegions } from './walk-regions.ts';
+import { Suspense } from '../ui/Suspense.tsx';
 import styles from './TopBar.module.css';
 
 const Account = lazy(async () => {

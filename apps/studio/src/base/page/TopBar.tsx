@@ -1,6 +1,6 @@
 /** The top bar as the studio and the Lab fill it: space, connection and the common tools. */
 import { ArrowLeft } from 'lucide-react';
-import { lazy, type ReactNode, Suspense, use } from 'react';
+import { lazy, type ReactNode, use } from 'react';
 import { Link } from 'wouter';
 import { useStore } from 'zustand';
 import { withBase } from '../address/base-path.ts';
@@ -15,6 +15,7 @@ import { trafficStoreOf } from '../traffic/traffic-store.ts';
 import { ConnectionBadge } from './ConnectionBadge.tsx';
 import { Tools } from './Tools.tsx';
 import type { ScreenEntries } from './palette/palette-entries.ts';
+import { Suspense } from '../ui/Suspense.tsx';
 import styles from './TopBar.module.css';
 
 const TrafficStatus = lazy(async () => {

@@ -1,8 +1,9 @@
 /** The top bar's controls for spaces. Without a class they neither show nor load. */
-import { lazy, Suspense } from 'react';
+import { lazy } from 'react';
 import { useRoute } from 'wouter';
 import { useAuth, useHasRole } from '../backend/use-rights.ts';
 import { isInClass, useClass } from '../class/class-store.ts';
+import { Suspense } from '../ui/Suspense.tsx';
 
 const SpaceSwitcher = lazy(async () => {
   const { SpaceSwitcher: component } = await import('./SpaceSwitcher.tsx');

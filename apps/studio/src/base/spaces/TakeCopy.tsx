@@ -1,8 +1,9 @@
 /** The button that copies a DAG into another space. */
 import { CopyPlus } from 'lucide-react';
-import { lazy, Suspense, useState } from 'react';
+import { lazy, useState } from 'react';
 import { useMayChange } from '../backend/use-rights.ts';
 import { Button, IconButton } from '../ui/Button.tsx';
+import { Suspense } from '../ui/Suspense.tsx';
 
 const CopyDialog = lazy(async () => {
   const { CopyDialog: component } = await import('./CopyDialog.tsx');

@@ -1,9 +1,10 @@
 /** The button that opens the dialog of Send traffic. Absent for those who may not run anything. */
 import type { DagName } from '@stormglass/core';
 import { Activity } from 'lucide-react';
-import { type ComponentProps, lazy, type ReactNode, Suspense, useState } from 'react';
+import { type ComponentProps, lazy, type ReactNode, useState } from 'react';
 import { useMayChange } from '../backend/use-rights.ts';
 import { Button } from '../ui/Button.tsx';
+import { Suspense } from '../ui/Suspense.tsx';
 
 const TrafficDialog = lazy(async () => {
   const { TrafficDialog: component } = await import('./TrafficDialog.tsx');

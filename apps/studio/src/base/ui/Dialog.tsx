@@ -1,9 +1,10 @@
 /**
  * A modal dialog whose window is loaded lazily. Esc or a click outside closes it.
  */
-import { lazy, Suspense } from 'react';
+import { lazy } from 'react';
 import type { DialogProps } from './DialogWindow.tsx';
 import { TypeAhead } from './TypeAhead.tsx';
+import { Suspense } from './Suspense.tsx';
 
 export async function loadDialogWindow() {
   const { DialogWindow: component } = await import('./DialogWindow.tsx');

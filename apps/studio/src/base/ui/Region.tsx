@@ -2,10 +2,11 @@
  * An error and suspense boundary: a panel that is loading or has failed leaves the rest of the screen
  * usable.
  */
-import { Component, type ReactNode, Suspense } from 'react';
+import { Component, type ReactNode } from 'react';
 import { Button } from './Button.tsx';
 import { Notice } from './Notice.tsx';
 import { browserAdvice } from './browser-advice.ts';
+import { Suspense } from './Suspense.tsx';
 import styles from './Region.module.css';
 
 interface RegionProps {

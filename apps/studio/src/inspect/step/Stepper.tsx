@@ -2,7 +2,7 @@
  * The regions of Step around one scene, and the keys that move it.
  */
 import { keyThreadsOf, type Moment, type Timeline } from '@stormglass/contract';
-import { lazy, type ReactNode, Suspense, useEffect, useMemo, useState } from 'react';
+import { lazy, type ReactNode, useEffect, useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useLocation } from 'wouter';
 import { runLabAddress } from '../../base/address/addresses.ts';
@@ -24,6 +24,7 @@ import { usePlayer } from './use-player.ts';
 import type { Position } from './use-position.ts';
 import { useStable } from './use-stable.ts';
 import type { SteppedRun } from './use-stepped-run.ts';
+import { Suspense } from '../../base/ui/Suspense.tsx';
 import styles from './Step.module.css';
 
 const RunPresenter = lazy(async () => {

@@ -2,13 +2,14 @@
  * The cluster at a glance, live: workers with executors and cache, storage nodes with their share of
  * the ring. A cluster on an engine shows its machines instead.
  */
-import { lazy, Suspense } from 'react';
+import { lazy } from 'react';
 import { Link } from 'wouter';
 import { NODES_ADDRESS } from '../../base/address/addresses.ts';
 import { bytesText, countText, percentText } from '../../base/text/format-amount.ts';
 import { Conditions } from './Conditions.tsx';
 import { useWorkers } from './use-workers.ts';
 import { WorkerCard } from './WorkerCard.tsx';
+import { Suspense } from '../../base/ui/Suspense.tsx';
 import styles from './ClusterStrip.module.css';
 
 /** More workers than this may not fit into one row. */

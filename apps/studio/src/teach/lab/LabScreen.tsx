@@ -1,6 +1,6 @@
 /** The root of the Lab, in the studio and in the static build. It needs no backend. */
 import type { Experiment } from '@stormglass/contract/lab';
-import { type ComponentType, lazy, Suspense, use, useEffect } from 'react';
+import { type ComponentType, lazy, use, useEffect } from 'react';
 import { useStore } from 'zustand';
 import { useAddressQuery } from '../../base/address/use-address-query.ts';
 import { BackendContext } from '../../base/backend/backend.ts';
@@ -21,6 +21,7 @@ import { RacesScreen } from './races/RacesScreen.tsx';
 import { SearchScreen } from './search/SearchScreen.tsx';
 import { LabStart } from './start/LabStart.tsx';
 import { useLabAddress } from './use-lab-address.ts';
+import { Suspense } from '../../base/ui/Suspense.tsx';
 import styles from '../../inspect/step/Step.module.css';
 
 const LabInClass = lazy(async () => {

@@ -4,13 +4,14 @@
  */
 import type { InvocationStatus } from '@stormglass/contract';
 import { RotateCw } from 'lucide-react';
-import { lazy, Suspense, useState } from 'react';
+import { lazy, useState } from 'react';
 import { useMayChange } from '../../backend/use-rights.ts';
 import { documentStore } from '../../document/document-store.ts';
 import { Button, IconButton } from '../../ui/Button.tsx';
 import { offeredCommands } from '../../ui/commands.ts';
 import { fillForm } from './fill-form.ts';
 import { maskWarning } from '../form/hidden-inputs.ts';
+import { Suspense } from '../../ui/Suspense.tsx';
 
 const RunAgainDialog = lazy(async () => ({
   default: (await import('./RunAgainDialog.tsx')).RunAgainDialog,

@@ -4,15 +4,7 @@
 import type { DagDetail, Problem } from '@stormglass/contract';
 import type { ConsistencyLevel } from '@stormglass/core';
 import { Play } from 'lucide-react';
-import {
-  lazy,
-  type ReactNode,
-  Suspense,
-  useEffect,
-  useEffectEvent,
-  useMemo,
-  useState,
-} from 'react';
+import { lazy, type ReactNode, useEffect, useEffectEvent, useMemo, useState } from 'react';
 import { tinykeys } from 'tinykeys';
 import { useLocation } from 'wouter';
 import { useStore } from 'zustand';
@@ -29,6 +21,7 @@ import { changeForm, formOf, openForm, runFormStore } from '../../document/run-f
 import { useRun } from '../../backend/run-store.ts';
 import { type RunRequest, startRun } from './start-run.ts';
 import { textsOfRun } from './texts-of-run.ts';
+import { Suspense } from '../../ui/Suspense.tsx';
 import styles from './RunBar.module.css';
 
 interface RunBarProps {

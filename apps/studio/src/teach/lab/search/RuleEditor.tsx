@@ -1,7 +1,7 @@
 /** The rule's title and source. An edit is a draft until the next search. */
 import { type Experiment, offeredRules } from '@stormglass/contract/lab';
 import { ChevronDown } from 'lucide-react';
-import { type KeyboardEvent, lazy, Suspense, useState } from 'react';
+import { type KeyboardEvent, lazy, useState } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { loadCodeEditor } from '../../../author/editor/load-code-editor.ts';
@@ -10,6 +10,7 @@ import { Menu } from '../../../base/ui/Menu.tsx';
 import { changeExperiment, labStore } from '../lab-store.ts';
 import { RuleInputs } from './RuleInputs.tsx';
 import { stopSearch } from './use-search.ts';
+import { Suspense } from '../../../base/ui/Suspense.tsx';
 import styles from './Search.module.css';
 
 type Rule = NonNullable<Experiment['rule']>;
