@@ -13,7 +13,7 @@ import { functionStoreOf, loadFunctions, sameCode } from '../../base/document/fu
 import { fromDagBody, sameDocument } from '../../base/document/document.ts';
 import { hasChanges, readStored } from '../../base/document/stored-document.ts';
 import { currentDocument } from '../../base/document/undo-history.ts';
-import { isOwnRun } from '../../base/run/form/own-run.ts';
+import { isOwnRun } from '../../base/backend/own-run.ts';
 import { loadPastRun, type PastRun, versionsBehind } from '../../base/backend/past-run.ts';
 
 function ranEditorsDraft(backend: Backend, { record, program }: PastRun): boolean {

@@ -9,7 +9,7 @@ import { lazy, useState } from 'react';
 import { type Backend, useBackend } from '../../base/backend/backend.ts';
 import { editFunction, type FunctionCode, loadSource } from '../../base/document/function-store.ts';
 import { ObjectiveFields } from '../objective/ObjectiveFields.tsx';
-import { ActionDialog } from '../../base/ui/ActionDialog.tsx';
+import { ActionDialog, type ActionDialogProps } from '../../base/ui/ActionDialog.tsx';
 import { Button, IconButton } from '../../base/ui/Button.tsx';
 import { Field } from '../../base/ui/Field.tsx';
 import { Region } from '../../base/ui/Region.tsx';
@@ -50,13 +50,23 @@ async function saveWith(
   return response.ok ? undefined : response.problem.detail;
 }
 
+/** Unlike code, what these dialogs change has no draft. */
+function PublishingDialog({ children, ...props }: Omit<ActionDialogProps, 'action'>) {
+  return (
+    <ActionDialog {...props} action="Save">
+      {children}
+      <p>Save publishes this at once, for every caller. A draft of the code stays a draft.</p>
+    </ActionDialog>
+  );
+}
+
 function PackageVersion({ name, saved, onClose }: Props & { readonly name: string }) {
   const backend = useBackend();
   const [range, setRange] = useState(saved.packages?.[name] ?? '');
   const perform = () =>
     saveWith(backend, saved, { packages: { ...saved.packages, [name]: range.trim() } });
   return (
-    <ActionDialog title={`Version of ${name}`} action="Save" perform={perform} onClose={onClose}>
+    <PublishingDialog title={`Version of ${name}`} perform={perform} onClose={onClose}>
       <Field
         label="Version, range or tag"
         hint="Such as 4.1.0, ^4 or latest. To drop the package, delete its import."
@@ -65,7 +75,7 @@ function PackageVersion({ name, saved, onClose }: Props & { readonly name: strin
         value={range}
         onChange={setRange}
       />
-    </ActionDialog>
+    </PublishingDialog>
   );
 }
 
@@ -108,12 +118,7 @@ function Settings({ saved, onOpen, onClose }: Props) {
     return typeof settings === 'string' ? settings : saveWith(backend, saved, settings);
   };
   return (
-    <ActionDialog
-      title={`Settings of ${saved.name}`}
-      action="Save"
-      perform={perform}
-      onClose={onClose}
-    >
+    <PublishingDialog title={`Settings of ${saved.name}`} perform={perform} onClose={onClose}>
       <div className={dialog['pair']}>
         <Field
           label="Time-out in ms"
@@ -160,7 +165,7 @@ function Settings({ saved, onOpen, onClose }: Props) {
           Files…
         </Button>
       </div>
-    </ActionDialog>
+    </PublishingDialog>
   );
 }
 
@@ -183,13 +188,7 @@ function Files({ saved, onClose }: Props) {
     return 'Add the new file first, or clear its path.';
   };
   return (
-    <ActionDialog
-      title={`Files of ${saved.name}`}
-      action="Save"
-      isWide
-      perform={perform}
-      onClose={onClose}
-    >
+    <PublishingDialog title={`Files of ${saved.name}`} isWide perform={perform} onClose={onClose}>
       <div className={styles['variable']}>
         {shown !== undefined && (
           <>
@@ -227,12 +226,13 @@ function Files({ saved, onClose }: Props) {
               source={files.get(shown) ?? ''}
               language={shown.endsWith('ts') ? 'typescript' : 'javascript'}
               problem={undefined}
+              beside={{ project: saved.project }}
               onChange={(text) => put(shown, text)}
             />
           </Region>
         </div>
       )}
-    </ActionDialog>
+    </PublishingDialog>
   );
 }
 
@@ -274,9 +274,8 @@ function Environment({ saved, onClose }: Props) {
     return saveWith(backend, saved, { env });
   };
   return (
-    <ActionDialog
+    <PublishingDialog
       title={`process.env of ${saved.name}`}
-      action="Save"
       isWide
       perform={perform}
       onClose={onClose}
@@ -317,7 +316,7 @@ function Environment({ saved, onClose }: Props) {
           Add a variable
         </Button>
       </div>
-    </ActionDialog>
+    </PublishingDialog>
   );
 }
 

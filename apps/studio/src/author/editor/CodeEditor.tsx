@@ -108,7 +108,7 @@ const contextSlot = new Compartment();
 
 export function CodeEditor(props: CodeEditorProps) {
   const { label, source, language, problem, isFunction = false, beside, onChange } = props;
-  const { files, env, export: exported, form } = beside ?? {};
+  const { files, env, export: exported, form, project } = beside ?? {};
   const { values, changed, onMount } = props;
   const [summary, setSummary] = useState<string>();
   const hintId = useId();
@@ -143,9 +143,9 @@ export function CodeEditor(props: CodeEditorProps) {
       language,
       isFunction,
       problem,
-      beside: { files, env, export: exported, form },
+      beside: { files, env, export: exported, form, project },
     });
-  }, [view, language, isFunction, problem, files, env, exported, form]);
+  }, [view, language, isFunction, problem, files, env, exported, form, project]);
 
   useEffect(() => {
     const { current: editor } = view;

@@ -12,7 +12,7 @@ const TYPING_PAUSE_MS = 400;
 /** A longer source would hold up typing. Saving still checks its syntax. */
 const CHECKED_LENGTH_MAX = 200_000;
 
-export type Beside = Pick<FunctionBody, 'files' | 'env' | 'export' | 'form'>;
+export type Beside = Pick<FunctionBody, 'files' | 'env' | 'export' | 'form' | 'project'>;
 
 interface Subject {
   readonly beside: Beside;

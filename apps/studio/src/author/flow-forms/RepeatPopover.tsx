@@ -45,7 +45,9 @@ export function RepeatPopover({ backEdge }: { readonly backEdge: DagEdge }) {
             onSubmit={() => void submit()}
           />
           <p>
-            {ids.length > 1 && 'The nodes move into a new DAG, which is published now. '}
+            {ids.length > 1 &&
+              'The nodes move into a new DAG, which is published now. ' +
+                'Your changes to code and to this DAG stay a draft. '}
             {backEdge.parameter !== undefined && (
               <>
                 Each further round gets the last result as <code>{backEdge.parameter}</code>.{' '}

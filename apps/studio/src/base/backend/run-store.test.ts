@@ -60,6 +60,9 @@ function start() {
       startedAt: '2026-11-23T10:00:00Z',
       attempts: 1,
       result: 25,
+      dag: 'd',
+      ...(invocation.endsWith('draft') && { isDraft: true }),
+      ...(invocation === 'dry' && { isDryRun: true }),
     },
   });
   const listeners = new Set<(message: Down) => void>();
@@ -71,6 +74,7 @@ function start() {
         return () => listeners.delete(listener);
       },
     },
+    isOwn: (id) => id === 'own draft',
     nowMs: () => nowMs,
     after: (delayMs, wake) => timers.push({ atMs: nowMs + delayMs, wake }),
     loadTrace: async (id) => {
@@ -151,6 +155,42 @@ test('following shows the newest invocation of the DAG, and a long one while it 
   run.setFollow(false);
   expect(run.state.getState().invocation).toBeUndefined();
   expect(run.state.getState().nodes.size).toBe(0);
+});
+
+test.each([
+  ['own draft', 'own draft'],
+  ['foreign draft', 'i1'],
+])('after the run "%s", following shows %s', async (draft, shown) => {
+  const { run, receiveEvents, pass, settle } = start();
+  run.show('d', undefined);
+  for (const [index, id] of ['i1', draft].entries()) {
+    receiveEvents(started(2 * index + 1, id), finished(2 * index + 2, id));
+    pass(DWELL_MS);
+    await settle();
+  }
+  expect(run.state.getState().invocation).toBe(shown);
+});
+
+test.each([
+  ['dry', 1],
+  ['i1', undefined],
+])('the run %s has %s uncommitted writes', async (invocation, count) => {
+  const { run, receiveEvents, settle } = start();
+  const place = { invocation, attempt: 1, node: 'a', worker: 'w1' };
+  const write = record(3, {
+    kind: 'cache.write',
+    ...place,
+    key: 'k',
+    operation: 'put',
+    version: {},
+    dependencies: {},
+    lattice: 'lww',
+    bytes: 1,
+  });
+  receiveEvents(started(1, invocation), ran(2, invocation), write, finished(4, invocation));
+  run.show('d', invocation);
+  await settle();
+  expect(run.state.getState().nodes.get('a')?.uncommitted?.size).toBe(count);
 });
 
 test('the invocation in the address wins over following', () => {

@@ -19,6 +19,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import { perBackend, useBackend } from './backend.ts';
 import type { LiveSource, LiveState } from './live-store.ts';
 import { newerFinishedRun } from './next-run.ts';
+import { isOwnRun } from './own-run.ts';
 import { pageTimers, throttle, type Timers } from './throttle.ts';
 
 export interface RunState {
@@ -92,6 +93,7 @@ export interface RunStoreDependencies extends Timers {
   readonly loadTrace: (id: InvocationId) => Promise<ApiResult<InvocationTrace>>;
   readonly loadOutcome: (id: InvocationId) => Promise<ApiResult<InvocationStatus>>;
   readonly source: LiveSource;
+  readonly isOwn: (id: InvocationId) => boolean;
 }
 
 /** The requests already made for an invocation, so that a failed one is not repeated on every refresh. */
@@ -116,6 +118,10 @@ export class RunStore {
   #drawnStatus: RunStatus | undefined;
   /** The records shown when the server restarted. They stay until the new server supplies any. */
   #recordsBeforeRestart: readonly EventRecord[] = [];
+  /** Whether a draft's run was started elsewhere. Events do not tell of drafts; only the outcome does. */
+  readonly #isForeign = new Map<InvocationId, boolean>();
+  /** The run that following goes back to from a foreign draft. */
+  #lastOutcome: InvocationStatus | undefined;
 
   constructor(live: StoreApi<LiveState>, deps: RunStoreDependencies) {
     this.#live = live;
@@ -134,6 +140,7 @@ export class RunStore {
   readonly show = (dag: DagName | undefined, chosen: InvocationId | undefined): void => {
     const state = this.state.getState();
     if (state.dag === dag && state.chosen === chosen) return;
+    if (chosen !== undefined && this.#deps.isOwn(chosen)) this.#isForeign.set(chosen, false);
     this.state.setState({ dag, chosen });
     this.#refresh();
   };
@@ -182,18 +189,26 @@ export class RunStore {
     const status = shownStatus({ ...state, summary });
     if (hasChanged || status !== this.#drawnStatus) {
       this.#drawnStatus = status;
-      this.state.setState({ records, summary, nodes: nodesAfter(status, nodes) });
+      const drawn = state.outcome?.isDryRun === true ? withoutCommit(nodes) : nodes;
+      this.state.setState({ records, summary, nodes: nodesAfter(status, drawn) });
     }
     this.#loadMissing(invocation, streamed?.isComplete === true);
   }
 
   #chooseInvocation(mayDwell: boolean): InvocationId | undefined {
     const { dag, chosen, follow, invocation: shown } = this.state.getState();
-    const newest = dag === undefined ? undefined : this.#live.getState().newestOf.get(dag);
-    const followed = () => (mayDwell ? this.#followed(newest) : newest);
+    const newest = dag === undefined ? undefined : this.#newestToFollow(dag);
+    const followed = () =>
+      mayDwell && this.#isForeign.get(shown ?? '') !== true ? this.#followed(newest) : newest;
     const invocation = chosen ?? (follow ? followed() : undefined);
     if (shown !== invocation) this.#replace(invocation);
     return invocation;
+  }
+
+  #newestToFollow(dag: DagName): InvocationId | undefined {
+    const newest = this.#live.getState().newestOf.get(dag);
+    if (this.#isForeign.get(newest ?? '') !== true) return newest;
+    return this.#lastOutcome?.dag === dag ? this.#lastOutcome.invocation : undefined;
   }
 
   #replace(invocation: InvocationId | undefined, trace?: InvocationTrace): void {
@@ -215,7 +230,7 @@ export class RunStore {
     this.#refreshSoon();
     if (nowMs - this.#shownSinceMs < DWELL_MS) return shown;
     const finished = newerFinishedRun(live, summary);
-    if (finished !== undefined) return finished;
+    if (finished !== undefined && this.#isForeign.get(finished) !== true) return finished;
     if (nowMs - this.#waiting.sinceMs < DWELL_MS) return shown;
     const streamed = live.invocations.get(newest);
     if (streamed?.isComplete === true)
@@ -273,11 +288,20 @@ export class RunStore {
     const response = await this.#deps.loadOutcome(invocation);
     if (this.state.getState().invocation === invocation && response.ok) {
       this.#requested = { ...this.#requested, outcome: true };
+      const { isDraft, isDryRun } = response.value;
+      if (isDraft === true && !this.#isForeign.has(invocation))
+        this.#isForeign.set(invocation, !this.#deps.isOwn(invocation));
+      if (isDryRun === true) this.#drawnStatus = undefined;
+      else if (this.#isForeign.get(invocation) !== true) this.#lastOutcome = response.value;
       this.state.setState({ outcome: response.value });
       this.#refresh(true);
     }
   }
 }
+
+/** The events of a dry run are those of a run that has succeeded. */
+const withoutCommit = (nodes: RunState['nodes']): RunState['nodes'] =>
+  new Map([...nodes].map(([id, run]) => [id, { ...run, uncommitted: new Set(run.writes) }]));
 
 export const runStoreOf = perBackend(
   (backend) =>
@@ -286,6 +310,7 @@ export const runStoreOf = perBackend(
       loadTrace: (id) => getTrace(backend, id),
       loadOutcome: (id) => getInvocation(backend, id),
       source: backend.stream,
+      isOwn: isOwnRun,
     }),
 );
 

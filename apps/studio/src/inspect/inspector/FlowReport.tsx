@@ -52,7 +52,8 @@ export function FlowReport({ run, edges }: FlowReportProps) {
       <Edges run={run} edges={edges} />
       {run.uncommitted !== undefined && run.uncommitted.size > 0 && (
         <p className={styles['quiet']}>
-          Not committed, because of a failure: {countText(run.uncommitted.size, 'write')}.
+          Not committed, after a failure or in a dry run: {countText(run.uncommitted.size, 'write')}
+          .
         </p>
       )}
     </div>

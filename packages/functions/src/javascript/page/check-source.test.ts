@@ -150,3 +150,12 @@ test('types in JavaScript are a syntax error that names the remedy', () => {
     [':', expect.stringContaining('set the language to typescript')],
   ]);
 });
+
+test.each([
+  'enum Size { Small }\nexport default () => Size.Small;',
+  'const rate = await Promise.resolve(2);\nexport default () => rate;',
+])('%j is a mistake only outside a project', (source) => {
+  const input = { source, language: 'typescript' } as const;
+  expect(checkFunction({ ...input, project: {} })).toEqual([]);
+  expect(checkFunction(input)).toMatchObject([{ line: 1 }]);
+});

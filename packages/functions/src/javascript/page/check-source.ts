@@ -3,6 +3,7 @@
  * page can load it when somebody writes code.
  */
 import type { Failure, FunctionDefinition } from '@stormglass/core';
+import { lowerTypeScript } from '../source/lower-typescript.ts';
 import { Names } from '../source/names.ts';
 import { findAnyEntry } from '../source/platform-entry.ts';
 import { SourceFiles } from '../source/source-files.ts';
@@ -20,18 +21,31 @@ type Source = SourceText & Pick<FunctionDefinition, 'files' | 'env' | 'export' |
 const mistakesOf = ({ detail, file, line, column = 1 }: Failure): readonly Mistake[] =>
   line === undefined || file !== undefined ? [] : [{ message: detail, line, column }];
 
+/** As on the server, only the TypeScript of a project may have enums and parameter properties. */
+function parse(input: Source) {
+  const mayLower = input.project !== undefined && input.language === 'typescript';
+  return parseSource(
+    mayLower ? { ...input, source: lowerTypeScript(input.source) } : input,
+    stripTypes,
+  );
+}
+
 export function checkSyntax(input: Source): readonly Mistake[] {
-  const parsed = parseSource(input, stripTypes);
+  const parsed = parse(input);
   return parsed.ok ? [] : mistakesOf(parsed.failure);
 }
 
 /** The first syntax error, or else what is wrong with the signature, each unknown name and each call. */
 export function checkFunction(input: Source): readonly Mistake[] {
-  const parsed = parseSource(input, stripTypes);
+  const parsed = parse(input);
   if (!parsed.ok) return mistakesOf(parsed.failure);
   const { program } = parsed.value;
   const names = new Names(program);
-  const entry = findAnyEntry(parsed.value, new SourceFiles(input.files, stripTypes), input);
+  const entry = findAnyEntry(
+    parsed.value,
+    new SourceFiles(input.files, stripTypes, input.project),
+    input,
+  );
   const cloud = followCloud(names, entry.ok ? entry.value.cloud : undefined);
   const isScript = program.sourceType === 'script';
   const hasExports = program.body.some(({ type }) => type.startsWith('Export'));

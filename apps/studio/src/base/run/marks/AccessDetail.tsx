@@ -50,7 +50,7 @@ export function AccessDetail({ access, conflict, isUncommitted }: AccessDetailPr
           {operationWord[access.operation]} by {access.executor ?? access.worker} ·{' '}
           {bytesText(access.bytes)}
           {dependencyText(access)}
-          {isUncommitted && ' · not committed: its call or the run did not succeed'}
+          {isUncommitted && ' · not committed: a failure, or a dry run'}
         </p>
       )}
       {conflict !== undefined && (

@@ -1,6 +1,6 @@
 /** The run that this tab started last. It is shown in the editor even if there are unsaved changes. */
 import type { InvocationId } from '@stormglass/core';
-import { tabStorage } from '../../storage/safe-storage.ts';
+import { tabStorage } from '../storage/safe-storage.ts';
 
 const STORAGE_KEY = 'stormglass.own-run';
 
