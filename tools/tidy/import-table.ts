@@ -409,6 +409,7 @@ const functionsZones: readonly Zone[] = [
       'acorn',
       'eslint-scope',
       'fastest-levenshtein',
+      'sucrase',
       'sucrase/',
       '@noble/hashes/',
     ],

@@ -3,6 +3,7 @@ import { useEffect } from 'react';
 import { useRoute } from 'wouter';
 import { useBackend } from '../base/backend/backend.ts';
 import { runStoreOf } from '../base/backend/run-store.ts';
+import { ownRun } from '../base/run/form/own-run.ts';
 
 export function useRunFromAddress(): void {
   const backend = useBackend();
@@ -11,6 +12,6 @@ export function useRunFromAddress(): void {
   const dag = isRun ? run.dag : isDag ? document.dag : undefined;
   const invocation = isRun ? run.invocation : undefined;
   useEffect(() => {
-    runStoreOf(backend).show(dag, invocation);
+    runStoreOf(backend).show(dag, invocation, ownRun());
   }, [backend, dag, invocation]);
 }

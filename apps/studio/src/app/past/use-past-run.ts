@@ -13,7 +13,7 @@ import { functionStoreOf, loadFunctions, sameCode } from '../../base/document/fu
 import { fromDagBody, sameDocument } from '../../base/document/document.ts';
 import { hasChanges, readStored } from '../../base/document/stored-document.ts';
 import { currentDocument } from '../../base/document/undo-history.ts';
-import { isOwnRun } from '../../base/backend/own-run.ts';
+import { ownRun } from '../../base/run/form/own-run.ts';
 import { loadPastRun, type PastRun, versionsBehind } from '../../base/backend/past-run.ts';
 
 function ranEditorsDraft(backend: Backend, { record, program }: PastRun): boolean {
@@ -35,7 +35,7 @@ function ranEditorsDraft(backend: Backend, { record, program }: PastRun): boolea
 function differsFromEditor(backend: Backend, run: PastRun, wantsCode: boolean): boolean {
   const { record, program } = run;
   if (record.dag === undefined || record.deleted === true || versionsBehind(run) > 0) return true;
-  if (isOwnRun(record.invocation) && !wantsCode) return false;
+  if (record.invocation === ownRun() && !wantsCode) return false;
   if (record.isDraft === true) return !ranEditorsDraft(backend, run);
   const { drafts } = functionStoreOf(backend).getState();
   return hasDraft(record.dag) || program.functions.some(({ name }) => drafts.has(name));

@@ -74,7 +74,6 @@ function start() {
         return () => listeners.delete(listener);
       },
     },
-    isOwn: (id) => id === 'own draft',
     nowMs: () => nowMs,
     after: (delayMs, wake) => timers.push({ atMs: nowMs + delayMs, wake }),
     loadTrace: async (id) => {
@@ -162,7 +161,7 @@ test.each([
   ['foreign draft', 'i1'],
 ])('after the run "%s", following shows %s', async (draft, shown) => {
   const { run, receiveEvents, pass, settle } = start();
-  run.show('d', undefined);
+  run.show('d', undefined, 'own draft');
   for (const [index, id] of ['i1', draft].entries()) {
     receiveEvents(started(2 * index + 1, id), finished(2 * index + 2, id));
     pass(DWELL_MS);
@@ -184,7 +183,6 @@ test.each([
     operation: 'put',
     version: {},
     dependencies: {},
-    lattice: 'lww',
     bytes: 1,
   });
   receiveEvents(started(1, invocation), ran(2, invocation), write, finished(4, invocation));

@@ -19,7 +19,6 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import { perBackend, useBackend } from './backend.ts';
 import type { LiveSource, LiveState } from './live-store.ts';
 import { newerFinishedRun } from './next-run.ts';
-import { isOwnRun } from './own-run.ts';
 import { pageTimers, throttle, type Timers } from './throttle.ts';
 
 export interface RunState {
@@ -93,7 +92,6 @@ export interface RunStoreDependencies extends Timers {
   readonly loadTrace: (id: InvocationId) => Promise<ApiResult<InvocationTrace>>;
   readonly loadOutcome: (id: InvocationId) => Promise<ApiResult<InvocationStatus>>;
   readonly source: LiveSource;
-  readonly isOwn: (id: InvocationId) => boolean;
 }
 
 /** The requests already made for an invocation, so that a failed one is not repeated on every refresh. */
@@ -136,11 +134,19 @@ export class RunStore {
     });
   }
 
-  /** Shows the invocation `chosen`; without one, the newest of `dag` while following is on. */
-  readonly show = (dag: DagName | undefined, chosen: InvocationId | undefined): void => {
+  /**
+   * Shows the invocation `chosen`; without one, the newest of `dag` while following is on.
+   *
+   * @param own the run that this tab has started last. Following leaves the runs of other drafts.
+   */
+  readonly show = (
+    dag: DagName | undefined,
+    chosen: InvocationId | undefined,
+    own?: InvocationId,
+  ): void => {
+    if (own !== undefined) this.#isForeign.set(own, false);
     const state = this.state.getState();
     if (state.dag === dag && state.chosen === chosen) return;
-    if (chosen !== undefined && this.#deps.isOwn(chosen)) this.#isForeign.set(chosen, false);
     this.state.setState({ dag, chosen });
     this.#refresh();
   };
@@ -290,7 +296,7 @@ export class RunStore {
       this.#requested = { ...this.#requested, outcome: true };
       const { isDraft, isDryRun } = response.value;
       if (isDraft === true && !this.#isForeign.has(invocation))
-        this.#isForeign.set(invocation, !this.#deps.isOwn(invocation));
+        this.#isForeign.set(invocation, true);
       if (isDryRun === true) this.#drawnStatus = undefined;
       else if (this.#isForeign.get(invocation) !== true) this.#lastOutcome = response.value;
       this.state.setState({ outcome: response.value });
@@ -310,7 +316,6 @@ export const runStoreOf = perBackend(
       loadTrace: (id) => getTrace(backend, id),
       loadOutcome: (id) => getInvocation(backend, id),
       source: backend.stream,
-      isOwn: isOwnRun,
     }),
 );
 

@@ -1,21 +1,31 @@
 /** Warns when the trace or graph is incomplete. */
 import { callOf, type InvocationTrace } from '@stormglass/contract';
 import { memo } from 'react';
+import { countText } from '../../base/text/format-amount.ts';
 import { Notice } from '../../base/ui/Notice.tsx';
 import type { SteppedRun } from './use-stepped-run.ts';
 import styles from './Step.module.css';
 
-function omittedText({ events }: InvocationTrace): string | undefined {
-  const lastOfCall = new Map(
+/** A call's later count supersedes its earlier one. */
+const countsOf = ({ events }: InvocationTrace) =>
+  new Map(
     events
       .filter((event) => event.kind === 'events.omitted')
       .map((event) => [callOf(event), event]),
+  ).values();
+
+function omittedCallsText(trace: InvocationTrace): string | undefined {
+  const omitted = countsOf(trace).reduce((sum, { calls = 0 }) => sum + calls, 0);
+  return omitted === 0 ? undefined : `The steps leave out ${countText(omitted, 'call')}.`;
+}
+
+function omittedText(trace: InvocationTrace): string | undefined {
+  const omitted = countsOf(trace).reduce(
+    (sum, { reads, writes, messages }) => sum + reads + writes + messages,
+    0,
   );
-  const omitted = lastOfCall
-    .values()
-    .reduce((sum, { reads, writes, messages }) => sum + reads + writes + messages, 0);
   if (omitted === 0) return undefined;
-  const traced = events.filter(
+  const traced = trace.events.filter(
     ({ kind, of }) => of === undefined && (kind === 'cache.read' || kind === 'cache.write'),
   );
   return `${traced.length.toLocaleString('en')} reads and writes are here. ${omitted.toLocaleString('en')} more were only counted.`;
@@ -24,6 +34,7 @@ function omittedText({ events }: InvocationTrace): string | undefined {
 function TraceNoticesView({ run: { trace, graph } }: { readonly run: SteppedRun }) {
   const sentences = [
     trace.missing,
+    omittedCallsText(trace),
     omittedText(trace),
     trace.othersOmitted === true && 'Other runs did more with these keys than is shown.',
     graph.isFromTrace && 'The DAG of then could not be loaded. Its nodes are placed anew.',

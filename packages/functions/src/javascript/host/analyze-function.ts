@@ -22,7 +22,7 @@ import {
   type PlannedModules,
   planModules,
 } from './build-plan.ts';
-import { lowerTypeScript } from '../source/lower-typescript.ts';
+import { lowerTypeScript } from '../page/lower-typescript.ts';
 
 /** How wide Node prints a tab in the excerpt of an error. */
 const TAB_WIDTH = 4;

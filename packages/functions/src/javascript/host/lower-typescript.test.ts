@@ -2,7 +2,7 @@ import { stripTypeScriptTypes } from 'node:module';
 import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
 import { planFunction } from './analyze-function.ts';
-import { lowerTypeScript } from '../source/lower-typescript.ts';
+import { lowerTypeScript } from '../page/lower-typescript.ts';
 
 test.each([
   ['const enum A {\n B = 1 << 2,\n C }\nconst result = [A.C, A[4]]', [5, 'B']],

@@ -3,7 +3,7 @@
  * page can load it when somebody writes code.
  */
 import type { Failure, FunctionDefinition } from '@stormglass/core';
-import { lowerTypeScript } from '../source/lower-typescript.ts';
+import { lowerTypeScript } from './lower-typescript.ts';
 import { Names } from '../source/names.ts';
 import { findAnyEntry } from '../source/platform-entry.ts';
 import { SourceFiles } from '../source/source-files.ts';

@@ -13,7 +13,7 @@ import {
   fieldErrorsOf,
 } from './invocation-form.ts';
 import { formOf, type RunForm } from '../../document/run-form-store.ts';
-import { rememberOwnRun } from '../../backend/own-run.ts';
+import { rememberOwnRun } from './own-run.ts';
 
 /** The DAG after the check of its draft, which may have renamed parameters, or found the DAG renamed. */
 export interface PreparedDag {

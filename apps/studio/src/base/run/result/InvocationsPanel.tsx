@@ -162,6 +162,7 @@ function InvocationLink({ dag, entry, isShown }: InvocationLinkProps) {
         <span className={styles['first']}>
           <span className={styles['status']}>{statusWords[status]}</span>
           {durationUs !== undefined && <span>{durationText(durationUs)}</span>}
+          {record?.isDraft === true && <span>draft</span>}
           {attempts > 1 && <span>↻ {attempts}</span>}
           <span className={styles['age']}>
             {startedAtMs === undefined ? '' : dateTimeText(startedAtMs, nowOf(backend))}

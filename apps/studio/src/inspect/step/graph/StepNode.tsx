@@ -40,7 +40,7 @@ export const AccessRow = memo(({ status, followed, result, access, timeline }: A
   if (access !== undefined) return <Access access={access} timeline={timeline} />;
   const isOpen = status === 'waiting' || status === 'running';
   const unused = isOpen ? 'has not used it yet' : `does not use ${followed}`;
-  const text = followed === undefined ? result && `→ ${result}` : unused;
+  const text = followed === undefined ? result && `→\u00A0${result}` : unused;
   return (
     <p className={styles['access']} data-none>
       <span title={text}>{text}</span>
