@@ -409,7 +409,6 @@ const functionsZones: readonly Zone[] = [
       'acorn',
       'eslint-scope',
       'fastest-levenshtein',
-      'sucrase',
       'sucrase/',
       '@noble/hashes/',
     ],
@@ -424,7 +423,7 @@ const functionsZones: readonly Zone[] = [
     name: 'functions host',
     pattern: /^packages\/functions\/src\//u,
     own: [],
-    outside: [...domainPackages, 'node:', 'isolated-vm', 'sucrase', 'sucrase/'],
+    outside: [...domainPackages, 'node:', 'isolated-vm'],
   },
 ];
 

@@ -1,4 +1,4 @@
-/** Warns when the trace or graph is incomplete. */
+/** Warns when the trace or graph is incomplete, or the run wrote nothing. */
 import { callOf, type InvocationTrace } from '@stormglass/contract';
 import { memo } from 'react';
 import { countText } from '../../base/text/format-amount.ts';
@@ -31,8 +31,9 @@ function omittedText(trace: InvocationTrace): string | undefined {
   return `${traced.length.toLocaleString('en')} reads and writes are here. ${omitted.toLocaleString('en')} more were only counted.`;
 }
 
-function TraceNoticesView({ run: { trace, graph } }: { readonly run: SteppedRun }) {
+function TraceNoticesView({ run: { trace, status, graph } }: { readonly run: SteppedRun }) {
   const sentences = [
+    status?.isDryRun === true && 'This was a dry run: none of its writes was committed.',
     trace.missing,
     omittedCallsText(trace),
     omittedText(trace),

@@ -2,7 +2,8 @@
  * Rewrites the TypeScript that erasing types cannot handle: enums, and classes with parameter properties.
  * Every line stays where it is, and so does every column outside those declarations.
  */
-import { transform } from 'sucrase';
+// By the package's name, a page would get a second copy of the parser.
+import { transform } from 'sucrase/dist/index.js';
 import { parse } from 'sucrase/dist/parser/index.js';
 import { TokenType } from 'sucrase/dist/parser/tokenizer/types.js';
 

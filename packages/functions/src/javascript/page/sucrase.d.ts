@@ -3,6 +3,10 @@ declare module 'sucrase/dist/parser/index.js' {
   export { parse } from 'sucrase/dist/types/parser/index.js';
 }
 
+declare module 'sucrase/dist/index.js' {
+  export { transform } from 'sucrase/dist/types/index.js';
+}
+
 declare module 'sucrase/dist/parser/tokenizer/types.js' {
   export const TokenType: Readonly<Record<string, number>>;
 }

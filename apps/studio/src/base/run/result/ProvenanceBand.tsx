@@ -129,6 +129,7 @@ function RunWords({ run }: { readonly run: RunState }) {
       <span>
         run <code title={invocation}>{invocation === undefined ? '' : shortId(invocation)}</code>
       </span>
+      {run.outcome?.isDryRun === true && <span>dry run, wrote nothing</span>}
       {summary !== undefined && <span>{levelWords(summary.consistency)}</span>}
       {status !== undefined && (
         <span>
