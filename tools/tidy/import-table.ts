@@ -423,7 +423,7 @@ const functionsZones: readonly Zone[] = [
     name: 'functions host',
     pattern: /^packages\/functions\/src\//u,
     own: [],
-    outside: [...domainPackages, 'node:', 'isolated-vm', 'sucrase', 'sucrase/'],
+    outside: [...domainPackages, 'node:', 'isolated-vm'],
   },
 ];
 

@@ -116,6 +116,10 @@ export class RunStore {
   #drawnStatus: RunStatus | undefined;
   /** The records shown when the server restarted. They stay until the new server supplies any. */
   #recordsBeforeRestart: readonly EventRecord[] = [];
+  /** Whether a draft's run was started elsewhere. Events do not tell of drafts; only the outcome does. */
+  readonly #isForeign = new Map<InvocationId, boolean>();
+  /** The run that following goes back to from a foreign draft. */
+  #lastOutcome: InvocationStatus | undefined;
 
   constructor(live: StoreApi<LiveState>, deps: RunStoreDependencies) {
     this.#live = live;
@@ -130,8 +134,17 @@ export class RunStore {
     });
   }
 
-  /** Shows the invocation `chosen`; without one, the newest of `dag` while following is on. */
-  readonly show = (dag: DagName | undefined, chosen: InvocationId | undefined): void => {
+  /**
+   * Shows the invocation `chosen`; without one, the newest of `dag` while following is on.
+   *
+   * @param own the run that this tab has started last. Following leaves the runs of other drafts.
+   */
+  readonly show = (
+    dag: DagName | undefined,
+    chosen: InvocationId | undefined,
+    own?: InvocationId,
+  ): void => {
+    if (own !== undefined) this.#isForeign.set(own, false);
     const state = this.state.getState();
     if (state.dag === dag && state.chosen === chosen) return;
     this.state.setState({ dag, chosen });
@@ -182,18 +195,26 @@ export class RunStore {
     const status = shownStatus({ ...state, summary });
     if (hasChanged || status !== this.#drawnStatus) {
       this.#drawnStatus = status;
-      this.state.setState({ records, summary, nodes: nodesAfter(status, nodes) });
+      const drawn = state.outcome?.isDryRun === true ? withoutCommit(nodes) : nodes;
+      this.state.setState({ records, summary, nodes: nodesAfter(status, drawn) });
     }
     this.#loadMissing(invocation, streamed?.isComplete === true);
   }
 
   #chooseInvocation(mayDwell: boolean): InvocationId | undefined {
     const { dag, chosen, follow, invocation: shown } = this.state.getState();
-    const newest = dag === undefined ? undefined : this.#live.getState().newestOf.get(dag);
-    const followed = () => (mayDwell ? this.#followed(newest) : newest);
+    const newest = dag === undefined ? undefined : this.#newestToFollow(dag);
+    const followed = () =>
+      mayDwell && this.#isForeign.get(shown ?? '') !== true ? this.#followed(newest) : newest;
     const invocation = chosen ?? (follow ? followed() : undefined);
     if (shown !== invocation) this.#replace(invocation);
     return invocation;
+  }
+
+  #newestToFollow(dag: DagName): InvocationId | undefined {
+    const newest = this.#live.getState().newestOf.get(dag);
+    if (this.#isForeign.get(newest ?? '') !== true) return newest;
+    return this.#lastOutcome?.dag === dag ? this.#lastOutcome.invocation : undefined;
   }
 
   #replace(invocation: InvocationId | undefined, trace?: InvocationTrace): void {
@@ -215,7 +236,7 @@ export class RunStore {
     this.#refreshSoon();
     if (nowMs - this.#shownSinceMs < DWELL_MS) return shown;
     const finished = newerFinishedRun(live, summary);
-    if (finished !== undefined) return finished;
+    if (finished !== undefined && this.#isForeign.get(finished) !== true) return finished;
     if (nowMs - this.#waiting.sinceMs < DWELL_MS) return shown;
     const streamed = live.invocations.get(newest);
     if (streamed?.isComplete === true)
@@ -273,11 +294,20 @@ export class RunStore {
     const response = await this.#deps.loadOutcome(invocation);
     if (this.state.getState().invocation === invocation && response.ok) {
       this.#requested = { ...this.#requested, outcome: true };
+      const { isDraft, isDryRun } = response.value;
+      if (isDraft === true && !this.#isForeign.has(invocation))
+        this.#isForeign.set(invocation, true);
+      if (isDryRun === true) this.#drawnStatus = undefined;
+      else if (this.#isForeign.get(invocation) !== true) this.#lastOutcome = response.value;
       this.state.setState({ outcome: response.value });
       this.#refresh(true);
     }
   }
 }
+
+/** The events of a dry run are those of a run that has succeeded. */
+const withoutCommit = (nodes: RunState['nodes']): RunState['nodes'] =>
+  new Map([...nodes].map(([id, run]) => [id, { ...run, uncommitted: new Set(run.writes) }]));
 
 export const runStoreOf = perBackend(
   (backend) =>

@@ -8,5 +8,4 @@ export function rememberOwnRun(invocation: InvocationId): void {
   tabStorage.setItem(STORAGE_KEY, invocation);
 }
 
-export const isOwnRun = (invocation: InvocationId): boolean =>
-  tabStorage.getItem(STORAGE_KEY) === invocation;
+export const ownRun = (): InvocationId | undefined => tabStorage.getItem(STORAGE_KEY) ?? undefined;
