@@ -89,6 +89,16 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
   await sdk.listSecrets(client);
   await sdk.previewBundle(client, await sdk.unwrap(sdk.getDagBundle(client, 'f')));
   await sdk.importBundle(client, await sdk.unwrap(sdk.getBundle(client, { data: true })));
+  for (const n of [1, 2]) {
+    const functions = [{ name: 'deployed', source: `export default () => ${n}` }];
+    await sdk.importBundle(client, {
+      stormglass: 1,
+      functions,
+      onConflict: 'replace',
+      deploy: true,
+    });
+  }
+  await sdk.rollBack(client);
   for (const route of [sdk.getSecret, sdk.deleteSecret]) await route(client, 'PAY');
   for (const route of [sdk.getTrigger, sdk.deleteTrigger]) await route(client, 't');
 

@@ -1,6 +1,6 @@
 /**
  * The state folded from a backend's live stream: the cluster view and the records of recent invocations.
- * Messages are batched into one store update per animation frame.
+ * Messages are batched into store updates, about ten a second at most.
  */
 import {
   type ClusterView,
@@ -59,11 +59,14 @@ export const INITIAL_LIVE_STATE: LiveState = {
 };
 
 export interface LiveStoreDependencies {
-  /** Calls back once, at the next frame (or soon, when the page is hidden). */
+  /** Calls back once, at a coming frame (or soon, when the page is hidden). */
   readonly nextFrame: (draw: () => void) => void;
 }
 
 const HIDDEN_INTERVAL_MS = 1_000;
+/** Between two updates, so that steady traffic leaves a slow page time for its user. */
+const REST_MS = 80;
+let restUntilMs = 0;
 
 const pageFrames: LiveStoreDependencies = {
   // A hidden page gets no animation frames, so a timer keeps the batch from growing without bound.
@@ -75,8 +78,14 @@ const pageFrames: LiveStoreDependencies = {
       cancelAnimationFrame(frame);
       clearTimeout(timer);
       draw();
+      // React renders in a microtask, and the rest begins after that.
+      queueMicrotask(() => (restUntilMs = performance.now() + REST_MS));
     };
-    const frame = requestAnimationFrame(once);
+    const onFrame = () => {
+      if (performance.now() < restUntilMs) frame = requestAnimationFrame(onFrame);
+      else once();
+    };
+    let frame = requestAnimationFrame(onFrame);
     const timer = setTimeout(once, HIDDEN_INTERVAL_MS);
   },
 };
