@@ -100,7 +100,7 @@ export class ValidRequests {
       const { params, ...rest } = await this.of({ ...operation, path }, isFailing);
       // The resources are in `main`, so only requests that need none go to another space.
       const isSelfContained =
-        (!/\{|api-keys/u.test(path) && rest.query === undefined) ||
+        (!/\{|api-keys|rollback/u.test(path) && rest.query === undefined) ||
         (operation.method === 'PUT' && !/dags|triggers/u.test(path));
       return { params: { ...params, space: isSelfContained ? 'class' : 'main' }, ...rest };
     }
