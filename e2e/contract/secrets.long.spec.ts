@@ -44,13 +44,14 @@ export default async (request) => {
 async function startOutside() {
   const spans: Buffer[] = [];
   const proxied: object[] = [];
-  const server = createServer(async (request, response) => {
+  const server = createServer((request, response) => {
     const { url, headers } = request;
-    const body = await buffer(request);
-    const isSpans = url?.endsWith('/v1/traces');
-    if (isSpans) spans.push(body);
-    else proxied.push({ url, authorization: headers.authorization });
-    response.end(isSpans ? '' : JSON.stringify(proxied.at(-1)));
+    void buffer(request).then((body) => {
+      const isSpans = url?.endsWith('/v1/traces');
+      if (isSpans) spans.push(body);
+      else proxied.push({ url, authorization: headers.authorization });
+      response.end(isSpans ? '' : JSON.stringify(proxied.at(-1)));
+    });
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
@@ -65,7 +66,7 @@ function textsOfHistory(folder: string): Buffer[] {
   using database = new DatabaseSync(join(folder, 'history/history.sqlite'));
   const tables = database.prepare("SELECT name FROM sqlite_schema WHERE type = 'table'").all();
   return tables
-    .flatMap(({ name }) => database.prepare(`SELECT * FROM ${name}`).all())
+    .flatMap(({ name }) => database.prepare(`SELECT * FROM ${String(name)}`).all())
     .flatMap((row) => Object.values(row))
     .filter(
       (cell): cell is Uint8Array =>

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { targetOf } from './host-pattern.ts';
 import { proxyFor } from './proxies.ts';
 
-function choose(text: string, exceptions: string[], https: string | undefined = undefined) {
+function choose(text: string, exceptions: string[], https?: string) {
   const url = new URL(text);
   return proxyFor({ http: 'plain.test:3128', https, exceptions }, url.protocol, targetOf(url)!);
 }

@@ -92,7 +92,7 @@ test('a function gets its caller’s credentials, and the history does not', asy
     const init = postJson({ password: `${name}-password` });
     const { text } = await call(`${base}/${name}`, {
       ...init,
-      headers: { ...init.headers, ...headers },
+      headers: { 'content-type': 'application/json', ...headers },
     });
     expect(JSON.parse(text)).toEqual([...Object.values(headers), { password: `${name}-password` }]);
   }

@@ -64,7 +64,7 @@ function Text({ page, text }: { readonly page: string; readonly text: RenderedPa
         ref={article}
         className={styles['text']}
         onClickCapture={followInPage}
-        // oxlint-disable-next-line react/no-danger -- markdown-it escapes all HTML of the manual's own pages
+        // The parser escapes all HTML of the manual's own pages.
         dangerouslySetInnerHTML={{ __html: text.html }}
       />
       <nav aria-label="Manual" className={styles['contents']}>

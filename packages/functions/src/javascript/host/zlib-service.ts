@@ -57,7 +57,8 @@ export function convertWithZlib(
   const decompress = DECOMPRESSING.get(method);
   if (decompress === undefined) throw new TypeError(`There is no zlib.${String(method)}.`);
   needTime(allowance, 'Decompressing', bytes.length / OUTPUT_BYTES_PER_MS);
-  const asked = Number(given.maxOutputLength ?? Number.NaN);
+  const unchecked: unknown = given.maxOutputLength;
+  const asked = Number(unchecked ?? Number.NaN);
   const maxOutputLength = Math.min(
     // Node takes `NaN` for no limit at all.
     Number.isNaN(asked) ? Number.POSITIVE_INFINITY : asked,

@@ -37,6 +37,7 @@ function cloudOver(keys: MemoryKeys, given: TestCloudOptions): ReturnType<typeof
   const cloudOf = (forked: MemoryKeys) => cloudOver(forked, given);
   calls.set(slot, new MemoryCall({ id, keys, given, cloudOf }));
   const cloud = makeCloud(slot, id);
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the bridge leaves its members untyped
   const placeholderOf = cloud.secret as (name: string) => string;
   const secrets = new Map(Object.entries(given.secrets ?? {}));
   return { ...cloud, secret: (name: string) => secrets.get(name) ?? placeholderOf(name) };
