@@ -2,10 +2,13 @@
  * Fuzzes bodies, paths and headers on every route, with a fixed seed. No answer is a 5xx, each refusal
  * explains itself, and the server keeps serving.
  */
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import fc from 'fast-check';
 import type { InjectOptions } from 'fastify';
 import { Packr } from 'msgpackr';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { makeTestApp, type TestApp } from '../testkit/test-app.ts';
 
 const RUNS = 200;
@@ -99,7 +102,11 @@ async function routesOf({ send }: TestApp): Promise<readonly (readonly [Method, 
 }
 
 test('no request makes the server fail, and none keeps it from answering the next', async () => {
-  await using server = await makeTestApp();
+  // Like a real server it has a history, from which traffic is counted.
+  const folder = await mkdtemp(join(tmpdir(), 'odd-bodies-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const history = { path: join(folder, 'runs.db'), bytesMax: 64 * 1024 * 1024 };
+  await using server = await makeTestApp({ history });
   await server.registerComposition();
   // A request may drain w1, and a server without workers rightly answers 503.
   await server.send('POST', '/api/v1/cluster/workers');
