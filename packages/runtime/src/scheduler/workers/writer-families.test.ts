@@ -34,3 +34,11 @@ test('[SCHED15] a flush that storage has not answered holds the family of its wo
   scheduler.receive({ type: 'storage.write-result', request, from: 'storage/s1', versions: [] });
   expect(scheduler.takeFamily('w1')).toBe(1);
 });
+
+test('[SCHED15] a loss that is reported after the next start frees the family of the lost process', () => {
+  const { scheduler, join, lose } = running();
+  join('w2');
+  expect(scheduler.takeFamily('w1')).toBe(2);
+  lose();
+  expect(scheduler.takeFamily('w1')).toBe(1);
+});

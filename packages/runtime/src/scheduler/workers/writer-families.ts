@@ -12,7 +12,8 @@ interface Settling {
 export class WriterFamilies {
   /** Worker → family numbers in use. */
   readonly #taken = new Map<WorkerId, Set<number>>();
-  readonly #current = new Map<WorkerId, number>();
+  /** Families whose loss has not been reported, oldest first: a report may come after the next start. */
+  readonly #unreported = new Map<WorkerId, number[]>();
   #settling: Settling[] = [];
 
   /** Assigns the lowest free family to a starting process. */
@@ -22,15 +23,14 @@ export class WriterFamilies {
     let family = 1;
     while (taken.has(family)) family += 1;
     taken.add(family);
-    this.#current.set(worker, family);
+    this.#unreported.set(worker, [...(this.#unreported.get(worker) ?? []), family]);
     return family;
   }
 
   /** @param isOver whether no write of the lost process can still be committed */
   onLost(worker: WorkerId, isOver: () => boolean): void {
-    const family = this.#current.get(worker);
+    const family = this.#unreported.get(worker)?.shift();
     if (family === undefined) return;
-    this.#current.delete(worker);
     this.#settling.push({ isOver, free: () => this.#taken.get(worker)?.delete(family) });
   }
 
