@@ -143,6 +143,8 @@ function hasPersisted({ run, invocation, failure, atUs, sinceUs }: WaitedEntry):
     return true;
   // A later try that joins a run has seen only the end of it.
   if (run.invocation !== invocation) return true;
+  // Only the nodes of flows have time-outs that end before the wait for storage does.
+  if (isFlowRun(invocation) && failure?.detail.includes('time ran out') === true) return true;
   const patienceMs = isSpaceRun(invocation) ? SPACE_LIMITS.timeoutMs : STORE_TIMEOUT_MS;
   return run.attempts >= ATTEMPTS_MAX || atUs - sinceUs >= patienceMs * 1000;
 }

@@ -26,6 +26,12 @@ const waited = (fromS, untilS, type?, { attempts = 1, invocation = 'i' } = {}) =
   run: { invocation, attempts },
 });
 const probe = (tookS, problem?) => ({ kind: 'probe', sinceUs: 0, atUs: tookS * 1e6, problem });
+const ranOut = (invocation) => ({
+  ...waited(2, 3, 'unavailable'),
+  invocation,
+  run: { invocation, attempts: 1 },
+  failure: { type: 'unavailable', detail: "The run's time ran out." },
+});
 const FULL = { isFull: true };
 
 test.each([
@@ -45,6 +51,8 @@ test.each([
     [],
   ],
   ['a quick 503 of the first attempt', [fault(1, 9), waited(2, 3, 'unavailable')], ['gave-up']],
+  ['a quick 503 of a flow whose time ran out', [fault(1, 9), ranOut('flow-0-1')], []],
+  ['the same of a run that has far more time', [fault(1, 9), ranOut('c0-1')], ['gave-up']],
   ['a quick 503 from a full engine', [fault(1, 9, FULL), waited(2, 3, 'unavailable')], []],
   ['a 507 from a full engine', [fault(1, 9, FULL), waited(2, 3, 'storage-full')], []],
   ['a 507 in another fault', [fault(1, 9), waited(2, 3, 'storage-full')], ['needless-failure']],
