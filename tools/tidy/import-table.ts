@@ -111,9 +111,17 @@ const schedulerZones: readonly Zone[] = layersOf(
 /** A storage node's parts, lowest first. Each may import those before it, and what the role may. */
 const storageZones: readonly Zone[] = layersOf(
   'runtime',
-  ['values', 'caches', 'admission', 'replicas', 'commits', 'writes', 'reads', 'terms'].map(
-    (part) => `storage/${part}`,
-  ),
+  [
+    'values',
+    'caches',
+    'admission',
+    'outbox',
+    'replicas',
+    'commits',
+    'writes',
+    'reads',
+    'terms',
+  ].map((part) => `storage/${part}`),
   ['@stormglass/core', '@stormglass/contract', ...purePackages],
 )
   .slice(0, -1)

@@ -89,6 +89,8 @@ export const invocationStatus = z.object({
   function: z.string().optional(),
   /** The name of the trigger that started the run. */
   trigger: z.string().optional(),
+  /** The run that called `cloud.start`, or that made the change for a key trigger. */
+  startedBy: z.string().optional(),
   /** The request brought a draft. Its DAG and functions have the version 0. */
   isDraft: z.boolean().optional(),
   /** That draft as it was sent. Not in lists. */
@@ -206,6 +208,7 @@ const traceHead = invocationStatus.pick({
   dag: true,
   function: true,
   trigger: true,
+  startedBy: true,
   isDraft: true,
   isDryRun: true,
   status: true,

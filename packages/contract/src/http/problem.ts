@@ -79,6 +79,7 @@ export const problemTypes = {
   'value-too-large': { status: 413, title: 'The value is too large' },
   'key-not-found': { status: 404, title: 'There is no such key' },
   'trigger-not-found': { status: 404, title: 'There is no such trigger' },
+  'trigger-loop': { status: 422, title: 'Runs start each other too deeply' },
   'route-taken': { status: 409, title: 'Another trigger has this method and path' },
   'secret-not-found': { status: 404, title: 'There is no such secret' },
   'api-key-not-found': { status: 404, title: 'There is no such API key' },

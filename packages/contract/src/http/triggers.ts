@@ -2,7 +2,7 @@
  * Bodies of `/api/v1/triggers` (docs/triggers.md).
  */
 import * as z from 'zod';
-import { allLevels } from '@stormglass/core';
+import { allLevels, KEY_LENGTH_MAX } from '@stormglass/core';
 
 export const triggerMethods = [
   'GET',
@@ -44,12 +44,16 @@ const scheduleTrigger = z.union(
 );
 export type ScheduleTrigger = z.output<typeof scheduleTrigger>;
 
-/** Has one of `function` and `dag`, and one of `http` and `schedule`. */
+/** The empty prefix watches every key. */
+const keyTrigger = z.strictObject({ prefix: z.string().max(KEY_LENGTH_MAX) });
+
+/** Has one of `function` and `dag`, and one of `http`, `schedule` and `key`. */
 export const triggerBody = z.strictObject({
   function: z.string().optional(),
   dag: z.string().optional(),
   http: httpTrigger.optional(),
   schedule: scheduleTrigger.optional(),
+  key: keyTrigger.optional(),
   /** As in an invocation: parameter → value for a function, node → parameter → value for a DAG. */
   arguments: z.record(z.string(), z.unknown()).optional(),
   consistency: z.enum(allLevels).optional(),
@@ -86,6 +90,7 @@ export const triggerDetail = z.object({
       z.object({ at: z.string() }),
     ])
     .optional(),
+  key: z.object({ prefix: z.string() }).optional(),
   arguments: z.record(z.string(), z.unknown()).optional(),
   consistency: z.enum(allLevels).optional(),
   enabled: z.boolean(),

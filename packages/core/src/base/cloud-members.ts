@@ -96,6 +96,13 @@ export const cloudMembers = {
     example: 'await cloud.invoke(name, { n: n - 1 })',
     request: { hasEffect: false, isMail: false, step: 'invoke', verb: 'invokes' },
   },
+  start: {
+    type: '(name: string, values?: Record<string, Value | undefined>, options?: { at?: string }): Promise<string>',
+    description:
+      'Starts the function of this name, or else the DAG, as a run of its own, and gives its id. The run starts once, and only if this call’s writes commit; with at, a time in ISO 8601, not before then.',
+    example: "await cloud.start('sendReceipt', { order: 7 })",
+    request: { hasEffect: false, isMail: false, step: 'start', verb: 'starts' },
+  },
   id: {
     type: ': string',
     description: 'This invocation’s address, unique for each call of a function.',

@@ -68,6 +68,7 @@ const problemSlugs = [
   'value-too-large',
   'key-not-found',
   'trigger-not-found',
+  'trigger-loop',
   'route-taken',
   'secret-not-found',
   'api-key-not-found',

@@ -65,3 +65,8 @@ export const commitIdOf = (commit: {
 
 export const invocationOf = (attempt: AttemptId): InvocationId =>
   attempt.slice(0, attempt.lastIndexOf('#'));
+
+/** Stands in for the run in the commit of a write through the API. */
+export const writeIdOf = (gateway: string, count: number): InvocationId => `${gateway}.put${count}`;
+
+export const isWriteId = (id: InvocationId): boolean => /\.put\d+$/u.test(id);

@@ -6,6 +6,7 @@
 import { joinDependencies, NO_DEPENDENCIES } from '../clock/dependencies.ts';
 import { joinLasting, joinWrites } from './merge-sessions.ts';
 import type { Lasting, Session } from './session.ts';
+import { startsOfEither } from './starts.ts';
 
 const NOTHING: Lasting = { writes: new Map(), causalContext: NO_DEPENDENCIES };
 
@@ -40,8 +41,10 @@ export function withoutWritesSince(before: Session, after: Session): Session {
       .filter((key) => !writes.has(key) && !before.inheritedContext.has(key))
       .filter((key) => after.inheritedContext.has(key)),
   );
+  const { starts: _starts, ...rest } = after;
   return {
-    ...after,
+    ...rest,
+    ...startsOfEither(before, lasting),
     writes,
     causalContext: joinDependencies(before.causalContext, lasting.causalContext),
     inheritedContext:

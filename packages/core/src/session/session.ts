@@ -3,7 +3,7 @@
  * (docs/protocol.md#sessions).
  */
 import type { ConsistencyLevel } from '../base/consistency-level.ts';
-import type { AttemptId, CacheId, InvocationId, Key, NodeId } from '../base/ids.ts';
+import type { AttemptId, CacheId, EncodedValue, InvocationId, Key, NodeId } from '../base/ids.ts';
 import { type Dependencies, NO_DEPENDENCIES } from '../clock/dependencies.ts';
 import type { VectorClock } from '../clock/vector-clock.ts';
 import type { Capsule } from '../lattice/capsule.ts';
@@ -32,10 +32,22 @@ export interface ReadRequirement {
   readonly holders: readonly CacheId[];
 }
 
+/** A `cloud.start` that waits for the session's commit. */
+export interface Start {
+  /** A function, or else a DAG. */
+  readonly name: string;
+  readonly values: ReadonlyMap<string, EncodedValue>;
+  /** Milliseconds since 1970. */
+  readonly atMs?: number | undefined;
+  /** `atMs` is so far ahead that the run begins a new chain of starts. */
+  readonly isAhead?: boolean | undefined;
+}
+
 /** The part of a session that no failed call takes back: all that was read and flushed. */
 export interface Lasting {
   readonly writes: ReadonlyMap<Key, Capsule>;
   readonly causalContext: Dependencies;
+  readonly starts?: Session['starts'];
 }
 
 export interface Session {
@@ -71,6 +83,10 @@ export interface Session {
   readonly validated?: ReadonlyMap<Key, VectorClock> | undefined;
   /** A validated key that two branches have used in no serial order. The attempt must not commit. */
   readonly putSideBySide?: Key | undefined;
+  /** By the id of the new run. They share the fate of `writes`. Absent if there are none. */
+  readonly starts?: ReadonlyMap<InvocationId, Start> | undefined;
+  /** The session sees all that was committed before it began: its first access to a key asks storage. */
+  readonly isFresh?: boolean | undefined;
 }
 
 /** Session steps copy the maps that they change, so all empty sessions can share these constants. */
@@ -102,4 +118,9 @@ export const isEmptySession = (session: Session): boolean =>
   session.inheritedContext.size === 0 &&
   session.participants.length === 0 &&
   session.reportedBy === undefined &&
-  session.validated === undefined;
+  session.validated === undefined &&
+  session.starts === undefined;
+
+/** Whether the session has something to commit. */
+export const hasChanges = ({ writes, starts }: Session): boolean =>
+  writes.size > 0 || (starts?.size ?? 0) > 0;

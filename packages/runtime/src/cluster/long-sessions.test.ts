@@ -57,6 +57,7 @@ async function started(): Promise<{ stage: RoleStage; scheduler: Scheduler }> {
     codec: plainDataCodec((value) => value as Capsule),
     recordCodec: plainDataCodec((value) => value as CommitRecord),
     answerCodec: plainDataCodec((value) => value as IdempotencyRecord),
+    outboxCodec: plainDataCodec((value) => value as never),
     onStoreFailure: (cause) => {
       throw cause;
     },

@@ -15,7 +15,7 @@ import type { Argument } from '../protocol/to-executor.ts';
 
 export type ArgumentSource =
   | { readonly parameter: string; readonly value: EncodedValue | undefined }
-  | { readonly parameter: string; readonly ref: Key };
+  | { readonly parameter: string; readonly ref: Key; readonly change?: string | undefined };
 
 function argumentOf(value: unknown, space: SpaceId | undefined): Argument {
   const isReference =
@@ -51,10 +51,17 @@ export const argumentSources = (
     if (fromEdges.has(parameter)) return { parameter, value: fromEdges.get(parameter) };
     const argument = given?.get(parameter);
     if (argument === undefined) return { parameter, value: undefined };
-    return 'ref' in argument
-      ? { parameter, ref: argument.ref }
-      : { parameter, value: argument.value };
+    return 'ref' in argument ? { parameter, ...argument } : { parameter, value: argument.value };
   });
+
+/** The parameter's value, from that of the key which it refers to. */
+export function referredValue(
+  { change }: { readonly change?: string | undefined },
+  read: EncodedValue | undefined,
+): EncodedValue | undefined {
+  if (change === undefined) return read;
+  return read === undefined ? change : `${change.slice(0, -1)},"value":${read}}`;
+}
 
 /** The failure for a required parameter that refers to a key without a value, if there is one. */
 export function absentReference(

@@ -29,7 +29,7 @@ import type { Cancel } from '../ports/timers.ts';
 import type { DecodedValues } from '../ports/value-decoder.ts';
 import { SCHEDULER } from '../protocol/address.ts';
 import { lostReason, type RestartReason } from '../protocol/values/restart-reason.ts';
-import { absentReference, type ArgumentSource } from './argument-sources.ts';
+import { absentReference, referredValue, type ArgumentSource } from './argument-sources.ts';
 import { type Abort, type CallEnd, type CallOutcome, isCatchable, STOPPED } from './call-end.ts';
 import { emitFinished, emitStarted, originOf, type TracedOutcome } from './call-events.ts';
 import { type CallTimer, waitOf } from './call-timer.ts';
@@ -234,11 +234,13 @@ export class CallRunner {
       this.#cloud.withArgumentValues(local, result, keys, (read) => {
         const found = read.values();
         const values = sources.map((source) =>
-          'ref' in source ? found.next().value : source.value,
+          'ref' in source ? referredValue(source, found.next().value) : source.value,
         );
         const absent = absentReference(id.path, spec.definition.parameters, sources, values);
         if (absent === undefined) {
-          const refs = sources.map((source) => ('ref' in source ? source.ref : undefined));
+          const refs = sources.map((source) =>
+            'ref' in source && source.change === undefined ? source.ref : undefined,
+          );
           this.#call(run, session, { values, decoded: this.#cloud.decodedValuesOf(refs, values) });
         } else this.#endUncalled(run, this.#failed(run, absent), session);
       });

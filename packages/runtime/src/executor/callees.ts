@@ -3,11 +3,14 @@
  */
 import {
   type DagNode,
+  type Failure,
   type FunctionDefinition,
   type FunctionName,
   functionVersionId,
   must,
+  type Parameter,
   type SpaceId,
+  type Start,
 } from '@stormglass/core';
 import type { SubDag, SubDags } from '../protocol/values/sub-dag.ts';
 
@@ -31,6 +34,26 @@ export const parametersOf = (callees: Callees, node: DagNode): FunctionDefinitio
   node.dag === undefined
     ? functionOf(callees, node.function).parameters
     : subDagOf(callees, node.dag).parameters;
+
+/** The failure of a `cloud.invoke` or `cloud.start` whose values do not fit the parameters. */
+export function misfitOf(
+  { name, values }: Pick<Start, 'name' | 'values'>,
+  parameters: readonly Parameter[],
+): Failure | undefined {
+  const unknown = values.keys().find((given) => parameters.every((one) => one.name !== given));
+  if (unknown !== undefined) {
+    const known = parameters.map((one) => one.name).join(', ') || 'none';
+    const detail = `${name} has no parameter ${unknown}. It has: ${known}.`;
+    return { type: 'unknown-parameter', detail, parameter: unknown };
+  }
+  const missing = parameters.find((one) => one.required && !values.has(one.name))?.name;
+  if (missing === undefined) return undefined;
+  return {
+    type: 'missing-argument',
+    detail: `${name} needs a value for ${missing}.`,
+    parameter: missing,
+  };
+}
 
 /** The definitions that an executor has been sent. */
 export class Definitions {

@@ -407,6 +407,9 @@ export class CloudApi {
       case 'invoke':
         (call.callings ??= this.#options.callingsOf(call)).invoke(request, reply);
         break;
+      case 'start':
+        (call.callings ??= this.#options.callingsOf(call)).start(request, reply);
+        break;
       case 'sleep':
         this.#sleep(call, request.delayMs, reply);
         break;
@@ -732,6 +735,7 @@ function operationOf(request: Replacement): WriteOperation {
 
 /** The refusal of a request that an older machine could not carry out. */
 function refusalInUpgrade(request: CloudRequest, { isUpgrading }: Ports): Failure | undefined {
+  if (request.type === 'start' && isUpgrading?.(22) === true) return notYet('cloud.start');
   if (isUpgrading?.(20) !== true) return undefined;
   if (request.type === 'put' && request.ttlMs !== undefined && isUpgrading(19))
     return notYet('ttlMs');

@@ -2,11 +2,12 @@
  * Tracks which writes of a call are durable, so that a flush sends only the others. The session keeps all
  * of them, for its reads and for the final commit.
  */
-import type { Capsule, Key, Session } from '@stormglass/core';
+import type { Capsule, InvocationId, Key, Session } from '@stormglass/core';
 
 export class FlushedWrites {
   /** The keys whose latest write is not known to be durable. */
   readonly #unflushed: Set<Key>;
+  #flushedStarts: Set<InvocationId> | undefined;
 
   constructor({ writes }: Session) {
     this.#unflushed = new Set(writes.keys());
@@ -30,11 +31,15 @@ export class FlushedWrites {
       const capsule = session.writes.get(key);
       if (capsule !== undefined) writes.set(key, capsule);
     }
-    return { ...session, writes };
+    const flushed = this.#flushedStarts;
+    if (session.starts === undefined || flushed === undefined) return { ...session, writes };
+    const starts = new Map(session.starts.entries().filter(([id]) => !flushed.has(id)));
+    return { ...session, writes, starts };
   }
 
   /** @param current the call's session, which may have written some of the keys again */
   noteDurable(flushed: Session, current: Session): void {
+    for (const id of flushed.starts?.keys() ?? []) (this.#flushedStarts ??= new Set()).add(id);
     for (const [key, capsule] of flushed.writes) {
       if (current.writes.get(key) === capsule) this.#unflushed.delete(key);
     }

@@ -75,8 +75,12 @@ export interface Nesting {
 
 export const OUTERMOST = { depth: 0, callers: 0, deadlineUs: Infinity } as const;
 
-/** The `cloud.invoke` requests of one call. */
+/** The `cloud.invoke` and `cloud.start` requests of one call. */
 export interface Callings {
+  readonly start: (
+    request: Extract<CloudRequest, { type: 'start' }>,
+    reply: (reply: CloudReply) => void,
+  ) => void;
   readonly invoke: (
     request: Extract<CloudRequest, { type: 'invoke' }>,
     reply: (reply: CloudReply) => void,
@@ -101,7 +105,7 @@ export interface Call extends CallId {
   session: Session;
   /** `undefined` for a node of the run's own DAG. */
   readonly nesting: Nesting | undefined;
-  /** Made at the first `cloud.invoke`. */
+  /** Made at the first `cloud.invoke` or `cloud.start`. */
   callings: Callings | undefined;
   /** `undefined` if the call is not traced. */
   readonly traceBudget: TraceBudget | undefined;

@@ -399,7 +399,11 @@ function summaryOf(
     participants,
     commitsAfter,
   } = session;
-  const hasOnlyRead = writes.size === 0 && reads.size > 0 && commitsAfter === undefined;
+  const hasOnlyRead =
+    writes.size === 0 &&
+    session.starts === undefined &&
+    reads.size > 0 &&
+    commitsAfter === undefined;
   const isShort = causalContext.size + readRequirements.size <= KEYS_PER_TURN_MAX;
   if (clusterStart === undefined || !hasOnlyRead || !isShort || isValidating(session))
     return { session };

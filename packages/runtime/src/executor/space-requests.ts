@@ -5,6 +5,7 @@
 import {
   type Failure,
   type Key,
+  lengthOfStart,
   qualify,
   SPACE_LIMITS,
   spaceFull,
@@ -43,6 +44,11 @@ export class WriteBudget {
 
   /** Charges a request to the budget. A refused request is not charged. */
   take(request: CloudRequest): Failure | undefined {
+    if (request.type === 'start') {
+      const total = this.#length + lengthOfStart(request);
+      if (total > SPACE_LIMITS.bytes) return spaceFull('bytes');
+      this.#length = total;
+    }
     if (!('key' in request) || request.type === 'siblings') return undefined;
     const known = this.#written.get(request.key);
     if (known === undefined && this.#written.size >= WRITTEN_KEYS_MAX) return spaceFull('keys');

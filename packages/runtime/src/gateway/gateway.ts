@@ -21,6 +21,7 @@ import {
   type GatewayOptions,
   type NodeUsage,
 } from './cluster-calls.ts';
+import { NoteCalls } from './note-calls.ts';
 import { OutboundRequests } from './outbound-requests.ts';
 import { SpaceGateway } from './space-gateway.ts';
 
@@ -37,6 +38,7 @@ export class Gateway extends SpaceGateway implements Role {
   readonly address = CLIENT;
   /** The requests that functions make on this machine, in all spaces. */
   readonly outbound: OutboundRequests;
+  readonly notes: NoteCalls;
   readonly #calls: ClusterCalls;
 
   constructor(options: GatewayOptions) {
@@ -44,6 +46,7 @@ export class Gateway extends SpaceGateway implements Role {
     super(calls, MAIN_SPACE);
     this.#calls = calls;
     this.outbound = new OutboundRequests(options.ports);
+    this.notes = new NoteCalls(options);
   }
 
   /** The same calls for another space. A space needs no creating: it exists while it holds something. */
@@ -151,11 +154,12 @@ export class Gateway extends SpaceGateway implements Role {
   receive(message: RoleMessage): void {
     if (message.type === 'outbound') this.outbound.onOutbound(message);
     else if (message.type === 'outbound-end') this.outbound.onEnd(message);
-    else this.#calls.receive(message);
+    else if (!this.notes.receive(message)) this.#calls.receive(message);
   }
 
   close(): void {
     this.outbound.close();
+    this.notes.close();
     this.#calls.close();
   }
 }

@@ -36,6 +36,7 @@ import {
   type WriterId,
   type WriteStamper,
   writeStamper,
+  writeIdOf,
 } from '@stormglass/core';
 import type { IdempotencyLocks } from '../idempotency/idempotency-locks.ts';
 import type { Clock } from '../ports/clock.ts';
@@ -148,7 +149,7 @@ export class KeyWriter {
     const { key } = write;
     const { idempotency, machine, recall } = this.#options;
     this.#lastIdempotentWrite += 1;
-    const invocation = `${this.#name}.put${this.#lastIdempotentWrite}`;
+    const invocation = writeIdOf(this.#name, this.#lastIdempotentWrite);
     return idempotency.runOnce(identity, invocation, {
       replay: (answer) => writtenOf(answer, key, true),
       run: async () => {

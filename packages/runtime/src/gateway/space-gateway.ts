@@ -69,6 +69,8 @@ export interface InvocationRequest {
    */
   readonly isAccepted?: boolean | undefined;
   readonly secrets?: ReadableSecrets | undefined;
+  /** The `depth` of the note that has led to the run. */
+  readonly depth?: number | undefined;
 }
 
 /** Keys that `clear` deletes together. Definitions go one by one, since all spaces share the registrar. */
@@ -142,6 +144,7 @@ export class SpaceGateway {
       keepsResults: invocation.keepsResults,
       isAccepted: invocation.isAccepted,
       secrets: invocation.secrets,
+      depth: invocation.depth,
     });
   }
 
@@ -252,7 +255,7 @@ export class SpaceGateway {
   }
 
   /**
-   * Deletes the space's DAGs, functions, keys and answers, and cancels its invocations. The caller must send
+   * Deletes the space's DAGs, functions, keys, answers and notes, and cancels its invocations. The caller must send
    * nothing more to the space. After a failure or a crash, a second call finishes the work.
    */
   async clear(): Promise<Result<void>> {
@@ -319,7 +322,8 @@ function qualifyReferences(space: SpaceId | undefined, args: ArgumentMap): Argum
     for (const [parameter, argument] of parameters) {
       if (!('ref' in argument)) continue;
       const ref = qualify(space, argument.ref);
-      if (ref !== argument.ref) (changed ??= new Map(parameters)).set(parameter, { ref });
+      if (ref !== argument.ref)
+        (changed ??= new Map(parameters)).set(parameter, { ...argument, ref });
     }
     if (changed !== undefined) (qualified ??= new Map(args)).set(node, changed);
   }

@@ -7,6 +7,7 @@ import {
   idempotencyRecord,
   type IdempotencyRecord,
 } from '../storage/records/idempotency-record.ts';
+import { outboxRecord, type OutboxRecord } from '../storage/records/outbox-record.ts';
 import { parseStoredCapsule, type StoredCapsule } from '../storage/records/stored-capsule.ts';
 import { plainDataCodec } from './plain-data-codec.ts';
 
@@ -14,6 +15,7 @@ export interface DiskCodecs {
   readonly value: Codec<StoredCapsule>;
   readonly record: Codec<CommitRecord>;
   readonly answer: Codec<IdempotencyRecord>;
+  readonly outbox: Codec<OutboxRecord>;
 }
 
 /** These codecs serialise to text and parse with the record schemas. */
@@ -21,4 +23,5 @@ export const diskCodecs = (): DiskCodecs => ({
   value: plainDataCodec((data) => parseStoredCapsule(data)),
   record: plainDataCodec((data) => commitRecord.parse(data)),
   answer: plainDataCodec((data) => idempotencyRecord.parse(data)),
+  outbox: plainDataCodec((data) => outboxRecord.parse(data)),
 });

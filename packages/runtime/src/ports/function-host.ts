@@ -55,6 +55,12 @@ type MethodRequest = RequestsWith<{
   flush: unknown;
   /** Answered as `values` with the result, as `threw`, or as `refused` with a failure of the platform. */
   invoke: { readonly name: string; readonly values: ReadonlyMap<string, EncodedValue> };
+  /** Answered as `values` with the id of the new run. `at` is not checked yet. */
+  start: {
+    readonly name: string;
+    readonly values: ReadonlyMap<string, EncodedValue>;
+    readonly at?: string;
+  };
   /** Answered as `done` after this time, never at once. */
   sleep: { readonly delayMs: number };
   send: { readonly to: string; readonly message: EncodedValue };

@@ -11,11 +11,13 @@ import { toGateway } from './to-gateway.ts';
 import { toExecutor } from './to-executor.ts';
 import { toScheduler } from './to-scheduler.ts';
 import { toStorage } from './to-storage.ts';
+import { withOutbox } from './with-outbox.ts';
 
 export const roleMessage = z.discriminatedUnion('type', [
   ...toStorage,
   ...fromStorage,
   ...betweenReplicas,
+  ...withOutbox,
   ...toCache,
   ...toExecutor,
   ...toScheduler,

@@ -14,8 +14,14 @@ import { pathTime } from './values/path-time.ts';
 import { session } from './values/session.ts';
 import { subDag } from './values/sub-dag.ts';
 
-/** A literal as JSON text, or the key that it is read from. */
-export const argument = z.union([z.object({ value: z.string() }), z.object({ ref: z.string() })]);
+/**
+ * A literal as JSON text, or the key that it is read from. With `change`, the JSON text of an object, the
+ * parameter gets that object with the key's `value`, if it has one.
+ */
+export const argument = z.union([
+  z.object({ value: z.string() }),
+  z.object({ ref: z.string(), change: z.string().optional() }),
+]);
 export type Argument = z.infer<typeof argument>;
 
 /** Node → parameter → argument. */
@@ -117,7 +123,12 @@ const executorShare = z.object({
   chains: z.number(),
   /** The node's arguments, in the order of its parameters. The list is left out. */
   sources: z.array(
-    z.object({ parameter: z.string(), value: z.string().optional(), ref: z.string().optional() }),
+    z.object({
+      parameter: z.string(),
+      value: z.string().optional(),
+      ref: z.string().optional(),
+      change: z.string().optional(),
+    }),
   ),
   /** The nested calls that it may add to the trace. */
   traceRoom: z.number(),
@@ -158,6 +169,16 @@ const executorResolved = z.object({
       /** Those that this executor has not been sent before. */
       definitions: z.array(functionDefinition),
     }),
+  ]),
+});
+
+/** The scheduler's answer to `scheduler.check-start`. */
+const executorStartChecked = z.object({
+  type: z.literal('executor.start-checked'),
+  request: z.number(),
+  outcome: z.union([
+    z.object({ failure }),
+    z.object({ parameters: z.array(z.object({ name: z.string(), required: z.boolean() })) }),
   ]),
 });
 
@@ -296,6 +317,7 @@ export const toExecutor = [
   executorShareLimit,
   executorResolved,
   executorCallCounted,
+  executorStartChecked,
   executorCancel,
   executorLost,
   cacheGetResult,

@@ -126,8 +126,17 @@ const schedulerResolve = z.object({
   hasLostDefinitions: z.boolean().optional(),
 });
 
+/** Asks for the parameters of the target of a `cloud.start`. Answered with `executor.start-checked`. */
+const schedulerCheckStart = z.object({
+  type: z.literal('scheduler.check-start'),
+  request: z.number(),
+  from: z.string(),
+  ...ofAttempt,
+  name: z.string(),
+});
+
 /**
- * A nested call of a limited space is about to begin. Answered with `executor.call-counted`, unless it is one
+ * A nested call or start of a limited space is about to begin. Answered with `executor.call-counted`, unless it is one
  * too many, which fails the run. May arrive more than once.
  */
 const schedulerCountCall = z.object({
@@ -306,6 +315,8 @@ const schedulerInvoke = z.object({
    */
   isAccepted: z.boolean().optional(),
   secrets: readableSecrets.optional(),
+  /** The `depth` of the note that has led to the run. Such a run's session is fresh. */
+  depth: z.number().optional(),
   ...invokeOptions,
 });
 
@@ -356,6 +367,7 @@ export const toScheduler = [
   schedulerEffect,
   schedulerResolve,
   schedulerCountCall,
+  schedulerCheckStart,
   schedulerOutbound,
   schedulerStarted,
   schedulerProgress,

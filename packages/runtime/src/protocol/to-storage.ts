@@ -6,6 +6,7 @@ import * as z from 'zod';
 import { capsuleKinds } from '@stormglass/core';
 import { executorDeliver, executorReceipt } from './to-executor.ts';
 import { capsule, dependencies, vectorClock } from './values/capsule.ts';
+import { startNote } from './values/note.ts';
 import { keyedWrites } from './values/packed-writes.ts';
 import { idempotentResult } from './values/request-identity.ts';
 
@@ -78,6 +79,9 @@ const conditions = z.map(z.string(), writeCondition).optional();
 /** For writes to a limited space: the room that its functions' artifacts take, which another node stores. */
 const artifactBytes = z.number().optional();
 
+/** The `depth` of the note that has led to the writing run. Absent for any other run. */
+const depth = z.number().optional();
+
 /** The term of the sending storage node. The recipient ignores terms before the newest that it knows. */
 export const term = z.number().optional();
 /** The newest term of the recipient that the sender knows. A later one ignores the message. */
@@ -105,6 +109,7 @@ const storageMerge = z.object({
   conditions,
   artifactBytes,
   invocation: z.string().optional(),
+  depth,
   /** The id under which the writes were prepared, if they were. */
   commit: z.string().optional(),
   route,
@@ -254,6 +259,9 @@ const storageCommit = z.object({
   reads: dependencies.optional(),
   artifactBytes,
   idempotentResult: idempotentResult.optional(),
+  /** Saved in the batch that decides the commit. */
+  starts: z.array(startNote).optional(),
+  depth,
   trace: z.boolean(),
   /**
    * Earlier commits of the same key that this commit builds on. The message is ignored unless each of them
@@ -282,7 +290,7 @@ const storageScan = z.object({
   controllerTerm: z.number().optional(),
 });
 
-/** Removes the idempotency records of a space. Answered with `storage.write-result`. */
+/** Removes the idempotency records, notes and watches of a space. Answered with `storage.write-result`. */
 const storageClearAnswers = z.object({
   type: z.literal('storage.clear-answers'),
   request: z.number(),

@@ -36,10 +36,12 @@ import { Stability } from './caches/stability.ts';
 import { CommitCoordinator } from './commits/commit-coordinator.ts';
 import { CommitRecords } from './commits/commit-records.ts';
 import { IdempotencyStore } from './commits/idempotency-store.ts';
+import { Outbox } from './outbox/outbox.ts';
 import { Gets } from './reads/gets.ts';
 import { Scans } from './reads/scans.ts';
 import type { CommitRecord } from './records/commit-record.ts';
 import type { IdempotencyRecord } from './records/idempotency-record.ts';
+import type { OutboxRecord } from './records/outbox-record.ts';
 import { ANSWER_PREFIX, storeKeyOf } from './records/store-key.ts';
 import type { StoredCapsule } from './records/stored-capsule.ts';
 import { ownedValuesOf } from './replicas/owned-values.ts';
@@ -64,6 +66,7 @@ export interface StorageNodeOptions {
   readonly codec: Codec<StoredCapsule>;
   readonly recordCodec: Codec<CommitRecord>;
   readonly answerCodec: Codec<IdempotencyRecord>;
+  readonly outboxCodec: Codec<OutboxRecord>;
   readonly ring: Ownership;
   /** Default {@link correctedProtocol}. */
   readonly strategies?: ProtocolStrategies | undefined;
@@ -98,6 +101,7 @@ export interface NodeParts {
   readonly quotas: SpaceQuotas;
   readonly promises: KindPromises;
   readonly expiries: Expiries;
+  readonly outbox: Outbox;
   readonly replication: Replication;
   readonly idempotency: IdempotencyStore;
   readonly coordinator: CommitCoordinator;
@@ -177,6 +181,17 @@ export function buildNodeParts(
       ),
     failed,
   });
+  const outbox = new Outbox({
+    address,
+    term: incarnation,
+    ports,
+    transport,
+    store,
+    codec: options.outboxCodec,
+    groupCommit,
+    work,
+    failed,
+  });
   const replication = new Replication({
     id,
     term: incarnation,
@@ -188,6 +203,7 @@ export function buildNodeParts(
     reserve: (bytes) => admission.reserve(bytes),
     values: ownedValuesOf(values, admission, (capsule) => stability.pruned(capsule)),
     hotKeyWrites: options.hotKeyWrites ?? 0,
+    isWatched: (key) => outbox.watches.triggersOf(key).length > 0,
     gossipMs: options.gossipMs,
     holderOf: options.holderOf ?? (() => undefined),
   });
@@ -214,6 +230,7 @@ export function buildNodeParts(
     termOf: (node) => reopening.termOf(node),
     work,
     idempotency,
+    outbox,
     ports,
     pieces,
     records: commitRecords,
@@ -276,6 +293,7 @@ export function buildNodeParts(
     quotas,
     admission,
     expiries,
+    outbox,
     replication,
     failed,
   };
@@ -309,6 +327,7 @@ export function buildNodeParts(
     quotas,
     promises,
     expiries,
+    outbox,
     replication,
     idempotency,
     coordinator,

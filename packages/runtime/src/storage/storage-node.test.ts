@@ -58,6 +58,7 @@ const nodeOn = (
     codec: codec(),
     recordCodec: codec(),
     answerCodec: codec(),
+    outboxCodec: codec(),
     ring,
     onStoreFailure: (cause) => {
       throw cause;

@@ -39,6 +39,7 @@ const nodeOn = (stage: RoleStage, store: Store): StorageNode =>
     codec: plainDataCodec((value) => value as Capsule),
     recordCodec: plainDataCodec((value) => value as CommitRecord),
     answerCodec: plainDataCodec((value) => value as IdempotencyRecord),
+    outboxCodec: plainDataCodec((value) => value as never),
     ring: { nodes: ['s1'], ownerOf: () => 's1' },
     onStoreFailure: (cause) => {
       throw cause;

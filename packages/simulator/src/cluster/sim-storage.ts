@@ -80,6 +80,7 @@ export class SimStorage {
       codec: deps.codecs.value,
       recordCodec: deps.codecs.record,
       answerCodec: deps.codecs.answer,
+      outboxCodec: deps.codecs.outbox,
       ring,
       strategies: planted?.strategies,
       writesPerPartMax: scenario.writesPerPartMax,

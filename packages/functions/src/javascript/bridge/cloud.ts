@@ -198,7 +198,9 @@ function warnOfOptions(slot: number, call: string, options: unknown, known?: str
   for (let index = 0; index < names.length && warned.length < WARNINGS_MAX; index += 1) {
     if (names[index] === known) continue;
     const remedy =
-      known === undefined ? 'It has no options.' : `Its only option is ${known}, in milliseconds.`;
+      known === undefined
+        ? 'It has no options.'
+        : `Its only option is ${known}${known === 'at' ? '' : ', in milliseconds'}.`;
     const text = `${call} ignores the option ${toText(names[index])}. ${remedy}`;
     let isNew = true;
     for (let other = 0; other < warned.length; other += 1)
@@ -299,34 +301,61 @@ function sleep(slot: number, delayMs: unknown): Promise<void> {
   throw new TypeErrorConstructor('cloud.sleep takes a number of milliseconds, 0 or more.');
 }
 
-function invoke(slot: number, name: unknown, given: unknown): Promise<unknown> {
+/** Appends the name of a function or DAG, and then each parameter with its value. */
+function addCallee(values: string[], call: string, name: unknown, given: unknown): void {
   if (typeof name !== 'string' || name === '' || name.length > NAME_LENGTH_MAX) {
     throw new TypeErrorConstructor(
-      'cloud.invoke: the first argument is the name of a function or a DAG.',
+      `${call}: the first argument is the name of a function or a DAG.`,
     );
   }
   const isObject = typeof given === 'object' && given !== null && !isArray(given);
   const parameters = isObject ? keysOf(given) : undefined;
   if (parameters === undefined || parameters.length > VALUES_PER_INVOKE_MAX) {
     throw new TypeErrorConstructor(
-      'cloud.invoke: the second argument is an object with a value for each parameter.',
+      `${call}: the second argument is an object with a value for each parameter.`,
     );
   }
-  const values = list<string>();
-  values[0] = name;
+  values[values.length] = name;
   for (let index = 0; index < parameters.length; index += 1) {
     const parameter = parameters[index] ?? '';
     const value = (given as Readonly<Record<string, unknown>>)[parameter];
-    const text = encode(`cloud.invoke: ${parameter}`, value);
+    const text = encode(`${call}: ${parameter}`, value);
     if (text === undefined) continue;
     values[values.length] = parameter;
     values[values.length] = text;
   }
+}
+
+function askForCallee(
+  slot: number,
+  operation: 'invoke' | 'start',
+  values: string[],
+): Promise<unknown> {
   const callSite = new ErrorConstructor();
-  return sendRequest(slot, 'invoke', values, (tag, reply) => {
+  return sendRequest(slot, operation, values, (tag, reply) => {
     if (tag === 'threw') throw asThrown(callSite, reply[0] ?? '', reply[1] ?? '', reply[2]);
     return readOne(tag, reply);
   });
+}
+
+function invoke(slot: number, name: unknown, given: unknown): Promise<unknown> {
+  const values = list<string>();
+  addCallee(values, 'cloud.invoke', name, given);
+  return askForCallee(slot, 'invoke', values);
+}
+
+function start(slot: number, name: unknown, given: unknown, options: unknown): Promise<unknown> {
+  warnOfOptions(slot, 'cloud.start', options, 'at');
+  const hasAt = typeof options === 'object' && options !== null && 'at' in options;
+  const at = hasAt ? options.at : undefined;
+  if (at !== undefined && (typeof at !== 'string' || at === ''))
+    throw new TypeErrorConstructor(
+      'cloud.start: at is a time in ISO 8601, as toISOString() gives it.',
+    );
+  const values = list<string>();
+  values[0] = at ?? '';
+  addCallee(values, 'cloud.start', name, given);
+  return askForCallee(slot, 'start', values);
 }
 
 function bytesOf(data: unknown): Uint8Array | undefined {
@@ -424,6 +453,8 @@ export function makeCloud(slot: number, id: string): Record<keyof typeof cloudMe
       warnOfOptions(slot, 'cloud.invoke', options);
       return invoke(slot, name, values);
     },
+    start: (name: unknown, values: unknown = {}, options?: unknown) =>
+      start(slot, name, values, options),
     send: (to: unknown, message: unknown, options?: unknown) => {
       warnOfOptions(slot, 'cloud.send', options);
       return send(slot, to, message);

@@ -107,6 +107,10 @@ export function parseRequest(type: Operation, values: readonly unknown[]): Cloud
       return { type };
     case 'invoke':
       return { type, name: asText(values[0]), values: new Map(pairs(values.slice(1).map(asText))) };
+    case 'start': {
+      const [at = '', name = '', ...named] = values.map(asText);
+      return { type, name, values: new Map(pairs(named)), ...(at !== '' && { at }) };
+    }
     case 'sleep':
       return { type, delayMs: asNumber(values[0]) };
     case 'send':

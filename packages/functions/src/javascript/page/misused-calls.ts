@@ -22,7 +22,14 @@ const PROMISING: ReadonlySet<string> = new Set([
 ]);
 
 /** These take effect even if nobody waits for them (docs/cloud.md#accesses-that-are-not-awaited). */
-const MAY_FLOAT: ReadonlySet<string> = new Set(['put', 'merge', 'delete', 'send', 'invoke']);
+const MAY_FLOAT: ReadonlySet<string> = new Set([
+  'put',
+  'merge',
+  'delete',
+  'send',
+  'invoke',
+  'start',
+]);
 
 const PROMISE_METHOD = /^(?:then|catch|finally)$/u;
 const NEEDS_VALUE = /^(?:Binary|Update|Template|Spread|If|While|DoWhile|Switch|ForIn|ForOf)/u;

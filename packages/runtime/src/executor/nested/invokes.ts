@@ -8,7 +8,6 @@ import {
   type Failure,
   FLOW_LIMITS,
   nestedCallId,
-  type Parameter,
   type ProtocolStrategies,
   type Session,
   undroppable,
@@ -19,18 +18,18 @@ import { argumentSources } from '../argument-sources.ts';
 import type { CallEnd } from '../call-end.ts';
 import type { CallRunner } from '../call-runner.ts';
 import { CallTally } from '../call-tally.ts';
-import { parametersOf } from '../callees.ts';
+import { misfitOf, parametersOf } from '../callees.ts';
 import { awaited, type Call, type Callings, OUTERMOST } from '../local-attempt.ts';
 import { type RunStep, Steps } from './frame.ts';
-import type { Invoked, SchedulerRequests } from './scheduler-requests.ts';
+import type { Invoked } from './scheduler-requests.ts';
+import { Starts, type StartsOptions } from './starts.ts';
 
 type Request = Extract<CloudRequest, { type: 'invoke' }>;
 type Reply = (reply: CloudReply) => void;
 
-export interface InvokesOptions {
+export interface InvokesOptions extends StartsOptions {
   readonly calls: CallRunner;
   readonly strategies: ProtocolStrategies;
-  readonly requests: SchedulerRequests;
   readonly runnerOf: (node: Invoked['node']) => RunStep;
 }
 
@@ -38,25 +37,6 @@ export const tooDeep = (name: string): Failure => ({
   type: 'function-failed',
   detail: `With ${name}, calls would lie more than ${FLOW_LIMITS.nestingMax} deep inside each other.`,
 });
-
-function misfitOf(
-  { name, values }: Request,
-  parameters: readonly Parameter[],
-): Failure | undefined {
-  const unknown = values.keys().find((given) => parameters.every((one) => one.name !== given));
-  if (unknown !== undefined) {
-    const known = parameters.map((one) => one.name).join(', ') || 'none';
-    const detail = `${name} has no parameter ${unknown}. It has: ${known}.`;
-    return { type: 'unknown-parameter', detail, parameter: unknown };
-  }
-  const missing = parameters.find((one) => one.required && !values.has(one.name))?.name;
-  if (missing === undefined) return undefined;
-  return {
-    type: 'missing-argument',
-    detail: `${name} needs a value for ${missing}.`,
-    parameter: missing,
-  };
-}
 
 const replyOfFailure = (failure: Failure): CloudReply =>
   failure.type === 'function-failed' && failure.error !== undefined
@@ -84,6 +64,7 @@ export class Invokes implements Callings {
   readonly #running = new Set<Steps>();
   /** In a sequential attempt, the invokes that wait for the one that runs. */
   readonly #waiting: (() => void)[] = [];
+  #starts: Starts | undefined;
   #unanswered = 0;
   #isAborted = false;
   #onIdle: (() => void) | undefined;
@@ -100,12 +81,7 @@ export class Invokes implements Callings {
     const { name } = request;
     const count = this.#counts.get(name) ?? 0;
     this.#counts.set(name, count + 1);
-    this.#unanswered += 1;
-    const answer: Reply = (given) => {
-      this.#unanswered -= 1;
-      reply(given);
-      if (this.#unanswered === 0) this.#onIdle?.();
-    };
+    const answer = this.#awaited(reply);
     const resolve = (): void =>
       this.#options.requests.resolve(call.local, call, name, (invoked) => {
         if (this.#isAborted) return;
@@ -123,6 +99,25 @@ export class Invokes implements Callings {
     else call.keyOrder.flush(resolve);
   }
 
+  start(request: Extract<CloudRequest, { type: 'start' }>, reply: Reply): void {
+    const answer = this.#awaited(reply);
+    (this.#starts ??= new Starts(this.#options, this.#call)).start(request, (started) => {
+      if (started.ok) answer(replyOfResult(JSON.stringify(started.value)));
+      else if (started.failure.type === 'value-too-large') answer(replyOfFailure(started.failure));
+      else answer(replyOfMistake(started.failure));
+    });
+  }
+
+  /** The call does not end before this reply, also if its function has not awaited it. */
+  #awaited(reply: Reply): Reply {
+    this.#unanswered += 1;
+    return (given) => {
+      this.#unanswered -= 1;
+      reply(given);
+      if (this.#unanswered === 0) this.#onIdle?.();
+    };
+  }
+
   whenIdle(then: () => void): void {
     if (this.#unanswered === 0 || this.#isAborted) then();
     else this.#onIdle = then;
@@ -133,6 +128,7 @@ export class Invokes implements Callings {
     this.#isAborted = true;
     this.#onIdle = undefined;
     this.#waiting.length = 0;
+    this.#starts?.abort();
     for (const steps of [...this.#running]) steps.abort();
     onIdle?.();
   }

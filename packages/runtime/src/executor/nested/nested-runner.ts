@@ -25,7 +25,7 @@ import type { MessageOf } from '../../protocol/role-message.ts';
 import { shareIdOf } from '../../protocol/values/shares.ts';
 import type { SubDag } from '../../protocol/values/sub-dag.ts';
 import { Pieces } from '../../turns/pieces.ts';
-import { absentReference } from '../argument-sources.ts';
+import { absentReference, referredValue } from '../argument-sources.ts';
 import { type Abort, type CallEnd, type CallOutcome, STOPPED } from '../call-end.ts';
 import type { CallRunner } from '../call-runner.ts';
 import { CallTally } from '../call-tally.ts';
@@ -95,16 +95,17 @@ export class NestedRunner {
     this.#runNode(node, { frame, id: callIdOf(node.id), sources, mayDrop, store }, session, then);
   }
 
-  /** The server of the call's `cloud.invoke` requests. */
+  /** The server of the call's `cloud.invoke` and `cloud.start` requests. */
   callingsOf(call: Call): Callings {
-    const { calls, strategies: given } = this.#options;
+    const { calls, ports, strategies: given } = this.#options;
     // In a sequential attempt a callee overlaps only with its caller, which has chosen not to await it.
     const strategies: ProtocolStrategies =
       call.local.start.isSequential === true
         ? { ...given, mergeSessions: (sessions) => given.mergeSessions(sessions, true) }
         : given;
     const runnerOf = (node: DagNode): RunStep => this.#nestedNode(node);
-    return new Invokes({ calls, strategies, requests: this.requests, runnerOf }, call);
+    const { requests } = this;
+    return new Invokes({ calls, strategies, requests, runnerOf, clock: ports.clock }, call);
   }
 
   /** Runs a share of another executor's list, and answers with its results. */
@@ -114,8 +115,8 @@ export class NestedRunner {
     if (local.shares.has(node)) return;
     const tally = new CallTally({ left: message.traceRoom });
     const frame = this.#outermostFrame(local, new CallTimer(ports.clock, [], undefined), tally);
-    const sources = message.sources.map(({ parameter, value, ref }) =>
-      ref === undefined ? { parameter, value } : { parameter, ref },
+    const sources = message.sources.map(({ parameter, value, ref, change }) =>
+      ref === undefined ? { parameter, value } : { parameter, ref, change },
     );
     const step = { frame, id: callIdOf(node), sources, mayDrop: false };
     const chains = new Chains(this.#listOf(local.nodeOf(node), step), message, (end) => {
@@ -311,7 +312,8 @@ export class NestedRunner {
         outer.end({ outcome: STOPPED, session });
       } else if (failure !== undefined) outer.refuse(failure, session);
       else {
-        cloud.withArgumentValues(local, result, keys, (values) => {
+        cloud.withArgumentValues(local, result, keys, ([read]) => {
+          const values = [referredValue(source, read)];
           const absent = absentReference(
             id.path,
             [{ name: port, required: true }],

@@ -1,6 +1,6 @@
 /**
- * The requests that nested calls make of the scheduler: for a callee of `cloud.invoke`, and in a limited space
- * for leave to begin.
+ * The requests that nested calls make of the scheduler: for a callee of `cloud.invoke`, for the target of
+ * `cloud.start`, and in a limited space for leave to begin.
  */
 import {
   type CallId,
@@ -8,6 +8,7 @@ import {
   type ExecutorId,
   fail,
   type FunctionDefinition,
+  type Parameter,
   type Result,
   succeed,
 } from '@stormglass/core';
@@ -25,9 +26,36 @@ export interface Invoked {
   readonly callees: Callees;
 }
 
-type Reply = MessageOf<'executor.resolved' | 'executor.call-counted'>;
-type Request = MessageOf<'scheduler.resolve' | 'scheduler.count-call'>;
-type Take = (invoked: Result<Invoked>) => void;
+type Reply = MessageOf<'executor.resolved' | 'executor.call-counted' | 'executor.start-checked'>;
+type Request = MessageOf<'scheduler.resolve' | 'scheduler.count-call' | 'scheduler.check-start'>;
+type Take<Answer> = (answer: Result<Answer>) => void;
+
+/** An attempt asks once for each name. */
+class Answers<Answer> {
+  /** By name, the answer or those that wait for it. */
+  readonly #known = new WeakMap<LocalAttempt, Map<string, Result<Answer> | Take<Answer>[]>>();
+
+  get(
+    local: LocalAttempt,
+    name: string,
+    ask: (then: Take<Answer>) => void,
+    then: Take<Answer>,
+  ): void {
+    const byName = this.#known.get(local) ?? new Map<string, Result<Answer> | Take<Answer>[]>();
+    this.#known.set(local, byName);
+    const known = byName.get(name);
+    if (Array.isArray(known)) known.push(then);
+    else if (known !== undefined) then(known);
+    else {
+      const waiting = [then];
+      byName.set(name, waiting);
+      ask((answer) => {
+        byName.set(name, answer);
+        for (const take of waiting) take(answer);
+      });
+    }
+  }
+}
 
 interface SchedulerRequestsOptions {
   readonly ports: Ports;
@@ -39,8 +67,8 @@ interface SchedulerRequestsOptions {
 export class SchedulerRequests {
   readonly #options: SchedulerRequestsOptions;
   readonly #requests: Requests<Reply>;
-  /** By name, the answer or those that wait for it. An attempt asks once for each name. */
-  readonly #invoked = new WeakMap<LocalAttempt, Map<string, Result<Invoked> | Take[]>>();
+  readonly #invoked = new Answers<Invoked>();
+  readonly #started = new Answers<readonly Parameter[]>();
 
   constructor(options: SchedulerRequestsOptions) {
     this.#options = options;
@@ -63,27 +91,35 @@ export class SchedulerRequests {
     this.#send(local, { type: 'scheduler.count-call', ...this.#fieldsOf(local, id) }, then);
   }
 
-  resolve(local: LocalAttempt, caller: CallId, name: string, then: Take): void {
-    const byName = this.#invoked.get(local) ?? new Map<string, Result<Invoked> | Take[]>();
-    this.#invoked.set(local, byName);
-    const known = byName.get(name);
-    if (Array.isArray(known)) known.push(then);
-    else if (known !== undefined) then(known);
-    else {
-      const waiting = [then];
-      byName.set(name, waiting);
-      this.#ask(local, caller, { name }, (invoked) => {
-        byName.set(name, invoked);
-        for (const take of waiting) take(invoked);
-      });
-    }
+  resolve(local: LocalAttempt, caller: CallId, name: string, then: Take<Invoked>): void {
+    this.#invoked.get(local, name, (take) => this.#ask(local, caller, { name }, take), then);
+  }
+
+  /** The parameters of the function or DAG that a `cloud.start` names. */
+  parametersOf(
+    local: LocalAttempt,
+    caller: CallId,
+    name: string,
+    then: Take<readonly Parameter[]>,
+  ): void {
+    const ask = (take: typeof then): void =>
+      this.#send(
+        local,
+        { type: 'scheduler.check-start', ...this.#fieldsOf(local, caller), name },
+        (reply) => {
+          if (reply.type !== 'executor.start-checked') return;
+          const { outcome } = reply;
+          take('failure' in outcome ? fail(outcome.failure) : succeed(outcome.parameters));
+        },
+      );
+    this.#started.get(local, name, ask, then);
   }
 
   #ask(
     local: LocalAttempt,
     caller: CallId,
     asked: Pick<MessageOf<'scheduler.resolve'>, 'name' | 'hasLostDefinitions'>,
-    then: Take,
+    then: Take<Invoked>,
   ): void {
     const { executor, definitions } = this.#options;
     const fields = { ...this.#fieldsOf(local, caller), ...asked, executor };

@@ -177,7 +177,7 @@ export class SubDagRun {
     const given = new Map<string, Argument>();
     for (const source of this.#step.sources) {
       if (incoming.some(({ parameter }) => parameter === source.parameter)) continue;
-      if ('ref' in source) given.set(source.parameter, { ref: source.ref });
+      if ('ref' in source) given.set(source.parameter, { ref: source.ref, change: source.change });
       else if (source.value !== undefined) given.set(source.parameter, { value: source.value });
     }
     return given;

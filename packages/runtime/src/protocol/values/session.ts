@@ -32,6 +32,18 @@ const isMapOf =
     return true;
   };
 
+const starts = z
+  .map(
+    z.string(),
+    z.object({
+      name: z.string(),
+      values: z.map(z.string(), z.string()),
+      atMs: z.number().optional(),
+      isAhead: z.boolean().optional(),
+    }),
+  )
+  .optional();
+
 export const session: z.ZodType<Session> = z.object({
   invocation: z.string(),
   attempt: z.number(),
@@ -47,7 +59,9 @@ export const session: z.ZodType<Session> = z.object({
   participants: z.array(z.string()),
   reportedBy: z.array(z.string()).optional(),
   commitsAfter: z.array(z.string()).optional(),
-  lasting: z.object({ writes: writesByKey, causalContext: dependencies }).optional(),
+  lasting: z.object({ writes: writesByKey, causalContext: dependencies, starts }).optional(),
   validated: dependencies.optional(),
   putSideBySide: z.string().optional(),
+  starts,
+  isFresh: z.boolean().optional(),
 });

@@ -18,6 +18,7 @@ import {
   isValidating,
   type Key,
   must,
+  qualify,
   type Session,
   versionsToValidate,
   writesToCommit,
@@ -42,6 +43,7 @@ import type { Pieces } from '../../turns/pieces.ts';
 import { needsParts, partsOfWrites } from '../../turns/write-parts.ts';
 import { type Invocation, isUnrecorded } from '../state/invocation.ts';
 import type { ReplicaRoutes } from './replica-routes.ts';
+import { refusalOfStarts, startNotesOf } from './start-notes.ts';
 import { validateReads } from '../../messaging/validate-reads.ts';
 import { type Conflict, isConflict } from '../../protocol/values/conflict.ts';
 import { isKeyOfOwnRecord, ownRecordOf, withValidation } from './validated-commit.ts';
@@ -256,17 +258,22 @@ export class Commits {
       if (known.status === 'done') this.#replyToFlush(message, known.failure);
       return;
     }
-    if (session.writes.size === 0 || invocation.request.isDryRun === true) {
-      this.#replyToFlush(message, undefined);
+    const starts = startNotesOf(invocation, session);
+    const refusal = refusalOfStarts(session);
+    const isEmpty = session.writes.size === 0 && starts === undefined;
+    if (refusal !== undefined || isEmpty || invocation.request.isDryRun === true) {
+      this.#replyToFlush(message, refusal);
       return;
     }
     commits.setFlush(message, { status: 'pending' });
     commits.noteSent(session.writes.keys());
     const committed = writesToCommit(session);
+    const commit = this.#nextCommit(invocation, committed);
     this.#send(
-      this.#withReplicas(this.#nextCommit(invocation, committed), committed),
+      starts === undefined ? this.#withReplicas(commit, committed) : { ...commit, starts },
       ({ failure }) => {
         const { attempt } = message;
+        if (failure === undefined) for (const { id } of starts ?? []) commits.noteStarted(id);
         const end = (): void => {
           commits.setFlush(message, { status: 'done', failure });
           if (failure === undefined)
@@ -390,7 +397,9 @@ export class Commits {
     seen: Dependencies | undefined,
     answer: InvocationAnswer | undefined,
   ): MessageOf<'storage.commit'> {
-    const plain = this.#nextCommit(invocation, writes, answer);
+    const starts = startNotesOf(invocation, session);
+    const next = this.#nextCommit(invocation, writes, answer);
+    const plain = starts === undefined ? next : { ...next, starts };
     const conditions = conditionsOf({ invocation, session });
     if (seen !== undefined) {
       const commit = withValidation({ ...plain, conditions }, session, seen);
@@ -398,7 +407,7 @@ export class Commits {
       return needsRecord ? { ...commit, idempotentResult: ownRecordOf(commit, session) } : commit;
     }
     // Only the owner judges a condition, and keeps commits that follow each other in order.
-    const needsOwners = (conditions ?? session.commitsAfter) !== undefined;
+    const needsOwners = (conditions ?? session.commitsAfter ?? starts) !== undefined;
     return needsOwners ? { ...plain, conditions } : this.#withReplicas(plain, writes);
   }
 
@@ -408,7 +417,7 @@ export class Commits {
     writes: WritesByKey,
     answer?: InvocationAnswer,
   ): MessageOf<'storage.commit'> {
-    const { identity, trace } = invocation.request;
+    const { identity, trace, depth } = invocation.request;
     const { artifactBytes } = invocation.plan;
     return {
       type: 'storage.commit',
@@ -420,6 +429,7 @@ export class Commits {
       writes: [...writes],
       idempotentResult: answer && identity && { identity, answer },
       trace,
+      ...(depth !== undefined && { depth }),
       ...(artifactBytes > 0 && { artifactBytes }),
     };
   }
@@ -445,9 +455,12 @@ export class Commits {
     const { idempotentResult, replicas } = commit;
     const recordKey = idempotentResult?.identity.key;
     const isOwnRecord = recordKey !== undefined && isKeyOfOwnRecord(recordKey);
+    const start = commit.starts?.[0];
     // A request's record is looked up at the owner of its key, so that node has to coordinate.
     const key = must(
-      (isOwnRecord ? undefined : recordKey) ?? commit.writes[0]?.[0],
+      (isOwnRecord ? undefined : recordKey) ??
+        commit.writes[0]?.[0] ??
+        (start && qualify(start.space, start.id)),
       'there is something to commit',
     );
     const replica = idempotentResult === undefined ? replicas?.get(key) : undefined;
@@ -481,7 +494,9 @@ export class Commits {
 }
 
 /** At the causal levels, even a flushed write gains dependencies, and early readers await its commit. */
-function needsCommit({ invocation, session: { level, writes } }: Complete): boolean {
+function needsCommit({ invocation, session }: Complete): boolean {
+  const { level, writes, starts } = session;
+  if (starts?.keys().some((id) => !invocation.attempt.commits.isStarted(id)) === true) return true;
   if (invocation.request.identity !== undefined)
     return writes.size > 0 || !isUnrecorded(invocation, false);
   return writes.size > 0 && (isCausal(level) || !invocation.attempt.commits.areDurable(writes));

@@ -90,7 +90,8 @@ export class Dispatcher {
     const { id, attempt, level, plan, request, minimumVersions } = invocation;
     const { schedule, sliceMs, reportsStart } = placement;
     const { dag, nodes, edges, subDags, withoutCloud, versions } = plan.start;
-    const isPlain = pinned === undefined && minimumVersions.size === 0;
+    const isPlain =
+      pinned === undefined && minimumVersions.size === 0 && request.depth === undefined;
     const session = isPlain
       ? emptySession(id, attempt.number, level)
       : (pinned ?? this.#constrainedSession(invocation));
@@ -164,7 +165,15 @@ export class Dispatcher {
       request.sessionToken === undefined || longTokenOf(invocation) !== undefined
         ? undefined
         : decodeSessionToken(request.sessionToken, this.#options.clusterStart());
-    return startSession({ invocation: id, attempt: attempt.number, level, token, minimumVersions });
+    const session = startSession({
+      invocation: id,
+      attempt: attempt.number,
+      level,
+      token,
+      minimumVersions,
+    });
+    // A note has no versions: 10,000 starts would each carry those of all their starter's writes.
+    return request.depth === undefined ? session : { ...session, isFresh: true };
   }
 
   #unsentDefinitions(plan: Plan, schedule: Schedule, executor: ExecutorId): FunctionDefinition[] {

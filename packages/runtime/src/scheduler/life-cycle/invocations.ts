@@ -26,6 +26,7 @@ import {
   type SpaceId,
   versionsToValidate,
   type WorkerId,
+  hasChanges,
 } from '@stormglass/core';
 import {
   ATTEMPTS_MAX,
@@ -46,6 +47,7 @@ import type { InvocationAnswer } from '../../protocol/values/request-identity.ts
 import { lostReason, reasonOf, type RestartReason } from '../../protocol/values/restart-reason.ts';
 import { Pieces } from '../../turns/pieces.ts';
 import { Commits } from '../commit/commits.ts';
+import { refusalOfStarts } from '../commit/start-notes.ts';
 import type { ReplicaRoutes } from '../commit/replica-routes.ts';
 import type { FunctionHistory } from '../placement/function-history.ts';
 import type { Placer } from '../placement/placer.ts';
@@ -564,6 +566,7 @@ export class Invocations {
     const [mismatched] = mismatches;
     const { unhandled } = invocation.attempt.results;
     const sideBySide = sideBySideKeyOf(session);
+    const tooMany = refusalOfStarts(session);
     // Its update has read the session's own write, which others may have replaced since the flush.
     const flushed = invocation.attempt.commits.firstFlushedOf(session.validated?.keys());
     if (conflict !== undefined) {
@@ -579,14 +582,15 @@ export class Invocations {
         key: mismatched,
         detail: `Two branches wrote ${mismatched} as lattices of different kinds.`,
       });
-    } else if (invocation.request.isDryRun === true) {
+    } else if (tooMany !== undefined) this.#fail(invocation, tooMany);
+    else if (invocation.request.isDryRun === true) {
       invocation.attempt.state = { status: 'committing', placement };
       this.queue.lineOf(invocation).onResult(invocation.attempt.time, false);
       this.#commits.whenCommitted(invocation, session, () => this.#endDryRun(invocation, session));
     } else {
       const { attempt, request } = invocation;
       const line = this.queue.lineOf(invocation);
-      const commits = session.writes.size > 0 || request.identity !== undefined;
+      const commits = hasChanges(session) || request.identity !== undefined;
       attempt.state = { status: 'committing', placement };
       line.onResult(attempt.time, commits);
       if (commits) {

@@ -1,6 +1,6 @@
 /**
- * The scheduler's part in nested calls: it finds the callees of `cloud.invoke`, and counts the nested calls
- * of limited spaces. Neither waits in the run queue.
+ * The scheduler's part in nested calls: it finds the callees of `cloud.invoke` and the targets of
+ * `cloud.start`, and counts both in limited spaces. Neither waits in the run queue.
  */
 import { type Failure, spaceFull, succeed } from '@stormglass/core';
 import type { Ports } from '../../ports/ports.ts';
@@ -44,6 +44,19 @@ export class NestedCalls {
     const failure = { ...spaceFull('calls'), node };
     const failed = { invocation: invocation.id, attempt, node, failure, participants: [] };
     invocations.onFailed({ type: 'scheduler.failed', ...failed });
+  }
+
+  onCheckStart(message: MessageOf<'scheduler.check-start'>): void {
+    const { ports, plans, invocations } = this.#options;
+    const { request, from, name } = message;
+    const invocation = invocations.current(message);
+    if (invocation === undefined) return;
+    const found = plans.ofCallee(invocation.request, name);
+    const parameters = found.ok
+      ? (found.value.parameters ?? found.value.definitions.get(name)?.parameters)
+      : undefined;
+    const outcome = found.ok ? { parameters: [...(parameters ?? [])] } : { failure: found.failure };
+    ports.transport.send(from, { type: 'executor.start-checked', request, outcome });
   }
 
   onResolve(message: MessageOf<'scheduler.resolve'>): void {

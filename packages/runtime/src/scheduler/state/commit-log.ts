@@ -2,7 +2,14 @@
  * The commits that one attempt has sent, and the outcome of its flushes. Most attempts never flush, so the
  * collections are allocated lazily.
  */
-import { type Capsule, type Failure, joinCapsules, type Key, type NodeId } from '@stormglass/core';
+import {
+  type Capsule,
+  type Failure,
+  type InvocationId,
+  joinCapsules,
+  type Key,
+  type NodeId,
+} from '@stormglass/core';
 import { needsParts } from '../../turns/write-parts.ts';
 
 type Flush =
@@ -31,11 +38,14 @@ export class CommitLog {
   #flushed: Map<NodeId, Map<Key, FlushedWrite>> | 'many' | undefined;
   /** The keys of all flushes that were sent, however many. */
   #sentKeys: Set<Key> | undefined;
+  /** The runs whose notes a flush of any attempt has made durable. */
+  #started: Set<InvocationId> | undefined;
 
   forNextAttempt(): CommitLog {
     const next = new CommitLog();
     next.#ordinal = this.#ordinal;
     next.#hasEarlierWrites = this.anyMayHaveWritten;
+    next.#started = this.#started;
     return next;
   }
 
@@ -76,6 +86,14 @@ export class CommitLog {
   noteSent(keys: Iterable<Key>): void {
     this.#sentKeys ??= new Set();
     for (const key of keys) this.#sentKeys.add(key);
+  }
+
+  noteStarted(id: InvocationId): void {
+    (this.#started ??= new Set()).add(id);
+  }
+
+  isStarted(id: InvocationId): boolean {
+    return this.#started?.has(id) === true;
   }
 
   /** The first of these keys that a flush has sent to storage. */

@@ -25,6 +25,8 @@ export interface MergeRequest {
   /** The keys that a validated commit has only read, if this node checks them in the turn of its merge. */
   readonly reads?: Dependencies | undefined;
   readonly invocation?: InvocationId | undefined;
+  /** The `depth` of the note that has led to the invocation. */
+  readonly depth?: number | undefined;
   /** The id under which the writes were prepared, if they were. */
   readonly commit?: string | undefined;
   readonly trace: boolean;
@@ -37,6 +39,8 @@ export interface MergeRequest {
   readonly isVoid?: (() => boolean) | undefined;
   /** Entries that become durable in the same batch. */
   readonly records?: readonly StoreEntry[] | undefined;
+  /** The bytes of the notes among them, which need room even beside a delete. */
+  readonly noteBytes?: number | undefined;
 }
 
 export type Merge = (

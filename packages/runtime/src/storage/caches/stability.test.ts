@@ -129,6 +129,7 @@ class TwoNodes extends RoleStage {
       codec: plainDataCodec((value) => value as Capsule),
       recordCodec: plainDataCodec((value) => value as CommitRecord),
       answerCodec: plainDataCodec((value) => value as IdempotencyRecord),
+      outboxCodec: plainDataCodec((value) => value as never),
       ring: { nodes: ['s1', 's2'], ownerOf: (_space, key) => (key === 'b' ? 's1' : 's2') },
       pace: PACE,
       onStoreFailure: (cause) => {

@@ -62,6 +62,7 @@ const startNode = async (store: Store, incarnation = 1): Promise<Stage> => {
     codec: codec(),
     recordCodec: codec(),
     answerCodec: codec(),
+    outboxCodec: codec(),
     ring,
     onStoreFailure: (cause) => {
       throw cause;

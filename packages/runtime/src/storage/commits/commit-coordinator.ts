@@ -3,9 +3,9 @@
  * commit record, merge at every owner, reply. After a crash the merges are repeated from the record, which
  * is safe because joins are idempotent.
  *
- * If this node owns every key, one atomic batch replaces prepare and record. An idempotency record becomes
- * durable in the batch that decides the commit. A large commit always has a record, and takes each step in
- * parts so that other requests run in between.
+ * If this node owns every key, one atomic batch replaces prepare and record. An idempotency record and the
+ * notes of starts become durable in the batch that decides the commit. A large commit always has a record,
+ * and takes each step in parts so that other requests run in between.
  */
 import { commitIdOf, type Failure, InFlightMap, type Key, type StorageId } from '@stormglass/core';
 import { IdempotencyQueue } from '../../idempotency/idempotency-queue.ts';
@@ -23,6 +23,8 @@ import type { Pieces } from '../../turns/pieces.ts';
 import type { CommitRecords } from './commit-records.ts';
 import { Commit, type CommitPart } from './commit.ts';
 import type { OpenWork } from '../admission/open-work.ts';
+import { bytesOfNotes } from '../outbox/note-feed.ts';
+import type { Outbox } from '../outbox/outbox.ts';
 import type { CommitRecord } from '../records/commit-record.ts';
 import { Refusals } from '../admission/refusals.ts';
 import {
@@ -47,6 +49,7 @@ export interface CommitCoordinatorOptions {
   readonly pieces: Pieces;
   readonly records: CommitRecords;
   readonly idempotency: IdempotencyStore;
+  readonly outbox: Outbox;
   readonly writesPerPartMax: number | undefined;
   readonly mergeHere: Merge;
   readonly prepareHere: (
@@ -101,11 +104,13 @@ export class CommitCoordinator {
       writes,
       identityKey: idempotentResult?.identity.key,
       ...(message.replicas && { replicas: message.replicas }),
+      ...(message.depth !== undefined && { depth: message.depth }),
     };
-    const { ownerOf, writesPerPartMax, work } = this.#options;
+    const { ownerOf, writesPerPartMax, work, outbox } = this.#options;
     const known = this.#inFlight.get(commitIdOf(record));
     const { trace, conditions, reads } = message;
-    const terms = { trace, idempotentResult, conditions, reads };
+    const starts = known ? undefined : message.starts?.map((start) => outbox.encode(start));
+    const terms = { trace, idempotentResult, conditions, reads, starts };
     const commit = known ?? new Commit({ record, ...terms, ownerOf, writesPerPartMax, work });
     commit.requesters.set(message.from, message.request);
     if (known !== undefined) return;
@@ -224,11 +229,13 @@ export class CommitCoordinator {
   /** @param follows earlier commits of the same key; if one of them is refused, this commit is void */
   #decide(commit: Commit, follows?: readonly string[]): void {
     const { id, mergeHere, ownerOf } = this.#options;
-    const { reads } = commit;
+    const { reads, starts } = commit;
     const encoded =
       commit.idempotentResult === undefined
         ? undefined
         : this.#options.idempotency.entryOf(commit.idempotentResult);
+    const beside = [...(encoded === undefined ? [] : [encoded.entry]), ...(starts ?? [])];
+    const noteBytes = starts === undefined ? 0 : bytesOfNotes(starts);
     // Two parts here, for the owner and for a replica, would not be saved in one batch.
     const isAllHere =
       !commit.isLarge &&
@@ -237,9 +244,8 @@ export class CommitCoordinator {
       (reads === undefined ||
         (reads.size <= KEYS_PER_TURN_MAX && reads.keys().every((key) => ownerOf(key) === id)));
     if (isAllHere) {
-      const records = encoded === undefined ? [] : [encoded.entry];
       const isVoid = follows && (() => follows.some((one) => this.#refused.of(one) !== undefined));
-      mergeHere({ records, isVoid, ...commit.mergeOf() }, (_, failure) => {
+      mergeHere({ records: beside, noteBytes, isVoid, ...commit.mergeOf() }, (_, failure) => {
         if (failure === ELSEWHERE) {
           this.#reroute(commit);
           return;
@@ -247,6 +253,7 @@ export class CommitCoordinator {
         if (isVoid?.() === true) commit.requesters.clear();
         if (failure === undefined && encoded !== undefined)
           this.#options.idempotency.onDurable(encoded);
+        if (failure === undefined) this.#handOutStarts(commit);
         this.#settle(commit, failure);
       });
       return;
@@ -263,9 +270,10 @@ export class CommitCoordinator {
     };
     const prepare = (): void =>
       this.#prepareAll(commit, (recordBytes) => {
-        const refused = reserveRecord(recordBytes) ?? reserveQuota(commit.record.writes);
+        const refused =
+          reserveRecord(recordBytes + noteBytes) ?? reserveQuota(commit.record.writes);
         if (refused !== undefined) this.#abort(commit, refused);
-        else records.save(commit, encoded === undefined ? [] : [encoded.entry], onRecorded);
+        else records.save(commit, beside, onRecorded);
       });
     if (commit.isLarge) this.#options.pieces.run(commit.cut(), prepare);
     else prepare();
@@ -369,15 +377,29 @@ export class CommitCoordinator {
       };
       if (part.owner === id) mergeHere(commit.mergeOf(part), (_, failure) => onMerged(failure));
       else {
-        const { keyspace, invocation, trace, route } = commit.mergeOf(part);
-        const fields = { keyspace, writes: part.writes, invocation, commit: part.id, trace, route };
+        const { keyspace, invocation, depth, trace, route } = commit.mergeOf(part);
+        const fields = {
+          keyspace,
+          writes: part.writes,
+          invocation,
+          commit: part.id,
+          trace,
+          route,
+          ...(depth !== undefined && { depth }),
+        };
         this.#send(part.owner, { type: 'storage.merge', ...this.#header(), ...fields }, onMerged);
       }
     };
     this.#forEachPart(commit, merge, (failure) => {
       records.remove(commit.id);
+      this.#handOutStarts(commit);
       this.#settle(commit, failure);
     });
+  }
+
+  /** Only after the merges, since the started runs read the commit's writes. */
+  #handOutStarts({ starts }: Commit): void {
+    if (starts !== undefined) this.#options.outbox.feed.add(starts);
   }
 
   /**

@@ -8,6 +8,7 @@ import type { Route } from '../../protocol/to-storage.ts';
 import type { IdempotentResult } from '../../protocol/values/request-identity.ts';
 import { needsParts, partsOfWrites, type Writes } from '../../turns/write-parts.ts';
 import type { OpenWork } from '../admission/open-work.ts';
+import type { EncodedNote } from '../outbox/note-feed.ts';
 import type { CommitRecord } from '../records/commit-record.ts';
 import type { MergeRequest } from '../admission/storage-requests.ts';
 
@@ -17,6 +18,7 @@ interface CommitOptions {
   readonly idempotentResult?: IdempotentResult | undefined;
   readonly conditions?: MergeRequest['conditions'];
   readonly reads?: MergeRequest['reads'];
+  readonly starts?: readonly EncodedNote[] | undefined;
   readonly ownerOf: (key: Key) => StorageId;
   readonly writesPerPartMax: number | undefined;
   readonly work: OpenWork;
@@ -39,6 +41,8 @@ export class Commit {
   readonly conditions: MergeRequest['conditions'];
   /** The keys that a validated commit has only read. */
   readonly reads: MergeRequest['reads'];
+  /** Absent in a recovered commit, whose notes are in the store already. */
+  readonly starts: readonly EncodedNote[] | undefined;
   /** One part per owner. A large commit may have several per owner, and has none before {@link cut}. */
   readonly parts: CommitPart[] = [];
   /** The writes exceed one turn's limits, so the parts are processed sequentially. */
@@ -62,6 +66,7 @@ export class Commit {
     this.idempotentResult = options.idempotentResult;
     this.conditions = options.conditions;
     this.reads = options.reads;
+    this.starts = options.starts;
     this.isLarge = needsParts(record.writes, writesPerPartMax);
     if (!this.isLarge) this.#makeParts();
   }
@@ -122,6 +127,7 @@ export class Commit {
       keyspace: 'user',
       writes: (part ?? this.record).writes,
       invocation: this.record.invocation,
+      depth: this.record.depth,
       commit: part?.id,
       route: (part ?? this.parts[0])?.route,
       conditions: part === undefined ? this.conditions : undefined,

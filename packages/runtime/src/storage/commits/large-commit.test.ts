@@ -25,6 +25,7 @@ async function nodeOn(store: Store, incarnation: number) {
   const node = new StorageNode({
     ...{ id: 's1', incarnation, ports: stage.ports, store, ring: new HashRing(['s1']) },
     ...{ codec: codecs.value, recordCodec: codecs.record, answerCodec: codecs.answer },
+    outboxCodec: codecs.outbox,
     writesPerPartMax: 2,
     onStoreFailure: (cause) => expect.unreachable(String(cause)),
   });

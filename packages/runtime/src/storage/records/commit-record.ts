@@ -29,6 +29,8 @@ export const commitRecord = z.object({
   isQualified: z.boolean().optional(),
   /** The key of the idempotency record that became durable in the same batch. */
   identityKey: z.string().optional(),
+  /** The `depth` of the note that has led to the run, for the notes that its writes leave. */
+  depth: z.number().optional(),
   /** By key, the replica that has promised to take the write. */
   replicas: z.map(z.string(), z.string()).optional(),
   /** In the head of a large commit, whose `writes` are empty: the number of part records. */

@@ -6,7 +6,15 @@ import { packWrites } from '../../encoding/packed-writes.ts';
 import type { Codec } from '../../ports/codec.ts';
 import { commitRecord, type CommitRecord } from './commit-record.ts';
 import { idempotencyRecord } from './idempotency-record.ts';
-import { ANSWER_PREFIX, EXPIRY_PREFIX, RECORD_PART_PREFIX, RECORD_PREFIX } from './store-key.ts';
+import { outboxRecord } from './outbox-record.ts';
+import {
+  ANSWER_PREFIX,
+  EXPIRY_PREFIX,
+  NOTE_PREFIX,
+  RECORD_PART_PREFIX,
+  RECORD_PREFIX,
+  WATCHES_PREFIX,
+} from './store-key.ts';
 import { parseStoredCapsule } from './stored-capsule.ts';
 
 /** Makes a codec from a parser that throws on anything but a `T`. */
@@ -41,6 +49,8 @@ export function recordCheckOf(codecOf: CodecFactory): (key: string, bytes: Uint8
     if (key.startsWith(ANSWER_PREFIX)) idempotencyRecord.parse(decode(bytes));
     else if (key.startsWith(RECORD_PREFIX) || key.startsWith(RECORD_PART_PREFIX))
       commitRecord.parse(decode(bytes));
+    else if (key.startsWith(NOTE_PREFIX) || key.startsWith(WATCHES_PREFIX))
+      outboxRecord.parse(decode(bytes));
     else if (key.includes('/') && !key.startsWith(EXPIRY_PREFIX)) {
       const capsule = parseStoredCapsule(decode(bytes));
       if (capsule.kind === 'register') JSON.parse(valueOf(capsule) ?? 'null');

@@ -50,6 +50,27 @@ export function parseReplicaKey(storeKey: string): {
   return { key: rest.slice(slash + 1), node: rest.slice(0, slash) };
 }
 
+/** Prefix of notes. The space follows, so that a space's notes are removed together. */
+export const NOTE_PREFIX = '!note/';
+
+export const notePrefixOf = (space: SpaceId): string => `${NOTE_PREFIX}${space}/`;
+
+export const startNoteKeyOf = (space: SpaceId, id: string): string =>
+  `${notePrefixOf(space)}start/${id}`;
+
+/** One for each trigger and key, so that a newer note replaces the older. */
+export const changeNoteKeyOf = (trigger: string, key: Key): string =>
+  `${notePrefixOf(spaceOf(key))}change/${trigger}/${localName(key)}`;
+
+/** The qualified name whose owner keeps the note: the changed key, or the id of the started run. */
+export function subjectOfNoteKey(storeKey: string): Key {
+  const [, space, kind, ...rest] = storeKey.split('/');
+  return qualify(space, rest.slice(kind === 'change' ? 1 : 0).join('/'));
+}
+
+/** Prefix of the watches of a space, whose id follows. */
+export const WATCHES_PREFIX = '!watches/';
+
 /** Prefix of the tombstones of user keys, so that scans and counts of user keys meet only live values. */
 export const DELETED_PREFIX = '!deleted/';
 
@@ -147,6 +168,8 @@ const NOUNS = [
   [ANSWER_PREFIX, 'the answer for the idempotency key'],
   [REPLICA_LIST_PREFIX, 'the list of the replicas of the key'],
   [`${REPLICA_PREFIX}/`, 'the replica'],
+  [NOTE_PREFIX, 'the note'],
+  [WATCHES_PREFIX, 'the watched prefixes of the space'],
   [RECORD_PREFIX, 'the unfinished commit'],
   [RECORD_PART_PREFIX, 'the unfinished commit'],
 ] as const;

@@ -31,10 +31,14 @@ export interface OwnedReplicasOptions {
   readonly values: OwnedValues;
   readonly hotKeyWrites: number;
   readonly holderOf: HolderOf;
+  readonly isWatched: (key: Key) => boolean;
 }
 
 /** On fewer machines the policy still gives this many, although more than one a machine gains no speed. */
 const PLANNED_REPLICAS_MAX = 3;
+
+/** Only the owner leaves notes, in the batch of the value. */
+const WATCHED = 'A key that a trigger watches stays with its owner.';
 
 export class OwnedReplicas {
   schedulers: readonly Address[] = [SCHEDULER];
@@ -48,7 +52,8 @@ export class OwnedReplicas {
   #isHeld = false;
   #tenures = 0;
 
-  constructor(context: ReplicaContext, { values, hotKeyWrites, holderOf }: OwnedReplicasOptions) {
+  constructor(context: ReplicaContext, options: OwnedReplicasOptions) {
+    const { values, hotKeyWrites, holderOf, isWatched } = options;
     const { id, term, ports, ring } = context;
     this.#context = context;
     this.#values = values;
@@ -59,7 +64,7 @@ export class OwnedReplicas {
     this.#owner = {
       context,
       values,
-      whyNone: () => this.#whyNone(),
+      whyNone: (key) => (isWatched(key) ? WATCHED : this.#whyNone()),
       candidates: () => nodesForReplicas(id, ring.nodes, holderOf),
       nextTenure: () => `${term}.${(this.#tenures += 1)}`,
       announce: (key, nodes) => {

@@ -29,8 +29,8 @@ export interface OwnedValues {
 export interface KeyOwner {
   readonly context: ReplicaContext;
   readonly values: OwnedValues;
-  /** The reason why no key may have replicas now, if there is one. */
-  readonly whyNone: () => string | undefined;
+  /** The reason why the key may have no replicas now, whatever its value. */
+  readonly whyNone: (key: Key) => string | undefined;
   /** The other nodes, best first. */
   readonly candidates: () => readonly StorageId[];
   readonly nextTenure: () => string;
@@ -162,7 +162,7 @@ export class ReplicatedKey {
     const { values, whyNone } = this.#owner;
     const value = values.newest(this.key);
     const ofValue = value && hasValue(value) ? whyOwnerOnly(value) : 'It has no value.';
-    return whyNone() ?? ofValue ?? this.#pause?.why;
+    return whyNone(this.key) ?? ofValue ?? this.#pause?.why;
   }
 
   #advanceAlone(): void {

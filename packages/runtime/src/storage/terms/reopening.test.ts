@@ -41,6 +41,7 @@ class NodeStage extends RoleStage {
       codec: codec(),
       recordCodec: codec(),
       answerCodec: codec(),
+      outboxCodec: codec(),
       ring: { nodes: ['s1', 's2'], ownerOf: (_, key) => (key.startsWith('far') ? 's2' : 's1') },
       onStoreFailure: (cause) => {
         throw cause;

@@ -2,7 +2,7 @@
  * Spreads the records of stopped storage nodes over another set of nodes. Unfinished commits go along, and
  * the next start finishes them as it does after a crash.
  */
-import type { StorageId } from '@stormglass/core';
+import { MAIN_SPACE, qualify, type StorageId } from '@stormglass/core';
 import { type Store, type StoreEntry, scanPages } from '../../ports/store.ts';
 import { APART_KEY } from '../values/deleted-keys.ts';
 import { HashRing } from '../hash-ring.ts';
@@ -12,12 +12,15 @@ import type { CodecFactory } from '../records/record-codecs.ts';
 import {
   ANSWER_PREFIX,
   DEPENDENCIES_PREFIX,
+  NOTE_PREFIX,
   parseReplicaKey,
   parseStoreKey,
   RECORD_PART_PREFIX,
   RECORD_PREFIX,
   REPLICA_PREFIX,
+  subjectOfNoteKey,
   valueKeyOf,
+  WATCHES_PREFIX,
 } from '../records/store-key.ts';
 
 export type ReadableStore = Pick<Store, 'load' | 'scan'>;
@@ -60,6 +63,7 @@ export async function respreadRecords(options: RespreadOptions): Promise<number>
   const { from, to, add } = options;
   const [before, after] = [new HashRing([...from.keys()]), new HashRing(to)];
   const commits = options.codecOf((value) => commitIdentity.parse(value));
+  const watched = new Set<string>();
   let strays = 0;
   for (const [node, store] of from) {
     for await (const { entries, bytes } of scanPages(store)) {
@@ -67,7 +71,15 @@ export async function respreadRecords(options: RespreadOptions): Promise<number>
         // Any node can finish a commit, but its idempotency record is looked up where the commit is.
         if (isOfCommit(entry.key))
           add(after.ownerOf('user', commits.decode(entry.bytes).identityKey ?? ''), entry);
-        else if (entry.key.startsWith(REPLICA_PREFIX)) {
+        else if (entry.key.startsWith(NOTE_PREFIX))
+          add(after.ownerOf('user', subjectOfNoteKey(entry.key)), entry);
+        else if (entry.key.startsWith(WATCHES_PREFIX)) {
+          // Expiries and unfinished commits change keys before the controller has sent its watches.
+          const space = entry.key.slice(WATCHES_PREFIX.length);
+          const nodes = space === MAIN_SPACE ? to : [after.ownerOf('user', qualify(space, ''))];
+          if (!watched.has(space)) for (const one of nodes) add(one, entry);
+          watched.add(space);
+        } else if (entry.key.startsWith(REPLICA_PREFIX)) {
           // The new owner joins the values of the replicas at its start, and needs only the owner's list.
           const { key, node: replica } = parseReplicaKey(entry.key);
           if (replica !== undefined || before.ownerOf('user', key) === node)

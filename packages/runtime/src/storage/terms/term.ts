@@ -16,6 +16,7 @@ import type { RollCall } from '../caches/roll-call.ts';
 import type { CommitCoordinator } from '../commits/commit-coordinator.ts';
 import type { CommitRecords } from '../commits/commit-records.ts';
 import type { IdempotencyStore } from '../commits/idempotency-store.ts';
+import type { Outbox } from '../outbox/outbox.ts';
 import type { StoredCapsule } from '../records/stored-capsule.ts';
 import { type ReplicasOfNode, withRepairedLists } from '../replicas/repair-lists.ts';
 import type { Replication } from '../replicas/replication.ts';
@@ -37,6 +38,7 @@ interface TermParts {
   readonly rollCall: RollCall;
   readonly work: OpenWork;
   readonly quotas: SpaceQuotas;
+  readonly outbox: Outbox;
   readonly replication: Replication;
   readonly idempotency: IdempotencyStore;
   readonly commitRecords: CommitRecords;
@@ -211,6 +213,7 @@ export class Term {
       allReplicas?.then((all) => withRepairedLists(this.#parts.id, all, this.#parts.ring)) ??
         this.#parts.replication.load(),
       this.#parts.values.countKeys(),
+      this.#parts.outbox.watches.load(),
     ]);
     // Interrupted commits build on the values as of the previous cluster start.
     this.#parts.values.clusterStart = clusterStart;

@@ -23,6 +23,8 @@ function mustWait(message: RoleMessage, stage: Exclude<Stage, 'open'>): boolean 
     case 'storage.collect':
       return stage === 'reopening' && message.isRecall;
     case 'storage.replicas':
+    case 'storage.watch':
+    case 'storage.notes':
       return true;
     case 'storage.release':
       return stage === 'reopening';

@@ -112,8 +112,10 @@ export class GroupCommit {
   ): void {
     if (announce !== undefined) this.#waiting.announcements.push(announce);
     for (const [storeKey, capsule] of capsules) this.#waiting.capsules.set(storeKey, capsule);
-    this.#waiting.records.push(...records);
-    for (const { key } of records) this.#waiting.removed?.delete(key);
+    for (const record of records) {
+      this.#waiting.records.push(record);
+      this.#waiting.removed?.delete(record.key);
+    }
     this.#waiting.callbacks.push(durable);
     if (!this.#isBusy) this.#next();
   }
@@ -121,8 +123,9 @@ export class GroupCommit {
   /** Removes records, in order with their saves. */
   remove(storeKeys: readonly string[], durable: Saved): void {
     const batch = this.#waiting;
-    batch.records = batch.records.filter(({ key }) => !storeKeys.includes(key));
-    for (const storeKey of storeKeys) (batch.removed ??= new Set()).add(storeKey);
+    const removed = (batch.removed ??= new Set());
+    for (const storeKey of storeKeys) removed.add(storeKey);
+    batch.records = batch.records.filter(({ key }) => !removed.has(key));
     this.save([], [], durable);
   }
 

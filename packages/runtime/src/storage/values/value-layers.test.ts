@@ -58,6 +58,7 @@ class NodeStage extends RoleStage {
       codec: plainDataCodec(parseStoredCapsule),
       recordCodec: plainDataCodec((value) => value as never),
       answerCodec: plainDataCodec((value) => value as never),
+      outboxCodec: plainDataCodec((value) => value as never),
       onStoreFailure: (cause) => expect.unreachable(String(cause)),
     });
     await this.node.term.recover();

@@ -26,6 +26,8 @@ import type { SpaceQuotas } from '../admission/space-quotas.ts';
 import { type Merge, type MergeRequest, prepareRequestOf } from '../admission/storage-requests.ts';
 import { diskBytesOf, isApplied, type WriteAdmission } from '../admission/write-admission.ts';
 import type { Stability } from '../caches/stability.ts';
+import type { EncodedNote } from '../outbox/note-feed.ts';
+import type { Outbox } from '../outbox/outbox.ts';
 import { storeKeyOf } from '../records/store-key.ts';
 import type { Replication } from '../replicas/replication.ts';
 import type { Saved } from '../values/group-commit.ts';
@@ -48,10 +50,17 @@ interface MergesParts {
   readonly quotas: SpaceQuotas;
   readonly stability: Stability;
   readonly replication: Replication;
+  readonly outbox: Outbox;
   readonly prepares: Prepares;
   readonly validation: Validation;
   readonly nextArrival: () => number;
   readonly onMerges: ((role: 'owner' | 'replica', writes: number) => void) | undefined;
+}
+
+/** The events and the notes that tell of a merge. */
+interface Traces {
+  readonly merged: readonly RuntimeEvent[];
+  readonly notes: readonly EncodedNote[] | undefined;
 }
 
 export class Merges {
@@ -122,6 +131,7 @@ export class Merges {
       const joined: (readonly [string, Capsule])[] = [];
       const versions: [Key, VectorClock][] = [];
       const merged: RuntimeEvent[] = [];
+      let notes: EncodedNote[] | undefined;
       for (const [key, incoming] of request.writes) {
         const storeKey = storeKeyOf(request.keyspace, key);
         const newest = this.#parts.values.newest(storeKey);
@@ -147,13 +157,19 @@ export class Merges {
           done([], broken);
           return;
         }
-        if (after !== before) joined.push([storeKey, after]);
+        if (after !== before) {
+          joined.push([storeKey, after]);
+          const left = isUser
+            ? this.#parts.outbox.notesOf({ key, before, after }, request)
+            : undefined;
+          if (left !== undefined) (notes ??= []).push(...left);
+        }
         versions.push([key, versionOf(after)]);
         if (!isTraced) continue;
         merged.push(mergedEvent(origin, { key, before, incoming, after }, events));
         if (before !== undefined && after !== before) events.onReplaced?.(key, before);
       }
-      this.#save(joined, request, merged, (failure) =>
+      this.#save(joined, request, { merged, notes }, (failure) =>
         done(failure === undefined ? versions : [], failure),
       );
     });
@@ -173,12 +189,15 @@ export class Merges {
   #save(
     joined: readonly (readonly [string, Capsule])[],
     request: MergeRequest,
-    merged: readonly RuntimeEvent[],
+    { merged, notes }: Traces,
     done: Saved,
   ): void {
-    const { records = [], commit, writes } = request;
+    const { records = [], noteBytes = 0, commit, writes } = request;
     // An idempotency record without writes needs space too. That of a delete is exempt, like the delete.
-    const bytes = writes.length === 0 ? (records[0]?.bytes.length ?? 0) : diskBytesOf(joined);
+    const bytes =
+      writes.length === 0
+        ? Math.max(records[0]?.bytes.length ?? 0, noteBytes)
+        : diskBytesOf(joined) + noteBytes;
     const refused = commit === undefined ? this.#reserve(request, bytes) : undefined;
     if (refused !== undefined && !this.#isRepeated(request)) {
       done(refused);
@@ -193,7 +212,9 @@ export class Merges {
     const events = merged.values();
     let durableUs = 0;
     const emit = (event: RuntimeEvent): void => this.#parts.ports.events.emit(event, durableUs);
+    const onNotesSaved = notes && this.#parts.outbox.whileSaving(notes);
     const onSaved: Saved = (failure) => {
+      onNotesSaved?.(failure);
       this.#parts.admission.addUnsaved(-unsavedBytes);
       if (commit === undefined) this.#parts.quotas.release(writes);
       if (failure === undefined) {
@@ -208,7 +229,8 @@ export class Merges {
       }
       done(failure);
     };
-    this.#parts.values.groupCommit.save(joined, records, onSaved, () => {
+    const entries = notes === undefined ? records : [...records, ...notes];
+    this.#parts.values.groupCommit.save(joined, entries, onSaved, () => {
       durableUs = this.#parts.ports.clock.nowUs();
       if (merged.length <= WRITES_PER_TURN_MAX) for (const event of events) emit(event);
     });

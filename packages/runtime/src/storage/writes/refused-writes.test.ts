@@ -65,6 +65,7 @@ async function start(disks = { a: makeDisk(), b: makeDisk() }) {
         codec: codec(),
         recordCodec: codec(),
         answerCodec: codec(),
+        outboxCodec: codec(),
         keyBytesMax: 10_000,
         onStoreFailure: (cause) => {
           throw cause;

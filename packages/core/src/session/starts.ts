@@ -1,0 +1,54 @@
+/**
+ * The starts in a session, and their limits (docs/protocol.md#notes).
+ */
+import type { Failure } from '../base/failure.ts';
+import type { InvocationId } from '../base/ids.ts';
+import { joinEntries, writableMap } from '../collections/grown-map.ts';
+import type { Session, Start } from './session.ts';
+
+const MEGABYTE = 1024 * 1024;
+
+export const START_LIMITS = {
+  /** The starts of one segment. */
+  countMax: 10_000,
+  /** The characters of all their arguments, which one commit carries whole. */
+  lengthMax: 16 * MEGABYTE,
+  /** The runs in a chain, each started by the one before. */
+  depthMax: 16,
+  /** An `at` that is this far ahead begins a new chain. */
+  aheadMsMin: 1_000,
+  aheadMsMax: 366 * 24 * 3_600_000,
+} as const;
+
+type Starts = Pick<Session, 'starts'>;
+
+export const recordStart = (session: Session, id: InvocationId, start: Start): Session => ({
+  ...session,
+  starts: writableMap(session.starts ?? new Map<InvocationId, Start>(), false).set(id, start),
+});
+
+/** The starts of both, as fields to spread over the first. */
+export function startsOfEither(a: Starts, b: Starts): Starts {
+  if (a.starts === undefined) return b.starts === undefined ? {} : { starts: b.starts };
+  return { starts: b.starts ? joinEntries(a.starts, b.starts, (first) => first) : a.starts };
+}
+
+/** The failure of a segment that starts so many runs, with arguments of so many characters. */
+export function startsFailure(count: number, length: number): Failure | undefined {
+  if (count > START_LIMITS.countMax) {
+    const detail =
+      'A run may start 10,000 runs between two waits. Give each one a batch of the work.';
+    return { type: 'value-too-large', detail };
+  }
+  if (length <= START_LIMITS.lengthMax) return undefined;
+  const detail =
+    'The arguments of all that a run starts may take 16 MB as JSON. Put large values into keys, and pass ' +
+    'their names.';
+  return { type: 'value-too-large', detail };
+}
+
+export function lengthOfStart({ values }: Pick<Start, 'values'>): number {
+  let length = 0;
+  for (const value of values.values()) length += value.length;
+  return length;
+}

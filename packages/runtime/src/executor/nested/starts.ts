@@ -1,0 +1,105 @@
+/**
+ * Serves the `cloud.start` requests of one call. A start is checked at once, and then waits in the session for
+ * the commit.
+ */
+import {
+  fail,
+  type Failure,
+  type InvocationId,
+  lengthOfStart,
+  type Parameter,
+  msOfIsoTime,
+  recordStart,
+  type Result,
+  type Start,
+  START_LIMITS,
+  startsFailure,
+  succeed,
+} from '@stormglass/core';
+import { runLimitsOf } from '../../limits.ts';
+import { noteIdOf } from '../../messaging/note-id.ts';
+import type { Clock } from '../../ports/clock.ts';
+import type { CloudRequest } from '../../ports/function-host.ts';
+import { misfitOf } from '../callees.ts';
+import type { Call } from '../local-attempt.ts';
+import type { SchedulerRequests } from './scheduler-requests.ts';
+
+type Request = Extract<CloudRequest, { type: 'start' }>;
+
+export interface StartsOptions {
+  readonly requests: SchedulerRequests;
+  readonly clock: Clock;
+}
+
+const invalidTime = (detail: string): Failure => ({
+  type: 'invalid-request',
+  detail: `cloud.start: ${detail}`,
+});
+
+export class Starts {
+  readonly #options: StartsOptions;
+  readonly #call: Call;
+  /** The starts so far, by name. */
+  readonly #counts = new Map<string, number>();
+  /** The characters of their arguments. The commit checks those of all calls together. */
+  #length = 0;
+  #isAborted = false;
+
+  constructor(options: StartsOptions, call: Call) {
+    this.#options = options;
+    this.#call = call;
+  }
+
+  /** `then` does not run if the call is stopped first. */
+  start(request: Request, then: (started: Result<InvocationId>) => void): void {
+    const { requests } = this.#options;
+    const call = this.#call;
+    const { local, path } = call;
+    const { name } = request;
+    const count = this.#counts.get(name) ?? 0;
+    this.#counts.set(name, count + 1);
+    // Neither attempt nor retry is part of it, so a start that was flushed is not made twice.
+    const id = noteIdOf(`${local.invocation} ${path} ${name} ${count}`);
+    const check = (): void =>
+      requests.parametersOf(local, call, name, (parameters) => {
+        if (!this.#isAborted)
+          then(parameters.ok ? this.#record(id, request, parameters.value) : parameters);
+      });
+    if (runLimitsOf(local.space).nestedCalls === Infinity) check();
+    else requests.count(local, call, check);
+  }
+
+  abort(): void {
+    this.#isAborted = true;
+  }
+
+  #record(
+    id: InvocationId,
+    request: Request,
+    parameters: readonly Parameter[],
+  ): Result<InvocationId> {
+    const call = this.#call;
+    const { name, values, at } = request;
+    const time = at === undefined ? succeed({}) : this.#timeOf(at);
+    if (!time.ok) return time;
+    const length = this.#length + lengthOfStart(request);
+    const failure =
+      misfitOf(request, parameters) ?? startsFailure((call.session.starts?.size ?? 0) + 1, length);
+    if (failure !== undefined) return fail(failure);
+    this.#length = length;
+    call.session = recordStart(call.session, id, { name, values, ...time.value });
+    return succeed(id);
+  }
+
+  #timeOf(at: string): Result<Pick<Start, 'atMs' | 'isAhead'>> {
+    const { clock } = this.#options;
+    const atMs = msOfIsoTime(at);
+    if (atMs === undefined)
+      return fail(invalidTime('at is a time in ISO 8601, such as 2030-01-31T07:00:00Z.'));
+    if (atMs - clock.wallMs() > START_LIMITS.aheadMsMax)
+      return fail(invalidTime('at may be a year ahead, at most.'));
+    // Measured from the call's beginning, since the function has read its clock some time after that.
+    const beganMs = Math.floor(clock.wallMs() - (clock.nowUs() - this.#call.startedUs) / 1_000);
+    return succeed({ atMs, isAhead: atMs - beganMs >= START_LIMITS.aheadMsMin });
+  }
+}

@@ -1,0 +1,119 @@
+/**
+ * The gateway's requests to the outboxes of the storage nodes, for all spaces. They are apart from its other
+ * requests, because waiting for a note is no sign of slow storage.
+ */
+import { type Failure, MAIN_SPACE, qualify, type SpaceId, type StorageId } from '@stormglass/core';
+import { REQUEST_RETRY_MS } from '../limits.ts';
+import { Requests } from '../messaging/requests.ts';
+import type { Ownership } from '../ports/ownership.ts';
+import { CLIENT, storageAddress } from '../protocol/address.ts';
+import type { MessageOf, RoleMessage } from '../protocol/role-message.ts';
+import type { Note, NoteCursor, NoteName, Watch } from '../protocol/values/note.ts';
+import type { GatewayOptions } from './cluster-calls.ts';
+
+type Reply = MessageOf<'storage.notes-result' | 'storage.notes-removed' | 'storage.watch-result'>;
+type Request = MessageOf<'storage.notes' | 'storage.remove-notes' | 'storage.watch'>;
+
+export interface NotePage {
+  readonly notes: readonly Note[];
+  readonly cursor: NoteCursor;
+}
+
+const nameOf = (note: NoteName): NoteName =>
+  note.kind === 'start'
+    ? { kind: note.kind, id: note.id, space: note.space }
+    : { kind: note.kind, id: note.id, trigger: note.trigger, key: note.key };
+
+export class NoteCalls {
+  readonly #ring: Ownership;
+  readonly #requests: Requests<Reply>;
+
+  constructor({ ports, ring, incarnation }: GatewayOptions) {
+    this.#ring = ring;
+    this.#requests = new Requests(ports, incarnation);
+  }
+
+  get nodes(): readonly StorageId[] {
+    return this.#ring.nodes;
+  }
+
+  /**
+   * Resolves when the node has notes behind the cursor, or a further cursor. A note may come again until it
+   * is removed.
+   */
+  take(node: StorageId, cursor: NoteCursor | undefined): Promise<NotePage> {
+    return this.#ask(
+      node,
+      { type: 'storage.notes', ...this.#envelope(), cursor },
+      'storage.notes-result',
+    );
+  }
+
+  /** Resolves when the removal is durable, or with its refusal. */
+  async remove(node: StorageId, notes: readonly NoteName[]): Promise<Failure | undefined> {
+    const message = { type: 'storage.remove-notes', ...this.#envelope() } as const;
+    const names = notes.map(nameOf);
+    return (await this.#ask(node, { ...message, notes: names }, 'storage.notes-removed')).failure;
+  }
+
+  /**
+   * Resolves when every later change under these prefixes leaves a note, or with a node's refusal. Calls for
+   * one space must not overlap.
+   */
+  async watch(space: SpaceId, watches: readonly Watch[]): Promise<Failure | undefined> {
+    const nodes =
+      space === MAIN_SPACE ? this.nodes : [this.#ring.ownerOf('user', qualify(space, ''))];
+    const failures = await Promise.all(nodes.map((node) => this.#watchAt(node, space, watches)));
+    return failures.find((failure) => failure !== undefined);
+  }
+
+  /** Returns false for a message that is none of its replies. */
+  receive(message: RoleMessage): boolean {
+    if (message.type === 'storage.moved') this.#requests.resend(message.nodes);
+    const isReply =
+      message.type === 'storage.notes-result' ||
+      message.type === 'storage.notes-removed' ||
+      message.type === 'storage.watch-result';
+    if (isReply) this.#requests.onReply(message.request, message);
+    return isReply;
+  }
+
+  close(): void {
+    this.#requests.close();
+  }
+
+  async #watchAt(
+    node: StorageId,
+    space: SpaceId,
+    watches: readonly Watch[],
+  ): Promise<Failure | undefined> {
+    for (let revision = 0; ;) {
+      const fields = { ...this.#envelope(), space, watches: [...watches], revision };
+      const reply = await this.#ask(
+        node,
+        { type: 'storage.watch', ...fields },
+        'storage.watch-result',
+      );
+      if (reply.isSet || reply.failure !== undefined) return reply.failure;
+      ({ revision } = reply);
+    }
+  }
+
+  #envelope(): Pick<Request, 'request' | 'from'> {
+    return { request: this.#requests.nextNumber(), from: CLIENT };
+  }
+
+  #ask<Type extends Reply['type']>(
+    node: StorageId,
+    message: Request,
+    type: Type,
+  ): Promise<Extract<Reply, { type: Type }>> {
+    const isExpected = (reply: Reply): reply is Extract<Reply, { type: Type }> =>
+      reply.type === type;
+    return new Promise((resolve, reject) => {
+      const onReply = (reply: Reply): void =>
+        isExpected(reply) ? resolve(reply) : reject(new Error(`Expected ${type}`));
+      this.#requests.send(storageAddress(node), message, onReply, { retryMs: REQUEST_RETRY_MS });
+    });
+  }
+}

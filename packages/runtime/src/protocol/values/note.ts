@@ -1,0 +1,66 @@
+/**
+ * Message schemas of notes, each of which asks for one run, and of the watches that make changes leave one.
+ */
+import * as z from 'zod';
+import { allLevels } from '@stormglass/core';
+
+const ofRun = {
+  /** The id of the run that the note asks for. */
+  id: z.string(),
+  /** The run's place in a chain of runs that start each other, from 1. */
+  depth: z.number(),
+};
+
+/** A committed `cloud.start`. */
+export const startNote = z.object({
+  kind: z.literal('start'),
+  ...ofRun,
+  space: z.string(),
+  /** A function, or else a DAG. */
+  name: z.string(),
+  /** JSON text by parameter. */
+  values: z.map(z.string(), z.string()).readonly(),
+  by: z.string(),
+  /** The starter's level. */
+  consistency: z.enum(allLevels),
+  /** Milliseconds since 1970. */
+  atMs: z.number().optional(),
+});
+export type StartNote = z.infer<typeof startNote>;
+
+/** The latest change of a watched key, for one trigger. */
+const changeNote = z.object({
+  kind: z.literal('change'),
+  ...ofRun,
+  /** The trigger's id. */
+  trigger: z.string(),
+  /** Qualified. */
+  key: z.string(),
+  /** Absent after an expiry, or a write through the API. */
+  by: z.string().optional(),
+});
+export type ChangeNote = z.infer<typeof changeNote>;
+
+export const note = z.discriminatedUnion('kind', [startNote, changeNote]);
+export type Note = z.infer<typeof note>;
+
+/** Names a note for its removal. */
+export const noteName = z.discriminatedUnion('kind', [
+  startNote.pick({ kind: true, id: true, space: true }),
+  changeNote.pick({ kind: true, id: true, trigger: true, key: true }),
+]);
+export type NoteName = z.infer<typeof noteName>;
+
+/** How far a reader has come in a node's outbox. Only that node interprets it. */
+export const noteCursor = z.object({
+  term: z.number(),
+  /** Counts the notes that the node has made ready in this term. */
+  position: z.number(),
+  /** Set while the reader goes through the store: the last store key that it has had. */
+  after: z.string().optional(),
+});
+export type NoteCursor = z.infer<typeof noteCursor>;
+
+/** A key trigger as storage knows it. The prefix is local to its space. */
+export const watch = z.object({ trigger: z.string(), prefix: z.string() });
+export type Watch = z.infer<typeof watch>;

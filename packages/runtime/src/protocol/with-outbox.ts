@@ -1,0 +1,66 @@
+/**
+ * Messages between a gateway and the outbox of a storage node (docs/protocol.md#notes).
+ */
+import * as z from 'zod';
+import { failure } from './values/failure.ts';
+import { note, noteCursor, noteName, watch } from './values/note.ts';
+
+const envelope = { request: z.number(), from: z.string() };
+
+/**
+ * Asks for the notes behind the cursor; without one, for all. Answered with `storage.notes-result` once
+ * there are any, or the cursor has moved.
+ */
+const notes = z.object({
+  type: z.literal('storage.notes'),
+  ...envelope,
+  cursor: noteCursor.optional(),
+});
+
+const notesResult = z.object({
+  type: z.literal('storage.notes-result'),
+  ...envelope,
+  notes: z.array(note),
+  cursor: noteCursor,
+});
+
+/** Removes notes, except those that a newer one has replaced. Answered with `storage.notes-removed`. */
+const removeNotes = z.object({
+  type: z.literal('storage.remove-notes'),
+  ...envelope,
+  notes: z.array(noteName),
+});
+
+const notesRemoved = z.object({
+  type: z.literal('storage.notes-removed'),
+  ...envelope,
+  failure: failure.optional(),
+});
+
+/** Replaces the watches of a space. Answered with `storage.watch-result`. */
+const setWatches = z.object({
+  type: z.literal('storage.watch'),
+  ...envelope,
+  space: z.string(),
+  watches: z.array(watch),
+  /** The revision that the recipient must have, so that a late copy changes nothing. */
+  revision: z.number(),
+});
+
+const watchResult = z.object({
+  type: z.literal('storage.watch-result'),
+  ...envelope,
+  revision: z.number(),
+  /** The watches are durable, and none of their keys has replicas. False if the revision was another. */
+  isSet: z.boolean(),
+  failure: failure.optional(),
+});
+
+export const withOutbox = [
+  notes,
+  notesResult,
+  removeNotes,
+  notesRemoved,
+  setWatches,
+  watchResult,
+] as const;

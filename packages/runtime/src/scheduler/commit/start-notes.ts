@@ -1,0 +1,35 @@
+/**
+ * Turns the starts of a session into the notes that its commit carries.
+ */
+import {
+  type Failure,
+  lengthOfStart,
+  MAIN_SPACE,
+  type Session,
+  startsFailure,
+} from '@stormglass/core';
+import type { StartNote } from '../../protocol/values/note.ts';
+import type { Invocation } from '../state/invocation.ts';
+
+/** Branches and items may each keep the limits, and exceed them together. */
+export function refusalOfStarts({ starts }: Session): Failure | undefined {
+  if (starts === undefined) return undefined;
+  const length = starts.values().reduce((sum, start) => sum + lengthOfStart(start), 0);
+  return startsFailure(starts.size, length);
+}
+
+/** Leaves out the starts that a flush has made durable. `undefined` if none is left. */
+export function startNotesOf(invocation: Invocation, { starts }: Session): StartNote[] | undefined {
+  if (starts === undefined) return undefined;
+  const { id: by, level: consistency, attempt, request } = invocation;
+  const { space = MAIN_SPACE, depth: own = 0 } = request;
+  const notes = starts
+    .entries()
+    .filter(([id]) => !attempt.commits.isStarted(id))
+    .map(([id, { name, values, atMs, isAhead }]): StartNote => {
+      const depth = isAhead === true ? 1 : own + 1;
+      return { kind: 'start', id, depth, space, name, values, by, consistency, atMs };
+    })
+    .toArray();
+  return notes.length === 0 ? undefined : notes;
+}

@@ -1,0 +1,155 @@
+/**
+ * Hands a node's notes to their reader. The reader first goes through the store, and then follows the notes
+ * that have become ready since, which are in memory. If those outgrow their room, or the term changes, it goes
+ * through the store again. So it gets every note at least once, and a backlog costs no memory.
+ */
+import { totalLength } from '@stormglass/core';
+import type { Codec } from '../../ports/codec.ts';
+import { ignoreRefusal, type Store } from '../../ports/store.ts';
+import type { Address, Transport } from '../../ports/transport.ts';
+import type { MessageOf } from '../../protocol/role-message.ts';
+import type { Note, NoteCursor } from '../../protocol/values/note.ts';
+import type { OpenWork } from '../admission/open-work.ts';
+import type { OutboxRecord } from '../records/outbox-record.ts';
+import { NOTE_PREFIX } from '../records/store-key.ts';
+
+export const NOTE_PAGE = { limit: 200, bytesMax: 1024 * 1024 };
+const RECENT_MAX = 2_000;
+const RECENT_BYTES_MAX = 2 * 1024 * 1024;
+
+export interface NoteFeedOptions {
+  readonly address: Address;
+  readonly term: number;
+  readonly transport: Transport;
+  readonly store: Store;
+  readonly codec: Codec<OutboxRecord>;
+  readonly work: OpenWork;
+  readonly failed: (cause: unknown) => void;
+}
+
+export interface EncodedNote {
+  readonly note: Note;
+  /** The store key. */
+  readonly key: string;
+  readonly bytes: Uint8Array;
+}
+
+interface Recent {
+  readonly note: Note;
+  readonly bytes: number;
+  readonly position: number;
+  isSent: boolean;
+}
+
+type Ask = MessageOf<'storage.notes'>;
+
+export class NoteFeed {
+  readonly #options: NoteFeedOptions;
+  /** By store key, in the order of their positions. */
+  readonly #recent = new Map<string, Recent>();
+  /** The requests that wait for a note, by sender. */
+  readonly #asks = new Map<Address, Ask>();
+  #recentBytes = 0;
+  #position = 0;
+  /** The notes up to this position are only in the store. */
+  #droppedUpTo = 0;
+  #isClosed = false;
+
+  constructor(options: NoteFeedOptions) {
+    this.#options = options;
+  }
+
+  close(): void {
+    this.#isClosed = true;
+  }
+
+  /** Call when the notes are durable, and so are the writes that their runs must see. */
+  add(notes: readonly EncodedNote[]): void {
+    for (const { key, note, bytes } of notes) {
+      const replaced = this.#drop(key);
+      // One run stands for both changes, so the end of a loop must not swallow a change from outside.
+      const depth =
+        replaced?.isSent === false ? Math.min(replaced.note.depth, note.depth) : note.depth;
+      this.#position += 1;
+      const position = this.#position;
+      this.#recent.set(key, {
+        note: { ...note, depth },
+        bytes: bytes.length,
+        position,
+        isSent: false,
+      });
+      this.#recentBytes += bytes.length;
+    }
+    if (this.#recent.size > RECENT_MAX || this.#recentBytes > RECENT_BYTES_MAX)
+      this.#dropUpTo(this.#position);
+    for (const ask of [...this.#asks.values()]) this.onAsk(ask);
+  }
+
+  onRemoved(key: string, id: string): void {
+    if (this.#recent.get(key)?.note.id === id) this.#drop(key);
+  }
+
+  onAsk(ask: Ask): void {
+    const { term } = this.#options;
+    const { cursor, from } = ask;
+    if ((this.#asks.get(from)?.request ?? 0) <= ask.request) this.#asks.delete(from);
+    if (cursor?.term === term && cursor.after !== undefined) this.#scan(ask, cursor);
+    else if (cursor?.term !== term || cursor.position < this.#droppedUpTo)
+      this.#scan(ask, { term, position: this.#position });
+    else {
+      this.#dropUpTo(cursor.position);
+      const page = this.#recent.values().take(NOTE_PAGE.limit).toArray();
+      const position = page.at(-1)?.position;
+      for (const recent of page) recent.isSent = true;
+      if (position !== undefined)
+        this.#reply(
+          ask,
+          page.map(({ note }) => note),
+          { term, position },
+        );
+      else if (!this.#asks.has(from)) this.#asks.set(from, ask);
+    }
+  }
+
+  #scan(ask: Ask, cursor: NoteCursor): void {
+    const { store, codec, work, failed } = this.#options;
+    const range = { prefix: NOTE_PREFIX, after: cursor.after, ...NOTE_PAGE };
+    store
+      .scan({ ...range, onDamaged: () => undefined })
+      .then((page) => {
+        const notes = page.map(({ bytes }) => codec.decode(bytes)).filter(isNote);
+        const reply = (): void => this.#reply(ask, notes, { ...cursor, after: page.at(-1)?.key });
+        // The store may show a batch before it is durable, and a start before its commit is merged.
+        if (page.length === 0) reply();
+        else work.whenEnded(reply);
+      }, ignoreRefusal)
+      .catch(failed);
+  }
+
+  #reply({ from, request }: Ask, notes: Note[], cursor: NoteCursor): void {
+    const { transport, address } = this.#options;
+    if (!this.#isClosed)
+      transport.send(from, { type: 'storage.notes-result', request, from: address, notes, cursor });
+  }
+
+  #dropUpTo(position: number): void {
+    for (const [key, recent] of this.#recent) {
+      if (recent.position > position) break;
+      this.#drop(key);
+    }
+    this.#droppedUpTo = position;
+  }
+
+  #drop(key: string): Recent | undefined {
+    const recent = this.#recent.get(key);
+    this.#recent.delete(key);
+    this.#recentBytes -= recent?.bytes ?? 0;
+    return recent;
+  }
+}
+
+const isNote = (record: OutboxRecord): record is Exclude<OutboxRecord, { kind: 'watches' }> =>
+  record.kind !== 'watches';
+
+export const bytesOfNotes = (notes: readonly EncodedNote[]): number =>
+  totalLength(notes.map(({ bytes }) => bytes));

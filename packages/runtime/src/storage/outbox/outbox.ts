@@ -1,0 +1,161 @@
+/**
+ * The notes of a storage node (docs/protocol.md#notes). A note asks for one run. It is saved in the batch of
+ * the commit or change that it tells of, and stays until the controller has it removed.
+ */
+import {
+  type Capsule,
+  clocksEqual,
+  type Failure,
+  hasValue,
+  isWriteId,
+  type Key,
+  type SpaceId,
+  versionOf,
+} from '@stormglass/core';
+import { noteIdOf } from '../../messaging/note-id.ts';
+import type { Ports } from '../../ports/ports.ts';
+import { failureOfRefusal, ignoreRefusal } from '../../ports/store.ts';
+import type { Note, NoteName } from '../../protocol/values/note.ts';
+import type { MergeRequest } from '../admission/storage-requests.ts';
+import { changeNoteKeyOf, notePrefixOf, startNoteKeyOf } from '../records/store-key.ts';
+import type { GroupCommit, Saved } from '../values/group-commit.ts';
+import { type EncodedNote, NOTE_PAGE, NoteFeed, type NoteFeedOptions } from './note-feed.ts';
+import { Watches } from './watches.ts';
+
+interface OutboxOptions extends NoteFeedOptions {
+  readonly ports: Pick<Ports, 'clock'>;
+  readonly groupCommit: GroupCommit;
+}
+
+interface Change {
+  readonly key: Key;
+  readonly before: Capsule | undefined;
+  readonly after: Capsule;
+}
+
+/** A removal that is reading which note the store has. */
+interface Check {
+  readonly key: string;
+  isReplaced: boolean;
+}
+
+const storeKeyOfNote = (name: NoteName): string =>
+  name.kind === 'start'
+    ? startNoteKeyOf(name.space, name.id)
+    : changeNoteKeyOf(name.trigger, name.key);
+
+/** A commit that repeats a flushed write adds only dependencies, and a delete may find nothing to delete. */
+const isChange = ({ before, after }: Change): boolean =>
+  hasValue(before) && hasValue(after)
+    ? !clocksEqual(versionOf(before), versionOf(after))
+    : hasValue(before) !== hasValue(after);
+
+export class Outbox {
+  readonly watches: Watches;
+  readonly feed: NoteFeed;
+  readonly #options: OutboxOptions;
+  /** By store key, how many notes of changes are on their way to the disk. */
+  readonly #unsaved = new Map<string, number>();
+  readonly #checks = new Map<string, Set<Check>>();
+  #changes = 0;
+
+  constructor(options: OutboxOptions) {
+    this.#options = options;
+    this.watches = new Watches(options);
+    this.feed = new NoteFeed(options);
+  }
+
+  encode(note: Note): EncodedNote {
+    return { note, key: storeKeyOfNote(note), bytes: this.#options.codec.encode(note) };
+  }
+
+  /** The notes that a write leaves; `undefined` if it leaves none. */
+  notesOf(change: Change, { invocation, depth = 0 }: MergeRequest): EncodedNote[] | undefined {
+    const { key } = change;
+    const triggers = this.watches.triggersOf(key);
+    if (triggers.length === 0 || !isChange(change)) return undefined;
+    const { address, term, ports } = this.#options;
+    const by = invocation === undefined || isWriteId(invocation) ? undefined : invocation;
+    return triggers.map((trigger) => {
+      this.#changes += 1;
+      // Terms begin anew after an import, while the idempotency records of earlier notes stay.
+      const id = noteIdOf(`${address} ${term} ${this.#changes} ${ports.clock.wallMs()} ${trigger}`);
+      return this.encode({ kind: 'change', id, depth: depth + 1, trigger, key, by });
+    });
+  }
+
+  /** Call as notes of changes join a batch. Returns the function to call when that has ended. */
+  whileSaving(notes: readonly EncodedNote[]): Saved {
+    for (const { key } of notes) {
+      this.#unsaved.set(key, (this.#unsaved.get(key) ?? 0) + 1);
+      for (const check of this.#checks.get(key) ?? []) check.isReplaced = true;
+    }
+    return (failure) => {
+      for (const { key } of notes) {
+        const left = (this.#unsaved.get(key) ?? 0) - 1;
+        if (left > 0) this.#unsaved.set(key, left);
+        else this.#unsaved.delete(key);
+      }
+      if (failure === undefined) this.feed.add(notes);
+    };
+  }
+
+  /** Removes the notes, except those of changes that a newer note has replaced. */
+  remove(names: readonly NoteName[], done: Saved): void {
+    const checks = names.map((name) => this.#beginCheck(storeKeyOfNote(name)));
+    Promise.all(names.map((name) => this.#isStored(name)))
+      .then((stored) => {
+        for (const check of checks) this.#endCheck(check);
+        for (const name of names) this.feed.onRemoved(storeKeyOfNote(name), name.id);
+        const removed = checks.filter(({ isReplaced }, at) => stored[at] === true && !isReplaced);
+        this.#options.groupCommit.remove(
+          removed.map(({ key }) => key),
+          done,
+        );
+      })
+      .catch(this.#options.failed);
+  }
+
+  /** Removes the watches and notes of a space other than `main`. */
+  clear(space: SpaceId, done: Saved): void {
+    this.watches.clear(space, (failure) => {
+      if (failure !== undefined) done(failure);
+      else this.#clearNotes(space).catch(failureOfRefusal).then(done, this.#options.failed);
+    });
+  }
+
+  async #clearNotes(space: SpaceId): Promise<Failure | undefined> {
+    const { store, groupCommit } = this.#options;
+    for (;;) {
+      const keys: string[] = [];
+      const onDamaged = (key: string): void => void keys.push(key);
+      const page = await store.scan({ prefix: notePrefixOf(space), ...NOTE_PAGE, onDamaged });
+      keys.push(...page.map(({ key }) => key));
+      if (keys.length === 0) return undefined;
+      const failure = await new Promise<Failure | undefined>((resolve) => {
+        groupCommit.remove(keys, resolve);
+      });
+      if (failure !== undefined) return failure;
+    }
+  }
+
+  async #isStored(name: NoteName): Promise<boolean> {
+    if (name.kind === 'start') return true;
+    const { store, codec } = this.#options;
+    const bytes = await store.load(storeKeyOfNote(name)).catch(ignoreRefusal);
+    const stored = bytes && codec.decode(bytes);
+    return stored?.kind === 'change' && stored.id === name.id;
+  }
+
+  #beginCheck(key: string): Check {
+    const check = { key, isReplaced: this.#unsaved.has(key) };
+    this.#checks.set(key, (this.#checks.get(key) ?? new Set<Check>()).add(check));
+    return check;
+  }
+
+  #endCheck(check: Check): void {
+    const checks = this.#checks.get(check.key);
+    checks?.delete(check);
+    if (checks?.size === 0) this.#checks.delete(check.key);
+  }
+}

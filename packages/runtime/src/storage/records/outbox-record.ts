@@ -1,0 +1,33 @@
+/**
+ * The records of a node's outbox: its notes, and the watches of each space.
+ */
+import * as z from 'zod';
+import { storedLevel } from './fields.ts';
+
+export const outboxRecord = z.discriminatedUnion('kind', [
+  z.object({
+    kind: z.literal('start'),
+    id: z.string(),
+    depth: z.number(),
+    space: z.string(),
+    name: z.string(),
+    values: z.map(z.string(), z.string()).readonly(),
+    by: z.string(),
+    consistency: storedLevel,
+    atMs: z.number().optional(),
+  }),
+  z.object({
+    kind: z.literal('change'),
+    id: z.string(),
+    depth: z.number(),
+    trigger: z.string(),
+    key: z.string(),
+    by: z.string().optional(),
+  }),
+  z.object({
+    kind: z.literal('watches'),
+    revision: z.number(),
+    watches: z.array(z.object({ trigger: z.string(), prefix: z.string() })),
+  }),
+]);
+export type OutboxRecord = z.infer<typeof outboxRecord>;
