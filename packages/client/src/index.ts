@@ -87,6 +87,8 @@ export {
   getTrace,
   type InvocationQuery,
   invokeDag,
+  invokeDagUntilWait,
+  resumeInvocation,
   invokeFunction,
   listInvocations,
   listLatestInvocations,

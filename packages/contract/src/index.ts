@@ -224,6 +224,8 @@ export {
   type HeldBefore,
   type HistoryStatus,
   invocationAccepted,
+  type Rerun,
+  resumeBody,
   invocationList,
   type InvocationPage,
   invocationPatch,
@@ -385,3 +387,4 @@ export {
 export { expiryFactsOf } from './values/expiry.ts';
 export { type RecordedResponse, recordedResponse } from './http/recorded-response.ts';
 export type { Project } from './http/project.ts';
+export { type OpenWait, openWait } from './values/open-wait.ts';

@@ -211,7 +211,11 @@ export { collectionText, isLargeCollection } from './turns/collection-texts.ts';
 export { runsOf } from './turns/pieces.ts';
 export { Lane, TurnQueue } from './turns/turn-queue.ts';
 export { storedDag, storedFunction } from './storage/records/definitions.ts';
-export { storedAnswer, storedIdentity } from './storage/records/idempotency-record.ts';
+export {
+  storedAnswer,
+  storedIdentity,
+  storedOutcomes,
+} from './storage/records/idempotency-record.ts';
 export { STORAGE_VERSION } from './storage/records/storage-version.ts';
 export { lastStartOf, type ReadableStore, respreadRecords } from './storage/terms/respread.ts';
 export type {
@@ -230,3 +234,20 @@ export type {
 } from './protocol/values/outbound.ts';
 export type { ReplicaFor } from './scheduler/commit/replica-routes.ts';
 export type { BroughtDefinitions } from './protocol/values/dag.ts';
+export {
+  type Given,
+  type GivenOutcomes,
+  keptGiven,
+  lengthOfGiven,
+  parseKeptGiven,
+} from './protocol/values/given.ts';
+export {
+  alreadyResumed,
+  atCheckpoint,
+  dueMsOf,
+  nextSegment,
+  type Progress,
+  type Resume,
+  waitsIn,
+  withResume,
+} from './segments/next-segment.ts';

@@ -39,16 +39,46 @@ export interface InvokeOptions extends IdempotentOptions {
 const invokePath = (collection: 'dags' | 'functions', name: string, options?: InvokeOptions) =>
   `/api/v1/${collection}/${segmentOf(name)}/invocations${options?.dryRun === true ? '?dryRun=true' : ''}`;
 
-/** Runs a DAG, and resolves when its writes are committed. */
-export const invokeDag = (
+/** Runs a DAG, and resolves at its end, also if it is suspended on the way. */
+export async function invokeDag(
   client: Client,
   name: string,
   body: DagInvocationBody = {},
   options?: InvokeOptions,
-): Promise<ApiResult<InvocationResult>> =>
+): Promise<ApiResult<InvocationResult>> {
+  const first = await invokeDagUntilWait(client, name, body, options);
+  if (!first.ok) return first;
+  if ('session' in first.value) return { ok: true, value: first.value };
+  for (;;) {
+    const { signal } = options ?? {};
+    const found = await getInvocation(
+      client,
+      first.value.invocation,
+      { wait: POLL_MS },
+      { signal },
+    );
+    if (!found.ok) return found;
+    const { invocation, status, error, result, results, consistency, attempts } = found.value;
+    const { durationMs = 0, session = '' } = found.value;
+    if (error !== undefined) return { ok: false, problem: error };
+    if (status !== 'succeeded') continue;
+    const value = { invocation, result, results, consistency, durationMs, attempts, session };
+    return { ok: true, value };
+  }
+}
+
+const POLL_MS = 30_000;
+
+/** Runs a DAG, and resolves at its end or its first checkpoint. A suspended run's answer has only its id. */
+export const invokeDagUntilWait = (
+  client: Client,
+  name: string,
+  body: DagInvocationBody = {},
+  options?: InvokeOptions,
+): Promise<ApiResult<InvocationResult | { readonly invocation: string }>> =>
   client.request('POST', invokePath('dags', name, options), {
     ...options,
-    schema: invocationResult,
+    schema: invocationResult.or(invocationAccepted.strict()),
     body,
     isLong: true,
     deduplicated: true,
@@ -188,6 +218,20 @@ export const getRecordedResponse = (
   client.request('GET', `${path(id)}/responses/${request}`, {
     ...options,
     schema: recordedResponse,
+  });
+
+/** Ends a wait with this value. Resolves when that is durable. A wait that has not begun keeps it. */
+export const resumeInvocation = (
+  client: Client,
+  id: string,
+  node: string,
+  value?: unknown,
+  options?: RequestOptions,
+): Promise<ApiResult<{ readonly invocation: string }>> =>
+  client.request('POST', `${path(id)}/resume`, {
+    ...options,
+    schema: invocationAccepted,
+    body: { node, value },
   });
 
 export const cancelInvocation = (

@@ -4,7 +4,7 @@
 import * as z from 'zod';
 import { readRules } from '@stormglass/core';
 import { versionVector, versionVectors } from '../values/version-vector.ts';
-import { ofNode } from './envelope.ts';
+import { ofNode, segment } from './envelope.ts';
 import { lattice } from './merge-facts.ts';
 import { readCandidate } from './read-candidate.ts';
 import { siblingPreview } from './value-preview.ts';
@@ -94,6 +94,7 @@ export const cachePinned = z.object({
   key: z.string(),
   version: versionVector,
   invocation: z.string(),
+  segment,
   attempt: z.number(),
 });
 
@@ -103,5 +104,6 @@ export const cacheReleased = z.object({
   key: z.string(),
   version: versionVector,
   invocation: z.string(),
+  segment,
   attempt: z.number(),
 });

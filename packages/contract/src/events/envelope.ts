@@ -3,9 +3,14 @@
  */
 import * as z from 'zod';
 
+/** Counts the segments of a run that waits. Absent in the first, so it begins with 2. */
+export const segment = z.number().optional();
+
 /** Fields of an event that belongs to one attempt of an invocation. */
 export const ofInvocation = {
   invocation: z.string(),
+  segment,
+  /** Counts from 1 in each segment. */
   attempt: z.number(),
 };
 

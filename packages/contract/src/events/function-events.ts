@@ -19,6 +19,8 @@ export const functionStarted = z.object({
   dag: z.string().optional(),
   /** The length of the list that the node goes through. */
   items: z.number().optional(),
+  /** Nothing runs: the outcome is a mock, that of an earlier run, or the value that a wait was resumed with. */
+  given: z.literal(true).optional(),
 });
 
 export const functionFinished = z.object({

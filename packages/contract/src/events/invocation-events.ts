@@ -1,10 +1,11 @@
 /**
  * An attempt of an invocation was placed; its commit was refused; an invocation ended. Emitted by the
- * scheduler.
+ * scheduler. The controller tells that a run is suspended or resumed.
  */
 import * as z from 'zod';
 import { allLevels } from '@stormglass/core';
-import { ofInvocation } from './envelope.ts';
+import { ofInvocation, segment } from './envelope.ts';
+import { openWait } from '../values/open-wait.ts';
 import { versionVector } from '../values/version-vector.ts';
 
 export const invocationStarted = z.object({
@@ -40,9 +41,28 @@ export const commitRefused = z.object({
   because: z.enum(['changed', 'prepared', 'locked']),
 });
 
+/** The segment has committed its checkpoint. */
+export const invocationSuspended = z.object({
+  kind: z.literal('invocation.suspended'),
+  invocation: z.string(),
+  segment,
+  /** The first hundred of all that are open. */
+  waits: z.array(openWait),
+});
+
+/** A wait has ended. `segment` is the one that gets its result. */
+export const invocationResumed = z.object({
+  kind: z.literal('invocation.resumed'),
+  invocation: z.string(),
+  segment,
+  node: z.string(),
+  by: z.enum(['request', 'link', 'timeout']),
+});
+
 export const invocationFinished = z.object({
   kind: z.literal('invocation.finished'),
   invocation: z.string(),
+  segment,
   status: z.enum(['succeeded', 'failed', 'cancelled']),
   durationUs: z.number(),
   attempts: z.number(),
@@ -50,4 +70,9 @@ export const invocationFinished = z.object({
   heardFrom: z.array(z.string()).optional(),
   /** The slug and sentence of the problem, when the invocation failed. */
   error: z.object({ type: z.string(), detail: z.string(), node: z.string().optional() }).optional(),
+  /**
+   * For a rerun of a failed run: the outcomes that its last segment began with, as JSON text of no public
+   * format. Empty if they take more than 256 KB, and absent if there were none.
+   */
+  given: z.string().optional(),
 });

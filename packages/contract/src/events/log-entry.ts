@@ -3,7 +3,13 @@
  * use, because most events are never looked at.
  */
 import type * as z from 'zod';
-import type { InvocationId, SpaceId, StorageId, WorkerId } from '@stormglass/core';
+import {
+  type InvocationId,
+  segmentOfId,
+  type SpaceId,
+  type StorageId,
+  type WorkerId,
+} from '@stormglass/core';
 import { cacheRead } from './cache-events.ts';
 import { becauseOf } from './read-sentences.ts';
 import { type EventKind, runtimeEvent, type RuntimeEvent } from './runtime-event.ts';
@@ -165,7 +171,24 @@ class RemoteEvent implements LogEntry {
  * contradicts its metadata, the entry reads as an error log line.
  */
 export const encodedEntry = (encoded: EncodedEntry, worker: WorkerId): LogEntry =>
-  new RemoteEvent(encoded, worker);
+  new RemoteEvent(entryOfRun(encoded), worker);
+
+/** Roles know a later segment by an id of its own. Its events name the run, and the segment's number. */
+function entryOfRun(encoded: EncodedEntry): EncodedEntry {
+  const { invocation } = encoded;
+  if (invocation?.includes('~') !== true) return encoded;
+  const { run, segment } = segmentOfId(invocation);
+  const fields = `"invocation":"${run}","segment":${segment}`;
+  const text = encoded.text.replace(`"invocation":"${invocation}"`, () => fields);
+  return { ...encoded, invocation: run, text };
+}
+
+function eventOfRun(event: EmittedEvent): EmittedEvent {
+  if (!('invocation' in event) || event.invocation?.includes('~') !== true) return event;
+  const { run, segment } = segmentOfId(event.invocation);
+  const fields = { invocation: run, segment };
+  return { ...event, ...fields };
+}
 
 type EntryText = Omit<EncodedEntry, 'at'>;
 
@@ -207,7 +230,8 @@ const isEmittedEvent = (json: unknown, kind: EventKind): json is EmittedEvent =>
   (kind === 'cache.read' ? emittedRead : runtimeEvent).safeParse(json).data?.kind === kind;
 
 /** The event as the stream and traces show it. */
-export function publicEventOf(event: EmittedEvent): RuntimeEvent {
+export function publicEventOf(emitted: EmittedEvent): RuntimeEvent {
+  const event = eventOfRun(emitted);
   if (event.kind !== 'cache.read') return event;
   const { held = [{ source: 'local', verdict: 'served' }] } = event;
   const read = { ...event, held };

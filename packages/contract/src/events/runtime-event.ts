@@ -19,7 +19,13 @@ import {
   functionStarted,
   functionTriggered,
 } from './function-events.ts';
-import { commitRefused, invocationFinished, invocationStarted } from './invocation-events.ts';
+import {
+  commitRefused,
+  invocationFinished,
+  invocationResumed,
+  invocationStarted,
+  invocationSuspended,
+} from './invocation-events.ts';
 import {
   clusterChanged,
   eventsOmitted,
@@ -34,6 +40,8 @@ import { storageGossip, storageMerged, storageReplicated } from './storage-event
 const runtimeEvents = [
   invocationStarted,
   commitRefused,
+  invocationSuspended,
+  invocationResumed,
   invocationFinished,
   functionStarted,
   functionFinished,

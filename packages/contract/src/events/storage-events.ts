@@ -2,6 +2,7 @@
  * A storage node joined a value into a key, gossiped, or changed a key's replicas. Emitted by storage nodes.
  */
 import * as z from 'zod';
+import { segment } from './envelope.ts';
 import { expiresAt } from '../values/expiry.ts';
 import { versionVector, versionVectors } from '../values/version-vector.ts';
 import { lattice } from './merge-facts.ts';
@@ -16,6 +17,7 @@ export const storageMerged = z.object({
   after: versionVector,
   relation: z.enum(['new', 'dominates', 'dominated', 'equal', 'concurrent']),
   invocation: z.string().optional(),
+  segment,
   /** The tag of an incoming register, unless it is that of the state after the merge. */
   incomingEtag: z.string().optional(),
   /** The state after the merge, as in `cache.read`. */

@@ -21,7 +21,12 @@ const nodeOptions = {
   concurrency: z.number().optional(),
   continueOnError: z.boolean().optional(),
   repeat: z
-    .object({ while: z.string(), max: z.number().optional(), into: z.string().optional() })
+    .object({
+      while: z.string(),
+      max: z.number().optional(),
+      into: z.string().optional(),
+      waitMs: z.number().optional(),
+    })
     .optional(),
 };
 const edgeOptions = { when: z.string().optional(), value: z.string().optional() };
@@ -30,6 +35,11 @@ const edgeOptions = { when: z.string().optional(), value: z.string().optional() 
 export const dagNode: z.ZodType<DagNode, DagNode> = z.union([
   z.object({ id: z.string(), function: z.string(), ...nodeOptions }),
   z.object({ id: z.string(), dag: z.string(), ...nodeOptions }),
+  z.object({
+    id: z.string(),
+    wait: z.object({ timeoutMs: z.number().optional(), prompt: z.string().optional() }),
+    ...nodeOptions,
+  }),
 ]);
 
 export const dagEdge: z.ZodType<DagEdge, DagEdge> = z.union([
@@ -48,14 +58,7 @@ const wholeNumber = (min: number, max: number) => z.number().int().min(min).max(
 
 export const runTimeoutMs = wholeNumber(1, 600_000);
 
-/** A strict object that explains why it refuses a field of waits. */
-const withoutWaits = <Shape extends z.ZodRawShape>(shape: Shape, field: string, remedy: string) =>
-  z.strictObject(shape, {
-    error: (issue) =>
-      issue.code === 'unrecognized_keys' && issue.keys.includes(field)
-        ? `a run cannot wait yet, so "${field}" is not supported; ${remedy}`
-        : undefined,
-  });
+const waitMs = wholeNumber(0, FLOW_LIMITS.waitMsMax);
 
 function isPlainOrKey(value: unknown): boolean {
   if (typeof value !== 'object' || value === null || !('$ref' in value)) return true;
@@ -88,11 +91,21 @@ const defaults = z
 const needsEach = (field: string) => ({ path: [field], error: 'expected only beside "each"' });
 
 /** A single object with checks, because a union could not say which field is wrong. */
-const dagNodeBody = withoutWaits(
-  {
+const dagNodeBody = z
+  .strictObject({
     id: z.string().regex(NAME_PATTERN),
     function: z.string().optional(),
     dag: z.string().optional(),
+    wait: z
+      .strictObject({
+        timeoutMs: waitMs.optional(),
+        prompt: z
+          .string()
+          .max(FLOW_LIMITS.promptLengthMax)
+          .refine(travelsUnchanged, 'expected well-formed text')
+          .optional(),
+      })
+      .optional(),
     arguments: defaults.optional(),
     timeoutMs: runTimeoutMs.optional(),
     retry: z
@@ -105,22 +118,25 @@ const dagNodeBody = withoutWaits(
     each: z.string().optional(),
     concurrency: wholeNumber(1, FLOW_LIMITS.concurrencyMax).optional(),
     continueOnError: z.boolean().optional(),
-    repeat: withoutWaits(
-      {
+    repeat: z
+      .strictObject({
         while: z.string(),
         max: wholeNumber(1, FLOW_LIMITS.roundsMax).optional(),
         into: z.string().optional(),
-      },
-      'waitMs',
-      'rounds follow each other at once',
-    ).optional(),
-  },
-  'wait',
-  'end the DAG there, and start another for the rest',
-)
-  .refine((node) => (node.function === undefined) !== (node.dag === undefined), {
-    path: ['function'],
-    error: 'expected either "function" or "dag"',
+        waitMs: waitMs.optional(),
+      })
+      .optional(),
+  })
+  .refine(
+    (node) => [node.function, node.dag, node.wait].filter((one) => one !== undefined).length === 1,
+    {
+      path: ['function'],
+      error: 'expected exactly one of "function", "dag" and "wait"',
+    },
+  )
+  .refine((node) => node.wait === undefined || node.timeoutMs === undefined, {
+    path: ['timeoutMs'],
+    error: 'expected inside "wait"',
   })
   .refine((node) => node.each === undefined || node.repeat === undefined, {
     path: ['repeat'],

@@ -4,6 +4,7 @@
 import * as z from 'zod';
 import { allLevels, isKey, KEY_LENGTH_MAX } from '@stormglass/core';
 import { eventRecord } from '../events/runtime-event.ts';
+import { openWait } from '../values/open-wait.ts';
 import { versionVector } from '../values/version-vector.ts';
 import { bundledFunctions } from './bundles.ts';
 import { type DagBody, dagBody, dagDetail } from './dags.ts';
@@ -28,11 +29,31 @@ const functionDraft = z.strictObject({ functions: bundledFunctions.optional() })
 const dagDraft = functionDraft.extend({ dag: dagBody.optional() });
 export type Draft = z.input<typeof functionDraft> & { dag?: DagBody | undefined };
 
+const nodeIds = z.array(z.string()).min(1).max(2_000);
+
+/** Takes arguments and outcomes from an earlier run. With neither list, it repeats the segment that failed. */
+const rerun = z
+  .strictObject({
+    invocation: z.string(),
+    /** Only these nodes run, and they are the sinks. */
+    only: nodeIds.optional(),
+    /** These nodes and all behind them run. */
+    from: nodeIds.optional(),
+  })
+  .refine(({ only, from }) => only === undefined || from === undefined, {
+    path: ['from'],
+    error: 'expected either "only" or "from"',
+  });
+export type Rerun = z.infer<typeof rerun>;
+
 /** Node → parameter → value. A value `{"$ref": key}` is read from the store. */
 export const dagInvocationBody = z.strictObject({
   arguments: z.record(z.string(), z.record(z.string(), z.unknown())).default({}),
   ...options,
   draft: dagDraft.optional(),
+  /** Path → result. These calls are not made. */
+  mockResults: z.record(z.string(), z.unknown()).optional(),
+  rerun: rerun.optional(),
 });
 export type DagInvocationBody = Omit<z.input<typeof dagInvocationBody>, 'draft'> & {
   draft?: Draft | undefined;
@@ -59,8 +80,11 @@ export const invocationResult = z.object({
 });
 export type InvocationResult = z.infer<typeof invocationResult>;
 
-/** The 202 of `Prefer: respond-async`. */
+/** The 202 of `Prefer: respond-async`, of a run's first checkpoint, and of a resume. */
 export const invocationAccepted = z.object({ invocation: z.string() });
+
+/** `node` is the path of a wait, and `value` becomes its result; by default `null`. */
+export const resumeBody = z.strictObject({ node: z.string(), value: z.unknown().optional() });
 
 /** The marks of a run, derived from its events. Each list has the first five keys. */
 const runMarks = z.object({
@@ -95,7 +119,9 @@ export const invocationStatus = z.object({
   draft: z.record(z.string(), z.unknown()).optional(),
   /** The run had `?dryRun=true`, so none of its writes were committed. */
   isDryRun: z.boolean().optional(),
-  status: z.enum(['running', 'succeeded', 'failed', 'cancelled']),
+  status: z.enum(['running', 'succeeded', 'failed', 'cancelled', 'suspended']),
+  /** While the run is `suspended`. */
+  waits: z.array(openWait).optional(),
   /** The last fault of the platform while an accepted run is `running`, and when the pause after it ends. */
   retry: z.object({ at: z.string(), error: problem }).optional(),
   consistency: z.enum(allLevels),
@@ -209,6 +235,7 @@ const traceHead = invocationStatus.pick({
   isDraft: true,
   isDryRun: true,
   status: true,
+  waits: true,
   retry: true,
   consistency: true,
   dagVersion: true,

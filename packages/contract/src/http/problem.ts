@@ -45,7 +45,10 @@ export const problemTypes = {
   'dag-empty': { status: 400, title: 'The DAG has no nodes' },
   'unknown-function': { status: 400, title: 'A node names a function that is not registered' },
   'unknown-dag': { status: 400, title: 'A node or a trigger names a DAG that is not registered' },
-  'unknown-node': { status: 400, title: 'An edge names a node that is not in the DAG' },
+  'unknown-node': {
+    status: 400,
+    title: 'An edge or a request names a node that is not in the DAG',
+  },
   'unknown-parameter': {
     status: 400,
     title: 'An edge or argument names a parameter that the function does not have',
@@ -55,6 +58,9 @@ export const problemTypes = {
   'invalid-condition': { status: 400, title: 'A condition does not parse' },
   'not-a-list': { status: 422, title: 'The value for "each" is not a list' },
   'too-many-rounds': { status: 422, title: 'The condition of "repeat" holds after its last round' },
+  'nested-wait': { status: 422, title: 'A DAG that waits cannot be invoked by a function' },
+  'already-resumed': { status: 409, title: 'The wait has ended' },
+  'result-not-kept': { status: 409, title: 'The history lacks a result that the rerun needs' },
   'missing-argument': { status: 400, title: 'A required argument is missing' },
   'invalid-session': { status: 400, title: 'The session token cannot be read' },
   'invalid-idempotency-key': { status: 400, title: 'The idempotency key is not allowed' },

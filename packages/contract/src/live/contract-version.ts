@@ -32,8 +32,10 @@ import type { EventKind, RuntimeEvent } from '../events/runtime-event.ts';
  *     and a failed one that its writes are `dropped`.
  *     The level `serializable`; `commit.refused`; a read or write may say `validated`.
  *     Nested calls: `node` may be a path; a start may have `items` or `dag`; `events.omitted` counts `calls`.
+ * 19: waits. `invocation.suspended` and `invocation.resumed`; events name their `segment`.
+ *     A call may be `given`, and a failed run tells what it was `given`.
  */
-export const CONTRACT_VERSION = 18;
+export const CONTRACT_VERSION = 19;
 
 /** The oldest version still served: all its frames and fields still exist, with the same meaning. */
 export const CONTRACT_VERSION_MIN = 4;
@@ -71,6 +73,8 @@ export const versionOfKind: Readonly<Record<EventKind, number>> = {
   'function.skipped': 18,
   'function.retried': 18,
   'commit.refused': 18,
+  'invocation.suspended': 19,
+  'invocation.resumed': 19,
 };
 
 /** The version that added the event's kind, its `change`, its level, or the newest of its actions. */

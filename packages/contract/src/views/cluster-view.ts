@@ -22,6 +22,10 @@ export const invocationView = z.object({
   dag: z.string(),
   consistency: z.enum(allLevels),
   status: z.enum(['running', 'succeeded', 'failed', 'cancelled']),
+  /** Absent in the first. */
+  segment: z.number().optional(),
+  /** The paths of the open waits, while the run is suspended. Its `status` stays `running`. */
+  waitsAt: z.array(z.string()).optional(),
   attempt: z.number(),
   startedAt: z.number(),
   durationUs: z.number().optional(),

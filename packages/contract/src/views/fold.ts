@@ -42,11 +42,23 @@ type Draft = Mutable<Omit<NodeRun, 'nested'>> & {
   triggers: TriggerRecord[];
 };
 
+const segmentOf = ({
+  segment = 1,
+}: {
+  readonly kind: string;
+  readonly segment?: number | undefined;
+}): number => segment;
+
 class RunFold {
   #summary: InvocationSummary | undefined;
   /** The nodes of the image that this fold continues. A node gets a draft with its first record. */
   #imaged: InvocationView['nodes'] = {};
   readonly #drafts = new Map<NodeId, Draft>();
+  /** The nodes as the last checkpoint has left them. Each attempt of a later segment begins with these. */
+  #checkpoint: { imaged: InvocationView['nodes']; drafts: readonly Draft[] } = {
+    imaged: {},
+    drafts: [],
+  };
   readonly #merges: RecordOf<'storage.merged'>[] = [];
   /** The newest count of each call, by path. */
   readonly #omitted = new Map<string, OmittedRecord>();
@@ -63,11 +75,15 @@ class RunFold {
 
   /** Returns false, and changes nothing, for a record of an abandoned attempt or a repeated start. */
   apply(record: EventRecord): boolean {
-    const attempt = this.#summary?.attempt ?? 0;
-    if ('attempt' in record && record.attempt < attempt) return false;
+    const { attempt = 0, segment = 1 } = this.#summary ?? {};
+    const ahead = 'attempt' in record ? segmentOf(record) - segment || record.attempt - attempt : 0;
+    if (ahead < 0) return false;
     if (record.kind === 'invocation.started') {
-      if (record.attempt === attempt) return false;
+      if (ahead === 0) return false;
       this.#start(record);
+    } else if (record.kind === 'invocation.suspended') {
+      if (segmentOf(record) < segment) return false;
+      this.#summary &&= { ...this.#summary, waitsAt: record.waits.map(({ node }) => node) };
     } else if (record.kind === 'invocation.finished') {
       this.#finish(record);
     } else if (record.kind === 'storage.merged') {
@@ -106,7 +122,19 @@ class RunFold {
       if (draft.skipped === undefined) setOwn(nodes, id, imageOf(draft, this.#imagedNode(id)));
       else Reflect.deleteProperty(nodes, id);
     }
-    return { invocation, dag, consistency, status, attempt, startedAt, durationUs, nodes };
+    const { segment, waitsAt } = this.#summary;
+    const waiting = { ...(segment !== undefined && { segment }), ...(waitsAt && { waitsAt }) };
+    return {
+      invocation,
+      dag,
+      consistency,
+      status,
+      attempt,
+      startedAt,
+      durationUs,
+      nodes,
+      ...waiting,
+    };
   }
 
   #imagedNode(node: NodeId): NodeView | undefined {
@@ -133,7 +161,9 @@ class RunFold {
   }
 
   #start(record: RecordOf<'invocation.started'>): void {
-    const { invocation, dag, dagVersion, consistency, attempt, cause } = record;
+    const { invocation, dag, dagVersion, consistency, attempt, cause, segment } = record;
+    if (segment !== this.#summary?.segment)
+      this.#checkpoint = { imaged: this.#imaged, drafts: [...this.#drafts.values()] };
     const startedAt = this.#summary?.startedAt ?? record.at;
     this.#summary = {
       invocation,
@@ -144,19 +174,24 @@ class RunFold {
       attempt,
       cause,
       startedAt,
+      ...(segment !== undefined && { segment }),
     };
-    this.#imaged = {};
+    this.#imaged = this.#checkpoint.imaged;
     this.#published = new Map();
     this.#drafts.clear();
     this.#omitted.clear();
     this.#changed.clear();
-    for (const [node, place] of Object.entries(record.schedule))
-      Object.assign(this.#edit(node), place);
+    for (const draft of this.#checkpoint.drafts) this.#drafts.set(draft.node, copyOf(draft));
+    for (const [node, place] of Object.entries(record.schedule)) {
+      const draft = this.#edit(node);
+      if (!hasEnded(draft.status)) Object.assign(draft, place);
+    }
   }
 
   /** Ends every open node. The node that the error names has failed, even without an event of its own. */
   #finish({ status, durationUs, error, at }: RecordOf<'invocation.finished'>): void {
     this.#summary &&= { ...this.#summary, status, durationUs, error };
+    if (this.#summary?.waitsAt) this.#summary = { ...this.#summary, waitsAt: undefined };
     if (status !== 'succeeded') this.#markUncommitted();
     for (const [node, known] of new Map<NodeId, NodeView | Draft>([
       ...Object.entries(this.#imaged),
@@ -341,6 +376,7 @@ export const emptyClusterView: ClusterView = { workers: {}, storages: {}, invoca
 /** The events that show in the image of a run. */
 const imagedKinds: ReadonlySet<EventKind> = new Set<EventKind>([
   'invocation.started',
+  'invocation.suspended',
   'invocation.finished',
   'function.started',
   'function.finished',
@@ -399,6 +435,7 @@ export const reduceClusterView = (view: ClusterView, record: EventRecord): Clust
 function changeMachines(view: ClusterView, record: EventRecord): ClusterView {
   switch (record.kind) {
     case 'invocation.started':
+    case 'invocation.suspended':
     case 'invocation.finished':
       return withoutRunning(view, record.invocation);
     case 'function.started':

@@ -82,6 +82,10 @@ export interface InvocationSummary {
   readonly dagVersion?: number | undefined;
   readonly consistency: ConsistencyLevel;
   readonly status: InvocationView['status'];
+  /** Absent in the first. */
+  readonly segment?: number | undefined;
+  /** The paths of the open waits, while the run is suspended. Its `status` stays `running`. */
+  readonly waitsAt?: string[] | undefined;
   readonly attempt: number;
   /** Why the newest attempt exists, when it is not the first. */
   readonly cause?: string | undefined;
@@ -96,7 +100,7 @@ export interface InvocationSummary {
 export interface RunView {
   /** `undefined` until an `invocation.started` record is folded. */
   readonly summary: InvocationSummary | undefined;
-  /** The nodes of the newest attempt. A node without any record is not in the map. */
+  /** The nodes of the newest attempt, and those that earlier segments have ended. A node without any record is not in the map. */
   readonly nodes: ReadonlyMap<NodeId, NodeRun>;
 }
 

@@ -96,6 +96,13 @@ export const cloudMembers = {
     example: 'await cloud.invoke(name, { n: n - 1 })',
     request: { hasEffect: false, isMail: false, step: 'invoke', verb: 'invokes' },
   },
+  resumeUrl: {
+    type: '(node: string): Promise<string>',
+    description:
+      'A signed link to a wait of this function’s DAG, the same in every attempt. A GET shows the question, and a POST resumes the run with its body.',
+    example: "await cloud.resumeUrl('approve')",
+    request: { hasEffect: false, isMail: false, step: 'link', verb: 'makes a link' },
+  },
   id: {
     type: ': string',
     description: 'This invocation’s address, unique for each call of a function.',

@@ -51,6 +51,21 @@ export const isKey = (text: string): boolean =>
   text.length > 0 && text.length <= KEY_LENGTH_MAX && text.isWellFormed();
 export const NAME_PATTERN = /^[A-Za-z_][A-Za-z0-9_-]{0,63}$/u;
 
+/**
+ * The id under which the roles know a segment of a run, since they take no id twice. The first segment has
+ * the run's own.
+ */
+export const segmentIdOf = (run: InvocationId, segment: number): InvocationId =>
+  segment === 1 ? run : `${run}~${segment}`;
+
+/** The run and the number, from 1, of a {@link segmentIdOf}. */
+export function segmentOfId(id: InvocationId): { run: InvocationId; segment: number } {
+  const mark = id.indexOf('~');
+  return mark === -1
+    ? { run: id, segment: 1 }
+    : { run: id.slice(0, mark), segment: Number(id.slice(mark + 1)) };
+}
+
 export const attemptIdOf = (attempt: {
   readonly invocation: InvocationId;
   readonly attempt: number;

@@ -20,6 +20,7 @@ export const SPACE_LIMITS = {
   memoryMb: 32,
   /** Nested calls of one attempt. */
   calls: 100,
+  suspendedRuns: 20,
 } as const;
 
 const DETAILS = {
@@ -30,6 +31,7 @@ const DETAILS = {
   deleted:
     'too many deleted keys are remembered. Use their names again, or ask the owner to compact the cluster.',
   calls: '100 nested calls in a run. Use a shorter list, or fewer rounds.',
+  suspended: '20 suspended runs. Resume or cancel some.',
   runs: 'one run at a time, and too many wait already. Try again in a moment.',
 } as const;
 

@@ -22,6 +22,15 @@ export interface Repeat {
   readonly max?: number | undefined;
   /** The parameter that gets the last round's result. */
   readonly into?: string | undefined;
+  /** The run is suspended for this long before each further round. */
+  readonly waitMs?: number | undefined;
+}
+
+export interface Wait {
+  /** After this time the result is `null`. By default a year. */
+  readonly timeoutMs?: number | undefined;
+  /** Shown to whoever is to resume the run. */
+  readonly prompt?: string | undefined;
 }
 
 interface NodeOptions {
@@ -41,25 +50,33 @@ interface NodeOptions {
 export interface FunctionNode extends NodeOptions {
   readonly function: FunctionName;
   readonly dag?: undefined;
+  readonly wait?: undefined;
 }
 
 /** Runs another DAG in the caller's session. Its ports are that DAG's open ports. */
 export interface SubDagNode extends NodeOptions {
   readonly dag: DagName;
   readonly function?: undefined;
+  readonly wait?: undefined;
 }
 
-export type DagNode = FunctionNode | SubDagNode;
+/** Suspends the run. Its result is the value that it is resumed with. */
+export interface WaitNode extends NodeOptions {
+  readonly wait: Wait;
+  readonly function?: undefined;
+  readonly dag?: undefined;
+}
 
-/** The name of the function or the DAG that a node runs. */
-export const calleeOf = (node: DagNode): string =>
-  node.dag === undefined ? node.function : node.dag;
+export type DagNode = FunctionNode | SubDagNode | WaitNode;
 
-export const calleeKindOf = (node: DagNode): 'dag' | 'function' =>
+/** The name of the function or the DAG that a node runs. A wait runs nothing, and is called `wait`. */
+export const calleeOf = (node: DagNode): string => node.function ?? node.dag ?? 'wait';
+
+export const calleeKindOf = (node: FunctionNode | SubDagNode): 'dag' | 'function' =>
   node.dag === undefined ? 'function' : 'dag';
 
 /** The node with another name for its function or its DAG. */
-export const withCallee = (node: DagNode, name: string): DagNode =>
+export const withCallee = (node: FunctionNode | SubDagNode, name: string): DagNode =>
   node.dag === undefined ? { ...node, function: name } : { ...node, dag: name };
 
 export interface DagEdge {
@@ -80,6 +97,7 @@ export const isFlow = ({ nodes, edges }: Pick<Dag, 'nodes' | 'edges'>): boolean 
 
 const FLOW_FIELDS = [
   'dag',
+  'wait',
   'arguments',
   'timeoutMs',
   'retry',

@@ -1,5 +1,5 @@
 /**
- * The limits and defaults of conditions, retries and nested calls.
+ * The limits and defaults of conditions, retries, nested calls and waits.
  */
 
 export const FLOW_LIMITS = {
@@ -17,4 +17,9 @@ export const FLOW_LIMITS = {
   roundsMax: 10_000,
   /** Nested calls inside each other. */
   nestingMax: 16,
+  /** A year, also a leap year. */
+  waitMsMax: 366 * 24 * 3_600_000,
+  promptLengthMax: 2_000,
+  /** Characters of the outcomes, questions and values that a suspended run keeps. */
+  checkpointLengthMax: 16 * 1024 * 1024,
 } as const;

@@ -14,7 +14,14 @@ import {
 } from './dag.ts';
 import { FLOW_LIMITS } from './flow-limits.ts';
 import { parameterOf } from './parameter-of.ts';
-import { NO_DAGS, type OpenPort, openPorts, parametersOfPorts, portsNamedBy } from './signature.ts';
+import {
+  NO_DAGS,
+  type OpenPort,
+  openPorts,
+  parametersOfPorts,
+  portsNamedBy,
+  WAIT_SIGNATURE,
+} from './signature.ts';
 
 type FindFunction = (name: FunctionName) => FunctionDefinition | undefined;
 type FindDag = (name: DagName) => Dag | undefined;
@@ -32,6 +39,8 @@ type Callee = {
 } & (
   | { readonly definition: FunctionDefinition; readonly subDag?: undefined }
   | { readonly subDag: PlannedSubDag; readonly definition?: undefined }
+  /** A wait. */
+  | { readonly subDag?: undefined; readonly definition?: undefined }
 );
 
 export type PlannedNode = Callee & {
@@ -73,8 +82,7 @@ class Planner {
     let depth = 0;
     for (const node of dag.nodes) {
       const { id } = node;
-      const callee =
-        node.dag === undefined ? this.#function(id, node.function) : this.#dag(id, node.dag, outer);
+      const callee = this.#callee(node, outer);
       if (!callee.ok) return callee;
       const fromEdges = new Set(edgesInto.get(id)?.flatMap((edge) => edge.parameter ?? []));
       const planned = { ...callee.value, id, node, fromEdges };
@@ -89,6 +97,13 @@ class Planner {
 
   #depthOf(subDag: PlannedSubDag | undefined): number {
     return (subDag && this.#depths.get(subDag.plan)) ?? 0;
+  }
+
+  #callee(node: DagNode, outer: number): Result<Callee> {
+    if (node.wait !== undefined) return succeed(WAIT_SIGNATURE);
+    return node.dag === undefined
+      ? this.#function(node.id, node.function)
+      : this.#dag(node.id, node.dag, outer);
   }
 
   #function(id: NodeId, name: FunctionName): Result<Callee> {
@@ -137,7 +152,7 @@ function misfitOf(planned: PlannedNode): Failure | undefined {
   const [field, named] = portsNamedBy(node).find(([, port]) => isLost(port)) ?? [];
   const parameter = dangling ?? named;
   if (parameter === undefined) return undefined;
-  const lost = `which version ${(definition ?? subDag.dag).version} of ${calleeOf(node)} no longer has`;
+  const lost = `which version ${(definition ?? subDag?.dag)?.version} of ${calleeOf(node)} no longer has`;
   const detail =
     dangling === undefined
       ? `"${field}" of ${id} names the parameter ${parameter}, ${lost}. Save the DAG with another.`

@@ -15,6 +15,13 @@ export type DagOf = (name: DagName) => DagShape | undefined;
 /** `undefined` if the node's function or DAG is not registered. */
 export type SignatureOf = (node: DagNode) => Signature | undefined;
 
+export const WAIT_SIGNATURE: Signature = {
+  parameters: [
+    { name: 'question', required: false },
+    { name: 'until', required: false },
+  ],
+};
+
 export const NO_DAGS = (): undefined => undefined;
 
 /** A parameter that no edge leads into. It is not `required` if its node has a default for it. */
@@ -51,6 +58,7 @@ export const parametersOfPorts = (ports: readonly OpenPort[]): readonly Paramete
 export function signaturesOf(functionOf: FunctionOf, dagOf: DagOf = NO_DAGS): SignatureOf {
   const known = new Map<DagName, Signature | undefined>();
   const at = (node: DagNode, depth: number): Signature | undefined => {
+    if (node.wait !== undefined) return WAIT_SIGNATURE;
     if (node.dag === undefined) return functionOf(node.function);
     if (known.has(node.dag) || depth >= FLOW_LIMITS.nestingMax) return known.get(node.dag);
     // A DAG that contains itself finds this entry.

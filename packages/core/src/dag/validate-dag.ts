@@ -4,7 +4,7 @@
 import type { DagName, NodeId } from '../base/ids.ts';
 import { isErrorEdge, parseCondition } from './condition.ts';
 import type { DagShape } from './dag-shape.ts';
-import type { DagEdge, DagNode, DagProblem } from './dag.ts';
+import { calleeOf, type DagEdge, type DagNode, type DagProblem } from './dag.ts';
 import { findCycles } from './find-cycles.ts';
 import { FLOW_LIMITS } from './flow-limits.ts';
 import { parameterOf } from './parameter-of.ts';
@@ -70,7 +70,7 @@ function calleeProblems(node: DagNode, signatureOf: SignatureOf): readonly DagPr
   const signature = signatureOf(node);
   if (signature === undefined) {
     return node.dag === undefined
-      ? [{ type: 'unknown-function', node: node.id, function: node.function }]
+      ? [{ type: 'unknown-function', node: node.id, function: calleeOf(node) }]
       : [{ type: 'unknown-dag', node: node.id, dag: node.dag }];
   }
   return portsNamedBy(node)

@@ -2,12 +2,15 @@
  * How a call ends, and which of its failures retries and error edges can catch.
  */
 import type { EncodedValue, Failure, ProblemType, Session } from '@stormglass/core';
+import type { GivenOutcomes } from '../protocol/values/given.ts';
 
 export type CallOutcome =
   /** `value` is absent when the function returned nothing. */
   | { readonly status: 'returned'; readonly value: EncodedValue | undefined }
   /** The failure names the call's path and its function. */
   | { readonly status: 'failed'; readonly failure: Failure; readonly isCatchable: boolean }
+  /** A wait inside the call is open. `inside` is the call's part of the checkpoint. */
+  | { readonly status: 'pending'; readonly inside: GivenOutcomes }
   /** The call was aborted, or its attempt is cancelled or restarts. */
   | { readonly status: 'stopped' };
 

@@ -56,7 +56,7 @@ export function emitStarted(
   { events }: Ports,
   call: TracedCall,
   values: readonly (EncodedValue | undefined)[],
-  nested?: { readonly dag?: string; readonly items?: number },
+  nested?: { readonly dag?: string; readonly items?: number; readonly given?: true },
 ): void {
   if (!call.local.trace || !events.isListening('function.started')) return;
   const previews: Record<string, string> = {};

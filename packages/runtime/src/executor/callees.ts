@@ -8,6 +8,7 @@ import {
   functionVersionId,
   must,
   type SpaceId,
+  WAIT_SIGNATURE,
 } from '@stormglass/core';
 import type { SubDag, SubDags } from '../protocol/values/sub-dag.ts';
 
@@ -27,10 +28,10 @@ export const functionOf = ({ functions }: Callees, name: FunctionName): Function
 export const subDagOf = ({ subDags }: Callees, name: string): SubDag =>
   must(subDags?.get(name), `${name} has come with the plan`);
 
-export const parametersOf = (callees: Callees, node: DagNode): FunctionDefinition['parameters'] =>
-  node.dag === undefined
-    ? functionOf(callees, node.function).parameters
-    : subDagOf(callees, node.dag).parameters;
+export const parametersOf = (callees: Callees, node: DagNode): FunctionDefinition['parameters'] => {
+  if (node.function !== undefined) return functionOf(callees, node.function).parameters;
+  return (node.dag === undefined ? WAIT_SIGNATURE : subDagOf(callees, node.dag)).parameters;
+};
 
 /** The definitions that an executor has been sent. */
 export class Definitions {

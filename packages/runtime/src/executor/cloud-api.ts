@@ -418,6 +418,9 @@ export class CloudApi {
           reply({ status: 'signed', outcome }),
         );
         break;
+      case 'resumeUrl':
+        this.#options.outbound.resumeUrl(call, request.node, reply);
+        break;
       case 'abort':
         this.#options.outbound.abort(call, request.id);
         reply({ status: 'done' });

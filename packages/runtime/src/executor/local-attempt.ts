@@ -71,6 +71,8 @@ export interface Nesting {
   /** If not, it has events only if it fails. */
   readonly isTraced: boolean;
   readonly tally: CallTally;
+  /** The sub-DAG that it stands in, and what the paths of that one's nodes begin with. */
+  readonly scope?: { readonly prefix: string; readonly nodes: readonly DagNode[] } | undefined;
 }
 
 export const OUTERMOST = { depth: 0, callers: 0, deadlineUs: Infinity } as const;
@@ -278,11 +280,11 @@ export class LocalAttempt {
    * unreadable or of another space.
    */
   firstSession(): Result<Session> {
-    const { session } = this.start;
+    const { session, isTokenBinding } = this.start;
     const token = this.#decodedToken();
     if (token === undefined) return succeed(session);
     if (!token.ok) return token;
-    this.#continued ??= startSession({ ...session, token: token.value });
+    this.#continued ??= startSession({ ...session, token: token.value, isTokenBinding });
     return succeed(this.#continued);
   }
 
@@ -321,7 +323,10 @@ export class LocalAttempt {
   get isOneCall(): boolean {
     const { nodes } = this.start;
     const only = nodes.length === 1 && !this.hasInvoked ? nodes[0] : undefined;
-    return only !== undefined && (only.retry ?? only.each ?? only.repeat ?? only.dag) === undefined;
+    return (
+      only !== undefined &&
+      (only.retry ?? only.each ?? only.repeat ?? only.dag ?? only.wait) === undefined
+    );
   }
 
   get trace(): boolean {
@@ -333,6 +338,12 @@ export class LocalAttempt {
     return this.start.nodes.filter(
       ({ id }) => !this.#upstream.has(id) && this.start.schedule.get(id)?.executor === executor,
     );
+  }
+
+  /** Whether an edge into the node is pending. A hidden edge decides nothing. */
+  isPending(node: NodeId, triggers: ReadonlyMap<NodeId, Trigger>): boolean {
+    const incoming = this.#incoming.get(node) ?? [];
+    return incoming.some(({ from }) => triggers.get(from)?.isPending === true);
   }
 
   /** @param triggers by upstream node, all of them */

@@ -32,16 +32,18 @@ import type { Ports } from '../ports/ports.ts';
 import { executorAddress, SCHEDULER } from '../protocol/address.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
 import { type CaughtFailures, joinCaught } from '../protocol/values/caught-failures.ts';
+import { type GivenOutcomes, joinGiven } from '../protocol/values/given.ts';
 import { withoutWork } from '../protocol/values/path-time.ts';
 import { reasonOf } from '../protocol/values/restart-reason.ts';
 import { isOneFunction } from '../protocol/values/sub-dag.ts';
 import { argumentSources } from './argument-sources.ts';
-import type { CallEnd } from './call-end.ts';
+import type { CallEnd, CallOutcome } from './call-end.ts';
 import { emitSkipped, emitTriggered } from './call-events.ts';
 import type { CallRunner } from './call-runner.ts';
 import { CallTimer } from './call-timer.ts';
 import { functionOf, parametersOf } from './callees.ts';
 import type { CloudApi } from './cloud-api.ts';
+import { givenOf, isNew, pending, returned } from './given-calls.ts';
 import type { LocalAttempt } from './local-attempt.ts';
 import type { NumberedEdge } from './neighbours.ts';
 import type { NestedRunner } from './nested/nested-runner.ts';
@@ -70,11 +72,13 @@ interface ReadyNode {
   readonly node: NodeId;
   readonly timer: CallTimer;
   readonly caught: CaughtFailures | undefined;
+  /** Only in a run with `given`. */
+  readonly triggers: Triggers | undefined;
 }
 
-/** The end of a node as its successors get it, whether it has returned, has failed or was skipped. */
+/** The end of a node as its successors get it: it has returned, has failed, was skipped or is pending. */
 interface NodeEnd extends Times {
-  readonly outcome: NodeOutcome;
+  readonly outcome: NodeOutcome | Extract<CallOutcome, { status: 'pending' }>;
   readonly session: Session;
   readonly caught: CaughtFailures | undefined;
   /** Absent if every edge takes the whole result. */
@@ -150,19 +154,36 @@ export class NodeRunner {
 
   #decide(local: LocalAttempt, node: NodeId, session: Session, triggers: Triggers): void {
     const { clock } = this.#options.ports;
+    const { given, arrivedUs } = local.start;
+    const timer = new CallTimer(clock, triggers.values(), arrivedUs);
+    // A pending handler counts as one that runs: a later segment meets the failure again.
+    const readyIf = (runs: boolean): ReadyNode => {
+      return { local, node, timer, caught: caughtBy(triggers, runs), triggers: given && triggers };
+    };
+    if (given !== undefined && local.isPending(node, triggers)) {
+      this.#onEnd(readyIf(true), { outcome: pending([]), session });
+      return;
+    }
+    const known = given?.get(node);
     const decision = local.decide(node, triggers);
-    const timer = new CallTimer(clock, triggers.values(), local.start.arrivedUs);
-    const ready = { local, node, timer, caught: caughtBy(triggers, decision.kind === 'run') };
-    if (decision.kind === 'skip') this.#skip(ready, session, decision);
-    else this.#calls.whenFree(local, () => this.#run(ready, session, decision.values));
+    if (known?.status === 'skipped') this.#skip(readyIf(false), session, undefined);
+    else if (known !== undefined)
+      this.#run(readyIf(true), session, decision.kind === 'run' ? decision.values : new Map());
+    else if (decision.kind === 'skip') this.#skip(readyIf(false), session, decision);
+    else {
+      const ready = readyIf(true);
+      this.#calls.whenFree(local, () => this.#run(ready, session, decision.values));
+    }
   }
 
-  #skip({ local, node, timer, caught }: ReadyNode, session: Session, reason: SkipReason): void {
+  /** @param reason absent if the node is given as skipped */
+  #skip(ready: ReadyNode, session: Session, reason: SkipReason | undefined): void {
     const { ports, worker, executor } = this.#options;
-    emitSkipped(ports, { local, path: node, worker, executor }, reason);
+    const { local, node, timer, caught } = ready;
+    if (reason) emitSkipped(ports, { local, path: node, worker, executor }, reason);
     this.#finish(local, node);
     const outcome = { status: 'skipped' } as const;
-    this.#passOn(local, node, { outcome, session, caught, taken: NO_EDGES, ...timer.timesBefore });
+    this.#passOn(ready, { outcome, session, caught, taken: NO_EDGES, ...timer.timesBefore });
   }
 
   #run(
@@ -177,7 +198,7 @@ export class NodeRunner {
     const parameters = parametersOf(local.callees, drawn);
     const sources = argumentSources(parameters, fromEdges, local.argumentsOf(node));
     const store = isSink ? local.start.store : undefined;
-    if (!isOneFunction(drawn)) {
+    if (!isOneFunction(drawn) || local.start.given?.has(node) === true) {
       const call = { node: drawn, sources, timer, store, mayDrop: hasErrorEdge };
       this.#options.nested.run(local, call, first, (end) => this.#onEnd(ready, end));
       return;
@@ -196,7 +217,8 @@ export class NodeRunner {
     );
   }
 
-  #onEnd({ local, node, timer, caught }: ReadyNode, end: CallEnd): void {
+  #onEnd(ready: ReadyNode, end: CallEnd): void {
+    const { local, node, timer, caught } = ready;
     const { outcome } = end;
     this.#finish(local, node);
     if (outcome.status === 'stopped') {
@@ -204,10 +226,15 @@ export class NodeRunner {
       return;
     }
     const session = undroppable(end.session);
+    if (outcome.status === 'pending') {
+      this.#passOn(ready, { outcome, session, caught, taken: NO_EDGES, ...timer.timesBefore });
+      return;
+    }
     const drawn = local.nodeOf(node);
-    const definition = !isOneFunction(drawn)
-      ? { name: calleeOf(drawn) }
-      : functionOf(local.callees, drawn.function);
+    const definition =
+      !isOneFunction(drawn) || local.start.given?.has(node) === true
+        ? { name: calleeOf(drawn) }
+        : functionOf(local.callees, drawn.function);
     const time = timer.path(definition.name);
     const nodeTimes = timer.nodeTimes(definition);
     const { edges, isPlain } = local.outgoing(node);
@@ -215,7 +242,7 @@ export class NodeRunner {
       if (local.isOneCall && isCausal(session.level) && local.start.isDryRun !== true)
         this.#options.cloud.exposeWrites(node, session);
       const taken = isPlain ? undefined : takenEdges(edges, outcome);
-      this.#passOn(local, node, { outcome, session, caught, taken, time, nodeTimes });
+      this.#passOn(ready, { outcome, session, caught, taken, time, nodeTimes });
       return;
     }
     const taken = outcome.isCatchable ? takenEdges(edges, outcome) : NO_EDGES;
@@ -225,7 +252,7 @@ export class NodeRunner {
       return;
     }
     const withOwn = new Map(caught).set(node, outcome.failure);
-    this.#passOn(local, node, { outcome, session, caught: withOwn, taken, time, nodeTimes });
+    this.#passOn(ready, { outcome, session, caught: withOwn, taken, time, nodeTimes });
   }
 
   #finish(local: LocalAttempt, node: NodeId): void {
@@ -244,13 +271,14 @@ export class NodeRunner {
   }
 
   /** A sink with error edges does both. Its times go to the scheduler alone, so that they count once. */
-  #passOn(local: LocalAttempt, node: NodeId, end: NodeEnd): void {
+  #passOn({ local, node, triggers }: ReadyNode, end: NodeEnd): void {
+    const outcomes = triggers && outcomesAfter(local, node, end.outcome, triggers);
     const session = this.#options.strategies.sessionOfTrigger(end.session);
     const { isSink, targets } = local.outgoing(node);
-    if (isSink) this.#reportSink(local, node, end, session);
+    if (isSink) this.#reportSink(local, node, end, session, outcomes);
     if (targets.length === 0) return;
     const times = isSink && { time: end.time && withoutWork(end.time), nodeTimes: undefined };
-    this.#triggerNext(local, node, times ? { ...end, ...times } : end, session);
+    this.#triggerNext(local, node, times ? { ...end, ...times } : end, session, outcomes);
   }
 
   /** Sends a sink's result to the scheduler. A session that will be joined with no other is compacted. */
@@ -259,6 +287,7 @@ export class NodeRunner {
     node: NodeId,
     { outcome, caught, time, nodeTimes }: NodeEnd,
     whole: Session,
+    outcomes: GivenOutcomes | undefined,
   ): void {
     const { ports, cloud } = this.#options;
     const { invocation, attempt } = local;
@@ -275,6 +304,7 @@ export class NodeRunner {
         ...(isAlone ? summaryOf(session, local) : { session }),
         ...(outcome.status !== 'returned' && { hasNoResult: true }),
         ...(caught && { caught }),
+        ...(outcomes && { outcomes }),
       });
     if (isAlone && reportsAllReads(whole)) cloud.compactSession(whole, end);
     else end(isAlone ? sessionAtEnd(whole) : whole);
@@ -284,7 +314,13 @@ export class NodeRunner {
    * Triggers the successors. One on another worker gets only the part of the session that it can need; the
    * scheduler then gets the whole session, for the commit.
    */
-  #triggerNext(local: LocalAttempt, node: NodeId, end: NodeEnd, whole: Session): void {
+  #triggerNext(
+    local: LocalAttempt,
+    node: NodeId,
+    end: NodeEnd,
+    whole: Session,
+    outcomes: GivenOutcomes | undefined,
+  ): void {
     const { ports, worker, executor: self } = this.#options;
     const { invocation, attempt } = local;
     const { outcome, caught } = end;
@@ -311,8 +347,11 @@ export class NodeRunner {
         session: whole,
       });
     }
+    const isPending = outcome.status === 'pending';
+    const known = local.start.given?.get(node);
+    const isShown = local.trace && !isPending && (known === undefined || isNew(known));
     // Emit all events first: a trigger on this worker starts its function before `send` returns.
-    if (local.trace && ports.events.isListening('function.triggered')) {
+    if (isShown && ports.events.isListening('function.triggered')) {
       const origin = { local, path: node, worker, executor: self };
       const { hidden } = local.outgoing(node);
       for (const one of targets)
@@ -334,6 +373,8 @@ export class NodeRunner {
         sentUs,
         nodeTimes,
         ...(taken && { taken }),
+        ...(isPending && { isPending }),
+        ...(outcomes && { outcomes }),
         ...(caught && { caught }),
         ...(left < NESTED_CALLS_TRACED_MAX && { traceRoom: left }),
       });
@@ -370,6 +411,28 @@ export class NodeRunner {
       putSideBySide: session.putSideBySide,
     });
   }
+}
+
+/**
+ * The part of the checkpoint that a node passes on. One that has ended drops the values that it got; they
+ * reach the scheduler all the same if another successor is pending.
+ */
+function outcomesAfter(
+  local: LocalAttempt,
+  node: NodeId,
+  outcome: NodeEnd['outcome'],
+  triggers: Triggers,
+): GivenOutcomes {
+  const { only = [] } = local.start;
+  let before: GivenOutcomes | undefined;
+  for (const { outcomes } of triggers.values()) before = joinGiven(before, outcomes);
+  if (outcome.status === 'pending') return new Map([...(before ?? []), ...outcome.inside]);
+  const after = new Map(before);
+  for (const from of triggers.keys()) {
+    if (after.get(from)?.status === 'returned' && !only.includes(from))
+      after.set(from, returned(undefined));
+  }
+  return after.set(node, givenOf(outcome, !local.outgoing(node).isSink));
 }
 
 /** The failures that the triggers bring. A node that runs handles those whose edges to it are taken. */

@@ -3,7 +3,7 @@
  * holds no secret, and adds each request to the trace.
  */
 import { PREVIEW_LENGTH_MAX, type RuntimeEvent } from '@stormglass/contract';
-import { copyOfText } from '@stormglass/core';
+import { copyOfText, isWaitPath } from '@stormglass/core';
 import { FETCH_GRACE_MS, FETCHES_PER_CALL_MAX, runLimitsOf } from '../limits.ts';
 import { Requests } from '../messaging/requests.ts';
 import type { CloudReply, CloudRequest } from '../ports/function-host.ts';
@@ -20,7 +20,7 @@ import {
 } from '../protocol/values/outbound.ts';
 import type { Call } from './local-attempt.ts';
 
-type Answer = MessageOf<'executor.fetched' | 'executor.signed'>;
+type Answer = MessageOf<'executor.fetched' | 'executor.signed' | 'executor.linked'>;
 type Fetched = Omit<MessageOf<'executor.fetched'>, 'type' | 'request'>;
 type FetchEvent = Extract<RuntimeEvent, { kind: 'fetch.finished' }>;
 type Ending = Pick<FetchEvent, 'status' | 'error' | 'bytes' | 'replayed' | 'request'>;
@@ -73,8 +73,8 @@ export class OutboundCalls {
   readonly #from: Address;
   readonly #requests: Requests<Answer>;
   readonly #fetches = new Map<Call, Fetches>();
-  /** The numbers of each call's unanswered `cloud.hmac`. */
-  readonly #hmacs = new Map<Call, Set<number>>();
+  /** The numbers of each call's unanswered `cloud.hmac` and `cloud.resumeUrl`. */
+  readonly #asks = new Map<Call, Set<number>>();
 
   constructor(ports: Ports, from: Address, incarnation: number) {
     this.#ports = ports;
@@ -118,13 +118,39 @@ export class OutboundCalls {
 
   /** `then` does not run once the call has ended. */
   hmac(call: Call, request: HmacRequest, then: (outcome: HmacOutcome) => void): void {
+    this.#ask(call, { ...request, type: 'hmac' }, (answer) => {
+      if (answer.type === 'executor.signed') then(answer.outcome);
+    });
+  }
+
+  /** @param node a wait of the DAG that the call stands in */
+  resumeUrl(call: Call, node: string, reply: Fetch['reply']): void {
+    const { start } = call.local;
+    const { prefix, nodes } = call.nesting?.scope ?? { prefix: '', nodes: start.nodes };
+    if (!isWaitPath({ nodes }, node, (name) => start.subDags?.get(name))) {
+      const message = `The DAG of ${call.path} has no wait ${JSON.stringify(node)}.`;
+      reply({
+        status: 'threw',
+        error: { name: 'Error', message, stack: '', code: 'unknown-node' },
+      });
+      return;
+    }
+    this.#ask(call, { type: 'link', path: prefix + node }, (answer) => {
+      if (answer.type !== 'executor.linked') return;
+      const { outcome } = answer;
+      if ('url' in outcome) reply({ status: 'values', values: [JSON.stringify(outcome.url)] });
+      else reply({ status: 'refused', failure: outcome.failure });
+    });
+  }
+
+  #ask(call: Call, ask: OutboundAsk, then: (answer: Answer) => void): void {
     const number = this.#requests.nextNumber();
-    const numbers = this.#hmacs.get(call) ?? new Set();
-    this.#hmacs.set(call, numbers.add(number));
-    const message = this.#message(call, number, { ...request, type: 'hmac' });
+    const numbers = this.#asks.get(call) ?? new Set();
+    this.#asks.set(call, numbers.add(number));
+    const message = this.#message(call, number, ask);
     this.#requests.send(SCHEDULER, message, (answer) => {
       numbers.delete(number);
-      if (answer.type === 'executor.signed') then(answer.outcome);
+      then(answer);
     });
   }
 
@@ -140,12 +166,12 @@ export class OutboundCalls {
 
   /** The server goes on with the call's requests, since the next attempt may wait for them. */
   forget(call: Call): void {
-    if (this.#fetches.size + this.#hmacs.size === 0) return;
+    if (this.#fetches.size + this.#asks.size === 0) return;
     for (const { number } of this.#fetches.get(call)?.sent.values() ?? [])
       this.#requests.cancel(number);
-    for (const number of this.#hmacs.get(call) ?? []) this.#requests.cancel(number);
+    for (const number of this.#asks.get(call) ?? []) this.#requests.cancel(number);
     this.#fetches.delete(call);
-    this.#hmacs.delete(call);
+    this.#asks.delete(call);
   }
 
   #sendNext(call: Call, fetches: Fetches): void {

@@ -27,6 +27,8 @@ interface RetriedCall {
   readonly id: CallId;
   readonly retry: Retry | undefined;
   readonly timer: CallTimer;
+  /** The retry that was under way at the last checkpoint. */
+  readonly from?: number;
 }
 
 interface RetriesOptions {
@@ -45,7 +47,7 @@ export class Retries {
   /** `then` gets the end of the last call. It does not run if the attempt ends during a back-off. */
   run(
     local: LocalAttempt,
-    { id, retry: policy, timer }: RetriedCall,
+    { id, retry: policy, timer, from = 0 }: RetriedCall,
     first: Session,
     once: Once,
     then: (end: CallEnd) => void,
@@ -87,7 +89,7 @@ export class Retries {
         then({ outcome: STOPPED, session });
       };
     };
-    call(0, first);
+    call(from, first);
     return () => abort?.();
   }
 

@@ -39,6 +39,6 @@ export class TriggerInbox {
 function withoutValues(triggers: ReadonlyMap<NodeId, Trigger>): Map<NodeId, Trigger> {
   const kept = new Map<NodeId, Trigger>();
   for (const [from, trigger] of triggers)
-    kept.set(from, { ...trigger, value: undefined, taken: undefined });
+    kept.set(from, { ...trigger, value: undefined, taken: undefined, outcomes: undefined });
   return kept;
 }

@@ -1,8 +1,8 @@
 /**
- * Answers the `fetch` and `cloud.hmac` of the functions that run on this machine. The scheduler passes each
- * on, so only attempts that are under way get here.
+ * Answers the `fetch`, `cloud.hmac` and `cloud.resumeUrl` of the functions that run on this machine. The
+ * scheduler passes each on, so only attempts that are under way get here.
  */
-import { type InvocationId, MAIN_SPACE, type SpaceId } from '@stormglass/core';
+import { type InvocationId, MAIN_SPACE, segmentOfId, type SpaceId } from '@stormglass/core';
 import { runLimitsOf } from '../limits.ts';
 import type { FetchService, ResponseKeeper } from '../ports/fetch-service.ts';
 import type { Ports } from '../ports/ports.ts';
@@ -46,7 +46,11 @@ export class OutboundRequests {
       if (!this.#isClosed) this.#ports.transport.send(asked.from, message);
     };
     if (ask.type === 'abort') void this.#runs.get(asked.invocation)?.abort(asked);
-    else if (service === undefined || this.#ports.isUpgrading?.(19) === true) {
+    else if (ask.type === 'link') {
+      void this.#link(space, asked.invocation, ask.path).then((outcome) =>
+        answer({ type: 'executor.linked', request, outcome }),
+      );
+    } else if (service === undefined || this.#ports.isUpgrading?.(19) === true) {
       const refused = { request, outcome: service === undefined ? UNCONNECTED : UPGRADING };
       answer(
         ask.type === 'hmac'
@@ -77,6 +81,16 @@ export class OutboundRequests {
     this.#isClosed = true;
     for (const run of this.#runs.values()) run.end(true);
     this.#runs.clear();
+  }
+
+  async #link(
+    space: SpaceId,
+    invocation: InvocationId,
+    path: string,
+  ): Promise<MessageOf<'executor.linked'>['outcome']> {
+    const url = await this.#service?.resumeUrl?.(space, segmentOfId(invocation).run, path);
+    if (url !== undefined) return { url };
+    return { failure: { type: 'unavailable', detail: 'No link can be made here.' } };
   }
 
   #runOf(asked: MessageOf<'outbound'>, service: FetchService): RunRequests {

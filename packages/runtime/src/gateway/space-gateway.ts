@@ -33,6 +33,7 @@ import type { MessageOf } from '../protocol/role-message.ts';
 import type { Argument, ArgumentMap } from '../protocol/to-executor.ts';
 import type { Keyspace } from '../protocol/to-storage.ts';
 import type { BroughtDefinitions } from '../protocol/values/dag.ts';
+import type { GivenOutcomes } from '../protocol/values/given.ts';
 import type { RegistryChange } from '../protocol/values/registry-change.ts';
 import type {
   IdempotentResult,
@@ -64,6 +65,11 @@ export interface InvocationRequest {
   readonly definitions?: BroughtDefinitions | undefined;
   readonly isDryRun?: boolean | undefined;
   readonly keepsResults?: boolean | undefined;
+  /** These four are as in `scheduler.invoke`. */
+  readonly program?: BroughtDefinitions | undefined;
+  readonly given?: GivenOutcomes | undefined;
+  readonly only?: readonly string[] | undefined;
+  readonly isTokenBinding?: boolean | undefined;
   /**
    * No caller waits for the run. The queue never refuses it, and its time-out does not count its wait there.
    */
@@ -140,6 +146,10 @@ export class SpaceGateway {
       definitions: invocation.definitions,
       isDryRun: invocation.isDryRun,
       keepsResults: invocation.keepsResults,
+      program: invocation.program,
+      given: invocation.given,
+      only: invocation.only,
+      isTokenBinding: invocation.isTokenBinding,
       isAccepted: invocation.isAccepted,
       secrets: invocation.secrets,
     });

@@ -29,6 +29,8 @@ export interface FetchService {
     limits: { readonly timeoutMs: number; readonly responseBytesMax: number },
   ) => SentRequest;
   readonly hmac: (space: SpaceId, request: HmacRequest) => Promise<HmacOutcome>;
+  /** The link that resumes the wait at this path. Absent where no link can be followed. */
+  readonly resumeUrl?: (space: SpaceId, run: InvocationId, path: string) => Promise<string>;
   /** A text that only equal requests share. */
   readonly digest: (request: FetchRequest) => string;
 }

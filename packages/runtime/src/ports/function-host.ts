@@ -59,6 +59,8 @@ type MethodRequest = RequestsWith<{
   sleep: { readonly delayMs: number };
   send: { readonly to: string; readonly message: EncodedValue };
   hmac: HmacRequest;
+  /** Answered with one value, the link. */
+  resumeUrl: { readonly node: string };
   /** No other `fetch` of the call has this `id`. */
   fetch: { readonly id: number; readonly request: FetchRequest };
   recv: { readonly timeoutMs: number | undefined };

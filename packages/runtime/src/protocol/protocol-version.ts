@@ -43,8 +43,11 @@
  * 21: an invocation may bring its `definitions`, be a dry run, and keep its results.
  *     A definition may name its `export` and `form`, and say which form it `runsAs`.
  *     An invocation and its starts carry the readable `secrets`; `cloud.hmac` takes bytes and options.
+ * 22: waits. An invocation may bring its `program` and `given` outcomes, and its token may be binding.
+ *     A trigger may be pending; triggers and sinks carry `outcomes`, and an answer may be a `checkpoint`.
+ *     `cloud.resumeUrl` asks the gateway.
  */
-export const PROTOCOL_VERSION = 21;
+export const PROTOCOL_VERSION = 22;
 
 /** The oldest version accepted from a peer. Raise it with any change that such a peer would misread. */
 const PROTOCOL_VERSION_MIN = 18;

@@ -7,6 +7,7 @@ import { capsuleOrAbsent } from './values/capsule.ts';
 import { caughtFailures } from './values/caught-failures.ts';
 import { functionDefinition, schedule } from './values/dag.ts';
 import { failure } from './values/failure.ts';
+import { givenOutcomes } from './values/given.ts';
 import { fetchOutcome, hmacOutcome, readableSecrets } from './values/outbound.ts';
 import { restartReason } from './values/restart-reason.ts';
 import { nodeTimes } from './values/node-times.ts';
@@ -67,6 +68,10 @@ const executorStart = z.object({
   /** As in `scheduler.invoke`. */
   isDryRun: z.boolean().optional(),
   keepsResults: z.boolean().optional(),
+  isTokenBinding: z.boolean().optional(),
+  only: z.array(z.string()).readonly().optional(),
+  /** Present, if only as an empty map, whenever the nodes have to report their `outcomes`. */
+  given: givenOutcomes.optional(),
   trace: z.boolean(),
 });
 
@@ -87,6 +92,10 @@ const executorTrigger = z.object({
    * absent, all are taken and carry `value`.
    */
   taken: z.array(z.object({ edge: z.number(), value: z.string().optional() })).optional(),
+  /** The upstream node waits, or comes after one that does, so its edges are not decided in this segment. */
+  isPending: z.boolean().optional(),
+  /** With `given` in the start: the part of the checkpoint that the upstream nodes make. */
+  outcomes: givenOutcomes.optional(),
   caught: caughtFailures.optional(),
   /** The nested calls that the trace can still take, if it has some. */
   traceRoom: z.number().optional(),
@@ -271,6 +280,13 @@ const executorSigned = z.object({
   outcome: hmacOutcome,
 });
 
+/** The gateway's answer to the `scheduler.outbound` of `cloud.resumeUrl`. */
+const executorLinked = z.object({
+  type: z.literal('executor.linked'),
+  request: z.number(),
+  outcome: z.union([z.object({ url: z.string() }), z.object({ failure })]),
+});
+
 /** Requests the progress of an attempt. Answered with `scheduler.progress`. */
 const executorProbe = z.object({
   type: z.literal('executor.probe'),
@@ -306,6 +322,7 @@ export const toExecutor = [
   executorEffectAllowed,
   executorFetched,
   executorSigned,
+  executorLinked,
   executorProbe,
   executorEvict,
 ] as const;

@@ -6,6 +6,7 @@ import { allLevels } from '@stormglass/core';
 import { caughtFailures } from './values/caught-failures.ts';
 import { broughtDefinitions } from './values/dag.ts';
 import { failure } from './values/failure.ts';
+import { givenOutcomes } from './values/given.ts';
 import { nodeTimes } from './values/node-times.ts';
 import { outboundAsk, readableSecrets } from './values/outbound.ts';
 import { pathTime } from './values/path-time.ts';
@@ -25,8 +26,10 @@ const schedulerSink = z.object({
   sessionToken: z.string().optional(),
   ...ofAttempt,
   value: z.string().optional(),
-  /** The sink was skipped, or has failed and taken an error edge. */
+  /** The sink was skipped, is pending, or has failed and taken an error edge. */
   hasNoResult: z.boolean().optional(),
+  /** As in a trigger. The sink's own entry lacks `value`. */
+  outcomes: givenOutcomes.optional(),
   caught: caughtFailures.optional(),
   session,
   time: pathTime.optional(),
@@ -283,6 +286,13 @@ const invokeOptions = {
   isDryRun: z.boolean().optional(),
   /** Events have far more of the arguments and results of the DAG's own nodes. */
   keepsResults: z.boolean().optional(),
+  /** The versions that a run began with. They hide `definitions`, but not from `cloud.invoke`. */
+  program: broughtDefinitions.optional(),
+  given: givenOutcomes.optional(),
+  /** The nodes whose results are the run's, in place of the sinks. */
+  only: z.array(z.string()).readonly().optional(),
+  /** `sessionToken` binds reads at every level. */
+  isTokenBinding: z.boolean().optional(),
 };
 
 /** Run a DAG or a function; answered with `invoked`. */

@@ -57,6 +57,7 @@ function blindSpotOf(request: CloudRequest): BlindSpot | undefined {
     case 'invoke':
     case 'sleep':
     case 'hmac':
+    case 'resumeUrl':
     case 'abort':
       return undefined;
   }

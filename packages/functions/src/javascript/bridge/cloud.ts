@@ -329,6 +329,16 @@ function invoke(slot: number, name: unknown, given: unknown): Promise<unknown> {
   });
 }
 
+function resumeUrl(slot: number, node: unknown): Promise<unknown> {
+  if (typeof node !== 'string' || node.length > KEY_LENGTH_MAX)
+    throw new TypeErrorConstructor('cloud.resumeUrl: the argument is the id of a wait node.');
+  const callSite = new ErrorConstructor();
+  return sendRequest(slot, 'resumeUrl', texts(node), (tag, reply) => {
+    if (tag === 'threw') throw asThrown(callSite, reply[0] ?? '', reply[1] ?? '', reply[2]);
+    return readOne(tag, reply);
+  });
+}
+
 function bytesOf(data: unknown): Uint8Array | undefined {
   if (ArrayBuffer.isView(data)) return new Bytes(data.buffer, data.byteOffset, data.byteLength);
   return data instanceof ArrayBuffer ? new Bytes(data) : undefined;
@@ -376,8 +386,10 @@ function invocationAt(id: string) {
       node += character;
     }
   }
+  // A later segment has `~n` after its run's id.
+  const mark = indexOf(id, '~', start);
   return {
-    id: slice(id, start, idEnd),
+    id: slice(id, start, mark === -1 || mark > idEnd ? idEnd : mark),
     node,
     attempt: toNumber(slice(id, idEnd + 1, attemptEnd)),
     retry,
@@ -433,6 +445,7 @@ export function makeCloud(slot: number, id: string): Record<keyof typeof cloudMe
       warnOfOptions(slot, 'cloud.sleep', options);
       return sleep(slot, delayMs);
     },
+    resumeUrl: (node: unknown) => resumeUrl(slot, node),
     secret: (name: unknown) => placeholderOf('cloud.secret', name),
     hmac: (name: unknown, data: unknown, options?: unknown) => hmac(slot, name, data, options),
     log: (...values: readonly unknown[]) => {

@@ -107,6 +107,8 @@ export function parseRequest(type: Operation, values: readonly unknown[]): Cloud
       return { type };
     case 'invoke':
       return { type, name: asText(values[0]), values: new Map(pairs(values.slice(1).map(asText))) };
+    case 'resumeUrl':
+      return { type, node: asText(values[0]) };
     case 'sleep':
       return { type, delayMs: asNumber(values[0]) };
     case 'send':

@@ -65,6 +65,10 @@ export class MemoryCall {
         return this.#receive(request.timeoutMs);
       case 'sleep':
         return new Promise((resolve) => setTimeout(resolve, request.delayMs, { status: 'done' }));
+      case 'resumeUrl': {
+        const url = `http://localhost/resume/${encodeURIComponent(request.node)}`;
+        return { status: 'values', values: [JSON.stringify(url)] };
+      }
       case 'hmac':
         return this.#sign(request);
       case 'flush':

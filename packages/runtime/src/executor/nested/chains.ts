@@ -3,7 +3,8 @@
  * keeps its session, so clocks grow with the number of chains and not with the list.
  *
  * Items begin in their order, and a failure stops only later ones. So the failure of a list is always that of
- * its first failing item, however the list is shared.
+ * its first failing item, however the list is shared. An item that waits keeps its place in `concurrency`,
+ * and a list with waits is not shared, so the next segment meets the items that have begun first.
  */
 import {
   type EncodedValue,
@@ -15,7 +16,9 @@ import {
 } from '@stormglass/core';
 import { COMPOSED_LENGTH_MAX } from '../../limits.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
+import type { GivenOutcomes } from '../../protocol/values/given.ts';
 import type { CallEnd } from '../call-end.ts';
+import { recalled, returned } from '../given-calls.ts';
 import { type RunStep, type Step, Steps, withValue } from './frame.ts';
 
 /** Every `shares`th item of a list, beginning at the index `share`. */
@@ -27,6 +30,8 @@ export interface ShareEnd {
   readonly failed: MessageOf<'executor.share-ended'>['failed'];
   /** The attempt is over, or the share was aborted. */
   readonly isStopped: boolean;
+  /** If an item is pending: the share's part of the checkpoint. */
+  readonly inside?: GivenOutcomes | undefined;
   /** One for each chain. */
   readonly sessions: readonly Session[];
 }
@@ -36,6 +41,8 @@ export interface ListCall {
   readonly step: Step;
   readonly port: string;
   readonly continuesOnError: boolean;
+  /** How many items may have begun and not ended. */
+  readonly places: number;
   readonly runItem: RunStep;
 }
 
@@ -58,6 +65,10 @@ export class Chains {
   readonly #running = new Set<Chain>();
   readonly #sessions: Session[] = [];
   readonly #results: EncodedValue[] = [];
+  /** What the pending items have left for the checkpoint. */
+  readonly #pending: GivenOutcomes[] = [];
+  /** Places that no chain has, since a sequential attempt has one chain. */
+  #sparePlaces: number;
   #length = 0;
   #begun = 0;
   /** Items beyond this index of the list are not needed. */
@@ -70,6 +81,7 @@ export class Chains {
     const frame = { ...step.frame, width: step.frame.width * share.chains };
     this.#list = { ...list, step: { ...step, frame } };
     this.#share = share;
+    this.#sparePlaces = list.places - share.chains;
     this.#then = then;
   }
 
@@ -96,6 +108,7 @@ export class Chains {
   #next(chain: Chain, session: Session): void {
     const { step, port, continuesOnError, runItem } = this.#list;
     const { share, shares, items } = this.#share;
+    this.#passEnded();
     const at = this.#begun;
     const index = share + at * shares;
     if (at === items.length || index > this.#lastIndex) {
@@ -115,12 +128,32 @@ export class Chains {
         chain.index = -1;
         const isFatal = end.outcome.status === 'failed' && !end.outcome.isCatchable;
         if (index <= this.#lastIndex || isFatal) this.#take(at, index, end);
-        this.#next(chain, end.session);
+        if (end.outcome.status === 'pending') this.#sparePlaces -= 1;
+        if (end.outcome.status === 'pending' && this.#sparePlaces < 0)
+          this.#end(chain, end.session);
+        else this.#next(chain, end.session);
       }),
     );
   }
 
-  #take(at: number, index: number, { outcome }: CallEnd): void {
+  /** Takes the results of the next items for as long as earlier segments have them. */
+  #passEnded(): void {
+    const { frame, id } = this.#list.step;
+    const { share, shares, items } = this.#share;
+    while (frame.given !== undefined && this.#begun < items.length) {
+      const index = share + this.#begun * shares;
+      const outcome = recalled(frame.given, `${id.path}[${index}]`);
+      if (outcome?.status !== 'returned' || index > this.#lastIndex) return;
+      this.#begun += 1;
+      this.#take(this.#begun - 1, index, { outcome });
+    }
+  }
+
+  #take(at: number, index: number, { outcome }: Pick<CallEnd, 'outcome'>): void {
+    if (outcome.status === 'pending') {
+      this.#pending.push(outcome.inside);
+      return;
+    }
     if (outcome.status === 'stopped') {
       this.abort();
       return;
@@ -157,6 +190,15 @@ export class Chains {
       failed: this.#failed,
       isStopped: this.#isStopped,
       sessions: this.#sessions,
+      inside: this.#pending.length === 0 ? undefined : this.#checkpoint(),
     });
+  }
+
+  #checkpoint(): GivenOutcomes {
+    const { path } = this.#list.step.id;
+    const inside = new Map(this.#pending.flatMap((one) => [...one]));
+    // It passes over the holes of pending items.
+    this.#results.forEach((result, index) => inside.set(`${path}[${index}]`, returned(result)));
+    return inside;
   }
 }

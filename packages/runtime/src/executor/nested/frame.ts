@@ -2,6 +2,7 @@
  * The surroundings of a nested call, which it hands on to the calls inside it.
  */
 import type { CallId, Failure, Key, Session } from '@stormglass/core';
+import type { GivenOutcomes } from '../../protocol/values/given.ts';
 import type { ArgumentSource } from '../argument-sources.ts';
 import type { Abort, CallEnd, CallOutcome } from '../call-end.ts';
 import type { CallTimer } from '../call-timer.ts';
@@ -15,6 +16,8 @@ export interface Frame extends Nesting {
   readonly timer: CallTimer;
   /** How many chains of items run side by side around the call. */
   readonly width: number;
+  /** Absent inside a call that has begun anew, such as a retry. */
+  readonly given: GivenOutcomes | undefined;
 }
 
 /** A call that is about to be made. */

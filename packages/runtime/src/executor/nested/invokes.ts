@@ -65,7 +65,8 @@ const replyOfFailure = (failure: Failure): CloudReply =>
 
 /** A wrong name or argument is a mistake of the caller's code. Uncaught, it must not blame the run's request. */
 function replyOfMistake(failure: Failure): CloudReply {
-  if (failure.type === 'no-placement') return { status: 'refused', failure };
+  if (failure.type === 'no-placement' || failure.type === 'nested-wait')
+    return { status: 'refused', failure };
   const error = { name: 'Error', message: failure.detail, stack: '', code: failure.type };
   return { status: 'threw', error };
 }
@@ -153,6 +154,7 @@ export class Invokes implements Callings {
       callees,
       timer,
       width: 1,
+      given: undefined,
       tally: this.#tally,
       // An invoked DAG counts as a level by itself.
       depth: outer.depth + (node.dag === undefined ? 1 : 0),

@@ -3,7 +3,6 @@
  * their results in order.
  */
 import {
-  type DagNode,
   type EncodedValue,
   type ExecutorId,
   fail,
@@ -68,14 +67,13 @@ export class DealtList {
 
   constructor(
     options: ListsOptions,
-    list: ListCall & Pick<DagNode, 'concurrency'>,
+    list: ListCall,
     items: readonly string[],
     then: (end: CallEnd) => void,
   ) {
     const { frame, id } = list.step;
     const { schedule, isSequential } = frame.local.start;
-    const concurrency =
-      isSequential === true ? 1 : (list.concurrency ?? FLOW_LIMITS.concurrencyDefault);
+    const concurrency = isSequential === true ? 1 : list.places;
     this.#options = options;
     this.#list = list;
     this.#items = items;
@@ -193,6 +191,8 @@ export class DealtList {
       .toSorted((a, b) => a.index - b.index);
     if (first !== undefined)
       return { status: 'failed', failure: first.failure, isCatchable: first.isCatchable };
+    const inside = ends[0]?.inside;
+    if (inside !== undefined) return { status: 'pending', inside };
     const results = this.#items.map((_, index) =>
       must(ends[index % ends.length]?.results[Math.floor(index / ends.length)], 'a result'),
     );

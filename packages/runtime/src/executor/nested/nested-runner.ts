@@ -1,6 +1,6 @@
 /**
- * Runs nested calls: the nodes with `each`, `repeat` or `dag`, and the callees of `cloud.invoke`. All run whole
- * on this executor, apart from the shares of a list, and none waits for room on it.
+ * Runs nested calls: the nodes with `each`, `repeat`, `dag` or `wait`, and the callees of `cloud.invoke`. All
+ * run whole on this executor, apart from the shares of a list, and none waits for room on it.
  */
 import {
   type CallId,
@@ -13,15 +13,18 @@ import {
   type Key,
   levelTraits,
   must,
+  type Parameter,
   type ProtocolStrategies,
   type Session,
   type SubDagNode,
+  type Wait,
   type WorkerId,
 } from '@stormglass/core';
 import { DEADLINE_SLACK_US, NESTED_CALLS_UNDER_WAY_MAX, runLimitsOf } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
 import { executorAddress } from '../../protocol/address.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
+import { STATE, textOf } from '../../protocol/values/given.ts';
 import { shareIdOf } from '../../protocol/values/shares.ts';
 import type { SubDag } from '../../protocol/values/sub-dag.ts';
 import { Pieces } from '../../turns/pieces.ts';
@@ -32,10 +35,19 @@ import { CallTally } from '../call-tally.ts';
 import { CallTimer } from '../call-timer.ts';
 import { type Definitions, functionOf, subDagOf } from '../callees.ts';
 import type { CloudApi } from '../cloud-api.ts';
+import { isNew, outcomeOfGiven, pending, recalled, returned } from '../given-calls.ts';
 import { type Call, type Callings, type LocalAttempt, OUTERMOST } from '../local-attempt.ts';
 import { Retries } from '../retries.ts';
 import { Chains, type ListCall } from './chains.ts';
-import { failedAt, type Frame, NOTHING_TO_ABORT, type RunStep, type Step, Steps } from './frame.ts';
+import {
+  failedAt,
+  type Frame,
+  NOTHING_TO_ABORT,
+  type RunStep,
+  type Step,
+  Steps,
+  withValue,
+} from './frame.ts';
 import { Invokes, tooDeep } from './invokes.ts';
 import { type Join, joinWith } from './join.ts';
 import { DealtList, itemsOf } from './lists.ts';
@@ -43,6 +55,7 @@ import { OuterCall } from './outer-call.ts';
 import { runRounds } from './rounds.ts';
 import { SchedulerRequests } from './scheduler-requests.ts';
 import { SubDagRun } from './sub-dag-run.ts';
+import { openWait } from './wait.ts';
 
 /** Calls that end at once begin the next on their stack. Beyond this depth it begins in a later turn. */
 const STACKED_CALLS_MAX = 16;
@@ -92,7 +105,8 @@ export class NestedRunner {
   run(local: LocalAttempt, call: OutermostCall, session: Session, then: Then): void {
     const { node, timer, store, sources, mayDrop } = call;
     const frame = this.#outermostFrame(local, timer, new CallTally(local.traceRoom));
-    this.#runNode(node, { frame, id: callIdOf(node.id), sources, mayDrop, store }, session, then);
+    const step = { frame, id: callIdOf(node.id), sources, mayDrop, store };
+    if (!this.#give(node, step, session, then)) this.#runNode(node, step, session, then);
   }
 
   /** The server of the call's `cloud.invoke` requests. */
@@ -154,25 +168,45 @@ export class NestedRunner {
       timer,
       tally,
       width: 1,
+      given: local.start.given,
       isTraced: local.trace,
     };
   }
 
   /** Runs a node of a sub-DAG, or a callee. */
   #nestedNode(node: DagNode): RunStep {
-    return this.#admitted((step, session, then) => this.#runNode(node, step, session, then));
+    return this.#admitted(node, (step, session, then) => this.#runNode(node, step, session, then));
   }
 
   /** Runs an item or a round of a node. */
   #nestedCall(node: DagNode): RunStep {
-    return this.#admitted((step, session, then) => this.#withRetries(node, step, session, then));
+    return this.#admitted(node, (step, session, then) =>
+      this.#withRetries(node, step, session, then),
+    );
+  }
+
+  /** Ends the call with its given outcome, and returns whether it has one. */
+  #give(node: DagNode, step: Step, session: Session, then: Then): boolean {
+    const given = step.frame.given?.get(step.id.path);
+    const outcome = outcomeOfGiven(step.id.path, given);
+    if (outcome === undefined) return false;
+    if (isNew(given)) this.#outerCall(node, step, session, then).give(outcome);
+    else then({ outcome, session });
+    return true;
   }
 
   /** Counts a nested call, for the trace and for the limits, before it begins. */
-  #admitted(run: RunStep): RunStep {
+  #admitted(node: DagNode, call: RunStep): RunStep {
+    const run: RunStep = (step, session, then) =>
+      this.#give(node, step, session, then) ? NOTHING_TO_ABORT : call(step, session, then);
     return (given, session, onEnd) => {
       const { local, tally } = given.frame;
       if (local.isCancelled || local.hasReported) return NOTHING_TO_ABORT;
+      const known = recalled(given.frame.given, given.id.path);
+      if (known !== undefined) {
+        onEnd({ outcome: known, session });
+        return NOTHING_TO_ABORT;
+      }
       if (local.nestedUnderWay >= NESTED_CALLS_UNDER_WAY_MAX) {
         onEnd({ outcome: tooManyAt(given.id), session });
         return NOTHING_TO_ABORT;
@@ -214,7 +248,9 @@ export class NestedRunner {
     const outer = this.#outerCall(node, step, session, then);
     if (repeat === undefined) return this.#runList(node, step, outer);
     outer.start();
-    return runRounds(step, repeat, this.#nestedCall(node), outer.before, outer.end);
+    const { clock } = this.#options.ports;
+    const means = { runRound: this.#nestedCall(node), wallMs: () => clock.wallMs() };
+    return runRounds(step, repeat, means, outer.before, outer.end);
   }
 
   #withRetries(node: DagNode, step: Step, session: Session, then: Then): Abort {
@@ -223,23 +259,33 @@ export class NestedRunner {
     const { frame, id } = step;
     const timer = new CallTimer(this.#options.ports.clock, [], undefined);
     // The trace has the failure before a retry, and so must have what came of it.
-    const retried = { ...frame, isTraced: frame.local.trace };
+    const retried = { ...frame, isTraced: frame.local.trace, given: undefined };
+    const state = id.path + STATE.retry;
+    const first = Number(textOf(frame.given?.get(state)) ?? 0);
     const once = (call: CallId, from: Session, end: Then): Abort =>
       this.#runOnce(
         node,
-        { ...step, frame: call.retry > 0 ? retried : frame, id: call, mayDrop: true },
+        { ...step, frame: call.retry > first ? retried : frame, id: call, mayDrop: true },
         from,
-        end,
+        call.retry === 0 ? end : (ended) => end(withState(ended, state, String(call.retry))),
       );
-    return this.#retries.run(frame.local, { id, retry, timer }, session, once, (end) => {
-      frame.timer.absorb(timer, frame.width);
-      then(end);
-    });
+    return this.#retries.run(
+      frame.local,
+      { id, retry, timer, from: first },
+      session,
+      once,
+      (end) => {
+        frame.timer.absorb(timer, frame.width);
+        then(end);
+      },
+    );
   }
 
   #runOnce(node: DagNode, step: Step, session: Session, then: Then): Abort {
     if (node.dag !== undefined)
       return this.#runSubDag(node, step, this.#outerCall(node, step, session, then));
+    if (node.wait !== undefined)
+      return this.#runWait(node.wait, step, this.#outerCall(node, step, session, then));
     const { frame, id, sources, mayDrop } = step;
     const timer = new CallTimer(this.#options.ports.clock, [], undefined);
     const definition = functionOf(frame.callees, node.function);
@@ -262,49 +308,73 @@ export class NestedRunner {
     return new OuterCall(this.#options, node, step, session, then);
   }
 
-  #listOf(node: DagNode, step: Step): ListCall & Pick<DagNode, 'concurrency'> {
-    const { each, continueOnError, concurrency } = node;
+  #listOf(node: DagNode, step: Step): ListCall {
+    const { each, continueOnError, concurrency: places = FLOW_LIMITS.concurrencyDefault } = node;
     const port = must(each, `${node.id} goes through a list`);
     const continuesOnError = continueOnError === true;
-    return { step, port, concurrency, continuesOnError, runItem: this.#nestedCall(node) };
+    return { step, port, places, continuesOnError, runItem: this.#nestedCall(node) };
   }
 
   #runList(node: DagNode, step: Step, outer: OuterCall): Abort {
     const { ports, executor } = this.#options;
     const list = this.#listOf(node, step);
     const steps = new Steps();
-    this.#withValueOf(step, list.port, outer, (text, session) => {
+    // The key may change while the run is suspended.
+    const state = step.id.path + STATE.list;
+    const kept = textOf(step.frame.given?.get(state));
+    const isRead = step.sources.some((one) => one.parameter === list.port && 'ref' in one);
+    const sources = kept === undefined ? step.sources : withValue(step.sources, list.port, kept);
+    const port = { name: list.port, required: true };
+    this.#withValueOf({ ...step, sources }, port, outer, outer.before, (text, session) => {
       const items = itemsOf(step.id.path, list.port, text);
       outer.start(items.ok ? items.value.length : undefined);
       if (steps.isAborted) outer.end({ outcome: STOPPED, session });
       else if (!items.ok) outer.end({ outcome: failedAt(step.id, items.failure), session });
       else {
         const options = { ports, executor, join: this.#join };
-        steps.next(() => new DealtList(options, list, items.value, outer.end).start(session));
+        const then: Then = (end) => outer.end(isRead ? withState(end, state, text) : end);
+        steps.next(() => new DealtList(options, list, items.value, then).start(session));
       }
     });
+    return steps.abort;
+  }
+
+  #runWait(wait: Wait, step: Step, outer: OuterCall): Abort {
+    const { frame, id } = step;
+    const steps = new Steps();
+    const portOf = (name: string): Parameter => ({ name, required: false });
+    this.#withValueOf(step, portOf('question'), outer, outer.before, (question, asked) =>
+      this.#withValueOf(step, portOf('until'), outer, asked, (until, session) => {
+        const outcome = steps.isAborted
+          ? STOPPED
+          : openWait(frame, id, wait, { question, until }, this.#options.ports.clock.wallMs());
+        if (outcome.status !== 'pending') outer.start();
+        outer.end({ outcome, session });
+      }),
+    );
     return steps.abort;
   }
 
   /** Passes on the value of a port, which may have to be read first. If that fails, it ends the call. */
   #withValueOf(
     { frame, id, sources }: Step,
-    port: string,
+    port: Parameter,
     outer: OuterCall,
+    before: Session,
     then: (value: EncodedValue | undefined, session: Session) => void,
   ): void {
     const { cloud, calls } = this.#options;
     const { local, isTraced } = frame;
     const source = must(
-      sources.find(({ parameter }) => parameter === port),
-      `${port} is a port`,
+      sources.find(({ parameter }) => parameter === port.name),
+      `${port.name} is a port`,
     );
     if (!('ref' in source)) {
-      then(source.value, outer.before);
+      then(source.value, before);
       return;
     }
     const keys = [source.ref];
-    cloud.readArguments(local, { path: id.path, isTraced }, outer.before, keys, (result) => {
+    cloud.readArguments(local, { path: id.path, isTraced }, before, keys, (result) => {
       const { session, restart, failure } = result;
       if (restart !== undefined) {
         calls.restart(local, id.node, session, restart);
@@ -312,12 +382,7 @@ export class NestedRunner {
       } else if (failure !== undefined) outer.refuse(failure, session);
       else {
         cloud.withArgumentValues(local, result, keys, (values) => {
-          const absent = absentReference(
-            id.path,
-            [{ name: port, required: true }],
-            [source],
-            values,
-          );
+          const absent = absentReference(id.path, [port], [source], values);
           if (absent === undefined) then(values[0], session);
           else outer.refuse(absent, session);
         });
@@ -343,6 +408,7 @@ export class NestedRunner {
     const inner = {
       ...frame,
       depth: frame.depth + 1,
+      scope: { prefix: `${id.path}/`, nodes: dag.nodes },
       deadlineUs: Math.min(frame.deadlineUs, ownDeadlineUs),
     };
     const detail = `The DAG ${node.dag} ran longer than ${timeoutMs} ms.`;
@@ -373,6 +439,13 @@ export class NestedRunner {
     run.start(outer.before);
     return () => run.stop(STOPPED);
   }
+}
+
+/** Adds an entry to the checkpoint of a call that is pending. */
+function withState(end: CallEnd, path: string, value: string | undefined): CallEnd {
+  const { outcome } = end;
+  if (outcome.status !== 'pending') return end;
+  return { ...end, outcome: pending([...outcome.inside, [path, returned(value)]]) };
 }
 
 /** Nothing catches it: which call is one too many depends on timing. */

@@ -12,7 +12,7 @@ import {
   type WorkerId,
 } from '@stormglass/core';
 import type { Ports } from '../../ports/ports.ts';
-import { type CallEnd, isCatchable } from '../call-end.ts';
+import { type CallEnd, type CallOutcome, isCatchable } from '../call-end.ts';
 import { emitFinished, emitStarted, originOf, type TracedCall } from '../call-events.ts';
 import type { CallRunner } from '../call-runner.ts';
 import type { CloudApi } from '../cloud-api.ts';
@@ -37,6 +37,7 @@ export class OuterCall {
   readonly #startedUs: number;
   #items: number | undefined;
   #isAnnounced = false;
+  #isGiven = false;
 
   constructor(
     options: OuterCallOptions,
@@ -57,6 +58,13 @@ export class OuterCall {
   start(items?: number): void {
     this.#items = items;
     if (this.#step.frame.isTraced) this.#announce(this.before);
+  }
+
+  /** Traces an outcome that is given, and ends the call with it. */
+  give(outcome: CallOutcome): void {
+    this.#isGiven = true;
+    this.start();
+    this.end({ outcome, session: this.before });
   }
 
   /** Ends the call before any nested call has begun. */
@@ -87,7 +95,8 @@ export class OuterCall {
     const { frame, id, mayDrop } = this.#step;
     const isDropped = mayDrop && outcome.status === 'failed' && outcome.isCatchable;
     const session = isDropped ? calls.drop(this.before, after) : after;
-    if (frame.local.trace && (this.#isAnnounced || outcome.status === 'failed')) {
+    const isShown = frame.local.trace && (this.#isAnnounced || outcome.status === 'failed');
+    if (isShown && outcome.status !== 'pending') {
       const call = this.#traced(session);
       if (!frame.isTraced) frame.tally.omitted -= 1;
       this.#announce(session);
@@ -109,7 +118,11 @@ export class OuterCall {
     const values = this.#step.sources.map((source) => ('ref' in source ? undefined : source.value));
     const { dag } = this.#node;
     const items = this.#items;
-    const more = { ...(dag !== undefined && { dag }), ...(items !== undefined && { items }) };
+    const more = {
+      ...(dag !== undefined && { dag }),
+      ...(items !== undefined && { items }),
+      ...(this.#isGiven && { given: true as const }),
+    };
     emitStarted(this.#options.ports, this.#traced(session), values, more);
   }
 

@@ -5,46 +5,80 @@ import {
   conditionOf,
   FLOW_LIMITS,
   nestedCallId,
+  PAUSE,
   type Repeat,
   type Session,
   takenEdges,
 } from '@stormglass/core';
-import type { ArgumentSource } from '../argument-sources.ts';
+import { type Given, type GivenOutcomes, STATE, textOf } from '../../protocol/values/given.ts';
 import { type Abort, type CallEnd, type CallOutcome, STOPPED } from '../call-end.ts';
+import { outcomeOfGiven, pending, returned } from '../given-calls.ts';
 import { failedAt, type RunStep, type Step, Steps, withValue } from './frame.ts';
+import { openWait } from './wait.ts';
 
 /** The condition means what it means on an edge. */
-function holds(when: string, outcome: CallOutcome): boolean {
+function holds(when: string, outcome: Exclude<CallOutcome, { status: 'pending' }>): boolean {
   if (outcome.status === 'stopped' || (outcome.status === 'failed' && !outcome.isCatchable))
     return false;
   return takenEdges([{ from: '', to: '', when }], outcome).size > 0;
 }
 
+interface Round {
+  /** Counts from 0. */
+  readonly index: number;
+  /** The latest result, once `into` has one. */
+  readonly carried: Given | undefined;
+}
+
+/** @param wallMs tells the time at which a pause begins */
 export function runRounds(
   { frame, id, sources: first }: Step,
-  { while: when, max = FLOW_LIMITS.roundsDefault, into }: Repeat,
-  runRound: RunStep,
+  { while: when, max = FLOW_LIMITS.roundsDefault, into, waitMs }: Repeat,
+  { runRound, wallMs }: { readonly runRound: RunStep; readonly wallMs: () => number },
   before: Session,
   then: (end: CallEnd) => void,
 ): Abort {
   const steps = new Steps();
   const mayDrop = conditionOf(when).about === 'error';
-  const run = (round: number, sources: readonly ArgumentSource[], from: Session): void => {
-    const step = { frame, id: nestedCallId(id, `[${round}]`), sources, mayDrop };
+  const suspend = ({ index, carried }: Round, inside: GivenOutcomes, session: Session): void => {
+    const state = new Map(inside).set(id.path + STATE.round, returned(String(index)));
+    if (carried !== undefined) state.set(id.path + STATE.into, carried);
+    then({ outcome: pending(state), session });
+  };
+  const run = (round: Round, from: Session): void => {
+    const { index, carried } = round;
+    const pause = nestedCallId(id, `[${index}]${PAUSE}`);
+    const paused =
+      index === 0 || waitMs === undefined
+        ? undefined
+        : (outcomeOfGiven(pause.path, frame.given?.get(pause.path)) ??
+          openWait(frame, pause, { timeoutMs: waitMs }, {}, wallMs()));
+    if (paused?.status === 'pending') {
+      suspend(round, paused.inside, from);
+      return;
+    }
+    const sources =
+      into === undefined || !carried ? first : withValue(first, into, textOf(carried));
+    const step = { frame, id: nestedCallId(id, `[${index}]`), sources, mayDrop };
     const onEnd = (end: CallEnd): void => {
       const { outcome, session } = end;
-      if (!holds(when, outcome)) then(end);
+      if (outcome.status === 'pending') {
+        const inside = new Map(outcome.inside);
+        if (paused !== undefined) inside.set(pause.path, returned(undefined));
+        suspend(round, inside, session);
+      } else if (!holds(when, outcome)) then(end);
       else if (steps.isAborted) then({ outcome: STOPPED, session });
-      else if (round + 1 >= max) {
+      else if (index + 1 >= max) {
         const detail = `After ${max} rounds of ${id.path}, its condition still holds: ${when}`;
         then({ outcome: failedAt(id, { type: 'too-many-rounds', detail }), session });
       } else {
         const isCarried = into !== undefined && outcome.status === 'returned';
-        run(round + 1, isCarried ? withValue(sources, into, outcome.value) : sources, session);
+        run({ index: index + 1, carried: isCarried ? returned(outcome.value) : carried }, session);
       }
     };
     steps.next(() => runRound(step, from, onEnd));
   };
-  run(0, first, before);
+  const index = Number(textOf(frame.given?.get(id.path + STATE.round)) ?? 0);
+  run({ index, carried: frame.given?.get(id.path + STATE.into) }, before);
   return steps.abort;
 }

@@ -25,6 +25,7 @@ import { argumentSources, withDefaults } from '../argument-sources.ts';
 import { type CallEnd, type CallOutcome, STOPPED } from '../call-end.ts';
 import { emitSkipped, emitTriggered } from '../call-events.ts';
 import { parametersOf } from '../callees.ts';
+import { givenOf, isNew, pending } from '../given-calls.ts';
 import {
   inSequence,
   type Neighbours,
@@ -46,7 +47,8 @@ export interface SubDagOptions {
 }
 
 interface NodeEnd {
-  readonly outcome: NodeOutcome;
+  /** A pending node has its part of the checkpoint. */
+  readonly outcome: NodeOutcome | Extract<CallOutcome, { status: 'pending' }>;
   readonly session: Session;
   readonly taken: ReadonlyMap<NumberedEdge, EncodedValue | undefined>;
 }
@@ -108,7 +110,10 @@ export class SubDagRun {
     const { frame, id } = this.#step;
     const sessions = this.#latest.size > 0 ? [...this.#latest.values()] : [this.#firstSession];
     const { session, outcome } = this.#options.join(frame.local, id, sessions);
-    this.#then({ outcome: outcome ?? this.#outcome ?? this.#result(), session });
+    this.#then({
+      outcome: outcome ?? this.#outcome ?? this.#checkpoint() ?? this.#result(),
+      session,
+    });
   }
 
   get #firstSession(): Session {
@@ -144,6 +149,15 @@ export class SubDagRun {
       return;
     }
     const incoming = this.#neighbours.incoming.get(node.id) ?? [];
+    if (incoming.some(({ from }) => this.#endOf(from).outcome.status === 'pending')) {
+      this.#onEnd(node.id, { outcome: pending([]), session });
+      return;
+    }
+    const known = frame.given?.get(id.path);
+    if (known?.status === 'skipped') {
+      this.#skip(node.id, undefined, session);
+      return;
+    }
     const parameters = parametersOf(frame.callees, node);
     const given = withDefaults(node, this.#openPortsOf(incoming), frame.local.space);
     const decision = decideNode(
@@ -155,11 +169,12 @@ export class SubDagRun {
         given?.has(port) !== true &&
         parameters.some(({ name, required }) => name === port && required),
     );
-    if (decision.kind === 'skip') {
+    if (decision.kind === 'skip' && known === undefined) {
       this.#skip(node.id, decision, session);
       return;
     }
-    const sources = argumentSources(parameters, decision.values, given);
+    const sources =
+      decision.kind === 'run' ? argumentSources(parameters, decision.values, given) : [];
     const step = { frame, id, sources, mayDrop: this.#outgoing(node.id).hasErrorEdge };
     const steps = new Steps();
     this.#running.add(steps);
@@ -183,9 +198,10 @@ export class SubDagRun {
     return given;
   }
 
-  #skip(node: NodeId, reason: SkipReason, session: Session): void {
+  /** @param reason absent if an earlier segment has skipped the node */
+  #skip(node: NodeId, reason: SkipReason | undefined, session: Session): void {
     const { ports } = this.#options;
-    if (this.#step.frame.isTraced) emitSkipped(ports, this.#originOf(node), reason);
+    if (this.#step.frame.isTraced && reason) emitSkipped(ports, this.#originOf(node), reason);
     this.#keep(node, session);
     this.#passOn(node, { outcome: { status: 'skipped' }, session, taken: new Map() });
     for (const { from } of this.#neighbours.incoming.get(node) ?? []) {
@@ -201,6 +217,8 @@ export class SubDagRun {
     this.#keep(node, session);
     if (outcome.status === 'stopped') this.stop(STOPPED);
     else if (outcome.status === 'failed' && !outcome.isCatchable) this.stop(outcome);
+    else if (outcome.status === 'pending')
+      this.#passOn(node, { outcome, session, taken: new Map() });
     else if (this.#outcome === undefined) {
       const taken = takenEdges(this.#outgoing(node).edges, outcome);
       if (outcome.status === 'failed' && taken.size === 0) this.stop(outcome);
@@ -230,8 +248,10 @@ export class SubDagRun {
     }
   }
 
-  #traceTrigger(from: NodeId, to: NodeId, { session, taken: all }: NodeEnd): void {
+  #traceTrigger(from: NodeId, to: NodeId, { outcome, session, taken: all }: NodeEnd): void {
     const { ports } = this.#options;
+    const known = this.#step.frame.given?.get(this.#idOf(from).path);
+    if (outcome.status === 'pending' || (known !== undefined && !isNew(known))) return;
     if (!this.#step.frame.isTraced || !ports.events.isListening('function.triggered')) return;
     const taken = [...all].flatMap(([edge, value]) =>
       edge.to === to ? [{ edge: edge.index, value }] : [],
@@ -242,6 +262,20 @@ export class SubDagRun {
   #originOf(node: NodeId) {
     const { worker, executor } = this.#options;
     return { local: this.#step.frame.local, path: this.#idOf(node).path, worker, executor };
+  }
+
+  /** `undefined` unless a node is pending. */
+  #checkpoint(): CallOutcome | undefined {
+    const isPending = (node: NodeId): boolean => this.#endOf(node).outcome.status === 'pending';
+    if (!this.#ends.keys().some(isPending)) return undefined;
+    return pending(
+      this.#ends.entries().flatMap(([node, { outcome }]) => {
+        if (outcome.status === 'pending') return outcome.inside;
+        const { isSink, edges } = this.#outgoing(node);
+        const isNeeded = isSink || edges.some(({ to }) => isPending(to));
+        return [[this.#idOf(node).path, givenOf(outcome, isNeeded)] as const];
+      }),
+    );
   }
 
   /** The result of the only sink that has succeeded, or else those of all by name, as for a run. */

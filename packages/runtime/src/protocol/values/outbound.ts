@@ -60,6 +60,8 @@ export const outboundAsk = z.discriminatedUnion('type', [
   /** Ends the fetch with the same `request` number. It gets no answer. */
   z.object({ type: z.literal('abort') }),
   z.object({ type: z.literal('hmac'), ...hmacRequest.shape }),
+  /** For `cloud.resumeUrl`. */
+  z.object({ type: z.literal('link'), path: z.string() }),
 ]);
 export type OutboundAsk = z.infer<typeof outboundAsk>;
 

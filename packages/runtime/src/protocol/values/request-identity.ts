@@ -4,6 +4,7 @@
 import * as z from 'zod';
 import { allLevels } from '@stormglass/core';
 import { failure } from './failure.ts';
+import { givenOutcomes } from './given.ts';
 
 /** An idempotency key with a digest per part of the request, to detect reuse of the key. */
 export const requestIdentity = z.object({
@@ -25,6 +26,8 @@ export const invocationAnswer = z.object({
   failure: failure.optional(),
   /** The workers on which any attempt was placed. */
   workers: z.array(z.string()).readonly().optional(),
+  /** The run has not ended: it is suspended, and `results` is empty. */
+  checkpoint: givenOutcomes.optional(),
 });
 export type InvocationAnswer = z.infer<typeof invocationAnswer>;
 

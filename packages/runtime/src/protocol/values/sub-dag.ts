@@ -27,11 +27,11 @@ type PlainNode = FunctionNode & { readonly each?: undefined; readonly repeat?: u
 
 /** Whether the node calls its function itself, and not in nested calls. */
 export const isOneFunction = (node: DagNode): node is PlainNode =>
-  node.dag === undefined && node.each === undefined && node.repeat === undefined;
+  node.function !== undefined && node.each === undefined && node.repeat === undefined;
 
 /** The functions that a node may call, at any depth. */
 export function functionsIn(node: DagNode, subDags: SubDags | undefined): readonly FunctionName[] {
-  if (node.dag === undefined) return [node.function];
+  if (node.dag === undefined) return node.function === undefined ? [] : [node.function];
   const inside = withSubDags([node.dag], (name) => subDags?.get(name));
   return [...new Set(inside.values().flatMap((dag) => functionsCalledBy(dag)))];
 }

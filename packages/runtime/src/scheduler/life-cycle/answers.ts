@@ -13,6 +13,7 @@ import {
 } from '@stormglass/core';
 import { KEYS_PER_TURN_MAX } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
+import { keptGiven } from '../../protocol/values/given.ts';
 import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
 import type { Pieces } from '../../turns/pieces.ts';
 import { reportingNodes } from '../state/attempt.ts';
@@ -63,7 +64,7 @@ export class Answers {
   }
 
   /**
-   * Emits `invocation.finished` and answers the gateway.
+   * Emits `invocation.finished`, unless the run goes on, and answers the gateway.
    * @param answer this invocation's, or the earlier answer for the same idempotency key
    */
   send(invocation: Invocation, answer: InvocationAnswer): void {
@@ -77,7 +78,7 @@ export class Answers {
     const elapsedUs = nowUs - startedUs;
     const durationUs = isRepeatable ? answer.durationUs : elapsedUs;
     const { time: path, committingUs = nowUs } = attempt;
-    if (request.trace && !isSentAgain(invocation, failure)) {
+    if (request.trace && !isSentAgain(invocation, failure) && answer.checkpoint === undefined) {
       ports.events.emit({
         kind: 'invocation.finished',
         space: request.space,
@@ -90,6 +91,7 @@ export class Answers {
           failure === undefined
             ? undefined
             : { type: failure.type, detail: failure.detail, node: failure.node },
+        ...(failure && keptGiven(request.given)),
       });
     }
     ports.transport.send(request.from, {
@@ -114,13 +116,19 @@ export class Answers {
     sessionToken: string,
     failure: Failure | undefined,
   ): InvocationAnswer {
+    const { only } = request;
+    const checkpoint = failure === undefined ? attempt.results.checkpoint : undefined;
+    const results = only === undefined ? attempt.results.values() : attempt.results.valuesOf(only);
+    const hasOtherSinks =
+      only === undefined ? attempt.results.hasOtherSinks : only.length > Math.max(1, results.size);
     return {
       invocation: id,
       consistency: level,
       attempts: attempt.number,
       durationUs: this.#options.ports.clock.nowUs() - startedUs,
-      results: withoutSecrets(attempt.results.values(), request),
-      ...(attempt.results.hasOtherSinks && { hasOtherSinks: true }),
+      results: checkpoint === undefined ? withoutSecrets(results, request) : new Map(),
+      ...(hasOtherSinks && { hasOtherSinks: true }),
+      ...(checkpoint && { checkpoint }),
       sessionToken,
       failure,
       workers,

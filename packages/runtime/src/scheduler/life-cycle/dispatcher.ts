@@ -23,6 +23,8 @@ import { deadlineUsOf, type Invocation } from '../state/invocation.ts';
 import { executorsOf, type Placement, workersOf } from '../state/placement.ts';
 import type { Fleet } from '../workers/fleet.ts';
 
+const NOTHING_GIVEN = new Map<never, never>();
+
 export interface DispatcherOptions {
   readonly ports: Ports;
   readonly fleet: Fleet;
@@ -124,6 +126,9 @@ export class Dispatcher {
         store: request.store,
         isDryRun: request.isDryRun,
         keepsResults: request.keepsResults,
+        isTokenBinding: request.isTokenBinding,
+        only: request.only,
+        given: request.given ?? (plan.hasWaits ? NOTHING_GIVEN : undefined),
         trace: request.trace,
       };
       return [executorAddress(executor), message] as const;
@@ -164,7 +169,14 @@ export class Dispatcher {
       request.sessionToken === undefined || longTokenOf(invocation) !== undefined
         ? undefined
         : decodeSessionToken(request.sessionToken, this.#options.clusterStart());
-    return startSession({ invocation: id, attempt: attempt.number, level, token, minimumVersions });
+    return startSession({
+      invocation: id,
+      attempt: attempt.number,
+      level,
+      token,
+      isTokenBinding: request.isTokenBinding,
+      minimumVersions,
+    });
   }
 
   #unsentDefinitions(plan: Plan, schedule: Schedule, executor: ExecutorId): FunctionDefinition[] {

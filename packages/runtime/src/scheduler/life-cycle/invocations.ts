@@ -10,6 +10,7 @@ import {
   type Capsule,
   type Dependencies,
   type Failure,
+  FLOW_LIMITS,
   type FunctionDefinition,
   InFlightMap,
   type InvocationId,
@@ -41,6 +42,7 @@ import type { Ports } from '../../ports/ports.ts';
 import type { StorageReply } from '../../protocol/from-storage.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import { isPlatformFault } from '../../protocol/values/failure.ts';
+import { lengthOfGiven } from '../../protocol/values/given.ts';
 import { joinPaths } from '../../protocol/values/path-time.ts';
 import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
 import { lostReason, reasonOf, type RestartReason } from '../../protocol/values/restart-reason.ts';
@@ -102,6 +104,13 @@ interface Owned extends Writable<Invocation> {
 }
 
 const ENDED: AttemptState = { status: 'ended' };
+
+const CHECKPOINT_TOO_LARGE: Failure = {
+  type: 'value-too-large',
+  detail:
+    `The results and questions that the run has to keep while it waits take more than ` +
+    `${FLOW_LIMITS.checkpointLengthMax / 2 ** 20} MB as JSON. Keep large values in keys.`,
+};
 
 /** Such a failure gets no idempotency record, because a retry may succeed. */
 const isTransient = (failure: Failure): boolean =>
@@ -562,7 +571,7 @@ export class Invocations {
     const { session, conflicts, mismatches } = merged;
     const [conflict] = conflicts;
     const [mismatched] = mismatches;
-    const { unhandled } = invocation.attempt.results;
+    const { unhandled, checkpoint } = invocation.attempt.results;
     const sideBySide = sideBySideKeyOf(session);
     // Its update has read the session's own write, which others may have replaced since the flush.
     const flushed = invocation.attempt.commits.firstFlushedOf(session.validated?.keys());
@@ -579,6 +588,8 @@ export class Invocations {
         key: mismatched,
         detail: `Two branches wrote ${mismatched} as lattices of different kinds.`,
       });
+    } else if (checkpoint && lengthOfGiven(checkpoint) > FLOW_LIMITS.checkpointLengthMax) {
+      this.#fail(invocation, CHECKPOINT_TOO_LARGE);
     } else if (invocation.request.isDryRun === true) {
       invocation.attempt.state = { status: 'committing', placement };
       this.queue.lineOf(invocation).onResult(invocation.attempt.time, false);

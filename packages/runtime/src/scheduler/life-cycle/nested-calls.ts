@@ -21,6 +21,12 @@ export interface NestedCallsOptions {
   readonly moves: Moves;
 }
 
+const nestedWait = (dag: string): Failure => ({
+  type: 'nested-wait',
+  detail: `The DAG ${dag} has a wait, and a function cannot be suspended. Make it a node of the calling DAG.`,
+  dag,
+});
+
 export class NestedCalls {
   readonly #options: NestedCallsOptions;
   /** The requests that each attempt has made, so that a repeated one counts once. */
@@ -63,7 +69,7 @@ export class NestedCalls {
       return;
     }
     const callee = found.value;
-    const refusal = remote.refusalOn(worker, callee);
+    const refusal = callee.hasWaits ? nestedWait(name) : remote.refusalOn(worker, callee);
     if (refusal !== undefined) {
       refuse(refusal);
       return;

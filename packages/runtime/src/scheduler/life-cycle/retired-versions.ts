@@ -21,6 +21,16 @@ export interface RetiredVersionsOptions {
   readonly history: FunctionHistory;
 }
 
+const NONE: readonly FunctionDefinition[] = [];
+
+/** The drafts of a request, and those functions of its program that the registry no longer has. */
+function broughtBy({ request, plan }: Invocation): readonly FunctionDefinition[] {
+  const { space, definitions, program } = request;
+  if (definitions === undefined && program === undefined) return NONE;
+  const drafts = (definitions?.functions ?? []).map((one) => ({ ...one, space }));
+  return [...drafts, ...plan.definitions.values().filter(({ version }) => version < 0)];
+}
+
 export class RetiredVersions {
   readonly #options: RetiredVersionsOptions;
   /** By version id, with the number of invocations that still use the version. */
@@ -41,10 +51,8 @@ export class RetiredVersions {
   }
 
   /** Call once when an invocation is taken. */
-  onTaken({ request: { space, definitions } }: Invocation): void {
-    if (definitions === undefined) return;
-    for (const one of definitions.functions) {
-      const definition = { ...one, space };
+  onTaken(invocation: Invocation): void {
+    for (const definition of broughtBy(invocation)) {
       const id = functionVersionId(definition);
       const users = (this.#brought.get(id)?.users ?? 0) + 1;
       this.#brought.delete(id);
@@ -52,10 +60,10 @@ export class RetiredVersions {
     }
   }
 
-  #releaseBrought({ space, definitions }: Invocation['request']): void {
-    if (definitions === undefined) return;
-    for (const one of definitions.functions)
-      must(this.#brought.get(functionVersionId({ ...one, space })), 'it was taken').users -= 1;
+  #releaseBrought(brought: readonly FunctionDefinition[]): void {
+    if (brought.length === 0) return;
+    for (const one of brought)
+      must(this.#brought.get(functionVersionId(one)), 'it was taken').users -= 1;
     const idle = [...this.#brought].filter(([, { users }]) => users === 0);
     for (const [id, { definition }] of idle.slice(0, -IDLE_BROUGHT_MAX)) {
       this.#brought.delete(id);
@@ -64,8 +72,9 @@ export class RetiredVersions {
   }
 
   /** Call once when an invocation has ended. */
-  onEnded({ plan, request }: Invocation): void {
-    this.#releaseBrought(request);
+  onEnded(invocation: Invocation): void {
+    const { plan } = invocation;
+    this.#releaseBrought(broughtBy(invocation));
     if (this.#used.size === 0) return;
     for (const id of plan.versionIds) {
       const retired = this.#used.get(id);

@@ -12,6 +12,7 @@ import {
   type FunctionDefinition,
   type FunctionName,
   functionVersionId,
+  hasWaits,
   type Labels,
   must,
   type NodeId,
@@ -46,7 +47,9 @@ export interface Plan {
   readonly artifactBytes: number;
   /** The nodes whose functions need labels, in topological order. Absent if there are none. */
   readonly needs: ReadonlyMap<NodeId, Labels> | undefined;
-  /** The `each` nodes whose items run side by side. */
+  /** Whether a run can be suspended. */
+  readonly hasWaits: boolean;
+  /** The `each` nodes whose items run side by side, and cannot wait. */
   readonly lists: readonly DagNode[];
   /** The open ports of a DAG; `undefined` for a function. */
   readonly parameters: readonly Parameter[] | undefined;
@@ -79,7 +82,7 @@ interface CachedPlans {
   readonly byLabel: Map<string, Result<Plan>>;
 }
 
-type Source = Pick<MessageOf<'scheduler.invoke'>, 'space' | 'definitions'>;
+type Source = Pick<MessageOf<'scheduler.invoke'>, 'space' | 'definitions' | 'program'>;
 
 export class Plans {
   readonly #registries: Registries;
@@ -101,7 +104,8 @@ export class Plans {
     return fail({ type: 'function-not-found', detail, function: name });
   }
 
-  #lookupOf({ space, definitions }: Source): RegistryLookup {
+  #lookupOf({ space, program, definitions: drafts }: Source): RegistryLookup {
+    const definitions = program ?? drafts;
     const registry = this.#registries.of(space);
     if (definitions === undefined) return registry;
     const lookup = this.#lookups.get(definitions) ?? withBrought(registry, definitions);
@@ -155,6 +159,8 @@ export function makePlan(target: Target, registry: RegistryLookup, space?: Space
     versions,
   };
   const versionIds = Array.from(definitions.values(), (one) => functionVersionId(one));
+  const waitsIn = (some: readonly DagNode[]): boolean =>
+    hasWaits({ nodes: some }, (name) => subDags?.get(name));
   const limits = runLimitsOf(space);
   const artifactBytes = limits.isLimited ? artifactBytesOf(registry.functions()) : 0;
   return succeed({
@@ -166,7 +172,10 @@ export function makePlan(target: Target, registry: RegistryLookup, space?: Space
     versionIds,
     artifactBytes,
     needs: needsOf(order, { definitions, start }),
-    lists: nodes.filter(({ each, concurrency }) => each !== undefined && concurrency !== 1),
+    hasWaits: waitsIn(nodes),
+    lists: nodes.filter(
+      (node) => node.each !== undefined && node.concurrency !== 1 && !waitsIn([node]),
+    ),
     parameters:
       'dag' in target
         ? parametersOfPorts(openPorts(dag, ({ id }) => planned.value.get(id)))
@@ -189,8 +198,8 @@ function contentsOf(plan: DagPlan, space: SpaceId | undefined) {
   const plans = new Set([plan]);
   for (const inner of plans) {
     for (const { definition, subDag, parameters } of inner.values()) {
-      if (subDag === undefined) definitions.set(definition.name, { ...definition, space });
-      else {
+      if (definition !== undefined) definitions.set(definition.name, { ...definition, space });
+      else if (subDag !== undefined) {
         const { name, nodes, edges, consistency } = subDag.dag;
         subDags.set(name, { nodes, edges, parameters, consistency });
         plans.add(subDag.plan);

@@ -45,7 +45,12 @@ export function withBrought(registry: Registry, brought: BroughtDefinitions): Re
     get revision() {
       return registry.revision;
     },
-    function: (name) => functions.get(name) ?? registry.function(name),
+    function: (name) => {
+      const [own, registered] = [functions.get(name), registry.function(name)];
+      // The registered one is loaded already, and counts towards its objective.
+      const isSameSave = own?.nonce !== undefined && own.nonce === registered?.nonce;
+      return own === undefined || isSameSave ? registered : own;
+    },
     dag: (name) => dags.get(name) ?? registry.dag(name),
     functions: () => registry.functions(),
   };

@@ -39,7 +39,7 @@ function nodeMs({ node, definition, subDag }: PlannedNode, known: Map<Dag, numbe
   const callMs =
     node.timeoutMs ??
     (subDag === undefined
-      ? definition.timeoutMs
+      ? (definition?.timeoutMs ?? 0)
       : (known.get(subDag.dag) ?? longestPathMs(subDag.dag, subDag.plan, known)));
   return longestWithRetriesMs(node.retry, callMs);
 }

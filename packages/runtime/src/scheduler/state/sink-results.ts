@@ -17,6 +17,7 @@ import {
   firstUnhandled,
   joinCaught,
 } from '../../protocol/values/caught-failures.ts';
+import { type GivenOutcomes, joinGiven, textOf } from '../../protocol/values/given.ts';
 import type { Pieces } from '../../turns/pieces.ts';
 import { SessionMerger, turnsToMerge, withoutKeys } from './session-merger.ts';
 
@@ -35,6 +36,8 @@ export class SinkResults {
   /** The sinks in `#values` that were skipped or have failed. */
   #withoutResult: Set<NodeId> | undefined;
   #caught: CaughtFailures | undefined;
+  #outcomes: GivenOutcomes | undefined;
+  #checkpoint: GivenOutcomes | undefined;
   /** Characters in `#values`. */
   #length = 0;
   readonly #sinkSessions: Session[] = [];
@@ -93,6 +96,24 @@ export class SinkResults {
     return ordered;
   }
 
+  /** Once all sinks have reported: what the next segment begins with; `undefined` if no wait is open. */
+  get checkpoint(): GivenOutcomes | undefined {
+    const outcomes = this.#outcomes;
+    if (outcomes?.values().some(({ status }) => status === 'waiting') !== true) return undefined;
+    const results = this.values()
+      .entries()
+      .map(([sink, value]) => [sink, { status: 'returned', value }] as const);
+    return (this.#checkpoint ??= new Map([...outcomes, ...results]));
+  }
+
+  /** The results of those of these nodes that have succeeded, in a run whose nodes report their outcomes. */
+  valuesOf(nodes: readonly NodeId[]): Map<NodeId, string | undefined> {
+    const returned = nodes.filter((node) => this.#outcomes?.get(node)?.status === 'returned');
+    return new Map(
+      returned.map((node) => [node, this.#values.get(node) ?? textOf(this.#outcomes?.get(node))]),
+    );
+  }
+
   /** The unfinished sinks or, once there are none, the nodes whose full session has not arrived. */
   awaited(): readonly NodeId[] {
     if (!this.hasAllSinks) return this.#sinks.filter((sink) => !this.has(sink));
@@ -107,6 +128,7 @@ export class SinkResults {
     this.#values.set(node, value);
     if (message.hasNoResult === true) (this.#withoutResult ??= new Set()).add(node);
     this.#caught = joinCaught(this.#caught, message.caught);
+    this.#outcomes = joinGiven(this.#outcomes, message.outcomes);
     this.#length += value?.length ?? 0;
     if (this.#length > RESULTS_LENGTH_MAX) {
       // Otherwise the values would be saved with the answer.

@@ -10,6 +10,7 @@ import {
   type DagEdge,
   type DagNode,
   type FunctionDefinition,
+  hasOwnWaits,
   isFlow,
   valueOf,
 } from '@stormglass/core';
@@ -31,12 +32,21 @@ const nodeOptions = {
   concurrency: z.number().optional(),
   continueOnError: z.boolean().optional(),
   repeat: z
-    .object({ while: z.string(), max: z.number().optional(), into: z.string().optional() })
+    .object({
+      while: z.string(),
+      max: z.number().optional(),
+      into: z.string().optional(),
+      waitMs: z.number().optional(),
+    })
     .optional(),
-} satisfies FieldsOf<Omit<DagNode, 'function' | 'dag'>>;
+} satisfies FieldsOf<Omit<DagNode, 'function' | 'dag' | 'wait'>>;
 const dagNode = z.union([
   z.object({ ...nodeOptions, function: z.string() }),
   z.object({ ...nodeOptions, dag: z.string() }),
+  z.object({
+    ...nodeOptions,
+    wait: z.object({ timeoutMs: z.number().optional(), prompt: z.string().optional() }),
+  }),
 ]);
 const dagEdge = z.object({
   from: z.string(),
@@ -99,10 +109,14 @@ export const storedFunction: z.ZodType<FunctionDefinition> = z.object({
 
 /**
  * JSON has no maps, so a DAG's layout is stored as pairs. A flow has `flowNodes` in place of `nodes`: a
- * release before format 9 would drop its conditions and run every branch, but now finds no DAG.
+ * release before format 9 would drop its conditions and run every branch, but now finds no DAG. Likewise
+ * with `waitNodes`: a release before format 11 would run rounds without their pauses.
  */
 export function encodeDag(dag: Dag): string {
-  const hidden = isFlow(dag) && { nodes: undefined, flowNodes: dag.nodes };
+  const hidden = isFlow(dag) && {
+    nodes: undefined,
+    [hasOwnWaits(dag) ? 'waitNodes' : 'flowNodes']: dag.nodes,
+  };
   return JSON.stringify({ ...dag, ...hidden, layout: dag.layout && [...dag.layout] });
 }
 
@@ -125,6 +139,7 @@ const parseStored = (capsule: Capsule): unknown => {
   return {
     ...stored,
     ...('flowNodes' in stored && { nodes: stored.flowNodes }),
+    ...('waitNodes' in stored && { nodes: stored.waitNodes }),
     ...('layout' in stored && Array.isArray(stored.layout) && { layout: new Map(stored.layout) }),
   };
 };

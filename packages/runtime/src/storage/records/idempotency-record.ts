@@ -3,6 +3,7 @@
  */
 import * as z from 'zod';
 import { type Failure, isProblemType, type ProblemType, type ThrownError } from '@stormglass/core';
+import type { GivenOutcomes } from '../../protocol/values/given.ts';
 import { type FieldsOf, storedLevel } from './fields.ts';
 
 const innerError = z.custom<ThrownError>((value): boolean => thrownError.safeParse(value).success);
@@ -44,6 +45,23 @@ const failure: z.ZodType<Failure> = z.object({
 
 export const storedIdentity = z.object({ key: z.string(), digests: z.map(z.string(), z.string()) });
 
+const marks = { isNew: z.literal(true).optional(), isMock: z.literal(true).optional() };
+
+export const storedOutcomes: z.ZodType<GivenOutcomes> = z.map(
+  z.string(),
+  z.discriminatedUnion('status', [
+    z.object({ status: z.literal('returned'), value: z.string().optional(), ...marks }),
+    z.object({ status: z.literal('failed'), failure, ...marks }),
+    z.object({ status: z.literal('skipped') }),
+    z.object({
+      status: z.literal('waiting'),
+      untilMs: z.number(),
+      prompt: z.string().optional(),
+      question: z.string().optional(),
+    }),
+  ]),
+);
+
 export const storedAnswer = z.object({
   invocation: z.string(),
   consistency: storedLevel,
@@ -54,6 +72,7 @@ export const storedAnswer = z.object({
   sessionToken: z.string(),
   failure: failure.optional(),
   workers: z.array(z.string()).readonly().optional(),
+  checkpoint: storedOutcomes.optional(),
 });
 
 export const idempotencyRecord = z.object({

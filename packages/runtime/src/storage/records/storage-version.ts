@@ -33,8 +33,10 @@
  * 9: a DAG may be a flow, which is stored so that earlier releases cannot read it; a run names its sub-DAGs.
  *    A level may be `serializable`.
  * 10: a function may name its `export` and `form`, and say which form it `runsAs`.
+ * 11: a DAG may wait, and an answer may be a checkpoint. The server's own store has the suspended runs, their
+ *    indexes, and the definitions that they began with.
  */
-export const STORAGE_VERSION = 10;
+export const STORAGE_VERSION = 11;
 
 /** The oldest version whose data folders still open whole. */
 export const STORAGE_VERSION_MIN = 1;

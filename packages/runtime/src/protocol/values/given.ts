@@ -1,0 +1,77 @@
+/**
+ * The outcomes that a segment begins with, by path: a call whose path is given is not made. A checkpoint is
+ * the same map, with the outcomes that are still needed and the waits that are open.
+ */
+import * as z from 'zod';
+import { failure } from './failure.ts';
+
+const marks = {
+  /** No trace has shown the outcome yet. */
+  isNew: z.literal(true).optional(),
+  /** The run's request has brought the outcome. */
+  isMock: z.literal(true).optional(),
+};
+
+/** A call that is under way at a checkpoint has its state under its path, followed by one of these. */
+export const STATE = { retry: ':retry', round: ':round', into: ':into', list: ':list' } as const;
+
+const given = z.discriminatedUnion('status', [
+  /** `value` is JSON text. It is also absent if no edge needs it any more. */
+  z.object({ status: z.literal('returned'), value: z.string().optional(), ...marks }),
+  z.object({ status: z.literal('failed'), failure, ...marks }),
+  z.object({ status: z.literal('skipped') }),
+  z.object({
+    status: z.literal('waiting'),
+    /** When the wait times out, in milliseconds since 1970. */
+    untilMs: z.number(),
+    prompt: z.string().optional(),
+    /** JSON text. */
+    question: z.string().optional(),
+  }),
+]);
+export type Given = z.infer<typeof given>;
+export type Waiting = Extract<Given, { status: 'waiting' }>;
+
+export type GivenOutcomes = ReadonlyMap<string, Given>;
+export const givenOutcomes: z.ZodType<GivenOutcomes> = z.map(z.string(), given);
+
+/** Of two entries for one path, the one that still has its value counts. */
+export function joinGiven(
+  a: GivenOutcomes | undefined,
+  b: GivenOutcomes | undefined,
+): GivenOutcomes | undefined {
+  if (a === undefined || b === undefined || a === b) return a ?? b;
+  const joined = new Map(a);
+  for (const [path, one] of b)
+    if (!joined.has(path) || textOf(one) !== undefined) joined.set(path, one);
+  return joined;
+}
+
+/** The JSON text of a result or a question. */
+export function textOf(one: Given | undefined): string | undefined {
+  if (one?.status === 'waiting') return one.question;
+  return one?.status === 'returned' ? one.value : undefined;
+}
+
+/** The characters of all paths, values, questions and failures. */
+export function lengthOfGiven(outcomes: GivenOutcomes): number {
+  let length = 0;
+  for (const [path, one] of outcomes) {
+    length += path.length + (textOf(one)?.length ?? 0);
+    if (one.status === 'waiting') length += one.prompt?.length ?? 0;
+    if (one.status === 'failed') length += JSON.stringify(one.failure).length;
+  }
+  return length;
+}
+
+const KEPT_LENGTH_MAX = 256 * 1024;
+
+/** The field `given` of a failed run's `invocation.finished`. */
+export function keptGiven(outcomes: GivenOutcomes | undefined): { given?: string } {
+  if (outcomes === undefined || outcomes.size === 0) return {};
+  return { given: lengthOfGiven(outcomes) > KEPT_LENGTH_MAX ? '' : JSON.stringify([...outcomes]) };
+}
+
+/** `undefined` if the text of {@link keptGiven} lacks the outcomes. */
+export const parseKeptGiven = (text: string): GivenOutcomes | undefined =>
+  text === '' ? undefined : new Map(z.array(z.tuple([z.string(), given])).parse(JSON.parse(text)));
