@@ -53,8 +53,8 @@ const tooStrict = {
   'vitest/prefer-snapshot-hint': 'off',
 } as const;
 
-const purePaths = ['packages/{core,contract,checker,runtime,simulator,lessons}/src/**'];
-const impurePaths = ['packages/{checker,simulator,lessons}/src/commands/**'];
+const purePaths = ['packages/{core,contract,checker,runtime,simulator,lab,lessons}/src/**'];
+const impurePaths = ['packages/{checker,simulator,lab,lessons}/src/commands/**'];
 const testFiles = ['**/*.test.ts', '**/*.test.tsx', '**/testkit/**', 'e2e/**', 'tools/tidy/**'];
 
 /** Loading the types takes most of the time, so `npm test` leaves their rules to `npm run test:long`. */

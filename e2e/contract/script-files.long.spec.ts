@@ -29,7 +29,7 @@ test('check-history', () => {
 });
 
 test('simulate --replay', () => {
-  const command = [inPackages('simulator/src/commands/simulate-main.ts'), '--replay'];
+  const command = [inPackages('../tools/simulate/simulate-main.ts'), '--replay'];
   const schedule = readFileSync(
     inPackages('simulator/src/regressions/renewed-before-eviction.json'),
     'utf8',

@@ -36,6 +36,7 @@ export const UNIT_FOLDERS = [
   'packages/checker',
   'packages/runtime',
   'packages/simulator',
+  'packages/lab',
   'packages/lessons',
   'packages/functions',
   'packages/node',

@@ -285,7 +285,6 @@ const simulatorZone: Zone = {
     '@stormglass/checker',
     '@stormglass/core',
     '@stormglass/contract',
-    '@stormglass/contract/lab',
     '@stormglass/contract/notation',
     '@stormglass/runtime',
     ...purePackages,
@@ -308,9 +307,6 @@ const simulatorFolders: Readonly<Record<string, readonly string[]>> = {
   defects: ['schedule', 'workload', 'cluster', 'checks', 'shrink', 'run'],
   scripted: ['world', 'schedule', 'cluster'],
   scenarios: ['scripted', 'world', 'history', 'schedule', 'workload', 'cluster', 'checks', 'run'],
-  lab: ['world', 'schedule', 'cluster'],
-  rules: ['lab'],
-  search: ['world', 'lab', 'rules'],
 };
 
 const simulatorFolder = (name: string): RegExp =>
@@ -331,15 +327,37 @@ const simulatorCommandsZone: Zone = {
   own: [simulatorZone.pattern],
   outside: [
     ...simulatorZone.outside,
+    '@stormglass/contract/lab',
     '@stormglass/node',
-    '@stormglass/functions',
-    '@stormglass/functions/page',
     'node:',
     'vega',
     'vega-lite',
-    'vite',
   ],
 };
+
+const labPackages = [
+  '@stormglass/core',
+  '@stormglass/contract',
+  '@stormglass/contract/lab',
+  '@stormglass/runtime',
+  '@stormglass/simulator',
+];
+
+const labZones: readonly Zone[] = [
+  ...layersOf('lab', ['play', 'rules', 'search'], labPackages),
+  {
+    name: 'lab commands',
+    pattern: /^packages\/lab\/src\/commands\//u,
+    own: [/^packages\/lab\/src\//u],
+    outside: [
+      ...labPackages,
+      '@stormglass/functions',
+      '@stormglass/functions/page',
+      'node:',
+      'vite',
+    ],
+  },
+];
 
 const lessonsZones: readonly Zone[] = [
   // The package's first entry loads no simulator, so that a page can show a lesson before it plays it.
@@ -616,7 +634,7 @@ const studioZone = (folder: string, imports: readonly string[]): Zone => ({
     ...(folder === 'learn' ? ['@oddbird/popover-polyfill'] : []),
     ...(folder === 'editor' ? ['@stormglass/functions/check'] : []),
     ...(folder === 'manual' ? ['markdown-it'] : []),
-    ...(folder === 'why' ? ['@stormglass/simulator/recorded'] : []),
+    ...(folder === 'why' ? ['@stormglass/lab/recorded'] : []),
     ...(folder === 'lab' ? ['virtual:lab-example/'] : []),
   ],
 });
@@ -634,7 +652,7 @@ const studioZones: readonly Zone[] = [
       '@stormglass/core',
       '@stormglass/contract/lab',
       '@stormglass/functions/page',
-      '@stormglass/simulator',
+      '@stormglass/lab',
     ],
   },
   {
@@ -771,6 +789,12 @@ const toolZones: readonly Zone[] = [
     outside: ['node:', 'vitest', 'fast-check'],
   },
   {
+    name: 'npm run simulate',
+    pattern: /^tools\/simulate\//u,
+    own: [/^packages\/(?:simulator|lab)\/src\/commands\//u, /^packages\/core\/src\/index\.ts$/u],
+    outside: ['node:'],
+  },
+  {
     name: 'tools',
     pattern: /^tools\/(?!launch\/)/u,
     // The benches start their baselines with the server's flags, and a PostgreSQL of their own.
@@ -814,6 +838,7 @@ const zones: readonly Zone[] = [
   simulatorCommandsZone,
   ...simulatorFolderZones,
   simulatorZone,
+  ...labZones,
   ...lessonsZones,
   ...functionsZones,
   ...nodeZones,
@@ -836,7 +861,7 @@ function testZone(path: string): Zone | undefined {
   return {
     name: `tests of ${owner[0]}`,
     pattern: new RegExp(`^${owner[0]}`, 'u'),
-    own: [findPostgres],
+    own: [findPostgres, ...(owner[0] === 'tools/' ? [/^packages\/\w+\/src\/testkit\//u] : [])],
     outside: [
       ...testTools,
       ...(isChecker ? [] : testkits),
@@ -845,13 +870,15 @@ function testZone(path: string): Zone | undefined {
       ...(isRuntime
         ? ['msgpackr', 'zod', '@stormglass/core', '@stormglass/contract', ...purePackages]
         : []),
-      ...(owner[0] === 'packages/simulator/' ? ['@stormglass/functions/page'] : []),
+      ...(owner[0] === 'packages/lab/'
+        ? [...labPackages, '@stormglass/functions/page', '@stormglass/simulator/script']
+        : []),
       ...(owner[0] === 'packages/lessons/'
         ? [
             '@stormglass/contract/lab',
             '@stormglass/functions/page',
             '@stormglass/functions/source',
-            '@stormglass/simulator',
+            '@stormglass/lab',
           ]
         : []),
       ...(owner[0] === 'packages/node/' ? ['@stormglass/functions'] : []),

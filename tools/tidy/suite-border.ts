@@ -30,7 +30,7 @@ const FOR_LONG_TESTS: readonly { module: RegExp; name?: RegExp; does: string }[]
     name: /^draw(?:\w*Scenario|Storm|SteadyLoad)$/u,
     does: 'draws scenarios for a sweep',
   },
-  { module: /^packages\/simulator\/src\/search\/search-experiment\.ts$/u, does: 'searches' },
+  { module: /^packages\/lab\/src\/search\/search-experiment\.ts$/u, does: 'searches' },
   { module: /^packages\/lessons\/src\/play\/search-program\.ts$/u, does: 'searches' },
 ];
 

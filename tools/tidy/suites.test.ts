@@ -49,7 +49,7 @@ describe('the border', () => {
     ["import threads from 'node:worker_threads';", 'starts threads'],
     ["import { openPostgresEngine } from '@stormglass/node';", 'needs PostgreSQL'],
     ["import { drawScenario } from '../../simulator/src/workload/workload.ts';", 'for a sweep'],
-    ["import { searchExperiment } from '@stormglass/simulator';", 'searches'],
+    ["import { searchExperiment } from '@stormglass/lab';", 'searches'],
     ["import { setTimeout as sleep } from 'node:timers/promises';", 'a real timer'],
     ['await new Promise((resolve) => setTimeout(resolve, 200));', 'a real timer'],
   ])('refuses %s', (text, reason) => {

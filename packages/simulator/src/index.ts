@@ -1,7 +1,21 @@
 /**
  * The simulator: a whole cluster from one seed, with the production roles, in Node or in a page.
  */
+export { placeAsPlanned } from './cluster/planned-placement.ts';
+export { SimCluster } from './cluster/sim-cluster.ts';
+export type { Steering } from './cluster/sim-environment.ts';
+export { lacksReplicas, replicaSteering, withCollected } from './cluster/steered-replicas.ts';
 export { runSimulation } from './run/run-simulation.ts';
-export { playExperiment } from './lab/play-experiment.ts';
-export { searchExperiment } from './search/search-experiment.ts';
-export { judgeSchedule } from './rules/judge-schedule.ts';
+export {
+  CALM_SCENARIO,
+  type ClientStep,
+  FIXED_DELAYS,
+  nodeAndAncestors,
+  type Scenario,
+} from './schedule/scenario.ts';
+export { EventQueue } from './world/event-queue.ts';
+export { seededRandom } from './world/seeded-random.ts';
+export { settlePromises } from './world/settle-promises.ts';
+export { EXACT_CLOCK, simTimers, WALL_START_MS } from './world/sim-clock.ts';
+export type { SimLifetime } from './world/sim-lifetime.ts';
+export { type Envelope, type SimNetwork, updatesIn } from './world/sim-network.ts';

@@ -558,12 +558,12 @@ importers:
       '@stormglass/functions':
         specifier: workspace:*
         version: link:../../packages/functions
+      '@stormglass/lab':
+        specifier: workspace:*
+        version: link:../../packages/lab
       '@stormglass/lessons':
         specifier: workspace:*
         version: link:../../packages/lessons
-      '@stormglass/simulator':
-        specifier: workspace:*
-        version: link:../../packages/simulator
       '@tanstack/react-query':
         specifier: 'catalog:'
         version: 5.108.9(@types/react@19.3.0)(react@19.3.1)
@@ -773,6 +773,37 @@ importers:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(@vitest/browser-playwright@5.1.1)(@vitest/ui@5.1.1)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1))
 
+  packages/lab:
+    dependencies:
+      '@stormglass/contract':
+        specifier: workspace:*
+        version: link:../contract
+      '@stormglass/core':
+        specifier: workspace:*
+        version: link:../core
+      '@stormglass/functions':
+        specifier: workspace:*
+        version: link:../functions
+      '@stormglass/runtime':
+        specifier: workspace:*
+        version: link:../runtime
+      '@stormglass/simulator':
+        specifier: workspace:*
+        version: link:../simulator
+      vite:
+        specifier: 'catalog:'
+        version: 8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1)
+    devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 24.19.2
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(@vitest/browser-playwright@5.1.1)(@vitest/ui@5.1.1)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1))
+
   packages/lessons:
     dependencies:
       '@noble/hashes':
@@ -797,6 +828,9 @@ importers:
         specifier: 'catalog:'
         version: 2.9.1
     devDependencies:
+      '@stormglass/lab':
+        specifier: workspace:*
+        version: link:../lab
       '@types/node':
         specifier: 'catalog:'
         version: 24.19.2
@@ -886,9 +920,6 @@ importers:
       '@stormglass/core':
         specifier: workspace:*
         version: link:../core
-      '@stormglass/functions':
-        specifier: workspace:*
-        version: link:../functions
       '@stormglass/node':
         specifier: workspace:*
         version: link:../node
@@ -904,9 +935,6 @@ importers:
       vega-lite:
         specifier: 'catalog:'
         version: 6.5.0(vega@6.4.0)
-      vite:
-        specifier: 'catalog:'
-        version: 8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1)
     devDependencies:
       '@types/node':
         specifier: 'catalog:'

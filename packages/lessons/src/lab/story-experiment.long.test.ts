@@ -2,7 +2,7 @@
 import { experiment as experimentSchema } from '@stormglass/contract/lab';
 import { type ConsistencyLevel, consistencyLevels } from '@stormglass/core';
 import { defineFunction, loadRule, PageFunctions } from '@stormglass/functions/page';
-import { judgeSchedule, playExperiment } from '@stormglass/simulator';
+import { judgeSchedule, playExperiment } from '@stormglass/lab';
 import { expect, test } from 'vitest';
 import { isTrue, parseClaim } from '../format/claim.ts';
 import { fitsTheLab } from '../format/fits-the-lab.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { expect, inject, test } from 'vitest';
 
-const MAIN = join(import.meta.dirname, '../commands/simulate-main.ts');
+const MAIN = join(import.meta.dirname, '../../../../tools/simulate/simulate-main.ts');
 /** Neighbouring seeds of the suite get different schedules. */
 const SEEDS_APART = 100_000;
 

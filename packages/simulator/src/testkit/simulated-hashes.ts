@@ -2,7 +2,7 @@
  * The hashes of a few simulated histories of every level: what Node and a page have to agree on.
  */
 import { consistencyLevels } from '@stormglass/core';
-import { runSimulation } from '../index.ts';
+import { runSimulation } from '../run/run-simulation.ts';
 import { drawScenario } from '../workload/workload.ts';
 
 const SEEDS = ['1', '2', '3', '42', '126', 'a storm'];

@@ -7,7 +7,7 @@ import {
 } from '@stormglass/contract';
 import type { Witness } from '@stormglass/contract/lab';
 import type { Key } from '@stormglass/core';
-import { type Recording, recordingOf, skewsBetween } from '@stormglass/simulator/recorded';
+import { type Recording, recordingOf, skewsBetween } from '@stormglass/lab/recorded';
 import type { PictureWrite } from '../../base/clock-glyph/VersionPicture.tsx';
 import { inputsOfRun } from '../lab/open/run-inputs.ts';
 import { raceStory, type RaceStory } from '../lab/races/race-story.ts';

@@ -3,14 +3,15 @@
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { printable } from '@stormglass/core';
 import { runSchedule, violationsOf } from '../../run/run-schedule.ts';
 import { lengthOf, describeSchedule } from '../../schedule/describe-schedule.ts';
 import type { SeededSchedule } from '../../schedule/scenario.ts';
-import { scheduleText } from '../../schedule/schedule-text.ts';
+import { parseScheduleText, scheduleText } from '../../schedule/schedule-text.ts';
 import { shrinkSchedule } from '../../shrink/shrink-schedule.ts';
 import { describeTrace } from '../../trace/describe-trace.ts';
-import { printable } from './experiment-reports.ts';
 import type { TraceStep } from '../../trace/trace-step.ts';
+import { workloadFunctions } from '../../workload/workload.ts';
 
 const FOLDER = '.cache/simulate';
 /** Trace lines printed; the full trace goes to a file. */
@@ -66,7 +67,8 @@ async function traceOf(schedule: SeededSchedule): Promise<readonly string[]> {
 const textOf = (lines: readonly string[]): string => `${lines.join('\n')}\n`;
 
 /** Runs and prints a schedule; returns true if it breaks no rule. */
-export async function replaySchedule(schedule: SeededSchedule): Promise<boolean> {
+export async function replaySchedule(text: string): Promise<boolean> {
+  const schedule = parseScheduleText(text, workloadFunctions);
   const violations = await violationsOf(schedule);
   const sentences = violations.map(({ kind, sentence }) => `  ${kind}: ${sentence}`);
   const verdict = violations.length === 0 ? ['  breaks no rule'] : sentences;

@@ -2,7 +2,7 @@
  * Passes a request to the simulator, with the page's host for users' code.
  */
 import { defineFunction, loadRule, PageFunctions } from '@stormglass/functions/page';
-import { judgeSchedule, playExperiment, searchExperiment } from '@stormglass/simulator';
+import { judgeSchedule, playExperiment, searchExperiment } from '@stormglass/lab';
 import type { WorkerRequest } from '../messages.ts';
 
 const PROGRESS_INTERVAL_MS = 250;

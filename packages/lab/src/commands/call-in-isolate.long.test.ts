@@ -1,0 +1,26 @@
+import { expect, test } from 'vitest';
+import { experimentOf } from '../testkit/lab-experiments.ts';
+import { callInIsolate } from './call-in-isolate.ts';
+
+const LAB = new URL('isolated-lab.ts', import.meta.url);
+
+test('a saved test finds no process, network or modules', { timeout: 60_000 }, async () => {
+  const guest = `() => {
+    const real = ({}).constructor.constructor('return this')();
+    const found = ['JSON', 'process', 'require', 'WebSocket'].filter((name) => name in real);
+    // The isolate's own fetch only asks its host, which here answers with nothing.
+    await real.fetch('http://127.0.0.1:1').then(() => found.push('fetch'), (e) => e.code && found.push(e.code));
+    await Function('return import("node:fs")')().then(() => found.push('fs'), () => {});
+    throw new Error('found [' + found + ']');
+  }`;
+  expect(await callInIsolate(LAB, 'replay', experimentOf({ guest }))).toMatchObject({
+    value: { unfinishedReason: expect.stringContaining('found [JSON]') },
+  });
+});
+
+test('an endless loop in a saved test is stopped and named', { timeout: 60_000 }, async () => {
+  const experiment = experimentOf({ spin: '() => { for (;;); }' });
+  expect(await callInIsolate(LAB, 'replay', experiment, 2_000)).toMatchObject({
+    failure: { detail: expect.stringMatching(/^The function spin computed for 2 s/u) },
+  });
+});

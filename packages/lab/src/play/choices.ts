@@ -1,0 +1,119 @@
+/**
+ * The steps that can come next on a stage, and the one that the seed picks.
+ */
+import { formatMove, type LabChoice, type Move } from '@stormglass/contract/lab';
+import type { Key } from '@stormglass/core';
+import { seededRandom } from '@stormglass/simulator';
+import type { Calls } from './ancestors.ts';
+import { type GatedCall, isRead } from './gated-call.ts';
+import type { Run } from './run.ts';
+import type { Stage } from './stage.ts';
+
+export const choiceOf = (move: Move): LabChoice => ({
+  line: formatMove(move),
+  move,
+  worker: 'worker' in move ? move.worker : undefined,
+});
+
+/** The keys that a run has written in its current attempt, optionally only through some nodes. */
+export function keysWritten({ recorder }: Stage, run: Run, nodes?: Calls): Key[] {
+  return recorder.accesses
+    .filter(
+      (access) =>
+        access.run === run.name &&
+        access.attempt === run.attempt &&
+        !isRead(access.operation) &&
+        access.isDropped !== true &&
+        (nodes?.has(access.node) ?? true),
+    )
+    .map(({ key }) => key);
+}
+
+function sourceOf(
+  stage: Stage,
+  { run, node, worker }: GatedCall,
+  keys: readonly Key[],
+): LabChoice['source'] {
+  const written = new Set(keysWritten(stage, run, run.nodeAndAncestors(node)));
+  const others = keys.filter((key) => !written.has(key));
+  if (others.length === 0) return 'own-writes';
+  return others.every((key) => stage.cluster.cached(worker, key) !== undefined) ? 'cache' : 'store';
+}
+
+export const startChoices = (stage: Stage): LabChoice[] =>
+  stage.runs
+    .filter((run) => stage.canStart(run))
+    .map(({ name }) => choiceOf({ kind: 'start', run: name }));
+
+export const writeChoices = ({ writes }: Stage): LabChoice[] =>
+  [...new Set(writes.values().map(({ key }) => key))].map((key) =>
+    choiceOf({ kind: 'write', key }),
+  );
+
+/** Offers to let time pass if a call waits for a reply or a retry, gossip is lost, or a run is stuck. */
+export function waitChoices(stage: Stage): LabChoice[] {
+  const calls = stage.calls();
+  const messages = stage.gate.choices(false).map(({ move }) => move);
+  const isStalled = (run: Run): boolean =>
+    run.status === 'running' &&
+    !calls.some((call) => call.run === run && call.next !== undefined) &&
+    !messages.some((move) => move.kind === 'trigger' && move.run === run.name);
+  const isWaiting =
+    stage.hasLostGossip ||
+    // A callee takes steps of its own.
+    calls.some(({ unanswered }) => unanswered.values().some(({ type }) => type !== 'invoke')) ||
+    stage.runs.some((run) => isStalled(run) || (!run.hasEnded && run.backingOff.size > 0));
+  return isWaiting ? [choiceOf({ kind: 'wait' })] : [];
+}
+
+export function openChoices(stage: Stage): LabChoice[] {
+  const accesses = stage.calls().flatMap((call) => {
+    const { move } = call;
+    if (move === undefined) return [];
+    return {
+      ...choiceOf(move),
+      source: isRead(move.operation) ? sourceOf(stage, call, move.keys) : undefined,
+    };
+  });
+  return [
+    ...accesses,
+    ...stage.gate.choices(false),
+    ...startChoices(stage),
+    ...writeChoices(stage),
+    ...waitChoices(stage),
+  ];
+}
+
+export const firstToWake = (stage: Stage): GatedCall | undefined =>
+  stage
+    .calls()
+    .filter(({ next }) => next?.operation === 'sleep')
+    .toSorted((a, b) => (a.next?.dueUs ?? 0) - (b.next?.dueUs ?? 0))[0];
+
+/** Lower ranks go first. Nodes of one run rank close together; starts and triggers only enable them. */
+function rankOf({ program }: Stage, { move, line }: LabChoice): number {
+  const draw = (name: string) => seededRandom(`${program.seed}/rank ${name}`).next();
+  if (move.kind === 'start' || move.kind === 'trigger') return 0;
+  return move.kind === 'node'
+    ? (draw(move.run) + draw(`${move.run}.${move.node}`)) / 2
+    : draw(line);
+}
+
+/** Draws by seed and step number alone. Time passes only when nothing else can happen. */
+export function seededLine(stage: Stage, isRanked = false): string | undefined {
+  const moves = stage
+    .calls()
+    .flatMap(({ move }) => (move === undefined || move.operation === 'sleep' ? [] : [move]));
+  const ready = [
+    ...moves.map(choiceOf),
+    ...stage.gate.choices(false),
+    ...startChoices(stage),
+    ...writeChoices(stage),
+  ];
+  if (isRanked && ready.length > 0)
+    return ready.toSorted((a, b) => rankOf(stage, a) - rankOf(stage, b))[0]?.line;
+  const draw = seededRandom(`${stage.program.seed}/step ${stage.recorder.step}`).next();
+  if (ready.length > 0) return ready[Math.floor(draw * ready.length)]?.line;
+  const waking = firstToWake(stage)?.move;
+  return waking === undefined ? waitChoices(stage)[0]?.line : formatMove(waking);
+}

@@ -1,0 +1,262 @@
+/**
+ * Records a play: its events, its costs, and the whole values that pass between executors and caches.
+ */
+import {
+  dropsWrite,
+  type EventKind,
+  type EventRecord,
+  publicEventOf,
+  type RuntimeEvent,
+  toVersionVector,
+} from '@stormglass/contract';
+import type { BlindSpot, LabAccess, LabKey, LabList, Observation } from '@stormglass/contract/lab';
+import {
+  type Capsule,
+  type CapsuleOrAbsent,
+  compareTexts,
+  type EncodedValue,
+  isDeleted,
+  type Key,
+  siblingsOf,
+  valueFor,
+  valueOf,
+  versionOf,
+} from '@stormglass/core';
+import type {
+  Clock,
+  CloudReply,
+  CloudRequest,
+  EventSink,
+  MessageOf,
+  WriteOperation,
+} from '@stormglass/runtime';
+import type { Envelope } from '@stormglass/simulator';
+import { type GatedCall, isRead } from './gated-call.ts';
+
+interface OpenRequest {
+  readonly message: MessageOf<'cache.get' | 'cache.write'>;
+  readonly operation: LabAccess['operation'];
+}
+
+/** A new method of `cloud` does not compile until it is known whether the rules see what it shares. */
+function blindSpotOf(request: CloudRequest): BlindSpot | undefined {
+  switch (request.type) {
+    case 'send':
+    case 'recv':
+      return 'mail';
+    case 'fetch':
+      return 'fetch';
+    case 'put':
+      return request.ttlMs === undefined ? undefined : 'expiry';
+    case 'get':
+    case 'siblings':
+    case 'list':
+    case 'merge':
+    case 'delete':
+    case 'flush':
+    case 'invoke':
+    case 'sleep':
+    case 'hmac':
+    case 'abort':
+      return undefined;
+  }
+}
+
+const FLOW_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
+  'function.started',
+  'function.finished',
+  'function.skipped',
+  'function.retried',
+]);
+
+export class Recorder {
+  readonly records: EventRecord[] = [];
+  readonly accesses: LabAccess[] = [];
+  /** Replaced at each change, so that the observations of a way can share it. */
+  besidesAccesses: Pick<Observation, 'lists' | 'blindSpots'> = {};
+  readonly costs = { messages: 0, carriedBytes: 0 };
+  readonly sink: EventSink;
+  isTraced = false;
+  /** The number of the step under way. */
+  step = 0;
+  readonly #requests = new Map<string, OpenRequest>();
+  /** The newest record of each node's reads and writes of each key. */
+  readonly #seqs = new Map<string, number>();
+  readonly #values = new Map<EncodedValue, unknown>();
+  readonly #keys = new WeakMap<ReadonlyMap<Key, Capsule>, LabKey[]>();
+
+  /** @param onFlowEvent gets the events that steer a flow, whether they are recorded or not */
+  constructor(clock: Clock, onFlowEvent: ((event: RuntimeEvent) => void) | undefined) {
+    const isFollowed = (kind: EventKind): boolean =>
+      onFlowEvent !== undefined && FLOW_KINDS.has(kind);
+    this.sink = {
+      isListening: (kind) => this.isTraced || isFollowed(kind),
+      emit: (emitted, at = clock.nowUs()) => {
+        if (!this.sink.isListening(emitted.kind)) return;
+        const event = publicEventOf(emitted);
+        if (this.isTraced) this.#record({ ...event, seq: this.records.length + 1, at });
+        if (isFollowed(event.kind)) onFlowEvent?.(event);
+        if (event.kind === 'function.finished' && event.dropped === true) this.#onDropped(event);
+      },
+    };
+  }
+
+  onRequest(worker: string, request: OpenRequest): void {
+    this.#requests.set(`${worker} ${request.message.request}`, request);
+  }
+
+  onMessage({ fromMachine: from, toMachine: to, message }: Envelope): void {
+    if (message.type === 'executor.trigger' && this.isTraced) {
+      // The trigger's event has counted its result too.
+      this.costs.carriedBytes -= message.value?.length ?? 0;
+    }
+    if (from !== to) this.costs.messages += 1;
+    else if (message.type === 'cache.get-result' || message.type === 'cache.write-result')
+      this.#onReply(to, message);
+  }
+
+  /** Records the requests that no cache takes part in. */
+  onCloudReply(call: GatedCall, request: CloudRequest, reply: CloudReply): void {
+    if (reply.status === 'refused') return;
+    const { lists = [], blindSpots = [] } = this.besidesAccesses;
+    const spot = blindSpotOf(request);
+    if (spot !== undefined && !blindSpots.includes(spot))
+      this.besidesAccesses = { ...this.besidesAccesses, blindSpots: [...blindSpots, spot] };
+    if (request.type === 'flush') this.#onFlushed(call);
+    if (request.type !== 'list' || reply.status !== 'values') return;
+    const { run, attempt, node, worker } = call;
+    const list: LabList = {
+      step: this.step,
+      run: run.name,
+      attempt,
+      node,
+      worker,
+      operation: 'list',
+      key: request.prefix,
+      value: reply.values.map((name) => String(this.#decode(name))),
+      siblings: [],
+      version: {},
+      after: request.after,
+      limit: request.limit,
+      position: this.accesses.length,
+    };
+    this.besidesAccesses = { ...this.besidesAccesses, lists: [...lists, list] };
+  }
+
+  keysOf(stored: ReadonlyMap<Key, Capsule>): LabKey[] {
+    const keys =
+      this.#keys.get(stored) ??
+      [...stored]
+        .filter(([, capsule]) => !isDeleted(capsule))
+        .toSorted(([a], [b]) => compareTexts(a, b))
+        .map(([key, capsule]) => ({
+          key,
+          kind: capsule.kind,
+          value: this.#decode(valueOf(capsule)),
+          siblings: this.#siblingsOf(capsule),
+          version: toVersionVector(versionOf(capsule)),
+        }));
+    this.#keys.set(stored, keys);
+    return keys;
+  }
+
+  #onFlushed({ run, attempt, node }: GatedCall): void {
+    const nodes = run.nodeAndAncestors(node);
+    for (const [index, access] of this.accesses.entries()) {
+      const isOwn = access.run === run.name && access.attempt === attempt && nodes.has(access.node);
+      if (isOwn && !isRead(access.operation) && access.isDropped !== true)
+        this.accesses[index] = { flushedStep: this.step, ...access };
+    }
+  }
+
+  #onDropped(finished: Extract<RuntimeEvent, { kind: 'function.finished' }>): void {
+    const dropped = new Set<string>();
+    for (const [index, access] of this.accesses.entries()) {
+      const { run, attempt, key, version } = access;
+      const state = JSON.stringify([run, attempt, key, version]);
+      if (!isRead(access.operation) && dropsWrite(finished, { ...access, invocation: run }))
+        dropped.add(state);
+      if (dropped.has(state)) this.accesses[index] = { ...access, isDropped: true };
+    }
+  }
+
+  #record(record: EventRecord): void {
+    this.records.push(record);
+    if (record.kind === 'function.triggered') this.costs.carriedBytes += record.bytes;
+    if (record.kind === 'cache.read' || record.kind === 'cache.write') {
+      this.#seqs.set(
+        `${record.kind} ${record.invocation} ${record.node} ${record.key}`,
+        record.seq,
+      );
+    }
+  }
+
+  #onReply(worker: string, reply: MessageOf<'cache.get-result' | 'cache.write-result'>): void {
+    const request = this.#requests.get(`${worker} ${reply.request}`);
+    this.#requests.delete(`${worker} ${reply.request}`);
+    if (request === undefined || reply.failure !== undefined) return;
+    const { message, operation } = request;
+    const {
+      node,
+      session: { invocation: run, attempt },
+    } = message;
+    const kind = message.type === 'cache.get' ? 'cache.read' : 'cache.write';
+    const add = (
+      key: Key,
+      state: CapsuleOrAbsent | undefined,
+      value: unknown,
+      siblings: unknown[],
+    ): void => {
+      const version = toVersionVector(versionOf(state));
+      const seq = this.isTraced ? this.#seqs.get(`${kind} ${run} ${node} ${key}`) : undefined;
+      this.accesses.push({
+        step: this.step,
+        run,
+        attempt,
+        node,
+        worker,
+        operation,
+        key,
+        value,
+        siblings,
+        version,
+        seq,
+      });
+    };
+    if (message.type === 'cache.write') {
+      add(message.key, reply.session.writes.get(message.key), this.#writtenBy(message.write), []);
+    } else if (reply.type === 'cache.get-result' && reply.restart === undefined) {
+      for (const [index, key] of message.keys.entries()) {
+        const found = reply.found[index] ?? 'absent';
+        add(key, found, this.#decode(valueFor(reply.session, key, found)), this.#siblingsOf(found));
+      }
+    }
+  }
+
+  #writtenBy(write: WriteOperation): unknown {
+    if (write.type !== 'merge') return write.type === 'put' ? this.#decode(write.value) : undefined;
+    const { operand } = write;
+    switch (operand.kind) {
+      case 'counter':
+        return operand.add;
+      case 'max':
+        return operand.max;
+      case 'set':
+        return operand.elements.map((text) => this.#decode(text));
+      case 'map':
+        return Object.fromEntries(operand.fields.map(([name, text]) => [name, this.#decode(text)]));
+    }
+  }
+
+  #siblingsOf(found: CapsuleOrAbsent): unknown[] {
+    if (found === 'absent' || isDeleted(found)) return [];
+    if (found.kind !== 'register') return [this.#decode(valueOf(found))];
+    return siblingsOf(found).map(({ value }) => this.#decode(value ?? undefined));
+  }
+
+  #decode(text: EncodedValue | undefined): unknown {
+    if (text === undefined) return undefined;
+    if (!this.#values.has(text)) this.#values.set(text, JSON.parse(text));
+    return this.#values.get(text);
+  }
+}

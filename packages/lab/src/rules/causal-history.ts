@@ -1,0 +1,147 @@
+/**
+ * The reads and writes of a way, each with those that it could know of. The order comes from the DAGs and
+ * from the values read, so it is the same at levels that track no causes.
+ */
+import { coversVersion, type VersionVectors } from '@stormglass/contract';
+import { type Experiment, type LabAccess, type LabList, MAIN_RUN } from '@stormglass/contract/lab';
+import { compareTexts, LWW_WRITER } from '@stormglass/core';
+import { isRead } from '../play/gated-call.ts';
+import { callAndAncestors } from '../play/ancestors.ts';
+import type { PlayedWay } from './played-way.ts';
+import { same } from './same.ts';
+
+export interface Operation
+  extends
+    Omit<LabAccess, 'attempt' | 'worker' | 'operation'>,
+    Partial<Pick<LabList, 'after' | 'limit'>> {
+  readonly operation: (LabAccess | LabList)['operation'];
+  /** The step at which it was flushed, or else at which its run succeeded; `Infinity` if neither came. */
+  readonly committedStep: number;
+  /** For a write: whether its commit added the key to the store or removed it, which a list can tell. */
+  readonly changesNames?: boolean | undefined;
+  /** The earlier operations of its node, of upstream nodes, and of the runs that its run continues. */
+  readonly session: Set<Operation>;
+  /** The session, the writes that were read, and in turn their past. */
+  readonly past: Set<Operation>;
+}
+
+/** No run can have this name. */
+export const OUTSIDE = 'another run';
+
+export const reads = ({ operation }: Operation): boolean =>
+  operation === 'list' || isRead(operation);
+
+const namesOf = ({ value }: Operation): readonly unknown[] => (Array.isArray(value) ? value : []);
+
+export const hasListed = (list: Operation, key: string): boolean =>
+  list.operation === 'list' && namesOf(list).includes(key);
+
+/** Whether the read tells anything of the key. A list tells of its prefix, as far as its page goes. */
+export function covers(read: Operation, key: string): boolean {
+  if (read.operation !== 'list') return read.key === key;
+  const names = namesOf(read);
+  const isBeyond = names.length === read.limit && compareTexts(key, String(names.at(-1))) > 0;
+  return key.startsWith(read.key) && compareTexts(key, read.after ?? '') > 0 && !isBeyond;
+}
+
+/** Whether the list has the key of a put or merge, or lacks that of a delete. */
+export const agreesWith = (list: Operation, write: Operation): boolean =>
+  hasListed(list, write.key) !== (write.operation === 'delete');
+
+/** For each step that writes from outside, the value that it added to the store. */
+function outsideWrites({ moves, states }: PlayedWay) {
+  return moves.flatMap((move, index) => {
+    if (move.kind !== 'write' && move.kind !== 'erase') return [];
+    const step = index + 1;
+    const [before, after] = [index, step].map((at) =>
+      states[at]?.keys.find(({ key }) => key === move.key),
+    );
+    if (same(before, after)) return [];
+    const operation = after === undefined ? 'delete' : after.kind === 'register' ? 'put' : 'merge';
+    const added = after?.siblings.find(
+      (value) => before?.siblings.some((old) => same(old, value)) !== true,
+    );
+    const written = {
+      key: move.key,
+      value: added ?? after?.value,
+      siblings: [],
+      version: after?.version ?? {},
+    };
+    return { ...written, step, run: OUTSIDE, node: move.key, operation } as const;
+  });
+}
+
+/** Returns a test for the operations that belong to the session of a node. */
+function sessionTest(
+  experiment: Experiment,
+  { run, node }: Operation,
+): (other: Operation) => boolean {
+  const planOf = (name: string | undefined) => experiment.runs.find((plan) => plan.name === name);
+  const dag =
+    run === MAIN_RUN
+      ? experiment.dag
+      : [experiment.dag, ...experiment.dags].find(({ name }) => name === planOf(run)?.dag);
+  const calls = callAndAncestors(node, dag?.edges ?? []);
+  const continued = new Set([planOf(run)?.continues]);
+  for (const one of continued) continued.add(planOf(one)?.continues);
+  return (other) =>
+    other.run === run
+      ? calls.has(other.node)
+      : continued.has(other.run) && other.committedStep < Infinity;
+}
+
+export function readsFrom(read: Operation, write: Operation): boolean {
+  if (!reads(read) || reads(write) || !covers(read, write.key)) return false;
+  if (read.operation === 'list')
+    return (
+      write.changesNames === true && write.committedStep <= read.step && agreesWith(read, write)
+    );
+  if (!coversVersion(read.version, write.version)) return false;
+  if (write.operation === 'merge') return write.committedStep <= read.step;
+  if (write.operation === 'delete')
+    return write.committedStep <= read.step && read.siblings.length === 0;
+  // A later timestamp covers an earlier one without knowing of it.
+  const isLww = Object.keys(write.version).every((writer) => writer === LWW_WRITER);
+  if (isLww && read.version[LWW_WRITER] !== write.version[LWW_WRITER]) return false;
+  return read.siblings.some((value) => same(value, write.value));
+}
+
+export function causalHistory(way: PlayedWay): Operation[] {
+  const commits = new Map(
+    way.end.runs.map((run) => [run.name, run.status === 'succeeded' ? way.endStep(run) : Infinity]),
+  );
+  const history: Operation[] = [];
+  for (const access of [...way.keptAccesses(), ...outsideWrites(way)].toSorted(
+    (a, b) => a.step - b.step,
+  )) {
+    const flushedStep = 'flushedStep' in access ? access.flushedStep : undefined;
+    const committedStep = flushedStep ?? commits.get(access.run) ?? access.step;
+    const isStored = (step: number) => way.states[step]?.keys.some(({ key }) => key === access.key);
+    const operation: Operation = {
+      ...access,
+      committedStep,
+      changesNames: way.end.lists && isStored(committedStep - 1) !== isStored(committedStep),
+      session: new Set(),
+      past: new Set(),
+    };
+    const { session, past } = operation;
+    const isInSession = sessionTest(way.experiment, operation);
+    for (const earlier of history.toReversed()) {
+      if (isInSession(earlier)) session.add(earlier);
+      // No level makes the writes that a list shows causes of what follows it.
+      const isSource = operation.operation !== 'list' && readsFrom(operation, earlier);
+      if (past.has(earlier) || !(session.has(earlier) || isSource)) continue;
+      for (const known of [earlier, ...earlier.past]) past.add(known);
+    }
+    history.push(operation);
+  }
+  return history;
+}
+
+/** The dependencies that the experiment states for the data or outside writes that a read returned. */
+export const statedCauses = ({ data, writes }: Experiment, read: Operation): VersionVectors[] =>
+  [...data, ...writes].flatMap(({ key, version, dependencies }) =>
+    key === read.key && dependencies && version && coversVersion(read.version, version)
+      ? [dependencies]
+      : [],
+  );

@@ -1,0 +1,33 @@
+/**
+ * Plays an experiment's schedule, lets the seed finish it, and judges that way.
+ */
+import { type Experiment, type JudgedSchedule, scheduleLines } from '@stormglass/contract/lab';
+import { parseStep } from '../play/director.ts';
+import { openDirector } from '../play/play-experiment.ts';
+import { judge, type RuleCode, ruleOf } from './judge.ts';
+import { PlayedWay } from './played-way.ts';
+
+export async function judgeSchedule(
+  experiment: Experiment,
+  code: RuleCode,
+): Promise<JudgedSchedule> {
+  const rule = experiment.rule && ruleOf(experiment, code);
+  const lines = scheduleLines(experiment.schedule);
+  const moves = lines.map(parseStep);
+  const director = await openDirector(experiment, code, false);
+  try {
+    const way = new PlayedWay(experiment, director.observe());
+    for (let index = 0; ; index += 1) {
+      const line = lines[index] ?? (way.end.isOver ? undefined : director.nextLine());
+      if (line === undefined) break;
+      way.add(await director.take(line, moves.slice(index + 1)), director.observe());
+    }
+    return {
+      steps: director.result().steps,
+      unfinishedReason: way.unfinishedReason,
+      verdict: rule && judge(rule, way),
+    };
+  } finally {
+    director.close();
+  }
+}

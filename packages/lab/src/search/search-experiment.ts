@@ -1,0 +1,193 @@
+/**
+ * Searches an experiment for a way that breaks its rule, and then for the smallest one from the same setup.
+ * The schedule and its setup are ignored, and the same experiment always gives the same result.
+ */
+import {
+  type Experiment,
+  type FoundWay,
+  type Grain,
+  type LabSetup,
+  type Odds,
+  scopeOf,
+  type SearchOptions,
+  type SearchResult,
+} from '@stormglass/contract/lab';
+import { seededRandom } from '@stormglass/simulator';
+import type { RuleCode } from '../rules/judge.ts';
+import type { PlayedWay } from '../rules/played-way.ts';
+import { same } from '../rules/same.ts';
+import { ExperimentWalk, type GrainedExperiment, type WayOutcome } from './experiment-walk.ts';
+import { Exploration, type ExplorationLimits } from './exploration.ts';
+import { PLAIN_SETUP } from './setups.ts';
+import { type Find, replayFind, withSimplestSetup } from './simplest-setup.ts';
+import { type SearchLimits, WaySearch } from './way-search.ts';
+import { MissingNames, WayCounts } from './way-tally.ts';
+import type { Way } from './way-tree.ts';
+
+type Limits = ExplorationLimits & SearchLimits;
+
+const LIMITS: Limits = {
+  plays: 6_000,
+  steps: 150_000,
+  waysMax: 10_000,
+  draws: 4_000,
+  refinements: 2_000,
+};
+const BRIEF_LIMITS: Limits = {
+  plays: 2_000,
+  steps: 50_000,
+  waysMax: 1_000,
+  draws: 1_000,
+  refinements: 0,
+};
+/** Without a find, ways are counted one by one only if they are few. */
+const COUNTING_LIMITS: SearchLimits = { waysMax: 500, draws: 0, refinements: 0 };
+const NOT_TRIED: Odds = { broken: 0, ways: 0, isExact: false };
+
+/** Called after every way. Building a result takes time, so the listener asks for it only when needed. */
+type OnWay = (result: () => SearchResult, isFirstFind: boolean) => void;
+
+const unlessPlain = (setup: LabSetup): LabSetup | undefined =>
+  same(setup, PLAIN_SETUP) ? undefined : setup;
+
+function foundWayOf(
+  { lines, forks, outcome: { verdict } }: Way<WayOutcome>,
+  setup: LabSetup,
+): FoundWay {
+  const decidedStep = forks.findIndex(({ isDecided }) => isDecided);
+  const shown = forks.slice(0, Math.max(decidedStep, verdict.step) + 1);
+  return {
+    lines: [...lines],
+    setup: unlessPlain(setup),
+    verdict,
+    decidedStep,
+    stair: shown.map(({ odds }) => odds),
+    choices: shown
+      .slice(0, -1)
+      .map(({ choices, children }) =>
+        choices.map(({ line }, index) => ({ line, odds: children[index]?.odds ?? NOT_TRIED })),
+      ),
+  };
+}
+
+/** The search of an experiment at one grain. */
+class Search {
+  readonly #experiment: GrainedExperiment;
+  readonly #code: RuleCode;
+  readonly #limits: Limits;
+  readonly #onWay: OnWay | undefined;
+  readonly #exploration: Exploration;
+  readonly #missing = new MissingNames();
+
+  constructor(experiment: GrainedExperiment, code: RuleCode, limits: Limits, onWay?: OnWay) {
+    this.#experiment = experiment;
+    this.#code = code;
+    this.#limits = limits;
+    this.#onWay = onWay;
+    this.#exploration = new Exploration(
+      experiment,
+      code,
+      seededRandom(`${experiment.seed}/setups`),
+    );
+  }
+
+  /** @param isPlainOnly gives up after the first ways from the plain setup */
+  async run(isPlainOnly: boolean): Promise<SearchResult> {
+    const exploration = this.#exploration;
+    const [all, distinct] = [new WayCounts(), new WayCounts()];
+    const progress = (): SearchResult => ({
+      ...this.#resultOf('searching', all),
+      ways: Math.ceil(all.tried / exploration.usedShare(this.#limits)),
+    });
+    const ways = isPlainOnly ? exploration.plainWays() : exploration.ways(this.#limits);
+    for await (const { setup, lines, way, outcome, isDrawn } of ways) {
+      if (outcome !== undefined) {
+        this.#missing.add(way, outcome);
+        all.add(outcome);
+        if (!isDrawn) distinct.add(outcome);
+        if (outcome.verdict.status === 'broken') return this.#refine({ setup, lines }, way);
+        if (outcome.verdict.status === 'failed')
+          return this.#failed(all, { setup, lines }, outcome);
+      }
+      this.#onWay?.(progress, false);
+    }
+    if (!exploration.isComplete) return this.#resultOf('sampled', all);
+    if (exploration.isPlain) {
+      // The same ways are then counted at the levels that hold as at those that break.
+      const counted = await this.#measure({ setup: PLAIN_SETUP, lines: [] }, COUNTING_LIMITS, true);
+      if (counted.status !== 'sampled' || counted.broken > 0) return counted;
+    }
+    return this.#resultOf('complete', distinct);
+  }
+
+  #resultOf(status: SearchResult['status'], counts: WayCounts): SearchResult {
+    const { level, grain } = this.#experiment;
+    const { isConcurrent } = this.#exploration;
+    return {
+      status,
+      level,
+      grain,
+      ways: counts.tried,
+      broken: 0,
+      ...counts.summary,
+      ...this.#missing.summary,
+      isConcurrent,
+      scope: scopeOf(this.#experiment),
+    };
+  }
+
+  #failed(counts: WayCounts, { setup, lines }: Find, { verdict }: WayOutcome): SearchResult {
+    const failure = { lines: [...lines], setup: unlessPlain(setup), verdict };
+    return { ...this.#resultOf('failed', counts), failure };
+  }
+
+  async #refine(first: Find, { end }: PlayedWay): Promise<SearchResult> {
+    const find = await withSimplestSetup(this.#experiment, this.#code, first, end.accesses);
+    // Pruning keeps the stair short, but may leave out the very order that was found.
+    const pruned = await replayFind(this.#experiment, this.#code, find, true);
+    return this.#measure(pruned ?? find, this.#limits, pruned !== undefined);
+  }
+
+  /** Counts the ways from one setup, beginning with the given one. */
+  async #measure({ setup, lines }: Find, limits: SearchLimits, isPruned: boolean) {
+    const experiment = { ...this.#experiment, setup };
+    let walk: ExperimentWalk | undefined;
+    const search = new WaySearch(
+      async () => (walk = await ExperimentWalk.open(experiment, this.#code, isPruned)),
+      seededRandom(`${experiment.seed}/search`),
+    );
+    const counts = new WayCounts();
+    const resultOf = (status: SearchResult['status']): SearchResult => {
+      const { ways, broken } = search.root;
+      const way = search.smallest();
+      const smallest = way && foundWayOf(way, setup);
+      return { ...this.#resultOf(status, counts), ways, broken, smallest };
+    };
+    for await (const way of search.ways(limits, lines)) {
+      const { status } = way.outcome.verdict;
+      if (walk !== undefined) this.#missing.add(walk.way, way.outcome);
+      counts.add(way.outcome);
+      if (status === 'failed') return this.#failed(counts, { ...way, setup }, way.outcome);
+      this.#onWay?.(() => resultOf('searching'), status === 'broken' && search.root.broken === 1);
+    }
+    return resultOf(search.root.isComplete ? 'complete' : 'sampled');
+  }
+}
+
+/**
+ * If the experiment names no grain, a find among whole calls is preferred, but only accesses give a verdict.
+ * Rejects with an error that names the cause if the experiment cannot be played or its rule cannot be read.
+ */
+export async function searchExperiment(
+  experiment: Experiment,
+  code: RuleCode,
+  { isBrief = false }: SearchOptions = {},
+  onWay?: OnWay,
+): Promise<SearchResult> {
+  const searchAt = (grain: Grain) =>
+    new Search({ ...experiment, grain }, code, isBrief ? BRIEF_LIMITS : LIMITS, onWay);
+  if (experiment.grain !== undefined) return searchAt(experiment.grain).run(false);
+  const amongCalls = await searchAt('call').run(true);
+  const isSettled = amongCalls.broken > 0 || amongCalls.status === 'failed';
+  return isSettled ? amongCalls : searchAt('access').run(false);
+}
