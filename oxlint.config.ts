@@ -53,7 +53,7 @@ const tooStrict = {
   'vitest/prefer-snapshot-hint': 'off',
 } as const;
 
-const purePaths = ['packages/{core,contract,checker,runtime,simulator,lessons}/src/**'];
+const purePaths = ['packages/{core,contract,checker,runtime,control,simulator,lessons}/src/**'];
 const impurePaths = ['packages/{checker,simulator,lessons}/src/commands/**'];
 const testFiles = ['**/*.test.ts', '**/*.test.tsx', '**/testkit/**', 'e2e/**', 'tools/tidy/**'];
 

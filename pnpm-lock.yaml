@@ -416,6 +416,9 @@ importers:
       '@stormglass/contract':
         specifier: workspace:*
         version: link:../../packages/contract
+      '@stormglass/control':
+        specifier: workspace:*
+        version: link:../../packages/control
       '@stormglass/core':
         specifier: workspace:*
         version: link:../../packages/core
@@ -718,6 +721,28 @@ importers:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(@vitest/browser-playwright@5.1.1)(@vitest/ui@5.1.1)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1))
 
+  packages/control:
+    dependencies:
+      '@stormglass/contract':
+        specifier: workspace:*
+        version: link:../contract
+      '@stormglass/core':
+        specifier: workspace:*
+        version: link:../core
+      '@stormglass/runtime':
+        specifier: workspace:*
+        version: link:../runtime
+      zod:
+        specifier: 'catalog:'
+        version: 4.6.7
+    devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 24.19.2
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(@vitest/browser-playwright@5.1.1)(@vitest/ui@5.1.1)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1))
+
   packages/core:
     devDependencies:
       fast-check:
@@ -812,6 +837,9 @@ importers:
       '@stormglass/contract':
         specifier: workspace:*
         version: link:../contract
+      '@stormglass/control':
+        specifier: workspace:*
+        version: link:../control
       '@stormglass/core':
         specifier: workspace:*
         version: link:../core
@@ -883,6 +911,9 @@ importers:
       '@stormglass/contract':
         specifier: workspace:*
         version: link:../contract
+      '@stormglass/control':
+        specifier: workspace:*
+        version: link:../control
       '@stormglass/core':
         specifier: workspace:*
         version: link:../core

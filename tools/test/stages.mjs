@@ -35,6 +35,7 @@ export const UNIT_FOLDERS = [
   'packages/core',
   'packages/checker',
   'packages/runtime',
+  'packages/control',
   'packages/simulator',
   'packages/lessons',
   'packages/functions',

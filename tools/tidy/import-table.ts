@@ -221,6 +221,32 @@ const runtimeZones: readonly Zone[] = [
   },
 ];
 
+const controlZones = layersOf(
+  'control',
+  [
+    'ports',
+    'service',
+    'protocol',
+    'tables',
+    'log',
+    'catalog',
+    'runs',
+    'triggers',
+    'batches',
+    'scaling',
+    'spaces',
+  ],
+  [
+    '@stormglass/core',
+    '@stormglass/contract',
+    '@stormglass/runtime',
+    '@noble/hashes/',
+    'croner',
+    'lru-cache',
+    'zod',
+  ],
+);
+
 const serverPackages = [
   'fastify',
   '@fastify/',
@@ -283,6 +309,7 @@ const simulatorZone: Zone = {
   own: [],
   outside: [
     '@stormglass/checker',
+    '@stormglass/control',
     '@stormglass/core',
     '@stormglass/contract',
     '@stormglass/contract/lab',
@@ -431,7 +458,7 @@ const nodeBase = /^packages\/node\/src\/(?!index)[^/]+\.ts$/u;
 const links = /^packages\/node\/src\/links\//u;
 const processes = /^packages\/node\/src\/processes\//u;
 const stores = /^packages\/node\/src\/stores\//u;
-const nodePackages = [...domainPackages, 'node:', 'msgpackr'];
+const nodePackages = [...domainPackages, '@stormglass/control/peers', 'node:', 'msgpackr'];
 
 const nodeZones: readonly Zone[] = [
   { name: 'node base', pattern: nodeBase, own: [], outside: nodePackages },
@@ -659,6 +686,7 @@ const serverZone: Zone = {
     '@stormglass/contract',
     '@stormglass/runtime',
     '@stormglass/runtime/limits',
+    '@stormglass/control',
     '@stormglass/node',
     '@stormglass/node/thread',
     '@stormglass/contract/lab',
@@ -811,6 +839,7 @@ const zones: readonly Zone[] = [
   checkerZone,
   checkerCommandsZone,
   ...runtimeZones,
+  ...controlZones,
   simulatorCommandsZone,
   ...simulatorFolderZones,
   simulatorZone,

@@ -5,7 +5,7 @@ export { EngineClock } from './engine-clock.ts';
 export { freePort } from './free-port.ts';
 export { FrameEncoder } from './links/framing.ts';
 export { MachineLinks } from './links/machine-links.ts';
-export { type Peers, PeerUnreachable } from './links/peers.ts';
+export type { Tunnels } from './links/peers.ts';
 export { ServerHub } from './links/server-hub.ts';
 export { lineLog, SILENT_LOG } from './log.ts';
 export { anonymousBytes } from './processes/anonymous-memory.ts';

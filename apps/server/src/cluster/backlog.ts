@@ -1,8 +1,8 @@
 /**
  * The condition `storage-backlog`: the storage nodes do not keep up with this machine's requests.
  */
+import type { Machines } from '@stormglass/control';
 import type { Conditions } from '../data/conditions.ts';
-import type { Machines } from './machines.ts';
 
 const BACKLOG_MS = 5_000;
 const LOOK_MS = 500;

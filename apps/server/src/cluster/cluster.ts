@@ -4,6 +4,7 @@
  */
 import type { EventEmitter } from 'node:events';
 import type { ClusterStatus } from '@stormglass/contract';
+import type { Machines } from '@stormglass/control';
 import { type Capsule, type Key, type SpaceId, unqualify } from '@stormglass/core';
 import type { Supervisor } from '@stormglass/node';
 import {
@@ -22,7 +23,6 @@ import type { ImageSource } from '../event-log/cluster-image.ts';
 import type { EventLog } from '../event-log/event-log.ts';
 import type { EventRouter } from '../event-log/event-router.ts';
 import type { Eras } from './eras.ts';
-import type { Machines } from './machines.ts';
 import type { SessionTokenSigner } from './session-token-signer.ts';
 
 export type ValueChanges = EventEmitter<

@@ -2,6 +2,7 @@
  * A machine's connections: to the engine, and the port on which it links with the other machines.
  */
 import { isIPv6 } from 'node:net';
+import type { EngineStatus } from '@stormglass/control';
 import {
   EngineRefused,
   MachineLinks,
@@ -13,7 +14,6 @@ import { isWildcard } from '../access/network-addresses.ts';
 import { CannotStart } from '../config/cannot-start.ts';
 import type { EngineConfig } from '../config/config.ts';
 import type { Conditions } from '../data/conditions.ts';
-import type { EngineStatus } from './machines.ts';
 
 const WATCH_MS = 1_000;
 const NOT_REPLICATED =

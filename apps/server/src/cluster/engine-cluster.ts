@@ -4,8 +4,9 @@
  */
 import { hash, randomBytes } from 'node:crypto';
 import { EventEmitter } from 'node:events';
+import { MachineEnded, type Machines } from '@stormglass/control';
 import { type MachineId, MAIN_SPACE } from '@stormglass/core';
-import { EngineClock, Lending, startMemoryTrimmer } from '@stormglass/node';
+import { EngineClock, Lending, startMemoryTrimmer, type Tunnels } from '@stormglass/node';
 import {
   type ClusterView,
   CONTROLLER,
@@ -33,7 +34,6 @@ import { loansOf } from './loans.ts';
 import { serveMachineCalls, serveWhileStarting } from './machine-calls.ts';
 import { emitMachineChanges } from './machine-events.ts';
 import { logLosses } from './machine-losses.ts';
-import { MachineEnded, type Machines } from './machines.ts';
 import { releaseOf } from './release.ts';
 import { addWorkers, RoleHost } from './role-host.ts';
 import { WATERMARK_AHEAD_MS, watermarkedEngine } from './watermarked-engine.ts';
@@ -53,7 +53,7 @@ interface Control {
 
 export interface EngineCluster {
   /** With this machine's own store. Its router has this machine's events, and its log only the controller fills. */
-  readonly cluster: Cluster & { readonly machines: Machines };
+  readonly cluster: Cluster & { readonly machines: Machines & { readonly peers: Tunnels } };
   /** Resolves if this machine becomes the controller. */
   readonly whenController: Promise<Control>;
   /** An empty folder that only this machine uses. */
@@ -222,7 +222,7 @@ async function startOn(
   connections.links.onTunnel((tunnel, from) => lending.accept(tunnel, from), 'worker');
   const stopTrimming = startMemoryTrimmer(logger);
   let isStopping = false;
-  const machines: Machines = {
+  const machines: EngineCluster['cluster']['machines'] = {
     self: id,
     incarnation,
     view: machine.view,

@@ -16,7 +16,8 @@ import {
   type StorageId,
   type WorkerId,
 } from '@stormglass/core';
-import { nodeTimers, type Peers, PeerUnreachable } from '@stormglass/node';
+import { type Peers, PeerUnreachable } from '@stormglass/control';
+import { nodeTimers } from '@stormglass/node';
 import * as z from 'zod';
 import { type Cluster, healthOfCluster } from './cluster.ts';
 

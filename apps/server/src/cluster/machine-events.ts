@@ -9,7 +9,7 @@ import {
   CONTROLLER,
   type MachineView,
 } from '@stormglass/runtime';
-import type { Machines } from './machines.ts';
+import type { Machines } from '@stormglass/control';
 
 type Change = Extract<RuntimeEvent, { kind: 'cluster.changed' }>;
 

@@ -1,13 +1,13 @@
 // The cluster as its controller reports and steers it. Two test clusters stand for two machines.
 import { clusterStatus } from '@stormglass/contract';
-import { type PeerHandler, type Peers, PeerUnreachable } from '@stormglass/node';
+import { type Machines, type Peers, PeerUnreachable } from '@stormglass/control';
+import type { PeerHandler } from '@stormglass/node';
 import type { ClusterView, MachineView } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import { makeTestApp } from '../testkit/test-app.ts';
 import { startTestCluster } from '../testkit/test-cluster.ts';
 import { serveMachineCalls, serveWhileStarting } from './machine-calls.ts';
 import { emitMachineChanges } from './machine-events.ts';
-import type { Machines } from './machines.ts';
 
 const member = (id: string, more: Partial<MachineView> = {}): MachineView => ({
   ...{ id, incarnation: 1, address: `${id}:4700`, state: 'ready', release: '1.0.0' },

@@ -2,7 +2,7 @@
  * When a load balancer should pass a machine over, whatever its workers do.
  */
 import { ENGINE_STORE_TIMEOUT_MS } from '@stormglass/runtime';
-import type { Machines } from './machines.ts';
+import type { Machines } from '@stormglass/control';
 
 /**
  * All machines lose the engine together, and requests outlast a short outage. So a machine stays ready for as

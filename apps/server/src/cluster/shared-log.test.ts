@@ -1,4 +1,5 @@
-import { type PeerHandler, PeerUnreachable } from '@stormglass/node';
+import { PeerUnreachable } from '@stormglass/control';
+import type { PeerHandler } from '@stormglass/node';
 import type { ClusterView } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import * as z from 'zod';

@@ -4,7 +4,7 @@
  */
 import { must } from '@stormglass/core';
 import * as z from 'zod';
-import { ignoreUnreachable, type Machines } from './machines.ts';
+import { ignoreUnreachable, type Machines } from '@stormglass/control';
 
 type LogMachines = Pick<Machines, 'self' | 'view'> & {
   readonly peers: Pick<Machines['peers'], 'call' | 'notify' | 'serve'>;

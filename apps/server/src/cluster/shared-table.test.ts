@@ -1,10 +1,9 @@
+import { type Machines, PeerUnreachable } from '@stormglass/control';
 import { fail, must, succeed } from '@stormglass/core';
-import { PeerUnreachable } from '@stormglass/node';
 import { CONTROLLER, memoryStore, type Store, StoreRefusal } from '@stormglass/runtime';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import * as z from 'zod';
 import { startTestMachines } from '../testkit/test-machines.ts';
-import type { Machines } from './machines.ts';
 import { SharedTable } from './shared-table.ts';
 
 async function open(ownStore: Store, machines?: Machines, isCopy = false) {

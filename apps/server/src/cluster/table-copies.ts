@@ -9,7 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { type MachineId, must } from '@stormglass/core';
 import { CONTROLLER, type MachineView } from '@stormglass/runtime';
 import * as z from 'zod';
-import { ignoreUnreachable, type Machines, PEER_RETRY_MS } from './machines.ts';
+import { ignoreUnreachable, type Machines, PEER_RETRY_MS } from '@stormglass/control';
 
 /** A cluster that speaks an older protocol has no entries, and machines that know no tables. */
 const FIRST_PROTOCOL = 19;

@@ -5,7 +5,7 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { fail, type MachineId, type Result } from '@stormglass/core';
 import * as z from 'zod';
-import type { Machines } from '../cluster/machines.ts';
+import type { Machines } from '@stormglass/control';
 import { refusalDuringUpgrade } from '../cluster/upgrade.ts';
 import { unlessSilent } from '../invocations/peer-topics.ts';
 import type { EndpointsAccess } from '../triggers/endpoints-access.ts';

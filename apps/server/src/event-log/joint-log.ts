@@ -4,7 +4,8 @@
  */
 import type { LogEntry } from '@stormglass/contract';
 import { type Capsule, type Key, type MachineId, type SpaceId, spaceOf } from '@stormglass/core';
-import { type MachineLinks, PeerUnreachable, type ServerHub } from '@stormglass/node';
+import { PeerUnreachable } from '@stormglass/control';
+import type { MachineLinks, ServerHub } from '@stormglass/node';
 import { type ClusterView, CONTROLLER, logBatch, logSummary } from '@stormglass/runtime';
 import type { Logger } from 'pino';
 import { JointMerge } from './joint-merge.ts';

@@ -9,7 +9,7 @@ import type {
 } from 'node:http';
 import { type Duplex, PassThrough, pipeline } from 'node:stream';
 import type { MachineId } from '@stormglass/core';
-import type { Peers } from '@stormglass/node';
+import type { Tunnels } from '@stormglass/node';
 import { Agent, request as httpRequest } from '../http/node-http.ts';
 
 export const MACHINE_HEADER = 'stormglass-machine';
@@ -54,10 +54,10 @@ function passBack(answer: IncomingMessage, response: ServerResponse): void {
 }
 
 export class Forwarder {
-  readonly #peers: Pick<Peers, 'openTunnel'>;
+  readonly #peers: Pick<Tunnels, 'openTunnel'>;
   readonly #agents = new Map<MachineId, HttpAgent>();
 
-  constructor(peers: Pick<Peers, 'openTunnel'>) {
+  constructor(peers: Pick<Tunnels, 'openTunnel'>) {
     this.#peers = peers;
   }
 

@@ -8,7 +8,8 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { type MachineId, must } from '@stormglass/core';
 import { CONTROLLER, ENGINE_STORE_TIMEOUT_MS } from '@stormglass/runtime';
 import * as z from 'zod';
-import type { Machines } from '../cluster/machines.ts';
+import type { Machines } from '@stormglass/control';
+import type { Tunnels } from '@stormglass/node';
 import { writeProblem } from '../http/answer.ts';
 import { runAwaitedBy } from '../http/awaited-run.ts';
 import { problemFor } from '../http/problem-document.ts';
@@ -74,7 +75,7 @@ class Unanswered {
 
 export interface RequestRouterOptions {
   readonly server: Server;
-  readonly machines: Machines;
+  readonly machines: Machines & { readonly peers: Tunnels };
   readonly hasToken: boolean;
   readonly onForwarded: () => void;
   /** A client has sent a request to this machine. */

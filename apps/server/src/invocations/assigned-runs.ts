@@ -2,6 +2,7 @@
  * Runs the accepted invocations that the controller gives to this machine. One that comes again, after a
  * broken link or from the next controller, gets the first answer, unless that was a fault of the platform.
  */
+import type { Machines } from '@stormglass/control';
 import type { Failure, InvocationId } from '@stormglass/core';
 import {
   differingParts,
@@ -14,7 +15,6 @@ import {
 } from '@stormglass/runtime';
 import * as z from 'zod';
 import type { Cluster } from '../cluster/cluster.ts';
-import type { Machines } from '../cluster/machines.ts';
 import { failedAnswer } from './invocation-record.ts';
 import { answerCodec, type Assignment, assignmentCodec, encoded, TOPICS } from './peer-topics.ts';
 

@@ -13,7 +13,7 @@ import {
   type MachinePeer,
 } from '@stormglass/runtime';
 import * as z from 'zod';
-import { ignoreUnreachable, type Machines, PEER_RETRY_MS } from '../cluster/machines.ts';
+import { ignoreUnreachable, type Machines, PEER_RETRY_MS } from '@stormglass/control';
 import type { Schedulers } from './durable-queue.ts';
 import { answerCodec, assignmentCodec, encoded, TOPICS, unlessSilent } from './peer-topics.ts';
 

@@ -10,7 +10,7 @@ import {
   storedIdentity,
 } from '@stormglass/runtime';
 import * as z from 'zod';
-import { ignoreUnreachable } from '../cluster/machines.ts';
+import { ignoreUnreachable } from '@stormglass/control';
 import { within } from '../event-log/within.ts';
 import { storedArguments, trialFields } from './durable-queue.ts';
 

@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { InvocationId } from '@stormglass/core';
 import type { FetchOutcome, ResponseKeeper, ResponseRecord } from '@stormglass/runtime';
 import * as z from 'zod';
-import { ignoreUnreachable, type Machines, PEER_RETRY_MS } from '../cluster/machines.ts';
+import { ignoreUnreachable, type Machines, PEER_RETRY_MS } from '@stormglass/control';
 import { ReplacedBudget } from '../event-log/replaced-budget.ts';
 import type { Masking } from '../outbound/masking.ts';
 import type { AssignedRuns } from './assigned-runs.ts';

@@ -13,7 +13,7 @@ import {
 } from '@stormglass/core';
 import { ignoreRefusal, isPlatformFault } from '@stormglass/runtime';
 import * as z from 'zod';
-import { ignoreUnreachable, type Machines } from '../cluster/machines.ts';
+import { ignoreUnreachable, type Machines } from '@stormglass/control';
 import type { RunHistory } from '../history/history.ts';
 import { parseRuns, type RunRecord, runText } from '../history/run-record.ts';
 import type { DurableQueue } from './durable-queue.ts';

@@ -4,7 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as z from 'zod';
-import { ignoreUnreachable, type Machines, PEER_RETRY_MS } from '../cluster/machines.ts';
+import { ignoreUnreachable, type Machines, PEER_RETRY_MS } from '@stormglass/control';
 import { listed, RECORD_SEPARATOR, runText } from '../history/run-record.ts';
 import { type InvocationRecord, runOf } from './invocation-record.ts';
 import type { InvocationService } from './invocation-service.ts';

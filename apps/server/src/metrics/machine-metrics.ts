@@ -2,7 +2,7 @@
  * The metrics that only a machine of a cluster has.
  */
 import { CONTROLLER, type ClusterView, type EngineMeter } from '@stormglass/runtime';
-import type { Machines } from '../cluster/machines.ts';
+import type { Machines } from '@stormglass/control';
 import { counter, Durations, gauge, histogram } from './exposition.ts';
 
 /** The median of a save is taken over this many. */

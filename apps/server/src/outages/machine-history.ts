@@ -10,8 +10,8 @@ import {
   isMachineChange,
   type LogEntry,
 } from '@stormglass/contract';
+import type { Machines } from '@stormglass/control';
 import type { Cluster } from '../cluster/cluster.ts';
-import type { Machines } from '../cluster/machines.ts';
 import { SharedLog } from '../cluster/shared-log.ts';
 import { isCall } from '../forwarding/destination.ts';
 import { OutageMeter } from './outage-meter.ts';

@@ -4,6 +4,7 @@
  * The process ends on Ctrl-C or SIGTERM, and when its launcher is gone, so that it is never orphaned.
  */
 import type { Server } from 'node:http';
+import { MachineEnded } from '@stormglass/control';
 import { openJail, SILENT_LOG, tuneV8 } from '@stormglass/node';
 import { StoreRefusal } from '@stormglass/runtime';
 import { makeFunctionAnalyzer } from '../catalog/function-analyzer.ts';
@@ -11,7 +12,6 @@ import { pino, type Logger } from 'pino';
 import { isWildcard, networkAddresses } from '../access/network-addresses.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { startEmbeddedCluster } from '../cluster/embedded-cluster.ts';
-import { MachineEnded } from '../cluster/machines.ts';
 import { CannotStart } from '../config/cannot-start.ts';
 import { readConfig, type Config } from '../config/config.ts';
 import { Conditions } from '../data/conditions.ts';

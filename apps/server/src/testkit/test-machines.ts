@@ -5,6 +5,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { Machines } from '@stormglass/control';
 import { firstNumberOf, MAIN_SPACE, must } from '@stormglass/core';
 import {
   EngineClock,
@@ -26,7 +27,6 @@ import type { FastifyInstance } from 'fastify';
 import { onTestFinished, vi } from 'vitest';
 import type { Cluster } from '../cluster/cluster.ts';
 import { foundGeneration, readFounding } from '../cluster/founding.ts';
-import type { Machines } from '../cluster/machines.ts';
 import { buildMachineApp } from '../compose-machine.ts';
 import { buildApp } from '../compose.ts';
 import { Conditions } from '../data/conditions.ts';

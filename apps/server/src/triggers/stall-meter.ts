@@ -2,9 +2,9 @@
  * Measures for how long the platform stands still, so that a run which a fault has held up is not taken for
  * a slow function. Leases notice a fault only after seconds, and a schedule may be due every second.
  */
+import { ignoreUnreachable } from '@stormglass/control';
 import { type Cancel, failureOfRefusal, type Timers } from '@stormglass/runtime';
 import type { Cluster } from '../cluster/cluster.ts';
-import { ignoreUnreachable } from '../cluster/machines.ts';
 import { TOPICS } from '../invocations/peer-topics.ts';
 
 /** The pause between probes. A run that is shorter causes none. */

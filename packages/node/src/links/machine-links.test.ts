@@ -6,7 +6,7 @@ import type { MachinePeer, RoleMessage } from '@stormglass/runtime';
 import { expect, onTestFinished, test } from 'vitest';
 import { SILENT_LOG } from '../log.ts';
 import { MachineLinks } from './machine-links.ts';
-import { PeerUnreachable } from './peers.ts';
+import { PeerUnreachable } from '@stormglass/control/peers';
 
 const KEY = 'ab'.repeat(32);
 const HOST = '127.0.0.1';

@@ -4,6 +4,7 @@
  */
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
+import { type PeerHandler, PeerUnreachable } from '@stormglass/control/peers';
 import { assert, type MachineId, must, numberOfMachine } from '@stormglass/core';
 import {
   type Address,
@@ -21,7 +22,7 @@ import type { Log } from '../log.ts';
 import { MachineLink } from './machine-link.ts';
 import { type Caller, type ListenOptions, MachineSockets, reasonOf } from './machine-sockets.ts';
 import { type FrameRoute, PeerCalls } from './peer-calls.ts';
-import { type PeerHandler, type Peers, PeerUnreachable } from './peers.ts';
+import type { LinkedPeers } from './peers.ts';
 
 const SILENCE_MS = 4_000;
 /** The pause before a link is dialled again doubles from the first of these to the second. */
@@ -56,7 +57,7 @@ type Named = MachineHello['from'];
 const isSame = (a: Named, b: Named): boolean => a.id === b.id && a.incarnation === b.incarnation;
 const nameOf = ({ id, incarnation }: Named): string => `${id} (incarnation ${incarnation})`;
 
-export class MachineLinks implements MachineNetwork, Peers {
+export class MachineLinks implements MachineNetwork, LinkedPeers {
   readonly port: number;
   readonly #sockets: MachineSockets;
   readonly #log: Log;

@@ -5,7 +5,7 @@ import { assert, type MachineId } from '@stormglass/core';
 import type { PeerFrame } from '@stormglass/runtime';
 import type { Log } from '../log.ts';
 import { reasonOf } from './machine-sockets.ts';
-import { type PeerHandler, PeerUnreachable } from './peers.ts';
+import { type PeerHandler, PeerUnreachable } from '@stormglass/control/peers';
 
 /** One link. A reply takes the link of its request, so it never reaches a later incarnation. */
 export interface FrameRoute {

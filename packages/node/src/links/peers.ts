@@ -1,29 +1,15 @@
 /**
- * Calls, notices and tunnels between the servers of a cluster, beside the roles' messages.
+ * The control plane's `Peers` on Node, with tunnels for forwarded requests.
  */
 import type { Duplex } from 'node:stream';
+import type { Peers } from '@stormglass/control/peers';
 import type { MachineId } from '@stormglass/core';
 
-/** A body is plain data that MessagePack can carry. Its receiver parses it. */
-export type PeerHandler = (body: unknown, from: MachineId) => unknown;
-
-/** The link was down or broke, or the peer has no handler for the topic. It may have acted all the same. */
-export class PeerUnreachable extends Error {
-  override readonly name = 'PeerUnreachable';
-}
-
-/** A machine may name itself. Calls, notices and messages to one machine keep their order. */
-export interface Peers {
-  /** Resolves with the handler's result, or rejects with {@link PeerUnreachable}. It has no time-out. */
-  readonly call: (machine: MachineId, topic: string, body: unknown) => Promise<unknown>;
-  /** Returns false if the link is down. */
-  readonly notify: (machine: MachineId, topic: string, body: unknown) => boolean;
-  /** Handles the calls and notices of a topic until the returned function is called. */
-  readonly serve: (topic: string, handler: PeerHandler) => () => void;
-  /** Listens to links that come up or break, until the returned function is called. */
-  readonly onLink: (listener: (machine: MachineId, isUp: boolean) => void) => () => void;
+export interface Tunnels {
   /** Opens an encrypted byte stream of its own to another machine. It is destroyed when that one ends. */
   readonly openTunnel: (machine: MachineId) => Promise<Duplex>;
   /** Receives the tunnels that other machines open. */
   readonly onTunnel: (accept: (tunnel: Duplex, from: MachineId) => void) => void;
 }
+
+export type LinkedPeers = Peers & Tunnels;

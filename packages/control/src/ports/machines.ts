@@ -2,8 +2,8 @@
  * The other machines, as the server of a cluster on an engine sees them.
  */
 import type { InvocationId, MachineId } from '@stormglass/core';
-import { type Peers, PeerUnreachable } from '@stormglass/node';
 import type { ClusterView, MachineWaits } from '@stormglass/runtime';
+import { type Peers, PeerUnreachable } from './peers.ts';
 
 export interface EngineStatus {
   readonly kind: 'postgres';
