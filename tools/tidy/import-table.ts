@@ -224,9 +224,9 @@ const runtimeZones: readonly Zone[] = [
 const controlZones = layersOf(
   'control',
   [
+    'protocol',
     'ports',
     'service',
-    'protocol',
     'tables',
     'log',
     'catalog',

@@ -1,8 +1,7 @@
 /**
  * The server's limits for each space but `main`. The runtime enforces its own, `SPACE_LIMITS`.
  */
-import { type Failure, MAIN_SPACE } from '@stormglass/core';
-import type { Cluster } from './cluster.ts';
+import { type Failure, MAIN_SPACE, type SpaceId } from '@stormglass/core';
 
 const KB = 1024;
 const MB = 1024 * KB;
@@ -28,7 +27,7 @@ export const SPACE_BOUNDS = {
   logLength: 512 * KB,
 } as const;
 
-export const boundsOf = ({ space }: Cluster): typeof SPACE_BOUNDS | undefined =>
+export const boundsOf = ({ space }: { readonly space: SpaceId }): typeof SPACE_BOUNDS | undefined =>
   space === MAIN_SPACE ? undefined : SPACE_BOUNDS;
 
 const DETAILS = {

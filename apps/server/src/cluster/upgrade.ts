@@ -2,9 +2,9 @@
  * During a rolling upgrade, machines of the release before would misread what only this one knows.
  */
 import type { ClusterStatus } from '@stormglass/contract';
+import type { Machines } from '@stormglass/control';
 import { type ConsistencyLevel, type Failure } from '@stormglass/core';
 import { type ClusterView, PROTOCOL_VERSION } from '@stormglass/runtime';
-import type { Cluster } from './cluster.ts';
 
 /** The field of the cluster's status that tells of a pending upgrade, or no field. */
 export function upgradeOf({ protocol, upgradeAtMs }: ClusterView): Pick<ClusterStatus, 'upgrade'> {
@@ -19,7 +19,7 @@ export function upgradeOf({ protocol, upgradeAtMs }: ClusterView): Pick<ClusterS
  * @param needed the protocol that brought the feature
  */
 export function refusalDuringUpgrade(
-  { machines }: Pick<Cluster, 'machines'>,
+  { machines }: { readonly machines?: Pick<Machines, 'view'> | undefined },
   what: string,
   needed = PROTOCOL_VERSION,
 ): Failure | undefined {
