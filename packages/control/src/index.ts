@@ -9,3 +9,28 @@ export {
   PEER_RETRY_MS,
 } from './ports/machines.ts';
 export { type Peers, PeerUnreachable } from './ports/peers.ts';
+export {
+  type Definition,
+  type DefinitionKind,
+  type InvocationTarget,
+  makeProgram,
+  parseProgram,
+  type Program,
+  unpublishedId,
+  type VersionReference,
+} from './protocol/program.ts';
+export {
+  beginningOf,
+  isTrial,
+  listed,
+  LISTED_LENGTH_MAX,
+  parseRuns,
+  RECORD_SEPARATOR,
+  type RecordedDraft,
+  type Retry,
+  runPieces,
+  type RunRecord,
+  runText,
+} from './protocol/run-record.ts';
+export { boundReached, boundsOf, SPACE_BOUNDS } from './service/space-bounds.ts';
+export { refusalDuringUpgrade, refusalOfLevel, upgradeOf } from './service/upgrade.ts';

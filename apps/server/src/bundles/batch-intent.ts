@@ -3,6 +3,7 @@
  * somebody has changed meanwhile stays. The list is kept until all others are undone.
  */
 import { hash } from 'node:crypto';
+import type { Definition } from '@stormglass/control';
 import {
   canonicalJson,
   capsuleKinds,
@@ -27,7 +28,6 @@ import {
   newNonce,
   referenceTo,
 } from '../catalog/definitions.ts';
-import type { Definition } from '../catalog/program.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { NamedBody } from '../triggers/check-trigger.ts';
 import { triggerRecord } from '../triggers/trigger-record.ts';

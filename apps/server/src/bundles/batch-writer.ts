@@ -4,6 +4,7 @@
  * The changes are listed on disk first, so that a failure or a restart can undo them. Keys go first, since
  * they are the bulk and no code depends on them yet.
  */
+import type { Definition, VersionReference } from '@stormglass/control';
 import {
   type Dag,
   fail,
@@ -19,7 +20,6 @@ import {
 import { failureOfRefusal } from '@stormglass/runtime';
 import { etagOfDefinition, newNonce } from '../catalog/definitions.ts';
 import type { DagDraft, FunctionDraft } from '../catalog/drafts.ts';
-import type { Definition, VersionReference } from '../catalog/program.ts';
 import { mapInSlices } from '../http/map-in-slices.ts';
 import type { NamedBody } from '../triggers/check-trigger.ts';
 import {

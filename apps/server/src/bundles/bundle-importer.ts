@@ -2,6 +2,7 @@
  * Brings a bundle into a space. Everything is checked and built before the first write.
  */
 import type { bundleBody, BundleImported, FunctionBody } from '@stormglass/contract';
+import { boundReached, boundsOf, refusalDuringUpgrade } from '@stormglass/control';
 import {
   fail,
   type Failure,
@@ -19,8 +20,6 @@ import { invalidName } from '../catalog/catalog.ts';
 import { draftOf, type FunctionDraft } from '../catalog/drafts.ts';
 import { areEqualFunctions } from '../catalog/equal-versions.ts';
 import type { DraftOptions, FunctionDrafter } from '../catalog/function-drafter.ts';
-import { boundReached, boundsOf } from '../cluster/space-bounds.ts';
-import { refusalDuringUpgrade } from '../cluster/upgrade.ts';
 import { shown } from '../http/problem-document.ts';
 import type { Masking } from '../outbound/masking.ts';
 import type { Secrets } from '../outbound/secrets.ts';

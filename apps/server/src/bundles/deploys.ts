@@ -2,10 +2,10 @@
  * Deploys and rollbacks: what a deploy remembers and reports, and the plan that takes it back.
  */
 import type { BundleImported } from '@stormglass/contract';
+import type { Definition } from '@stormglass/control';
 import { fail, type Failure, type Result, succeed } from '@stormglass/core';
 import { NOUNS } from '../catalog/catalog.ts';
 import { type Definitions, referenceTo } from '../catalog/definitions.ts';
-import type { Definition } from '../catalog/program.ts';
 import type { BatchDependencies } from './batch-intent.ts';
 import type { Batch, Change, Names } from './batch-writer.ts';
 import { changeAdding, type Deploy, type HistoryChange, lastDeployIn } from './deploy-history.ts';

@@ -4,6 +4,17 @@
  * A rename takes several durable steps. Its intent is stored first, so that a restart can finish it.
  */
 import {
+  type Definition,
+  type DefinitionKind,
+  type InvocationTarget,
+  makeProgram,
+  type Program,
+  refusalDuringUpgrade,
+  refusalOfLevel,
+  unpublishedId,
+  type VersionReference,
+} from '@stormglass/control';
+import {
   artifactBytesOf,
   breaksDag,
   calleeKindOf,
@@ -41,7 +52,6 @@ import {
 } from '@stormglass/runtime';
 import * as z from 'zod';
 import { type Cluster, dropDamagedRecords } from '../cluster/cluster.ts';
-import { refusalDuringUpgrade, refusalOfLevel } from '../cluster/upgrade.ts';
 import {
   Definitions,
   etagOfDefinition,
@@ -53,15 +63,6 @@ import {
   type Registration,
 } from './definitions.ts';
 import { type DagDraft, type FunctionDraft, withLimitsOf } from './drafts.ts';
-import {
-  type Definition,
-  type DefinitionKind,
-  type InvocationTarget,
-  makeProgram,
-  unpublishedId,
-  type Program,
-  type VersionReference,
-} from './program.ts';
 
 const RENAME_KEY = 'rename';
 const RENAME_BYTES_MIN = 64 * 1024;

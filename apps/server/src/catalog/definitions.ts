@@ -3,6 +3,12 @@
  * name; earlier versions and former names are in the server's own store. Callers must serialize changes.
  */
 import { randomBytes } from 'node:crypto';
+import {
+  boundsOf,
+  type Definition,
+  type DefinitionKind,
+  type VersionReference,
+} from '@stormglass/control';
 import { fail, type Failure, type Result, succeed } from '@stormglass/core';
 import { storedCodec, turns } from '@stormglass/node';
 import {
@@ -13,10 +19,8 @@ import {
   StoreRefusal,
 } from '@stormglass/runtime';
 import { type Cluster, dropDamagedRecords } from '../cluster/cluster.ts';
-import { boundsOf } from '../cluster/space-bounds.ts';
 import { describeDamage } from '../data/open-stores.ts';
 import { ChangeCounter } from './equal-versions.ts';
-import type { Definition, DefinitionKind, VersionReference } from './program.ts';
 
 /** Definitions saved by earlier releases have no id; their name serves as the id. */
 export const idOf = ({ id, name }: Definition): string => id ?? name;

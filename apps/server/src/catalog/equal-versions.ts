@@ -5,11 +5,11 @@
 import { hash } from 'node:crypto';
 import { posix } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import type { Definition } from '@stormglass/control';
 import { isAdapted, canonicalJson, type InTurn, oneAtATime } from '@stormglass/core';
 import { turns } from '@stormglass/node';
 import type { DagDraft, FunctionDraft } from './drafts.ts';
 import { projectTextOf } from './function-project.ts';
-import type { Definition } from './program.ts';
 
 /** The versions of a definition below a number, newest first. */
 type VersionsBelow<T> = (newest: T, below: number) => AsyncIterable<T>;

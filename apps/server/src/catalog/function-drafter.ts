@@ -2,6 +2,7 @@
  * Turns the body of a function's PUT into a checked and built draft. It saves nothing.
  */
 import type { FunctionBody } from '@stormglass/contract';
+import { refusalDuringUpgrade } from '@stormglass/control';
 import {
   canonicalJson,
   fail,
@@ -13,7 +14,6 @@ import {
 } from '@stormglass/core';
 import type { BuildPlan } from '@stormglass/functions/source';
 import type { Cluster } from '../cluster/cluster.ts';
-import { refusalDuringUpgrade } from '../cluster/upgrade.ts';
 import type { LoadBuilder } from '../packages/load-builder.ts';
 import type { Catalog } from './catalog.ts';
 import { referenceTo } from './definitions.ts';

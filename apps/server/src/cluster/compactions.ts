@@ -3,13 +3,13 @@
  * on the controller; the compaction itself is the runtime's (docs/protocol.md#compaction).
  */
 import type { Compaction } from '@stormglass/contract';
+import { refusalDuringUpgrade } from '@stormglass/control';
 import { fail, MAIN_SPACE, type Result } from '@stormglass/core';
 import { nodeTimers } from '@stormglass/node';
 import { type Cancel, COMPACTION_GRACE_MS } from '@stormglass/runtime';
 import type { Logger } from 'pino';
 import type { Cluster } from './cluster.ts';
 import { askAllMachines, LONGEST_ATTEMPT, PREPARE_COMPACTION } from './machine-calls.ts';
-import { refusalDuringUpgrade } from './upgrade.ts';
 
 const TOMBSTONES_MIN = 1_000_000;
 const CHECK_MS = 10_000;

@@ -7,7 +7,7 @@ import {
   condition,
   type MachineStatus,
 } from '@stormglass/contract';
-import type { Machines } from '@stormglass/control';
+import { type Machines, upgradeOf } from '@stormglass/control';
 import type { MachineId, StorageId } from '@stormglass/core';
 import { CONTROLLER } from '@stormglass/runtime';
 import type { Cluster } from './cluster.ts';
@@ -19,7 +19,6 @@ import {
   selfOf,
   statusOfMachine,
 } from './machine-calls.ts';
-import { upgradeOf } from './upgrade.ts';
 import { releaseOf } from './release.ts';
 
 type NodeStatus = ClusterStatus['storage'][number];

@@ -4,6 +4,7 @@
  *
  * Unlike in a `DurableMap`, a change is visible only once it is durable, and the disk may refuse it.
  */
+import { refusalDuringUpgrade } from '@stormglass/control';
 import {
   assert,
   fail,
@@ -19,7 +20,6 @@ import type * as z from 'zod';
 import { prefixedStore } from '../data/prefixed-store.ts';
 import type { Cluster } from './cluster.ts';
 import { type StoredChanges, TableFollower, TablePublisher } from './table-copies.ts';
-import { refusalDuringUpgrade } from './upgrade.ts';
 
 /** As long as a request waits for a controller. */
 const CURRENT_WAIT_MS = 10_000;

@@ -1,6 +1,7 @@
 /**
  * The cluster as one space sees it: the same machines, with keys, definitions, events and records of its own.
  */
+import { SPACE_BOUNDS } from '@stormglass/control';
 import type { SpaceId } from '@stormglass/core';
 import type { Store } from '@stormglass/runtime';
 import type { Logger } from 'pino';
@@ -8,7 +9,6 @@ import { Conditions } from '../data/conditions.ts';
 import { prefixedStore } from '../data/prefixed-store.ts';
 import { createLogWithImages } from '../event-log/cluster-image.ts';
 import type { Cluster } from './cluster.ts';
-import { SPACE_BOUNDS } from './space-bounds.ts';
 
 export const SPACE_DATA_PREFIX = 'space-data/';
 export const storePrefixOf = (space: SpaceId): string => `${SPACE_DATA_PREFIX}${space}/`;

@@ -3,10 +3,9 @@
  * open its own.
  */
 import type { IncomingHttpHeaders } from 'node:http';
+import { type Machines, refusalDuringUpgrade } from '@stormglass/control';
 import { fail, type MachineId, type Result } from '@stormglass/core';
 import * as z from 'zod';
-import type { Machines } from '@stormglass/control';
-import { refusalDuringUpgrade } from '../cluster/upgrade.ts';
 import { unlessSilent } from '../invocations/peer-topics.ts';
 import type { EndpointsAccess } from '../triggers/endpoints-access.ts';
 import type { EndpointsPort } from './endpoints-port.ts';

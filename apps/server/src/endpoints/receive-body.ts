@@ -4,9 +4,9 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Transform } from 'node:stream';
 import { createBrotliDecompress, createUnzip, createZstdDecompress } from 'node:zlib';
+import { boundReached, boundsOf } from '@stormglass/control';
 import { fail, type Failure, type Result, succeed, totalLength } from '@stormglass/core';
 import type { Cluster } from '../cluster/cluster.ts';
-import { boundReached, boundsOf } from '../cluster/space-bounds.ts';
 import {
   type BodyLimit,
   DISCARDED_BYTES_MAX,

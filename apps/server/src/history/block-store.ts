@@ -4,12 +4,17 @@
 import type { SQLInputValue } from 'node:sqlite';
 import { crc32 } from 'node:zlib';
 import type { HistoryStatus } from '@stormglass/contract';
+import {
+  type DefinitionKind,
+  parseProgram,
+  parseRuns,
+  type Program,
+  type RunRecord,
+} from '@stormglass/control';
 import type { InvocationId } from '@stormglass/core';
 import { LRUCache } from 'lru-cache';
-import { parseProgram, type DefinitionKind, type Program } from '../catalog/program.ts';
 import { keyTermsOf, type Block } from './block.ts';
 import { compress, decompress, type Database } from './database.ts';
-import { parseRuns, type RunRecord } from './run-record.ts';
 import { bytesOf } from './text-chunks.ts';
 
 export const BLOCKS_PER_SEGMENT = 64;

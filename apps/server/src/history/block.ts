@@ -4,7 +4,7 @@
  */
 import type { LogEntry } from '@stormglass/contract';
 import { type InvocationId, totalLength } from '@stormglass/core';
-import { RECORD_SEPARATOR, runPieces, type RunRecord } from './run-record.ts';
+import { RECORD_SEPARATOR, runPieces, type RunRecord } from '@stormglass/control';
 import { TextChunks, type Chunks } from './text-chunks.ts';
 
 /** Value ranges over a block's runs, which let a search skip the block unread. */

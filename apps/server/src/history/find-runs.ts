@@ -3,6 +3,7 @@
  * earlier block can have a run that started later than those it has found.
  */
 import type { EventRecord, RunTotal } from '@stormglass/contract';
+import { listed, type RunRecord } from '@stormglass/control';
 import { copyOfText, type InvocationId } from '@stormglass/core';
 import type { BlockStore, EndedRun } from './block-store.ts';
 import { candidatesOf, type Step } from './candidates.ts';
@@ -18,7 +19,6 @@ import {
   type RunFilter,
 } from './run-filter.ts';
 import { markedAmong, marksOfRuns } from './run-marks.ts';
-import { listed, type RunRecord } from './run-record.ts';
 import { blocksOfRuns, searchDeadline } from './stored-events.ts';
 
 export interface RunPage {

@@ -7,7 +7,7 @@ import { encodedEntry } from '@stormglass/contract';
 import { EMPTY_CLOCK, etagOf, NO_DEPENDENCIES, registerOf } from '@stormglass/core';
 import { memoryStore, type Store, StoreRefusal } from '@stormglass/runtime';
 import { expect, onTestFinished, test } from 'vitest';
-import { makeProgram } from '../catalog/program.ts';
+import { makeProgram } from '@stormglass/control';
 import { scanRecords } from './history-records.ts';
 import { HistoryThread } from './history-thread.ts';
 import { RunHistory } from './history.ts';

@@ -2,8 +2,8 @@
  * The operations that the server calls on the history's thread.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import type { DefinitionKind, RunRecord } from '@stormglass/control';
 import { type InvocationId, type Key, must, oneAtATime } from '@stormglass/core';
-import type { DefinitionKind } from '../catalog/program.ts';
 import { BlockStore } from './block-store.ts';
 import type { Block } from './block.ts';
 import type { CachedStatesQuery } from './cached-states.ts';
@@ -16,7 +16,6 @@ import { portableText } from './portable-text.ts';
 import type { Trace } from './read-trace.ts';
 import type { RunFilter } from './run-filter.ts';
 import type { MarkedRun } from './run-marks.ts';
-import type { RunRecord } from './run-record.ts';
 import type { TrafficGraph } from './traffic-figures.ts';
 import type { OverviewQuery } from './traffic-overview.ts';
 import type { TrafficQuery } from './traffic-window.ts';

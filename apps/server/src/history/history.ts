@@ -6,6 +6,7 @@ import { mkdir, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { MessagePort } from 'node:worker_threads';
 import type { HistoryStatus, LogEntry } from '@stormglass/contract';
+import type { RunRecord } from '@stormglass/control';
 import type { Capsule, InvocationId, Key } from '@stormglass/core';
 import { type Store, StoreRefusal } from '@stormglass/runtime';
 import { createBirpc, type BirpcReturn } from 'birpc';
@@ -16,7 +17,6 @@ import { HistoryMirror } from './history-mirror.ts';
 import type { HistoryService, HistorySettings } from './history-service.ts';
 import { HistoryThread } from './history-thread.ts';
 import { PastValueBatch } from './past-value-batch.ts';
-import type { RunRecord } from './run-record.ts';
 
 /** How long a block stays open, and so how much `kill -9` can lose. Longer under load, to batch more. */
 const QUIET_DELAY_MS = 7;

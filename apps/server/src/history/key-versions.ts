@@ -12,7 +12,7 @@ import {
   type SiblingPreview,
 } from '@stormglass/contract';
 import { type InvocationId, type Key, LWW_WRITER } from '@stormglass/core';
-import type { Program } from '../catalog/program.ts';
+import type { Program } from '@stormglass/control';
 import type { BlockStore } from './block-store.ts';
 import { readKeyWrites } from './key-writes.ts';
 import {

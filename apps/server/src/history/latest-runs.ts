@@ -1,10 +1,10 @@
 /**
  * Finds the newest run of each of many DAGs in one pass over the search terms.
  */
+import { isTrial, type RunRecord } from '@stormglass/control';
 import { copyOfText } from '@stormglass/core';
 import { BLOCKS_PER_SEGMENT, type BlockStore } from './block-store.ts';
 import { pinnedIds, pinnedRun } from './pins.ts';
-import { isTrial, type RunRecord } from './run-record.ts';
 
 /** A run without its values, which may be large. */
 export type RunHead = Pick<RunRecord, 'id' | 'ordinal' | 'status' | 'startedAtMs' | 'durationUs'>;

@@ -1,11 +1,11 @@
 /**
  * Pinned runs. Each is copied out of its blocks with all that its trace needs, so the blocks can go.
  */
+import { parseRuns, type RunRecord, runText } from '@stormglass/control';
 import type { InvocationId } from '@stormglass/core';
 import type { BlockStore } from './block-store.ts';
 import { compress, decompress } from './database.ts';
 import { readTrace, type Trace } from './read-trace.ts';
-import { parseRuns, runText, type RunRecord } from './run-record.ts';
 
 export function setPinned(store: BlockStore, id: InvocationId, pinned: boolean): void {
   const { database } = store;

@@ -2,11 +2,11 @@
  * The trace of a run, put together from blocks.
  */
 import type { EventKind, EventRecord, HeldBefore } from '@stormglass/contract';
+import type { RunRecord } from '@stormglass/control';
 import type { Key, WorkerId } from '@stormglass/core';
 import type { BlockStore } from './block-store.ts';
 import { WORKER_END_TERM } from './block.ts';
 import { othersOf } from './others-events.ts';
-import type { RunRecord } from './run-record.ts';
 import { eventsOfRun, eventsWith, type StoredEvent } from './stored-events.ts';
 
 export interface Trace {

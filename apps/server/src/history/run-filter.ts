@@ -1,8 +1,7 @@
 /**
  * The filter of a search for runs.
  */
-import type { DefinitionKind } from '../catalog/program.ts';
-import type { RunRecord } from './run-record.ts';
+import type { DefinitionKind, RunRecord } from '@stormglass/control';
 import { type Boundaries, TextSearch } from './text-search.ts';
 
 /** Matches the DAGs or functions with these ids. Several deleted ones can have had one name. */

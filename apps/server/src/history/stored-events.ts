@@ -8,6 +8,7 @@ import {
   type EventRecord,
   encodedEntry,
 } from '@stormglass/contract';
+import type { RunRecord } from '@stormglass/control';
 import type { InvocationId, Key } from '@stormglass/core';
 // The history's thread loads only the limits, and none of the roles.
 import {
@@ -18,7 +19,6 @@ import {
 import { recordOf } from '../event-log/event-log.ts';
 import type { BlockStore } from './block-store.ts';
 import { keyTerm, type Block } from './block.ts';
-import type { RunRecord } from './run-record.ts';
 
 export type RecordOf<Kind extends EventKind> = Extract<EventRecord, { kind: Kind }>;
 

@@ -5,7 +5,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import { argumentsLine } from '@stormglass/contract';
 import { foldText } from '@stormglass/core';
-import type { RunRecord } from './run-record.ts';
+import type { RunRecord } from '@stormglass/control';
 
 /** Where a match must begin and end. */
 export interface Boundaries {

@@ -3,7 +3,7 @@
  */
 import { encodedEntry, type EventKind } from '@stormglass/contract';
 import { expect, test } from 'vitest';
-import { makeProgram } from '../catalog/program.ts';
+import { makeProgram } from '@stormglass/control';
 import { BlockStore } from './block-store.ts';
 import { OpenBlock } from './block.ts';
 import { findCachedStates } from './cached-states.ts';

@@ -3,7 +3,7 @@
  * a sum and forgotten, so that half an hour of many DAGs takes little memory.
  */
 import { copyOfText } from '@stormglass/core';
-import { parseProgram, type Program } from '../catalog/program.ts';
+import { parseProgram, type Program } from '@stormglass/control';
 import type { BlockStore } from './block-store.ts';
 import { DurationHistogram } from './duration-histogram.ts';
 import { JUDGED_PER_SECOND_MAX, trafficIn, TrafficSecond } from './traffic-second.ts';

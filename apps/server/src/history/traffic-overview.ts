@@ -3,12 +3,11 @@
  */
 import type { TrafficOverview, TrafficRow } from '@stormglass/contract';
 import { LRUCache } from 'lru-cache';
-import type { VersionReference } from '../catalog/program.ts';
+import { isTrial, type VersionReference } from '@stormglass/control';
 import type { BlockStore } from './block-store.ts';
 import { DurationHistogram } from './duration-histogram.ts';
 import { CommitReader } from './key-commits.ts';
 import { updatesOfKey } from './key-updates.ts';
-import { isTrial } from './run-record.ts';
 import { searchDeadline } from './stored-events.ts';
 import { KEYS_JUDGED_MAX, readFigures } from './traffic-figures.ts';
 import { TrafficInterval, type TrafficSum } from './traffic-interval.ts';

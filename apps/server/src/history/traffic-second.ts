@@ -3,11 +3,11 @@
  * second. The records of all runs are counted, and the events of a sample.
  */
 import { crc32 } from 'node:zlib';
+import { isTrial } from '@stormglass/control';
 import { copyOfText } from '@stormglass/core';
 import type { BlockStore, EndedRun } from './block-store.ts';
 import { DurationHistogram } from './duration-histogram.ts';
 import { activitiesOf, type RunActivity } from './node-activity.ts';
-import { isTrial } from './run-record.ts';
 import { LOGGED_LATE_MS } from './stale-reads.ts';
 import type { LocatedRun } from './stored-events.ts';
 import { TrafficTally } from './traffic-tally.ts';

@@ -25,7 +25,7 @@ import {
   type Timers,
 } from '@stormglass/runtime';
 import * as z from 'zod';
-import type { Program } from '../catalog/program.ts';
+import type { Program } from '@stormglass/control';
 import type { Cluster } from '../cluster/cluster.ts';
 import { lengthOfArguments } from './invocation-record.ts';
 

@@ -3,6 +3,7 @@
  * text.
  */
 import type { EmittedEvent } from '@stormglass/contract';
+import type { InvocationTarget, Program, RunRecord } from '@stormglass/control';
 import {
   type ConsistencyLevel,
   type Failure,
@@ -11,8 +12,6 @@ import {
   type SpaceId,
 } from '@stormglass/core';
 import type { Argument, ArgumentMap, InvocationAnswer } from '@stormglass/runtime';
-import type { InvocationTarget, Program } from '../catalog/program.ts';
-import type { RunRecord } from '../history/run-record.ts';
 import { problemOf } from '../http/problem-document.ts';
 
 /** Ended invocations that stay in memory without a history. */

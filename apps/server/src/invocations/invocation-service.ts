@@ -5,6 +5,13 @@
  * evicted first. A running invocation is never evicted.
  */
 import {
+  boundsOf,
+  type InvocationTarget,
+  parseProgram,
+  type Program,
+  refusalOfLevel,
+} from '@stormglass/control';
+import {
   type ConsistencyLevel,
   copyOfText,
   fail,
@@ -32,9 +39,7 @@ import {
   type StoreEntry,
 } from '@stormglass/runtime';
 import { type Catalog, unversionedProgram } from '../catalog/catalog.ts';
-import { type InvocationTarget, parseProgram, type Program } from '../catalog/program.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { boundsOf } from '../cluster/space-bounds.ts';
 import type { RunHistory } from '../history/history.ts';
 import type { OnRun } from '../http/awaited-run.ts';
 import type { OnClose } from '../http/on-close.ts';
@@ -53,7 +58,6 @@ import {
   RESULT_CHARACTERS_RETAINED_MAX,
   runOf,
 } from './invocation-record.ts';
-import { refusalOfLevel } from '../cluster/upgrade.ts';
 
 /** A request whose target exists and whose arguments fit the target. */
 export interface BoundRequest extends Omit<

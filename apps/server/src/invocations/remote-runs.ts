@@ -4,6 +4,13 @@
  */
 import type { LogEntry } from '@stormglass/contract';
 import {
+  ignoreUnreachable,
+  type Machines,
+  parseRuns,
+  type RunRecord,
+  runText,
+} from '@stormglass/control';
+import {
   copyOfText,
   type Failure,
   type InvocationId,
@@ -13,9 +20,7 @@ import {
 } from '@stormglass/core';
 import { ignoreRefusal, isPlatformFault } from '@stormglass/runtime';
 import * as z from 'zod';
-import { ignoreUnreachable, type Machines } from '@stormglass/control';
 import type { RunHistory } from '../history/history.ts';
-import { parseRuns, type RunRecord, runText } from '../history/run-record.ts';
 import type { DurableQueue } from './durable-queue.ts';
 import { machineOfInvocation } from './invocation-id.ts';
 import { INVOCATIONS_RETAINED_MAX, RESULT_CHARACTERS_RETAINED_MAX } from './invocation-record.ts';

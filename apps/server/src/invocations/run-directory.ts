@@ -3,9 +3,15 @@
  * in the history.
  */
 import type { RunMarks, RunTotal } from '@stormglass/contract';
+import {
+  type DefinitionKind,
+  isTrial,
+  listed,
+  type Program,
+  type RunRecord,
+} from '@stormglass/control';
 import { type InvocationId, oneAtATime } from '@stormglass/core';
 import { ignoreRefusal } from '@stormglass/runtime';
-import type { DefinitionKind, Program } from '../catalog/program.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { RunPage } from '../history/find-runs.ts';
 import type { RunHistory } from '../history/history.ts';
@@ -13,7 +19,6 @@ import { keepIfLater, type LatestRuns } from '../history/latest-runs.ts';
 import { piecesOf } from '../history/text-pieces.ts';
 import type { TraceText } from '../history/read-trace.ts';
 import { needsEvents, newestFirst, recordMatcher, type RunFilter } from '../history/run-filter.ts';
-import { isTrial, listed, type RunRecord } from '../history/run-record.ts';
 import { mapInSlices } from '../http/map-in-slices.ts';
 import type { EventLog } from '../event-log/event-log.ts';
 import type { InvocationService } from './invocation-service.ts';

@@ -4,8 +4,14 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as z from 'zod';
-import { ignoreUnreachable, type Machines, PEER_RETRY_MS } from '@stormglass/control';
-import { listed, RECORD_SEPARATOR, runText } from '../history/run-record.ts';
+import {
+  ignoreUnreachable,
+  listed,
+  type Machines,
+  PEER_RETRY_MS,
+  RECORD_SEPARATOR,
+  runText,
+} from '@stormglass/control';
 import { type InvocationRecord, runOf } from './invocation-record.ts';
 import type { InvocationService } from './invocation-service.ts';
 import { runningQuery, TOPICS, unlessSilent } from './peer-topics.ts';

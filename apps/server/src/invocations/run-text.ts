@@ -2,10 +2,9 @@
  * A run as the API shows it. Values are spliced in as the JSON text they came as.
  */
 import { type EventKind, type RunMarks, VALUE_PREVIEW_LENGTH_MAX } from '@stormglass/contract';
+import { beginningOf, type Program, type RunRecord } from '@stormglass/control';
 import { totalLength } from '@stormglass/core';
 import type { Catalog } from '../catalog/catalog.ts';
-import type { Program } from '../catalog/program.ts';
-import { beginningOf, type RunRecord } from '../history/run-record.ts';
 import { problemOf } from '../http/problem-document.ts';
 import { resultsBeside } from './invocation-record.ts';
 

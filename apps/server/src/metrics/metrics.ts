@@ -4,8 +4,7 @@
  */
 import type { ClusterStatus, LogEntry } from '@stormglass/contract';
 import { LRUCache } from 'lru-cache';
-import type { DefinitionKind } from '../catalog/program.ts';
-import { isTrial } from '../history/run-record.ts';
+import { type DefinitionKind, isTrial } from '@stormglass/control';
 import { statusOf, type InvocationRecord } from '../invocations/invocation-record.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { MachineScaling } from '../scaling/machine-scaling.ts';

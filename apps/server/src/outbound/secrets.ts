@@ -3,6 +3,7 @@
  * workers' calls only those of the space get any, and only the readable ones.
  */
 import type { SecretDetail } from '@stormglass/contract';
+import { boundReached, refusalDuringUpgrade, SPACE_BOUNDS } from '@stormglass/control';
 import {
   fail,
   type Failure,
@@ -16,8 +17,6 @@ import * as z from 'zod';
 import type { Cipher } from '../cluster/cipher.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { SharedTable, type TableDependencies } from '../cluster/shared-table.ts';
-import { boundReached, SPACE_BOUNDS } from '../cluster/space-bounds.ts';
-import { refusalDuringUpgrade } from '../cluster/upgrade.ts';
 import { FetchError } from './fetch-error.ts';
 
 const secretRecord = z.object({

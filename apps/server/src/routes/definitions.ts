@@ -2,11 +2,11 @@
  * The routes that DAGs and functions have in common: reading, deleting and renaming.
  */
 import { renameBody } from '@stormglass/contract';
+import type { Definition } from '@stormglass/control';
 import type { Failure, Precondition } from '@stormglass/core';
 import type * as z from 'zod';
 import { notFound, NOUNS } from '../catalog/catalog.ts';
 import type { Definitions } from '../catalog/definitions.ts';
-import type { Definition } from '../catalog/program.ts';
 import { NO_CONTENT, refuseFailure, type HttpAnswer } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint, type EndpointInput } from '../http/endpoint.ts';
 import { etagHeader } from '../http/entity-tags.ts';

@@ -2,10 +2,10 @@
  * Serves a set of endpoints in every space: under `/api/v1/spaces/{space}`, and without that prefix in the
  * caller's own. Each space has its own instance of the endpoints, made from its own services.
  */
+import { boundReached, SPACE_BOUNDS } from '@stormglass/control';
 import { MAIN_SPACE, must } from '@stormglass/core';
 import type { FastifyRequest } from 'fastify';
 import { roleNeeded } from '../access/role-needed.ts';
-import { boundReached, SPACE_BOUNDS } from '../cluster/space-bounds.ts';
 import { type HttpAnswer, refuse } from '../http/answer.ts';
 import { type Endpoint, paramOf } from '../http/endpoint.ts';
 import { problemOf } from '../http/problem-document.ts';

@@ -8,6 +8,7 @@ import {
   invocationAccepted,
   invocationResult,
 } from '@stormglass/contract';
+import { type InvocationTarget, refusalDuringUpgrade } from '@stormglass/control';
 import {
   type ConsistencyLevel,
   fail,
@@ -18,8 +19,6 @@ import {
 } from '@stormglass/core';
 import type { ArgumentMap, InvocationAnswer } from '@stormglass/runtime';
 import * as z from 'zod';
-import type { InvocationTarget } from '../catalog/program.ts';
-import { refusalDuringUpgrade } from '../cluster/upgrade.ts';
 import { type HttpAnswer, jsonText, refuse, refuseFailure } from '../http/answer.ts';
 import { bodyEndpoint, type Endpoint, type EndpointInput, paramOf } from '../http/endpoint.ts';
 import { hasPreference } from '../http/header-list.ts';

@@ -8,11 +8,11 @@ import {
   toVersionVector,
   valuePreviewOf,
 } from '@stormglass/contract';
+import { refusalDuringUpgrade } from '@stormglass/control';
 import { type Key, MAIN_SPACE, versionOf } from '@stormglass/core';
 import { failureOfRefusal } from '@stormglass/runtime';
 import type { Cluster } from '../cluster/cluster.ts';
 import { selfOf } from '../cluster/machine-calls.ts';
-import { refusalDuringUpgrade } from '../cluster/upgrade.ts';
 import { type HttpAnswer, json, refuse, refuseFailure } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../http/endpoint.ts';
 import { problemFor } from '../http/problem-document.ts';

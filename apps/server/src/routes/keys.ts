@@ -13,6 +13,7 @@ import {
   toVersionVectors,
   valuePreviewOf,
 } from '@stormglass/contract';
+import { refusalDuringUpgrade } from '@stormglass/control';
 import {
   type Capsule,
   containing,
@@ -33,7 +34,6 @@ import {
 import { failureOfRefusal, type KeyWrite } from '@stormglass/runtime';
 import * as z from 'zod';
 import type { Cluster } from '../cluster/cluster.ts';
-import { refusalDuringUpgrade } from '../cluster/upgrade.ts';
 import {
   answerResult,
   type HttpAnswer,

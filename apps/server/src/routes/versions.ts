@@ -2,11 +2,11 @@
  * The versions of DAGs and functions, also of deleted ones.
  */
 import { deletedList, functionArtifact, versionList, type VersionList } from '@stormglass/contract';
+import type { Definition, DefinitionKind } from '@stormglass/control';
 import { compareTexts, type FunctionDefinition } from '@stormglass/core';
 import * as z from 'zod';
 import { notFound, NOUNS } from '../catalog/catalog.ts';
 import { type Definitions, idOf, referenceTo } from '../catalog/definitions.ts';
-import type { Definition, DefinitionKind } from '../catalog/program.ts';
 import { foldEqual } from '../catalog/equal-versions.ts';
 import { type HttpAnswer, json, refuse, refuseFailure } from '../http/answer.ts';
 import { type Endpoint, queryEndpoint } from '../http/endpoint.ts';

@@ -1,11 +1,11 @@
 /**
  * The controller's calls to the machines about scaling. During an upgrade it calls only its own.
  */
+import { refusalDuringUpgrade } from '@stormglass/control';
 import type { MachineId } from '@stormglass/core';
 import { nodeTimers } from '@stormglass/node';
 import type { Cluster } from '../cluster/cluster.ts';
 import { selfOf } from '../cluster/machine-calls.ts';
-import { refusalDuringUpgrade } from '../cluster/upgrade.ts';
 import type { MachineScaling } from './machine-scaling.ts';
 import { type Report, report, TOPICS, type Verdict } from './reports.ts';
 

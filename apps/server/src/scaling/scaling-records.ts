@@ -7,11 +7,11 @@ import {
   type ScalingSettingsBody,
   shownObjective,
 } from '@stormglass/contract';
+import { refusalDuringUpgrade } from '@stormglass/control';
 import { fail, type Failure, MACHINES_MAX, type Result, succeed } from '@stormglass/core';
 import * as z from 'zod';
 import type { Cluster } from '../cluster/cluster.ts';
 import { SharedTable, type TableChanges, type TableDependencies } from '../cluster/shared-table.ts';
-import { refusalDuringUpgrade } from '../cluster/upgrade.ts';
 
 const DAY_MS = 86_400_000;
 const BUDGET_DAYS = 30;

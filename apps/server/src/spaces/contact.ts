@@ -1,6 +1,6 @@
 /** Ends the sentence about a full space with the person to ask. */
 import type { Problem } from '@stormglass/contract';
-import type { RunRecord } from '../history/run-record.ts';
+import type { RunRecord } from '@stormglass/control';
 
 export const withContact = (problem: Problem, name: string): Problem => ({
   ...problem,

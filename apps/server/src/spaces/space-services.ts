@@ -2,6 +2,7 @@
  * The services that each space has of its own, `main` included. They know only their space's view of the
  * cluster, so none of them can reach another space.
  */
+import { boundsOf, refusalDuringUpgrade } from '@stormglass/control';
 import { type InvocationId, MAIN_SPACE, type MachineId } from '@stormglass/core';
 import { nodeTimers } from '@stormglass/node';
 import { INVOCATIONS_MAX, type Timers } from '@stormglass/runtime';
@@ -12,8 +13,6 @@ import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import { type FunctionDrafter, makeFunctionDrafter } from '../catalog/function-drafter.ts';
 import type { Cipher } from '../cluster/cipher.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { boundsOf } from '../cluster/space-bounds.ts';
-import { refusalDuringUpgrade } from '../cluster/upgrade.ts';
 import { type ExampleCatalog, makeExampleCatalog } from '../examples/example-catalog.ts';
 import type { HistorySettings } from '../history/history-service.ts';
 import type { HistoryThread } from '../history/history-thread.ts';

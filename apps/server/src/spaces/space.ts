@@ -4,6 +4,7 @@
  */
 import { rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { SPACE_BOUNDS } from '@stormglass/control';
 import { fail, type Failure, oneAtATime, SPACE_LIMITS, succeed } from '@stormglass/core';
 import { nodeTimers } from '@stormglass/node';
 import { failureOfRefusal, type Store, StoreRefusal } from '@stormglass/runtime';
@@ -11,7 +12,6 @@ import type { Logger } from 'pino';
 import { BatchIntent } from '../bundles/batch-intent.ts';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { SPACE_BOUNDS } from '../cluster/space-bounds.ts';
 import { clusterOfSpace, storeOfSpace } from '../cluster/space-cluster.ts';
 import { historyFileOfSpace } from '../data/folder-layout.ts';
 import type { HistorySettings } from '../history/history-service.ts';

@@ -2,11 +2,10 @@
  * A history filled directly, without a cluster, whose store counts the work of a search.
  */
 import { encodedEntry } from '@stormglass/contract';
-import { makeProgram } from '../catalog/program.ts';
+import { makeProgram, type RunRecord } from '@stormglass/control';
 import { BlockStore } from '../history/block-store.ts';
 import { OpenBlock } from '../history/block.ts';
 import { Database } from '../history/database.ts';
-import type { RunRecord } from '../history/run-record.ts';
 
 export interface PlannedRun {
   readonly dag: string;

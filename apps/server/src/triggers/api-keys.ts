@@ -5,6 +5,7 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
 import type { ApiKeyBody, ApiKeyDetail } from '@stormglass/contract';
+import { boundReached, boundsOf, refusalDuringUpgrade } from '@stormglass/control';
 import { fail, type FunctionDefinition, type Result, succeed } from '@stormglass/core';
 import type { Store } from '@stormglass/runtime';
 import * as z from 'zod';
@@ -15,8 +16,6 @@ import { idOf } from '../catalog/definitions.ts';
 import type { Cipher } from '../cluster/cipher.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { prefixOfTable, SharedTable, type TableDependencies } from '../cluster/shared-table.ts';
-import { boundReached, boundsOf } from '../cluster/space-bounds.ts';
-import { refusalDuringUpgrade } from '../cluster/upgrade.ts';
 import { shown } from '../http/problem-document.ts';
 import type { EndpointsAccess } from './endpoints-access.ts';
 import type { Trigger } from './trigger-record.ts';

@@ -2,11 +2,11 @@
  * Checks what the schema of a trigger cannot: its target, its arguments, and the parts of an HTTP endpoint.
  */
 import type { HttpTrigger, triggerBody } from '@stormglass/contract';
+import type { DefinitionKind } from '@stormglass/control';
 import { fail, type Failure, NAME_PATTERN, type Result, succeed } from '@stormglass/core';
 import type * as z from 'zod';
 import { invalidName } from '../catalog/catalog.ts';
 import type { DagDraft, FunctionDraft } from '../catalog/drafts.ts';
-import type { DefinitionKind } from '../catalog/program.ts';
 import { originOf } from '../config/setting-texts.ts';
 import { shown } from '../http/problem-document.ts';
 import { isReference } from '../http/read-body.ts';

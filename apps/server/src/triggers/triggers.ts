@@ -6,6 +6,14 @@ import type { IncomingHttpHeaders } from 'node:http';
 import { isDeepStrictEqual } from 'node:util';
 import type { ScheduleTrigger, TriggerDetail } from '@stormglass/contract';
 import {
+  boundReached,
+  boundsOf,
+  type Definition,
+  type DefinitionKind,
+  refusalDuringUpgrade,
+  refusalOfLevel,
+} from '@stormglass/control';
+import {
   fail,
   type Failure,
   must,
@@ -17,11 +25,8 @@ import {
 import type { Argument, Store } from '@stormglass/runtime';
 import { type Catalog, notFound, NOUNS } from '../catalog/catalog.ts';
 import { idOf, newId, newNonce } from '../catalog/definitions.ts';
-import type { Definition, DefinitionKind } from '../catalog/program.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { prefixOfTable, SharedTable, type TableDependencies } from '../cluster/shared-table.ts';
-import { boundReached, boundsOf } from '../cluster/space-bounds.ts';
-import { refusalDuringUpgrade, refusalOfLevel } from '../cluster/upgrade.ts';
 import { digestOf, isReference } from '../http/read-body.ts';
 import type { BoundRequest } from '../invocations/invocation-service.ts';
 import { checkTrigger, isRecord, type NamedBody, type Targets } from './check-trigger.ts';

@@ -2,7 +2,7 @@
  * During a rolling upgrade, machines of the release before would misread what only this one knows.
  */
 import type { ClusterStatus } from '@stormglass/contract';
-import type { Machines } from '@stormglass/control';
+import type { Machines } from '../ports/machines.ts';
 import { type ConsistencyLevel, type Failure } from '@stormglass/core';
 import { type ClusterView, PROTOCOL_VERSION } from '@stormglass/runtime';
 

@@ -2,7 +2,7 @@
  * A run's record in the history, and its stored form. Values stay JSON text.
  */
 import type { Failure, InvocationId, WorkerId } from '@stormglass/core';
-import { parseProgram, type Program } from '../catalog/program.ts';
+import { parseProgram, type Program } from './program.ts';
 
 /** The last fault of the platform that an accepted run has met. */
 export interface Retry {
