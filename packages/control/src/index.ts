@@ -1,6 +1,7 @@
 /**
  * The control plane: the controller's services, and their counterparts on every machine.
  */
+export type { ControlCluster } from './ports/cluster.ts';
 export {
   type EngineStatus,
   ignoreUnreachable,
@@ -9,6 +10,7 @@ export {
   PEER_RETRY_MS,
 } from './ports/machines.ts';
 export { type Peers, PeerUnreachable } from './ports/peers.ts';
+export type { ControlPorts } from './ports/ports.ts';
 export {
   type Definition,
   type DefinitionKind,

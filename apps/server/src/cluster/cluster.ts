@@ -4,7 +4,7 @@
  */
 import type { EventEmitter } from 'node:events';
 import type { ClusterStatus } from '@stormglass/contract';
-import type { Machines } from '@stormglass/control';
+import type { ControlCluster } from '@stormglass/control';
 import { type Capsule, type Key, type SpaceId, unqualify } from '@stormglass/core';
 import type { Supervisor } from '@stormglass/node';
 import {
@@ -12,8 +12,6 @@ import {
   isUserStoreKey,
   parseStoreKey,
   type ServerRoles,
-  type SpaceGateway,
-  type Store,
   StoreRefusal,
   withoutLayer,
 } from '@stormglass/runtime';
@@ -37,12 +35,9 @@ export const announceIn =
     valueChanges?.emit(`replaced in ${space}`, name, before);
   };
 
-export interface Cluster extends Pick<ServerRoles, 'client' | 'ring' | 'compactor'> {
+export interface Cluster extends ControlCluster, Pick<ServerRoles, 'ring' | 'compactor'> {
   /** Wall time in milliseconds since 1970; `at` of events counts from here. */
   readonly startedAtMs: number;
-  /** The space to which `gateway`, `ownStore`, `log` and `images` belong. */
-  readonly space: SpaceId;
-  readonly gateway: SpaceGateway;
   /** The labels of this machine. */
   readonly labels?: readonly string[] | undefined;
   readonly supervisor: Pick<
@@ -59,14 +54,8 @@ export interface Cluster extends Pick<ServerRoles, 'client' | 'ring' | 'compacto
   >;
   readonly signer: SessionTokenSigner;
   readonly eras: Eras;
-  /** The server's own durable state. It holds no user keys. */
-  readonly ownStore: Store;
   /** Absent if the stores are in memory. */
   readonly folder?: DataFolder;
-  /** Takes the place of `folder` in a space other than `main`. */
-  readonly disk?: Pick<DataFolder, 'reserve'> | undefined;
-  /** Absent without an engine. */
-  readonly machines?: Machines | undefined;
   readonly conditions: Conditions;
   /** The writes of user keys that this machine's storage nodes have taken, by their role for the key. */
   readonly merges: Readonly<Record<'owner' | 'replica', number>>;

@@ -27,6 +27,7 @@ import { EventRouter } from '../event-log/event-router.ts';
 import { announceIn, type Cluster, type ValueChanges } from './cluster.ts';
 import { Eras } from './eras.ts';
 import { Incarnations, SERVER_NAME } from './incarnations.ts';
+import { nodePorts } from './node-ports.ts';
 import { addWorkers, RoleHost } from './role-host.ts';
 import { SECRET_REPLACED, SessionTokenSigner } from './session-token-signer.ts';
 
@@ -131,6 +132,7 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
     client: roles.client,
     ring: roles.ring,
     compactor: roles.compactor,
+    ports: nodePorts(logger),
     space: MAIN_SPACE,
     gateway: roles.client,
     startedAtMs,

@@ -34,6 +34,7 @@ import { loansOf } from './loans.ts';
 import { serveMachineCalls, serveWhileStarting } from './machine-calls.ts';
 import { emitMachineChanges } from './machine-events.ts';
 import { logLosses } from './machine-losses.ts';
+import { nodePorts } from './node-ports.ts';
 import { releaseOf } from './release.ts';
 import { addWorkers, RoleHost } from './role-host.ts';
 import { WATERMARK_AHEAD_MS, watermarkedEngine } from './watermarked-engine.ts';
@@ -252,6 +253,7 @@ async function startOn(
     client,
     ring,
     compactor,
+    ports: nodePorts(logger, () => Math.floor(clock.wallMs())),
     space: MAIN_SPACE,
     gateway: client,
     startedAtMs: originMs,
@@ -286,7 +288,7 @@ async function startOn(
     cluster,
     whenController: controller.promise.then((store) => controlOf(cluster, store, jointLog, config)),
     scratchFolder: scratch.path,
-    nowMs: () => Math.floor(clock.wallMs()),
+    nowMs: cluster.ports.nowMs,
     drain: async () => {
       isStopping = true;
       await Promise.all([machine.drain(), lending.drain()]);

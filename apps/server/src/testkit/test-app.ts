@@ -5,6 +5,7 @@ import { planFunction } from '@stormglass/functions/source';
 import type { FastifyInstance, LightMyRequestResponse } from 'fastify';
 import { pino } from 'pino';
 import type { FunctionAnalyzer } from '../catalog/function-analyzer.ts';
+import { nodePorts } from '../cluster/node-ports.ts';
 import { type AppDependencies, buildApp } from '../compose.ts';
 import { builderLoaderOf } from '../packages/load-builder.ts';
 import { startTestCluster, type TestCluster } from './test-cluster.ts';
@@ -59,7 +60,8 @@ export const senderTo =
 export async function makeTestApp(
   options: Partial<Omit<AppDependencies, 'cluster'>> & { readonly cluster?: TestCluster } = {},
 ): Promise<TestApp> {
-  const { cluster = await startTestCluster() } = options;
+  const { cluster = await startTestCluster(), logger = TEST_SETTINGS.logger } = options;
+  Object.assign(cluster, { ports: nodePorts(logger, options.nowMs) });
   const app = await buildApp({ ...TEST_SETTINGS, ...options, cluster });
   const send = senderTo(app);
   const put = async (path: string, body: unknown): Promise<void> => {

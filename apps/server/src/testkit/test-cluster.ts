@@ -30,6 +30,7 @@ import { onTestFinished } from 'vitest';
 import type { Cluster } from '../cluster/cluster.ts';
 import { Eras } from '../cluster/eras.ts';
 import { Incarnations } from '../cluster/incarnations.ts';
+import { nodePorts } from '../cluster/node-ports.ts';
 import { SessionTokenSigner } from '../cluster/session-token-signer.ts';
 import { Conditions } from '../data/conditions.ts';
 import { createLogWithImages } from '../event-log/cluster-image.ts';
@@ -209,6 +210,7 @@ export async function startTestCluster({
     client: roles.client,
     ring: roles.ring,
     compactor: roles.compactor,
+    ports: nodePorts(logger),
     space: MAIN_SPACE,
     gateway: roles.client,
     startedAtMs,

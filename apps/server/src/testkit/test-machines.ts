@@ -27,6 +27,7 @@ import type { FastifyInstance } from 'fastify';
 import { onTestFinished, vi } from 'vitest';
 import type { Cluster } from '../cluster/cluster.ts';
 import { foundGeneration, readFounding } from '../cluster/founding.ts';
+import { nodePorts } from '../cluster/node-ports.ts';
 import { buildMachineApp } from '../compose-machine.ts';
 import { buildApp } from '../compose.ts';
 import { Conditions } from '../data/conditions.ts';
@@ -126,6 +127,7 @@ async function joinCluster(engine: Engine, onController: (store: Store) => void)
   const cluster: Cluster = {
     ...founded,
     ...{ client, ring, compactor, supervisor, ownStore, machines, log, router, images },
+    ports: nodePorts(logger),
     space: MAIN_SPACE,
     gateway: client,
     startedAtMs: machine.view().originMs,

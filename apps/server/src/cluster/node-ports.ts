@@ -1,0 +1,17 @@
+/**
+ * The ports of the controller's services, on Node and the server's log.
+ */
+import type { ControlPorts } from '@stormglass/control';
+import { nodeTimers, storedCodec, systemRandom, turns } from '@stormglass/node';
+import type { Logger } from 'pino';
+
+export const nodePorts = (logger: Logger, nowMs = (): number => Date.now()): ControlPorts => ({
+  clock: { nowUs: () => Math.floor(performance.now() * 1_000) },
+  nowMs,
+  timers: nodeTimers,
+  random: systemRandom(),
+  turns,
+  codecOf: storedCodec,
+  warn: (err, message) => logger.warn({ err }, message),
+  onBug: (err) => logger.error({ err }, 'bug'),
+});

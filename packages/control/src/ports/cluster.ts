@@ -1,0 +1,34 @@
+/**
+ * The part of a running cluster that the services of one space may see.
+ */
+import type { Failure, SpaceId } from '@stormglass/core';
+import type { ServerRoles, SpaceGateway, Store } from '@stormglass/runtime';
+import type { Machines } from './machines.ts';
+import type { ControlPorts } from './ports.ts';
+
+export interface Disk {
+  /** Reserves room for a change of several writes, or returns why it cannot. */
+  readonly reserve: (bytes: number) => Failure | undefined;
+}
+
+export interface Folder extends Disk {
+  /** The store keys of the records that cannot be read. */
+  readonly damaged: () => readonly string[];
+  /** Removes damaged records for good. */
+  readonly drop: (storeKeys: ReadonlySet<string>) => Promise<void>;
+}
+
+export interface ControlCluster extends Pick<ServerRoles, 'client'> {
+  readonly ports: ControlPorts;
+  /** The space to which `gateway` and `ownStore` belong. */
+  readonly space: SpaceId;
+  readonly gateway: SpaceGateway;
+  /** The server's own durable state. It holds no user keys. */
+  readonly ownStore: Store;
+  /** Absent on an engine, and if the stores are in memory. */
+  readonly folder?: Folder | undefined;
+  /** Takes the place of `folder` in a space other than `main`. */
+  readonly disk?: Disk | undefined;
+  /** Absent without an engine. */
+  readonly machines?: Machines | undefined;
+}
