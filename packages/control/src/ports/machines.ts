@@ -1,0 +1,57 @@
+/**
+ * The other machines, as the server of a cluster on an engine sees them.
+ */
+import type { InvocationId, MachineId } from '@stormglass/core';
+import type { ClusterView, MachineWaits } from '@stormglass/runtime';
+import { type Peers, PeerUnreachable } from './peers.ts';
+
+export interface EngineStatus {
+  readonly kind: 'postgres';
+  readonly version: string;
+  /** The standbys that a commit may wait for. */
+  readonly standbys: number;
+  /** The median duration of this machine's recent saves. */
+  readonly saveMs: number;
+}
+
+export interface Machines {
+  readonly self: MachineId;
+  readonly incarnation: number;
+  readonly view: () => ClusterView;
+  /** Listens until the returned function is called. */
+  readonly onChange: (listener: (view: ClusterView, before: ClusterView) => void) => () => void;
+  /** `undefined` while nobody holds the controller. */
+  readonly controller: () => MachineId | undefined;
+  readonly hasLease: () => boolean;
+  readonly waits: () => MachineWaits;
+  /** Whether the functions of this machine's invocation are at work, and it neither waits nor commits. */
+  readonly isRunning: (id: InvocationId) => boolean;
+  /** Whether this machine reaches none of the others. */
+  readonly isIsolated: () => boolean;
+  readonly isLinked: (machine: MachineId) => boolean;
+  /** Whether nothing has come from another machine for half of a lease. */
+  readonly isQuiet: (machine: MachineId) => boolean;
+  /** The bytes that wait on this machine's links to all others. */
+  readonly backlogBytes: () => number;
+  readonly peers: Peers;
+  readonly engine: () => EngineStatus;
+  readonly isStopping: () => boolean;
+  /** Makes this machine stop in order, as SIGTERM does. */
+  readonly stop: () => void;
+  /** Ends this process with SIGKILL, once the answer to the request has had time to leave. */
+  readonly kill: () => void;
+}
+
+/** The pause before a call to another machine is repeated. */
+export const PEER_RETRY_MS = 100;
+
+/** Resolves with `undefined` if the machine cannot be reached. */
+export const ignoreUnreachable = (error: unknown): undefined => {
+  if (error instanceof PeerUnreachable) return undefined;
+  throw error;
+};
+
+/** The machine was ended while it joined. Its process has to end, and a new one may well succeed. */
+export class MachineEnded extends Error {
+  override readonly name = 'MachineEnded';
+}
