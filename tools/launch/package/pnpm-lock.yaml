@@ -416,6 +416,9 @@ importers:
       '@stormglass/contract':
         specifier: workspace:*
         version: link:../../packages/contract
+      '@stormglass/control':
+        specifier: workspace:*
+        version: link:../../packages/control
       '@stormglass/core':
         specifier: workspace:*
         version: link:../../packages/core
@@ -558,12 +561,12 @@ importers:
       '@stormglass/functions':
         specifier: workspace:*
         version: link:../../packages/functions
+      '@stormglass/lab':
+        specifier: workspace:*
+        version: link:../../packages/lab
       '@stormglass/lessons':
         specifier: workspace:*
         version: link:../../packages/lessons
-      '@stormglass/simulator':
-        specifier: workspace:*
-        version: link:../../packages/simulator
       '@tanstack/react-query':
         specifier: 'catalog:'
         version: 5.108.9(@types/react@19.3.0)(react@19.3.1)
@@ -718,6 +721,28 @@ importers:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(@vitest/browser-playwright@5.1.1)(@vitest/ui@5.1.1)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1))
 
+  packages/control:
+    dependencies:
+      '@stormglass/contract':
+        specifier: workspace:*
+        version: link:../contract
+      '@stormglass/core':
+        specifier: workspace:*
+        version: link:../core
+      '@stormglass/runtime':
+        specifier: workspace:*
+        version: link:../runtime
+      zod:
+        specifier: 'catalog:'
+        version: 4.6.7
+    devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 24.19.2
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(@vitest/browser-playwright@5.1.1)(@vitest/ui@5.1.1)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1))
+
   packages/core:
     devDependencies:
       fast-check:
@@ -773,6 +798,37 @@ importers:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(@vitest/browser-playwright@5.1.1)(@vitest/ui@5.1.1)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1))
 
+  packages/lab:
+    dependencies:
+      '@stormglass/contract':
+        specifier: workspace:*
+        version: link:../contract
+      '@stormglass/core':
+        specifier: workspace:*
+        version: link:../core
+      '@stormglass/functions':
+        specifier: workspace:*
+        version: link:../functions
+      '@stormglass/runtime':
+        specifier: workspace:*
+        version: link:../runtime
+      '@stormglass/simulator':
+        specifier: workspace:*
+        version: link:../simulator
+      vite:
+        specifier: 'catalog:'
+        version: 8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1)
+    devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 24.19.2
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(@vitest/browser-playwright@5.1.1)(@vitest/ui@5.1.1)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1))
+
   packages/lessons:
     dependencies:
       '@noble/hashes':
@@ -797,6 +853,9 @@ importers:
         specifier: 'catalog:'
         version: 2.9.1
     devDependencies:
+      '@stormglass/lab':
+        specifier: workspace:*
+        version: link:../lab
       '@types/node':
         specifier: 'catalog:'
         version: 24.19.2
@@ -812,6 +871,9 @@ importers:
       '@stormglass/contract':
         specifier: workspace:*
         version: link:../contract
+      '@stormglass/control':
+        specifier: workspace:*
+        version: link:../control
       '@stormglass/core':
         specifier: workspace:*
         version: link:../core
@@ -883,12 +945,12 @@ importers:
       '@stormglass/contract':
         specifier: workspace:*
         version: link:../contract
+      '@stormglass/control':
+        specifier: workspace:*
+        version: link:../control
       '@stormglass/core':
         specifier: workspace:*
         version: link:../core
-      '@stormglass/functions':
-        specifier: workspace:*
-        version: link:../functions
       '@stormglass/node':
         specifier: workspace:*
         version: link:../node
@@ -904,9 +966,6 @@ importers:
       vega-lite:
         specifier: 'catalog:'
         version: 6.5.0(vega@6.4.0)
-      vite:
-        specifier: 'catalog:'
-        version: 8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1)
     devDependencies:
       '@types/node':
         specifier: 'catalog:'

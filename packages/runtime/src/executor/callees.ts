@@ -11,6 +11,7 @@ import {
   type Parameter,
   type SpaceId,
   type Start,
+  WAIT_SIGNATURE,
 } from '@stormglass/core';
 import type { SubDag, SubDags } from '../protocol/values/sub-dag.ts';
 
@@ -30,10 +31,10 @@ export const functionOf = ({ functions }: Callees, name: FunctionName): Function
 export const subDagOf = ({ subDags }: Callees, name: string): SubDag =>
   must(subDags?.get(name), `${name} has come with the plan`);
 
-export const parametersOf = (callees: Callees, node: DagNode): FunctionDefinition['parameters'] =>
-  node.dag === undefined
-    ? functionOf(callees, node.function).parameters
-    : subDagOf(callees, node.dag).parameters;
+export const parametersOf = (callees: Callees, node: DagNode): FunctionDefinition['parameters'] => {
+  if (node.function !== undefined) return functionOf(callees, node.function).parameters;
+  return (node.dag === undefined ? WAIT_SIGNATURE : subDagOf(callees, node.dag)).parameters;
+};
 
 /** The failure of a `cloud.invoke` or `cloud.start` whose values do not fit the parameters. */
 export function misfitOf(

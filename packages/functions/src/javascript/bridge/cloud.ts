@@ -326,9 +326,9 @@ function addCallee(values: string[], call: string, name: unknown, given: unknown
   }
 }
 
-function askForCallee(
+function askOrThrow(
   slot: number,
-  operation: 'invoke' | 'start',
+  operation: 'invoke' | 'start' | 'resumeUrl',
   values: string[],
 ): Promise<unknown> {
   const callSite = new ErrorConstructor();
@@ -341,7 +341,7 @@ function askForCallee(
 function invoke(slot: number, name: unknown, given: unknown): Promise<unknown> {
   const values = list<string>();
   addCallee(values, 'cloud.invoke', name, given);
-  return askForCallee(slot, 'invoke', values);
+  return askOrThrow(slot, 'invoke', values);
 }
 
 function start(slot: number, name: unknown, given: unknown, options: unknown): Promise<unknown> {
@@ -355,7 +355,13 @@ function start(slot: number, name: unknown, given: unknown, options: unknown): P
   const values = list<string>();
   values[0] = at ?? '';
   addCallee(values, 'cloud.start', name, given);
-  return askForCallee(slot, 'start', values);
+  return askOrThrow(slot, 'start', values);
+}
+
+function resumeUrl(slot: number, node: unknown): Promise<unknown> {
+  if (typeof node !== 'string' || node.length > KEY_LENGTH_MAX)
+    throw new TypeErrorConstructor('cloud.resumeUrl: the argument is the id of a wait node.');
+  return askOrThrow(slot, 'resumeUrl', texts(node));
 }
 
 function bytesOf(data: unknown): Uint8Array | undefined {
@@ -405,8 +411,10 @@ function invocationAt(id: string) {
       node += character;
     }
   }
+  // A later segment has `~n` after its run's id.
+  const mark = indexOf(id, '~', start);
   return {
-    id: slice(id, start, idEnd),
+    id: slice(id, start, mark === -1 || mark > idEnd ? idEnd : mark),
     node,
     attempt: toNumber(slice(id, idEnd + 1, attemptEnd)),
     retry,
@@ -464,6 +472,7 @@ export function makeCloud(slot: number, id: string): Record<keyof typeof cloudMe
       warnOfOptions(slot, 'cloud.sleep', options);
       return sleep(slot, delayMs);
     },
+    resumeUrl: (node: unknown) => resumeUrl(slot, node),
     secret: (name: unknown) => placeholderOf('cloud.secret', name),
     hmac: (name: unknown, data: unknown, options?: unknown) => hmac(slot, name, data, options),
     log: (...values: readonly unknown[]) => {

@@ -111,6 +111,8 @@ export function parseRequest(type: Operation, values: readonly unknown[]): Cloud
       const [at = '', name = '', ...named] = values.map(asText);
       return { type, name, values: new Map(pairs(named)), ...(at !== '' && { at }) };
     }
+    case 'resumeUrl':
+      return { type, node: asText(values[0]) };
     case 'sleep':
       return { type, delayMs: asNumber(values[0]) };
     case 'send':

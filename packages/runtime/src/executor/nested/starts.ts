@@ -11,6 +11,7 @@ import {
   msOfIsoTime,
   recordStart,
   type Result,
+  segmentOfId,
   type Start,
   START_LIMITS,
   startsFailure,
@@ -59,7 +60,7 @@ export class Starts {
     const count = this.#counts.get(name) ?? 0;
     this.#counts.set(name, count + 1);
     // Neither attempt nor retry is part of it, so a start that was flushed is not made twice.
-    const id = noteIdOf(`${local.invocation} ${path} ${name} ${count}`);
+    const id = noteIdOf(`${segmentOfId(local.invocation).run} ${path} ${name} ${count}`);
     const check = (): void =>
       requests.parametersOf(local, call, name, (parameters) => {
         if (!this.#isAborted)

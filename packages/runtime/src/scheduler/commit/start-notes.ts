@@ -5,6 +5,7 @@ import {
   type Failure,
   lengthOfStart,
   MAIN_SPACE,
+  segmentOfId,
   type Session,
   startsFailure,
 } from '@stormglass/core';
@@ -21,7 +22,8 @@ export function refusalOfStarts({ starts }: Session): Failure | undefined {
 /** Leaves out the starts that a flush has made durable. `undefined` if none is left. */
 export function startNotesOf(invocation: Invocation, { starts }: Session): StartNote[] | undefined {
   if (starts === undefined) return undefined;
-  const { id: by, level: consistency, attempt, request } = invocation;
+  const { level: consistency, attempt, request } = invocation;
+  const by = segmentOfId(invocation.id).run;
   const { space = MAIN_SPACE, depth: own = 0 } = request;
   const notes = starts
     .entries()

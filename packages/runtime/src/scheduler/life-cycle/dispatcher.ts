@@ -23,6 +23,8 @@ import { deadlineUsOf, type Invocation } from '../state/invocation.ts';
 import { executorsOf, type Placement, workersOf } from '../state/placement.ts';
 import type { Fleet } from '../workers/fleet.ts';
 
+const NOTHING_GIVEN = new Map<never, never>();
+
 export interface DispatcherOptions {
   readonly ports: Ports;
   readonly fleet: Fleet;
@@ -125,6 +127,9 @@ export class Dispatcher {
         store: request.store,
         isDryRun: request.isDryRun,
         keepsResults: request.keepsResults,
+        isTokenBinding: request.isTokenBinding,
+        only: request.only,
+        given: request.given ?? (plan.hasWaits ? NOTHING_GIVEN : undefined),
         trace: request.trace,
       };
       return [executorAddress(executor), message] as const;
@@ -170,6 +175,7 @@ export class Dispatcher {
       attempt: attempt.number,
       level,
       token,
+      isTokenBinding: request.isTokenBinding,
       minimumVersions,
     });
     // A note has no versions: 10,000 starts would each carry those of all their starter's writes.

@@ -9,6 +9,7 @@ import {
   hasValue,
   isWriteId,
   type Key,
+  segmentOfId,
   type SpaceId,
   versionOf,
 } from '@stormglass/core';
@@ -75,7 +76,8 @@ export class Outbox {
     const triggers = this.watches.triggersOf(key);
     if (triggers.length === 0 || !isChange(change)) return undefined;
     const { address, term, ports } = this.#options;
-    const by = invocation === undefined || isWriteId(invocation) ? undefined : invocation;
+    const by =
+      invocation === undefined || isWriteId(invocation) ? undefined : segmentOfId(invocation).run;
     return triggers.map((trigger) => {
       this.#changes += 1;
       // Terms begin anew after an import, while the idempotency records of earlier notes stay.

@@ -5,6 +5,7 @@ import { fingerprintOf } from '../../testkit/schema-fingerprint.ts';
 import { commitRecord } from './commit-record.ts';
 import { storedDag, storedFunction } from './definitions.ts';
 import { idempotencyRecord, storedAnswer } from './idempotency-record.ts';
+import { outboxRecord } from './outbox-record.ts';
 import { STORAGE_VERSION, STORAGE_VERSION_MIN } from './storage-version.ts';
 import { capsuleRecord } from './stored-capsule.ts';
 
@@ -20,7 +21,14 @@ const fingerprints: Readonly<Record<number, string>> = {
 };
 
 test('the record schemas are those of this storage version', () => {
-  const schemas = [capsuleRecord, commitRecord, idempotencyRecord, storedDag, storedFunction];
+  const schemas = [
+    capsuleRecord,
+    commitRecord,
+    idempotencyRecord,
+    storedDag,
+    storedFunction,
+    outboxRecord,
+  ];
   expect(fingerprintOf(schemas)).toBe(fingerprints[STORAGE_VERSION]);
   expect(Math.max(...Object.keys(fingerprints).map(Number))).toBe(STORAGE_VERSION);
 });
