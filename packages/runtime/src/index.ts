@@ -251,3 +251,5 @@ export {
   waitsIn,
   withResume,
 } from './segments/next-segment.ts';
+export { isNoteId } from './messaging/note-id.ts';
+export type { ChangeNote, Note, NoteCursor, StartNote, Watch } from './protocol/values/note.ts';

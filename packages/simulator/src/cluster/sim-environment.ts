@@ -54,6 +54,7 @@ const referenceCodecs = (): DiskCodecs => ({
   value: referenceCodec(),
   record: referenceCodec(),
   answer: referenceCodec(),
+  outbox: referenceCodec(),
 });
 
 export interface SimEnvironmentOptions {

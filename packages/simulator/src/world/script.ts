@@ -118,9 +118,25 @@ export function* fetchUrl(id: number, method: string, url: string): ScriptRun<vo
 
 /** Returns the callee's result, or throws its error. */
 export function* invoke(name: string, values: Readonly<Record<string, unknown>>): ScriptRun {
+  return yield* resultOf({ type: 'invoke', name, values: textsOf(values) });
+}
+
+/** Returns the id of the new run. */
+export function* start(
+  name: string,
+  values: Readonly<Record<string, unknown>>,
+  at?: string,
+): ScriptRun {
+  return yield* resultOf({ type: 'start', name, values: textsOf(values), ...(at && { at }) });
+}
+
+function textsOf(values: Readonly<Record<string, unknown>>): Map<string, EncodedValue> {
   const given = Object.entries(values).filter(([, value]) => value !== undefined);
-  const texts = new Map(given.map(([parameter, value]) => [parameter, JSON.stringify(value)]));
-  const reply = yield { type: 'invoke', name, values: texts };
+  return new Map(given.map(([parameter, value]) => [parameter, JSON.stringify(value)]));
+}
+
+function* resultOf(request: CloudRequest): ScriptRun {
+  const reply = yield request;
   if (reply.status === 'threw') {
     throw Object.assign(new Error(reply.error.message), { name: reply.error.name });
   }

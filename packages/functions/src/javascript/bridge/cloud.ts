@@ -329,7 +329,7 @@ function addCallee(values: string[], call: string, name: unknown, given: unknown
 function askOrThrow(
   slot: number,
   operation: 'invoke' | 'start' | 'resumeUrl',
-  values: string[],
+  values: readonly string[],
 ): Promise<unknown> {
   const callSite = new ErrorConstructor();
   return sendRequest(slot, operation, values, (tag, reply) => {

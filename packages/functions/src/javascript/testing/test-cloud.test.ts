@@ -80,6 +80,20 @@ test('the writes of an invoked function stay only if it returns', async () => {
   await expect(cloud.invoke('refund')).rejects.toThrow(/functions: \{ refund \}/u);
 });
 
+test('starts are listed, except those of an invoked function that throws', async () => {
+  async function refuse(_, cloud) {
+    await cloud.start('dropped');
+    throw new Error('No.');
+  }
+  const started = [];
+  const cloud = testCloud({ started, functions: { refuse } });
+  const at = '2030-01-31T07:00:00Z';
+  const id = await cloud.start('remind', { order: 7 }, { at });
+  await expect(cloud.invoke('refuse')).rejects.toThrow('No.');
+  await expect(cloud.start('remind', {}, { at: 'soon' })).rejects.toThrow(/ISO 8601/u);
+  expect(started).toEqual([{ id, name: 'remind', values: { order: 7 }, at }]);
+});
+
 test('secrets are those that the test gives', async () => {
   const cloud = testCloud({ secrets: { HOOK: 'whsec' } });
   expect(cloud.secret('HOOK')).toBe('whsec');

@@ -7,6 +7,8 @@ export interface TestCloudOptions {
   secrets?: Record<string, string>;
   /** The functions of `cloud.invoke`. Each gets its values by name, and a `cloud` over the same keys. */
   functions?: Record<string, (values: any, cloud: Cloud) => unknown>;
+  /** Takes each `cloud.start`, except those of an invoked function that throws. None is run. */
+  started?: { id: string; name: string; values: Record<string, any>; at?: string }[];
   /** Takes the lines of `cloud.log`, which otherwise go to standard error. */
   log?: (level: string, text: string) => void;
 }
