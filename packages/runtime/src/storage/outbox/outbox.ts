@@ -104,16 +104,22 @@ export class Outbox {
 
   /** Removes the notes, except those of changes that a newer note has replaced. */
   remove(names: readonly NoteName[], done: Saved): void {
-    const checks = names.map((name) => this.#beginCheck(storeKeyOfNote(name)));
-    Promise.all(names.map((name) => this.#isStored(name)))
+    const changes = names.filter(({ kind }) => kind === 'change');
+    const starts = names.filter(({ kind }) => kind === 'start').map(storeKeyOfNote);
+    const removeWith = (keys: readonly string[]): void => {
+      for (const name of names) this.feed.onRemoved(storeKeyOfNote(name), name.id);
+      this.#options.groupCommit.remove([...starts, ...keys], done);
+    };
+    if (changes.length === 0) {
+      removeWith([]);
+      return;
+    }
+    const checks = changes.map((name) => this.#beginCheck(storeKeyOfNote(name)));
+    Promise.all(changes.map((name) => this.#isStored(name)))
       .then((stored) => {
         for (const check of checks) this.#endCheck(check);
-        for (const name of names) this.feed.onRemoved(storeKeyOfNote(name), name.id);
-        const removed = checks.filter(({ isReplaced }, at) => stored[at] === true && !isReplaced);
-        this.#options.groupCommit.remove(
-          removed.map(({ key }) => key),
-          done,
-        );
+        const current = checks.filter(({ isReplaced }, at) => stored[at] === true && !isReplaced);
+        removeWith(current.map(({ key }) => key));
       })
       .catch(this.#options.failed);
   }
@@ -142,7 +148,6 @@ export class Outbox {
   }
 
   async #isStored(name: NoteName): Promise<boolean> {
-    if (name.kind === 'start') return true;
     const { store, codec } = this.#options;
     const bytes = await store.load(storeKeyOfNote(name)).catch(ignoreRefusal);
     const stored = bytes && codec.decode(bytes);

@@ -106,10 +106,18 @@ export class OwnedReplicas {
 
   /** Resolves when each promotion or recall that is under way has ended. */
   async whenSteady(): Promise<void> {
-    const steady = [...this.#keys.values()].map(
-      (known) => new Promise<void>((resolve) => known.whenSteady(resolve)),
-    );
-    await Promise.all(steady);
+    await new Promise<void>((resolve) => this.settle(resolve));
+  }
+
+  /** Begins the recalls and promotions that are due, and calls back when all have ended. */
+  settle(then: () => void): void {
+    let left = this.#keys.size + 1;
+    const onSteady = (): void => {
+      left -= 1;
+      if (left === 0) then();
+    };
+    for (const known of [...this.#keys.values()]) known.whenSteady(onSteady);
+    onSteady();
   }
 
   /** Such a key stays in memory. */
