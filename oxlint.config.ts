@@ -81,7 +81,7 @@ export default defineConfig({
     '**/playwright-report/**',
     // Users' folders, which their own tsconfig.json checks.
     'examples/**',
-    'tools/launch/package/cli/template/**',
+    'apps/cli/template/**',
   ],
   rules: {
     'house/no-export-star': 'error',

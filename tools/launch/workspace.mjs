@@ -17,6 +17,7 @@ export const manifests = [
   'package.json',
   'pnpm-lock.yaml',
   'pnpm-workspace.yaml',
+  'apps/cli/package.json',
   'apps/server/package.json',
   'apps/studio/package.json',
   'e2e/package.json',

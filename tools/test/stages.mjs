@@ -43,6 +43,7 @@ export const UNIT_FOLDERS = [
   'packages/node',
   'packages/contract',
   'packages/client',
+  'apps/cli',
   'apps/server',
   'apps/studio',
 ];
@@ -82,7 +83,7 @@ function isUnitFile(file, suite, checkout) {
 }
 
 /** End-to-end tests run the server and the commands of its packages. */
-const SERVER_SIDE = ['e2e', 'apps/server', 'tools/launch'];
+const SERVER_SIDE = ['e2e', 'apps/cli', 'apps/server', 'tools/launch'];
 
 /** The stories of `npm test`: one for each main flow, each alone in its file. */
 export const QUICK_STORIES = [
@@ -227,6 +228,7 @@ export const stages = [
       'tools/launch',
       'tools/client-package',
       'tools/usual-packages',
+      'apps/cli',
       'apps/server',
       'apps/studio',
       'deploy',

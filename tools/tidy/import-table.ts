@@ -757,7 +757,24 @@ const serverFolderZones: readonly Zone[] = [
 
 const findPostgres = /^tools\/launch\/find-postgres\.mjs$/u;
 
+/** The command line runs before anything is installed. Each folder may import those before it. */
+const cliZones: readonly Zone[] = [
+  ...['base', 'folder', 'commands'].map((folder, index, folders) => ({
+    name: `cli ${folder}`,
+    pattern: new RegExp(`^apps/cli/src/${folder}/`, 'u'),
+    own: folders.slice(0, index).map((lower) => new RegExp(`^apps/cli/src/${lower}/`, 'u')),
+    outside: ['node:'],
+  })),
+  {
+    name: 'template of init',
+    pattern: /^apps\/cli\/template\//u,
+    own: [],
+    outside: ['node:', 'stormglass/testing'],
+  },
+];
+
 const appZones: readonly Zone[] = [
+  ...cliZones,
   ...serverFolderZones,
   serverZone,
   ...studioZones,
@@ -793,15 +810,9 @@ const appZones: readonly Zone[] = [
 
 const toolZones: readonly Zone[] = [
   {
-    name: 'template of init',
-    pattern: /^tools\/launch\/package\/cli\/template\//u,
-    own: [],
-    outside: ['node:', 'stormglass/testing'],
-  },
-  {
     name: 'launcher (runs before anything is installed)',
     pattern: /^tools\/launch\//u,
-    own: [],
+    own: [/^apps\/cli\/src\/commands\/(?:command-call|run-command)\.mjs$/u],
     outside: ['node:'],
   },
   {
@@ -883,7 +894,7 @@ const testkits = ['@stormglass/core/testkit', '@stormglass/runtime/testkit'];
 /** A test may use what its folder may, test tools, and everything its own package is made of. */
 function testZone(path: string): Zone | undefined {
   const folder = zones.find((zone) => zone.pattern.test(path));
-  const owner = /^(?:packages\/\w+|apps\/(?:server|studio)|e2e|tools)\//u.exec(path);
+  const owner = /^(?:packages\/\w+|apps\/(?:cli|server|studio)|e2e|tools)\//u.exec(path);
   if (owner === null) return undefined;
   const isChecker = owner[0] === 'packages/checker/';
   const isRuntime = owner[0] === 'packages/runtime/';
@@ -912,6 +923,7 @@ function testZone(path: string): Zone | undefined {
         : []),
       ...(owner[0] === 'packages/node/' ? ['@stormglass/functions'] : []),
       ...(owner[0] === 'apps/studio/' ? ['@stormglass/lessons/read'] : []),
+      ...(owner[0] === 'apps/cli/' ? ['vite'] : []),
       ...(owner[0] === 'tools/' ? ['yaml', 'vite'] : []),
     ],
   };

@@ -17,7 +17,7 @@ const skippedFolders = new Set([
   'test-results',
   'playwright-report',
 ]);
-const BUILT_KIT = 'tools/launch/package/cli/template/kit/testing.mjs';
+const BUILT_KIT = 'apps/cli/template/kit/testing.mjs';
 const textEndings = /\.(?:ts|tsx|mjs|js|css|html|md|json)$/u;
 
 function* walk(folder: string): Generator<RepositoryFile> {

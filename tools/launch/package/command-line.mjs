@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { COMMAND_LIST } from './cli/command-call.mjs';
+import { COMMAND_LIST } from '../../../apps/cli/src/commands/command-call.mjs';
 
 /** @param {string} dataDir the default */
 export const optionLines = (dataDir, workers = '2') => `\

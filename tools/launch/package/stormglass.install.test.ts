@@ -95,7 +95,7 @@ test("npm 12 runs the package from a git URL with the manual's command", async (
   // The command alone, since npm takes long to pack a whole clone.
   const repository = mkdtempSync(join(tmpdir(), 'stormglass-git-'));
   onTestFinished(() => rmSync(repository, { recursive: true }));
-  for (const part of ['package.json', 'packages/core/package.json', 'tools/launch'])
+  for (const part of ['package.json', 'packages/core/package.json', 'apps/cli/src', 'tools/launch'])
     cpSync(join(projectRoot, part), join(repository, part), { recursive: true });
   const author = ['-c', 'user.name=Ann', '-c', 'user.email=ann@example.org'];
   for (const args of [['init'], ['add', '.'], [...author, 'commit', '-m', 'Start']])

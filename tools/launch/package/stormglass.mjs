@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // `stormglass`: the command of the installed package. Its first start builds a copy of the package in the
-// user's cache folder, and every start runs the server from there. The commands in cli/ need no such copy.
+// user's cache folder, and every start runs the server from there. Those of apps/cli need no such copy.
 import { runBackupCommand } from '../backup-command.mjs';
 import { endTogether } from '../child-process.mjs';
 import { runClusterCommand } from '../cluster-command.mjs';
@@ -9,7 +9,7 @@ import { runLessonCommand } from '../lesson-command.mjs';
 import { requirePlatform } from '../platform.mjs';
 import { BUILT_SERVER } from '../workspace.mjs';
 import { cacheFolder, ensureCopy } from './cached-copy.mjs';
-import { findCommand } from './cli/command-call.mjs';
+import { findCommand } from '../../../apps/cli/src/commands/command-call.mjs';
 import {
   clusterUsage,
   readBackupCommandLine,
@@ -41,7 +41,7 @@ function read(args) {
 async function main() {
   const found = findCommand(process.argv.slice(2));
   if (found !== undefined) {
-    const { runCommand } = await import('./cli/run-command.mjs');
+    const { runCommand } = await import('../../../apps/cli/src/commands/run-command.mjs');
     return runCommand(found.name, found.args);
   }
   if (process.argv[2] === 'lesson') return lesson(process.argv.slice(3));

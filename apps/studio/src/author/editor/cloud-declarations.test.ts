@@ -7,9 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { type CloudMember, cloudMembers, isMethod, latticeMembers } from '@stormglass/core';
 import { expect, test } from 'vitest';
 
-const FILE = fileURLToPath(
-  new URL('../../../../../tools/launch/package/cli/template/stormglass.d.ts', import.meta.url),
-);
+const FILE = fileURLToPath(new URL('../../../../cli/template/stormglass.d.ts', import.meta.url));
 
 /** A method that returns values takes their type as an argument. So does the change of an update. */
 function signatureOf(type: string): string {

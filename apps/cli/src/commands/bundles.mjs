@@ -1,10 +1,10 @@
 // `stormglass export` and `stormglass import`.
 import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { failureOf, refused, wrongUsage } from './command-failure.mjs';
-import { FolderReader } from './folder-reader.mjs';
-import { remark } from './output.mjs';
-import { planFolder } from './plan-folder.mjs';
+import { failureOf, refused, wrongUsage } from '../base/command-failure.mjs';
+import { FolderReader } from '../folder/folder-reader.mjs';
+import { remark } from '../base/output.mjs';
+import { planFolder } from '../folder/plan-folder.mjs';
 import { counted, sendBundle } from './send-bundle.mjs';
 import {
   decodeText,
@@ -13,12 +13,12 @@ import {
   readStandardInput,
   STANDARD_INPUT,
   wrongFieldOf,
-} from './user-text.mjs';
-import { writeFolder } from './write-folder.mjs';
+} from '../base/user-text.mjs';
+import { writeFolder } from '../folder/write-folder.mjs';
 
 /**
  * @typedef {import('./command-call.mjs').CommandCall} CommandCall
- * @typedef {import('./plan-folder.mjs').Bundle} Bundle
+ * @typedef {import('../folder/plan-folder.mjs').Bundle} Bundle
  */
 
 const CHOICES = ['keep', 'replace', 'copy'];

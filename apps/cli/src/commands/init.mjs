@@ -2,8 +2,8 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join, resolve } from 'node:path';
-import { entryPathsOf } from './folder-layout.mjs';
-import { remark } from './output.mjs';
+import { entryPathsOf } from '../folder/folder-layout.mjs';
+import { remark } from '../base/output.mjs';
 
 const TYPES = 'stormglass.d.ts';
 const HELLO = 'functions/hello.ts';
@@ -16,7 +16,7 @@ const KIT_MANIFEST = {
 };
 
 /** @param {string} file */
-const template = (file) => readFileSync(new URL(`template/${file}`, import.meta.url));
+const template = (file) => readFileSync(new URL(`../../template/${file}`, import.meta.url));
 
 /** @param {object} value */
 const jsonFile = (value) => `${JSON.stringify(value, undefined, 2)}\n`;

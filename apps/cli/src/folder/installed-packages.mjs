@@ -4,7 +4,7 @@ import { realpathSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { MANIFEST_FILE } from './folder-layout.mjs';
 import { foldersFrom, pathFrom } from './manifests.mjs';
-import { isObject } from './user-text.mjs';
+import { isObject } from '../base/user-text.mjs';
 
 /**
  * @typedef {import('./folder-reader.mjs').FolderReader} FolderReader

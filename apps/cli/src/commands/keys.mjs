@@ -1,7 +1,7 @@
 // `stormglass get` and `stormglass put`.
-import { wrongUsage } from './command-failure.mjs';
-import { print, printValue, remark } from './output.mjs';
-import { parseJson, readJsonArgument, withFields } from './user-text.mjs';
+import { wrongUsage } from '../base/command-failure.mjs';
+import { print, printValue, remark } from '../base/output.mjs';
+import { parseJson, readJsonArgument, withFields } from '../base/user-text.mjs';
 
 /** @typedef {import('./command-call.mjs').CommandCall} CommandCall */
 

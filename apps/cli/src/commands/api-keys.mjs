@@ -1,7 +1,7 @@
 // `stormglass api-key`.
 import { listOf } from './command-call.mjs';
-import { refused, wrongUsage } from './command-failure.mjs';
-import { print, printRows, remark } from './output.mjs';
+import { refused, wrongUsage } from '../base/command-failure.mjs';
+import { print, printRows, remark } from '../base/output.mjs';
 
 /**
  * @typedef {import('./command-call.mjs').CommandCall} CommandCall

@@ -1,6 +1,6 @@
 // Reads stormglass.json: the settings of functions, the variables that they share, and the environments.
 import { dirname, join, relative, resolve } from 'node:path';
-import { unreadable, wrongUsage } from './command-failure.mjs';
+import { unreadable, wrongUsage } from '../base/command-failure.mjs';
 import { SETTINGS_FILE } from './folder-layout.mjs';
 import { FolderReader } from './folder-reader.mjs';
 

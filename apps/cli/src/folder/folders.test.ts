@@ -11,7 +11,7 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { readCall } from './command-call.mjs';
+import { readCall } from '../commands/command-call.mjs';
 import { FolderReader } from './folder-reader.mjs';
 import { planFolder } from './plan-folder.mjs';
 import { FolderBundle } from './read-folder.mjs';

@@ -2,7 +2,7 @@
 // may lead out of it.
 import { posix, relative, resolve, sep } from 'node:path';
 import { MANIFEST_FILE } from './folder-layout.mjs';
-import { isObject } from './user-text.mjs';
+import { isObject } from '../base/user-text.mjs';
 
 /** @typedef {import('./folder-reader.mjs').FolderReader} FolderReader */
 

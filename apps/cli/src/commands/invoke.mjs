@@ -1,8 +1,8 @@
 // `stormglass invoke`: runs a function or a DAG.
-import { failureOf } from './command-failure.mjs';
-import { print, printValue } from './output.mjs';
+import { failureOf } from '../base/command-failure.mjs';
+import { print, printValue } from '../base/output.mjs';
 import { withTarget } from './target.mjs';
-import { parseJsonObject, readJsonArgument, withFields } from './user-text.mjs';
+import { parseJsonObject, readJsonArgument, withFields } from '../base/user-text.mjs';
 
 /** @param {import('./command-call.mjs').CommandCall} call */
 export async function invoke({ server, operands: [name = '', json = '{}'], options }) {

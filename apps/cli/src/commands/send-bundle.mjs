@@ -1,6 +1,6 @@
 // Sends a bundle, and tells what came of it.
-import { print, remark } from './output.mjs';
-import { withFields } from './user-text.mjs';
+import { print, remark } from '../base/output.mjs';
+import { withFields } from '../base/user-text.mjs';
 
 /**
  * @typedef {object} BundleImported the answer of `POST /bundles`
@@ -27,7 +27,7 @@ export const counted = (count, noun) => `${count} ${noun}${count === 1 ? '' : 's
 /**
  * The address of each endpoint, and the next time of each schedule, by `triggers/NAME`.
  *
- * @param {import('./server.mjs').Server} server
+ * @param {import('../base/server.mjs').Server} server
  */
 async function triggerNotes(server) {
   /**

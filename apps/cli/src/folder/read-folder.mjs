@@ -1,15 +1,15 @@
 // Makes a bundle of a folder, and finds the file and line that a refusal of that bundle means.
 import { posix } from 'node:path';
-import { unreadable } from './command-failure.mjs';
+import { unreadable } from '../base/command-failure.mjs';
 import { functionAt, languageOf, SETTINGS_FILE } from './folder-layout.mjs';
 import { FunctionImports, resolversOf, tableOf } from './imports.mjs';
 import { findPassedOver } from './passed-over.mjs';
 import { environmentNamed, readSettings } from './settings.mjs';
-import { isObject, placeAt, withFields, wrongFieldOf } from './user-text.mjs';
+import { isObject, placeAt, withFields, wrongFieldOf } from '../base/user-text.mjs';
 
 /**
  * @typedef {import('./folder-reader.mjs').FolderReader} FolderReader
- * @typedef {import('./command-failure.mjs').Problem} Problem
+ * @typedef {import('../base/command-failure.mjs').Problem} Problem
  * @typedef {import('./settings.mjs').FunctionSettings} Settings
  */
 

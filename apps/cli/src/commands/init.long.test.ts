@@ -4,7 +4,8 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { projectRoot } from '../../toolchain.mjs';
+
+const COMMAND = join(import.meta.dirname, '../../../../tools/launch/package/stormglass.mjs');
 
 test('after init, tsc knows cloud and the web with nothing installed, and init keeps what is there', () => {
   const sources = {
@@ -26,12 +27,12 @@ test('after init, tsc knows cloud and the web with nothing installed, and init k
   mkdirSync(join(folder, 'functions'));
   for (const [name, source] of Object.entries(sources))
     writeFileSync(join(folder, 'functions', name), source);
-  const init = [join(projectRoot, 'tools/launch/package/stormglass.mjs'), 'init', folder];
+  const init = [COMMAND, 'init', folder];
   execFileSync(process.execPath, init, { stdio: 'pipe' });
   expect(readdirSync(join(folder, 'functions'))).toEqual(['hello.js', 'plain.js', 'typed.ts']);
   rmSync(join(folder, 'functions/hello.js'));
   execFileSync(process.execPath, init, { stdio: 'pipe' });
-  const tsc = join(projectRoot, 'node_modules/.bin/tsc');
+  const tsc = join(import.meta.dirname, '../../../../node_modules/.bin/tsc');
   for (const project of [folder, join(import.meta.dirname, '../../../../examples')])
     expect(execFileSync(tsc, ['-p', project], { encoding: 'utf8' })).toBe('');
 });

@@ -1,6 +1,6 @@
 // `stormglass host`: the hosts that functions may call. The server replaces its list whole.
-import { refused } from './command-failure.mjs';
-import { print, printRows, remark } from './output.mjs';
+import { refused } from '../base/command-failure.mjs';
+import { print, printRows, remark } from '../base/output.mjs';
 
 /** @typedef {import('./command-call.mjs').CommandCall} CommandCall */
 

@@ -3,13 +3,13 @@
 // `--watch` polls the files that the last deployment looked at. Unlike the system's notifications, that also
 // sees a save by rename, a new folder, an import from outside the folder, and a container's mount.
 import { setTimeout as delay } from 'node:timers/promises';
-import { CommandFailure, EXIT_CODES, failureOf, isPassing } from './command-failure.mjs';
-import { FolderReader } from './folder-reader.mjs';
-import { endOnSignal, print, remark, report } from './output.mjs';
-import { FolderBundle } from './read-folder.mjs';
+import { CommandFailure, EXIT_CODES, failureOf, isPassing } from '../base/command-failure.mjs';
+import { FolderReader } from '../folder/folder-reader.mjs';
+import { endOnSignal, print, remark, report } from '../base/output.mjs';
+import { FolderBundle } from '../folder/read-folder.mjs';
 import { DRY_RUN, post, printOutcomes, remarksOn, tell } from './send-bundle.mjs';
-import { readSettings } from './settings.mjs';
-import { withFields } from './user-text.mjs';
+import { readSettings } from '../folder/settings.mjs';
+import { withFields } from '../base/user-text.mjs';
 
 const POLL_MS = 100;
 /** An editor saves in several steps, and git changes many files. */

@@ -3,7 +3,7 @@
 import { posix } from 'node:path';
 import { meaningsOf, packageNameOf } from './folder-layout.mjs';
 import { foldersFrom, pathFrom } from './manifests.mjs';
-import { isObject } from './user-text.mjs';
+import { isObject } from '../base/user-text.mjs';
 
 /**
  * @typedef {import('./folder-reader.mjs').FolderReader} FolderReader

@@ -1,9 +1,9 @@
 // `stormglass secret`. A value comes from standard input, so that it is in no shell's history or process list.
 import { createInterface } from 'node:readline';
-import { failureOf, unreadable } from './command-failure.mjs';
+import { failureOf, unreadable } from '../base/command-failure.mjs';
 import { listOf } from './command-call.mjs';
-import { print, printRows, remark } from './output.mjs';
-import { readStandardInput } from './user-text.mjs';
+import { print, printRows, remark } from '../base/output.mjs';
+import { readStandardInput } from '../base/user-text.mjs';
 
 /**
  * @typedef {import('./command-call.mjs').CommandCall} CommandCall

@@ -2,7 +2,7 @@
 // one in a comment. The server keeps only those that are imported, and so it is the one to refuse an import.
 import { isBuiltin } from 'node:module';
 import { posix } from 'node:path';
-import { failureOf } from './command-failure.mjs';
+import { failureOf } from '../base/command-failure.mjs';
 import { IMPORTED_EXTENSIONS, meaningsOf, packageNameOf } from './folder-layout.mjs';
 import {
   InstalledPackages,

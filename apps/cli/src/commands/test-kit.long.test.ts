@@ -6,12 +6,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { build } from 'vite';
 import { expect, onTestFinished, test } from 'vitest';
-import { projectRoot } from '../../toolchain.mjs';
+
+const COMMAND = join(import.meta.dirname, '../../../../tools/launch/package/stormglass.mjs');
 
 test('the kit is the build of its sources', async () => {
   const entry = 'packages/functions/src/javascript/testing/test-cloud.ts';
   const { output } = await build({
-    root: projectRoot,
+    root: join(import.meta.dirname, '../../../..'),
     configFile: false,
     logLevel: 'warn',
     ssr: { noExternal: true },
@@ -27,7 +28,7 @@ test('the kit is the build of its sources', async () => {
     },
   });
   const head = `// Built from ${entry} of Stormglass. Do not edit it.\n`;
-  await expect(head + output[0].code).toMatchFileSnapshot('template/kit/testing.mjs');
+  await expect(head + output[0].code).toMatchFileSnapshot('../../template/kit/testing.mjs');
 });
 
 test('the test that init writes passes with nothing installed, also after npm install', () => {
@@ -36,7 +37,7 @@ test('the test that init writes passes with nothing installed, also after npm in
   const run = (program, ...args) =>
     execFileSync(program, args, { cwd: folder, encoding: 'utf8', stdio: 'pipe' });
   const tests = (node) => run(node, '--test', '--test-reporter=tap');
-  run(process.execPath, join(projectRoot, 'tools/launch/package/stormglass.mjs'), 'init');
+  run(process.execPath, COMMAND, 'init');
   expect(tests(process.execPath)).toMatch(/^# pass 2$/mu);
   run('npm', 'install', '--offline', '--no-audit');
   // The Node that ran `npm test`, which may be Node 20.

@@ -1,8 +1,8 @@
 // The commands that work with a running server: their arguments, their help, and reading a command line.
 import { parseArgs } from 'node:util';
-import { wrongUsage } from './command-failure.mjs';
-import { Server, URL_DEFAULT } from './server.mjs';
-import { findEnvironment } from './settings.mjs';
+import { wrongUsage } from '../base/command-failure.mjs';
+import { Server, URL_DEFAULT } from '../base/server.mjs';
+import { findEnvironment } from '../folder/settings.mjs';
 
 const OPTIONS = /** @type {const} */ ({
   url: { type: 'string' },

@@ -2,14 +2,14 @@
 import { createApiKey, deleteApiKey, listApiKeys } from './api-keys.mjs';
 import { exportSpace, importBundle } from './bundles.mjs';
 import { helpOf, isCommand, listOfGroup, readCall, usageOf } from './command-call.mjs';
-import { EXIT_CODES, failureOf } from './command-failure.mjs';
+import { EXIT_CODES, failureOf } from '../base/command-failure.mjs';
 import { deploy, rollback } from './deploy.mjs';
 import { addHosts, listHosts, removeHosts } from './hosts.mjs';
 import { init } from './init.mjs';
 import { invoke } from './invoke.mjs';
 import { get, put } from './keys.mjs';
 import { logs } from './logs.mjs';
-import { endWithReader, print, remark, report } from './output.mjs';
+import { endWithReader, print, remark, report } from '../base/output.mjs';
 import { deleteSecret, listSecrets, setSecret } from './secrets.mjs';
 
 const RUNNERS = {

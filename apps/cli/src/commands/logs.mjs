@@ -1,7 +1,7 @@
 // `stormglass logs`: the log lines and the failures of runs. It polls, because Node 20 has no WebSocket.
 import { setTimeout as delay } from 'node:timers/promises';
-import { failureOf, isPassing, refused } from './command-failure.mjs';
-import { endOnSignal, framesOf, print, remark } from './output.mjs';
+import { failureOf, isPassing, refused } from '../base/command-failure.mjs';
+import { endOnSignal, framesOf, print, remark } from '../base/output.mjs';
 import { withTarget } from './target.mjs';
 
 const LAST_RUNS = 20;
@@ -13,7 +13,7 @@ const LATE_POLLS = 8;
 const RUN_ID = /^i[\da-z]{6,}(?:-\w+)?$/u;
 
 /**
- * @typedef {import('./server.mjs').Server} Server
+ * @typedef {import('../base/server.mjs').Server} Server
  * @typedef {{ invocation: string, startedAt: string }} Run
  * @typedef {{ invocations: Run[], cursor?: string }} RunPage
  * @typedef {{ kind: string, name: string }} Target a function, a DAG or a run
@@ -31,7 +31,7 @@ const RUN_ID = /^i[\da-z]{6,}(?:-\w+)?$/u;
  * @property {number} [durationMs]
  * @property {string} [function]
  * @property {string} [dag]
- * @property {import('./command-failure.mjs').Problem} [error]
+ * @property {import('../base/command-failure.mjs').Problem} [error]
  */
 
 /** @type {(a: Run, b: Run) => number} */

@@ -1,5 +1,5 @@
 // The argument NAME of `invoke` and `logs`: a function, else a DAG. `dags/NAME` and `functions/NAME` choose.
-import { failureOf, refused } from './command-failure.mjs';
+import { failureOf, refused } from '../base/command-failure.mjs';
 
 /**
  * @template T

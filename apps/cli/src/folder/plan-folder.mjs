@@ -1,7 +1,7 @@
 // The files of a folder that deploys as a given bundle.
 import { posix } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { refused } from './command-failure.mjs';
+import { refused } from '../base/command-failure.mjs';
 import {
   entryPathsOf,
   functionAt,

@@ -1,7 +1,7 @@
 // Reads files of a folder, and remembers what it looked at: only a change there can change a deployment.
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { unreadable } from './command-failure.mjs';
+import { unreadable } from '../base/command-failure.mjs';
 import { isIgnored, mayHaveComments } from './folder-layout.mjs';
 import {
   decodeText,
@@ -9,7 +9,7 @@ import {
   parseJsonObject,
   placeOfField,
   withoutComments,
-} from './user-text.mjs';
+} from '../base/user-text.mjs';
 
 /**
  * A folder's state is its names, so that an editor's swap file changes nothing.

@@ -1,7 +1,7 @@
 // Writes the files of an export, and nothing outside its folder.
 import { lstatSync, mkdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
-import { unreadable } from './command-failure.mjs';
+import { unreadable } from '../base/command-failure.mjs';
 
 /**
  * Where a write to the path would end up, after all links; `undefined` behind a link to nothing.
