@@ -36,3 +36,4 @@ export {
 } from './protocol/run-record.ts';
 export { boundReached, boundsOf, SPACE_BOUNDS } from './service/space-bounds.ts';
 export { refusalDuringUpgrade, refusalOfLevel, upgradeOf } from './service/upgrade.ts';
+export { type Trigger, triggerRecord, TRIGGERS_TABLE } from './tables/trigger-record.ts';

@@ -3,7 +3,7 @@
  * somebody has changed meanwhile stays. The list is kept until all others are undone.
  */
 import { hash } from 'node:crypto';
-import type { Definition } from '@stormglass/control';
+import { type Definition, triggerRecord } from '@stormglass/control';
 import {
   canonicalJson,
   capsuleKinds,
@@ -30,7 +30,6 @@ import {
 } from '../catalog/definitions.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { NamedBody } from '../triggers/check-trigger.ts';
-import { triggerRecord } from '../triggers/trigger-record.ts';
 import type { Triggers } from '../triggers/triggers.ts';
 import type { HistoryChange } from './deploy-history.ts';
 import { IF_ABSENT, inParts, keyValueOf, writeValue } from './key-values.ts';

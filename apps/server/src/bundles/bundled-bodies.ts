@@ -3,10 +3,10 @@
  * fixed order. So equal spaces give equal text.
  */
 import { type Bundle, dagEdge, dagNode } from '@stormglass/contract';
+import type { Trigger } from '@stormglass/control';
 import { compareTexts } from '@stormglass/core';
 import type { DagDraft, FunctionDraft } from '../catalog/drafts.ts';
 import { projectOf } from '../catalog/function-project.ts';
-import type { Trigger } from '../triggers/trigger-record.ts';
 import type { Triggers } from '../triggers/triggers.ts';
 
 type ItemOf<List extends 'functions' | 'dags' | 'triggers'> = NonNullable<Bundle[List]>[number];

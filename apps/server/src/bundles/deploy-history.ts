@@ -4,7 +4,7 @@
 import { storedCodec } from '@stormglass/node';
 import type { Store, StoreEntry } from '@stormglass/runtime';
 import * as z from 'zod';
-import { triggerRecord } from '../triggers/trigger-record.ts';
+import { triggerRecord } from '@stormglass/control';
 
 const PREFIX = 'deploy/';
 const DEPLOYS_KEPT = 20;

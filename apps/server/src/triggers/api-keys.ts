@@ -5,7 +5,7 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
 import type { ApiKeyBody, ApiKeyDetail } from '@stormglass/contract';
-import { boundReached, boundsOf, refusalDuringUpgrade } from '@stormglass/control';
+import { boundReached, boundsOf, refusalDuringUpgrade, type Trigger } from '@stormglass/control';
 import { fail, type FunctionDefinition, type Result, succeed } from '@stormglass/core';
 import type { Store } from '@stormglass/runtime';
 import * as z from 'zod';
@@ -18,7 +18,6 @@ import type { Cluster } from '../cluster/cluster.ts';
 import { prefixOfTable, SharedTable, type TableDependencies } from '../cluster/shared-table.ts';
 import { shown } from '../http/problem-document.ts';
 import type { EndpointsAccess } from './endpoints-access.ts';
-import type { Trigger } from './trigger-record.ts';
 import { triggerNotFound, type Triggers } from './triggers.ts';
 
 /** The name is the one at the key's creation. */

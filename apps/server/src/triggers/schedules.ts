@@ -5,7 +5,7 @@
  * or neither, and no due time runs twice, also when its idempotency record has long expired.
  */
 import type { ScheduleTrigger } from '@stormglass/contract';
-import { boundsOf, makeProgram } from '@stormglass/control';
+import { boundsOf, makeProgram, type Trigger } from '@stormglass/control';
 import type { Failure, InvocationId } from '@stormglass/core';
 import { storedCodec, turns } from '@stormglass/node';
 import { ignoreRefusal, type StoreEntry, type Timers } from '@stormglass/runtime';
@@ -16,7 +16,6 @@ import type { InvocationService } from '../invocations/invocation-service.ts';
 import { ambiguousZoneOf, type DueTimes, dueTimesOf, prepareDueTimes } from './due-times.ts';
 import { probeCluster, StallMeter } from './stall-meter.ts';
 import { scheduledEventOf } from './scheduled-event.ts';
-import type { Trigger } from './trigger-record.ts';
 import type { ScheduleHooks, Triggers } from './triggers.ts';
 
 const PREFIX = 'schedule/';

@@ -12,6 +12,8 @@ import {
   type DefinitionKind,
   refusalDuringUpgrade,
   refusalOfLevel,
+  type Trigger,
+  TRIGGERS_TABLE,
 } from '@stormglass/control';
 import {
   fail,
@@ -33,7 +35,6 @@ import { checkTrigger, isRecord, type NamedBody, type Targets } from './check-tr
 import type { EndpointsAccess } from './endpoints-access.ts';
 import { parsePath, shapeOf } from './path-pattern.ts';
 import { fillPorts, formWarningOf, type OpenPorts, openPortsOf, type PortValues } from './ports.ts';
-import { type Trigger, TRIGGERS_TABLE } from './trigger-record.ts';
 
 interface TriggersDependencies extends TableDependencies {
   readonly cluster: Cluster;
