@@ -4,7 +4,6 @@
  * `compose.ts`, answers the rest.
  */
 import { MAIN_SPACE } from '@stormglass/core';
-import { memoryStore } from '@stormglass/runtime';
 import type { FastifyInstance } from 'fastify';
 import { SignIns } from './access/sign-ins.ts';
 import { Cipher } from './cluster/cipher.ts';
@@ -37,8 +36,6 @@ export async function buildMachineApp(
   const warn = (err: unknown, message: string): void => logger.warn({ err }, message);
   const cipher = new Cipher({
     cluster: dependencies.cluster,
-    isCopy: true,
-    warn,
     dataDir: undefined,
     givenKey: dependencies.secretsKey,
   });
@@ -66,15 +63,16 @@ export async function buildMachineApp(
     const { traceOnMachine } = await import('./telemetry/machine-tracing.ts');
     tracing = traceOnMachine(dependencies.telemetry, dependencies.cluster);
   }
-  await cipher.load();
+  const life = new AbortController();
+  cipher.follow(life.signal);
   app.addHook('onClose', close);
   app.addHook('onClose', async () => {
     dependencies.cluster.client.outbound.close();
-    cipher.close();
+    life.abort();
     await outbound.close();
   });
   // It knows the token and nobody's cookie, since requests with one go to the controller.
-  const signIns = new SignIns({ store: memoryStore(), warn: onBug, token: security.token, nowMs });
+  const signIns = new SignIns({ cluster: services.cluster, token: security.token, nowMs });
   addSecurity(app, security, signIns);
   addEndpointsApp(app, {
     spaces: { main: services },

@@ -151,18 +151,12 @@ function makeContext(dependencies: AppDependencies, endpoints: EndpointsAccess) 
   const onBug = (err: unknown): void => {
     logger.error({ err }, 'bug');
   };
-  const durable = {
-    store: cluster.ownStore,
-    warn: (err: unknown, message: string) => logger.warn({ err }, message),
-  };
   const requestPurge = cluster.folder?.requestPurge;
-  const signIns = new SignIns({ ...durable, token: security.token, nowMs, requestPurge });
+  const signIns = new SignIns({ cluster, token: security.token, nowMs, requestPurge });
   const classHooks = new ClassHooks();
   classHooks.add({ onClosed: async () => requestPurge?.() });
   const cipher = new Cipher({
     cluster,
-    isCopy: false,
-    warn: durable.warn,
     dataDir: cluster.folder?.path,
     givenKey: dependencies.secretsKey,
   });
@@ -180,13 +174,13 @@ function makeContext(dependencies: AppDependencies, endpoints: EndpointsAccess) 
       nowMs,
       timers: dependencies.timers,
       onBug,
-      warn: durable.warn,
+      warn: cluster.ports.warn,
     },
     signIns,
   );
   const { onClosed, onPersonLeft } = spaces;
   classHooks.add({ onClosed, onPersonLeft, exportFields: () => exportSpaces(context) });
-  const solutions = new Solutions(durable, signIns);
+  const solutions = new Solutions(cluster, signIns);
   classHooks.add(solutions);
   const stopListening =
     dependencies.metrics === undefined ? countEvents(cluster, metrics, logger) : undefined;
@@ -195,7 +189,7 @@ function makeContext(dependencies: AppDependencies, endpoints: EndpointsAccess) 
     spaces,
     signIns,
     classHooks,
-    lessons: new LessonStore(durable),
+    lessons: new LessonStore(cluster),
     solutions,
     metrics,
     nowMs,
@@ -267,6 +261,7 @@ async function openClassroom(
   app: FastifyInstance,
   { cluster, signIns, classHooks, lessons, nowMs }: ServerContext,
   { ownerSecret }: SecurityConfig,
+  term: AbortSignal,
 ): Promise<Classroom> {
   const classroom = new Classroom({
     signIns,
@@ -274,8 +269,7 @@ async function openClassroom(
     ownerSecret,
     nowMs,
     server: app.server,
-    store: cluster.ownStore,
-    warn: (err, message) => app.log.warn({ err }, message),
+    cluster,
     lessons,
   });
   app.addHook('preClose', (done) => {
@@ -283,7 +277,7 @@ async function openClassroom(
     done();
   });
   app.addHook('onClose', () => classroom.shutDown());
-  await classroom.load();
+  await classroom.load(term);
   return classroom;
 }
 
@@ -355,24 +349,25 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
     settingsOf: (space) => outboundSettingsOf(context.spaces, space),
     onBug: (err) => dependencies.logger.error({ err }, 'bug'),
   });
+  const term = new AbortController();
   connectOutbound(context.cluster, outbound, traces?.tracing?.traceparentOf);
   app.addHook('onClose', async () => {
     context.cluster.client.outbound.close();
     await Promise.all([context.spaces.close(), context.lessons.close(), context.solutions.close()]);
     await outbound.close();
-    context.cipher.close();
+    term.abort();
     close?.();
   });
   if (traces !== undefined) app.addHook('onClose', traces.close);
   const autoscaler = addAutoscaler(app, context, dependencies);
   const { signIns } = context;
   await Promise.all([
-    signIns.load(),
-    context.cipher.load(),
-    context.lessons.load(),
-    context.solutions.load(),
+    signIns.load(term.signal),
+    context.cipher.lead(term.signal),
+    context.lessons.load(term.signal),
+    context.solutions.load(term.signal),
   ]);
-  const classroom = await openClassroom(app, context, dependencies.security);
+  const classroom = await openClassroom(app, context, dependencies.security, term.signal);
   const guard = addSecurity(app, dependencies.security, signIns);
 
   const { own, prefixed } = inSpaces(context, routesOfSpace);
@@ -402,6 +397,6 @@ export async function buildApp(dependencies: AppDependencies): Promise<FastifyIn
   await addLastRoutes();
   // Not in Fastify's `onReady` hook, which times out after ten seconds.
   await context.spaces.load();
-  await autoscaler.start();
+  await autoscaler.start(term.signal);
   return app;
 }

@@ -36,4 +36,17 @@ export {
 } from './protocol/run-record.ts';
 export { boundReached, boundsOf, SPACE_BOUNDS } from './service/space-bounds.ts';
 export { refusalDuringUpgrade, refusalOfLevel, upgradeOf } from './service/upgrade.ts';
-export { type Trigger, triggerRecord, TRIGGERS_TABLE } from './tables/trigger-record.ts';
+export { TABLES } from './tables/all-tables.ts';
+export type {
+  Invitation,
+  LeadRecord,
+  Question,
+  SignIn,
+  StoredLesson,
+  StoredSolution,
+  Votes,
+} from './tables/class-records.ts';
+export { WRITE_RETRY_MS } from './tables/late-writes.ts';
+export type { ApiKey, Mark, Misses, SecretRecord, Wanted } from './tables/records.ts';
+export { hasRecordsOf, Table, type TableChanges, type TableCluster } from './tables/table.ts';
+export { type Trigger, triggerRecord } from './tables/trigger-record.ts';

@@ -4,14 +4,15 @@
 import { randomUUID } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
 import { hasRole, PEOPLE_MAX, type Problem, type SignInPreview } from '@stormglass/contract';
+import type { Invitation, SignIn } from '@stormglass/control';
 import { TOKEN_LENGTH_MIN } from '../config/setting-texts.ts';
 import { problemFor } from '../http/problem-document.ts';
-import { type Invitation, type Invitations, untilOf } from './invitations.ts';
+import { type Invitations, untilOf } from './invitations.ts';
 import { BirdNames, cleanName } from './person-names.ts';
 import type { PersonalLinks } from './personal-links.ts';
 import { isCode, isLinkSecret, isSameSecret, newId, readSecret } from './secrets.ts';
 import { readCookie } from './sign-in-cookie.ts';
-import { OWNER, SIGN_IN_LIFETIME_MS, type SignIn, type SignIns } from './sign-ins.ts';
+import { OWNER, SIGN_IN_LIFETIME_MS, type SignIns } from './sign-ins.ts';
 import { WrongTries } from './wrong-tries.ts';
 
 const OWNER_LINK_LIFETIME_MS = 10 * 60 * 1_000;

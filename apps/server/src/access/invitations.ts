@@ -3,31 +3,22 @@
  * changes them all.
  */
 import type { InvitationBody, InvitationPatch, PersonDetail } from '@stormglass/contract';
+import {
+  type Invitation,
+  type SignIn,
+  Table,
+  type TableCluster,
+  TABLES,
+} from '@stormglass/control';
 import { fail, type Failure, type Result, succeed } from '@stormglass/core';
-import * as z from 'zod';
-import { type DurableDependencies, DurableMap } from '../data/durable-map.ts';
 import { mayManage } from './role-needed.ts';
 import { codeOf, isSameSecret, isShortId, linkSecretOf, newId } from './secrets.ts';
-import { expiryMs, SIGN_IN_LIFETIME_MS, type SignIn, type SignIns } from './sign-ins.ts';
+import { expiryMs, SIGN_IN_LIFETIME_MS, type SignIns } from './sign-ins.ts';
 
 const LIFETIME_MS_DEFAULT = 4 * 60 * 60 * 1_000;
 const PLACES_DEFAULT = 200;
 /** Ended invitations are kept while there is room, so that a latecomer learns why the code fails. */
 export const INVITATIONS_MAX = 100;
-
-const invitationRecord = z.object({
-  id: z.string(),
-  role: z.enum(['follow', 'edit', 'present']),
-  title: z.string().optional(),
-  /** The id of the person who invites. */
-  by: z.string(),
-  createdAtMs: z.number(),
-  untilMs: z.number(),
-  /** Ended on purpose: neither a later `until` nor a clock that is set back opens it again. */
-  isEnded: z.boolean(),
-  peopleMax: z.number(),
-});
-export type Invitation = z.infer<typeof invitationRecord>;
 
 export const untilOf = ({ untilMs }: { readonly untilMs: number }): string =>
   new Date(untilMs).toISOString();
@@ -36,7 +27,8 @@ export const untilOf = ({ untilMs }: { readonly untilMs: number }): string =>
 const latestEndMs = (inviter: PersonDetail): number =>
   inviter.role === 'owner' ? Infinity : expiryMs(inviter);
 
-interface InvitationDependencies extends DurableDependencies {
+interface InvitationDependencies {
+  readonly cluster: TableCluster;
   readonly signIns: SignIns;
   readonly nowMs: () => number;
 }
@@ -44,22 +36,22 @@ interface InvitationDependencies extends DurableDependencies {
 export class Invitations {
   readonly #signIns: SignIns;
   readonly #nowMs: () => number;
-  readonly #records: DurableMap<Invitation>;
+  readonly #records: Table<Invitation>;
 
   constructor(deps: InvitationDependencies) {
     this.#signIns = deps.signIns;
     this.#nowMs = deps.nowMs;
-    this.#records = new DurableMap(deps, 'class/invitation/', invitationRecord);
+    this.#records = new Table(deps.cluster, TABLES.invitations);
   }
 
-  async load(): Promise<void> {
-    await this.#records.load(({ createdAtMs }) => createdAtMs);
+  async load(term: AbortSignal): Promise<void> {
+    await this.#records.lead(term);
     this.#holdToInviters();
     this.#signIns.onChange(() => this.#holdToInviters());
   }
 
   close(): Promise<void> {
-    return this.#records.close();
+    return this.#records.flush();
   }
 
   get(id: string): Invitation | undefined {

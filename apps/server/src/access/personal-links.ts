@@ -2,8 +2,9 @@
  * Personal links, which lead an invited person back to their own sign-in where the cookie cannot: on another
  * device, or under another name of the server. Like codes, they are derived from the token and never stored.
  */
+import type { SignIn } from '@stormglass/control';
 import { isSameSecret, linkSecretOf, newId } from './secrets.ts';
-import type { SignIn, SignIns } from './sign-ins.ts';
+import type { SignIns } from './sign-ins.ts';
 
 export class PersonalLinks {
   readonly #signIns: SignIns;

@@ -5,8 +5,7 @@
 import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
 import type { AccessRole, PersonDetail } from '@stormglass/contract';
-import * as z from 'zod';
-import { type DurableDependencies, DurableMap } from '../data/durable-map.ts';
+import { type SignIn, Table, type TableCluster, TABLES } from '@stormglass/control';
 import { digestOf } from './secrets.ts';
 import { readCookie } from './sign-in-cookie.ts';
 
@@ -25,22 +24,6 @@ export const OWNER: PersonDetail = {
   space: 'main',
   until: null,
 };
-
-/** A sign-in on disk. Separate from the public schema, which may gain required fields. */
-const signInRecord = z.object({
-  person: z.string(),
-  name: z.string(),
-  role: z.enum(['follow', 'edit', 'present', 'owner']),
-  space: z.string(),
-  until: z.string().nullable(),
-  invitation: z.string().optional(),
-  joinedAtMs: z.number().optional(),
-  /** Identifies the token under which an invited person joined. */
-  tokenTag: z.string().optional(),
-  /** Present while the person has a personal link, which is derived from this and the token. */
-  linkSeed: z.string().optional(),
-});
-export type SignIn = z.infer<typeof signInRecord>;
 
 /** The public fields of a sign-in. */
 export const detailOf = ({ person, name, role, space, until }: SignIn): PersonDetail => ({
@@ -70,7 +53,8 @@ function offeredTokenOf(headers: IncomingHttpHeaders): string | undefined {
   return offer === null ? undefined : Buffer.from(offer.groups?.['hex'] ?? '', 'hex').toString();
 }
 
-interface SignInDependencies extends DurableDependencies {
+interface SignInDependencies {
+  readonly cluster: TableCluster;
   readonly token: string | undefined;
   readonly nowMs: () => number;
   /** Called before the record of an invited person is deleted. */
@@ -84,7 +68,7 @@ export class SignIns {
   readonly #tokenDigest: Buffer;
   readonly #tokenTag: string;
   /** By the hash of the cookie, oldest first. */
-  readonly #records: DurableMap<SignIn>;
+  readonly #records: Table<SignIn>;
   readonly #keysByPerson = new Map([[OWNER.person, OWNER.person]]);
   readonly #listeners = new Set<() => void>();
   #expiryTimer: NodeJS.Timeout | undefined;
@@ -98,18 +82,18 @@ export class SignIns {
     this.hasToken = deps.token !== undefined;
     this.#tokenDigest = digestOf(deps.token ?? '');
     this.#tokenTag = this.keyedHash('token tag').toString('hex', 0, TOKEN_TAG_BYTES);
-    this.#records = new DurableMap(deps, 'sign-in/', signInRecord);
+    this.#records = new Table(deps.cluster, TABLES.signIns);
   }
 
-  async load(): Promise<void> {
-    await this.#records.load(({ joinedAtMs = 0 }) => joinedAtMs);
+  async load(term: AbortSignal): Promise<void> {
+    await this.#records.lead(term);
     for (const [key, { person }] of this.#records.entries()) this.#keysByPerson.set(person, key);
     this.#watchExpiry();
   }
 
   close(): Promise<void> {
     clearTimeout(this.#expiryTimer);
-    return this.#records.close();
+    return this.#records.flush();
   }
 
   /** Compares digests in constant time, which also hides the token's length. */

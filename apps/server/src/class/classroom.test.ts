@@ -1,10 +1,10 @@
 /** A class from outside: leading, presence, questions, restarts and its end. */
 import { once } from 'node:events';
 import { questionDetail } from '@stormglass/contract';
+import { WRITE_RETRY_MS } from '@stormglass/control';
 import { StoreRefusal } from '@stormglass/runtime';
 import { afterEach, expect, test, vi } from 'vitest';
 import { WebSocket } from 'ws';
-import { WRITE_RETRY_MS } from '../data/durable-map.ts';
 import { makeTestClass } from '../testkit/test-class.ts';
 import { AWAY_AFTER_MS } from './lead-register.ts';
 import { QUESTIONS_MAX } from './questions.ts';

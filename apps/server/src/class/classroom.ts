@@ -3,11 +3,12 @@
  */
 import type { Server } from 'node:http';
 import type { ClassExport } from '@stormglass/contract';
+import type { SignIn } from '@stormglass/control';
 import { Admission } from '../access/admission.ts';
 import { Invitations } from '../access/invitations.ts';
 import { PersonalLinks } from '../access/personal-links.ts';
 import { Reachability } from '../access/reachability.ts';
-import type { SignIn, SignIns } from '../access/sign-ins.ts';
+import type { SignIns } from '../access/sign-ins.ts';
 import type { ClassHooks } from './class-hooks.ts';
 import { ClassPolls } from './class-polls.ts';
 import { ClassStream } from './class-stream.ts';
@@ -54,7 +55,7 @@ export class Classroom {
       return publish();
     };
     this.#deps = deps;
-    this.#numbers = new FrameNumbers(deps);
+    this.#numbers = new FrameNumbers(deps.cluster);
     this.isStartedForClass = deps.ownerSecret !== undefined;
     this.signIns = signIns;
     this.invitations = new Invitations(deps);
@@ -78,9 +79,13 @@ export class Classroom {
     if (signIns.hasToken) this.reachability.watchConnections();
   }
 
-  async load(): Promise<void> {
-    await this.#numbers.load();
-    await Promise.all([this.invitations.load(), this.lead.load(), this.questions.load()]);
+  async load(term: AbortSignal): Promise<void> {
+    await this.#numbers.load(term);
+    await Promise.all([
+      this.invitations.load(term),
+      this.lead.load(term),
+      this.questions.load(term),
+    ]);
   }
 
   /** Signs people out for good. */

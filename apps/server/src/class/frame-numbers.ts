@@ -2,23 +2,22 @@
  * Numbers the states of a class. Each start of the server takes a higher range, so that numbers rise across
  * restarts although no frame waits for the disk.
  */
-import * as z from 'zod';
-import { type DurableDependencies, DurableMap } from '../data/durable-map.ts';
+import { Table, type TableCluster, TABLES } from '@stormglass/control';
 
 const NUMBERS_PER_START = 1_000_000_000;
 const KEY = 'range';
 
 export class FrameNumbers {
-  readonly #stored: DurableMap<number>;
+  readonly #stored: Table<number>;
   #last = 0;
 
-  constructor(deps: DurableDependencies) {
-    this.#stored = new DurableMap(deps, 'class/numbers/', z.number());
+  constructor(cluster: TableCluster) {
+    this.#stored = new Table(cluster, TABLES.frameNumbers);
   }
 
   /** Writes nothing on a server that has never had a class. */
-  async load(): Promise<void> {
-    await this.#stored.load();
+  async load(term: AbortSignal): Promise<void> {
+    await this.#stored.lead(term);
     const used = this.#stored.get(KEY);
     if (used === undefined) return;
     this.#last = (used + 1) * NUMBERS_PER_START;
@@ -33,6 +32,6 @@ export class FrameNumbers {
   }
 
   close(): Promise<void> {
-    return this.#stored.close();
+    return this.#stored.flush();
   }
 }

@@ -9,24 +9,15 @@ import {
   type PersonDetail,
   PLACE_LENGTH_MAX,
 } from '@stormglass/contract';
+import { type LeadRecord, Table, type TableCluster, TABLES } from '@stormglass/control';
 import { fail, type Result, succeed } from '@stormglass/core';
-import * as z from 'zod';
-import { type DurableDependencies, DurableMap } from '../data/durable-map.ts';
 import { orUndefined } from '../data/files.ts';
 
 export const AWAY_AFTER_MS = 10_000;
 const KEY = 'newest';
 
-const leadRecord = z.object({
-  status: z.enum(['none', 'leading', 'away', 'over']),
-  by: z.string().optional(),
-  person: z.string().optional(),
-  /** JSON text. */
-  at: z.string().optional(),
-  hadStream: z.boolean().optional(),
-});
-
-interface LeadDependencies extends DurableDependencies {
+interface LeadDependencies {
+  readonly cluster: TableCluster;
   /** Numbers a new state, and has it sent to the followers. */
   readonly publish: () => number;
   readonly hasStream: (person: string) => boolean;
@@ -34,7 +25,7 @@ interface LeadDependencies extends DurableDependencies {
 
 export class LeadRegister {
   readonly #deps: LeadDependencies;
-  readonly #stored: DurableMap<z.infer<typeof leadRecord>>;
+  readonly #stored: Table<LeadRecord>;
   #state: LeadState = { number: 0, status: 'none' };
   /** Silence means nothing for a presenter who leads over HTTP alone. */
   #hadStream = false;
@@ -44,15 +35,15 @@ export class LeadRegister {
 
   constructor(deps: LeadDependencies) {
     this.#deps = deps;
-    this.#stored = new DurableMap(deps, 'class/lead/', leadRecord);
+    this.#stored = new Table(deps.cluster, TABLES.lead);
   }
 
   get state(): LeadState {
     return this.#state;
   }
 
-  async load(): Promise<void> {
-    await this.#stored.load();
+  async load(term: AbortSignal): Promise<void> {
+    await this.#stored.lead(term);
     const record = this.#stored.get(KEY);
     if (record === undefined) return;
     const at = leadPlace.safeParse(JSON.parse(record.at ?? 'null')).data;
@@ -112,7 +103,7 @@ export class LeadRegister {
 
   close(): Promise<void> {
     clearTimeout(this.#awayTimer);
-    return this.#stored.close();
+    return this.#stored.flush();
   }
 
   #set({ status, by, person, at }: Omit<LeadState, 'number'>): void {

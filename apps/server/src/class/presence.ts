@@ -2,7 +2,8 @@
  * Who follows the class at the moment. A person with several tabs counts once, as the tab that reported last.
  */
 import type { PersonSummary } from '@stormglass/contract';
-import type { SignIn, SignIns } from '../access/sign-ins.ts';
+import type { SignIn } from '@stormglass/control';
+import type { SignIns } from '../access/sign-ins.ts';
 import type { LeadRegister } from './lead-register.ts';
 import { Throttle } from './throttle.ts';
 

@@ -7,27 +7,7 @@ import {
   type PersonDetail,
   type QuestionState,
 } from '@stormglass/contract';
-import * as z from 'zod';
-
-/** The index of the answer, by person. */
-const votesRecord = z.map(z.string(), z.number());
-type Votes = z.infer<typeof votesRecord>;
-
-export const questionRecord = z.object({
-  id: z.string(),
-  subject: z.union([
-    z.object({ lesson: z.string(), step: z.number() }),
-    z.object({ text: z.string(), answers: z.array(z.string()) }),
-  ]),
-  answerCount: z.number(),
-  status: z.enum(['open', 'closed', 'shown']),
-  round: z.number(),
-  /** Rises whenever the question is opened or shown. Followers see the question of the highest rank. */
-  rank: z.number(),
-  votes: votesRecord,
-  votesBefore: votesRecord,
-});
-export type Question = z.infer<typeof questionRecord>;
+import type { Question, Votes } from '@stormglass/control';
 
 function countsOf(votes: Votes, answerCount: number): number[] {
   const counts = Array.from({ length: answerCount }, () => 0);

@@ -8,16 +8,16 @@ import {
   type QuestionBody,
   type QuestionStatus,
 } from '@stormglass/contract';
+import { type Question, Table, type TableCluster, TABLES } from '@stormglass/control';
 import { fail, type Result, succeed } from '@stormglass/core';
 import { newId } from '../access/secrets.ts';
-import { type DurableDependencies, DurableMap } from '../data/durable-map.ts';
 import type { LessonStore } from '../lessons/lesson-store.ts';
-import { type Question, questionRecord } from './question.ts';
 
 /** Beyond this many, the oldest question is forgotten. */
 export const QUESTIONS_MAX = 500;
 
-export interface QuestionDependencies extends DurableDependencies {
+export interface QuestionDependencies {
+  readonly cluster: TableCluster;
   /** Numbers a new state, and has it sent to the followers. */
   readonly publish: () => number;
   readonly lessons: LessonStore;
@@ -32,12 +32,12 @@ const roundAfter = ({ round, votes, votesBefore }: Question) => ({
 
 export class Questions {
   readonly #deps: QuestionDependencies;
-  readonly #records: DurableMap<Question>;
+  readonly #records: Table<Question>;
   #current: { readonly number: number; readonly question: Question } | undefined;
 
   constructor(deps: QuestionDependencies) {
     this.#deps = deps;
-    this.#records = new DurableMap(deps, 'class/question/', questionRecord);
+    this.#records = new Table(deps.cluster, TABLES.questions);
   }
 
   /** The question that followers see, and the number of its state. */
@@ -45,8 +45,8 @@ export class Questions {
     return this.#current;
   }
 
-  async load(): Promise<void> {
-    await this.#records.load(({ rank }) => rank);
+  async load(term: AbortSignal): Promise<void> {
+    await this.#records.lead(term);
     this.#publish(this.all().at(-1));
   }
 
@@ -124,7 +124,7 @@ export class Questions {
   }
 
   close(): Promise<void> {
-    return this.#records.close();
+    return this.#records.flush();
   }
 
   /** The presenter may teach from a file that the server lacks, or ask aloud at any step. */

@@ -3,16 +3,22 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Result, succeed } from '@stormglass/core';
 import { memoryStore } from '@stormglass/runtime';
+import { pino } from 'pino';
 import { expect, onTestFinished, test } from 'vitest';
 import { Cipher } from './cipher.ts';
+import { nodePorts } from './node-ports.ts';
 
 function makeFolder() {
   const dataDir = mkdtempSync(join(tmpdir(), 'stormglass-cipher-'));
   onTestFinished(() => rmSync(dataDir, { recursive: true }));
   const start = async (givenKey?: string): Promise<Cipher> => {
-    const cluster = { space: 'main', ownStore: memoryStore() };
-    const cipher = new Cipher({ cluster, isCopy: false, warn: () => undefined, dataDir, givenKey });
-    await cipher.load();
+    const cluster = {
+      space: 'main',
+      ownStore: memoryStore(),
+      ports: nodePorts(pino({ level: 'silent' })),
+    };
+    const cipher = new Cipher({ cluster, dataDir, givenKey });
+    await cipher.lead(new AbortController().signal);
     return cipher;
   };
   return { dataDir, file: join(dataDir, 'secrets.key'), start };

@@ -6,30 +6,29 @@
  */
 import { createCipheriv, createDecipheriv, hkdfSync, randomBytes } from 'node:crypto';
 import { join } from 'node:path';
+import { Table, type TableCluster, TABLES } from '@stormglass/control';
 import { fail, type Failure, must, type Result, succeed } from '@stormglass/core';
 import { storedCodec } from '@stormglass/node';
-import * as z from 'zod';
 import { orUndefined } from '../data/files.ts';
 import { readSecretsKey, SECRETS_KEY_FILE, writeSecretsKey } from '../data/secrets-key-file.ts';
-import { prefixOfTable, SharedTable, type TableDependencies } from './shared-table.ts';
 
 const ALGORITHM = 'aes-256-gcm';
 const KEY_BYTES = 32;
 const NONCE_BYTES = 12;
 const TAG_BYTES = 16;
 
-const KEY_TABLE = { name: 'secrets-key', title: 'Secrets and API keys', schema: z.string() };
 const ENTRY = 'key';
 
 /** The record of the controller's store that stands for the data folder's file. */
 export const SECRETS_KEY_RECORD = {
-  key: prefixOfTable(KEY_TABLE.name) + ENTRY,
-  codec: storedCodec((stored) => KEY_TABLE.schema.parse(stored)),
+  key: TABLES.secretsKey.prefix + ENTRY,
+  codec: storedCodec((stored) => TABLES.secretsKey.schema.parse(stored)),
 };
 
 const newKeyText = (): string => randomBytes(KEY_BYTES).toString('hex');
 
-export interface CipherDependencies extends TableDependencies {
+export interface CipherDependencies {
+  readonly cluster: TableCluster;
   /** Absent on an engine, and if the stores are in memory. */
   readonly dataDir: string | undefined;
   /** The variable `SECRETS_KEY`. */
@@ -38,18 +37,22 @@ export interface CipherDependencies extends TableDependencies {
 
 export class Cipher {
   readonly #deps: CipherDependencies;
-  readonly #table: SharedTable<string>;
+  readonly #table: Table<string>;
   /** The AES key of each text that has been the variable's or the kept one since the start. */
   readonly #keys = new Map<string, Buffer>();
 
   constructor(deps: CipherDependencies) {
     this.#deps = deps;
-    this.#table = new SharedTable(deps, KEY_TABLE);
+    this.#table = new Table(deps.cluster, TABLES.secretsKey);
     if (deps.givenKey !== undefined) this.#keyOf(deps.givenKey);
   }
 
-  load(): Promise<void> {
-    return this.#table.load();
+  follow(signal: AbortSignal): void {
+    this.#table.follow(signal);
+  }
+
+  lead(term: AbortSignal): Promise<void> {
+    return this.#table.lead(term);
   }
 
   /**
@@ -101,10 +104,6 @@ export class Cipher {
     return fail({ type: 'unavailable', detail });
   }
 
-  close(): void {
-    this.#table.close();
-  }
-
   #keyOf(text: string): Buffer {
     const key =
       this.#keys.get(text) ?? Buffer.from(hkdfSync('sha256', text, '', 'secrets', KEY_BYTES));
@@ -148,7 +147,10 @@ export class Cipher {
       writeSecretsKey(dataDir, text);
       return succeed(text);
     } catch (error) {
-      this.#deps.warn(error, `${join(dataDir, SECRETS_KEY_FILE)} cannot be read or written`);
+      this.#deps.cluster.ports.warn(
+        error,
+        `${join(dataDir, SECRETS_KEY_FILE)} cannot be read or written`,
+      );
       const code = error instanceof Error && 'code' in error ? error.code : undefined;
       return fail({
         type: code === 'ENOSPC' || code === 'EDQUOT' ? 'storage-full' : 'unavailable',

@@ -3,18 +3,15 @@
  * and outlast a class. An uploaded lesson hides a built-in one with the same id until it is deleted.
  */
 import type { LessonSummary } from '@stormglass/contract';
+import { type StoredLesson, Table, type TableCluster, TABLES } from '@stormglass/control';
 import { fail, must, type Result, succeed } from '@stormglass/core';
 import { digestOf } from '@stormglass/lessons';
 import { builtInLessons, type LessonFile } from '@stormglass/lessons/built-in';
 import { parseStoredLesson } from '@stormglass/lessons/read';
-import * as z from 'zod';
-import { type DurableDependencies, DurableMap } from '../data/durable-map.ts';
 import { shown } from '../http/problem-document.ts';
 import { LessonChecker } from './lesson-checker.ts';
 
 const UPLOADED_MAX = 100;
-const storedLesson = z.object({ text: z.string(), ways: z.number() });
-type StoredLesson = z.infer<typeof storedLesson>;
 
 interface Entry extends LessonFile {
   readonly digest: string;
@@ -24,23 +21,23 @@ interface Entry extends LessonFile {
 
 export class LessonStore {
   readonly checker = new LessonChecker();
-  readonly #deps: DurableDependencies;
-  readonly #records: DurableMap<StoredLesson>;
+  readonly #cluster: TableCluster;
+  readonly #records: Table<StoredLesson>;
   readonly #uploaded = new Map<string, Entry>();
   #builtIn: ReadonlyMap<string, Entry> | undefined;
 
-  constructor(deps: DurableDependencies) {
-    this.#deps = deps;
-    this.#records = new DurableMap(deps, 'lessons/', storedLesson);
+  constructor(cluster: TableCluster) {
+    this.#cluster = cluster;
+    this.#records = new Table(cluster, TABLES.lessons);
   }
 
-  async load(): Promise<void> {
-    await this.#records.load();
+  async load(term: AbortSignal): Promise<void> {
+    await this.#records.lead(term);
     for (const [id, record] of this.#records.entries()) this.#add(id, record);
   }
 
   close(): Promise<void> {
-    return this.#records.close();
+    return this.#records.flush();
   }
 
   get(id: string): Entry | undefined {
@@ -86,7 +83,8 @@ export class LessonStore {
 
   #add(id: string, { text, ways }: StoredLesson): void {
     const parsed = parseStoredLesson(text);
-    if (!parsed.ok) return this.#deps.warn(parsed.problems, `the lesson ${id} no longer parses`);
+    if (!parsed.ok)
+      return this.#cluster.ports.warn(parsed.problems, `the lesson ${id} no longer parses`);
     const { lesson } = parsed;
     this.#uploaded.set(id, {
       lesson,

@@ -3,32 +3,30 @@
  * leaves, because the course grades it later. It is deleted when the class closes, or when somebody else
  * needs its room.
  */
-import { type SolutionDetail, solutionDetail } from '@stormglass/contract';
+import type { SolutionDetail } from '@stormglass/contract';
+import { type StoredSolution, Table, type TableCluster, TABLES } from '@stormglass/control';
 import { fail, type Result, succeed } from '@stormglass/core';
 import { SOLUTION_LENGTH_MAX } from '@stormglass/lessons';
-import * as z from 'zod';
 import type { SignIns } from '../access/sign-ins.ts';
-import { type DurableDependencies, DurableMap } from '../data/durable-map.ts';
 import { streamedList } from '../http/json-chunks.ts';
 
 export const SOLUTIONS_MAX = 12_000;
-const storedSolution = z.object({ lesson: z.string(), detail: solutionDetail });
 
 export class Solutions {
-  readonly #records: DurableMap<z.infer<typeof storedSolution>>;
+  readonly #records: Table<StoredSolution>;
   readonly #signIns: SignIns;
 
-  constructor(deps: DurableDependencies, signIns: SignIns) {
-    this.#records = new DurableMap(deps, 'solutions/', storedSolution);
+  constructor(cluster: TableCluster, signIns: SignIns) {
+    this.#records = new Table(cluster, TABLES.solutions);
     this.#signIns = signIns;
   }
 
-  load(): Promise<void> {
-    return this.#records.load();
+  load(term: AbortSignal): Promise<void> {
+    return this.#records.lead(term);
   }
 
   close(): Promise<void> {
-    return this.#records.close();
+    return this.#records.flush();
   }
 
   async put(lesson: string, handedIn: SolutionDetail): Promise<Result<SolutionDetail>> {

@@ -1,23 +1,25 @@
 /**
  * The hosts to which the functions of a space may send requests.
  */
+import { Table, type TableCluster, TABLES } from '@stormglass/control';
 import { type Failure, type Result, succeed } from '@stormglass/core';
-import * as z from 'zod';
-import { SharedTable, type TableDependencies } from '../cluster/shared-table.ts';
 
-const TABLE = { name: 'outbound-hosts', title: 'Outbound hosts', schema: z.array(z.string()) };
 /** One record, because the list has an order and is replaced whole. */
 const KEY = 'list';
 
 export class OutboundHosts {
-  readonly #table: SharedTable<string[]>;
+  readonly #table: Table<string[]>;
 
-  constructor(deps: TableDependencies) {
-    this.#table = new SharedTable(deps, TABLE);
+  constructor(cluster: TableCluster) {
+    this.#table = new Table(cluster, TABLES.outboundHosts);
   }
 
-  load(): Promise<void> {
-    return this.#table.load();
+  follow(signal: AbortSignal): void {
+    this.#table.follow(signal);
+  }
+
+  lead(term: AbortSignal): Promise<void> {
+    return this.#table.lead(term);
   }
 
   get isCurrent(): boolean {
@@ -35,9 +37,5 @@ export class OutboundHosts {
   /** @param hosts normal entries */
   replace(hosts: readonly string[]): Promise<Result<undefined>> {
     return this.#table.change(() => succeed([[KEY, hosts.length === 0 ? undefined : [...hosts]]]));
-  }
-
-  close(): void {
-    this.#table.close();
   }
 }

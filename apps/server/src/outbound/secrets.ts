@@ -3,7 +3,15 @@
  * workers' calls only those of the space get any, and only the readable ones.
  */
 import type { SecretDetail } from '@stormglass/contract';
-import { boundReached, refusalDuringUpgrade, SPACE_BOUNDS } from '@stormglass/control';
+import {
+  boundReached,
+  refusalDuringUpgrade,
+  type SecretRecord,
+  SPACE_BOUNDS,
+  Table,
+  type TableCluster,
+  TABLES,
+} from '@stormglass/control';
 import {
   fail,
   type Failure,
@@ -13,18 +21,9 @@ import {
   succeed,
 } from '@stormglass/core';
 import { signedPlaceholders } from '@stormglass/node';
-import * as z from 'zod';
 import type { Cipher } from '../cluster/cipher.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { SharedTable, type TableDependencies } from '../cluster/shared-table.ts';
 import { FetchError } from './fetch-error.ts';
-
-const secretRecord = z.object({
-  hosts: z.array(z.string()),
-  value: z.instanceof(Uint8Array),
-  readable: z.boolean().optional(),
-});
-type SecretRecord = z.infer<typeof secretRecord>;
 
 export interface OpenSecret extends SecretDetail {
   /** A failure if its key is gone. */
@@ -63,31 +62,28 @@ interface Opening {
 
 export class Secrets {
   readonly placeholderOf: (name: string) => string;
-  readonly #cluster: TableDependencies['cluster'];
-  readonly #table: SharedTable<SecretRecord>;
+  readonly #cluster: TableCluster;
+  readonly #table: Table<SecretRecord>;
   readonly #cipher: Cipher;
   readonly #space: string;
   readonly #opened = new WeakMap<SecretRecord, OpenSecret>();
   #last: Opening | undefined;
 
-  constructor(
-    deps: TableDependencies & { readonly cluster: Pick<Cluster, 'signer'> },
-    cipher: Cipher,
-  ) {
-    this.#table = new SharedTable(deps, {
-      name: 'secrets',
-      title: 'Secrets',
-      schema: secretRecord,
-    });
+  constructor(cluster: TableCluster & Pick<Cluster, 'signer'>, cipher: Cipher) {
+    this.#table = new Table(cluster, TABLES.secrets);
     this.#cipher = cipher;
-    this.#cluster = deps.cluster;
-    this.#space = deps.cluster.space;
+    this.#cluster = cluster;
+    this.#space = cluster.space;
     this.placeholderOf = (name) =>
-      signedPlaceholders(deps.cluster.signer.placeholderKey)(this.#space, name);
+      signedPlaceholders(cluster.signer.placeholderKey)(this.#space, name);
   }
 
-  load(): Promise<void> {
-    return this.#table.load();
+  follow(signal: AbortSignal): void {
+    this.#table.follow(signal);
+  }
+
+  lead(term: AbortSignal): Promise<void> {
+    return this.#table.lead(term);
   }
 
   get isCurrent(): boolean {
@@ -101,7 +97,7 @@ export class Secrets {
 
   /** By name. */
   all(): SecretDetail[] {
-    return this.#table.entries().map(([name, record]) => detailOf(name, record));
+    return this.#table.sorted().map(([name, record]) => detailOf(name, record));
   }
 
   get(name: string): SecretDetail | undefined {
@@ -146,7 +142,7 @@ export class Secrets {
    * @param triesAgain whether to look again for a key that was gone, which may read a file
    */
   readonly opened = (triesAgain = false): readonly OpenSecret[] => {
-    const entries = this.#table.entries();
+    const entries = this.#table.sorted();
     const last = this.#last;
     if (last?.entries === entries && (last.isWhole || (!triesAgain && last.wasCurrent)))
       return last.opened;
@@ -166,10 +162,6 @@ export class Secrets {
       return one === signed.get(name);
     };
     return replacePlaceholders(text, (one, name) => (isOwn(one, name) ? '' : one)) !== text;
-  }
-
-  close(): void {
-    this.#table.close();
   }
 
   #open(name: string, record: SecretRecord): OpenSecret {

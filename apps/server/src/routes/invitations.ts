@@ -8,8 +8,9 @@ import {
   invitationList,
   invitationPatch,
 } from '@stormglass/contract';
+import type { Invitation } from '@stormglass/control';
 import * as z from 'zod';
-import { type Invitation, untilOf } from '../access/invitations.ts';
+import { untilOf } from '../access/invitations.ts';
 import { mayManage, roleNeeded } from '../access/role-needed.ts';
 import { isCode, joinLink } from '../access/secrets.ts';
 import type { Classroom } from '../class/classroom.ts';

@@ -11,10 +11,11 @@ import {
   type SpaceDetail,
   spaceList,
 } from '@stormglass/contract';
+import type { SignIn } from '@stormglass/control';
 import { isSpaceId } from '@stormglass/core';
 import type { SpaceUsage } from '@stormglass/runtime';
 import { roleNeeded } from '../access/role-needed.ts';
-import { PERSONAL_SPACE_PREFIX, type SignIn } from '../access/sign-ins.ts';
+import { PERSONAL_SPACE_PREFIX } from '../access/sign-ins.ts';
 import { type HttpAnswer, json, NO_CONTENT, refuse } from '../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint, type EndpointInput } from '../http/endpoint.ts';
 import { conflictAnswer, existenceConflict, existenceHeaders } from '../http/preconditions.ts';

@@ -94,12 +94,12 @@ export class Autoscaler {
   constructor(deps: Dependencies) {
     this.#deps = deps;
     this.#peers = new ScalingPeers(deps.cluster, deps.own);
-    this.#records = new ScalingRecords(deps.cluster, deps.warn);
+    this.#records = new ScalingRecords(deps.cluster);
   }
 
-  async start(): Promise<void> {
+  async start(term: AbortSignal): Promise<void> {
     const { cluster, own } = this.#deps;
-    await this.#records.load();
+    await this.#records.load(term);
     this.#decided = this.#records.wanted;
     // What the machines have counted so far belongs to no period.
     await this.#gather();

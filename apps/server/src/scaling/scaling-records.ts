@@ -2,16 +2,17 @@
  * The records that scaling keeps over a restart and a change of controller: its settings, the machines that
  * it wants, and the time for which each objective was missed.
  */
+import type { ScalingSettings, ScalingSettingsBody } from '@stormglass/contract';
 import {
-  type ScalingSettings,
-  type ScalingSettingsBody,
-  shownObjective,
-} from '@stormglass/contract';
-import { refusalDuringUpgrade } from '@stormglass/control';
+  type Misses,
+  refusalDuringUpgrade,
+  Table,
+  type TableChanges,
+  type TableCluster,
+  TABLES,
+  type Wanted,
+} from '@stormglass/control';
 import { fail, type Failure, MACHINES_MAX, type Result, succeed } from '@stormglass/core';
-import * as z from 'zod';
-import type { Cluster } from '../cluster/cluster.ts';
-import { SharedTable, type TableChanges, type TableDependencies } from '../cluster/shared-table.ts';
 
 const DAY_MS = 86_400_000;
 const BUDGET_DAYS = 30;
@@ -19,17 +20,6 @@ const BUDGET_MS = 0.001 * BUDGET_DAYS * DAY_MS;
 
 const KEY = 'cluster';
 const DEFAULTS: ScalingSettings = { machinesMin: 1, machinesMax: MACHINES_MAX, isPaused: false };
-
-const settingsRecord = z.object({
-  objective: shownObjective.optional(),
-  machinesMin: z.number(),
-  machinesMax: z.number(),
-  isPaused: z.boolean(),
-});
-const wantedRecord = z.object({ wanted: z.number(), generation: z.number() });
-/** `day` counts from 1970. */
-const missesRecord = z.array(z.object({ day: z.number(), missedMs: z.number() }));
-type Misses = z.infer<typeof missesRecord>;
 
 const recent = (misses: Misses, wallMs: number): Misses =>
   misses.filter(({ day }) => day > wallMs / DAY_MS - BUDGET_DAYS - 1);
@@ -42,31 +32,24 @@ const crossed = ({ machinesMin, machinesMax }: ScalingSettings): Failure => ({
 });
 
 export class ScalingRecords {
-  readonly #cluster: TableDependencies['cluster'];
-  readonly #settings: SharedTable<ScalingSettings>;
-  readonly #wanted: SharedTable<z.infer<typeof wantedRecord>>;
-  readonly #misses: SharedTable<Misses>;
+  readonly #cluster: TableCluster;
+  readonly #settings: Table<ScalingSettings>;
+  readonly #wanted: Table<Wanted>;
+  readonly #misses: Table<Misses>;
 
-  constructor(
-    cluster: Pick<Cluster, 'space' | 'ownStore' | 'machines'>,
-    warn: TableDependencies['warn'],
-  ) {
+  constructor(cluster: TableCluster) {
     this.#cluster = cluster;
-    // Without `machines`, because only the controller reads these tables.
-    const deps = {
-      cluster: { space: cluster.space, ownStore: cluster.ownStore },
-      isCopy: false,
-      warn,
-    };
-    const table = <T>(name: string, schema: z.ZodType<T>) =>
-      new SharedTable(deps, { name, title: 'Scaling', schema });
-    this.#settings = table('scaling-settings', settingsRecord);
-    this.#wanted = table('scaling-wanted', wantedRecord);
-    this.#misses = table('scaling-misses', missesRecord);
+    this.#settings = new Table(cluster, TABLES.scalingSettings);
+    this.#wanted = new Table(cluster, TABLES.scalingWanted);
+    this.#misses = new Table(cluster, TABLES.scalingMisses);
   }
 
-  async load(): Promise<void> {
-    await Promise.all([this.#settings.load(), this.#wanted.load(), this.#misses.load()]);
+  async load(term: AbortSignal): Promise<void> {
+    await Promise.all([
+      this.#settings.lead(term),
+      this.#wanted.lead(term),
+      this.#misses.lead(term),
+    ]);
   }
 
   get settings(): ScalingSettings {
@@ -116,9 +99,7 @@ export class ScalingRecords {
       return [...misses.filter(({ day }) => day !== today), { day: today, missedMs }];
     };
     await this.#change(this.#misses, () => {
-      const old = this.#misses
-        .entries()
-        .filter(([, misses]) => recent(misses, wallMs).length === 0);
+      const old = this.#misses.sorted().filter(([, misses]) => recent(misses, wallMs).length === 0);
       return succeed([
         ...old.map(([id]) => [id, undefined] as const),
         ...ids.map((id) => [id, charged(id)] as const),
@@ -127,10 +108,10 @@ export class ScalingRecords {
   }
 
   async #change<T>(
-    table: SharedTable<T>,
+    table: Table<T>,
     decide: () => Result<TableChanges<T>>,
   ): Promise<Result<undefined>> {
-    const refusal = refusalDuringUpgrade(this.#cluster, 'The settings of scaling', 19);
+    const refusal = refusalDuringUpgrade(this.#cluster, TABLES.scalingSettings.title, 19);
     return refusal === undefined ? table.change(decide) : fail(refusal);
   }
 }

@@ -31,21 +31,19 @@ export function manageMachineServices(deps: ServicesDependencies): ManagedServic
     new RemoteResponses(machines, assigned, services.masking, onBug),
   );
   const stopMasking = cluster.router.maskWith(MAIN_SPACE, services.masking.inEvent);
+  const life = new AbortController();
   return {
     services,
     start: async () => {
-      await Promise.all([services.triggers.load(), services.apiKeys.load()]);
-      await Promise.all([services.outboundHosts.load(), services.secrets.load()]);
+      const { triggers, apiKeys, outboundHosts, secrets } = services;
+      for (const copy of [triggers, apiKeys, outboundHosts, secrets]) copy.follow(life.signal);
       await cluster.whenWorkersJoined();
     },
     close: async () => {
-      services.triggers.close();
-      services.apiKeys.close();
+      life.abort();
       await reporter.close();
       assigned.close();
       stopMasking();
-      services.outboundHosts.close();
-      services.secrets.close();
     },
   };
 }

@@ -123,8 +123,7 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
   };
   const adopt: InvocationService['adopt'] = (...run) => invocations.adopt(...run);
   const remote = machines && new RemoteRuns({ machines, history, queue, onEnded, adopt });
-  const tables = { cluster, isCopy: ofMachine !== undefined, warn: deps.warn };
-  const secrets = new Secrets(tables, deps.cipher);
+  const secrets = new Secrets(cluster, deps.cipher);
   const masking = new Masking(secrets, nowMs);
   const invocations: InvocationService = new InvocationService({
     masking,
@@ -170,7 +169,7 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
     analyzeFunction,
   );
   const { endpoints } = deps;
-  const triggers = new Triggers({ ...tables, catalog, endpoints, nowMs });
+  const triggers = new Triggers({ cluster, catalog, endpoints, nowMs });
   const draftFunction = makeFunctionDrafter({ ...deps, catalog });
   const parts = { cluster, catalog, triggers };
   const batches = new BatchWriter(parts);
@@ -193,9 +192,9 @@ export function makeServices(deps: ServicesDependencies, ofMachine?: OfMachine):
     copies: new Copies(cluster, catalog, batches),
     bundles: new BundleImporter({ ...deps, ...parts, batches, draftFunction, secrets, masking }),
     triggers,
-    apiKeys: new ApiKeys({ ...deps, ...tables, catalog, triggers }),
+    apiKeys: new ApiKeys({ ...deps, catalog, triggers }),
     endpoints,
-    outboundHosts: new OutboundHosts(tables),
+    outboundHosts: new OutboundHosts(cluster),
     secrets,
     masking,
     cipher: deps.cipher,
@@ -220,17 +219,21 @@ export function manageServices(deps: ServicesDependencies): ManagedServices {
     ? undefined
     : cluster.client.outbound.keepWith(cluster.space, responses);
   const opened = deps.history && history.open(deps.history);
+  const term = new AbortController();
   const schedules = new Schedules({ ...deps, ...services, timers: deps.timers ?? nodeTimers });
   return {
     services,
     stopSchedules: () => schedules.close(),
     start: async () => {
-      await Promise.all([services.outboundHosts.load(), services.secrets.load()]);
+      await Promise.all([
+        services.outboundHosts.lead(term.signal),
+        services.secrets.lead(term.signal),
+      ]);
       // A machine that has just become the controller is still loading the registry.
       if (remote !== undefined) await cluster.client.whenRegistryIsCurrent();
       await Promise.all([cluster.whenWorkersJoined(), catalog.load(), opened]);
-      await services.triggers.load();
-      await services.apiKeys.load();
+      await services.triggers.lead(term.signal);
+      await services.apiKeys.lead(term.signal);
       await batches.undoInterrupted();
       await responses.open();
       await invocations.resume();
@@ -238,17 +241,14 @@ export function manageServices(deps: ServicesDependencies): ManagedServices {
       responses.forgetEnded();
       remote?.start();
       await runs.resumePins();
-      await schedules.start();
+      await schedules.start(term.signal);
     },
     close: async () => {
       assigner?.close();
       queue.close();
       await schedules.close();
-      services.apiKeys.close();
+      term.abort();
       stopKeeping?.();
-      services.triggers.close();
-      services.outboundHosts.close();
-      services.secrets.close();
       await Promise.all([cluster.whenLogged(), opened]);
       remote?.close();
       stopListening();

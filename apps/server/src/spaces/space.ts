@@ -4,7 +4,7 @@
  */
 import { rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { SPACE_BOUNDS } from '@stormglass/control';
+import { hasRecordsOf, SPACE_BOUNDS, TABLES } from '@stormglass/control';
 import { fail, type Failure, oneAtATime, SPACE_LIMITS, succeed } from '@stormglass/core';
 import { nodeTimers } from '@stormglass/node';
 import { failureOfRefusal, type Store, StoreRefusal } from '@stormglass/runtime';
@@ -17,9 +17,7 @@ import { historyFileOfSpace } from '../data/folder-layout.ts';
 import type { HistorySettings } from '../history/history-service.ts';
 import { DurableQueue } from '../invocations/durable-queue.ts';
 import { TrafficFeed } from '../traffic/traffic-feed.ts';
-import { ApiKeys } from '../triggers/api-keys.ts';
 import { SPACES_SEGMENT } from '../triggers/path-pattern.ts';
-import { Triggers } from '../triggers/triggers.ts';
 import { RECORD_PREFIX, recordCodec, type SpaceRecord } from './space-record.ts';
 import {
   type ManagedServices,
@@ -154,8 +152,8 @@ export class Space {
   async resume(): Promise<void> {
     if (
       this.#record.kind === 'main' ||
-      (await Triggers.areIn(this.#store())) ||
-      (await ApiKeys.areIn(this.#store())) ||
+      (await hasRecordsOf(this.#store(), TABLES.triggers)) ||
+      (await hasRecordsOf(this.#store(), TABLES.apiKeys)) ||
       (await DurableQueue.hasRecords(this.#store())) ||
       (await BatchIntent.isIn(this.#store()))
     )

@@ -5,39 +5,25 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
 import type { ApiKeyBody, ApiKeyDetail } from '@stormglass/contract';
-import { boundReached, boundsOf, refusalDuringUpgrade, type Trigger } from '@stormglass/control';
+import {
+  type ApiKey,
+  boundReached,
+  boundsOf,
+  refusalDuringUpgrade,
+  Table,
+  TABLES,
+  type Trigger,
+} from '@stormglass/control';
 import { fail, type FunctionDefinition, type Result, succeed } from '@stormglass/core';
-import type { Store } from '@stormglass/runtime';
-import * as z from 'zod';
 import { digestOf } from '../access/secrets.ts';
 import { bearerOf } from '../access/sign-ins.ts';
 import type { Catalog } from '../catalog/catalog.ts';
 import { idOf } from '../catalog/definitions.ts';
 import type { Cipher } from '../cluster/cipher.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { prefixOfTable, SharedTable, type TableDependencies } from '../cluster/shared-table.ts';
 import { shown } from '../http/problem-document.ts';
 import type { EndpointsAccess } from './endpoints-access.ts';
 import { triggerNotFound, type Triggers } from './triggers.ts';
-
-/** The name is the one at the key's creation. */
-const references = z.array(z.object({ id: z.string(), name: z.string() }));
-
-const apiKeyRecord = z.object({
-  id: z.string(),
-  name: z.string().optional(),
-  /** Milliseconds since 1970. */
-  createdAtMs: z.number(),
-  triggers: references,
-  functions: references,
-  /** SHA-256 of the secret, which is enough for HTTP endpoints. */
-  digest: z.instanceof(Uint8Array),
-  /** The secret, which the check of a signature needs. */
-  encrypted: z.instanceof(Uint8Array),
-});
-export type ApiKey = z.infer<typeof apiKeyRecord>;
-
-const TABLE = { name: 'api-keys', title: 'API keys', schema: apiKeyRecord };
 
 /** Twenty capitals and digits, like an access key id of AWS. */
 const newKeyId = (): string => `SGAK${randomBytes(8).toString('hex').toUpperCase()}`;
@@ -51,7 +37,7 @@ export const isApiKeySecret = (text: string): boolean => /^sgk_[\da-f]{48}$/u.te
 /** The start of a digest finds the key; the whole is then compared in constant time. */
 const indexOf = (digest: Uint8Array): string => Buffer.from(digest).toString('hex', 0, 12);
 
-interface ApiKeysDependencies extends TableDependencies {
+interface ApiKeysDependencies {
   readonly cluster: Cluster;
   readonly catalog: Catalog;
   readonly triggers: Triggers;
@@ -62,33 +48,29 @@ interface ApiKeysDependencies extends TableDependencies {
 
 export class ApiKeys {
   readonly #deps: ApiKeysDependencies;
-  readonly #table: SharedTable<ApiKey>;
+  readonly #table: Table<ApiKey>;
   #byDigest: ReadonlyMap<string, ApiKey> | undefined;
 
   constructor(deps: ApiKeysDependencies) {
     this.#deps = deps;
-    this.#table = new SharedTable(deps, TABLE);
+    this.#table = new Table(deps.cluster, TABLES.apiKeys);
     this.#table.onChange(() => {
       this.#byDigest = undefined;
     });
   }
 
-  static async areIn(store: Store): Promise<boolean> {
-    return (await store.count(prefixOfTable(TABLE.name))) > 0;
+  follow(signal: AbortSignal): void {
+    this.#table.follow(signal);
   }
 
-  async load(): Promise<void> {
-    await this.#table.load();
+  async lead(term: AbortSignal): Promise<void> {
+    await this.#table.lead(term);
     if (this.#table.size > 0) await this.#deps.endpoints.reopen();
   }
 
   /** False for a copy that has not had the controller's API keys yet. */
   get isCurrent(): boolean {
     return this.#table.isCurrent;
-  }
-
-  close(): void {
-    this.#table.close();
   }
 
   /** Oldest first. */
@@ -160,7 +142,7 @@ export class ApiKeys {
     const { cluster, cipher, nowMs } = this.#deps;
     const listed = this.#listedIn(body);
     if (!listed.ok) return listed;
-    const refusal = refusalDuringUpgrade(cluster, TABLE.title, 19);
+    const refusal = refusalDuringUpgrade(cluster, TABLES.apiKeys.title, 19);
     if (refusal !== undefined) return fail(refusal);
     const id = newKeyId();
     const encrypted = await cipher.encrypt(secret, this.#contextOf(id));
@@ -195,7 +177,7 @@ export class ApiKeys {
   }
 
   #withSecret(secret: string): ApiKey | undefined {
-    this.#byDigest ??= new Map(this.#table.entries().map(([, key]) => [indexOf(key.digest), key]));
+    this.#byDigest ??= new Map(this.#table.sorted().map(([, key]) => [indexOf(key.digest), key]));
     const digest = digestOf(secret);
     const key = this.#byDigest.get(indexOf(digest));
     return key !== undefined && timingSafeEqual(key.digest, digest) ? key : undefined;

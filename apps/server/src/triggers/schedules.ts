@@ -5,11 +5,10 @@
  * or neither, and no due time runs twice, also when its idempotency record has long expired.
  */
 import type { ScheduleTrigger } from '@stormglass/contract';
-import { boundsOf, makeProgram, type Trigger } from '@stormglass/control';
+import { boundsOf, makeProgram, type Mark, Table, TABLES, type Trigger } from '@stormglass/control';
 import type { Failure, InvocationId } from '@stormglass/core';
-import { storedCodec, turns } from '@stormglass/node';
-import { ignoreRefusal, type StoreEntry, type Timers } from '@stormglass/runtime';
-import * as z from 'zod';
+import { turns } from '@stormglass/node';
+import { ignoreRefusal, type Timers } from '@stormglass/runtime';
 import type { Catalog } from '../catalog/catalog.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { InvocationService } from '../invocations/invocation-service.ts';
@@ -18,30 +17,12 @@ import { probeCluster, StallMeter } from './stall-meter.ts';
 import { scheduledEventOf } from './scheduled-event.ts';
 import type { ScheduleHooks, Triggers } from './triggers.ts';
 
-const PREFIX = 'schedule/';
 /** Timers do not notice a clock that is set or a computer that slept, so the clock is read this often. */
 const LOOK_MS_MAX = 1_000;
 /** Missed times all run in turn while the oldest is at most this late. Otherwise only the newest does. */
 const CATCH_UP_MS_MAX = 5 * 60_000;
 /** As in Vixie cron, a clock that goes back further was wrong before, and its new time counts at once. */
 const SET_BACK_MS_MAX = 3 * 3_600_000;
-
-/** How far a schedule has come. Stored under its trigger's id. */
-const markSchema = z.object({
-  /** The last due time that has run or was skipped. */
-  dueMs: z.number(),
-  /** The trigger's `dueAfterMs` at that time. */
-  dueAfterMs: z.number(),
-  /** The schedule's last run. */
-  invocation: z.string().optional(),
-});
-type Mark = z.infer<typeof markSchema>;
-const codec = storedCodec((stored) => markSchema.parse(stored));
-
-const entryOf = ({ id }: Trigger, mark: Mark): StoreEntry => ({
-  key: PREFIX + id,
-  bytes: codec.encode(mark),
-});
 
 interface Plan {
   readonly trigger: Trigger;
@@ -65,7 +46,7 @@ const dueAfterOf = ({ dueAfterMs, savedAtMs }: Trigger): number => dueAfterMs ??
 export class Schedules implements ScheduleHooks {
   readonly #deps: SchedulesDependencies;
   /** By the trigger's id. A mark is here once it is durable. */
-  readonly #marks = new Map<string, Mark>();
+  readonly #marks: Table<Mark>;
   readonly #plans = new WeakMap<Trigger, Plan | undefined>();
   /** By the trigger's id, if its last run was longer than its interval. */
   readonly #slowRuns = new Map<string, { readonly skipsUntilMs: number }>();
@@ -82,17 +63,15 @@ export class Schedules implements ScheduleHooks {
 
   constructor(deps: SchedulesDependencies) {
     this.#deps = deps;
+    this.#marks = new Table(deps.cluster, TABLES.scheduleMarks);
     this.#stalls = new StallMeter({ ...deps, probe: () => probeCluster(deps.cluster) });
     deps.triggers.useSchedules(this);
   }
 
   /** Call this when the triggers are loaded, and the accepted invocations resumed. */
-  async start(): Promise<void> {
-    const { cluster, triggers } = this.#deps;
-    // The data folder reports the records that it cannot read.
-    const range = { prefix: PREFIX, limit: Number.MAX_SAFE_INTEGER, onDamaged: () => undefined };
-    for (const { key, bytes } of await cluster.ownStore.scan(range))
-      this.#marks.set(key.slice(PREFIX.length), codec.decode(bytes));
+  async start(term: AbortSignal): Promise<void> {
+    const { triggers } = this.#deps;
+    await this.#marks.lead(term);
     for (const { schedule } of triggers.all()) if (schedule) await prepareDueTimes(schedule);
     triggers.onChange(() => this.#onChange());
     this.#onChange();
@@ -268,14 +247,16 @@ export class Schedules implements ScheduleHooks {
     const mark = { dueMs, dueAfterMs: dueAfterOf(trigger), invocation: id };
     // No header has a line break, so the key is none of the API's.
     const identity = { key: `schedule\n${trigger.name}\n${time}`, digests: new Map() };
-    const options = { id, savedWith: [entryOf(trigger, mark)] };
+    const staged = this.#marks.stage(trigger.id, mark);
+    const options = { id, savedWith: [staged.entry] };
     const submitted = await invocations.submit(bound, identity, true, options);
     // The queue has no room.
     if (!submitted.ok) return;
     const { value } = submitted;
     const invocation = value.status === 'accepted' ? value.invocation : value.answer.invocation;
     if (invocation !== id) return this.#pass(plan, dueMs, invocation);
-    this.#advance(plan, mark);
+    staged.apply();
+    this.#advance(plan);
     this.#time(plan, dueMs, id).catch(this.#deps.onBug);
   }
 
@@ -284,13 +265,12 @@ export class Schedules implements ScheduleHooks {
     const { trigger } = plan;
     const invocation = last ?? this.#marks.get(trigger.id)?.invocation;
     const mark = { dueMs, dueAfterMs: dueAfterOf(trigger), invocation };
-    await this.#deps.cluster.ownStore.save([entryOf(trigger, mark)]);
-    this.#advance(plan, mark);
+    await this.#marks.set(trigger.id, mark);
+    this.#advance(plan);
   }
 
-  #advance(plan: Plan, mark: Mark): void {
+  #advance(plan: Plan): void {
     const { trigger, times } = plan;
-    this.#marks.set(trigger.id, mark);
     plan.nextMs = this.#nextOf(trigger, times);
     if (plan.nextMs <= this.#deps.nowMs()) this.#lookSoon();
     // A PUT may have replaced the trigger while the mark was saved.
@@ -308,13 +288,9 @@ export class Schedules implements ScheduleHooks {
   }
 
   async #removeMarksOfDeleted(): Promise<void> {
-    const { cluster, triggers } = this.#deps;
-    const ids = new Set(triggers.all().map(({ id }) => id));
-    const deleted = [...this.#marks.keys()].filter((id) => !ids.has(id));
-    if (deleted.length > 0) await cluster.ownStore.remove(deleted.map((id) => PREFIX + id));
-    for (const id of deleted) {
-      this.#marks.delete(id);
-      this.#slowRuns.delete(id);
-    }
+    const ids = new Set(this.#deps.triggers.all().map(({ id }) => id));
+    const deleted = this.#marks.entries().flatMap(([id]) => (ids.has(id) ? [] : id));
+    await this.#marks.delete(deleted);
+    for (const id of deleted) this.#slowRuns.delete(id);
   }
 }

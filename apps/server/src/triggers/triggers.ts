@@ -12,8 +12,9 @@ import {
   type DefinitionKind,
   refusalDuringUpgrade,
   refusalOfLevel,
+  Table,
+  TABLES,
   type Trigger,
-  TRIGGERS_TABLE,
 } from '@stormglass/control';
 import {
   fail,
@@ -24,11 +25,10 @@ import {
   succeed,
   versionConflict,
 } from '@stormglass/core';
-import type { Argument, Store } from '@stormglass/runtime';
+import type { Argument } from '@stormglass/runtime';
 import { type Catalog, notFound, NOUNS } from '../catalog/catalog.ts';
 import { idOf, newId, newNonce } from '../catalog/definitions.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { prefixOfTable, SharedTable, type TableDependencies } from '../cluster/shared-table.ts';
 import { digestOf, isReference } from '../http/read-body.ts';
 import type { BoundRequest } from '../invocations/invocation-service.ts';
 import { checkTrigger, isRecord, type NamedBody, type Targets } from './check-trigger.ts';
@@ -36,7 +36,7 @@ import type { EndpointsAccess } from './endpoints-access.ts';
 import { parsePath, shapeOf } from './path-pattern.ts';
 import { fillPorts, formWarningOf, type OpenPorts, openPortsOf, type PortValues } from './ports.ts';
 
-interface TriggersDependencies extends TableDependencies {
+interface TriggersDependencies {
   readonly cluster: Cluster;
   readonly catalog: Catalog;
   readonly endpoints: EndpointsAccess;
@@ -97,7 +97,7 @@ export function routeOf({ http }: Pick<NamedBody, 'http'>): string | undefined {
 
 export class Triggers {
   readonly #deps: TriggersDependencies;
-  readonly #table: SharedTable<Trigger>;
+  readonly #table: Table<Trigger>;
   /** The last known name of each renamed target, which saves a search by its id. */
   readonly #targetNames = new WeakMap<Trigger, string>();
   readonly #fixed = new WeakMap<Trigger, ReadonlyMap<string, Argument>>();
@@ -106,29 +106,25 @@ export class Triggers {
 
   constructor(deps: TriggersDependencies) {
     this.#deps = deps;
-    this.#table = new SharedTable(deps, TRIGGERS_TABLE);
+    this.#table = new Table(deps.cluster, TABLES.triggers);
     this.#table.onChange(() => {
-      this.#all = this.#table.entries().map(([, trigger]) => trigger);
+      this.#all = this.#table.sorted().map(([, trigger]) => trigger);
     });
     deps.catalog.guardRemovals((kind, definition) => this.#useOf(kind, definition));
   }
 
-  static async areIn(store: Store): Promise<boolean> {
-    return (await store.count(prefixOfTable(TRIGGERS_TABLE.name))) > 0;
+  follow(signal: AbortSignal): void {
+    this.#table.follow(signal);
   }
 
-  async load(): Promise<void> {
-    await this.#table.load();
+  async lead(term: AbortSignal): Promise<void> {
+    await this.#table.lead(term);
     if (this.#all.some(({ http }) => http !== undefined)) await this.#deps.endpoints.reopen();
   }
 
   /** False for a copy that has not had the controller's triggers yet. */
   get isCurrent(): boolean {
     return this.#table.isCurrent;
-  }
-
-  close(): void {
-    this.#table.close();
   }
 
   useSchedules(hooks: ScheduleHooks): void {

@@ -25,5 +25,3 @@ export const triggerRecord = z.object({
   enabled: z.boolean(),
 });
 export type Trigger = z.infer<typeof triggerRecord>;
-
-export const TRIGGERS_TABLE = { name: 'triggers', title: 'Triggers', schema: triggerRecord };

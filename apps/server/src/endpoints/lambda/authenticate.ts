@@ -3,9 +3,9 @@
  */
 import { subtle } from 'node:crypto';
 import type { ServerResponse } from 'node:http';
+import type { ApiKey } from '@stormglass/control';
 import { prefixOf } from '../../http/public-address.ts';
 import type { SpaceServices } from '../../spaces/space-services.ts';
-import type { ApiKey } from '../../triggers/api-keys.ts';
 import { receiveBody } from '../receive-body.ts';
 import { type LambdaResponse, refusalOf, serviceError } from './lambda-errors.ts';
 import { parseAuthorization, signatureProblemOf } from './signature.ts';

@@ -4,6 +4,7 @@
  */
 import { randomUUID } from 'node:crypto';
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
+import type { ApiKey } from '@stormglass/control';
 import { fail, type FunctionDefinition, must, type Result } from '@stormglass/core';
 import { failureOfRefusal, type InvocationAnswer, type RequestIdentity } from '@stormglass/runtime';
 import { notFound } from '../../catalog/catalog.ts';
@@ -16,7 +17,6 @@ import { onCloseOf } from '../../http/on-close.ts';
 import { outputOf } from '../../invocations/invocation-record.ts';
 import { type BoundRequest, inTraceOf } from '../../invocations/invocation-service.ts';
 import type { SpaceServices } from '../../spaces/space-services.ts';
-import type { ApiKey } from '../../triggers/api-keys.ts';
 import { LAMBDA_SEGMENT, SPACES_SEGMENT } from '../../triggers/path-pattern.ts';
 import { ARGUMENTS_BYTES_MAX, bindPorts, eventPortOf } from '../../triggers/ports.ts';
 import type { Address } from '../endpoint-address.ts';
