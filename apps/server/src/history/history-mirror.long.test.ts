@@ -60,8 +60,12 @@ async function open(store: Store, { bytesMax = 8 * MB, folder = newFolder() } = 
     reader();
     return { id, firstBlock };
   };
-  const ids = async (filter = {}) =>
-    (await reader().list({ ...ALL, ...filter }, 1_000)).runs.map(({ id }) => id);
+  /** Reads all pages, since a search that takes long returns what it has. */
+  const ids = async (filter = {}): Promise<string[]> => {
+    const { runs, reached } = await reader().list({ ...ALL, ...filter }, 1_000);
+    const older = reached === 0 ? [] : await ids({ ...filter, before: reached });
+    return [...runs.map(({ id }) => id), ...older];
+  };
   return { history, path, recorded, conditions, reader, run, ids };
 }
 
