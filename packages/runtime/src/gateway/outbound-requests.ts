@@ -60,7 +60,7 @@ export class OutboundRequests {
     } else {
       void this.#runOf(asked, service)
         .fetch(asked, ask)
-        .then((fetched) => answer({ type: 'executor.fetched', request, ...fetched }));
+        .then((fetched) => fetched && answer({ type: 'executor.fetched', request, ...fetched }));
     }
   }
 

@@ -67,10 +67,11 @@ export class RunRequests {
     this.#loaded = this.#load();
   }
 
-  async fetch(asked: Asked, fetch: Fetch): Promise<Answer> {
+  /** Resolves with `undefined` if the run is cut short: a call that has missed its cancel must not go on. */
+  async fetch(asked: Asked, fetch: Fetch): Promise<Answer | undefined> {
     await this.#loaded;
     // The keeper may have given up on the records.
-    if (this.#isCutShort) return { outcome: fetchFailed('The run has ended.'), isReplayed: false };
+    if (this.#isCutShort) return undefined;
     const { limits, service } = this.#options;
     const request = `${asked.node} ${service.digest(fetch.fetch)}`;
     const count = (this.#counts.get(`${asked.attempt} ${request}`) ?? 0) + 1;
@@ -85,7 +86,7 @@ export class RunRequests {
     this.#unanswered.set(idOf(asked), key);
     const answer = { ordinal, outcome: await outcome, isReplayed: known !== undefined };
     this.#unanswered.delete(idOf(asked));
-    return answer;
+    return this.#isCutShort ? undefined : answer;
   }
 
   async abort(asked: Asked): Promise<void> {
