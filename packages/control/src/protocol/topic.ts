@@ -1,41 +1,46 @@
 /**
  * The one kind of call between machines: a topic with the schemas of its request and its answer.
  */
-import type { MachineId } from '@stormglass/core';
-import type { Timers } from '@stormglass/runtime';
+import type { Codec } from '@stormglass/runtime';
 import type * as z from 'zod';
-import { ignoreUnreachable, type Machines } from '../ports/machines.ts';
+
+/** Gives the encoding of stored records for a schema. Unlike a link's, it keeps maps. */
+export type RecordCodecs = <T>(schema: z.ZodType<T>) => Codec<T>;
+
+/** A value that travels in another form than its handler has it in. */
+export interface Encoded<T> {
+  /** The schema of the body, then those of the records in it. */
+  readonly schemas: readonly z.ZodType[];
+  readonly encode: (value: T, records: RecordCodecs) => unknown;
+  /** Throws on anything but an encoded `T`. */
+  readonly decode: (body: unknown, records: RecordCodecs) => T;
+}
+
+export type Payload<T> = z.ZodType<T> | Encoded<T>;
 
 export interface Topic<Request, Answer> {
+  /** Never changes. An earlier release answers no topic that it lacks. */
   readonly name: string;
-  readonly request: z.ZodType<Request>;
-  readonly answer: z.ZodType<Answer>;
+  readonly request: Payload<Request>;
+  readonly answer: Payload<Answer>;
   /** If absent, a call waits as long as the link holds. */
   readonly timeoutMs?: number;
 }
 
 export const topic = <Request, Answer>(one: Topic<Request, Answer>): Topic<Request, Answer> => one;
 
-/** Resolves with `undefined` if the machine does not answer. It may have acted all the same. */
-export async function ask<Request, Answer>(
-  { peers }: Pick<Machines, 'peers'>,
-  timers: Pick<Timers, 'after'>,
-  machine: MachineId,
-  { name, answer, timeoutMs }: Topic<Request, Answer>,
-  request: Request,
-): Promise<Answer | undefined> {
-  const asked = peers
-    .call(machine, name, request)
-    .then((body) => answer.parse(body), ignoreUnreachable);
-  if (timeoutMs === undefined) return asked;
-  const timeout = Promise.withResolvers<undefined>();
-  const cancel = timers.after(timeoutMs, () => timeout.resolve(undefined));
-  return Promise.race([asked, timeout.promise]).finally(cancel);
-}
+export const encoded = <T, Body>(form: {
+  readonly body: z.ZodType<Body>;
+  readonly records?: readonly z.ZodType[];
+  readonly encode: (value: T, records: RecordCodecs) => Body;
+  readonly decode: (body: Body, records: RecordCodecs) => T;
+}): Encoded<T> => ({
+  schemas: [form.body, ...(form.records ?? [])],
+  encode: form.encode,
+  decode: (body, records) => form.decode(form.body.parse(body), records),
+});
 
-/** Answers the calls and notices of a topic until the returned function is called. */
-export const serve = <Request, Answer>(
-  { peers }: Pick<Machines, 'peers'>,
-  { name, request }: Topic<Request, Answer>,
-  handle: (request: Request, from: MachineId) => Answer | Promise<Answer>,
-): (() => void) => peers.serve(name, (body, from) => handle(request.parse(body), from));
+export const isEncoded = <T>(payload: Payload<T>): payload is Encoded<T> => 'schemas' in payload;
+
+/** The time that a question waits for a machine that hangs. */
+export const QUESTION_TIMEOUT_MS = 2_000;

@@ -1,0 +1,112 @@
+/**
+ * The calls about a machine itself: its status, its workers, its process and its ports.
+ */
+import { clusterStatus } from '@stormglass/contract';
+import * as z from 'zod';
+import { QUESTION_TIMEOUT_MS, topic } from './topic.ts';
+
+/** People watch the status when a machine hangs, so it does not wait for that one. */
+const STATUS_TIMEOUT_MS = 750;
+const CHANGE_TIMEOUT_MS = 3_000;
+/** Longer than a worker process may take to start. */
+const START_TIMEOUT_MS = 60_000;
+/** How long a machine tries to get ready for a compaction. */
+export const PREPARE_WAIT_MS = 10_000;
+
+const ownStatus = clusterStatus.omit({ machines: true, engine: true });
+/** One machine's part of the cluster's status. `storage` has the nodes that it holds, if they answer. */
+export type OwnStatus = z.infer<typeof ownStatus>;
+
+/** Names the space whose keys and bytes are wanted. Answered with `null` while the machine starts. */
+export const GET_STATUS = topic({
+  name: 'machine.status',
+  request: z.string(),
+  answer: ownStatus.nullable(),
+  timeoutMs: STATUS_TIMEOUT_MS,
+});
+
+export const LIST_WORKERS = topic({
+  name: 'machine.workers',
+  request: z.null(),
+  answer: z.array(z.string()),
+  timeoutMs: STATUS_TIMEOUT_MS,
+});
+
+export const ADD_WORKER = topic({
+  name: 'machine.add-worker',
+  request: z.null(),
+  answer: z.union([z.object({ id: z.string() }), z.object({ error: z.string() })]),
+  timeoutMs: START_TIMEOUT_MS,
+});
+
+/** Answered with whether the machine has such a worker. */
+export const END_WORKER = topic({
+  name: 'machine.end-worker',
+  request: z.object({ id: z.string(), how: z.enum(['drain', 'kill']) }),
+  answer: z.boolean(),
+  timeoutMs: CHANGE_TIMEOUT_MS,
+});
+
+/** Answered when the machine is ready for a short pause, or has tried for long enough. */
+export const PREPARE_COMPACTION = topic({
+  name: 'machine.prepare-compaction',
+  request: z.null(),
+  answer: z.null(),
+  timeoutMs: PREPARE_WAIT_MS + CHANGE_TIMEOUT_MS,
+});
+
+/** Answered with the milliseconds for which the machine's oldest attempt has been running. */
+export const LONGEST_ATTEMPT = topic({
+  name: 'machine.longest-attempt',
+  request: z.null(),
+  answer: z.number(),
+  timeoutMs: STATUS_TIMEOUT_MS,
+});
+
+export const END_MACHINE = topic({
+  name: 'machine.end',
+  request: z.enum(['term', 'kill']),
+  answer: z.null(),
+  timeoutMs: CHANGE_TIMEOUT_MS,
+});
+
+/** Asks a machine to send no more to the controller of this term. Answered when its requests are over. */
+export const CONTROLLER_CLOSING = topic({
+  name: 'controller.closing',
+  request: z.object({ term: z.number(), waitMs: z.number() }),
+  answer: z.null(),
+});
+
+/** Asks a machine to open its endpoints' port, and says whether it goes on trying if that is taken. */
+export const OPEN_ENDPOINTS = topic({
+  name: 'endpoints.open',
+  request: z.boolean(),
+  answer: z.union([
+    z.object({ port: z.number(), apiPort: z.number() }),
+    z.object({ refusal: z.string() }),
+  ]),
+  timeoutMs: QUESTION_TIMEOUT_MS,
+});
+
+/** To the controller, from a machine that starts. */
+export const ARE_ENDPOINTS_NEEDED = topic({
+  name: 'endpoints.needed',
+  request: z.null(),
+  answer: z.boolean(),
+  timeoutMs: QUESTION_TIMEOUT_MS,
+});
+
+const answered = z.object({
+  invocation: z.string(),
+  method: z.string(),
+  route: z.string(),
+  status: z.number(),
+});
+export type Answered = z.infer<typeof answered>;
+
+/** A notice to the controller, for its traces: an HTTP endpoint has answered with the result of a run. */
+export const ENDPOINT_ANSWERED = topic({
+  name: 'telemetry.answered',
+  request: answered,
+  answer: z.null(),
+});
