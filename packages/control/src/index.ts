@@ -1,6 +1,7 @@
 /**
  * The control plane: the controller's services, and their counterparts on every machine.
  */
+export { Calls } from './ports/calls.ts';
 export {
   type EngineStatus,
   ignoreUnreachable,
@@ -9,6 +10,16 @@ export {
   PEER_RETRY_MS,
 } from './ports/machines.ts';
 export { type Peers, PeerUnreachable } from './ports/peers.ts';
+export {
+  type Answered,
+  ARE_ENDPOINTS_NEEDED,
+  CONTROLLER_CLOSING,
+  ENDPOINT_ANSWERED,
+  machineTopics,
+  OPEN_ENDPOINTS,
+  type OwnStatus,
+  PREPARE_WAIT_MS,
+} from './protocol/machine-topics.ts';
 export {
   type Definition,
   type DefinitionKind,
@@ -32,5 +43,6 @@ export {
   type RunRecord,
   runText,
 } from './protocol/run-record.ts';
+export type { Topic } from './protocol/topic.ts';
 export { boundReached, boundsOf, SPACE_BOUNDS } from './service/space-bounds.ts';
 export { refusalDuringUpgrade, refusalOfLevel, upgradeOf } from './service/upgrade.ts';

@@ -4,9 +4,16 @@
  */
 import { hash, randomBytes } from 'node:crypto';
 import { EventEmitter } from 'node:events';
-import { MachineEnded, type Machines } from '@stormglass/control';
+import { Calls, MachineEnded, type Machines } from '@stormglass/control';
 import { type MachineId, MAIN_SPACE } from '@stormglass/core';
-import { EngineClock, Lending, startMemoryTrimmer, type Tunnels } from '@stormglass/node';
+import {
+  EngineClock,
+  Lending,
+  nodeTimers,
+  startMemoryTrimmer,
+  storedCodec,
+  type Tunnels,
+} from '@stormglass/node';
 import {
   type ClusterView,
   CONTROLLER,
@@ -171,6 +178,11 @@ async function startOn(
     onEvent: (entry) => jointLog.add(router.append(entry)),
     onReplaced: config.hasPreviews ? (key, before) => jointLog.addReplaced(key, before) : undefined,
   });
+  const calls = new Calls(() => connections.links.self.id, connections.links, {
+    timers: nodeTimers,
+    codecOf: storedCodec,
+    warn: (error, message) => logger.warn({ err: error }, message),
+  });
   const jointLog: JointLog = new JointLog({
     hub: host.hub,
     links: connections.links,
@@ -195,7 +207,7 @@ async function startOn(
     changes,
     onController,
   });
-  const endStarting = serveWhileStarting(connections.links);
+  const endStarting = serveWhileStarting(calls);
   const { id, incarnation, founding, client, ring, compactor, ownStore } = await join(machine);
   options.onJoined(id);
   const { generation, originMs } = machine.view();
@@ -240,6 +252,7 @@ async function startOn(
     backlogBytes: () =>
       machine.view().machines.reduce((sum, one) => sum + connections.links.backlogBytes(one.id), 0),
     peers: connections.links,
+    calls,
     engine: () => ({ ...connections.engineStatus(), saveMs: options.meter.saveMs() }),
     isStopping: () => isStopping,
     stop: options.onStop,

@@ -7,7 +7,7 @@ import {
   condition,
   type MachineStatus,
 } from '@stormglass/contract';
-import { type Machines, upgradeOf } from '@stormglass/control';
+import { type Machines, type OwnStatus, upgradeOf } from '@stormglass/control';
 import type { MachineId, StorageId } from '@stormglass/core';
 import { CONTROLLER } from '@stormglass/runtime';
 import type { Cluster } from './cluster.ts';
@@ -15,7 +15,6 @@ import {
   askAllMachines,
   GET_STATUS,
   machineIdsOf,
-  type OwnStatus,
   selfOf,
   statusOfMachine,
 } from './machine-calls.ts';

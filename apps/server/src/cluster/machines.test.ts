@@ -5,6 +5,7 @@ import type { PeerHandler } from '@stormglass/node';
 import type { ClusterView, MachineView } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import { makeTestApp } from '../testkit/test-app.ts';
+import { testCalls } from '../testkit/test-calls.ts';
 import { startTestCluster } from '../testkit/test-cluster.ts';
 import { serveMachineCalls, serveWhileStarting } from './machine-calls.ts';
 import { emitMachineChanges } from './machine-events.ts';
@@ -54,6 +55,7 @@ function makeMembership(first: ClusterView) {
       isLinked: (id) => links.get(id) !== 'broken',
       isQuiet: () => false,
       peers: peersOf(self),
+      calls: testCalls(self, peersOf(self)),
       engine: () => ({ kind: 'postgres', version: '15', standbys: 1, saveMs: 2 }),
       stop: () => void ended.push(`stop ${self}`),
       kill: () => void ended.push(`kill ${self}`),
@@ -141,7 +143,7 @@ test.each(['broken', 'hanging'] as const)(
 
 test('a member that has no workers to report yet is joining, not silent', async () => {
   await using two = await startTwo();
-  serveWhileStarting(two.m2.machines.peers);
+  serveWhileStarting(two.machinesOf('m2').calls);
   const [, starting] = (await two.status()).machines!;
   expect([starting?.state, starting?.isSilent]).toEqual(['joining', undefined]);
 });

@@ -3,28 +3,18 @@
  * open its own.
  */
 import type { IncomingHttpHeaders } from 'node:http';
-import { type Machines, refusalDuringUpgrade } from '@stormglass/control';
-import { fail, type MachineId, type Result } from '@stormglass/core';
-import * as z from 'zod';
-import { unlessSilent } from '../invocations/peer-topics.ts';
+import {
+  ARE_ENDPOINTS_NEEDED,
+  type Machines,
+  OPEN_ENDPOINTS,
+  refusalDuringUpgrade,
+} from '@stormglass/control';
+import { fail, type Result } from '@stormglass/core';
 import type { EndpointsAccess } from '../triggers/endpoints-access.ts';
 import type { EndpointsPort } from './endpoints-port.ts';
 
-/** To a machine: whether it goes on trying if the port is taken. Answered with an {@link opened}. */
-const OPEN = 'endpoints.open';
-/** To the controller, from a machine that starts. Answered with whether the ports are needed. */
-const NEEDED = 'endpoints.needed';
-
-const opened = z.union([
-  z.object({ port: z.number(), apiPort: z.number() }),
-  z.object({ refusal: z.string() }),
-]);
-
 /** How often the controller looks for machines whose port it does not know to be open. */
 const LOOK_MS = 500;
-
-const ask = (machines: Machines, to: MachineId, topic: string, body: unknown): Promise<unknown> =>
-  unlessSilent(machines.peers.call(to, topic, body));
 
 /**
  * Opens this machine's port whenever the controller says so, until the returned function is called. Resolves
@@ -35,8 +25,8 @@ export async function followController(
   port: EndpointsPort,
   apiPort: number,
 ): Promise<() => void> {
-  const stop = machines.peers.serve(OPEN, async (isNeeded) => {
-    if (isNeeded === true) await port.reopen();
+  const stop = machines.calls.serve(OPEN_ENDPOINTS, async (isNeeded) => {
+    if (isNeeded) await port.reopen();
     const result = await port.listen();
     return result.ok ? { port: result.value, apiPort } : { refusal: result.failure.detail };
   });
@@ -45,7 +35,7 @@ export async function followController(
   if (
     mayAsk &&
     controller !== undefined &&
-    (await ask(machines, controller, NEEDED, null)) === true
+    (await machines.calls.call(controller, ARE_ENDPOINTS_NEEDED, null)) === true
   )
     await port.reopen();
   return stop;
@@ -65,7 +55,7 @@ export class MachinePorts implements EndpointsAccess {
   constructor(machines: Machines, own: EndpointsPort) {
     this.#machines = machines;
     this.#own = own;
-    this.#stopServing = machines.peers.serve(NEEDED, () => this.#timer !== undefined);
+    this.#stopServing = machines.calls.serve(ARE_ENDPOINTS_NEEDED, () => this.#timer !== undefined);
   }
 
   readonly open = async (): Promise<Result<undefined>> => {
@@ -113,7 +103,7 @@ export class MachinePorts implements EndpointsAccess {
     const refusals = await Promise.all(
       Array.from(members, async ([key, { id, state }]) => {
         if (this.#open.has(key) || state === 'draining') return [];
-        const { data } = opened.safeParse(await ask(machines, id, OPEN, isNeeded));
+        const data = await machines.calls.call(id, OPEN_ENDPOINTS, isNeeded);
         if (data !== undefined && 'refusal' in data) return `On machine ${id}: ${data.refusal}`;
         if (data !== undefined) this.#open.set(key, data);
         return [];

@@ -11,6 +11,7 @@ import { pino } from 'pino';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { WebSocketServer } from 'ws';
 import { onRunOf } from '../http/awaited-run.ts';
+import { testCalls } from '../testkit/test-calls.ts';
 import { Forwarder } from './forwarder.ts';
 import { RequestRouter } from './request-router.ts';
 
@@ -42,6 +43,7 @@ async function startMachine(id, cluster) {
     machines: {
       self: id,
       peers: links,
+      calls: testCalls(id, links),
       view: () => ({ machines: cluster.peers, holders: new Map([['controller', cluster.holder]]) }),
       hasLease: () => state.hasLease,
       waits: () => ({ engineMs: 0, storageMs: state.storageMs }),

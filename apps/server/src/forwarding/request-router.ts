@@ -7,8 +7,7 @@ import type { Duplex } from 'node:stream';
 import { setTimeout as delay } from 'node:timers/promises';
 import { type MachineId, must } from '@stormglass/core';
 import { CONTROLLER, ENGINE_STORE_TIMEOUT_MS } from '@stormglass/runtime';
-import * as z from 'zod';
-import type { Machines } from '@stormglass/control';
+import { CONTROLLER_CLOSING, type Machines } from '@stormglass/control';
 import type { Tunnels } from '@stormglass/node';
 import { writeProblem } from '../http/answer.ts';
 import { runAwaitedBy } from '../http/awaited-run.ts';
@@ -28,10 +27,6 @@ const CONTROLLER_WAIT_MS = 10_000;
 const LOOK_MS = 25;
 /** A read may be a long poll, so a machine that stops waits only this long for reads. */
 const READS_WAIT_MS = 1_000;
-
-/** Asks a machine to send no more to the controller of this term. It answers when its requests are over. */
-const CLOSING = 'controller.closing';
-const closing = z.object({ term: z.number(), waitMs: z.number() });
 
 const NO_LEASE =
   'This machine cannot reach the engine. Nothing of this request has taken effect; try again in a moment.';
@@ -116,8 +111,7 @@ export class RequestRouter {
       options.onTunnel?.(tunnel);
       server.emit('connection', tunnel);
     });
-    machines.peers.serve(CLOSING, async (body) => {
-      const { term, waitMs } = closing.parse(body);
+    machines.calls.serve(CONTROLLER_CLOSING, async ({ term, waitMs }) => {
       this.#closedTerm = Math.max(term, this.#closedTerm);
       await this.#forwarded.whenOver(performance.now() + waitMs);
       return null;
@@ -167,9 +161,12 @@ export class RequestRouter {
     const { machines } = this.#options;
     if (this.#controllerApp === undefined) return;
     const { holders, machines: members } = machines.view();
-    const body = { term: holders.get(CONTROLLER)?.term, waitMs: deadlineMs - performance.now() };
+    const body = {
+      term: holders.get(CONTROLLER)?.term ?? 0,
+      waitMs: deadlineMs - performance.now(),
+    };
     const others = members.filter(({ id, state }) => id !== machines.self && state !== 'joining');
-    await Promise.allSettled(others.map(({ id }) => machines.peers.call(id, CLOSING, body)));
+    await Promise.all(others.map(({ id }) => machines.calls.call(id, CONTROLLER_CLOSING, body)));
     await this.atController.whenOver(deadlineMs);
   }
 

@@ -12,11 +12,12 @@ import {
   resourceFromAttributes,
 } from '@opentelemetry/resources';
 import { BatchSpanProcessor, type SpanExporter, TracerProvider } from '@opentelemetry/sdk-trace';
+import { ENDPOINT_ANSWERED } from '@stormglass/control';
 import type { Logger } from 'pino';
 import type { Cluster } from '../cluster/cluster.ts';
 import { releaseOf } from '../cluster/release.ts';
 import type { TelemetrySettings } from '../config/telemetry-settings.ts';
-import { ANSWERED, answered, type MachineTracing, traceOnMachine } from './machine-tracing.ts';
+import { type MachineTracing, traceOnMachine } from './machine-tracing.ts';
 import { RunIds, samplerOf } from './run-context.ts';
 import { type IsScheduled, RunSpans } from './run-spans.ts';
 
@@ -113,8 +114,8 @@ export function exportTraces(
   }
   const spans = new RunSpans(provider.getTracer('stormglass'), startedAtMs, ids, isScheduled);
   const stopListening = router.onAppend(spans.add);
-  const stopServing = machines?.peers.serve(ANSWERED, async (body) => {
-    spans.addAnswer(answered.parse(body));
+  const stopServing = machines?.calls.serve(ENDPOINT_ANSWERED, (facts) => {
+    spans.addAnswer(facts);
     return null;
   });
   const close = async (): Promise<void> => {

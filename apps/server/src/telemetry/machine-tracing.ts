@@ -2,21 +2,11 @@
  * Each machine's part in the traces of its runs: the header of their `fetch`, and the facts of the HTTP
  * request, which are in no event. This module is loaded only if a collector is named.
  */
+import { type Answered, ENDPOINT_ANSWERED } from '@stormglass/control';
 import type { InvocationId } from '@stormglass/core';
-import * as z from 'zod';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { TelemetrySettings } from '../config/telemetry-settings.ts';
 import { contextOfRun, samplerOf } from './run-context.ts';
-
-/** A notice to the controller. One of an earlier release ignores it. */
-export const ANSWERED = 'telemetry.answered';
-export const answered = z.object({
-  invocation: z.string(),
-  method: z.string(),
-  route: z.string(),
-  status: z.number(),
-});
-export type Answered = z.infer<typeof answered>;
 
 export interface MachineTracing {
   /** The header for a `fetch` of a run that is under way on this machine. */
@@ -38,7 +28,7 @@ export function traceOnMachine(
   if (sampler === undefined) return undefined;
   const toController = (facts: Answered): void => {
     const controller = machines?.controller();
-    if (controller !== undefined) machines?.peers.notify(controller, ANSWERED, facts);
+    if (controller !== undefined) machines?.calls.notify(controller, ENDPOINT_ANSWERED, facts);
   };
   return {
     traceparentOf: (invocation) => {

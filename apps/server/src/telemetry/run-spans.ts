@@ -14,9 +14,9 @@ import {
   type Tracer,
 } from '@opentelemetry/api';
 import type { LogEntry, RuntimeEvent } from '@stormglass/contract';
+import type { Answered } from '@stormglass/control';
 import { type InvocationId, MAIN_SPACE, outerPathsOf, type SpaceId } from '@stormglass/core';
 import { LRUCache } from 'lru-cache';
-import type { Answered } from './machine-tracing.ts';
 import { callerOf, type RunIds } from './run-context.ts';
 
 /** Whether a schedule has started a run that is under way. */

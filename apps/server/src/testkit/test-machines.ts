@@ -34,6 +34,7 @@ import { createLogWithImages } from '../event-log/cluster-image.ts';
 import { EventRouter } from '../event-log/event-router.ts';
 import { Metrics } from '../metrics/metrics.ts';
 import { senderTo, TEST_SETTINGS, type TestApp } from './test-app.ts';
+import { testCalls } from './test-calls.ts';
 import { inProcessSupervisor } from './test-cluster.ts';
 
 const { logger } = TEST_SETTINGS;
@@ -108,6 +109,7 @@ async function joinCluster(engine: Engine, onController: (store: Store) => void)
     isQuiet: links.isQuiet,
     backlogBytes: () => 0,
     peers: links,
+    calls: testCalls(id, links),
     engine: () => ({ kind: 'postgres', version: '', standbys: 0, saveMs: 0 }),
     isStopping: () => false,
     stop: nothing,

@@ -3,6 +3,7 @@
  */
 import type { InvocationId, MachineId } from '@stormglass/core';
 import type { ClusterView, MachineWaits } from '@stormglass/runtime';
+import type { Calls } from './calls.ts';
 import { type Peers, PeerUnreachable } from './peers.ts';
 
 export interface EngineStatus {
@@ -34,6 +35,7 @@ export interface Machines {
   /** The bytes that wait on this machine's links to all others. */
   readonly backlogBytes: () => number;
   readonly peers: Peers;
+  readonly calls: Calls;
   readonly engine: () => EngineStatus;
   readonly isStopping: () => boolean;
   /** Makes this machine stop in order, as SIGTERM does. */

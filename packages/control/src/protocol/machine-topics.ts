@@ -17,58 +17,54 @@ const ownStatus = clusterStatus.omit({ machines: true, engine: true });
 /** One machine's part of the cluster's status. `storage` has the nodes that it holds, if they answer. */
 export type OwnStatus = z.infer<typeof ownStatus>;
 
-/** Names the space whose keys and bytes are wanted. Answered with `null` while the machine starts. */
-export const GET_STATUS = topic({
-  name: 'machine.status',
-  request: z.string(),
-  answer: ownStatus.nullable(),
-  timeoutMs: STATUS_TIMEOUT_MS,
-});
-
-export const LIST_WORKERS = topic({
-  name: 'machine.workers',
-  request: z.null(),
-  answer: z.array(z.string()),
-  timeoutMs: STATUS_TIMEOUT_MS,
-});
-
-export const ADD_WORKER = topic({
-  name: 'machine.add-worker',
-  request: z.null(),
-  answer: z.union([z.object({ id: z.string() }), z.object({ error: z.string() })]),
-  timeoutMs: START_TIMEOUT_MS,
-});
-
-/** Answered with whether the machine has such a worker. */
-export const END_WORKER = topic({
-  name: 'machine.end-worker',
-  request: z.object({ id: z.string(), how: z.enum(['drain', 'kill']) }),
-  answer: z.boolean(),
-  timeoutMs: CHANGE_TIMEOUT_MS,
-});
-
-/** Answered when the machine is ready for a short pause, or has tried for long enough. */
-export const PREPARE_COMPACTION = topic({
-  name: 'machine.prepare-compaction',
-  request: z.null(),
-  answer: z.null(),
-  timeoutMs: PREPARE_WAIT_MS + CHANGE_TIMEOUT_MS,
-});
-
-/** Answered with the milliseconds for which the machine's oldest attempt has been running. */
-export const LONGEST_ATTEMPT = topic({
-  name: 'machine.longest-attempt',
-  request: z.null(),
-  answer: z.number(),
-  timeoutMs: STATUS_TIMEOUT_MS,
-});
-
-export const END_MACHINE = topic({
-  name: 'machine.end',
-  request: z.enum(['term', 'kill']),
-  answer: z.null(),
-  timeoutMs: CHANGE_TIMEOUT_MS,
-});
+export const machineTopics = {
+  /** Names the space whose keys and bytes are wanted. Answered with `null` while the machine starts. */
+  status: topic({
+    name: 'machine.status',
+    request: z.string(),
+    answer: ownStatus.nullable(),
+    timeoutMs: STATUS_TIMEOUT_MS,
+  }),
+  workers: topic({
+    name: 'machine.workers',
+    request: z.null(),
+    answer: z.array(z.string()),
+    timeoutMs: STATUS_TIMEOUT_MS,
+  }),
+  addWorker: topic({
+    name: 'machine.add-worker',
+    request: z.null(),
+    answer: z.union([z.object({ id: z.string() }), z.object({ error: z.string() })]),
+    timeoutMs: START_TIMEOUT_MS,
+  }),
+  /** Answered with whether the machine has such a worker. */
+  endWorker: topic({
+    name: 'machine.end-worker',
+    request: z.object({ id: z.string(), how: z.enum(['drain', 'kill']) }),
+    answer: z.boolean(),
+    timeoutMs: CHANGE_TIMEOUT_MS,
+  }),
+  /** Answered when the machine is ready for a short pause, or has tried for long enough. */
+  prepareCompaction: topic({
+    name: 'machine.prepare-compaction',
+    request: z.null(),
+    answer: z.null(),
+    timeoutMs: PREPARE_WAIT_MS + CHANGE_TIMEOUT_MS,
+  }),
+  /** Answered with the milliseconds for which the machine's oldest attempt has been running. */
+  longestAttempt: topic({
+    name: 'machine.longest-attempt',
+    request: z.null(),
+    answer: z.number(),
+    timeoutMs: STATUS_TIMEOUT_MS,
+  }),
+  end: topic({
+    name: 'machine.end',
+    request: z.enum(['term', 'kill']),
+    answer: z.null(),
+    timeoutMs: CHANGE_TIMEOUT_MS,
+  }),
+};
 
 /** Asks a machine to send no more to the controller of this term. Answered when its requests are over. */
 export const CONTROLLER_CLOSING = topic({
