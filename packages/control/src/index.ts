@@ -2,6 +2,7 @@
  * The control plane: the controller's services, and their counterparts on every machine.
  */
 export { Calls } from './ports/calls.ts';
+export type { ControlCluster } from './ports/cluster.ts';
 export {
   type EngineStatus,
   ignoreUnreachable,
@@ -10,6 +11,7 @@ export {
   PEER_RETRY_MS,
 } from './ports/machines.ts';
 export { type Peers, PeerUnreachable } from './ports/peers.ts';
+export type { ControlPorts } from './ports/ports.ts';
 export {
   type Answered,
   ARE_ENDPOINTS_NEEDED,
