@@ -1,0 +1,40 @@
+/**
+ * During a rolling upgrade, machines of the release before would misread what only this one knows.
+ */
+import type { ClusterStatus } from '@stormglass/contract';
+import type { Machines } from '../ports/machines.ts';
+import { type ConsistencyLevel, type Failure } from '@stormglass/core';
+import { type ClusterView, PROTOCOL_VERSION } from '@stormglass/runtime';
+
+/** The field of the cluster's status that tells of a pending upgrade, or no field. */
+export function upgradeOf({ protocol, upgradeAtMs }: ClusterView): Pick<ClusterStatus, 'upgrade'> {
+  if (protocol >= PROTOCOL_VERSION) return {};
+  const endsAt = upgradeAtMs === undefined ? undefined : new Date(upgradeAtMs).toISOString();
+  return { upgrade: { from: protocol, to: PROTOCOL_VERSION, endsAt } };
+}
+
+/**
+ * The reason to refuse a feature while the cluster speaks an older protocol.
+ * @param what begins a sentence
+ * @param needed the protocol that brought the feature
+ */
+export function refusalDuringUpgrade(
+  { machines }: { readonly machines?: Pick<Machines, 'view'> | undefined },
+  what: string,
+  needed = PROTOCOL_VERSION,
+): Failure | undefined {
+  if (machines === undefined || machines.view().protocol >= needed) return undefined;
+  return {
+    type: 'unavailable',
+    detail: `${what} cannot be used until the cluster's upgrade has ended, ten minutes after its last older machine has left.`,
+  };
+}
+
+/** An older machine could neither read nor run what has the level `serializable`. */
+export const refusalOfLevel = (
+  cluster: Parameters<typeof refusalDuringUpgrade>[0],
+  level: ConsistencyLevel | undefined,
+): Failure | undefined =>
+  level === 'serializable'
+    ? refusalDuringUpgrade(cluster, 'The level serializable', 20)
+    : undefined;
