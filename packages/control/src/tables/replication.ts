@@ -9,7 +9,6 @@ import { type MachineId, must } from '@stormglass/core';
 import { CONTROLLER, type MachineView } from '@stormglass/runtime';
 import type { Machines } from '../ports/machines.ts';
 import { type StoredChanges, type TableUpdate, topicsOfTable } from '../protocol/table-topics.ts';
-import { ask, serve } from '../protocol/topic.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
 
 /** A cluster that speaks an older protocol has no entries, and machines that know no tables. */
@@ -49,7 +48,7 @@ export class Replication {
    * open, because a change waits for every member.
    */
   async follow(signal: AbortSignal): Promise<void> {
-    serve(this.#machines, this.#topics.change, (update, from) => this.#take(update, from));
+    this.#machines.calls.serve(this.#topics.change, (update, from) => this.#take(update, from));
     if (!this.#knowsTables()) {
       if (this.#term === undefined) this.#records.apply([], true);
       return;
@@ -66,12 +65,11 @@ export class Replication {
     const holder = must(this.#machines.view().holders.get(CONTROLLER), 'this is the controller');
     this.#version = { term: holder.term, count: 0 };
     this.#term = signal;
-    if (signal.aborted) return;
-    const stop = serve(this.#machines, this.#topics.fetch, (_request, from) => {
+    const answer = (_request: null, from: MachineId): TableUpdate => {
       this.#fetchers.add(this.#lifeOf(from));
       return { ...this.#version, changes: this.#records.whole() };
-    });
-    signal.addEventListener('abort', stop);
+    };
+    this.#machines.calls.serve(this.#topics.fetch, answer, signal);
   }
 
   /** Resolves when each machine has applied the changes, or has ended. Publish one at a time. */
@@ -103,7 +101,7 @@ export class Replication {
     await repeat(scope, async () => {
       const members = machines.view().machines;
       if (!members.some((one) => one.id === id && one.incarnation === incarnation)) return true;
-      const hasIt = await ask(machines, this.#timers, id, this.#topics.change, update);
+      const hasIt = await machines.calls.call(id, this.#topics.change, update);
       // This machine's copy is this object, if it has one, and no link to it can break.
       return hasIt === true || id === machines.self ? true : undefined;
     });
@@ -120,7 +118,7 @@ export class Replication {
   }
 
   async #fetch(from: MachineId): Promise<boolean> {
-    const answer = await ask(this.#machines, this.#timers, from, this.#topics.fetch, null);
+    const answer = await this.#machines.calls.call(from, this.#topics.fetch, null);
     if (answer === undefined) return false;
     const { changes, ...version } = answer;
     if (isLater(version, this.#version)) {

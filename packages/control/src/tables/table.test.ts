@@ -3,6 +3,7 @@ import { fail, succeed } from '@stormglass/core';
 import { CONTROLLER, memoryStore, type Store, StoreRefusal } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import * as z from 'zod';
+import { Calls } from '../ports/calls.ts';
 import type { Machines } from '../ports/machines.ts';
 import { PeerUnreachable } from '../ports/peers.ts';
 import { Table } from './table.ts';
@@ -26,13 +27,13 @@ function start(ownStore: Store = memoryStore(), protocol = 19) {
     const peers = {
       serve: (topic, handler) => (handlers.set(self + topic, handler), () => undefined),
       call: async (to, topic, body) => {
-        const isBroken = to !== self && links.called.push(to) > 0 && links.breaks-- > 0;
+        const isBroken = links.called.push(to) > 0 && links.breaks-- > 0;
         if (isBroken || !handlers.has(to + topic)) throw new PeerUnreachable();
         return handlers.get(to + topic)(body, self);
       },
     };
     const controller = () => view.holders.get(CONTROLLER)?.machine;
-    return { self, view: () => view, controller, peers };
+    return { self, view: () => view, controller, calls: new Calls(() => self, peers, ports) };
   };
   const make = (options: object, machines?: Machines) => {
     const cluster = { space: 'main', ownStore, ports, machines };
