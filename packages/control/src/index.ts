@@ -1,6 +1,7 @@
 /**
  * The control plane: the controller's services, and their counterparts on every machine.
  */
+export { Calls } from './ports/calls.ts';
 export type { ControlCluster } from './ports/cluster.ts';
 export {
   type EngineStatus,
@@ -11,6 +12,16 @@ export {
 } from './ports/machines.ts';
 export { type Peers, PeerUnreachable } from './ports/peers.ts';
 export type { ControlPorts } from './ports/ports.ts';
+export {
+  type Answered,
+  ARE_ENDPOINTS_NEEDED,
+  CONTROLLER_CLOSING,
+  ENDPOINT_ANSWERED,
+  machineTopics,
+  OPEN_ENDPOINTS,
+  type OwnStatus,
+  PREPARE_WAIT_MS,
+} from './protocol/machine-topics.ts';
 export {
   type Definition,
   type DefinitionKind,
@@ -34,5 +45,20 @@ export {
   type RunRecord,
   runText,
 } from './protocol/run-record.ts';
+export type { Topic } from './protocol/topic.ts';
 export { boundReached, boundsOf, SPACE_BOUNDS } from './service/space-bounds.ts';
 export { refusalDuringUpgrade, refusalOfLevel, upgradeOf } from './service/upgrade.ts';
+export { TABLES } from './tables/all-tables.ts';
+export type {
+  Invitation,
+  LeadRecord,
+  Question,
+  SignIn,
+  StoredLesson,
+  StoredSolution,
+  Votes,
+} from './tables/class-records.ts';
+export { WRITE_RETRY_MS } from './tables/late-writes.ts';
+export type { ApiKey, Mark, Misses, SecretRecord, Wanted } from './tables/records.ts';
+export { hasRecordsOf, Table, type TableChanges, type TableCluster } from './tables/table.ts';
+export { type Trigger, triggerRecord } from './tables/trigger-record.ts';
