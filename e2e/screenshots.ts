@@ -50,7 +50,7 @@ async function installWatched(api: ApiDriver): Promise<void> {
   const { nodes, edges, layout } = await unwrap(getDag(api.client, 'weather'));
   await api.putDag(WATCHED_DAG, {
     nodes: nodes.map((node) =>
-      node.id === 'warmth' ? { ...node, dag: undefined, function: 'slowWarmth' } : node,
+      node.id === 'warmth' ? { id: node.id, function: 'slowWarmth' } : node,
     ),
     edges,
     consistency: 'causal',

@@ -250,4 +250,4 @@ export {
   type Resume,
   waitsIn,
   withResume,
-} from './segments/next-segment.ts';
+} from './idempotency/next-segment.ts';

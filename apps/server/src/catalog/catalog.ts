@@ -28,6 +28,7 @@ import {
   type Failure,
   type FunctionDefinition,
   functionsCalledBy,
+  hasOwnWaits,
   isFlow,
   MAIN_SPACE,
   NAME_PATTERN,
@@ -315,9 +316,16 @@ export class Catalog {
       'nodes' in draft && isFlow(draft)
         ? refusalDuringUpgrade(cluster, 'Conditions, retries, lists and sub-DAGs', 20)
         : undefined;
+    const ofWait =
+      'nodes' in draft && hasOwnWaits(draft)
+        ? refusalDuringUpgrade(cluster, 'Waits', 22)
+        : undefined;
     const ofLevel = 'nodes' in draft ? refusalOfLevel(cluster, draft.consistency) : undefined;
     return (
-      ofFlow ?? ofLevel ?? (draft.objective && refusalDuringUpgrade(cluster, 'Objectives', 19))
+      ofFlow ??
+      ofWait ??
+      ofLevel ??
+      (draft.objective && refusalDuringUpgrade(cluster, 'Objectives', 19))
     );
   }
 

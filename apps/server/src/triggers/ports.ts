@@ -72,7 +72,8 @@ function eventOf(
   { definition, subDag }: PlannedNode,
   port: string,
 ): FunctionDefinition | undefined {
-  if (subDag === undefined) return eventPortOf(definition) === port ? definition : undefined;
+  if (subDag === undefined)
+    return definition && eventPortOf(definition) === port ? definition : undefined;
   let known = eventPorts.get(subDag);
   if (known === undefined) {
     const events = subDag.ports.flatMap(({ node, name }) => {

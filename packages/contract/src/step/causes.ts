@@ -2,7 +2,7 @@
  * The direct causes of each event: the edges of happened-before. Causality follows a call, its results and
  * messages, and the versions of a key. Running on the same machine is not a cause.
  */
-import { isNestedPath } from '@stormglass/core';
+import { isNestedPath, segmentIdOf } from '@stormglass/core';
 import { droppedWritesOf } from '../events/dropped-writes.ts';
 import type { EventRecord } from '../events/runtime-event.ts';
 import type { RecordOf } from '../views/run-view.ts';
@@ -10,13 +10,17 @@ import { Multimap } from './multimap.ts';
 import { NestedFlow } from './nested-flow.ts';
 import { VersionFlow } from './version-flow.ts';
 
-const callId = (of: { invocation: string; attempt: number }, node: string | undefined): string =>
-  `${of.invocation} ${of.attempt} ${node}`;
+type OfAttempt = Pick<RecordOf<'log'>, 'invocation' | 'segment' | 'attempt'>;
+
+const callId = (
+  { invocation, segment = 1, attempt }: OfAttempt,
+  node: string | undefined,
+): string => `${segmentIdOf(invocation, segment)} ${attempt} ${node}`;
 
 /** Names the call in which an event happened: one node in one attempt of one run. */
 export function callOf(record: EventRecord): string | undefined {
   if (record.kind === 'function.triggered') return callId(record, record.from);
-  return 'node' in record ? callId(record, record.node) : undefined;
+  return 'node' in record && 'attempt' in record ? callId(record, record.node) : undefined;
 }
 
 interface Attempt {
@@ -98,7 +102,7 @@ class ControlFlow {
 
   #continueCall(record: EventRecord, index: number): Found {
     const call = callOf(record);
-    if (call === undefined || !('node' in record)) return [];
+    if (call === undefined || !('node' in record && 'attempt' in record)) return [];
     const { node = '' } = record;
     const triggers = this.#triggers.get(call).splice(0);
     const last = this.#lastOfCall.get(call);
@@ -126,7 +130,7 @@ class ControlFlow {
     return causes;
   }
 
-  #nestedOf(of: { invocation: string; attempt: number }): NestedFlow {
+  #nestedOf(of: OfAttempt): NestedFlow {
     const attempt = callId(of, '');
     const nested =
       this.#nested.get(attempt) ?? new NestedFlow((path) => this.#lastOfCall.get(callId(of, path)));

@@ -161,7 +161,7 @@ function callsOf(moments: readonly Moment[], breaks: readonly Moment[]): readonl
   const ofCalls = moments.filter(({ isOwn, record }) => isOwn && 'node' in record);
   return [...Map.groupBy(ofCalls, ({ record }) => placeOf(record)).values()].flatMap(
     ([first, ...rest]): Call[] => {
-      if (first === undefined || !('node' in first.record)) return [];
+      if (first === undefined || !('node' in first.record && 'attempt' in first.record)) return [];
       const { node = '', worker, attempt } = first.record;
       const all: Step = [first, ...rest];
       const end =

@@ -165,6 +165,17 @@ const events: { readonly [K in EventKind]: fc.Arbitrary<Extract<RuntimeEvent, { 
     durationUs: fc.nat(),
     replayed: fc.boolean(),
   }),
+  'invocation.suspended': fc.record({
+    kind: fc.constant('invocation.suspended'),
+    invocation: fc.constant('i1'),
+    waits: fc.constant([{ node: 'a', until: '2030-01-01T00:00:00.000Z' }]),
+  }),
+  'invocation.resumed': fc.record({
+    kind: fc.constant('invocation.resumed'),
+    invocation: fc.constant('i1'),
+    node: fc.constant('a'),
+    by: fc.constant('link'),
+  }),
   'commit.refused': fc.record({
     kind: fc.constant('commit.refused'),
     invocation,

@@ -322,7 +322,7 @@ function applyToNode(draft: Draft, path: string, record: EventRecord): void {
   }
 }
 
-const copyOf = (draft: Draft): NodeRun => ({
+const copyOf = (draft: Draft): Draft => ({
   ...draft,
   ...(draft.nested && { nested: new Map(draft.nested) }),
   reads: [...draft.reads],

@@ -118,10 +118,10 @@ export function statusAfter(run: InvocationView['status'], node: NodeStatus): No
 
 /** Applies {@link statusAfter} to a run that is known to have ended although its last events are missing. */
 export function nodesAfter(
-  run: InvocationView['status'] | undefined,
+  run: InvocationView['status'] | 'suspended' | undefined,
   nodes: ReadonlyMap<NodeId, NodeRun>,
 ): ReadonlyMap<NodeId, NodeRun> {
-  if (run === undefined || run === 'running') return nodes;
+  if (run === undefined || run === 'running' || run === 'suspended') return nodes;
   return new Map(
     [...nodes].map(([id, node]) => {
       const status = statusAfter(run, node.status);

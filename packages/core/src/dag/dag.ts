@@ -72,12 +72,14 @@ export type DagNode = FunctionNode | SubDagNode | WaitNode;
 /** The name of the function or the DAG that a node runs. A wait runs nothing, and is called `wait`. */
 export const calleeOf = (node: DagNode): string => node.function ?? node.dag ?? 'wait';
 
-export const calleeKindOf = (node: FunctionNode | SubDagNode): 'dag' | 'function' =>
+export const calleeKindOf = (node: DagNode): 'dag' | 'function' =>
   node.dag === undefined ? 'function' : 'dag';
 
-/** The node with another name for its function or its DAG. */
-export const withCallee = (node: FunctionNode | SubDagNode, name: string): DagNode =>
-  node.dag === undefined ? { ...node, function: name } : { ...node, dag: name };
+/** The node with another name for its function or its DAG. A wait stays as it is. */
+export function withCallee(node: DagNode, name: string): DagNode {
+  if (node.wait !== undefined) return node;
+  return node.dag === undefined ? { ...node, function: name } : { ...node, dag: name };
+}
 
 export interface DagEdge {
   readonly from: NodeId;

@@ -76,7 +76,9 @@ export const withLentWorkers: Feature = (random, _level, scenario) => {
     if (dag.edges.length === 0) return dag;
     const chosen = drawOne(random, dag.nodes);
     const nodes = dag.nodes.map((node) =>
-      node === chosen ? { ...node, dag: undefined, function: performOnLabelled.name } : node,
+      node === chosen
+        ? { ...node, dag: undefined, wait: undefined, function: performOnLabelled.name }
+        : node,
     );
     return { ...dag, nodes };
   });

@@ -106,7 +106,7 @@ function withNesting(
         into: 'right',
       };
       const more = drawOne(random, [{}, { repeat }, ...(isPart ? [{}, {}] : [each, each])]);
-      return { ...node, ...callee, ...more };
+      return { ...node, wait: undefined, ...callee, ...more };
     },
   );
   return { ...dag, nodes };

@@ -34,7 +34,7 @@ export const edgeText = ({ from, to, parameter, when, value }: DagEdge): string 
   ].join(' ');
 
 const calleeText = (node: DagNode): string =>
-  node.dag === undefined ? node.function : `the DAG ${node.dag}`;
+  node.dag === undefined ? calleeOf(node) : `the DAG ${node.dag}`;
 
 /** A line for each field of the node beside its id and what it calls. */
 function optionLines({ id, function: _function, dag: _dag, ...options }: DagNode): string[] {

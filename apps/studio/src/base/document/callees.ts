@@ -9,6 +9,8 @@ import {
   type FunctionOf,
   functionsCalledBy,
   signaturesOf,
+  type Wait,
+  WAIT_SIGNATURE,
   withSubDags,
 } from '@stormglass/core';
 
@@ -22,12 +24,16 @@ export type Callees = ReadonlyMap<string, Callee>;
 export type Dags = ReadonlyMap<DagName, Pick<Dag, 'nodes' | 'edges'>>;
 
 export type CalleeName =
-  | { readonly function: string; readonly dag?: undefined }
-  | { readonly dag: DagName; readonly function?: undefined };
+  | { readonly function: string; readonly dag?: undefined; readonly wait?: undefined }
+  | { readonly dag: DagName; readonly function?: undefined; readonly wait?: undefined }
+  | { readonly wait: Wait; readonly function?: undefined; readonly dag?: undefined };
+
+const WAIT_KEY = ':wait';
+const WAIT_PORTS = WAIT_SIGNATURE.parameters.map(({ name }) => name);
 
 /** Names contain no colon. */
 export const calleeKey = (node: CalleeName): string =>
-  node.dag === undefined ? node.function : `dag:${node.dag}`;
+  node.function ?? (node.dag === undefined ? WAIT_KEY : `dag:${node.dag}`);
 
 export const signatureIn =
   (callees: Callees | undefined): FunctionOf =>
@@ -43,7 +49,12 @@ export const signatureIn =
 /** The graph with every sub-DAG as a function named by its key, for core's rules and {@link signatureIn}. */
 export const withCalleeKeys = ({ nodes, edges }: Pick<Dag, 'nodes' | 'edges'>) => ({
   edges,
-  nodes: nodes.map((node): DagNode => ({ ...node, dag: undefined, function: calleeKey(node) })),
+  nodes: nodes.map((node): DagNode => ({
+    ...node,
+    dag: undefined,
+    wait: undefined,
+    function: calleeKey(node),
+  })),
 });
 
 export function calleesOf(functions: Callees, dags: Dags | undefined): Callees {
@@ -62,5 +73,9 @@ export function calleesOf(functions: Callees, dags: Dags | undefined): Callees {
       },
     ];
   });
-  return new Map([...functions, ...ofDags]);
+  return new Map([
+    ...functions,
+    ...ofDags,
+    [WAIT_KEY, { parameters: WAIT_PORTS, optional: WAIT_PORTS }],
+  ]);
 }

@@ -57,21 +57,28 @@ export function lacksPlaces(detail: DagBody): boolean {
   return detail.nodes.some((node) => !layout.has(node.id));
 }
 
-export type NodeOptions = Omit<DagNode, 'id' | 'function' | 'dag'>;
+export type NodeOptions = Omit<DagNode, 'id' | 'function' | 'dag' | 'wait'>;
 
 export const optionsOf = ({
   id: _id,
   function: _function,
   dag: _dag,
+  wait: _wait,
   ...options
 }: DagNode): NodeOptions => options;
+
+export function calleeFieldOf(node: DagNode) {
+  if (node.function !== undefined) return { function: node.function };
+  if (node.dag !== undefined) return { dag: node.dag };
+  return { wait: withoutUndefined({ timeoutMs: node.wait.timeoutMs, prompt: node.wait.prompt }) };
+}
 
 /** A node with only the fields that are set, in one order, so that equal nodes have equal texts. */
 export function nodeBody(node: DagNode): DagNode {
   const { timeoutMs, retry, each, concurrency, continueOnError, repeat } = node;
   return withoutUndefined({
     id: node.id,
-    ...(node.dag === undefined ? { function: node.function } : { dag: node.dag }),
+    ...calleeFieldOf(node),
     arguments: Object.keys(node.arguments ?? {}).length === 0 ? undefined : node.arguments,
     timeoutMs,
     retry:
@@ -80,7 +87,14 @@ export function nodeBody(node: DagNode): DagNode {
     each,
     concurrency,
     continueOnError,
-    repeat: repeat && withoutUndefined({ while: repeat.while, max: repeat.max, into: repeat.into }),
+    repeat:
+      repeat &&
+      withoutUndefined({
+        while: repeat.while,
+        max: repeat.max,
+        into: repeat.into,
+        waitMs: repeat.waitMs,
+      }),
   });
 }
 

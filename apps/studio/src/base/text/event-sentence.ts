@@ -82,6 +82,12 @@ const describers: { readonly [K in EventKind]: (record: RecordOf<K>, isOwn: bool
       ];
     },
     'commit.refused': ({ key, because }) => ['The commit is refused: ', { key }, refusals[because]],
+    'invocation.suspended': ({ waits }) => [
+      `The run is suspended at ${waits.map(({ node }) => node).join(', ')}`,
+    ],
+    'invocation.resumed': ({ node, by }) => [
+      by === 'timeout' ? `${node} times out` : `${node} is resumed by a ${by}`,
+    ],
     'invocation.finished': ({ status, durationUs, error }) => {
       const after = `after ${durationText(durationUs)}`;
       if (status === 'succeeded') return [`The client has the answer ${after}`];

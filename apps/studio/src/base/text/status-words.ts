@@ -3,7 +3,8 @@
  */
 import type { CallRun, NodeRun, NodeStatus } from '@stormglass/contract';
 
-export const statusWords: Readonly<Record<NodeStatus, string>> = {
+export const statusWords: Readonly<Record<NodeStatus | 'suspended', string>> = {
+  suspended: 'suspended',
   waiting: 'waiting',
   running: 'running',
   succeeded: 'done',

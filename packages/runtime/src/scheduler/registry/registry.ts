@@ -48,7 +48,8 @@ export function withBrought(registry: Registry, brought: BroughtDefinitions): Re
     function: (name) => {
       const [own, registered] = [functions.get(name), registry.function(name)];
       // The registered one is loaded already, and counts towards its objective.
-      const isSameSave = own?.nonce !== undefined && own.nonce === registered?.nonce;
+      const isSameSave =
+        own?.nonce !== undefined && own.nonce === registered?.nonce && own.id === registered.id;
       return own === undefined || isSameSave ? registered : own;
     },
     dag: (name) => dags.get(name) ?? registry.dag(name),

@@ -17,7 +17,7 @@ import {
   firstUnhandled,
   joinCaught,
 } from '../../protocol/values/caught-failures.ts';
-import { type GivenOutcomes, joinGiven, textOf } from '../../protocol/values/given.ts';
+import { type Given, type GivenOutcomes, joinGiven, textOf } from '../../protocol/values/given.ts';
 import type { Pieces } from '../../turns/pieces.ts';
 import { SessionMerger, turnsToMerge, withoutKeys } from './session-merger.ts';
 
@@ -103,7 +103,7 @@ export class SinkResults {
     const results = this.values()
       .entries()
       .map(([sink, value]) => [sink, { status: 'returned', value }] as const);
-    return (this.#checkpoint ??= new Map([...outcomes, ...results]));
+    return (this.#checkpoint ??= new Map<string, Given>([...outcomes, ...results]));
   }
 
   /** The results of those of these nodes that have succeeded, in a run whose nodes report their outcomes. */

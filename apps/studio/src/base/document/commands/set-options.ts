@@ -2,7 +2,7 @@
  * Setting how a node is called: its fixed values, retries, time-out, items and rounds.
  */
 import type { NodeId } from '@stormglass/core';
-import { type DagDocument, nodeBody, type NodeOptions } from '../document.ts';
+import { calleeFieldOf, type DagDocument, nodeBody, type NodeOptions } from '../document.ts';
 
 export interface SetOptions {
   readonly type: 'set-options';
@@ -14,8 +14,7 @@ export interface SetOptions {
 export function setOptions(document: DagDocument, { id, options }: SetOptions): DagDocument {
   const before = document.nodes.find((node) => node.id === id);
   if (before === undefined) return document;
-  const callee = before.dag === undefined ? { function: before.function } : { dag: before.dag };
-  const after = nodeBody({ ...options, id, ...callee });
+  const after = nodeBody({ ...options, id, ...calleeFieldOf(before) });
   if (JSON.stringify(after) === JSON.stringify(nodeBody(before))) return document;
   return { ...document, nodes: document.nodes.map((node) => (node === before ? after : node)) };
 }

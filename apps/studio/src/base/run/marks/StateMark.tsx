@@ -5,7 +5,7 @@ import type { NodeStatus } from '@stormglass/contract';
 import styles from './StateMark.module.css';
 
 interface StateMarkProps {
-  readonly status: NodeStatus;
+  readonly status: NodeStatus | 'suspended';
   /** CSS pixels. */
   readonly size?: number | undefined;
 }
@@ -32,7 +32,8 @@ export function StateMark({ status, size = 14 }: StateMarkProps) {
 
 const OCTAGON = 'M5.2 1.2H10.8L14.8 5.2V10.8L10.8 14.8H5.2L1.2 10.8V5.2Z';
 
-const shapes: Readonly<Record<NodeStatus, React.ReactNode>> = {
+const shapes: Readonly<Record<NodeStatus | 'suspended', React.ReactNode>> = {
+  suspended: <path d="M5.5 3.5v9M10.5 3.5v9" />,
   waiting: (
     <>
       <circle cx={8} cy={8} r={6.2} />

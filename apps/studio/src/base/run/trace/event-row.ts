@@ -187,6 +187,8 @@ export const eventGroups = {
   run: [
     'invocation.started',
     'commit.refused',
+    'invocation.suspended',
+    'invocation.resumed',
     'invocation.finished',
     'events.omitted',
     'cluster.changed',

@@ -57,7 +57,7 @@ export function lastAccessesOf({ timeline, followed = '', head }: Scene, { summa
   for (const moment of timeline.byKey.get(followed) ?? []) {
     const { record, isOwn, step } = moment;
     if (step > head.step) break;
-    if (isOwn && 'node' in record && record.attempt === summary?.attempt)
+    if (isOwn && 'node' in record && 'attempt' in record && record.attempt === summary?.attempt)
       last.set(topNodeOf(record.node ?? ''), moment);
   }
   return last;

@@ -64,7 +64,9 @@ function DagFields({ form: { dag, names }, functions, onChange }: DagFieldsProps
             choices={functions.map((id) => ({ id, label: id }))}
             value={calleeOf(node)}
             onChange={(name) =>
-              change({ nodes: nodes.with(at, { ...node, dag: undefined, function: name }) })
+              change({
+                nodes: nodes.with(at, { ...node, dag: undefined, wait: undefined, function: name }),
+              })
             }
           />
           <RemoveButton
