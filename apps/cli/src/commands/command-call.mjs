@@ -1,0 +1,324 @@
+// The commands that work with a running server: their arguments, their help, and reading a command line.
+import { parseArgs } from 'node:util';
+import { wrongUsage } from '../base/command-failure.mjs';
+import { Server, URL_DEFAULT } from '../base/server.mjs';
+import { findEnvironment } from '../folder/settings.mjs';
+
+const OPTIONS = /** @type {const} */ ({
+  url: { type: 'string' },
+  env: { type: 'string' },
+  space: { type: 'string' },
+  json: { type: 'boolean' },
+  help: { type: 'boolean', short: 'h' },
+  'dry-run': { type: 'boolean' },
+  prune: { type: 'boolean' },
+  watch: { type: 'boolean', short: 'w' },
+  consistency: { type: 'string' },
+  async: { type: 'boolean' },
+  follow: { type: 'boolean', short: 'f' },
+  'ttl-ms': { type: 'string' },
+  data: { type: 'boolean' },
+  'on-conflict': { type: 'string' },
+  'enable-triggers': { type: 'boolean' },
+  host: { type: 'string', multiple: true },
+  'no-hosts': { type: 'boolean' },
+  readable: { type: 'boolean' },
+  'no-readable': { type: 'boolean' },
+  trigger: { type: 'string', multiple: true },
+  function: { type: 'string', multiple: true },
+});
+
+/**
+ * @typedef {object} CommandCall
+ * @property {Server} server
+ * @property {readonly string[]} operands
+ * @property {ReturnType<typeof parseArgs<{ options: typeof OPTIONS }>>['values']} options
+ */
+
+/**
+ * @typedef {object} Command
+ * @property {string} operands optional ones in brackets; the last may end with … and repeat
+ * @property {string} summary
+ * @property {string} details
+ * @property {Record<string, string>} [options] the help of each, by its usage
+ */
+
+const COMMON_OPTIONS = {
+  '--url URL': `the server; default STORMGLASS_URL, or ${URL_DEFAULT}`,
+  '--env NAME': 'the server of this environment in stormglass.json',
+  '--space NAME': 'default STORMGLASS_SPACE, or your own',
+  '--json': 'print each answer or problem as one line of JSON',
+  '-h, --help': '',
+};
+
+/** @satisfies {Record<string, Command>} */
+const COMMANDS = {
+  init: {
+    operands: '[FOLDER]',
+    summary: 'start a folder of functions, with types for your editor',
+    details: `Writes a function, a test for \`node --test\`, types and settings. It overwrites only
+stormglass.d.ts and .stormglass/, so run it again after an upgrade. It needs no server.`,
+  },
+  deploy: {
+    operands: '[FOLDER]',
+    summary: 'save the functions, DAGs and triggers of a folder, all or none',
+    details: `Loads each changed function once, and replaces what differs. Only --prune deletes.
+FOLDER is the current one by default:
+
+  functions/NAME.ts   a function: .js, .mjs, .cjs or .ts; or NAME/index.js
+  lib/                shared code, which functions import by its path
+  dags/NAME.json      a DAG
+  triggers/NAME.json  an HTTP endpoint or a schedule
+  package.json        npm packages; their versions come from the lock file
+  stormglass.json     {"env": {…}, "environments": {NAME: {"url", "env"}}, "functions": {NAME:
+                       {"timeoutMs", "memoryMb", "objective", "env", "needs", "export", "form"}}}`,
+    options: {
+      '--dry-run': 'check and tell, but change nothing',
+      '--prune': 'delete the functions, DAGs and triggers that the folder lacks',
+      '-w, --watch': 'deploy again at each save, until Ctrl-C',
+    },
+  },
+  rollback: {
+    operands: '[FOLDER]',
+    summary: 'take back the last deploy, all or nothing',
+    details: `Functions, DAGs and triggers become what they were before it, and keys stay. The server
+remembers 20 deploys, and each rollback goes one further back. FOLDER matters only for --env.`,
+    options: { '--dry-run': 'check and tell, but change nothing' },
+  },
+  invoke: {
+    operands: 'NAME [JSON]',
+    summary: 'run a function or a DAG, and print its result',
+    details: `NAME is a function, else a DAG; dags/NAME chooses the DAG. JSON has the arguments, and
+- reads them from standard input:
+
+  stormglass invoke hello '{"name": "Ada"}'
+  stormglass invoke dags/welcome '{"greet": {"name": "Ada"}}'    (by node)`,
+    options: {
+      '--consistency LEVEL': 'such as lww or causal',
+      '--async': "print the run's id, and do not wait for its end",
+    },
+  },
+  logs: {
+    operands: '[NAME]',
+    summary: 'print the log lines and failures of the last 20 runs',
+    details: `NAME is a function, also where a DAG runs it, or else a DAG; dags/NAME chooses the DAG.
+It may also be the id of a run. A failed run is a line of level error, with its stack.`,
+    options: { '-f, --follow': 'go on with new lines, until Ctrl-C' },
+  },
+  get: {
+    operands: 'KEY',
+    summary: 'print the value of a key as JSON',
+    details: 'With --json the answer also has its version and its siblings.',
+  },
+  put: {
+    operands: 'KEY JSON',
+    summary: 'write a key',
+    details: `- for JSON reads standard input. A text needs JSON's quotes inside the shell's:
+
+  stormglass put greeting '"Hello"'`,
+    options: { '--ttl-ms NUMBER': 'delete the value after so many milliseconds' },
+  },
+  'secret set': {
+    operands: 'NAME',
+    summary: 'store or replace a secret, with the value from standard input',
+    details: `A last line break is dropped. A replaced secret keeps what no option changes.
+
+  stormglass secret set PAY --host api.pay.example < pay.key`,
+    options: {
+      '--host HOST': 'a host that may get the value; may be repeated',
+      '--readable': 'give functions the value, for JWTs and AWS signatures',
+      '--no-hosts': 'let no host get it',
+      '--no-readable': 'give functions a placeholder again',
+    },
+  },
+  'secret list': { operands: '', summary: 'list the secrets', details: 'No value is shown.' },
+  'secret delete': {
+    operands: 'NAME',
+    summary: 'delete a secret',
+    details: 'Its value cannot be restored.',
+  },
+  'host add': {
+    operands: 'HOST…',
+    summary: 'let functions call a host',
+    details:
+      "Such as api.pay.example, '*.chat.example' or 127.0.0.1:8080. Without a port: 80 and 443.",
+  },
+  'host list': {
+    operands: '',
+    summary: 'list the hosts that functions may call',
+    details: 'A space other than main may also call those of the space class.',
+  },
+  'host remove': {
+    operands: 'HOST…',
+    summary: 'take a host off that list',
+    details: 'Requests to it fail from now on.',
+  },
+  'api-key create': {
+    operands: '[NAME]',
+    summary: 'make an API key, and print its secret',
+    details: 'The secret is never shown again. NAME is a label for people.',
+    options: {
+      '--trigger NAME': 'an HTTP endpoint that it opens; may be repeated',
+      '--function NAME': 'a function that it may call through Lambda Invoke; may be repeated',
+    },
+  },
+  'api-key list': { operands: '', summary: 'list the API keys', details: 'No secret is shown.' },
+  'api-key delete': {
+    operands: 'ID',
+    summary: 'revoke an API key',
+    details: 'ID may also be its name, if no other API key has that.',
+  },
+  export: {
+    operands: 'PATH',
+    summary: 'save the space as a folder, or as a bundle if PATH ends in .json',
+    details: `Overwrites the files of what the space has, and leaves others alone. No value of a
+secret is exported.`,
+    options: { '--data': 'add the keys to a bundle' },
+  },
+  import: {
+    operands: 'FILE',
+    summary: 'bring in a bundle, all or nothing',
+    details: `- for FILE reads standard input. Without --on-conflict, a name that has other content on
+the server refuses the bundle. Only replace overwrites keys.`,
+    options: {
+      '--on-conflict CHOICE': "keep the server's, replace it, or copy yours as NAME-2",
+      '--enable-triggers': 'new triggers arrive enabled',
+      '--dry-run': 'check and tell, but change nothing',
+    },
+  },
+};
+
+/** @typedef {keyof typeof COMMANDS} CommandName */
+
+/**
+ * @param {string} name
+ * @returns {name is CommandName}
+ */
+export const isCommand = (name) => Object.hasOwn(COMMANDS, name);
+
+/** @param {readonly (readonly string[])[]} rows */
+const table = (rows) =>
+  rows.map(([left = '', right]) => `  ${left.padEnd(21)} ${right}`.trimEnd()).join('\n');
+
+/** @param {(name: string) => boolean} isListed */
+const listOfCommands = (isListed) =>
+  table(
+    Object.entries(COMMANDS).flatMap(([name, one]) =>
+      isListed(name) ? [[`${name} ${one.operands}`, one.summary]] : [],
+    ),
+  );
+
+export const COMMAND_LIST = listOfCommands(() => true);
+
+/** @param {CommandName} name */
+const optionsOf = (name) => ({
+  .../** @type {Command} */ (COMMANDS[name]).options,
+  ...COMMON_OPTIONS,
+});
+
+/** @param {CommandName} name */
+export const usageOf = (name) =>
+  `Usage: stormglass ${`${name} ${COMMANDS[name].operands}`.trim()} [options]`;
+
+/**
+ * The commands that begin with a word such as `secret`, as a table; empty for any other word.
+ *
+ * @param {string} group
+ */
+export const listOfGroup = (group) => listOfCommands((name) => name.startsWith(`${group} `));
+
+/**
+ * The values of an option that may be repeated, or have commas.
+ *
+ * @param {readonly string[] | undefined} values
+ */
+export const listOf = (values) => values?.flatMap((value) => value.split(/\s*,\s*/u));
+
+/** @param {CommandName} name */
+export const helpOf = (name) => `${usageOf(name)}
+
+${COMMANDS[name].summary.replace(/^./u, (first) => first.toUpperCase())}.
+${COMMANDS[name].details}
+
+${table(Object.entries(optionsOf(name)))}
+
+The variable STORMGLASS_TOKEN has the server's token, if it needs one.
+Exit codes: 0 done, 1 refused or failed, 2 wrong usage or unreadable input, 3 no server answers.`;
+
+/**
+ * The command that a command line names, and its other arguments. Common options may stand before it.
+ * The name is only a group's, such as `secret`, if no action of that follows.
+ *
+ * @param {readonly string[]} args
+ */
+export function findCommand(args) {
+  const [word, rest] = takeWord(args);
+  if (isCommand(word)) return { name: word, args: rest };
+  if (listOfGroup(word) === '') return undefined;
+  const [action, others] = takeWord(rest);
+  const name = `${word} ${action}`;
+  return isCommand(name) ? { name, args: others } : { name: word, args: rest };
+}
+
+/**
+ * @param {readonly string[]} args
+ * @returns {[string, string[]]} the first argument after the common options, and all others
+ */
+function takeWord(args) {
+  let at = 0;
+  while (/^--(?:url|env|space|json)(?:=|$)/u.test(args[at] ?? ''))
+    at += /^--(?:url|env|space)$/u.test(args[at] ?? '') ? 2 : 1;
+  return [args[at] ?? '', args.toSpliced(at, 1)];
+}
+
+/** No argument has this character. It keeps a negative number from being read as an option. */
+const SHIELD = '\0';
+/** @param {string} text */
+const unshielded = (text) => text.replace(SHIELD, '');
+
+/**
+ * @param {CommandName} name
+ * @param {readonly string[]} args
+ * @param {NodeJS.ProcessEnv} env
+ * @returns {CommandCall | 'help'}
+ */
+export function readCall(name, args, env) {
+  const shielded = args.map((arg) => (/^-\d/u.test(arg) ? SHIELD + arg : arg));
+  const config = /** @type {const} */ ({
+    args: shielded,
+    options: OPTIONS,
+    allowPositionals: true,
+  });
+  const { tokens } = parseArgs({ ...config, strict: false, tokens: true });
+  const given = tokens.flatMap((token) => (token.kind === 'option' ? [token] : []));
+  if (given.some((option) => option.name === 'help')) return 'help';
+  const allowed = Object.keys(optionsOf(name)).flatMap((usage) => usage.split(/,? /u));
+  for (const { name: option, rawName, value } of given) {
+    if (!allowed.includes(`--${option}`)) throw wrongUsage(`${name} has no option '${rawName}'.`);
+    // An empty value is usually an unset shell variable. The default could be the wrong server or space.
+    if (value === '') throw wrongUsage(`The option '${rawName}' is empty.`);
+    if (value?.startsWith(SHIELD)) throw wrongUsage(`'${rawName}' takes no negative number.`);
+  }
+  let parsed;
+  try {
+    parsed = parseArgs(config);
+  } catch (error) {
+    throw wrongUsage(error instanceof Error ? error.message : String(error));
+  }
+  const operands = parsed.positionals.map(unshielded);
+  const expected = COMMANDS[name].operands.split(' ').filter(Boolean);
+  const [extra] = expected.at(-1)?.endsWith('…') ? [] : operands.slice(expected.length);
+  if (extra !== undefined && name === 'secret set')
+    throw wrongUsage('The value comes from standard input, and is no argument.');
+  if (extra !== undefined) throw wrongUsage(`'${extra}' is one argument too many.`);
+  for (const [at, operand] of expected.entries()) {
+    if (operands[at] === '') throw wrongUsage(`${operand.replaceAll(/\W/gu, '')} is empty.`);
+    if (operands[at] === undefined && !operand.startsWith('['))
+      throw wrongUsage(`${operand.replace('…', '')} is missing.`);
+  }
+  const options = parsed.values;
+  const folder = (expected[0] === '[FOLDER]' && operands[0]) || '.';
+  const environment = options.env === undefined ? undefined : findEnvironment(options.env, folder);
+  const server = new Server({ ...options, url: options.url ?? environment?.url }, env);
+  return { server, operands, options };
+}
