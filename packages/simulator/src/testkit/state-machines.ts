@@ -93,7 +93,7 @@ const scripted = (
 ): ScenarioFunction => ({
   name,
   parameters,
-  required: parameters.filter((one) => one !== 'from'),
+  required: parameters,
   *script(...values) {
     yield* work(0.1);
     return compute(...values);
@@ -101,7 +101,7 @@ const scripted = (
 });
 
 export const stateFunctions = [
-  scripted('enter', ['trail', 'from'], (trail, from) => from ?? { trail, jump: 0 }),
+  scripted('enter', ['from'], (from) => from),
   scripted('jump', ['trail', 'to'], (trail, jump) => ({ trail, jump })),
   scripted('leave', ['end'], (end) => end),
   scripted('state', ['trail', 'at', 'state'], (before, at, state) => {
@@ -167,10 +167,11 @@ export function dagsOfMachine(name: string, machine: Machine): readonly Scenario
   const whole = {
     name,
     nodes: [
+      { id: 'first', function: 'jump', arguments: { to: 0 } },
       { id: 'loop', dag: `${name}-states`, repeat },
       { id: 'leave', function: 'leave' },
     ],
-    edges: [{ from: 'loop', to: 'leave', parameter: 'end', value: 'result.trail' }],
+    edges: [{ from: 'first', to: 'loop', parameter: 'from' }, { from: 'loop', to: 'leave', parameter: 'end', value: 'result.trail' }],
   };
   return [...dags, { name: `${name}-states`, nodes, edges }, whole];
 }
