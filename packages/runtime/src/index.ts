@@ -253,3 +253,4 @@ export {
 } from './segments/next-segment.ts';
 export { isNoteId } from './messaging/note-id.ts';
 export type { ChangeNote, Note, NoteCursor, StartNote, Watch } from './protocol/values/note.ts';
+} from './idempotency/next-segment.ts';
