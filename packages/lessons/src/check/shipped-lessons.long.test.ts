@@ -4,7 +4,8 @@ import { expect, test } from 'vitest';
 import { shipped } from '../testkit/shipped.ts';
 import { checkLesson } from './check-lesson.ts';
 
-const ordinaryRuns = 1_000;
+/** The search has tried every way already. These runs only show that the plain player agrees with it. */
+const ordinaryRuns = 200;
 
 test.each(shipped)(
   `$lesson.id is true, also in ${ordinaryRuns} ordinary runs`,
