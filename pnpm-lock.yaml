@@ -323,27 +323,12 @@ importers:
       '@vitest/browser-playwright':
         specifier: 'catalog:'
         version: 5.1.1(playwright@1.65.1)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1))(vitest@5.1.1)
-      bullmq:
-        specifier: 'catalog:'
-        version: 6.7.12(ioredis@6.2.0)(pg@8.23.1)
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
-      fastify:
-        specifier: 'catalog:'
-        version: 5.12.10
-      ioredis:
-        specifier: 'catalog:'
-        version: 6.2.0
       knip:
         specifier: 'catalog:'
         version: 6.44.2
-      lmdb:
-        specifier: 'catalog:'
-        version: 3.5.9
-      memcache:
-        specifier: 'catalog:'
-        version: 1.12.1
       oxc-parser:
         specifier: 'catalog:'
         version: 0.159.0
@@ -362,15 +347,6 @@ importers:
       typescript:
         specifier: 'catalog:'
         version: 7.0.2
-      undici:
-        specifier: 'catalog:'
-        version: 8.12.4
-      vega:
-        specifier: 'catalog:'
-        version: 6.4.0
-      vega-lite:
-        specifier: 'catalog:'
-        version: 6.5.0(vega@6.4.0)
       vite:
         specifier: 'catalog:'
         version: 8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1)
@@ -966,21 +942,12 @@ importers:
       '@stormglass/core':
         specifier: workspace:*
         version: link:../core
-      '@stormglass/node':
-        specifier: workspace:*
-        version: link:../node
       '@stormglass/runtime':
         specifier: workspace:*
         version: link:../runtime
       murmurhash:
         specifier: 'catalog:'
         version: 2.0.1
-      vega:
-        specifier: 'catalog:'
-        version: 6.4.0
-      vega-lite:
-        specifier: 'catalog:'
-        version: 6.5.0(vega@6.4.0)
     devDependencies:
       '@types/node':
         specifier: 'catalog:'
@@ -991,6 +958,51 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(@vitest/browser-playwright@5.1.1)(@vitest/ui@5.1.1)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1))
+
+  tools/bench:
+    devDependencies:
+      '@stormglass/contract':
+        specifier: workspace:*
+        version: link:../../packages/contract
+      '@stormglass/core':
+        specifier: workspace:*
+        version: link:../../packages/core
+      '@stormglass/node':
+        specifier: workspace:*
+        version: link:../../packages/node
+      '@stormglass/runtime':
+        specifier: workspace:*
+        version: link:../../packages/runtime
+      '@stormglass/simulator':
+        specifier: workspace:*
+        version: link:../../packages/simulator
+      bullmq:
+        specifier: 'catalog:'
+        version: 6.7.12(ioredis@6.2.0)(pg@8.23.1)
+      fastify:
+        specifier: 'catalog:'
+        version: 5.12.10
+      ioredis:
+        specifier: 'catalog:'
+        version: 6.2.0
+      lmdb:
+        specifier: 'catalog:'
+        version: 3.5.9
+      memcache:
+        specifier: 'catalog:'
+        version: 1.12.1
+      murmurhash:
+        specifier: 'catalog:'
+        version: 2.0.1
+      undici:
+        specifier: 'catalog:'
+        version: 8.12.4
+      vega:
+        specifier: 'catalog:'
+        version: 6.4.0
+      vega-lite:
+        specifier: 'catalog:'
+        version: 6.5.0(vega@6.4.0)
 
 packages:
 

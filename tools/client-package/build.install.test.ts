@@ -4,7 +4,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { startStormglass } from '../bench/server-process.ts';
+import { startStormglass } from '../bench/harness/servers.ts';
 import { projectRoot } from '../launch/toolchain.mjs';
 
 const project = mkdtempSync(join(tmpdir(), 'stormglass-client-'));

@@ -21,6 +21,7 @@ export const manifests = [
   'apps/server/package.json',
   'apps/studio/package.json',
   'e2e/package.json',
+  'tools/bench/package.json',
   ...packageFolders.map((folder) => `${folder}/package.json`),
 ];
 

@@ -11,7 +11,7 @@ const options = sweepOptionsFrom(process.argv.slice(2));
 if (options === undefined) process.exitCode = 2;
 else if (options.isPolicy) {
   const { reportPolicies } =
-    await import('../../packages/simulator/src/commands/simulate/policy-report.ts');
+    await import('../bench/evaluations/simulated/policies/policy-report.ts');
   await reportPolicies();
 } else if (options.replay === undefined) {
   const { runSeeds } = await import('../../packages/simulator/src/commands/simulate/run-seeds.ts');

@@ -322,7 +322,6 @@ const simulatorZone: Zone = {
 const simulatorFolders: Readonly<Record<string, readonly string[]>> = {
   world: [],
   history: [],
-  elasticity: [],
   schedule: ['world'],
   workload: ['world', 'schedule'],
   trace: ['world', 'history', 'schedule'],
@@ -352,14 +351,7 @@ const simulatorCommandsZone: Zone = {
   name: 'simulator commands',
   pattern: /^packages\/simulator\/src\/commands\//u,
   own: [simulatorZone.pattern],
-  outside: [
-    ...simulatorZone.outside,
-    '@stormglass/contract/lab',
-    '@stormglass/node',
-    'node:',
-    'vega',
-    'vega-lite',
-  ],
+  outside: [...simulatorZone.outside, '@stormglass/contract/lab', 'node:'],
 };
 
 const labPackages = [
@@ -808,7 +800,45 @@ const appZones: readonly Zone[] = [
   },
 ];
 
+const benchPackages = [
+  ...domainPackages,
+  '@stormglass/node',
+  '@stormglass/simulator',
+  '@stormglass/simulator/',
+  'node:',
+  'bullmq',
+  'fastify',
+  'ioredis',
+  'lmdb',
+  'memcache',
+  'murmurhash',
+  'undici',
+  'vega',
+  'vega-lite',
+];
+
+/** Each part of the benches may import those before it. */
+const benchZones: readonly Zone[] = [
+  'harness/',
+  'contestants/',
+  'report/',
+  'measurements/',
+  'evaluations/',
+  'main.ts',
+].map((part, index, parts) => ({
+  name: `bench ${part}`,
+  pattern: new RegExp(`^tools/bench/${part}`, 'u'),
+  own: [
+    ...parts.slice(0, index).map((lower) => new RegExp(`^tools/bench/${lower}`, 'u')),
+    /^tools\/launch\//u,
+    // The package's entry would load its native parts into every contestant.
+    /^packages\/node\/src\/(?:free-port|processes\/v8-tuning|stores\/local-postgres)\.ts$/u,
+  ],
+  outside: benchPackages,
+}));
+
 const toolZones: readonly Zone[] = [
+  ...benchZones,
   {
     name: 'launcher (runs before anything is installed)',
     pattern: /^tools\/launch\//u,
@@ -830,34 +860,18 @@ const toolZones: readonly Zone[] = [
   {
     name: 'npm run simulate',
     pattern: /^tools\/simulate\//u,
-    own: [/^packages\/(?:simulator|lab)\/src\/commands\//u, /^packages\/core\/src\/index\.ts$/u],
+    own: [
+      /^packages\/(?:simulator|lab)\/src\/commands\//u,
+      /^packages\/core\/src\/index\.ts$/u,
+      /^tools\/bench\/evaluations\/simulated\/policies\//u,
+    ],
     outside: ['node:'],
   },
   {
     name: 'tools',
     pattern: /^tools\/(?!launch\/)/u,
-    // The benches start their baselines with the server's flags, and a PostgreSQL of their own.
-    own: [
-      /^tools\//u,
-      // The evaluations share the simulator's workload, counters and policies.
-      /^packages\/simulator\/src\/(?:commands\/anomalies|elasticity)\//u,
-      /^packages\/core\/src\/base\/consistency-level\.ts$/u,
-      /^packages\/node\/src\/(?:processes\/v8-tuning|stores\/local-postgres)\.ts$/u,
-    ],
-    outside: [
-      'node:',
-      'oxc-parser',
-      'undici',
-      'ws',
-      'fastify',
-      'ioredis',
-      'bullmq',
-      'lmdb',
-      'memcache',
-      'vega',
-      'vega-lite',
-      'vite',
-    ],
+    own: [/^tools\//u],
+    outside: ['node:', 'oxc-parser', 'vite'],
   },
   { name: 'examples', pattern: /^examples\//u, own: [], outside: ['zod'] },
   {

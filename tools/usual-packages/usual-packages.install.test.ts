@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { type ServerProcess, startStormglass } from '../bench/server-process.ts';
+import { type ServerProcess, startStormglass } from '../bench/harness/servers.ts';
 import { startMockServices } from './mock-services.ts';
 import { environmentFor, SAMPLES } from './samples.ts';
 

@@ -2,17 +2,24 @@
  * The simulator: a whole cluster from one seed, with the production roles, in Node or in a page.
  */
 export { placeAsPlanned } from './cluster/planned-placement.ts';
+export type { Planted } from './cluster/planted.ts';
 export { SimCluster } from './cluster/sim-cluster.ts';
 export type { Steering } from './cluster/sim-environment.ts';
 export { lacksReplicas, replicaSteering, withCollected } from './cluster/steered-replicas.ts';
+export { type MachinesHandle, runMachines } from './run/run-machines.ts';
 export { runSimulation } from './run/run-simulation.ts';
 export {
   CALM_SCENARIO,
   type ClientStep,
   FIXED_DELAYS,
+  type InvokeStep,
   nodeAndAncestors,
   type Scenario,
+  type ScenarioArgument,
+  type ScenarioDag,
+  type ScenarioFunction,
 } from './schedule/scenario.ts';
+export { drawInteger, drawOne } from './world/draws.ts';
 export { EventQueue } from './world/event-queue.ts';
 export { seededRandom } from './world/seeded-random.ts';
 export { settlePromises } from './world/settle-promises.ts';

@@ -1,6 +1,6 @@
 /** A memcached on loopback, at `MEMCACHED_PORT`. */
 import { userInfo } from 'node:os';
-import { untilListening } from '../server-process.ts';
+import { untilListening } from '../harness/servers.ts';
 import { listen } from './serve.ts';
 import { supervise } from './supervise.ts';
 

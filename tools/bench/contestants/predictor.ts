@@ -1,7 +1,7 @@
 /**
  * Prediction without a platform: all stages in one process, with the weights in a variable.
  */
-import { makeWeights, predict } from '../functions/model.ts';
+import { makeWeights, predict } from './functions/model.ts';
 import { addJsonRoute, listen } from './serve.ts';
 
 const weights = makeWeights();

@@ -1,6 +1,6 @@
 /** Routes that sum byte arrays: one fetches them from Redis for each call, the other only once. */
 import { Redis } from 'ioredis';
-import { sumArrays } from '../sum-arrays.ts';
+import { sumArrays } from './functions/sum-arrays.ts';
 import { endRedis, redisPath } from './redis-server.ts';
 import { addRoute, listen } from './serve.ts';
 

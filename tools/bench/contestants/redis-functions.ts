@@ -4,8 +4,8 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis } from 'ioredis';
-import { exampleFiles } from '../functions/examples.ts';
-import { type Cloud, follow, type Follows, gather, type Share } from '../functions/stateful.ts';
+import { exampleFiles } from './functions/examples.ts';
+import { type Cloud, follow, type Follows, gather, type Share } from './functions/stateful.ts';
 import { endRedis, redisPath } from './redis-server.ts';
 import { addJsonRoute, listen } from './serve.ts';
 

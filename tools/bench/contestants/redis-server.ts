@@ -6,7 +6,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { untilListening } from '../server-process.ts';
+import { untilListening } from '../harness/servers.ts';
 
 const folder = process.env['DATA_DIR'] ?? tmpdir();
 /** The path of the Unix socket. */

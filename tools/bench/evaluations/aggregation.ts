@@ -1,15 +1,15 @@
 /**
  * Ten functions that run at the same time learn the mean of their values: by gossip, or through a store.
  */
-import type { ApiClient } from '../api-client.ts';
-import type { Context } from '../evaluate/context.ts';
-import type { Evaluation, Result } from '../evaluate/evaluation.ts';
-import type { Bar } from '../evaluate/plot.ts';
-import { sources } from '../evaluate/sources.ts';
-import { compareTimes, figure } from '../evaluate/wording.ts';
-import { exampleSource } from '../functions/examples.ts';
-import { gather } from '../functions/stateful.ts';
-import type { Contestant } from '../measure.ts';
+import type { ApiClient } from '../harness/api-client.ts';
+import type { Context } from '../harness/context.ts';
+import type { Evaluation, Result } from '../harness/evaluation.ts';
+import type { Bar } from '../harness/plot.ts';
+import { sources } from './sources.ts';
+import { compareTimes, figure } from '../report/wording.ts';
+import { exampleSource } from '../contestants/functions/examples.ts';
+import { gather } from '../contestants/functions/stateful.ts';
+import type { Contestant } from '../harness/measure.ts';
 
 const GOSSIP = 'Stormglass, push-sum';
 const MEETING = 'Stormglass, addresses only';

@@ -1,4 +1,4 @@
-import type { Evaluation } from '../evaluate/evaluation.ts';
+import type { Evaluation } from '../harness/evaluation.ts';
 import { aggregation } from './aggregation.ts';
 import { composition } from './composition.ts';
 import { consistency } from './consistency.ts';

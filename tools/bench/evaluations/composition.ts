@@ -1,15 +1,15 @@
 /** Function composition: how long one client waits for square(increment(x)). */
 import { Client } from 'undici';
-import type { BenchRequest } from '../closed-loop.ts';
-import type { Context } from '../evaluate/context.ts';
-import type { Evaluation } from '../evaluate/evaluation.ts';
-import { isStormglass, type Bar, type BarsPlot } from '../evaluate/plot.ts';
-import { sources } from '../evaluate/sources.ts';
-import { compareTimes, figure, listOf } from '../evaluate/wording.ts';
-import type { Contestant } from '../measure.ts';
-import { checkedPost } from '../one-client.ts';
-import { freePort, type ContestantName } from '../server-process.ts';
-import { fillStormglass, requests } from '../workloads.ts';
+import type { BenchRequest } from '../harness/closed-loop.ts';
+import type { Context } from '../harness/context.ts';
+import type { Evaluation } from '../harness/evaluation.ts';
+import { isStormglass, type Bar, type BarsPlot } from '../harness/plot.ts';
+import { sources } from './sources.ts';
+import { compareTimes, figure, listOf } from '../report/wording.ts';
+import type { Contestant } from '../harness/measure.ts';
+import { checkedPost } from '../harness/one-client.ts';
+import { freePort, type ContestantName } from '../harness/servers.ts';
+import { fillStormglass, requests } from '../harness/workloads.ts';
 
 const IN_MEMORY = 'Results in memory';
 const ON_DISK = 'Results on disk before the answer';

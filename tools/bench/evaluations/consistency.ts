@@ -1,22 +1,19 @@
 /**
  * Each level's latency on a real server, and its anomalies, under the workload of `npm run anomalies`.
  */
-import {
-  type ConsistencyLevel,
-  consistencyLevels,
-} from '../../../packages/core/src/base/consistency-level.ts';
-import { evaluateLevel } from '../../../packages/simulator/src/commands/anomalies/evaluate-level.ts';
+import { type ConsistencyLevel, consistencyLevels } from '@stormglass/core';
+import { evaluateLevel } from './simulated/anomalies/evaluate-level.ts';
 import {
   type PlannedExecution,
   PUBLISHED_WORKLOAD,
   publishedWorkload,
-} from '../../../packages/simulator/src/commands/anomalies/published-workload.ts';
-import type { ApiClient } from '../api-client.ts';
-import { barOf, type Context } from '../evaluate/context.ts';
-import type { Evaluation, Result } from '../evaluate/evaluation.ts';
-import type { Bar } from '../evaluate/plot.ts';
-import { sources } from '../evaluate/sources.ts';
-import { figure, times } from '../evaluate/wording.ts';
+} from './simulated/anomalies/published-workload.ts';
+import type { ApiClient } from '../harness/api-client.ts';
+import { barOf, type Context } from '../harness/context.ts';
+import type { Evaluation, Result } from '../harness/evaluation.ts';
+import type { Bar } from '../harness/plot.ts';
+import { sources } from './sources.ts';
+import { figure, times } from '../report/wording.ts';
 
 /** The executions of one level in one turn. */
 const TURN = 200;

@@ -2,16 +2,12 @@
  * Real machines of `cluster local` under a step in the load, and the policies on a model of a larger cluster.
  */
 import { availableParallelism } from 'node:os';
-import {
-  comparePolicies,
-  MINUTES,
-  phases,
-} from '../../../packages/simulator/src/elasticity/compare-policies.ts';
+import { comparePolicies, MINUTES, phases } from './simulated/policies/compare-policies.ts';
 import { findPostgres, POSTGRES_ADVICE } from '../../launch/find-postgres.mjs';
-import type { Context } from '../evaluate/context.ts';
-import type { Evaluation, Result } from '../evaluate/evaluation.ts';
-import { sources } from '../evaluate/sources.ts';
-import { figure, listOf } from '../evaluate/wording.ts';
+import type { Context } from '../harness/context.ts';
+import type { Evaluation, Result } from '../harness/evaluation.ts';
+import { sources } from './sources.ts';
+import { figure, listOf } from '../report/wording.ts';
 import {
   CALL_MS,
   failuresOf,
@@ -21,8 +17,8 @@ import {
   runLoadStep,
   type Second,
   TIMEOUT_MS,
-} from '../load-step.ts';
-import { startLocalCluster } from '../server-process.ts';
+} from '../harness/load-step.ts';
+import { startLocalCluster } from '../harness/servers.ts';
 
 const SCALING = 'Stormglass, 1 to 2 machines';
 const FIXED = 'held at 1 machine';

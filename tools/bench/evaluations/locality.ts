@@ -1,15 +1,15 @@
 /** Data locality: the sum of ten arrays from a cache beside the function, from storage, and from Redis. */
 import { randomBytes, randomUUID } from 'node:crypto';
 import { Redis } from 'ioredis';
-import type { ApiClient } from '../api-client.ts';
-import { barOf, type Context } from '../evaluate/context.ts';
-import type { Evaluation } from '../evaluate/evaluation.ts';
-import type { Bar } from '../evaluate/plot.ts';
-import { sources } from '../evaluate/sources.ts';
-import { compareTimes, figure, listOf } from '../evaluate/wording.ts';
-import { timeBatch } from '../measure.ts';
-import { readMetric } from '../metrics.ts';
-import { sumArrays } from '../sum-arrays.ts';
+import type { ApiClient } from '../harness/api-client.ts';
+import { barOf, type Context } from '../harness/context.ts';
+import type { Evaluation } from '../harness/evaluation.ts';
+import type { Bar } from '../harness/plot.ts';
+import { sources } from './sources.ts';
+import { compareTimes, figure, listOf } from '../report/wording.ts';
+import { timeBatch } from '../harness/measure.ts';
+import { readMetric } from '../harness/metrics.ts';
+import { sumArrays } from '../contestants/functions/sum-arrays.ts';
 
 const ARRAYS = 10;
 const HOT = 'Stormglass, hot';

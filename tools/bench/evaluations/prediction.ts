@@ -2,12 +2,12 @@
  * The platform's overhead on a pipeline that computes for long and reads a large model.
  */
 import { deepStrictEqual } from 'node:assert/strict';
-import type { ApiClient } from '../api-client.ts';
-import type { Context } from '../evaluate/context.ts';
-import type { Evaluation, Result } from '../evaluate/evaluation.ts';
-import type { Bar } from '../evaluate/plot.ts';
-import { sources } from '../evaluate/sources.ts';
-import { compareTimes, figure } from '../evaluate/wording.ts';
+import type { ApiClient } from '../harness/api-client.ts';
+import type { Context } from '../harness/context.ts';
+import type { Evaluation, Result } from '../harness/evaluation.ts';
+import type { Bar } from '../harness/plot.ts';
+import { sources } from './sources.ts';
+import { compareTimes, figure } from '../report/wording.ts';
 import {
   combine,
   infer,
@@ -16,8 +16,8 @@ import {
   makeWeights,
   predict,
   resize,
-} from '../functions/model.ts';
-import type { Contestant } from '../measure.ts';
+} from '../contestants/functions/model.ts';
+import type { Contestant } from '../harness/measure.ts';
 
 const ONE_PROCESS = 'one process';
 

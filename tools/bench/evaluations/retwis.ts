@@ -1,11 +1,11 @@
 /**
  * The social network of `npm run bench -- retwis`, beside the same functions over Redis.
  */
-import { barOf, type Context } from '../evaluate/context.ts';
-import type { Evaluation, Result } from '../evaluate/evaluation.ts';
-import { sources } from '../evaluate/sources.ts';
-import { compareRates, figure, listOf } from '../evaluate/wording.ts';
-import { emptyQuarter, Network, type Quarter } from '../retwis.ts';
+import { barOf, type Context } from '../harness/context.ts';
+import type { Evaluation, Result } from '../harness/evaluation.ts';
+import { sources } from './sources.ts';
+import { compareRates, figure, listOf } from '../report/wording.ts';
+import { emptyQuarter, Network, type Quarter } from '../measurements/retwis.ts';
 
 const REDIS = 'Fastify with Redis';
 const LEVELS = ['lww', 'causal'];

@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import { open } from 'lmdb';
 import { Memcache } from 'memcache';
-import type { ApiClient } from '../api-client.ts';
-import type { Context } from '../evaluate/context.ts';
-import { readMetric } from '../metrics.ts';
-import { freePort } from '../server-process.ts';
+import type { ApiClient } from '../harness/api-client.ts';
+import type { Context } from '../harness/context.ts';
+import { readMetric } from '../harness/metrics.ts';
+import { freePort } from '../harness/servers.ts';
 
 export interface Store {
   readonly name: string;

@@ -1,10 +1,10 @@
 /** Anna's throughput under skew: puts and gets a second, as the load gathers on a few keys. */
-import type { Evaluation } from '../evaluate/evaluation.ts';
-import { isStormglass, type LinesPlot } from '../evaluate/plot.ts';
-import { sources } from '../evaluate/sources.ts';
-import { compareRates, figure, listOf } from '../evaluate/wording.ts';
-import { quantile } from '../measure.ts';
-import { zipf } from '../zipf.ts';
+import type { Evaluation } from '../harness/evaluation.ts';
+import { isStormglass, type LinesPlot } from '../harness/plot.ts';
+import { sources } from './sources.ts';
+import { compareRates, figure, listOf } from '../report/wording.ts';
+import { quantile } from '../harness/measure.ts';
+import { zipf } from '../harness/zipf.ts';
 import { CheckedStore, keyOf } from './checked-store.ts';
 import {
   openLmdb,

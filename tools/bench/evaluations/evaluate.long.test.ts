@@ -1,0 +1,135 @@
+import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { Context } from '../harness/context.ts';
+import type { Evaluation, Result } from '../harness/evaluation.ts';
+import { updateManual } from '../report/manual.ts';
+import { parseOptions } from './options.ts';
+import { pageOf } from '../report/page.ts';
+import type { Report } from '../report/report.ts';
+import { runEvaluations } from './run-evaluations.ts';
+
+const result: Result = {
+  workload: 'A workload.',
+  finding: 'It costs $& more.',
+  differences: ['Redis <keeps> nothing.'],
+  plots: [
+    {
+      kind: 'bars',
+      title: 'Latency',
+      unit: 'ms',
+      bars: [{ name: 'Stormglass', median: 1.234, p99: 5_678.9, samples: 5 }],
+    },
+    { kind: 'counts', title: 'Anomalies', unit: 'runs', counts: [{ name: 'causal', count: 0 }] },
+    {
+      kind: 'lines',
+      title: 'Rates',
+      x: { title: 'seconds' },
+      y: { title: 'calls', scale: 'log' },
+      lines: [{ name: 'Redis', points: [0, 1, 2].map((x) => ({ x, y: 10 * x })) }],
+      events: [{ x: 1, label: 'killed' }],
+      threshold: { y: 15, label: 'objective' },
+    },
+  ],
+};
+
+const evaluationOf = (name: string, run: Evaluation['run']): Evaluation => ({
+  name,
+  title: name,
+  published: { text: 'Fast.', source: 'A paper' },
+  run,
+});
+const good = evaluationOf('good', async (context) => {
+  await context.attempt('Dask', () => Promise.reject(new Error('no Python')));
+  return result;
+});
+const bad = evaluationOf('bad', async (context) => {
+  await context.attempt('Stormglass', () => Promise.reject(new Error('answered 24')));
+  return result;
+});
+
+async function reportOf(
+  evaluations: readonly Evaluation[],
+  { signal } = new AbortController(),
+): Promise<Report> {
+  const reports = await Array.fromAsync(
+    runEvaluations(evaluations, { quick: true, signal, print: () => undefined }),
+  );
+  return JSON.parse(JSON.stringify(reports.at(-1)));
+}
+
+test('contestants alternate, the warm-up is dropped, and one that fails loses all its turns', async () => {
+  const context = new Context(true, () => undefined);
+  const order: string[] = [];
+  const turns = await context.inTurns(
+    [{ name: 'a' }, { name: 'b' }],
+    3,
+    async ({ name }, round) => {
+      order.push(name);
+      if (name === 'b' && round === 2) throw new Error('wrong answer');
+      return round;
+    },
+  );
+  expect(order.join('')).toBe('abababa');
+  expect([...turns]).toEqual([[{ name: 'a' }, [1, 2, 3]]]);
+  expect(context.leftOut).toEqual([{ name: 'b', reason: 'wrong answer' }]);
+});
+
+test('an interruption cleans up in reverse, and keeps the finished evaluations', async () => {
+  const interruption = new AbortController();
+  const ended: string[] = [];
+  const endless = evaluationOf('endless', (context) => {
+    context.defer(() => ended.push('server'));
+    context.defer(() => Promise.reject(new Error('already closed')));
+    context.defer(() => ended.push('client'));
+    interruption.abort();
+    return Promise.withResolvers<Result>().promise;
+  });
+  const { sections } = await reportOf([good, endless, bad], interruption);
+  expect(sections.map(({ name }) => name)).toEqual(['good']);
+  expect(ended).toEqual(['client', 'server']);
+});
+
+test('the page draws each kind of plot, names what failed or is missing, and loads nothing', async () => {
+  const page = await pageOf(await reportOf([bad, good]));
+  for (const text of ['1.23 / 5,679*', 'causal', 'Redis', 'killed', 'objective'])
+    expect(page).toContain(`>${text}</text>`);
+  expect(page).toContain('failed:</strong> Stormglass: answered 24');
+  expect(page).toContain('Dask is left out:</strong> no Python');
+  expect(page).toContain('Source: A paper');
+  expect(page).not.toMatch(/NaN|<keeps>|<script|src=|href="[^#]/u);
+});
+
+test("the manual takes a whole run's results in place of the old ones, and refuses a part", async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'stormglass-manual-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const file = join(folder, 'page');
+  await writeFile(file, 'Before\n<!-- results -->\nOutdated\n<!-- end of results -->\nAfter');
+  const report = await reportOf([bad, good]);
+  await expect(updateManual(file, report, [bad, good])).rejects.toThrow('no result for bad');
+  await updateManual(file, report, [good]);
+  const page = await readFile(file, 'utf8');
+  expect(page).toMatch(
+    /^Before.*A quick run.*It costs \$& more.*good-3\.svg.*Dask is left out.*After$/su,
+  );
+  expect(page).not.toContain('Outdated');
+  expect(await readdir(join(folder, 'images/evaluation'))).toHaveLength(3);
+});
+
+const optionsOf = (line: string, env = {}) =>
+  parseOptions(line.split(' '), { INIT_CWD: '/here', ...env }, [good, bad]);
+
+test('the command line is read as people type it', () => {
+  expect(optionsOf('')).toMatchObject({
+    chosen: [good, bad],
+    quick: false,
+    out: '/here/evaluation',
+  });
+  expect(optionsOf('Bad, --out a.html')).toMatchObject({ chosen: [bad], out: '/here/a' });
+  expect(optionsOf('--from /runs/a.json').out).toBe('/runs/a');
+  expect(optionsOf('all', { npm_config_quick: 'true' }).quick).toBe(true);
+  expect(() => optionsOf('god')).toThrow('no evaluation "god"');
+  expect(() => optionsOf('--fast')).toThrow(/'--fast'\.$/u);
+  expect(() => optionsOf('good --docs')).toThrow('leave out the names');
+});

@@ -1,0 +1,45 @@
+/** Runs evaluations one after the other, and tells the console about them. */
+import { once } from 'node:events';
+import { programVersions } from '../harness/programs.ts';
+import { Context, reasonOf } from '../harness/context.ts';
+import type { Evaluation } from '../harness/evaluation.ts';
+import { newReport, type Outcome, type Report } from '../report/report.ts';
+
+const SIGN_OF_LIFE_MS = 15_000;
+
+/** Yields the report so far after each evaluation. Once `signal` aborts, it cleans up and ends. */
+export async function* runEvaluations(
+  evaluations: readonly Evaluation[],
+  { quick, signal, print }: { quick: boolean; signal: AbortSignal; print: (line: string) => void },
+): AsyncGenerator<Report> {
+  let report = newReport(quick);
+  const interrupted = once(signal, 'abort').then(() => undefined);
+  for (const [index, { run, ...about }] of evaluations.entries()) {
+    if (signal.aborted) return;
+    print(`\n${about.title} (${index + 1} of ${evaluations.length})`);
+    const start = performance.now();
+    const seconds = (): number => Math.round((performance.now() - start) / 1_000);
+    const signOfLife = setInterval(() => progress('still working'), SIGN_OF_LIFE_MS);
+    const progress = (text: string): void => {
+      signOfLife.refresh();
+      if (!signal.aborted) print(`${String(seconds()).padStart(5)} s  ${text}`);
+    };
+    const context = new Context(quick, progress);
+    const running = run(context).then(
+      (result): Outcome => ({ status: 'measured', result }),
+      (error: unknown): Outcome => ({ status: 'failed', reason: reasonOf(error) }),
+    );
+    const outcome = await Promise.race([running, interrupted]);
+    await context.end();
+    clearInterval(signOfLife);
+    if (outcome === undefined) return;
+    progress(outcome.status === 'measured' ? outcome.result.finding : `Failed: ${outcome.reason}`);
+    const section = { ...about, ...outcome, seconds: seconds(), leftOut: context.leftOut };
+    report = {
+      ...report,
+      versions: { ...report.versions, ...Object.fromEntries(programVersions) },
+      sections: [...report.sections, section],
+    };
+    yield report;
+  }
+}

@@ -1,0 +1,175 @@
+/**
+ * The context of one evaluation: servers that end with it, turns, progress, and the list of
+ * contestants that were left out.
+ */
+import { ApiClient } from './api-client.ts';
+import { quantile, timeBatch, type Contestant } from './measure.ts';
+import {
+  startContestant,
+  startStormglass,
+  type ContestantName,
+  type ServerProcess,
+} from './servers.ts';
+import { isStormglass, type Bar } from './plot.ts';
+
+export interface LeftOut {
+  readonly name: string;
+  readonly reason: string;
+}
+
+export const reasonOf = (error: unknown): string =>
+  error instanceof Error ? error.message : String(error);
+
+export function barOf(name: string, durations: readonly number[]): Bar {
+  const sorted = durations.toSorted((a, b) => a - b);
+  return {
+    name,
+    median: quantile(sorted, 0.5),
+    p99: quantile(sorted, 0.99),
+    samples: sorted.length,
+  };
+}
+
+const TURN_TIMEOUT_MS = 120_000;
+
+/** Keeps a contestant that hangs from holding up the run. */
+function inTime<T>(turn: Promise<T>): Promise<T> {
+  const { promise: overdue, reject } = Promise.withResolvers<never>();
+  const timer = setTimeout(
+    () => reject(new Error(`a turn took over ${TURN_TIMEOUT_MS / 1_000} s`)),
+    TURN_TIMEOUT_MS,
+  );
+  return Promise.race([turn, overdue]).finally(() => clearTimeout(timer));
+}
+
+export class Context {
+  /** Whether to take fewer measurements. */
+  readonly quick: boolean;
+  /** Prints a line about what is running now. */
+  readonly progress: (text: string) => void;
+  readonly leftOut: LeftOut[] = [];
+  readonly #cleanUps: (() => unknown)[] = [];
+
+  constructor(quick: boolean, progress: (text: string) => void) {
+    this.quick = quick;
+    this.progress = progress;
+  }
+
+  /** Runs `cleanUp` when the evaluation ends, fails or is interrupted; the last one given runs first. */
+  defer(cleanUp: () => unknown): void {
+    this.#cleanUps.push(cleanUp);
+  }
+
+  /** A client that is closed with the evaluation. */
+  clientOf({ url }: ServerProcess): ApiClient {
+    const api = new ApiClient(url);
+    this.defer(() => api.close());
+    return api;
+  }
+
+  /** Starts a Stormglass with an empty store. */
+  stormglass(env: NodeJS.ProcessEnv = {}): Promise<ServerProcess> {
+    return this.#own(startStormglass(undefined, env));
+  }
+
+  /**
+   * Installs what a server of `contestants/` needs, and starts it.
+   *
+   * @param name what the plot calls it
+   * @returns `undefined` if it is left out
+   */
+  contestant(
+    name: string,
+    file: ContestantName,
+    env: NodeJS.ProcessEnv = {},
+  ): Promise<ServerProcess | undefined> {
+    this.progress(`Starting ${name}`);
+    return this.attempt(name, () => this.#own(startContestant(file, env)));
+  }
+
+  /** Starts a Redis. Returns the path of its Unix socket, or `undefined` if it is left out. */
+  async redis(name: string, { fsync }: { readonly fsync: boolean }): Promise<string | undefined> {
+    const server = await this.contestant(name, 'redis', { REDIS_FSYNC: String(fsync) });
+    return server && `${server.dataDir}/redis.sock`;
+  }
+
+  /** Leaves the contestant out if `work` fails. A failure of Stormglass fails the evaluation instead. */
+  async attempt<T>(name: string, work: () => Promise<T>): Promise<T | undefined> {
+    try {
+      return await work();
+    } catch (error) {
+      if (isStormglass(name)) throw new Error(`${name}: ${reasonOf(error)}`, { cause: error });
+      this.leaveOut(name, reasonOf(error));
+      return undefined;
+    }
+  }
+
+  isLeftOut(name: string): boolean {
+    return this.leftOut.some((other) => other.name === name);
+  }
+
+  leaveOut(name: string, reason: string): void {
+    if (this.isLeftOut(name)) return;
+    this.leftOut.push({ name, reason });
+    this.progress(`${name} is left out: ${reason}`);
+  }
+
+  /**
+   * Gives each contestant a turn to warm up, then `rounds` turns, A B A B, so that background load
+   * affects all alike. A contestant that fails is left out with all its turns.
+   *
+   * @param turn its `round` is 0 for the warm-up
+   * @returns the results of each contestant's measured turns
+   */
+  async inTurns<C extends { readonly name: string }, T>(
+    contestants: readonly C[],
+    rounds: number,
+    turn: (contestant: C, round: number) => Promise<T>,
+  ): Promise<Map<C, T[]>> {
+    const results = new Map(contestants.map((contestant): [C, T[]] => [contestant, []]));
+    for (let round = 0; round <= rounds; round += 1) {
+      for (const [contestant, taken] of results) {
+        const outcome = await this.attempt(contestant.name, async () => ({
+          result: await inTime(turn(contestant, round)),
+        }));
+        if (outcome === undefined) results.delete(contestant);
+        else if (round > 0) taken.push(outcome.result);
+      }
+    }
+    return results;
+  }
+
+  /** One client's latencies in ms, in turns of `turnMs`. A call throws if its answer is wrong. */
+  async latencies(
+    contestants: readonly Contestant[],
+    { rounds, turnMs, warmUpMs = turnMs }: Turns,
+  ): Promise<Bar[]> {
+    const turns = await this.inTurns(contestants, rounds, (contestant, round) =>
+      timeBatch(contestant, round === 0 ? warmUpMs : turnMs),
+    );
+    return [...turns].map(([{ name }, batches]) => barOf(name, batches.flat()));
+  }
+
+  /** Ends everything that was started so far. */
+  async end(): Promise<void> {
+    for (let cleanUp = this.#cleanUps.pop(); cleanUp; cleanUp = this.#cleanUps.pop()) {
+      try {
+        await cleanUp();
+      } catch (error) {
+        this.progress(`Cleaning up failed: ${reasonOf(error)}`);
+      }
+    }
+  }
+
+  async #own(starting: Promise<ServerProcess>): Promise<ServerProcess> {
+    const server = await starting;
+    this.defer(server.end);
+    return server;
+  }
+}
+
+interface Turns {
+  readonly rounds: number;
+  readonly turnMs: number;
+  readonly warmUpMs?: number;
+}

@@ -1,0 +1,214 @@
+/**
+ * `npm run bench -- cluster`: what the engine and further machines cost. A single server, one machine on
+ * PostgreSQL and three machines take turns under the same 32 clients. All share this computer's cores, so
+ * the bench shows costs and not scaling.
+ *
+ *     npm run bench -- cluster --rounds 12 --seconds 1
+ */
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { LocalPostgres } from '../../../packages/node/src/stores/local-postgres.ts';
+import { findPostgres, POSTGRES_ADVICE } from '../../launch/find-postgres.mjs';
+import { type BenchRequest, drive, put } from '../harness/closed-loop.ts';
+import { quantile } from '../harness/measure.ts';
+import { cpuNs, descendantsOf } from '../harness/process-usage.ts';
+import { type ServerProcess, startStormglass } from '../harness/servers.ts';
+import { fillStormglass, requests } from '../harness/workloads.ts';
+
+const CLIENTS = 32;
+/** For each server. V8 optimises after a number of calls, so three machines need three times as many. */
+const WARM_UP = { clients: CLIENTS, calls: 20_000, seconds: 30 };
+/** Enough for every storage node to own some. */
+const PROBED_KEYS = 200;
+const SNAPSHOT_SECONDS = 20;
+
+const calls: readonly (readonly [name: string, request: BenchRequest])[] = [
+  ['f(g(x)), traced', requests.composition()],
+  ['one cached read', requests.lookup()],
+  ['f(g(x)), both results kept', requests.storedComposition()],
+];
+
+interface Setup {
+  readonly name: string;
+  readonly servers: readonly ServerProcess[];
+}
+
+interface Round {
+  readonly callUs: number;
+  readonly cpuUs: number;
+  readonly engineCpuUs: number;
+  readonly engineRequests: number;
+}
+
+const sumOf = (values: readonly number[]): number => values.reduce((sum, one) => sum + one, 0);
+const familyOf = (pid: number): number[] => [pid, ...descendantsOf(pid)];
+
+/**
+ * Returns a function that gives the CPU time since this call. A process that ends meanwhile counts as
+ * none.
+ */
+function watchCpuUs(pids: readonly number[]): () => number {
+  const before = new Map(pids.map((pid) => [pid, cpuNs(pid)]));
+  return () => sumOf([...before].map(([pid, ns]) => Math.max(0, cpuNs(pid) - ns))) / 1_000;
+}
+
+/** The save statements of these machines so far, and the records that they have loaded. */
+async function engineRequestsOf({ servers }: Setup): Promise<number> {
+  const texts = await Promise.all(
+    servers.map(async ({ url }) => (await fetch(`${url}/metrics`)).text()),
+  );
+  const counts = texts
+    .join('')
+    .matchAll(/^stormglass_engine_(?:loads_total|save_duration_seconds_count) (\d+)/gmu);
+  return sumOf([...counts].map(([, count]) => Number(count)));
+}
+
+async function measureRound(
+  setup: Setup,
+  enginePid: number,
+  request: BenchRequest,
+  seconds: number,
+): Promise<Round> {
+  const { servers } = setup;
+  const [own, engine] = [
+    servers.flatMap(({ child }) => familyOf(child.pid ?? 0)),
+    familyOf(enginePid),
+  ];
+  const requestsBefore = await engineRequestsOf(setup);
+  const [ownUs, engineUs] = [watchCpuUs(own), watchCpuUs(engine)];
+  const runs = await Promise.all(
+    servers.map(({ url }, at) =>
+      drive(url, request, { clients: Math.floor((CLIENTS + at) / servers.length), seconds }),
+    ),
+  );
+  const count = sumOf(runs.map((run) => run.calls));
+  return {
+    callUs: 1e6 / sumOf(runs.map((run) => run.calls / run.seconds)),
+    cpuUs: ownUs() / count,
+    engineCpuUs: engineUs() / count,
+    engineRequests: ((await engineRequestsOf(setup)) - requestsBefore) / count,
+  };
+}
+
+function row(name: string, ...cells: readonly string[]): void {
+  console.log(name.padEnd(28) + cells.map((cell) => cell.padStart(16)).join(''));
+}
+
+/** Each setup's ratios are to the one before it. */
+function report(taken: ReadonlyMap<Setup, readonly Round[]>): void {
+  let before: { readonly callUs: number; readonly cpuUs: number } | undefined;
+  for (const [{ name }, rounds] of taken) {
+    // Background load only adds time, so the lower quartile is a better estimate than the mean.
+    const figureOf = (field: keyof Round): number =>
+      quantile(
+        rounds.map((round) => round[field]).toSorted((a, b) => a - b),
+        0.25,
+      );
+    const [callUs, cpuUs] = [figureOf('callUs'), figureOf('cpuUs')];
+    row(
+      `  ${name}`,
+      `${(1e6 / callUs).toFixed(0)}${before ? ` (${(before.callUs / callUs).toFixed(2)})` : ''}`,
+      `${cpuUs.toFixed(0)}${before ? ` (${(cpuUs / before.cpuUs).toFixed(2)})` : ''}`,
+      figureOf('engineCpuUs').toFixed(0),
+      (1_000 * figureOf('engineRequests')).toFixed(1),
+    );
+    before = { callUs, cpuUs };
+  }
+}
+
+async function measureKill([first, , last]: readonly ServerProcess[]): Promise<void> {
+  last?.child.kill('SIGKILL');
+  const killedMs = performance.now();
+  await Promise.all(
+    Array.from({ length: PROBED_KEYS }, (_, n) =>
+      put(first?.url ?? '', { path: `/api/v1/keys/probe-${n}`, body: { value: n } }),
+    ),
+  );
+  const seconds = ((performance.now() - killedMs) / 1_000).toFixed(1);
+  console.log(`After kill -9 of a machine, the last of ${PROBED_KEYS} puts took ${seconds} s.`);
+}
+
+/** `pg_dump` holds one snapshot for its whole length, so PostgreSQL keeps every version of the rows that are saved. */
+async function measureSnapshot(
+  postgres: LocalPostgres,
+  setup: Setup,
+  enginePid: number,
+  seconds: number,
+): Promise<void> {
+  const round = (): Promise<Round> =>
+    measureRound(setup, enginePid, requests.storedComposition(), seconds);
+  const before = await round();
+  const holding = `SELECT pg_sleep(${SNAPSHOT_SECONDS + 2 * seconds})`;
+  const held = postgres.query(holding, 'machines_1');
+  await measureRound(setup, enginePid, requests.storedComposition(), SNAPSHOT_SECONDS);
+  const beside = await round();
+  await held;
+  console.log(
+    `After ${SNAPSHOT_SECONDS} s of writes beside an open snapshot, as during pg_dump, a call costs PostgreSQL ` +
+      `${(beside.engineCpuUs / before.engineCpuUs).toFixed(2)} times the CPU.`,
+  );
+}
+
+async function startSetups(postgres: LocalPostgres, started: ServerProcess[]): Promise<Setup[]> {
+  const setups: Setup[] = [];
+  for (const [name, machines] of [
+    ['single server', 0],
+    ['one machine', 1],
+    ['three machines', 3],
+  ] as const) {
+    const database = `machines_${machines}`;
+    await postgres.query(`CREATE DATABASE ${database}`);
+    const env = { ENGINE: machines === 0 ? '' : postgres.url(database), CLUSTER_PORT: '0' };
+    const from = started.length;
+    do started.push(await startStormglass(undefined, env));
+    while (started.length - from < machines);
+    await fillStormglass(started[from]?.url ?? '');
+    setups.push({ name, servers: started.slice(from) });
+  }
+  return setups;
+}
+
+export async function measureCluster(args: readonly string[]): Promise<void> {
+  const { values } = parseArgs({
+    args: [...args],
+    options: {
+      rounds: { type: 'string', default: '8' },
+      seconds: { type: 'string', default: '1' },
+    },
+  });
+  const [rounds, seconds] = [Number(values.rounds), Number(values.seconds)];
+  if (!(rounds >= 1 && seconds > 0))
+    throw new Error('--rounds and --seconds take numbers above 0.');
+  const programs = findPostgres();
+  if (programs.length === 0) throw new Error(POSTGRES_ADVICE);
+  const folder = await mkdtemp(join(tmpdir(), 'stormglass-bench-'));
+  const postgres = await LocalPostgres.start({ folder, programs });
+  const started: ServerProcess[] = [];
+  try {
+    const [pid] = (await readFile(join(folder, 'data/postmaster.pid'), 'utf8')).split('\n');
+    const setups = await startSetups(postgres, started);
+    row('', 'calls/s', 'CPU µs', 'PostgreSQL µs', 'engine/1,000');
+    for (const [name, request] of calls) {
+      const taken = new Map(setups.map((setup): [Setup, Round[]] => [setup, []]));
+      for (const { servers } of setups)
+        await Promise.all(servers.map(({ url }) => drive(url, request, WARM_UP)));
+      for (let round = 0; round < rounds; round += 1) {
+        for (const setup of round % 2 === 0 ? setups : setups.toReversed()) {
+          const measured = await measureRound(setup, Number(pid), request, seconds);
+          taken.get(setup)?.push(measured);
+        }
+      }
+      console.log(name);
+      report(taken);
+    }
+    const [, oneMachine] = setups;
+    if (oneMachine !== undefined) await measureSnapshot(postgres, oneMachine, Number(pid), seconds);
+    await measureKill(setups.at(-1)?.servers ?? []);
+  } finally {
+    await Promise.all(started.map((server) => server.end()));
+    await postgres.stop('SIGQUIT');
+    await rm(folder, { recursive: true, force: true });
+  }
+}

@@ -1,0 +1,174 @@
+/**
+ * `npm run bench -- overload [words]`: what a server does at several times its capacity. Each load has a new
+ * server. Closed-loop callers first find the peak. Then calls come at a fixed multiple of it, beside a small
+ * function and `/healthz`, and at last 200 come at once.
+ *
+ *     npm run bench -- overload long            only the loads whose name has these words
+ *     npm run bench -- overload --times 4       the multiples of the peak; default 4,10
+ *     npm run bench -- overload --seconds 14    how long each lasts; default 10
+ *     npm run bench -- overload --against DIR   each load also on the server of another checkout
+ */
+import { resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import { ApiClient } from '../harness/api-client.ts';
+import { quantile } from '../harness/measure.ts';
+import { atRate, OpenLoopClient, type Reply, type Send } from '../harness/open-loop.ts';
+import { startStormglass } from '../harness/servers.ts';
+
+/** An answer that takes longer is of no use. */
+const IN_TIME_MS = 5_000;
+const PEAK_SECONDS = 3;
+const BURST = 200;
+const PROBES_PER_SECOND = 10;
+
+/** Counted steps, since a loop until a time would get cheaper on busy cores. */
+const compute = (millions: number): string =>
+  `let sum = 0; for (let n = 0; n < ${millions}e6; n += 1) sum = (sum * 31 + n) % 1000003;`;
+
+interface Load {
+  readonly name: string;
+  readonly code: string;
+  /** The closed-loop callers that reach the peak. */
+  readonly callers: number;
+  readonly consistency?: string;
+}
+
+const loads: readonly Load[] = [
+  { name: 'short', code: `() => { ${compute(3)} return sum }`, callers: 6 },
+  { name: 'long', code: `() => { ${compute(20)} return sum }`, callers: 4 },
+  {
+    name: 'waits, then computes',
+    code: `async (cloud) => { await cloud.sleep(200); ${compute(2)} return sum }`,
+    callers: 48,
+  },
+  {
+    name: 'only waits',
+    code: 'async (cloud) => { await cloud.sleep(2000) }',
+    callers: 1_000,
+  },
+  {
+    name: 'shared counters',
+    code: `async (key, cloud) => {
+      await cloud.put(key, 1);
+      for (const name of ['a', 'b', 'c']) await cloud.merge(name, cloud.lattice.counter(1));
+    }`,
+    callers: 16,
+    consistency: 'causal',
+  },
+];
+
+const isServed = ({ status }: Reply): boolean => status === 200;
+
+function p95(replies: readonly Reply[]): string {
+  const sorted = replies.map(({ tookMs }) => tookMs).toSorted((a, b) => a - b);
+  return sorted.length === 0 ? '-' : (quantile(sorted, 0.95) / 1_000).toFixed(2);
+}
+
+function row(name: string, ...cells: readonly string[]): void {
+  console.log(name.padEnd(34) + cells.map((cell) => cell.padStart(10)).join(''));
+}
+
+/** Calls a second. */
+async function peakOf(send: Send, callers: number): Promise<number> {
+  const startMs = performance.now();
+  let served = 0;
+  const call = async (): Promise<void> => {
+    while (performance.now() - startMs < PEAK_SECONDS * 1_000) {
+      if (isServed(await send())) served += 1;
+    }
+  };
+  await Promise.all(Array.from({ length: callers }, call));
+  return (served * 1_000) / (performance.now() - startMs);
+}
+
+interface Senders {
+  readonly busy: Send;
+  readonly small: Send;
+  readonly health: Send;
+}
+
+async function overloadCells(
+  { busy, small, health }: Senders,
+  { peak, times, seconds }: { peak: number; times: number; seconds: number },
+): Promise<readonly string[]> {
+  const endMs = performance.now() + seconds * 1_000;
+  const [replies, ofSmall, ofHealth] = await Promise.all([
+    atRate(busy, peak * times, seconds),
+    atRate(small, PROBES_PER_SECOND, seconds),
+    atRate(health, PROBES_PER_SECOND, seconds),
+  ]);
+  const recoverySeconds = (performance.now() - endMs) / 1_000;
+  const served = replies.filter(isServed);
+  const refused = replies.filter(({ status }) => status === 503);
+  const good = served.filter(
+    ({ sentMs, tookMs }) => tookMs <= IN_TIME_MS && sentMs + tookMs <= endMs,
+  );
+  const unserved = [...ofSmall, ...ofHealth].filter((reply) => !isServed(reply));
+  return [
+    (good.length / seconds / peak).toFixed(2),
+    (served.reduce((sum, { attempts }) => sum + attempts, 0) / served.length).toFixed(2),
+    ...[served, refused, ofSmall, ofHealth].map(p95),
+    recoverySeconds.toFixed(1),
+    String(replies.length - served.length - refused.length + unserved.length),
+  ];
+}
+
+async function measureLoad(
+  { name, code, callers, consistency }: Load,
+  { multiples, seconds }: { multiples: readonly number[]; seconds: number },
+  checkout?: string,
+): Promise<void> {
+  const server = await startStormglass(checkout);
+  const api = new ApiClient(server.url);
+  const ofBusy = new OpenLoopClient(server.url);
+  const ofSmall = new OpenLoopClient(server.url);
+  const ofHealth = new OpenLoopClient(server.url);
+  try {
+    await api.register({ busy: code, small: '(x) => x + 1' });
+    let calls = 0;
+    const bodyOf = (): object =>
+      consistency === undefined ? {} : { consistency, arguments: { key: `key-${(calls += 1)}` } };
+    const senders = {
+      busy: ofBusy.sender('/api/v1/functions/busy/invocations', bodyOf),
+      small: ofSmall.sender('/api/v1/functions/small/invocations', () => ({ arguments: { x: 1 } })),
+      health: ofHealth.sender('/healthz'),
+    };
+    await senders.small();
+    // The first round warms the workers up.
+    await peakOf(senders.busy, callers);
+    const peak = await peakOf(senders.busy, callers);
+    for (const times of multiples) {
+      const cells = await overloadCells(senders, { peak, times, seconds });
+      row(`${name}, ${times} × ${peak.toFixed(0)}/s`, ...cells);
+    }
+    const burst = await Promise.all(Array.from({ length: BURST }, () => senders.busy()));
+    console.log(`  of ${BURST} at once, ${burst.filter(isServed).length} were served`);
+  } finally {
+    await Promise.all([api, ofBusy, ofSmall, ofHealth].map((client) => client.close()));
+    await server.end();
+  }
+}
+
+export async function measureOverload(args: readonly string[]): Promise<void> {
+  const { values, positionals } = parseArgs({
+    args: [...args],
+    allowPositionals: true,
+    options: {
+      times: { type: 'string', default: '4,10' },
+      seconds: { type: 'string', default: '10' },
+      against: { type: 'string' },
+    },
+  });
+  const options = {
+    multiples: values.times.split(',').map(Number),
+    seconds: Number(values.seconds),
+  };
+  const words = positionals.join(' ').toLowerCase();
+  console.log('Goodput: answers within 5 s, as a share of the peak. Times are p95, in seconds.');
+  row('', 'goodput', 'attempts', 'served', 'refused', 'small', '/healthz', 'recovery', 'errors');
+  for (const load of loads.filter(({ name }) => name.includes(words))) {
+    await measureLoad(load, options);
+    if (values.against !== undefined)
+      await measureLoad({ ...load, name: `  ${values.against}` }, options, resolve(values.against));
+  }
+}

@@ -1,0 +1,318 @@
+/**
+ * `npm run bench -- ratios [words]`: the cost of several kinds of calls, each compared with a
+ * baseline. The two sides alternate, so background load affects both alike. CPU time, from Linux's
+ * `/proc`, hardly depends on that; calls a second and waiting times do.
+ *
+ *     npm run bench -- ratios traced            only those whose name has the word
+ *     npm run bench -- ratios --against FOLDER  beside the same calls of another checkout
+ *     npm run bench -- ratios --rounds 20 --seconds 1
+ */
+import { resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import { drive, type BenchRequest, type LoadResult } from '../harness/closed-loop.ts';
+import { cpuNs, descendantsOf } from '../harness/process-usage.ts';
+import { fillStormglass, originFor, requests } from '../harness/workloads.ts';
+import {
+  contestants,
+  missingFor,
+  startContestant,
+  startStormglass,
+  type ContestantName,
+  type ServerProcess,
+} from '../harness/servers.ts';
+
+/** One warm-up round. V8 optimises after a number of calls, not after a time. */
+const WARM_UP = { calls: 4_000, seconds: 1 };
+const WARM_UP_ROUNDS = 10;
+
+type ServerName = ContestantName | 'stormglass' | 'history' | 'no history' | 'another checkout';
+
+interface Side {
+  readonly server: ServerName;
+  readonly label: string;
+  readonly request: BenchRequest;
+}
+
+interface Comparison {
+  readonly name: string;
+  readonly clients: number;
+  readonly request: BenchRequest;
+  /** A dedicated server, for comparisons in which both sides must have served the same calls before. */
+  readonly server?: ServerName;
+  readonly beside: Side;
+  /** The minimum number of measured calls, for costs that may grow with use. */
+  readonly callsMin?: number;
+}
+
+const besideContestant = (server: ContestantName, request: BenchRequest): Side => ({
+  server,
+  label: contestants[server],
+  request,
+});
+const besideItself = (label: string, request: BenchRequest): Side => ({
+  server: 'stormglass',
+  label,
+  request,
+});
+
+const withHistory = (name: string, request: BenchRequest): Comparison => ({
+  name: `history of ${name}`,
+  clients: 32,
+  request,
+  server: 'history',
+  beside: { server: 'no history', label: 'HISTORY_MB=0', request },
+});
+
+const causal = { consistency: 'causal' };
+const lww = { consistency: 'lww' };
+const untraced = { trace: 'off' } as const;
+const { composition, storedComposition, countMany, replace, count, readTen, lengthOf } = requests;
+
+const comparisons: readonly Comparison[] = [
+  {
+    name: 'f(g(x)), traced',
+    clients: 32,
+    request: composition(),
+    beside: besideContestant('bare', composition()),
+  },
+  {
+    name: 'f(g(x)), trace off',
+    clients: 32,
+    request: composition(untraced),
+    beside: besideContestant('bare', composition()),
+  },
+  {
+    name: 'f(g(x)), traced',
+    clients: 32,
+    request: composition(),
+    beside: besideItself('trace off', composition(untraced)),
+  },
+  {
+    name: 'f(g(x)), traced, alone',
+    clients: 1,
+    request: composition(),
+    beside: besideContestant('bare', composition()),
+  },
+  {
+    name: 'f(g(x)), trace off',
+    clients: 32,
+    request: composition(untraced),
+    beside: besideContestant('floor', composition()),
+  },
+  {
+    name: 'f(g(x)) at an endpoint',
+    clients: 32,
+    request: requests.compositionAtEndpoint(),
+    beside: besideItself('the API', composition()),
+  },
+  {
+    name: 'ten cached keys read',
+    clients: 32,
+    request: readTen(),
+    beside: besideContestant('bare', composition()),
+  },
+  {
+    name: 'one key read, one counted',
+    clients: 32,
+    request: count(),
+    beside: besideContestant('redis', count()),
+  },
+  {
+    name: 'f(g(x)), both results kept',
+    clients: 32,
+    request: storedComposition(),
+    beside: besideContestant('durable-objects', composition()),
+  },
+  {
+    name: 'two functions put a key each, causal',
+    clients: 1,
+    request: storedComposition(causal),
+    beside: besideItself('lww', storedComposition(lww)),
+    callsMin: 20_000,
+  },
+  {
+    name: '100 counter merges, causal',
+    clients: 1,
+    request: countMany(causal),
+    beside: besideItself('lww', countMany(lww)),
+  },
+  {
+    name: '50 callers get and put one key, causal',
+    clients: 50,
+    request: replace(causal),
+    beside: besideItself('lww', replace(lww)),
+  },
+  {
+    name: '8 MB of bytes read',
+    clients: 1,
+    request: lengthOf('large-bytes'),
+    beside: besideItself('8 MB of text', lengthOf('large-text')),
+  },
+  withHistory('f(g(x))', composition()),
+  withHistory('ten keys read', readTen()),
+  withHistory('two puts', storedComposition()),
+];
+
+interface Round extends LoadResult {
+  readonly serverUs: number;
+  readonly workersUs: number;
+}
+
+async function measureRound(
+  { child, url }: ServerProcess,
+  request: BenchRequest,
+  until: { readonly clients: number; readonly seconds: number },
+): Promise<Round> {
+  const pid = child.pid ?? 0;
+  const workers = descendantsOf(pid);
+  const ofWorkers = (): number => workers.reduce((sum, worker) => sum + cpuNs(worker), 0);
+  const origin = await originFor(url, request);
+  const before = { server: cpuNs(pid), workers: ofWorkers() };
+  const run = await drive(origin, request, until);
+  return {
+    ...run,
+    serverUs: (cpuNs(pid) - before.server) / run.calls / 1_000,
+    workersUs: (ofWorkers() - before.workers) / run.calls / 1_000,
+  };
+}
+
+/** Background load only adds time, so the lower quartile is a better estimate than the mean. */
+const lowerQuartile = (values: readonly number[]): number =>
+  values.toSorted((a, b) => a - b)[values.length >> 2] ?? Number.NaN;
+
+interface RatioFigures {
+  readonly cpuUs: number;
+  readonly serverUs: number;
+  readonly callsPerSecond: number;
+  readonly medianUs: number;
+  /** How much longer a call takes in the last quarter of the rounds than in the first. */
+  readonly growth: number;
+}
+
+function figuresOf(rounds: readonly Round[]): RatioFigures {
+  const quarter = Math.ceil(rounds.length / 4);
+  const timeOf = (some: readonly Round[]): number =>
+    lowerQuartile(some.map((round) => round.seconds / round.calls));
+  return {
+    cpuUs: lowerQuartile(rounds.map((round) => round.serverUs + round.workersUs)),
+    serverUs: lowerQuartile(rounds.map((round) => round.serverUs)),
+    callsPerSecond: 1 / timeOf(rounds),
+    medianUs: lowerQuartile(rounds.map((round) => round.medianUs)),
+    growth: timeOf(rounds.slice(-quarter)) / timeOf(rounds.slice(0, quarter)),
+  };
+}
+
+function row(name: string, ...cells: readonly string[]): void {
+  console.log(name.padEnd(42) + cells.map((cell) => cell.padStart(12)).join(''));
+}
+
+function report(name: string, side: string, own: RatioFigures, beside: RatioFigures): void {
+  const absolute = (label: string, figures: RatioFigures): void =>
+    row(
+      label,
+      figures.cpuUs.toFixed(0),
+      figures.serverUs.toFixed(0),
+      figures.callsPerSecond.toFixed(0),
+      `${figures.medianUs.toFixed(0)} µs`,
+      figures.growth.toFixed(2),
+    );
+  absolute(name, own);
+  absolute(`  beside ${side}`, beside);
+  row(
+    '  ratio',
+    (own.cpuUs / beside.cpuUs).toFixed(2),
+    '',
+    (own.callsPerSecond / beside.callsPerSecond).toFixed(2),
+    (own.medianUs / beside.medianUs).toFixed(2),
+  );
+}
+
+class Servers {
+  readonly #running = new Map<ServerName, Promise<ServerProcess>>();
+  readonly #checkout: string | undefined;
+
+  constructor(checkout: string | undefined) {
+    this.#checkout = checkout;
+  }
+
+  get(name: ServerName): Promise<ServerProcess> {
+    const running = this.#running.get(name) ?? this.#start(name);
+    this.#running.set(name, running);
+    return running;
+  }
+
+  async end(): Promise<void> {
+    for (const running of this.#running.values()) await (await running).end();
+  }
+
+  async #start(name: ServerName): Promise<ServerProcess> {
+    if (isContestant(name)) return startContestant(name);
+    const server = await startStormglass(
+      name === 'another checkout' ? this.#checkout : undefined,
+      name === 'no history' ? { HISTORY_MB: '0' } : {},
+    );
+    await fillStormglass(server.url);
+    return server;
+  }
+}
+
+export async function measureRatios(args: readonly string[]): Promise<void> {
+  const { values, positionals } = parseArgs({
+    args: [...args],
+    allowPositionals: true,
+    options: {
+      rounds: { type: 'string', default: '12' },
+      seconds: { type: 'string', default: '0.5' },
+      against: { type: 'string' },
+    },
+  });
+  const [rounds, seconds] = [Number(values.rounds), Number(values.seconds)];
+  if (!(rounds >= 1 && seconds > 0))
+    throw new Error('--rounds and --seconds take numbers above 0.');
+  const words = positionals.join(' ').toLowerCase();
+  const chosen = comparisons.filter(({ name }) => name.toLowerCase().includes(words));
+  if (chosen.length === 0) {
+    const names = comparisons.map(({ name }) => `  ${name}`).join('\n');
+    throw new Error(`No comparison has ${JSON.stringify(words)} in its name. There are:\n${names}`);
+  }
+  const servers = new Servers(values.against === undefined ? undefined : resolve(values.against));
+  try {
+    row('', 'CPU µs', 'of server', 'calls/s', 'median', 'last/first');
+    for (const { name, clients, request, server = 'stormglass', beside, callsMin = 0 } of chosen) {
+      const other: Side =
+        values.against === undefined
+          ? beside
+          : { server: 'another checkout', label: values.against, request };
+      const missing = isContestant(other.server) ? await missingFor(other.server) : undefined;
+      if (missing !== undefined) {
+        console.log(`${name}: ${missing}`);
+        continue;
+      }
+      const sides = [
+        { server: await servers.get(server), request, taken: [] as Round[] },
+        { server: await servers.get(other.server), request: other.request, taken: [] as Round[] },
+      ] as const;
+      // Alternate the sides: a side that idled during the other's warm-up measured a tenth slower.
+      for (let round = 0; round < (callsMin === 0 ? WARM_UP_ROUNDS : 0); round += 1) {
+        for (const side of sides)
+          await drive(await originFor(side.server.url, side.request), side.request, {
+            clients,
+            ...WARM_UP,
+          });
+      }
+      const callsOf = (taken: readonly Round[]): number =>
+        taken.reduce((sum, round) => sum + round.calls, 0);
+      for (let round = 0; round < rounds || callsOf(sides[0].taken) < callsMin; round += 1) {
+        for (const side of round % 2 === 0 ? sides : sides.toReversed()) {
+          side.taken.push(await measureRound(side.server, side.request, { clients, seconds }));
+        }
+      }
+      const label = `${name}, ${clients} client${clients === 1 ? '' : 's'}`;
+      report(label, other.label, figuresOf(sides[0].taken), figuresOf(sides[1].taken));
+    }
+  } finally {
+    await servers.end();
+  }
+}
+
+const isContestant = (name: ServerName): name is ContestantName => name in contestants;

@@ -1,0 +1,153 @@
+/**
+ * `npm run bench -- spaces [--spaces 200] [--seconds 6] [--only TEXT]`: the memory of many spaces with the
+ * same names, and how long others wait while some spaces run endless loops again and again.
+ */
+import { setTimeout as delay } from 'node:timers/promises';
+import { parseArgs } from 'node:util';
+import { ApiClient, type Invoked, RequestError } from '../harness/api-client.ts';
+import { anonymousMb, descendantsOf } from '../harness/process-usage.ts';
+import { startStormglass } from '../harness/servers.ts';
+
+const LOOP = 'export default () => { for (;;); }';
+const PAUSE_MS = 20;
+
+const CASES = [
+  { name: 'no loop', spaces: 0, nodes: 1, source: LOOP },
+  { name: 'a loop in one space', spaces: 1, nodes: 1, source: LOOP },
+  { name: '20 parallel loops', spaces: 1, nodes: 20, source: LOOP },
+  {
+    name: '200 parallel calls of 20 ms',
+    spaces: 1,
+    nodes: 200,
+    source: 'export default () => { for (const end = Date.now() + 20; Date.now() < end; ); }',
+  },
+  { name: 'a loop in ten spaces', spaces: 10, nodes: 1, source: LOOP },
+  { name: '20 parallel loops in ten', spaces: 10, nodes: 20, source: LOOP },
+  {
+    name: 'a loop at the top level in ten',
+    spaces: 10,
+    nodes: 1,
+    source: 'for (;;); export default () => 1',
+  },
+  {
+    name: 'a loop of reads in ten',
+    spaces: 10,
+    nodes: 1,
+    source: "export default async (cloud) => { for (;;) await cloud.get('k'); }",
+  },
+  {
+    name: 'a flush, then a loop, in ten',
+    spaces: 10,
+    nodes: 1,
+    source: 'export default async (cloud) => { await cloud.flush(); for (;;); }',
+  },
+];
+
+async function fill(api: ApiClient, space: string): Promise<void> {
+  const root = `spaces/${space}`;
+  if (space !== 'main') await api.send('PUT', root, {});
+  await api.send('PUT', `${root}/keys/name`, { value: space });
+  await api.send('PUT', `${root}/functions/read`, {
+    source: "export default (cloud) => cloud.get('name')",
+  });
+  await api.send('PUT', `${root}/functions/sign`, {
+    source: `export default (name) => name + ' ${space}'`,
+  });
+  await api.send('PUT', `${root}/dags/greet`, {
+    nodes: ['read', 'sign'].map((id) => ({ id, function: id })),
+    edges: [{ from: 'read', to: 'sign', parameter: 'name' }],
+  });
+}
+
+/** @returns the milliseconds until the answer, which must have the space's own key and code */
+async function greet(api: ApiClient, space: string): Promise<number> {
+  const startMs = performance.now();
+  const { result }: Invoked = JSON.parse(
+    await api.send('POST', `spaces/${space}/dags/greet/invocations`, {}),
+  );
+  if (result !== `${space} ${space}`) throw new Error(`${space} got ${JSON.stringify(result)}`);
+  return performance.now() - startMs;
+}
+
+/** Saves a new version before each run, so that the scheduler never knows the function. */
+async function loop(
+  api: ApiClient,
+  space: string,
+  { source, nodes }: (typeof CASES)[number],
+  stop: AbortSignal,
+): Promise<void> {
+  const root = `spaces/${space}`;
+  try {
+    await api.send('PUT', root, {});
+    for (let round = 0; !stop.aborted; round += 1) {
+      await api.send('PUT', `${root}/functions/read`, { source: `${source} // ${round}` });
+      await api.send('PUT', `${root}/dags/greet`, {
+        nodes: Array.from({ length: nodes }, (_, index) => ({ id: `n${index}`, function: 'read' })),
+      });
+      await api.send('POST', `${root}/dags/greet/invocations`, {}).catch((error: unknown) => {
+        if (!(error instanceof RequestError && error.status === 504)) throw error;
+      });
+    }
+  } catch (error) {
+    if (!stop.aborted) throw error;
+  }
+}
+
+async function watch(
+  api: ApiClient,
+  spaces: readonly string[],
+  stop: AbortSignal,
+): Promise<string> {
+  const waits: number[] = [];
+  while (!stop.aborted) {
+    waits.push(await greet(api, spaces[waits.length % spaces.length] ?? 'main'));
+    await delay(PAUSE_MS);
+  }
+  return waitsText(waits);
+}
+
+function waitsText(waits: readonly number[]): string {
+  const sorted = waits.toSorted((a, b) => a - b).map(Math.round);
+  return `${sorted[sorted.length >> 1]} / ${sorted.at(-1)} ms`.padStart(16);
+}
+
+export async function measureSpaces(args: readonly string[]): Promise<void> {
+  const { values } = parseArgs({
+    args: [...args],
+    options: {
+      spaces: { type: 'string', default: '200' },
+      seconds: { type: 'string', default: '6' },
+      only: { type: 'string', default: '' },
+    },
+  });
+  const spaces = Array.from({ length: Number(values.spaces) }, (_, index) => `s${index}`);
+  const server = await startStormglass();
+  const api = new ApiClient(server.url);
+  const { pid = 0 } = server.child;
+  const memoryText = (): string => {
+    const pids = [pid, ...descendantsOf(pid)];
+    return `${Math.round(pids.reduce((sum, one) => sum + anonymousMb(one), 0))} MB in ${pids.length} processes`;
+  };
+  try {
+    console.log(`Empty: ${memoryText()}. Times are median / longest.`);
+    for (const space of ['main', ...spaces]) await fill(api, space);
+    const waits = await Promise.all(spaces.map((space) => greet(api, space)));
+    console.log(
+      `${spaces.length} spaces run for the first time, all at once: ${waitsText(waits).trim()}`,
+    );
+    console.log(`${'Beside'.padEnd(32)}${'main'.padStart(16)}${'other spaces'.padStart(16)}`);
+    for (const one of CASES.filter(({ name }) => name.includes(values.only))) {
+      const stop = AbortSignal.timeout(Number(values.seconds) * 1_000);
+      const looping = Array.from({ length: one.spaces }, (_, index) => `loop${index}`);
+      const report = async (): Promise<void> => {
+        const texts = await Promise.all([watch(api, ['main'], stop), watch(api, spaces, stop)]);
+        console.log(`${one.name.padEnd(32)}${texts.join('')}   ${memoryText()}`);
+        await Promise.all(looping.map((space) => api.send('DELETE', `spaces/${space}`)));
+      };
+      await Promise.all([report(), ...looping.map((space) => loop(api, space, one, stop))]);
+    }
+  } finally {
+    await api.close();
+    await server.end();
+  }
+}

@@ -1,0 +1,86 @@
+/** A run of evaluations, as `evaluation.json` holds it. */
+import { spawnSync } from 'node:child_process';
+import { readFile } from 'node:fs/promises';
+import { availableParallelism, cpus, loadavg, machine, totalmem, type } from 'node:os';
+import { reasonOf, type LeftOut } from '../harness/context.ts';
+import type { Published, Result } from '../harness/evaluation.ts';
+import { figure } from './wording.ts';
+
+export type Outcome =
+  | { readonly status: 'measured'; readonly result: Result }
+  | { readonly status: 'failed'; readonly reason: string };
+
+export type Section = Outcome & {
+  readonly name: string;
+  readonly title: string;
+  readonly published: Published;
+  readonly seconds: number;
+  readonly leftOut: readonly LeftOut[];
+};
+
+export interface Report {
+  readonly startedAt: string;
+  readonly quick: boolean;
+  readonly machine: {
+    readonly cpu: string;
+    readonly cores: number;
+    readonly memoryGb: number;
+    readonly system: string;
+    /** The load average of the minute before the run. */
+    readonly load: number;
+  };
+  readonly versions: Readonly<Record<string, string>>;
+  readonly sections: readonly Section[];
+}
+
+export function newReport(quick: boolean): Report {
+  const git = spawnSync('git', ['describe', '--always', '--dirty', '--exclude=*'], {
+    cwd: import.meta.dirname,
+    encoding: 'utf8',
+  });
+  return {
+    startedAt: new Date().toISOString(),
+    quick,
+    machine: {
+      cpu: cpus()[0]?.model.trim() ?? 'an unknown CPU',
+      cores: availableParallelism(),
+      memoryGb: Math.round(totalmem() / 2 ** 30),
+      system: `${type()} ${machine()}`,
+      load: loadavg()[0] ?? 0,
+    },
+    versions: {
+      ...(git.status === 0 && { Stormglass: git.stdout.trim() }),
+      Node: process.versions.node,
+    },
+    sections: [],
+  };
+}
+
+export async function readReport(file: string): Promise<Report> {
+  try {
+    const report: Report | null = JSON.parse(await readFile(file, 'utf8'));
+    if (report !== null && Array.isArray(report.sections)) return report;
+    throw new Error('it has no sections');
+  } catch (error) {
+    throw new Error(`${file} cannot be read as the JSON of a run: ${reasonOf(error)}`, {
+      cause: error,
+    });
+  }
+}
+
+/** The machine, the versions and the kind of run, each with its label. */
+export function circumstancesOf(report: Report): (readonly [string, string])[] {
+  const { cores, cpu, memoryGb, system, load } = report.machine;
+  const seconds = report.sections.reduce((sum, section) => sum + section.seconds, 0);
+  const versions = Object.entries(report.versions).map((entry) => entry.join(' '));
+  return [
+    ['Machine', `${cpu}, ${cores} ${cores === 1 ? 'core' : 'cores'}, ${memoryGb} GB, ${system}`],
+    ['Versions', versions.join(', ')],
+    [
+      'Run',
+      `${report.startedAt.slice(0, 10)}, ${(seconds / 60).toFixed(1)} minutes, begun at a load average of ${figure(load)}.` +
+        (load > cores / 2 ? ' The machine was busy, which distorts the figures.' : '') +
+        (report.quick ? ' A quick run: short warm-ups and few measurements.' : ''),
+    ],
+  ];
+}
